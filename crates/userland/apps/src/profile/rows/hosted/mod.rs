@@ -27,6 +27,7 @@ pub(super) const NUMBER: List = &[
 ];
 const NOT_EMPTY: List = &["?*"];
 const URL: List = &["http://?*", "https://?*"];
+const URL_IN_ANY_CASE: List = &["[Hh][Tt][Tt][Pp]://*", "[Hh][Tt][Tt][Pp][Ss]://*"];
 
 /// A variable that is known to be harmless only with these values. With another, a note names it.
 pub(super) const fn variable_with(
@@ -46,6 +47,8 @@ const NODE: (u32, u32) = (1000, 1000);
 const WWW_DATA: (u32, u32) = (33, 33);
 const APACHE_RUN: Variable = Variable("APACHE_RUN_DIR", "/var/run/apache2");
 const NO_PID: &str = "({errno}){Why}: AH00099: could not create {folder}/apache2.pid";
+/// The script `apache2-foreground` takes another place for that file from this variable.
+const HAS_USUAL_PID: Condition = Not(&Set(&["APACHE_PID_FILE"]));
 
 pub(crate) static WORDPRESS: Profile = Profile {
     images: &["wordpress"],
@@ -53,9 +56,13 @@ pub(crate) static WORDPRESS: Profile = Profile {
         Tools(&["curl", "ps", "top"]).by(PHP_IMAGE),
         Folder("/var/www/html", WWW_DATA, 0o1777).by(PHP_IMAGE),
         Folder(APACHE_RUN.1, WWW_DATA, 0o1777).by(PHP_IMAGE),
-        Writes { folder: APACHE_RUN, says: NO_PID }.by(APACHE_PID),
+        Writes { folder: APACHE_RUN, says: NO_PID }.by(APACHE_PID).when(HAS_USUAL_PID),
         // `PHP_INI_DIR` is a variable of the base image.
         Reads(&["WORDPRESS_*", "APACHE_*", "PHP_INI_*"]).by(WORDPRESS_ENTRY),
+        // This variable holds PHP code. Of two such facts, the later one counts.
+        Reads(&["*"])
+            .by(WORDPRESS_CONFIG)
+            .when(Is(Variable("WORDPRESS_CONFIG_EXTRA", ""), &["*getenv*", "*$_ENV*"])),
         Variables(&["*_DB_HOST*", "*_DB_USER*", "*_DB_PASSWORD*", "*_DB_NAME*"]).by(Model),
         Variables(&["WORDPRESS_DEBUG", "WORDPRESS_*_KEY*", "WORDPRESS_*_SALT*"])
             .by(WORDPRESS_CONFIG),
@@ -63,7 +70,7 @@ pub(crate) static WORDPRESS: Profile = Profile {
             .by(WORDPRESS_CONFIG)
             .when(Not(&Is(Variable("WORDPRESS_TABLE_PREFIX", ""), &["*[!A-Za-z0-9_]*"]))),
         Options(&["apache2-foreground", "php-fpm"]).by(Model),
-        Configuration(&["/etc/apache2*", "/usr/local/etc*", "*/wp-config*.php", "*/.htaccess"])
+        Configuration(&["/etc/apache2*", "/usr/local/*", "/usr/src*", "*.php", "*/.htaccess"])
             .by(WORDPRESS_IMAGE),
         Keeps(fixed("/var/www/html/wp-content"), Many).by(WORDPRESS_GUIDE).when(Not(&Word("wp"))),
         Disposable(&["/usr/local/etc/*", "/etc/apache2*", "/var/log*"]).by(PHP_IMAGE),
@@ -80,6 +87,9 @@ const N8N_ON_SQLITE: Condition =
 /// Without this, the key to the stored credentials is only in its folder.
 const N8N_HAS_KEY: Condition =
     Any(&[Set(&["N8N_ENCRYPTION_KEY"]), Set(&["N8N_ENCRYPTION_KEY_FILE"])]);
+/// In this mode, its schema puts the files of the executions into its folder.
+const N8N_STORES_FILES: Condition =
+    Is(Variable("N8N_DEFAULT_BINARY_DATA_MODE", ""), &["filesystem"]);
 
 pub(crate) static N8N: Profile = Profile {
     images: &["n8nio/n8n", "docker.n8n.io/n8nio/n8n"],
@@ -116,6 +126,7 @@ pub(crate) static N8N: Profile = Profile {
             .by(N8N_SERVER)
             .when(All(&[Since(&[1, 100]), Not(&Set(&["N8N_LISTEN_ADDRESS"]))])),
         // `NODE*` stands for its `NODES_*` and for the variables of Node.js.
+        // The schema lacks `WEBHOOK_URL`, which the source of the next fact reads.
         Reads(&[
             "N8N_*",
             "DB_*",
@@ -126,23 +137,32 @@ pub(crate) static N8N: Profile = Profile {
             "CREDENTIALS_*",
             "WORKFLOWS_*",
             "GENERIC_TIMEZONE",
+            "WEBHOOK_URL",
         ])
         .by(N8N_SCHEMA),
+        Variables(&["WEBHOOK_URL"]).by(N8N_ADDRESSES),
+        AnyWord(&["WEBHOOK_URL"]).by(N8N_ADDRESSES),
         Variables(&["DB_TYPE"])
             .by(Model)
             .when(Is(Variable("DB_TYPE", "sqlite"), &["sqlite", "postgresdb"])),
         Variables(&["DB_POSTGRESDB_HOST*", "DB_POSTGRESDB_PORT*", "DB_POSTGRESDB_USER*"]).by(Model),
-        Variables(&["DB_POSTGRESDB_PASSWORD*", "DB_POSTGRESDB_DATABASE*", "EXECUTIONS_MODE"])
-            .by(Model),
+        Variables(&["DB_POSTGRESDB_PASSWORD*", "DB_POSTGRESDB_DATABASE*"]).by(Model),
+        variable_with(&["EXECUTIONS_MODE"], &["regular", "queue"], N8N_SCHEMA),
         Variables(&["QUEUE_BULL_REDIS_HOST", "QUEUE_BULL_REDIS_PORT"]).by(Model),
         Variables(&["QUEUE_BULL_REDIS_PASSWORD*", "QUEUE_HEALTH_CHECK_PORT", "N8N_PORT"]).by(Model),
         variable_with(&["QUEUE_HEALTH_CHECK_ACTIVE"], &["true"], N8N_SCHEMA),
-        Variables(&["N8N_ENCRYPTION_KEY*"]).by(Model),
+        // The cited version takes no key from `N8N_ENCRYPTION_KEY_FILE`.
+        Variables(&["N8N_ENCRYPTION_KEY"]).by(N8N_SETTINGS),
         Variables(&["N8N_HOST", "N8N_EDITOR_BASE_URL", "N8N_PROXY_HOPS"]).by(N8N_SERVER),
         variable_with(&["N8N_PROTOCOL"], &["http", "https"], N8N_SCHEMA),
         variable_with(&["NODE_ENV"], &["production"], N8N_IMAGE),
         Variables(&["N8N_SECURE_COOKIE"]).by(N8N_COOKIE),
-        Variables(&["N8N_SMTP_*", "N8N_USER_MANAGEMENT_JWT_*"]).by(N8N_USERS),
+        // These lists leave out the names with `_FILE`, because n8n ends if the file is missing.
+        Variables(&["N8N_SMTP_HOST", "N8N_SMTP_PORT", "N8N_SMTP_USER", "N8N_SMTP_PASS"])
+            .by(N8N_USERS),
+        Variables(&["N8N_SMTP_SSL", "N8N_SMTP_STARTTLS", "N8N_SMTP_SENDER"]).by(N8N_USERS),
+        Variables(&["N8N_USER_MANAGEMENT_JWT_SECRET", "N8N_USER_MANAGEMENT_JWT_*_HOURS"])
+            .by(N8N_USERS),
         variable_with(&["N8N_EMAIL_MODE"], &["smtp"], N8N_SCHEMA),
         variable_with(
             &["N8N_LOG_LEVEL"],
@@ -188,7 +208,9 @@ pub(crate) static N8N: Profile = Profile {
             N8N_HAS_KEY,
             Not(&Any(&[N8N_ON_SQLITE, Is(Variable("EXECUTIONS_MODE", ""), &["queue"])])),
         ])),
-        Disposable(&[N8N_FOLDER]).by(N8N_GUIDE).when(All(&[N8N_HAS_KEY, Not(&N8N_ON_SQLITE)])),
+        Disposable(&[N8N_FOLDER])
+            .by(N8N_GUIDE)
+            .when(All(&[N8N_HAS_KEY, Not(&Any(&[N8N_ON_SQLITE, N8N_STORES_FILES]))])),
         Disposable(&["/home/node/.cache*"]).by(N8N_SETTINGS),
         AnyWord(&["N8N_ENCRYPTION_KEY"]).by(N8N_SETTINGS),
     ],
@@ -232,10 +254,10 @@ pub(crate) static EVOLUTION: Profile = Profile {
         ])
         .by(EVOLUTION_IMAGE),
         AnyWord(&["AUTHENTICATION_API_KEY", "SERVER_URL"]).by(EVOLUTION_SETTINGS),
-        // With Redis, the keys of the sessions are not in files.
+        // With Redis, the keys of the sessions are not in files. The image's `.env` turns it on.
         MayKeep(fixed("/evolution/instances"), Many)
             .by(EVOLUTION_KEYS)
-            .when(Not(&Is(Variable("CACHE_REDIS_ENABLED", ""), &["true"]))),
+            .when(Not(&Is(Variable("CACHE_REDIS_ENABLED", "true"), &["true"]))),
     ],
 };
 
@@ -259,9 +281,9 @@ pub(crate) static CHATWOOT: Profile = Profile {
         Variables(&["POSTGRES_DATABASE", "DATABASE_URL", "REDIS_URL", "REDIS_PASSWORD", "PORT"])
             .by(Model),
         Variables(&["SECRET_KEY_BASE"]).by(Model),
-        Variables(&["RAILS_LOG_TO_STDOUT", "RAILS_INBOUND_*", "ENABLE_ACCOUNT_SIGNUP"])
+        Variables(&["RAILS_LOG_TO_STDOUT", "RAILS_INBOUND_*", "ENABLE_ACCOUNT_SIGNUP", "MAILER_*"])
             .by(CHATWOOT_SETTINGS),
-        Variables(&["SMTP_*", "MAILER_*"]).by(CHATWOOT_SETTINGS),
+        Variables(&["SMTP_*"]).by(CHATWOOT_MAILER),
         variable_with(&["RAILS_MAX_THREADS"], NUMBER, CHATWOOT_SETTINGS),
         variable_with(&["FRONTEND_URL"], URL, CHATWOOT_SETTINGS),
         variable_with(&["NODE_ENV"], &["production"], CHATWOOT_STACK),
@@ -272,11 +294,14 @@ pub(crate) static CHATWOOT: Profile = Profile {
             .when(Is(Variable("ACTIVE_STORAGE_SERVICE", "local"), &["local"])),
         Options(&["bundle", "*rails", "*rails.sh"]).by(Model),
         option_with(&["-C"], &["config/sidekiq.yml"], CHATWOOT_STACK),
-        Options(&["-p"]).by(Model).when(Is(Variable("-p", ""), &["3000"])),
-        Options(&["-b"]).by(Model).when(Is(Variable("-b", ""), &["0.0.0.0"])),
+        option_with(&["-p"], &["3000"], CHATWOOT_STACK),
+        option_with(&["-b"], &["0.0.0.0"], CHATWOOT_STACK),
         Configuration(&[
             "/app",
             "/app/.env",
+            "/app/app*",
+            "/app/bin*",
+            "/app/lib*",
             "/app/config*",
             "/app/docker*",
             "/app/Gemfile*",
@@ -288,10 +313,15 @@ pub(crate) static CHATWOOT: Profile = Profile {
         MayKeep(fixed("/app/storage"), Many)
             .by(CHATWOOT_STORAGE)
             .when(Is(Variable("ACTIVE_STORAGE_SERVICE", "local"), &["local"])),
-        Disposable(&["/app/log*", "/app/tmp*"]).by(CHATWOOT_IMAGE),
-        AnyWord(&["SECRET_KEY_BASE", "SMTP_USERNAME", "SMTP_PASSWORD"]).by(CHATWOOT_SETTINGS),
+        Disposable(&["/app/log*", "/app/tmp*"]).by(CHATWOOT_IGNORED),
+        AnyWord(&["SECRET_KEY_BASE"]).by(CHATWOOT_IMAGE),
+        AnyWord(&["SMTP_USERNAME", "SMTP_PASSWORD"]).by(CHATWOOT_MAILER),
     ],
 };
+
+/// The check of the variables came with 2.17, and later versions can skip it.
+const TYPEBOT_CHECKS: Condition =
+    All(&[Since(&[2, 17]), Not(&Is(Variable("SKIP_ENV_CHECK", ""), &["true"]))]);
 
 pub(crate) static TYPEBOT: Profile = Profile {
     images: &["baptistearno/typebot-builder", "baptistearno/typebot-viewer"],
@@ -300,24 +330,28 @@ pub(crate) static TYPEBOT: Profile = Profile {
         Tools(&[]).by(TYPEBOT_2_IMAGE).when(Before(&[3])),
         Refuses("Invalid environment variables: { DATABASE_URL: [ 'Required' ] }")
             .by(TYPEBOT_DEMANDS)
-            .when(Not(&Set(&["DATABASE_URL"]))),
+            .when(All(&[TYPEBOT_CHECKS, Not(&Set(&["DATABASE_URL"]))])),
         Refuses("Invalid environment variables: { ENCRYPTION_SECRET: [ 'Required' ] }")
             .by(TYPEBOT_DEMANDS)
-            .when(Not(&Set(&["ENCRYPTION_SECRET"]))),
+            .when(All(&[TYPEBOT_CHECKS, Not(&Set(&["ENCRYPTION_SECRET"]))])),
         Refuses(
             "Invalid environment variables: { ENCRYPTION_SECRET: [ 'String must contain exactly \
              32 character(s)' ] }",
         )
-        .by(Report("baptisteArno/typebot.io", 516))
-        .when(Not(&Is(Variable("ENCRYPTION_SECRET", ""), &["????????????????????????????????"]))),
+        .by(TYPEBOT_DEMANDS)
+        .when(All(&[
+            TYPEBOT_CHECKS,
+            Not(&Is(Variable("ENCRYPTION_SECRET", ""), &["????????????????????????????????"])),
+        ])),
         Refuses("Invalid environment variables: { NEXTAUTH_URL: [ 'Required' ] }")
             .by(TYPEBOT_DEMANDS)
-            .when(All(&[Since(&[2, 18]), Not(&Set(&["NEXTAUTH_URL"]))])),
+            .when(All(&[TYPEBOT_CHECKS, Not(&Set(&["NEXTAUTH_URL"]))])),
         Refuses("Invalid environment variables: { NEXT_PUBLIC_VIEWER_URL: [ 'Required' ] }")
             .by(TYPEBOT_DEMANDS)
-            .when(Not(&Set(&["NEXT_PUBLIC_VIEWER_URL"]))),
+            .when(All(&[TYPEBOT_CHECKS, Not(&Set(&["NEXT_PUBLIC_VIEWER_URL"]))])),
         Reads(&["*"]).by(TYPEBOT_SETTINGS),
-        Variables(&["DATABASE_URL", "ENCRYPTION_SECRET", "PORT"]).by(Model),
+        Variables(&["DATABASE_URL", "PORT"]).by(Model),
+        Variables(&["ENCRYPTION_SECRET"]).by(Model).when(TYPEBOT_CHECKS),
         // Typebot checks each of its variables, and ends on a value of another form.
         variable_with(&["NEXTAUTH_URL"], URL, TYPEBOT_SETTINGS),
         variable_with(&["NEXT_PUBLIC_VIEWER_URL"], NOT_EMPTY, TYPEBOT_SETTINGS),
@@ -349,7 +383,18 @@ pub(crate) static TYPEBOT: Profile = Profile {
 
 const GHOST_CONTENT: Variable = Variable("paths__contentPath", "/var/lib/ghost/content");
 
-const GHOST_ON_SQLITE: Condition = Is(Variable("database__client", ""), &["sqlite*"]);
+/// SQLite is the default of the images before 5, and of the mode for development.
+const GHOST_ON_SQLITE: Condition = All(&[
+    Is(Variable("database__client", "sqlite3"), &["sqlite*"]),
+    Any(&[
+        Set(&["database__client"]),
+        Before(&[5]),
+        All(&[
+            Is(Variable("NODE_ENV", ""), &["development"]),
+            Set(&["database__connection__filename"]),
+        ]),
+    ]),
+]);
 
 pub(crate) static GHOST: Profile = Profile {
     images: &["ghost"],
@@ -357,19 +402,21 @@ pub(crate) static GHOST: Profile = Profile {
         Tools(&[]).by(GHOST_IMAGE),
         Folder(GHOST_CONTENT.1, NODE, 0o1777).by(GHOST_IMAGE),
         Writes {
-            folder: GHOST_CONTENT,
+            folder: Variable("GHOST_CONTENT", GHOST_CONTENT.1),
             says: "mkdir: cannot create directory '{folder}/themes': {Why}",
         }
         .by(GHOST_ENTRY),
         Refuses("Error: URL in config must be provided with protocol")
             .by(GHOST_CHECKS)
-            .when(All(&[Since(&[2]), Not(&Is(Variable("url", "http://"), &["http*://*"]))])),
+            .when(All(&[Since(&[2]), Not(&Is(Variable("url", "http://"), URL_IN_ANY_CASE))])),
         Ipv6(true).by(GHOST_IMAGE).when(All(&[Since(&[5, 22]), Not(&Set(&["server__host"]))])),
         Reads(&["*"]).by(GHOST_LOADER),
-        Variables(&["url", "NODE_ENV", "server__port", "database__client", "database__*__host"])
-            .by(Model),
-        Variables(&["database__*__port", "database__*__user", "database__*__password"]).by(Model),
-        Variables(&["database__*__database"]).by(Model),
+        Variables(&["url", "server__port", "database__*__host"]).by(Model),
+        Variables(&["database__*__port", "database__*__user", "database__*__database"]).by(Model),
+        // Ghost parses its variables, so a password of digits becomes a number.
+        variable_with(&["database__connection__password"], &["*[!0-9]*"], GHOST_LOADER),
+        variable_with(&["database__client"], &["mysql", "mysql2", "sqlite3"], GHOST_CHECKS),
+        variable_with(&["NODE_ENV"], &["production", "development"], GHOST_IMAGE),
         Variables(&["mail__from", "mail__options__*"]).by(GHOST_MAILER),
         variable_with(
             &["database__connection__filename"],
@@ -377,14 +424,33 @@ pub(crate) static GHOST: Profile = Profile {
             GHOST_GUIDE,
         ),
         Options(&["node"]).by(Model),
-        Configuration(&["/var/lib/ghost/config.*", "/var/lib/ghost/current*"]).by(GHOST_IMAGE),
-        Keeps(GHOST_CONTENT, One).by(GHOST_GUIDE).when(GHOST_ON_SQLITE),
+        Configuration(&[
+            "/var/lib/ghost/config.*",
+            "/var/lib/ghost/current*",
+            "/var/lib/ghost/content.orig*",
+            "/usr/local/*",
+        ])
+        .by(GHOST_IMAGE),
+        Keeps(GHOST_CONTENT, One).by(GHOST_4_IMAGE).when(All(&[Before(&[5]), GHOST_ON_SQLITE])),
+        Keeps(GHOST_CONTENT, One).by(GHOST_GUIDE).when(All(&[Since(&[5]), GHOST_ON_SQLITE])),
         Keeps(GHOST_CONTENT, Many)
             .by(GHOST_GUIDE)
             .when(Not(&Any(&[GHOST_ON_SQLITE, Set(&["storage__active"])]))),
-        Disposable(&["/var/lib/ghost/config.*"]).by(GHOST_IMAGE),
+        Disposable(&["/var/lib/ghost/config.*"]).by(GHOST_LOADER),
     ],
 };
+
+/// The entry script ends on a variable that is given beside its `_FILE`.
+const NEXTCLOUD_HAS_BOTH: Condition = Any(&[
+    Set(&["NEXTCLOUD_ADMIN_USER", "NEXTCLOUD_ADMIN_USER_FILE"]),
+    Set(&["NEXTCLOUD_ADMIN_PASSWORD", "NEXTCLOUD_ADMIN_PASSWORD_FILE"]),
+    Set(&["MYSQL_DATABASE", "MYSQL_DATABASE_FILE"]),
+    Set(&["MYSQL_USER", "MYSQL_USER_FILE"]),
+    Set(&["MYSQL_PASSWORD", "MYSQL_PASSWORD_FILE"]),
+    Set(&["POSTGRES_DB", "POSTGRES_DB_FILE"]),
+    Set(&["POSTGRES_USER", "POSTGRES_USER_FILE"]),
+    Set(&["POSTGRES_PASSWORD", "POSTGRES_PASSWORD_FILE"]),
+]);
 
 pub(crate) static NEXTCLOUD: Profile = Profile {
     images: &["nextcloud"],
@@ -398,7 +464,7 @@ pub(crate) static NEXTCLOUD: Profile = Profile {
         }
         .by(NEXTCLOUD_ENTRY)
         .when(Since(&[25])),
-        Writes { folder: APACHE_RUN, says: NO_PID }.by(APACHE_PID),
+        Writes { folder: APACHE_RUN, says: NO_PID }.by(APACHE_PID).when(HAS_USUAL_PID),
         Stamp(fixed("/var/www/html"), "version.php").by(Model),
         Refuses(
             "Can't start Nextcloud because the version of the data ({made}) is higher than the \
@@ -411,9 +477,17 @@ pub(crate) static NEXTCLOUD: Profile = Profile {
             .when(DataSkipsMajor),
         // A dozen families of variables set up Nextcloud, PHP and Apache.
         Reads(&["*"]).by(NEXTCLOUD_GUIDE),
-        Variables(&["NEXTCLOUD_ADMIN_*", "MYSQL_*", "POSTGRES_*", "REDIS_HOST*"]).by(Model),
-        Variables(&["NEXTCLOUD_TRUSTED_DOMAINS", "APACHE_DISABLE_REWRITE_IP"]).by(NEXTCLOUD_ENTRY),
-        Variables(&["SMTP_*", "MAIL_*"]).by(NEXTCLOUD_GUIDE),
+        Variables(&["NEXTCLOUD_ADMIN_*", "MYSQL_*", "POSTGRES_*"])
+            .by(Model)
+            .when(Not(&NEXTCLOUD_HAS_BOTH)),
+        // For these two, the entry script writes in folders of root.
+        Variables(&["REDIS_HOST*"]).by(NEXTCLOUD_ENTRY).when(All(&[
+            RunsAs(0),
+            Not(&Set(&["REDIS_HOST_PASSWORD", "REDIS_HOST_PASSWORD_FILE"])),
+        ])),
+        Variables(&["APACHE_DISABLE_REWRITE_IP"]).by(NEXTCLOUD_ENTRY).when(RunsAs(0)),
+        Variables(&["NEXTCLOUD_TRUSTED_DOMAINS"]).by(NEXTCLOUD_ENTRY),
+        Variables(&["SMTP_*", "MAIL_*"]).by(NEXTCLOUD_MAIL),
         variable_with(&["OVERWRITEPROTOCOL"], &["http", "https"], NEXTCLOUD_GUIDE),
         Variables(&["APACHE_BODY_LIMIT"])
             .by(NEXTCLOUD_GUIDE)
@@ -421,11 +495,17 @@ pub(crate) static NEXTCLOUD: Profile = Profile {
         Options(&["apache2-foreground", "php-fpm", "/cron.sh"]).by(Model),
         Configuration(&[
             "/etc/apache2*",
-            "/usr/local/etc*",
-            "*config.php",
+            "/usr/local/*",
+            "/usr/src*",
+            "/var/www/html/config*",
+            "*.php",
+            "*/.htaccess",
+            "/entrypoint.sh",
+            "/cron.sh",
+            "/upgrade.exclude",
             "/docker-entrypoint-hooks.d*",
         ])
-        .by(NEXTCLOUD_ENTRY),
+        .by(NEXTCLOUD_IMAGE),
         Keeps(Variable("NEXTCLOUD_DATA_DIR", "/var/www/html/data"), Many)
             .by(NEXTCLOUD_GUIDE)
             .when(Not(&Any(&[Set(&["OBJECTSTORE_S3_BUCKET"]), Set(&["OBJECTSTORE_SWIFT_URL"])]))),
@@ -440,7 +520,13 @@ const BARE_START: Condition = All(&[
     Word("start"),
     Not(&Exists(fixed("/opt/keycloak/conf"))),
     Not(&Any(&[Set(&["--config-file"]), Set(&["-cf"]), Set(&["KC_CONFIG_FILE"])])),
+    Not(&Any(&[Set(&["--config-keystore"]), Set(&["KC_CONFIG_KEYSTORE"])])),
 ]);
+
+/// Only this mode of a proxy turns HTTP on.
+const EDGE: List = &["edge", "Edge", "EDGE"];
+/// Keycloak ends on a host name with a port or a path, unless it is a whole URL.
+const NO_PLAIN_HOST: List = &["*[!A-Za-z0-9.-]*"];
 
 const HAS_LISTENER: Condition = Any(&[
     Is(Variable("KC_HTTP_ENABLED", ""), &["true", "True", "TRUE"]),
@@ -449,7 +535,10 @@ const HAS_LISTENER: Condition = Any(&[
     Set(&["--https-certificate-file"]),
     Set(&["KC_HTTPS_KEY_STORE_FILE"]),
     Set(&["--https-key-store-file"]),
-    All(&[Before(&[26]), Any(&[Set(&["KC_PROXY"]), Set(&["--proxy"])])]),
+    All(&[
+        Before(&[26]),
+        Any(&[Is(Variable("KC_PROXY", ""), EDGE), Is(Variable("--proxy", ""), EDGE)]),
+    ]),
 ]);
 
 const HAS_HOSTNAME: Condition = Any(&[
@@ -459,6 +548,8 @@ const HAS_HOSTNAME: Condition = Any(&[
     Is(Variable("--hostname-strict", ""), &["false"]),
     All(&[Before(&[26]), Any(&[Set(&["KC_HOSTNAME_URL"]), Set(&["--hostname-url"])])]),
 ]);
+
+const HAS_DATABASE_URL: Condition = Any(&[Set(&["KC_DB_URL"]), Set(&["--db-url"])]);
 
 pub(crate) static KEYCLOAK: Profile = Profile {
     images: &["quay.io/keycloak/keycloak", "keycloak/keycloak"],
@@ -472,7 +563,7 @@ pub(crate) static KEYCLOAK: Profile = Profile {
             "Key material not provided to setup HTTPS. Please configure your keys/certificates \
              or start the server in development mode.",
         )
-        .by(Report("keycloak/keycloak", 33605))
+        .by(KEYCLOAK_HTTP)
         .when(All(&[BARE_START, Not(&HAS_LISTENER)])),
         Refuses(
             "ERROR: hostname is not configured; either configure hostname, or set \
@@ -490,18 +581,23 @@ pub(crate) static KEYCLOAK: Profile = Profile {
         .when(All(&[
             Word("start-dev"),
             Not(&Exists(fixed("/opt/keycloak/conf"))),
-            Not(&Any(&[Set(&["KC_DB"]), Set(&["--db"])])),
+            Not(&Any(&[Set(&["KC_DB"]), Set(&["--db"]), HAS_DATABASE_URL])),
         ])),
         // Its file of settings may name any variable.
         Reads(&["*"]).by(KEYCLOAK_SETTINGS),
-        Variables(&["KC_DB"])
-            .by(Model)
-            .when(Is(Variable("KC_DB", ""), &["postgres", "mysql", "mariadb", "dev-*"])),
+        Variables(&["KC_DB"]).by(Model).when(Is(
+            Variable("KC_DB", ""),
+            &["postgres", "mysql", "mariadb", "dev-file", "dev-mem"],
+        )),
         Variables(&["KC_DB_URL", "KC_DB_URL_HOST", "KC_DB_URL_PORT", "KC_DB_URL_DATABASE"])
             .by(Model),
-        Variables(&["KC_DB_USERNAME", "KC_DB_PASSWORD", "KC_HTTP_*PORT", "KC_HTTP_ENABLED"])
-            .by(Model),
-        Variables(&["KC_HOSTNAME", "KC_HOSTNAME_STRICT*"]).by(Model),
+        Variables(&["KC_DB_USERNAME", "KC_DB_PASSWORD", "KC_HTTP_*PORT"]).by(Model),
+        variable_with(&["KC_HTTP_ENABLED"], BOOLEAN, KEYCLOAK_HTTP),
+        variable_with(&["KC_HOSTNAME_STRICT"], BOOLEAN, KEYCLOAK_HOSTNAME),
+        Variables(&["KC_HOSTNAME"]).by(KEYCLOAK_HOSTNAME).when(Any(&[
+            Is(Variable("KC_HOSTNAME", ""), URL),
+            Not(&Is(Variable("KC_HOSTNAME", ""), NO_PLAIN_HOST)),
+        ])),
         Variables(&["KC_BOOTSTRAP_ADMIN_USERNAME", "KC_BOOTSTRAP_ADMIN_PASSWORD"])
             .by(KEYCLOAK_ADMIN)
             .when(Set(&["KC_BOOTSTRAP_ADMIN_PASSWORD"])),
@@ -511,26 +607,33 @@ pub(crate) static KEYCLOAK: Profile = Profile {
         variable_with(&["KC_HEALTH_ENABLED"], BOOLEAN, KEYCLOAK_GUIDE),
         variable_with(&["KC_METRICS_ENABLED"], BOOLEAN, KEYCLOAK_GUIDE),
         variable_with(&["KC_PROXY_HEADERS"], &["forwarded", "xforwarded"], KEYCLOAK_PROXY),
-        Options(&["start", "start-dev", "build", "--http-enabled", "--hostname"]).by(Model),
-        Options(&["--hostname-strict"]).by(Model),
+        Options(&["start", "start-dev", "build"]).by(Model),
+        option_with(&["--http-enabled"], BOOLEAN, KEYCLOAK_HTTP),
+        option_with(&["--hostname-strict"], BOOLEAN, KEYCLOAK_HOSTNAME),
+        Options(&["--hostname"]).by(KEYCLOAK_HOSTNAME).when(Any(&[
+            Is(Variable("--hostname", ""), URL),
+            Not(&Is(Variable("--hostname", ""), NO_PLAIN_HOST)),
+        ])),
         option_with(&["--proxy-headers"], &["forwarded", "xforwarded"], KEYCLOAK_PROXY),
         option_with(&["--health-enabled"], BOOLEAN, KEYCLOAK_GUIDE),
         Options(&["--import-realm"]).by(KEYCLOAK_GUIDE),
         Configuration(&[
             "/opt/keycloak",
             "/opt/keycloak/bin*",
+            "/opt/keycloak/lib*",
             "*/conf*",
             "*/providers*",
             "*/data/import*",
         ])
-        .by(KEYCLOAK_GUIDE),
+        .by(KEYCLOAK_FOLDERS),
         MayKeep(fixed("/opt/keycloak/data/h2"), One).by(KEYCLOAK_DATABASE).when(All(&[
             Is(Variable("KC_DB", "dev-file"), &["dev-file"]),
             Is(Variable("--db", "dev-file"), &["dev-file"]),
-            Not(&Any(&[Set(&["KC_DB_URL"]), Set(&["--optimized"])])),
+            Not(&Any(&[HAS_DATABASE_URL, Set(&["--optimized"])])),
         ])),
-        Disposable(&["*/conf*", "*/themes*", "*/providers*"]).by(KEYCLOAK_FOLDERS),
-        Disposable(&["*/data/import*"]).by(KEYCLOAK_GUIDE),
+        Disposable(&["/opt/keycloak/conf*", "/opt/keycloak/themes*", "/opt/keycloak/providers*"])
+            .by(KEYCLOAK_FOLDERS),
+        Disposable(&["/opt/keycloak/data/import*"]).by(KEYCLOAK_GUIDE),
         AnyWord(&["KC_BOOTSTRAP_ADMIN_USERNAME", "KC_BOOTSTRAP_ADMIN_PASSWORD"]).by(KEYCLOAK_ADMIN),
         AnyWord(&["KEYCLOAK_ADMIN", "KEYCLOAK_ADMIN_PASSWORD"]).by(KEYCLOAK_GUIDE),
     ],

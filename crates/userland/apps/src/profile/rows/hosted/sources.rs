@@ -26,6 +26,8 @@ pub(super) const N8N_WORKER: Source =
     File("n8n-io/n8n", "00019674", "packages/cli/src/commands/worker.ts");
 pub(super) const N8N_SERVER: Source =
     File("n8n-io/n8n", "01796045", "packages/@n8n/config/src/index.ts");
+pub(super) const N8N_ADDRESSES: Source =
+    File("n8n-io/n8n", "237e2881", "packages/cli/src/services/url.service.ts");
 pub(super) const N8N_COOKIE: Source =
     File("n8n-io/n8n", "0a0bb4e3", "packages/@n8n/config/src/configs/auth.config.ts");
 pub(super) const N8N_USERS: Source =
@@ -47,12 +49,16 @@ pub(super) const EVOLUTION_KEYS: Source =
 pub(super) const CHATWOOT_IMAGE: Source =
     File("chatwoot/chatwoot", "02cf698f", "docker/Dockerfile");
 pub(super) const CHATWOOT_SETTINGS: Source = File("chatwoot/chatwoot", "33c38c8e", ".env.example");
+pub(super) const CHATWOOT_MAILER: Source =
+    File("chatwoot/chatwoot", "2360b6c5", "config/initializers/mailer.rb");
 pub(super) const CHATWOOT_STACK: Source =
     File("chatwoot/chatwoot", "02149493", "docker-compose.production.yaml");
+pub(super) const CHATWOOT_IGNORED: Source = File("chatwoot/chatwoot", "00e7b4ed", ".gitignore");
 pub(super) const CHATWOOT_STORAGE: Source =
     File("chatwoot/chatwoot", "0ce0960b", "config/storage.yml");
 
-pub(super) const TYPEBOT_DEMANDS: Source = Report("baptisteArno/typebot.io", 969);
+pub(super) const TYPEBOT_DEMANDS: Source =
+    File("baptisteArno/typebot.io", "v2.17.0", "packages/env/env.ts");
 pub(super) const TYPEBOT_2_IMAGE: Source =
     File("baptisteArno/typebot.io", "fa191fde", "Dockerfile");
 pub(super) const TYPEBOT_IMAGE: Source = File("baptisteArno/typebot.io", "830ba713", "Dockerfile");
@@ -63,6 +69,8 @@ pub(super) const TYPEBOT_EXAMPLE: Source =
 
 pub(super) const GHOST_IMAGE: Source =
     File("docker-library/ghost", "fdba3d80", "5/debian/Dockerfile");
+pub(super) const GHOST_4_IMAGE: Source =
+    File("docker-library/ghost", "e1fa09b8", "4/debian/Dockerfile");
 pub(super) const GHOST_ENTRY: Source =
     File("docker-library/ghost", "fdba3d80", "5/debian/docker-entrypoint.sh");
 pub(super) const GHOST_GUIDE: Source = File("docker-library/docs", "00475079", "ghost/content.md");
@@ -77,6 +85,8 @@ pub(super) const NEXTCLOUD_IMAGE: Source =
     File("nextcloud/docker", "4de1eed6", "Dockerfile-debian.template");
 pub(super) const NEXTCLOUD_ENTRY: Source =
     File("nextcloud/docker", "4de1eed6", "docker-entrypoint.sh");
+pub(super) const NEXTCLOUD_MAIL: Source =
+    File("nextcloud/docker", "4de1eed6", ".config/smtp.config.php");
 pub(super) const NEXTCLOUD_GUIDE: Source = File("nextcloud/docker", "4de1eed6", "README.md");
 
 pub(super) const KEYCLOAK_IMAGE: Source =
@@ -87,6 +97,12 @@ pub(super) const KEYCLOAK_SETTINGS: Source =
     File("keycloak/keycloak", "01a8d4fa", "docs/guides/server/configuration.adoc");
 pub(super) const KEYCLOAK_FOLDERS: Source =
     File("keycloak/keycloak", "04511c25", "docs/guides/server/directory-structure.adoc");
+pub(super) const KEYCLOAK_HTTP: Source = File(
+    "keycloak/keycloak",
+    "008e27bd",
+    "quarkus/runtime/src/main/java/org/keycloak/quarkus/runtime/configuration/mappers/\
+     HttpPropertyMappers.java",
+);
 pub(super) const KEYCLOAK_HOSTNAME: Source = File(
     "keycloak/keycloak",
     "110a6242",
