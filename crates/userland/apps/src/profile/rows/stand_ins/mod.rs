@@ -27,6 +27,7 @@ pub(super) const fn locks(folder: Variable, says: &'static str) -> Fact {
 const NOBODY: Fact = User("nobody", 65534, 65534);
 
 const GRAFANA_DATA: Variable = Variable("GF_PATHS_DATA", "/var/lib/grafana");
+const GRAFANA_FILE: Variable = Variable("GF_DATABASE_PATH", "");
 const GRAFANA: Profile = Profile {
     images: &["grafana/grafana", "grafana/grafana-oss", "grafana/grafana-enterprise"],
     facts: &[
@@ -52,8 +53,12 @@ const GRAFANA: Profile = Profile {
         Answers(&["/", "/login"]).by(GRAFANA_ROUTES),
         Answers(&["/api/health"]).by(GRAFANA_SERVER),
         Reads(&["GF_*"]).by(GRAFANA_SETTINGS),
-        Variables(&["GF_SECURITY_ADMIN_*", "GF_USERS_ALLOW_*", "GF_AUTH_ANONYMOUS_*"])
-            .by(GRAFANA_SETTINGS),
+        // The server ends if a value names a file that it cannot read.
+        Variables(&["GF_SECURITY_ADMIN_*"]).by(GRAFANA_VALUES).when(Not(&Any(&[
+            Is(Variable("GF_SECURITY_ADMIN_USER", ""), &["*$__file{*"]),
+            Is(Variable("GF_SECURITY_ADMIN_PASSWORD", ""), &["*$__file{*"]),
+        ]))),
+        Variables(&["GF_USERS_ALLOW_*", "GF_AUTH_ANONYMOUS_*"]).by(GRAFANA_SETTINGS),
         Variables(&["GF_ANALYTICS_*"]).by(GRAFANA_SETTINGS),
         Variables(&["GF_LOG_LEVEL"]).by(GRAFANA_LOG),
         Variables(&["GF_PATHS_DATA"]).by(Model),
@@ -69,6 +74,8 @@ const GRAFANA: Profile = Profile {
         MayKeep(GRAFANA_DATA, One).by(GRAFANA_MANUAL).when(All(&[
             Is(Variable("GF_DATABASE_TYPE", "sqlite3"), &["sqlite3"]),
             Not(&Any(&[Set(&["GF_DATABASE_URL"]), Set(&["GF_DATABASE_URL__FILE"])])),
+            Not(&Set(&["GF_DATABASE_TYPE__FILE"])),
+            Any(&[Not(&Is(GRAFANA_FILE, &["/*"])), Is(GRAFANA_FILE, &["/var/lib/grafana/*"])]),
         ])),
         Disposable(&["/etc/*", "/var/log*", "*/plugins*"]).by(GRAFANA_IMAGE),
         Disposable(&["*/dashboards*"]).by(GRAFANA_DASHBOARDS),
@@ -80,6 +87,12 @@ const GRAFANA: Profile = Profile {
 const TSDB: Variable = Variable("--storage.tsdb.path", "/prometheus");
 const RETENTION: Variable = Variable("--storage.tsdb.retention.time", "");
 const SCRAPES: Variable = Variable("--config.file", "/etc/prometheus/prometheus.yml");
+/// An agent has no database, and writes its log of samples in a folder of its own.
+const IS_AGENT: Condition = Any(&[
+    Word("--agent"),
+    All(&[Before(&[3]), Is(Variable("--enable-feature", ""), &["*agent*"])]),
+]);
+const WRITES_AT_TSDB: Condition = Not(&Set(&["--storage.agent.path"]));
 const PROMETHEUS: Profile = Profile {
     images: &["prom/prometheus", "quay.io/prometheus/prometheus"],
     facts: &[
@@ -100,12 +113,12 @@ const PROMETHEUS: Profile = Profile {
             "err=\"open {folder}/queries.active: {why}\"\n\
              panic: Unable to create mmap-ed active query log",
         )
-        .by(Report("prometheus/prometheus", 9704))
-        .when(Since(&[2])),
-        WritesNoMore.by(PROMETHEUS_MAIN).when(Since(&[2])),
+        .by(PROMETHEUS_QUERIES)
+        .when(All(&[Since(&[2]), WRITES_AT_TSDB])),
+        WritesNoMore.by(PROMETHEUS_MAIN).when(All(&[Since(&[2]), WRITES_AT_TSDB])),
         locks(TSDB, "opening storage failed: lock DB directory: resource temporarily unavailable")
             .by(PROMETHEUS_LOCK)
-            .when(Not(&Word("--storage.tsdb.no-lockfile"))),
+            .when(All(&[WRITES_AT_TSDB, Not(&Word("--storage.tsdb.no-lockfile"))])),
         Ipv6(true).by(PROMETHEUS_WEB),
         Answers(&["/", "/-/healthy", "/-/ready", "/metrics"]).by(PROMETHEUS_WEB),
         Reads(&["GO*", "DEBUG"]).by(PROMETHEUS_MAIN),
@@ -118,18 +131,18 @@ const PROMETHEUS: Profile = Profile {
             .when(All(&[Set(&[SCRAPES.0]), Word("--web.enable-lifecycle")])),
         Options(&["--storage.tsdb.retention.time"]).by(PROMETHEUS_MAIN).when(All(&[
             Set(&[SCRAPES.0]),
+            Since(&[2, 7]),
             Is(RETENTION, &["*[0-9][hdwy]"]),
             Not(&Is(RETENTION, &["*[!0-9]?*"])),
         ])),
-        MayKeep(TSDB, One)
-            .by(PROMETHEUS_MANUAL)
-            .when(All(&[Is(TSDB, &["/*"]), Not(&Word("--agent"))])),
+        MayKeep(TSDB, One).by(PROMETHEUS_MANUAL).when(All(&[Is(TSDB, &["/*"]), Not(&IS_AGENT)])),
         Disposable(&["/etc/*", "*.yml", "*.yaml"]).by(PROMETHEUS_MANUAL),
         EndsCleanly.by(PROMETHEUS_MAIN),
     ],
 };
 
 const ROUTES: Variable = Variable("--config.file", "/etc/alertmanager/alertmanager.yml");
+const SILENCES: Variable = Variable("--storage.path", "/alertmanager");
 const ALERTMANAGER: Profile = Profile {
     images: &["prom/alertmanager", "quay.io/prometheus/alertmanager"],
     facts: &[
@@ -149,10 +162,10 @@ const ALERTMANAGER: Profile = Profile {
         Options(&["--storage.path"])
             .by(ALERTS_IMAGE)
             .when(All(&[Set(&[ROUTES.0]), Word("--storage.path=/alertmanager")])),
-        MayKeep(Variable("--storage.path", "/alertmanager"), One)
+        MayKeep(SILENCES, One)
             .by(ALERTS_MAIN)
-            .when(Not(&Set(&["--cluster.peer"]))),
-        Disposable(&["/etc/*", "*.yml", "*.yaml"]).by(ALERTS_MAIN),
+            .when(All(&[Is(SILENCES, &["/*"]), Not(&Set(&["--cluster.peer"]))])),
+        Disposable(&["/etc/*", "*.yml", "*.yaml"]).by(ALERTS_IMAGE),
         EndsCleanly.by(ALERTS_MAIN),
     ],
 };
@@ -161,13 +174,13 @@ const EXPORTER: Profile = Profile {
     images: &["prom/node-exporter", "quay.io/prometheus/node-exporter"],
     facts: &[
         Tools(&[]).by(EXPORTER_IMAGE),
-        NOBODY.by(EXPORTER_IMAGE),
+        NOBODY.by(EXPORTER_IMAGE).when(Since(&[0, 15])),
         WritesNoMore.by(EXPORTER_MAIN),
         Ipv6(true).by(EXPORTER_MAIN),
         Answers(&["/", "/metrics"]).by(EXPORTER_MAIN),
         Reads(&["GO*"]).by(EXPORTER_MAIN).when(Not(&Set(&["--collector.supervisord"]))),
         // `--path.procfs` and `--path.sysfs` end the server unless they name a mounted folder.
-        Options(&["--path.rootfs"]).by(EXPORTER_PATHS),
+        Options(&["--path.rootfs"]).by(EXPORTER_PATHS).when(Since(&[0, 17])),
         Options(&["--collector.textfile.directory"]).by(EXPORTER_TEXTS),
         Configuration(&[]).by(EXPORTER_MAIN).when(Not(&Set(&["--web.config*"]))),
         Disposable(&["*"]).by(EXPORTER_MANUAL),
@@ -179,7 +192,7 @@ const LOKI: Profile = Profile {
     images: &["grafana/loki"],
     facts: &[
         Tools(&[]).by(LOKI_IMAGE_3_5).when(Before(&[3, 5, 8])),
-        NoShell.by(Report("grafana/loki", 20149)).when(Since(&[3, 6])),
+        NoShell.by(LOKI_IMAGE).when(Since(&[3, 6])),
         User("loki", 10001, 10001).by(LOKI_IMAGE).when(Since(&[2])),
         Folder("/loki", (10001, 10001), 0o755).by(LOKI_IMAGE),
         Holds(LOKI_FILE.1, "auth_enabled: false\ncommon:\n  path_prefix: /loki\n").by(LOKI_EXAMPLE),
@@ -204,7 +217,7 @@ const LOKI: Profile = Profile {
             Is(LOKI_FILE, &[LOKI_FILE.1]),
             Not(&Any(&[Set(&["--config.file"]), Set(&["-target"])])),
         ])),
-        Disposable(&["/etc/*", "*.yml", "*.yaml"]).by(LOKI_EXAMPLE),
+        Disposable(&["/etc/*", "*.yml", "*.yaml"]).by(LOKI_IMAGE),
         EndsCleanly.by(LOKI_MAIN),
     ],
 };
@@ -215,6 +228,12 @@ const IS_OPEN: Condition =
     Any(&[Is(Variable(SECURITY, ""), &["false"]), All(&[Before(&[8]), Not(&Set(&[SECURITY]))])]);
 /// Any other node must pass the bootstrap checks, which the lab does not make.
 const IS_SINGLE: Condition = Is(Variable("discovery.type", ""), &["single-node"]);
+/// The setting may list several folders, and it has two further spellings.
+const INDICES_ARE_KNOWN: Condition = Not(&Any(&[
+    Is(INDICES, &["*,*", "[!/]*"]),
+    Set(&["ES_SETTING_PATH_DATA"]),
+    Set(&["-Epath.data"]),
+]));
 const ELASTIC: Profile = Profile {
     images: &["elasticsearch", "docker.elastic.co/elasticsearch/elasticsearch"],
     facts: &[
@@ -224,10 +243,10 @@ const ELASTIC: Profile = Profile {
         Folder(INDICES.1, (1000, 0), 0o775).by(ELASTIC_IMAGE),
         writes(INDICES, "failed to obtain node locks, tried [{folder}]")
             .by(ELASTIC_LOCK)
-            .when(Since(&[8])),
-        locks(INDICES, "failed to obtain node locks, tried [{folder}]")
-            .by(ELASTIC_LOCK)
-            .when(All(&[Since(&[5]), Not(&Set(&["node.max_local_storage_nodes"]))])),
+            .when(All(&[Since(&[8]), INDICES_ARE_KNOWN])),
+        locks(INDICES, "failed to obtain node locks, tried [{folder}]").by(ELASTIC_LOCK).when(All(
+            &[Since(&[5]), INDICES_ARE_KNOWN, Not(&Set(&["node.max_local_storage_nodes"]))],
+        )),
         Answers(&["/"]).by(ELASTIC_MANUAL).when(IS_OPEN),
         Answers(&["/_cluster/health*"]).by(ELASTIC_HEALTH).when(IS_OPEN),
         Answers(&["/_cat/health*"]).by(ELASTIC_CAT).when(IS_OPEN),
@@ -240,8 +259,12 @@ const ELASTIC: Profile = Profile {
             .when(All(&[IS_SINGLE, Not(&Is(Variable("cluster.name", ""), &["", "*:*"]))])),
         Variables(&["node.name"]).by(ELASTIC_EXAMPLE).when(IS_SINGLE),
         Variables(&["ELASTIC_PASSWORD"]).by(ELASTIC_ENTRY).when(IS_SINGLE),
-        Keeps(INDICES, One).by(ELASTIC_MANUAL).when(IS_SINGLE),
-        Disposable(&["/usr/share/elasticsearch/config*", "*/logs"]).by(ELASTIC_MANUAL),
+        Keeps(INDICES, One).by(ELASTIC_MANUAL).when(All(&[IS_SINGLE, INDICES_ARE_KNOWN])),
+        Disposable(&["*.yml", "*.properties", "*/jvm.options*", "*/logs"]).by(ELASTIC_MANUAL),
+        // Since 8, a secured server writes its certificates and keys among its settings.
+        Disposable(&["/usr/share/elasticsearch/config*"])
+            .by(ELASTIC_MANUAL)
+            .when(Any(&[Before(&[8]), IS_OPEN])),
         AnyWord(&["ELASTIC_PASSWORD"]).by(ELASTIC_ENTRY),
     ],
 };
@@ -272,43 +295,70 @@ const PGADMIN: Profile = Profile {
         .when(All(&[HAS_NO_USER, Not(&Set(&[EMAIL.0, "PGADMIN_DEFAULT_PASSWORD"]))])),
         Refuses("PGADMIN_DEFAULT_EMAIL does not appear to be a valid email address.")
             .by(PGADMIN_ENTRY)
-            .when(All(&[HAS_NO_USER, Since(&[6]), Not(&Is(EMAIL, &["?*@?*.?*"]))])),
-        writes(PGADMIN_DATA, "[Errno {errno}] {Why}: '{folder}/sessions'").by(PGADMIN_FOLDERS),
+            .when(All(&[
+                HAS_NO_USER,
+                Since(&[6]),
+                Not(&Is(EMAIL, &["?*@?*.?*"])),
+                Not(&Is(Variable("PGADMIN_CONFIG_GLOBALLY_DELIVERABLE", ""), &["False"])),
+            ])),
+        writes(PGADMIN_DATA, "[Errno {errno}] {Why}: '{folder}/sessions'")
+            .by(PGADMIN_FOLDERS)
+            .when(Not(&Any(&[
+                Set(&["PGADMIN_CONFIG_DATA_DIR"]),
+                Set(&["PGADMIN_CONFIG_SESSION_DB_PATH"]),
+            ]))),
         Ipv6(true).by(PGADMIN_ENTRY).when(Not(&Set(&["PGADMIN_LISTEN_ADDRESS"]))),
         Answers(&["/"]).by(PGADMIN_ROOT),
         Answers(&["/login"]).by(PGADMIN_LOGIN),
         Answers(&["/misc/ping"]).by(PGADMIN_PING),
         Variables(&["PGADMIN_DISABLE_POSTFIX"]).by(PGADMIN_ENTRY),
-        Variables(PGADMIN_PASSWORDS).by(PGADMIN_ENTRY).when(Not(&Set(PGADMIN_PASSWORDS))),
+        Variables(PGADMIN_PASSWORDS)
+            .by(PGADMIN_ENTRY)
+            .when(All(&[Since(&[6, 11]), Not(&Set(PGADMIN_PASSWORDS))])),
+        Variables(&["PGADMIN_DEFAULT_PASSWORD"]).by(PGADMIN_ENTRY_6).when(Before(&[6, 11])),
         // Whether it takes a reserved domain depends on its version and its settings.
         Variables(&[EMAIL.0]).by(PGADMIN_DOMAINS).when(All(&[
             Is(EMAIL, &["*@*.*"]),
             Not(&Is(EMAIL, &["*.local*", "*.test", "*.arpa", "*.invalid", "*.onion"])),
+            Not(&Is(EMAIL, &["*[ \",]*", "*@*[@_]*", "*..*"])),
         ])),
-        MayKeep(PGADMIN_DATA, One)
-            .by(PGADMIN_MANUAL)
-            .when(Not(&Set(&["PGADMIN_CONFIG_CONFIG_DATABASE_URI"]))),
+        MayKeep(PGADMIN_DATA, One).by(PGADMIN_MANUAL).when(Not(&Any(&[
+            Set(&["PGADMIN_CONFIG_CONFIG_DATABASE_URI"]),
+            Set(&["PGADMIN_CONFIG_CONFIG_DATABASE_URI_FILE"]),
+            Set(&["PGADMIN_CONFIG_DATA_DIR"]),
+            Set(&["PGADMIN_CONFIG_SQLITE_PATH"]),
+        ]))),
         Disposable(&["/pgadmin4/*", "/certs*"]).by(PGADMIN_MANUAL),
         AnyWord(&["PGADMIN_DEFAULT_PASSWORD"]).by(PGADMIN_ENTRY),
     ],
 };
 
-const JENKINS_HOME: Variable = fixed("/var/jenkins_home");
+const JENKINS_HOME: Variable = Variable("JENKINS_HOME", "/var/jenkins_home");
 const JENKINS: Profile = Profile {
     images: &["jenkins/jenkins"],
     facts: &[
         Tools(&["curl", "ps", "top"]).by(JENKINS_IMAGE).when(Since(&[2, 400])),
         User("jenkins", 1000, 1000).by(JENKINS_IMAGE),
         Folder(JENKINS_HOME.1, (1000, 1000), 0o755).by(JENKINS_IMAGE),
+        // The image fixes the place of this log, so it does not move with the home.
         writes(
-            JENKINS_HOME,
+            fixed(JENKINS_HOME.1),
             "Can not write to {folder}/copy_reference_file.log. Wrong volume permissions?",
         )
-        .by(JENKINS_ENTRY),
+        .by(JENKINS_ENTRY)
+        .when(Not(&Set(&["COPY_REFERENCE_FILE_LOG"]))),
         OneWriter(JENKINS_HOME, SecondWriter::Damages).by(JENKINS_TWICE),
         Answers(&["/login"]).by(JENKINS_CHART),
-        Configuration(&["/var/jenkins_home/*", "/usr/share/jenkins*", "/usr/local/bin/jenkins*"])
-            .by(JENKINS_ENTRY),
+        Configuration(&[
+            "/var/jenkins_home/*",
+            "/usr/share/jenkins*",
+            "/usr/local/bin",
+            "/usr/local/bin/jenkins*",
+            "/opt",
+            "/opt/java*",
+        ])
+        .by(JENKINS_IMAGE)
+        .when(Is(JENKINS_HOME, &[JENKINS_HOME.1])),
         Keeps(JENKINS_HOME, One).by(JENKINS_MANUAL).when(Not(&Set(&["CASC_JENKINS_CONFIG"]))),
         MayKeep(JENKINS_HOME, One).by(JENKINS_AS_CODE).when(Set(&["CASC_JENKINS_CONFIG"])),
     ],
@@ -333,19 +383,26 @@ const CADDY: Profile = Profile {
         Configuration(&["/etc/caddy*", "*Caddyfile*", "*.json"])
             .by(CADDY_MAIN)
             .when(Is(CADDYFILE, &["/etc/caddy/*"])),
-        MayKeep(fixed("/data"), Many).by(CADDY_MANUAL),
-        Disposable(&["/config*", "/etc/*"]).by(CADDY_MANUAL),
+        // `AppDataDir` in its `storage.go` reads this variable.
+        MayKeep(Variable("XDG_DATA_HOME", "/data"), Many).by(CADDY_MANUAL),
+        Disposable(&["/etc/*"]).by(CADDY_MANUAL),
+        // A server that resumes starts with the configuration that it has saved there.
+        Disposable(&["/config*"])
+            .by(CADDY_MANUAL)
+            .when(Not(&Any(&[Set(&["--resume"]), Word("-r")]))),
         Disposable(&["/var/log*"]).by(CADDY_LOGS),
         EndsCleanly.by(CADDY_EXIT),
     ],
 };
 
+const KUMA_DATA: Variable = Variable("DATA_DIR", "/app/data");
 const KUMA: Profile = Profile {
     images: &["louislam/uptime-kuma"],
     facts: &[
         Tools(&["curl", "ping"]).by(KUMA_BASE).when(All(&[Since(&[1, 23]), Before(&[2])])),
-        writes(Variable("DATA_DIR", "/app/data"), "Error: {ERRNO}: {why}, mkdir '{folder}/upload'")
-            .by(KUMA_DATABASE),
+        writes(KUMA_DATA, "Error: {ERRNO}: {why}, mkdir '{folder}/upload'")
+            .by(KUMA_DATABASE)
+            .when(Not(&Set(&["--data-dir"]))),
         Ipv6(true).by(KUMA_SETTINGS).when(Not(&Any(&[
             Set(&["--host"]),
             Set(&["UPTIME_KUMA_HOST"]),
@@ -353,9 +410,11 @@ const KUMA: Profile = Profile {
         ]))),
         Answers(&["/"]).by(KUMA_SERVER),
         Configuration(&["/app*"]).by(KUMA_IMAGE),
-        Keeps(Variable("DATA_DIR", "/app/data"), One)
-            .by(KUMA_DATABASE)
-            .when(Is(Variable("UPTIME_KUMA_DB_TYPE", "sqlite"), &["sqlite"])),
+        Keeps(KUMA_DATA, One).by(KUMA_DATABASE).when(All(&[
+            Is(KUMA_DATA, &["/*"]),
+            Not(&Set(&["--data-dir"])),
+            Any(&[Before(&[2]), Is(Variable("UPTIME_KUMA_DB_TYPE", "sqlite"), &["sqlite"])]),
+        ])),
         EndsCleanly.by(KUMA_SERVER),
     ],
 };
@@ -399,6 +458,7 @@ const MSSQL: Variable = fixed("/var/opt/mssql");
 const SQL_SERVER: Profile = Profile {
     images: &["mcr.microsoft.com/mssql/server"],
     facts: &[
+        // The group was root's until CU11 of 2022, which the lab does not tell apart.
         User("mssql", 10001, 10001).by(MSSQL_RIGHTS).when(Since(&[2019])),
         Folder(MSSQL.1, (0, 10001), 0o770).by(MSSQL_RIGHTS),
         writes(MSSQL, "sqlservr: Error: The system directory [/.system] could not be created.")
@@ -452,10 +512,11 @@ const QDRANT: Profile = Profile {
     images: &["qdrant/qdrant"],
     facts: &[
         Tools(&[]).by(QDRANT_IMAGE),
-        Answers(&["/", "/healthz", "/livez", "/readyz"]).by(QDRANT_SERVER),
+        Answers(&["/"]).by(QDRANT_SERVER),
+        Answers(&["/healthz", "/livez", "/readyz"]).by(QDRANT_HEALTH).when(Since(&[1, 5])),
         Variables(&["QDRANT__SERVICE__API_KEY"]).by(QDRANT_SETTINGS),
         Keeps(fixed("/qdrant/storage"), One).by(QDRANT_DEFAULTS).when(Not(&Any(&[
-            Set(&["QDRANT__CLUSTER__ENABLED"]),
+            Not(&Is(Variable("QDRANT__CLUSTER__ENABLED", "false"), &["false"])),
             Set(&["QDRANT__STORAGE__STORAGE_PATH"]),
         ]))),
         AnyWord(&["QDRANT__SERVICE__API_KEY"]).by(QDRANT_SETTINGS),
@@ -463,25 +524,30 @@ const QDRANT: Profile = Profile {
 };
 
 const VAULT: Variable = Variable("DATA_FOLDER", "/data");
+const VAULT_IS_LOCAL: Condition = Not(&Is(VAULT, &["s3://*"]));
+/// The address of the database may also name a file of SQLite in the usual folder.
+const VAULT_HAS_DATABASE: Condition = Any(&[
+    Not(&Any(&[Set(&["DATABASE_URL"]), Set(&["DATABASE_URL_FILE"])])),
+    Is(Variable("DATABASE_URL", ""), &["data/*", "./data/*", "/data/*", "sqlite:*/data/*"]),
+]);
 const VAULTWARDEN: Profile = Profile {
     images: &["vaultwarden/server"],
     facts: &[
         Tools(&["curl"]).by(VAULT_IMAGE),
-        Refuses("[vaultwarden][ERROR] No persistent volume!")
-            .by(Report("Qballjos/portainer_templates", 64))
-            .when(Not(&Any(&[
-                IsMounted(VAULT),
-                Set(&["DATA_FOLDER"]),
-                Set(&["I_REALLY_WANT_VOLATILE_STORAGE"]),
-            ]))),
-        writes(VAULT, "[vaultwarden][ERROR] Error creating private key: {Why}").by(VAULT_MAIN),
+        Refuses("[vaultwarden][ERROR] No persistent volume!").by(VAULT_MAIN).when(Not(&Any(&[
+            Before(&[1, 25, 1]),
+            IsMounted(VAULT),
+            Set(&["DATA_FOLDER"]),
+            Set(&["I_REALLY_WANT_VOLATILE_STORAGE"]),
+        ]))),
+        writes(VAULT, "[vaultwarden][ERROR] Error creating private key: {Why}")
+            .by(VAULT_MAIN)
+            .when(VAULT_IS_LOCAL),
         Answers(&["/", "/alive"]).by(VAULT_WEB),
-        Keeps(VAULT, One)
-            .by(VAULT_SETTINGS)
-            .when(Not(&Any(&[Set(&["DATABASE_URL"]), Set(&["DATABASE_URL_FILE"])]))),
+        Keeps(VAULT, One).by(VAULT_SETTINGS).when(All(&[VAULT_IS_LOCAL, VAULT_HAS_DATABASE])),
         MayKeep(VAULT, Many)
             .by(VAULT_SETTINGS)
-            .when(Any(&[Set(&["DATABASE_URL"]), Set(&["DATABASE_URL_FILE"])])),
+            .when(All(&[VAULT_IS_LOCAL, Not(&VAULT_HAS_DATABASE)])),
         // A token that begins like a hash ends the server unless it is a whole one.
         AnyWord(&["ADMIN_TOKEN"])
             .by(VAULT_SETTINGS)

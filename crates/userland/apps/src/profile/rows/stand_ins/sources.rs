@@ -10,6 +10,8 @@ pub(super) const GRAFANA_SERVER: Source =
 pub(super) const GRAFANA_ROUTES: Source = File("grafana/grafana", "002d6e95", "pkg/api/api.go");
 pub(super) const GRAFANA_SETTINGS: Source =
     File("grafana/grafana", "002060fd", "pkg/setting/setting.go");
+pub(super) const GRAFANA_VALUES: Source =
+    File("grafana/grafana", "03d9862a", "pkg/setting/expanders.go");
 pub(super) const GRAFANA_MANUAL: Source =
     File("grafana/grafana", "002060fd", "docs/sources/setup-grafana/configure-grafana/_index.md");
 pub(super) const GRAFANA_LOG: Source = File("grafana/grafana", "027229b1", "pkg/infra/log/log.go");
@@ -25,6 +27,8 @@ pub(super) const PROMETHEUS_EXAMPLE: Source =
     File("prometheus/prometheus", "v3.0.1", "documentation/examples/prometheus.yml");
 pub(super) const PROMETHEUS_MAIN: Source =
     File("prometheus/prometheus", "v3.0.1", "cmd/prometheus/main.go");
+pub(super) const PROMETHEUS_QUERIES: Source =
+    File("prometheus/prometheus", "v3.0.1", "promql/query_logger.go");
 pub(super) const PROMETHEUS_LOCK: Source =
     File("prometheus/prometheus", "v3.0.1", "tsdb/tsdbutil/dir_locker.go");
 pub(super) const PROMETHEUS_WEB: Source = File("prometheus/prometheus", "v3.0.1", "web/web.go");
@@ -94,6 +98,8 @@ pub(super) const ELASTIC_CAT: Source = File(
 
 pub(super) const PGADMIN_IMAGE_4: Source = File("pgadmin-org/pgadmin4", "REL-4_16", "Dockerfile");
 pub(super) const PGADMIN_IMAGE: Source = File("pgadmin-org/pgadmin4", "REL-9_11", "Dockerfile");
+pub(super) const PGADMIN_ENTRY_6: Source =
+    File("pgadmin-org/pgadmin4", "REL-6_10", "pkg/docker/entrypoint.sh");
 pub(super) const PGADMIN_ENTRY: Source =
     File("pgadmin-org/pgadmin4", "REL-9_11", "pkg/docker/entrypoint.sh");
 pub(super) const PGADMIN_FOLDERS: Source =
@@ -193,6 +199,8 @@ pub(super) const PMA_MANUAL: Source = File("phpmyadmin/docker", "5.2.3", "README
 
 pub(super) const QDRANT_IMAGE: Source = File("qdrant/qdrant", "v1.16.3", "Dockerfile");
 pub(super) const QDRANT_SERVER: Source = File("qdrant/qdrant", "v1.16.3", "src/actix/mod.rs");
+pub(super) const QDRANT_HEALTH: Source =
+    File("qdrant/qdrant", "v1.5.0", "src/actix/api/service_api.rs");
 pub(super) const QDRANT_SETTINGS: Source = File("qdrant/qdrant", "v1.16.3", "src/settings.rs");
 pub(super) const QDRANT_DEFAULTS: Source = File("qdrant/qdrant", "v1.16.3", "config/config.yaml");
 
