@@ -130,6 +130,8 @@ enum Fact {
     /// The only places where a mounted file can stop the server without the lab's reading it.
     /// Without this fact, that is any place but those of its folders.
     Configuration(&'static [&'static str]),
+    /// The lab's model reads and judges this file, so the mount that brings it needs no note.
+    ModelledFile(Variable),
 }
 
 /// What happens to the second server on a folder.

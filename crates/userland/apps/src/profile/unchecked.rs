@@ -43,6 +43,7 @@ struct Covered {
     configuration: Option<&'static [&'static str]>,
     variables: Vec<&'static str>,
     options: Vec<&'static str>,
+    modelled_file: Option<String>,
     paths: Vec<&'static str>,
     /// The folders that the server writes.
     folders: Vec<String>,
@@ -62,6 +63,7 @@ impl Covered {
                 Fact::Needs(needed, _) => all.capabilities |= at.is_root_without(needed),
                 Fact::Reads(names) => all.reads = Some(names),
                 Fact::Configuration(places) => all.configuration = Some(places),
+                Fact::ModelledFile(file) => all.modelled_file = Some(at.place_of(*file)),
                 Fact::Variables(names) => all.variables.extend(*names),
                 Fact::Options(names) => all.options.extend(*names),
                 Fact::Answers(paths) => all.paths.extend(*paths),
@@ -98,6 +100,7 @@ impl Covered {
 
     fn has_mount(&self, place: &str) -> bool {
         lists(USUAL_MOUNTS, place)
+            || self.modelled_file.as_ref().is_some_and(|file| is_within(file, place))
             || self.folders.iter().any(|folder| is_within(folder, place))
             || self.configuration.is_some_and(|unread| !lists(unread, place))
     }

@@ -135,9 +135,6 @@ const HAPROXY_SETTINGS: Source = File("haproxy/haproxy", "50872daa", "doc/config
 
 /// The kinds of file that HAProxy's configuration makes it load.
 const HAPROXY_LOADS: &[&str] = &["*.pem", "*.crt", "*.key", "*.lua", "*.map", "*.lst", "*.http"];
-/// `crt`, `errorfile` and others take a path of any name. So the first three patterns leave out
-/// only the endings of `*.cfg` and of a folder `haproxy`, where the model reads the configuration.
-const HAPROXY_MAY_LOAD: &[&str] = &["*[!gy]", "*[!f]g", "*[!x]y", "*cert*", "*ssl*", "*tls*"];
 
 pub(crate) static HAPROXY: Profile = Profile {
     images: &["haproxy"],
@@ -148,7 +145,8 @@ pub(crate) static HAPROXY: Profile = Profile {
         // The model fills in the variables that the configuration names.
         Reads(&[]).by(HAPROXY_START),
         Options(&["haproxy", "-f", "-c", "-W", "-db", "-dr"]).by(HAPROXY_OPTIONS),
-        Configuration(HAPROXY_MAY_LOAD).by(HAPROXY_SETTINGS),
+        // `crt`, `errorfile` and others take a path of any name, so any other mount may matter.
+        ModelledFile(Variable("-f", "/usr/local/etc/haproxy/haproxy.cfg")).by(Model),
         Disposable(HAPROXY_LOADS).by(HAPROXY_SETTINGS),
         Disposable(&["/usr/local/etc/haproxy*", "/var/lib/haproxy*"]).by(HAPROXY_IMAGE),
     ],
