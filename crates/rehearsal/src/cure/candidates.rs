@@ -105,7 +105,10 @@ impl<'a> Case<'a> {
             if is_excused && self.own.body.contains_key("volumes") {
                 return None;
             }
-            let folder = &data.target;
+            let folder = self.own.traits.writable_volume.unwrap_or(&data.target);
+            if !is_within(&data.target, folder) {
+                return None;
+            }
             draft = draft.volume(&name, folder).say(say!("rehearse.cure.volume", folder));
         }
         Some(draft)

@@ -53,3 +53,14 @@ fn a_zookeeper_needs_volumes_for_its_snapshots_and_for_its_log() {
     assert_eq!(keeping("'data:/var/lib/zookeeper/data'"), ["zoo"]);
     assert_eq!(keeping("'data:/var/lib/zookeeper/data', 'log:/var/lib/zookeeper/log'"), [""; 0]);
 }
+
+#[test]
+fn a_cure_mounts_no_volume_that_the_server_could_not_write() {
+    for (folder, is_cured) in [("/var/lib/kafka/data/topics", true), ("/tmp/topics", false)] {
+        let service =
+            format!("{{image: confluentinc/cp-kafka, environment: [KAFKA_LOG_DIRS={folder}]}}");
+        let rehearsal = cured(on((1, 1), &format!("services: {{queue: {service}}}")));
+        let cure = first(&rehearsal, Code::NoVolume).cure.as_ref();
+        assert_eq!(cure.is_some(), is_cured, "{folder}");
+    }
+}

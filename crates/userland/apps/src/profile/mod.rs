@@ -98,6 +98,9 @@ enum Fact {
     Disposable(&'static [&'static str]),
     /// An image that the lab lacks declares this `VOLUME`, which hides a mount around it.
     Volume(&'static str),
+    /// The server is not root, and its image prepares this folder for its data. A new volume at a
+    /// folder that the image lacks would belong to root.
+    WritableVolume(&'static str),
     /// The server files its data under its host name, so another name finds none.
     KeepsByHostname,
     /// Several such servers form a cluster, in which each has a folder of its own on purpose.

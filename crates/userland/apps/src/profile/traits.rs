@@ -41,6 +41,8 @@ pub struct ImageTraits {
     pub clusters: bool,
     /// It exits with 0 on its stop signal, although the lab plays only a stand-in.
     pub ends_cleanly: bool,
+    /// The folder at which a new volume must lie, if the server could not write one elsewhere.
+    pub writable_volume: Option<&'static str>,
     disposable: Vec<&'static str>,
     reads: Option<&'static [&'static str]>,
     any_word: Vec<&'static str>,
@@ -73,6 +75,7 @@ impl ImageTraits {
                 }
                 Fact::Disposable(places) => all.disposable.extend(*places),
                 Fact::Volume(place) => all.volumes.push((*place).to_owned()),
+                Fact::WritableVolume(folder) => all.writable_volume = Some(folder),
                 Fact::KeepsByHostname => all.needs_hostname = true,
                 Fact::Clusters => all.clusters = true,
                 Fact::EndsCleanly => all.ends_cleanly = true,

@@ -81,6 +81,7 @@ impl Covered {
                 | Fact::KeepsByHostname
                 | Fact::Clusters
                 | Fact::Volume(_)
+                | Fact::WritableVolume(_)
                 | Fact::EndsCleanly
                 | Fact::ReadsSwarm
                 | Fact::AnyWord(_)

@@ -117,6 +117,7 @@ pub(super) static ALL: &[Profile] = &[
             .by(BITNAMI_MARIADB_MANUAL),
     ]),
     row(&["bitnami/mongodb", "bitnamilegacy/mongodb"], &[
+        WritableVolume("/bitnami/mongodb/data").by(BITNAMI_MONGO_FOLDERS),
         Keeps(fixed("/bitnami/mongodb/data/db"), One).by(BITNAMI_MONGO_SETTINGS)
             .when(Is(Variable("MONGODB_REPLICA_SET_MODE", "primary"), &["primary"])),
         Disposable(&[FIRST_SCRIPTS, "*.conf", "/opt/bitnami/mongodb/logs"]).by(BITNAMI_MONGO),
@@ -137,6 +138,7 @@ pub(super) static ALL: &[Profile] = &[
     ]),
     row(&["apache/kafka"], &[
         Clusters.by(KAFKA_CLUSTER),
+        WritableVolume("/var/lib/kafka/data").by(KAFKA_IMAGE),
         Volume("/var/lib/kafka/data").by(KAFKA_IMAGE)
             .when(Is(KAFKA_TOPICS, &["/var/lib/kafka/data*"])),
         Keeps(KAFKA_TOPICS, One).by(KAFKA_DEFAULTS)
@@ -147,6 +149,7 @@ pub(super) static ALL: &[Profile] = &[
     ]),
     row(&["confluentinc/cp-kafka", "confluentinc/cp-server"], &[
         Clusters.by(KAFKA_CLUSTER),
+        WritableVolume("/var/lib/kafka/data").by(CONFLUENT_IMAGE),
         Volume("/var/lib/kafka/data").by(CONFLUENT_IMAGE)
             .when(Is(CONFLUENT_TOPICS, &["/var/lib/kafka/data*"])),
         Keeps(CONFLUENT_TOPICS, One).by(CONFLUENT_START).when(KAFKA_HAS_ONE_FOLDER),

@@ -34,6 +34,11 @@ pub(super) const BITNAMI_MONGO_SETTINGS: Source = File(
     "c841ae8a",
     "bitnami/mongodb/8.3/debian-12/rootfs/opt/bitnami/mongodb/templates/mongodb.conf.tpl",
 );
+pub(super) const BITNAMI_MONGO_FOLDERS: Source = File(
+    "bitnami/containers",
+    "bbd1d03f",
+    "bitnami/mongodb/7.0/debian-12/rootfs/opt/bitnami/scripts/mongodb/postunpack.sh",
+);
 pub(super) const BITNAMI_MONGO: Source = File(
     "bitnami/containers",
     "218ec721",
