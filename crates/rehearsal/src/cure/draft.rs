@@ -27,7 +27,7 @@ impl<'a> Draft<'a> {
             service,
             files: service.stack.raws.clone(),
             sentences: Vec::new(),
-            has_stand_in: service.stand_in.is_some(),
+            has_stand_in: !service.is_modelled(),
         }
     }
 

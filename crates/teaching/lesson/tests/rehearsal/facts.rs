@@ -62,5 +62,6 @@ fn a_cure_mounts_no_volume_that_the_server_could_not_write() {
         let rehearsal = cured(on((1, 1), &format!("services: {{queue: {service}}}")));
         let cure = first(&rehearsal, Code::NoVolume).cure.as_ref();
         assert_eq!(cure.is_some(), is_cured, "{folder}");
+        assert!(cure.is_none_or(|cure| !cure.is_proven), "a page stands in for Kafka");
     }
 }
