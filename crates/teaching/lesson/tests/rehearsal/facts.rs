@@ -65,3 +65,19 @@ fn a_cure_mounts_no_volume_that_the_server_could_not_write() {
         assert!(cure.is_none_or(|cure| !cure.is_proven), "a page stands in for Kafka");
     }
 }
+
+#[test]
+fn the_unprivileged_nginx_answers_a_check_only_by_ipv4() {
+    let text = "services: {site: {image: 'nginxinc/nginx-unprivileged:alpine', \
+                healthcheck: {test: 'wget -qO- localhost:8080', interval: 5s}}}";
+    assert_eq!(blamed(text), ["site"]);
+    assert_eq!(blamed(&text.replace("localhost", "127.0.0.1")), [""; 0]);
+}
+
+#[test]
+fn an_old_agent_of_portainer_ignores_the_chosen_version_of_the_api() {
+    let text = "services: {a: {image: 'portainer/agent:2.18.4', \
+                environment: [DOCKER_API_VERSION=1.44], \
+                volumes: ['/var/run/docker.sock:/var/run/docker.sock']}}";
+    assert_eq!(blamed(text), ["a"]);
+}

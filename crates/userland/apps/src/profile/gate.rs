@@ -146,8 +146,9 @@ fn judge(fact: &Fact, cx: &mut Cx<'_>, version: &str, input: Input, tries: &mut 
             cx.sleep(RETRY_US);
             Outcome::Waits
         }
-        (Fact::Speaks { api, .. }, Input::Start) => {
-            let spoken = ApiVersion::parse(cx.env(ApiVersion::VARIABLE)).unwrap_or(*api);
+        (Fact::Speaks { api, is_pinned, .. }, Input::Start) => {
+            let chosen = ApiVersion::parse(cx.env(ApiVersion::VARIABLE));
+            let spoken = if *is_pinned { *api } else { chosen.unwrap_or(*api) };
             let number = cx.number();
             cx.step(Step::Docker(number, Some(spoken), Box::new(Request::Version)));
             Outcome::Waits

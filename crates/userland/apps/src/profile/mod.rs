@@ -109,7 +109,8 @@ enum Fact {
     EndsCleanly,
     /// The server asks the machine's Docker socket about the swarm, which only a manager answers.
     ReadsSwarm,
-    /// Variables and options with which the server starts whatever word they hold.
+    /// Variables and options with which the server starts if they hold a short word that a
+    /// rehearsal has made up. A word with a meaning, such as `root`, may still stop it.
     AnyWord(&'static [&'static str]),
     /// The file in a folder where the server records its version, for [`Condition::DataSince`].
     Stamp(Variable, &'static str),
@@ -119,7 +120,8 @@ enum Fact {
     /// The server ends at its start with these words. The fact's condition says when.
     Refuses(&'static str),
     /// The server speaks this version of Docker's API. `{why}` is the daemon's refusal.
-    Speaks { api: ApiVersion, says: &'static str, ends: bool },
+    /// `DOCKER_API_VERSION` chooses another version, unless it `is_pinned`.
+    Speaks { api: ApiVersion, is_pinned: bool, says: &'static str, ends: bool },
     /// Whether the server also listens on `::1`.
     Ipv6(bool),
     /// Paths that a health check can ask the server for.

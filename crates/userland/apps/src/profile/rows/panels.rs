@@ -13,7 +13,7 @@ use api::ApiVersion;
 pub(super) static ALL: &[Profile] = &[PORTAINER, AGENT, WATCHTOWER, CAPROVER, DOZZLE];
 
 const fn speaks(minor: u16, says: &'static str, ends: bool) -> Fact {
-    Speaks { api: ApiVersion(1, minor), says, ends }
+    Speaks { api: ApiVersion(1, minor), is_pinned: false, says, ends }
 }
 
 const SOCKET: Condition = Exists(fixed("/var/run/docker.sock"));
@@ -98,9 +98,14 @@ const AGENT: Profile = Profile {
         .by(AGENT_MAIN)
         .when(NO_DOCKER),
         // Later agents negotiate (portainer/agent#499), so no floor stops them.
-        speaks(24, "FTL unable to retrieve information from Docker | error=\"{why}\"", true)
-            .by(Report("portainer/portainer", 2841))
-            .when(Before(&[2, 19])),
+        Speaks {
+            api: ApiVersion(1, 24),
+            is_pinned: true,
+            says: "FTL unable to retrieve information from Docker | error=\"{why}\"",
+            ends: true,
+        }
+        .by(Report("portainer/portainer", 2841))
+        .when(Before(&[2, 19])),
         // This version no longer reads `CAP_HOST_MANAGEMENT`.
         Variables(&["AGENT_SECRET", "CAP_HOST_MANAGEMENT"]).by(AGENT_OPTIONS),
         Configuration(&["/app*"]).by(AGENT_IMAGE),

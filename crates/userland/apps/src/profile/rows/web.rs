@@ -69,10 +69,10 @@ http {
 }
 ";
 
+/// The entry script adds no IPv6 to this file (nginx/docker-nginx-unprivileged#228).
 const UNPRIVILEGED_SITE: &str = "\
 server {
     listen 8080;
-    listen [::]:8080;
     root /usr/share/nginx/html;
 }
 ";
@@ -199,7 +199,7 @@ pub(crate) static TRAEFIK: Profile = Profile {
     facts: &[
         Tools(&[]).by(TRAEFIK_IMAGE).when(Since(&[2])),
         // The model prints the daemon's refusal itself, each time that it asks.
-        Speaks { api: api::ApiVersion(1, 24), says: "", ends: false }
+        Speaks { api: api::ApiVersion(1, 24), is_pinned: false, says: "", ends: false }
             .by(Report("traefik/traefik", 12253))
             .when(Any(&[Before(&[2, 11, 31]), All(&[Since(&[3]), Before(&[3, 6, 1])])])),
         WritesNoMore.by(TRAEFIK_START).when(Not(&LOADS_PLUGINS)),
@@ -221,9 +221,10 @@ pub(crate) static TRAEFIK: Profile = Profile {
         // This folder may hold a store of certificates that only a configuration file names.
         Disposable(&["/etc/traefik*"]).by(TRAEFIK_SETTINGS).when(Set(&[ACME.0])),
         AnyWord(&["--*acme.email", "*_ACME_EMAIL"]).by(TRAEFIK_ACCOUNT),
-        ReadsSwarm
-            .by(TRAEFIK_SWARM)
-            .when(All(&[Any(&[NAMES_SWARM, Not(&NAMES_DOCKER)]), Not(&ASKS_ELSEWHERE)])),
+        ReadsSwarm.by(TRAEFIK_SWARM).when(All(&[
+            Any(&[NAMES_SWARM, Not(&Any(&[NAMES_DOCKER, Set(&["--providers.*"])]))]),
+            Not(&ASKS_ELSEWHERE),
+        ])),
     ],
 };
 

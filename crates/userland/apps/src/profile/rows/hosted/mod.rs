@@ -179,7 +179,10 @@ pub(crate) static N8N: Profile = Profile {
         variable_with(&["EXECUTIONS_DATA_MAX_AGE"], NUMBER, N8N_SCHEMA),
         Variables(&["N8N_BLOCK_FILE_*", "N8N_PERSONALIZATION_*", "N8N_VERSION_NOTIFICATIONS_*"])
             .by(N8N_SCHEMA),
-        Variables(&["N8N_TEMPLATES_*", "N8N_HIRING_*", "N8N_BASIC_AUTH_*"]).by(N8N_SCHEMA),
+        Variables(&["N8N_TEMPLATES_*", "N8N_HIRING_*"]).by(N8N_SCHEMA),
+        Variables(&["N8N_BASIC_AUTH_*"])
+            .by(N8N_SCHEMA)
+            .when(Any(&[Since(&[1]), Set(&["N8N_BASIC_AUTH_USER", "N8N_BASIC_AUTH_PASSWORD"])])),
         variable_with(&["QUEUE_BULL_REDIS_DB"], &["[0-9]"], N8N_SCHEMA),
         variable_with(&["DB_POSTGRESDB_SCHEMA"], &["public"], N8N_DATABASE),
         Variables(&["DB_SQLITE_POOL_SIZE", "DB_SQLITE_VACUUM_ON_STARTUP"]).by(N8N_DATABASE),
@@ -415,7 +418,10 @@ pub(crate) static GHOST: Profile = Profile {
         Variables(&["database__*__port", "database__*__user", "database__*__database"]).by(Model),
         // Ghost parses its variables, so a password of digits becomes a number.
         variable_with(&["database__connection__password"], &["*[!0-9]*"], GHOST_LOADER),
-        variable_with(&["database__client"], &["mysql", "mysql2", "sqlite3"], GHOST_CHECKS),
+        variable_with(&["database__client"], &["mysql", "sqlite3"], GHOST_CHECKS),
+        Variables(&["database__client"])
+            .by(GHOST_CHECKS)
+            .when(All(&[Since(&[5]), Is(Variable("database__client", ""), &["mysql2"])])),
         variable_with(&["NODE_ENV"], &["production", "development"], GHOST_IMAGE),
         Variables(&["mail__from", "mail__options__*"]).by(GHOST_MAILER),
         variable_with(

@@ -99,8 +99,10 @@ const PROMETHEUS: Profile = Profile {
         Tools(&[]).by(PROMETHEUS_IMAGE),
         NOBODY.by(PROMETHEUS_IMAGE).when(Since(&[2])),
         Folder("/prometheus", (65534, 65534), 0o775).by(PROMETHEUS_IMAGE_3_3).when(Since(&[3, 3])),
-        Folder("/prometheus", (65534, 65534), 0o755).by(PROMETHEUS_IMAGE).when(Before(&[3, 3])),
-        Folder("/etc/prometheus", (65534, 65534), 0o755).by(PROMETHEUS_IMAGE),
+        Folder("/prometheus", (65534, 65534), 0o755)
+            .by(PROMETHEUS_IMAGE)
+            .when(All(&[Since(&[2]), Before(&[3, 3])])),
+        Folder("/etc/prometheus", (65534, 65534), 0o755).by(PROMETHEUS_IMAGE).when(Since(&[2])),
         Holds(SCRAPES.1, "global:\n  scrape_interval: 15s\n").by(PROMETHEUS_EXAMPLE),
         Refuses("msg=\"Error loading config (--config.file)\" err=\"no such file or directory\"")
             .by(PROMETHEUS_MAIN)

@@ -54,6 +54,8 @@ const METABASE_HAS_NO_URI: Condition =
     Not(&Any(&[Set(&["MB_DB_CONNECTION_URI"]), Set(&["MB_DB_CONNECTION_URI_FILE"])]));
 const NOCODB_ON_SQLITE: Condition = Not(&Any(&[
     Set(&["NC_DB"]),
+    Set(&["NC_DATABASE_URL"]),
+    Set(&["NC_DATABASE_URL_FILE"]),
     Set(&["NC_DB_JSON"]),
     Set(&["NC_DB_JSON_FILE"]),
     Set(&["DATABASE_URL"]),
@@ -288,7 +290,10 @@ pub(super) static ALL: &[Profile] = &[
             .when(All(&[Is(Variable("MB_DB_TYPE", "h2"), &["h2"]), METABASE_HAS_NO_URI])),
     ]),
     row(&["nocodb/nocodb"], &[
-        Keeps(Variable("NC_TOOL_DIR", "/usr/app/data"), One).by(NOCODB).when(NOCODB_ON_SQLITE),
+        Keeps(Variable("NC_TOOL_DIR", "/usr/app/data"), One).by(NOCODB)
+            .when(All(&[NOCODB_ON_SQLITE, Not(&Set(&["NC_APP_DATA_DIR"]))])),
+        Keeps(Variable("NC_APP_DATA_DIR", ""), One).by(NOCODB_SETTINGS)
+            .when(All(&[NOCODB_ON_SQLITE, Set(&["NC_APP_DATA_DIR"])])),
     ]),
     row(&["ghcr.io/open-webui/open-webui"], &[
         Keeps(Variable("DATA_DIR", "/app/backend/data"), One).by(OPEN_WEBUI)

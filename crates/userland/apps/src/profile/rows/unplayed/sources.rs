@@ -140,6 +140,8 @@ pub(super) const BITNAMI_NGINX: Source =
 pub(super) const METABASE: Source =
     File("metabase/metabase", "00355548", "bin/docker/run_metabase.sh");
 pub(super) const NOCODB: Source = File("nocodb/nocodb", "00b58be8", "packages/nocodb/Dockerfile");
+pub(super) const NOCODB_SETTINGS: Source =
+    File("nocodb/nocodb", "02e20a26", "packages/nocodb/src/utils/nc-config/helpers.ts");
 pub(super) const OPEN_WEBUI: Source =
     File("open-webui/open-webui", "00843237", "backend/open_webui/env.py");
 pub(super) const ODOO: Source = File("docker-library/docs", "c4a9ba41", "odoo/content.md");
