@@ -4,11 +4,13 @@ use clap::ValueEnum;
 use rig::fuzz::readers::Reader;
 
 const SEEDS: u64 = 300;
+const FAILED_ONCE: [u64; 1] = [36];
 
 #[test]
 fn no_text_breaks_a_reader() {
     for reader in Reader::value_variants() {
-        let report = reader.run(&reader.desk(), sweep::sample(30, 1..=SEEDS), &Default::default());
+        let seeds = sweep::sample(30, 1..=SEEDS).into_iter().chain(FAILED_ONCE);
+        let report = reader.run(&reader.desk(), seeds, &Default::default());
         assert_eq!(report.failures, [""; 0], "{reader:?}");
     }
 }

@@ -92,7 +92,8 @@ pub(super) const SUBJECT: Subject = Subject {
                 "defaults\n mode http\nfrontend f\n bind *:80\n acl a path_beg /a\n \
                  use_backend x if a\n use_backend b if { hdr(host) -i localhost }\n \
                  default_backend b\nbackend x\nbackend b\n server s who:80 check\n",
-                "listen l\n bind :80\n server a who:1\n server-template s 3 who:80\n",
+                "listen l\n bind :80\n option redispatch\n server a who:1\n \
+                 server-template s 3 who:80\n",
             ],
             crumbs: CRUMBS,
             hostile: &[
