@@ -67,7 +67,8 @@ fn a_lesson_changes_its_words_and_keeps_its_work_and_its_names() -> Result<()> {
     open(&journey, &format!("{LESSON}&lang=pt"))?;
     journey.click(".ask [type=radio]")?;
     run(&journey, "docker service scale -d web=8", "scaled to 8")?;
-    run(&journey, "docker service ps web", "web.8")?;
+    // The step counts only a list in which the new tasks have their nodes.
+    run(&journey, "sleep 1; docker service ps web", "web.8")?;
     journey.see("[data-current-step='1']")?;
     let portuguese = journey.text(TITLE)?;
     speak(&journey, "es")?;
