@@ -102,7 +102,7 @@ impl Sources {
         if self.lacking.iter().any(|target| is_among(target, &files)) {
             return true;
         }
-        // A file would replace all options, so a folder beside complete options hardly has one.
+        // A file of settings would override these options, so no mounted folder should hold one.
         let has_options =
             ["providers.", "entrypoints."].iter().all(|prefix| !self.values(prefix).is_empty());
         if named.is_empty() && has_options {

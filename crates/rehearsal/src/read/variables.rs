@@ -70,7 +70,7 @@ impl Variables {
     }
 }
 
-/// The variables without a default in some values, of which each line has one.
+/// The variables that a text names without a default. Each line is read as a value of its own.
 pub(crate) fn open_in(text: &str) -> impl Iterator<Item = &str> {
     text.lines().flat_map(mentions).filter(needs_value).map(|mention| mention.name)
 }

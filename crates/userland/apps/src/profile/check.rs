@@ -2,7 +2,7 @@
 
 use sh::syntax::{Command, Compound, Connector, List, Part, Word};
 
-/// What a health check does. A container without one has the default.
+/// What a health check does. The default value stands for no check.
 #[derive(Debug, Default)]
 pub struct HealthCheck {
     /// The first program that it starts, without its folder.
