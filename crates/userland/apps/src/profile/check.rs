@@ -59,9 +59,9 @@ impl HealthCheck {
         }
     }
 
-    /// The programs that it starts. A web client also counts behind another program.
+    /// The programs that do its work, such as the `nc` of `timeout 5 nc`.
     pub(super) fn programs(&self) -> impl Iterator<Item = &str> {
-        self.calls.iter().map(|call| call.web_client().unwrap_or(&call.program))
+        self.calls.iter().map(Call::working_program)
     }
 
     /// The first argument that is a URL or names its own container.
@@ -90,6 +90,22 @@ impl Asked {
 }
 
 impl Call {
+    fn working_program(&self) -> &str {
+        self.web_client().or_else(|| self.timed_program()).unwrap_or(&self.program)
+    }
+
+    /// `timeout` takes its program after the duration. An option such as `-k 1` has one too.
+    fn timed_program(&self) -> Option<&str> {
+        if self.program != "timeout" {
+            return None;
+        }
+        let mut pairs = self.args.iter().zip(self.args.iter().skip(1));
+        let (_, path) = pairs.find(|(before, word)| {
+            is_duration(before) && !is_duration(word) && !word.starts_with('-')
+        })?;
+        Some(file_name(path))
+    }
+
     /// The client may stand behind another program, as in `timeout 5 curl`.
     fn web_client(&self) -> Option<&str> {
         let words = std::iter::once(&self.program).chain(&self.args);
@@ -145,6 +161,10 @@ fn never_fails(calls: &[Call]) -> bool {
 
 fn is_address(word: &str) -> bool {
     ["http://", "https://", "localhost", "127.0.0.1"].iter().any(|start| word.starts_with(start))
+}
+
+fn is_duration(word: &str) -> bool {
+    word.starts_with(|first: char| first.is_ascii_digit())
 }
 
 fn file_name(path: &str) -> &str {
@@ -262,6 +282,8 @@ mod tests {
         for (script, programs, address) in [
             ("redis-cli ping", &["redis-cli"][..], None),
             ("timeout 5 /bin/wget localhost/a||exit 1", &["wget", "exit"], Some("localhost/a")),
+            ("timeout 5 nc -z db 80", &["nc"], None),
+            ("timeout -k 1 -s KILL 5s /bin/redis-cli ping", &["redis-cli"], None),
             ("sh -c 'curl http://db:$PORT'", &["sh", "curl"], Some("http://db:…")),
             ("node -e 'fetch(`http://localhost`)'", &["node"], None),
         ] {
