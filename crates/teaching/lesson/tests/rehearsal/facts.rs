@@ -80,4 +80,5 @@ fn an_old_agent_of_portainer_ignores_the_chosen_version_of_the_api() {
                 environment: [DOCKER_API_VERSION=1.44], \
                 volumes: ['/var/run/docker.sock:/var/run/docker.sock']}}";
     assert_eq!(blamed(text), ["a"]);
+    assert_eq!(blamed(&text.replace("2.18.4", "2.21.4")), [""; 0]);
 }
