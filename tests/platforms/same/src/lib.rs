@@ -62,8 +62,9 @@ const SEEDS: u64 = 200;
 /// The history's digests, one line an act; then those of many seeds, one line each.
 #[must_use]
 pub fn digests() -> String {
-    let line =
-        |stage: Checkpoint| format!("{:016x} {:?} {}\n", stage.digest, stage.exits, stage.act);
+    let line = |checkpoint: Checkpoint| {
+        format!("{:016x} {:?} {}\n", checkpoint.digest, checkpoint.exits, checkpoint.act)
+    };
     let seed = |seed| format!("{:016x} seed {seed}\n", cases::selftest::digest(seed));
     run().into_iter().map(line).chain((1..=SEEDS).map(seed)).collect()
 }
@@ -111,14 +112,15 @@ mod tests {
     /// A history in which nothing happens would be the same everywhere.
     #[test]
     fn the_history_happens() {
-        let stages = run();
-        for (stage, act) in stages.iter().zip(&HISTORY) {
+        let checkpoints = run();
+        for (checkpoint, act) in checkpoints.iter().zip(&HISTORY) {
             if matches!(act, Act::Type(..)) {
-                let well = !stage.exits.is_empty() && stage.exits.iter().all(|exit| *exit == 0);
-                assert!(well, "{stage:?}");
+                let well =
+                    !checkpoint.exits.is_empty() && checkpoint.exits.iter().all(|exit| *exit == 0);
+                assert!(well, "{checkpoint:?}");
             }
         }
-        let last = &stages.last().unwrap().printed;
+        let last = &checkpoints.last().unwrap().printed;
         assert!(last.contains("Leader") && last.contains("web.8"), "{last}");
     }
 

@@ -33,7 +33,7 @@ pub(super) struct Recipe<'a> {
     pub(super) row: &'a Row,
     /// Its repository, as the table writes it.
     pub(super) name: &'a str,
-    pub(super) edition: TaggedImage<'a>,
+    pub(super) tagged: TaggedImage<'a>,
 }
 
 impl Recipe<'_> {
@@ -44,7 +44,7 @@ impl Recipe<'_> {
 
     /// A field with this image's name and version filled in.
     fn field(&self, key: &str) -> String {
-        let version = self.edition.version;
+        let version = self.tagged.version;
         let major = version.split('.').next().unwrap_or_default();
         let has = |word: &str| word == major || self.variant(word).is_some();
         let text = self.row.field_of(&has, key).replace('␤', "\n");
@@ -52,7 +52,7 @@ impl Recipe<'_> {
     }
 
     fn variant(&self, wanted: &str) -> Option<&str> {
-        self.edition.variants.iter().copied().find(|word| stem(word) == wanted)
+        self.tagged.variants.iter().copied().find(|word| stem(word) == wanted)
     }
 
     /// Its size. `first`: the rule of the first release, which knew one size a repository.
@@ -72,9 +72,9 @@ impl Recipe<'_> {
     /// The files of its distribution.
     fn base(&self) -> FileTree {
         let (system, _) = first_word(self.row.field("on"));
-        let codename = self.edition.variants.iter().find_map(|word| codename_version(word));
+        let codename = self.tagged.variants.iter().find_map(|word| codename_version(word));
         match (system.strip_suffix('='), self.variant("alpine"), codename) {
-            (Some(system), ..) => files::base(system, self.edition.version),
+            (Some(system), ..) => files::base(system, self.tagged.version),
             (_, Some(word), _) => files::base("alpine", word.trim_start_matches("alpine")),
             (_, _, Some(version)) if version.contains('.') => files::base("ubuntu", version),
             (_, _, Some(version)) => files::base("debian", version),
@@ -93,7 +93,7 @@ impl Recipe<'_> {
         };
         let kind = match Profile::of(self.name) {
             _ if self.is_demonstration() => "page".to_owned(),
-            Some(_) => format!("known {} {}", self.name, self.edition.version),
+            Some(_) => format!("known {} {}", self.name, self.tagged.version),
             None => "one-page".to_owned(),
         };
         format!("web {kind} {ports}|{log}|{page}")
@@ -113,7 +113,7 @@ impl Recipe<'_> {
             (None, Some(_)) => Variant::Slim,
             (None, None) => Variant::Usual,
         };
-        Profile::of(self.name)?.furnish(files, self.edition.version, variant)
+        Profile::of(self.name)?.furnish(files, self.tagged.version, variant)
     }
 
     /// Entry point and command, and whether their server is a page. Programs that they name and no
@@ -151,7 +151,7 @@ impl Recipe<'_> {
     pub(super) fn fill(&self, image: ImageData) -> ImageData {
         let mut files = self.base();
         let is = self.field("is");
-        match is.split_once('=').unwrap_or((&is, self.edition.version)) {
+        match is.split_once('=').unwrap_or((&is, self.tagged.version)) {
             ("", _) => {}
             ("hello", _) => put_hello(&mut files),
             (software, version) => {
@@ -176,7 +176,7 @@ impl Recipe<'_> {
         let user = self.furnish(&mut files).unwrap_or(&user);
         let origin = (!matches!(&*is, "stand-in" | "hello")).then(|| Origin {
             repository: self.name.to_owned(),
-            version: self.edition.version.to_owned(),
+            version: self.tagged.version.to_owned(),
             is_stand_in: has_page && !self.is_demonstration(),
         });
         let path = match self.field("path").as_str() {

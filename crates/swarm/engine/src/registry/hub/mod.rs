@@ -103,7 +103,7 @@ pub(super) fn full_tag(release: Release, reference: &Reference) -> Option<String
     let tag = reference.tag.as_deref().filter(|_| reference.digest.is_none())?;
     let full = full_name(reference);
     let (row, name) = row_of(release, &full).filter(|_| day::is_dated(release))?;
-    TaggedImage::of(release, &row, name, tag).map(|edition| edition.tag())
+    TaggedImage::of(release, &row, name, tag).map(|tagged| tagged.tag())
 }
 
 /// `full`: the repository's name with `library/`.
@@ -127,12 +127,12 @@ fn image(
     let named = groups().zip(heads()).find(|(group, _)| group.split(',').any(|it| it == tag));
     // The short tags of the first release have moved on since.
     let named = named.map(|(_, head)| head).filter(|_| !day::is_dated(release));
-    let edition = TaggedImage::of(release, row, name, named.unwrap_or(&tag))?;
+    let tagged = TaggedImage::of(release, row, name, named.unwrap_or(&tag))?;
     let first = named.or_else(|| {
-        heads().find(|it| TaggedImage::of(release, row, name, it).as_ref() == Some(&edition))
+        heads().find(|it| TaggedImage::of(release, row, name, it).as_ref() == Some(&tagged))
     });
-    let tag = first.map_or_else(|| edition.tag(), str::to_owned);
-    let recipe = Recipe { row, name, edition };
+    let tag = first.map_or_else(|| tagged.tag(), str::to_owned);
+    let recipe = Recipe { row, name, tagged };
     let mut image = blank(&format!("{full}:{tag}"), recipe.megabytes(first.is_some()));
     if first.is_none() {
         image.manifest = seal(name, &tag)?;
