@@ -19,10 +19,11 @@ async function keep() {
     if (!isNamed(file)) await cache.add(new Request(file, { cache: "no-cache" }));
     else if (!await cache.match(file)) await cache.add(file);
   }
-  // A new build must open without a network in each language in which an older one did.
+  // A new build must open without a network in each language in which an older one did. Only the
+  // later catalogue tells which those are, since every reader has two of the main ones.
   const older = (await caches.keys()).filter((name) => name.startsWith(MINE));
   for (const tag of Object.keys(LANGUAGES)) {
-    const had = older.map((cacheName) => caches.match(`./texts/${tag}.txt`, { cacheName }));
+    const had = older.map((cacheName) => caches.match(`./texts/${tag}.later.txt`, { cacheName }));
     if ((await Promise.all(had)).some(Boolean)) await keepLanguage(tag);
   }
 }

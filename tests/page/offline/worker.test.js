@@ -10,7 +10,7 @@ const script = readFileSync(join(__dirname, "../../../web/sw.js"), "utf8");
 const SCOPE = "https://lab.example/x/";
 const PART = "./web-00000000000000aa.wasm";
 const FILES = ["./", PART, "./lessons/a.md"];
-const LANGUAGES = { en: ["./texts/en.txt"], es: ["./texts/es.txt", "./lessons/a.es.md"] };
+const LANGUAGES = { en: ["./texts/en.later.txt"], es: ["./texts/es.txt", "./lessons/a.es.md"] };
 
 // A worker for a host whose page is this text; `before` is in the cache already, and `older` in
 // that of an older build.
@@ -67,7 +67,7 @@ test("every file is kept; one without a fingerprint in its name is asked for aga
 });
 
 test("a language is kept when the page asks, or when an older build had it", async () => {
-  const { install, keep, asked } = worker(`<link href="${PART}">`, [], ["./texts/en.txt"]);
+  const { install, keep, asked } = worker(`<link href="${PART}">`, [], ["./texts/en.later.txt"]);
   const languages = () => asked.filter((file) => /texts|\.es\./.test(file)).length;
   await install();
   assert.equal(languages(), 1);
@@ -75,6 +75,12 @@ test("a language is kept when the page asks, or when an older build had it", asy
   await keep("es");
   assert.equal(languages(), 3);
   await assert.rejects(worker("a newer page").keep("es"), /not of this build/);
+});
+
+test("a catalogue that every reader has brings no language into a newer build", async () => {
+  const { install, kept } = worker(`<link href="${PART}">`, [], ["./texts/en.txt"]);
+  await install();
+  assert.equal(kept.size, FILES.length);
 });
 
 test("an older build's page is not kept with new files", async () => {

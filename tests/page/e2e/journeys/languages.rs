@@ -100,9 +100,10 @@ fn a_student_downloads_one_language_and_has_it_without_a_network() -> Result<()>
     let kept = "return caches.keys().then(([name]) => caches.open(name)).then((it) => it.keys()) \
         .then((all) => all.map((it) => it.url).filter((it) => /\\/(texts|lessons)\\//.test(it)))";
     let kept: Vec<String> = serde_json::from_value(journey.script(kept, &json!([]))?)?;
-    let is_other = |file: &&String| !file.contains("es.") && !file.ends_with("README.md");
-    let others: Vec<_> = kept.iter().filter(is_other).collect();
-    ensure!(kept.len() > 70 && others.is_empty(), "{others:?}");
+    let others = kept.iter().filter(|file| !file.contains("es."));
+    let others: Vec<_> = others.filter_map(|file| file.rsplit('/').next()).collect();
+    let of_every_reader = ["README.md", "curso.md", "en.txt", "pt.txt"];
+    ensure!(kept.len() > 70 && others == of_every_reader, "{others:?}");
 
     fs::remove_dir_all(&copy)?;
     open(&journey, "?licao=overlay-e-dns")?;
@@ -110,6 +111,9 @@ fn a_student_downloads_one_language_and_has_it_without_a_network() -> Result<()>
     run(&journey, "echo hola; apagar worker9", "hola")?;
     journey.wait_for_text("[role=log] [data-note]", "worker9: esa máquina no existe")?;
     journey.see("[data-meaning], .coach")?;
+    // The coach's rule for this mistake looks for the English words of the lab's note.
+    run(&journey, "echo otra; encender worker1", "otra")?;
+    journey.wait_for_text("[data-meaning], .coach", "worker1 ya está encendida")?;
     // A language that was never fetched cannot be had now, and the page opens in the one that was.
     open(&journey, "?lang=en")?;
     speaks(&journey, "es")
