@@ -7,6 +7,9 @@ const tell = (status, detail = "") => postMessage([status, String(detail)]);
 let parts;
 // What has come and is not used yet, by path: bytes of parts, and texts.
 let brought = {};
+// The texts that could not be had during the present order. One command may look for a text a
+// thousand times, and each request would make it wait.
+const missing = new Set();
 // What each placed part exports, by its number: later parts import that.
 const placed = [];
 // Ends the download that goes on in the background.
@@ -91,10 +94,17 @@ globalThis.host = {
   },
   now: () => performance.now() - waited,
   file(path) {
-    try { return brought[path] ?? ask(path, "text"); } catch { return undefined; }
+    if (missing.has(path)) return undefined;
+    try { return brought[path] ?? ask(path, "text"); } catch { missing.add(path); }
   },
   wait: new Proxy({}, { get: (_, name) => { const number = Number(name); return () => need(number); } }),
 };
+
+function hear({ data }) {
+  if (data === "memory") return tell(data, placed[0].memory.buffer.byteLength);
+  missing.clear();
+  wasm_bindgen.hear(data);
+}
 
 async function start({ scripts, files, rules, ...plan }) {
   parts = plan.parts;
@@ -111,8 +121,7 @@ async function start({ scripts, files, rules, ...plan }) {
     .catch(() => {});
   if (!globalThis.oneFile) await insist(() => importScripts(...scripts), failed);
   placed.push(wasm_bindgen.initSync({ module: await WebAssembly.compile(woven(await first)) }));
-  onmessage = ({ data }) =>
-    data === "memory" ? tell(data, placed[0].memory.buffer.byteLength) : wasm_bindgen.hear(data);
+  onmessage = hear;
   tell("here");
   while (placed.length < parts.length) {
     await insist(async () => {

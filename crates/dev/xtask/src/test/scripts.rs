@@ -1,5 +1,5 @@
 //! The tests of the scripts that run without the program: `web/embed.js` in a course's page and the
-//! service worker. They are `tests/page/*/*.test.js`, and node needs nothing else for them.
+//! two workers. They are `tests/page/*/*.test.js`, and node needs nothing else for them.
 //! TypeScript checks the scripts that `web/tsconfig.json` names.
 
 use std::fs;

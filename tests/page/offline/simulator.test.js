@@ -1,0 +1,32 @@
+// How web/worker.js gets a text for the simulator when the network comes and goes.
+const assert = require("node:assert/strict");
+const { readFileSync } = require("node:fs");
+const { join } = require("node:path");
+const test = require("node:test");
+const vm = require("node:vm");
+
+const script = readFileSync(join(__dirname, "../../../web/worker.js"), "utf8");
+
+test("a text that cannot be had is asked for once in each order", () => {
+  const network = { isUp: false, requests: 0 };
+  class XMLHttpRequest {
+    status = 200;
+    response = "words";
+    open() {}
+    send() {
+      network.requests++;
+      if (!network.isUp) throw new Error("no network");
+    }
+  }
+  const worker = { XMLHttpRequest, addEventListener() {}, wasm_bindgen: { hear() {} } };
+  vm.runInNewContext(script, worker);
+
+  assert.equal(worker.host.file("texts/en.txt"), undefined);
+  assert.equal(worker.host.file("texts/en.txt"), undefined);
+  assert.equal(network.requests, 1);
+
+  network.isUp = true;
+  assert.equal(worker.host.file("texts/pt.txt"), "words");
+  worker.hear({ data: new Uint8Array() });
+  assert.equal(worker.host.file("texts/en.txt"), "words");
+});
