@@ -29,7 +29,7 @@ pub(crate) fn command(flags: &flags::Bench) -> Result<()> {
 
 fn native(names: &[&str]) -> Command {
     let mut command = cargo();
-    command.args(["run", "--profile=bench", "--package", "enxame-runner", "--bin", "enxame", "--"]);
+    command.args(["run", "--profile=speed", "--package", "enxame-runner", "--bin", "enxame", "--"]);
     command.arg("bench").args(names);
     command
 }
@@ -134,7 +134,7 @@ fn bench_module() -> Result<PathBuf> {
     let mut build = cargo();
     build.args([
         "rustc",
-        "--profile=bench",
+        "--profile=speed",
         "--package",
         "enxame-bench",
         "--lib",
@@ -145,7 +145,7 @@ fn bench_module() -> Result<PathBuf> {
     let target = target_dir();
     let into = target.join("bench");
     let mut bindgen = Bindgen::new();
-    bindgen.input_path(target.join(WASM).join("release/bench.wasm"));
+    bindgen.input_path(target.join(WASM).join("speed/bench.wasm"));
     bindgen.nodejs(true)?.generate(&into)?;
     Ok(into.join("bench.js"))
 }
