@@ -4,6 +4,7 @@
 use std::fs;
 use std::path::PathBuf;
 use std::process::Command;
+use std::time::Duration;
 
 use anyhow::Result;
 use serde_json::json;
@@ -21,6 +22,13 @@ const DIGESTS: &str = "ENXAME_DIGESTS";
 /// The test program of the history.
 const SAME: [&str; 2] = ["--test", "wasm"];
 
+/// How long the runner and ChromeDriver wait for a test program. Only one that hangs takes so long.
+const PATIENCE: Duration = Duration::from_secs(900);
+
+/// The runner's own 5 seconds leave little room on a busy machine. It restarts a broken driver
+/// until this time is over, so the time is shorter than [`PATIENCE`].
+const DRIVER_STARTS_WITHIN: Duration = Duration::from_secs(30);
+
 /// The stage `node`.
 pub(super) fn node(run: &Run) -> Result<Done> {
     setup::node()?;
@@ -36,7 +44,8 @@ pub(super) fn browser(run: &Run) -> Result<Done> {
         .env("ENXAME_PAGE", run.local_page()?)
         .env("WASM_BINDGEN_USE_BROWSER", "1")
         .env("WASM_BINDGEN_TEST_NO_ORIGIN_ISOLATION", "1")
-        .env("WASM_BINDGEN_TEST_TIMEOUT", "900")
+        .env("WASM_BINDGEN_TEST_TIMEOUT", PATIENCE.as_secs().to_string())
+        .env("WASM_BINDGEN_TEST_DRIVER_TIMEOUT", DRIVER_STARTS_WITHIN.as_secs().to_string())
         .env("CHROMEDRIVER", &browser.driver)
         .env("WASM_BINDGEN_TEST_WEBDRIVER_JSON", capabilities(browser)?);
     match &run.only {
@@ -74,6 +83,9 @@ fn capabilities(browser: &Browser) -> Result<PathBuf> {
     args.push(format!("--user-data-dir={}", profile.display()));
     let file = folder.join("webdriver.json");
     let options = json!({ "binary": browser.chromium, "args": args });
-    fs::write(&file, json!({ "goog:chromeOptions": options }).to_string())?;
+    // The runner reads the results with a script, which must wait while a test computes. By default
+    // ChromeDriver gives that script up after 30 seconds, and the history can take longer.
+    let timeouts = json!({ "script": PATIENCE.as_millis(), "pageLoad": PATIENCE.as_millis() });
+    fs::write(&file, json!({ "goog:chromeOptions": options, "timeouts": timeouts }).to_string())?;
     Ok(file)
 }
