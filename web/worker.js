@@ -7,8 +7,8 @@ const tell = (status, detail = "") => postMessage([status, String(detail)]);
 let parts;
 // What has come and is not used yet, by path: bytes of parts, and texts.
 let brought = {};
-// The texts that could not be had during the present order. One command may look for a text a
-// thousand times, and each request would make it wait.
+// The texts that could not be had during the present order. One command may look for a text
+// hundreds of times, and each request would make it wait.
 const missing = new Set();
 // What each placed part exports, by its number: later parts import that.
 const placed = [];
