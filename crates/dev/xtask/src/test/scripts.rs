@@ -1,5 +1,5 @@
 //! The tests of the scripts that run without the program: `web/embed.js` in a course's page,
-//! `web/sw.js` and `web/worker.js`. They are `tests/page/*/*.test.js`, and need only node.
+//! `web/sw.js` and `web/worker.js`. The tests are `tests/page/*/*.test.js`, and need only node.
 //! TypeScript checks the scripts that `web/tsconfig.json` names.
 
 use std::fs;

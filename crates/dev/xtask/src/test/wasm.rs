@@ -25,8 +25,8 @@ const SAME: [&str; 2] = ["--test", "wasm"];
 /// How long the runner and ChromeDriver wait for a test program. Only one that hangs takes so long.
 const PATIENCE: Duration = Duration::from_secs(900);
 
-/// The runner's own 5 seconds leave little room on a busy machine. It restarts a broken driver
-/// until this time is over, so the time is shorter than [`PATIENCE`].
+/// How long ChromeDriver may take to start. The default of 5 seconds is short for a busy machine,
+/// and with [`PATIENCE`] the runner would keep restarting a broken driver for many minutes.
 const DRIVER_STARTS_WITHIN: Duration = Duration::from_secs(30);
 
 /// The stage `node`.
