@@ -27,6 +27,12 @@ pub const FILE: &str = "curso.md";
 /// The lesson that a first visit opens.
 pub const ENTRANCE: &str = "visita-guiada.md";
 
+/// The files beside the page that a reader of any language needs.
+///
+/// Checks read the lab's notes in both of these catalogues, and a term that a translated glossary
+/// lacks is looked up in the original.
+pub const FOR_EVERY_READER: [&str; 3] = ["texts/pt.txt", "texts/en.txt", "lessons/curso.md"];
+
 /// Our course. A program in a browser has no such folder, and fetches its files.
 ///
 /// # Panics

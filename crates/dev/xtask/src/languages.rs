@@ -13,10 +13,6 @@ use passage::{Words, reworded_file, stamp, translate, words_file};
 use crate::common::{root, say};
 use crate::texts;
 
-/// Checks read the lab's notes in both of these catalogues, and a term that a translated glossary
-/// lacks is looked up in the original. A SCORM package has the same list (`author::scorm`).
-const FOR_EVERY_READER: [&str; 3] = ["texts/pt.txt", "texts/en.txt", "lessons/curso.md"];
-
 /// `cargo xtask translations`, which Trunk runs after it has copied the lessons and the catalogues.
 pub fn command() -> Result<()> {
     let Some(page) = std::env::var_os("TRUNK_STAGING_DIR") else {
@@ -87,7 +83,7 @@ pub fn entries(course: &Folder, tongue: Tongue) -> Vec<(String, String)> {
 /// Whether a reader of this language needs a file of the page, by its path. The texts for a change
 /// of language in a lesson are nobody's: they are fetched at that moment.
 pub fn needs(tongue: Tongue, path: &str) -> bool {
-    if FOR_EVERY_READER.contains(&path) {
+    if course::FOR_EVERY_READER.contains(&path) {
         return true;
     }
     if let Some(name) = path.strip_prefix("texts/") {

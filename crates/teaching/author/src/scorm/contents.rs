@@ -13,10 +13,6 @@ use std::collections::BTreeSet;
 
 const LESSONS: &str = "lessons/";
 
-/// A package in any language has these files. Checks read the lab's notes in both of these
-/// catalogues, and a term that a translated glossary lacks is looked up in the original.
-const ALWAYS: [&str; 3] = ["texts/pt.txt", "texts/en.txt", "lessons/curso.md"];
-
 /// The page does not start in a language without these files (`web/boot.js`).
 const OF_EACH_LANGUAGE: [&str; 3] = [FILE, "comum.md", course::ENTRANCE];
 
@@ -46,7 +42,7 @@ impl Contents {
 
     /// Whether the package may need a file of the page. Only the lessons' texts tell which figures.
     pub(crate) fn may_need(&self, path: &str) -> bool {
-        if ALWAYS.contains(&path) {
+        if course::FOR_EVERY_READER.contains(&path) {
             return true;
         }
         if let Some(catalogue) = path.strip_prefix("texts/") {
