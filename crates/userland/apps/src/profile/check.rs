@@ -94,7 +94,7 @@ impl Call {
         self.web_client().or_else(|| self.timed_program()).unwrap_or(&self.program)
     }
 
-    /// `timeout` takes its program after the duration. An option such as `-k 1` has one too.
+    /// The program that `timeout` runs. Several durations may precede it: `timeout -k 1 5 nc`.
     fn timed_program(&self) -> Option<&str> {
         if self.program != "timeout" {
             return None;
