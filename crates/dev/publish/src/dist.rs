@@ -50,7 +50,7 @@ pub(crate) fn build_scratch() -> Result<PathBuf> {
 
 /// Builds the page into a folder that will be served at `address`.
 fn build(out: &Path, address: Option<&str>) -> Result<()> {
-    say("building the page; minutes the first time, seconds when little has changed");
+    say("building the page; many minutes the first time, about one when no code has changed");
     let simulator = bundle(&Published::new()?, &root().join("index.html"), out)?;
     // GitHub Pages would make HTML of the lessons otherwise, where it publishes a branch.
     fs::write(out.join(".nojekyll"), "")?;

@@ -23,7 +23,7 @@ pub(crate) fn command(flags: &Serve) -> Result<()> {
     if flags.lan {
         publish::page(&folder)?;
     } else {
-        say("building the page; minutes the first time, seconds when little has changed");
+        say("building the page; minutes the first time, about one when no code has changed");
         folder.set_file_name("page-local");
         Local::Use.build(&folder)?;
     }
