@@ -54,12 +54,14 @@ test("a cut text keeps its whole parts, and is refused without its progress", as
   await assert.rejects(unpack(text.slice(0, 20)));
 });
 
-test("the text of an earlier release opens", async () => {
-  const kept = readFileSync(`${__dirname}/../../lessons/kept/05854816/scorm.json`, "utf8");
-  const { progress, works } = await (await scripts).unpack(JSON.parse(kept).suspend_data);
-  assert.deepEqual(progress, { [works[0].slot]: 1 });
-  assert.match(JSON.stringify(works[0].acts), /--name site/);
-});
+for (const release of ["05854816", "da558bb8"]) {
+  test(`the text of the release ${release} opens`, async () => {
+    const kept = readFileSync(`${__dirname}/../../lessons/kept/${release}/scorm.json`, "utf8");
+    const { progress, works } = await (await scripts).unpack(JSON.parse(kept).suspend_data);
+    assert.deepEqual(progress, { [works[0].slot]: 1 });
+    assert.match(JSON.stringify(works[0].acts), /--name site/);
+  });
+}
 
 test("the end of a step travels, even if the page closes at once", async () => {
   const { unpack, watchSteps } = await scripts;

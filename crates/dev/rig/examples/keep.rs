@@ -6,6 +6,7 @@
 
 use anyhow::{Context, Error, Result, ensure};
 use api::Release;
+use lab::os::github::{Body, Download, File, Skipped};
 use lesson::format::attached::attach;
 use lesson::format::bundle::Bundle;
 use lesson::format::exam;
@@ -13,13 +14,13 @@ use lesson::format::transcript::{Action, Entry, Transcript, Verb};
 use lesson::player::script::step;
 use lesson::work::replay;
 use lesson::work::{Act, Date, Deed, Head, Owned, Record, Student, Work, seen};
-use lesson::{Lesson, Next, Player, Script, Step, ready_desk, rehearse};
+use lesson::{Lesson, Next, Player, Script, Step, Switch, ready_desk, rehearse};
 use rayon::prelude::*;
 use rehearsal::Plan;
 use rig::kept::Outcome;
 use rig::transcript::keys;
 use share::Rc;
-use shell::{Browse, Desk, DeskInput, Key};
+use shell::{Browse, Desk, DeskInput, Key, Offer, Supply};
 use std::fs;
 use std::path::Path;
 
@@ -33,7 +34,7 @@ const WATCHES_US: u64 = 40_000_000;
 const BEGUN: Date = Date { ms: 1_798_336_800_000, zone: -180 };
 
 /// A lesson for each feature that a work can hold.
-const LESSONS: [&str; 12] = [
+const LESSONS: [&str; 11] = [
     // The beginning of the weekend's route.
     "conteineres.md",
     "um-dockerfile.md",
@@ -44,7 +45,6 @@ const LESSONS: [&str; 12] = [
     "primeiro-servico.md",
     // Faults, guesses and answers.
     "eleicao-do-lider.md",
-    "drain-e-pause.md",
     "rolling-update.md",
     // SSH keys, and cron.
     "deploy-de-outra-maquina.md",
@@ -218,7 +218,7 @@ fn main() -> Result<()> {
 }
 
 fn our_lessons() -> Result<Vec<Kept>> {
-    let seeded = Vec::from_iter((4_000..).zip(LESSONS));
+    let seeded = Vec::from_iter((5_000..).zip(LESSONS));
     seeded.into_par_iter().map(|(seed, name)| our_lesson(name, seed)).collect()
 }
 
@@ -299,7 +299,55 @@ fn free_labs() -> Result<Vec<Kept>> {
     }
     let server = Head { are_servers: true, ..Head::free(91, (0, 1), Release::NEWEST) };
     all.push(free("livre-https", server, &serves_a_site));
+    all.push(free("livre-tutorial", Head::free(92, (1, 3), Release::NEWEST), &follows_a_tutorial));
+    all.push(free(
+        "livre-trafego",
+        Head::free(93, (1, 3), Release::NEWEST),
+        &updates_under_traffic,
+    ));
     all.into_iter().collect()
+}
+
+/// A repository is fetched, its stack file is changed in nano, and its image gets a stand-in.
+fn follows_a_tutorial(person: &mut Person) {
+    const CLONE: &str = "git clone https://github.com/ana/aula.git";
+    const STACK: &str = "services: {loja: {image: ana/loja:2, ports: [80:3000]}}\n";
+    let machine = &person.first_machine();
+    person.line(machine, CLONE);
+    for source in person.offer(machine).sources {
+        let files = vec![
+            File { path: "stack.yml".into(), is_executable: false, body: Body::Text(STACK.into()) },
+            File { path: "logo.png".into(), is_executable: false, body: Body::Bytes(vec![137, 0]) },
+        ];
+        let skipped = Skipped { named: vec!["aula.mp4".into()], more: 0 };
+        let download = Download { source, files, skipped };
+        person.act(Deed::Input(DeskInput::Supply(Supply::Files(download.into()))));
+    }
+    person.types(&[
+        (machine, CLONE),
+        (machine, "nano aula/stack.yml"),
+        (machine, "# minha cópia<Enter><Ctrl-X>y<Enter>"),
+        (machine, "docker stack deploy -c aula/stack.yml aula"),
+    ]);
+    let images = person.offer(machine).images;
+    person.act(Deed::Input(DeskInput::Supply(Supply::StandIns(images))));
+    person.line(machine, "sleep 30; docker service ls; cat aula/stack.yml; wc -c aula/logo.png");
+}
+
+/// Customers call a service during its update, and the small browser opens a new connection to it.
+fn updates_under_traffic(person: &mut Person) {
+    let machine = &person.first_machine();
+    person.line(machine, "docker service create --name web -p 80:80 --replicas 2 nginx");
+    if let Some(switch) = Switch::of(machine) {
+        person.act(Deed::Traffic(switch));
+    }
+    person.line(machine, "docker service update -q --image nginx:alpine web");
+    person.act(Deed::Traffic(Switch::Off));
+    for click in [Browse::Open(machine.clone()), Browse::Reconnect] {
+        person.act(Deed::Input(DeskInput::Browse(click)));
+        person.pass(3_000_000);
+    }
+    person.line(machine, "docker service ls; docker service logs web 2>&1 | grep -o 'GET / '");
 }
 
 /// A site is written in the page's editor and visited in the small browser, first in spite of its
@@ -383,6 +431,16 @@ impl Person {
         let work = Work::new(file, head.in_this_build(), self.acts.clone(), now, seen);
         let work = work.with_record(self.record.clone());
         work.signed("", u32::try_from(self.player.current()).unwrap_or(0))
+    }
+
+    fn first_machine(&self) -> String {
+        self.desk.view().machines[0].name.clone()
+    }
+
+    /// What the lab offers under the last line of a terminal.
+    fn offer(&self, machine: &str) -> Offer {
+        let last = self.desk.terminal(machine).and_then(|view| view.blocks.last());
+        last.map(|block| block.offer.clone()).unwrap_or_default()
     }
 
     /// The date on the person's device, whose clock goes as fast as the lab's.

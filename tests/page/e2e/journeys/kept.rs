@@ -4,7 +4,7 @@
 use crate::open;
 use anyhow::{Context, Error, Result, ensure};
 use e2e::Journey;
-use e2e::kept::{SHOWN, entries, waits};
+use e2e::kept::{RECORDED, SHOWN, entries, waits};
 use serde_json::{Value, json};
 use std::path::{Path, PathBuf};
 use std::time::Duration;
@@ -48,7 +48,11 @@ pub(crate) fn files_named(name: &str) -> Result<Vec<PathBuf>> {
 #[test]
 fn what_an_earlier_release_kept_opens_whole() -> Result<()> {
     let mut opened = 0;
-    for file in [files_named("storage.json")?, files_named("storage-course.json")?].concat() {
+    let mut files = Vec::new();
+    for name in ["storage.json", "storage-course.json", "storage-recording.json"] {
+        files.extend(files_named(name)?);
+    }
+    for file in files {
         let mut all: Value = serde_json::from_str(&fs::read_to_string(&file)?)?;
         let (Value::Object(shown), mut kept) = (all["shown"].take(), all["kept"].take()) else {
             anyhow::bail!("{} shows nothing", file.display());
@@ -88,11 +92,24 @@ fn what_an_earlier_release_kept_opens_whole() -> Result<()> {
             journey.click("[data-lesson-menu]")?;
             journey.wait_for_text(".route[aria-current]", route)?;
         }
+        if !all["recorded"].is_null() {
+            the_recording_goes_on(&journey, &all["recorded"])?;
+        }
         let errors = journey.console_errors()?;
         ensure!(errors.is_empty(), "the console says: {errors:?}");
     }
     ensure!(opened > 0, "nothing was kept");
     Ok(())
+}
+
+/// The recorder shows what it showed then, and the step that was under way can be ended.
+fn the_recording_goes_on(journey: &Journey, then: &Value) -> Result<()> {
+    journey.teachers_tool("record")?;
+    journey.see(".take :checked:enabled")?;
+    let now = journey.script(RECORDED, &json!([]))?;
+    ensure!(now == *then, "the recorder shows:\n{now:#}\nwas:\n{then:#}");
+    journey.press("[data-record=end]:enabled")?;
+    journey.wait_for_text(".take :checked + span", "O worker1 é gerente")
 }
 
 #[test]

@@ -16,6 +16,14 @@ pub const SHOWN: &str = "
         end: log.filter((line) => line.trim() && !own.includes(line)).slice(-16),
     };";
 
+/// What an open recorder shows: the teacher's texts, and the check of each ticked sentence.
+pub const RECORDED: &str = "
+    const all = (css) => [...document.querySelectorAll(css)];
+    return document.querySelector('.recorder') && {
+        texts: all('.recorder textarea').map((field) => field.value),
+        ticked: all('.take :checked').map((box) => box.closest('.choice').title),
+    };";
+
 /// A script for whose promise the driver waits.
 #[must_use]
 pub fn waits(script: &str) -> String {

@@ -2,7 +2,7 @@
 //! a release, with its page (`ENXAME_PAGE`). Later releases must open it (`journeys/kept.rs`).
 
 use anyhow::{Context, Result, ensure};
-use e2e::kept::{SHOWN, entries, waits};
+use e2e::kept::{RECORDED, SHOWN, entries, waits};
 use e2e::key::{CONTROL, ENTER};
 use e2e::{Journey, scorm};
 use serde_json::{Map, Value, json};
@@ -76,6 +76,7 @@ fn main() -> Result<()> {
     let folder = PathBuf::from(env::args_os().nth(1).context("usage: keep FOLDER")?);
     fs::write(folder.join("storage.json"), in_our_course()?)?;
     fs::write(folder.join("storage-course.json"), in_a_teachers_course()?)?;
+    fs::write(folder.join("storage-recording.json"), in_the_recorder()?)?;
     fs::write(folder.join("scorm.json"), in_a_platform()?)?;
     Ok(())
 }
@@ -85,7 +86,13 @@ fn taken(journey: &Journey, shown: &Map<String, Value>, route: Option<&str>) -> 
     let mut kept = journey.script(&waits(TAKE), &json!([]))?;
     ensure!(kept["pieces"].as_array().is_some_and(|pieces| !pieces.is_empty()), "no long work");
     entries(&mut kept).for_each(|(_, value)| *value = course::corpus::shortened(value));
-    let all = json!({ "address": journey.address(), "kept": kept, "shown": shown, "route": route });
+    let all = json!({
+        "address": journey.address(),
+        "kept": kept,
+        "shown": shown,
+        "route": route,
+        "recorded": journey.script(RECORDED, &json!([]))?,
+    });
     Ok(serde_json::to_string_pretty(&all)? + "\n")
 }
 
@@ -125,6 +132,34 @@ fn in_a_teachers_course() -> Result<String> {
     let lines = ["docker service create -d --name outro nginx", "docker service ls"];
     shown.insert("redes-ii--prova".to_owned(), work(&journey, &lines)?);
     taken(&journey, &shown, None)
+}
+
+/// A teacher has recorded two steps, the second under traffic, and is in the middle of a third.
+fn in_the_recorder() -> Result<String> {
+    let journey = Journey::start()?;
+    journey.goto("?licao=primeiro-servico")?;
+    journey.see("[data-current-step]")?;
+    journey.teachers_tool("record")?;
+    journey.see("[data-record=start]:enabled")?;
+    write_in_nano(&journey, "notas.txt", "para a turma")?;
+    journey.press("[data-record=start]:enabled")?;
+    type_line(&journey, "docker service create -q --name site -p 80:80 nginx")?;
+    journey.type_into(".recorder textarea", "Um site que cresce")?;
+    end_step(&journey, ".take", "Crie o `site` com `nginx` na porta 80.")?;
+    type_line(&journey, "curl -s localhost | head -1")?;
+    journey.press("[data-act=traffic]")?;
+    type_line(&journey, "docker service update -q --replicas 3 site")?;
+    end_step(&journey, ".take + .take", "Aumente para três réplicas.")?;
+    type_line(&journey, "docker node promote worker1; cat notas.txt")?;
+    let shown = Map::from_iter([(String::new(), journey.script(SHOWN, &json!([]))?)]);
+    taken(&journey, &shown, None)
+}
+
+/// Ends a step of the recording, and writes its text. `take` is the selector of that step.
+fn end_step(journey: &Journey, take: &str, text: &str) -> Result<()> {
+    journey.press("[data-record=end]:enabled")?;
+    journey.see(&format!("{take} :checked"))?;
+    journey.type_into(&format!("{take} .words:last-child textarea"), text)
 }
 
 /// Plays half of a SCORM package's lesson, and returns the data that the platform then holds.
