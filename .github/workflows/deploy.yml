@@ -6,7 +6,7 @@ permissions:
   id-token: write
 jobs:
   deploy:
-    runs-on: ubuntu-latest
+    runs-on: ubuntu-24.04
     timeout-minutes: 15
     # A deployment that is stopped half way makes the next one fail.
     concurrency:

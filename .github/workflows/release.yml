@@ -12,7 +12,7 @@ jobs:
   notes:
     permissions:
       contents: read
-    runs-on: ubuntu-latest
+    runs-on: ubuntu-24.04
     timeout-minutes: 5
     steps:
       - uses: actions/checkout@v6
@@ -48,15 +48,15 @@ jobs:
     strategy:
       matrix:
         include:
-          - system: ubuntu-latest
+          - system: ubuntu-24.04
             targets: x86_64-unknown-linux-gnu
             program: target/x86_64-unknown-linux-gnu/release/enxame
             pack: tar -czf release/enxame-linux.tar.gz -C target/x86_64-unknown-linux-gnu/release enxame
-          - system: macos-latest
+          - system: macos-26
             targets: aarch64-apple-darwin x86_64-apple-darwin
             program: ./enxame
             pack: lipo -create -output enxame target/*-apple-darwin/release/enxame && tar -czf release/enxame-macos.tar.gz enxame
-          - system: windows-latest
+          - system: windows-2025
             targets: x86_64-pc-windows-msvc
             program: target/x86_64-pc-windows-msvc/release/enxame.exe
             pack: 7z a release/enxame-windows.zip ./target/x86_64-pc-windows-msvc/release/enxame.exe
@@ -82,7 +82,7 @@ jobs:
       - run: mkdir release
       - run: ${{ matrix.pack }}
       - run: ${{ matrix.program }} check lessons
-      - if: matrix.system == 'ubuntu-latest'
+      - if: runner.os == 'Linux'
         run: |
           file ${{ matrix.program }} | grep static
           ${{ matrix.program }} export --all --html --lang pt -o release/apostila.html
@@ -95,7 +95,7 @@ jobs:
     needs: [test, program]
     permissions:
       contents: write
-    runs-on: ubuntu-latest
+    runs-on: ubuntu-24.04
     timeout-minutes: 15
     steps:
       - uses: actions/download-artifact@v8

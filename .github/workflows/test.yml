@@ -18,7 +18,7 @@ env:
   ENXAME_REPOSITORY: ${{ github.repository }}
 jobs:
   test:
-    runs-on: ubuntu-latest
+    runs-on: ubuntu-24.04
     timeout-minutes: 195
     env:
       # The machine's ChromeDriver is made for this browser. Its Chromium may be of another release.

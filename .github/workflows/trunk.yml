@@ -14,7 +14,7 @@ env:
   ENXAME_REPOSITORY: ${{ github.repository }}
 jobs:
   build:
-    runs-on: ubuntu-latest
+    runs-on: ubuntu-24.04
     timeout-minutes: 60
     steps:
       - uses: actions/checkout@v6

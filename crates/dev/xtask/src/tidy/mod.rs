@@ -5,6 +5,7 @@
 
 mod dependencies;
 mod files;
+mod images;
 mod links;
 mod page;
 mod release;
@@ -48,7 +49,9 @@ fn findings() -> Result<Vec<Finding>> {
     findings.extend(links::check()?);
     findings.extend(release::check()?);
     findings.extend(dependencies::check()?);
-    findings.extend(page::check(&files::listed(&crate::common::root())?)?);
+    let listed = files::listed(&crate::common::root())?;
+    findings.extend(images::check(&listed)?);
+    findings.extend(page::check(&listed)?);
     Ok(findings)
 }
 
