@@ -16,34 +16,38 @@ pub(super) struct Program {
     names: &'static [&'static str],
     /// The variable that may hold its path instead.
     variable: Option<&'static str>,
-    /// Its package in Debian.
-    package: &'static str,
+    /// The names that its package has in the releases of Debian and Ubuntu.
+    packages: &'static [&'static str],
 }
 
 pub(super) const CHROMIUM: Program = Program {
     names: &["chromium", "chromium-browser", "google-chrome", "google-chrome-stable"],
     variable: Some("CHROMIUM"),
-    package: "chromium",
+    packages: &["chromium"],
 };
 pub(super) const CHROMEDRIVER: Program = Program {
     names: &["chromedriver"],
     variable: Some("CHROMEDRIVER"),
-    package: "chromium-driver",
+    packages: &["chromium-driver"],
 };
 pub(super) const FIREFOX: Program = Program {
     names: &["firefox-esr", "firefox"],
     variable: Some("FIREFOX"),
-    package: "firefox-esr",
+    packages: &["firefox-esr"],
 };
-pub(super) const WEBKIT: Program =
-    Program { names: &["WebKitWebDriver"], variable: None, package: "webkit2gtk-driver" };
-pub(super) const XVFB: Program = Program { names: &["Xvfb"], variable: None, package: "xvfb" };
-pub(super) const NODE: Program = Program { names: &["node"], variable: None, package: "nodejs" };
-pub(super) const NPM: Program = Program { names: &["npm"], variable: None, package: "npm" };
+pub(super) const WEBKIT: Program = Program {
+    names: &["WebKitWebDriver"],
+    variable: None,
+    packages: &["webkit2gtk-driver", "webkitgtk-webdriver"],
+};
+pub(super) const XVFB: Program = Program { names: &["Xvfb"], variable: None, packages: &["xvfb"] };
+pub(super) const NODE: Program =
+    Program { names: &["node"], variable: None, packages: &["nodejs"] };
+pub(super) const NPM: Program = Program { names: &["npm"], variable: None, packages: &["npm"] };
 pub(super) const PYTHON: Program = Program {
     names: &[if cfg!(windows) { "python" } else { "python3" }],
     variable: None,
-    package: "python3-venv",
+    packages: &["python3-venv"],
 };
 
 impl Program {
@@ -54,12 +58,18 @@ impl Program {
         named.or_else(|| self.names.iter().find_map(|name| find(name))).context(self.advice())
     }
 
+    /// The name under which the system offers its package. Without one, apt gets the first name
+    /// and says what is wrong.
+    fn package(&self, is_offered: fn(&str) -> bool) -> &'static str {
+        self.packages.iter().copied().find(|name| is_offered(name)).unwrap_or(self.packages[0])
+    }
+
     fn advice(&self) -> String {
         let variable = self.variable.map(|name| format!(", or put its path into {name}"));
         format!(
             "{} is missing: install it (Debian: `sudo apt-get install {}`){}",
             self.names[0],
-            self.package,
+            self.packages.join("` or `sudo apt-get install "),
             variable.unwrap_or_default()
         )
     }
@@ -67,14 +77,20 @@ impl Program {
 
 /// Installs the missing programs, as root on Debian or Ubuntu. Elsewhere it names the first one.
 pub(super) fn install(programs: &[Program]) -> Result<()> {
-    let missing = programs.iter().filter(|program| program.find().is_err());
-    let packages = Vec::from_iter(missing.map(|program| program.package));
-    if !packages.is_empty() && find("apt-get").is_some() && is_root() {
-        say(&format!("installing the system's packages {}; about a minute", packages.join(" ")));
+    let missing = Vec::from_iter(programs.iter().filter(|program| program.find().is_err()));
+    if !missing.is_empty() && find("apt-get").is_some() && is_root() {
         run(apt_get().arg("update"))?;
+        let packages = Vec::from_iter(missing.iter().map(|program| program.package(apt_offers)));
+        say(&format!("installing the system's packages {}; about a minute", packages.join(" ")));
         run(apt_get().args(["install", "-y", "--no-install-recommends"]).args(packages))?;
     }
     programs.iter().try_for_each(|program| program.find().map(drop))
+}
+
+/// The exit status answers, because apt's words depend on the system's language.
+fn apt_offers(package: &str) -> bool {
+    let tried = apt_get().args(["install", "--simulate", package]).stderr(Stdio::null()).status();
+    tried.is_ok_and(|status| status.success())
 }
 
 fn apt_get() -> Command {
@@ -87,4 +103,17 @@ fn apt_get() -> Command {
 fn is_root() -> bool {
     let id = Command::new("id").arg("-u").output();
     id.is_ok_and(|out| String::from_utf8_lossy(&out.stdout).trim() == "0")
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    #[test]
+    fn webkits_driver_is_installed_under_the_name_that_the_system_offers() {
+        assert_eq!(WEBKIT.package(|name| name == "webkit2gtk-driver"), "webkit2gtk-driver");
+        assert_eq!(WEBKIT.package(|name| name == "webkitgtk-webdriver"), "webkitgtk-webdriver");
+        assert_eq!(WEBKIT.package(|_| false), "webkit2gtk-driver");
+        assert!(WEBKIT.packages.iter().all(|name| WEBKIT.advice().contains(name)));
+    }
 }
