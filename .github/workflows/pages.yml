@@ -16,6 +16,7 @@ jobs:
     uses: ./.github/workflows/test.yml
     with:
       # The other stages expect our course and its translations, and would refuse a new lesson.
+      # `.ci/run` knows these arguments, and installs no browser for them.
       arguments: --all lessons page
       edited-lessons: true
   deploy:

@@ -47,8 +47,9 @@ jobs:
             ${{ runner.os }}-
       # The cache holds an earlier commit's page, and no file of that one may be published.
       - run: rm -rf target/page
-      - if: contains(inputs.arguments, '--all')
-        run: sudo apt-get update -qq && sudo apt-get install -qq -y webkit2gtk-driver xvfb
+      # Only the whole tests play journeys in WebKit. The image has the other browsers, and Xvfb.
+      - if: inputs.arguments == '--all'
+        run: sudo apt-get update -qq && sudo apt-get install -qq -y webkit2gtk-driver
       # A copy without our history cannot make them. Its page then says when an edition is missing.
       - if: inputs.edited-lessons
         run: cargo xtask editions

@@ -96,7 +96,7 @@ xflags::xflags! {
         }
         /// Installs the tools. No other chore installs a package of the system.
         cmd setup {
-            /// One of: ci wasm small-std wasm-opt browser webkit mkdocs.
+            /// One of: ci page wasm small-std wasm-opt browser webkit mkdocs.
             repeated part: String
         }
     }

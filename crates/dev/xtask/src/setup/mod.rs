@@ -111,6 +111,12 @@ fn install_part(part: &str) -> Result<()> {
             axe()?;
             scorm()?;
         }
+        "page" => {
+            install(&[NODE, NPM])?;
+            // A build goes on without wasm-opt, but a page for students should not lack it.
+            wasm_opt::ensure()?;
+            page()?;
+        }
         "wasm" => wasm_target()?,
         "small-std" => drop(wasm_target::small()),
         "wasm-opt" => drop(wasm_opt::ensure()?),
@@ -121,7 +127,7 @@ fn install_part(part: &str) -> Result<()> {
             install(&[PYTHON])?;
             python()?;
         }
-        other => bail!("`{other}` is none of: wasm {}", ALL.join(" ")),
+        other => bail!("`{other}` is none of: page wasm {}", ALL.join(" ")),
     }
     Ok(())
 }
