@@ -1,0 +1,37 @@
+# Runs the README's two commands on Windows and macOS. Each starts from a fresh clone and no cache, as a new user does.
+name: readme
+on:
+  schedule:
+    - cron: "29 3 * * 2"
+  workflow_dispatch:
+permissions:
+  contents: read
+env:
+  # The address that the build links to (lessons/src/project.rs).
+  ENXAME_REPOSITORY: ${{ github.repository }}
+jobs:
+  serve:
+    strategy:
+      fail-fast: false
+      matrix:
+        system: [windows-2025, macos-26]
+    runs-on: ${{ matrix.system }}
+    timeout-minutes: 60
+    steps:
+      - uses: actions/checkout@v6
+        with:
+          persist-credentials: false
+      - run: .ci/serve
+        shell: bash
+  test:
+    strategy:
+      fail-fast: false
+      matrix:
+        system: [windows-2025, macos-26]
+    runs-on: ${{ matrix.system }}
+    timeout-minutes: 120
+    steps:
+      - uses: actions/checkout@v6
+        with:
+          persist-credentials: false
+      - run: cargo test --no-fail-fast
