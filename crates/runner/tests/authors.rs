@@ -48,7 +48,6 @@ fn each_case_has_its_right_result() {
         let wanted = results.iter().find(|result| case[0].starts_with(&result[0])).unwrap();
         let arguments = case[1].split(' ').skip(1).take_while(|word| *word != "<");
         let mut command = common::program();
-        command.env("ENXAME_LANG", "pt");
         command.args(arguments).current_dir(input("")).stdin(File::open(input(&case[0])).unwrap());
         let ended = command.output().unwrap();
         let said = String::from_utf8([ended.stdout, ended.stderr].concat()).unwrap();

@@ -79,7 +79,7 @@ fn assert_named(row: &Row, mark: &str, words: &str) {
 
 #[test]
 fn the_course_is_proven_and_its_lax_checks_leave_the_exit_status_alone() {
-    let ran = common::program().env("ENXAME_LANG", "pt").arg("check").arg(folder()).output();
+    let ran = common::program().arg("check").arg(folder()).output();
     let ran = ran.unwrap();
     let said = String::from_utf8([ran.stdout, ran.stderr].concat()).unwrap();
     assert!(said.contains("leve.md: 5 passos") && said.contains("prova.md: 2 passos"), "{said}");

@@ -32,7 +32,6 @@ fn grade(name: &str, files: &[(&str, Vec<u8>)], flags: &[&str]) -> (i32, String)
         fs::write(file, bytes).unwrap();
     }
     let mut program = common::program();
-    program.env("ENXAME_LANG", "pt");
     let ran = program.args(["grade", "."]).args(flags).current_dir(folder).output().unwrap();
     (ran.status.code().unwrap(), String::from_utf8(ran.stdout).unwrap().replace('\\', "/"))
 }

@@ -29,7 +29,8 @@ fn room(name: &str, lesson: &str) -> PathBuf {
 fn expect(room: &Path, args: &[&str], input: &str, status: i32, pieces: &[&str]) {
     fs::write(room.join("input"), input).unwrap();
     let output = common::program()
-        .env("ENXAME_LANG", "pt")
+        // The tools in the mock would word their errors in the system's language.
+        .env("LC_ALL", "C")
         // The mock is made of the system's shell and tools, wherever the caller's `PATH` leads.
         .env("PATH", format!("{}:/usr/bin:/bin", std::env::var("PATH").unwrap_or_default()))
         .args(args)

@@ -64,7 +64,7 @@ fn folder(name: &str, own: &str) -> PathBuf {
 /// Makes a package, and gives what the teacher is told.
 fn scorm(folder: &Path, args: &[&str]) -> String {
     let mut program = common::program();
-    program.env("ENXAME_LANG", "pt").current_dir(folder).args(["scorm", "--page", "page"]);
+    program.current_dir(folder).args(["scorm", "--page", "page"]);
     let output = program.args(args).output().expect("the program");
     assert!(output.status.success(), "{output:?}");
     String::from_utf8(output.stderr).expect("text")

@@ -24,7 +24,6 @@ struct Ran {
 
 fn enxame(folder: &Path, args: &[&str], input: &str) -> Ran {
     let mut child = common::program()
-        .env("ENXAME_LANG", "pt")
         .args(args)
         .current_dir(folder)
         .stdin(Stdio::piped())

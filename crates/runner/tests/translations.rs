@@ -29,8 +29,16 @@ fn folder(name: &str) -> PathBuf {
     folder
 }
 
-/// What the program prints on a system whose language is English.
+/// What the program prints in English, unless the line asks for another language.
 fn enxame(folder: &Path, line: &str) -> String {
+    let mut program = common::program();
+    program.env("ENXAME_LANG", "en").current_dir(folder);
+    String::from_utf8(program.args(line.split(' ')).output().unwrap().stdout).unwrap()
+}
+
+/// What the program prints when nobody asks for a language. The system's is English on Linux, and
+/// may be any on Windows and macOS.
+fn in_system_language(folder: &Path, line: &str) -> String {
     let mut program = common::program();
     program.env_remove("ENXAME_LANG").env("LANGUAGE", "en_US").current_dir(folder);
     String::from_utf8(program.args(line.split(' ')).output().unwrap().stdout).unwrap()
@@ -38,16 +46,17 @@ fn enxame(folder: &Path, line: &str) -> String {
 
 #[test]
 fn an_unknown_language_in_the_environment_is_said_and_changes_nothing_else() {
-    let run = |tag: &str| {
-        let mut program = common::program();
-        program.env("ENXAME_LANG", tag).env("LANGUAGE", "en_US").arg("coverage");
-        let ended = program.output().unwrap();
-        (ended.status.code(), ended.stdout, String::from_utf8(ended.stderr).unwrap())
-    };
-    let (known, unknown) = (run("en"), run("fr"));
-    assert_eq!((known.0, known.2.as_str()), (Some(0), ""));
-    assert!(unknown.2.contains("ENXAME_LANG=fr was ignored"), "{}", unknown.2);
-    assert!((unknown.0, unknown.1) == (known.0, known.1));
+    let run =
+        |tag: &str| common::program().env("ENXAME_LANG", tag).arg("coverage").output().unwrap();
+    let known = run("en");
+    assert!(known.status.success() && known.stderr.is_empty(), "{known:?}");
+
+    // Both runs speak the system's language, whichever that is.
+    let unasked = common::program().env_remove("ENXAME_LANG").arg("coverage").output().unwrap();
+    let unknown = run("fr");
+    let warning = String::from_utf8_lossy(&unknown.stderr);
+    assert!(warning.starts_with("enxame: ENXAME_LANG=fr "), "{warning}");
+    assert!(unknown.status.success() && unknown.stdout == unasked.stdout);
 }
 
 #[test]
@@ -210,13 +219,16 @@ fn a_class_of_three_languages_has_one_sheet_in_the_teachers() {
     assert!(sheet.starts_with("\u{feff}name,lesson,passed,"), "{sheet}");
     assert_eq!(sheet.matches(&format!(",{title},1,")).count(), 3, "{sheet}");
     assert_eq!(sheet.matches(".json,2.0,").count(), 3, "{sheet}");
-    let usual = enxame(&folder, "grade . --csv");
+    let usual = in_system_language(&folder, "grade . --csv");
     assert!(
         usual.starts_with("\u{feff}nome;lição;passou;") && usual.contains("\"2,0\""),
         "{usual}"
     );
-    assert_eq!(enxame(&folder, "grade . --json").matches("\"edition\":\"same\"").count(), 3);
+    assert_eq!(
+        in_system_language(&folder, "grade . --json").matches("\"edition\":\"same\"").count(),
+        3
+    );
     if cfg!(target_os = "linux") {
-        assert!(enxame(&folder, "grade .").contains(&title));
+        assert!(in_system_language(&folder, "grade .").contains(&title));
     }
 }

@@ -25,7 +25,7 @@ fn input(name: &str) -> PathBuf {
 
 fn enxame(args: &[&str]) -> Command {
     let mut command = common::program();
-    command.env("ENXAME_LANG", "pt").args(args).current_dir(root());
+    command.args(args).current_dir(root());
     command
 }
 

@@ -59,7 +59,7 @@ fn each_kind_of_key_gets_a_file() {
 fn the_program_tells_of_everybody_who_is_not_in_its_output() {
     let mut program = common::program();
     program.args(["grade", "--moodle", "."]).current_dir(on_disk("output", mixed_class()));
-    let ran = program.env("ENXAME_LANG", "pt").output().unwrap();
+    let ran = program.output().unwrap();
     assert_eq!(String::from_utf8(ran.stdout).unwrap(), BY_EMAIL);
     assert_eq!(ran.status.code(), Some(1));
     let told = String::from_utf8(ran.stderr).unwrap();
