@@ -116,7 +116,7 @@ fn completed(folder: Folder, release: &str, source: Source<'_>) -> Result<Folder
 }
 
 /// Puts the files of a release into a folder of their own.
-fn checkout(release: &str) -> Result<PathBuf> {
+pub(crate) fn checkout(release: &str) -> Result<PathBuf> {
     let folder = target_dir().join("releases").join(release);
     fs::create_dir_all(&folder)?;
     let tree = format!("--work-tree={}", folder.display());

@@ -1,4 +1,6 @@
 //! The chores and their flags. The comments are the help that `cargo xtask help` prints.
+//!
+//! These types are public and exhaustive, so a new chore goes into `private_flags.rs`.
 
 #![allow(missing_docs, reason = "the macro turns the comments into help, not into docs")]
 

@@ -8,12 +8,15 @@
 mod bench;
 mod develop;
 mod editions;
+mod private_flags;
+mod public_items;
 mod publish;
 mod serve;
 mod test;
 mod tidy;
 mod workspace;
 
+use std::env;
 use std::io::{Write, stdout};
 use std::process::ExitCode;
 
@@ -23,12 +26,34 @@ use xtask::flags::{Xtask, XtaskCmd};
 use xtask::{common, flags, languages, page, setup, texts};
 
 fn main() -> ExitCode {
-    common::exit_code(chore(Xtask::from_env_or_exit().subcommand))
+    common::exit_code(run())
+}
+
+fn run() -> Result<()> {
+    let name = env::args_os().nth(1).unwrap_or_default();
+    if private_flags::has_chore(&name.to_string_lossy()) {
+        return private_chore(private_flags::Xtask::from_env_or_exit().subcommand);
+    }
+    match Xtask::from_env() {
+        Ok(flags) => chore(flags.subcommand),
+        Err(error) if error.is_help() => help(),
+        Err(error) => error.exit(),
+    }
+}
+
+fn help() -> Result<()> {
+    Ok(write!(stdout(), "{}{}", Xtask::HELP, private_flags::help())?)
+}
+
+fn private_chore(chore: private_flags::XtaskCmd) -> Result<()> {
+    match chore {
+        private_flags::XtaskCmd::PublicItems(flags) => public_items::command(&flags),
+    }
 }
 
 fn chore(chore: XtaskCmd) -> Result<()> {
     match chore {
-        XtaskCmd::Help(_) => Ok(write!(stdout(), "{}", Xtask::HELP)?),
+        XtaskCmd::Help(_) => help(),
         XtaskCmd::Serve(flags) => serve::command(&flags),
         XtaskCmd::Check(flags) => test::check::command(&flags),
         XtaskCmd::Test(flags) => test::command(flags),

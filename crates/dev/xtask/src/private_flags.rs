@@ -1,0 +1,40 @@
+//! The chores that only this program knows, and their flags. A new chore goes here.
+//!
+//! The library's `XtaskCmd` is public and exhaustive, so a variant more would break its callers.
+
+#![allow(unreachable_pub, reason = "the macro makes every item `pub`")]
+
+xflags::xflags! {
+    cmd xtask {
+        /// Fails if a public Rust item of the last release is broken.
+        cmd public-items {
+            /// Only these packages, such as enxame-share.
+            repeated package: String
+            /// Compares with this commit instead.
+            optional --since commit: String
+        }
+    }
+}
+
+/// The help of these chores, which continues that of the library's.
+pub(crate) fn help() -> &'static str {
+    let (_, chores) = Xtask::HELP_.split_once("SUBCOMMANDS:").unwrap_or_default();
+    assert!(!chores.is_empty(), "xflags has changed the form of its help");
+    chores
+}
+
+/// Whether a chore is one of these. The help is the only list of their names that xflags gives.
+pub(crate) fn has_chore(name: &str) -> bool {
+    help().lines().any(|line| line.strip_prefix("xtask ") == Some(name))
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    #[test]
+    fn only_the_chores_of_this_module_are_claimed() {
+        assert!(has_chore("public-items"));
+        assert!(!has_chore("serve") && !has_chore("public") && !has_chore(""));
+    }
+}
