@@ -391,11 +391,11 @@ impl<'a> Reader<'a> {
         Ok(Claim::Try { command, on, cmp: self.cmp()?, value: self.value()? })
     }
 
-    /// `MACHINE:PATH`
-    fn stack_file(&mut self, help: String) -> Result<(String, String), Slip> {
+    /// Reads `MACHINE:PATH`. The help is worded only for a slip, since a browser must fetch it.
+    fn stack_file(&mut self, help: Text) -> Result<(String, String), Slip> {
         let file = self.peek_word().and_then(|word| word.split_once(':'));
         let Some((machine, path)) = file.filter(|(_, path)| path.starts_with('/')) else {
-            return self.slip(say!("finding.check.expected-stack-file"), help);
+            return self.slip(say!("finding.check.expected-stack-file"), help.to_string());
         };
         self.at += 1;
         Ok((machine.to_owned(), path.to_owned()))
@@ -403,10 +403,10 @@ impl<'a> Reader<'a> {
 
     fn rehearsal(&mut self) -> Result<Claim, Slip> {
         self.at += 1;
-        let help = || say!("finding.check.bad-rehearsal.help");
-        let (machine, path) = self.stack_file(help())?;
+        let help = text!("finding.check.bad-rehearsal.help");
+        let (machine, path) = self.stack_file(help)?;
         if !self.take_word("without") {
-            return self.slip(say!("finding.check.expected-findings"), help());
+            return self.slip(say!("finding.check.expected-findings"), help.to_string());
         }
         let mut without = Vec::new();
         loop {

@@ -6,7 +6,7 @@ use crate::checks::columns;
 use crate::checks::sight::can_be_shown;
 use crate::format::diagnostic::{did_you_mean, meant_or_all, nearest};
 use crate::format::token::{Cure, Slip, Token};
-use locale::say;
+use locale::{say, text};
 
 impl Reader<'_> {
     pub(super) fn object(&mut self) -> Result<Object, Slip> {
@@ -153,7 +153,7 @@ impl Reader<'_> {
         if let (Kind::Stack, Select::Name(stack)) = (object.kind, &object.select)
             && self.take_word("follows")
         {
-            let (machine, path) = self.stack_file(say!("finding.check.bad-follows.help"))?;
+            let (machine, path) = self.stack_file(text!("finding.check.bad-follows.help"))?;
             return Ok(Claim::Follows { stack: stack.clone(), machine, path });
         }
         let field = self.field(object.kind)?;
