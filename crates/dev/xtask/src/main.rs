@@ -31,7 +31,7 @@ fn main() -> ExitCode {
 
 fn run() -> Result<()> {
     let name = env::args_os().nth(1).unwrap_or_default();
-    if private_flags::has_chore(&name.to_string_lossy()) {
+    if private_flags::CHORES.iter().any(|chore| name == *chore) {
         return private_chore(private_flags::Xtask::from_env_or_exit().subcommand);
     }
     match Xtask::from_env() {

@@ -16,6 +16,9 @@ xflags::xflags! {
     }
 }
 
+/// The names of these chores.
+pub(crate) const CHORES: [&str; 1] = ["public-items"];
+
 /// The help of these chores, which continues that of the library's.
 pub(crate) fn help() -> &'static str {
     let (_, chores) = Xtask::HELP_.split_once("SUBCOMMANDS:").unwrap_or_default();
@@ -23,18 +26,13 @@ pub(crate) fn help() -> &'static str {
     chores
 }
 
-/// Whether a chore is one of these. The help is the only list of their names that xflags gives.
-pub(crate) fn has_chore(name: &str) -> bool {
-    help().lines().any(|line| line.strip_prefix("xtask ") == Some(name))
-}
-
 #[cfg(test)]
 mod tests {
     use super::*;
 
     #[test]
-    fn only_the_chores_of_this_module_are_claimed() {
-        assert!(has_chore("public-items"));
-        assert!(!has_chore("serve") && !has_chore("public") && !has_chore(""));
+    fn the_list_has_the_chores_of_the_help() {
+        let helped = help().lines().filter_map(|line| line.strip_prefix("xtask "));
+        assert_eq!(Vec::from_iter(helped), CHORES);
     }
 }
