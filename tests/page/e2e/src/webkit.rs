@@ -32,7 +32,7 @@ impl WebKit {
         driver.env("DISPLAY", format!(":{}", number.trim())).env("HOME", &profile);
         // The browser takes its language from the name of its locale, which must exist.
         folder::copy(Path::new("/usr/lib/locale/C.utf8"), &profile.join(LOCALE), &|_| true)?;
-        driver.env("LOCPATH", &profile).env("LC_ALL", LOCALE);
+        driver.env("LOCPATH", &profile).env("LC_ALL", LOCALE).env_remove("LANGUAGE");
         driver.env("WEBKIT_DISABLE_COMPOSITING_MODE", "1");
         let browser = Remote::start(driver, &json!({}), profile)?;
         Ok(Self { browser, _screen: screen })
