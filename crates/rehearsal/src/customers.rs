@@ -125,7 +125,6 @@ impl Customers {
         }
     }
 
-    #[inline(never)]
     fn serve(&mut self, desk: &Desk) {
         let at = desk.now();
         let call = Call::play(desk, &self.strip.address);

@@ -18,7 +18,6 @@ const LOG: usize = 8;
 
 impl Runner {
     /// A folder as a file to download, or the notice that there is none.
-    #[inline(never)]
     pub(super) fn packed(&self, Path { machine, path }: &Path) -> News {
         match self.desk.packed(machine, path) {
             Some((file, bytes)) => News::Archive(file, bytes),

@@ -73,7 +73,6 @@ impl Runner {
     }
 
     /// Several sheets go into one archive, so that one click is one download.
-    #[inline(never)]
     fn offer_grades(&mut self, report: &Report) {
         let name = text!("page.file.grades").read();
         let sheets = report.moodle_sheets();
@@ -123,7 +122,6 @@ impl Runner {
         all
     }
 
-    #[inline(never)]
     pub(super) fn put_files(&mut self, machine: &str, files: Vec<Read>) {
         let (files, skipped) = intake::choose(self.unpacked(machine, files));
         if let Some(paths) = skipped.listed() {

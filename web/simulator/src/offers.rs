@@ -31,7 +31,6 @@ impl Runner {
         self.out.push(News::Notice(Notice::Offer { text, has_failed: false }));
     }
 
-    #[inline(never)]
     pub(super) fn accept(&mut self, terminal: String, block: u64, what: Offered) {
         let Some(block) = self.blocks_of(&terminal).iter().find(|own| own.id == block).cloned()
         else {
@@ -58,7 +57,6 @@ impl Runner {
     }
 
     /// Takes the replies that the page has fetched. Those for an abandoned download are dropped.
-    #[inline(never)]
     pub(super) fn fetched(&mut self, addresses: &[String], replies: Vec<Reply>) {
         let Some(mut fetch) = self.fetch.take_if(|fetch| fetch.fetching.addresses() == addresses)
         else {

@@ -14,8 +14,6 @@ extern "C" {
     fn write(name: &str, text: &str);
 }
 
-/// An exported function travels in the simulator's first part, so this one must not be put into it.
-#[inline(never)]
 pub(super) fn write_all(shell: &str, address: &str) {
     match author::pages(shell, address, &|file| figure(file)) {
         Ok(files) => files.iter().for_each(|(name, text)| write(name, text)),

@@ -108,7 +108,6 @@ impl Desk {
         last.map(|block| block.offer.images.clone()).unwrap_or_default()
     }
 
-    #[inline(never)]
     pub(crate) fn supply(&mut self, supply: Supply) {
         match supply {
             Supply::Files(download) => self.lab.add_download(*download),

@@ -32,7 +32,6 @@ impl Lab {
     }
 
     /// GitHub's answer to a request, if the lab has it.
-    #[inline(never)]
     pub(crate) fn answer_of_github(
         &self,
         host: &str,

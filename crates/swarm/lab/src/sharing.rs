@@ -59,7 +59,6 @@ impl Lab {
     }
 
     /// Brings each mount's changes to its server, and then each server's folders to its clients.
-    #[inline(never)]
     pub fn share_folders(&mut self) {
         // A machine that is acting is not in the lab. Its changes travel when it is back.
         if self.nodes.iter().any(Option::is_none) {

@@ -146,7 +146,6 @@ impl Desk {
     }
 
     /// Returns the job's session.
-    #[inline(never)]
     fn start_job(&mut self, on: Machine, Job { command, input, mut vars }: Job) -> Option<u32> {
         let terminal = terminal_of(on);
         match self.terminals.get(&terminal) {
@@ -239,7 +238,6 @@ impl Desk {
 
     /// `madrugada` runs each job of the next 24 hours once. Living through those hours would take
     /// a phone minutes, and again at each opening of the work.
-    #[inline(never)]
     pub(super) fn begin_night(&mut self, at: At, argv: &[String]) -> Start {
         let Some(wish) = Wish::read(&argv[1..]) else {
             return refused(note!("note.cron.usage", word = &argv[0]), 2);
@@ -260,7 +258,6 @@ impl Desk {
     }
 
     /// Starts a night's next job once the last one has ended.
-    #[inline(never)]
     pub(crate) fn go_on_with_night(&mut self, at: At, mut night: Night) {
         if let Some((on, session)) = night.running {
             if self.session(terminal_of(on), session).is_some() {

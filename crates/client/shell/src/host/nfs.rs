@@ -82,7 +82,6 @@ impl Desk {
         self.set_nfs_server(on, Server { runs: true, exports: self.read_exports(on).list });
     }
 
-    #[inline(never)]
     pub(super) fn exportfs(&mut self, at: At, on: Machine, argv: &[String]) -> Start {
         let Some(mut server) = self.nfs_of(on).server else { return Start::NotFound };
         let args = Args::new(&argv[1..], options! { "-a", "-r", "-u", "-v", "-f" });
@@ -112,7 +111,6 @@ impl Desk {
         })
     }
 
-    #[inline(never)]
     pub(super) fn showmount(&self, on: Machine, argv: &[String]) -> Start {
         if !self.nfs_of(on).has_client {
             return Start::NotFound;

@@ -56,7 +56,6 @@ impl Desk {
     }
 
     /// A verb of `systemctl`.
-    #[inline(never)]
     pub(super) fn control(&mut self, at: At, on: Machine, verb: &str, unit: Unit) -> Start {
         let serves_nfs = self.nfs_of(on).server.is_some_and(|server| server.runs);
         let units = self.units_mut(on);

@@ -118,8 +118,6 @@ impl Catalog {
     }
 
     /// The answer for an image that needs the tables.
-    // Inlined, this would bring the registry's tables into the first part of the simulator.
-    #[inline(never)]
     fn look_up(&self, reference: &Reference) -> FetchReply {
         if let Some(gone) = self.hub.and_then(|release| hub::Gone::of(release, reference)) {
             let is_denied = gone.lacks == hub::Lacks::Repository;

@@ -57,7 +57,6 @@ impl Gate {
         }
     }
 
-    #[inline(never)]
     fn go_on(
         &mut self,
         profile: &Profile,

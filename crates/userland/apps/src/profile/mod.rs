@@ -5,8 +5,7 @@
 //! [`Origin::unchecked`] names what a container is given and no fact speaks of. [`ImageTraits`]
 //! tells a rehearsal what the server keeps and reads.
 //!
-//! A modelled program names its own row, so that the row is loaded with it. No function that
-//! reads the rows is inlined, or a first command would have to load them all.
+//! A modelled program names its own row, so that a first command need not load them all.
 //!
 //! **Left out:** a user's further groups, the rights of the files inside a folder and of the
 //! folders above it, and locks between machines.
@@ -167,7 +166,6 @@ impl Stated {
 
 impl Profile {
     /// The row of a repository. This loads all rows.
-    #[inline(never)]
     #[must_use]
     pub fn of(repository: &str) -> Option<&'static Self> {
         rows::all().find(|row| row.images.contains(&repository))

@@ -176,7 +176,6 @@ fn is_within(inner: &str, outer: &str) -> bool {
 
 impl Origin {
     /// The parts of a usage that the lab cannot judge. `files` and `env` are the image's own.
-    #[inline(never)]
     #[must_use]
     pub fn unchecked(&self, usage: &Usage, files: &FileTree, env: &[String]) -> Vec<Words> {
         let pairs = usage.env.iter().chain(env).filter_map(|entry| entry.split_once('='));

@@ -102,7 +102,6 @@ fn answer_without_transfer(args: &Args) -> Option<Start> {
 }
 
 impl Desk {
-    #[inline(never)]
     pub(in crate::host) fn rsync(&mut self, at: At, on: Machine, exec: &sh::Exec) -> Start {
         let args = Args::new(&exec.argv[1..], OPTIONS);
         if let Some(answer) = answer_without_transfer(&args) {

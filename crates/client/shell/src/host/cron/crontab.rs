@@ -30,7 +30,6 @@ fi
 rm $copy"#;
 
 impl Desk {
-    #[inline(never)]
     pub(in crate::host) fn crontab(&mut self, at: At, on: Machine, exec: &sh::Exec) -> Start {
         let args = Args::new(&exec.argv[1..], OPTIONS);
         if args.unknown().is_some() || args.value("-u").unwrap_or(&exec.user) != "root" {
@@ -67,7 +66,6 @@ impl Desk {
     }
 
     /// Replaces root's table, unless the text has a mistake.
-    #[inline(never)]
     pub(crate) fn install_crontab(
         &mut self,
         at: At,

@@ -131,7 +131,6 @@ fn take_word<'t>(line: &mut &'t str) -> &'t str {
 }
 
 /// Reads a table. Without an `owner`, each line names its user.
-#[inline(never)]
 pub(super) fn read(text: &str, owner: Option<&str>) -> Result<Jobs, Mistake> {
     let (mut jobs, mut vars) = (Vec::new(), BTreeMap::new());
     for (number, line) in text.split_inclusive('\n').map(str::trim_start).enumerate() {

@@ -150,7 +150,6 @@ impl Desk {
         }
     }
 
-    #[inline(never)]
     pub(in crate::host) fn mount(&mut self, at: At, on: Machine, exec: &sh::Exec) -> Start {
         let options =
             options! { "-t" "--types": Value, "-o" "--options": Value, "-a" "--all", "-v", "-l" };
@@ -198,7 +197,6 @@ impl Desk {
         Start::Sleeps(Program::Mount(Mounting { on, wishes, since: self.now(), status: 0 }), 0)
     }
 
-    #[inline(never)]
     pub(crate) fn go_on_mounting(&mut self, at: At, mut mounting: Mounting) {
         let (on, now) = (mounting.on, self.now());
         let mut said = Printed::default();
@@ -234,7 +232,6 @@ impl Desk {
             .then(|| note!("note.nfs.containers", folder))
     }
 
-    #[inline(never)]
     pub(in crate::host) fn umount(&mut self, at: At, on: Machine, exec: &sh::Exec) -> Start {
         let args = Args::new(&exec.argv[1..], options! { "-f" "--force", "-l" "--lazy", "-v" });
         let ([word], None) = (&args.rest[..], args.unknown()) else {

@@ -39,7 +39,6 @@ impl PrivateKey {
 }
 
 impl Desk {
-    #[inline(never)]
     pub(in crate::host) fn ssh_keygen(&mut self, at: At, on: Machine, exec: &sh::Exec) -> Start {
         let args = Args::new(&exec.argv[1..], KEYGEN);
         if let Some(option) = args.unknown() {
@@ -89,7 +88,6 @@ impl Desk {
         }
     }
 
-    #[inline(never)]
     pub(in crate::host) fn ssh_copy_id(&mut self, at: At, on: Machine, exec: &sh::Exec) -> Start {
         let args = Args::new(&exec.argv[1..], COPY_ID);
         if args.unknown().is_some() {

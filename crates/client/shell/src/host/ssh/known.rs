@@ -70,7 +70,6 @@ impl Desk {
         format!("{} ssh-ed25519 AAAAC3NzaC1lZDI1NTE5AAAA{key}\n", login.known_as())
     }
 
-    #[inline(never)]
     pub(in crate::host) fn ssh_keyscan(&self, at: At, on: Machine, exec: &sh::Exec) -> Start {
         let args = Args::new(&exec.argv[1..], KEYSCAN);
         if args.unknown().is_some() || args.rest.is_empty() {

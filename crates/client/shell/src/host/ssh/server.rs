@@ -165,7 +165,6 @@ impl Desk {
     }
 
     /// `sshd -t` tests the files, and `sshd -T` also prints the settings that the lab has.
-    #[inline(never)]
     pub(in crate::host) fn sshd(&mut self, at: At, on: Machine, args: &[&str]) -> Start {
         let config = match (args, self.read_sshd(on)) {
             (["-t" | "-T"], Ok(config)) => config,

@@ -49,7 +49,6 @@ impl Engine {
         }
     }
 
-    #[inline(never)]
     fn ask_beside_nfs(&mut self, question: Question, now: Timestamp) -> Option<Input> {
         let Question { key, pid, number, ask, since } = &question;
         let id = self.container_of(key)?;

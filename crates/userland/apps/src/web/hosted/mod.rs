@@ -3,8 +3,6 @@
 //! the row's few pages. A page that reads the database asks it again for each request.
 //! WordPress lists the titles in `wp_posts`, and offers its installer where that table is missing.
 //!
-//! No function that names the table is inlined, or a first `nginx` would have to load the table.
-//!
 //! **Left out:** what the apps do; their own files and SQLite; options on the command line in place
 //! of variables; a configuration that an installation has written; n8n's end when Redis goes away
 //! later.
@@ -29,7 +27,6 @@ use table::SOFTWARE;
 const PATIENCE_US: u64 = 20 * SECOND_US;
 
 /// Writes an app into an image. Returns false if the table does not have it.
-#[inline(never)]
 pub(super) fn install(name: &str, version: &str, tree: &mut FileTree) -> bool {
     let Some(software) = SOFTWARE.iter().find(|it| it.name == name) else { return false };
     software
@@ -89,7 +86,6 @@ struct Open {
 }
 
 impl Hosted {
-    #[inline(never)]
     pub(super) fn new(about: &str) -> Option<Self> {
         let (name, version) = first_word(about);
         let software = SOFTWARE.iter().position(|it| it.name == name)?.try_into().ok()?;
@@ -97,7 +93,6 @@ impl Hosted {
         Some(Self { software, role: 0, version, stage, ports: Vec::new(), open: Vec::new() })
     }
 
-    #[inline(never)]
     fn software(&self) -> &'static Software {
         &SOFTWARE[usize::from(self.software)]
     }

@@ -230,7 +230,6 @@ impl<'a> Reader<'a> {
         Ok(all)
     }
 
-    #[inline(never)]
     fn check(
         &mut self,
         directive: &mut Directive,

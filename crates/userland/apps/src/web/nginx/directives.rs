@@ -161,7 +161,6 @@ pub(super) struct Directives {
 }
 
 impl Directives {
-    #[inline(never)]
     pub(super) fn of(version: [u32; 3]) -> Self {
         let lacking = if version < HTTP2_SINCE { "http2" } else { "ssl" };
         let mut forms: BTreeMap<_, Vec<Form>> = BTreeMap::new();

@@ -9,7 +9,6 @@ use os::FileTree;
 use std::collections::BTreeSet;
 
 /// Checks a configuration whose single directives are in order.
-#[inline(never)]
 pub(super) fn check(
     main: &Directive,
     known: &Directives,
