@@ -16,6 +16,9 @@ use wire::{Order, lessons, steps};
 const LOOKS: [&str; 5] =
     ["sleep 1", "docker node ls", "docker service ls", "docker ps", "docker service ps site"];
 
+/// A night is drawn anew for each student, and another draw may run other code.
+const NIGHT_SEEDS: [u64; 3] = [1, 2, 3];
+
 /// The managers and the machines of two free labs.
 const SWARM: Option<(u32, u32)> = Some((3, 5));
 const ALONE: Option<(u32, u32)> = Some((0, 1));
@@ -69,8 +72,7 @@ pub(super) enum Need {
 /// Plays the opening of a number, if there is one. The first one is never cut.
 pub(super) fn play(number: usize) -> Option<Need> {
     give(&Order::Language(Tongue::default()));
-    // Nobody begins with a night on call.
-    let all = || lessons::list().iter().map(|it| it.file).filter(|file| !course::is_night(file));
+    let all = || lessons::list().iter().map(|lesson| lesson.file);
     // The client's table comes last: an opening that asks for it brings all of it along.
     let mut numbers = 0..;
     let mut is_due = || numbers.next() == Some(number);
@@ -81,7 +83,9 @@ pub(super) fn play(number: usize) -> Option<Need> {
     if let Some(file) = all().find(|_| is_due()) {
         return Some(look_into(file));
     }
-    if let Some(file) = all().find(|file| !course::is_error(file) && is_due()) {
+    if let Some(file) =
+        all().find(|file| !course::is_error(file) && !course::is_night(file) && is_due())
+    {
         start(file, None);
         give(&Order::ShowMe);
         pass(100);
@@ -116,8 +120,14 @@ fn enter() {
     }
 }
 
-/// Looks around in a lesson. In the lab of an error, the command that fails is typed already.
+/// Looks around in a lesson or a night. In the lab of an error, the failing command is typed.
 fn look_into(file: &str) -> Need {
+    if course::is_night(file) {
+        for seed in NIGHT_SEEDS {
+            start_with_seed(file, None, seed);
+            run("docker node ls");
+        }
+    }
     start(file, None);
     let shown = RUNNER.with_borrow(Runner::lesson).filter(|_| course::is_error(file));
     if let Some((machine, line)) = shown.and_then(|it| steps::first_command_in(&it.instruction)) {
@@ -165,16 +175,14 @@ fn machine() -> String {
 }
 
 fn start(file: &str, free: Option<(u32, u32)>) {
+    start_with_seed(file, free, share::fnv(file.as_bytes()));
+}
+
+fn start_with_seed(file: &str, free: Option<(u32, u32)>, seed: u64) {
     let beside = |file: &str| host::file(&["lessons/", file].concat());
     let figure = |file: &str| beside(file).map(String::into_bytes);
     let text = beside(file).map(|text| attach(&text, &figure, &[]));
-    let head = Head {
-        seed: share::fnv(file.as_bytes()),
-        text,
-        free,
-        docker: Release::NEWEST,
-        ..Head::default()
-    };
+    let head = Head { seed, text, free, docker: Release::NEWEST, ..Head::default() };
     // The head must be like the page's, or the code that reads it comes in a later part.
     let work = Work::new(&Tongue::of_file(file).0, head.in_this_build(), Vec::new(), 0, 0);
     give(&Order::Start { work: work.into(), foreign: false });
