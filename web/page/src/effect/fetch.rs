@@ -40,6 +40,11 @@ fn came(slot: Slot, file: String, text: Result<String, String>) -> Action {
 
 /// The text in which a work was done, or today's if the course has no such text.
 async fn fetch_former(wanted: Option<u64>, file: &str) -> Result<String, String> {
+    // The editions are kept last, so a work in today's text must not need them.
+    let today = fetch(file).await?;
+    if wanted == Some(work::edition(&today)) {
+        return Ok(today);
+    }
     let mut texts = BTreeMap::new();
     // Without its own text a work would be played, and then kept, with today's checks.
     fetch_editions(file, &mut texts).await?;
