@@ -29,8 +29,8 @@ pub const ENTRANCE: &str = "visita-guiada.md";
 
 /// The files beside the page that a reader of any language needs.
 ///
-/// Checks read the lab's notes in both of these catalogues, and a term that a translated glossary
-/// lacks is looked up in the original.
+/// The coach speaks the language of a teacher's lesson, which is mostly one of these two. A term
+/// that a translated glossary lacks is looked up in the original.
 pub const FOR_EVERY_READER: [&str; 3] = ["texts/pt.txt", "texts/en.txt", "lessons/curso.md"];
 
 /// Our course. A program in a browser has no such folder, and fetches its files.

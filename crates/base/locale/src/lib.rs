@@ -8,12 +8,14 @@
 
 pub mod format;
 
+mod missing;
 mod tongue;
 
 use std::collections::BTreeMap;
 use std::fmt::Display;
 use std::sync::OnceLock;
 
+pub use missing::repeated_key;
 pub use tongue::Tongue;
 
 /// A text with its placeholders filled, as a `String`: `say!("key", name, count = list.len())` in
@@ -80,7 +82,8 @@ impl Text {
     /// The text in a language. A key that no catalogue has stands for itself.
     #[must_use]
     pub fn of(self, tongue: Tongue) -> &'static str {
-        find(tongue, self.0).or_else(|| find(Tongue::default(), self.0)).unwrap_or(self.0)
+        let Self(key) = self;
+        missing::nearest(tongue, key, find).map_or(key, |(_, text)| text)
     }
 
     /// The text in the reader's language.
@@ -101,11 +104,11 @@ impl Tongue {
     /// since their keys are data.
     pub fn wording(self) -> impl Fn(&str, &[(&str, &dyn Display)]) -> String {
         move |key, values| {
-            let tongue = if find(self, key).is_some() { self } else { Self::default() };
+            let (tongue, text) = missing::nearest(self, key, find).unwrap_or((self, key));
             let one =
                 values.iter().any(|(name, value)| *name == "count" && value.to_string() == "1");
             let singular = one.then(|| find(tongue, &format!("{key}.one"))).flatten();
-            format::fill(singular.or_else(|| find(tongue, key)).unwrap_or(key), values)
+            format::fill(singular.unwrap_or(text), values)
         }
     }
 }
@@ -168,6 +171,12 @@ type Read = OnceLock<BTreeMap<&'static str, String>>;
 pub fn find(tongue: Tongue, key: &str) -> Option<&'static str> {
     static READ: [[Read; 2]; Tongue::ALL.len()] =
         [const { [const { OnceLock::new() }; 2] }; Tongue::ALL.len()];
+    if FETCHED
+        && tongue != Tongue::reader()
+        && let Some(repeated) = repeated_key(tongue, key)
+    {
+        return find(Tongue::reader(), &repeated);
+    }
     let [main, later] = &READ[tongue as usize];
     find_in(main, key, &|| tongue.catalogue()).or_else(|| {
         let is_apart = FETCHED && comes_later(key);

@@ -31,7 +31,7 @@ struct Use {
 
 fn uses() -> Vec<Use> {
     let root = Path::new(env!("CARGO_MANIFEST_DIR")).join("../../..");
-    let mut files = Vec::new();
+    let mut files = vec![root.join("crates/base/locale/src/missing.rs")];
     for folder in ["crates", "web"] {
         sources(&root.join(folder), &mut files);
     }

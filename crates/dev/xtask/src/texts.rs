@@ -54,7 +54,8 @@ pub fn write(page: &Path) -> Result<()> {
         let all = texts(*tongue)?.into_iter().chain(lacking(*tongue)?);
         let all = all.map(|(key, text)| (key.to_owned(), text));
         let (mut main, mut later) = (String::new(), String::new());
-        for (key, text) in all.chain(languages::entries(&course, *tongue)) {
+        for (key, text) in all.chain(languages::entries(&course, *tongue)).chain(repeated(*tongue)?)
+        {
             let file = if locale::comes_later(&key) { &mut later } else { &mut main };
             file.push_str(&locale::format::line(&key, &text));
         }
@@ -62,6 +63,17 @@ pub fn write(page: &Path) -> Result<()> {
         fs::write(page.join(locale::later_file(*tongue)), later)?;
     }
     Ok(())
+}
+
+/// The texts of other languages that a reader's catalogue repeats.
+fn repeated(reader: Tongue) -> Result<Vec<(String, String)>> {
+    let mut repeated = Vec::new();
+    for other in Tongue::ALL.iter().filter(|other| **other != reader) {
+        for (key, text) in texts(*other)? {
+            repeated.extend(locale::repeated_key(*other, key).map(|key| (key, text)));
+        }
+    }
+    Ok(repeated)
 }
 
 /// A key of those later texts that stands in a program. The page's own program could not say its
@@ -99,6 +111,17 @@ mod tests {
     fn embed_js_has_the_texts_of_the_catalogues() {
         let script = fs::read_to_string(root().join(EMBED)).unwrap().replace("\r\n", "\n");
         assert!(with_texts(&script).unwrap() == script, "run `cargo xtask texts`");
+    }
+
+    #[test]
+    fn every_reader_has_the_notes_in_the_languages_of_the_rules() {
+        let sources = |reader| {
+            let notes = repeated(reader).unwrap();
+            let tags = notes.iter().filter_map(|(key, _)| key.strip_suffix(".note.offer.image"));
+            Vec::from_iter(tags).join(" ")
+        };
+        let readers = [Tongue::Portuguese, Tongue::English, Tongue::Spanish];
+        assert_eq!(readers.map(sources), ["en", "pt", "pt en"]);
     }
 
     #[test]

@@ -16,9 +16,12 @@ use shell::{Desk, Finished, FinishedLine};
 use std::sync::OnceLock;
 
 /// The rules in a language, in the order in which they are tried. A language without a file of its
-/// own has the course's.
+/// own has the course's, and a browser that can fetch neither has its reader's.
 pub(crate) fn rules(tongue: Tongue) -> &'static [Rule] {
-    own_rules(tongue).or_else(|| own_rules(Tongue::default())).unwrap_or_default()
+    [tongue, Tongue::default(), Tongue::reader()]
+        .into_iter()
+        .find_map(own_rules)
+        .unwrap_or_default()
 }
 
 /// The rules of a language's own file. A file that did not come is asked for again the next time.
