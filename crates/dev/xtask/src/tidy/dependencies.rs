@@ -188,6 +188,7 @@ const OURS: &[(&str, &[&str])] = &[
     ("enxame-publish", &["enxame-xtask", "enxame-server", "enxame-course", "enxame-locale"]),
     ("enxame-e2e", &["enxame-course", "enxame-xtask"]),
     ("enxame-same", &["enxame-shell", "enxame-cases", "enxame-lab", "enxame-sim", "enxame-api"]),
+    ("enxame-unpacker", &[]),
     ("enxame-floor", &[]),
     ("enxame-wasm-runner", &[]),
     (
@@ -229,7 +230,14 @@ const RESERVED: [(&[&str], &[&str], &str); 7] = [
     (&["yew", "gloo", "web-sys"], &["enxame-page", "enxame-floor"], "only a page has a document"),
     (
         &["gloo-timers", "js-sys", "wasm-bindgen", "wasm-bindgen-futures"],
-        &["enxame-page", "enxame-simulator", "enxame-wire", "enxame-floor", "enxame-bench"],
+        &[
+            "enxame-page",
+            "enxame-simulator",
+            "enxame-wire",
+            "enxame-unpacker",
+            "enxame-floor",
+            "enxame-bench",
+        ],
         "only the page's programs may touch a browser, and a benchmark asks node for the time",
     ),
     (&["pulldown-cmark"], &["enxame-lesson"], "only lessons are Markdown"),
