@@ -34,14 +34,9 @@ const pressed = new Promise((done) => addEventListener("click", (event) => {
 
 // Our service worker answers each page of its build with the laboratory's own document. One that
 // has let a lesson's page through is older, and would give its old texts to the new programs.
-async function leaveOlderBuild() {
-  const workers = navigator.serviceWorker;
-  const isKept = workers?.controller?.scriptURL === new URL("sw.js", location.href).href;
-  if (!isKept || !canonical?.getAttribute("href")?.endsWith(".html")) return;
-  await (await workers.getRegistration())?.unregister();
-  location.reload();
-  await new Promise(() => {});
-}
+// The article then stays, until web/keeping.js has the newer build whole and loads the page again.
+const isKept = navigator.serviceWorker?.controller?.scriptURL === new URL("sw.js", location.href).href;
+const isOfNewerBuild = isKept && Boolean(canonical?.getAttribute("href")?.endsWith(".html"));
 
 /**
  * Puts a lesson's article in the place of the table of contents, if that lists the lesson.
@@ -58,7 +53,7 @@ async function borrow(name) {
 }
 
 /** @type {Promise<unknown>[]} */
-const awaited = [leaveOlderBuild()];
+const awaited = isOfNewerBuild ? [new Promise(() => {})] : [];
 
 // The article's text goes on in the lesson's pane, until the simulator has read the lesson.
 const standIn = Object.assign(document.createElement("div"), { className: "lz prose stand-in" });
@@ -94,6 +89,8 @@ function keepPlace() {
 Object.assign(globalThis, { article: {
   /** The language that the address' path names, if any. */
   language: tag ?? (lesson && "pt"),
+
+  isOfNewerBuild,
 
   /**
    * Fetches the article that the laboratory's own document lacks: that of an error, or something

@@ -1,5 +1,7 @@
 // Starts the page's program and the simulator's worker, and says so when one of them breaks down.
-// It is a file of its own, because the page's policy allows no inline script.
+// It runs behind all other scripts, also behind those that index.html had to ask for again.
+for (const script of globalThis.askedAgain ?? []) await script;
+
 const root = document.documentElement;
 function setting(name) {
   try { return localStorage.getItem("enxame." + name); } catch { return null; }
@@ -37,33 +39,62 @@ const ofCourse = (name, tag) => `lessons/${name}${short(tag) === "pt" ? "" : "."
 globalThis.texts = {
   files: {},
   async fetch(path) {
+    if (this.files[path]) return;
     // The catalogue lists the lessons, so it must be as new as the page.
-    const answer = this.files[path] ? undefined : await fetch(path, { cache: "no-cache" });
-    if (answer && !answer.ok) throw new Error(answer.status + " " + path);
-    this.files[path] ??= await answer.text();
+    this.files[path] = await (await transfer.open(path, "no-cache")).text();
+    worker?.postMessage({ path, content: this.files[path] });
   },
   async bring(tag) {
-    const wanted = [catalogue(tag), ofCourse("curso", tag), ofCourse("visita-guiada", tag)];
-    await Promise.all(wanted.map((path) => this.fetch(path)));
+    const lessons = ["curso", "comum", "visita-guiada"].map((name) => ofCourse(name, tag));
+    await Promise.all([catalogue(tag), ...lessons].map((path) => this.fetch(path)));
     root.lang = tag;
-    if ("offline" in root.dataset && !globalThis.oneFile) keepLanguage();
+    keeping.lookAgain();
   },
 };
+
 // Without a network, only a language that was read before is at hand.
-const spoken = offered.reduce(
-  (tried, tag) => tried.catch(() => texts.bring(tag)), texts.bring(language));
+async function bringSomeLanguage() {
+  try {
+    return await texts.bring(language);
+  } catch (error) {
+    if (!navigator.serviceWorker?.controller && !(error instanceof transfer.Absent)) throw error;
+  }
+  await offered.reduce((tried, tag) => tried.catch(() => texts.bring(tag)), Promise.reject());
+  // The other language may have come only because the network is back.
+  await texts.bring(language).catch(() => {});
+}
+
+// Repeats a download through any gap in the network. The document has the sentence for that, since
+// the catalogue may be what is missing.
+async function outlastGaps(attempt) {
+  const gap = Object.assign(document.createElement("div"), { className: "strip no-network" });
+  gap.setAttribute("role", "status");
+  try {
+    return await transfer.insist(attempt, (error) => {
+      if (error instanceof transfer.Absent || isOfOldBrowser(error)) throw error;
+      gap.textContent = document.querySelector(`#gap [lang="${root.lang}"]`)?.textContent;
+      if (!document.querySelector(".no-network")) document.body.prepend(gap);
+    });
+  } finally {
+    gap.remove();
+  }
+}
+const isOfOldBrowser = (error) => ["CompileError", "ReferenceError", "SyntaxError"].includes(error.name);
+const spoken = outlastGaps(bringSomeLanguage);
 
 // A text of the catalogue. Those of the scripts have one line and no placeholder.
 globalThis.say = (key) => {
-  const lines = [catalogue, laterCatalogue]
-    .flatMap((path) => texts.files[path(root.lang)]?.split("\n") ?? []);
-  return lines.find((line) => line.startsWith(key + " = "))?.slice(key.length + 3).trim() ?? "";
+  for (const path of [catalogue(root.lang), laterCatalogue(root.lang)]) {
+    const [, rest] = `\n${texts.files[path]}`.split(`\n${key} = `, 2);
+    if (rest) return rest.split("\n", 1)[0].trim();
+  }
+  return "";
 };
 
 // The simulator's worker (web/worker.js), for web/page/src/platform/worker.rs. Trunk names its files
 // plainly and leaves its program whole.
-const parts = [...document.querySelectorAll(".part")]
-  .map((link) => ({ path: link.getAttribute("href"), bytes: Number(link.dataset.bytes) }));
+const downloadOf = (link) => ({ path: link.getAttribute("href"), bytes: Number(link.dataset.bytes ?? 0) });
+const parts = [...document.querySelectorAll(".part")].map(downloadOf);
 if (!parts.length) parts.push({ path: "enxame-simulator_bg.wasm", bytes: 0 });
 let worker;
 let status = ["coming", "0"];
@@ -74,27 +105,36 @@ function hire() {
     if (data instanceof Uint8Array) listener.answer(data);
     else if (data[0] === "crash") crashed("simulator", data[1]);
     else if (data[0] === "memory") listener.memory(Number(data[1]));
-    else if (data[0] === "whole") stay().catch(() => { /* It goes on needing a network. */ });
+    else if (data[0] === "more") bringLaterParts(worker);
+    else if (data[0] === "lost") hireAgain(data[1]);
     else tell(data);
   };
   // The worker reports its own errors, so this one means that its script did not come.
-  worker.onerror = () => {
-    tell(["failed", "worker.js"]);
-    setTimeout(simulator.restart, 2000);
-  };
+  worker.onerror = () => hireAgain("worker.js");
+  const shared = document.querySelector("script[src*=transfer]")?.src;
+  worker.postMessage({ scripts: [shared, address(".bindings") ?? "enxame-simulator.js"] });
+}
+function hireAgain(reason) {
+  tell(["failed", reason]);
+  setTimeout(simulator.restart, 2000);
+}
+// The page fetches them, because a worker that waits for one part cannot ask for the next.
+async function bringLaterParts(to) {
+  // A kept part is there at once when it is needed, so reading them all now would only slow the start.
+  if (navigator.serviceWorker?.controller) await transfer.pause(2000);
+  transfer.inTurn(parts.slice(1), (path, content) => to.postMessage({ path, content }, [content.buffer]));
 }
 function tell(news) {
   status = news;
   listener?.status(...status);
+  const [name] = news;
+  if (name !== "coming") spoken.then(keeping.begin, () => {});
 }
 let begun;
 function begin() {
   if (begun === worker) return;
-  begun = worker;
-  const weaver = document.querySelector("script[src*=woven]")?.src;
-  const scripts = [weaver, address(".bindings") ?? "enxame-simulator.js"];
-  const plan = () => ({ scripts, parts, files: texts.files, rules: ofCourse("comum", root.lang) });
-  spoken.then(() => worker.postMessage(plan()), () => {});
+  const to = begun = worker;
+  spoken.then(() => to.postMessage({ parts, files: texts.files }), () => {});
 }
 globalThis.simulator = {
   listen(onAnswer, onStatus) {
@@ -118,21 +158,19 @@ globalThis.simulator = {
 
 async function start() {
   hire();
-  const script = address('link[rel="modulepreload"]');
-  const program = await fetch(address('link[as="fetch"]'));
-  if (!program.ok) throw new Error(program.status + " " + program.url);
-  // The simulator is asked for a little before the page's program is here: the line is never idle.
-  let left = document.querySelector('link[as="fetch"]').dataset.bytes * 0.85;
-  const transform = (chunk, to) => {
-    to.enqueue(chunk);
-    if ((left -= chunk.length) < 0) begin();
-  };
-  const body = program.body.pipeThrough(new TransformStream({ transform, flush: begin }));
-  const file = new Uint8Array(await new Response(body).arrayBuffer());
-  const bindings = await import(script);
+  const file = downloadOf(document.querySelector('link[as="fetch"]'));
+  const program = await outlastGaps(() => transfer.program(file, { onNearEnd: begin }));
+  const bindings = await outlastGaps(importBindings);
   await spoken;
   await article.close();
-  await bindings.default({ module_or_path: woven(file) });
+  await bindings.default({ module_or_path: program });
+}
+
+// A browser does not ask again for a module that has failed, so each attempt has its own address.
+let imports = 0;
+async function importBindings() {
+  const script = address('link[rel="modulepreload"]') + (imports++ ? `?${imports}` : "");
+  return await import(script);
 }
 
 // The editor and the browser are fetched when they are first opened (web/page/src/platform/later.rs).
@@ -156,7 +194,7 @@ globalThis.download = (file, name) => {
 };
 
 // A strip above the page with one thing to do. It needs nothing of the programs.
-function strip(kind, text, label, act) {
+globalThis.strip = (kind, text, label, act) => {
   if (document.querySelector("." + kind)) return;
   const strip = document.createElement("div");
   strip.className = "strip " + kind;
@@ -165,7 +203,7 @@ function strip(kind, text, label, act) {
   strip.append(button(label, act));
   document.body.prepend(strip);
   return strip;
-}
+};
 const button = (textContent, onclick) =>
   Object.assign(document.createElement("button"), { className: "btn s", textContent, onclick });
 
@@ -195,51 +233,6 @@ function crashed(kind, detail) {
 function crash(error) {
   const trap = globalThis.WebAssembly && error instanceof WebAssembly.RuntimeError;
   if (trap || error instanceof RangeError) crashed("page", root.dataset.failure ?? error);
-}
-
-// After the first visit the page needs no network. Plain http has no service worker, a page of
-// one part is for development, and the one-file edition has no need of it.
-async function stay() {
-  const workers = navigator.serviceWorker;
-  if (!workers || "offline" in root.dataset || parts.length < 2) return;
-  const registration = await workers.register("./sw.js");
-  if (registration.active && !workers.controller) await takeOver(registration);
-  const offer = () => {
-    if (!registration.waiting || !workers.controller) return;
-    strip("newer", say("script.newer"), say("script.use-newer"), () => {
-      // Another tab may have taken it.
-      if (!registration.waiting) return location.reload();
-      workers.addEventListener("controllerchange", () => location.reload(), { once: true });
-      registration.waiting.postMessage("use");
-    });
-  };
-  registration.addEventListener("updatefound", () =>
-    registration.installing?.addEventListener("statechange", offer));
-  offer();
-  await keepLanguage();
-}
-
-// This page came from the host although a build is kept (web/article.js), so it is the newer one.
-// Chromium revives an unregistered worker that another document still uses.
-async function takeOver(registration) {
-  await registration.update();
-  const newer = registration.installing ?? registration.waiting;
-  newer?.postMessage("use");
-  while (newer && newer.state !== "activated") {
-    if (newer.state === "redundant") throw new Error("sw.js");
-    await new Promise((done) => { newer.onstatechange = done; });
-  }
-}
-
-// Has the service worker keep the lessons of the page's language too.
-async function keepLanguage() {
-  delete root.dataset.offline;
-  const [{ active }, { port1, port2 }] = [await navigator.serviceWorker.ready, new MessageChannel()];
-  const tag = root.lang;
-  active.postMessage({ keep: short(tag) }, [port2]);
-  await new Promise((done) => { port1.onmessage = done; });
-  if (root.lang === tag) root.dataset.offline = "";
-  else await keepLanguage();
 }
 
 // A link to somebody's work, lesson, course or stack that is put into this page's address.

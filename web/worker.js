@@ -1,45 +1,25 @@
-// Runs the simulator beside the page, and brings the parts of its program (crates/dev/publish/src/split).
+// Runs the simulator beside the page, and places the parts of its program (crates/dev/publish/src/split).
 //
-// The page sends what is to be brought, and from then on orders as bytes. Bytes go back as they are;
-// everything else that goes back is a status and its detail (web/boot.js).
+// The page sends the scripts to load, the list of parts, and from then on orders as bytes and the
+// files that it has fetched. Bytes go back as they are; everything else that goes back is a status
+// and its detail (web/boot.js).
 const tell = (status, detail = "") => postMessage([status, String(detail)]);
 
 let parts;
 // What has come and is not used yet, by path: bytes of parts, and texts.
-let brought = {};
+const brought = {};
 // The texts that could not be had during the present order. One command may look for a text
 // hundreds of times, and each request would make it wait.
 const missing = new Set();
 // What each placed part exports, by its number: later parts import that.
 const placed = [];
-// Ends the download that goes on in the background.
-let download;
+// Ends the background's wait for the next part.
+let onBrought;
 // Milliseconds spent waiting for parts. The simulator must not take them for work of its own.
 let waited = 0;
 
 // A host that lacks a part has a newer page, which names other ones.
-const failed = (error) => tell(error.message.startsWith("404") ? "gone" : "failed", error.message);
-
-async function bring(path, progress) {
-  download = new AbortController();
-  const answer = await fetch(path, { signal: download.signal });
-  if (!answer.ok) throw new Error(answer.status + " " + path);
-  let length = 0;
-  const transform = (chunk, to) => {
-    to.enqueue(chunk);
-    progress?.(length += chunk.length);
-  };
-  const body = answer.body.pipeThrough(new TransformStream({ transform }));
-  return new Uint8Array(await new Response(body).arrayBuffer());
-}
-
-// Tries until it works, with pauses that grow to five seconds.
-async function insist(attempt, report) {
-  for (let pause = 500; ; pause = Math.min(2 * pause, 5000)) {
-    try { return await attempt(); } catch (error) { report?.(error); }
-    await new Promise((wake) => setTimeout(wake, pause));
-  }
-}
+const failed = (error) => tell(error instanceof transfer.Absent ? "gone" : "failed", error.message);
 
 // Asks for a file and waits: a function of the simulator cannot wait in another way.
 function ask(path, type) {
@@ -47,7 +27,7 @@ function ask(path, type) {
   request.open("GET", path, false);
   request.responseType = type;
   request.send();
-  if (request.status !== 200) throw new Error(request.status + " " + path);
+  if (request.status !== 200) throw transfer.refusal(request.status, path);
   return request.response;
 }
 
@@ -64,22 +44,26 @@ function place(module) {
   placed.push(new WebAssembly.Instance(module, { ...placed, wait: host.wait }).exports);
 }
 
+// Waits for a part. The page is fetching it too, and the browser's cache or the service worker
+// makes one download of the two.
+function waitForPart(path) {
+  if (!brought[path]) tell("waiting");
+  for (;;) {
+    try {
+      return transfer.unpackAtOnce(brought[path] ?? new Uint8Array(ask(path, "arraybuffer")));
+    } catch (error) {
+      delete brought[path];
+      failed(error);
+      sleep(2000);
+    }
+  }
+}
+
 // Waits until the part of this number is placed, and all before it.
 function need(number) {
   while (placed.length <= number) {
-    const [{ path }, since] = [parts[placed.length], performance.now()];
-    if (!brought[path]) {
-      download.abort();
-      tell("waiting");
-    }
-    while (!brought[path]) {
-      try { brought[path] = new Uint8Array(ask(path, "arraybuffer")); } catch (error) {
-        failed(error);
-        sleep(2000);
-      }
-    }
-    place(new WebAssembly.Module(woven(brought[path])));
-    delete brought[path];
+    const since = performance.now();
+    place(new WebAssembly.Module(waitForPart(parts[placed.length].path)));
     waited += performance.now() - since;
     if (placed.length > number) tell("here");
   }
@@ -100,44 +84,70 @@ globalThis.host = {
   wait: new Proxy({}, { get: (_, name) => { const number = Number(name); return () => need(number); } }),
 };
 
-function hear({ data }) {
-  if (data === "memory") return tell(data, placed[0].memory.buffer.byteLength);
+function hear(order) {
   missing.clear();
-  wasm_bindgen.hear(data);
+  wasm_bindgen.hear(order);
 }
 
-async function start({ scripts, files, rules, ...plan }) {
-  parts = plan.parts;
-  brought = { ...files, ...await globalThis.oneFile?.unpacked(parts) };
-  const [{ path, bytes }] = parts;
+function load(scripts) {
+  try {
+    if (!globalThis.oneFile) importScripts(...scripts);
+  } catch (error) {
+    // The page starts another worker, as it does when this script itself does not come.
+    onmessage = null;
+    tell("lost", error.message);
+  }
+}
+
+function bringFirstPart() {
   let told;
-  const progress = (length) => {
-    const percent = Math.min(99, Math.floor(100 * length / (bytes || Infinity)));
-    if (percent !== told) tell("coming", told = percent);
+  let hasAskedForMore = Boolean(globalThis.oneFile);
+  const progress = {
+    onPercent(percent) {
+      if (percent !== told) tell("coming", told = percent);
+    },
+    onNearEnd() {
+      if (!hasAskedForMore) tell("more");
+      hasAskedForMore = true;
+    },
   };
-  const first = insist(() => bring(path, progress), (error) => { told = undefined; failed(error); });
-  // The coach reads its rules at the first command. If they have not come by then, it asks itself.
-  fetch(rules).then(async (answer) => { if (answer.ok) brought[rules] = await answer.text(); })
-    .catch(() => {});
-  if (!globalThis.oneFile) await insist(() => importScripts(...scripts), failed);
-  placed.push(wasm_bindgen.initSync({ module: await WebAssembly.compile(woven(await first)) }));
-  onmessage = hear;
-  tell("here");
-  while (placed.length < parts.length) {
-    await insist(async () => {
-      const number = placed.length;
-      const { path } = parts[number] ?? {};
-      if (!path) return;
-      const module = await WebAssembly.compile(woven(brought[path] ??= await bring(path)));
+  return transfer.insist(() => transfer.program(parts[0], progress), (error) => {
+    told = undefined;
+    failed(error);
+  });
+}
+
+async function placeLaterParts() {
+  for (let number = 1; number < parts.length; number++) {
+    const { path } = parts[number];
+    while (!brought[path]) await new Promise((done) => { onBrought = done; });
+    if (placed.length === number) {
+      const module = await WebAssembly.compile(await transfer.unpack([brought[path]]));
       // A command may have needed the part meanwhile.
       if (placed.length === number) place(module);
-      delete brought[path];
-    });
+    }
+    delete brought[path];
   }
-  tell("whole");
 }
 
-onmessage = ({ data }) => start(data);
+async function start(plan) {
+  parts = plan.parts;
+  Object.assign(brought, plan.files, await globalThis.oneFile?.unpacked(parts));
+  const [first] = await Promise.all([bringFirstPart(), transfer.prepare()]);
+  placed.push(wasm_bindgen.initSync({ module: await WebAssembly.compile(first) }));
+  tell("here");
+  // A command that needs a damaged part asks for it again, and says so.
+  await placeLaterParts().catch(console.warn);
+}
+
+onmessage = ({ data }) => {
+  if (data instanceof Uint8Array) return hear(data);
+  if (data === "memory") return tell(data, placed[0].memory.buffer.byteLength);
+  if (data.scripts) return load(data.scripts);
+  if (data.parts) return start(data);
+  brought[data.path] = data.content;
+  onBrought?.();
+};
 for (const kind of ["error", "unhandledrejection"]) {
   addEventListener(kind, (event) => {
     event.preventDefault();

@@ -27,6 +27,6 @@ test("a text that cannot be had is asked for once in each order", () => {
 
   network.isUp = true;
   assert.equal(worker.host.file("texts/pt.txt"), "words");
-  worker.hear({ data: new Uint8Array() });
+  worker.hear(new Uint8Array());
   assert.equal(worker.host.file("texts/en.txt"), "words");
 });

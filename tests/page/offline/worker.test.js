@@ -1,125 +1,181 @@
-// What web/sw.js keeps and answers, with a browser's caches played: `node --test
-// tests/page/offline/worker.test.js`. The journey `without_network` does the same in a real one.
+// What web/sw.js keeps, reports and answers. The journeys `gaps` do the same in a real browser.
 const assert = require("node:assert/strict");
-const { readFileSync } = require("node:fs");
-const { join } = require("node:path");
 const test = require("node:test");
-const vm = require("node:vm");
+const { Browser, ServiceWorker, build, neededIn, PART, PROGRAM, SCOPE } = require("./browser.js");
 
-const script = readFileSync(join(__dirname, "../../../web/sw.js"), "utf8");
-const SCOPE = "https://lab.example/x/";
-const PART = "./web-00000000000000aa.wasm";
-const FILES = ["./", PART, "./lessons/a.md"];
-const LANGUAGES = { en: ["./texts/en.later.txt"], es: ["./texts/es.txt", "./lessons/a.es.md"] };
+const FIRST = build();
+const SECOND = build({ [PART]: "\0new", "texts/pt.txt": "new", "lessons/a.md": "new" });
+const FIRST_VISIT = [PROGRAM, "", "texts/pt.txt", PART, "lessons-pt.bin", "extras-pt.bin"];
+const UPDATE = ["", "texts/pt.txt", PART, "lessons/a.md"];
 
-// A worker for a host whose page is this text; `before` is in the cache already, and `older` in
-// that of an older build.
-function worker(page, before = [], older = []) {
-  const kept = new Map(before.map((file) => [new URL(file, SCOPE).href, "from before"]));
-  const asked = [];
-  const listeners = {};
-  class Request {
-    constructor(file, how = {}) {
-      Object.assign(this, how, { url: new URL(file, SCOPE).href });
-    }
-  }
-  const fetch = async (what, how = what) => {
-    const { url, cache = "" } = new Request(what.url ?? what, how);
-    const file = "./" + url.slice(SCOPE.length);
-    asked.push([file, cache].join(" ").trim());
-    if (![FILES, ...Object.values(LANGUAGES)].flat().includes(file)) {
-      return new Response("", { status: 404 });
-    }
-    return new Response(file === "./" ? page : "bytes");
-  };
-  const cache = {
-    match: async (what) => kept.get(new Request(what.url ?? what).url.split("?")[0]),
-    put: async (file, answer) => kept.set(new URL(file, SCOPE).href, await answer.text()),
-    add: async (what) => cache.put(what.url ?? what, await fetch(what)),
-  };
-  const context = {
-    registration: { scope: SCOPE }, fetch, Request,
-    caches: {
-      open: async () => cache,
-      keys: async () => [`enxame ${SCOPE} 0`],
-      match: async (file) => older.includes(file),
-    },
-    addEventListener: (kind, listener) => { listeners[kind] = listener; },
-  };
-  const head = `const BUILD = "1"; const FILES = ${JSON.stringify(FILES)};
-    const LANGUAGES = ${JSON.stringify(LANGUAGES)};`;
-  vm.runInNewContext(head + script, context);
-  const fire = (kind, event) => new Promise((done, fail) => {
-    const take = (promise) => promise.then(done, fail);
-    listeners[kind]({ ...event, waitUntil: take, respondWith: take });
-  });
-  const visit = (file, mode = "navigate") =>
-    fire("fetch", { request: { method: "GET", mode, url: SCOPE + file } });
-  const keep = (tag) => fire("message", { data: { keep: tag }, ports: [{ postMessage() {} }] });
-  return { install: () => fire("install", {}), keep, visit, asked, kept };
+/** A browser that has kept the first build in these languages. */
+async function visited(...languages) {
+  const browser = new Browser();
+  const worker = browser.deploy(FIRST);
+  await worker.takeOver();
+  for (const language of languages) await worker.keep(language);
+  return { browser, worker };
 }
 
-test("every file is kept; one without a fingerprint in its name is asked for again", async () => {
-  const { install, asked, kept } = worker(`<link href="${PART}">`);
-  await install();
-  assert.deepEqual(asked, ["./ no-cache", PART, "./lessons/a.md no-cache"]);
-  assert.equal(kept.size, 3);
+/** Whether a worker gives each needed file of a build without a network. */
+async function worksOffline(worker, built, language = "pt") {
+  worker.browser.isCut = () => true;
+  for (const name of neededIn(language)) {
+    if (await worker.get(name).catch(String) !== built.files[name]) return false;
+  }
+  return true;
+}
+
+test("a start comes first, a language's lessons together, and the editions last", async () => {
+  const { browser, worker } = await visited("pt", "pt");
+  assert.deepEqual(browser.asked, FIRST_VISIT);
+  assert.deepEqual((await worker.report("es")).lacks, ["page", "lessons"]);
+  assert.ok(await worksOffline(worker, FIRST));
+  assert.equal(await worker.get("lessons/edicoes/a.1.md"), FIRST.files["lessons/edicoes/a.1.md"]);
 });
 
-test("a language is kept when the page asks, or when an older build had it", async () => {
-  const { install, keep, asked } = worker(`<link href="${PART}">`, [], ["./texts/en.later.txt"]);
-  const languages = () => asked.filter((file) => /texts|\.es\./.test(file)).length;
-  await install();
-  assert.equal(languages(), 1);
-  await keep("es");
-  await keep("es");
-  assert.equal(languages(), 3);
-  await assert.rejects(worker("a newer page").keep("es"), /not of this build/);
-});
-
-test("a catalogue that every reader has brings no language into a newer build", async () => {
-  const { install, kept } = worker(`<link href="${PART}">`, [], ["./texts/en.txt"]);
-  await install();
-  assert.equal(kept.size, FILES.length);
-});
-
-test("an older build's page is not kept with new files", async () => {
-  const { install, kept } = worker('<link href="./web-00000000000000ff.wasm">');
-  await assert.rejects(install(), /not of this build/);
-  assert.equal(kept.size, 0);
-});
-
-test("an installation that broke off goes on where it was", async () => {
-  const { install, asked } = worker(`<link href="${PART}">`, [PART]);
-  await install();
-  assert.deepEqual(asked, ["./ no-cache", "./lessons/a.md no-cache"]);
-});
-
-test("the page answers under both its names", async () => {
-  const page = `<link href="${PART}">`;
-  const { install, visit } = worker(page);
-  await install();
-  for (const name of ["", "index.html", "index.html?licao=a", "?cluster=3 managers"]) {
-    assert.equal(await visit(name), page, name);
+test("one question from the page outlasts a gap at any request", async () => {
+  for (let cut = 1; cut <= FIRST_VISIT.length; cut++) {
+    const browser = new Browser();
+    browser.isCut = (number) => number >= cut && number < cut + 5;
+    const worker = browser.deploy(FIRST);
+    await worker.takeOver();
+    const whole = { lacks: [], lacksExtras: false, percent: 100, obstacle: undefined };
+    assert.deepEqual(await worker.keep("pt"), whole, `request ${cut}`);
+    assert.ok(await worksOffline(worker, FIRST), `request ${cut}`);
   }
 });
 
-test("the one page answers for each lesson, and a script gets the host's", async () => {
-  const page = `<link href="${PART}">`;
-  const { install, visit } = worker(page);
-  await install();
-  for (const name of ["a.html", "a", "a.es.html?fbclid=x", "a.es", "index.en.html?tela=curso"]) {
-    assert.equal(await visit(name), page, name);
+test("after a lasting gap the report is true, and a new worker fetches only the rest", async () => {
+  for (let cut = 1; cut <= FIRST_VISIT.length; cut++) {
+    const browser = new Browser();
+    browser.isCut = (number) => number >= cut;
+    const ended = browser.deploy(FIRST);
+    const isInstalled = await ended.takeOver().then(() => true, () => false);
+    const { lacks, obstacle } = await ended.keep("pt");
+    assert.equal(obstacle, "network");
+    assert.equal(lacks.length === 0, cut === FIRST_VISIT.length, `request ${cut}`);
+    assert.equal(lacks.length === 0, await worksOffline(ended, FIRST), `request ${cut}`);
+
+    Object.assign(browser, { asked: [], isCut: () => false });
+    const next = new ServiceWorker(browser, FIRST);
+    if (!isInstalled) await next.takeOver();
+    await next.keep("pt");
+    assert.deepEqual(browser.asked, FIRST_VISIT.slice(cut - 1));
   }
-  assert.equal((await visit("b.html")).status, 404);
-  assert.equal((await visit("a.html", "cors")).status, 404);
 });
 
-// A newer build came while the page of an older one was loading its second part.
-test("an older page hears that its part is gone, and loads again as the newer one", async () => {
-  const page = `<link href="${PART}">`;
-  const { install, visit } = worker(page);
-  await install();
-  assert.equal((await visit("web-00000000000000ff.wasm")).status, 404);
-  assert.equal(await visit(""), page);
+test("any file that leaves the cache ends `ready`, and is fetched again", async () => {
+  const { browser, worker } = await visited("pt");
+  const [cache] = browser.caches.values();
+  for (const name of neededIn("pt")) {
+    cache.delete(SCOPE + encodeURI(name));
+    browser.asked = [];
+    assert.equal((await worker.report("pt")).lacks.length, 1, name);
+    assert.deepEqual([(await worker.keep("pt")).lacks, browser.asked], [[], [name]]);
+  }
+});
+
+test("a new build fetches only what has changed, and has each language that was read", async () => {
+  const { browser } = await visited("pt", "es");
+  browser.asked = [];
+  const newer = browser.deploy(SECOND);
+  await newer.takeOver();
+  assert.deepEqual([browser.asked, newer.skipsWaiting, browser.caches.size], [UPDATE, false, 1]);
+  assert.ok(await worksOffline(newer, SECOND) && await worksOffline(newer, SECOND, "es"));
+});
+
+test("wherever an update breaks off, the old build stays whole", async () => {
+  for (let cut = 1; cut <= UPDATE.length; cut++) {
+    const { browser, worker } = await visited("pt");
+    Object.assign(browser, { asked: [], isCut: (number) => number >= cut });
+    await assert.rejects(browser.deploy(SECOND).takeOver(), /Failed to fetch/);
+    assert.ok(await worksOffline(worker, FIRST), `request ${cut}`);
+  }
+});
+
+test("a new build takes the place of a half-kept one at once", async () => {
+  const { browser } = await visited();
+  const newer = browser.deploy(SECOND);
+  await newer.takeOver();
+  assert.ok(newer.skipsWaiting);
+});
+
+test("no file of another build is kept, in a pack or alone", async () => {
+  for (const name of neededIn("pt")) {
+    const browser = new Browser();
+    const worker = browser.deploy(FIRST);
+    browser.host = build({ [name]: "\0of another build" }).files;
+    await worker.takeOver().catch(() => {});
+    const { lacks, obstacle } = await worker.keep("pt");
+    assert.ok(lacks.length && obstacle === "changed", name);
+    assert.ok(!browser.caches.values().next().value?.has(SCOPE + encodeURI(name)), name);
+  }
+});
+
+test("the files of a pack that is gone or damaged come one by one", async () => {
+  for (const isGone of [true, false]) {
+    const { browser, worker } = await visited();
+    if (isGone) delete browser.host["lessons-pt.bin"];
+    else browser.host["lessons-pt.bin"] = "<!doctype html>";
+    await worker.keep("pt");
+    assert.ok(await worksOffline(worker, FIRST));
+  }
+});
+
+test("a lack of room is reported, and the keeping goes on when the course just fits", async () => {
+  const { browser, worker } = await visited();
+  browser.room = neededIn("pt").length - 1;
+  const { lacks, obstacle } = await worker.keep("pt");
+  assert.deepEqual([lacks, obstacle], [["lessons"], "room"]);
+  browser.room++;
+  browser.now += 10_000;
+  assert.deepEqual((await worker.keep("pt")).lacks, []);
+  assert.ok(await worksOffline(worker, FIRST));
+});
+
+test("an update without room gives its room back", async () => {
+  const { browser, worker } = await visited("pt");
+  browser.room = browser.caches.values().next().value.size + 3;
+  await assert.rejects(browser.deploy(SECOND).takeOver(), /full/);
+  assert.equal(browser.caches.size, 1);
+  assert.ok(await worksOffline(worker, FIRST));
+});
+
+test("the page, the simulator and the keeping share one download of a part", async () => {
+  const { browser, worker } = await visited();
+  const [page, simulator] = await Promise.all([worker.get(PART), worker.get(PART), worker.keep("pt")]);
+  assert.deepEqual([page, simulator], [FIRST.files[PART], FIRST.files[PART]]);
+  assert.equal(browser.asked.filter((name) => name === PART).length, 1);
+});
+
+test("a start gets the unpacked program, and a teacher's site the published files", async () => {
+  const { browser, worker } = await visited("pt");
+  const [cache] = browser.caches.values();
+  assert.ok(cache.has(`${SCOPE}${PART}?unpacked`));
+  cache.set(`${SCOPE}${PART}?unpacked`, "unpacked");
+  assert.equal(await worker.get(PART), "unpacked");
+  for (const name of [PART, "texts/es.txt"]) {
+    assert.equal(await worker.get(`${name}?published`), FIRST.files[name]);
+  }
+  browser.host["texts/es.txt"] = "of a newer build";
+  assert.equal(await worker.get("texts/es.txt?published"), 404);
+});
+
+test("the one document answers for each lesson, and a script gets the host's page", async () => {
+  const { worker } = await visited();
+  const own = ["", "index.html", "index.html?licao=a", "?cluster=3 managers"];
+  const lessons = ["a.html", "a", "a.es.html?fbclid=x", "a.es", "index.en.html?tela=curso"];
+  for (const address of [...own, ...lessons]) {
+    assert.equal(await worker.get(address, "navigate"), FIRST.files[""], address);
+  }
+  assert.equal(await worker.get("z.html", "navigate"), 404);
+  assert.equal(await worker.get("a.html"), 404);
+});
+
+test("a page hears that its part is gone from the host", async () => {
+  const { browser, worker } = await visited();
+  delete browser.host[PART];
+  assert.equal(await worker.get(PART), 404);
+  assert.equal(await worker.get("web-00000000000000ff.wasm"), 404);
 });

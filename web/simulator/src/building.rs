@@ -83,9 +83,14 @@ async fn hand_out(name: String, course: &Bundle, to: Host) -> Result<(), String>
 async fn with_course(course: &Bundle, to: Host) -> Result<Files, String> {
     let site = Site::read(&file_of_page(site::LIST).await?)?;
     let paths = site.needs_for(course, to);
-    let addresses: Vec<String> = paths.iter().map(|path| path.replace('%', "%25")).collect();
+    let addresses: Vec<String> = paths.iter().map(|path| as_published(path)).collect();
     let files = paths.into_iter().zip(files_of_page(&addresses).await?).collect();
     site.with_course(files, course, to)
+}
+
+/// The address at which `web/sw.js` gives a file exactly as this build has it, and not unpacked.
+fn as_published(path: &str) -> String {
+    path.replace('%', "%25") + "?published"
 }
 
 async fn archive(files: Files) -> Result<Vec<u8>, String> {

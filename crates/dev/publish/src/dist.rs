@@ -4,13 +4,17 @@ use std::path::{Path, PathBuf};
 use std::{env, fs};
 
 use anyhow::{Context, Result, bail, ensure};
+use course::pages::INDEX;
 use locale::Tongue;
 use xtask::common::{root, say};
 use xtask::page::{ONE_FILE, bundle, scratch};
 use xtask::{flags, offline};
 
 use crate::recipe::Published;
-use crate::{articles, one_file};
+use crate::{articles, one_file, xz};
+
+/// The attribute of the document that tells `size` how many parts the worst opening needs.
+const OPENING_PARTS: &str = "data-opening-parts=\"";
 
 /// `cargo xtask dist`
 pub(crate) fn command(flags: flags::Dist) -> Result<()> {
@@ -51,12 +55,28 @@ pub(crate) fn build_scratch() -> Result<PathBuf> {
 /// Builds the page into a folder that will be served at `address`.
 fn build(out: &Path, address: Option<&str>) -> Result<()> {
     say("building the page; many minutes the first time, about one when no code has changed");
-    let simulator = bundle(&Published::new()?, &root().join("index.html"), out)?;
+    let recipe = Published::new()?;
+    let simulator = bundle(&recipe, &root().join(INDEX), out)?;
+    mark_as_published(out, recipe.opening_parts.get())?;
     // GitHub Pages would make HTML of the lessons otherwise, where it publishes a branch.
     fs::write(out.join(".nojekyll"), "")?;
     articles::write(out, &simulator.context("index.html names no simulator")?, address)?;
     one_file::write(out)?;
-    offline::write(out)
+    offline::write_compressed(out, xz::pack)
+}
+
+/// A browser keeps only a page that has `data-published` (`web/keeping.js`).
+fn mark_as_published(out: &Path, opening_parts: usize) -> Result<()> {
+    const BEFORE: &str = "data-languages=";
+    let marks = format!("data-published {OPENING_PARTS}{opening_parts}\" {BEFORE}");
+    let document = fs::read_to_string(out.join(INDEX))?.replacen(BEFORE, &marks, 1);
+    Ok(fs::write(out.join(INDEX), document)?)
+}
+
+/// How many of the simulator's parts the worst opening of a published page needs.
+pub(crate) fn opening_parts(folder: &Path) -> Result<usize> {
+    let document = fs::read_to_string(folder.join(INDEX))?;
+    Ok(one_file::between(&document, OPENING_PARTS, "\"")?.parse()?)
 }
 
 /// Builds the page that does nothing, by the same means.

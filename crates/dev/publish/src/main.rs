@@ -15,7 +15,7 @@ mod recipe;
 mod size;
 mod slim;
 mod split;
-mod streams;
+mod xz;
 
 use std::process::ExitCode;
 

@@ -40,7 +40,7 @@ pub(crate) fn pack(folder: &Path, tongues: &[Tongue]) -> Result<String> {
     let for_worker = |class| named(&format!("<link class=\"{class}\" rel=\"alternate\" href=\"./"));
     let worker = Value::from(
         [
-            fs::read_to_string(root().join("web/woven.js"))?,
+            read(folder, &format!("transfer{}", between(&index, "src=\"./transfer", "\"")?))?,
             for_worker("bindings")?,
             for_worker("worker")?,
         ]
@@ -56,6 +56,9 @@ pub(crate) fn pack(folder: &Path, tongues: &[Tongue]) -> Result<String> {
     .map(String::as_str)
     .concat();
     let mut page = change(&index, &format!("<style>{own}</style>"), "")?;
+    // The document's own script asks again for lost files, and this edition has none to lose.
+    let inline = between(&page, "<script>", "</script>")?;
+    page = change(&page, &format!("<script>{inline}</script>"), "")?;
     while let Ok(name) = between(&page, "<script src=\"./", "\"") {
         // Each script stands in a block, where its names are its own.
         script += &format!("{{\n{}\n}}\n", read(folder, &name)?);
@@ -130,7 +133,7 @@ fn hash(text: &str) -> String {
     format!("sha256-{}", STANDARD.encode(Sha256::digest(text)))
 }
 
-fn between(text: &str, before: &str, after: &str) -> Result<String> {
+pub(crate) fn between(text: &str, before: &str, after: &str) -> Result<String> {
     let found = text.split_once(before).and_then(|(_, rest)| rest.split_once(after));
     found.map(|(inner, _)| inner.to_owned()).with_context(|| format!("no `{before}` in the page"))
 }
@@ -151,7 +154,8 @@ mod tests {
     use super::*;
 
     /// A built page as small as `pack` takes it, with the line ends of Windows.
-    const PAGE: [(&str, &str); 10] = [
+    const PAGE: [(&str, &str); 11] = [
+        ("transfer.js", "let t;\r\n"),
         ("worker.js", "let b;\r\n"),
         ("editor.js", "let e;\r\n"),
         ("browser.js", "let f;\r\n"),
@@ -171,6 +175,7 @@ mod tests {
              <link class=\"worker\" rel=\"alternate\" href=\"./worker.js\">\r\n\
              <link class=\"bindings\" rel=\"alternate\" href=\"./worker.js\">\r\n\
              <link rel=\"stylesheet\" href=\"./style.css\">\r\n\
+             <script>let i;</script><script src=\"./transfer.js\"></script>\r\n\
              <script src=\"./boot.js\" type=\"module\"></script>\r\n\
              <style>\r\nb {}\r\n</style>\r\n</head></html>\r\n",
         ),
@@ -203,9 +208,11 @@ mod tests {
     }
 
     #[test]
-    fn the_page_allows_its_own_style() {
+    fn the_page_allows_its_own_style_and_script() {
         let page = as_parsed(&fs::read_to_string(root().join("index.html")).unwrap());
-        let style = between(&page, "<style>", "</style>").unwrap();
-        assert!(page.contains(&hash(&style)), "style-src in index.html wants '{}'", hash(&style));
+        for kind in ["style", "script"] {
+            let own = hash(&between(&page, &format!("<{kind}>"), &format!("</{kind}>")).unwrap());
+            assert!(page.contains(&own), "{kind}-src in index.html wants '{own}'");
+        }
     }
 }

@@ -3,6 +3,7 @@
 //! The compiler is told to leave this machine's folders out of a program, so the same source gives
 //! the same page anywhere.
 
+use std::cell::Cell;
 use std::path::{Path, PathBuf};
 use std::process::Command;
 use std::{env, fs};
@@ -12,35 +13,52 @@ use xtask::common::{WASM, cargo, find, root, run, say, target_dir};
 use xtask::page::{Mark, Names, Parts, Program, Recipe};
 use xtask::setup::{self, PageTools};
 
-use crate::{imports, slim, split, streams};
+use crate::{imports, slim, split, xz};
 
 /// The recipe of the published page.
 pub(crate) struct Published {
     tools: PageTools,
+    unpacker: xz::Starter,
+    /// How many of the simulator's parts the worst opening needs, once it has been cut.
+    pub(crate) opening_parts: Cell<usize>,
 }
 
 impl Published {
     pub(crate) fn new() -> Result<Self> {
-        Ok(Self { tools: setup::page()? })
+        let tools = setup::page()?;
+        let unpacker = xz::Starter::of(&unpacker(&tools)?)?;
+        Ok(Self { tools, unpacker, opening_parts: Cell::new(1) })
     }
 
     fn compile(&self, index: &Path, mark: &Mark<'_>, profile: &str) -> Result<()> {
-        let mut compile = cargo();
-        compile.args(["rustc", "--target", WASM, "--profile", profile]);
-        compile.args(["--bin", mark.get("data-bin"), "--manifest-path"]);
-        compile.arg(index.with_file_name("").join(mark.get("href")));
-        if self.tools.small_std.is_some() {
-            // The one place where a stable compiler is asked for what is not stable yet.
-            compile.env("RUSTC_BOOTSTRAP", "1");
-        }
-        let flags = flags(&cargo_home(), &root(), self.tools.small_std.as_deref());
-        // Cargo cuts its other variables at spaces, which folders may have in their names.
-        compile.env("CARGO_ENCODED_RUSTFLAGS", flags.join("\x1f"));
+        let mut compile = compiler(&self.tools, mark.get("data-bin"), profile);
+        compile.arg("--manifest-path").arg(index.with_file_name("").join(mark.get("href")));
         if mark.is_worker() {
             compile.arg("--").args(split::LINKER_FLAGS);
         }
         run(&mut compile)
     }
+}
+
+/// The command that compiles one program for a browser.
+fn compiler(tools: &PageTools, program: &str, profile: &str) -> Command {
+    let mut compile = cargo();
+    compile.args(["rustc", "--target", WASM, "--profile", profile, "--bin", program]);
+    if tools.small_std.is_some() {
+        // The one place where a stable compiler is asked for what is not stable yet.
+        compile.env("RUSTC_BOOTSTRAP", "1");
+    }
+    let flags = flags(&cargo_home(), &root(), tools.small_std.as_deref());
+    // Cargo cuts its other variables at spaces, which folders may have in their names.
+    compile.env("CARGO_ENCODED_RUSTFLAGS", flags.join("\x1f"));
+    compile
+}
+
+/// Builds `web/unpacker`. It has no mark in the document, since Trunk's page needs none.
+fn unpacker(tools: &PageTools) -> Result<Program> {
+    const NAME: &str = "enxame-unpacker";
+    run(compiler(tools, NAME, "web").args(["--package", NAME]))?;
+    Program::bind_classic(NAME, "web")
 }
 
 impl Recipe for Published {
@@ -52,14 +70,14 @@ impl Recipe for Published {
         fs::write(&file, &program.wasm)?;
         shrink(&self.tools, &file, mark)?;
         program.wasm = imports::numbered(fs::read(&file)?, &mut program.script)?;
-        if mark.get("data-streams") == "true" {
-            program.wasm = streams::sorted(&program.wasm)?;
+        if mark.get("data-packed") == "true" {
+            program.wasm = xz::pack(&program.wasm)?;
         }
         Ok(program)
     }
 
     fn script(&self, source: &str) -> String {
-        slim::lines(source)
+        slim::lines(&self.unpacker.put_into(source))
     }
 
     fn style(&self, source: &str) -> String {
@@ -75,7 +93,8 @@ impl Recipe for Published {
             Vec::new()
         };
         let parts = split::split(&simulator.linked, &simulator.wasm, &openings)?;
-        let modules = parts.iter().map(|part| streams::sorted(part)).collect::<Result<_>>()?;
+        self.opening_parts.set(parts.for_openings);
+        let modules = parts.modules.iter().map(|part| xz::pack(part)).collect::<Result<_>>()?;
         Ok(Parts { script: waiting(&slim::lines(&simulator.script))?, modules })
     }
 }

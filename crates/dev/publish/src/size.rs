@@ -1,52 +1,57 @@
-//! `size`: what a student downloads, raw and compressed, against the budget.
+//! `size`: what a student downloads, against the budgets.
 //!
-//! The first load is the page itself (document, style, scripts, its program, one language) and the
-//! first lesson, in the heaviest language: with it a person can read and type. The simulator
-//! follows by itself, and its first part answers the first commands. The other lessons come when
-//! they are opened.
+//! Each file counts as a host with gzip sends it, and the texts count in their heaviest language.
 
 use std::fs;
 use std::io::Write;
-use std::path::{Path, PathBuf};
+use std::path::Path;
 
-use anyhow::{Context, Result, bail};
+use anyhow::{Context, Result, bail, ensure};
+use course::pages;
 use flate2::Compression;
 use flate2::write::GzEncoder;
 use locale::Tongue;
-use xtask::{flags, offline, page, texts};
+use xtask::{flags, languages, page, texts};
 
-use crate::dist;
+use crate::{dist, xz};
 
-/// The first load compressed with gzip, in bytes. The page is one program that is never cut, and
-/// this budget is what notices when it begins to call the simulator's code.
-const BUDGET: usize = 630_000;
-
-/// The first load and the simulator's first part: they take about 7 s at 1.6 Mbit/s.
-const ANSWER: usize = 1_516_000;
-
-/// The beginnings of the names of what the worker needs to begin.
-const FOR_ANSWER: [&str; 4] = ["worker-", "enxame-simulator-", "simulator.0-", "lessons/comum."];
-
-/// What the browser asks for when the page is there, to keep and to install it.
-const OFFLINE: [&str; 4] = ["embed.js", "icon.svg", "manifest.webmanifest", "sw.js"];
-
-struct Weight {
-    name: String,
-    raw: usize,
-    gzip: usize,
-    brotli: usize,
-    when: When,
+/// How far a first visit has come. Each stage needs the files of those before it too.
+#[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
+enum Stage {
+    /// A person can read and type.
+    Prompt,
+    /// The first lesson answers a command.
+    FirstLesson,
+    /// Every lesson, night and error does.
+    WorstOpening,
+    /// The whole simulator is there.
+    Whole,
 }
 
-/// When a file is fetched.
-#[derive(Clone, Copy, PartialEq, Eq)]
-enum When {
-    First,
-    /// By itself, as soon as there is something to see; the first command waits for it.
-    Answer,
-    /// By itself behind that.
-    Next,
-    Asked,
+/// The most bytes until a stage. The page's program is never cut, so the first budget notices when
+/// it begins to call the simulator's code.
+const BUDGETS: [(Stage, usize); 3] =
+    [(Stage::Prompt, 630_000), (Stage::FirstLesson, 1_443_000), (Stage::WorstOpening, 2_592_000)];
+
+/// The beginnings of the names of the simulator's scripts.
+const OF_THE_WORKER: [&str; 2] = ["worker-", "enxame-simulator-"];
+
+impl Stage {
+    const fn name(self) -> &'static str {
+        match self {
+            Self::Prompt => "the prompt",
+            Self::FirstLesson => "the first lesson's answer",
+            Self::WorstOpening => "the worst opening's answer",
+            Self::Whole => "the whole simulator",
+        }
+    }
+}
+
+#[derive(PartialEq, Eq, PartialOrd, Ord)]
+struct Weight {
+    stage: Stage,
+    name: String,
+    bytes: usize,
 }
 
 /// `cargo xtask size`
@@ -57,117 +62,106 @@ pub(crate) fn command(flags: flags::Size) -> Result<()> {
 
 /// Prints the table and judges it; gives the figures in one line.
 pub(crate) fn hold(folder: &Path) -> Result<String> {
-    let [first, answer, next] = report(folder)?;
-    let held = [("first load", first, BUDGET), ("first answer", first + answer, ANSWER)];
-    for (what, bytes, limit) in held {
-        if bytes > limit {
-            bail!("the {what} is {} bytes over its {limit}", bytes - limit);
-        }
+    let mut weights = programs(folder)?;
+    weights.extend(heaviest_texts(folder)?);
+    weights.sort();
+    println!("{:>9}  {:<26}  file", "gzip", "needed for");
+    for Weight { stage, name, bytes } in &weights {
+        println!("{bytes:>9}  {:<26}  {name}", stage.name());
     }
-    Ok(format!(
-        "{first} bytes gzip of {BUDGET}, {} for an answer, {} with the whole simulator",
-        first + answer,
-        first + answer + next
-    ))
+    judge(&weights)
 }
 
-/// Prints the table and gives back the first load, what an answer needs beside it, and the
-/// files that follow.
-fn report(folder: &Path) -> Result<[usize; 3]> {
-    let mut files = Vec::new();
-    walk(folder, folder, &mut files)?;
-    files.sort();
-    let spoken = heaviest_language(folder)?;
-    // The other lessons are many, and nobody waits for them.
-    files.retain(|(name, _)| spoken.contains(name) || !name.starts_with("lessons/"));
-    files.retain(|(name, _)| !page::is_lesson_page(name));
-    let mut weights = Vec::new();
-    for (name, path) in files {
-        let bytes = fs::read(&path).with_context(|| format!("cannot read {}", path.display()))?;
-        let when = match name.as_str() {
-            page::ONE_FILE | offline::SITE => When::Asked,
-            own if page::LATER.contains(&own) || own.starts_with("scorm") => When::Asked,
-            own if own.starts_with("texts/") && !spoken.contains(&name) => When::Asked,
-            own if FOR_ANSWER.iter().any(|begin| own.starts_with(begin)) => When::Answer,
-            own if own.starts_with(page::PART) || OFFLINE.contains(&own) => When::Next,
-            _ => When::First,
-        };
-        if when == When::First
+fn judge(weights: &[Weight]) -> Result<String> {
+    let mut figures = String::new();
+    for (stage, budget) in BUDGETS {
+        let (name, bytes) = (stage.name(), bytes_until(stage, weights));
+        ensure!(bytes <= budget, "{name} takes {} bytes more than its {budget}", bytes - budget);
+        figures += &format!("{bytes} of {budget} bytes for {name}, ");
+    }
+    Ok(format!("{figures}{} for {}", bytes_until(Stage::Whole, weights), Stage::Whole.name()))
+}
+
+fn bytes_until(stage: Stage, weights: &[Weight]) -> usize {
+    weights.iter().filter(|weight| weight.stage <= stage).map(|weight| weight.bytes).sum()
+}
+
+/// The document and the files that it names, and the service worker.
+fn programs(folder: &Path) -> Result<Vec<Weight>> {
+    let opening_parts = dist::opening_parts(folder)
+        .with_context(|| format!("there is no published page in {}", folder.display()))?;
+    let mut weights = vec![
+        weigh(folder, pages::INDEX, Stage::Prompt)?,
+        weigh(folder, "sw.js", Stage::WorstOpening)?,
+    ];
+    for entry in fs::read_dir(folder)? {
+        let name = entry?.file_name().to_string_lossy().into_owned();
+        if page::named(&name).is_none() {
+            continue;
+        }
+        let stage = stage_of(&name, opening_parts);
+        if stage == Stage::Prompt
             && name.ends_with(".wasm")
-            && let Some(key) = texts::later_key_in(&bytes)?
+            && let Some(key) = texts::later_key_in(&xz::unpack(&fs::read(folder.join(&name))?)?)?
         {
             bail!("the page says {key}, which only the simulator fetches (`locale::comes_later`)");
         }
-        let (gzip, brotli) = (gzip(&bytes)?, brotli(&bytes)?);
-        weights.push(Weight { name, raw: bytes.len(), gzip, brotli, when });
+        weights.push(weigh(folder, &name, stage)?);
     }
-    if !weights.iter().any(|weight| weight.name.ends_with(".wasm")) {
-        bail!("there is no page in {}", folder.display());
-    }
-    print(&weights);
-    let sum = |when| weights.iter().filter(|w| w.when == when).map(|w| w.gzip).sum::<usize>();
-    Ok([When::First, When::Answer, When::Next].map(sum))
+    Ok(weights)
 }
 
-/// The files that the page and its worker fetch of the language in which they weigh most.
-fn heaviest_language(folder: &Path) -> Result<Vec<String>> {
-    let mut heaviest = (0, Vec::new());
+fn stage_of(name: &str, opening_parts: usize) -> Stage {
+    match page::part_number(name) {
+        Some(0) => Stage::FirstLesson,
+        Some(number) if number < opening_parts => Stage::WorstOpening,
+        Some(_) => Stage::Whole,
+        None if OF_THE_WORKER.iter().any(|begin| name.starts_with(begin)) => Stage::FirstLesson,
+        None => Stage::Prompt,
+    }
+}
+
+/// The texts of a start, and those that the worst opening may add: the longest lesson, and the
+/// catalogue that explains its failing command.
+fn heaviest_texts(folder: &Path) -> Result<Vec<Weight>> {
+    let mut languages = Vec::new();
     for tongue in Tongue::ALL {
-        let texts = ["texts/", tongue.short(), ".txt"].concat();
-        let lessons = ["curso.md", "comum.md", course::ENTRANCE]
-            .map(|it| format!("lessons/{}", tongue.file(it)));
-        let names = [&[texts], lessons.as_slice()].concat();
-        let bytes = names.iter().map(|name| gzip(&fs::read(folder.join(name))?));
-        heaviest = heaviest.max((bytes.sum::<Result<usize>>()?, names));
+        let mut weights = vec![weigh(folder, &locale::later_file(*tongue), Stage::WorstOpening)?];
+        for name in languages::of_a_start(*tongue) {
+            weights.push(weigh(folder, &name, Stage::Prompt)?);
+        }
+        let mut lessons = Vec::new();
+        for lesson in course::listed().iter().filter(|lesson| lesson.tongues.contains(tongue)) {
+            let name = format!("lessons/{}", tongue.file(&lesson.file));
+            lessons.push(weigh(folder, &name, Stage::WorstOpening)?);
+        }
+        weights.extend(lessons.into_iter().max_by_key(|lesson| lesson.bytes));
+        languages.push(weights);
     }
-    Ok(heaviest.1)
+    let heaviest = languages.into_iter().max_by_key(|texts| bytes_until(Stage::Prompt, texts));
+    Ok(heaviest.unwrap_or_default())
 }
 
-fn print(weights: &[Weight]) {
-    println!("{:>9} {:>9} {:>9}  file (* = first load, + = follows)", "raw", "gzip", "brotli");
-    for weight in weights {
-        let mark = match weight.when {
-            When::First => "*",
-            When::Answer | When::Next => "+",
-            When::Asked => " ",
-        };
-        println!("{:>9} {:>9} {:>9} {mark}{}", weight.raw, weight.gzip, weight.brotli, weight.name);
-    }
-    for (what, only_first) in [("first load", true), ("all but the other lessons", false)] {
-        let counted = || weights.iter().filter(|w| w.when == When::First || !only_first);
-        let raw: usize = counted().map(|w| w.raw).sum();
-        let gzip: usize = counted().map(|w| w.gzip).sum();
-        let brotli: usize = counted().map(|w| w.brotli).sum();
-        println!("{raw:>9} {gzip:>9} {brotli:>9}  {what}");
-    }
+fn weigh(folder: &Path, name: &str, stage: Stage) -> Result<Weight> {
+    let file = fs::read(folder.join(name)).with_context(|| format!("the page has no {name}"))?;
+    let mut encoder = GzEncoder::new(Vec::new(), Compression::best());
+    encoder.write_all(&file)?;
+    Ok(Weight { stage, name: name.to_owned(), bytes: encoder.finish()?.len() })
 }
 
-fn walk(top: &Path, dir: &Path, files: &mut Vec<(String, PathBuf)>) -> Result<()> {
-    for entry in fs::read_dir(dir).with_context(|| format!("no folder {}", dir.display()))? {
-        let path = entry?.path();
-        let name = path.strip_prefix(top)?.to_string_lossy().replace('\\', "/");
-        if path.is_dir() {
-            walk(top, &path, files)?;
-        } else if !name.starts_with('.') {
-            files.push((name, path));
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    #[test]
+    fn each_budget_holds_the_files_of_its_stage_to_the_byte() {
+        let files = ["boot-0.js", "simulator.0-0.wasm", "simulator.11-0.wasm"];
+        let weight =
+            |name: &str, bytes| Weight { stage: stage_of(name, 12), name: name.into(), bytes };
+        for (name, (stage, budget)) in files.into_iter().zip(BUDGETS) {
+            assert!(judge(&[weight(name, budget), weight("simulator.12-0.wasm", 1)]).is_ok());
+            let error = judge(&[weight(name, budget), weight("style-0.css", 1)]).unwrap_err();
+            assert!(error.to_string().starts_with(stage.name()), "{error}");
         }
     }
-    Ok(())
-}
-
-fn gzip(bytes: &[u8]) -> Result<usize> {
-    let mut encoder = GzEncoder::new(Vec::new(), Compression::best());
-    encoder.write_all(bytes)?;
-    Ok(encoder.finish()?.len())
-}
-
-fn brotli(bytes: &[u8]) -> Result<usize> {
-    let mut out = Vec::new();
-    // Level 9: what servers use for files they compress ahead; 11 takes a minute here.
-    let params = brotli::enc::BrotliEncoderParams {
-        quality: 9,
-        ..brotli::enc::BrotliEncoderParams::default()
-    };
-    brotli::BrotliCompress(&mut &bytes[..], &mut out, &params)?;
-    Ok(out.len())
 }

@@ -7,8 +7,17 @@ pub(crate) fn style(source: &str) -> String {
 
 /// A script or a style without indentation, empty lines and lines that only comment.
 pub(crate) fn lines(text: &str) -> String {
-    let lines = text.lines().map(str::trim).filter(|l| !l.is_empty() && !l.starts_with("//"));
-    lines.collect::<Vec<_>>().join("\n")
+    let mut kept = Vec::new();
+    let mut is_in_comment = false;
+    for line in text.lines().map(str::trim) {
+        // A line that goes on behind its comment is a cast.
+        is_in_comment |= line.starts_with("/**") && !line.contains("*/ ");
+        if !is_in_comment && !line.is_empty() && !line.starts_with("//") {
+            kept.push(line);
+        }
+        is_in_comment &= !line.ends_with("*/");
+    }
+    kept.join("\n")
 }
 
 /// A style sheet without `/* … */`; ours has none inside a text.
@@ -31,6 +40,12 @@ fn tight(style: &str) -> String {
 
 #[cfg(test)]
 mod tests {
+    #[test]
+    fn a_script_loses_its_comments_and_none_of_its_code() {
+        let script = "/** One. */\n  a\n/**\n * Two.\n */\n// Three.\n\n/** @type {B} */ (b)\n * c";
+        assert_eq!(super::lines(script), "a\n/** @type {B} */ (b)\n* c");
+    }
+
     #[test]
     fn a_tight_style_keeps_its_texts() {
         let style = "a :hover, b { content: \"x: y, z\"; margin: 0 1px; }";

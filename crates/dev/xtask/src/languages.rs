@@ -80,6 +80,14 @@ pub fn entries(course: &Folder, tongue: Tongue) -> Vec<(String, String)> {
     entries
 }
 
+/// The files without which the page does not start in a language (`web/boot.js`).
+pub fn of_a_start(tongue: Tongue) -> Vec<String> {
+    let lessons = [course::FILE, "comum.md", course::ENTRANCE];
+    let mut paths = vec![format!("{}/{}.txt", texts::FOLDER, tongue.short())];
+    paths.extend(lessons.map(|name| format!("lessons/{}", tongue.file(name))));
+    paths
+}
+
 /// Whether a reader of this language needs a file of the page, by its path. The texts for a change
 /// of language in a lesson are nobody's: they are fetched at that moment.
 pub fn needs(tongue: Tongue, path: &str) -> bool {

@@ -70,12 +70,10 @@ fn an_error_stays_an_article_until_its_button_is_pressed() -> Result<()> {
 fn a_page_that_a_kept_build_does_not_know_opens_in_its_own_build() -> Result<()> {
     let copy = env::temp_dir().join(format!("enxame-older-{}", process::id()));
     let journey = Journey::start_with_copy(&copy)?;
-    for (file, new, old) in
-        [("sw.js", "\"./lessons/jobs.md\",", ""), ("texts/pt.txt", "jobs.md", "outra.md")]
-    {
-        let text = fs::read_to_string(copy.join(file))?.replace(new, old);
-        fs::write(copy.join(file), text.replace("const BUILD = \"", "const BUILD = \"older"))?;
-    }
+    let catalogue = copy.join("texts/pt.txt");
+    fs::write(&catalogue, fs::read_to_string(&catalogue)?.replace("jobs.md", "outra.md"))?;
+    fs::remove_file(copy.join("lessons/jobs.md"))?;
+    xtask::offline::write(&copy)?;
     journey.goto("")?;
     journey.see("[data-offline]")?;
     Journey::copy_page(&copy)?;

@@ -34,8 +34,7 @@ fn after_the_first_visit_no_server_is_needed_and_a_newer_page_is_offered() -> Re
     at_node1(&journey)?;
     run(&journey, "echo com rede", "com rede")?;
     journey.wait_until("document.documentElement.dataset.offline !== undefined")?;
-    crate::more(&journey, "clock")?;
-    ensure!(journey.text(".time .offline")?.contains("sem internet"));
+    ensure!(journey.text(".bar .keeping")?.contains("sem internet"));
 
     let worker = fs::read_to_string(copy.join("sw.js"))?;
     fs::remove_dir_all(&copy)?;

@@ -7,6 +7,7 @@ pub(crate) mod notices;
 mod share_menu;
 
 use crate::lessons::{course, own_course};
+use crate::platform::offline;
 use crate::platform::worker::Simulator;
 use crate::shared::{Intent, Menu, Place, Screen, Tool, Tools};
 use crate::state::Action;
@@ -73,6 +74,7 @@ pub(crate) fn TopBar(props: &Props) -> Html {
             <span class="grow"></span>
             if props.held { { outside(props) } }
             { self::loading::line(props) }
+            <OfflineSign />
             { timeline::controls(tongue, &props.clock, props.seconds,
                 &props.dispatch.reform(Action::Time)) }
             if props.time || props.tools.has(Tool::Clock) {
@@ -102,6 +104,12 @@ pub(crate) fn TopBar(props: &Props) -> Html {
             { hanging(props, Menu::More, "more", text!(tongue => "page.more"), more::menu) }
         </header>
     }
+}
+
+/// A component without properties is drawn once, so the sign keeps its focus while the clock runs.
+#[component]
+fn OfflineSign() -> Html {
+    Html::VRef(offline::sign())
 }
 
 /// A button with an icon of this name, and its menu if that is open.

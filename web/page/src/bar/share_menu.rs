@@ -40,7 +40,6 @@ pub(super) fn menu(
             <hr />
             <h2>{ text!(tongue => "page.home.your-work") }</h2>
             { all_works(tongue, student, dispatch) }
-            <p class="offline c-ok">{ text!(tongue => "page.offline") }</p>
         </div>
     }
 }

@@ -6,6 +6,7 @@ pub(crate) mod dom;
 pub(crate) mod frame;
 pub(crate) mod later;
 pub(crate) mod location;
+pub(crate) mod offline;
 pub(crate) mod report;
 pub(crate) mod texts;
 pub(crate) mod worker;

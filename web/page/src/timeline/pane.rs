@@ -62,9 +62,6 @@ fn kept(props: &Props) -> Html {
         <>
             <span class={class} data-saved={yes(props.save == Save::Kept)}>
                 { icon(icon_name, 14) }<span>{ text }</span></span>
-            // boot.js says when, and the style shows it
-            <span class="st ok offline">{ icon("offline", 14) }<span>
-                { text!(tongue => "page.offline") }</span></span>
             if let Some((label, action)) = way_out {
                 <button type="button" class="btn s" data-way-out=""
                     onclick={send(&props.dispatch, Action::Page(action))}>{ label }</button>

@@ -27,7 +27,7 @@ async function boot() {
   page.querySelector("link[rel=modulepreload]")?.setAttribute("href", import.meta.url);
   document.head.append(...page.querySelectorAll("link"));
   document.body.prepend(...page.querySelectorAll("#app"));
-  for (const script of page.scripts) {
+  for (const script of page.querySelectorAll("script[src]")) {
     const own = { type: "module", async: false, src: script.getAttribute("src") };
     document.head.append(Object.assign(document.createElement("script"), own));
   }

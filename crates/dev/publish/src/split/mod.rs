@@ -43,28 +43,32 @@ pub(crate) const COMPILER_FLAGS: [&str; 2] =
 pub(crate) const LINKER_FLAGS: [&str; 2] =
     ["-Clink-arg=--no-merge-data-segments", "-Clink-arg=--emit-relocs"];
 
-/// The modules of a program's parts. The program is given as it was linked and as it is to be
+/// A program in parts.
+pub(crate) struct Split {
+    pub(crate) modules: Vec<Vec<u8>>,
+    /// How many of them the worst opening needs for its first answer.
+    pub(crate) for_openings: usize,
+}
+
+/// Cuts a program into its parts. The program is given as it was linked and as it is to be
 /// shipped, both with their names.
 ///
 /// # Errors
 /// A module has something that cannot be split, or the data are not the ones that were linked.
-pub(crate) fn split(
-    linked: &[u8],
-    wasm: &[u8],
-    openings: &[profile::Opening],
-) -> Result<Vec<Vec<u8>>> {
+pub(crate) fn split(linked: &[u8], wasm: &[u8], openings: &[profile::Opening]) -> Result<Split> {
     let module = Module::read(wasm)?;
     let sizes: Vec<usize> = module.bodies.iter().map(|body| body.range().len()).collect();
     // The functions of one module stand together, so a rare command needs few parts.
     let by_name = sorted(&module, |name| name.trim_start_matches('<'));
     let by_name: Vec<u32> = by_name.iter().map(|function| function - module.imported).collect();
-    cut(&Module::read(linked)?, &module, &profile::parts(&sizes, openings, &by_name))
+    let wanted = profile::parts(&sizes, openings, &by_name);
+    let modules = cut(&Module::read(linked)?, &module, &wanted)?;
+    Ok(Split { modules, for_openings: profile::parts_for_first_answers(&wanted, openings) })
 }
 
 /// The modules of a program whose own functions are wanted in these parts.
 fn cut(linked: &Module<'_>, module: &Module<'_>, wanted: &[usize]) -> Result<Vec<Vec<u8>>> {
-    // gzip finds repetition within 32 kB only, and the copies of one generic function are alike:
-    // side by side they make the download 3 % smaller.
+    // The copies of one generic function are alike, and pack better side by side.
     let order = sorted(module, |name| {
         let of_trait = name.split_once(" as ").map_or("", |(_, after)| after);
         of_trait.split('>').next().unwrap_or_default()

@@ -20,7 +20,7 @@ use xtask::common::output;
 const SPARE: usize = 50_000;
 /// Bytes of code in a part that first commands need. A command waits for all of its part.
 const SMALL: usize = 200_000;
-/// Bytes of code in each other part. The line is idle between two parts, so these are larger.
+/// Bytes of code in each other part. A larger part packs better.
 const LARGE: usize = 500_000;
 
 /// How soon somebody needs what an opening runs: for any answer in some lab, for the answer to some
@@ -87,6 +87,12 @@ pub(super) fn parts(sizes: &[usize], openings: &[Opening], by_name: &[u32]) -> V
     }
 }
 
+/// How many parts hold all that runs before a first answer, given the part of each function.
+pub(super) fn parts_for_first_answers(parts: &[usize], openings: &[Opening]) -> usize {
+    let early = openings.iter().filter(|(need, _)| *need <= COMMAND).flat_map(|(_, ran)| ran);
+    early.map(|function| parts[*function as usize] + 1).max().unwrap_or(1)
+}
+
 /// Writes a program in which each function first sets the byte at its own number.
 struct Noting(i32);
 
@@ -123,5 +129,6 @@ mod tests {
         let needs = [START, COMMAND + 1, START, COMMAND, START];
         let openings: Vec<_> = needs.into_iter().zip((0..).map(|it| Ran::from([it]))).collect();
         assert_eq!(parts(&[9, 1, SMALL, 2, 9], &openings, &[0, 1, 2, 3, 4]), [0, 3, 2, 1, 0]);
+        assert_eq!(parts_for_first_answers(&[0, 3, 2, 1, 0], &openings), 3);
     }
 }

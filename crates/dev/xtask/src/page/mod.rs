@@ -128,6 +128,12 @@ pub const LATER: [&str; 3] = ["editor.js", "browser.js", "report.js"];
 /// The name of each part of the simulator begins so, and goes on with its number.
 pub const PART: &str = "simulator.";
 
+/// The number in the name of a part of the simulator.
+pub fn part_number(name: &str) -> Option<usize> {
+    let (number, _) = name.strip_prefix(PART)?.split_once('-')?;
+    number.parse().ok()
+}
+
 /// The files of a page, beside each other in one folder.
 #[derive(Default)]
 struct Files(Vec<(String, Vec<u8>)>);

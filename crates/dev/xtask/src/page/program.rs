@@ -32,7 +32,15 @@ pub enum Names {
 impl Program {
     /// Gives a script to the program of a mark, which cargo has put into a profile's folder.
     pub fn bind(mark: &Mark<'_>, folder: &str, names: Names) -> Result<Self> {
-        let name = mark.get("data-bin");
+        Self::bind_as(mark.get("data-bin"), mark.is_worker(), folder, names)
+    }
+
+    /// Like [`Self::bind`], for a program without a mark. It gets a classic script.
+    pub fn bind_classic(name: &str, folder: &str) -> Result<Self> {
+        Self::bind_as(name, true, folder, Names::Dropped)
+    }
+
+    fn bind_as(name: &str, is_classic: bool, folder: &str, names: Names) -> Result<Self> {
         let file = target_dir().join(WASM).join(folder).join(format!("{name}.wasm"));
         let linked =
             fs::read(&file).with_context(|| format!("no program at {}", file.display()))?;
@@ -41,8 +49,7 @@ impl Program {
         bindgen.debug(names == Names::ForDebugging);
         bindgen.demangle(names != Names::Dropped).remove_name_section(names == Names::Dropped);
         let bound = file.with_extension("bound");
-        if mark.is_worker() { bindgen.no_modules(true)? } else { bindgen.web(true)? }
-            .generate(&bound)?;
+        if is_classic { bindgen.no_modules(true)? } else { bindgen.web(true)? }.generate(&bound)?;
         let script = fs::read_to_string(bound.join(format!("{name}.js")))?;
         Ok(Self { script, wasm: fs::read(bound.join(format!("{name}_bg.wasm")))?, linked })
     }

@@ -1,6 +1,6 @@
 //! The tests of the scripts that run without the program: `web/embed.js` in a course's page,
 //! `web/sw.js` and `web/worker.js`. The tests are `tests/page/*/*.test.js`, and need only node.
-//! TypeScript checks the scripts that `web/tsconfig.json` names.
+//! TypeScript checks the scripts that `web/tsconfig*.json` name.
 
 use std::fs;
 use std::path::PathBuf;
@@ -16,7 +16,13 @@ use crate::setup;
 /// Under node.
 pub(super) fn test(_: &Run) -> Result<Done> {
     let node = setup::node()?;
-    run(Command::new(&node).arg(setup::type_checker()?).arg("--project").arg(root().join("web")))?;
+    // A page and a service worker have different globals.
+    for project in ["web/tsconfig.json", "web/tsconfig.sw.json"] {
+        run(Command::new(&node)
+            .arg(setup::type_checker()?)
+            .arg("--project")
+            .arg(root().join(project)))?;
+    }
     let mut node = Command::new(node);
     // By name: what node makes of a folder differs between its releases.
     node.current_dir(root()).args(["--test", "--test-reporter=tap"]).args(files()?);

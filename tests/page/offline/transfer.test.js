@@ -1,0 +1,55 @@
+// How web/transfer.js keeps a slow line busy, and what it does when the line falls silent.
+const assert = require("node:assert/strict");
+const test = require("node:test");
+const { setImmediate: settled } = require("node:timers/promises");
+const vm = require("node:vm");
+const { script } = require("./browser.js");
+
+/** Begins to fetch two files of 100 kB. The test sends their bytes, and rings the timers. */
+async function fetchingTwo() {
+  const [requests, taken, timers] = [[], [], new Set()];
+  const globals = {
+    AbortController, ReadableStream, Response,
+    setTimeout: (wake) => timers.add(wake) && wake,
+    clearTimeout: (wake) => timers.delete(wake),
+    fetch: async (path, { signal }) => new Response(new ReadableStream({
+      start(body) {
+        signal.onabort = () => body.error(signal.reason);
+        requests.push({ path, body });
+      },
+    })),
+  };
+  vm.runInNewContext(script("transfer.js"), globals);
+  const files = ["a", "b"].map((path) => ({ path, bytes: 100_000 }));
+  globals.transfer.inTurn(files, (path, bytes) => taken.push([path, bytes.length]));
+  await settled();
+  async function send(number, bytes) {
+    if (bytes) requests[number].body.enqueue(new Uint8Array(bytes));
+    else requests[number].body.close();
+    await settled();
+  }
+  async function ring() {
+    for (const wake of [...timers]) if (timers.delete(wake)) wake();
+    await settled();
+  }
+  return { asked: () => requests.map((request) => request.path), taken, send, ring };
+}
+
+test("the next file is asked for shortly before the end of this one", async () => {
+  const { asked, taken, send } = await fetchingTwo();
+  await send(0, 50_000);
+  assert.deepEqual(asked(), ["a"]);
+  await send(0, 40_000);
+  assert.deepEqual([asked(), taken], [["a", "b"], []]);
+});
+
+test("a connection that falls silent is given up, and the file comes whole on another", async () => {
+  const { asked, taken, send, ring } = await fetchingTwo();
+  await send(0, 50_000);
+  await ring();
+  await ring();
+  assert.deepEqual(asked(), ["a", "a"]);
+  await send(1, 100_000);
+  await send(1);
+  assert.deepEqual(taken, [["a", 100_000]]);
+});
