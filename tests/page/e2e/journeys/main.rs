@@ -13,6 +13,8 @@ mod cursor;
 mod dropped;
 mod errors;
 mod first_lesson;
+mod gaps;
+mod half_kept;
 mod help;
 mod history;
 mod home;

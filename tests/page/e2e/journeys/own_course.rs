@@ -79,9 +79,13 @@ fn a_course_in_a_folder_opens_from_another_host() -> Result<()> {
     let folder = scratch("course-folder")?;
     journey.unpack_offered(&folder)?;
     ensure!(!fs::read_to_string(folder.join("index.html"))?.contains("jobs.html"));
-    journey.visit(|_| Ok(folder))?;
+    journey.visit(|_| Ok(folder.clone()))?;
     is_her_course(&journey)?;
-    journey.wait_until("!!navigator.serviceWorker.controller")
+    journey.see(crate::gaps::READY)?;
+    fs::remove_dir_all(folder)?;
+    journey.reload()?;
+    journey.see(crate::gaps::READY)?;
+    run(&journey, "echo sem-rede$?", "sem-rede0")
 }
 
 #[test]

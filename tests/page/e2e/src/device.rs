@@ -28,6 +28,46 @@ struct Quality {
     slow: Option<(u32, Duration)>,
     /// When the bytes that were given to the line will have passed.
     free_at: Option<Instant>,
+    /// How many requests have come, the lost ones too.
+    requests: usize,
+    /// Its request is counted like `requests`.
+    cut: Option<Cut>,
+    allows_caching: bool,
+}
+
+/// Where a line breaks.
+#[derive(Clone, Copy, Debug)]
+pub struct Cut {
+    /// The first request that is lost. The next one to come has the number 1.
+    pub request: usize,
+    /// Whether half of its answer still arrives.
+    pub is_midway: bool,
+}
+
+impl Quality {
+    /// Counts a request, and gives what arrives of its answer.
+    fn pass(&mut self, address: &str, answer: &[u8]) -> Vec<u8> {
+        self.requests += 1;
+        let mut answer = if self.allows_caching { cacheable(answer) } else { answer.to_vec() };
+        match self.cut {
+            _ if self.blocked.iter().any(|piece| address.contains(piece)) => answer.clear(),
+            Some(Cut { request, is_midway: true }) if request == self.requests => {
+                answer.truncate(answer.len() / 2);
+            }
+            Some(Cut { request, .. }) if request <= self.requests => answer.clear(),
+            Some(_) | None => {}
+        }
+        answer
+    }
+}
+
+/// An answer that a browser may use for ten minutes, like those of GitHub Pages.
+fn cacheable(answer: &[u8]) -> Vec<u8> {
+    const OURS: &[u8] = b"no-cache";
+    match answer.windows(OURS.len()).position(|window| window == OURS) {
+        Some(at) => [&answer[..at], b"max-age=600", &answer[at + OURS.len()..]].concat(),
+        None => answer.to_vec(),
+    }
 }
 
 impl Line {
@@ -37,9 +77,7 @@ impl Line {
 
     /// Sends the answer for an address.
     pub(crate) fn send(&self, address: &str, bytes: &[u8], mut to: &TcpStream) -> io::Result<()> {
-        if self.quality().blocked.iter().any(|piece| address.contains(piece)) {
-            return Ok(());
-        }
+        let bytes = self.quality().pass(address, bytes);
         let latency = self.quality().slow.map(|(_, latency)| latency);
         sleep(latency.unwrap_or_default());
         for piece in bytes.chunks(PIECE) {
@@ -66,6 +104,37 @@ impl Journey {
     /// Makes requests fail whose address has one of these texts in it. Each call replaces the list.
     pub fn block(&self, pieces: &[&str]) {
         self.line.quality().blocked = pieces.iter().map(|piece| (*piece).to_owned()).collect();
+    }
+
+    /// Breaks the line at a coming request. With `None` it is whole again.
+    pub fn cut(&self, cut: Option<Cut>) {
+        let mut quality = self.line.quality();
+        quality.cut = cut.map(|cut| Cut { request: quality.requests + cut.request, ..cut });
+    }
+
+    /// Whether the cut has cost a request yet.
+    pub fn is_cut(&self) -> bool {
+        let quality = self.line.quality();
+        quality.cut.is_some_and(|cut| cut.request <= quality.requests)
+    }
+
+    /// Breaks the line now, and empties the browser's HTTP cache.
+    ///
+    /// # Errors
+    /// When the browser is no Chromium.
+    pub fn go_offline(&self) -> Result<()> {
+        self.cut(Some(Cut { request: 1, is_midway: false }));
+        self.devtools("Network.clearBrowserCache", &json!({})).map(drop)
+    }
+
+    /// How many requests the server has had.
+    pub fn requests(&self) -> usize {
+        self.line.quality().requests
+    }
+
+    /// Lets the browser keep answers as it keeps those of GitHub Pages.
+    pub fn allow_caching(&self) {
+        self.line.quality().allows_caching = true;
     }
 
     /// Limits the line to so many bytes a second, with so many milliseconds before each answer.

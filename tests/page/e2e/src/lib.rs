@@ -20,5 +20,6 @@ pub mod scorm;
 mod webdriver;
 mod webkit;
 
+pub use device::Cut;
 pub use journey::Journey;
 pub use webdriver::Browser;

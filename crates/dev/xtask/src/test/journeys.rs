@@ -34,9 +34,11 @@ const CHANGED: usize = 5;
 
 /// Journeys that need the published page: its parts, articles, service worker, one-file edition or
 /// speed.
-const NEED_PUBLISHED: [&str; 12] = [
+const NEED_PUBLISHED: [&str; 14] = [
     "articles::",
     "errors::",
+    "gaps::",
+    "half_kept::",
     "hostile::",
     "languages::",
     "links::",

@@ -32,13 +32,15 @@ const ANSWERED: &str = "(async (line) => { \
 const SLOW: (u32, u64) = (200_000, 150);
 
 /// Where somebody new arrives.
-const ARRIVALS: [&str; 6] = [
+const ARRIVALS: [&str; 8] = [
     "",
     "?licao=servico-e-convergencia",
     "?licao=overlay-e-dns",
     "?licao=de-um-para-tres-gerentes",
     "?cluster=3 managers, 2 workers",
     "?licao=primeira-stack",
+    "?licao=o-servidor-sumiu",
+    "?licao=plantao-pedidos-casa-nova",
 ];
 
 /// What they type first.
@@ -106,6 +108,7 @@ fn main() -> Result<()> {
 
     drop(journey);
     let packed = env::var_os("ENXAME_PACKED").map(PathBuf::from).context("no ENXAME_PACKED")?;
+    until_kept(&packed)?;
     println!("first answer at 1.6 Mbit/s with 150 ms, and the page's longest pause meanwhile");
     for arrival in ARRIVALS {
         for line in FIRST_LINES {
@@ -240,6 +243,7 @@ fn first_answers(page: &Path, arrival: &str, line: &str) -> Result<(Vec<f64>, f6
         let source = json!({ "source": format!("{ANSWERED}({})", json!(line)) });
         journey.devtools("Page.addScriptToEvaluateOnNewDocument", &source)?;
         journey.watch_pauses()?;
+        journey.allow_caching();
         journey.limit_line(Some(SLOW));
         journey.goto(arrival)?;
         journey.wait_until("window.answeredAt > 0")?;
@@ -248,6 +252,18 @@ fn first_answers(page: &Path, arrival: &str, line: &str) -> Result<(Vec<f64>, f6
         pause = pause.max(found[1]);
     }
     Ok((took, pause))
+}
+
+/// Prints what a first visit on the slow line takes until the course is ready without a network.
+fn until_kept(page: &Path) -> Result<()> {
+    let journey = Journey::start_on(page)?;
+    journey.allow_caching();
+    journey.limit_line(Some(SLOW));
+    journey.goto("")?;
+    journey.see("[data-keeping=ready]")?;
+    let took = figures(&journey, "return [performance.now()]", &json!([]))?;
+    println!("ready offline after {:.0} ms and {} requests", middle(&took), journey.requests());
+    Ok(())
 }
 
 fn run(journey: &Journey, line: &str) -> Result<()> {
