@@ -54,7 +54,7 @@ pub(crate) fn build_scratch() -> Result<PathBuf> {
 
 /// Builds the page into a folder that will be served at `address`.
 fn build(out: &Path, address: Option<&str>) -> Result<()> {
-    say("building the page; many minutes the first time, about one when no code has changed");
+    say("building the page; many minutes the first time, and a few when no code has changed");
     let recipe = Published::new()?;
     let simulator = bundle(&recipe, &root().join(INDEX), out)?;
     mark_as_published(out, recipe.opening_parts.get())?;
