@@ -152,13 +152,20 @@ async function look() {
   return report.lacksExtras || !search.isDone ? CALM_MS : IDLE_MS;
 }
 
+// That answer needs the line and the processor more, but it may be waiting for a network itself.
+async function giveWayToFirstAnswer() {
+  for (let pauses = 0; pauses < 4; pauses++) {
+    await transfer.pause(BUSY_MS);
+    if (!("unanswered" in root.dataset)) return;
+  }
+}
+
 async function watch() {
   navigator.serviceWorker.addEventListener("controllerchange", () => wake());
   for (const kind of ["online", "offline", "focus", "visibilitychange"]) {
     addEventListener(kind, () => wake());
   }
-  // The first answer needs the line and the processor more.
-  await transfer.pause(BUSY_MS);
+  await giveWayToFirstAnswer();
   for (;;) {
     const woken = new Promise((done) => { wake = () => done(undefined); });
     pauseMs = await look().catch(showFailure);

@@ -118,6 +118,8 @@ function bringFirstPart() {
 }
 
 async function placeLaterParts() {
+  // On a slow processor this would delay the first answer, which places what it needs by itself.
+  await transfer.pause(4000);
   for (let number = 1; number < parts.length; number++) {
     const { path } = parts[number];
     while (!brought[path]) await new Promise((done) => { onBrought = done; });
