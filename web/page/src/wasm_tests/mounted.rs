@@ -9,8 +9,8 @@ use crate::shared::Shared;
 use gloo::utils::document;
 use share::Rc;
 use std::cell::Cell;
-use wasm_bindgen::JsValue;
-use web_sys::Element;
+use wasm_bindgen::{JsCast, JsValue};
+use web_sys::{Element, HtmlInputElement};
 use wire::Frame;
 use yew::{AppHandle, Renderer};
 
@@ -107,5 +107,13 @@ pub(super) async fn run(line: &str) -> String {
     let before = count(ENDED);
     fill("#prompt", line).await;
     assert!(eventually(|| count(ENDED) > before).await, "no end of {line}: {:?}", texts_of(".log"));
+    // On a busy machine the field is emptied a moment after the block is drawn. The next line would
+    // until then count as an edit of this one, and lose the beginning that they share.
+    assert!(eventually(|| !prompt_holds(line)).await, "{line} stays at the prompt");
     texts_of(ENDED).pop().unwrap()
+}
+
+fn prompt_holds(line: &str) -> bool {
+    let field = document().get_element_by_id("prompt");
+    field.is_some_and(|field| field.unchecked_into::<HtmlInputElement>().value() == line)
 }
