@@ -1,7 +1,7 @@
 // Has the service worker (web/sw.js) keep the course, and tells the sign (web/sign.js) how far it is.
 //
-// The page asks again and again, and remembers no answer. A browser may end a service worker or
-// empty its cache at any time, and the next question then starts the keeping anew.
+// A browser may end a service worker or empty its cache at any time. So the page keeps asking the
+// worker for a report, and has it fetch whatever is missing.
 const root = document.documentElement;
 
 // The time between two questions: while the course is not ready, while only the extras or a newer
@@ -152,7 +152,8 @@ async function look() {
   return report.lacksExtras || !search.isDone ? CALM_MS : IDLE_MS;
 }
 
-// That answer needs the line and the processor more, but it may be waiting for a network itself.
+// The student's first command gets the line and the processor first. The wait has a limit, because
+// that command may be stuck without a network.
 async function giveWayToFirstAnswer() {
   for (let pauses = 0; pauses < 4; pauses++) {
     await transfer.pause(BUSY_MS);

@@ -16,7 +16,7 @@ use wire::{Order, lessons, steps};
 const LOOKS: [&str; 5] =
     ["sleep 1", "docker node ls", "docker service ls", "docker ps", "docker service ps site"];
 
-/// A night is drawn anew for each student, and another draw may run other code.
+/// A night's seed chooses values such as its images, and another image runs other code.
 const NIGHT_SEEDS: [u64; 3] = [1, 2, 3];
 
 /// The managers and the machines of two free labs.
