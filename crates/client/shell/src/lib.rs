@@ -16,7 +16,7 @@
 //! | `save` | the desk as bytes |
 //! | `steer` | what only a replay of a recording does |
 //! | [`block`], [`finished`], [`input`] | what others read and write |
-//! | [`world`] | the one file that speaks with the lab |
+//! | [`world`] | the lab as a machine's programs see it |
 //!
 //! This crate must not know how a browser draws, nor any rule of Swarm.
 //!

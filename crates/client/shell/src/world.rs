@@ -1,4 +1,4 @@
-//! The one file that speaks with the lab: daemons, files, the network as a machine sees it.
+//! The lab as a machine's programs see it: power, addresses, open ports, daemons and the network.
 
 use api::{LocalNodeState, Protocol, Request};
 use lab::MachineView;
