@@ -380,6 +380,17 @@ impl Desk {
         String::from_utf8(files.read(&file.path).ok()?).ok()
     }
 
+    /// The name and the bytes of a tar archive of a running machine's folder. Unlike a zip, it
+    /// keeps scripts executable.
+    #[must_use]
+    pub fn packed(&self, machine: &str, path: &str) -> Option<(String, Vec<u8>)> {
+        let name = os::files::parts(path).pop().unwrap_or(machine);
+        let runs = self.view().machine(machine).filter(|it| it.powered && !it.frozen)?;
+        let members =
+            os::tar::members(name, &self.lab.files(runs.machine)?.get(path).ok()?).ok()?;
+        Some((format!("{name}.tar"), os::tar::pack(&members)))
+    }
+
     /// Web requests (made on the map or typed) that ended since last asked.
     pub fn take_replies(&mut self) -> Vec<(RequestId, HttpReply)> {
         std::mem::take(&mut self.replies)

@@ -1,12 +1,15 @@
 //! The queue of actions: shells and programs resumed one after the other until this instant has
 //! nothing left to do.
 
+mod around;
 mod client;
+mod jobs;
 mod kinds;
 mod newer;
 mod programs;
 mod records;
 mod sessions;
+mod system;
 mod unchecked;
 mod watching;
 

@@ -1,12 +1,14 @@
 //! Programs that only a terminal has, beside docker: how each one starts.
+//!
+//! The modules below this one do not know the desk. Their programs get a [`System`].
 
-mod around;
 mod copy;
 pub(crate) mod cron;
 mod elsewhere;
 mod journal;
 pub(crate) mod nfs;
 pub(crate) mod ssh;
+pub(crate) mod system;
 mod systemd;
 mod ufw;
 pub(crate) mod units;
@@ -20,7 +22,8 @@ use crate::words::{self, Word, World};
 use crate::world::{self, Fault, FaultError, Machine};
 use api::{Complaint, Note};
 use lab::Printed;
-use os::{Errno, FileAnswer, FileAsk};
+use os::Errno;
+use system::System;
 
 /// How a program begins.
 pub(crate) enum Start {
@@ -32,9 +35,19 @@ pub(crate) enum Start {
     Runs(Program),
     /// The program goes on, and wakes up after so many microseconds.
     Sleeps(Program, u64),
+    /// A script of the lab runs with these arguments in the program's place.
+    Script { text: &'static str, args: Vec<String> },
+    /// The program waits for a session on the machine that it calls `host`.
+    LogsIn { machine: Machine, host: String, command: Option<String> },
+    /// The program's machine loses its power once its daemon has ended, or at `latest`.
+    ShutsDown { reboots: bool, latest: api::Timestamp },
 }
 
-fn done(out: impl Into<String>) -> Start {
+fn script(text: &'static str, args: &[&str]) -> Start {
+    Start::Script { text, args: args.iter().copied().map(str::to_owned).collect() }
+}
+
+pub(crate) fn done(out: impl Into<String>) -> Start {
     Start::Done(Printed { out: out.into(), ..Printed::default() })
 }
 
@@ -47,7 +60,7 @@ fn lacking(what: &str) -> Start {
 }
 
 /// A program that ends with a note of the lab, and prints nothing.
-fn refused(note: Note, status: i32) -> Start {
+pub(crate) fn refused(note: Note, status: i32) -> Start {
     Start::Done(Printed { notes: vec![note], status, ..Printed::default() })
 }
 
@@ -124,41 +137,65 @@ pub(crate) const NAMES: &[&str] = &[
     "sudo",
 ];
 
+/// Starts a program, if it is one of those that get only a [`System`].
+fn start_on(
+    system: &mut System<'_>,
+    exec: &sh::Exec,
+    args: &[&str],
+    is_piped: bool,
+) -> Option<Start> {
+    let argv = &exec.argv;
+    Some(match argv.first()?.as_str() {
+        "ssh" => ssh::ssh(system, exec),
+        "ssh-keygen" => ssh::keys::ssh_keygen(system, exec),
+        "ssh-copy-id" => ssh::keys::ssh_copy_id(system, exec),
+        "ssh-keyscan" => ssh::known::ssh_keyscan(system, exec),
+        "sshd" => ssh::server::sshd(system, args),
+        "crontab" => cron::crontab::crontab(system, exec, is_piped),
+        "scp" => copy::scp(system, exec),
+        "rsync" => copy::rsync::rsync(system, exec),
+        "mount" => nfs::mount::mount(system, exec),
+        "umount" => nfs::mount::umount(system, exec),
+        "exportfs" => nfs::exportfs(system, argv),
+        "showmount" => nfs::showmount(system, argv),
+        "ufw" => ufw::ufw(system, args),
+        "journalctl" => journal::journalctl(system, argv),
+        "timedatectl" => systemd::timedatectl(system, args),
+        name if elsewhere::NAMES.contains(&name) => elsewhere::prepare(system, exec, args),
+        "systemctl" => systemd::systemctl(system, args),
+        "hostnamectl" => systemd::hostnamectl(system, args),
+        "service" => match args {
+            [unit, verb, ..] => systemd::service(system, verb, unit),
+            _ => failed("Usage: service < option > | --status-all\n", 1),
+        },
+        verb @ ("reboot" | "poweroff" | "halt") => systemd::power(system, verb, args),
+        "shutdown" => systemd::shutdown(system, args),
+        "apt" | "apt-get" | "apt-cache" | "dpkg" => nfs::apt(system, argv),
+        _ => return None,
+    })
+}
+
 impl Desk {
     /// Starts a program of the host on a machine.
-    pub(crate) fn start_host_program(&mut self, at: At, on: Machine, exec: &sh::Exec) -> Start {
+    pub(crate) fn start_host_program(
+        &mut self,
+        at: At,
+        on: Machine,
+        exec: &sh::Exec,
+        is_piped: bool,
+    ) -> Start {
         let argv = &exec.argv;
         if let Some(word) = words::find(argv).filter(|_| !is_unattended(at.terminal)) {
             return self.lab_word(at, word, argv);
         }
         let args: Vec<&str> = argv.iter().skip(1).map(String::as_str).collect();
+        let started = self.with_system(at, on, |system| start_on(system, exec, &args, is_piped));
+        if let Some(start) = started {
+            return start;
+        }
         match argv.first().map_or("", String::as_str) {
-            "ssh" => self.ssh(at, on, exec),
-            "ssh-keygen" => self.ssh_keygen(at, on, exec),
-            "ssh-copy-id" => self.ssh_copy_id(at, on, exec),
-            "ssh-keyscan" => self.ssh_keyscan(at, on, exec),
-            "sshd" => self.sshd(at, on, &args),
-            "crontab" => self.crontab(at, on, exec),
-            "scp" => self.scp(at, on, exec),
-            "rsync" => self.rsync(at, on, exec),
-            "mount" => self.mount(at, on, exec),
-            "umount" => self.umount(at, on, exec),
-            "exportfs" => self.exportfs(at, on, argv),
-            "showmount" => self.showmount(on, argv),
-            "ufw" => self.ufw(on, &args),
-            "journalctl" => self.journalctl(on, argv),
-            "timedatectl" => self.timedatectl(&args),
-            name if elsewhere::NAMES.contains(&name) => self.prepare(at, on, exec, &args),
             "watch" => watch(&args, exec),
-            "systemctl" => self.systemctl(at, on, &args),
-            "hostnamectl" => self.hostnamectl(on, &args),
-            "service" => match args.as_slice() {
-                [unit, verb, ..] => self.service(at, on, verb, unit),
-                _ => failed("Usage: service < option > | --status-all\n", 1),
-            },
             "dockerd" => self.dockerd(on, &args),
-            verb @ ("reboot" | "poweroff" | "halt") => self.power(on, verb, &args),
-            "shutdown" => self.shutdown(on, &args),
             "pidof" | "pgrep" => {
                 let wanted = args.contains(&"dockerd");
                 if wanted && world::view_of(self.lab(), on).is_some_and(|m| m.daemon) {
@@ -171,10 +208,9 @@ impl Desk {
             "nano" | "vi" | "vim" => self.nano(on, exec, &args),
             // the machines have no Python, but tutorials indent JSON with this module
             "python" | "python3" if args.starts_with(&["-m", "json.tool"]) => {
-                self.run_script(at, on, exec, "jq --indent 4 . \"$@\"", &args[2..])
+                script("jq --indent 4 . \"$@\"", &args[2..])
             }
             "man" => manual(&args),
-            "apt" | "apt-get" | "apt-cache" | "dpkg" => self.apt(at, on, argv),
             "sh" | "dash" | "bash" | "/bin/sh" | "/bin/bash" => self.shell(at, on, exec),
             path if path.contains('/') => self.script(at, on, exec),
             name => match self.on_path(on, name, exec) {
@@ -223,37 +259,6 @@ impl Desk {
         }
     }
 
-    /// The text of a machine's file.
-    fn text_of(&self, on: Machine, path: &str) -> Option<String> {
-        Some(String::from_utf8_lossy(&self.lab.files(on)?.read(path).ok()?).into_owned())
-    }
-
-    /// Writes a file for a program, and makes its folder.
-    fn put_text(
-        &mut self,
-        at: At,
-        on: Machine,
-        path: &str,
-        text: &str,
-        mode: u32,
-    ) -> Result<(), Errno> {
-        let now = self.now();
-        self.lab.files_mut(on).ok_or(Errno::NoEnt)?.mkdir_all(&os::absolute(path, ".."), now)?;
-        let write = FileAsk::Write { path: path.to_owned(), bytes: text.into(), append: false };
-        if let Some(FileAnswer::Failed(why)) = self.lab.serve_files(on, &write) {
-            return Err(why);
-        }
-        self.count_as_change(at);
-        self.lab.files_mut(on).ok_or(Errno::NoEnt)?.set_mode(path, mode, now)
-    }
-
-    /// Tells the lesson that a program has changed its machine, so that trials run again.
-    fn count_as_change(&mut self, at: At) {
-        if let Some(child) = self.child_mut(at) {
-            child.changed_files = true;
-        }
-    }
-
     /// `bash`, `sh -c …`, `sh FILE`, `./FILE`.
     fn shell(&mut self, at: At, on: Machine, exec: &sh::Exec) -> Start {
         let session = self.terminals.get(&at.terminal).and_then(|t| t.sessions.get(&at.session));
@@ -287,16 +292,16 @@ impl Desk {
     }
 
     /// Runs a script of the lab with these arguments in place of a program.
-    fn run_script(
+    pub(crate) fn run_script(
         &mut self,
         at: At,
         on: Machine,
         exec: &sh::Exec,
         script: &str,
-        args: &[&str],
+        args: Vec<String>,
     ) -> Start {
         let argv =
-            ["bash", "-c", script, "bash"].iter().chain(args).map(|it| (*it).to_owned()).collect();
+            ["bash", "-c", script, "bash"].map(str::to_owned).into_iter().chain(args).collect();
         self.shell(at, on, &sh::Exec { argv, ..exec.clone() })
     }
 

@@ -3,7 +3,7 @@
 #![expect(clippy::wildcard_enum_match_arm, reason = "only the client has calls")]
 
 use super::{Action, Desk, Do, In, Machine, Timer, world};
-use crate::host::ssh::Login;
+use crate::host::ssh::{Login, log_in};
 use crate::offer::AfterOffer;
 use crate::session::{At, Child, Program, Reading, Target};
 use api::{ApiError, ApiVersion};
@@ -25,9 +25,12 @@ impl Desk {
         let (target, name) = (name, name.rsplit('@').next().unwrap_or(name));
         if protocol == "ssh" {
             let host = name.to_owned();
-            let mut login = Login::plain(at, target);
-            login.port = port;
-            return match self.log_in(on, &login) {
+            let entered = self.with_system(at, on, |system| {
+                let mut login = Login::plain(system, target);
+                login.port = port;
+                log_in(system, &login)
+            });
+            return match entered {
                 Ok(machine) => Target::Machine(machine),
                 Err(it) => Target::Unreached(address, Unreached::Ssh { host, why: it.text }),
             };

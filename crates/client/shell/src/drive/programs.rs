@@ -6,8 +6,9 @@
 )]
 
 use super::client::failed;
-use super::{Action, Desk, Fault, In, Key, Timer, world};
+use super::{Action, Desk, Fault, In, Key, Machine, Timer, world};
 use crate::display::Display;
+use crate::host::cron::crontab::install_crontab;
 use crate::host::{self, Start};
 use crate::session::{At, Child, Inside, Launch, Program, Session};
 use lab::Printed;
@@ -101,7 +102,25 @@ impl Desk {
         }
         self.insert_child(at, child);
         self.reads_input(at);
-        match self.start_host_program(at, on, exec) {
+        let start = self.start_host_program(at, on, exec, piped);
+        self.begin(at, on, exec, piped, start);
+    }
+
+    /// Does what a program of the host asks for at its start.
+    fn begin(&mut self, at: At, on: Machine, exec: &sh::Exec, piped: bool, start: Start) {
+        match start {
+            Start::Script { text, args } => {
+                let shell = self.run_script(at, on, exec, text, args);
+                self.begin(at, on, exec, piped, shell);
+            }
+            Start::LogsIn { machine, host, command } => {
+                self.open_session(at.terminal, machine, Some((at.session, at.ticket)), command);
+                self.begin(at, on, exec, piped, Start::Runs(Program::Shell { host }));
+            }
+            Start::ShutsDown { reboots, latest } => {
+                self.finish_shutdown(on, reboots, latest);
+                self.set_program(at, Program::Over);
+            }
             Start::NotFound => {
                 if let Some(session) = self.session_mut(at.terminal, at.session) {
                     session.children.remove(&at.ticket);
@@ -256,14 +275,15 @@ impl Desk {
                 }
                 In::Eof => {
                     let (on, text) = (*on, String::from_utf8_lossy(text).into_owned());
-                    let printed = self.install_crontab(at, on, "-", &text);
+                    let printed =
+                        self.with_system(at, on, |system| install_crontab(system, "-", &text));
                     self.end_with(at, printed);
                 }
                 _ => {}
             },
             Program::Mount(mounting) if input == In::Timer => {
                 let mounting = mounting.clone();
-                self.go_on_mounting(at, mounting);
+                self.resume_mount(at, mounting);
             }
             Program::Night(night) if input == In::Timer => {
                 let night = night.clone();

@@ -202,7 +202,7 @@ impl Desk {
                     self.open_session(machine, at, None, None);
                 }
                 if machine == at {
-                    self.boot_units(at);
+                    self.boot(at);
                 }
                 changed = true;
             } else if !terminal.off && !on {

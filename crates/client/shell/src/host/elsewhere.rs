@@ -1,10 +1,9 @@
 //! The programs on the first page of a tutorial, which prepare a machine. The lab's machines are
 //! prepared, so these programs let the tutorial go on, or say what to do instead.
 
-use super::{Start, done, lacking, noted, refused};
-use crate::desk::Desk;
-use crate::session::At;
-use crate::world::{self, Machine};
+use super::system::System;
+use super::{Start, done, lacking, noted, refused, script};
+use crate::world;
 
 /// Their names.
 pub(crate) const NAMES: &[&str] = &[
@@ -46,53 +45,49 @@ const ASK_PASSWORD: &str = "read -rsp 'New password: ' one; echo >&2; \
     htpasswd -b \"$@\" \"$one\"";
 const READ_PASSWORD: &str = "read -r one; htpasswd -b \"$@\" \"$one\"";
 
-impl Desk {
-    /// Starts one of [`NAMES`].
-    pub(super) fn prepare(&mut self, at: At, on: Machine, exec: &sh::Exec, args: &[&str]) -> Start {
-        let (name, line) = (exec.argv[0].as_str(), exec.argv.join(" "));
-        let has_letter = |letter| args.iter().any(|it| it.starts_with('-') && it.contains(letter));
-        match name {
-            "vagrant" | "multipass" | "docker-machine" => self.machines_are_there(name, args),
-            "gpg" if args.contains(&"--dearmor") => self.run_script(at, on, exec, DEARMOR, args),
-            "htpasswd" if args.is_empty() || has_letter('b') || has_letter('D') => {
-                self.htpasswd(on, exec)
-            }
-            "htpasswd" if has_letter('i') => self.run_script(at, on, exec, READ_PASSWORD, args),
-            "htpasswd" => self.run_script(at, on, exec, ASK_PASSWORD, args),
-            "lsb_release" => lsb_release(args),
-            "sysctl"
-                if !args.iter().any(|it| it.contains('=') || matches!(*it, "-p" | "--system")) =>
-            {
-                lacking(&line)
-            }
-            "gpg" => lacking(&line),
-            _ => noted(api::without_effect(name)),
+/// Starts one of [`NAMES`].
+pub(super) fn prepare(system: &mut System<'_>, exec: &sh::Exec, args: &[&str]) -> Start {
+    let (name, line) = (exec.argv[0].as_str(), exec.argv.join(" "));
+    let has_letter = |letter| args.iter().any(|it| it.starts_with('-') && it.contains(letter));
+    match name {
+        "vagrant" | "multipass" | "docker-machine" => machines_are_there(system, name, args),
+        "gpg" if args.contains(&"--dearmor") => script(DEARMOR, args),
+        "htpasswd" if args.is_empty() || has_letter('b') || has_letter('D') => {
+            htpasswd(system, exec)
         }
+        "htpasswd" if has_letter('i') => script(READ_PASSWORD, args),
+        "htpasswd" => script(ASK_PASSWORD, args),
+        "lsb_release" => lsb_release(args),
+        "sysctl" if !args.iter().any(|it| it.contains('=') || matches!(*it, "-p" | "--system")) => {
+            lacking(&line)
+        }
+        "gpg" => lacking(&line),
+        _ => noted(api::without_effect(name)),
     }
+}
 
-    /// The answer to a program that makes or enters virtual machines.
-    fn machines_are_there(&self, name: &str, args: &[&str]) -> Start {
-        let machines: Vec<&str> = self.lab.machines().map(|(_, name)| name).collect();
-        let other = machines.last().copied().unwrap_or_default();
-        let instead = match args.first().copied().unwrap_or_default() {
-            "ssh" | "shell" | "exec" | "env" => {
-                api::note!("note.host.enter", other)
-            }
-            "ip" | "info" => api::note!("note.host.address", other),
-            "halt" | "stop" | "kill" | "suspend" => {
-                api::note!("note.host.power", other)
-            }
-            "scp" | "transfer" | "upload" => api::note!("note.host.copy", other),
-            _ => api::note!("note.host.exist", machines = machines.join(", ")),
-        };
-        refused(api::not_modelled_but(name, instead), 1)
-    }
+/// The answer to a program that makes or enters virtual machines.
+fn machines_are_there(system: &System<'_>, name: &str, args: &[&str]) -> Start {
+    let machines: Vec<&str> = system.lab().machines().map(|(_, name)| name).collect();
+    let other = machines.last().copied().unwrap_or_default();
+    let instead = match args.first().copied().unwrap_or_default() {
+        "ssh" | "shell" | "exec" | "env" => {
+            api::note!("note.host.enter", other)
+        }
+        "ip" | "info" => api::note!("note.host.address", other),
+        "halt" | "stop" | "kill" | "suspend" => {
+            api::note!("note.host.power", other)
+        }
+        "scp" | "transfer" | "upload" => api::note!("note.host.copy", other),
+        _ => api::note!("note.host.exist", machines = machines.join(", ")),
+    };
+    refused(api::not_modelled_but(name, instead), 1)
+}
 
-    fn htpasswd(&mut self, on: Machine, exec: &sh::Exec) -> Start {
-        let (now, host) = (self.now(), world::name_of(&self.lab, on));
-        let Some(files) = self.lab.files_mut(on) else { return Start::NotFound };
-        Start::Done(lab::htpasswd(&exec.argv, host, exec.cwd.clone(), files, now))
-    }
+fn htpasswd(system: &mut System<'_>, exec: &sh::Exec) -> Start {
+    let (now, host) = (system.lab().now(), world::name_of(system.lab(), system.machine()));
+    let Some(files) = system.files_mut() else { return Start::NotFound };
+    Start::Done(lab::htpasswd(&exec.argv, host, exec.cwd.clone(), files, now))
 }
 
 fn lsb_release(args: &[&str]) -> Start {

@@ -3,10 +3,11 @@
 //!
 //! **Left out:** all else that a daemon logs, and other units. The journal says so at its end.
 
+use super::cron::cron_journal;
+use super::system::System;
 use super::units::Unit;
 use super::{Start, lacking};
-use crate::desk::Desk;
-use crate::world::{self, DOCKERD_PID, Fault, Machine};
+use crate::world::{self, DOCKERD_PID, Fault};
 use api::{ErrorKind, Release, Timestamp};
 use lab::{Decision, Note, TraceEvent, TraceLine, Unallocated};
 use os::date::Civil;
@@ -46,90 +47,87 @@ fn allocation_failure(line: &TraceLine, release: Release) -> Option<String> {
     Some(format!("level=error msg=\"{message}\" error=\"{error}\" module=node"))
 }
 
-impl Desk {
-    pub(super) fn journalctl(&self, on: Machine, argv: &[String]) -> Start {
-        let args = Args::new(&argv[1..], OPTIONS);
-        let value = |name| args.given.iter().find(|it| it.is(name)).map(|it| it.text());
-        let (mut lines, notes) = match value("-u").filter(|_| args.unknown().is_none()) {
-            Some("docker" | "docker.service") => (self.journal(on), vec![self.journal_note(on)]),
-            Some(unit) if Unit::named(unit) == Some(Unit::Cron) => {
-                let notes = self.units.get(&on).map(|it| it.cron.notes.clone());
-                (self.cron_journal(on), notes.unwrap_or_default())
-            }
-            _ => return lacking(&argv.join(" ")),
-        };
-        let most = value("-n").and_then(|it| it.parse().ok()).unwrap_or(usize::MAX);
-        lines.drain(..lines.len().saturating_sub(most));
-        let host = world::name_of(&self.lab, on);
-        let dated = |(at, line): &(Timestamp, String)| {
-            format!("{} {host} {line}\n", Civil::at(*at).format("%b %d %T"))
-        };
-        let out = if lines.is_empty() {
-            "-- No entries --\n".into()
-        } else {
-            lines.iter().map(dated).collect()
-        };
-        Start::Done(lab::Printed { out, notes, ..lab::Printed::default() })
-    }
-
-    /// The note on what the journal lacks. Its usual advice would mislead after a failure of the
-    /// allocator, which neither events nor tasks show.
-    fn journal_note(&self, on: Machine) -> api::Note {
-        let what = api::note!("note.host.journal");
-        let release = self.lab.view().release;
-        let mut newest = self.lab.trace().iter().rev().map(|(_, line)| line);
-        let failure = newest.find(|line| allocation_failure(line, release).is_some());
-        let instead = match failure.and_then(|line| line.machine) {
-            Some(leader) if leader == on => return api::not_modelled(what),
-            Some(leader) => {
-                api::note!("note.host.allocator", machine = world::name_of(&self.lab, leader))
-            }
-            None => api::note!("note.host.events"),
-        };
-        api::not_modelled_but(what, instead)
-    }
-
-    fn journal(&self, on: Machine) -> Vec<(Timestamp, String)> {
-        let host = world::name_of(&self.lab, on);
-        let daemon = |text: &str| format!("dockerd[{DOCKERD_PID}]: {text}");
-        let started = |at| {
-            [
-                daemon("level=info msg=\"API listen on /run/docker.sock\""),
-                format!("systemd[1]: Started {UNIT}"),
-            ]
-            .map(|line| (at, line))
-        };
-        let mut lines = started(Timestamp(0)).to_vec();
-        for (at, line) in self.lab.trace().iter() {
-            let at = Timestamp(at.0);
-            if line.machine == Some(on)
-                && let Some(failure) = allocation_failure(line, self.lab.view().release)
-            {
-                lines.push((at, daemon(&failure)));
-            }
-            let TraceEvent::Fault(fault) = &line.what else { continue };
-            if [Fault::DaemonStart, Fault::PowerOn]
-                .iter()
-                .any(|start| start(host.clone()) == *fault)
-            {
-                let failure = self.lab.at(on).and_then(|node| node.starts().failure(at));
-                lines.extend(failure.map_or_else(
-                    || started(at),
-                    |why| {
-                        [daemon(why), format!("systemd[1]: Failed to start {UNIT}")]
-                            .map(|line| (at, line))
-                    },
-                ));
-            } else if *fault == Fault::DaemonStop(host.clone()) {
-                lines.push((at, format!("systemd[1]: Stopped {UNIT}")));
-            } else if *fault == Fault::DaemonKill(host.clone()) {
-                lines.push((
-                    at,
-                    "systemd[1]: docker.service: Main process exited, code=killed, status=9/KILL"
-                        .to_owned(),
-                ));
-            }
+pub(super) fn journalctl(system: &System<'_>, argv: &[String]) -> Start {
+    let on = system.machine();
+    let args = Args::new(&argv[1..], OPTIONS);
+    let value = |name| args.given.iter().find(|it| it.is(name)).map(|it| it.text());
+    let (mut lines, notes) = match value("-u").filter(|_| args.unknown().is_none()) {
+        Some("docker" | "docker.service") => (journal(system), vec![journal_note(system)]),
+        Some(unit) if Unit::named(unit) == Some(Unit::Cron) => {
+            let notes = system.units(on).map(|it| it.cron.notes.clone());
+            (cron_journal(system), notes.unwrap_or_default())
         }
-        lines
+        _ => return lacking(&argv.join(" ")),
+    };
+    let most = value("-n").and_then(|it| it.parse().ok()).unwrap_or(usize::MAX);
+    lines.drain(..lines.len().saturating_sub(most));
+    let host = world::name_of(system.lab(), on);
+    let dated = |(at, line): &(Timestamp, String)| {
+        format!("{} {host} {line}\n", Civil::at(*at).format("%b %d %T"))
+    };
+    let out = if lines.is_empty() {
+        "-- No entries --\n".into()
+    } else {
+        lines.iter().map(dated).collect()
+    };
+    Start::Done(lab::Printed { out, notes, ..lab::Printed::default() })
+}
+
+/// The note on what the journal lacks. Its usual advice would mislead after a failure of the
+/// allocator, which neither events nor tasks show.
+fn journal_note(system: &System<'_>) -> api::Note {
+    let what = api::note!("note.host.journal");
+    let release = system.lab().view().release;
+    let mut newest = system.lab().trace().iter().rev().map(|(_, line)| line);
+    let failure = newest.find(|line| allocation_failure(line, release).is_some());
+    let instead = match failure.and_then(|line| line.machine) {
+        Some(leader) if leader == system.machine() => return api::not_modelled(what),
+        Some(leader) => {
+            api::note!("note.host.allocator", machine = world::name_of(system.lab(), leader))
+        }
+        None => api::note!("note.host.events"),
+    };
+    api::not_modelled_but(what, instead)
+}
+
+fn journal(system: &System<'_>) -> Vec<(Timestamp, String)> {
+    let on = system.machine();
+    let host = world::name_of(system.lab(), on);
+    let daemon = |text: &str| format!("dockerd[{DOCKERD_PID}]: {text}");
+    let started = |at| {
+        [
+            daemon("level=info msg=\"API listen on /run/docker.sock\""),
+            format!("systemd[1]: Started {UNIT}"),
+        ]
+        .map(|line| (at, line))
+    };
+    let mut lines = started(Timestamp(0)).to_vec();
+    for (at, line) in system.lab().trace().iter() {
+        let at = Timestamp(at.0);
+        if line.machine == Some(on)
+            && let Some(failure) = allocation_failure(line, system.lab().view().release)
+        {
+            lines.push((at, daemon(&failure)));
+        }
+        let TraceEvent::Fault(fault) = &line.what else { continue };
+        if [Fault::DaemonStart, Fault::PowerOn].iter().any(|start| start(host.clone()) == *fault) {
+            let failure = system.lab().at(on).and_then(|node| node.starts().failure(at));
+            lines.extend(failure.map_or_else(
+                || started(at),
+                |why| {
+                    [daemon(why), format!("systemd[1]: Failed to start {UNIT}")]
+                        .map(|line| (at, line))
+                },
+            ));
+        } else if *fault == Fault::DaemonStop(host.clone()) {
+            lines.push((at, format!("systemd[1]: Stopped {UNIT}")));
+        } else if *fault == Fault::DaemonKill(host.clone()) {
+            lines.push((
+                at,
+                "systemd[1]: docker.service: Main process exited, code=killed, status=9/KILL"
+                    .to_owned(),
+            ));
+        }
     }
+    lines
 }

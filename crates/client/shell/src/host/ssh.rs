@@ -7,13 +7,13 @@
 //! the agent; servers in containers; the options in `authorized_keys`; the modes of key files.
 //! Every user gets root's shell.
 
-mod keys;
-mod known;
+pub(super) mod keys;
+pub(super) mod known;
 pub(super) mod server;
 
+use super::system::System;
 use super::{Start, failed};
-use crate::desk::{Desk, is_unattended};
-use crate::session::{At, Program};
+use crate::session::Program;
 use crate::world::{self, Machine};
 use keys::PrivateKey;
 use os::getopt::{Args, Opt, Style};
@@ -66,9 +66,9 @@ impl From<Refusal> for Start {
 
 impl<'a> Login<'a> {
     /// The login of `ssh [USER@]HOST` without options.
-    pub(crate) fn plain(at: At, target: &'a str) -> Self {
+    pub(crate) fn plain(system: &System<'_>, target: &'a str) -> Self {
         let (user, host) = target.rsplit_once('@').unwrap_or(("root", target));
-        let (keys, may_ask) = (USUAL_KEYS.map(str::to_owned).to_vec(), !is_unattended(at.terminal));
+        let (keys, may_ask) = (USUAL_KEYS.map(str::to_owned).to_vec(), system.is_attended());
         Self {
             user,
             host,
@@ -82,8 +82,8 @@ impl<'a> Login<'a> {
     }
 
     /// Like [`Self::plain`], with the options of a command line.
-    pub(super) fn new(at: At, target: &'a str, args: &'a Args, cwd: &str) -> Self {
-        let mut login = Self::plain(at, target);
+    pub(super) fn new(system: &System<'_>, target: &'a str, args: &'a Args, cwd: &str) -> Self {
+        let mut login = Self::plain(system, target);
         login.user = args.value("-l").unwrap_or(login.user);
         // `scp` has `-P` for the port, and a `-p` without a value.
         let mut ports = args.given.iter().filter(|option| matches!(&*option.name, "-p" | "-P"));
@@ -122,97 +122,97 @@ impl<'a> Login<'a> {
     }
 }
 
-impl Desk {
-    /// The machine whose `sshd` answers a login.
-    fn reach_sshd(&self, on: Machine, login: &Login<'_>) -> Result<Machine, Refusal> {
-        let host = login.host;
-        let Some(port) = crate::port_number(login.port) else {
-            return Err(Refusal::at_once(format!("Bad port '{}'\n", login.port)));
-        };
-        let routed = || self.lab.route(Some(on), &self.lab.translated(Some(on), host));
-        let is_own = matches!(host, "localhost" | "127.0.0.1");
-        let Some(to) = (if is_own { Some(on) } else { routed() }) else {
-            let text =
-                format!("ssh: Could not resolve hostname {host}: Name or service not known\n");
-            return Err(Refusal::at_once(text));
-        };
-        let unreached = |why, after_us| {
-            Err(Refusal {
-                text: format!("ssh: connect to host {host} port {port}: {why}\n"),
-                after_us,
-                note: None,
-            })
-        };
-        if world::round_trip_us(&self.lab, on, to).is_none() {
-            // Nothing answers ARP on the same network, and the kernel gives up after three seconds.
-            return unreached("No route to host", 3_000_000);
-        }
-        let listens = self.lab.sshd_ports(to).contains(&port);
-        if !listens && self.lab.is_open(Some(on), to, port, api::Protocol::Tcp) {
-            let note = api::not_modelled_but(
-                format!("ssh -p {port}"),
-                api::note!("note.use", tool = "`docker exec`"),
-            );
-            return Err(Refusal { note: Some(note), ..Refusal::at_once(String::new()) });
-        }
-        if self.lab.drops(on, to, port) {
-            return unreached("Connection timed out", login.timeout_us);
-        }
-        if !listens || self.sshd_of(to) == Server::Stopped {
-            return unreached("Connection refused", 0);
-        }
-        Ok(to)
+/// The machine whose `sshd` answers a login.
+fn reach_sshd(system: &System<'_>, login: &Login<'_>) -> Result<Machine, Refusal> {
+    let on = system.machine();
+    let host = login.host;
+    let Some(port) = crate::port_number(login.port) else {
+        return Err(Refusal::at_once(format!("Bad port '{}'\n", login.port)));
+    };
+    let routed = || system.lab().route(Some(on), &system.lab().translated(Some(on), host));
+    let is_own = matches!(host, "localhost" | "127.0.0.1");
+    let Some(to) = (if is_own { Some(on) } else { routed() }) else {
+        let text = format!("ssh: Could not resolve hostname {host}: Name or service not known\n");
+        return Err(Refusal::at_once(text));
+    };
+    let unreached = |why, after_us| {
+        Err(Refusal {
+            text: format!("ssh: connect to host {host} port {port}: {why}\n"),
+            after_us,
+            note: None,
+        })
+    };
+    if world::round_trip_us(system.lab(), on, to).is_none() {
+        // Nothing answers ARP on the same network, and the kernel gives up after three seconds.
+        return unreached("No route to host", 3_000_000);
     }
+    let listens = system.lab().sshd_ports(to).contains(&port);
+    if !listens && system.lab().is_open(Some(on), to, port, api::Protocol::Tcp) {
+        let note = api::not_modelled_but(
+            format!("ssh -p {port}"),
+            api::note!("note.use", tool = "`docker exec`"),
+        );
+        return Err(Refusal { note: Some(note), ..Refusal::at_once(String::new()) });
+    }
+    if system.lab().drops(on, to, port) {
+        return unreached("Connection timed out", login.timeout_us);
+    }
+    if !listens || sshd_of(system, to) == Server::Stopped {
+        return unreached("Connection refused", 0);
+    }
+    Ok(to)
+}
 
-    fn sshd_of(&self, machine: Machine) -> Server {
-        self.units.get(&machine).map(|units| units.ssh).unwrap_or_default()
-    }
+fn sshd_of(system: &System<'_>, machine: Machine) -> Server {
+    system.units(machine).map(|units| units.ssh).unwrap_or_default()
+}
 
-    /// The machine that a login gets into.
-    pub(crate) fn log_in(&mut self, on: Machine, login: &Login<'_>) -> Result<Machine, Refusal> {
-        let Login { user, host, .. } = *login;
-        let to = self.reach_sshd(on, login)?;
-        let is_trusted = self.trusts_host(on, to, login);
-        let (Server::Runs { passwords, keys, root }, true) = (self.sshd_of(to), is_trusted) else {
-            return Err(Refusal::at_once("Host key verification failed.\n".to_owned()));
-        };
-        let allowed = if user == "root" { root } else { RootLogin::Yes };
-        if passwords && allowed == RootLogin::Yes && login.tries_password && login.may_ask
-            || keys && allowed != RootLogin::No && self.has_key(on, to, login)
-        {
-            return Ok(to);
-        }
-        let methods = [keys.then_some("publickey"), passwords.then_some("password")];
-        let methods = methods.into_iter().flatten().collect::<Vec<_>>().join(",");
-        Err(Refusal::at_once(format!("{user}@{host}: Permission denied ({methods}).\n")))
+/// The machine that a login gets into.
+pub(crate) fn log_in(system: &mut System<'_>, login: &Login<'_>) -> Result<Machine, Refusal> {
+    let Login { user, host, .. } = *login;
+    let to = reach_sshd(system, login)?;
+    let is_trusted = known::trusts_host(system, to, login);
+    let (Server::Runs { passwords, keys, root }, true) = (sshd_of(system, to), is_trusted) else {
+        return Err(Refusal::at_once("Host key verification failed.\n".to_owned()));
+    };
+    let allowed = if user == "root" { root } else { RootLogin::Yes };
+    if passwords && allowed == RootLogin::Yes && login.tries_password && login.may_ask
+        || keys && allowed != RootLogin::No && has_key(system, to, login)
+    {
+        return Ok(to);
     }
+    let methods = [keys.then_some("publickey"), passwords.then_some("password")];
+    let methods = methods.into_iter().flatten().collect::<Vec<_>>().join(",");
+    Err(Refusal::at_once(format!("{user}@{host}: Permission denied ({methods}).\n")))
+}
 
-    fn has_key(&self, on: Machine, to: Machine, login: &Login<'_>) -> bool {
-        let known = self.text_of(to, &login.authorized_keys()).unwrap_or_default();
-        let lines = || known.lines().filter(|line| !line.trim_start().starts_with('#'));
-        let keys = login.keys.iter().filter_map(|file| PrivateKey::read(&self.text_of(on, file)?));
-        keys.filter(|key| login.may_ask || !key.has_passphrase)
-            .any(|key| lines().any(|line| line.contains(&key.public)))
-    }
+fn has_key(system: &System<'_>, to: Machine, login: &Login<'_>) -> bool {
+    let known = system.text_of(to, &login.authorized_keys()).unwrap_or_default();
+    let lines = || known.lines().filter(|line| !line.trim_start().starts_with('#'));
+    let keys = login
+        .keys
+        .iter()
+        .filter_map(|file| PrivateKey::read(&system.text_of(system.machine(), file)?));
+    keys.filter(|key| login.may_ask || !key.has_passphrase)
+        .any(|key| lines().any(|line| line.contains(&key.public)))
+}
 
-    pub(super) fn ssh(&mut self, at: At, on: Machine, exec: &sh::Exec) -> Start {
-        let mut args = Args::read(&exec.argv[1..], OPTIONS, Style::Posix);
-        let Some((target, rest)) = args.rest.split_first() else {
-            return failed("usage: ssh destination [command [argument ...]]\n", 255);
-        };
-        // Options may also stand between the destination and the command.
-        let behind = Args::read(rest, OPTIONS, Style::Posix);
-        args.given.extend(behind.given);
-        let login = Login::new(at, target, &args, &exec.cwd);
-        let machine = match self.log_in(on, &login) {
-            Ok(machine) => machine,
-            Err(refusal) => return refusal.into(),
-        };
-        let command = Some(behind.rest.join(" ")).filter(|_| !behind.rest.is_empty());
-        // Without a terminal, the other side's shell reads its commands from standard input.
-        let has_terminal = exec.inherits_stdin && !is_unattended(at.terminal);
-        let command = command.or_else(|| (!has_terminal).then(|| "bash".to_owned()));
-        self.open_session(at.terminal, machine, Some((at.session, at.ticket)), command);
-        Start::Runs(Program::Shell { host: login.host.to_owned() })
-    }
+pub(super) fn ssh(system: &mut System<'_>, exec: &sh::Exec) -> Start {
+    let mut args = Args::read(&exec.argv[1..], OPTIONS, Style::Posix);
+    let Some((target, rest)) = args.rest.split_first() else {
+        return failed("usage: ssh destination [command [argument ...]]\n", 255);
+    };
+    // Options may also stand between the destination and the command.
+    let behind = Args::read(rest, OPTIONS, Style::Posix);
+    args.given.extend(behind.given);
+    let login = Login::new(system, target, &args, &exec.cwd);
+    let machine = match log_in(system, &login) {
+        Ok(machine) => machine,
+        Err(refusal) => return refusal.into(),
+    };
+    let command = Some(behind.rest.join(" ")).filter(|_| !behind.rest.is_empty());
+    // Without a terminal, the other side's shell reads its commands from standard input.
+    let has_terminal = exec.inherits_stdin && system.is_attended();
+    let command = command.or_else(|| (!has_terminal).then(|| "bash".to_owned()));
+    Start::LogsIn { machine, host: login.host.to_owned(), command }
 }

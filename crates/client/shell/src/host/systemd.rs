@@ -3,19 +3,16 @@
 //! **Left out:** other units than this and those of `units`, and whether a unit is enabled: each
 //! starts with its machine.
 
-use super::units::Unit;
+use super::nfs::nfs_of;
+use super::system::{Change, Report, System};
+use super::units::{Unit, control};
 use super::{Start, daemon, done, failed, lacking, noted};
-use crate::desk::Desk;
-use crate::drive::Timer;
-use crate::session::{At, Program};
-use crate::world::{self, Fault, Machine};
+use crate::world;
 use api::Timestamp;
 use lab::Printed;
 
 /// systemd waits so long for a unit to stop.
 const STOP_TIMEOUT_US: u64 = 90_000_000;
-/// A machine that reboots is off for so long.
-const BOOT_US: u64 = 8_000_000;
 
 /// Verbs that need a unit.
 #[rustfmt::skip] // one name a line would fill a page
@@ -45,235 +42,220 @@ pub(super) fn told(out: &str, status: i32) -> Start {
     Start::Done(Printed { out: out.to_owned(), status, ..Printed::default() })
 }
 
-impl Desk {
-    pub(super) fn systemctl(&mut self, at: At, on: Machine, args: &[&str]) -> Start {
-        let (now, quiet) =
-            (args.contains(&"--now"), args.contains(&"-q") || args.contains(&"--quiet"));
-        let is_known =
-            |it: &str| HARMLESS.contains(&it) || matches!(it, "--now" | "-q" | "--quiet");
-        if let Some(option) = args.iter().find(|word| word.starts_with('-') && !is_known(word)) {
-            return lacking(&format!("systemctl {option}"));
-        }
-        let words = operands(args);
-        let (verb, units) = words.split_first().unwrap_or((&"list-units", &[]));
-        // containerd comes and goes with the daemon
-        let is_docker =
-            |unit: &&str| matches!(unit.split('.').next(), Some("docker" | "containerd"));
-        let other = units.iter().copied().find(|unit| !is_docker(unit));
-        let unit = other.or(units.iter().copied().min_by_key(|unit| !unit.starts_with("docker")));
-        let start = match (*verb, unit) {
-            ("reboot" | "poweroff" | "halt", _) => self.power(on, verb, units),
-            ("daemon-reload" | "daemon-reexec", Some(_)) => failed("Too many arguments.\n", 1),
-            ("daemon-reload" | "daemon-reexec", None) => {
-                self.lab.load_unit(on);
-                done("")
-            }
-            ("reset-failed", _) => done(""),
-            ("edit", Some("docker" | "docker.service")) => {
-                let instead = api::note!("note.use", tool = DROP_IN);
-                super::refused(api::not_modelled_but("systemctl edit", instead), 1)
-            }
-            ("is-system-running", None) => done("running\n"),
-            ("status", None) => lacking("systemctl status"),
-            _ if LACKING.contains(verb) => lacking(&format!("systemctl {verb}")),
-            _ if !OF_A_UNIT.contains(verb) => failed(format!("Unknown command verb {verb}.\n"), 1),
-            (_, None) => failed("Too few arguments.\n", 1),
-            ("enable", Some(unit)) if now => self.service(at, on, "start", unit),
-            ("disable", Some(unit)) if now => self.service(at, on, "stop", unit),
-            (_, Some(unit)) => self.service(at, on, verb, unit),
-        };
-        match start {
-            Start::Done(said) if quiet => Start::Done(Printed { out: String::new(), ..said }),
-            Start::Done(_) | Start::NotFound | Start::Runs(_) | Start::Sleeps(..) => start,
-        }
+pub(super) fn systemctl(system: &mut System<'_>, args: &[&str]) -> Start {
+    let (now, quiet) = (args.contains(&"--now"), args.contains(&"-q") || args.contains(&"--quiet"));
+    let is_known = |it: &str| HARMLESS.contains(&it) || matches!(it, "--now" | "-q" | "--quiet");
+    if let Some(option) = args.iter().find(|word| word.starts_with('-') && !is_known(word)) {
+        return lacking(&format!("systemctl {option}"));
     }
+    let words = operands(args);
+    let (verb, units) = words.split_first().unwrap_or((&"list-units", &[]));
+    // containerd comes and goes with the daemon
+    let is_docker = |unit: &&str| matches!(unit.split('.').next(), Some("docker" | "containerd"));
+    let other = units.iter().copied().find(|unit| !is_docker(unit));
+    let unit = other.or(units.iter().copied().min_by_key(|unit| !unit.starts_with("docker")));
+    let mut start = match (*verb, unit) {
+        ("reboot" | "poweroff" | "halt", _) => power(system, verb, units),
+        ("daemon-reload" | "daemon-reexec", Some(_)) => failed("Too many arguments.\n", 1),
+        ("daemon-reload" | "daemon-reexec", None) => {
+            system.change(Change::LoadDockerUnit);
+            done("")
+        }
+        ("reset-failed", _) => done(""),
+        ("edit", Some("docker" | "docker.service")) => {
+            let instead = api::note!("note.use", tool = DROP_IN);
+            super::refused(api::not_modelled_but("systemctl edit", instead), 1)
+        }
+        ("is-system-running", None) => done("running\n"),
+        ("status", None) => lacking("systemctl status"),
+        _ if LACKING.contains(verb) => lacking(&format!("systemctl {verb}")),
+        _ if !OF_A_UNIT.contains(verb) => failed(format!("Unknown command verb {verb}.\n"), 1),
+        (_, None) => failed("Too few arguments.\n", 1),
+        ("enable", Some(unit)) if now => service(system, "start", unit),
+        ("disable", Some(unit)) if now => service(system, "stop", unit),
+        (_, Some(unit)) => service(system, verb, unit),
+    };
+    if quiet && let Start::Done(said) = &mut start {
+        said.out.clear();
+    }
+    start
+}
 
-    pub(super) fn service(&mut self, at: At, on: Machine, verb: &str, unit: &str) -> Start {
-        if let Some(unit) = Unit::named(unit)
-            && (unit != Unit::Nfs || self.nfs_of(on).server.is_some())
-        {
-            return self.control(at, on, verb, unit);
-        }
-        let name = unit.trim_end_matches(".service");
-        let runs = world::daemon_runs(self.lab(), on);
-        if name == "containerd" && !matches!(verb, "enable" | "is-active" | "is-enabled") {
-            return lacking(&format!("{verb} containerd"));
-        }
-        if !matches!(name, "docker" | "docker.socket" | "containerd") {
-            return match verb {
-                "status" => failed(format!("Unit {name}.service could not be found.\n"), 4),
-                "is-active" => told("inactive\n", 3),
-                _ => {
-                    let why = format!("Unit {name}.service not found.");
-                    failed(format!("Failed to {verb} {name}.service: {why}\n"), 5)
-                }
-            };
-        }
-        let machine = world::name_of(self.lab(), on);
-        // The restart of a stopped daemon comes here again as a start.
-        let starts = verb == "start" || verb == "restart" && runs;
-        if starts && self.lab.at(on).is_some_and(|node| node.engine().is_unit_stale()) {
-            self.program_writes(at, STALE_UNIT.into(), true);
-        }
-        match verb {
-            "stop" => {
-                if self.fault(&Fault::DaemonStop(machine)).is_err() {
-                    return done("");
-                }
-                Start::Sleeps(daemon(false, false), 100_000)
-            }
-            "start" => {
-                if self.fault(&Fault::DaemonStart(machine)).is_err() {
-                    return done("");
-                }
-                Start::Sleeps(daemon(true, false), 100_000)
-            }
-            "try-restart" if !runs => done(""),
-            "restart" | "try-restart" => {
-                if self.fault(&Fault::DaemonStop(machine)).is_err() {
-                    return self.service(at, on, "start", unit);
-                }
-                Start::Sleeps(daemon(false, true), 100_000)
-            }
-            "is-active" if runs => done("active\n"),
+pub(super) fn service(system: &mut System<'_>, verb: &str, unit: &str) -> Start {
+    let on = system.machine();
+    if let Some(unit) = Unit::named(unit)
+        && (unit != Unit::Nfs || nfs_of(system).server.is_some())
+    {
+        return control(system, verb, unit);
+    }
+    let name = unit.trim_end_matches(".service");
+    let runs = world::daemon_runs(system.lab(), on);
+    if name == "containerd" && !matches!(verb, "enable" | "is-active" | "is-enabled") {
+        return lacking(&format!("{verb} containerd"));
+    }
+    if !matches!(name, "docker" | "docker.socket" | "containerd") {
+        return match verb {
+            "status" => failed(format!("Unit {name}.service could not be found.\n"), 4),
             "is-active" => told("inactive\n", 3),
-            "status" => {
-                let refusal = self.lab().start_refusal(on);
-                let state = match (runs, &refusal) {
-                    (true, _) => "active (running)",
-                    (false, Some(_)) => "failed (Result: exit-code)",
-                    (false, None) => "inactive (dead)",
-                };
-                let mark = if runs { "●" } else { "○" };
-                let mut out = format!(
-                    "{mark} docker.service - Docker Application Container Engine\n     \
-                     Loaded: loaded (/lib/systemd/system/docker.service; enabled; \
-                     vendor preset: enabled)\n     \
-                     Active: {state}\n       Docs: https://docs.docker.com\n"
-                );
-                if runs {
-                    out.push_str(&format!("   Main PID: {} (dockerd)\n", world::DOCKERD_PID));
-                } else if let Some(why) = refusal {
-                    out.push_str(&format!("\n{machine} dockerd[{}]: {why}\n", world::DOCKERD_PID));
+            _ => {
+                let why = format!("Unit {name}.service not found.");
+                failed(format!("Failed to {verb} {name}.service: {why}\n"), 5)
+            }
+        };
+    }
+    let machine = world::name_of(system.lab(), on);
+    // The restart of a stopped daemon comes here again as a start.
+    let starts = verb == "start" || verb == "restart" && runs;
+    if starts && system.lab().at(on).is_some_and(|node| node.engine().is_unit_stale()) {
+        system.report(Report::Stderr(STALE_UNIT.to_owned()));
+    }
+    match verb {
+        "stop" => {
+            if system.stop_docker().is_err() {
+                return done("");
+            }
+            Start::Sleeps(daemon(false, false), 100_000)
+        }
+        "start" => {
+            if system.start_docker().is_err() {
+                return done("");
+            }
+            Start::Sleeps(daemon(true, false), 100_000)
+        }
+        "try-restart" if !runs => done(""),
+        "restart" | "try-restart" => {
+            if system.stop_docker().is_err() {
+                return service(system, "start", unit);
+            }
+            Start::Sleeps(daemon(false, true), 100_000)
+        }
+        "is-active" if runs => done("active\n"),
+        "is-active" => told("inactive\n", 3),
+        "status" => {
+            let refusal = system.lab().start_refusal(on);
+            let state = match (runs, &refusal) {
+                (true, _) => "active (running)",
+                (false, Some(_)) => "failed (Result: exit-code)",
+                (false, None) => "inactive (dead)",
+            };
+            let mark = if runs { "●" } else { "○" };
+            let mut out = format!(
+                "{mark} docker.service - Docker Application Container Engine\n     \
+                 Loaded: loaded (/lib/systemd/system/docker.service; enabled; \
+                 vendor preset: enabled)\n     \
+                 Active: {state}\n       Docs: https://docs.docker.com\n"
+            );
+            if runs {
+                out.push_str(&format!("   Main PID: {} (dockerd)\n", world::DOCKERD_PID));
+            } else if let Some(why) = refusal {
+                out.push_str(&format!("\n{machine} dockerd[{}]: {why}\n", world::DOCKERD_PID));
+            }
+            told(&out, if runs { 0 } else { 3 })
+        }
+        "enable" => done(""),
+        "is-enabled" => done("enabled\n"),
+        "is-failed" if !runs && system.lab().start_refusal(on).is_some() => done("failed\n"),
+        "is-failed" => {
+            let out = if runs { "active\n" } else { "inactive\n" }.to_owned();
+            told(&out, 1)
+        }
+        "reload-or-restart" if !runs => service(system, "start", unit),
+        "reload" if !runs => failed("docker.service is not active, cannot reload.\n", 1),
+        "reload" | "reload-or-restart" => {
+            system.change(Change::ReloadDockerSettings);
+            done("")
+        }
+        "disable" => noted(api::without_effect("disable docker")),
+        other => failed(format!("Unknown operation {other}.\n"), 1),
+    }
+}
+
+/// `reboot`, `poweroff` and `halt`. None takes the name of a machine.
+pub(super) fn power(system: &mut System<'_>, verb: &str, args: &[&str]) -> Start {
+    let is_plain = |word: &&&str| matches!(**word, "-f" | "--force" | "-p" | "-h" | "-n");
+    let is_forced = args.contains(&"-f") || args.contains(&"--force");
+    match (operands(args).as_slice(), args.iter().find(|word| !is_plain(word))) {
+        // the real `reboot` hands one word to the firmware, and restarts the own machine
+        ([], None) | (["now"], Some(&"now")) if verb == "reboot" => {
+            go_down(system, true, is_forced)
+        }
+        ([], None) => go_down(system, false, is_forced),
+        ([], Some(option)) => lacking(&format!("{verb} {option}")),
+        ([word], _) if verb == "reboot" => {
+            let instead = api::note!("note.host.reboot");
+            super::refused(api::not_modelled_but(format!("reboot {word}"), instead), 1)
+        }
+        _ => failed("Too many arguments.\n", 1),
+    }
+}
+
+pub(super) fn shutdown(system: &mut System<'_>, args: &[&str]) -> Start {
+    let is_known =
+        |word: &str| matches!(word, "-h" | "-P" | "-H" | "-r" | "--reboot" | "--poweroff");
+    if let Some(option) = args.iter().find(|word| word.starts_with('-') && !is_known(word)) {
+        return lacking(&format!("shutdown {option}"));
+    }
+    match operands(args).first().copied() {
+        None | Some("now" | "0" | "+0") => {
+            go_down(system, args.contains(&"-r") || args.contains(&"--reboot"), false)
+        }
+        Some(time) if time.chars().all(|c| c.is_ascii_digit() || "+:".contains(c)) => {
+            super::refused(
+                api::not_modelled_but(
+                    format!("shutdown {time}"),
+                    api::note!("note.use", tool = "`now`"),
+                ),
+                1,
+            )
+        }
+        Some(other) => failed(format!("Failed to parse time specification: {other}\n"), 1),
+    }
+}
+
+/// systemd stops Docker, and with it the containers, before the power goes. `-f` skips that.
+fn go_down(system: &mut System<'_>, reboots: bool, is_forced: bool) -> Start {
+    if !is_forced {
+        let _ = system.stop_docker();
+    }
+    let latest = Timestamp(system.lab().now().0 + if is_forced { 0 } else { STOP_TIMEOUT_US });
+    Start::ShutsDown { reboots, latest }
+}
+
+/// The machines' clocks stay in UTC.
+pub(super) fn timedatectl(system: &System<'_>, args: &[&str]) -> Start {
+    let time = os::date::Civil::at(system.lab().now()).format("%a %F %T UTC");
+    match args {
+        [] | ["status"] => done(format!(
+            "{:>25}: {time}\n{:>25}: {time}\n{:>25}: Etc/UTC (UTC, +0000)\n\
+             System clock synchronized: yes\n",
+            "Local time", "Universal time", "Time zone"
+        )),
+        [verb @ ("set-timezone" | "set-ntp"), _] => {
+            noted(api::without_effect(format!("timedatectl {verb}")))
+        }
+        _ => lacking(&format!("timedatectl {}", args.join(" "))),
+    }
+}
+
+pub(super) fn hostnamectl(system: &mut System<'_>, args: &[&str]) -> Start {
+    let on = system.machine();
+    match args {
+        [] | ["status"] => done(format!(
+            " Static hostname: {}\n       Icon name: computer-vm\n         Chassis: vm\n\
+             Operating System: Debian GNU/Linux 12 (bookworm)\n    Architecture: x86-64\n",
+            world::facts(system.lab(), on).hostname
+        )),
+        ["hostname"] => done(world::facts(system.lab(), on).hostname + "\n"),
+        ["hostname" | "set-hostname", name] if sh::Facts::is_hostname(name) => {
+            for path in ["/etc/hostname", sh::Facts::HOSTNAME_FILE].map(str::to_owned) {
+                let bytes = format!("{name}\n").into_bytes();
+                let ask = os::FileAsk::Write { path, bytes, append: false };
+                if let Some(os::FileAnswer::Failed(why)) = system.serve_files(on, &ask) {
+                    return failed(format!("Could not set static hostname: {why}\n"), 1);
                 }
-                told(&out, if runs { 0 } else { 3 })
             }
-            "enable" => done(""),
-            "is-enabled" => done("enabled\n"),
-            "is-failed" if !runs && self.lab().start_refusal(on).is_some() => done("failed\n"),
-            "is-failed" => {
-                let out = if runs { "active\n" } else { "inactive\n" }.to_owned();
-                told(&out, 1)
-            }
-            "reload-or-restart" if !runs => self.service(at, on, "start", unit),
-            "reload" if !runs => failed("docker.service is not active, cannot reload.\n", 1),
-            "reload" | "reload-or-restart" => {
-                let ignored = self.lab.reload_settings(on);
-                self.note(at.terminal, ignored);
-                done("")
-            }
-            "disable" => noted(api::without_effect("disable docker")),
-            other => failed(format!("Unknown operation {other}.\n"), 1),
+            noted(sh::Facts::old_name_stays())
         }
-    }
-
-    /// `reboot`, `poweroff` and `halt`. None takes the name of a machine.
-    pub(super) fn power(&mut self, on: Machine, verb: &str, args: &[&str]) -> Start {
-        let is_plain = |word: &&&str| matches!(**word, "-f" | "--force" | "-p" | "-h" | "-n");
-        let is_forced = args.contains(&"-f") || args.contains(&"--force");
-        match (operands(args).as_slice(), args.iter().find(|word| !is_plain(word))) {
-            // the real `reboot` hands one word to the firmware, and restarts the own machine
-            ([], None) | (["now"], Some(&"now")) if verb == "reboot" => {
-                self.go_down(on, true, is_forced)
-            }
-            ([], None) => self.go_down(on, false, is_forced),
-            ([], Some(option)) => lacking(&format!("{verb} {option}")),
-            ([word], _) if verb == "reboot" => {
-                let instead = api::note!("note.host.reboot");
-                super::refused(api::not_modelled_but(format!("reboot {word}"), instead), 1)
-            }
-            _ => failed("Too many arguments.\n", 1),
-        }
-    }
-
-    pub(super) fn shutdown(&mut self, on: Machine, args: &[&str]) -> Start {
-        let is_known =
-            |word: &str| matches!(word, "-h" | "-P" | "-H" | "-r" | "--reboot" | "--poweroff");
-        if let Some(option) = args.iter().find(|word| word.starts_with('-') && !is_known(word)) {
-            return lacking(&format!("shutdown {option}"));
-        }
-        match operands(args).first().copied() {
-            None | Some("now" | "0" | "+0") => {
-                self.go_down(on, args.contains(&"-r") || args.contains(&"--reboot"), false)
-            }
-            Some(time) if time.chars().all(|c| c.is_ascii_digit() || "+:".contains(c)) => {
-                super::refused(
-                    api::not_modelled_but(
-                        format!("shutdown {time}"),
-                        api::note!("note.use", tool = "`now`"),
-                    ),
-                    1,
-                )
-            }
-            Some(other) => failed(format!("Failed to parse time specification: {other}\n"), 1),
-        }
-    }
-
-    /// systemd stops Docker, and with it the containers, before the power goes. `-f` skips that.
-    fn go_down(&mut self, on: Machine, reboots: bool, is_forced: bool) -> Start {
-        if !is_forced {
-            let _ = self.fault(&Fault::DaemonStop(world::name_of(self.lab(), on)));
-        }
-        let latest = Timestamp(self.now().0 + if is_forced { 0 } else { STOP_TIMEOUT_US });
-        self.finish_shutdown(on, reboots, latest);
-        Start::Runs(Program::Over)
-    }
-
-    /// Takes the power of a machine that shuts down once its daemon has ended, or at `latest`.
-    pub(crate) fn finish_shutdown(&mut self, on: Machine, reboots: bool, latest: Timestamp) {
-        let is_stopping = self.lab.at(on).is_some_and(|node| node.engine().is_stopping());
-        if is_stopping && self.now() < latest {
-            self.set_timer(100_000, Timer::Shutdown { machine: on, reboots, latest });
-        } else if self.fault(&Fault::PowerOff(world::name_of(self.lab(), on))).is_ok() && reboots {
-            self.set_timer(BOOT_US, Timer::PowerOn(on));
-        }
-    }
-
-    /// The machines' clocks stay in UTC.
-    pub(super) fn timedatectl(&self, args: &[&str]) -> Start {
-        let time = os::date::Civil::at(self.now()).format("%a %F %T UTC");
-        match args {
-            [] | ["status"] => done(format!(
-                "{:>25}: {time}\n{:>25}: {time}\n{:>25}: Etc/UTC (UTC, +0000)\n\
-                 System clock synchronized: yes\n",
-                "Local time", "Universal time", "Time zone"
-            )),
-            [verb @ ("set-timezone" | "set-ntp"), _] => {
-                noted(api::without_effect(format!("timedatectl {verb}")))
-            }
-            _ => lacking(&format!("timedatectl {}", args.join(" "))),
-        }
-    }
-
-    pub(super) fn hostnamectl(&mut self, on: Machine, args: &[&str]) -> Start {
-        match args {
-            [] | ["status"] => done(format!(
-                " Static hostname: {}\n       Icon name: computer-vm\n         Chassis: vm\n\
-                 Operating System: Debian GNU/Linux 12 (bookworm)\n    Architecture: x86-64\n",
-                world::facts(self.lab(), on).hostname
-            )),
-            ["hostname"] => done(world::facts(self.lab(), on).hostname + "\n"),
-            ["hostname" | "set-hostname", name] if sh::Facts::is_hostname(name) => {
-                for path in ["/etc/hostname", sh::Facts::HOSTNAME_FILE].map(str::to_owned) {
-                    let bytes = format!("{name}\n").into_bytes();
-                    let ask = os::FileAsk::Write { path, bytes, append: false };
-                    if let Some(os::FileAnswer::Failed(why)) = self.lab.serve_files(on, &ask) {
-                        return failed(format!("Could not set static hostname: {why}\n"), 1);
-                    }
-                }
-                noted(sh::Facts::old_name_stays())
-            }
-            _ => lacking(["hostnamectl", &args.join(" ")].join(" ").trim_end()),
-        }
+        _ => lacking(["hostnamectl", &args.join(" ")].join(" ").trim_end()),
     }
 }

@@ -3,9 +3,8 @@
 //! **Left out:** its questions, which count as answered with yes; rules for what goes out or is
 //! routed, and for one interface or one address of the machine; its log.
 
+use super::system::{Change, System};
 use super::{Start, done, failed, noted};
-use crate::desk::Desk;
-use crate::world::Machine;
 use api::Protocol;
 use lab::{Ufw, UfwAction, UfwRule};
 use os::net::Range;
@@ -44,21 +43,19 @@ fn error<T>(why: &str) -> Result<T, Refusal> {
     Err(Refusal::Error(why.to_owned()))
 }
 
-impl Desk {
-    pub(super) fn ufw(&mut self, on: Machine, args: &[&str]) -> Start {
-        let words: Vec<&str> =
-            args.iter().copied().filter(|it| !matches!(*it, "--force" | "-f")).collect();
-        let mut ufw = self.lab.ufw(on).cloned().unwrap_or_default();
-        let line = format!("ufw {}", words.join(" "));
-        match carry_out(&mut ufw, &words) {
-            Ok(text) => {
-                self.lab.set_ufw(on, ufw);
-                done(text + "\n")
-            }
-            Err(Refusal::Error(why)) => failed(format!("ERROR: {why}\n"), 1),
-            Err(Refusal::NoEffect) => noted(api::without_effect(&line)),
-            Err(Refusal::Lacking) => super::lacking(&line),
+pub(super) fn ufw(system: &mut System<'_>, args: &[&str]) -> Start {
+    let words: Vec<&str> =
+        args.iter().copied().filter(|it| !matches!(*it, "--force" | "-f")).collect();
+    let mut ufw = system.lab().ufw(system.machine()).cloned().unwrap_or_default();
+    let line = format!("ufw {}", words.join(" "));
+    match carry_out(&mut ufw, &words) {
+        Ok(text) => {
+            system.change(Change::SetFirewall(ufw));
+            done(text + "\n")
         }
+        Err(Refusal::Error(why)) => failed(format!("ERROR: {why}\n"), 1),
+        Err(Refusal::NoEffect) => noted(api::without_effect(&line)),
+        Err(Refusal::Lacking) => super::lacking(&line),
     }
 }
 

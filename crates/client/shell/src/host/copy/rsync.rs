@@ -4,12 +4,10 @@
 //! own bytes in the summary; the places in rsync's source that its errors name.
 
 use super::mirror::Mirror;
-use super::{MachineFile, remote};
-use crate::desk::Desk;
+use super::{MachineFile, entry, place, remote};
 use crate::host::ssh::{self, Refusal};
+use crate::host::system::{Report, System};
 use crate::host::{Start, complaining, done, failed, lacking};
-use crate::session::At;
-use crate::world::Machine;
 use lab::Printed;
 use os::files::{Entry, Errno, FileTree};
 use os::getopt::{Args, Opt};
@@ -101,157 +99,152 @@ fn answer_without_transfer(args: &Args) -> Option<Start> {
     }
 }
 
-impl Desk {
-    pub(in crate::host) fn rsync(&mut self, at: At, on: Machine, exec: &sh::Exec) -> Start {
-        let args = Args::new(&exec.argv[1..], OPTIONS);
-        if let Some(answer) = answer_without_transfer(&args) {
-            return answer;
-        }
-        let shell = args.value("-e").unwrap_or("ssh").replace("~/", "/root/");
-        let login =
-            Args::new(&Vec::from_iter(shell.split_whitespace().map(str::to_owned)), ssh::OPTIONS);
-        if login.rest != ["ssh"] {
-            return lacking(&format!("rsync -e '{shell}'"));
-        }
-        let places = args.rest.iter().map(|word| self.place(at, on, &login, &exec.cwd, word));
-        let mut places = match places.collect::<Result<Vec<_>, _>>() {
-            Ok(places) => places,
-            Err(refusal) => return not_connected(refusal),
-        };
-        let to = places.remove(places.len() - 1);
-        let mut sources = Sources::default();
-        for (word, place) in args.rest.iter().zip(places) {
-            self.find_sources(word, place, &mut sources);
-        }
-        // The same large folder can be named a thousand times.
-        if sources.found.iter().map(|source| source.entry.weight().files).sum::<u64>()
-            > os::files::MOST.files
-        {
-            return complaining(api::not_modelled(api::note!("note.host.large-copy")).into(), 1);
-        }
-        self.count_as_change(at);
-        self.transfer(&args, sources, &to)
+pub(in crate::host) fn rsync(system: &mut System<'_>, exec: &sh::Exec) -> Start {
+    let args = Args::new(&exec.argv[1..], OPTIONS);
+    if let Some(answer) = answer_without_transfer(&args) {
+        return answer;
     }
+    let shell = args.value("-e").unwrap_or("ssh").replace("~/", "/root/");
+    let login =
+        Args::new(&Vec::from_iter(shell.split_whitespace().map(str::to_owned)), ssh::OPTIONS);
+    if login.rest != ["ssh"] {
+        return lacking(&format!("rsync -e '{shell}'"));
+    }
+    let places = args.rest.iter().map(|word| place(system, &login, &exec.cwd, word));
+    let mut places = match places.collect::<Result<Vec<_>, _>>() {
+        Ok(places) => places,
+        Err(refusal) => return not_connected(refusal),
+    };
+    let to = places.remove(places.len() - 1);
+    let mut sources = Sources::default();
+    for (word, place) in args.rest.iter().zip(places) {
+        find_sources(system, word, place, &mut sources);
+    }
+    // The same large folder can be named a thousand times.
+    if sources.found.iter().map(|source| source.entry.weight().files).sum::<u64>()
+        > os::files::MOST.files
+    {
+        return complaining(api::not_modelled(api::note!("note.host.large-copy")).into(), 1);
+    }
+    system.report(Report::Changed);
+    transfer(system, &args, sources, &to)
+}
 
-    /// Adds what a word names. The other machine's shell expands the patterns of a remote one.
-    fn find_sources(
-        &mut self,
-        word: &str,
-        MachineFile { machine, path }: MachineFile,
-        sources: &mut Sources,
-    ) {
-        let mut paths = vec![path];
-        let glob = FileAsk::Glob { cwd: "/".to_owned(), patterns: paths.clone() };
-        if remote(word).is_some()
-            && let Some(FileAnswer::Paths(found)) = self.lab.serve_files(machine, &glob)
-        {
-            paths = found.into_iter().find(|list| !list.is_empty()).unwrap_or(paths);
+/// Adds what a word names. The other machine's shell expands the patterns of a remote one.
+fn find_sources(
+    system: &mut System<'_>,
+    word: &str,
+    MachineFile { machine, path }: MachineFile,
+    sources: &mut Sources,
+) {
+    let mut paths = vec![path];
+    let glob = FileAsk::Glob { cwd: "/".to_owned(), patterns: paths.clone() };
+    if remote(word).is_some()
+        && let Some(FileAnswer::Paths(found)) = system.serve_files(machine, &glob)
+    {
+        paths = found.into_iter().find(|list| !list.is_empty()).unwrap_or(paths);
+    }
+    let means_contents = matches!(word.rsplit(['/', ':']).next(), Some("" | "." | ".."));
+    for path in paths {
+        let name = if means_contents { "" } else { path.rsplit('/').next().unwrap_or_default() };
+        let call = if means_contents { "change_dir" } else { "link_stat" };
+        let complaint = |why| format!("rsync: [sender] {call} \"{path}\" failed: {why}");
+        match entry(system, &MachineFile { machine, path: path.clone() }) {
+            Ok(entry) if means_contents && !entry.stat().dir => {
+                sources.missing.push(complaint(Errno::NotDir))
+            }
+            Ok(entry) => sources.found.push(Source { name: name.to_owned(), entry }),
+            Err(why) => sources.missing.push(complaint(why)),
         }
-        let means_contents = matches!(word.rsplit(['/', ':']).next(), Some("" | "." | ".."));
-        for path in paths {
-            let name =
-                if means_contents { "" } else { path.rsplit('/').next().unwrap_or_default() };
-            let call = if means_contents { "change_dir" } else { "link_stat" };
-            let complaint = |why| format!("rsync: [sender] {call} \"{path}\" failed: {why}");
-            match self.entry(&MachineFile { machine, path: path.clone() }) {
-                Ok(entry) if means_contents && !entry.stat().dir => {
-                    sources.missing.push(complaint(Errno::NotDir))
-                }
-                Ok(entry) => sources.found.push(Source { name: name.to_owned(), entry }),
-                Err(why) => sources.missing.push(complaint(why)),
+    }
+}
+
+fn transfer(system: &mut System<'_>, args: &Args, mut sources: Sources, to: &MachineFile) -> Start {
+    let mut said = Printed::default();
+    for Source { name, .. } in
+        sources.found.extract_if(.., |source| source.entry.stat().dir && !is_recursive(args))
+    {
+        said.out += &format!("skipping directory {}\n", if name.is_empty() { "." } else { &name });
+    }
+    if !sources.missing.is_empty() {
+        said.err = Code::Partial.told(&sources.missing.join("\n"));
+        said.status = Code::Partial as i32;
+    }
+    if sources.found.is_empty() {
+        return Start::Done(said);
+    }
+    if args.has("--delete")
+        && sources.found.len() > 1
+        && sources.found.iter().any(|source| source.name.is_empty())
+    {
+        return lacking("rsync --delete A/ B/");
+    }
+    match write_destination(system, args, &sources.found, to) {
+        Ok(report) => Start::Done(Printed { out: said.out + &report, ..said }),
+        Err((code, why)) => code.end(&why),
+    }
+}
+
+/// Gives what `-v` prints.
+fn write_destination(
+    system: &mut System<'_>,
+    args: &Args,
+    sources: &[Source],
+    to: &MachineFile,
+) -> Result<String, (Code, String)> {
+    let (now, typed) = (system.lab().now(), args.rest.last().map_or("", String::as_str));
+    let is_one_file = matches!(sources, [one] if !one.entry.stat().dir) && !typed.ends_with('/');
+    let there = entry(system, to).ok();
+    let into_folder = there.as_ref().map_or(!is_one_file, |there| there.stat().dir);
+    if !into_folder && !is_one_file {
+        let why = "ERROR: destination must be a directory when copying more than 1 file";
+        return Err((Code::Selection, why.to_owned()));
+    }
+    let above = os::absolute(&to.path, "..");
+    if let Err(why) = entry(system, &MachineFile { machine: to.machine, path: above.clone() })
+        && !args.has("--mkpath")
+    {
+        let (code, call, path) = match into_folder {
+            true => (Code::FileIo, "mkdir", &to.path),
+            false => (Code::Selection, "change_dir#3", &above),
+        };
+        return Err((code, format!("rsync: [Receiver] {call} \"{path}\" failed: {why}")));
+    }
+    let unwritten = |why: Errno| {
+        (Code::FileIo, format!("rsync: [receiver] write failed on \"{}\": {why}", to.path))
+    };
+
+    let created =
+        (into_folder && there.is_none()).then(|| remote(typed).map_or(typed, |(_, path)| path));
+    let mut tree = FileTree::new();
+    tree.mkdir_all(if into_folder { &to.path } else { &above }, now).map_err(unwritten)?;
+    if let Some(there) = &there {
+        tree.show(&to.path, there, now).map_err(unwritten)?;
+    }
+    let mut mirror = Mirror {
+        args,
+        now,
+        tree,
+        deleted: String::new(),
+        sent: String::new(),
+        sent_bytes: 0,
+        total_bytes: 0,
+    };
+    for Source { name, entry } in sources {
+        let path = os::absolute(&to.path, if into_folder { name } else { "" });
+        mirror.send(entry, name, &path).map_err(unwritten)?;
+    }
+    if let Ok(entry) = mirror.tree.get(&to.path)
+        && !args.has("-n")
+    {
+        let make_way = FileAsk::Unpack { path: above, archive: os::tar::pack(&[]) };
+        for ask in [make_way, FileAsk::Put { path: to.path.clone(), entry }] {
+            if let Some(FileAnswer::Failed(why)) = system.serve_files(to.machine, &ask) {
+                return Err(unwritten(why));
             }
         }
     }
-
-    fn transfer(&mut self, args: &Args, mut sources: Sources, to: &MachineFile) -> Start {
-        let mut said = Printed::default();
-        for Source { name, .. } in
-            sources.found.extract_if(.., |source| source.entry.stat().dir && !is_recursive(args))
-        {
-            said.out +=
-                &format!("skipping directory {}\n", if name.is_empty() { "." } else { &name });
-        }
-        if !sources.missing.is_empty() {
-            said.err = Code::Partial.told(&sources.missing.join("\n"));
-            said.status = Code::Partial as i32;
-        }
-        if sources.found.is_empty() {
-            return Start::Done(said);
-        }
-        if args.has("--delete")
-            && sources.found.len() > 1
-            && sources.found.iter().any(|source| source.name.is_empty())
-        {
-            return lacking("rsync --delete A/ B/");
-        }
-        match self.write_destination(args, &sources.found, to) {
-            Ok(report) => Start::Done(Printed { out: said.out + &report, ..said }),
-            Err((code, why)) => code.end(&why),
-        }
-    }
-
-    /// Gives what `-v` prints.
-    fn write_destination(
-        &mut self,
-        args: &Args,
-        sources: &[Source],
-        to: &MachineFile,
-    ) -> Result<String, (Code, String)> {
-        let (now, typed) = (self.now(), args.rest.last().map_or("", String::as_str));
-        let is_one_file =
-            matches!(sources, [one] if !one.entry.stat().dir) && !typed.ends_with('/');
-        let there = self.entry(to).ok();
-        let into_folder = there.as_ref().map_or(!is_one_file, |there| there.stat().dir);
-        if !into_folder && !is_one_file {
-            let why = "ERROR: destination must be a directory when copying more than 1 file";
-            return Err((Code::Selection, why.to_owned()));
-        }
-        let above = os::absolute(&to.path, "..");
-        if let Err(why) = self.entry(&MachineFile { machine: to.machine, path: above.clone() })
-            && !args.has("--mkpath")
-        {
-            let (code, call, path) = match into_folder {
-                true => (Code::FileIo, "mkdir", &to.path),
-                false => (Code::Selection, "change_dir#3", &above),
-            };
-            return Err((code, format!("rsync: [Receiver] {call} \"{path}\" failed: {why}")));
-        }
-        let unwritten = |why: Errno| {
-            (Code::FileIo, format!("rsync: [receiver] write failed on \"{}\": {why}", to.path))
-        };
-
-        let created =
-            (into_folder && there.is_none()).then(|| remote(typed).map_or(typed, |(_, path)| path));
-        let mut tree = FileTree::new();
-        tree.mkdir_all(if into_folder { &to.path } else { &above }, now).map_err(unwritten)?;
-        if let Some(there) = &there {
-            tree.show(&to.path, there, now).map_err(unwritten)?;
-        }
-        let mut mirror = Mirror {
-            args,
-            now,
-            tree,
-            deleted: String::new(),
-            sent: String::new(),
-            sent_bytes: 0,
-            total_bytes: 0,
-        };
-        for Source { name, entry } in sources {
-            let path = os::absolute(&to.path, if into_folder { name } else { "" });
-            mirror.send(entry, name, &path).map_err(unwritten)?;
-        }
-        if let Ok(entry) = mirror.tree.get(&to.path)
-            && !args.has("-n")
-        {
-            let make_way = FileAsk::Unpack { path: above, archive: os::tar::pack(&[]) };
-            for ask in [make_way, FileAsk::Put { path: to.path.clone(), entry }] {
-                if let Some(FileAnswer::Failed(why)) = self.lab.serve_files(to.machine, &ask) {
-                    return Err(unwritten(why));
-                }
-            }
-        }
-        Ok(report(&mirror, created))
-    }
+    Ok(report(&mirror, created))
 }
 
 /// `created` is the destination as it was typed, if that folder is new.

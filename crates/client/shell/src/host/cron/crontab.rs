@@ -2,10 +2,9 @@
 
 use super::ROOTS_TABLE;
 use super::table::{self, Mistake};
-use crate::desk::Desk;
-use crate::host::{Start, done, failed, lacking};
-use crate::session::{At, Program};
-use crate::world::Machine;
+use crate::host::system::{Report, System};
+use crate::host::{Start, done, failed, lacking, script};
+use crate::session::Program;
 use lab::Printed;
 use os::getopt::{Args, Opt};
 use os::options;
@@ -29,62 +28,52 @@ else
 fi
 rm $copy"#;
 
-impl Desk {
-    pub(in crate::host) fn crontab(&mut self, at: At, on: Machine, exec: &sh::Exec) -> Start {
-        let args = Args::new(&exec.argv[1..], OPTIONS);
-        if args.unknown().is_some() || args.value("-u").unwrap_or(&exec.user) != "root" {
-            return lacking(&exec.argv.join(" "));
-        }
-        if args.has("-e") {
-            return self.run_script(at, on, exec, EDIT, &[]);
-        }
-        if args.has("-l") {
-            return self.text_of(on, ROOTS_TABLE).map_or_else(|| failed(NO_TABLE, 1), done);
-        }
-        if args.has("-r") {
-            let now = self.now();
-            if self.lab.files_mut(on).is_none_or(|it| it.remove_file(ROOTS_TABLE, now).is_err()) {
-                return failed(NO_TABLE, 1);
-            }
-            self.count_as_change(at);
-            return done("");
-        }
-        let is_piped = self.session(at.terminal, at.session).is_some_and(|it| it.shell.is_piped());
-        match args.operand(0) {
-            "" | "-" if is_piped || !exec.inherits_stdin => {
-                Start::Runs(Program::Crontab { on, text: Vec::new() })
-            }
-            "" | "-" => {
-                let instead = api::note!("note.use", tool = "`crontab -e`");
-                crate::host::refused(api::not_modelled_but("crontab < /dev/tty", instead), 1)
-            }
-            file => match self.text_of(on, &os::absolute(&exec.cwd, file)) {
-                Some(text) => Start::Done(self.install_crontab(at, on, file, &text)),
-                None => failed(format!("{file}: No such file or directory\n"), 1),
-            },
-        }
+pub(in crate::host) fn crontab(system: &mut System<'_>, exec: &sh::Exec, is_piped: bool) -> Start {
+    let on = system.machine();
+    let args = Args::new(&exec.argv[1..], OPTIONS);
+    if args.unknown().is_some() || args.value("-u").unwrap_or(&exec.user) != "root" {
+        return lacking(&exec.argv.join(" "));
     }
+    if args.has("-e") {
+        return script(EDIT, &[]);
+    }
+    if args.has("-l") {
+        return system.text_of(on, ROOTS_TABLE).map_or_else(|| failed(NO_TABLE, 1), done);
+    }
+    if args.has("-r") {
+        let now = system.lab().now();
+        if system.files_mut().is_none_or(|it| it.remove_file(ROOTS_TABLE, now).is_err()) {
+            return failed(NO_TABLE, 1);
+        }
+        system.report(Report::Changed);
+        return done("");
+    }
+    match args.operand(0) {
+        "" | "-" if is_piped => Start::Runs(Program::Crontab { on, text: Vec::new() }),
+        "" | "-" => {
+            let instead = api::note!("note.use", tool = "`crontab -e`");
+            crate::host::refused(api::not_modelled_but("crontab < /dev/tty", instead), 1)
+        }
+        file => match system.text_of(on, &os::absolute(&exec.cwd, file)) {
+            Some(text) => Start::Done(install_crontab(system, file, &text)),
+            None => failed(format!("{file}: No such file or directory\n"), 1),
+        },
+    }
+}
 
-    /// Replaces root's table, unless the text has a mistake.
-    pub(crate) fn install_crontab(
-        &mut self,
-        at: At,
-        on: Machine,
-        file: &str,
-        text: &str,
-    ) -> Printed {
-        let err = match table::read(text, Some("root")) {
-            Ok(_) => match self.put_text(at, on, ROOTS_TABLE, text, 0o600) {
-                Ok(()) => return Printed::default(),
-                Err(why) => format!("crontab: {ROOTS_TABLE}: {why}\n"),
-            },
-            Err(Mistake::Bad { line, part }) => {
-                format!("\"{file}\":{line}: bad {part}\nerrors in crontab file, can't install.\n")
-            }
-            Err(Mistake::NoLastNewline) => {
-                "new crontab file is missing newline before EOF, can't install.\n".to_owned()
-            }
-        };
-        Printed { err, status: 1, ..Printed::default() }
-    }
+/// Replaces root's table, unless the text has a mistake.
+pub(crate) fn install_crontab(system: &mut System<'_>, file: &str, text: &str) -> Printed {
+    let err = match table::read(text, Some("root")) {
+        Ok(_) => match system.put_text(system.machine(), ROOTS_TABLE, text, 0o600) {
+            Ok(()) => return Printed::default(),
+            Err(why) => format!("crontab: {ROOTS_TABLE}: {why}\n"),
+        },
+        Err(Mistake::Bad { line, part }) => {
+            format!("\"{file}\":{line}: bad {part}\nerrors in crontab file, can't install.\n")
+        }
+        Err(Mistake::NoLastNewline) => {
+            "new crontab file is missing newline before EOF, can't install.\n".to_owned()
+        }
+    };
+    Printed { err, status: 1, ..Printed::default() }
 }

@@ -1,24 +1,67 @@
-//! The options of `madrugada`, with which a lesson's check asks about other nights than the next.
+//! Which jobs `madrugada` runs. With its options, a lesson's check asks about other nights.
 
 use super::table::{Job, Schedule};
 use super::{DAY_MINUTES, MINUTE_US};
+use crate::host::{Start, noted, refused};
+use crate::session::Program;
 use crate::world::Machine;
+use api::{Timestamp, note};
+use os::date::Civil;
 use os::getopt::{Args, Opt};
 use os::options;
+use serde::{Deserialize, Serialize};
+use std::collections::VecDeque;
 
 const OPTIONS: &[Opt] = options! { "--every": Value, "--ahead": Value };
 
+/// `madrugada` while it runs.
+#[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
+pub(crate) struct Night {
+    /// The jobs to come, each with the time at which it would be due.
+    pub(crate) jobs: VecDeque<(Timestamp, Machine, Job)>,
+    /// The machine and the session of the job that runs.
+    pub(crate) running: Option<(Machine, u32)>,
+    /// How much later than the next one this night is.
+    pub(crate) ahead_us: u64,
+}
+
+impl Night {
+    /// `madrugada` runs each job of the next 24 hours once. Living through those hours would take
+    /// a phone minutes, and again at each opening of the work.
+    pub(crate) fn begin(
+        argv: &[String],
+        next_minute: Timestamp,
+        scheduled: Vec<(Machine, Schedule, Job)>,
+    ) -> Start {
+        let Some(wish) = Wish::read(&argv[1..]) else {
+            return refused(note!("note.cron.usage", word = &argv[0]), 2);
+        };
+        let first = next_minute.after_us(wish.ahead_us);
+        let minutes = (0..DAY_MINUTES).map(|minute| first.after_us(minute * MINUTE_US));
+        let due = |(on, schedule, job): (Machine, Schedule, Job)| {
+            Some((minutes.clone().find(|at| schedule.is_due(&Civil::at(*at)))?, on, job))
+        };
+        let mut jobs: Vec<_> = wish.choose(scheduled).into_iter().filter_map(due).collect();
+        if jobs.is_empty() {
+            return noted(note!("note.cron.nothing"));
+        }
+        jobs.sort_by_key(|(due, ..)| *due);
+        let night = Self { jobs: jobs.into(), running: None, ahead_us: wish.ahead_us };
+        Start::Sleeps(Program::Night(night), 0)
+    }
+}
+
 /// Which night is played.
-pub(super) struct Wish {
+struct Wish {
     /// Only those jobs run that never pause for more minutes than these, on any day of the year.
-    pub(super) longest_pause: Option<u64>,
+    longest_pause: Option<u64>,
     /// The shells of the jobs read a clock that is so far ahead.
-    pub(super) ahead_us: u64,
+    ahead_us: u64,
 }
 
 impl Wish {
     /// Reads the words behind `madrugada`; none if they have a mistake.
-    pub(super) fn read(words: &[String]) -> Option<Self> {
+    fn read(words: &[String]) -> Option<Self> {
         let args = Args::new(words, OPTIONS);
         if args.unknown().is_some() || !args.rest.is_empty() {
             return None;
@@ -32,10 +75,7 @@ impl Wish {
     }
 
     /// The jobs that run often enough. Several lines may share the work of one command.
-    pub(super) fn choose(
-        &self,
-        all: Vec<(Machine, Schedule, Job)>,
-    ) -> Vec<(Machine, Schedule, Job)> {
+    fn choose(&self, all: Vec<(Machine, Schedule, Job)>) -> Vec<(Machine, Schedule, Job)> {
         let Some(pause) = self.longest_pause else { return all };
         let mut chosen = Vec::new();
         for (on, schedule, job) in &all {

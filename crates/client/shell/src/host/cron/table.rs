@@ -7,18 +7,18 @@ use std::collections::BTreeMap;
 /// A command with all that cron gives it.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
 pub(crate) struct Job {
-    pub(super) command: String,
+    pub(crate) command: String,
     /// What follows the command's first bare `%`.
-    pub(super) input: String,
-    pub(super) vars: BTreeMap<String, String>,
+    pub(crate) input: String,
+    pub(crate) vars: BTreeMap<String, String>,
 }
 
 /// The jobs of a table.
-pub(super) type Jobs = Vec<(Schedule, Job)>;
+pub(crate) type Jobs = Vec<(Schedule, Job)>;
 
 /// When a job runs.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub(super) enum Schedule {
+pub(crate) enum Schedule {
     Boot,
     /// The minute, the hour, the day of the month, the month and the day of the week.
     Times([Field; 5]),
@@ -26,7 +26,7 @@ pub(super) enum Schedule {
 
 /// The values that a field allows.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
-pub(super) struct Field {
+pub(crate) struct Field {
     bits: u64,
     is_star: bool,
 }
@@ -103,7 +103,7 @@ impl Schedule {
         Ok(Self::Times(fields))
     }
 
-    pub(super) fn is_due(self, at: &Civil) -> bool {
+    pub(crate) fn is_due(self, at: &Civil) -> bool {
         self.has_date(at.month.into(), at.day.into(), at.weekday.into())
             && self.has_time(at.hour, at.minute)
     }

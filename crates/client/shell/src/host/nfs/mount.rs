@@ -1,9 +1,9 @@
 //! `mount`, `umount` and `/etc/fstab`, for NFS alone.
 
-use crate::desk::Desk;
-use crate::drive::Timer;
+use super::{nfs_of, resolves};
+use crate::host::system::{Change, Report, System};
 use crate::host::{Start, complaining, done, failed, lacking};
-use crate::session::{At, Program};
+use crate::session::Program;
 use crate::world::Machine;
 use api::{Complaint, Timestamp, note};
 use lab::Printed;
@@ -31,11 +31,17 @@ struct Line {
 /// `mount` while it waits for servers.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
 pub(crate) struct Mounting {
-    on: Machine,
+    pub(crate) on: Machine,
     /// The next one comes last.
     wishes: Vec<Wish>,
     since: Timestamp,
     status: i32,
+}
+
+/// How far `mount` has come, and what it prints now.
+pub(crate) enum Attempt {
+    Waits(Printed, Mounting),
+    Ended(Printed),
 }
 
 fn failure(wish: &Wish, trouble: Trouble) -> Complaint {
@@ -71,189 +77,183 @@ impl Line {
     }
 }
 
-impl Desk {
-    fn fstab(&self, on: Machine) -> Vec<Line> {
-        let mut lines = Vec::new();
-        for line in self.text_of(on, "/etc/fstab").unwrap_or_default().lines().take(MOST_LINES) {
-            let mut words = line.split_whitespace().map(str::to_owned);
-            let [device, place, kind, options] =
-                std::array::from_fn(|_| words.next().unwrap_or_default());
-            if !device.is_empty() && !device.starts_with('#') {
-                lines.push(Line { device, place: os::absolute("/", &place), kind, options });
-            }
+fn fstab(system: &System<'_>) -> Vec<Line> {
+    let mut lines = Vec::new();
+    for line in
+        system.text_of(system.machine(), "/etc/fstab").unwrap_or_default().lines().take(MOST_LINES)
+    {
+        let mut words = line.split_whitespace().map(str::to_owned);
+        let [device, place, kind, options] =
+            std::array::from_fn(|_| words.next().unwrap_or_default());
+        if !device.is_empty() && !device.starts_with('#') {
+            lines.push(Line { device, place: os::absolute("/", &place), kind, options });
         }
-        lines
     }
+    lines
+}
 
-    /// Checks all that needs no server.
-    fn wish_of(&self, on: Machine, line: &Line, by: Mounter) -> Result<Wish, Complaint> {
-        let Line { device, place, kind, options } = line;
-        let usual = match kind.as_str() {
-            "nfs4" => Version::Four,
-            "nfs" => Version::Either,
-            "" | "auto" if device.contains(':') => Version::Either,
-            _ => {
-                return Err(api::not_modelled_but(
-                    format!("mount {device}"),
-                    note!("note.host.share"),
-                )
-                .into());
-            }
-        };
-        let nfs = self.nfs_of(on);
-        if !nfs.has_client {
-            let text = format!(
-                "mount: {place}: bad option; for several filesystems (e.g. nfs, cifs) you might \
-                 need a /sbin/mount.<type> helper program.\n       dmesg(1) may have more \
-                 information after failed mount system call."
+/// Checks all that needs no server.
+fn wish_of(system: &System<'_>, line: &Line, by: Mounter) -> Result<Wish, Complaint> {
+    let Line { device, place, kind, options } = line;
+    let usual = match kind.as_str() {
+        "nfs4" => Version::Four,
+        "nfs" => Version::Either,
+        "" | "auto" if device.contains(':') => Version::Either,
+        _ => {
+            return Err(
+                api::not_modelled_but(format!("mount {device}"), note!("note.host.share")).into()
             );
-            return Err(text.into());
         }
-        if self.lab.at(on).and_then(|node| node.engine().folder(place)).is_none() {
-            return Err(format!("mount.nfs: mount point {place} does not exist").into());
-        }
-        let (host, path) =
-            device.split_once(':').ok_or("mount.nfs: remote share not in 'host:dir' format")?;
-        if !self.resolves(on, host) {
-            let why = "Name or service not known";
-            return Err(format!("mount.nfs: Failed to resolve server {host}: {why}").into());
-        }
-        if options.split(',').any(|option| option == "remount") {
-            return api::lacking("remount");
-        }
-        let options = Options::read(options, usual)
-            .ok_or("mount.nfs: an incorrect mount option was specified")?;
-        let wish = Wish {
-            host: host.to_owned(),
-            path: os::absolute("/", path),
-            place: place.clone(),
-            options,
-            by,
-        };
-        let covers = |other: &Wish| match other.place == *place {
-            true => other.device() != wish.device(),
-            false => is_within(place, &other.place) || is_within(&other.place, place),
-        };
-        if nfs.mounted().any(|mount| covers(&mount.wish)) {
-            return Err(failure(&wish, Trouble::Nested));
-        }
-        Ok(wish)
+    };
+    let nfs = nfs_of(system);
+    if !nfs.has_client {
+        let text = format!(
+            "mount: {place}: bad option; for several filesystems (e.g. nfs, cifs) you might \
+             need a /sbin/mount.<type> helper program.\n       dmesg(1) may have more \
+             information after failed mount system call."
+        );
+        return Err(text.into());
     }
+    if system.lab().at(system.machine()).and_then(|node| node.engine().folder(place)).is_none() {
+        return Err(format!("mount.nfs: mount point {place} does not exist").into());
+    }
+    let (host, path) =
+        device.split_once(':').ok_or("mount.nfs: remote share not in 'host:dir' format")?;
+    if !resolves(system, host) {
+        let why = "Name or service not known";
+        return Err(format!("mount.nfs: Failed to resolve server {host}: {why}").into());
+    }
+    if options.split(',').any(|option| option == "remount") {
+        return api::lacking("remount");
+    }
+    let options = Options::read(options, usual)
+        .ok_or("mount.nfs: an incorrect mount option was specified")?;
+    let wish = Wish {
+        host: host.to_owned(),
+        path: os::absolute("/", path),
+        place: place.clone(),
+        options,
+        by,
+    };
+    let covers = |other: &Wish| match other.place == *place {
+        true => other.device() != wish.device(),
+        false => is_within(place, &other.place) || is_within(&other.place, place),
+    };
+    if nfs.mounted().any(|mount| covers(&mount.wish)) {
+        return Err(failure(&wish, Trouble::Nested));
+    }
+    Ok(wish)
+}
 
-    /// Asks for the mounts of a machine that has come up.
-    pub(in crate::host) fn mount_at_boot(&mut self, on: Machine) {
-        let now = self.now();
-        for line in self.fstab(on).iter().filter(|line| line.is_automatic()) {
-            if let Ok(wish) = self.wish_of(on, line, Mounter::Boot) {
-                self.lab.change_nfs(on, |kernel| kernel.mount(&wish, now));
+/// Asks for the mounts of a machine that has come up.
+pub(in crate::host) fn mount_at_boot(system: &mut System<'_>) {
+    for line in fstab(system).iter().filter(|line| line.is_automatic()) {
+        if let Ok(wish) = wish_of(system, line, Mounter::Boot) {
+            system.mount(&wish);
+        }
+    }
+}
+
+pub(in crate::host) fn mount(system: &mut System<'_>, exec: &sh::Exec) -> Start {
+    let on = system.machine();
+    let options =
+        options! { "-t" "--types": Value, "-o" "--options": Value, "-a" "--all", "-v", "-l" };
+    let args = Args::new(&exec.argv[1..], options);
+    let options = Vec::from_iter(args.values("-o")).join(",");
+    let mut lines = fstab(system);
+    match &args.rest[..] {
+        _ if args.unknown().is_some() => return lacking(&exec.argv.join(" ")),
+        [] if args.has("-a") => lines.retain(Line::is_automatic),
+        [] => {
+            let root =
+                if args.has("-t") { "" } else { "overlay on / type overlay (rw,relatime)\n" };
+            return done(
+                root.to_owned()
+                    + &String::from_iter(nfs_of(system).mounted().map(|mount| listed(&mount.wish))),
+            );
+        }
+        [one] if options.is_empty() => {
+            lines.retain(|line| line.device == *one || line.place == os::absolute(&exec.cwd, one));
+            if lines.is_empty() {
+                return failed(format!("mount: {one}: can't find in /etc/fstab.\n"), 1);
             }
         }
-    }
-
-    pub(in crate::host) fn mount(&mut self, at: At, on: Machine, exec: &sh::Exec) -> Start {
-        let options =
-            options! { "-t" "--types": Value, "-o" "--options": Value, "-a" "--all", "-v", "-l" };
-        let args = Args::new(&exec.argv[1..], options);
-        let options = Vec::from_iter(args.values("-o")).join(",");
-        let mut lines = self.fstab(on);
-        match &args.rest[..] {
-            _ if args.unknown().is_some() => return lacking(&exec.argv.join(" ")),
-            [] if args.has("-a") => lines.retain(Line::is_automatic),
-            [] => {
-                let root =
-                    if args.has("-t") { "" } else { "overlay on / type overlay (rw,relatime)\n" };
-                return done(
-                    root.to_owned()
-                        + &String::from_iter(
-                            self.nfs_of(on).mounted().map(|mount| listed(&mount.wish)),
-                        ),
-                );
-            }
-            [one] if options.is_empty() => {
-                lines.retain(|line| {
-                    line.device == *one || line.place == os::absolute(&exec.cwd, one)
-                });
-                if lines.is_empty() {
-                    return failed(format!("mount: {one}: can't find in /etc/fstab.\n"), 1);
-                }
-            }
-            [device, place] => {
-                let kind = args.value("-t").unwrap_or_default().to_owned();
-                lines = vec![Line {
-                    device: device.clone(),
-                    place: os::absolute(&exec.cwd, place),
-                    kind,
-                    options,
-                }];
-            }
-            _ => return lacking(&exec.argv.join(" ")),
+        [device, place] => {
+            let kind = args.value("-t").unwrap_or_default().to_owned();
+            lines = vec![Line {
+                device: device.clone(),
+                place: os::absolute(&exec.cwd, place),
+                kind,
+                options,
+            }];
         }
-        let wishes = lines.iter().rev().map(|line| self.wish_of(on, line, Mounter::Command));
-        let wishes = match wishes.collect() {
-            Ok(wishes) => wishes,
-            Err(why) => return complaining(why, FAILED),
-        };
-        self.count_as_change(at);
-        Start::Sleeps(Program::Mount(Mounting { on, wishes, since: self.now(), status: 0 }), 0)
+        _ => return lacking(&exec.argv.join(" ")),
     }
+    let wishes = lines.iter().rev().map(|line| wish_of(system, line, Mounter::Command));
+    let wishes = match wishes.collect() {
+        Ok(wishes) => wishes,
+        Err(why) => return complaining(why, FAILED),
+    };
+    system.report(Report::Changed);
+    Start::Sleeps(Program::Mount(Mounting { on, wishes, since: system.lab().now(), status: 0 }), 0)
+}
 
-    pub(crate) fn go_on_mounting(&mut self, at: At, mut mounting: Mounting) {
-        let (on, now) = (mounting.on, self.now());
-        let mut said = Printed::default();
-        while let Some(wish) = mounting.wishes.last() {
-            // A server that is there answers between the first look and the second.
-            let mut look = || self.lab.change_nfs(on, |kernel| kernel.mount(wish, now));
-            match look().filter(|progress| *progress != Progress::Waits).or_else(look) {
-                Some(Progress::Mounted) => {
-                    said.notes.extend(self.note_on_containers(on, &wish.place))
-                }
-                Some(Progress::Failed(trouble)) => {
-                    said.complain(failure(wish, trouble));
-                    mounting.status = FAILED;
-                }
-                Some(Progress::Waits) | None => {
-                    said.notes.extend(note_on_waiting(&wish.host, now.since_us(mounting.since)));
-                    self.print(at, said);
-                    self.set_program(at, Program::Mount(mounting));
-                    return self.set_timer(RETRY_US, Timer::Program(at));
-                }
+/// Mounts until a server keeps the command waiting.
+pub(crate) fn go_on_mounting(system: &mut System<'_>, mut mounting: Mounting) -> Attempt {
+    let now = system.lab().now();
+    let mut said = Printed::default();
+    while let Some(wish) = mounting.wishes.last() {
+        // A server that is there answers between the first look and the second.
+        let mut look = || system.mount(wish);
+        match look().filter(|progress| *progress != Progress::Waits).or_else(look) {
+            Some(Progress::Mounted) => said.notes.extend(note_on_containers(system, &wish.place)),
+            Some(Progress::Failed(trouble)) => {
+                said.complain(failure(wish, trouble));
+                mounting.status = FAILED;
             }
-            mounting.wishes.pop();
+            Some(Progress::Waits) | None => {
+                said.notes.extend(note_on_waiting(&wish.host, now.since_us(mounting.since)));
+                return Attempt::Waits(said, mounting);
+            }
         }
-        self.end_with(at, Printed { status: mounting.status, ..said });
+        mounting.wishes.pop();
     }
+    Attempt::Ended(Printed { status: mounting.status, ..said })
+}
 
-    /// A real container keeps the folder that it has started with.
-    fn note_on_containers(&self, on: Machine, folder: &str) -> Option<api::Note> {
-        self.lab
-            .at(on)?
-            .engine()
-            .is_used_by_containers(folder)
-            .then(|| note!("note.nfs.containers", folder))
-    }
+/// A real container keeps the folder that it has started with.
+fn note_on_containers(system: &System<'_>, folder: &str) -> Option<api::Note> {
+    system
+        .lab()
+        .at(system.machine())?
+        .engine()
+        .is_used_by_containers(folder)
+        .then(|| note!("note.nfs.containers", folder))
+}
 
-    pub(in crate::host) fn umount(&mut self, at: At, on: Machine, exec: &sh::Exec) -> Start {
-        let args = Args::new(&exec.argv[1..], options! { "-f" "--force", "-l" "--lazy", "-v" });
-        let ([word], None) = (&args.rest[..], args.unknown()) else {
-            return lacking(&exec.argv.join(" "));
-        };
-        let (nfs, path) = (self.nfs_of(on), os::absolute(&exec.cwd, word));
-        let mut wishes = nfs.mounted().map(|mount| &mount.wish);
-        let Some(Wish { place, .. }) =
-            wishes.find(|wish| wish.place == path || wish.device() == *word)
-        else {
-            let exists = self.lab.at(on).is_some_and(|node| node.engine().folder(&path).is_some());
-            let why = if exists { "not mounted" } else { "no mount point specified" };
-            return failed(format!("umount: {word}: {why}.\n"), FAILED);
-        };
-        if is_within(&exec.cwd, place) && !args.has("-l") {
-            return failed(format!("umount.nfs4: {place}: device is busy\n"), 16);
-        }
-        self.lab.change_nfs(on, |kernel| kernel.unmount(place));
-        self.count_as_change(at);
-        Start::Done(Printed {
-            notes: Vec::from_iter(self.note_on_containers(on, place)),
-            ..Printed::default()
-        })
+pub(in crate::host) fn umount(system: &mut System<'_>, exec: &sh::Exec) -> Start {
+    let args = Args::new(&exec.argv[1..], options! { "-f" "--force", "-l" "--lazy", "-v" });
+    let ([word], None) = (&args.rest[..], args.unknown()) else {
+        return lacking(&exec.argv.join(" "));
+    };
+    let (nfs, path) = (nfs_of(system), os::absolute(&exec.cwd, word));
+    let mut wishes = nfs.mounted().map(|mount| &mount.wish);
+    let Some(Wish { place, .. }) = wishes.find(|wish| wish.place == path || wish.device() == *word)
+    else {
+        let exists = system
+            .lab()
+            .at(system.machine())
+            .is_some_and(|node| node.engine().folder(&path).is_some());
+        let why = if exists { "not mounted" } else { "no mount point specified" };
+        return failed(format!("umount: {word}: {why}.\n"), FAILED);
+    };
+    if is_within(&exec.cwd, place) && !args.has("-l") {
+        return failed(format!("umount.nfs4: {place}: device is busy\n"), 16);
     }
+    system.change(Change::Unmount(place));
+    system.report(Report::Changed);
+    Start::Done(Printed {
+        notes: Vec::from_iter(note_on_containers(system, place)),
+        ..Printed::default()
+    })
 }

@@ -1,10 +1,9 @@
 //! `ssh-keygen` and `ssh-copy-id`. The keys are the lab's own, and open no real server.
 
-use super::{Login, USUAL_KEYS};
-use crate::desk::Desk;
+use super::{Login, USUAL_KEYS, log_in};
+use crate::host::system::{Report, System};
 use crate::host::{Start, done, failed, lacking, refused};
-use crate::session::At;
-use crate::world::{self, Machine};
+use crate::world;
 use base64::Engine as _;
 use base64::engine::general_purpose::STANDARD;
 use lab::Printed;
@@ -38,98 +37,96 @@ impl PrivateKey {
     }
 }
 
-impl Desk {
-    pub(in crate::host) fn ssh_keygen(&mut self, at: At, on: Machine, exec: &sh::Exec) -> Start {
-        let args = Args::new(&exec.argv[1..], KEYGEN);
-        if let Some(option) = args.unknown() {
-            // `-R` forgets a host's old key. No key changes in the lab, so a script may go on.
-            let status = i32::from(option.name != "-R");
-            return refused(api::not_modelled(format!("ssh-keygen {}", option.name)), status);
-        }
-        let kind = args.value("-t").unwrap_or("rsa");
-        let start = match kind {
-            _ if !args.rest.is_empty() => return failed("Too many arguments.\n", 1),
-            "ed25519" => "ssh-ed25519 AAAAC3NzaC1lZDI1NTE5AAAA",
-            "rsa" => "ssh-rsa AAAAB3NzaC1yc2EAAAADAQAB",
-            "ecdsa" => "ecdsa-sha2-nistp256 AAAAE2VjZHNhLXNoYTItbmlzdHAyNTYA",
-            _ => return failed(format!("unknown key type {kind}\n"), 255),
-        };
-        let file = args.value("-f").map_or_else(|| format!("/root/.ssh/id_{kind}"), str::to_owned);
-        let path = os::absolute(&exec.cwd, &file);
-        if self.text_of(on, &path).is_some() {
-            return failed(format!("{file} already exists.\nOverwrite (y/n)? n\n"), 1);
-        }
-        // The time stays out of the key, so that a pasted key still fits when a work is replayed.
-        let made = &mut self.units_mut(on).keys_made;
-        *made += 1;
-        let (made, seed) = (*made, self.lab.config().seed);
-        let part = |part| share::fnv(format!("{part} {made} {} {seed} {path}", on.0).as_bytes());
-        let bytes: Vec<u8> = (0..5).flat_map(|it| part(it).to_be_bytes()).take(33).collect();
-        let key = PrivateKey {
-            public: [start, &STANDARD.encode(bytes)].concat(),
-            has_passphrase: args.value("-N").is_some_and(|it| !it.is_empty()),
-        };
-        let owner = format!("root@{}", world::facts(&self.lab, on).hostname);
-        let public = format!("{} {}\n", key.public, args.value("-C").unwrap_or(&owner));
-        let saved = self
-            .put_text(at, on, &path, &key.text(), 0o600)
-            .and_then(|()| self.put_text(at, on, &format!("{path}.pub"), &public, 0o644));
-        match saved {
-            Err(why) => failed(format!("Saving key \"{file}\" failed: {why}\n"), 1),
-            Ok(()) if args.has("-q") => done(""),
-            Ok(()) => Start::Done(Printed {
-                out: format!(
-                    "Generating public/private {kind} key pair.\nYour identification has been \
-                     saved in {file}\nYour public key has been saved in {file}.pub\n"
-                ),
-                notes: vec![api::note!("note.host.keys")],
-                ..Printed::default()
-            }),
-        }
+pub(in crate::host) fn ssh_keygen(system: &mut System<'_>, exec: &sh::Exec) -> Start {
+    let on = system.machine();
+    let args = Args::new(&exec.argv[1..], KEYGEN);
+    if let Some(option) = args.unknown() {
+        // `-R` forgets a host's old key. No key changes in the lab, so a script may go on.
+        let status = i32::from(option.name != "-R");
+        return refused(api::not_modelled(format!("ssh-keygen {}", option.name)), status);
     }
+    let kind = args.value("-t").unwrap_or("rsa");
+    let start = match kind {
+        _ if !args.rest.is_empty() => return failed("Too many arguments.\n", 1),
+        "ed25519" => "ssh-ed25519 AAAAC3NzaC1lZDI1NTE5AAAA",
+        "rsa" => "ssh-rsa AAAAB3NzaC1yc2EAAAADAQAB",
+        "ecdsa" => "ecdsa-sha2-nistp256 AAAAE2VjZHNhLXNoYTItbmlzdHAyNTYA",
+        _ => return failed(format!("unknown key type {kind}\n"), 255),
+    };
+    let file = args.value("-f").map_or_else(|| format!("/root/.ssh/id_{kind}"), str::to_owned);
+    let path = os::absolute(&exec.cwd, &file);
+    if system.text_of(on, &path).is_some() {
+        return failed(format!("{file} already exists.\nOverwrite (y/n)? n\n"), 1);
+    }
+    // The time stays out of the key, so that a pasted key still fits when a work is replayed.
+    let made = &mut system.units_mut().keys_made;
+    *made += 1;
+    let (made, seed) = (*made, system.lab().config().seed);
+    let part = |part| share::fnv(format!("{part} {made} {} {seed} {path}", on.0).as_bytes());
+    let bytes: Vec<u8> = (0..5).flat_map(|it| part(it).to_be_bytes()).take(33).collect();
+    let key = PrivateKey {
+        public: [start, &STANDARD.encode(bytes)].concat(),
+        has_passphrase: args.value("-N").is_some_and(|it| !it.is_empty()),
+    };
+    let owner = format!("root@{}", world::facts(system.lab(), on).hostname);
+    let public = format!("{} {}\n", key.public, args.value("-C").unwrap_or(&owner));
+    let saved = system
+        .put_text(on, &path, &key.text(), 0o600)
+        .and_then(|()| system.put_text(on, &format!("{path}.pub"), &public, 0o644));
+    match saved {
+        Err(why) => failed(format!("Saving key \"{file}\" failed: {why}\n"), 1),
+        Ok(()) if args.has("-q") => done(""),
+        Ok(()) => Start::Done(Printed {
+            out: format!(
+                "Generating public/private {kind} key pair.\nYour identification has been \
+                 saved in {file}\nYour public key has been saved in {file}.pub\n"
+            ),
+            notes: vec![api::note!("note.host.keys")],
+            ..Printed::default()
+        }),
+    }
+}
 
-    pub(in crate::host) fn ssh_copy_id(&mut self, at: At, on: Machine, exec: &sh::Exec) -> Start {
-        let args = Args::new(&exec.argv[1..], COPY_ID);
-        if args.unknown().is_some() {
-            return lacking(&exec.argv.join(" "));
-        }
-        let [target] = &args.rest[..] else {
-            return failed("Usage: ssh-copy-id [-f] [-i identity_file] [user@]hostname\n", 1);
-        };
-        let said = |text: &str| format!("/usr/bin/ssh-copy-id: {text}\n");
-        let files = args.value("-i").map_or(USUAL_KEYS.to_vec(), |file| vec![file]);
-        let public = |file: &str| {
-            let path = os::absolute(&exec.cwd, file.trim_end_matches(".pub")) + ".pub";
-            Some((self.text_of(on, &path)?, path))
-        };
-        let Some((key, path)) = files.into_iter().find_map(public) else {
-            return failed(said("ERROR: No identities found"), 1);
-        };
-        let mut login = Login::new(at, target, &args, &exec.cwd);
-        login.keys = USUAL_KEYS.map(str::to_owned).to_vec();
-        login.keys.push(path.trim_end_matches(".pub").to_owned());
-        let server = match self.log_in(on, &login) {
-            Ok(server) => server,
-            Err(refusal) => return refusal.into(),
-        };
-        let source = said(&format!("INFO: Source of key(s) to be installed: \"{path}\""));
-        self.program_writes(at, source.into_bytes(), true);
-        let known = self.text_of(server, &login.authorized_keys()).unwrap_or_default();
-        if known.lines().any(|line| line == key.trim_end()) {
-            let err = said(
-                "WARNING: All keys were skipped because they already exist on the remote system.",
-            );
-            return failed(err, 0);
-        }
-        let all: String = known.lines().chain(key.lines()).flat_map(|it| [it, "\n"]).collect();
-        if let Err(why) = self.put_text(at, server, &login.authorized_keys(), &all, 0o600) {
-            return failed(format!("cat: write error: {why}\n"), 1);
-        }
-        let out = format!(
-            "\nNumber of key(s) added: 1\n\nNow try logging into the machine, with:   \
-             \"ssh '{target}'\"\nand check to make sure that only the key(s) you wanted \
-             were added.\n\n"
-        );
-        done(out)
+pub(in crate::host) fn ssh_copy_id(system: &mut System<'_>, exec: &sh::Exec) -> Start {
+    let args = Args::new(&exec.argv[1..], COPY_ID);
+    if args.unknown().is_some() {
+        return lacking(&exec.argv.join(" "));
     }
+    let [target] = &args.rest[..] else {
+        return failed("Usage: ssh-copy-id [-f] [-i identity_file] [user@]hostname\n", 1);
+    };
+    let said = |text: &str| format!("/usr/bin/ssh-copy-id: {text}\n");
+    let files = args.value("-i").map_or(USUAL_KEYS.to_vec(), |file| vec![file]);
+    let public = |file: &str| {
+        let path = os::absolute(&exec.cwd, file.trim_end_matches(".pub")) + ".pub";
+        Some((system.text_of(system.machine(), &path)?, path))
+    };
+    let Some((key, path)) = files.into_iter().find_map(public) else {
+        return failed(said("ERROR: No identities found"), 1);
+    };
+    let mut login = Login::new(system, target, &args, &exec.cwd);
+    login.keys = USUAL_KEYS.map(str::to_owned).to_vec();
+    login.keys.push(path.trim_end_matches(".pub").to_owned());
+    let server = match log_in(system, &login) {
+        Ok(server) => server,
+        Err(refusal) => return refusal.into(),
+    };
+    let source = said(&format!("INFO: Source of key(s) to be installed: \"{path}\""));
+    system.report(Report::Stderr(source));
+    let known = system.text_of(server, &login.authorized_keys()).unwrap_or_default();
+    if known.lines().any(|line| line == key.trim_end()) {
+        let err =
+            said("WARNING: All keys were skipped because they already exist on the remote system.");
+        return failed(err, 0);
+    }
+    let all: String = known.lines().chain(key.lines()).flat_map(|it| [it, "\n"]).collect();
+    if let Err(why) = system.put_text(server, &login.authorized_keys(), &all, 0o600) {
+        return failed(format!("cat: write error: {why}\n"), 1);
+    }
+    let out = format!(
+        "\nNumber of key(s) added: 1\n\nNow try logging into the machine, with:   \
+         \"ssh '{target}'\"\nand check to make sure that only the key(s) you wanted \
+         were added.\n\n"
+    );
+    done(out)
 }

@@ -2,10 +2,9 @@
 //!
 //! The lab says `yes` for a person who meets a new server. Nobody does that for a job of cron.
 
-use super::Login;
-use crate::desk::Desk;
+use super::{Login, reach_sshd};
+use crate::host::system::System;
 use crate::host::{Start, done, failed, lacking};
-use crate::session::At;
 use crate::world::Machine;
 use base64::Engine as _;
 use base64::engine::general_purpose::STANDARD;
@@ -36,52 +35,51 @@ impl Login<'_> {
     }
 }
 
-impl Desk {
-    /// Whether a login goes on with the server that it has reached. A new one is written down.
-    pub(super) fn trusts_host(&mut self, on: Machine, to: Machine, login: &Login<'_>) -> bool {
-        if self.knows_host(on, &login.known_as()) {
-            return true;
-        }
-        let config = self.text_of(on, CONFIG).unwrap_or_default();
-        if !(login.may_ask || login.trusts_strangers || config.lines().any(trusts_strangers)) {
-            return false;
-        }
-        let (now, bytes) = (self.now(), self.host_line(to, login).into_bytes());
-        // The real client also goes on when it cannot write the file.
-        let _made = self.lab.files_mut(on).map(|files| files.mkdir_all(FOLDER, now));
-        let write = FileAsk::Write { path: OWN_HOSTS.to_owned(), bytes, append: true };
-        let _written = self.lab.serve_files(on, &write);
-        true
+/// Whether a login goes on with the server that it has reached. A new one is written down.
+pub(super) fn trusts_host(system: &mut System<'_>, to: Machine, login: &Login<'_>) -> bool {
+    let on = system.machine();
+    if knows_host(system, &login.known_as()) {
+        return true;
     }
+    let config = system.text_of(on, CONFIG).unwrap_or_default();
+    if !(login.may_ask || login.trusts_strangers || config.lines().any(trusts_strangers)) {
+        return false;
+    }
+    let (now, bytes) = (system.lab().now(), host_line(system, to, login).into_bytes());
+    // The real client also goes on when it cannot write the file.
+    let _made = system.files_mut().map(|files| files.mkdir_all(FOLDER, now));
+    let write = FileAsk::Write { path: OWN_HOSTS.to_owned(), bytes, append: true };
+    let _written = system.serve_files(on, &write);
+    true
+}
 
-    fn knows_host(&self, on: Machine, name: &str) -> bool {
-        let texts = [OWN_HOSTS, SYSTEMS_HOSTS].map(|path| self.text_of(on, path));
-        let lines = texts.iter().flatten().flat_map(|text| text.lines());
-        let lists = lines.filter_map(|line| line.split_whitespace().next());
-        lists.flat_map(|names| names.split(',')).any(|known| known == name)
-    }
+fn knows_host(system: &System<'_>, name: &str) -> bool {
+    let texts = [OWN_HOSTS, SYSTEMS_HOSTS].map(|path| system.text_of(system.machine(), path));
+    let lines = texts.iter().flatten().flat_map(|text| text.lines());
+    let lists = lines.filter_map(|line| line.split_whitespace().next());
+    lists.flat_map(|names| names.split(',')).any(|known| known == name)
+}
 
-    /// A server's line of `known_hosts`.
-    fn host_line(&self, server: Machine, login: &Login<'_>) -> String {
-        let seed = self.lab.config().seed;
-        let part = |number| share::fnv(format!("{number} {seed} {server:?}").as_bytes());
-        let bytes: Vec<u8> = (0..5).map(part).flat_map(u64::to_be_bytes).take(33).collect();
-        let key = STANDARD.encode(bytes);
-        format!("{} ssh-ed25519 AAAAC3NzaC1lZDI1NTE5AAAA{key}\n", login.known_as())
-    }
+/// A server's line of `known_hosts`.
+fn host_line(system: &System<'_>, server: Machine, login: &Login<'_>) -> String {
+    let seed = system.lab().config().seed;
+    let part = |number| share::fnv(format!("{number} {seed} {server:?}").as_bytes());
+    let bytes: Vec<u8> = (0..5).map(part).flat_map(u64::to_be_bytes).take(33).collect();
+    let key = STANDARD.encode(bytes);
+    format!("{} ssh-ed25519 AAAAC3NzaC1lZDI1NTE5AAAA{key}\n", login.known_as())
+}
 
-    pub(in crate::host) fn ssh_keyscan(&self, at: At, on: Machine, exec: &sh::Exec) -> Start {
-        let args = Args::new(&exec.argv[1..], KEYSCAN);
-        if args.unknown().is_some() || args.rest.is_empty() {
-            return lacking(&exec.argv.join(" "));
-        }
-        let mut lines = String::new();
-        for host in &args.rest {
-            let login = Login::new(at, host, &args, &exec.cwd);
-            if let Ok(server) = self.reach_sshd(on, &login) {
-                lines += &self.host_line(server, &login);
-            }
-        }
-        if lines.is_empty() { failed("", 1) } else { done(lines) }
+pub(in crate::host) fn ssh_keyscan(system: &System<'_>, exec: &sh::Exec) -> Start {
+    let args = Args::new(&exec.argv[1..], KEYSCAN);
+    if args.unknown().is_some() || args.rest.is_empty() {
+        return lacking(&exec.argv.join(" "));
     }
+    let mut lines = String::new();
+    for host in &args.rest {
+        let login = Login::new(system, host, &args, &exec.cwd);
+        if let Ok(server) = reach_sshd(system, &login) {
+            lines += &host_line(system, server, &login);
+        }
+    }
+    if lines.is_empty() { failed("", 1) } else { done(lines) }
 }

@@ -1,9 +1,7 @@
 //! `sshd`: its files, and the four settings in them that decide who gets in.
 
-use crate::desk::Desk;
+use crate::host::system::{Change, Report, System};
 use crate::host::{Start, done, failed, lacking};
-use crate::session::At;
-use crate::world::Machine;
 use serde::{Deserialize, Serialize};
 
 const FILE: &str = "/etc/ssh/sshd_config";
@@ -71,7 +69,7 @@ pub(crate) struct Config {
     root: Option<RootLogin>,
     /// Every `Port` counts.
     ports: Vec<u16>,
-    ignored: Vec<&'static str>,
+    ignored: Vec<String>,
 }
 
 impl Config {
@@ -84,108 +82,106 @@ impl Config {
     }
 }
 
-impl Desk {
-    /// Reads a machine's files. The error is what `sshd` prints.
-    pub(crate) fn read_sshd(&self, on: Machine) -> Result<Config, String> {
-        let mut config = Config::default();
-        self.read_sshd_file(on, FILE, &mut config)?;
-        if config.ports.is_empty() {
-            config.ports.push(22);
-        }
-        Ok(config)
+/// Reads a machine's files. The error is what `sshd` prints.
+pub(crate) fn read_sshd(system: &System<'_>) -> Result<Config, String> {
+    let mut config = Config::default();
+    read_sshd_file(system, FILE, &mut config)?;
+    if config.ports.is_empty() {
+        config.ports.push(22);
     }
+    Ok(config)
+}
 
-    fn read_sshd_file(&self, on: Machine, file: &str, config: &mut Config) -> Result<(), String> {
-        let text = self.text_of(on, file).ok_or(format!("{file}: No such file or directory\n"))?;
-        let ended =
-            |why| format!("{file}{why}\n{file}: terminating, 1 bad configuration options\n");
-        for (number, line) in (1..).zip(text.lines()) {
-            let mut words = line.split([' ', '\t', '=', '"']).filter(|it| !it.is_empty());
-            let Some(key) = words.next().filter(|it| !it.starts_with('#')) else { continue };
-            let Some(value) = words.next() else {
-                return Err(ended(format!(" line {number}: no argument after keyword \"{key}\"")));
-            };
-            match (&*key.to_ascii_lowercase(), &*value.to_ascii_lowercase()) {
-                ("include", pattern) if file == FILE && pattern == format!("{FOLDER}/*.conf") => {
-                    let names = self.lab.files(on).and_then(|files| files.list(FOLDER).ok());
-                    for name in names.iter().flatten().filter(|name| name.ends_with(".conf")) {
-                        self.read_sshd_file(on, &format!("{FOLDER}/{name}"), config)?;
-                    }
-                }
-                ("passwordauthentication", it @ ("yes" | "no")) => {
-                    config.passwords = config.passwords.or(Some(it == "yes"));
-                }
-                ("pubkeyauthentication", it @ ("yes" | "no")) => {
-                    config.keys = config.keys.or(Some(it == "yes"));
-                }
-                ("permitrootlogin", "yes") => config.root = config.root.or(Some(RootLogin::Yes)),
-                ("permitrootlogin", "prohibit-password" | "without-password") => {
-                    config.root = config.root.or(Some(RootLogin::KeyOnly));
-                }
-                ("permitrootlogin", "no" | "forced-commands-only") => {
-                    config.root = config.root.or(Some(RootLogin::No));
-                }
-                ("passwordauthentication" | "pubkeyauthentication" | "permitrootlogin", _) => {
-                    return Err(format!("{file} line {number}: unsupported option \"{value}\".\n"));
-                }
-                // Debian's own file has these lines, and they change nothing that the lab shows.
-                ("usepam" | "x11forwarding" | "printmotd" | "acceptenv" | "subsystem", _)
-                | ("kbdinteractiveauthentication" | "challengeresponseauthentication", "no") => {}
-                ("port", number_of_port) => {
-                    let bad = || format!("{file} line {number}: Badly formatted port number.\n");
-                    config.ports.push(crate::port_number(number_of_port).ok_or_else(bad)?);
-                }
-                ("match", _) => {
-                    config.ignored.push("Match");
-                    break;
-                }
-                _ => {
-                    let known = WITHOUT_EFFECT.iter().find(|it| it.eq_ignore_ascii_case(key));
-                    let bad = || ended(format!(": line {number}: Bad configuration option: {key}"));
-                    config.ignored.push(known.ok_or_else(bad)?);
+fn read_sshd_file(system: &System<'_>, file: &str, config: &mut Config) -> Result<(), String> {
+    let on = system.machine();
+    let text = system.text_of(on, file).ok_or(format!("{file}: No such file or directory\n"))?;
+    let ended = |why| format!("{file}{why}\n{file}: terminating, 1 bad configuration options\n");
+    for (number, line) in (1..).zip(text.lines()) {
+        let mut words = line.split([' ', '\t', '=', '"']).filter(|it| !it.is_empty());
+        let Some(key) = words.next().filter(|it| !it.starts_with('#')) else { continue };
+        let Some(value) = words.next() else {
+            return Err(ended(format!(" line {number}: no argument after keyword \"{key}\"")));
+        };
+        match (&*key.to_ascii_lowercase(), &*value.to_ascii_lowercase()) {
+            ("include", pattern) if file == FILE && pattern == format!("{FOLDER}/*.conf") => {
+                let names = system.lab().files(on).and_then(|files| files.list(FOLDER).ok());
+                for name in names.iter().flatten().filter(|name| name.ends_with(".conf")) {
+                    read_sshd_file(system, &format!("{FOLDER}/{name}"), config)?;
                 }
             }
+            ("passwordauthentication", it @ ("yes" | "no")) => {
+                config.passwords = config.passwords.or(Some(it == "yes"));
+            }
+            ("pubkeyauthentication", it @ ("yes" | "no")) => {
+                config.keys = config.keys.or(Some(it == "yes"));
+            }
+            ("permitrootlogin", "yes") => config.root = config.root.or(Some(RootLogin::Yes)),
+            ("permitrootlogin", "prohibit-password" | "without-password") => {
+                config.root = config.root.or(Some(RootLogin::KeyOnly));
+            }
+            ("permitrootlogin", "no" | "forced-commands-only") => {
+                config.root = config.root.or(Some(RootLogin::No));
+            }
+            ("passwordauthentication" | "pubkeyauthentication" | "permitrootlogin", _) => {
+                return Err(format!("{file} line {number}: unsupported option \"{value}\".\n"));
+            }
+            // Debian's own file has these lines, and they change nothing that the lab shows.
+            ("usepam" | "x11forwarding" | "printmotd" | "acceptenv" | "subsystem", _)
+            | ("kbdinteractiveauthentication" | "challengeresponseauthentication", "no") => {}
+            ("port", number_of_port) => {
+                let bad = || format!("{file} line {number}: Badly formatted port number.\n");
+                config.ports.push(crate::port_number(number_of_port).ok_or_else(bad)?);
+            }
+            ("match", _) => {
+                config.ignored.push("Match".to_owned());
+                break;
+            }
+            _ => {
+                let known = WITHOUT_EFFECT.iter().find(|it| it.eq_ignore_ascii_case(key));
+                let bad = || ended(format!(": line {number}: Bad configuration option: {key}"));
+                config.ignored.push(known.copied().ok_or_else(bad)?.to_owned());
+            }
         }
-        Ok(())
     }
+    Ok(())
+}
 
-    pub(in crate::host) fn run_sshd(&mut self, on: Machine, config: &Config) {
-        self.units_mut(on).ssh = config.server();
-        self.lab.set_sshd_ports(on, config.ports.clone());
-    }
+pub(in crate::host) fn run_sshd(system: &mut System<'_>, config: &Config) {
+    system.units_mut().ssh = config.server();
+    system.change(Change::SetSshdPorts(config.ports.clone()));
+}
 
-    /// Gives the server the settings of its files, unless they have a mistake.
-    pub(in crate::host) fn start_sshd(&mut self, at: At, on: Machine) -> Start {
-        let Ok(config) = self.read_sshd(on) else {
-            return failed(crate::host::failed_job("ssh"), 1);
-        };
-        self.run_sshd(on, &config);
-        self.note(at.terminal, config.ignored);
-        done("")
-    }
+/// Gives the server the settings of its files, unless they have a mistake.
+pub(in crate::host) fn start_sshd(system: &mut System<'_>) -> Start {
+    let Ok(config) = read_sshd(system) else {
+        return failed(crate::host::failed_job("ssh"), 1);
+    };
+    run_sshd(system, &config);
+    system.report(Report::Ignored(config.ignored));
+    done("")
+}
 
-    /// `sshd -t` tests the files, and `sshd -T` also prints the settings that the lab has.
-    pub(in crate::host) fn sshd(&mut self, at: At, on: Machine, args: &[&str]) -> Start {
-        let config = match (args, self.read_sshd(on)) {
-            (["-t" | "-T"], Ok(config)) => config,
-            (["-t" | "-T"], Err(why)) => return failed(why, 255),
-            _ => return lacking(["sshd ", &args.join(" ")].concat().trim_end()),
-        };
-        let server = config.server();
-        self.note(at.terminal, config.ignored);
-        let (["-T"], Server::Runs { passwords, keys, root }) = (args, server) else {
-            return done("");
-        };
-        let [passwords, keys] = [passwords, keys].map(|it| if it { "yes" } else { "no" });
-        let root = match root {
-            RootLogin::Yes => "yes",
-            RootLogin::KeyOnly => "without-password",
-            RootLogin::No => "no",
-        };
-        let ports: String = config.ports.iter().map(|port| format!("port {port}\n")).collect();
-        done(format!(
-            "{ports}permitrootlogin {root}\npubkeyauthentication {keys}\n\
-             passwordauthentication {passwords}\nkbdinteractiveauthentication no\n"
-        ))
-    }
+/// `sshd -t` tests the files, and `sshd -T` also prints the settings that the lab has.
+pub(in crate::host) fn sshd(system: &mut System<'_>, args: &[&str]) -> Start {
+    let config = match (args, read_sshd(system)) {
+        (["-t" | "-T"], Ok(config)) => config,
+        (["-t" | "-T"], Err(why)) => return failed(why, 255),
+        _ => return lacking(["sshd ", &args.join(" ")].concat().trim_end()),
+    };
+    let server = config.server();
+    system.report(Report::Ignored(config.ignored));
+    let (["-T"], Server::Runs { passwords, keys, root }) = (args, server) else {
+        return done("");
+    };
+    let [passwords, keys] = [passwords, keys].map(|it| if it { "yes" } else { "no" });
+    let root = match root {
+        RootLogin::Yes => "yes",
+        RootLogin::KeyOnly => "without-password",
+        RootLogin::No => "no",
+    };
+    let ports: String = config.ports.iter().map(|port| format!("port {port}\n")).collect();
+    done(format!(
+        "{ports}permitrootlogin {root}\npubkeyauthentication {keys}\n\
+         passwordauthentication {passwords}\nkbdinteractiveauthentication no\n"
+    ))
 }

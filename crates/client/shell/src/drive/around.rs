@@ -1,7 +1,7 @@
 //! The lab's words for what lies around the machines: `dominio` and `substituir`.
 
-use super::{Start, done, refused};
 use crate::desk::Desk;
+use crate::host::{Start, done, refused};
 use crate::session::At;
 use crate::words::{already_so, unknown_machine};
 use crate::world;
@@ -14,7 +14,7 @@ const FAILS: [&str; 3] = ["--falha", "--fail", "--falla"];
 
 impl Desk {
     /// Lists the names of the public DNS, points one at a machine or an address, or forgets one.
-    pub(super) fn domain(&mut self, word: &str, args: &[String]) -> Start {
+    pub(crate) fn domain(&mut self, word: &str, args: &[String]) -> Start {
         match args {
             [] if self.lab.domains().next().is_some() => done(self.domain_list()),
             [name, target] if target == "-" => match self.lab.remove_domain(name) {
@@ -53,7 +53,7 @@ impl Desk {
     }
 
     /// Gives stand-ins to the named images, or else to those that the terminal has offered last.
-    pub(super) fn stand_in(&mut self, at: At, word: &str, args: &[String]) -> Start {
+    pub(crate) fn stand_in(&mut self, at: At, word: &str, args: &[String]) -> Start {
         let (options, mut images): (Vec<_>, Vec<_>) =
             args.iter().cloned().partition(|arg| arg.starts_with('-'));
         if args.is_empty() {

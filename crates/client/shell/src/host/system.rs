@@ -1,0 +1,152 @@
+//! [`System`]: all that cron, SSH, NFS, systemd and their like get of the desk.
+//!
+//! A program may look at the whole lab and reach any machine's files. It changes all else on its
+//! own machine only. It has no terminal, session or timer, and asks for those with the
+//! [`Start`](super::Start) that it returns.
+
+use super::units::Units;
+use crate::world::{self, Fault, FaultError, Lab, Machine};
+use lab::{Ufw, nfs};
+use litemap::LiteMap;
+use os::files::FileTree;
+use os::{Errno, FileAnswer, FileAsk};
+
+/// A machine's operating system, lent to a program for one instant.
+pub(crate) struct System<'a> {
+    lab: &'a mut Lab,
+    units: &'a mut LiteMap<Machine, Units>,
+    machine: Machine,
+    is_attended: bool,
+    reports: Vec<Report>,
+}
+
+/// What a program tells the desk on its way, before its own output.
+pub(crate) enum Report {
+    /// It has changed a machine, so a lesson's trials must run again.
+    Changed,
+    /// It writes this to standard error.
+    Stderr(String),
+    /// It has accepted these settings, which have no effect in the lab.
+    Ignored(Vec<String>),
+}
+
+/// A change of the program's own machine that has no answer.
+pub(super) enum Change<'a> {
+    SetFirewall(Ufw),
+    SetSshdPorts(Vec<u16>),
+    InstallNfsClient,
+    SetNfsServer(nfs::Server),
+    Unmount(&'a str),
+    LoadDockerUnit,
+    ReloadDockerSettings,
+}
+
+impl<'a> System<'a> {
+    pub(crate) const fn new(
+        lab: &'a mut Lab,
+        units: &'a mut LiteMap<Machine, Units>,
+        machine: Machine,
+        is_attended: bool,
+    ) -> Self {
+        Self { lab, units, machine, is_attended, reports: Vec::new() }
+    }
+
+    pub(crate) fn into_reports(self) -> Vec<Report> {
+        self.reports
+    }
+
+    pub(super) fn report(&mut self, report: Report) {
+        self.reports.push(report);
+    }
+
+    pub(super) const fn lab(&self) -> &Lab {
+        self.lab
+    }
+
+    /// The machine on which the program runs.
+    pub(super) const fn machine(&self) -> Machine {
+        self.machine
+    }
+
+    /// Whether somebody is there to answer the program's questions.
+    pub(super) const fn is_attended(&self) -> bool {
+        self.is_attended
+    }
+
+    /// A machine's units; none while they are as on a new machine.
+    pub(super) fn units(&self, machine: Machine) -> Option<&Units> {
+        self.units.get(&machine)
+    }
+
+    pub(super) fn units_mut(&mut self) -> &mut Units {
+        self.units.entry(self.machine).or_default()
+    }
+
+    pub(super) fn files_mut(&mut self) -> Option<&mut FileTree> {
+        self.lab.files_mut(self.machine)
+    }
+
+    pub(super) fn serve_files(&mut self, machine: Machine, ask: &FileAsk) -> Option<FileAnswer> {
+        self.lab.serve_files(machine, ask)
+    }
+
+    /// The text of a machine's file.
+    pub(super) fn text_of(&self, machine: Machine, path: &str) -> Option<String> {
+        Some(String::from_utf8_lossy(&self.lab.files(machine)?.read(path).ok()?).into_owned())
+    }
+
+    /// Makes a file's folder, writes the file, and reports the change.
+    pub(super) fn put_text(
+        &mut self,
+        machine: Machine,
+        path: &str,
+        text: &str,
+        mode: u32,
+    ) -> Result<(), Errno> {
+        let now = self.lab.now();
+        let folder = os::absolute(path, "..");
+        self.lab.files_mut(machine).ok_or(Errno::NoEnt)?.mkdir_all(&folder, now)?;
+        let write = FileAsk::Write { path: path.to_owned(), bytes: text.into(), append: false };
+        if let Some(FileAnswer::Failed(why)) = self.serve_files(machine, &write) {
+            return Err(why);
+        }
+        self.report(Report::Changed);
+        self.lab.files_mut(machine).ok_or(Errno::NoEnt)?.set_mode(path, mode, now)
+    }
+
+    pub(super) fn start_docker(&mut self) -> Result<(), FaultError> {
+        self.lab.fault(&Fault::DaemonStart(world::name_of(self.lab, self.machine)))
+    }
+
+    pub(super) fn stop_docker(&mut self) -> Result<(), FaultError> {
+        self.lab.fault(&Fault::DaemonStop(world::name_of(self.lab, self.machine)))
+    }
+
+    /// Asks the kernel for a mount, or how far it has come with it.
+    pub(super) fn mount(&mut self, wish: &nfs::Wish) -> Option<nfs::Progress> {
+        let now = self.lab.now();
+        self.lab.change_nfs(self.machine, |kernel| kernel.mount(wish, now))
+    }
+
+    pub(super) fn change(&mut self, change: Change<'_>) {
+        let on = self.machine;
+        match change {
+            Change::SetFirewall(ufw) => self.lab.set_ufw(on, ufw),
+            Change::SetSshdPorts(ports) => self.lab.set_sshd_ports(on, ports),
+            Change::InstallNfsClient => {
+                self.lab.change_nfs(on, |kernel| kernel.nfs_mut().has_client = true);
+            }
+            Change::SetNfsServer(server) => {
+                self.lab.change_nfs(on, |kernel| kernel.nfs_mut().server = Some(server));
+            }
+            Change::Unmount(place) => {
+                self.lab.change_nfs(on, |kernel| kernel.unmount(place));
+            }
+            Change::LoadDockerUnit => self.lab.load_unit(on),
+            Change::ReloadDockerSettings => {
+                let ignored = self.lab.reload_settings(on);
+                self.report(Report::Ignored(ignored));
+            }
+        }
+    }
+}
