@@ -18,6 +18,7 @@
 pub mod checks;
 pub mod coaching;
 pub mod format;
+mod place;
 pub mod player;
 pub mod rehearse;
 pub mod story;

@@ -2,7 +2,7 @@
 //!
 //! [`crate::format::grammar`] reads them, and [`super::eval`] judges them.
 
-use crate::format::diagnostic::Place;
+use crate::place::Place;
 use locale::{Text, text};
 use rehearsal::Code;
 use serde::{Deserialize, Serialize};

@@ -14,6 +14,7 @@ mod exposure;
 pub mod facts;
 mod follows;
 pub mod notes;
+pub(crate) mod reference;
 pub(crate) mod sight;
 pub mod subject;
 pub(crate) mod trial;

@@ -6,10 +6,11 @@
 use crate::checks::capture::fits;
 use crate::checks::claim::{Claim, Cmp, Reference, Rule, Value};
 use crate::checks::errors;
+use crate::checks::reference::fill;
 use crate::coaching::slip::slip;
 use crate::coaching::waiting::{INTERRUPTED, unanswered};
 use crate::format::diagnostic::{Diagnostic, Findings};
-use crate::format::lesson::{feedback_of, fill};
+use crate::format::lesson::feedback_of;
 use docker::MessageKind;
 use locale::{Tongue, say};
 use shell::{Desk, Finished, FinishedLine};

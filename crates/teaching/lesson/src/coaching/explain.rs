@@ -8,7 +8,7 @@ use crate::checks::claim::{
 use crate::checks::columns::capital;
 use crate::checks::eval::Scene;
 use crate::checks::facts::{Fact, task_name};
-use crate::format::lesson::fill;
+use crate::checks::reference::fill;
 use api::TaskState;
 use locale::{Tongue, say};
 use serde::{Deserialize, Serialize};

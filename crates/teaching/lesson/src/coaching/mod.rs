@@ -7,5 +7,6 @@ pub(crate) mod failure;
 pub mod file_error;
 pub(crate) mod misread;
 pub mod slip;
+pub(crate) mod source;
 pub mod waiting;
 pub(crate) mod why;

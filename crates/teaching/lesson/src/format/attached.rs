@@ -4,6 +4,7 @@
 //! is put into a comment on its last line, which Markdown does not show.
 
 use crate::format::course::{Course, Term};
+use crate::format::language::tongue_of;
 use crate::format::markdown::Mention;
 use crate::format::skim::mentions;
 use base64::Engine;
@@ -75,7 +76,7 @@ pub fn split(text: &str) -> (&str, Attached) {
         Some((own, serde_json::from_str(rest.trim_end().strip_suffix("-->")?).ok()?))
     });
     let (own, attached) = parts.unwrap_or((text, Attached::default()));
-    (own, Attached { tongue: crate::work::tongue_of(own), ..attached })
+    (own, Attached { tongue: tongue_of(own), ..attached })
 }
 
 /// A text with the part of `attached` that it mentions.

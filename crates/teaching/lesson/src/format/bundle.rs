@@ -1,7 +1,7 @@
 //! A teacher's course as one value: its file and the texts of her own lessons. It travels in a
 //! link, or in the document of a page that she hands out.
 
-use crate::work::{WorkError, pack, unpack};
+use crate::format::link::{WorkError, pack, unpack};
 use serde::{Deserialize, Serialize};
 
 /// The beginning of a course's link, behind the page's address.

@@ -1,5 +1,7 @@
 //! What the linter says of a lesson file: a place, a code, a sentence, a way out.
 
+pub use crate::place::Place;
+
 use locale::say;
 use serde::{Deserialize, Serialize};
 use std::fmt;
@@ -11,23 +13,6 @@ pub enum Severity {
     Warning,
     /// The lesson cannot be played.
     Error,
-}
-
-/// A place in a lesson file; both count from 1, columns in characters.
-#[derive(Clone, Copy, Debug, Default, PartialEq, Eq, PartialOrd, Ord, Serialize, Deserialize)]
-pub struct Place {
-    /// Line.
-    pub line: u32,
-    /// Column.
-    pub column: u32,
-}
-
-impl Place {
-    /// The beginning of a line.
-    #[must_use]
-    pub const fn of(line: u32) -> Self {
-        Self { line, column: 1 }
-    }
 }
 
 /// The code of a kind of finding.

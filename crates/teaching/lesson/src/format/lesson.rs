@@ -1,6 +1,6 @@
 //! A lesson file as a value: front matter, steps, blocks. Reads and lints; plays nothing.
 
-use crate::checks::claim::{Check, Claim, Line, Reference, Rule};
+use crate::checks::claim::{Check, Claim, Line, Rule};
 use crate::format::ask::Ask;
 use crate::format::attached::{self, Attached};
 use crate::format::cluster::Cluster;
@@ -16,7 +16,6 @@ use crate::format::outline;
 use crate::format::saved::as_meant;
 use crate::format::scope::{self, Scope, Scoped};
 use crate::format::show::Show;
-use crate::format::token::parse_reference;
 use crate::format::traffic::Switch;
 use crate::format::transcript::{Action, Entry, Transcript, Verb, transcript};
 use api::Release;
@@ -551,35 +550,6 @@ fn console(block: &Block, source: &Source<'_>) -> Option<Transcript> {
     (info == "console").then(|| transcript(&lines, &mut Findings::new("")))
 }
 
-/// Longest text that references may make: a few letters of a lesson can stand for a megabyte.
-const MOST_FILLED: usize = 64 << 10;
-
-/// Fills `{var.field}` into a text; what `look_up` does not know stays as it is.
-///
-/// References beyond [`MOST_FILLED`] stay as they are written.
-pub(crate) fn fill(text: &str, look_up: &dyn Fn(&Reference) -> Option<String>) -> String {
-    let mut out = String::new();
-    let mut rest = text;
-    while let Some((before, after)) = rest.split_once('{') {
-        out.push_str(before);
-        let known = after
-            .split_once('}')
-            .and_then(|(inner, tail)| Some((look_up(&parse_reference(inner)?)?, tail)));
-        match known {
-            Some((value, tail)) if out.len() + value.len() <= MOST_FILLED => {
-                out.push_str(&value);
-                rest = tail;
-            }
-            Some(_) | None => {
-                out.push('{');
-                rest = after;
-            }
-        }
-    }
-    out.push_str(rest);
-    out
-}
-
 #[cfg(test)]
 mod tests {
     use super::*;
@@ -662,11 +632,5 @@ mod tests {
         assert_eq!(nodes.machines[4], "node5");
         assert_eq!(Cluster::parse("many"), None);
         assert_eq!(Cluster::parse("51 machines"), None);
-    }
-
-    #[test]
-    fn unknown_references_stay() {
-        let look = |r: &Reference| (r.var == "svc").then(|| "web".to_owned());
-        assert_eq!(fill("{svc.name} {{.Name}} {1..3} {x}", &look), "web {{.Name}} {1..3} {x}");
     }
 }

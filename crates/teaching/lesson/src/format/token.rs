@@ -1,5 +1,7 @@
 //! Cuts a line of a `check` block into tokens, each with its column.
 
+pub use crate::checks::reference::parse_reference;
+
 use super::diagnostic::{Findings, Place};
 use crate::checks::claim::{Cmp, Reference};
 use locale::{say, text};
@@ -162,22 +164,4 @@ fn reference(chars: &[char], start: usize) -> Result<(Token, usize), Slip> {
 /// A reference that stands for any variable in an example.
 pub(crate) fn any_variable() -> String {
     format!("{{{}}}", text!("finding.check.any-variable"))
-}
-
-/// `var`, `var.field`, `var.field:4`, without the braces.
-pub fn parse_reference(inner: &str) -> Option<Reference> {
-    let (path, take) = match inner.rsplit_once(':') {
-        Some((path, number)) => (path, Some(number.parse().ok()?)),
-        None => (inner, None),
-    };
-    let (var, field) = match path.split_once('.') {
-        Some((var, field)) if !field.is_empty() => (var, Some(field.to_owned())),
-        Some(_) => return None,
-        None => (path, None),
-    };
-    let mut chars = var.chars();
-    let first = chars.next()?;
-    let good = (first.is_alphabetic() || first == '_')
-        && chars.all(|c| c.is_alphanumeric() || c == '_' || c == '-');
-    good.then(|| Reference { var: var.to_owned(), field, take })
 }

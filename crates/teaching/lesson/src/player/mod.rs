@@ -16,6 +16,7 @@ mod terminals;
 mod unpassed;
 pub mod view;
 
+pub use crate::coaching::source::MessageFrom;
 pub use unpassed::Failure;
 
 use crate::checks::claim::{Claim, Line};
@@ -103,21 +104,6 @@ pub struct Message {
     pub from: MessageFrom,
     /// Markdown with its references filled in.
     pub text: String,
-}
-
-/// The source of a message.
-#[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, Deserialize)]
-pub enum MessageFrom {
-    /// Something the step needs is gone.
-    Precondition,
-    /// A `when` rule of the step.
-    Rule,
-    /// A rule common to all lessons, or what the command itself tells.
-    Common,
-    /// The first assertion still unmet.
-    Assertion,
-    /// The step's `done` line.
-    Done,
 }
 
 /// A command of a line that a message answers.

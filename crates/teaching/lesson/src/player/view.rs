@@ -1,11 +1,12 @@
 //! What a page shows of a lesson, ready to draw.
 
 use crate::checks::claim::{Claim, Line, Object, Reference, Select};
+use crate::checks::reference::fill;
 use crate::checks::subject::Subject;
 use crate::checks::world::World;
 use crate::coaching::explain::{self, Look, UNKNOWN};
 use crate::format::ask::Ask;
-use crate::format::lesson::{Lesson, Step, fill};
+use crate::format::lesson::{Lesson, Step};
 use crate::format::markdown::{Block, Inline};
 use crate::format::show::Show;
 use crate::format::transcript::Transcript;

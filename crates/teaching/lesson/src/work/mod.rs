@@ -11,6 +11,8 @@ mod record;
 mod replay;
 mod sense;
 
+pub use crate::format::language::tongue_of;
+pub use crate::format::link::{WorkError, pack, unpack};
 pub use again::{Again, Turn};
 pub use build::Build;
 pub use owned::{Owned, settled};
@@ -22,10 +24,8 @@ use crate::format::{attached, exam};
 use crate::player::script::{lab_config, prepare_for};
 use crate::{Lesson, Place, Player, Switch};
 use api::Release;
-use base64::Engine;
-use base64::engine::general_purpose::URL_SAFE_NO_PAD;
 use lab::LabConfig;
-use locale::{Tongue, say};
+use locale::Tongue;
 use serde::{Deserialize, Serialize};
 use shell::{Browse, Desk, DeskInput, FinishedLine, Key};
 
@@ -40,8 +40,6 @@ const FORM_BEFORE_29_7: u32 = 3;
 pub const LINK: &str = "#v1.";
 /// The same for a lesson without any work.
 pub const LESSON_LINK: &str = "#l1.";
-/// A link unpacks to so many bytes at most.
-const MOST: usize = 8 << 20;
 
 /// Something a person did, and when.
 #[derive(Clone, Debug, PartialEq, Serialize, Deserialize)]
@@ -265,20 +263,6 @@ pub struct Work {
     pub passed: Option<u32>,
 }
 
-/// Why a text is no work.
-#[derive(Clone, Debug, PartialEq, Eq, thiserror::Error)]
-pub enum WorkError {
-    /// The text ends before its JSON does; the words of the JSON reader.
-    #[error("{}", say!("work.damaged", why = .0))]
-    CutShort(String),
-    /// Changed on its way, or never a work; the words of the reader that refused it.
-    #[error("{}", say!("work.damaged", why = .0))]
-    Damaged(String),
-    /// Of a newer form than this program knows.
-    #[error("{}", say!("work.newer", form = .0))]
-    Newer(u32),
-}
-
 impl Work {
     /// A work of the form that its Docker needs.
     #[must_use]
@@ -451,29 +435,6 @@ pub fn lesson_from_link(link: &str) -> Result<String, WorkError> {
     unpack(link.strip_prefix(LESSON_LINK).unwrap_or(link))
 }
 
-/// A text as the end of an address that begins so.
-#[must_use]
-pub fn pack(begin: &str, text: &str) -> String {
-    let packed = |level| {
-        let packed = miniz_oxide::deflate::compress_to_vec(text.as_bytes(), level);
-        [begin, &URL_SAFE_NO_PAD.encode(packed)].concat()
-    };
-    // Chats do not count a sign at the end to a link: another level packs to another end.
-    let is_whole = |link: &String| !link.ends_with(['-', '_']);
-    (0..=9).rev().map(packed).find(is_whole).unwrap_or_else(|| packed(9))
-}
-
-/// The text that [`pack`] has put behind its beginning.
-///
-/// # Errors
-/// See [`WorkError`].
-pub fn unpack(packed: &str) -> Result<String, WorkError> {
-    let damaged = |error: &dyn std::fmt::Display| WorkError::Damaged(error.to_string());
-    let packed = URL_SAFE_NO_PAD.decode(packed).map_err(|e| damaged(&e))?;
-    let text = miniz_oxide::inflate::decompress_to_vec_with_limit(&packed, MOST);
-    String::from_utf8(text.map_err(|e| damaged(&e))?).map_err(|e| damaged(&e))
-}
-
 /// The acts with every typed line as one text. This is for reading them, not for playing them.
 pub fn in_lines(acts: &[Act]) -> Vec<Act> {
     joined(acts, |_| true)
@@ -524,12 +485,6 @@ fn open_line<'a>(
     let Act { at, deed, sense, .. } = acts.last_mut()?;
     let Deed::Input(DeskInput::Text { machine: last, text }) = deed else { return None };
     (last == machine && !text.contains('\n')).then_some((at, sense, text))
-}
-
-/// The language that a lesson's header names.
-#[must_use]
-pub fn tongue_of(text: &str) -> Tongue {
-    Tongue::of(course::field(text, "lang").unwrap_or_default())
 }
 
 /// Tells the texts of a lesson apart. Line ends and what is attached do not count.

@@ -1,6 +1,9 @@
 //! Tests of works as files, links and scripts.
 
 use super::*;
+use crate::format::link::MOST;
+use base64::Engine;
+use base64::engine::general_purpose::URL_SAFE_NO_PAD;
 
 fn text(at: u64, text: &str) -> Act {
     typed(at, DeskInput::Text { machine: "node1".into(), text: text.into() })

@@ -5,9 +5,9 @@ mod meant;
 mod pair;
 
 use crate::checks::eval::{Scene, bare};
+use crate::coaching::source::MessageFrom;
 use crate::format::lesson::{Lesson, Step};
 use crate::format::transcript::Action;
-use crate::player::MessageFrom;
 use locale::{Tongue, say, text};
 use serde::{Deserialize, Serialize};
 use shell::Finished;
