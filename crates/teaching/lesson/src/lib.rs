@@ -21,6 +21,7 @@ pub mod format;
 mod place;
 pub mod player;
 pub mod rehearse;
+mod script;
 pub mod story;
 pub mod work;
 

@@ -3,11 +3,11 @@
 use crate::checks::claim::{Claim, Line};
 use crate::checks::eval::Scene;
 use crate::checks::{after, drill, during};
-use crate::rehearse;
+use crate::script::setup::rehearsal_desk;
 use api::NodeRole;
 use docker::MessageKind;
 use locale::{Tongue, say};
-use rehearsal::{Code, Plan};
+use rehearsal::{Code, Plan, Rehearsal};
 use serde::{Deserialize, Serialize};
 use shell::{Desk, DeskInput};
 
@@ -100,7 +100,9 @@ pub(crate) fn trial(line: &Line, scene: &Scene<'_>) -> Tried {
 
 /// Rehearses a stack file of a machine; none if there is no such file.
 pub(super) fn rehearsed(desk: &Desk, machine: &str, path: &str, without: &[Code]) -> Option<Tried> {
-    let begun = rehearse::begin(plan(desk, machine, path)?);
+    let plan = plan(desk, machine, path)?;
+    let swarm = rehearsal_desk(&plan);
+    let begun = Rehearsal::new(plan, swarm);
     Some(match begun.and_then(|it| it.only_for(without).finished()) {
         Ok(rehearsal) => {
             let found = rehearsal.report().findings.iter().filter(|it| without.contains(&it.code));

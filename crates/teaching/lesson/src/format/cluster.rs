@@ -1,30 +1,16 @@
-//! Which machines a lab has, with or without a lesson.
+//! Reads which machines a lab has, with or without a lesson.
+
+pub use crate::script::setup::Cluster;
 
 use crate::Lesson;
 use lab::{MOST_MACHINES, machine_names};
 use locale::say;
-use serde::{Deserialize, Serialize};
-
-/// The machines of a lesson.
-#[derive(Clone, Debug, Default, PartialEq, Eq, Serialize, Deserialize)]
-pub struct Cluster {
-    /// Machine names in order.
-    pub machines: Vec<String>,
-    /// How many of the first ones are managers; 0: no swarm at all.
-    pub managers: u32,
-    /// Each has one address, as a rented server has. Otherwise each has two.
-    #[serde(default)]
-    pub are_servers: bool,
-}
 
 impl Lesson {
     /// A lab without a lesson: managers, and machines in all.
     #[must_use]
     pub fn free(managers: u32, machines: u32) -> Self {
-        let names = machine_names(managers, machines);
-        let managers = managers.min(machines.clamp(1, MOST_MACHINES));
-        let cluster = Cluster { machines: names, managers, are_servers: false };
-        Self { cluster, ..Self::default() }
+        Self { cluster: Cluster::free(managers, machines), ..Self::default() }
     }
 }
 

@@ -1,103 +1,10 @@
 //! Executable transcripts: `console`, `setup`, `solution` and `wrong` blocks as lists of entries.
 
+pub use crate::script::transcript::{Action, Entry, Transcript, Verb};
+
 use crate::format::diagnostic::{Findings, Place, meant_or_all};
 use crate::format::grammar::{Lines, parse_duration_ms};
-use locale::{Text, Tongue, say, text};
-use serde::{Deserialize, Serialize};
-
-/// A transcript.
-#[derive(Clone, Debug, Default, PartialEq, Eq, Serialize, Deserialize)]
-pub struct Transcript {
-    /// Its entries in order.
-    pub entries: Vec<Entry>,
-}
-
-/// One thing done, with the output expected.
-#[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
-pub struct Entry {
-    /// Where it stands.
-    pub place: Place,
-    /// The action.
-    pub action: Action,
-    /// Expected output lines; empty: not compared. `[..]` and `...` stand for anything.
-    pub expected: Vec<String>,
-    /// A `# …` line before it: a hint offered when the learner stands at this point.
-    pub hint: String,
-}
-
-/// The actions of a transcript.
-#[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
-pub enum Action {
-    /// A command line typed on a machine (several lines for here-documents).
-    Command {
-        /// The machine.
-        machine: String,
-        /// The text typed.
-        text: String,
-    },
-    /// A question answered.
-    Answer {
-        /// Which question.
-        id: String,
-        /// The answer as written; references are filled in.
-        value: String,
-    },
-    /// A fault, a wait or a key.
-    Verb(Verb),
-}
-
-/// The `@verb`s of transcripts.
-#[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
-#[allow(missing_docs, reason = "the lesson format's words")]
-pub enum Verb {
-    Wait { ms: u64 },
-    Settle,
-    PowerOff(String),
-    PowerOn(String),
-    Freeze(String),
-    Thaw(String),
-    Cut(String),
-    Heal(String),
-    Slow { machine: String, ms: u64 },
-    Split(Vec<Vec<String>>),
-    Kill { service: String, slot: u64 },
-    PullFail(String),
-    Fill(String),
-    CtrlC,
-    CtrlD,
-    Add(String),
-    Close(String, u16),
-    Open(String, u16),
-}
-
-impl Verb {
-    /// The line with which a learner does it in a terminal, if the lab has a word for it.
-    #[must_use]
-    pub fn typed(&self, tongue: Tongue) -> Option<String> {
-        let (word, machine, port) = match self {
-            Self::PowerOff(machine) => (text!("word.turn-off"), machine, None),
-            Self::PowerOn(machine) => (text!("word.turn-on"), machine, None),
-            Self::Cut(machine) => (text!("word.unplug"), machine, None),
-            Self::Heal(machine) => (text!("word.replug"), machine, None),
-            Self::Close(machine, port) => (text!("word.close-port"), machine, Some(port)),
-            Self::Open(machine, port) => (text!("word.open-port"), machine, Some(port)),
-            Self::Freeze(machine) => (text!("word.freeze"), machine, None),
-            Self::Thaw(machine) => (text!("word.thaw"), machine, None),
-            Self::Wait { .. }
-            | Self::Kill { .. }
-            | Self::Add(_)
-            | Self::CtrlC
-            | Self::Settle
-            | Self::Slow { .. }
-            | Self::Split(_)
-            | Self::PullFail(_)
-            | Self::Fill(_)
-            | Self::CtrlD => return None,
-        };
-        let port = port.map(|port| format!(" {port}")).unwrap_or_default();
-        Some(format!("{} {machine}{port}", word.of(tongue)))
-    }
-}
+use locale::{Text, say, text};
 
 /// The names of the verbs.
 pub const VERBS: [&str; 18] = [
@@ -313,6 +220,7 @@ fn line_matches(pattern: &str, line: &str) -> bool {
 #[cfg(test)]
 mod tests {
     use super::*;
+    use locale::Tongue;
 
     #[test]
     fn each_language_shows_a_fault_as_a_line_that_causes_it() {
