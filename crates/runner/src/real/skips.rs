@@ -4,8 +4,7 @@ use super::Options;
 use super::survey::{Answers, objects, text};
 use super::tables::ingress_ports;
 use super::typing::pattern;
-use lesson::checks::claim::{Claim, End, Line, Response, Sight, Visit, Where};
-use lesson::checks::columns::is_only_in_lab;
+use lesson::checks::claim::{Claim, Line};
 use lesson::checks::subject::Subject;
 use locale::text;
 
@@ -15,14 +14,7 @@ pub(super) fn reason(line: &Line, mesh: &[String], options: &Options) -> Option<
         return Some("--skip");
     }
     // What only a desk can show must be skipped here, or its line is reported as false.
-    let needs_desk = |claim: &Claim| {
-        has_column_of_lab(claim)
-            || matches!(claim, Claim::Visited(visit) if needs_trace(visit))
-            || claim.subject() == Subject::Trial
-            || matches!(claim, Claim::Http { wanted: Response::Body(_) | Response::Data(..), .. })
-            || matches!(claim, Claim::Http { at: Where::Site { .. }, .. })
-    };
-    if line.is_trial() || line.claims.iter().any(needs_desk) {
+    if line.is_trial() || line.claims.iter().any(Claim::needs_desk) {
         return Some(text!("enxame.real.skipped.only-lab").read());
     }
     let needs = |claim: &Claim| match claim.subject() {
@@ -38,20 +30,6 @@ pub(super) fn reason(line: &Line, mesh: &[String], options: &Options) -> Option<
     };
     (options.skip_ingress && line.claims.iter().any(needs))
         .then_some(text!("enxame.real.skipped.ingress").read())
-}
-
-fn has_column_of_lab(claim: &Claim) -> bool {
-    if let Claim::Shown(Sight::Object(object, _)) = claim {
-        return has_column_of_lab(&Claim::Exists(object.clone()));
-    }
-    claim.kind().is_some_and(|kind| claim.columns().any(|column| is_only_in_lab(kind, column)))
-}
-
-/// On real machines only a `curl`'s address, exit status and output are known of a request.
-fn needs_trace(visit: &Visit) -> bool {
-    visit.by.is_some()
-        || matches!(visit.at, Where::Site { .. })
-        || matches!(visit.end, End::With(_, Response::Status(_)))
 }
 
 /// Whether a line or a glob makes a request to a port of the mesh, or to one that it leaves open.

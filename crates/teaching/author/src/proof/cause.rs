@@ -72,29 +72,55 @@ impl Ended {
         Self { entry, line, last, took_power }
     }
 
+    /// Whether a claim allows for an error of this command.
+    fn is_expected_by(&self, claim: &Claim) -> bool {
+        match claim {
+            Claim::Visited(visit) => {
+                let is_request = self.last.as_ref().is_some_and(|last| typed(last, "curl *"));
+                is_request && visit.end != End::Well
+            }
+            Claim::Shown(Sight::Text(Value::Text(wanted))) => {
+                glob(&wanted.to_lowercase(), &self.line.screen.to_lowercase())
+            }
+            Claim::Ran { glob: Value::Text(glob), failing: true, .. }
+            | Claim::Output { glob: Value::Text(glob), .. } => {
+                let start = glob.split('{').next().unwrap_or(glob);
+                self.last.as_ref().is_some_and(|last| typed(last, &format!("{start}*")))
+            }
+            Claim::Let { .. }
+            | Claim::Exists(_)
+            | Claim::Count(..)
+            | Claim::Field { .. }
+            | Claim::Changed(..)
+            | Claim::Ran { .. }
+            | Claim::Output { .. }
+            | Claim::Shown(_)
+            | Claim::Follows { .. }
+            | Claim::Http { .. }
+            | Claim::Try { .. }
+            | Claim::Rehearsal { .. }
+            | Claim::Answer { .. }
+            | Claim::Commands(_)
+            | Claim::Error(..)
+            | Claim::ErrorIs(..)
+            | Claim::After(_)
+            | Claim::Lost(_)
+            | Claim::Asked(_) => false,
+        }
+    }
+
     /// The command ended in an error that neither its transcript nor the step's check expects.
     pub(super) fn failed(&self, step: &Step) -> bool {
-        let expects = |claim: &Claim| {
-            if let Claim::Visited(visit) = claim {
-                let is_request = self.last.as_ref().is_some_and(|last| typed(last, "curl *"));
-                return is_request && visit.end != End::Well;
-            }
-            if let Claim::Shown(Sight::Text(Value::Text(wanted))) = claim {
-                return glob(&wanted.to_lowercase(), &self.line.screen.to_lowercase());
-            }
-            let (Claim::Ran { glob: Value::Text(glob), failing: true, .. }
-            | Claim::Output { glob: Value::Text(glob), .. }) = claim
-            else {
-                return false;
-            };
-            let start = glob.split('{').next().unwrap_or(glob);
-            self.last.as_ref().is_some_and(|last| typed(last, &format!("{start}*")))
-        };
         let shown = &self.entry.expected;
         ![0, INTERRUPTED].contains(&self.line.exit)
             && !self.took_power
             && (shown.is_empty() || !self.shows(shown))
-            && !step.check.lines.iter().flat_map(|line| &line.claims).any(expects)
+            && !step
+                .check
+                .lines
+                .iter()
+                .flat_map(|line| &line.claims)
+                .any(|claim| self.is_expected_by(claim))
     }
 
     /// Whether the line's output is this one, with or without the lab's notes: in one language, or

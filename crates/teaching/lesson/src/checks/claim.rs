@@ -2,6 +2,7 @@
 //!
 //! [`crate::format::grammar`] reads them, and [`super::eval`] judges them.
 
+use crate::checks::subject::Subject;
 use crate::place::Place;
 use locale::{Text, text};
 use rehearsal::Code;
@@ -56,13 +57,13 @@ impl Line {
         self.during.is_some()
             || self.after.is_some()
             || self.drill.is_some()
-            || matches!(self.claims.as_slice(), [Claim::Rehearsal { .. }])
+            || matches!(self.claims.as_slice(), [claim] if claim.properties().is_own_trial)
     }
 
     /// Whether the line is about the answer to a question.
     #[must_use]
     pub fn judges_answer(&self) -> bool {
-        self.claims.iter().any(|claim| matches!(claim, Claim::Answer { .. }))
+        self.claims.iter().any(|claim| matches!(claim.subject(), Subject::Answer(_)))
     }
 
     /// The object of a line `never OBJECT id changed`, which may not be removed and made anew.

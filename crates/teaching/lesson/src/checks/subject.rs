@@ -1,9 +1,10 @@
 //! What each kind of claim is about, and what follows from that for the player and for proofs.
 //!
-//! Code that treats claims by groups asks here and does not list their kinds. A new kind of claim
-//! must name its subject, and a new subject must answer each question of this file.
+//! Code that treats claims by groups asks here and does not list their kinds. All answers come
+//! from `Claim::properties`, where a new kind of claim must get its row.
 
-use super::claim::{Claim, Kind, Object, Select, Value, Where};
+use super::claim::{Claim, End, Kind, Object, Response, Select, Sight, Value, Visit, Where};
+use super::columns::is_only_in_lab;
 
 /// What a claim is about.
 #[derive(Clone, Copy, Debug, PartialEq)]
@@ -41,26 +42,161 @@ pub enum Cost {
     Trial,
 }
 
+/// How a claim is treated. A field without a comment is explained at the method of its name.
+#[derive(Clone, Copy)]
+pub(crate) struct Properties<'a> {
+    subject: Subject<'a>,
+    /// The objects that the claim selects, even if they are not its subject.
+    selected: Option<&'a Object>,
+    /// The column that the claim reads beside those of its selector.
+    column: Option<&'a str>,
+    cost: Cost,
+    stays_met: bool,
+    is_slow: bool,
+    is_told_last: bool,
+    explains_refusal: bool,
+    outlasts_attempt: bool,
+    depends_on_cluster: bool,
+    /// Real machines cannot show whether the claim holds, whichever columns it reads.
+    needs_desk: bool,
+    /// The claim needs nothing of the step's past, so `after` and `next` can ask it of a copy.
+    pub(crate) is_of_state: bool,
+    /// The claim is a request whose reply decides, so `during` and `next keep` can repeat it.
+    pub(crate) is_judged_by_reply: bool,
+    /// The claim stands alone in its line, which is then a trial whose result is kept.
+    pub(crate) is_own_trial: bool,
+    /// The claim asks what a command did or showed, without naming the command.
+    pub(crate) is_of_any_command: bool,
+    /// The coach judges the claim out of turn, rather than tell the message of a line that holds.
+    pub(crate) is_judged_before_told: bool,
+    /// The claim only gives a name to what is there, so the learner has nothing to do for it.
+    pub(crate) only_names: bool,
+}
+
+impl<'a> Properties<'a> {
+    /// The row of a claim that gets no special treatment.
+    const fn plain(subject: Subject<'a>) -> Self {
+        Self {
+            subject,
+            selected: None,
+            column: None,
+            cost: Cost::Look,
+            stays_met: false,
+            is_slow: false,
+            is_told_last: false,
+            explains_refusal: false,
+            outlasts_attempt: false,
+            depends_on_cluster: false,
+            needs_desk: false,
+            is_of_state: false,
+            is_judged_by_reply: false,
+            is_own_trial: false,
+            is_of_any_command: false,
+            is_judged_before_told: false,
+            only_names: false,
+        }
+    }
+
+    /// What the claims about objects share.
+    const fn of_object(object: &'a Object) -> Self {
+        Self {
+            selected: Some(object),
+            outlasts_attempt: true,
+            depends_on_cluster: true,
+            ..Self::plain(Subject::Object(object))
+        }
+    }
+
+    /// What the claims about the learner's commands and requests share.
+    const fn of_action(subject: Subject<'a>) -> Self {
+        Self { stays_met: true, explains_refusal: true, ..Self::plain(subject) }
+    }
+
+    /// What the claims share that are asked of another lab than the learner's.
+    const fn of_copy(subject: Subject<'a>, cost: Cost) -> Self {
+        Self { cost, is_told_last: true, depends_on_cluster: true, ..Self::plain(subject) }
+    }
+
+    /// What the claims share for which that lab runs for seconds or minutes.
+    const fn of_trial() -> Self {
+        Self { needs_desk: true, ..Self::of_copy(Subject::Trial, Cost::Trial) }
+    }
+}
+
 impl Claim {
+    /// The table of all kinds of claim. The player asks at each event, so nothing here allocates.
+    pub(crate) const fn properties(&self) -> Properties<'_> {
+        match self {
+            Self::Let { object, at_start, .. } => {
+                Properties { only_names: *at_start, ..Properties::of_object(object) }
+            }
+            Self::Exists(object) | Self::Count(object, ..) => {
+                Properties { is_of_state: true, ..Properties::of_object(object) }
+            }
+            Self::Field { object, field, .. } => Properties {
+                column: Some(field.as_str()),
+                is_of_state: true,
+                ..Properties::of_object(object)
+            },
+            Self::Changed(object, field) => {
+                Properties { column: Some(field.as_str()), ..Properties::of_object(object) }
+            }
+            Self::Ran { glob, .. } | Self::Output { glob, .. } => {
+                Properties::of_action(Subject::Command(glob))
+            }
+            Self::Visited(visit) => Properties {
+                needs_desk: needs_trace(visit),
+                is_of_any_command: true,
+                ..Properties::of_action(Subject::Visit(visit.port))
+            },
+            Self::Shown(Sight::Text(_)) => {
+                Properties { is_of_any_command: true, ..Properties::of_action(Subject::Sight) }
+            }
+            Self::Shown(Sight::Object(object, _)) => Properties {
+                selected: Some(object),
+                is_of_any_command: true,
+                ..Properties::of_action(Subject::Sight)
+            },
+            Self::Http { at, port, wanted, .. } => {
+                let is_site = matches!(at, Where::Site { .. });
+                Properties {
+                    is_slow: is_site,
+                    needs_desk: is_site || matches!(wanted, Response::Body(_) | Response::Data(..)),
+                    is_of_state: true,
+                    is_judged_by_reply: !matches!(wanted, Response::Data(..)),
+                    is_judged_before_told: true,
+                    ..Properties::of_copy(Subject::Request(*port), Cost::Request)
+                }
+            }
+            Self::Try { .. } => {
+                Properties { is_slow: true, is_of_state: true, ..Properties::of_trial() }
+            }
+            Self::Follows { .. } => Properties {
+                is_slow: true,
+                is_of_state: true,
+                is_judged_before_told: true,
+                ..Properties::of_trial()
+            },
+            Self::Rehearsal { .. } => Properties { is_own_trial: true, ..Properties::of_trial() },
+            Self::Answer { id, .. } => {
+                Properties { is_told_last: true, ..Properties::plain(Subject::Answer(id.as_str())) }
+            }
+            Self::Error(..) | Self::ErrorIs(..) => {
+                Properties { explains_refusal: true, ..Properties::plain(Subject::Error) }
+            }
+            Self::Lost(_) => {
+                Properties { outlasts_attempt: true, ..Properties::plain(Subject::Loss) }
+            }
+            Self::Commands(_) | Self::After(_) | Self::Asked(_) => {
+                Properties::plain(Subject::Progress)
+            }
+        }
+    }
+
     /// What the claim is about.
     #[must_use]
     pub fn subject(&self) -> Subject<'_> {
-        match self {
-            Self::Let { object, .. }
-            | Self::Exists(object)
-            | Self::Count(object, ..)
-            | Self::Changed(object, _)
-            | Self::Field { object, .. } => Subject::Object(object),
-            Self::Ran { glob, .. } | Self::Output { glob, .. } => Subject::Command(glob),
-            Self::Visited(visit) => Subject::Visit(visit.port),
-            Self::Shown(_) => Subject::Sight,
-            Self::Error(..) | Self::ErrorIs(..) => Subject::Error,
-            Self::Http { port, .. } => Subject::Request(*port),
-            Self::Try { .. } | Self::Rehearsal { .. } | Self::Follows { .. } => Subject::Trial,
-            Self::Answer { id, .. } => Subject::Answer(id),
-            Self::Lost(_) => Subject::Loss,
-            Self::Commands(_) | Self::After(_) | Self::Asked(_) => Subject::Progress,
-        }
+        self.properties().subject
     }
 
     /// The objects that the claim is about, if it is about any.
@@ -78,16 +214,7 @@ impl Claim {
 
     /// The columns that the claim reads of its objects.
     pub fn columns(&self) -> impl Iterator<Item = &str> {
-        let conditions = match self.object().map(|object| &object.select) {
-            Some(Select::Where(all)) => all.as_slice(),
-            Some(Select::All | Select::Name(_)) | None => &[],
-        };
-        let own = if let Self::Field { field, .. } | Self::Changed(_, field) = self {
-            Some(field)
-        } else {
-            None
-        };
-        conditions.iter().map(|it| &it.0).chain(own).map(String::as_str)
+        self.object().into_iter().flat_map(selector_columns).chain(self.properties().column)
     }
 
     /// The variable that a `let` binds, with its object.
@@ -100,102 +227,67 @@ impl Claim {
     /// Whether a line that was met stays met, whatever happens later.
     #[must_use]
     pub fn stays_met(&self) -> bool {
-        match self.subject() {
-            Subject::Command(_) | Subject::Visit(_) | Subject::Sight => true,
-            Subject::Object(_)
-            | Subject::Error
-            | Subject::Request(_)
-            | Subject::Trial
-            | Subject::Answer(_)
-            | Subject::Loss
-            | Subject::Progress => false,
-        }
+        self.properties().stays_met
     }
 
     /// What it costs to judge the claim. A line waits until the cheaper ones hold.
     #[must_use]
     pub fn cost(&self) -> Cost {
-        match self.subject() {
-            Subject::Trial => Cost::Trial,
-            Subject::Request(_) => Cost::Request,
-            Subject::Object(_)
-            | Subject::Command(_)
-            | Subject::Visit(_)
-            | Subject::Sight
-            | Subject::Error
-            | Subject::Answer(_)
-            | Subject::Loss
-            | Subject::Progress => Cost::Look,
-        }
+        self.properties().cost
     }
 
     /// Whether the claim takes so long that it is not judged at each change of the lab: a command,
     /// or a request through a proxy.
     #[must_use]
     pub const fn is_slow(&self) -> bool {
-        matches!(
-            self,
-            Self::Try { .. } | Self::Follows { .. } | Self::Http { at: Where::Site { .. }, .. }
-        )
+        self.properties().is_slow
     }
 
     /// Whether the coach speaks of other open lines before a line with this claim alone.
     #[must_use]
     pub fn is_told_last(&self) -> bool {
-        match self.subject() {
-            Subject::Request(_) | Subject::Trial | Subject::Answer(_) => true,
-            Subject::Object(_)
-            | Subject::Command(_)
-            | Subject::Visit(_)
-            | Subject::Sight
-            | Subject::Error
-            | Subject::Loss
-            | Subject::Progress => false,
-        }
+        self.properties().is_told_last
     }
 
     /// Whether a rule with this claim can explain why a command was refused.
     #[must_use]
     pub fn explains_refusal(&self) -> bool {
-        match self.subject() {
-            Subject::Command(_) | Subject::Visit(_) | Subject::Sight | Subject::Error => true,
-            Subject::Object(_)
-            | Subject::Request(_)
-            | Subject::Trial
-            | Subject::Answer(_)
-            | Subject::Loss
-            | Subject::Progress => false,
-        }
+        self.properties().explains_refusal
     }
 
     /// Whether a rule's message stands for as long as this claim holds, through later attempts.
     #[must_use]
     pub fn outlasts_attempt(&self) -> bool {
-        match self.subject() {
-            Subject::Object(_) | Subject::Loss => true,
-            Subject::Command(_)
-            | Subject::Visit(_)
-            | Subject::Sight
-            | Subject::Error
-            | Subject::Request(_)
-            | Subject::Trial
-            | Subject::Answer(_)
-            | Subject::Progress => false,
-        }
+        self.properties().outlasts_attempt
     }
 
     /// Whether a fault, or a task that does not start, can be why a check line does not hold.
     #[must_use]
     pub fn depends_on_cluster(&self) -> bool {
-        match self.subject() {
-            Subject::Object(_) | Subject::Request(_) | Subject::Trial => true,
-            Subject::Command(_)
-            | Subject::Visit(_)
-            | Subject::Sight
-            | Subject::Error
-            | Subject::Answer(_)
-            | Subject::Loss
-            | Subject::Progress => false,
-        }
+        self.properties().depends_on_cluster
     }
+
+    /// Whether only a desk can show that the claim holds, and real machines cannot.
+    #[must_use]
+    pub fn needs_desk(&self) -> bool {
+        let Properties { needs_desk, selected, column, .. } = self.properties();
+        let Some(object) = selected else { return needs_desk };
+        let mut columns = selector_columns(object).chain(column);
+        needs_desk || columns.any(|column| is_only_in_lab(object.kind, column))
+    }
+}
+
+fn selector_columns(object: &Object) -> impl Iterator<Item = &str> {
+    let conditions = match &object.select {
+        Select::Where(all) => all.as_slice(),
+        Select::All | Select::Name(_) => &[],
+    };
+    conditions.iter().map(|(column, ..)| column.as_str())
+}
+
+/// On real machines only a `curl`'s address, exit status and output are known of a request.
+const fn needs_trace(visit: &Visit) -> bool {
+    visit.by.is_some()
+        || matches!(visit.at, Where::Site { .. })
+        || matches!(visit.end, End::With(_, Response::Status(_)))
 }

@@ -73,8 +73,7 @@ pub(crate) fn label(line: &Line, tongue: Tongue, look: Look<'_>) -> String {
     if let Some(label) = &line.label {
         return fill(label, look);
     }
-    // Such a line only gives a name to what is there; the learner has nothing to do for it.
-    if matches!(line.claims.as_slice(), [Claim::Let { at_start: true, .. }]) {
+    if matches!(line.claims.as_slice(), [claim] if claim.properties().only_names) {
         return String::new();
     }
     if let Some(object) = line.kept_object() {

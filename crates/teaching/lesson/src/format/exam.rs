@@ -1,7 +1,7 @@
 //! Exams: the edition that students get, the draw that follows from who they are, and the lesson
 //! in which their work is graded.
 
-use crate::checks::claim::{Claim, Kind, Line};
+use crate::checks::claim::{Kind, Line};
 use crate::checks::eval::bare;
 use crate::format::attached;
 use crate::format::diagnostic::Findings;
@@ -123,17 +123,12 @@ fn check_line(line: &str) -> Option<String> {
     Some(format!("{then}answer {id} ~ \"*\"{label}"))
 }
 
-/// Whether a line judges an answer.
-fn judges_answer(line: &Line) -> bool {
-    line.claims.iter().any(|claim| matches!(claim, Claim::Answer { .. }))
-}
-
 /// A file that calls itself the students' edition must hold nothing of the teacher's.
 pub(super) fn lint(lesson: &Lesson, found: &mut Findings) {
     let tells = |step: &&Step| {
         let mut lines = step.check.lines.iter();
         !(step.solutions.is_empty() && step.hints.is_empty() && step.feedback.is_empty())
-            || lines.any(|line| judges_answer(line) && !line.source.contains("~ \"*\""))
+            || lines.any(|line| line.judges_answer() && !line.source.contains("~ \"*\""))
     };
     if let Some(step) = lesson.steps.iter().find(tells) {
         let help = say!("finding.exam.tells.help");
@@ -148,7 +143,7 @@ pub fn keyed(file: &str, full: &str, seed: u64) -> Lesson {
     let read = |text: &str| Lesson::read(file, text).0.for_seed(seed);
     let mut lesson = read(&for_students(full));
     for (step, full) in lesson.steps.iter_mut().zip(read(full).steps) {
-        step.key = full.check.lines.into_iter().filter(judges_answer).collect();
+        step.key = full.check.lines.into_iter().filter(Line::judges_answer).collect();
     }
     Lesson { source: None, ..lesson }
 }

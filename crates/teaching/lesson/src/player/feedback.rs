@@ -62,7 +62,7 @@ impl Player {
                 && rule
                     .when
                     .iter()
-                    .any(|claim| is_of_any_command(claim) || ran(claim, last, &scene))
+                    .any(|claim| claim.properties().is_of_any_command || ran(claim, last, &scene))
                 && self.holds(rule, world, Attempt::Command).is_some()
         };
         self.step().is_some_and(|step| step.feedback.iter().any(names))
@@ -475,7 +475,7 @@ impl Player {
         // The message of a line that was not judged yet would be false if the line holds.
         let holds_unjudged = |k: usize, line: &Line| {
             let [claim] = line.claims.as_slice() else { return false };
-            matches!(claim, Claim::Follows { .. } | Claim::Http { .. })
+            claim.properties().is_judged_before_told
                 && self.waits_for_others(k, line)
                 && !line.is_trial()
                 && scene.judge(claim) == Some(true)
@@ -534,11 +534,6 @@ impl Player {
             _ => reason,
         }
     }
-}
-
-/// Whether a claim asks what a command did or showed, without naming the command.
-fn is_of_any_command(claim: &Claim) -> bool {
-    matches!(claim, Claim::Visited(_) | Claim::Shown(_))
 }
 
 /// Whether a command is the one that a `ran` of a rule names, with any status. A placeholder fits

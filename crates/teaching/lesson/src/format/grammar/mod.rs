@@ -7,7 +7,7 @@ mod rules;
 
 pub(crate) use rules::{feedback_block, outcomes};
 
-use crate::checks::claim::{Check, Claim, Drill, Line, Response};
+use crate::checks::claim::{Check, Claim, Drill, Line};
 use crate::format::diagnostic::{Findings, Place};
 use crate::format::token::{Cure, Slip, tokens};
 use locale::{say, text};
@@ -177,19 +177,11 @@ fn add_stage(check: &mut Check, stage: Line) -> Result<(), Slip> {
 
 /// Whether the claims are one request that is judged by its reply alone.
 fn is_request(claims: &[Claim]) -> bool {
-    matches!(claims, [Claim::Http { wanted, .. }] if !matches!(wanted, Response::Data(..)))
+    matches!(claims, [claim] if claim.properties().is_judged_by_reply)
 }
 
 fn is_of_state(claim: &Claim) -> bool {
-    matches!(
-        claim,
-        Claim::Exists(_)
-            | Claim::Count(..)
-            | Claim::Field { .. }
-            | Claim::Http { .. }
-            | Claim::Try { .. }
-            | Claim::Follows { .. }
-    )
+    claim.properties().is_of_state
 }
 
 fn set_id(check: &mut Check, id: &str, place: Place, found: &mut Findings) {
@@ -232,7 +224,7 @@ fn line(text: &str) -> Result<Line, Slip> {
         let help = say!("finding.check.bad-after.help");
         return Err(Slip::syntax(0, say!("finding.check.bad-after"), help));
     }
-    let rehearses = claims.iter().any(|claim| matches!(claim, Claim::Rehearsal { .. }));
+    let rehearses = claims.iter().any(|claim| claim.properties().is_own_trial);
     if rehearses && (is_timed || claims.len() > 1) {
         let help = say!("finding.check.bad-rehearsal.help");
         return Err(Slip::syntax(0, say!("finding.check.rehearsal-alone"), help));
