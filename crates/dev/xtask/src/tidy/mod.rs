@@ -6,8 +6,11 @@
 mod dependencies;
 mod files;
 mod images;
+mod layers;
+mod lesson;
 mod links;
 mod page;
+mod paths;
 mod release;
 
 use anyhow::{Result, bail};
@@ -52,6 +55,7 @@ fn findings() -> Result<Vec<Finding>> {
     let listed = files::listed(&crate::common::root())?;
     findings.extend(images::check(&listed)?);
     findings.extend(page::check(&listed)?);
+    findings.extend(lesson::LAYERS.check(&listed)?);
     Ok(findings)
 }
 
