@@ -9,7 +9,8 @@
 //!
 //! Outside of a scope, and within [`plainly`], an [`Rc`] is written as the value it holds.
 //!
-//! [`Fnv`], the one hash that is not cryptographic, is here because every crate may name this one.
+//! [`Fnv`], the one hash that is not cryptographic, and the count of [`effort`] are here because
+//! every crate may name this one.
 //!
 //! **Invariant:** it knows no type of the model, and no format: a number and a value are told
 //! apart by an enum's variant.
@@ -17,6 +18,7 @@
 //! **Left out:** weak references and cycles.
 
 mod derived;
+pub mod effort;
 pub mod entries;
 mod fnv;
 mod rc;

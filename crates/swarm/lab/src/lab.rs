@@ -20,6 +20,9 @@ use share::{Derived, Rc};
 use sim::{Net, Queue, Streams, Ticket, Time, Trace};
 use std::collections::{BTreeMap, BTreeSet};
 
+/// The [`share::effort`] of one event.
+const EVENT_EFFORT: u64 = 3;
+
 /// Lines that the trace keeps.
 const TRACE_LINES: u32 = 4_000;
 
@@ -367,6 +370,7 @@ impl Lab {
         match self.queue.pop_due(Time(until.0)) {
             Some((at, event)) => {
                 self.now = self.now.max(Timestamp(at.0));
+                share::effort::spend(EVENT_EFFORT);
                 self.handle(event);
                 self.refresh_view();
                 true

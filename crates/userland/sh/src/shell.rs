@@ -421,6 +421,7 @@ impl Shell {
                 let ticket = Ticket(self.new_id());
                 self.resting = Some(ticket);
                 let us = STEPS_US.max(std::mem::take(&mut self.owed_us));
+                share::effort::spend(us * u64::from(STEPS) / STEPS_US);
                 self.steps.push(Step::Ask(ticket, Ask::Sleep(us)));
                 break;
             }
