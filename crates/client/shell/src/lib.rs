@@ -59,4 +59,4 @@ pub use input::{DeskInput, InputLog, Key, Logged};
 pub use offer::{AfterOffer, Offer, Supply};
 pub use os::absolute;
 pub use sh;
-pub use words::{is_fault, lesson_word, port_number, spellings, typed_fault};
+pub use words::{LabWord, is_fault, lesson_word, port_number, spellings, typed_fault};

@@ -5,6 +5,40 @@
 
 use crate::world::Fault;
 use api::{Note, note};
+use serde::{Deserialize, Serialize};
+
+/// A lab word that is meant for the lesson, and not for a machine. The desk's owner carries it out.
+#[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, Deserialize)]
+#[non_exhaustive]
+pub enum LabWord {
+    /// List what can be typed.
+    Help,
+    /// Open one more hint.
+    Hint,
+    /// Show the open step from its start.
+    Step,
+    /// Take the last command back.
+    Undo,
+    /// Bring back what was taken back last.
+    Redo,
+    /// Begin the lab anew.
+    Restart,
+    /// Show the solution of the open step.
+    Solution,
+    /// Offer the work as a link.
+    Share,
+}
+
+impl LabWord {
+    /// The word with this spelling, in any language.
+    #[must_use]
+    pub fn of(spelling: &str) -> Option<Self> {
+        let spelling = spelling.to_lowercase();
+        let (_, meaning) = WORDS.iter().find(|(all, _)| all.contains(&spelling.as_str()))?;
+        let Meaning::Lesson(word) = meaning else { return None };
+        Some(*word)
+    }
+}
 
 /// What a lab word does.
 #[derive(Clone, Copy)]
@@ -16,7 +50,7 @@ enum Meaning {
     /// It reads its own arguments.
     World(World),
     /// It goes to the lesson or the page, under its first spelling.
-    Lesson,
+    Lesson(LabWord),
 }
 
 /// A word that changes what lies around the machines.
@@ -43,14 +77,17 @@ const WORDS: &[(&[&str], Meaning)] = &[
     (&["dominio", "domínio", "domain"], Meaning::World(World::Domain)),
     (&["substituir", "standin", "sustituir"], Meaning::World(World::StandIn)),
     (&["madrugada", "overnight"], Meaning::World(World::Night)),
-    (&["ajuda", "helpme", "ayuda"], Meaning::Lesson),
-    (&["dica", "hint", "pista"], Meaning::Lesson),
-    (&["passo", "step", "paso"], Meaning::Lesson),
-    (&["desfazer", "undo", "deshacer"], Meaning::Lesson),
-    (&["refazer", "redo", "rehacer"], Meaning::Lesson),
-    (&["reiniciar", "restart"], Meaning::Lesson),
-    (&["solucao", "solução", "solution", "solucion", "solución"], Meaning::Lesson),
-    (&["compartilhar", "share", "compartir"], Meaning::Lesson),
+    (&["ajuda", "helpme", "ayuda"], Meaning::Lesson(LabWord::Help)),
+    (&["dica", "hint", "pista"], Meaning::Lesson(LabWord::Hint)),
+    (&["passo", "step", "paso"], Meaning::Lesson(LabWord::Step)),
+    (&["desfazer", "undo", "deshacer"], Meaning::Lesson(LabWord::Undo)),
+    (&["refazer", "redo", "rehacer"], Meaning::Lesson(LabWord::Redo)),
+    (&["reiniciar", "restart"], Meaning::Lesson(LabWord::Restart)),
+    (
+        &["solucao", "solução", "solution", "solucion", "solución"],
+        Meaning::Lesson(LabWord::Solution),
+    ),
+    (&["compartilhar", "share", "compartir"], Meaning::Lesson(LabWord::Share)),
 ];
 
 /// What a typed lab word asks for.
@@ -120,7 +157,7 @@ pub(crate) fn find(argv: &[String]) -> Option<Word> {
     let word = name.to_lowercase();
     let (spellings, meaning) = WORDS.iter().find(|(all, _)| all.contains(&word.as_str()))?;
     Some(match (meaning, args) {
-        (Meaning::Lesson, _) => Word::Lesson(spellings.first()?),
+        (Meaning::Lesson(_), _) => Word::Lesson(spellings.first()?),
         (Meaning::World(world), _) => Word::World(*world),
         (Meaning::Machine(_) | Meaning::Port(_), _)
             if args.is_empty() || args.iter().any(|arg| arg == "--help") =>
