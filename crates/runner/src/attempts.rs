@@ -6,16 +6,16 @@
 use crate::teach::read;
 use crate::words::read_or_translate;
 use anyhow::{Context, Result, bail};
-use api::Timestamp;
 use author::proof::play;
 use author::translation;
-use lesson::format::transcript::{Action, Entry, Transcript, parse_verb};
-use lesson::{Lesson, Place, Player, Severity, ready_desk};
+use lesson::format::transcript::{Action, parse_verb};
+use lesson::work::Deed;
+use lesson::{Lesson, Player, Playthrough, Script, Severity, ready_desk};
 use locale::say;
 use serde::Deserialize;
 use serde_json::{Value, json};
 use share::Rc;
-use shell::{Desk, DeskInput};
+use shell::DeskInput;
 use std::collections::BTreeMap;
 use std::fs;
 use std::io::Write;
@@ -45,7 +45,7 @@ struct Attempt {
 }
 
 /// Lessons brought to the beginning of a step, by lesson and step.
-type Begun = BTreeMap<(String, String), (Desk, Player)>;
+type Begun = BTreeMap<(String, String), Playthrough>;
 
 /// Plays each attempt of a file. Whether all were answered, with the words that were wanted.
 ///
@@ -74,10 +74,10 @@ pub fn run_lines<'t>(
     for (number, line) in lines {
         let attempt: Attempt =
             serde_json::from_str(line).with_context(|| format!("{}:{number}", file.display()))?;
-        let played = start(&mut begun, lessons, &attempt).and_then(|(desk, player)| {
-            let before = player.current();
-            let (player, messages) = attempts(desk.clone(), player.clone(), &attempt.acts)?;
-            Ok((player.current() > before, messages))
+        let played = start(&mut begun, lessons, &attempt).and_then(|start| {
+            let mut playthrough = start.clone();
+            let messages = attempts(&mut playthrough, &attempt.acts)?;
+            Ok((playthrough.player().current() > start.player().current(), messages))
         });
         let (error, (passed, messages)) = match played {
             Ok(played) => (Value::Null, played),
@@ -118,7 +118,7 @@ fn start<'b>(
     begun: &'b mut Begun,
     lessons: [&Path; 2],
     attempt: &Attempt,
-) -> Result<&'b (Desk, Player)> {
+) -> Result<&'b Playthrough> {
     let key = (attempt.lesson.clone(), attempt.step.clone());
     if !begun.contains_key(&key) {
         let start = begin(lessons, &attempt.lesson, &attempt.step)?;
@@ -128,19 +128,18 @@ fn start<'b>(
 }
 
 /// The lab and the player as they are when a step begins.
-fn begin(lessons: [&Path; 2], id: &str, step: &str) -> Result<(Desk, Player)> {
+fn begin(lessons: [&Path; 2], id: &str, step: &str) -> Result<Playthrough> {
     let lesson = Rc::new(find(lessons, id).or_else(|error| former(id, step).ok_or(error))?);
-    let mut desk = ready_desk(&lesson, 1);
-    let mut player = Player::new(Rc::clone(&lesson));
-    player.observe(&desk, &[]);
+    let mut playthrough =
+        Playthrough::trial(ready_desk(&lesson, 1), Player::new(Rc::clone(&lesson)));
     for before in &lesson.steps {
         if before.check.id == step {
-            return Ok((desk, player));
+            return Ok(playthrough);
         }
         let solution =
             before.solutions.first().with_context(|| say!("enxame.error.no-solution"))?;
-        let run = play(&desk, &player, solution, PATIENCE_MS);
-        (desk, player) = (run.desk, run.player);
+        let run = play(playthrough.desk(), playthrough.player(), solution, PATIENCE_MS);
+        playthrough = Playthrough::trial(run.desk, run.player);
     }
     bail!(say!("enxame.error.no-step", id, step))
 }
@@ -187,64 +186,48 @@ fn find(folders: [&Path; 2], id: &str) -> Result<Lesson> {
 }
 
 /// Does what a learner did; what was said meanwhile, without its marks.
-fn attempts(
-    mut desk: Desk,
-    mut player: Player,
-    acts: &[(String, String)],
-) -> Result<(Player, Vec<String>)> {
-    let said = player.messages().len();
-    let old_token = player.fill("{worker_token}", &desk);
+fn attempts(playthrough: &mut Playthrough, acts: &[(String, String)]) -> Result<Vec<String>> {
+    let said = playthrough.player().messages().len();
+    let old_token = playthrough.player().fill("{worker_token}", playthrough.desk());
     for (k, (place, text)) in acts.iter().enumerate() {
-        let text = placeholders(text, &old_token, &desk, &player);
-        let place = placeholders(place, &old_token, &desk, &player);
+        let text = placeholders(text, &old_token, playthrough);
+        let place = placeholders(place, &old_token, playthrough);
         match place.as_str() {
             "answer" => {
                 let (id, value) =
                     text.split_once('=').with_context(|| say!("enxame.error.answer-form"))?;
-                player.answer(id.trim(), value.trim(), &desk);
+                playthrough.act(Deed::Answer { id: id.trim().into(), value: value.trim().into() });
             }
             "⚡" => {
                 let verb = parse_verb(text.trim_start_matches('@')).map_err(anyhow::Error::msg)?;
-                let entry = Entry {
-                    place: Place::default(),
-                    action: Action::Verb(verb),
-                    expected: Vec::new(),
-                    hint: String::new(),
-                };
-                let run = play(&desk, &player, &Transcript { entries: vec![entry] }, 0);
-                (desk, player) = (run.desk, run.player);
+                playthrough.play(&mut Script::of(Action::Verb(verb)));
             }
-            machine if text == "^C" => {
-                desk.input(DeskInput::Interrupt { machine: machine.to_owned() });
-                wait(&mut desk, &mut player, machine, STUCK_US);
-            }
+            machine if text == "^C" => interrupt(playthrough, machine),
             machine => {
                 let line = DeskInput::Line { machine: machine.to_owned(), line: text };
-                desk.input(line);
+                playthrough.act(Deed::Input(line));
                 let next = acts.get(k + 1);
                 let broken_off = next.is_some_and(|(at, text)| {
-                    placeholders(at, &old_token, &desk, &player) == machine && text == "^C"
+                    placeholders(at, &old_token, playthrough) == machine && text == "^C"
                 });
                 let patience = if broken_off { CTRL_C_US } else { STUCK_US };
-                if wait(&mut desk, &mut player, machine, patience) && !broken_off {
-                    desk.input(DeskInput::Interrupt { machine: machine.to_owned() });
-                    wait(&mut desk, &mut player, machine, STUCK_US);
+                if wait(playthrough, machine, patience) && !broken_off {
+                    interrupt(playthrough, machine);
                 }
             }
         }
     }
     // whoever then waits is told what has not come
-    while let Some(at) = player.explains_at() {
-        let more = desk.step(at);
-        let finished = desk.take_finished();
-        player.observe(&desk, &finished);
-        if !more && desk.now() < at {
-            break;
-        }
-    }
-    let messages = player.messages().get(said..).unwrap_or(&[]);
-    let messages = messages.iter().map(|message| plain(&message.text)).collect();
-    Ok((player, messages))
+    while let Some(at) = playthrough.player().explains_at()
+        && playthrough.step(at).is_some()
+    {}
+    let messages = playthrough.player().messages().get(said..).unwrap_or(&[]);
+    Ok(messages.iter().map(|message| plain(&message.text)).collect())
+}
+
+fn interrupt(playthrough: &mut Playthrough, machine: &str) {
+    playthrough.act(Deed::Input(DeskInput::Interrupt { machine: machine.to_owned() }));
+    wait(playthrough, machine, STUCK_US);
 }
 
 /// A message without its marks.
@@ -253,23 +236,15 @@ fn plain(text: &str) -> String {
 }
 
 /// Lets time pass while a terminal is busy, at most so long; whether it still is.
-fn wait(desk: &mut Desk, player: &mut Player, machine: &str, us: u64) -> bool {
-    let until = Timestamp(desk.now().0 + us);
-    loop {
-        let finished = desk.take_finished();
-        player.observe(desk, &finished);
-        let _ = (desk.take_lines(), desk.take_events(), desk.take_replies());
-        if !desk.busy(machine) {
-            return false;
-        }
-        if !desk.step(until) {
-            return true;
-        }
-    }
+fn wait(playthrough: &mut Playthrough, machine: &str, us: u64) -> bool {
+    let until = playthrough.now().after_us(us);
+    while playthrough.desk().busy(machine) && playthrough.step(until).is_some() {}
+    playthrough.desk().busy(machine)
 }
 
 /// What stands for something of the lab: variables, drawn values, tokens, the container by itself.
-fn placeholders(text: &str, old_token: &str, desk: &Desk, player: &Player) -> String {
+fn placeholders(text: &str, old_token: &str, playthrough: &Playthrough) -> String {
+    let (desk, player) = (playthrough.desk(), playthrough.player());
     let token = player.fill("{worker_token}", desk);
     let cut = token.get(..token.len().saturating_sub(6)).unwrap_or_default();
     let mut containers = desk.view().machines.iter().flat_map(|machine| &machine.containers);

@@ -5,21 +5,19 @@
 //! later releases must open what it wrote (`crates/dev/rig/tests/kept.rs`).
 
 use anyhow::{Context, Error, Result, ensure};
-use api::Release;
+use api::{Release, Timestamp};
 use lab::os::github::{Body, Download, File, Skipped};
 use lesson::format::attached::attach;
 use lesson::format::bundle::Bundle;
 use lesson::format::exam;
 use lesson::format::transcript::{Action, Entry, Transcript, Verb};
-use lesson::player::script::step;
 use lesson::work::replay;
-use lesson::work::{Act, Date, Deed, Head, Owned, Record, Student, Work, seen};
-use lesson::{Lesson, Next, Player, Script, Step, Switch, ready_desk, rehearse};
+use lesson::work::{Date, Deed, Head, Record, Student, Work};
+use lesson::{History, Lesson, Player, Playthrough, Script, Step, Switch, rehearse};
 use rayon::prelude::*;
 use rehearsal::Plan;
 use rig::kept::Outcome;
 use rig::transcript::keys;
-use share::Rc;
 use shell::{Browse, Desk, DeskInput, Key, Offer, Supply};
 use std::fs;
 use std::path::Path;
@@ -238,9 +236,7 @@ fn rehearsed() -> Result<Kept> {
     let last = rehearsal.report().trials.len() - 1;
     let (_, work) = rehearse::work(&rehearsal, last).context("the trial has no replay")?;
     let lab = work.head.free_lab();
-    let played = replay(&work, &lab, &mut |_, _| {})?;
-    let mut person =
-        Person { desk: played.desk, acts: played.acts, ..Person::new(&lab, work.head.seed) };
+    let mut person = Person::after(&work, &lab)?;
     for line in ["sleep 60", "docker stack ps", "docker stack ls"] {
         person.line("node1", line);
     }
@@ -264,8 +260,9 @@ fn teachers_course() -> Result<Vec<Kept>> {
         let student = Student::new(who, &format!("{}@example.org", who.to_lowercase()));
         let seed = exam::seed_of("prova", student.identity());
         let lesson = parsed("prova.md", &text("prova.md")?)?;
-        let mut person = Person::new(&lesson, seed);
-        person.record = Record::of_exam(student, BEGUN);
+        let begun = Work::new("", Head { seed, ..Head::default() }, Vec::new(), 0, 0);
+        let mut person =
+            Person::after(&begun.with_record(Record::of_exam(student, BEGUN)), &lesson)?;
         // Only the teacher's text has the solutions.
         person.solves(&parsed("prova.md", &full)?.for_seed(seed).steps[..steps])?;
         if steps < lesson.steps.len() {
@@ -393,7 +390,7 @@ fn solved(name: &str, file: &str, text: String, seed: u64) -> Result<Kept> {
     let mut person = Person::new(&lesson, seed);
     person.act(Deed::Hint);
     person.solves(&lesson.for_seed(seed).steps).with_context(|| name.to_owned())?;
-    let machines = &person.desk.view().machines;
+    let machines = &person.desk().view().machines;
     let leads = machines.iter().find(|machine| machine.leads && machine.powered);
     let machine = leads.or(machines.first()).map(|m| m.name.clone()).unwrap_or_default();
     for line in AFTERWARDS {
@@ -407,10 +404,7 @@ fn solved(name: &str, file: &str, text: String, seed: u64) -> Result<Kept> {
 /// Somebody at the terminals of a lab.
 #[derive(Clone)]
 struct Person {
-    desk: Desk,
-    player: Player,
-    acts: Vec<Act>,
-    record: Record,
+    playthrough: Playthrough,
     typed: u32,
     /// What the commands have printed, each with its machine.
     shown: Vec<(String, String)>,
@@ -418,70 +412,56 @@ struct Person {
 
 impl Person {
     fn new(lesson: &Lesson, seed: u64) -> Self {
-        let lesson = lesson.for_seed(seed);
-        let desk = ready_desk(&lesson, seed);
-        let mut player = Player::new(Rc::new(lesson));
-        player.observe(&desk, &[]);
-        let record = Record::default();
-        Self { desk, player, acts: Vec::new(), record, typed: 0, shown: Vec::new() }
+        Self::at(Playthrough::new(lesson, seed))
+    }
+
+    /// Somebody who goes on where a work ends.
+    fn after(work: &Work, lesson: &Lesson) -> Result<Self> {
+        let (start, _) = Playthrough::before(work, lesson);
+        let mut history = History::new(start);
+        history.reopen(work)?;
+        Ok(Self::at(history.playthrough().clone()))
+    }
+
+    fn at(playthrough: Playthrough) -> Self {
+        Self { playthrough: playthrough.with_calendar(date), typed: 0, shown: Vec::new() }
+    }
+
+    const fn desk(&self) -> &Desk {
+        self.playthrough.desk()
+    }
+
+    const fn player(&self) -> &Player {
+        self.playthrough.player()
     }
 
     fn work(&self, file: &str, head: Head) -> Work {
-        let (now, seen) = (self.desk.now().0, seen(&self.desk));
-        let work = Work::new(file, head.in_this_build(), self.acts.clone(), now, seen);
-        let work = work.with_record(self.record.clone());
-        work.signed("", u32::try_from(self.player.current()).unwrap_or(0))
+        let work = self.playthrough.work(file, head.in_this_build());
+        work.signed("", u32::try_from(self.player().current()).unwrap_or(0))
     }
 
     fn first_machine(&self) -> String {
-        self.desk.view().machines[0].name.clone()
+        self.desk().view().machines[0].name.clone()
     }
 
     /// What the lab offers under the last line of a terminal.
     fn offer(&self, machine: &str) -> Offer {
-        let last = self.desk.terminal(machine).and_then(|view| view.blocks.last());
+        let last = self.desk().terminal(machine).and_then(|view| view.blocks.last());
         last.map(|block| block.offer.clone()).unwrap_or_default()
     }
 
-    /// The date on the person's device, whose clock goes as fast as the lab's.
-    fn date(&self) -> Date {
-        BEGUN.after(u32::try_from(self.desk.now().0 / 60_000_000).unwrap_or(0))
-    }
-
-    fn look(&mut self) {
-        let finished = self.desk.take_finished();
-        let before = self.player.current();
-        self.player.observe(&self.desk, &finished);
-        self.record.note_ended(before..self.player.current(), &self.player, self.date());
-        let _ = (self.desk.take_lines(), self.desk.take_events(), self.desk.take_replies());
-    }
-
     fn pass(&mut self, us: u64) {
-        let until = api::Timestamp(self.desk.now().0 + us);
-        while self.desk.step(until) {
-            self.look();
-        }
-        self.look();
+        self.playthrough.wait(us);
     }
 
     fn act(&mut self, deed: Deed) {
-        self.pass(0);
-        self.acts.push(Act::new(&self.desk, deed.clone()));
-        deed.clone().carry_out(&mut self.desk, &mut self.player);
-        self.record.note(&deed, &self.player, &self.desk);
-        self.record.note_date(self.date());
-        self.look();
-        for file in self.desk.take_saved() {
-            if let Some(text) = Owned::text_of(file, &self.desk) {
-                self.act(Deed::Own(text));
-            }
-        }
+        self.playthrough.act(deed);
     }
 
     /// Does the steps from the current one on. Each gets a slip, a wrong way and its last solution,
     /// or less of that if the lesson could not be finished afterwards.
     fn solves(&mut self, steps: &[Step]) -> Result<()> {
-        while let Some(step) = steps.get(self.player.current()) {
+        while let Some(step) = steps.get(self.player().current()) {
             let detours = step.wrong.iter().map(Some).chain([None]);
             let mut tries = detours.filter_map(|wrong| self.after_detour(step, wrong));
             match tries.find(|person| person.can_finish(steps)) {
@@ -495,7 +475,7 @@ impl Person {
     /// The person after a detour through the current step, if the step passes that way.
     fn after_detour(&self, step: &Step, wrong: Option<&Transcript>) -> Option<Self> {
         let mut person = self.clone();
-        let machine = self.desk.view().machines.iter().find(|machine| machine.powered)?;
+        let machine = self.desk().view().machines.iter().find(|machine| machine.powered)?;
         person.line(&machine.name, "docker servic ls");
         for entry in wrong.into_iter().flat_map(|way| &way.entries) {
             person.follows(entry);
@@ -505,20 +485,20 @@ impl Person {
 
     fn can_finish(&self, steps: &[Step]) -> bool {
         let mut person = self.clone();
-        steps.iter().skip(self.player.current()).all(|step| person.passes(&step.solutions[0]))
+        steps.iter().skip(self.player().current()).all(|step| person.passes(&step.solutions[0]))
     }
 
     /// Follows a way, and waits for the current step to pass.
     fn passes(&mut self, way: &Transcript) -> bool {
-        let step = self.player.current();
+        let step = self.player().current();
         for entry in &way.entries {
             self.follows(entry);
         }
-        let until = self.desk.now().0 + PATIENCE_US;
-        while self.player.current() == step && self.desk.now().0 < until {
+        let until = self.desk().now().0 + PATIENCE_US;
+        while self.player().current() == step && self.desk().now().0 < until {
             self.pass(1_000_000);
         }
-        self.player.current() > step
+        self.player().current() > step
     }
 
     /// Types lines at their machines. A line with a `<Key>` in it is typed key by key.
@@ -537,36 +517,17 @@ impl Person {
     fn follows(&mut self, entry: &Entry) {
         if let Action::Command { machine, text } = &entry.action {
             let (machine, text) =
-                (self.player.fill(machine, &self.desk), self.player.fill(text, &self.desk));
+                (self.player().fill(machine, self.desk()), self.player().fill(text, self.desk()));
             let text = self.looked_up(&machine, text);
             self.line(&machine, &text);
             return;
         }
-        let mut script = Script::new(&Transcript { entries: vec![entry.clone()] });
         if entry.action == Action::Verb(Verb::CtrlC) {
-            let machine = self.acts.iter().rev().find_map(|act| match &act.deed {
-                Deed::Input(DeskInput::Key { machine, .. }) => Some(machine.clone()),
-                Deed::Input(_)
-                | Deed::Answer { .. }
-                | Deed::Hint
-                | Deed::Skip
-                | Deed::Own(_)
-                | Deed::Traffic(_) => None,
-            });
-            let machine = machine.unwrap_or_default();
+            let machine = self.playthrough.acts().iter().rev().find_map(|act| act.deed.terminal());
+            let machine = machine.unwrap_or_default().to_owned();
             return self.act(Deed::Input(DeskInput::Interrupt { machine }));
         }
-        loop {
-            match script.next(&self.desk, Some(&self.player)) {
-                Next::Input(input) => self.act(Deed::Input(input)),
-                Next::Answer { id, value } => self.act(Deed::Answer { id, value }),
-                Next::Event => {
-                    step(&mut self.desk);
-                    self.look();
-                }
-                Next::Done => break,
-            }
-        }
+        self.playthrough.play(&mut Script::of(entry.action.clone()));
         self.pass(2_000_000);
     }
 
@@ -577,7 +538,7 @@ impl Person {
         let Some((inner, _)) = inner.filter(|_| !text.contains('\n')) else { return text };
         let (inner, whole) = (format!("docker {inner}"), format!("$(docker {inner})"));
         self.line(machine, &inner);
-        let ids: Vec<String> = self.desk.screen(machine).lines().map(str::to_owned).collect();
+        let ids: Vec<String> = self.desk().screen(machine).lines().map(str::to_owned).collect();
         text.replace(&whole, &ids.join(" "))
     }
 
@@ -615,7 +576,7 @@ impl Person {
     fn line(&mut self, machine: &str, line: &str) {
         let machine = machine.to_owned();
         let text = |text: String| Deed::Input(DeskInput::Text { machine: machine.clone(), text });
-        let in_container = self.desk.terminal(&machine).is_some_and(|view| view.raw);
+        let in_container = self.desk().terminal(&machine).is_some_and(|view| view.raw);
         self.typed += 1;
         match self.typed % 4 {
             0 => {
@@ -635,23 +596,28 @@ impl Person {
             }
         }
         self.act(Deed::Input(DeskInput::Key { machine: machine.clone(), key: Key::Enter }));
-        let until = self.desk.now().0 + PATIENCE_US;
+        let until = self.desk().now().0 + PATIENCE_US;
         // The next line may be for a shell inside a container.
         let reads = |desk: &Desk| desk.terminal(&machine).is_some_and(|view| view.raw);
-        while self.desk.busy(&machine) && !reads(&self.desk) && self.desk.now().0 < until {
+        while self.desk().busy(&machine) && !reads(self.desk()) && self.desk().now().0 < until {
             self.pass(100_000);
         }
-        if self.desk.busy(&machine) && !reads(&self.desk) {
+        if self.desk().busy(&machine) && !reads(self.desk()) {
             self.act(Deed::Input(DeskInput::Interrupt { machine: machine.clone() }));
         }
         // A person reads the answer and watches the map before typing on.
-        let until = self.desk.now().0 + WATCHES_US;
+        let until = self.desk().now().0 + WATCHES_US;
         self.pass(2_000_000 + u64::from(self.typed % 3) * 1_500_000);
-        while !self.desk.lab().quiet() && self.desk.now().0 < until {
+        while !self.desk().lab().quiet() && self.desk().now().0 < until {
             self.pass(500_000);
         }
-        self.shown.push((machine.clone(), self.desk.screen(&machine)));
+        self.shown.push((machine.clone(), self.desk().screen(&machine)));
     }
+}
+
+/// The date on the person's device, whose clock goes as fast as the lab's.
+fn date(Timestamp(us): Timestamp) -> Date {
+    BEGUN.after(u32::try_from(us / 60_000_000).unwrap_or(0))
 }
 
 /// A cell of a table as docker prints it: its columns begin where their titles do.

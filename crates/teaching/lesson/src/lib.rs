@@ -1,25 +1,68 @@
 //! TEACHING: lesson file → steps → checks → feedback → progress.
 //!
-//! Reads lesson files, judges their claims on what a [`shell::Desk`] shows and on finished
-//! commands, and says in the lesson's language what is still missing.
+//! The crate reads lesson files, judges their claims on a simulated cluster, and says in the
+//! lesson's language what is still missing. A [`Playthrough`] plays a [`Lesson`], and a [`History`]
+//! adds undo to it. The page, `enxame play`, the proofs and the grades all use these two, and so
+//! can your program:
+//!
+//! ```
+//! use lesson::{History, Lesson, Playthrough, Script};
+//!
+//! let text = "\
+//! ---
+//! id: web
+//! title: One service
+//! lang: en
+//! cluster: 1 manager
+//! docker: 29.7
+//! ---
+//!
+//! ### Create the service web
+//!
+//! ~~~check
+//! step create
+//! service web replicas == 1/1
+//! ~~~
+//!
+//! ~~~solution
+//! root@node1 $ docker service create --name web nginx
+//! ~~~
+//! ";
+//! let lesson = Lesson::parse("web.md", text).expect("the lesson has no errors");
+//! let mut history = History::new(Playthrough::new(&lesson, 1));
+//!
+//! history.play(&mut Script::command("node1", "docker swarm leave --force"));
+//! history.undo();
+//! let happened = history.play(&mut Script::new(&lesson.steps[0].solutions[0]));
+//!
+//! assert_eq!(happened.passed, 0..1);
+//! println!("finished: {}", history.playthrough().player().finished());
+//! ```
+//!
+//! `examples/play.rs` does the same with a lesson of the course.
+//!
+//! Each folder may import only those above it.
 //!
 //! | folder | job |
 //! |---|---|
-//! | [`format`](mod@format) | reads a lesson's file into a [`Lesson`], or says what is wrong |
+//! | [`story`] | tells the way of a request |
+//! | `script` | turns a transcript into inputs and waits |
 //! | [`checks`] | what a check can claim, and whether that is true of a world |
-//! | [`player`] | plays a lesson beside a desk: which step, what is met, when to speak |
+//! | [`format`](mod@format) | reads a lesson's file into a [`Lesson`], or says what is wrong |
 //! | [`coaching`] | what to say about a slip, an error, a wait or a line that is not met |
-//! | [`rehearse`] | gives a rehearsal its lab, and makes works of its trials |
-//! | [`work`] | what a learner did, as a file or a link, and how it is played again |
+//! | [`player`] | follows a lesson beside a desk: which step, what is met, when to speak |
+//! | [`work`] | what a learner did, as a file or a link |
+//! | [`playthrough`] | moves a desk and its player on, back, and through a kept work |
+//! | [`rehearse`] | begins a rehearsal, and makes works of its trials |
 //!
-//! **Invariant:** nothing here holds a mutable desk while a learner plays. The player can only
-//! propose an input.
+//! **Invariant:** the player only looks. A playthrough alone changes the learner's desk.
 
 pub mod checks;
 pub mod coaching;
 pub mod format;
 mod place;
 pub mod player;
+pub mod playthrough;
 pub mod rehearse;
 mod script;
 pub mod story;
@@ -34,8 +77,10 @@ pub use format::diagnostic::{Diagnostic, Place, Severity};
 pub use format::lesson::{Lesson, Step};
 pub use format::show::Show;
 pub use format::traffic::Switch;
-pub use player::forecast::Forecast;
 pub use player::script::{Next, Script, lab_config, ready_desk};
 pub use player::view::{CheckView, Comparison, LessonView, StepView};
 pub use player::{Message, MessageFrom, Player, State};
+pub use playthrough::forecast::Forecast;
+pub use playthrough::{Happened, History, Playthrough};
+pub use shell::LabWord;
 pub use work::Work;

@@ -140,9 +140,9 @@ pub fn read(text: &str) -> Result<Option<Lesson>, String> {
 /// Starts a lesson and takes the first way through each step, as far as that leads.
 pub fn play(lesson: Lesson) {
     let lesson = Rc::new(lesson);
-    let (mut desk, endless) = prepare(&lesson, 1);
-    let mut player = Player::new(Rc::clone(&lesson));
-    player.observe(&desk, &[]);
+    let (desk, endless) = prepare(&lesson, 1);
+    let start = lesson::Playthrough::trial(desk, Player::new(Rc::clone(&lesson)));
+    let (mut desk, mut player) = start.into_parts();
     for step in lesson.steps.iter().filter(|_| endless.is_none()) {
         for way in step.wrong.iter().chain(&step.solutions).take(2) {
             let run = proof::play(&desk, &player, way, PATIENCE_MS);

@@ -152,19 +152,18 @@ impl Stage {
     /// Ends the open step, whose variables keep their objects, and begins one with these lines
     /// that stays open.
     pub(crate) fn go_on(&mut self, lines: &[String]) {
-        let mut lesson = self.player.lesson().clone();
+        let mut lesson = self.player().lesson().clone();
         let place = lesson.steps.len();
         lesson.steps.extend(one_step(&[lines, &[NEVER.to_owned()]].concat()).steps);
-        self.player = self.player.at_other(Rc::new(lesson));
-        self.player.carry_to(place, &self.desk);
-        self.player.observe(&self.desk, &[]);
+        let mut player = self.player().at_other(Rc::new(lesson));
+        player.carry_to(place, self.desk());
+        *self = Self::at(self.desk().clone(), player);
     }
 
     /// Begins a step that stays open, with these `let` lines: commands may name their variables.
     pub(crate) fn begin(&mut self, lets: &[String]) {
         let lines: Vec<String> = lets.iter().cloned().chain([NEVER.to_owned()]).collect();
-        self.player = Player::new(Rc::new(one_step(&lines)));
-        self.player.observe(&self.desk, &[]);
+        *self = Self::at(self.desk().clone(), Player::new(Rc::new(one_step(&lines))));
     }
 }
 
@@ -184,10 +183,10 @@ pub(crate) fn proven(
     // each round leaves a line out or adds the last ones there are
     for _ in 0..=lines.len() + 1 {
         let all: Vec<String> = lets.iter().chain(&lines).cloned().collect();
-        let mut player = Player::new(Rc::new(one_step(&all)));
-        player.observe(start, &[]);
+        let stage = Stage::at(start.clone(), Player::new(Rc::new(one_step(&all))));
+        let player = stage.player();
         let early = lines.is_empty() || player.finished();
-        let run = (!early).then(|| proof::play(start, &player, &transcript, PATIENCE_MS));
+        let run = (!early).then(|| proof::play(start, player, &transcript, PATIENCE_MS));
         match run {
             Some(run) if run.passed.is_some() && !run.is_early() => return (all, run.desk),
             Some(run) if run.passed.is_none() => {

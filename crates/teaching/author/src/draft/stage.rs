@@ -1,21 +1,22 @@
 //! A lesson's lab on which commands are tried out while the lesson is being written.
 
 use lesson::Lesson;
-use lesson::Place;
-use lesson::format::transcript::{Action, Entry, Transcript, Verb};
+use lesson::format::transcript::{Action, Entry, Verb};
 use lesson::player::Player;
 use lesson::player::script::{Next, Script, ready_desk, step};
+use lesson::{Place, Playthrough};
 use share::Rc;
 use shell::{Desk, Finished};
 
 /// The exit status of a command that was ended with Ctrl+C.
 pub(crate) const INTERRUPTED: i32 = 130;
+/// The events that an interrupted command gets to come to its end.
+const EVENTS_TO_END: u32 = 50;
 
-/// The desk and its player at one point of a lesson. A value: try something on a clone.
+/// One point of a lesson. A value: try something on a clone.
 #[derive(Clone)]
 pub(crate) struct Stage {
-    pub(crate) desk: Desk,
-    pub(crate) player: Player,
+    pub(crate) playthrough: Playthrough,
 }
 
 /// The result of an entry.
@@ -47,31 +48,33 @@ impl Shown {
 impl Stage {
     /// Before the first step of a lesson.
     pub(crate) fn new(lesson: &Lesson, seed: u64) -> Self {
-        let desk = ready_desk(lesson, seed);
-        let mut stage = Self { desk, player: Player::new(Rc::new(lesson.clone())) };
-        stage.player.observe(&stage.desk, &[]);
-        stage
+        Self::at(ready_desk(lesson, seed), Player::new(Rc::new(lesson.clone())))
+    }
+
+    pub(crate) fn at(desk: Desk, player: Player) -> Self {
+        Self { playthrough: Playthrough::trial(desk, player) }
+    }
+
+    pub(crate) const fn desk(&self) -> &Desk {
+        self.playthrough.desk()
+    }
+
+    pub(crate) const fn player(&self) -> &Player {
+        self.playthrough.player()
     }
 
     /// Plays one entry to its end.
     pub(crate) fn play(&mut self, entry: &Entry) -> Shown {
-        let mut script = Script::new(&Transcript { entries: vec![entry.clone()] });
-        let mut shown = Shown::default();
-        let mut grace = 50;
-        loop {
-            match script.next(&self.desk, Some(&self.player)) {
-                Next::Input(input) => self.desk.input(input),
-                Next::Event => step(&mut self.desk),
-                Next::Answer { id, value } => self.player.answer(&id, &value, &self.desk),
-                // an interrupted command takes a moment to end
-                Next::Done if self.desk.any_busy() && grace > 0 => {
-                    grace -= 1;
-                    step(&mut self.desk);
-                }
-                Next::Done => return shown,
+        let mut happened = self.playthrough.play(&mut Script::of(entry.action.clone()));
+        for _ in 0..EVENTS_TO_END {
+            if !self.desk().any_busy() {
+                break;
             }
-            self.look(&mut shown);
+            happened.append(self.playthrough.follow(Next::Event).unwrap_or_default());
         }
+        let (exit, screen) =
+            happened.lines.pop().map(|line| (line.exit, line.screen)).unwrap_or_default();
+        Shown { exit, screen, finished: happened.commands }
     }
 
     /// A desk when nothing is under way any more, or after the minute that a check waits.
@@ -85,24 +88,13 @@ impl Stage {
 
     /// Whether every terminal waits for a command of its own machine.
     pub(crate) fn has_prompts(&self) -> bool {
-        self.desk.view().machines.iter().all(|machine| {
+        self.desk().view().machines.iter().all(|machine| {
             let own = |view: &shell::TerminalView| {
                 view.off || !view.busy && view.prompt.concat().contains(&machine.name)
             };
-            self.desk.unfinished(&machine.name).is_none()
-                && self.desk.terminal(&machine.name).is_none_or(own)
+            self.desk().unfinished(&machine.name).is_none()
+                && self.desk().terminal(&machine.name).is_none_or(own)
         })
-    }
-
-    fn look(&mut self, shown: &mut Shown) {
-        let finished = self.desk.take_finished();
-        self.player.observe(&self.desk, &finished);
-        shown.finished.extend(finished);
-        for line in self.desk.take_lines() {
-            shown.exit = line.exit;
-            shown.screen = line.screen;
-        }
-        let _ = (self.desk.take_events(), self.desk.take_replies());
     }
 }
 

@@ -2,7 +2,7 @@
 
 use lesson::Cluster;
 use lesson::checks::facts::Fact;
-use lesson::format::transcript::{Action, Entry, Verb};
+use lesson::format::transcript::{Action, Entry};
 
 /// Beginnings of a line that a transcript does not take for output.
 const SIGNS: [&str; 6] = ["root@", "@", "answer ", "> ", "# ", "```"];
@@ -17,7 +17,7 @@ pub(crate) fn transcript(entries: &[Entry]) -> String {
         out.push_str(&match &entry.action {
             Action::Command { machine, text } => command(machine, text),
             Action::Answer { id, value } => format!("answer {id} = {value}"),
-            Action::Verb(verb) => format!("@{}", verb_text(verb)),
+            Action::Verb(verb) => verb.written(),
         });
         out.push('\n');
         for line in &entry.expected {
@@ -37,36 +37,6 @@ pub(crate) fn command(machine: &str, text: &str) -> String {
 fn expected(line: &str) -> String {
     let sign = SIGNS.iter().find(|sign| line.starts_with(**sign));
     sign.map_or_else(|| line.to_owned(), |sign| line.replacen(sign, "[..]", 1))
-}
-
-fn verb_text(verb: &Verb) -> String {
-    match verb {
-        Verb::Wait { ms } => format!("wait {}", duration(*ms)),
-        Verb::Settle => "settle".into(),
-        Verb::PowerOff(machine) => format!("poweroff {machine}"),
-        Verb::PowerOn(machine) => format!("poweron {machine}"),
-        Verb::Freeze(machine) => format!("freeze {machine}"),
-        Verb::Thaw(machine) => format!("thaw {machine}"),
-        Verb::Cut(machine) => format!("cut {machine}"),
-        Verb::Heal(machine) => format!("heal {machine}"),
-        Verb::Slow { machine, ms } => format!("slow {machine} {}", duration(*ms)),
-        Verb::Split(groups) => {
-            let groups: Vec<String> = groups.iter().map(|group| group.join(",")).collect();
-            format!("split {}", groups.join("|"))
-        }
-        Verb::Kill { service, slot } => format!("kill {service}.{slot}"),
-        Verb::PullFail(image) => format!("pullfail {image}"),
-        Verb::Add(machine) => format!("add {machine}"),
-        Verb::Close(machine, port) => format!("close {machine} {port}"),
-        Verb::Open(machine, port) => format!("open {machine} {port}"),
-        Verb::Fill(machine) => format!("fill {machine}"),
-        Verb::CtrlC => "ctrl-c".into(),
-        Verb::CtrlD => "ctrl-d".into(),
-    }
-}
-
-fn duration(ms: u64) -> String {
-    if ms.is_multiple_of(1000) { format!("{}s", ms / 1000) } else { format!("{ms}ms") }
 }
 
 /// A fenced block that its own text cannot end.

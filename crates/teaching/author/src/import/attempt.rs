@@ -69,9 +69,9 @@ impl Maker {
             entries.push(wait(pause * 1_000_000));
             stage.play(&wait(pause * 1_000_000));
         }
-        self.names.learn(&stage.desk);
+        self.names.learn(stage.desk());
         let (mut shown, mut changes) = (Shown::default(), false);
-        for (machine, text) in translator.translate(quoted, open, &stage.desk) {
+        for (machine, text) in translator.translate(quoted, open, stage.desk()) {
             let (machine, text) = self.names.plain(&machine, &text);
             stage.begin(&self.names.lets(&format!("{machine} {text}")));
             let entry = command(&machine, &text);

@@ -123,7 +123,7 @@ fn begin(
         host: String::new(),
         moved: false,
     };
-    maker.names.learn(&maker.stage.desk);
+    maker.names.learn(maker.stage.desk());
     (maker, items)
 }
 
@@ -295,11 +295,11 @@ impl Maker {
             )]);
         } else if let Some(machine) = self.machines.first().cloned() {
             let content = format!("{}\n", text.trim_end_matches('\n'));
-            self.stage.desk.input(DeskInput::PutFile {
+            self.stage.playthrough.act(lesson::work::Deed::Input(DeskInput::PutFile {
                 machine: machine.clone(),
                 path: path.clone(),
                 content: content.clone().into_bytes(),
-            });
+            }));
             self.draft.files.push((machine, path, content));
         }
     }
@@ -347,12 +347,12 @@ impl Maker {
 
     /// Adds a command that works to the open step.
     fn keep(&mut self, line: u32, quoted: &Quoted, best: attempt::Attempt) {
-        let start = std::mem::replace(&mut self.stage, best.stage).desk;
+        let (start, _) = std::mem::replace(&mut self.stage, best.stage).playthrough.into_parts();
         let open =
             self.open.get_or_insert(Open { line, start, solution: Vec::new(), ran: Vec::new() });
         self.translator = best.translator;
         self.moved |= best.shown.finished.iter().any(|f| f.text().starts_with("cd "));
-        self.names.learn(&self.stage.desk);
+        self.names.learn(self.stage.desk());
         let screen = &best.shown.screen;
         for (theirs, ours) in shape::counterparts(&quoted.shows, screen) {
             if words::is_id(&theirs) || words::is_drawn(&theirs) && words::is_drawn(&ours) {
@@ -361,7 +361,7 @@ impl Maker {
         }
         open.solution.extend(best.entries);
         let Some(entry) = open.solution.last_mut() else { return };
-        let ran = ran::statement(entry, &best.shown, &self.stage.desk).map(|ran| ran.claim);
+        let ran = ran::statement(entry, &best.shown, self.stage.desk()).map(|ran| ran.claim);
         if let Some(line) = ran.filter(|_| !quoted.run.starts_with("export ")) {
             open.ran.retain(|other| *other != line);
             open.ran.push(line);
@@ -383,7 +383,7 @@ impl Maker {
         let Some(Open { line, start, solution, ran }) = open else { return };
         let mut lines = Vec::new();
         if changes {
-            let settled = Stage::settled(&self.stage.desk);
+            let settled = Stage::settled(self.stage.desk());
             self.names.learn(&settled);
             // what earlier commands still bring about is not this step's work
             lines = changes::lines(&Stage::settled(&start), &settled, &mut self.names);
@@ -401,8 +401,8 @@ impl Maker {
         let used = [write::transcript(&solution).as_str(), &lines.join("\n"), &text].concat();
         let lets = self.names.lets(&used);
         let (checks, desk) = proven(&start, &solution, &lets, lines, &ran);
-        self.stage.desk = desk;
-        self.names.learn(&self.stage.desk);
+        self.stage = Stage::at(desk, self.stage.player().clone());
+        self.names.learn(self.stage.desk());
         self.names.end_step();
         let commands: Vec<Entry> = solution
             .iter()

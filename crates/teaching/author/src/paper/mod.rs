@@ -154,10 +154,10 @@ fn play(lesson: &Lesson) -> Vec<Told> {
     for (index, step) in lesson.steps.iter().enumerate() {
         let (mut outputs, mut way) = (Outputs::new(), Vec::new());
         for _ in &step.hints {
-            stage.player.open_hint();
+            stage.playthrough.act(lesson::work::Deed::Hint);
         }
         for entry in step.solutions.first().into_iter().flat_map(|way| &way.entries) {
-            let fill = |text: &str| stage.player.fill(text, &stage.desk);
+            let fill = |text: &str| stage.player().fill(text, stage.desk());
             match &entry.action {
                 Action::Command { machine, text } => {
                     let (machine, text) = (fill(machine), fill(text));
@@ -180,12 +180,12 @@ fn play(lesson: &Lesson) -> Vec<Told> {
             }
         }
         for _ in 0..PATIENCE {
-            if stage.player.current() > index {
+            if stage.player().current() > index {
                 break;
             }
             stage.play(&wait(1_000_000));
         }
-        let view = stage.player.view(&stage.desk).steps.into_iter().nth(index);
+        let view = stage.player().view(stage.desk()).steps.into_iter().nth(index);
         out.push(Told { view: view.unwrap_or_default(), outputs, way });
     }
     out

@@ -238,20 +238,22 @@ pub(super) fn of(step: &Step, way: &Transcript, start: (&Desk, &Player), run: &R
         let lacks_image = ended.line.screen.contains(" could not be accessed");
         ended.failed(step) || ended.hung() || lacks_image || odd_sign(&ended.line.line).is_some()
     };
-    let command = run.ended.iter().find(wrong).map(|ended| origins.of_command(ended, &run.desk));
+    let command =
+        run.seen.ended.iter().find(wrong).map(|ended| origins.of_command(ended, &run.desk));
     let of_cluster = line.claims.iter().any(Claim::depends_on_cluster);
     let task = || origins.of_task(&run.desk).filter(|_| of_cluster);
     if let Some((place, message, help)) = command.or_else(task) {
         return (place, say!("proof.line.unmet-because", message, line = line.place.line), help);
     }
-    if let Some(cause) = unfinished(way, run).or_else(|| run.ended.iter().find_map(difference)) {
+    if let Some(cause) = unfinished(way, run).or_else(|| run.seen.ended.iter().find_map(difference))
+    {
         return cause;
     }
     if let Some(cause) = moved(step, line, start, run) {
         return cause;
     }
     let later = play(&run.desk, &run.player, &Transcript::default(), LONGER_MS).passed;
-    let help = if let Some((passed, begun)) = later.zip(run.begun.last()) {
+    let help = if let Some((passed, begun)) = later.zip(run.seen.begun.last()) {
         let seconds = (passed.since_us(*begun) / 10_000_000 + 2) * 10;
         say!("proof.line.needs-time", seconds)
     } else if line.mode.never {
@@ -429,7 +431,7 @@ fn instead(claim: &Claim, then: bool, origins: &Origins<'_>, run: &Run) -> Optio
         Claim::Error(..) | Claim::ErrorIs(..) => {
             say!(
                 "proof.instead.other-error",
-                error = run.ended.last()?.last.as_ref()?.stderr.trim()
+                error = run.seen.ended.last()?.last.as_ref()?.stderr.trim()
             )
         }
         Claim::Commands(_) | Claim::After(_) | Claim::Lost(_) | Claim::Asked(_) => return None,
@@ -464,7 +466,7 @@ fn ports(asked: u16, origins: &Origins<'_>, scene: &Scene<'_>) -> Option<String>
 fn commands(glob: &Value, claim: &Claim, run: &Run) -> String {
     let (Value::Text(glob) | Value::Word(glob)) = glob else { return String::new() };
     let glob = run.player.fill(glob, &run.desk);
-    let mut ended = run.ended.iter().filter_map(|ended| ended.last.as_ref());
+    let mut ended = run.seen.ended.iter().filter_map(|ended| ended.last.as_ref());
     match ended.clone().find(|last| typed(last, &glob)) {
         Some(last) if matches!(claim, Claim::Output { .. }) => {
             say!("proof.instead.other-output", output = last.screen)
@@ -478,7 +480,7 @@ fn commands(glob: &Value, claim: &Claim, run: &Run) -> String {
             say!("proof.instead.whole-command", pattern = format!("*{glob}*"))
         }
         None => {
-            let all: Vec<&str> = run.ended.iter().map(|ended| &*ended.line.line).collect();
+            let all: Vec<&str> = run.seen.ended.iter().map(|ended| &*ended.line.line).collect();
             say!("proof.instead.other-commands", commands = all.join("; "))
         }
     }

@@ -20,12 +20,12 @@ pub(super) fn cause(step: &Step, solved: &Solved<'_>, failed: &Ended) -> Option<
     let mut entries = solved.way.entries[..=at].to_vec();
     entries.insert(at, Entry { action: pause, ..typed("", "") });
     let later = solved.branch(&Transcript { entries }, 0);
-    let again = later.ended.iter().find(|ended| ended.entry.place == place)?;
+    let again = later.seen.ended.iter().find(|ended| ended.entry.place == place)?;
     if again.failed(step) || again.hung() {
         return None;
     }
     let (_, failure, _) = failed.cause(&solved.run.desk);
-    let message = if !has_leader(&solved.before(at).desk) && has_leader(&later.desk) {
+    let message = if !has_leader(solved.before(at).desk()) && has_leader(&later.desk) {
         say!("proof.command.before-election", failure)
     } else {
         say!("proof.command.early", failure)

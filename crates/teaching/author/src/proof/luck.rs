@@ -8,7 +8,7 @@ use lesson::format::draw::{self, Among};
 use lesson::format::transcript::{Action, Transcript};
 use lesson::player::Player;
 use lesson::player::script::ready_desk;
-use lesson::{Lesson, Step};
+use lesson::{Lesson, Playthrough, Step};
 use locale::say;
 use share::Rc;
 
@@ -67,8 +67,8 @@ impl Luck {
         let lesson = Rc::new(lesson.for_seed(seed));
         let colleague = self.colleague.replace(Rc::clone(&lesson));
         let colleague = colleague.filter(|it| it.exam.is_some() && !it.draws.is_empty());
-        let (mut desk, mut player) = (ready_desk(&lesson, seed), Player::new(Rc::clone(&lesson)));
-        player.observe(&desk, &[]);
+        let start = Playthrough::trial(ready_desk(&lesson, seed), Player::new(Rc::clone(&lesson)));
+        let (mut desk, mut player) = start.into_parts();
         while let Some(step) = lesson.steps.get(player.current()) {
             let theirs = colleague.iter().filter_map(|it| it.steps.get(player.current()));
             for way in theirs.filter_map(|it| it.solutions.first()).filter(|it| has_command(it)) {

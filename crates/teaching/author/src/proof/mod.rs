@@ -22,7 +22,8 @@ use lesson::format::ask::Ask;
 use lesson::format::diagnostic::{Diagnostic, Findings, Place, Severity};
 use lesson::format::transcript::{Action, Entry, Transcript};
 use lesson::player::{MessageFrom, Player, State};
-use lesson::{Lesson, Step};
+use lesson::work::Deed;
+use lesson::{Lesson, Playthrough, Step};
 use locale::{Text, say, text};
 use luck::Luck;
 use needed::Needed;
@@ -112,10 +113,9 @@ impl Prover {
         if let Some(place) = endless {
             found.error(place, "P208", ENDLESS_SETUP.read(), "");
         }
-        let mut player = Player::new(Rc::clone(&self.lesson));
-        player.observe(&desk, &[]);
-        free_points(&desk, player.clone(), &mut found);
-        (self.at, self.index) = ((!found.has_errors()).then_some((desk, player)), 0);
+        let start = Playthrough::trial(desk, Player::new(Rc::clone(&self.lesson)));
+        free_points(start.clone(), &mut found);
+        (self.at, self.index) = ((!found.has_errors()).then(|| start.into_parts()), 0);
         self.add(&found);
     }
 
@@ -167,10 +167,11 @@ impl Prover {
 }
 
 /// The steps of an exam that pass for a student who only skips those before them.
-fn free_points(desk: &Desk, mut player: Player, found: &mut Findings) {
-    while player.lesson().exam.is_some() && !player.finished() {
-        let next = player.current() + 1;
-        player.skip(desk);
+fn free_points(mut exam: Playthrough, found: &mut Findings) {
+    while exam.player().lesson().exam.is_some() && !exam.player().finished() {
+        let next = exam.player().current() + 1;
+        exam.act(Deed::Skip);
+        let player = exam.player();
         for step in player.lesson().steps.get(next..player.current()).unwrap_or_default() {
             let message = say!("proof.free-point", step = step.check.id);
             found.warn(step.check.place, "W217", message, say!("proof.free-point.help"));
@@ -276,7 +277,7 @@ fn solution<'s>(
         return None;
     }
     if run.passed.is_none() {
-        let failed = run.ended.iter().find(|ended| ended.failed(step));
+        let failed = run.seen.ended.iter().find(|ended| ended.failed(step));
         let early = failed.and_then(|ended| early::cause(step, &solved, ended));
         let (place, why, help) = early.unwrap_or_else(|| cause::of(step, way, (desk, player), run));
         let message = say!("proof.solution-fails", step = step.check.id, why);
@@ -290,7 +291,7 @@ fn solution<'s>(
         }
         return None;
     }
-    for ended in &run.ended {
+    for ended in &run.seen.ended {
         if let Some((place, message, help)) = cause::difference(ended) {
             found.error(place, "P206", message, help);
         }
@@ -316,9 +317,9 @@ fn no_detour(
     needed: &mut Needed<'_>,
     found: &mut Findings,
 ) {
-    for from in &run.changes {
+    for from in &run.seen.changes {
         let kept = solution.entries.iter().enumerate();
-        let kept = kept.filter(|(k, _)| k < from || !run.changes.contains(k));
+        let kept = kept.filter(|(k, _)| k < from || !run.seen.changes.contains(k));
         let way = Transcript { entries: kept.map(|(_, entry)| unseen(entry)).collect() };
         if needed.play(way, patience(step)).passed.is_some() {
             let idle = step.check.lines.iter().filter(|line| {
@@ -347,7 +348,7 @@ fn held_all_along(step: &Step, start: &Player, run: &Run, found: &mut Findings) 
             && !line.then
             && line.claims.iter().all(|claim| claim.kind().is_some())
             && !start.open_lines().contains(&k)
-            && !run.alone.opened.contains(&k)
+            && !run.seen.alone.opened.contains(&k)
         {
             let message = say!("proof.idle-within");
             let help = say!("proof.idle-within.help");

@@ -10,6 +10,7 @@ use super::mishaps::mishaps;
 use super::tricks::variants;
 use super::{Run, Solved, play, unseen};
 use api::Timestamp;
+use lesson::Playthrough;
 use lesson::checks::claim::Line;
 use lesson::checks::subject::Cost;
 use lesson::format::transcript::{Action, Entry, Transcript, Verb};
@@ -136,13 +137,14 @@ impl<'a> Needed<'a> {
         let step = self.player.current();
         let answers = run.passed.is_none().then(|| run.player.open_lines().first().copied());
         self.left.retain(|line| {
-            let shown = run.alone.surely.contains(line)
+            let shown = run.seen.alone.surely.contains(line)
                 || answers == Some(Some(*line))
                 || run.player.harmed(step, *line)
                 || run.passed.is_none() && run.player.marked(*line);
             !shown
         });
-        let perhaps: Vec<usize> = self.left.intersection(&run.alone.perhaps).copied().collect();
+        let perhaps: Vec<usize> =
+            self.left.intersection(&run.seen.alone.perhaps).copied().collect();
         for line in perhaps {
             let without = self.passes_without(line, way, patience_ms);
             if without.is_some_and(|at| run.passed.is_none_or(|with| at < with)) {
@@ -156,12 +158,12 @@ impl<'a> Needed<'a> {
         let mut lesson = self.player.lesson().clone();
         let step = lesson.steps.get_mut(self.player.current())?;
         step.check.lines.remove(line);
-        let mut player = self.player.at_other(Rc::new(lesson));
-        player.observe(self.desk, &[]);
+        let start = Playthrough::trial(self.desk.clone(), self.player.at_other(Rc::new(lesson)));
+        let player = start.player();
         if player.current() > self.player.current() {
             return Some(self.desk.now());
         }
-        play(self.desk, &player, way, patience_ms).passed
+        play(self.desk, player, way, patience_ms).passed
     }
 
     /// The lines that are left.

@@ -6,9 +6,10 @@ use super::needed::Alone;
 use api::Timestamp;
 use lesson::format::diagnostic::Place;
 use lesson::format::transcript::{Entry, Transcript};
-use lesson::player::script::{Next, Script, step};
+use lesson::player::script::{Next, Script};
 use lesson::player::{Message, Player};
-use shell::{Desk, DeskInput, Finished, is_fault};
+use lesson::{Happened, Playthrough};
+use shell::{Desk, DeskInput, is_fault};
 use std::collections::BTreeSet;
 
 /// The result of a transcript that was played at a desk.
@@ -18,14 +19,20 @@ pub struct Run {
     pub desk: Desk,
     /// The player afterwards.
     pub player: Player,
-    /// The commands that ended, with the references of their expected output filled in.
-    pub(super) ended: Vec<Ended>,
     /// The player's messages meanwhile.
     pub messages: Vec<Message>,
     /// When the step was passed.
     pub passed: Option<Timestamp>,
     /// The line that does not end.
     pub endless: Option<Place>,
+    pub(super) seen: Seen,
+}
+
+/// What a proof has noted of a way.
+#[derive(Clone, Debug, Default, PartialEq)]
+pub(super) struct Seen {
+    /// The commands that ended, with the references of their expected output filled in.
+    pub(super) ended: Vec<Ended>,
     /// When each entry was begun.
     pub(super) begun: Vec<Timestamp>,
     /// The entries that changed something, by their number.
@@ -35,31 +42,18 @@ pub struct Run {
 }
 
 impl Run {
-    fn at(desk: &Desk, player: &Player) -> Self {
-        Self {
-            desk: desk.clone(),
-            player: player.clone(),
-            ended: Vec::new(),
-            messages: Vec::new(),
-            passed: None,
-            endless: None,
-            begun: Vec::new(),
-            changes: BTreeSet::new(),
-            alone: Alone::default(),
-        }
-    }
-
     /// The step was passed, and only then came an entry that changed something.
     pub(crate) fn is_early(&self) -> bool {
-        let begun = |entry: &usize| self.begun.get(*entry);
-        self.passed.is_some_and(|passed| self.changes.iter().filter_map(begun).any(|b| *b > passed))
+        let begun = |entry: &usize| self.seen.begun.get(*entry);
+        self.passed
+            .is_some_and(|passed| self.seen.changes.iter().filter_map(begun).any(|b| *b > passed))
     }
 }
 
 /// Plays `transcript`; with `patience_ms`, waits so long after it for the step to pass.
 #[must_use]
 pub fn play(desk: &Desk, player: &Player, transcript: &Transcript, patience_ms: u64) -> Run {
-    play_on(Run::at(desk, player), Script::new(transcript), player, patience_ms, &mut |_, _| {})
+    Fork::at(desk, player, transcript).play_on(player, patience_ms, &mut |_| {})
 }
 
 /// A solution that was played, with the points at which another way can leave it.
@@ -72,9 +66,13 @@ pub(super) struct Solved<'s> {
     forks: Vec<Fork>,
 }
 
+/// A way that is being played.
+#[derive(Clone)]
 struct Fork {
-    run: Run,
+    playthrough: Playthrough,
     script: Script,
+    seen: Seen,
+    passed: Option<Timestamp>,
 }
 
 impl<'s> Solved<'s> {
@@ -85,16 +83,14 @@ impl<'s> Solved<'s> {
         patience_ms: u64,
     ) -> Self {
         let mut forks = Vec::new();
-        let mut keep = |run: &Run, script: &Script| {
-            forks.push(Fork { run: run.clone(), script: script.clone() });
-        };
-        let run = play_on(Run::at(desk, start), Script::new(way), start, patience_ms, &mut keep);
+        let mut keep = |fork: &Fork| forks.push(fork.clone());
+        let run = Fork::at(desk, start, way).play_on(start, patience_ms, &mut keep);
         Self { way, run, start, forks }
     }
 
-    /// The run as it was before an entry.
-    pub(super) fn before(&self, entry: usize) -> &Run {
-        self.forks.get(entry).map_or(&self.run, |fork| &fork.run)
+    /// The lab and the lesson as they were before an entry.
+    pub(super) fn before(&self, entry: usize) -> &Playthrough {
+        &self.forks[entry.min(self.forks.len() - 1)].playthrough
     }
 
     /// Like [`play`] from the step's beginning, for a way that may begin with entries of this one.
@@ -103,81 +99,69 @@ impl<'s> Solved<'s> {
         let shared =
             pairs.take_while(|(own, other)| own.place == other.place && own.action == other.action);
         let at = shared.count().min(self.forks.len() - 1);
-        let Fork { run, script } = &self.forks[at];
-        play_on(run.clone(), script.branch(way, at), self.start, patience_ms, &mut |_, _| {})
+        let mut fork = self.forks[at].clone();
+        fork.script = fork.script.branch(way, at);
+        fork.play_on(self.start, patience_ms, &mut |_| {})
     }
 }
 
-/// Plays a script to its end. `between` sees the run before each entry, and after the last.
-fn play_on(
-    mut run: Run,
-    mut script: Script,
-    start: &Player,
-    patience_ms: u64,
-    between: &mut dyn FnMut(&Run, &Script),
-) -> Run {
-    let said = start.last_said();
-    let before = start.current();
-    loop {
-        let next = script.next(&run.desk, Some(&run.player));
-        if script.position() > run.begun.len() || next == Next::Done {
-            between(&run, &script);
-        }
-        run.begun.resize(script.position(), run.desk.now());
-        match next {
-            Next::Input(input) => {
-                if matches!(input, DeskInput::Fault(_)) {
-                    run.changes.extend(script.position().checked_sub(1));
-                }
-                run.desk.input(input);
-                observe(&mut run, &script, before);
-            }
-            Next::Answer { id, value } => {
-                run.player.answer(&id, &value, &run.desk);
-                judge(&mut run, before);
-            }
-            Next::Event => {
-                step(&mut run.desk);
-                observe(&mut run, &script, before);
-            }
-            Next::Done => break,
+impl Fork {
+    fn at(desk: &Desk, player: &Player, way: &Transcript) -> Self {
+        Self {
+            playthrough: Playthrough::trial(desk.clone(), player.clone()),
+            script: Script::new(way),
+            seen: Seen::default(),
+            passed: None,
         }
     }
-    run.endless = script.endless();
-    let until = Timestamp(run.desk.now().0 + patience_ms * 1000);
-    while run.player.current() == before && run.desk.now() < until {
-        step(&mut run.desk);
-        observe(&mut run, &script, before);
-    }
-    run.messages = run.player.said_after(said).to_vec();
-    run
-}
 
-fn observe(run: &mut Run, script: &Script, before: usize) {
-    let finished = run.desk.take_finished();
-    for line in run.desk.take_lines() {
-        let Some(entry) = script.command_of(&line.line) else { continue };
-        let expected = entry.expected.iter().map(|text| run.player.fill(text, &run.desk)).collect();
-        let entry = Entry { expected, ..entry.clone() };
-        run.ended.push(Ended::new(entry, line, finished.last().cloned(), &run.desk));
+    /// Plays the script to its end. `between` sees the way before each entry, and after the last.
+    fn play_on(mut self, start: &Player, patience_ms: u64, between: &mut dyn FnMut(&Self)) -> Run {
+        let step = start.current();
+        loop {
+            let next = self.script.next(self.playthrough.desk(), Some(self.playthrough.player()));
+            let position = self.script.position();
+            if position > self.seen.begun.len() || next == Next::Done {
+                between(&self);
+            }
+            self.seen.begun.resize(position, self.playthrough.now());
+            if matches!(next, Next::Input(DeskInput::Fault(_))) {
+                self.seen.changes.extend(position.checked_sub(1));
+            }
+            let Some(happened) = self.playthrough.follow(next) else { break };
+            self.note(happened, step);
+        }
+        let until = self.playthrough.now().after_us(patience_ms * 1000);
+        while self.playthrough.player().current() == step && self.playthrough.now() < until {
+            let happened = self.playthrough.follow(Next::Event).unwrap_or_default();
+            self.note(happened, step);
+        }
+        let Self { playthrough, script, seen, passed } = self;
+        let (desk, player) = playthrough.into_parts();
+        let messages = player.said_after(start.last_said()).to_vec();
+        Run { desk, player, messages, passed, endless: script.endless(), seen }
     }
-    let changing = |f: &&Finished| f.changes_state || f.changed_files || is_fault(&f.words);
-    for command in finished.iter().filter(changing) {
-        // it may end long after the next entry was begun
-        run.changes.extend(run.begun.iter().rposition(|begun| *begun <= command.started));
-    }
-    if run.player.observe(&run.desk, &finished) {
-        judge(run, before);
-    }
-    let _ = (run.desk.take_events(), run.desk.take_replies());
-}
 
-/// Whether the step is passed now, and what alone keeps it from that.
-fn judge(run: &mut Run, before: usize) {
-    if run.player.current() == before {
-        run.alone.note(&run.player);
-    } else {
-        run.passed.get_or_insert(run.desk.now());
+    fn note(&mut self, happened: Happened, step: usize) {
+        let (desk, player) = (self.playthrough.desk(), self.playthrough.player());
+        let seen = &mut self.seen;
+        for line in happened.lines {
+            let Some(entry) = self.script.command_of(&line.line) else { continue };
+            let expected = entry.expected.iter().map(|text| player.fill(text, desk)).collect();
+            let entry = Entry { expected, ..entry.clone() };
+            seen.ended.push(Ended::new(entry, line, happened.commands.last().cloned(), desk));
+        }
+        for command in &happened.commands {
+            if command.changes_state || command.changed_files || is_fault(&command.words) {
+                // The command may end long after the next entry was begun.
+                seen.changes.extend(seen.begun.iter().rposition(|at| *at <= command.started));
+            }
+        }
+        if player.current() != step {
+            self.passed.get_or_insert(desk.now());
+        } else if happened.has_lesson_changed {
+            seen.alone.note(player);
+        }
     }
 }
 
@@ -189,9 +173,7 @@ mod tests {
     fn a_branch_ends_like_the_same_way_from_the_start() {
         let (file, text) = course::lesson("visita-guiada").unwrap();
         let lesson = lesson::Lesson::parse(file, text).unwrap();
-        let desk = lesson::ready_desk(&lesson, 1);
-        let mut player = Player::new(lesson.clone().into());
-        player.observe(&desk, &[]);
+        let (desk, player) = Playthrough::new(&lesson, 1).into_parts();
         let solutions = lesson.steps.iter().flat_map(|step| &step.solutions[0].entries);
         let whole = Transcript { entries: solutions.cloned().collect() };
         let solved = Solved::new(&desk, &player, &whole, 5_000);

@@ -66,7 +66,7 @@ pub(super) fn console(step: &Step, player: &Player, solved: &Solved<'_>, found: 
         let open = cause::unfinished(&way, &run).and_then(|cause| {
             Some((way.entries.iter().find(|entry| entry.place == cause.0)?.clone(), cause))
         });
-        run.ended.iter().filter_map(of).chain(open).collect()
+        run.seen.ended.iter().filter_map(of).chain(open).collect()
     };
     let solution = &solved.way.entries;
     for (entry, (place, message, help)) in troubles(all) {

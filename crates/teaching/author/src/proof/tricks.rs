@@ -52,7 +52,7 @@ impl Ground<'_> {
     /// The patience for a way that should not pass. Most never do, so they are not waited for to
     /// the last.
     fn short_patience(&self) -> u64 {
-        let last = self.solved.run.begun.last().copied().unwrap_or(self.desk.now());
+        let last = self.solved.run.seen.begun.last().copied().unwrap_or(self.desk.now());
         let needed_ms = self.solved.run.desk.now().since_us(last) / 1000;
         patience(self.step).min(needed_ms + MORE_MS)
     }
@@ -88,7 +88,7 @@ fn with_commands(way: &[Entry], rule: &dyn Fn(usize, &str) -> String) -> Vec<Ent
 
 /// For each command of a run, whether it failed.
 fn failures(run: &Run) -> Vec<bool> {
-    run.ended.iter().map(|ended| ended.line.exit != 0).collect()
+    run.seen.ended.iter().map(|ended| ended.line.exit != 0).collect()
 }
 
 /// Whether a line has a command of Docker that does the same on every manager.

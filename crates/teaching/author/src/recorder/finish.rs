@@ -96,16 +96,17 @@ pub fn worded(finding: &Diagnostic, text: &str) -> String {
 fn trim(steps: &mut [Step], mut stage: Stage) {
     for place in 0..steps.len() {
         // Behind a step that passes too soon or never, the proof must see what was really done.
-        if stage.player.current() != place {
+        if stage.player().current() != place {
             return;
         }
         let whole = std::mem::take(&mut steps[place].solution);
         for (at, entry) in whole.iter().enumerate() {
             let mut after = stage.clone();
             let shown = after.play(entry);
-            let is_idle = entry.action == Action::Verb(Verb::Settle) && stage.desk.lab().quiet();
+            let is_idle = entry.action == Action::Verb(Verb::Settle) && stage.desk().lab().quiet();
             // A look behind the step's end may already be what the next step asks for.
-            let runs_ahead = stage.player.current() > place && after.player.current() > place + 1;
+            let runs_ahead =
+                stage.player().current() > place && after.player().current() > place + 1;
             let is_spare = must_be_needed(entry, &shown)
                 && finishes(&stage, place, &whole[at + 1..], &steps[place + 1..]);
             if !is_idle && !runs_ahead && !is_spare {
@@ -130,7 +131,7 @@ fn finishes(stage: &Stage, place: usize, rest: &[Entry], later: &[Step]) -> bool
         for entry in solution {
             stage.play(entry);
         }
-        if stage.player.current() <= step {
+        if stage.player().current() <= step {
             return false;
         }
     }

@@ -145,10 +145,10 @@ impl Recording {
         recording.start = start;
         recording.add_files(&tape);
         let mut stage = recording.stage(&mut tape.names);
-        let before = stage.desk.clone();
+        let before = stage.desk().clone();
         let setup = retake::setup(&mut stage, &mut tape);
         recording.setup.push_str(&write::transcript(&setup));
-        note_differences(&mut tape, &before, &Rest::of(&stage.desk).desk);
+        note_differences(&mut tape, &before, &Rest::of(stage.desk()).desk);
         recording.outline.remarks = tape.remarks;
         Ok(recording)
     }
@@ -228,7 +228,7 @@ impl Recording {
 
     fn add_steps(&mut self, tape: &mut Tape, end: Mark) {
         let mut stage = self.stage(&mut tape.names);
-        let before = stage.desk.clone();
+        let before = stage.desk().clone();
         while !tape.deeds.is_empty() {
             let step = retake::step(&stage, tape);
             let solution = write::transcript(&step.solution);
@@ -238,7 +238,7 @@ impl Recording {
             self.outline.steps.push(OutlineStep { offers, ..OutlineStep::default() });
             self.takes.push(Take { lets, solution, traffic: tape.traffic.take(), end });
         }
-        note_differences(tape, &before, &stage.desk);
+        note_differences(tape, &before, stage.desk());
     }
 
     /// The lesson without its steps.
@@ -263,12 +263,12 @@ impl Recording {
         let (lesson, _) = Lesson::read("", &self.beginning().text());
         let mut stage = Stage::new(&Lesson { steps: Vec::new(), ..lesson }, self.seed);
         names.run_again();
-        names.learn(&stage.desk);
+        names.learn(stage.desk());
         for take in &self.takes {
             stage.go_on(&take.lets);
             for entry in entries_of(&take.solution) {
                 stage.play(&entry);
-                names.learn(&stage.desk);
+                names.learn(stage.desk());
             }
         }
         stage

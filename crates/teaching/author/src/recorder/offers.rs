@@ -24,7 +24,7 @@ const PREAMBLES: [&str; 3] = ["Error response from daemon: ", " desc = ", "Error
 /// The statements about a command itself. `has_effect` says that its result can be checked instead.
 pub(super) fn of_command(attempt: &Attempt, has_effect: bool) -> Vec<Statement> {
     let before = &attempt.before;
-    let desk = &attempt.stage.desk;
+    let desk = attempt.stage.desk();
     let Some(command) = attempt.shown.main_command() else { return Vec::new() };
     if let Some(request) = new_request(before, desk).filter(|_| !is_of_docker(command)) {
         return of_request(request, desk);
@@ -198,7 +198,7 @@ fn hurried(start: &Stage, solution: &[Entry]) -> Option<Stage> {
             return None;
         }
     }
-    if let Some(pause) = Rest::of(&stage.desk).pause(u64::MAX) {
+    if let Some(pause) = Rest::of(stage.desk()).pause(u64::MAX) {
         stage.play(&pause);
     }
     Some(stage)
@@ -211,7 +211,7 @@ fn is_readable(claim: &str, lets: &[String]) -> bool {
 }
 
 fn holds(stage: &Stage, place: usize) -> bool {
-    let Stage { desk, player } = stage;
+    let (desk, player) = (stage.desk(), stage.player());
     let Some(line) = player.step().and_then(|step| step.check.lines.get(place)) else {
         return false;
     };

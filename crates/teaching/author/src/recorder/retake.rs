@@ -45,9 +45,9 @@ impl Attempt {
         if let Some(pause) = &pause {
             stage.play(pause);
         }
-        let before = stage.desk.clone();
+        let before = stage.desk().clone();
         let shown = stage.play(&entry);
-        let is_endless = stage.desk.now().since_us(before.now()) >= ENDLESS_US;
+        let is_endless = stage.desk().now().since_us(before.now()) >= ENDLESS_US;
         Self { pause, entry, shown, before, stage, is_endless }
     }
 
@@ -73,12 +73,12 @@ pub(super) fn setup(stage: &mut Stage, tape: &mut Tape) -> Vec<Entry> {
         let is_look = is_dockers && !attempt.shown.changes() && !attempt.shown.screen.is_empty();
         if !attempt.has_failed() && !is_look {
             *stage = attempt.keep(&mut entries);
-            tape.names.learn(&stage.desk);
+            tape.names.learn(stage.desk());
             idle_since = Some(deed.ended);
         }
     }
     // A setup settles by itself.
-    let pause = Rest::of(&stage.desk).pause(u64::MAX);
+    let pause = Rest::of(stage.desk()).pause(u64::MAX);
     entries.extend(pause.filter(|pause| *pause != settle()));
     entries
 }
@@ -90,15 +90,15 @@ pub(super) fn step(start: &Stage, tape: &mut Tape) -> Retake {
     stage.go_on(&tape.names.lets(&write::transcript(&all)));
     let mut solution = Vec::new();
     let mut of_commands = Vec::new();
-    let mut rest = Rest::of(&start.desk);
+    let mut rest = Rest::of(start.desk());
     let mut idle_since = None;
     while let Some(deed) = tape.deeds.pop_front() {
         if tape.deeds.front().is_some_and(|next| is_slip(&deed, next)) {
             continue;
         }
         let Some(attempt) = repeat(&stage, &deed, idle_since, &mut tape.remarks) else { continue };
-        let after = Rest::of(&attempt.stage.desk);
-        if changes::is_undone(&start.desk, &attempt.before, &after.desk) {
+        let after = Rest::of(attempt.stage.desk());
+        if changes::is_undone(start.desk(), &attempt.before, &after.desk) {
             tape.deeds.push_front(deed);
             break;
         }
@@ -114,7 +114,7 @@ pub(super) fn step(start: &Stage, tape: &mut Tape) -> Retake {
         stage.play(&pause);
         solution.push(pause);
     }
-    let mut statements = changes::between(&start.desk, &stage.desk, &mut tape.names);
+    let mut statements = changes::between(start.desk(), stage.desk(), &mut tape.names);
     statements.extend(of_commands);
     Retake { solution, statements }
 }
@@ -141,7 +141,7 @@ fn repeat(
     remarks: &mut Vec<String>,
 ) -> Option<Attempt> {
     let idle_us = idle_since.map_or(u64::MAX, |since| deed.started.saturating_sub(since));
-    let first_pause = idle_since.and_then(|_| Rest::of(&stage.desk).pause(idle_us));
+    let first_pause = idle_since.and_then(|_| Rest::of(stage.desk()).pause(idle_us));
     let mut attempt = Attempt::new(stage, first_pause, deed.entry.clone());
     let Action::Command { text, .. } = &deed.entry.action else { return Some(attempt) };
     if attempt.has_failed() != deed.has_failed && idle_us >= SECOND_US && !attempt.is_endless {

@@ -6,12 +6,11 @@ use crate::draft::names::Names;
 use crate::draft::stage::{command, entry};
 use crate::draft::write;
 use lesson::format::transcript::{Action, Entry, Verb};
-use lesson::player::script::step;
 use lesson::work::{self, Act, Replay, ReplayError};
-use lesson::{Lesson, Switch, Work};
+use lesson::{Happened, Lesson, Next, Playthrough, Switch, Work};
 use locale::say;
 use serde::{Deserialize, Serialize};
-use shell::{Browse, Desk, DeskInput, Finished, FinishedLine, Supply};
+use shell::{Browse, Desk, DeskInput, Finished, FinishedLine, MachineFile, Supply};
 use std::collections::VecDeque;
 
 /// The time that the last commands of a work get to end by themselves.
@@ -120,14 +119,16 @@ impl Tape {
         let mut listener =
             Listener { tape, start, from, acts: 0, first_at: None, inside: Vec::new() };
         while replay.step(&mut |desk, act| listener.before_act(desk, act))? {
+            let saved = replay.saved().to_vec();
             let played = &mut replay.played;
             for act in played.acts.drain(..) {
                 listener.after_act(&played.desk, &act);
             }
-            listener.note_ended(&mut played.desk, &played.finished, &played.lines);
+            listener.note_saved(&played.desk, &saved);
+            listener.note_ended(&played.desk, &played.finished, &played.lines);
             played.lines.clear();
         }
-        Ok(listener.finish(replay.played.desk))
+        Ok(listener.finish(Playthrough::trial(replay.played.desk, replay.played.player)))
     }
 }
 
@@ -229,19 +230,22 @@ impl Listener {
         }
     }
 
-    fn take_ended(&mut self, desk: &mut Desk) {
-        let commands = desk.take_finished();
-        let lines = desk.take_lines();
-        self.note_ended(desk, &commands, &lines);
+    fn note(&mut self, desk: &Desk, happened: &Happened) {
+        self.note_saved(desk, &happened.saved);
+        self.note_ended(desk, &happened.commands, &happened.lines);
     }
 
-    fn note_ended(&mut self, desk: &mut Desk, commands: &[Finished], lines: &[FinishedLine]) {
+    fn note_saved(&mut self, desk: &Desk, files: &[MachineFile]) {
         let api::Timestamp(now) = desk.now();
-        for file in desk.take_saved() {
-            let text = desk.file_text(&file).unwrap_or_default();
+        for file in files {
+            let text = desk.file_text(file).unwrap_or_default();
             self.tape.names.typed(&text);
             self.add(entries::of_file(&file.machine, &file.path, &text), now, now, false);
         }
+    }
+
+    fn note_ended(&mut self, desk: &Desk, commands: &[Finished], lines: &[FinishedLine]) {
+        let api::Timestamp(now) = desk.now();
         for finished in commands {
             let api::Timestamp(started) = finished.started;
             if let Some(request) = entries::of_request(finished, desk) {
@@ -278,25 +282,26 @@ impl Listener {
     }
 
     /// Lets the commands that still run come to their end, since they belong to this tape.
-    fn finish(mut self, mut desk: Desk) -> Tape {
-        let end = desk.now();
-        while !desk.quiet() && desk.now().since_us(end) < PATIENCE_US {
-            step(&mut desk);
-            self.take_ended(&mut desk);
+    fn finish(mut self, mut later: Playthrough) -> Tape {
+        let until = later.now().after_us(PATIENCE_US);
+        while !later.desk().quiet() && later.now() < until {
+            let happened = later.follow(Next::Event).unwrap_or_default();
+            self.note(later.desk(), &happened);
         }
-        for machine in desk.view().machines.clone() {
+        let mut happened = Happened::default();
+        for machine in later.desk().view().machines.clone() {
             let machine = machine.name.clone();
-            if desk.terminal(&machine).is_some_and(|terminal| terminal.raw) {
-                desk.input(DeskInput::Eof { machine });
-            } else if desk.busy(&machine) {
-                desk.input(DeskInput::Interrupt { machine });
+            if later.desk().terminal(&machine).is_some_and(|terminal| terminal.raw) {
+                happened.append(later.act(work::Deed::Input(DeskInput::Eof { machine })));
+            } else if later.desk().busy(&machine) {
+                happened.append(later.act(work::Deed::Input(DeskInput::Interrupt { machine })));
             }
         }
-        desk.advance(MOMENT_US);
-        self.take_ended(&mut desk);
-        self.learn(&desk);
+        happened.append(later.wait(MOMENT_US));
+        self.note(later.desk(), &happened);
+        self.learn(later.desk());
         if self.first_at.is_some() {
-            self.tape.after = Rest::of(&desk).desk;
+            self.tape.after = Rest::of(later.desk()).desk;
         }
         self.tape.deeds.make_contiguous().sort_by_key(|deed| deed.started);
         self.tape

@@ -7,7 +7,6 @@ mod bind;
 mod commands;
 mod expected;
 mod feedback;
-pub(crate) mod forecast;
 mod ground;
 mod judge;
 mod rest;
@@ -449,6 +448,16 @@ impl Player {
             || step.check.lines.iter().zip(&self.lines).any(|(line, progress)| {
                 progress.stable_at(line).is_some_and(|end| is_new_second || end <= world.now())
             })
+    }
+
+    /// The first instant after `now` at which time alone may give the player something to do.
+    pub(crate) fn next_look(&self, now @ Timestamp(us): Timestamp) -> Timestamp {
+        let next_second = Timestamp(us.saturating_add(1).next_multiple_of(api::SECOND_US));
+        let lines = self.step().into_iter().flat_map(|step| &step.check.lines).zip(&self.lines);
+        let ends = lines.filter_map(|(line, progress)| {
+            progress.stable_at(line).or_else(|| progress.rests?.owed_look())
+        });
+        ends.chain(self.later).filter(|at| *at > now).fold(next_second, Timestamp::min)
     }
 
     fn met(&self) -> Vec<bool> {

@@ -22,11 +22,27 @@ pub(super) struct Rest {
 impl Rest {
     /// Whether the pause is over, and the line has not seen the lab's last change.
     pub(super) fn owes_a_look(self, now: Timestamp) -> bool {
-        self.has_missed && self.until <= now
+        self.owed_look().is_some_and(|at| at <= now)
+    }
+
+    /// The end of the pause, if the line has not seen the lab's last change.
+    pub(super) fn owed_look(self) -> Option<Timestamp> {
+        self.has_missed.then_some(self.until)
     }
 }
 
 impl Player {
+    /// Ends the pauses in which the lab has changed, and says whether there were any.
+    pub(crate) fn end_rests(&mut self, now: Timestamp) -> bool {
+        let mut has_ended = false;
+        let rests = self.lines.iter_mut().filter_map(|line| line.rests.as_mut());
+        for rest in rests.filter(|rest| rest.has_missed) {
+            rest.until = now;
+            has_ended = true;
+        }
+        has_ended
+    }
+
     /// Whether a line is in a pause. A slow line that is not gets judged, and begins the next one.
     pub(super) fn is_resting(&mut self, index: usize, line: &Line, now: Timestamp) -> bool {
         let (commands, is_slow) = (self.done.len(), line.claims.iter().any(Claim::is_slow));

@@ -73,6 +73,18 @@ impl Script {
         Self { entries: transcript.entries.clone(), at: 0, wait: None, left: MOST, spent: 0 }
     }
 
+    /// Plays one action.
+    #[must_use]
+    pub fn of(action: Action) -> Self {
+        Self::new(&Transcript { entries: vec![setup::entry(action)] })
+    }
+
+    /// Types a line at a machine, and waits for the prompt.
+    #[must_use]
+    pub fn command(machine: &str, line: &str) -> Self {
+        Self::of(Action::Command { machine: machine.to_owned(), text: line.to_owned() })
+    }
+
     /// Plays another transcript from one of its entries on, with the events that this one has left.
     #[must_use]
     pub fn branch(&self, transcript: &Transcript, at: usize) -> Self {
@@ -230,6 +242,11 @@ fn fault(
 
 /// Lets exactly the next event happen, or a second pass when none comes sooner.
 pub fn step(desk: &mut Desk) {
-    let second = Timestamp(desk.now().0 + 1_000_000);
-    desk.step(desk.next_event().map_or(second, |next| next.min(second)));
+    desk.step(next_instant(desk));
+}
+
+/// The instant of the next event, or else a second from now.
+pub(crate) fn next_instant(desk: &Desk) -> Timestamp {
+    let second = desk.now().after_us(api::SECOND_US);
+    desk.next_event().map_or(second, |next| next.min(second))
 }

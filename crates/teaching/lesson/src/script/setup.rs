@@ -94,7 +94,7 @@ pub(crate) fn tokens(text: &str, desk: &Desk) -> String {
         .replace("{manager_token}", &cluster.manager_token)
 }
 
-fn entry(action: Action) -> Entry {
+pub(super) fn entry(action: Action) -> Entry {
     Entry { place: Place::default(), action, expected: Vec::new(), hint: String::new() }
 }
 

@@ -70,6 +70,12 @@ pub enum Verb {
 }
 
 impl Verb {
+    /// The line with which a transcript says it, such as `@wait 20s`.
+    #[must_use]
+    pub fn written(&self) -> String {
+        format!("@{}", verb_text(self))
+    }
+
     /// The line with which a learner does it in a terminal, if the lab has a word for it.
     #[must_use]
     pub fn typed(&self, tongue: Tongue) -> Option<String> {
@@ -96,4 +102,34 @@ impl Verb {
         let port = port.map(|port| format!(" {port}")).unwrap_or_default();
         Some(format!("{} {machine}{port}", word.of(tongue)))
     }
+}
+
+fn verb_text(verb: &Verb) -> String {
+    match verb {
+        Verb::Wait { ms } => format!("wait {}", duration(*ms)),
+        Verb::Settle => "settle".into(),
+        Verb::PowerOff(machine) => format!("poweroff {machine}"),
+        Verb::PowerOn(machine) => format!("poweron {machine}"),
+        Verb::Freeze(machine) => format!("freeze {machine}"),
+        Verb::Thaw(machine) => format!("thaw {machine}"),
+        Verb::Cut(machine) => format!("cut {machine}"),
+        Verb::Heal(machine) => format!("heal {machine}"),
+        Verb::Slow { machine, ms } => format!("slow {machine} {}", duration(*ms)),
+        Verb::Split(groups) => {
+            let groups: Vec<String> = groups.iter().map(|group| group.join(",")).collect();
+            format!("split {}", groups.join("|"))
+        }
+        Verb::Kill { service, slot } => format!("kill {service}.{slot}"),
+        Verb::PullFail(image) => format!("pullfail {image}"),
+        Verb::Add(machine) => format!("add {machine}"),
+        Verb::Close(machine, port) => format!("close {machine} {port}"),
+        Verb::Open(machine, port) => format!("open {machine} {port}"),
+        Verb::Fill(machine) => format!("fill {machine}"),
+        Verb::CtrlC => "ctrl-c".into(),
+        Verb::CtrlD => "ctrl-d".into(),
+    }
+}
+
+fn duration(ms: u64) -> String {
+    if ms.is_multiple_of(1000) { format!("{}s", ms / 1000) } else { format!("{ms}ms") }
 }

@@ -156,24 +156,6 @@ mod tests {
     use shell::DeskInput;
 
     #[test]
-    fn a_command_that_had_ended_and_now_goes_on_does_not_swallow_the_rest() {
-        let typed = |(seconds, text): (u64, &str)| Act {
-            at: seconds * 1_000_000,
-            sense: text.ends_with('\n').then(|| Sense { quiet: true, ..Sense::default() }),
-            deed: Deed::Input(DeskInput::Text { machine: "node1".into(), text: text.into() }),
-            continues: false,
-        };
-        let acts = [(5, "tail -f /etc/hostname\n"), (6, "echo de"), (7, "pois\n")].map(typed);
-        let work = Work::new("", Head::default(), acts.into(), 9_000_000, 0);
-        let lesson = crate::Lesson::free(0, 1);
-        let play = |work: &Work| crate::work::replay(work, &lesson, &mut |_, _| {}).unwrap();
-        let played = play(&work);
-        assert_eq!(played.desk.screen("node1"), "depois");
-        let kept = Work::new("", Head::default(), played.acts, played.desk.now().0, 0);
-        assert_eq!(play(&kept).acts, kept.acts);
-    }
-
-    #[test]
     fn a_work_is_as_far_as_its_acts_and_its_time() {
         let act =
             |at| Act { at, deed: Deed::Input(DeskInput::Tidy), sense: None, continues: false };

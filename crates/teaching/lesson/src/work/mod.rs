@@ -8,16 +8,15 @@ mod again;
 mod build;
 mod owned;
 mod record;
-mod replay;
 mod sense;
 
 pub use crate::format::language::tongue_of;
 pub use crate::format::link::{WorkError, pack, unpack};
+pub use crate::playthrough::replay::{Played, Replay, ReplayError, lesson_of, replay};
 pub use again::{Again, Turn};
 pub use build::Build;
 pub use owned::{Owned, settled};
 pub use record::{Date, Record, StepRecord, Student};
-pub use replay::{Played, Replay, ReplayError, lesson_of, replay};
 pub use sense::Sense;
 
 use crate::format::{attached, exam};
@@ -108,6 +107,21 @@ impl Deed {
             Self::Own(owned) => owned.restore(desk, Some(player)),
             Self::Traffic(_) => {}
         }
+    }
+
+    /// The terminal at which this is typed, if it is typed.
+    #[must_use]
+    pub fn terminal(&self) -> Option<&str> {
+        let Self::Input(
+            DeskInput::Key { machine, .. }
+            | DeskInput::Text { machine, .. }
+            | DeskInput::Line { machine, .. }
+            | DeskInput::Insert { machine, .. },
+        ) = self
+        else {
+            return None;
+        };
+        Some(machine)
     }
 
     /// Whether a person's work has begun with it. The page itself sizes terminals, and puts a first

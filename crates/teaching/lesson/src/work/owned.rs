@@ -117,6 +117,3 @@ pub fn settled(acts: &[Act]) -> usize {
     let given_back = acts.iter().rposition(|act| matches!(act.deed, Deed::Own(Owned::Steps(_))));
     given_back.map_or(0, |place| place + 1)
 }
-
-#[cfg(test)]
-mod tests;

@@ -48,7 +48,7 @@ impl Ground<'_> {
             entries.splice(at..=at, other);
             self.passes(solved, entries)
         };
-        run.changes.iter().find_map(|&at| {
+        run.seen.changes.iter().find_map(|&at| {
             let entry = way.entries.get(at)?;
             if let Some(without) = with(at, None) {
                 let is_missed = is_shown && traces(&without.desk) != traces(&run.desk);

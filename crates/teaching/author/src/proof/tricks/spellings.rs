@@ -58,8 +58,8 @@ impl Ground<'_> {
     fn respelt(&self, solution: &[Entry], rule: Rule) -> Vec<Entry> {
         with_commands(solution, &|at, line| {
             let before = self.solved.before(at);
-            let filled = before.player.fill(line, &before.desk);
-            let other = rewritten(&filled, &|simple| rule(simple, &before.desk));
+            let filled = before.player().fill(line, before.desk());
+            let other = rewritten(&filled, &|simple| rule(simple, before.desk()));
             if other == filled { line.to_owned() } else { other }
         })
     }
@@ -70,8 +70,8 @@ impl Ground<'_> {
         for (at, entry) in way.iter_mut().enumerate() {
             let Action::Command { machine, text } = &mut entry.action else { continue };
             let before = self.solved.before(at);
-            let own = before.player.fill(machine, &before.desk);
-            let mut managers = before.desk.view().machines.iter().filter(|machine| {
+            let own = before.player().fill(machine, before.desk());
+            let mut managers = before.desk().view().machines.iter().filter(|machine| {
                 machine.role == Some(NodeRole::Manager) && machine.powered && machine.link.plugged
             });
             let is_sound = managers.clone().any(|manager| manager.name == own);

@@ -82,7 +82,7 @@ pub(in crate::proof) fn of(
     let text = Text::of(step, &|text| solved.run.player.fill(text, desk));
     let solution = solved.way.entries.iter().map(unseen).collect();
     let mut deriver = Deriver { desk, player, solved, solution, text, found: Vec::new() };
-    for entry in solved.run.changes.iter().filter_map(|at| solved.way.entries.get(*at)) {
+    for entry in solved.run.seen.changes.iter().filter_map(|at| solved.way.entries.get(*at)) {
         deriver.derive(entry);
     }
     let mut changes = BTreeSet::new();

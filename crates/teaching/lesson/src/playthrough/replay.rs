@@ -1,16 +1,17 @@
 //! A learner's work, played again: at once, or an event at a time.
 
+use super::{Cause, Happened, Playthrough};
 use crate::format::lesson::Lesson;
 use crate::player::Player;
-use crate::player::script::step;
+use crate::script::Next;
 use crate::work::{Act, Again, Record, Turn, Work, text_of};
 use api::Timestamp;
 use locale::say;
-use share::Rc;
-use shell::{Desk, Finished, FinishedLine};
+use shell::{Desk, Finished, FinishedLine, MachineFile};
 
-/// A work whose events cost more is given up: a lab of five machines has lived for some weeks then.
-const MOST: u64 = 40_000_000;
+/// A work that costs more [`share::effort`] is given up. A lab of five machines has lived for some
+/// weeks then.
+pub(super) const MAX_EFFORT: u64 = 400_000_000;
 
 /// Where a work leads.
 #[derive(Clone, Debug)]
@@ -86,81 +87,91 @@ pub fn replay(
 pub struct Replay {
     /// Where the work has led so far.
     pub played: Played,
+    playthrough: Playthrough,
     again: Again,
-    left: u64,
+    saved: Vec<MachineFile>,
 }
 
 impl Replay {
     /// Prepares the work's lab, and plays nothing yet.
     pub fn new(work: &Work, lesson: &Lesson) -> Result<Self, ReplayError> {
-        let lesson = lesson.for_seed(work.head.seed);
-        let (desk, endless) = work.prepare(&lesson);
-        if endless.is_some() {
+        let (playthrough, None) = Playthrough::before(work, lesson) else {
             return Err(ReplayError::TooLong);
-        }
-        let mut played = Played {
-            start: desk.clone(),
-            desk,
-            player: Player::new(Rc::new(lesson)),
+        };
+        let played = Played {
+            start: playthrough.desk().clone(),
+            desk: playthrough.desk().clone(),
+            player: playthrough.player().clone(),
             lines: Vec::new(),
             finished: Vec::new(),
-            passed_at: Vec::new(),
+            passed_at: playthrough.passed_at().to_vec(),
             acts: Vec::new(),
             record: Record::default(),
         };
-        played.look();
-        Ok(Self { played, again: Again::new(work), left: MOST })
+        Ok(Self { played, playthrough, again: Again::new(work), saved: Vec::new() })
     }
 
     /// Plays one event or one act. Whether there is more.
     pub fn step(&mut self, before: &mut dyn FnMut(&Desk, &Act)) -> Result<bool, ReplayError> {
-        let played = &mut self.played;
-        match self.again.next(&played.desk, Some(&played.player)) {
-            Turn::Pass(until) => played.pass(until, &mut self.left)?,
-            Turn::Do(act) => {
-                before(&played.desk, &act);
-                played.act(act);
-            }
-            Turn::Done => return Ok(false),
+        if self.effort() > MAX_EFFORT {
+            return Err(ReplayError::TooLong);
         }
+        let turn = self.again.next(&self.played.desk, Some(&self.played.player));
+        if let Turn::Do(act) = &turn {
+            before(&self.played.desk, act);
+        }
+        self.played.exchange_lab(&mut self.playthrough);
+        let happened = self.playthrough.repeat(turn);
+        self.played.exchange_lab(&mut self.playthrough);
+        let Some(mut happened) = happened else { return Ok(false) };
+        if happened.cause == Cause::Act
+            && let Some(act) = self.playthrough.acts().last()
+        {
+            self.played.record.note(&act.deed, &self.played.player, &self.played.desk);
+            self.played.acts.push(act.clone());
+        }
+        self.saved = std::mem::take(&mut happened.saved);
+        self.played.note(happened, self.played.desk.now());
         Ok(true)
+    }
+
+    /// The [`share::effort`] of the replay so far.
+    #[must_use]
+    pub const fn effort(&self) -> u64 {
+        self.playthrough.effort()
+    }
+
+    /// The files that nano or vi has saved with the last event or act.
+    #[must_use]
+    pub fn saved(&self) -> &[MachineFile] {
+        &self.saved
     }
 }
 
 impl Played {
-    /// Lets the next event happen, or time pass up to an instant.
-    fn pass(&mut self, until: Timestamp, left: &mut u64) -> Result<(), ReplayError> {
-        let containers: usize = self.desk.view().machines.iter().map(|m| m.containers.len()).sum();
-        *left = left.saturating_sub(1 + containers as u64 / 16);
-        if *left == 0 {
-            return Err(ReplayError::TooLong);
-        }
-        self.desk.step(until);
-        self.look();
-        Ok(())
+    /// The desk and the player are public fields, so a playthrough has them only while it plays.
+    const fn exchange_lab(&mut self, playthrough: &mut Playthrough) {
+        std::mem::swap(&mut self.desk, &mut playthrough.moment.desk);
+        std::mem::swap(&mut self.player, &mut playthrough.moment.player);
     }
 
-    fn act(&mut self, act: Act) {
-        act.deed.clone().carry_out(&mut self.desk, &mut self.player);
-        self.record.note(&act.deed, &self.player, &self.desk);
-        self.acts.push(act);
-        self.look();
-    }
-
-    fn look(&mut self) {
-        self.finished = self.desk.take_finished();
-        self.player.observe(&self.desk, &self.finished);
-        self.passed_at.resize(self.player.current(), self.desk.now());
-        self.lines.extend(self.desk.take_lines());
-        let _ = (self.desk.take_events(), self.desk.take_replies());
+    fn note(&mut self, happened: Happened, now: Timestamp) {
+        self.finished = happened.commands;
+        self.lines.extend(happened.lines);
+        self.passed_at.extend(happened.passed.map(|_| now));
     }
 
     /// Lets time pass until nothing is under way, a minute at most: what was typed last counts too.
     pub fn settle(&mut self) {
-        let until = Timestamp(self.desk.now().0 + 60_000_000);
-        while self.desk.now() < until && !self.desk.quiet() {
-            step(&mut self.desk);
-            self.look();
+        let mut later = Playthrough::trial(self.desk.clone(), self.player.clone());
+        let until = later.now().after_us(60_000_000);
+        while later.now() < until && !later.desk().quiet() {
+            let happened = later.follow(Next::Event).unwrap_or_default();
+            self.note(happened, later.now());
         }
+        self.exchange_lab(&mut later);
     }
 }
+
+#[cfg(test)]
+mod tests;

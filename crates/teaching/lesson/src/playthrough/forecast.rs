@@ -1,6 +1,7 @@
 //! When the open lines of a step will be met if the learner only waits. A copy of the lab runs
 //! ahead to find out, a few events at a time.
 
+use super::Playthrough;
 use crate::checks::claim::Line;
 use crate::player::Player;
 use api::Timestamp;
@@ -13,7 +14,7 @@ const AHEAD_MS: (u64, u64) = (30_000, 600_000);
 #[derive(Clone, Debug)]
 pub struct Forecast {
     /// The copy that runs ahead; absent when the forecast is complete.
-    ahead: Option<(Desk, Player)>,
+    ahead: Option<Playthrough>,
     step: usize,
     until: Timestamp,
     open: Vec<usize>,
@@ -28,7 +29,7 @@ impl Forecast {
         let times = lines.flat_map(|line: &Line| [line.mode.within_ms, line.mode.stable_ms]);
         let ms = times.flatten().fold(0, u64::saturating_add).clamp(AHEAD_MS.0, AHEAD_MS.1);
         Self {
-            ahead: Some((desk.clone(), player.clone())),
+            ahead: Some(Playthrough::trial(desk.clone(), player.clone())),
             step: player.current(),
             until: Timestamp(desk.now().0 + ms * 1000),
             open: player.open_lines(),
@@ -38,18 +39,16 @@ impl Forecast {
 
     /// Looks one event further. Whether there is more to look at.
     pub fn look_on(&mut self) -> bool {
-        let Some((desk, player)) = &mut self.ahead else { return false };
-        // A lab without a swarm has no events, and `stable` lines are met there too.
-        desk.step(self.until.min(Timestamp(desk.now().0 + 1_000_000)));
-        let finished = desk.take_finished();
-        if player.observe(desk, &finished) {
+        let Some(ahead) = &mut self.ahead else { return false };
+        if ahead.step(self.until).is_some_and(|happened| happened.has_lesson_changed) {
+            let player = ahead.player();
             let open = if player.current() == self.step { player.open_lines() } else { Vec::new() };
             self.met.retain(|(line, _)| open.binary_search(line).is_err());
             let met = self.open.iter().filter(|line| open.binary_search(line).is_err());
-            self.met.extend(met.map(|line| (*line, desk.now())));
+            self.met.extend(met.map(|line| (*line, ahead.now())));
             self.open = open;
         }
-        if self.open.is_empty() || desk.now() >= self.until {
+        if self.open.is_empty() || ahead.now() >= self.until {
             self.ahead = None;
         }
         self.ahead.is_some()

@@ -2,7 +2,8 @@
 //! as it would after a correction of the model.
 
 use super::*;
-use crate::work::{Head, Played, lesson_of, replay};
+use crate::work::{Deed, Head, Owned, Sense, seen, settled};
+use shell::DeskInput;
 
 const LESSON: &str = "---\nid: x\ntitle: X\ncluster: 1 machine\nseed: 1\n---\n\
     ## A\nA.\n```check\nstep a\nvolume va exists\n```\n\
@@ -82,7 +83,8 @@ fn no_count_carries_beyond_the_lesson_or_into_another_edition() {
 
 #[test]
 fn the_record_tells_an_earlier_links_step_only_if_its_terminals_differ() {
-    let mut work = Work { passed: None, ..work(vec![line(REFUSED)], 0) };
+    let mut work = work(vec![line(REFUSED)], 0);
+    work.passed = None;
     let played = play(&work);
     work.record.note_ended(0..2, &played.player, Default::default());
     work.seen = seen(&played.desk);
@@ -98,4 +100,22 @@ fn only_a_work_with_these_acts_has_form_5() {
     plain.acts.extend(work(vec![saved("/root/a", "")], 0).acts);
     assert!(plain.to_text().starts_with(r#"{"enxame":5,"#));
     assert!(crate::work::all_to_text(vec![plain]).starts_with(r#"{"enxame":5,"#));
+}
+
+#[test]
+fn a_command_that_had_ended_and_now_goes_on_does_not_swallow_the_rest() {
+    let typed = |(seconds, text): (u64, &str)| Act {
+        at: seconds * 1_000_000,
+        sense: text.ends_with('\n').then(|| Sense { quiet: true, ..Sense::default() }),
+        deed: Deed::Input(DeskInput::Text { machine: "node1".into(), text: text.into() }),
+        continues: false,
+    };
+    let acts = [(5, "tail -f /etc/hostname\n"), (6, "echo de"), (7, "pois\n")].map(typed);
+    let work = Work::new("", Head::default(), acts.into(), 9_000_000, 0);
+    let lesson = crate::Lesson::free(0, 1);
+    let play = |work: &Work| replay(work, &lesson, &mut |_, _| {}).unwrap();
+    let played = play(&work);
+    assert_eq!(played.desk.screen("node1"), "depois");
+    let kept = Work::new("", Head::default(), played.acts, played.desk.now().0, 0);
+    assert_eq!(play(&kept).acts, kept.acts);
 }

@@ -1,0 +1,187 @@
+//! The checkpoints along one branch of a history. Each is a whole lab, so an instant is reached by
+//! playing only what lies between it and the checkpoint before.
+
+use super::driver::Listener;
+use super::{Happened, Moment, Playthrough, Witness};
+use crate::work::Act;
+use api::Timestamp;
+use share::Rc;
+use shell::Desk;
+
+/// Beyond this number of checkpoints, every other one of the older half goes.
+const MAX_CHECKPOINTS: usize = 48;
+/// The [`share::effort`] after which there is another one, so that no instant is far from one.
+const EFFORT_BETWEEN: u64 = 20_000;
+
+pub(super) struct Checkpoint<M> {
+    moment: Moment,
+    /// How many acts of its branch were done.
+    acts: usize,
+    memory: M,
+    step_start: Option<Rc<Self>>,
+}
+
+impl<M> Checkpoint<M> {
+    fn is_no_later_than(&self, acts: usize, at: Timestamp) -> bool {
+        self.acts <= acts && self.moment.desk.now() <= at
+    }
+}
+
+/// All that was done from the lab's start on one way, and where it has led.
+#[derive(Clone)]
+pub struct Branch<M = ()> {
+    acts: Vec<Act>,
+    /// They are in order, and the first is the lab's start.
+    checkpoints: Vec<Rc<Checkpoint<M>>>,
+    pub(super) end: Rc<Checkpoint<M>>,
+}
+
+impl<M> Branch<M> {
+    /// What was done, in order.
+    #[must_use]
+    pub fn acts(&self) -> &[Act] {
+        &self.acts
+    }
+
+    /// The lab at the branch's end.
+    #[must_use]
+    pub fn desk(&self) -> &Desk {
+        &self.end.moment.desk
+    }
+
+    /// The witness's memory at the branch's end.
+    #[must_use]
+    pub fn memory(&self) -> &M {
+        &self.end.memory
+    }
+
+    /// The lab as it was when time left an instant.
+    #[must_use]
+    pub fn desk_at(&self, at: Timestamp) -> Option<Desk> {
+        Some(self.desk_from(self.checkpoint_before(self.acts.len(), at)?, at))
+    }
+
+    /// All typed lines that have ended, with what they showed.
+    #[must_use]
+    pub fn lines(&self) -> Vec<shell::FinishedLine> {
+        self.desk_from(self.start(), self.desk().now()).take_lines()
+    }
+
+    pub(super) fn start(&self) -> &Checkpoint<M> {
+        self.checkpoints.first().unwrap_or(&self.end)
+    }
+
+    fn desk_from(&self, checkpoint: &Checkpoint<M>, at: Timestamp) -> Desk {
+        let mut desk = checkpoint.moment.desk.clone();
+        let later = self.desk().log().inputs.iter().skip(desk.log().inputs.len());
+        for logged in later.take_while(|logged| logged.at <= at) {
+            desk.advance(logged.at.since_us(desk.now()));
+            desk.input(logged.input.clone());
+        }
+        desk.advance(at.since_us(desk.now()));
+        desk
+    }
+
+    pub(super) fn checkpoint_before(&self, acts: usize, at: Timestamp) -> Option<&Checkpoint<M>> {
+        self.checkpoints.iter().map(Rc::as_ref).rfind(|own| own.is_no_later_than(acts, at))
+    }
+}
+
+/// Makes the checkpoints of the branch that is being played, and passes all on to the witness.
+pub(super) struct Keeper<W: Witness> {
+    pub(super) witness: W,
+    checkpoints: Vec<Rc<Checkpoint<W::Memory>>>,
+    /// Where the open step of the lesson began.
+    pub(super) step_start: Option<Rc<Checkpoint<W::Memory>>>,
+}
+
+impl<W: Witness> Keeper<W> {
+    pub(super) fn new(mut witness: W, start: &Playthrough) -> Self {
+        witness.see(start, &Happened { is_repeated: true, ..Happened::default() });
+        let mut keeper = Self { witness, checkpoints: Vec::new(), step_start: None };
+        keeper.step_start = Some(keeper.checkpoint(start));
+        keeper.add_checkpoint(start);
+        keeper
+    }
+
+    /// The number of acts that were done before the history began.
+    pub(super) fn acts_at_start(&self) -> usize {
+        self.checkpoints.first().map_or(0, |start| start.acts)
+    }
+
+    /// The branch that ends where the playthrough is.
+    pub(super) fn branch(&self, playthrough: &Playthrough) -> Branch<W::Memory> {
+        Branch {
+            acts: playthrough.acts.clone(),
+            checkpoints: self.checkpoints.clone(),
+            end: self.checkpoint(playthrough),
+        }
+    }
+
+    /// Puts the playthrough at a checkpoint of a branch.
+    pub(super) fn restore(
+        &mut self,
+        playthrough: &mut Playthrough,
+        branch: &Branch<W::Memory>,
+        checkpoint: &Checkpoint<W::Memory>,
+    ) {
+        let Checkpoint { moment, acts, memory, step_start } = checkpoint;
+        playthrough.moment = moment.clone();
+        playthrough.acts = branch.acts[..*acts].to_vec();
+        self.checkpoints.clone_from(&branch.checkpoints);
+        self.checkpoints.retain(|own| own.is_no_later_than(*acts, moment.desk.now()));
+        self.step_start.clone_from(step_start);
+        self.witness.recall(memory.clone(), playthrough);
+    }
+
+    fn checkpoint(&self, playthrough: &Playthrough) -> Rc<Checkpoint<W::Memory>> {
+        Rc::new(Checkpoint {
+            moment: playthrough.moment.clone(),
+            acts: playthrough.acts.len(),
+            memory: self.witness.memory(),
+            step_start: self.step_start.clone(),
+        })
+    }
+
+    fn add_checkpoint(&mut self, playthrough: &Playthrough) {
+        if self.checkpoints.len() >= MAX_CHECKPOINTS {
+            let mut number = 0;
+            self.checkpoints.retain(|_| {
+                number += 1;
+                number % 2 == 1 || number > MAX_CHECKPOINTS / 2
+            });
+        }
+        self.checkpoints.push(self.checkpoint(playthrough));
+    }
+}
+
+impl<W: Witness> Listener for Keeper<W> {
+    fn before_new_act(&mut self, act: &Act, playthrough: &Playthrough) {
+        self.witness.before_act(act, playthrough);
+    }
+
+    fn before_command(&mut self, playthrough: &Playthrough) {
+        if self.checkpoints.last().is_none_or(|last| last.acts != playthrough.acts.len()) {
+            self.add_checkpoint(playthrough);
+        }
+    }
+
+    fn after_look(&mut self, playthrough: &Playthrough, happened: &Happened) {
+        self.witness.see(playthrough, happened);
+        if !happened.passed.is_empty() {
+            self.step_start = Some(self.checkpoint(playthrough));
+        }
+        let last_effort = self.checkpoints.last().map_or(0, |last| last.moment.effort);
+        if playthrough.effort() > last_effort + EFFORT_BETWEEN {
+            self.add_checkpoint(playthrough);
+        }
+    }
+
+    fn next_visit(&self, now: Timestamp) -> Option<Timestamp> {
+        self.witness.next_visit(now)
+    }
+
+    fn visit(&mut self, desk: &Desk) {
+        self.witness.visit(desk);
+    }
+}

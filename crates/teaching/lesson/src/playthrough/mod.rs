@@ -1,0 +1,300 @@
+//! A lesson that is being played: the only place where a player observes a desk.
+//!
+//! | type | job |
+//! |---|---|
+//! | [`Playthrough`] | takes acts, lets time pass, and says what [`Happened`] |
+//! | [`History`] | adds checkpoints, undo and branches |
+//! | [`Witness`] | keeps a program's own state in step with a history |
+//!
+//! **Invariant:** the player looks after each event and each act, and at instants that it names
+//! itself. So the slices in which a caller lets time pass change no verdict.
+
+mod checkpoint;
+mod driver;
+pub(crate) mod forecast;
+mod happened;
+mod history;
+pub(crate) mod replay;
+mod witness;
+
+pub use checkpoint::Branch;
+pub use happened::{Cause, Happened};
+pub use history::History;
+pub use witness::Witness;
+
+use crate::format::lesson::Lesson;
+use crate::place::Place;
+use crate::player::Player;
+use crate::player::script::ready_desk;
+use crate::script::{Next, Script};
+use crate::work::{Act, Date, Deed, Head, Record, Turn, Work, seen};
+use api::Timestamp;
+use driver::Driver;
+use share::Rc;
+use share::effort::Meter;
+use shell::{Desk, DeskEvent, LabWord};
+
+/// The [`share::effort`] of a command, beside that of its events.
+const COMMAND_EFFORT: u64 = 100;
+/// Each event costs one more unit for so many containers.
+const CONTAINERS_PER_UNIT: usize = 4;
+
+/// Gives the real date at an instant of the lab.
+pub type Calendar = fn(Timestamp) -> Date;
+
+/// A lab, its lesson, and what was done in it. It is a value: clone it to try something.
+#[derive(Clone, Debug)]
+pub struct Playthrough {
+    moment: Moment,
+    acts: Vec<Act>,
+    /// What undo does not take back.
+    record: Record,
+    calendar: Option<Calendar>,
+    purpose: Purpose,
+}
+
+/// All that follows from the acts and the time.
+#[derive(Clone, Debug)]
+struct Moment {
+    desk: Desk,
+    player: Player,
+    passed_at: Vec<Timestamp>,
+    /// The places of the acts that only entered the word for undo or redo.
+    undo_words: Vec<usize>,
+    effort: u64,
+}
+
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+enum Purpose {
+    /// The acts make a work, which a replay follows exactly.
+    Work,
+    /// Like `Work`, in a lab whose player nobody asks.
+    Unjudged,
+    /// Only the outcome counts.
+    Trial,
+}
+
+impl Playthrough {
+    /// Sets up a lesson's lab. The seed draws what the lesson leaves to chance.
+    #[must_use]
+    pub fn new(lesson: &Lesson, seed: u64) -> Self {
+        let lesson = lesson.for_seed(seed);
+        Self::at(ready_desk(&lesson, seed), Player::new(Rc::new(lesson)), Purpose::Work)
+    }
+
+    /// Sets up the lab of a work, with its record and before its first act. The place tells where
+    /// the lesson's `setup` was broken off, if it does not end.
+    #[must_use]
+    pub fn before(work: &Work, lesson: &Lesson) -> (Self, Option<Place>) {
+        let lesson = lesson.for_seed(work.head.seed);
+        let (desk, endless) = work.prepare(&lesson);
+        let start = Self::at(desk, Player::new(Rc::new(lesson)), Purpose::Work);
+        (Self { record: work.record.clone(), ..start }, endless)
+    }
+
+    /// Goes on from any desk and player, to try something. An act does not wait for the other
+    /// events of its instant here, so these acts make no work.
+    #[must_use]
+    pub fn trial(desk: Desk, player: Player) -> Self {
+        Self::at(desk, player, Purpose::Trial)
+    }
+
+    fn at(desk: Desk, player: Player, purpose: Purpose) -> Self {
+        let passed_at = vec![desk.now(); player.current()];
+        let moment = Moment { desk, player, passed_at, undo_words: Vec::new(), effort: 0 };
+        let mut playthrough =
+            Self { moment, acts: Vec::new(), record: Record::default(), calendar: None, purpose };
+        playthrough.look(Cause::Clock, Meter::start());
+        playthrough
+    }
+
+    /// Has the record note the real dates of commands and of passed steps.
+    #[must_use]
+    pub fn with_calendar(self, calendar: Calendar) -> Self {
+        Self { calendar: Some(calendar), ..self }
+    }
+
+    /// Stops the player. A free lab can be large, and has nothing to judge.
+    #[must_use]
+    pub fn unjudged(self) -> Self {
+        Self { purpose: Purpose::Unjudged, ..self }
+    }
+
+    /// Whether the player follows the lab, as it does unless it was [stopped](Self::unjudged).
+    #[must_use]
+    pub fn is_judged(&self) -> bool {
+        self.purpose != Purpose::Unjudged
+    }
+
+    /// The lab and its terminals.
+    #[must_use]
+    pub const fn desk(&self) -> &Desk {
+        &self.moment.desk
+    }
+
+    /// The lesson's progress, and what the coach has said.
+    #[must_use]
+    pub const fn player(&self) -> &Player {
+        &self.moment.player
+    }
+
+    /// The lab's present instant.
+    #[must_use]
+    pub fn now(&self) -> Timestamp {
+        self.moment.desk.now()
+    }
+
+    /// What was done, in order.
+    #[must_use]
+    pub fn acts(&self) -> &[Act] {
+        &self.acts
+    }
+
+    /// The help that was opened, the wrong answers and the real dates.
+    #[must_use]
+    pub const fn record(&self) -> &Record {
+        &self.record
+    }
+
+    /// When each step has ended.
+    #[must_use]
+    pub fn passed_at(&self) -> &[Timestamp] {
+        &self.moment.passed_at
+    }
+
+    /// The [`share::effort`] that has led here from the start, with that of the checks.
+    #[must_use]
+    pub const fn effort(&self) -> u64 {
+        self.moment.effort
+    }
+
+    /// The work that leads here, given the lesson's file and the lab's beginning.
+    #[must_use]
+    pub fn work(&self, file: &str, head: Head) -> Work {
+        let Timestamp(now) = self.now();
+        let mut work = Work::new(file, head, self.acts.clone(), now, seen(self.desk()));
+        if !self.player().lesson().steps.is_empty() {
+            work.passed = u32::try_from(self.player().current()).ok();
+        }
+        work.with_record(self.record.clone())
+    }
+
+    /// Ends the playthrough, and gives its desk and its player away.
+    #[must_use]
+    pub fn into_parts(self) -> (Desk, Player) {
+        (self.moment.desk, self.moment.player)
+    }
+
+    /// Does something at the present instant.
+    pub fn act(&mut self, deed: Deed) -> Happened {
+        Driver::live(self, &mut ()).act(deed)
+    }
+
+    /// Goes to the next event or look, which is the smallest slice of time. If none is due by
+    /// `until`, the clock goes there and nothing is returned.
+    pub fn step(&mut self, until: Timestamp) -> Option<Happened> {
+        Driver::live(self, &mut ()).step(until)
+    }
+
+    /// Lets so many simulated microseconds pass.
+    pub fn wait(&mut self, us: u64) -> Happened {
+        let until = self.now().after_us(us);
+        Driver::live(self, &mut ()).pass(until)
+    }
+
+    /// Plays a script to its end.
+    pub fn play(&mut self, script: &mut Script) -> Happened {
+        Driver::live(self, &mut ()).play(script)
+    }
+
+    /// Plays one slice of a script, as [`Script::next`] gave it. Nothing is returned at the end.
+    pub fn follow(&mut self, next: Next) -> Option<Happened> {
+        Driver::live(self, &mut ()).follow(next)
+    }
+
+    /// Plays one slice of a kept work, as [`Again::next`](crate::work::Again::next) gave it.
+    /// Nothing is returned at the end.
+    pub fn repeat(&mut self, turn: Turn) -> Option<Happened> {
+        Driver::repeating(self, &mut ()).repeat(turn)
+    }
+
+    fn advance(&mut self, until: Timestamp) -> Option<Happened> {
+        let meter = Meter::start();
+        let next_look = self.player().next_look(self.now());
+        if self.moment.desk.step(until.min(next_look)) {
+            return Some(self.look(Cause::Event, meter));
+        }
+        (next_look <= until).then(|| self.look(Cause::Clock, meter))
+    }
+
+    /// Judges the lines that have rested through a change, if there are any.
+    fn end_rests(&mut self) -> Option<Happened> {
+        let has_missed = self.moment.player.end_rests(self.moment.desk.now());
+        has_missed.then(|| self.look(Cause::Clock, Meter::start()))
+    }
+
+    fn carry_out(&mut self, act: Act) -> Happened {
+        let meter = Meter::start();
+        let is_for_player = !matches!(act.deed, Deed::Input(_) | Deed::Traffic(_));
+        act.deed.clone().carry_out(&mut self.moment.desk, &mut self.moment.player);
+        self.acts.push(act);
+        let mut happened = self.look(Cause::Act, meter);
+        happened.has_lesson_changed |= is_for_player;
+        happened
+    }
+
+    /// Takes what the desk has to tell, and lets the player observe it.
+    fn look(&mut self, cause: Cause, meter: Meter) -> Happened {
+        let Moment { desk, player, passed_at, undo_words, effort } = &mut self.moment;
+        let commands = desk.take_finished();
+        let has_lesson_changed =
+            self.purpose != Purpose::Unjudged && player.observe(desk, &commands);
+        let passed = passed_at.len()..player.current();
+        passed_at.resize(passed.end, desk.now());
+        let mut words = Vec::new();
+        for DeskEvent::Word { word, .. } in desk.take_events() {
+            words.extend(LabWord::of(&word));
+        }
+        desk.take_replies();
+        *effort += meter.read() + effort_of_look(desk) + commands.len() as u64 * COMMAND_EFFORT;
+        let happened = Happened {
+            cause,
+            is_repeated: false,
+            commands,
+            lines: desk.take_lines(),
+            words,
+            saved: desk.take_saved(),
+            passed,
+            has_lesson_changed,
+        };
+        if happened.asks_to_undo_or_redo() {
+            undo_words.extend(self.acts.iter().rposition(|act| act.deed.runs()));
+        }
+        happened
+    }
+
+    /// Notes in the record what has happened for the first time.
+    fn note(&mut self, happened: &Happened) {
+        let Moment { desk, player, .. } = &self.moment;
+        let act = self.acts.last().filter(|_| happened.cause == Cause::Act);
+        if let Some(act) = act {
+            self.record.note(&act.deed, player, desk);
+        }
+        let Some(calendar) = self.calendar else { return };
+        if act.is_some_and(|act| act.deed.runs()) {
+            self.record.note_date(calendar(desk.now()));
+        }
+        if !happened.passed.is_empty() {
+            self.record.note_ended(happened.passed.clone(), player, calendar(desk.now()));
+        }
+    }
+}
+
+fn effort_of_look(desk: &Desk) -> u64 {
+    let machines = desk.view().machines.iter();
+    let containers: usize = machines.map(|machine| machine.containers.len()).sum();
+    1 + (containers / CONTAINERS_PER_UNIT) as u64
+}
+
+#[cfg(test)]
+mod tests;
