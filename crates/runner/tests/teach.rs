@@ -554,3 +554,33 @@ fn a_package_counts_the_lessons_of_its_course_its_route_or_one_alone() {
     assert!(enxame(&folder, &["scorm", "lessons", "--route", "2"], "").err.contains("1 Curta"));
     assert_eq!(enxame(&folder, &["scorm", "compose"], "").status, 1, "this page lacks it");
 }
+
+#[test]
+fn the_labs_words_act_in_a_pipe() {
+    let folder = folder("words");
+    fs::write(folder.join("aula.md"), author::skeleton("aula", "Aula")).expect("the lesson");
+    let play = |lines: &str| good(&folder, &["play", "aula.md"], lines);
+    for (words, passed) in [("undo", 0), ("restart", 0), ("undo\nredo", 1), ("ls\ndesfazer", 1)] {
+        let told = play(&format!("{CREATE}{words}\n"));
+        assert!(told.ends_with(&format!("{passed} de 1 passos\n")), "{words}: {told}");
+    }
+    let told = play("undo\nredo\nstep\nhint\nshare\n");
+    assert_eq!(told.matches("Peça três réplicas").count(), 2, "{told}");
+    for said in ["nada para desfazer", "nada para refazer", "O número de", "só existe na página"]
+    {
+        assert!(told.contains(said), "{said}: {told}");
+    }
+}
+
+#[test]
+fn a_printed_solution_can_be_typed() {
+    let folder = folder("solution");
+    let more = "```solution\n@poweroff node2\n@wait 20s\nroot@node1 $ cat > a <<E\n> b\n> E\n";
+    let text = author::skeleton("aula", "Aula").replace("```solution\n", more);
+    fs::write(folder.join("aula.md"), text).expect("the lesson");
+    let told = good(&folder, &["play", "aula.md"], "solution\n");
+    let (_, printed) = told.split_once("$ solution\n").expect("the word");
+    assert!(printed.starts_with("@poweroff node2\n@wait 20s\nroot@node1 $ cat"), "{printed}");
+    let again = good(&folder, &["play", "aula.md"], printed.trim_end_matches("0 de 1 passos\n"));
+    assert!(again.ends_with("1 de 1 passos\n"), "{again}");
+}

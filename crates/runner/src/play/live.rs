@@ -4,9 +4,10 @@
 #![allow(clippy::disallowed_types, reason = "time runs as fast as the person's who plays")]
 
 use super::area::{Area, height};
+use super::lab_words::{self, HELP};
 use super::notes::{Notes, status};
 use super::own::{self, Own};
-use super::prose::{Row, Style, rows, said};
+use super::prose::{Row, Style, said};
 use super::recording;
 use super::session::Session;
 use anyhow::{Result, bail};
@@ -14,7 +15,7 @@ use crossterm::event::{self, Event, KeyCode, KeyEvent, KeyEventKind, KeyModifier
 use crossterm::terminal;
 use lesson::format::transcript::{Action, Verb};
 use lesson::work::Deed;
-use locale::{Text, say, text};
+use locale::say;
 use shell::{Block, DeskInput, Key};
 use std::collections::BTreeMap;
 use std::io::Write;
@@ -22,8 +23,6 @@ use std::time::{Duration, Instant};
 
 /// Between two pictures.
 const FRAME: Duration = Duration::from_millis(33);
-
-const HELP: Text = text!("enxame.play.keys");
 
 /// The terminal's own line editing is off while this lives.
 struct Raw;
@@ -80,14 +79,16 @@ pub(super) fn run(
         ends: false,
     };
     live.measure()?;
-    live.above = live.notes.beginning(&live.session.player, &live.session.desk, live.size.0);
+    live.above = live.notes.beginning(live.session.player(), live.session.desk(), live.size.0);
     live.above.extend(said("·", HELP.read(), live.size.0, Style::Faint));
     let mut before = Instant::now();
     while !live.ends {
         live.draw(out)?;
         let mut wait = FRAME;
         while event::poll(wait)? {
-            if live.event(event::read()?)? {
+            let is_line = live.event(event::read()?)?;
+            live.words()?;
+            if is_line {
                 keep(live.session)?;
             }
             wait = Duration::ZERO;
@@ -109,8 +110,14 @@ impl Live<'_> {
     fn measure(&mut self) -> Result<()> {
         let (columns, rows) = terminal::size()?;
         self.size = (usize::from(columns).max(20), usize::from(rows).max(5));
-        let machines: Vec<String> =
-            self.session.desk.view().machines.iter().map(|machine| machine.name.clone()).collect();
+        let machines: Vec<String> = self
+            .session
+            .desk()
+            .view()
+            .machines
+            .iter()
+            .map(|machine| machine.name.clone())
+            .collect();
         for machine in machines {
             let (columns, rows) = (u32::from(columns), u32::from(rows));
             self.session.act(Deed::Input(DeskInput::Resize { machine, columns, rows }));
@@ -141,7 +148,7 @@ impl Live<'_> {
             return Ok(false);
         }
         let machine = self.session.machine.clone();
-        let view = self.session.desk.terminal(&machine);
+        let view = self.session.desk().terminal(&machine);
         // only at the machine's own prompt a line may be for this program
         let line =
             view.filter(|v| !v.busy && !v.raw && v.machine == machine && v.prompt.len() == 2);
@@ -152,7 +159,7 @@ impl Live<'_> {
         }
         if key == Key::Enter
             && let Some(own) =
-                line.as_deref().and_then(|line| own::read(line, self.session.desk.view()))
+                line.as_deref().and_then(|line| own::read(line, self.session.desk().view()))
         {
             let text = line.unwrap_or_default();
             self.above.push(Row::new(format!("$ {text}"), Style::Faint));
@@ -204,59 +211,27 @@ impl Live<'_> {
         self.above.extend(said("·", text, self.size.0, Style::Note));
     }
 
-    /// Lab words that concern the lesson.
+    /// Carries out the lab words that were typed.
     fn words(&mut self) -> Result<()> {
-        for word in self.session.words() {
-            let width = self.size.0;
-            match word.as_str() {
-                "ajuda" => self.say(HELP.read()),
-                "dica" => {
-                    self.session.act(Deed::Hint);
-                    let hint = self.session.step().and_then(|step| step.hints.last().cloned());
-                    match hint {
-                        Some(hint) => self.above.extend(rows(&hint, width)),
-                        None => self.say(&say!("enxame.play.no-hints")),
-                    }
-                }
-                "passo" => match self.session.step() {
-                    Some(step) => self.above.extend(self.notes.step(&step, width)),
-                    None => self.say(&say!("enxame.play.no-step")),
-                },
-                "solucao" => match self.session.solution() {
-                    Some(text) => {
-                        let line = |line: &str| Row::new(format!("    {line}"), Style::Note);
-                        self.above.extend(text.lines().map(line));
-                    }
-                    None => self.say(&say!("enxame.play.no-step")),
-                },
-                // the word itself was a command
-                "desfazer" => self.again(2)?,
-                "reiniciar" => self.again(usize::MAX)?,
-                _ => self.say(&say!("enxame.play.only-in-the-page")),
-            }
+        let (width, _) = self.size;
+        let reply = lab_words::obey(self.session, &mut self.notes, width);
+        self.above.extend(reply.rows);
+        if !reply.has_jumped {
+            return Ok(());
         }
-        Ok(())
-    }
-
-    fn again(&mut self, things: usize) -> Result<()> {
-        self.session.undo(things)?;
-        self.session.words();
         // what the terminals showed by then was printed already
-        for machine in &self.session.desk.view().machines {
-            let view = self.session.desk.terminal(&machine.name);
+        for machine in &self.session.desk().view().machines {
+            let view = self.session.desk().terminal(&machine.name);
             let block = view.and_then(|view| view.blocks.last()).map_or(0, |block| block.id);
             self.printed.insert(machine.name.clone(), Printed { block, lines: 0 });
         }
-        self.notes = Notes::default();
-        let rows = self.notes.beginning(&self.session.player, &self.session.desk, self.size.0);
-        self.above.extend(rows);
-        Ok(())
+        self.measure()
     }
 
     fn draw(&mut self, out: &mut impl Write) -> Result<()> {
         let (width, tall) = self.size;
         let machine = self.session.machine.clone();
-        let Some(view) = self.session.desk.terminal(&machine) else { bail!("no {machine}") };
+        let Some(view) = self.session.desk().terminal(&machine) else { bail!("no {machine}") };
         let mut printed = self.printed.get(&machine).copied().unwrap_or_default();
         let mut above = Vec::new();
         let mut live = Vec::new();
@@ -299,7 +274,7 @@ impl Live<'_> {
         }
         self.printed.insert(machine, printed);
         above.append(&mut self.above);
-        above.extend(self.notes.news(&self.session.player, &self.session.desk, width));
+        above.extend(self.notes.news(self.session.player(), self.session.desk(), width));
         let text = self.area.draw(&above, live, at, width);
         if !text.is_empty() {
             out.write_all(text.as_bytes())?;

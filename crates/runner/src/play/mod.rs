@@ -2,7 +2,8 @@
 //!
 //! | module | what it is |
 //! |---|---|
-//! | `session` | the desk, its player and the acts: the same as the page keeps |
+//! | `session` | the lab's history, and the terminal that is in front |
+//! | `lab_words` | `hint`, `undo` and the lab's other words |
 //! | `own` | lines that are for this program and not for a machine |
 //! | `recording` | those of them that record a lesson |
 //! | `prose` | a lesson's text as lines |
@@ -13,6 +14,7 @@
 //! | `real` | lines for real machines |
 
 mod area;
+mod lab_words;
 mod live;
 mod notes;
 mod own;
@@ -33,7 +35,7 @@ use lesson::format::exam::{self, plain_identity};
 use lesson::work::{Head, Record, Student, edition};
 use locale::say;
 use session::Session;
-use std::io::{IsTerminal, Write};
+use std::io::{BufRead, IsTerminal, Write};
 use std::path::{Path, PathBuf};
 
 /// Plays a lesson's file; with `save`, from where that ends, and into it.
@@ -46,6 +48,42 @@ pub fn lesson(
     save: Option<&Path>,
     student: Student,
     speed: u32,
+) -> Result<()> {
+    if !std::io::stdin().is_terminal() {
+        return lesson_from_lines(out, &mut std::io::stdin().lock(), file, save, student);
+    }
+    play_lesson(out, Input::Keys { speed }, file, save, student)
+}
+
+/// Like [`lesson()`], with these lines in the place of standard input.
+///
+/// # Errors
+/// When a file cannot be read or written.
+pub fn lesson_from_lines(
+    out: &mut impl Write,
+    lines: &mut dyn BufRead,
+    file: &Path,
+    save: Option<&Path>,
+    student: Student,
+) -> Result<()> {
+    play_lesson(out, Input::Lines(lines), file, save, student)
+}
+
+/// Where the commands come from.
+enum Input<'a> {
+    /// A person types them, while time runs at this multiple of the real one.
+    Keys {
+        speed: u32,
+    },
+    Lines(&'a mut dyn BufRead),
+}
+
+fn play_lesson(
+    out: &mut impl Write,
+    input: Input<'_>,
+    file: &Path,
+    save: Option<&Path>,
+    student: Student,
 ) -> Result<()> {
     let (name, text) = find_lesson(file)?;
     let text = exam::playable(&text);
@@ -61,7 +99,7 @@ pub fn lesson(
             let own = work.head.text.as_ref().map(|text| Lesson::read(&name, text).0.release);
             let is_same_text = work.head.text.as_deref().map(edition) == Some(edition(&text));
             let mut session =
-                Session::resume(work, Lesson { release: own.unwrap_or_default(), ..lesson })?;
+                Session::resume(work, &Lesson { release: own.unwrap_or_default(), ..lesson })?;
             if is_same_text && session.give_back() {
                 writeln!(out, "{}", say!("work.given-back"))?;
             }
@@ -75,10 +113,10 @@ pub fn lesson(
                 work.head.seed = exam::seed_of(&lesson.id, student.identity());
                 work.record = Record::of_exam(student.clone(), crate::clock::now());
             }
-            Session::new(work.signed(student, 0), lesson)
+            Session::new(work.signed(student, 0), &lesson)
         }
     };
-    let session = play(out, session, save, speed)?;
+    let session = play(out, session, save, input)?;
     if let Some(recording) = &session.recording {
         let file = unused_file(&recording.id());
         deliver_recorded(out, Some(&file), recorded(session, "")?)?;
@@ -100,7 +138,7 @@ fn unused_file(id: &str) -> PathBuf {
 /// The lesson of a session. What was done behind its last step becomes one more.
 fn recorded(session: Session, title: &str) -> Result<Recorded> {
     let work = session.work();
-    let lesson = session.player.lesson();
+    let lesson = session.history.playthrough().player().lesson();
     let mut recording =
         session.recording.unwrap_or_else(|| Recording::from_beginning(&work, lesson));
     if recording.outline.title.is_empty() {
@@ -152,11 +190,13 @@ fn free_session(out: &mut impl Write, cluster: &str, docker: api::Release) -> Re
     let head = Head::free(seed(), (cluster.managers, machines), docker);
     let head = Head { are_servers: cluster.are_servers, ..head };
     let lesson = head.free_lab();
-    let session = Session::new(Work::new("", head.in_this_build(), Vec::new(), 0, 0), lesson);
+    let session = Session::new(Work::new("", head.in_this_build(), Vec::new(), 0, 0), &lesson);
     // the lesson that is made of it may go to standard output
     let session = match std::io::stdin().is_terminal() {
-        true => play(&mut std::io::stderr(), session, None, 1)?,
-        false => play(&mut std::io::sink(), session, None, 1)?,
+        true => play(&mut std::io::stderr(), session, None, Input::Keys { speed: 1 })?,
+        false => {
+            play(&mut std::io::sink(), session, None, Input::Lines(&mut std::io::stdin().lock()))?
+        }
     };
     out.flush()?;
     Ok(session)
@@ -166,16 +206,15 @@ fn play(
     out: &mut impl Write,
     mut session: Session,
     save: Option<&Path>,
-    speed: u32,
+    input: Input<'_>,
 ) -> Result<Session> {
     let mut keep = |session: &Session| match save {
         Some(file) => write_whole(file, &session.work().to_text()),
         None => Ok(()),
     };
-    if std::io::stdin().is_terminal() {
-        live::run(out, &mut session, speed, &mut keep)?;
-    } else {
-        piped::run(out, &mut session, &mut std::io::stdin().lock())?;
+    match input {
+        Input::Keys { speed } => live::run(out, &mut session, speed, &mut keep)?,
+        Input::Lines(lines) => piped::run(out, &mut session, lines)?,
     }
     keep(&session)?;
     Ok(session)

@@ -152,7 +152,7 @@ pub(super) const fn sign(state: State) -> &'static str {
 
 /// The step and its marks in one line.
 pub(super) fn status(session: &Session) -> String {
-    let view = session.player.view(&session.desk);
+    let view = session.player().view(session.desk());
     let Some(step) = view.steps.get(view.current) else { return String::new() };
     let marks: Vec<&str> = step.checks.iter().map(|check| sign(check.state)).collect();
     let (at, all) = (view.current + 1, view.steps.len());

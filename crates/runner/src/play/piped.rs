@@ -1,8 +1,9 @@
 //! A session without a terminal: each line of the input is typed when the one before has ended.
 
+use super::lab_words;
 use super::notes::Notes;
 use super::own::{self, Own};
-use super::prose::{Row, rows};
+use super::prose::Row;
 use super::recording;
 use super::session::Session;
 use anyhow::Result;
@@ -18,15 +19,15 @@ pub(super) const WIDTH: usize = 80;
 pub(super) fn run(
     out: &mut impl Write,
     session: &mut Session,
-    input: &mut impl BufRead,
+    input: &mut dyn BufRead,
 ) -> Result<()> {
     let mut notes = Notes::default();
-    print(out, &notes.beginning(&session.player, &session.desk, WIDTH))?;
+    print(out, &notes.beginning(session.player(), session.desk(), WIDTH))?;
     let mut lines = input.lines();
     while let Some(line) = lines.next().transpose()? {
         // A line of a here-document may begin with the recorder's word.
-        let is_open = session.desk.unfinished(&session.machine).is_some();
-        let own = own::read(&line, session.desk.view());
+        let is_open = session.desk().unfinished(&session.machine).is_some();
+        let own = own::read(&line, session.desk().view());
         let own = own.filter(|own| !is_open || !matches!(own, Own::Record(_)));
         match own {
             Some(Own::Leave) => break,
@@ -55,20 +56,14 @@ pub(super) fn run(
             }
             None => typed(out, session, &line)?,
         }
-        for word in session.words() {
-            if word == "dica" {
-                session.act(Deed::Hint);
-                let hint = session.step().and_then(|step| step.hints.last().cloned());
-                print(out, &rows(&hint.unwrap_or_default(), WIDTH))?;
-            }
-        }
-        print(out, &notes.news(&session.player, &session.desk, WIDTH))?;
+        print(out, &lab_words::obey(session, &mut notes, WIDTH).rows)?;
+        print(out, &notes.news(session.player(), session.desk(), WIDTH))?;
     }
     session.carry_out(&Action::Verb(Verb::Settle));
-    print(out, &notes.news(&session.player, &session.desk, WIDTH))?;
-    let all = session.player.lesson().steps.len();
+    print(out, &notes.news(session.player(), session.desk(), WIDTH))?;
+    let all = session.player().lesson().steps.len();
     let passed =
-        (0..session.player.current()).filter(|k| session.player.failure(*k).is_none()).count();
+        (0..session.player().current()).filter(|k| session.player().failure(*k).is_none()).count();
     if all > 0 {
         writeln!(out, "{}", say!("enxame.play.steps-passed", passed, all))?;
     }
@@ -81,10 +76,11 @@ fn typed(out: &mut impl Write, session: &mut Session, line: &str) -> Result<()> 
     writeln!(out, "root@{machine} $ {line}")?;
     let text = line.to_owned();
     let ends = session.carry_out(&Action::Command { machine: machine.clone(), text });
-    let (screen, notes) = (session.desk.screen(&machine), session.desk.notes(&machine));
+    let (screen, notes) = (session.desk().screen(&machine), session.desk().notes(&machine));
     let shown = api::with_notes(&screen, &notes, &Tongue::reader().wording());
     // While a command waits for more lines, the screen is still that of the one before.
-    if !shown.is_empty() && !line.trim().is_empty() && session.desk.unfinished(&machine).is_none() {
+    if !shown.is_empty() && !line.trim().is_empty() && session.desk().unfinished(&machine).is_none()
+    {
         writeln!(out, "{shown}")?;
     }
     if !ends {

@@ -8,6 +8,7 @@ use super::session::{answered, find_machine, solution};
 use crate::real::{Class, Options};
 use crate::teach::{find_lesson, parse_lesson};
 use anyhow::{Context, Result, bail};
+use lesson::LabWord;
 use lesson::checks::world::World;
 use lesson::format::transcript::Action;
 use locale::{Text, say, text};
@@ -146,11 +147,11 @@ impl Seat {
             let mut steps = class.player.view(&class.site).steps.into_iter();
             steps.nth(class.player.current()).with_context(|| say!("enxame.play.all-done"))
         };
-        match shell::lesson_word(line).unwrap_or(line) {
-            "" => {}
-            "ajuda" => writeln!(out, "{HELP}")?,
-            "passo" => print(out, &self.notes.step(&step(&self.class)?, WIDTH))?,
-            "dica" => {
+        match LabWord::of(line) {
+            None if line.is_empty() => {}
+            Some(LabWord::Help) => writeln!(out, "{HELP}")?,
+            Some(LabWord::Step) => print(out, &self.notes.step(&step(&self.class)?, WIDTH))?,
+            Some(LabWord::Hint) => {
                 self.class.player.open_hint();
                 let hint = step(&self.class)?
                     .hints
@@ -158,17 +159,17 @@ impl Seat {
                     .with_context(|| say!("enxame.play.real.no-hints"))?;
                 print(out, &rows(&hint, WIDTH))?;
             }
-            "solucao" => {
+            Some(LabWord::Solution) => {
                 write!(
                     out,
                     "{}",
                     solution(&self.class.player, &self.class.site).unwrap_or_default()
                 )?;
             }
-            "desfazer" | "refazer" | "reiniciar" | "compartilhar" => {
+            Some(_) => {
                 bail!(say!("enxame.play.real.only-simulated", line))
             }
-            _ => {
+            None => {
                 self.class.type_line(&self.machine, &self.class.fill(line), out)?;
             }
         }

@@ -64,7 +64,7 @@ fn next_step(recording: &Recording) -> String {
 fn start(session: &mut Session, title: String) -> Result<Vec<String>> {
     let is_empty = session.recording.as_ref().is_none_or(|own| own.outline.steps.is_empty());
     ensure!(is_empty, say!("enxame.record.started"));
-    let mut recording = Recording::start(&session.work(), session.player.lesson())?;
+    let mut recording = Recording::start(&session.work(), session.player().lesson())?;
     recording.outline.title = title;
     let mut lines = recording.outline.remarks.clone();
     lines.push(next_step(&recording));
@@ -75,7 +75,7 @@ fn start(session: &mut Session, title: String) -> Result<Vec<String>> {
 /// Without a `record start`, the lesson starts where the lab did.
 fn end_step(session: &mut Session, heading: String) -> Result<Vec<String>> {
     let work = session.work();
-    let lesson = session.player.lesson();
+    let lesson = session.history.playthrough().player().lesson();
     let recording =
         session.recording.get_or_insert_with(|| Recording::from_beginning(&work, lesson));
     let known = recording.outline.steps.len();

@@ -1,155 +1,124 @@
-//! A lab being played, with everything that was done in it: the page's own way of keeping it.
+//! A lab that is played in `enxame play`: its history, and the terminal that is in front.
 
 use crate::clock;
-use anyhow::{Context, Result, bail};
-use api::Timestamp;
+use anyhow::{Context, Result, bail, ensure};
 use author::recorder::Recording;
 use lesson::checks::world::World;
-use lesson::format::transcript::{Action, Entry, Transcript};
-use lesson::player::script::step;
+use lesson::format::transcript::{Action, Verb};
 use lesson::story::Story;
-use lesson::work::replay;
-use lesson::work::{Act, Deed, Owned, seen, settled};
-use lesson::{Lesson, Next, Player, Script, StepView, Work, ready_desk};
+use lesson::work::{Deed, ReplayError};
+use lesson::{History, LabWord, Lesson, Player, Playthrough, Script, StepView, Work};
 use locale::{Tongue, say};
-use share::Rc;
-use shell::{Desk, DeskEvent, DeskInput};
+use shell::{Desk, DeskInput};
 
-/// The desk, its player, and the acts that led there.
 pub(super) struct Session {
-    pub(super) desk: Desk,
-    pub(super) player: Player,
+    pub(super) history: History,
     /// The machine whose terminal is in front.
     pub(super) machine: String,
     /// The lesson that is being recorded here.
     pub(super) recording: Option<Recording>,
-    /// What the desk hands to its owner since last asked.
-    events: Vec<DeskEvent>,
-    work: Work,
-    /// The steps whose end the work's record has been told.
-    ended: usize,
+    /// The lab words that were typed and not carried out yet.
+    words: Vec<LabWord>,
+    /// The work as it was when the session began.
+    opened: Work,
 }
 
 impl Session {
-    pub(super) fn new(work: Work, lesson: Lesson) -> Self {
-        let lesson = lesson.for_seed(work.head.seed);
-        let desk = ready_desk(&lesson, work.head.seed);
-        let mut player = Player::new(Rc::new(lesson));
-        player.observe(&desk, &[]);
-        Self::at(work, desk, player)
+    pub(super) fn new(work: Work, lesson: &Lesson) -> Self {
+        let (start, _) = Playthrough::before(&work, lesson);
+        Self::at(work, start)
     }
 
     /// Goes on where a saved work ends.
-    pub(super) fn resume(work: Work, lesson: Lesson) -> Result<Self> {
-        let played = replay(&work, &lesson, &mut |_, _| {})?;
-        let typed = work.acts.iter().rev().find_map(|act| match &act.deed {
-            Deed::Input(DeskInput::Line { machine, .. } | DeskInput::Text { machine, .. }) => {
-                Some(machine.clone())
-            }
-            Deed::Input(_)
-            | Deed::Answer { .. }
-            | Deed::Hint
-            | Deed::Skip
-            | Deed::Own(_)
-            | Deed::Traffic(_) => None,
-        });
-        let mut session = Self::at(work, played.desk, played.player);
-        session.machine = typed.unwrap_or(session.machine);
-        // The work has noted those texts already.
-        session.desk.take_saved();
+    pub(super) fn resume(work: Work, lesson: &Lesson) -> Result<Self> {
+        let (start, endless) = Playthrough::before(&work, lesson);
+        ensure!(endless.is_none(), ReplayError::TooLong);
+        let mut session = Self::at(work, start);
+        session.history.reopen(&session.opened)?;
+        if let Some(last) = session.opened.acts.iter().rev().find_map(|act| act.deed.terminal()) {
+            last.clone_into(&mut session.machine);
+        }
         Ok(session)
     }
 
-    /// Gives the learner the steps and the files that the replay did not bring back. Whether there
-    /// were any.
-    pub(super) fn give_back(&mut self) -> bool {
-        let (owed, record) = (self.work.owed(&self.desk, &self.player), self.work.record.clone());
-        for owned in &owed {
-            self.act(Deed::Own(owned.clone()));
+    fn at(opened: Work, mut start: Playthrough) -> Self {
+        if !opened.lesson.is_empty() {
+            start = start.with_calendar(|_| clock::now());
         }
-        // The steps keep the dates at which they were done.
-        self.work.record = record;
-        !owed.is_empty()
+        let machine = first_machine(start.desk());
+        Self { history: History::new(start), machine, recording: None, words: Vec::new(), opened }
     }
 
-    fn at(work: Work, desk: Desk, player: Player) -> Self {
-        let first = desk.view().machines.first().map(|machine| machine.name.clone());
-        let (machine, ended) = (first.unwrap_or_default(), player.current());
-        Self { desk, player, machine, recording: None, events: Vec::new(), work, ended }
+    /// See [`History::give_back`].
+    pub(super) fn give_back(&mut self) -> bool {
+        self.history.give_back(&self.opened)
+    }
+
+    pub(super) const fn desk(&self) -> &Desk {
+        self.history.playthrough().desk()
+    }
+
+    pub(super) const fn player(&self) -> &Player {
+        self.history.playthrough().player()
     }
 
     /// The work as it stands: what the page opens, and `enxame grade` counts.
     pub(super) fn work(&self) -> Work {
-        let lesson = !self.player.lesson().steps.is_empty();
-        let passed = u32::try_from(self.player.current()).ok().filter(|_| lesson);
-        let mut work = self.work.clone();
-        (work.now, work.seen, work.passed) = (self.desk.now().0, seen(&self.desk), passed);
+        let Work { lesson, head, name, key, .. } = &self.opened;
+        let mut work = self.history.playthrough().work(lesson, head.clone());
+        work.name.clone_from(name);
+        work.key.clone_from(key);
         work
     }
 
     /// Does something, and keeps it.
     pub(super) fn act(&mut self, deed: Deed) {
-        self.pass(0);
-        self.work.acts.push(Act::new(&self.desk, deed.clone()));
-        deed.clone().carry_out(&mut self.desk, &mut self.player);
-        self.work.record.note(&deed, &self.player, &self.desk);
-        if deed.runs() && !self.work.lesson.is_empty() {
-            self.work.record.note_date(clock::now());
-        }
-        self.look();
-        for file in self.desk.take_saved() {
-            if let Some(text) = Owned::text_of(file, &self.desk) {
-                self.act(Deed::Own(text));
-            }
-        }
+        self.words.extend(self.history.act(deed).words);
     }
 
     /// Carries out what a transcript says. False if it has no end, and was stopped.
     pub(super) fn carry_out(&mut self, action: &Action) -> bool {
-        let entry = Entry {
-            place: lesson::Place::default(),
-            action: action.clone(),
-            expected: Vec::new(),
-            hint: String::new(),
-        };
-        let mut script = Script::new(&Transcript { entries: vec![entry] });
-        loop {
-            match script.next(&self.desk, Some(&self.player)) {
-                Next::Input(input) => self.act(Deed::Input(input)),
-                Next::Answer { id, value } => self.act(Deed::Answer { id, value }),
-                Next::Event => {
-                    step(&mut self.desk);
-                    self.look();
-                }
-                Next::Done => return script.endless().is_none(),
-            }
+        // A script of one line would not know the terminal of these two keys.
+        let machine = self.machine.clone();
+        if *action == Action::Verb(Verb::CtrlC) {
+            self.act(Deed::Input(DeskInput::Interrupt { machine }));
+            return true;
         }
+        if *action == Action::Verb(Verb::CtrlD) {
+            self.act(Deed::Input(DeskInput::Eof { machine }));
+            return true;
+        }
+        let mut script = Script::of(action.clone());
+        self.words.extend(self.history.play(&mut script).words);
+        script.endless().is_none()
     }
 
     /// The step that is open.
     pub(super) fn step(&self) -> Option<StepView> {
-        let view = self.player.view(&self.desk);
+        let view = self.player().view(self.desk());
         view.steps.into_iter().nth(view.current)
     }
 
     /// The first way through it, as commands.
     pub(super) fn solution(&mut self) -> Option<String> {
-        self.work.record.note_solution(&self.player);
-        solution(&self.player, &self.desk)
+        self.history.note_solution();
+        solution(self.player(), self.desk())
     }
 
     /// The way of the last request, line by line.
     pub(super) fn trace(&self) -> Vec<String> {
-        let (lab, tongue) = (self.desk.lab(), Tongue::reader());
+        let (lab, tongue) = (self.desk().lab(), Tongue::reader());
         match lab.watched_requests().next_back() {
-            Some(trace) => Story::of(lab, trace, self.player.hides_causes(), tongue).lines(tongue),
+            Some(trace) => {
+                Story::of(lab, trace, self.player().hides_causes(), tongue).lines(tongue)
+            }
             None => vec![say!("enxame.play.no-request")],
         }
     }
 
     /// Answers a question of the step, or says why not.
     pub(super) fn answer(&mut self, id: Option<&str>, value: String) -> Result<()> {
-        let id = answered(&self.player, id, &value)?;
+        let id = answered(self.player(), id, &value)?;
         self.act(Deed::Answer { id, value });
         Ok(())
     }
@@ -160,69 +129,50 @@ impl Session {
         self.act(Deed::Input(DeskInput::Line { machine, line }));
     }
 
-    /// Lets simulated time pass, looking after each event.
+    /// Lets simulated time pass.
     pub(super) fn pass(&mut self, us: u64) {
-        let until = Timestamp(self.desk.now().0.saturating_add(us));
-        while self.desk.step(until) {
-            self.look();
-        }
-        self.look();
+        self.words.extend(self.history.wait(us).words);
     }
 
-    fn look(&mut self) {
-        let finished = self.desk.take_finished();
-        self.player.observe(&self.desk, &finished);
-        let steps = std::mem::replace(&mut self.ended, self.player.current())..self.ended;
-        if !steps.is_empty() {
-            self.work.record.note_ended(steps, &self.player, clock::now());
-        }
-        self.events.extend(self.desk.take_events());
-        let _ = (self.desk.take_lines(), self.desk.take_replies());
+    pub(super) fn take_words(&mut self) -> Vec<LabWord> {
+        std::mem::take(&mut self.words)
     }
 
-    /// Lab words that were typed since last asked.
-    pub(super) fn words(&mut self) -> Vec<String> {
-        let events = std::mem::take(&mut self.events);
-        events.into_iter().map(|DeskEvent::Word { word, .. }| word).collect()
-    }
-
-    /// Takes back the last things done, the word that asked for it among them.
-    pub(super) fn undo(&mut self, mut things: usize) -> Result<()> {
-        let mut acts = self.work.acts.clone();
-        // Only a new start goes back before steps that were given back.
-        let least = if things == usize::MAX { 0 } else { settled(&acts) };
-        while things > 0 && acts.len() > least {
-            let Some(act) = acts.pop() else { break };
-            things -= usize::from(act.deed.runs());
+    /// After undo, the machine in front may be gone, and the command stands at its prompt again.
+    /// It would spoil the next `undo` that is typed there.
+    pub(super) fn return_to_prompt(&mut self) {
+        if self.desk().terminal(&self.machine).is_none() {
+            self.machine = first_machine(self.desk());
         }
-        // what was typed for the line that is gone goes with it
-        let ended = acts.iter().rposition(|act| act.deed.runs()).map_or(0, |at| at + 1);
-        acts.truncate(ended.max(least));
-        let now = acts.last().map_or(0, |act| act.at);
-        let mut work = self.work.clone();
-        (work.acts, work.now) = (acts, now);
-        let (lesson, machine) = (self.player.lesson().clone(), self.machine.clone());
-        *self = Self { machine, recording: self.recording.clone(), ..Self::resume(work, lesson)? };
-        Ok(())
+        for machine in self.desk().view().machines.clone() {
+            if self.desk().terminal(&machine.name).is_some_and(|view| !view.line.is_empty()) {
+                let machine = machine.name.clone();
+                self.act(Deed::Input(DeskInput::Insert { machine, text: String::new() }));
+            }
+        }
     }
 
     /// The machine that a word names: its name, or its number.
     pub(super) fn find(&self, word: &str) -> Option<String> {
-        find_machine(self.desk.view(), word)
+        find_machine(self.desk().view(), word)
     }
 }
 
-/// The first way through the open step, as commands.
+fn first_machine(desk: &Desk) -> String {
+    desk.view().machines.first().map(|machine| machine.name.clone()).unwrap_or_default()
+}
+
+/// The first way through the open step, in the lines that this program takes.
 pub(super) fn solution(player: &Player, world: &dyn World) -> Option<String> {
     let step = player.step()?;
     let mut out = String::new();
     for entry in &step.solutions.first()?.entries {
         let line = match &entry.action {
-            Action::Command { machine, text } => format!("{machine} $ {text}\n"),
+            Action::Command { machine, text } => format!("root@{machine} $ {text}\n"),
             Action::Answer { id, value } => {
                 format!("{} {id} = {value}\n", locale::text!("word.answer"))
             }
-            Action::Verb(verb) => format!("{verb:?}\n"),
+            Action::Verb(verb) => verb.written() + "\n",
         };
         out.push_str(&player.fill(&line, world));
     }

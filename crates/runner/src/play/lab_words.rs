@@ -1,0 +1,93 @@
+//! Carries out the lab's own words, such as `hint` and `undo`, for a terminal and for a pipe alike.
+
+use super::notes::Notes;
+use super::prose::{Row, Style, rows, said};
+use super::session::Session;
+use lesson::work::Deed;
+use lesson::{History, LabWord};
+use locale::{Text, text};
+
+pub(super) const HELP: Text = text!("enxame.play.keys");
+const NO_STEP: Text = text!("enxame.play.no-step");
+
+/// The answer to the words that were typed.
+#[derive(Default)]
+pub(super) struct Reply {
+    pub(super) rows: Vec<Row>,
+    /// Whether the lab is at another point of its history.
+    pub(super) has_jumped: bool,
+}
+
+/// Carries out the words that were typed since the last call.
+pub(super) fn obey(session: &mut Session, notes: &mut Notes, width: usize) -> Reply {
+    let words = session.take_words();
+    let mut obeying = Obeying { session, notes, width, reply: Reply::default() };
+    for word in words {
+        let rows = obeying.answer(word);
+        obeying.reply.rows.extend(rows);
+    }
+    obeying.reply
+}
+
+struct Obeying<'a> {
+    session: &'a mut Session,
+    notes: &'a mut Notes,
+    width: usize,
+    reply: Reply,
+}
+
+impl Obeying<'_> {
+    fn answer(&mut self, word: LabWord) -> Vec<Row> {
+        match word {
+            LabWord::Help => self.note(HELP),
+            LabWord::Hint => self.hint(),
+            LabWord::Step => self.step(),
+            LabWord::Solution => self.solution(),
+            LabWord::Undo => self.jump(History::undo, text!("enxame.play.nothing-to-undo")),
+            LabWord::Redo => self.jump(History::redo, text!("enxame.play.nothing-to-redo")),
+            LabWord::Restart => {
+                self.session.history.restart();
+                self.after_jump()
+            }
+            LabWord::Share => self.note(text!("enxame.play.only-in-the-page")),
+            _ => self.note(HELP),
+        }
+    }
+
+    fn note(&self, text: Text) -> Vec<Row> {
+        said("·", text.read(), self.width, Style::Note)
+    }
+
+    fn hint(&mut self) -> Vec<Row> {
+        self.session.act(Deed::Hint);
+        match self.session.step().and_then(|mut step| step.hints.pop()) {
+            Some(hint) => rows(&hint, self.width),
+            None => self.note(text!("enxame.play.no-hints")),
+        }
+    }
+
+    fn step(&mut self) -> Vec<Row> {
+        let Some(step) = self.session.step() else { return self.note(NO_STEP) };
+        self.notes.step(&step, self.width)
+    }
+
+    /// The lines are neither wrapped nor indented, so that they can be pasted.
+    fn solution(&mut self) -> Vec<Row> {
+        let Some(text) = self.session.solution() else { return self.note(NO_STEP) };
+        text.lines().map(|line| Row::new(line, Style::Note)).collect()
+    }
+
+    fn jump(&mut self, go: fn(&mut History) -> bool, refusal: Text) -> Vec<Row> {
+        if !go(&mut self.session.history) {
+            return self.note(refusal);
+        }
+        self.after_jump()
+    }
+
+    fn after_jump(&mut self) -> Vec<Row> {
+        self.reply.has_jumped = true;
+        self.session.return_to_prompt();
+        *self.notes = Notes::default();
+        self.notes.beginning(self.session.player(), self.session.desk(), self.width)
+    }
+}
