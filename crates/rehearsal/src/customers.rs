@@ -114,7 +114,7 @@ impl Customers {
     /// instant, so it makes no difference in what pieces time passes.
     pub fn step(&mut self, desk: &mut Desk, until: Timestamp) -> bool {
         loop {
-            let due = self.next.max(Timestamp(desk.now().0.next_multiple_of(INTERVAL_US)));
+            let due = self.due_from(desk.now());
             if due >= until {
                 return desk.step(until);
             }
@@ -125,7 +125,14 @@ impl Customers {
         }
     }
 
-    fn serve(&mut self, desk: &Desk) {
+    /// When the next customer comes, at this instant or later.
+    #[must_use]
+    pub fn due_from(&self, Timestamp(earliest): Timestamp) -> Timestamp {
+        self.next.max(Timestamp(earliest.next_multiple_of(INTERVAL_US)))
+    }
+
+    /// Lets the customer who is due call a copy of the lab.
+    pub fn serve(&mut self, desk: &Desk) {
         let at = desk.now();
         let call = Call::play(desk, &self.strip.address);
         self.next = at.after_us(INTERVAL_US);

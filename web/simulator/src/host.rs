@@ -6,6 +6,8 @@ use std::cell::RefCell;
 use wasm_bindgen::prelude::wasm_bindgen;
 use wire::{Answer, End, News};
 
+pub(super) use wire::browser::now as date;
+
 #[wasm_bindgen]
 extern "C" {
     #[wasm_bindgen(js_namespace = host)]

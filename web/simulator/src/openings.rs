@@ -1,7 +1,7 @@
 //! The course's openings: what somebody new is likely to do first. `cargo xtask dist` plays them,
 //! and the functions that they run come to a browser before the others.
 
-use super::{RUNNER, Runner, hear, host};
+use super::{WORKER, hear, host};
 use api::Release;
 use docker::Coverage;
 use lesson::Work;
@@ -129,7 +129,7 @@ fn look_into(file: &str) -> Need {
         }
     }
     start(file, None);
-    let shown = RUNNER.with_borrow(Runner::lesson).filter(|_| course::is_error(file));
+    let shown = WORKER.with_borrow(|worker| worker.lab.lesson()).filter(|_| course::is_error(file));
     if let Some((machine, line)) = shown.and_then(|it| steps::first_command_in(&it.instruction)) {
         run_at(&machine, &line);
         return Need::Command;
@@ -142,7 +142,7 @@ fn look_into(file: &str) -> Need {
 fn follow_a_link() {
     start(course::ENTRANCE, None);
     LOOKS.into_iter().for_each(run);
-    let work = RUNNER.with_borrow(Runner::whole_work);
+    let work = WORKER.with_borrow(|worker| worker.lab.whole_work());
     give(&Order::Check(work.lesson.clone(), work.head.text.clone().unwrap_or_default()));
     give(&Order::Start { work: work.into(), foreign: true });
     pass(10);
@@ -171,7 +171,7 @@ fn give(order: &Order) {
 
 /// The lab's first machine.
 fn machine() -> String {
-    RUNNER.with_borrow(|runner| runner.desk.view().machines[0].name.clone())
+    WORKER.with_borrow(|worker| worker.lab.desk().view().machines[0].name.clone())
 }
 
 fn start(file: &str, free: Option<(u32, u32)>) {
@@ -203,7 +203,7 @@ fn run_at(machine: &str, line: &str) {
         give(&Order::Input(DeskInput::Text { machine: machine(), text: text.into() }));
     }
     [Key::Backspace, Key::Enter].into_iter().for_each(press);
-    let is_busy = || RUNNER.with_borrow(|runner| runner.desk.any_busy());
+    let is_busy = || WORKER.with_borrow(|worker| worker.lab.desk().any_busy());
     (0..100).take_while(|_| is_busy()).for_each(|_| pass(1));
     pass(5);
 }

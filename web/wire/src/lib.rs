@@ -27,7 +27,7 @@ use author::intake::github::Reply;
 use files::Read;
 use lesson::format::bundle::Bundle;
 use lesson::work::{Act, Record, Student};
-use lesson::{Diagnostic, Switch, Work};
+use lesson::{Diagnostic, LabWord, Switch, Work};
 use locale::Tongue;
 use rehearsing::{Asked, Told};
 use serde::{Deserialize, Serialize};
@@ -75,7 +75,7 @@ pub enum Order {
     /// The student of an exam goes on without the current step.
     SkipStep,
     ShowMe,
-    Undo(u32),
+    Undo,
     Redo,
     Travel(Timestamp),
     Choose(usize),
@@ -189,7 +189,11 @@ pub enum News {
     /// The small browser is to be open.
     Browser,
     /// A lab word was typed.
-    Word(Word),
+    Word {
+        word: LabWord,
+        /// The id of the open step.
+        step: Option<String>,
+    },
     Notice(Notice),
     /// These addresses of GitHub are to be asked. Only an [`Order::Accept`] leads to this.
     Fetch(Vec<String>),
@@ -343,20 +347,6 @@ pub enum Export {
 pub enum Purpose {
     Download,
     Certificate,
-}
-
-/// What a lab word asks of the page.
-#[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
-pub enum Word {
-    Help,
-    Hint,
-    Step,
-    Undo,
-    Redo,
-    Restart,
-    /// The solution of the step with this id.
-    Solution(String),
-    Share,
 }
 
 /// A change of the work, which the page keeps.

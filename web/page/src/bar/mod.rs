@@ -92,7 +92,7 @@ pub(crate) fn TopBar(props: &Props) -> Html {
             }
             <button type="button" class="btn i q wide" aria-label={text!(tongue => "page.undo")}
                 title={text!(tongue => "page.undo")} data-undo="" disabled={!props.undo}
-                onclick={send(&page, Intent::Undo(1))}>{ icon("undo", 16) }</button>
+                onclick={send(&page, Intent::Undo)}>{ icon("undo", 16) }</button>
             <button type="button" class="btn i q wide" aria-label={text!(tongue => "page.redo")}
                 title={text!(tongue => "page.redo")} data-redo="" disabled={!props.redo}
                 onclick={send(&props.dispatch, Action::Redo)}>{ icon("redo", 16) }</button>

@@ -38,7 +38,7 @@ pub(super) fn menu(props: &Props) -> Html {
                 }
                 if props.undo {
                     { item("narrow", "undo", text!(tongue => "page.undo"),
-                        Action::Page(Intent::Undo(1))) }
+                        Action::Page(Intent::Undo)) }
                 }
                 if props.redo {
                     { item("narrow", "redo", text!(tongue => "page.redo"), Action::Redo) }

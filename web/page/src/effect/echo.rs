@@ -206,6 +206,6 @@ mod tests {
         assert!(!quiet.iter().any(asks));
         let fault = DeskInput::Fault(lab::Fault::RegistryOff);
         let inputs = [text("docker ps\n"), key(Key::Enter), key(Key::Tab), fault].map(Order::Input);
-        assert!(inputs.iter().chain(&[Order::Hint, Order::Undo(1)]).all(asks));
+        assert!(inputs.iter().chain(&[Order::Hint, Order::Undo]).all(asks));
     }
 }

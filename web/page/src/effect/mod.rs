@@ -36,6 +36,7 @@ use crate::teaching::{self, writer};
 use crate::{certificate, learning, lessons, rehearsing, terminal};
 use gloo::events::EventListener;
 use labs::Open;
+use lesson::LabWord;
 use lesson::Work;
 use lesson::format::bundle::in_document;
 use link::Link;
@@ -44,7 +45,7 @@ use share::Rc;
 use shell::DeskInput;
 use std::collections::VecDeque;
 use wire::files::Told;
-use wire::{Form, News, Order, Origin, Word};
+use wire::{Form, News, Order, Origin};
 use yew::Callback;
 
 /// The setting that holds the lesson being written: its file, a line end, its text.
@@ -245,15 +246,7 @@ impl Effects {
             News::Found(text, found) => write(Write::Found(text.into(), Rc::new(found))),
             News::Proof(proof, found) => write(Write::Proof(proof, Rc::new(found))),
             News::Imported(name, text) => Action::labs(Keeping::dropped(&name, text)),
-            News::Word(Word::Help) => Action::Page(Intent::Menu(Some(Menu::Help))),
-            News::Word(Word::Hint) => Action::Learn(learning::Action::Hint),
-            News::Word(Word::Step) => Action::Learn(learning::Action::Step),
-            // The word itself was a command: it goes too.
-            News::Word(Word::Undo) => Action::Page(Intent::Undo(2)),
-            News::Word(Word::Redo) => Action::Redo,
-            News::Word(Word::Restart) => Action::labs(Keeping::Restart),
-            News::Word(Word::Solution(step)) => Action::Learn(learning::Action::Solution(step)),
-            News::Word(Word::Share) => Action::Page(Intent::Share(Form::Link)),
+            News::Word { word, step } => return self.out.extend(action_of(word, step)),
         };
         self.out.push(action);
     }
@@ -346,4 +339,19 @@ fn download(name: &str, content: impl AsRef<[u8]>) -> Option<Action> {
     dom::download(name, content.as_ref())
         .err()
         .map(|_| Action::Notice(Notice::plain(name.to_owned())))
+}
+
+/// A typed lab word does what its button does.
+fn action_of(word: LabWord, step: Option<String>) -> Option<Action> {
+    Some(match word {
+        LabWord::Hint => Action::Learn(learning::Action::Hint),
+        LabWord::Step => Action::Learn(learning::Action::Step),
+        LabWord::Solution => Action::Learn(learning::Action::Solution(step?)),
+        LabWord::Undo => Action::Page(Intent::Undo),
+        LabWord::Redo => Action::Redo,
+        LabWord::Restart => Action::labs(Keeping::Restart),
+        LabWord::Share => Action::Page(Intent::Share(Form::Link)),
+        LabWord::Help => Action::Page(Intent::Menu(Some(Menu::Help))),
+        _ => return None,
+    })
 }

@@ -27,8 +27,8 @@ pub(crate) enum Intent {
     Route(usize),
     /// "Continuar" below a finished step.
     TurnPage,
-    /// Takes so many of the last commands back.
-    Undo(u32),
+    /// Takes the last command back.
+    Undo,
     Speed(Speed),
     /// A clock that stands goes on.
     Resume,

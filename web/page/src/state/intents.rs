@@ -27,7 +27,7 @@ impl State {
             Intent::DrawNight { level, random } => self.learning.draw_night(shared, level, random),
             Intent::Route(place) => vec![self.learning.take_route(place)],
             Intent::TurnPage => self.turn_page(),
-            Intent::Undo(commands) => self.go_back(Order::Undo(commands)),
+            Intent::Undo => self.go_back(Order::Undo),
             Intent::Speed(speed) => self.time.choose_speed(speed),
             Intent::Resume => set(&mut self.time.paused, false),
             Intent::Insert { machine, text } => self.terminal.insert(shared, machine, text),

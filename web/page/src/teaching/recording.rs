@@ -65,14 +65,11 @@ pub(super) fn reduce(
 }
 
 impl Recorder {
-    fn ask(&mut self, mut asked: Asked) -> Vec<Effect> {
+    fn ask(&mut self, asked: Asked) -> Vec<Effect> {
         self.is_shown = true;
         self.refusal = None;
         if !matches!(asked, Asked::Open(_)) {
             self.made = None;
-        } else if self.is_unkept {
-            // The simulator has a newer recording than the storage.
-            asked = Asked::Open(String::new());
         }
         match (&asked, &mut self.outline) {
             (Asked::Edit(edit), Some(outline)) => outline.edit(edit.clone()),

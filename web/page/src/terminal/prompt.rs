@@ -170,7 +170,7 @@ fn press(props: &Props, seen: &Seen) -> Callback<KeyboardEvent> {
             Meaning::Key(key) => Action::Edits(vec![Edit::Key(key, 1)]),
             Meaning::Interrupt => Action::Interrupt,
             Meaning::Eof => Action::Eof,
-            Meaning::Undo => Action::Page(Intent::Undo(1)),
+            Meaning::Undo => Action::Page(Intent::Undo),
         };
         event.prevent_default();
         dom::settle(&event);

@@ -35,7 +35,7 @@ async fn stop_first_leaves_a_gap_that_stays_beside_a_start_first_after_the_undo(
     see(&format!("[data-lost='{}']", first.lost())).await;
     read_all(".flag title", &[UPDATE]).await;
 
-    lab.order(Order::Undo(1)).await;
+    lab.order(Order::Undo).await;
     lab.output("manager1", &format!("{UPDATE} --update-order start-first")).await;
     assert_eq!(traffic(&lab).former.as_ref(), Some(&first));
     mount_frame(&lab.frame).await;

@@ -154,6 +154,8 @@ const OURS: &[(&str, &[&str])] = &[
     (
         "enxame-simulator",
         &[
+            // Only the tests can name it, since it does not compile for a browser.
+            "enxame-runner",
             "enxame-docker",
             "enxame-wire",
             "enxame-passage",

@@ -1,6 +1,6 @@
 //! The speed "auto": quick while a command waits, slow while there is something to see.
 
-use super::Runner;
+use super::watcher::Watcher;
 use api::TaskState;
 use lesson::coaching::waiting::is_followed;
 use shell::Desk;
@@ -74,20 +74,20 @@ fn early(desk: &Desk) -> impl Iterator<Item = TaskState> {
     states.filter(|state| (TaskState::Pending..TaskState::Running).contains(state))
 }
 
-impl Runner {
+impl Watcher {
     /// The simulated microseconds that go by in so many real milliseconds; none while the clock
     /// stands.
-    pub(super) fn auto(&mut self, ms: u32) -> Option<u64> {
-        let followed = is_followed(&self.desk);
-        self.pace.lingers = !followed && self.skip.is_none();
+    pub(super) fn auto(&mut self, desk: &Desk, ms: u32) -> Option<u64> {
+        let followed = is_followed(desk);
+        self.pace.lingers = !followed && self.fleeting.skip.is_none();
         if self.pace.stands() {
             self.pace.stands_ms = self.pace.stands_ms.saturating_sub(ms.min(PICTURE_MS));
             return None;
         }
         let starts = |state| matches!(state, TaskState::Preparing | TaskState::Starting);
-        let times = match self.desk.any_busy() && !followed {
-            true if early(&self.desk).any(starts) => 3,
-            true if self.traffic.is_on && !self.desk.lab().swarm_quiet() => 4,
+        let times = match desk.any_busy() && !followed {
+            true if early(desk).any(starts) => 3,
+            true if self.annals.traffic.is_on && !desk.lab().swarm_quiet() => 4,
             true => 10,
             false => 1,
         };

@@ -1,6 +1,6 @@
 //! Checks a teacher's course, and makes of the page's own files what she hands out.
 
-use super::host;
+use crate::host;
 use author::archive::Packer;
 use author::site::{self, Files, Host, Site};
 use author::{publish, scorm};
@@ -16,7 +16,7 @@ use wire::{Built, News, Notice, Way, lessons};
 const AT_ONCE: usize = 200_000;
 
 /// Tells what is found in a course, and hands it out in a way if it has no error.
-pub(super) fn build(own: &Bundle, way: Option<Way>) {
+pub(crate) fn build(own: &Bundle, way: Option<Way>) {
     let (students, findings) = publish::for_students(own, &lessons::known);
     let students = findings.iter().all(|it| it.severity == Severity::Warning).then_some(students);
     let (packages, parts): (_, Vec<_>) = packages(students.as_ref()).into_iter().unzip();

@@ -1,12 +1,13 @@
 //! What the page shows of a lab beside its view: the open file, Docker's error in a file, the log
 //! of a clicked service, and the images of machines without a swarm.
 
-use super::Runner;
+use super::OpenLab;
+use super::watcher::Watcher;
 use api::{Task, TaskState};
 use lesson::coaching::file_error::FileError;
 use lesson::work::{Act, Deed};
 use share::Rc;
-use shell::{DeskInput, Finished};
+use shell::{Desk, DeskInput, Finished};
 use wire::files::{FOR_MACHINE, Told};
 use wire::tasks::{same_slot, tasks_of};
 use wire::{Content, Log, News, Notice, Opened, Path, Picked};
@@ -16,10 +17,10 @@ const ENTRIES: usize = 500;
 /// The lines of a log that are shown.
 const LOG: usize = 8;
 
-impl Runner {
+impl OpenLab {
     /// A folder as a file to download, or the notice that there is none.
-    pub(super) fn packed(&self, Path { machine, path }: &Path) -> News {
-        match self.desk.packed(machine, path) {
+    pub(crate) fn packed(&self, Path { machine, path }: &Path) -> News {
+        match self.desk().packed(machine, path) {
             Some((file, bytes)) => News::Archive(file, bytes),
             None => News::Notice(Notice::Plain(locale::say!("page.folder.failed", path, machine))),
         }
@@ -27,11 +28,11 @@ impl Runner {
 
     /// What stands at a path.
     pub(super) fn opened(&self, at: &Path) -> Opened {
-        let machine = self.desk.view().machine(&at.machine).filter(|it| it.powered && !it.frozen);
-        let Some(files) = machine.and_then(|it| self.desk.lab().files(it.machine)) else {
+        let machine = self.desk().view().machine(&at.machine).filter(|it| it.powered && !it.frozen);
+        let Some(files) = machine.and_then(|it| self.desk().lab().files(it.machine)) else {
             return Opened { at: at.clone(), content: Content::Off, ..Opened::default() };
         };
-        let path = shell::absolute(self.desk.directory(&at.machine).unwrap_or("/root"), &at.path);
+        let path = shell::absolute(self.desk().directory(&at.machine).unwrap_or("/root"), &at.path);
         let content = match files.stat(&path) {
             Ok(stat) if stat.dir => Content::Folder,
             Ok(stat) if stat.size > FOR_MACHINE as u64 => Content::Unfit,
@@ -52,38 +53,19 @@ impl Runner {
         Opened { at: at.clone(), folder, entries, content }
     }
 
-    fn holds(&self, machine: &str, path: &str, text: &str) -> bool {
-        let lab = self.desk.lab();
-        let bytes = lab.machine(machine).and_then(|it| lab.files(it)?.read(path).ok());
-        bytes.is_some_and(|bytes| bytes == text.as_bytes())
-    }
-
     /// Tells the page of a file that the editor could not save.
-    pub(super) fn check_saved(&mut self) {
+    pub(crate) fn check_saved(&mut self) {
         if let Some(Deed::Input(DeskInput::SaveFile { machine, path, text })) =
-            self.acts.last().map(|act| &act.deed)
-            && !self.holds(machine, path, text)
+            self.acts().last().map(|act| &act.deed)
+            && !holds(self.desk(), machine, path, text)
         {
             self.out.push(News::Notice(Notice::Files(Told::NotPut(machine.clone(), path.clone()))));
         }
     }
 
-    /// Docker's error stands in a file until the file changes, or a command goes through.
-    pub(super) fn note_file_errors(&mut self, finished: &[Finished]) {
-        for command in finished {
-            if command.failed() {
-                self.error = FileError::of(command, &self.desk).map(Rc::new).or(self.error.take());
-            } else if let Some(error) = &self.error
-                && (command.changes_state || !self.holds(&error.machine, &error.path, &error.text))
-            {
-                self.error = None;
-            }
-        }
-    }
-
     /// After a work is played, the page shows the editor or the browser if the work ended there.
     pub(super) fn last_bench(&self) -> Option<News> {
-        let Act { deed, .. } = self.acts.iter().rfind(|act| act.deed.runs())?;
+        let Act { deed, .. } = self.acts().iter().rfind(|act| act.deed.runs())?;
         if let Deed::Input(DeskInput::SaveFile { machine, path, .. }) = deed {
             return Some(News::File(Path { machine: machine.clone(), path: path.clone() }));
         }
@@ -93,7 +75,7 @@ impl Runner {
     /// The end of the log that tells most about a clicked task or service: its own, or else that of
     /// the task which failed last.
     pub(super) fn log(&self, picked: &Picked) -> Option<Log> {
-        let view = self.desk.view();
+        let view = self.desk().view();
         let swarm = view.swarm.as_ref()?;
         let (service, own) = match picked {
             Picked::Machine(_) => return None,
@@ -110,7 +92,7 @@ impl Runner {
         tasks.sort_by_key(|it| (!is_own(it), !(lacks && it.status.state == TaskState::Failed)));
         tasks.into_iter().find_map(|task| {
             let machine = view.machine_of(task.node_id?).filter(|it| it.powered)?;
-            let engine = self.desk.lab().at(machine.machine)?.engine();
+            let engine = self.desk().lab().at(machine.machine)?.engine();
             let log = engine.log_of(task.status.container.as_ref()?.id);
             let said =
                 log.iter().filter(|line| line.note.is_some() || !line.text.trim().is_empty());
@@ -127,9 +109,31 @@ impl Runner {
 
     /// The tags of each machine's images. A swarm's map has no room for them.
     pub(super) fn images(&self) -> Vec<Vec<String>> {
-        let lab = self.desk.lab();
+        let lab = self.desk().lab();
         let nodes = lab.nodes().filter(|_| lab.view().swarm.is_none());
         let tags = |all: Vec<api::ImageSummary>| all.into_iter().flat_map(|it| it.repo_tags);
         nodes.map(|node| tags(node.engine().image_summaries()).collect()).collect()
     }
+}
+
+impl Watcher {
+    /// Docker's error stands in a file until the file changes, or a command goes through.
+    pub(super) fn note_file_errors(&mut self, desk: &Desk, finished: &[Finished]) {
+        for command in finished {
+            if command.failed() {
+                self.annals.error =
+                    FileError::of(command, desk).map(Rc::new).or(self.annals.error.take());
+            } else if let Some(error) = &self.annals.error
+                && (command.changes_state || !holds(desk, &error.machine, &error.path, &error.text))
+            {
+                self.annals.error = None;
+            }
+        }
+    }
+}
+
+fn holds(desk: &Desk, machine: &str, path: &str, text: &str) -> bool {
+    let lab = desk.lab();
+    let bytes = lab.machine(machine).and_then(|it| lab.files(it)?.read(path).ok());
+    bytes.is_some_and(|bytes| bytes == text.as_bytes())
 }

@@ -1,7 +1,7 @@
 //! Types the commands of a course's page, one after the other: a command is translated only when
 //! the one before it has ended, because it may name what that one creates.
 
-use super::Runner;
+use super::OpenLab;
 use author::{Quoted, Translator, Typed, opens_shell};
 use lesson::work::Deed;
 use shell::DeskInput;
@@ -29,9 +29,9 @@ pub(super) struct Course {
     inside: bool,
 }
 
-impl Runner {
+impl OpenLab {
     /// Takes a message of `embed.js`; `open` is the terminal on the screen.
-    pub(super) fn quote(&mut self, message: &str, open: String) {
+    pub(crate) fn quote(&mut self, message: &str, open: String) {
         let Ok(quoted) = serde_json::from_str(message) else { return };
         let course = self.course.get_or_insert_default();
         if course.terminal != open {
@@ -58,8 +58,8 @@ impl Runner {
     }
 
     fn is_ready(&mut self, course: &Course) -> bool {
-        let Some((line, since)) = self.desk.running(&course.terminal) else { return true };
-        let us = self.desk.now().since_us(since);
+        let Some((line, since)) = self.desk().running(&course.terminal) else { return true };
+        let us = self.desk().now().since_us(since);
         let edits = line.split(' ').any(|word| matches!(word, "nano" | "vi" | "vim"));
         if course.asked.is_empty() || edits {
             // Only the learner closes an editor: it may hold their work.
@@ -80,10 +80,10 @@ impl Runner {
             return Some(line);
         }
         if let Some(done) = course.current.take() {
-            course.translator.ended(&done, &self.desk.screen(&course.terminal));
+            course.translator.ended(&done, &self.desk().screen(&course.terminal));
         }
         let leaves = course.asked.front()?.needs_host();
-        let view = self.desk.terminal(&course.terminal);
+        let view = self.desk().terminal(&course.terminal);
         course.inside &= view.is_some_and(|v| v.busy || !v.prompt.concat().contains(&v.machine));
         if course.inside {
             course.inside = !leaves;
@@ -91,10 +91,10 @@ impl Runner {
             return Some((course.terminal.clone(), text));
         }
         let quoted = course.asked.pop_front()?;
-        if self.desk.terminal(&course.chosen).is_none() {
-            course.chosen.clone_from(&self.desk.view().machines.first()?.name);
+        if self.desk().terminal(&course.chosen).is_none() {
+            course.chosen.clone_from(&self.desk().view().machines.first()?.name);
         }
-        course.lines = course.translator.translate(&quoted, &course.chosen, &self.desk).into();
+        course.lines = course.translator.translate(&quoted, &course.chosen, self.desk()).into();
         course.current = Some(quoted);
         course.lines.pop_front()
     }

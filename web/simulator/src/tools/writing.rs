@@ -1,6 +1,7 @@
 //! What a lesson that is written in the page needs from the lab: a text to begin with, and proofs.
 
-use super::{Runner, host};
+use crate::host;
+use crate::open_lab::{Source, playable};
 use author::advice;
 use author::proof::Prover;
 use gloo_timers::future::TimeoutFuture;
@@ -10,57 +11,59 @@ use share::Rc;
 use std::cell::Cell;
 use wire::{News, Notice, Origin, Proof, Recipe, lessons};
 
-impl Runner {
-    /// Brings a text to write on.
-    pub(super) fn draft(&mut self, origin: Origin) {
-        let found = match origin {
-            Origin::Last => self.own_lesson().filter(|_| !lessons::known(&self.file)),
-            Origin::Lesson => self.own_lesson(),
-            Origin::Model => None,
-        };
-        let (file, text) = found.unwrap_or_else(|| {
-            let id = text!("page.file.my-lesson").read();
-            let text = author::skeleton(id, text!("page.my-lesson").read());
-            ([id, ".md"].concat(), text)
-        });
-        self.out.push(News::Draft(file, text));
-    }
+/// Brings a text to write on.
+pub(crate) fn draft(origin: Origin, open: &Source) -> News {
+    let found = match origin {
+        Origin::Last => own_lesson(open).filter(|_| !lessons::known(&open.file)),
+        Origin::Lesson => own_lesson(open),
+        Origin::Model => None,
+    };
+    let (file, text) = found.unwrap_or_else(|| {
+        let id = text!("page.file.my-lesson").read();
+        let text = author::skeleton(id, text!("page.my-lesson").read());
+        ([id, ".md"].concat(), text)
+    });
+    News::Draft(file, text)
+}
 
-    /// The lesson that is open, under a name of its own: ours stay what they are.
-    fn own_lesson(&self) -> Option<(String, String)> {
-        let text = self.head.text.clone()?;
-        let own = if lessons::known(&self.file) { "minha-" } else { "" };
-        Some(([own, &self.file].concat(), text))
-    }
+/// The lesson that is open, under a name of its own: ours stay what they are.
+fn own_lesson(open: &Source) -> Option<(String, String)> {
+    let text = open.head.text.clone()?;
+    let own = if lessons::known(&open.file) { "minha-" } else { "" };
+    Some(([own, &open.file].concat(), text))
+}
 
-    pub(super) fn add_step(&mut self, recipe: Recipe, text: &str) {
-        self.out.push(match recipe.add_to(text) {
-            Ok((text, place)) => News::StepAdded(text, place),
-            Err(reason) => News::Notice(Notice::Plain(reason)),
-        });
+pub(crate) fn add_step(recipe: Recipe, text: &str) -> News {
+    match recipe.add_to(text) {
+        Ok((text, place)) => News::StepAdded(text, place),
+        Err(reason) => News::Notice(Notice::Plain(reason)),
     }
+}
 
+/// Says whether a lesson can be played.
+pub(crate) fn check(file: String, text: String) -> Vec<News> {
+    match playable(&file, &text) {
+        Ok(_) => vec![News::Checked(text, true)],
+        Err(notice) => vec![News::Notice(notice), News::Checked(text, false)],
+    }
+}
+
+/// The proofs and imports that run between orders.
+#[derive(Default)]
+pub(crate) struct Proofs {
+    /// Counts them, because only the last one goes on.
+    begun: Rc<Cell<u32>>,
+}
+
+impl Proofs {
     /// Says what reading a text finds.
-    pub(super) fn look(&mut self, file: &str, text: String) {
+    pub(crate) fn look(&self, file: &str, text: String) -> News {
         self.stop_proving();
         let (_, findings) = advice::review(file, &text, &|_| true);
-        self.out.push(News::Found(text, findings));
+        News::Found(text, findings)
     }
 
-    /// Says whether a lesson can be played.
-    pub(super) fn check(&mut self, file: String, text: String) {
-        let is_playable = self.playable(file, text.clone()).is_some();
-        self.out.push(News::Checked(text, is_playable));
-    }
-
-    /// Reads a lesson, or says why it cannot be played.
-    pub(super) fn playable(&mut self, file: String, text: String) -> Option<lesson::Lesson> {
-        let read = lesson::Lesson::parse(&file, &text);
-        let tell = |findings| News::Notice(Notice::LessonErrors { file, text, findings });
-        read.map_err(|findings| self.out.push(tell(findings))).ok()
-    }
-
-    pub(super) fn prove(&self, file: &str, text: String) {
+    pub(crate) fn prove(&self, file: &str, text: String) {
         self.prove_and_tell(file, &text.clone(), move |proof, findings| {
             host::tell(match proof {
                 Proof::None => News::Found(text.clone(), findings),
@@ -103,7 +106,7 @@ impl Runner {
     }
 
     /// A page of a course becomes a lesson, a piece at a time, and opens then.
-    pub(super) fn import(&mut self, name: String, text: &str) {
+    pub(crate) fn import(&self, name: String, text: &str) {
         let mut importer = author::Importer::new(&name, text, None, None);
         let turns = self.stop_proving();
         let turn = turns.get();
@@ -126,7 +129,7 @@ impl Runner {
 
     /// Ends a proof that is under way: the text it is about has changed.
     fn stop_proving(&self) -> Rc<Cell<u32>> {
-        self.proofs.set(self.proofs.get() + 1);
-        self.proofs.clone()
+        self.begun.set(self.begun.get() + 1);
+        self.begun.clone()
     }
 }

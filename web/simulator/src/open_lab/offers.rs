@@ -1,6 +1,6 @@
 //! The offers under a line, once the learner accepts one: stand-ins, or files from GitHub.
 
-use super::Runner;
+use super::OpenLab;
 use author::archive::Unpacked;
 use author::intake::github::{Fetching, Reply, of_zip};
 use lab::os::github::Download;
@@ -22,16 +22,16 @@ pub(super) struct Fetch {
     fetching: Fetching,
 }
 
-impl Runner {
+impl OpenLab {
     fn blocks_of(&self, terminal: &str) -> &[Rc<Block>] {
-        self.desk.terminal(terminal).map_or(&[], |view| &view.blocks)
+        self.desk().terminal(terminal).map_or(&[], |view| &view.blocks)
     }
 
     fn tell_of_offer(&mut self, text: String) {
         self.out.push(News::Notice(Notice::Offer { text, has_failed: false }));
     }
 
-    pub(super) fn accept(&mut self, terminal: String, block: u64, what: Offered) {
+    pub(crate) fn accept(&mut self, terminal: String, block: u64, what: Offered) {
         let Some(block) = self.blocks_of(&terminal).iter().find(|own| own.id == block).cloned()
         else {
             return;
@@ -57,7 +57,7 @@ impl Runner {
     }
 
     /// Takes the replies that the page has fetched. Those for an abandoned download are dropped.
-    pub(super) fn fetched(&mut self, addresses: &[String], replies: Vec<Reply>) {
+    pub(crate) fn fetched(&mut self, addresses: &[String], replies: Vec<Reply>) {
         let Some(mut fetch) = self.fetch.take_if(|fetch| fetch.fetching.addresses() == addresses)
         else {
             return;
@@ -113,7 +113,7 @@ impl Runner {
     /// A line runs again only if it lacks nothing more, is the last one, and has left the terminal
     /// in the same folder and with an empty prompt. Otherwise it might now do something else.
     fn may_repeat(&self, Lacking { terminal, block }: &Lacking) -> bool {
-        let Some(view) = self.desk.terminal(terminal) else { return false };
+        let Some(view) = self.desk().terminal(terminal) else { return false };
         let Some(last) = view.blocks.last() else { return false };
         let is_last = last.id == block.id && last.command == block.command;
         is_last

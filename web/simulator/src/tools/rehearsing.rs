@@ -1,6 +1,6 @@
 //! The simulator's part in "Ensaiar a stack". Each order does one piece, so the page stays alive.
 
-use super::Runner;
+use crate::open_lab::offered_link;
 use lesson::rehearse;
 use locale::say;
 use rehearsal::{Level, Plan, Progress, Rehearsal, Report, outline};
@@ -8,8 +8,14 @@ use share::Rc;
 use wire::News;
 use wire::rehearsing::{Asked, Entry, Form, LINK, Section, Stand, Told};
 
-impl Runner {
-    pub(super) fn rehearse(&mut self, asked: Asked) {
+#[derive(Default)]
+pub(crate) struct Rehearser {
+    /// The last rehearsal of a stack file, and the language of its report.
+    rehearsal: Option<(locale::Tongue, Rehearsal)>,
+}
+
+impl Rehearser {
+    pub(crate) fn answer(&mut self, asked: Asked) -> Option<News> {
         let told = match asked {
             Asked::Needs(form) => Some(Told::Needs(plan(&form).needs())),
             Asked::Next(form) => {
@@ -28,11 +34,11 @@ impl Runner {
                 self.rehearsal_of(&form).ok().and_then(|it| replay(it, trial))
             }
             Asked::Link(text) => {
-                return self
-                    .offer_link(lesson::work::pack(LINK, &text), rehearsal::has_passwords(&text));
+                let link = lesson::work::pack(LINK, &text);
+                return Some(offered_link(link, rehearsal::has_passwords(&text)));
             }
         };
-        self.out.extend(told.map(News::Rehearsed));
+        told.map(News::Rehearsed)
     }
 
     /// The rehearsal of a form in the reader's language. It begins anew after a new form or

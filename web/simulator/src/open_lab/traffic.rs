@@ -1,9 +1,10 @@
 //! Steady traffic in the open lab: its switch, the two strips, and the way of an old customer.
 
-use super::Runner;
-use super::past::Way;
+use super::OpenLab;
+use super::watcher::{Annals, Watcher};
 use api::{ServiceId, Timestamp, UpdateState};
 use lab::RequestId;
+use lesson::playthrough::Branch;
 use lesson::story::Story;
 use lesson::{Player, Switch};
 use locale::{Tongue, say};
@@ -29,7 +30,7 @@ pub(super) struct Traffic {
 
 /// A try that was taken back.
 pub(super) struct Undone {
-    way: Way,
+    way: Branch<Annals>,
     strip: Strip,
     /// The instant to which the lab went back.
     since: Timestamp,
@@ -57,7 +58,12 @@ fn in_focus(customers: &Customers, view: &lab::View) -> Vec<String> {
 }
 
 impl Traffic {
-    fn calling(&mut self) -> Option<&mut Customers> {
+    /// When the next customer comes, at this instant or later.
+    pub(super) fn next_customer(&self, earliest: Timestamp) -> Option<Timestamp> {
+        Some(self.customers.as_ref().filter(|_| self.is_on)?.due_from(earliest))
+    }
+
+    pub(super) fn calling(&mut self) -> Option<&mut Customers> {
         self.customers.as_mut().filter(|_| self.is_on)
     }
 
@@ -75,18 +81,10 @@ impl Traffic {
     }
 }
 
-impl Runner {
-    /// Like `Desk::step`, with the customers that come on the way.
-    pub(super) fn step(&mut self, until: Timestamp) -> bool {
-        match self.traffic.calling() {
-            Some(customers) => customers.step(&mut self.desk, until),
-            None => self.desk.step(until),
-        }
-    }
-
+impl Watcher {
     pub(super) fn switch_traffic(&mut self, switch: Switch) {
-        self.traffic_changed = true;
-        let traffic = &mut self.traffic;
+        self.fleeting.is_traffic_shown = false;
+        let traffic = &mut self.annals.traffic;
         let Switch::On(address) = switch else {
             traffic.is_on = false;
             return;
@@ -103,20 +101,19 @@ impl Runner {
 
     /// Obeys the `traffic` blocks up to the step that the learner reads. So a finished step keeps
     /// its customers until "Continuar".
-    pub(super) fn follow_traffic_blocks(&mut self) {
-        let Some(player) = &self.player else { return };
+    pub(super) fn follow_traffic_blocks(&mut self, player: &Player) {
         let read = self.page.min(player.current()) + 1;
-        let begun = player.lesson().steps.iter().take(read).skip(self.traffic.obeyed);
-        self.traffic.obeyed = self.traffic.obeyed.max(read);
+        let begun = player.lesson().steps.iter().take(read).skip(self.annals.traffic.obeyed);
+        self.annals.traffic.obeyed = self.annals.traffic.obeyed.max(read);
         if let Some(switch) = begun.rev().find_map(|step| step.traffic.clone()) {
             self.switch_traffic(switch);
         }
     }
 
     pub(super) fn mark_on_strip(&mut self, at: Timestamp, kind: EventKind, label: String) {
-        if let Some(customers) = self.traffic.calling() {
+        if let Some(customers) = self.annals.traffic.calling() {
             customers.strip.note(Event { at, kind, label });
-            self.traffic_changed = true;
+            self.fleeting.is_traffic_shown = false;
         }
     }
 
@@ -132,81 +129,88 @@ impl Runner {
     }
 
     /// Marks the instant at which the swarm pauses an update, or begins to roll it back.
-    pub(super) fn mark_given_up_updates(&mut self) {
+    pub(super) fn mark_given_up_updates(&mut self, desk: &shell::Desk) {
         use UpdateState::{Paused, RollbackPaused, RollbackStarted};
-        let Some(swarm) = self.desk.view().swarm.clone() else { return };
-        let known = std::mem::take(&mut self.traffic.given_up);
+        let Some(swarm) = desk.view().swarm.clone() else { return };
+        let known = std::mem::take(&mut self.annals.traffic.given_up);
         for lab::ServiceView { service, .. } in &swarm.services {
             let state = service.update_status.as_ref().map(|update| update.state);
             let Some(state @ (Paused | RollbackPaused | RollbackStarted)) = state else { continue };
-            self.traffic.given_up.push((service.id, state));
+            self.annals.traffic.given_up.push((service.id, state));
             if !known.contains(&(service.id, state)) {
                 let label = if state == RollbackStarted {
                     "rollback".to_owned()
                 } else {
                     say!("story.update.paused")
                 };
-                self.mark_on_strip(self.desk.now(), EventKind::Swarm, label);
+                self.mark_on_strip(desk.now(), EventKind::Swarm, label);
             }
         }
     }
+}
 
+impl OpenLab {
     /// The last try of a way that was left at this instant, if anything happened in the rest of it.
-    pub(super) fn undone_try(&self, way: &Way) -> Option<Undone> {
-        let (_, strip) = way.end.traffic.strip(&way.end.desk)?.tries();
-        let since = self.desk.now();
+    pub(super) fn undone_try(&self, way: &Branch<Annals>) -> Option<Undone> {
+        let (_, strip) = way.memory().traffic.strip(way.desk())?.tries();
+        let since = self.desk().now();
         strip.is_stirred_since(since).then(|| Undone { way: way.clone(), strip, since })
     }
 
     /// The traffic for a frame. The previous value is reused while nothing has changed.
-    pub(super) fn traffic_shown(&mut self) -> Option<Rc<wire::Traffic>> {
-        let customers = self.traffic.customers.as_ref()?;
-        let has_changed = std::mem::take(&mut self.traffic_changed) || self.lesson_changed;
-        if let Some(old) = &self.shown.traffic
+    pub(super) fn traffic_shown(&self) -> Option<Rc<wire::Traffic>> {
+        let customers = self.annals().traffic.customers.as_ref()?;
+        let fleeting = &self.watcher().fleeting;
+        let has_changed = !fleeting.is_traffic_shown || !fleeting.is_lesson_shown;
+        if let Some(old) = &self.screen.frame.traffic
             && old.latest.visits.last() == customers.strip.visits.last()
             && !has_changed
         {
             return Some(old.clone());
         }
-        let (before, latest) = self.traffic.strip(&self.desk)?.tries();
-        let last = customers.latest.as_ref().filter(|_| self.traffic.is_on);
+        let (before, latest) = self.annals().traffic.strip(self.desk())?.tries();
+        let last = customers.latest.as_ref().filter(|_| self.annals().traffic.is_on);
         Some(Rc::new(wire::Traffic {
-            is_on: self.traffic.is_on,
+            is_on: self.annals().traffic.is_on,
             is_cut: customers.strip.visits.len() as u64 >= KEPT_US / INTERVAL_US,
             former: self.former_try(before, &latest.address),
             latest,
-            way: last.map(|trace| self.customer_story(self.desk.lab(), trace)),
-            services: in_focus(customers, self.desk.view()),
+            way: last.map(|trace| self.customer_story(self.desk().lab(), trace)),
+            services: in_focus(customers, self.desk().view()),
         }))
     }
 
     /// The most recent of the tries with which the latest one can be compared.
     fn former_try(&self, before: Option<Strip>, address: &Address) -> Option<Strip> {
         let is_kept = |strip: &Strip| strip.address == *address;
-        let before = before.or_else(|| self.traffic.earlier.clone().filter(is_kept));
+        let before = before.or_else(|| self.annals().traffic.earlier.clone().filter(is_kept));
         let Some(Undone { strip, since, .. }) = &self.past.undone else { return before };
         let is_outdated = before.as_ref().is_some_and(|before| before.is_stirred_since(*since));
         if is_outdated || strip.address != *address { before } else { Some(strip.clone()) }
     }
 
     fn customer_story(&self, lab: &lab::Lab, trace: &lab::tracing::RequestTrace) -> Rc<Story> {
-        let hides_causes = self.player.as_ref().is_some_and(Player::hides_causes);
+        let hides_causes = self.player().is_some_and(Player::hides_causes);
         let mut story = Story::of(lab, trace, hides_causes, Tongue::reader());
         // The copy's number may be that of a request of the learner's.
         story.id = RequestId(u64::MAX);
         Rc::new(story)
     }
 
+    pub(crate) fn show_customer(&mut self, of: Try, at: Timestamp) {
+        self.screen.customer = self.recall_customer(of, at);
+    }
+
     /// Plays a customer of a strip again, on the lab of its instant.
-    pub(super) fn recall_customer(&self, of: Try, at: Timestamp) -> Option<Customer> {
-        let shown = self.shown.traffic.as_ref()?;
+    fn recall_customer(&self, of: Try, at: Timestamp) -> Option<Customer> {
+        let shown = self.screen.frame.traffic.as_ref()?;
         let strip = match of {
             Try::Former => shown.former.as_ref()?,
             Try::Latest => &shown.latest,
         };
         let desk = match self.past.undone.as_ref().filter(|undone| undone.strip == *strip) {
             Some(undone) => undone.way.desk_at(at)?,
-            None => self.whole().desk_at(at)?,
+            None => self.history.branch().desk_at(at)?,
         };
         let call = Call::play(&desk, &strip.address)?;
         let story = self.customer_story(call.desk.lab(), &call.trace);
@@ -217,11 +221,11 @@ impl Runner {
     /// ask what a machine without one does.
     pub(super) fn greeting(&self) -> Option<Customer> {
         for machine in
-            self.desk.view().machines.iter().rev().filter(|own| !own.containers.is_empty())
+            self.desk().view().machines.iter().rev().filter(|own| !own.containers.is_empty())
         {
             let (host, port) = (machine.name.clone(), machine.ports.first()?.port);
             let address = Address { is_secure: false, host, port, path: "/".into() };
-            let call = Call::play(&self.desk, &address)?;
+            let call = Call::play(self.desk(), &address)?;
             if call.trace.last_station().machine() != Some(machine.machine) {
                 return Some(Customer::Greeting(self.customer_story(call.desk.lab(), &call.trace)));
             }

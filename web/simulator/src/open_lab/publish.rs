@@ -1,22 +1,48 @@
 //! What the page is told after each frame: terminals, lesson, decisions, only if they changed.
 
-use super::Runner;
+use super::watcher::Watcher;
+use super::{OpenLab, past, requests};
 use api::Timestamp;
 use share::Rc;
 use shell::TerminalView;
-use wire::{Because, Flights, Frame, News, Picked};
+use wire::{Because, Customer, Flights, Frame, Mark, News, Path, Picked};
 
 /// Decisions shown under "why".
 const WHY: usize = 40;
 
-impl Runner {
+/// What the page shows, and what it has asked to see.
+#[derive(Default)]
+pub(crate) struct Screen {
+    /// The last frame that the page has got.
+    pub(super) frame: Frame,
+    pub(super) sources: requests::Sources,
+    pub(super) why_of: Option<Picked>,
+    /// The path that the editor shows.
+    pub(crate) open: Option<Path>,
+    /// The customer whom the next frame shows.
+    pub(super) customer: Option<Customer>,
+    /// Whether the messages of raft are being followed.
+    pub(super) shows_flights: bool,
+}
+
+impl Screen {
+    pub(crate) fn pick(&mut self, picked: Option<Picked>) {
+        self.why_of = picked;
+        self.frame.why = Rc::default();
+    }
+}
+
+impl OpenLab {
     /// The new frame, if anything one can see has changed.
     pub(super) fn publish(&mut self) -> Option<News> {
         let requests = self.stories();
         let traffic = self.traffic_shown();
-        let old = &self.shown;
-        let view = self.desk.view();
-        let view = if view.revision == old.view.revision && !old.terminals.is_empty() {
+        let ended = self.fleeting().ended.take();
+        let customer = self.screen.customer.take();
+        let Watcher { annals, fleeting, meanings, .. } = self.watcher();
+        let old = &self.screen.frame;
+        let view = self.desk().view();
+        let view = if fleeting.shown_revision == Some(view.revision) && !old.terminals.is_empty() {
             old.view.clone()
         } else {
             Rc::new(view.clone())
@@ -24,66 +50,65 @@ impl Runner {
         // The reason of an unmet line tells the cluster's present state.
         let explains = old.lesson.as_ref().is_some_and(|lesson| !lesson.message.is_empty());
         let store = |view: &lab::View| view.swarm.as_ref().map(|swarm| swarm.store_index);
-        self.lesson_changed |= explains && store(&view) != store(&old.view);
-        let why = match &self.why_of {
+        let has_lesson_changed =
+            !fleeting.is_lesson_shown || explains && store(&view) != store(&old.view);
+        let why = match &self.screen.why_of {
             None => Rc::new(Vec::new()),
             Some(_) if Rc::ptr_eq(&view, &old.view) && !old.why.is_empty() => old.why.clone(),
             Some(picked) => Rc::new(self.decisions(picked)),
         };
-        let flights = match self.following {
-            true => Flights { now: self.desk.now(), list: self.desk.lab().flights() },
+        let flights = match self.screen.shows_flights {
+            true => Flights { now: self.desk().now(), list: self.desk().lab().flights() },
             false => Flights::default(),
         };
-        let present = self.past.present.as_ref();
-        let marks = present.map_or(&self.marks, |way| &way.marks);
-        let others = &self.past.others;
+        let present = self.history.present();
+        let marks = &present.map_or(annals, |branch| branch.memory()).marks;
         let names = view.machines.iter().map(|machine| &machine.name);
         let frame = Frame {
-            now: self.desk.now(),
+            now: self.desk().now(),
             terminals: self.terminals(),
-            hiding: names.filter(|name| self.desk.hides_input(name)).cloned().collect(),
+            hiding: names.filter(|name| self.desk().hides_input(name)).cloned().collect(),
             hang: self.hang(),
-            undone: self.undone.clone(),
-            lesson: if self.lesson_changed { self.lesson() } else { old.lesson.clone() },
-            marks: if *old.marks == *marks { old.marks.clone() } else { Rc::new(marks.clone()) },
-            meanings: self.meanings.clone(),
-            undo: self.can_undo(),
-            redo: self.can_redo(),
-            end: present.map_or(self.desk.now(), |way| way.end()),
+            undone: fleeting.undone.clone(),
+            lesson: if has_lesson_changed { self.lesson() } else { old.lesson.clone() },
+            marks: if old.marks == *marks { old.marks.clone() } else { marks.clone() },
+            meanings: meanings.clone(),
+            undo: self.history.undoable().is_some(),
+            redo: self.history.can_redo(),
+            end: present.map_or(self.desk().now(), |branch| branch.desk().now()),
             past: present.is_some(),
-            is_review: present.is_some() && self.review_until.is_some(),
-            others: if old.others.len() == others.len() && !self.ways_changed {
-                old.others.clone()
-            } else {
-                Rc::new(others.iter().map(|way| (way.end(), way.label(marks))).collect())
-            },
+            is_review: present.is_some() && self.past.review_until.is_some(),
+            others: self.left_branches(marks),
             flights: if *old.flights == flights { old.flights.clone() } else { Rc::new(flights) },
-            playing: self.play.as_ref().map(|play| play.percent(self.desk.now())),
+            playing: self.reopening.as_ref().map(|own| own.again.percent(self.desk().now())),
             log: self
+                .screen
                 .why_of
                 .as_ref()
                 .and_then(|it| self.log(it))
                 .map(|it| shared(old.log.as_ref(), it)),
-            opened: self.open.as_ref().map(|at| shared(old.opened.as_ref(), self.opened(at))),
-            error: self.error.clone(),
-            page: self.desk.page().clone(),
-            images: match self.ended.is_none() && Rc::ptr_eq(&view, &old.view) {
+            opened: self
+                .screen
+                .open
+                .as_ref()
+                .map(|at| shared(old.opened.as_ref(), self.opened(at))),
+            error: annals.error.clone(),
+            page: self.desk().page().clone(),
+            images: match ended.is_none() && Rc::ptr_eq(&view, &old.view) {
                 true => old.images.clone(),
                 false => shared(Some(&old.images), self.images()),
             },
-            ended: self.ended.take(),
+            ended,
             why,
             requests,
             traffic,
-            customer: self.customer.take(),
-            election: self.chronicle.shown(self.desk.lab()),
+            customer,
+            election: annals.chronicle.shown(self.desk().lab()),
             refusals: self.refusals(),
             view,
             preview: false,
             wait: wire::Wait::Nothing,
         };
-        self.lesson_changed = false;
-        self.ways_changed = false;
         let same = Rc::ptr_eq(&frame.view, &old.view)
             && Rc::ptr_eq(&frame.terminals, &old.terminals)
             && Rc::ptr_eq(&frame.marks, &old.marks)
@@ -105,20 +130,35 @@ impl Runner {
             && Rc::ptr_eq(&frame.others, &old.others)
             && Rc::ptr_eq(&frame.flights, &old.flights)
             && frame.now.0 / 1_000_000 == old.now.0 / 1_000_000;
+        let fleeting = self.fleeting();
+        fleeting.shown_revision = Some(frame.view.revision);
+        fleeting.is_lesson_shown = true;
+        fleeting.is_traffic_shown = true;
         if same {
             return None;
         }
-        self.shown = frame.clone();
+        self.screen.frame = frame.clone();
         Some(News::Frame(Box::new(frame)))
+    }
+
+    /// The end and the name of each branch that was left. A branch is named when the list changes.
+    fn left_branches(&self, marks: &[Mark]) -> Rc<Vec<(Timestamp, String)>> {
+        let old = &self.screen.frame.others;
+        let branches = self.history.left_branches();
+        let ends = branches.iter().map(|branch| branch.desk().now());
+        if ends.clone().eq(old.iter().map(|(end, _)| *end)) {
+            return old.clone();
+        }
+        Rc::new(ends.zip(branches.iter().map(|branch| past::label(branch, marks))).collect())
     }
 
     /// The terminals, shared with the last frame where they are as they were.
     pub(super) fn terminals(&self) -> Rc<Vec<(String, Rc<TerminalView>)>> {
-        let old = &self.shown.terminals;
+        let old = &self.screen.frame.terminals;
         let mut changed = false;
         let mut list = Vec::with_capacity(old.len());
-        for (k, machine) in self.desk.view().machines.iter().enumerate() {
-            let Some(view) = self.desk.terminal(&machine.name) else { continue };
+        for (k, machine) in self.desk().view().machines.iter().enumerate() {
+            let Some(view) = self.desk().terminal(&machine.name) else { continue };
             match old.get(k) {
                 Some((name, kept)) if *name == machine.name && **kept == *view => {
                     list.push((name.clone(), kept.clone()));
@@ -135,16 +175,16 @@ impl Runner {
     /// Decisions about a thing from the model's own trace, newest first.
     pub(super) fn decisions(&self, picked: &Picked) -> Vec<Because> {
         // What happened in a task's slot after its end is the story of another task.
-        let mut until = self.desk.now();
+        let mut until = self.desk().now();
         let names: Vec<String> = match picked {
             Picked::Service(name) => vec![name.clone()],
             Picked::Machine(name) => {
-                let node = self.desk.view().machine(name).and_then(|m| m.node_id);
+                let node = self.desk().view().machine(name).and_then(|m| m.node_id);
                 let short = node.map(|n| n.short().to_owned());
                 std::iter::once(name.clone()).chain(short).collect()
             }
             Picked::Task(id) => {
-                let swarm = self.desk.view().swarm.as_ref();
+                let swarm = self.desk().view().swarm.as_ref();
                 let task = swarm.and_then(|s| s.tasks.iter().find(|t| t.id == *id));
                 let ended = task.filter(|t| t.status.state > api::TaskState::Running);
                 until = ended.map_or(until, |t| t.status.applied_at.unwrap_or(t.status.timestamp));
@@ -155,14 +195,14 @@ impl Runner {
                 name.into_iter().collect()
             }
         };
-        let lines = self.desk.lab().trace().iter().rev().filter(|(at, _)| at.0 <= until.0);
+        let lines = self.desk().lab().trace().iter().rev().filter(|(at, _)| at.0 <= until.0);
         let because = |(at, line): (_, &lab::TraceLine)| {
             let english = line.what.to_string();
             let about = names.iter().any(|name| mentions(&english, name));
             about.then(|| Because {
                 at,
                 places: line.what.source() == "scheduler",
-                text: lesson::why(&line.what, self.desk.view()),
+                text: lesson::why(&line.what, self.desk().view()),
             })
         };
         lines.map(|(at, line)| (Timestamp(at.0), line)).filter_map(because).take(WHY).collect()

@@ -1,7 +1,7 @@
 //! "Mostre-me": a step's first solution, typed before the learner's eyes. What it does are acts
 //! like the learner's own, kept and undone with them; whoever does something meanwhile takes over.
 
-use super::Runner;
+use super::OpenLab;
 use api::Timestamp;
 use lesson::player::script::{Next, Script};
 use lesson::work::Deed;
@@ -21,14 +21,14 @@ pub(super) struct Show {
     enter: Option<(String, Timestamp)>,
 }
 
-impl Runner {
+impl OpenLab {
     /// Begins or ends it. It counts as help: all hints are open then.
-    pub(super) fn show_me(&mut self) {
-        self.lesson_changed = true;
+    pub(crate) fn show_me(&mut self) {
+        self.fleeting().is_lesson_shown = false;
         if self.show.take().is_some() {
             return;
         }
-        let Some(player) = &self.player else { return };
+        let Some(player) = self.player() else { return };
         let Some(step) = player.step() else { return };
         let Some(solution) = step.solutions.first() else { return };
         let show = Show { script: Script::new(solution), step: player.current(), enter: None };
@@ -36,18 +36,18 @@ impl Runner {
         for _ in 0..closed {
             self.act(Deed::Hint);
         }
-        self.change_record(|record, player, _| record.note_solution(player));
+        self.note_solution();
         self.show = Some(show);
         self.show_on();
     }
 
     fn is_guess(&self, id: &str) -> bool {
-        self.player.as_ref().is_some_and(|player| player.guesses(id))
+        self.player().is_some_and(|player| player.guesses(id))
     }
 
     /// A guess is the learner's own: the solution makes none, and keeps one that was made.
     fn pass_over(&mut self, id: String) {
-        if self.player.as_ref().is_some_and(|player| !player.answers().contains_key(&id)) {
+        if self.player().is_some_and(|player| !player.answers().contains_key(&id)) {
             self.act(Deed::Answer { id, value: String::new() });
         }
     }
@@ -55,9 +55,9 @@ impl Runner {
     /// Time went by: the next thing may be due.
     pub(super) fn show_on(&mut self) {
         let Some(mut show) = self.show.take() else { return };
-        while self.page == show.step {
+        while self.watcher().page == show.step {
             if let Some((machine, due)) = &show.enter {
-                if self.desk.now() < *due {
+                if self.desk().now() < *due {
                     self.show = Some(show);
                     return;
                 }
@@ -65,10 +65,10 @@ impl Runner {
                 show.enter = None;
                 self.act(Deed::Input(enter));
             }
-            match show.script.next(&self.desk, self.player.as_ref()) {
+            match show.script.next(self.desk(), self.player()) {
                 Next::Input(DeskInput::Line { machine, line }) if !line.contains('\n') => {
                     self.out.push(News::Terminal(machine.clone()));
-                    let due = Timestamp(self.desk.now().0 + READ_US);
+                    let due = Timestamp(self.desk().now().0 + READ_US);
                     show.enter = Some((machine.clone(), due));
                     self.act(Deed::Input(DeskInput::Insert { machine, text: line }));
                 }
@@ -82,7 +82,7 @@ impl Runner {
                 Next::Done => break,
             }
         }
-        self.lesson_changed = true;
+        self.fleeting().is_lesson_shown = false;
     }
 }
 
@@ -96,7 +96,7 @@ pub(super) fn takes_over(order: &Order) -> bool {
             | Order::Answer { .. }
             | Order::SkipStep
             | Order::StepStart
-            | Order::Undo(_)
+            | Order::Undo
             | Order::Redo
             | Order::Travel(_)
             | Order::Choose(_)

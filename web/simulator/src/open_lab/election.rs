@@ -1,10 +1,12 @@
 //! Follows the managers' elections: names each event, and plays the last election again.
 
-use super::Runner;
+use super::OpenLab;
+use super::watcher::Watcher;
 use api::Timestamp;
 use lab::{Lab, Machine, RaftRole, View};
 use locale::say;
 use rehearsal::strip::EventKind;
+use shell::Desk;
 use wire::managers::{Seat, seats};
 
 /// An election that has a winner stays on the map for so long.
@@ -193,21 +195,21 @@ fn caption(event: Event, view: &View) -> String {
     }
 }
 
-impl Runner {
+impl Watcher {
     /// Notes an election's event. The clock stands for it, since votes take a millisecond.
-    pub(super) fn watch_managers(&mut self) {
-        let Some(event) = self.chronicle.observe(self.desk.lab()) else { return };
+    pub(super) fn watch_managers(&mut self, desk: &Desk, is_repeated: bool) {
+        let Some(event) = self.annals.chronicle.observe(desk.lab()) else { return };
         let label = match event {
             Event::Wins { winner, .. } => {
-                say!("story.election.mark", name = name(self.desk.view(), winner.machine))
+                say!("story.election.mark", name = name(desk.view(), winner.machine))
             }
-            Event::StepsDown(_) if leader(&self.chronicle.seats).is_none() => {
+            Event::StepsDown(_) if leader(&self.annals.chronicle.seats).is_none() => {
                 say!("story.election.no-leader")
             }
-            Event::Stands(seat) if seat.has_majority() && !self.replaying => {
+            Event::Stands(seat) if seat.has_majority() && !is_repeated => {
                 return self.pace.linger_for_vote();
             }
-            Event::Votes { .. } if !self.replaying => return self.pace.linger_for_vote(),
+            Event::Votes { .. } if !is_repeated => return self.pace.linger_for_vote(),
             Event::LeaderGone(_)
             | Event::Stands(_)
             | Event::Votes { .. }
@@ -215,29 +217,32 @@ impl Runner {
             | Event::MajorityLost(_)
             | Event::MajorityBack => return,
         };
-        self.mark_on_strip(self.desk.now(), EventKind::Swarm, label);
+        self.mark_on_strip(desk.now(), EventKind::Swarm, label);
     }
+}
 
+impl OpenLab {
     /// Goes back to the beginning of the last election.
-    pub(super) fn begin_review(&mut self) {
-        let Some(Election { since, won_at: Some(won_at), .. }) = self.chronicle.election else {
+    pub(crate) fn begin_review(&mut self) {
+        let Some(Election { since, won_at: Some(won_at), .. }) = self.annals().chronicle.election
+        else {
             return;
         };
         self.travel(since.max(won_at.before_us(REVIEWED_US)).before_us(LEAD_US));
-        self.review_until = Some(won_at);
+        self.past.review_until = Some(won_at);
     }
 
     /// Lets a picture's time pass in a review, with every message of Raft in flight.
     pub(super) fn review_on(&mut self, ms: u32) {
         self.follow(u64::from(ms));
-        if self.review_until.is_some_and(|until| self.desk.now() > until) {
+        if self.past.review_until.is_some_and(|until| self.desk().now() > until) {
             self.end_review();
         }
     }
 
     pub(super) fn end_review(&mut self) {
-        if self.review_until.take().is_some() {
-            self.following = false;
+        if self.past.review_until.take().is_some() {
+            self.screen.shows_flights = false;
             self.travel(Timestamp(u64::MAX));
         }
     }

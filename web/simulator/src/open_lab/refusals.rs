@@ -1,33 +1,33 @@
 //! Why each machine refuses a task that waits for a node, in words for its card.
 
-use super::Runner;
+use super::OpenLab;
 use api::{Task, TaskState};
 use lab::Refusal;
 use lesson::Player;
 use locale::say;
 use wire::{Picked, Refusals};
 
-impl Runner {
+impl OpenLab {
     /// The refusals of the task or the service that is picked, or else of the oldest waiting task.
     pub(super) fn refusals(&self) -> Option<Refusals> {
-        let view = self.desk.view();
+        let view = self.desk().view();
         let waiting = view.swarm.as_ref()?.tasks.iter().filter(|task| {
             (task.status.state, task.desired_state) == (TaskState::Pending, TaskState::Running)
                 && !task.status.err.is_empty()
         });
         let task = waiting.min_by_key(|task| (!self.is_picked(task), task.meta.created_at))?;
-        if self.player.as_ref().is_some_and(Player::hides_causes) {
+        if self.player().is_some_and(Player::hides_causes) {
             return None;
         }
         let mut reasons = Vec::new();
-        for (node, refusal) in self.desk.lab().refusals(task) {
+        for (node, refusal) in self.desk().lab().refusals(task) {
             reasons.extend(view.machine_of(node).map(|own| (own.machine, words(refusal))));
         }
         Some(Refusals { service: task.service_annotations.name.clone(), reasons })
     }
 
     fn is_picked(&self, task: &Task) -> bool {
-        match &self.why_of {
+        match &self.screen.why_of {
             Some(Picked::Task(id)) => *id == task.id,
             Some(Picked::Service(name)) => *name == task.service_annotations.name,
             Some(Picked::Machine(_)) | None => false,

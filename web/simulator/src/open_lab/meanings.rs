@@ -1,0 +1,72 @@
+//! The note under a line that says what its error means, and whether the coach speaks instead.
+
+use super::watcher::Watcher;
+use lesson::coaching::common;
+use lesson::coaching::waiting::INTERRUPTED;
+use lesson::{Happened, Lesson, Message, MessageFrom, Player, Playthrough};
+use locale::Tongue;
+use share::Rc;
+use shell::FinishedLine;
+use wire::Meaning;
+
+impl Watcher {
+    /// Remembers what the error of a line means, if it is a known one.
+    pub(super) fn explain(
+        &mut self,
+        line: &FinishedLine,
+        playthrough: &Playthrough,
+        happened: &Happened,
+    ) -> Option<String> {
+        let (desk, player) = (playthrough.desk(), playthrough.player());
+        let block = desk.terminal(&line.terminal)?.blocks.last()?.id;
+        // After an undo another line is that block.
+        let other = |m: &Meaning| (&m.terminal, m.block) != (&line.terminal, block);
+        if !self.meanings.iter().all(other) {
+            Rc::make_mut(&mut self.meanings).retain(other);
+        }
+        let last = happened.commands.iter().rfind(|command| command.terminal == line.terminal);
+        let said = self.new_message(player);
+        // What is said after Ctrl+C tells why a request had no answer.
+        let is_hidden = line.exit == INTERRUPTED && player.hides_request(desk, &line.terminal);
+        let is_read = (self.page >= player.current() || happened.is_repeated)
+            && Tongue::of(&player.lesson().lang) == Tongue::reader();
+        let text = common::of_line(desk, line, last, Tongue::reader());
+        let text = text.filter(|text| !is_hidden && self.note_speaks(said, is_read, text));
+        let page = self.error_page(line, player.lesson()).map(str::to_owned);
+        if text.is_some() || page.is_some() {
+            let (terminal, line) = (line.terminal.clone(), line.line.clone());
+            let meaning = Meaning { terminal, block, line, text: text.clone(), page };
+            Rc::make_mut(&mut self.meanings).push(meaning);
+        }
+        text
+    }
+
+    /// The page about an error that a line has printed. It would solve an exam or a night on call.
+    fn error_page(&self, line: &FinishedLine, lesson: &Lesson) -> Option<&'static str> {
+        let is_secret = lesson.is_mystery || lesson.exam.is_some();
+        course::error_page(&line.screen).filter(|page| !is_secret && *page != self.file)
+    }
+
+    /// The coach's newest message, if it was said since this was asked last.
+    pub(super) fn new_message<'p>(&mut self, player: &'p Player) -> Option<&'p Message> {
+        let heard = std::mem::replace(&mut self.fleeting.heard, player.last_said());
+        player.messages().last().filter(|last| last.number != heard)
+    }
+
+    /// Whether the note below the command is shown in place of what the coach has `said`. An error
+    /// gets one message, and the coach's wins if it is read and knows more than the error's words.
+    fn note_speaks(&mut self, said: Option<&Message>, is_read: bool, note: &str) -> bool {
+        let Some(said) = said else { return true };
+        let knows_more = match said.from {
+            MessageFrom::Precondition | MessageFrom::Rule => true,
+            MessageFrom::Common => said.text != note,
+            MessageFrom::Assertion | MessageFrom::Done => false,
+        };
+        if knows_more && is_read {
+            return false;
+        }
+        let is_own = matches!(said.from, MessageFrom::Precondition | MessageFrom::Rule);
+        self.annals.noted = (!is_own).then_some(said.number);
+        true
+    }
+}

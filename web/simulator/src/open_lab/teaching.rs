@@ -1,0 +1,108 @@
+//! The page's own part in a lesson: the step that the learner reads, and the time that a line
+//! still needs. None of it is kept with a work.
+
+use super::OpenLab;
+use super::watcher::{Fleeting, Watcher};
+use crate::host;
+use lesson::coaching::waiting::hang;
+use lesson::format::markdown::blocks;
+use lesson::{Forecast, Message, MessageFrom, Player};
+use locale::Tongue;
+use share::Rc;
+use wire::{LessonShown, MarkKind, News, steps};
+
+/// Real milliseconds of a picture that may go into looking ahead.
+const FORECAST_MS: f64 = 3.0;
+
+impl OpenLab {
+    /// The step that the player judges.
+    pub(super) fn current(&self) -> usize {
+        self.player().map_or(0, Player::current)
+    }
+
+    /// The number of steps passed.
+    pub(super) fn passed(&self) -> u32 {
+        u32::try_from(self.current()).unwrap_or(0)
+    }
+
+    /// "Continuar": the learner leaves a finished step.
+    pub(crate) fn turn_page(&mut self) {
+        let (watcher, playthrough) = self.history.witness_mut();
+        let player = playthrough.player();
+        if watcher.page >= player.current() {
+            return;
+        }
+        watcher.page += 1;
+        watcher.follow_traffic_blocks(player);
+        // Commands that were typed while reading were no attempts at the new step.
+        let last = player.messages().last().filter(|last| last.from != MessageFrom::Precondition);
+        watcher.fleeting.unmeant = last.map(|last| last.number);
+        watcher.fleeting.is_lesson_shown = false;
+        let machine = self.lesson().and_then(|lesson| lesson.machines.first().cloned());
+        let machine = machine.filter(|machine| self.desk().terminal(machine).is_some());
+        self.out.extend(machine.map(News::Terminal));
+    }
+
+    /// Looks a little further into the future of the present step.
+    pub(super) fn look_ahead(&mut self) {
+        if self.is_in_past() || self.player().is_none_or(Player::finished) {
+            return;
+        }
+        let (watcher, now) = self.history.witness_mut();
+        let Fleeting { forecast, is_lesson_shown, .. } = &mut watcher.fleeting;
+        let forecast = forecast.get_or_insert_with(|| Forecast::new(now.desk(), now.player()));
+        let (start, before) = (host::milliseconds(), forecast.met().last().copied());
+        while forecast.look_on() && host::milliseconds() - start < FORECAST_MS {}
+        *is_lesson_shown &= forecast.met().last().copied() == before;
+    }
+
+    fn hides_request(&self, terminal: &str) -> bool {
+        self.player().is_some_and(|player| player.hides_request(self.desk(), terminal))
+    }
+
+    /// Why a command hangs, where no open step tells it.
+    pub(super) fn hang(&self) -> Option<String> {
+        if self.player().is_some_and(|player| player.current() <= self.watcher().page) {
+            return None;
+        }
+        let mut machines =
+            self.desk().view().machines.iter().filter(|own| !self.hides_request(&own.name));
+        machines.find_map(|machine| hang(self.desk(), &machine.name, Tongue::reader()))
+    }
+
+    pub(crate) fn lesson(&self) -> Option<Rc<LessonShown>> {
+        let player = self.player()?;
+        let Watcher { annals, fleeting, .. } = self.watcher();
+        let record = self.playthrough().record();
+        let view = player.view(self.desk());
+        let page = self.watcher().page.min(view.current);
+        let open = page == view.current;
+        let is_due =
+            |m: &&Message| open && ![fleeting.unmeant, annals.noted].contains(&Some(m.number));
+        let message = view.message.as_ref().filter(is_due);
+        let asked = fleeting.asked.clone().filter(|it| Some(it.1) == message.map(|m| m.number));
+        let begun = self.playthrough().passed_at().last().copied().unwrap_or_default();
+        let run = annals.marks.iter().filter(|it| it.at >= begun && it.kind == MarkKind::Command);
+        let run: Vec<&str> = run.map(|mark| mark.label.as_str()).collect();
+        let step = view.steps.get(page);
+        let fill = |text: &str| player.fill(text, self.desk());
+        let solution = step.map(|s| steps::solution(s, &fill)).unwrap_or_default();
+        let forecast = fleeting.forecast.as_ref().filter(|_| open);
+        Some(Rc::new(LessonShown {
+            file: self.source.file.clone(),
+            foreign: self.source.is_foreign,
+            lang: player.lesson().lang.clone(),
+            page,
+            message: message.map(|message| blocks(&message.text)).unwrap_or_default(),
+            due: forecast.map(|forecast| forecast.met().to_vec()).unwrap_or_default(),
+            showing: self.show.is_some(),
+            student: record.student.clone().filter(|_| view.is_exam).map(|it| it.name),
+            deadline: record.begun.zip(view.limit).map(|(at, limit)| at.after(limit).time()),
+            asked: asked.map(|(id, _)| id),
+            machines: step.map(|step| steps::about(step, &solution)).unwrap_or_default(),
+            instruction: step.map(|it| steps::instruction(&it.body, &run)).unwrap_or_default(),
+            solution,
+            view,
+        }))
+    }
+}

@@ -1,0 +1,99 @@
+//! Lets simulated time pass, in the present or in the past that is shown, within a picture's time.
+
+use super::OpenLab;
+use crate::host;
+use api::Timestamp;
+
+/// Real milliseconds that one picture may spend on simulating; time then falls behind.
+const BUDGET_MS: f64 = 10.0;
+/// Real milliseconds in which a message of raft goes from one manager to another when followed.
+const FLIGHT_MS: u64 = 1200;
+/// The next event is looked for among so many.
+const LOOK_AHEAD: u32 = 5000;
+
+impl OpenLab {
+    /// A picture's time goes by at a fixed speed.
+    pub(crate) fn pass_steadily(&mut self, us: u64) {
+        self.watcher_mut().pace.lingers = false;
+        self.tick(us);
+    }
+
+    /// Real milliseconds go by at the speed "auto".
+    pub(crate) fn pass_automatically(&mut self, ms: u32) {
+        if self.past.review_until.is_some() {
+            return self.review_on(ms);
+        }
+        let (watcher, playthrough) = self.history.witness_mut();
+        if let Some(us) = watcher.auto(playthrough.desk(), ms) {
+            self.tick(us);
+        }
+    }
+
+    pub(crate) const fn hurry_to(&mut self, to: Timestamp) {
+        self.fleeting().skip = Some(to);
+    }
+
+    fn tick(&mut self, us: u64) {
+        let now = self.desk().now();
+        self.screen.shows_flights = false;
+        let skip = &mut self.fleeting().skip;
+        skip.take_if(|to| *to <= now);
+        let us = skip.map_or(us, |to| to.since_us(now));
+        self.advance(us);
+        self.show_on();
+        self.course_on();
+        self.look_ahead();
+    }
+
+    pub(super) fn advance(&mut self, us: u64) {
+        let until = self.desk().now().after_us(us);
+        let start = host::milliseconds();
+        let mut events = 0_u32;
+        while let Some(happened) = self.history.step(until) {
+            events += 1;
+            let is_late = events.is_multiple_of(4) && host::milliseconds() - start > BUDGET_MS;
+            let (watcher, playthrough) = self.history.witness_mut();
+            if !happened.is_repeated && watcher.pace.stops(playthrough.desk()) || is_late {
+                break;
+            }
+        }
+        if !self.is_in_past() {
+            self.catch_up();
+            self.keep_clock();
+        }
+    }
+
+    /// Lets all happen that is due at the present instant. A replay does that at its end, and must
+    /// come to the same lab.
+    pub(super) fn finish_instant(&mut self) {
+        self.history.wait(0);
+    }
+
+    /// Lets time pass until a message of raft is sent, then slowly enough to see it fly.
+    pub(crate) fn follow(&mut self, ms: u64) {
+        self.screen.shows_flights = true;
+        self.watcher_mut().pace.lingers = false;
+        let now = self.desk().now();
+        if let Some(next) = self.desk().lab().flights().first() {
+            let whole = next.due.since_us(next.sent);
+            return self.advance((whole * ms / FLIGHT_MS).clamp(1, next.due.since_us(now).max(1)));
+        }
+        let until = now.after_us(ms * 1000);
+        while self.desk().now() < until && self.desk().lab().flights().is_empty() {
+            let next = self.desk().next_event().map_or(until, |at| at.min(until));
+            self.advance(next.since_us(self.desk().now()));
+        }
+    }
+
+    /// Goes to the next event that changes something one can see.
+    pub(crate) fn next_event(&mut self) {
+        let revision = self.desk().view().revision;
+        for _ in 0..LOOK_AHEAD {
+            let Some(next) = self.desk().next_event() else { return };
+            let happened = self.history.step(next).unwrap_or_default();
+            if self.desk().view().revision != revision || !happened.lines.is_empty() {
+                return;
+            }
+        }
+    }
+}

@@ -1,0 +1,99 @@
+//! What outlives a lab and what does not, and what the page is told after a move in its history.
+
+use super::{Page, begun};
+use api::{Release, SECOND_US};
+use lesson::work::Head;
+use lesson::{Switch, Work};
+use shell::DeskInput;
+use wire::recording::{Asked, Told};
+use wire::{News, Order};
+
+fn free_lab() -> Work {
+    Work::new("", Head::free(1, (1, 1), Release::NEWEST), Vec::new(), 0, 0)
+}
+
+impl Page {
+    /// The text that the recorder has the page keep after this order, if any.
+    fn record(&mut self, asked: Asked) -> Option<String> {
+        self.give(Order::Record(asked)).into_iter().find_map(|news| {
+            let News::Recorded(Told::Keep(text)) = news else { return None };
+            Some(text)
+        })
+    }
+
+    fn run(&mut self, line: &str) {
+        self.enter("node1", line);
+        self.wait(10);
+    }
+
+    fn marks(&self) -> Vec<&str> {
+        self.frame.marks.iter().map(|mark| mark.label.as_str()).collect()
+    }
+}
+
+#[test]
+fn a_recording_outlives_the_lab_in_which_it_is_tried_although_the_storage_is_full() {
+    let mut page = Page::of(&free_lab());
+    let stored = page.record(Asked::Start).unwrap();
+    page.run("docker volume create dados");
+    let refused = page.record(Asked::EndStep).unwrap();
+    assert_ne!(stored, refused);
+    page.open(&begun(course::ENTRANCE, 1));
+    for kept in [stored, String::new()] {
+        assert_eq!(page.record(Asked::Open(kept)).as_ref(), Some(&refused));
+    }
+}
+
+#[test]
+fn only_a_discard_erases_a_recording_and_another_tab_may_go_on_with_it() {
+    let mut first = Page::of(&free_lab());
+    assert_eq!(first.record(Asked::Open(String::new())), None);
+    let started = first.record(Asked::Start).unwrap();
+    let mut second = Page::of(&free_lab());
+    second.record(Asked::Open(started));
+    second.run("docker volume create dados");
+    let longer = second.record(Asked::EndStep).unwrap();
+    assert_eq!(first.record(Asked::Open(longer.clone())), Some(longer));
+    assert_eq!(first.record(Asked::Discard), Some(String::new()));
+}
+
+#[test]
+fn another_lab_keeps_nothing_of_the_one_before() {
+    let mut page = Page::of(&begun(course::ENTRANCE, 1));
+    page.give(Order::Traffic(Switch::of("node1").unwrap()));
+    page.run("docker service ps none");
+    page.run("ls");
+    page.give(Order::Undo);
+    assert!(page.frame.redo && page.frame.traffic.is_some() && !page.frame.meanings.is_empty());
+    page.open(&free_lab());
+    assert!(page.frame == Page::of(&free_lab()).frame);
+}
+
+#[test]
+fn the_typed_words_undo_and_redo_a_command() {
+    let mut page = Page::of(&free_lab());
+    page.run("touch a");
+    page.run("touch b");
+    page.enter("node1", "desfazer");
+    assert_eq!((page.marks(), page.frame.undone.as_deref()), (vec!["touch a"], Some("touch b")));
+    page.enter("node1", "refazer");
+    assert!(page.marks().starts_with(&["touch a", "touch b"]) && page.frame.others.is_empty());
+    assert_eq!(page.stored.acts, page.worker.lab.playthrough().acts());
+}
+
+#[test]
+fn a_command_in_the_past_begins_a_branch_and_a_new_size_does_not() {
+    let mut page = Page::of(&free_lab());
+    page.run("touch a");
+    page.run("touch b");
+    let whole = page.stored.clone();
+    page.give(Order::Travel(page.frame.now.before_us(15 * SECOND_US)));
+    page.give(Order::Input(DeskInput::Resize { machine: "node1".into(), columns: 61, rows: 9 }));
+    assert!(page.frame.past && page.stored == whole);
+    page.run("touch c");
+    assert_eq!(page.marks(), ["touch a", "touch c"]);
+    assert!(matches!(page.frame.others.as_slice(), [(_, label)] if label == "touch b"));
+    assert_eq!(page.worker.lab.desk().terminal("node1").unwrap().columns, 61);
+    page.give(Order::Choose(0));
+    assert_eq!(page.stored.acts, whole.acts);
+}

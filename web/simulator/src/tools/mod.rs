@@ -1,0 +1,15 @@
+//! A teacher's tools. Each owns its state, and may only read the open lab.
+
+pub(crate) mod building;
+mod class;
+mod recording;
+mod rehearsing;
+pub(crate) mod writing;
+
+#[derive(Default)]
+pub(crate) struct Tools {
+    pub(crate) class: class::Folder,
+    pub(crate) proofs: writing::Proofs,
+    pub(crate) recorder: recording::Recorder,
+    pub(crate) rehearser: rehearsing::Rehearser,
+}
