@@ -52,6 +52,12 @@ const WORDING: (&str, [&str; 2]) = (
     [concat!("não ", "modela"), concat!("modelled in", " this lab")],
 );
 
+/// The call that lets a lesson's player look at its machines.
+const OBSERVE: &str = ".observe(";
+/// Where that call may stand: in the one loop that plays a desk, and for real machines.
+const OBSERVERS: [&str; 2] =
+    ["crates/teaching/lesson/src/playthrough/", "crates/runner/src/real/class.rs"];
+
 /// All rules.
 pub(super) fn check() -> Result<Vec<Finding>> {
     let root = root();
@@ -71,6 +77,7 @@ pub(super) fn check() -> Result<Vec<Finding>> {
         }
         if name.ends_with(".rs") {
             rust(name, &text, &mut findings);
+            observers(name, &text, &mut findings);
             includes(name, &text, &names, &mut findings);
         }
         if name.contains("/src/") && name != WORDING.0 {
@@ -173,6 +180,22 @@ fn wording(name: &str, text: &str, findings: &mut Vec<Finding>) {
     }
 }
 
+/// A second loop around a player could judge the same acts otherwise than a replay does.
+fn observers(name: &str, text: &str, findings: &mut Vec<Finding>) {
+    let is_test = name.split('/').any(|part| ["tests", "tests.rs", "wasm_tests"].contains(&part));
+    if is_test || OBSERVERS.iter().any(|allowed| name.starts_with(allowed)) {
+        return;
+    }
+    let code = text.split_once("mod tests {").map_or(text, |(code, _)| code);
+    for (at, _) in code.match_indices(OBSERVE) {
+        let (before, _) = code.split_at(at);
+        if before.trim_end().ends_with("player") {
+            let place = format!("{name}:{}", before.lines().count());
+            findings.push(Finding::error(place, "drives a player itself: use a `Playthrough`"));
+        }
+    }
+}
+
 /// `cargo package` takes files of the package's own folder only.
 fn includes(name: &str, text: &str, names: &[String], findings: &mut Vec<Finding>) {
     let folders = names.iter().filter_map(|other| other.strip_suffix("Cargo.toml"));
@@ -232,6 +255,25 @@ mod tests {
         let mut findings = Vec::new();
         wording("a.rs", &format!("api::not_modelled(what)\n\"{}\"", WORDING.1[0]), &mut findings);
         assert_eq!(findings.iter().map(|f| f.place.as_str()).collect::<Vec<_>>(), ["a.rs:2"]);
+    }
+
+    #[test]
+    fn only_a_playthrough_real_machines_and_tests_let_a_player_observe() {
+        let call = "self.player.observe(&desk, &[]);";
+        for (name, text, refused) in [
+            ("crates/teaching/lesson/src/playthrough/mod.rs", call, 0),
+            ("crates/runner/src/real/class.rs", call, 0),
+            ("crates/runner/tests/notes.rs", call, 0),
+            ("a/src/tests.rs", call, 0),
+            ("a/src/b.rs", "mod tests {\n    player.observe(&desk, &[]);", 0),
+            ("a/src/b.rs", "chronicle.observe(lab);", 0),
+            ("crates/runner/src/real/proof.rs", call, 1),
+            ("a/src/b.rs", "player\n    .observe(&desk, &[]);\nmod tests {", 1),
+        ] {
+            let mut findings = Vec::new();
+            observers(name, text, &mut findings);
+            assert_eq!(findings.len(), refused, "{name}: {text}");
+        }
     }
 
     #[test]
