@@ -4,6 +4,8 @@
 #![allow(clippy::unwrap_used, reason = "a test says what went wrong by failing")]
 
 use api::{ClusterSpec, Request, ServiceMode, ServiceSpec, Timestamp};
+// The crate `bench` has compiled the code of a save. A test that names it reuses that code.
+use ::bench as _;
 use cases::selftest;
 use lab::{Fault, Lab, Machine};
 
