@@ -9,8 +9,6 @@
 
 mod address;
 mod parts;
-#[cfg(test)]
-mod tests;
 
 pub use address::Address;
 

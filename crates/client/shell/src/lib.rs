@@ -43,8 +43,6 @@ mod session;
 mod steer;
 mod terminal;
 mod terminals;
-#[cfg(test)]
-mod tests;
 mod typing;
 mod words;
 pub mod world;

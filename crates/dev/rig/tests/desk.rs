@@ -1,8 +1,15 @@
 //! The desk as a person uses it: typing, running, breaking.
+//!
+//! These tests save desks. In the crate `shell` they would compile the code of a save once more,
+//! and optimise it.
 
-use crate::world::{Fault, LabConfig};
-use crate::{Desk, DeskEvent, DeskInput, Finished, FinishedLine, Key};
+#![allow(clippy::unwrap_used, reason = "a test says what went wrong by failing")]
+
 use api::Timestamp;
+use shell::world::{Fault, LabConfig};
+use shell::{Desk, DeskEvent, DeskInput, Finished, FinishedLine, Key};
+// The crate `bench` has compiled the code of a save. A test that names it reuses that code.
+use ::bench as _;
 
 struct Seat {
     desk: Desk,
@@ -334,7 +341,7 @@ fn lab_words_reach_the_page_and_the_machines() {
     assert_eq!(seat.line("node1", "desligar node2; echo $?"), "0");
     assert!(seat.desk.terminal("node2").unwrap().off);
     assert_eq!(seat.line("node1", "turnon node2; ligar nada"), "");
-    assert_eq!(seat.last().notes, [crate::words::unknown_machine("nada")]);
+    assert_eq!(seat.last().notes, [api::note!("note.word.unknown-machine", name = "nada")]);
     assert!(!seat.desk.terminal("node2").unwrap().off);
 }
 

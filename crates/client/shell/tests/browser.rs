@@ -1,8 +1,13 @@
 //! The browser at a desk, against the lab's nginx.
 
-use super::*;
-use crate::DeskInput;
-use crate::world::LabConfig;
+#![allow(clippy::panic, reason = "a test says what went wrong by failing")]
+
+use shell::browser::{Content, Failure, Flaw, Page};
+use shell::world::LabConfig;
+use shell::{Browse, Desk, DeskInput};
+
+/// The most bytes of a page that the browser keeps.
+const MOST: usize = 512 * 1024;
 
 /// A machine whose nginx has this configuration and these pages.
 fn served(config: &str, pages: &[(&str, &str)]) -> Desk {
