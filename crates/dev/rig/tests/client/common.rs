@@ -1,7 +1,5 @@
 //! A made-up daemon that answers from `tests/docker/cli-golden/objects.json`, and a driver that
 //! runs a command against it.
-#![allow(dead_code, missing_docs, reason = "each test file uses its part")]
-#![allow(unreachable_pub, reason = "shared by the test files")]
 
 use api::*;
 use docker::{Env, Input, Now, Step, start};
@@ -10,9 +8,9 @@ use share::Rc;
 use std::collections::{BTreeMap, BTreeSet};
 
 /// The instant a command runs at, far enough from the lab's start for all ages.
-pub const NOW: Timestamp = Timestamp(100_000_000_000_000);
+pub(crate) const NOW: Timestamp = Timestamp(100_000_000_000_000);
 
-pub fn env(tty: bool, columns: u32) -> Env {
+pub(crate) fn env(tty: bool, columns: u32) -> Env {
     Env {
         release: api::Release::V20_10,
         vars: BTreeMap::new(),
@@ -27,21 +25,21 @@ pub fn env(tty: bool, columns: u32) -> Env {
     }
 }
 
-pub fn words(line: &str) -> Vec<String> {
+pub(crate) fn words(line: &str) -> Vec<String> {
     line.replace("json\\ .", "json\u{1}.")
         .split(' ')
         .map(|word| word.replace('\u{1}', " "))
         .collect()
 }
 
-pub struct Daemon {
-    pub nodes: Vec<Rc<Node>>,
-    pub services: Vec<(Rc<Service>, Option<ServiceStatus>)>,
-    pub tasks: Vec<Rc<Task>>,
-    pub secrets: Vec<Rc<Secret>>,
-    pub configs: Vec<Rc<Config>>,
-    pub networks: Vec<NetworkResource>,
-    pub cluster: Rc<Cluster>,
+pub(crate) struct Daemon {
+    pub(crate) nodes: Vec<Rc<Node>>,
+    pub(crate) services: Vec<(Rc<Service>, Option<ServiceStatus>)>,
+    pub(crate) tasks: Vec<Rc<Task>>,
+    pub(crate) secrets: Vec<Rc<Secret>>,
+    pub(crate) configs: Vec<Rc<Config>>,
+    pub(crate) networks: Vec<NetworkResource>,
+    pub(crate) cluster: Rc<Cluster>,
 }
 
 fn text(value: &Value, key: &str) -> String {
@@ -210,7 +208,7 @@ fn service(value: &Value) -> (Rc<Service>, Option<ServiceStatus>) {
     (Rc::new(service), Some(status))
 }
 
-pub fn state(word: &str) -> TaskState {
+pub(crate) fn state(word: &str) -> TaskState {
     use TaskState as S;
     [
         S::New,
@@ -268,7 +266,7 @@ fn task(value: &Value) -> Task {
 }
 
 impl Daemon {
-    pub fn golden() -> Self {
+    pub(crate) fn golden() -> Self {
         let path =
             concat!(env!("CARGO_MANIFEST_DIR"), "/../../../tests/docker/cli-golden/objects.json");
         let all: Value =
@@ -333,7 +331,7 @@ impl Daemon {
         }
     }
 
-    pub fn info(&self) -> SystemInfo {
+    pub(crate) fn info(&self) -> SystemInfo {
         SystemInfo {
             id: "X".into(),
             server_version: "20.10.25".into(),
@@ -352,7 +350,7 @@ impl Daemon {
         }
     }
 
-    pub fn answer(&self, request: &Request) -> Result<Response, ApiError> {
+    pub(crate) fn answer(&self, request: &Request) -> Result<Response, ApiError> {
         let missing = |what: &str| Err(ApiError::new(404, format!("{what} not found")));
         let by = |filters: &Filters, key: &str, value: &str| {
             filters.get(key).is_none_or(|set: &BTreeSet<String>| {
@@ -412,22 +410,28 @@ impl Daemon {
 }
 
 /// What a command printed, both streams in their order, and its status.
-pub struct Ran {
-    pub text: String,
-    pub err: String,
-    pub code: i32,
+pub(crate) struct Ran {
+    pub(crate) text: String,
+    pub(crate) err: String,
+    pub(crate) code: i32,
 }
 
 /// Runs a command against the golden daemon.
-pub fn run(daemon: &Daemon, line: &[String], tty: bool, columns: u32, now: Timestamp) -> Ran {
+pub(crate) fn run(
+    daemon: &Daemon,
+    line: &[String],
+    tty: bool,
+    columns: u32,
+    now: Timestamp,
+) -> Ran {
     let mut process = start(line, env(tty, columns));
     let mut ran = Ran { text: String::new(), err: String::new(), code: -1 };
     let mut inputs = vec![Input::Start];
     while let Some(input) = inputs.pop() {
         let mut more = Vec::new();
         // a running command is data: it survives being written down at every step
-        let saved = serde_json::to_string(&process).expect("saved");
-        assert_eq!(serde_json::from_str::<docker::Process>(&saved).expect("loaded"), process);
+        let saved = postcard::to_allocvec(&process).expect("saved");
+        assert_eq!(postcard::from_bytes::<docker::Process>(&saved).expect("loaded"), process);
         for step in process.resume(Now(now), input) {
             match step {
                 Step::Out(bytes) => ran.text += &String::from_utf8_lossy(&bytes),

@@ -1,17 +1,8 @@
 //! `docker run` and `exec` as data that waits: pulls, streams, keys, exit statuses; canonical
 //! lines and completion.
 
-#![allow(
-    clippy::expect_used,
-    clippy::panic,
-    clippy::wildcard_enum_match_arm,
-    reason = "a test that cannot go on should stop"
-)]
-
-mod common;
-
+use crate::common::{env, words};
 use api::*;
-use common::{env, words};
 use docker::{Input, Now, Process, Step, canonical, changes_state, complete, start};
 
 fn resume(process: &mut Process, input: Input) -> Vec<Step> {

@@ -1,14 +1,6 @@
 //! What a real client renders of the same objects (`tests/docker/cli-golden/tables.txt`).
-#![allow(
-    clippy::expect_used,
-    clippy::panic,
-    clippy::wildcard_enum_match_arm,
-    reason = "a test that cannot go on should stop"
-)]
 
-mod common;
-
-use common::{Daemon, NOW, run, words};
+use crate::common::{Daemon, NOW, run, words};
 
 /// Lines that depend on what the golden's daemon did not fill in, or on when it ran.
 fn leave_out(command: &str) -> bool {

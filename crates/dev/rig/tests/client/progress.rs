@@ -1,17 +1,9 @@
 //! The display of `service create`, `update` and `scale` against the real client's final screens
 //! (`tests/docker/cli-golden/progress-*.ansi`), with a service that goes through its states in
 //! steps.
-#![allow(
-    clippy::expect_used,
-    clippy::panic,
-    clippy::wildcard_enum_match_arm,
-    reason = "a test that cannot go on should stop"
-)]
 
-mod common;
-
+use crate::common::{env, words};
 use api::*;
-use common::{env, words};
 use docker::{Input, Now, Process, Step, start};
 use share::Rc;
 
