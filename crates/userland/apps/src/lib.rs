@@ -31,9 +31,6 @@ mod shell;
 mod small;
 mod web;
 
-#[cfg(test)]
-mod tests;
-
 pub use launch::LaunchError;
 pub use passwords::credentials;
 pub use web::traefik::version::Version as TraefikVersion;

@@ -1,7 +1,7 @@
 //! The registry's API, as the specification of distribution has it, and its passwords.
 
 use super::World;
-use crate::distribution::MANIFEST;
+use apps::distribution::MANIFEST;
 
 /// The SHA-256 of `{}`.
 const BLOB: &str = "sha256:44136fa355b3678a1146ad16f7e8649e94fb4fc21fe77e8310c060f61caaff8a";

@@ -10,13 +10,13 @@ fn faults_in(folder: &str, texts: Texts, words: &[&str]) -> Vec<String> {
 #[test]
 fn of_data_servers() {
     let texts = Texts(&[
-        include_str!("../data/texts.txt"),
-        include_str!("../data/redis/texts.txt"),
-        include_str!("../data/postgres.txt"),
-        include_str!("../data/mysql.txt"),
-        include_str!("../data/mongo/texts.txt"),
-        include_str!("../data/rabbitmq.txt"),
-        include_str!("../data/memcached.txt"),
+        include_str!("../../src/data/texts.txt"),
+        include_str!("../../src/data/redis/texts.txt"),
+        include_str!("../../src/data/postgres.txt"),
+        include_str!("../../src/data/mysql.txt"),
+        include_str!("../../src/data/mongo/texts.txt"),
+        include_str!("../../src/data/rabbitmq.txt"),
+        include_str!("../../src/data/memcached.txt"),
     ]);
     let of_all = ["v", "name", "program", "host", "space", "ms", "us"];
     let of_clients = ["peer", "port", "user", "database"];
@@ -25,5 +25,8 @@ fn of_data_servers() {
 
 #[test]
 fn of_languages() {
-    assert_eq!(faults_in("src/lang", Texts(&[include_str!("../lang/texts.txt")]), &[]), [""; 0]);
+    assert_eq!(
+        faults_in("src/lang", Texts(&[include_str!("../../src/lang/texts.txt")]), &[]),
+        [""; 0]
+    );
 }

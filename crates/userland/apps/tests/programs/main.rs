@@ -1,6 +1,8 @@
 //! Tests of what the programs decide. They run real clients against real servers in a [`World`],
 //! and expect what the original programs are known to answer.
 
+#![allow(clippy::unwrap_used, clippy::panic, reason = "a test says what went wrong by failing")]
+
 mod entry;
 mod lang;
 mod nginx;
@@ -11,9 +13,9 @@ mod sql;
 #[cfg(not(target_arch = "wasm32"))]
 mod texts;
 
-use crate::program::{put, write};
-use crate::{App, Input, Place, Step, install};
 use api::{SECOND_US, Timestamp};
+use apps::program::{put, write};
+use apps::{App, Input, Place, Step, install};
 use os::{FileTree, HttpOutcome, NetAnswer, NetRequest};
 use std::collections::VecDeque;
 

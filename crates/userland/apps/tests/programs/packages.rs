@@ -1,7 +1,7 @@
 //! The package managers: what they install and remove, and what they refuse.
 
 use super::World;
-use crate::program::put;
+use apps::program::put;
 
 /// Runs lines in a container with that manager. Each has its status and some words of its output.
 #[track_caller]
