@@ -43,9 +43,6 @@ mod thread;
 mod tool;
 pub mod tty;
 
-#[cfg(test)]
-mod tests;
-
 pub use edit::{Edited, Editor, Key};
 pub use env::{Env, Kind};
 pub use parse::{ParseError, parse};

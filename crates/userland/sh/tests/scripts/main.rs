@@ -1,9 +1,11 @@
 //! Transcripts of the shell on a small file tree.
 
+#![allow(clippy::unwrap_used, reason = "a test says what went wrong by failing")]
+
 mod host;
 
-use super::{Input, Kind, Mode, Options};
 use host::Host;
+use sh::{Input, Kind, Mode, Options};
 
 /// Runs `$ ` lines one after the other and compares what each prints with the lines below it.
 fn transcript(text: &str) {
@@ -389,7 +391,7 @@ fn syntax_errors_are_bashs() {
         "echo \\",
         "{ a;",
     ] {
-        assert_eq!(super::parse(open), Err(super::ParseError::Incomplete), "{open}");
+        assert_eq!(sh::parse(open), Err(sh::ParseError::Incomplete), "{open}");
     }
 }
 
@@ -573,7 +575,7 @@ fn every_command_is_told_of_with_its_words() {
     assert_eq!(host.ran[1].stdout, b"x\n");
     host.line("touch f");
     assert!(host.ran.last().unwrap().changed_files);
-    assert_eq!(host.status(), 0);
+    assert_eq!(host.line("echo $?"), "0\n");
 }
 
 #[test]

@@ -1,11 +1,9 @@
 //! A host for tests: one tree, a clock, a network that knows one page, one program of its own.
 
-use crate::{
-    Answer, Ask, Child, Facts, Input, Interface, Options, Ran, Shell, Step, Ticket, serve,
-};
 use api::Timestamp;
 use os::files::FileTree;
 use os::net::{HttpResponse, NetAnswer, NetRequest};
+use sh::{Answer, Ask, Child, Facts, Input, Interface, Options, Ran, Shell, Step, Ticket, serve};
 use std::collections::BTreeMap;
 
 pub(super) struct Host {
@@ -60,8 +58,7 @@ impl Host {
                 self.timers.insert((self.now + us, ticket.0), ticket);
             }
             Step::Ask(ticket, Ask::File(ask)) => {
-                let answer =
-                    serve(&mut self.tree, &ask, crate::Disk::default(), Timestamp(self.now));
+                let answer = serve(&mut self.tree, &ask, sh::Disk::default(), Timestamp(self.now));
                 queue.push_back(Input::Answer(ticket, Answer::File(answer)));
             }
             Step::Ask(ticket, Ask::Net(request)) => {
@@ -140,10 +137,6 @@ impl Host {
             self.wait(next);
         }
         std::mem::take(&mut self.out)
-    }
-
-    pub(super) fn status(&self) -> i32 {
-        self.shell.env().map_or(-1, |env| env.param("?").and_then(|s| s.parse().ok()).unwrap_or(-1))
     }
 }
 
