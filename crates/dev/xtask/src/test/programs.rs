@@ -20,6 +20,10 @@ pub(super) const JOURNEYS: &str = "e2e/journeys";
 /// The program that starts tests in wasm.
 pub(super) const WASM_RUNNER: &str = "enxame-wasm-runner";
 
+/// `--program` also takes the released names of the suites that this program holds.
+const CLIENT: &str = "rig/client";
+const IN_CLIENT: [&str; 3] = ["docker/progress", "docker/run", "docker/tables"];
+
 /// A program that was built.
 pub(super) struct Program {
     /// A test is called `rig/transcripts` after its folder and its file, or `rig` if it is the
@@ -98,8 +102,9 @@ impl Program {
 
 /// The stage `native`.
 pub(super) fn all(run: &Run) -> Result<Done> {
-    let wanted = |program: &Program| run.program.as_ref().is_none_or(|name| *name == program.name);
-    test(run, &wanted)
+    let asked = run.program.as_deref();
+    let asked = asked.map(|name| if IN_CLIENT.contains(&name) { CLIENT } else { name });
+    test(run, &|program| asked.is_none_or(|name| name == program.name))
 }
 
 /// Runs the wanted test programs one after the other, and prints what the longest have cost.
