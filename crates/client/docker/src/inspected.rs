@@ -25,6 +25,15 @@ impl Inspected<'_> {
     /// else as compact JSON; none if nothing is there. A key may have dots in it, as labels do.
     #[must_use]
     pub fn at(&self, path: &str) -> Option<String> {
+        // A check asks at every change of the lab, and mostly for one of these parts.
+        if let Self::Service(service) = self {
+            if let Some(rest) = path.strip_prefix(".Spec.TaskTemplate.ContainerSpec.") {
+                return inspected_at(&inspect::container_spec(&service.spec.task.container), rest);
+            }
+            if let Some(rest) = path.strip_prefix(".Spec.") {
+                return inspected_at(&inspect::service_spec(&service.spec), rest);
+            }
+        }
         let whole = match self {
             Self::Node(node) => inspect::node(node),
             Self::Service(service) => inspect::service(service),

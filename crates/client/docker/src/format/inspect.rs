@@ -238,7 +238,7 @@ pub(super) fn ulimits(all: &[api::Ulimit]) -> Vec<Value> {
     all.iter().map(|it| json!({ "Name": it.name, "Hard": it.hard, "Soft": it.soft })).collect()
 }
 
-fn container_spec(spec: &ContainerSpec) -> Value {
+pub(crate) fn container_spec(spec: &ContainerSpec) -> Value {
     let mut obj = Obj::new()
         .put("Image", spec.image.clone())
         .opt_labels("Labels", &spec.labels)

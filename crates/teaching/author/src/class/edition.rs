@@ -31,7 +31,7 @@ pub enum Edition {
 }
 
 /// A text of a lesson, with what tells the lesson.
-#[derive(Debug)]
+#[derive(Clone, Debug)]
 pub(super) struct Own {
     pub(super) file: String,
     text: String,
@@ -95,8 +95,15 @@ pub(super) struct Plan {
 }
 
 fn same(one: &str, other: &str) -> bool {
-    let [one, other] = [one, other].map(|text| as_meant(attached::split(text).0));
-    one.trim() == other.trim()
+    let (one, _) = attached::split(one);
+    let (other, _) = attached::split(other);
+    one == other || as_meant(one).trim() == as_meant(other).trim()
+}
+
+/// A work's text is nearly always one of the editions to the byte, which is much cheaper to see.
+fn is_among(text: &str, editions: &[String]) -> bool {
+    let (own, _) = attached::split(text);
+    editions.iter().any(|old| old == own) || editions.iter().any(|old| same(text, old))
 }
 
 /// The seed that the sender's exam should have. A student may have begun the exam with a name and
@@ -144,7 +151,10 @@ impl Plan {
         let text = work.head.text.clone();
         let text = text.or_else(|| work::text_of(work.head.edition, file, course));
         let carried = text.clone().and_then(|text| Own::read(file, text));
-        let today = course(file).and_then(|text| Own::read(file, text));
+        let today = course(file).and_then(|today| match text.as_ref() == Some(&today) {
+            true => carried.clone(),
+            false => Own::read(file, today),
+        });
         let fits = |own: &&Own| own.fits(file, carried.as_ref());
         let best = own.iter().chain(&today).filter(|own| fits(own) > 0).rev().max_by_key(fits);
         let in_archive = || packed.iter().filter(|own| fits(own) > 0).rev().max_by_key(fits);
@@ -155,11 +165,11 @@ impl Plan {
             };
         };
         let of_course = today.as_ref().is_some_and(|today| same(&today.text, &teachers.text));
-        let mut former = (1..).map_while(|number| course(&::course::editions::name(file, number)));
+        let former = (1..).map_while(|number| course(&::course::editions::name(file, number)));
         let text = text.filter(|text| work.head.text.is_some() || !work.head.names_another(text));
         let is_missing = text.is_none() && work.head.names_another(&teachers.text);
         let other = text.filter(|text| !same(text, &exam::playable(&teachers.text)));
-        if of_course && other.as_ref().is_some_and(|text| former.any(|old| same(text, &old))) {
+        if of_course && other.as_ref().is_some_and(|text| is_among(text, &Vec::from_iter(former))) {
             return Ok(plain(done_in?, Edition::Former));
         }
         let lesson = Lesson::parse(file, &teachers.text)

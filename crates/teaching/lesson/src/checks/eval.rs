@@ -6,7 +6,7 @@ use crate::checks::claim::{
 };
 use crate::checks::deed::{is_deed, repeats_itself};
 use crate::checks::errors::{self, wordings};
-use crate::checks::facts::{Fact, NO_TAG, facts};
+use crate::checks::facts::{Fact, NO_TAG, facts, files_at};
 use crate::checks::follows::follows;
 use crate::checks::notes::{noted, noted_error};
 use crate::checks::reference::fill;
@@ -21,6 +21,7 @@ use locale::Tongue;
 use serde::{Deserialize, Serialize};
 use share::Rc;
 use shell::Finished;
+use std::borrow::Cow;
 use std::collections::BTreeMap;
 
 /// The object behind a variable, by id, with its fields as last seen.
@@ -121,7 +122,7 @@ impl<'a> Scene<'a> {
 
     /// Objects that a selector picks; `None`: undecided.
     pub fn select(&self, object: &Object) -> Option<Vec<Fact<'a>>> {
-        let all = facts(object.kind, self.world)?;
+        let all = self.candidates(object)?;
         let list = match &object.select {
             Select::All => all,
             Select::Name(name) => match (self.binding(name), self.value(name)) {
@@ -129,12 +130,28 @@ impl<'a> Scene<'a> {
                 (None, Some(name)) => all.into_iter().filter(|f| names(f, &name)).collect(),
                 (None, None) => Vec::new(),
             },
-            Select::Where(conditions) => all
-                .into_iter()
-                .filter(|f| conditions.iter().all(|(k, c, v)| self.holds(f, k, *c, v)))
-                .collect(),
+            Select::Where(conditions) => {
+                let mut left = all;
+                for (field, cmp, value) in conditions {
+                    let wanted = self.value(value);
+                    left.retain(|fact| self.holds(fact, field, *cmp, value, wanted.as_deref()));
+                }
+                left
+            }
         };
         Some(list)
+    }
+
+    /// The objects among which a selector picks. Disks are large, so a known path is followed.
+    fn candidates(&self, object: &Object) -> Option<Vec<Fact<'a>>> {
+        if let (Kind::File, Select::Where(conditions)) = (object.kind, &object.select)
+            && let Some(desk) = self.world.desk()
+            && let Some((_, _, path)) =
+                conditions.iter().find(|(field, cmp, _)| field == "path" && *cmp == Cmp::Eq)
+        {
+            return Some(files_at(desk, &self.value(path).unwrap_or_default()));
+        }
+        facts(object.kind, self.world)
     }
 
     /// What some objects have in a column; none while nothing has a value there.
@@ -143,7 +160,15 @@ impl<'a> Scene<'a> {
         list.iter().filter_map(|fact| fact.field(field)).reduce(|all, more| all + "\n" + &more)
     }
 
-    fn holds(&self, fact: &Fact<'_>, field: &str, cmp: Cmp, value: &Value) -> bool {
+    /// `wanted` is the text of `value`, which the caller looks up once for all objects.
+    fn holds(
+        &self,
+        fact: &Fact<'_>,
+        field: &str,
+        cmp: Cmp,
+        value: &Value,
+        wanted: Option<&str>,
+    ) -> bool {
         let Some(actual) = fact.field(field) else { return false };
         let short = fact.short_forms(field);
         let older = if field == "error" { fact.older_error() } else { None };
@@ -151,7 +176,7 @@ impl<'a> Scene<'a> {
         let mut forms = short.chain([actual.as_str()]).chain(older.as_deref());
         // a bare {var} in a selector is that object: its id counts as much as its name
         if let Some(binding) = self.binding(value) {
-            let name = self.value(value).unwrap_or_default();
+            let name = wanted.unwrap_or_default();
             let same = forms.any(|form| form == binding.id || form == name);
             return match cmp {
                 Cmp::Eq | Cmp::Glob => same,
@@ -159,7 +184,7 @@ impl<'a> Scene<'a> {
                 Cmp::Lt | Cmp::Le | Cmp::Gt | Cmp::Ge => false,
             };
         }
-        let Some(mut wanted) = self.value(value) else { return false };
+        let Some(mut wanted) = wanted.map(Cow::from) else { return false };
         // Otherwise `tag != latest` would match an image that has lost its tag.
         if field == "tag" && actual == NO_TAG && wanted != NO_TAG {
             return false;
@@ -169,7 +194,7 @@ impl<'a> Scene<'a> {
             && actual.parse::<i64>().is_ok()
             && let Ok(nanoseconds) = docker::parse_duration(&wanted)
         {
-            wanted = nanoseconds.to_string();
+            wanted = nanoseconds.to_string().into();
         }
         let fits = |form| compare(form, cmp, &wanted);
         if cmp == Cmp::Ne { forms.all(fits) } else { forms.any(fits) }
@@ -192,7 +217,9 @@ impl<'a> Scene<'a> {
             }
             Claim::Field { every, object, field, cmp, value } => {
                 let list = self.select(object)?;
-                let mut each = list.iter().map(|f| self.holds(f, field, *cmp, value));
+                let wanted = self.value(value);
+                let mut each =
+                    list.iter().map(|f| self.holds(f, field, *cmp, value, wanted.as_deref()));
                 Some(if *every { !list.is_empty() && each.all(|x| x) } else { each.any(|x| x) })
             }
             Claim::Changed(object, field) => {
@@ -447,6 +474,9 @@ fn printed(
 
 /// Text without case; `<` and its kin only between whole numbers.
 fn compare(actual: &str, cmp: Cmp, wanted: &str) -> bool {
+    if cmp == Cmp::Eq && actual.is_ascii() && wanted.is_ascii() {
+        return actual.eq_ignore_ascii_case(wanted);
+    }
     let (a, b) = (actual.to_lowercase(), wanted.to_lowercase());
     match cmp {
         Cmp::Eq => a == b,

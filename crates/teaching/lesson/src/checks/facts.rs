@@ -101,15 +101,7 @@ fn of_desk<'a>(kind: Kind, desk: &'a Desk) -> Option<Vec<Fact<'a>>> {
         ),
         Kind::Image => Some(images(desk, &make)),
         Kind::Network => Some(networks(desk, &make)),
-        Kind::File => Some(
-            machines(view)
-                .filter_map(|m| Some((m, desk.lab().files(m.machine)?)))
-                .flat_map(|(m, files)| files.walk("/").into_iter().map(move |it| (m, files, it.0)))
-                .map(|(m, files, path)| {
-                    make(format!("{}:{path}", m.name), &path, zero, 0, Thing::File(m, files))
-                })
-                .collect(),
-        ),
+        Kind::File => Some(files(desk, &all_paths)),
         Kind::Volume => Some(
             machines(view)
                 .flat_map(|m| desk.lab().volumes(m.machine).map(move |v| (m, v)))
@@ -128,6 +120,49 @@ fn of_desk<'a>(kind: Kind, desk: &'a Desk) -> Option<Vec<Fact<'a>>> {
         | Kind::Stack
         | Kind::Swarm => of_swarm(kind, view.swarm.as_deref()?, &make),
     }
+}
+
+/// The files at a path on all machines. As in every check, the case of letters does not count.
+pub(crate) fn files_at<'a>(desk: &'a Desk, path: &str) -> Vec<Fact<'a>> {
+    files(desk, &|disk| paths_like(disk, &path.to_lowercase()))
+}
+
+/// The files at the paths that `find` gives for each machine's disk.
+fn files<'a>(desk: &'a Desk, find: &dyn Fn(&FileTree) -> Vec<String>) -> Vec<Fact<'a>> {
+    let mut all = Vec::new();
+    for machine in machines(desk.view()) {
+        let Some(disk) = desk.lab().files(machine.machine) else { continue };
+        all.extend(find(disk).into_iter().map(|path| Fact {
+            kind: Kind::File,
+            id: format!("{}:{path}", machine.name),
+            name: path,
+            created: Timestamp(0),
+            slot: 0,
+            thing: Thing::File(machine, disk),
+            view: desk.view(),
+            lab: Some(desk.lab()),
+        }));
+    }
+    all
+}
+
+fn all_paths(disk: &FileTree) -> Vec<String> {
+    disk.walk("/").into_iter().map(|(path, _)| path).collect()
+}
+
+/// Those of [`all_paths`] that are this one in small letters.
+fn paths_like(disk: &FileTree, lowercase: &str) -> Vec<String> {
+    let mut found = vec![String::new()];
+    for wanted in os::files::parts(lowercase) {
+        let mut below = Vec::new();
+        for folder in found {
+            let names = disk.list(&format!("{folder}/")).unwrap_or_default();
+            let fitting = names.iter().filter(|name| name.to_lowercase() == wanted);
+            below.extend(fitting.map(|name| format!("{folder}/{name}")));
+        }
+        found = below;
+    }
+    found
 }
 
 fn machines(view: &View) -> impl Iterator<Item = &MachineView> {
@@ -383,6 +418,25 @@ impl Fact<'_> {
             }
             (Thing::Machine(machine), "open-to") => columns::open_to(lab, machine, rest),
             _ => None,
+        }
+    }
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    #[test]
+    fn following_a_path_finds_what_a_walk_of_the_disk_finds() {
+        let mut disk = FileTree::new();
+        for folder in ["/root/App/Pão", "/root/app/pão/x", "/root/.env", "/srv"] {
+            disk.mkdir_all(folder, Timestamp(0)).unwrap();
+        }
+        disk.write("/root/APP", Vec::new(), Timestamp(0)).unwrap();
+        for path in all_paths(&disk).into_iter().chain(["/root/ap".into(), "/srv/app".into()]) {
+            let mut walked = all_paths(&disk);
+            walked.retain(|own| own.to_lowercase() == path.to_lowercase());
+            assert_eq!(paths_like(&disk, &path.to_lowercase()), walked, "{path}");
         }
     }
 }

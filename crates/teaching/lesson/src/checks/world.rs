@@ -13,6 +13,9 @@ use shell::{Desk, DeskInput};
 /// waits for, as "no answer" is neither a status nor a refusal.
 const HTTP_PATIENCE_US: u64 = 5_000_000;
 
+/// The [`share::effort`] of copying a lab and of serving a page, beside that of the events.
+const VISIT_EFFORT: u64 = 100;
+
 /// All that a player asks of the machines.
 pub trait World {
     /// Outside a lab only these count: instant, revision, and each machine's name, power, node id,
@@ -183,6 +186,7 @@ impl Row {
 
 /// Makes a request from outside, and lets the lab run until the reply.
 fn visit(lab: &mut Lab, host: &str, page: Page<'_>) -> Reply {
+    share::effort::spend(VISIT_EFFORT);
     let id = lab.request_with(Origin::Outside, host, page.port, page.request(host));
     let until = Timestamp(lab.now().0 + HTTP_PATIENCE_US);
     loop {
@@ -197,7 +201,7 @@ fn visit(lab: &mut Lab, host: &str, page: Page<'_>) -> Reply {
 
 /// A table or a key in the databases that a site uses to answer a request without an error.
 pub(super) fn data_behind(desk: &Desk, host: &str, page: Page<'_>, name: &str) -> Option<String> {
-    let mut lab = desk.lab().clone();
+    let mut lab = desk.lab().scratch_copy();
     let is_well = matches!(visit(&mut lab, host, page), Reply::Answer(..400, _));
     super::data::held(&lab, &|_| is_well, name, Some(desk.now()))
 }
@@ -225,7 +229,7 @@ impl World for Desk {
 
     /// Asks a copy of the lab, so that no counter moves.
     fn http(&self, host: &str, page: Page<'_>) -> Option<Reply> {
-        Some(visit(&mut self.lab().clone(), host, page))
+        Some(visit(&mut self.lab().scratch_copy(), host, page))
     }
 
     fn inputs(&self) -> usize {

@@ -227,8 +227,12 @@ fn refused(
 
 /// The command that these words begin with.
 pub fn path_of(words: &[&str]) -> Option<&'static str> {
-    let begins =
-        |path: &&str| path.split(' ').eq(words.iter().copied().take(path.split(' ').count()));
+    let first = words.first()?;
+    // The first test is cheap, and leaves only a few of the paths.
+    let begins = |path: &&str| {
+        path.starts_with(first)
+            && path.split(' ').enumerate().all(|(place, own)| words.get(place) == Some(&own))
+    };
     PATHS.iter().copied().filter(begins).max_by_key(|path| path.len())
 }
 

@@ -103,6 +103,9 @@ fn accented(text: &mut String, accent: char) -> Option<char> {
 }
 
 fn blanks(line: &str) -> String {
+    if line.is_ascii() {
+        return line.to_owned();
+    }
     let one = |c| match c {
         '\u{a0}' | '\u{2000}'..='\u{200a}' | '\u{202f}' => Some(' '),
         '\u{ad}' | '\u{200b}' | '\u{200e}' | '\u{2060}' | '\u{feff}' => None,
@@ -115,6 +118,10 @@ fn blanks(line: &str) -> String {
 fn claim(line: &str) -> String {
     let (mut out, mut rest, mut quote) = (String::new(), line, None);
     loop {
+        // No sign begins with a letter, a digit or a blank, and most of a line is made of those.
+        let after_words = rest.trim_start_matches(|c: char| c.is_ascii_alphanumeric() || c == ' ');
+        out.push_str(&rest[..rest.len() - after_words.len()]);
+        rest = after_words;
         let sign = SIGNS.iter().find_map(|(odd, sign)| Some((*sign, rest.strip_prefix(odd)?)));
         match (sign, quote) {
             (Some(("->", message)), None) => return [&out, "->", message].concat(),
