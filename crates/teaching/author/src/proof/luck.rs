@@ -68,7 +68,7 @@ impl Luck {
         let colleague = self.colleague.replace(Rc::clone(&lesson));
         let colleague = colleague.filter(|it| it.exam.is_some() && !it.draws.is_empty());
         let start = Playthrough::trial(ready_desk(&lesson, seed), Player::new(Rc::clone(&lesson)));
-        let (mut desk, mut player) = start.into_parts();
+        let (mut desk, mut player) = start.without_advice().into_parts();
         while let Some(step) = lesson.steps.get(player.current()) {
             let theirs = colleague.iter().filter_map(|it| it.steps.get(player.current()));
             for way in theirs.filter_map(|it| it.solutions.first()).filter(|it| has_command(it)) {

@@ -180,8 +180,8 @@ fn free_points(mut exam: Playthrough, found: &mut Findings) {
 }
 
 /// A way must still pass with harmless commands among its own.
-fn among_noise(step: &Step, way: &Transcript, desk: &Desk, player: &Player, found: &mut Findings) {
-    let noisy = play(desk, player, &with_noise(way, desk), patience(step));
+fn among_noise(step: &Step, solved: &Solved<'_>, desk: &Desk, found: &mut Findings) {
+    let noisy = solved.branch(&with_noise(solved.way, desk), patience(step));
     if noisy.passed.is_none() {
         let open = noisy.player.open_lines().first().and_then(|k| step.check.lines.get(*k));
         let message = say!("proof.noise");
@@ -242,10 +242,10 @@ fn prove_checks(
     let is_translation = extent == Extent::Translation;
     let mut needed = Needed::new(desk, player, solved);
     let known = found.list().len();
-    wrong_ways(step, player.current(), &mut needed, found);
+    wrong_ways(step, player.current(), solved, &mut needed, found);
     if !is_translation {
         no_detour(step, way, run, &mut needed, found);
-        among_noise(step, way, desk, player, found);
+        among_noise(step, solved, desk, found);
     }
     par(step, run, found);
     shown::console(step, player, solved, found);
@@ -444,10 +444,17 @@ fn patience(step: &Step) -> u64 {
 }
 
 /// A wrong way must not pass, unless the harm it did stands there, and a rule must answer it.
-fn wrong_ways(step: &Step, index: usize, needed: &mut Needed<'_>, found: &mut Findings) {
+fn wrong_ways(
+    step: &Step,
+    index: usize,
+    solved: &Solved<'_>,
+    needed: &mut Needed<'_>,
+    found: &mut Findings,
+) {
     for wrong in &step.wrong {
         let place = wrong.entries.first().map_or(step.place, |e| e.place);
-        let run = needed.play(wrong.clone(), WRONG_MS);
+        let run = solved.branch_with_advice(wrong, WRONG_MS);
+        needed.see(&run, wrong, WRONG_MS);
         let answers = |from| matches!(from, MessageFrom::Rule | MessageFrom::Common);
         if let Some(place) = run.endless {
             endless_line(place, found);

@@ -94,14 +94,25 @@ impl<'s> Solved<'s> {
     }
 
     /// Like [`play`] from the step's beginning, for a way that may begin with entries of this one.
+    pub(super) fn branch_with_advice(&self, way: &Transcript, patience_ms: u64) -> Run {
+        self.fork_to(way).play_on(self.start, patience_ms, &mut |_| {})
+    }
+
+    /// Like [`Self::branch_with_advice`], for a caller that does not read the messages.
     pub(super) fn branch(&self, way: &Transcript, patience_ms: u64) -> Run {
+        let mut fork = self.fork_to(way);
+        fork.playthrough = fork.playthrough.without_advice();
+        fork.play_on(self.start, patience_ms, &mut |_| {})
+    }
+
+    fn fork_to(&self, way: &Transcript) -> Fork {
         let pairs = self.way.entries.iter().zip(&way.entries);
         let shared =
             pairs.take_while(|(own, other)| own.place == other.place && own.action == other.action);
         let at = shared.count().min(self.forks.len() - 1);
         let mut fork = self.forks[at].clone();
         fork.script = fork.script.branch(way, at);
-        fork.play_on(self.start, patience_ms, &mut |_| {})
+        fork
     }
 }
 
@@ -180,8 +191,15 @@ mod tests {
         for left_out in 0..whole.entries.len() {
             let mut way = whole.clone();
             way.entries.remove(left_out);
-            assert!(solved.branch(&way, 5_000) == play(&desk, &player, &way, 5_000), "{left_out}");
+            let run = play(&desk, &player, &way, 5_000);
+            assert!(solved.branch_with_advice(&way, 5_000) == run, "{left_out}");
         }
-        assert!(solved.branch(&whole, 5_000) == solved.run);
+        assert!(solved.branch_with_advice(&whole, 5_000) == solved.run);
+        let mut way = whole.clone();
+        way.entries.insert(0, crate::proof::typed("node1", "docker servic ls"));
+        way.entries.truncate(1 + lesson.steps[0].solutions[0].entries.len());
+        let (silent, advised) = (solved.branch(&way, 0), solved.branch_with_advice(&way, 0));
+        assert!(silent.passed.is_some() && silent.passed == advised.passed);
+        assert!(silent.messages.len() < advised.messages.len());
     }
 }

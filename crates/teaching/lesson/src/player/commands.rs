@@ -26,7 +26,7 @@ impl Player {
             }
             if self.is_attempt(world) {
                 self.attempt(world, Attempt::Command, &before);
-            } else if !self.challenge {
+            } else if !self.challenge && !self.is_silent {
                 // looking is no attempt, but whoever then stops may not know what else to do
                 self.later.get_or_insert(after(world, FORGOTTEN_MS));
                 if self.contrast.is_none() && self.met() == before && self.waits_for_a_look(world) {

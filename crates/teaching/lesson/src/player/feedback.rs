@@ -83,6 +83,11 @@ impl Player {
         self.last_attempt = Some(world.now());
         self.later = None;
         self.judge_lines(world);
+        if self.is_silent {
+            // The look that comes with a late explanation may find what the view does not show.
+            self.later = Some(after(world, SOON_MS));
+            return;
+        }
         let last = self.done.last().filter(|_| by == Attempt::Command).cloned();
         let command = last.as_ref().map(|done| command(&done.finished.words)).unwrap_or_default();
         let before = self.answered.take_if(|before| {

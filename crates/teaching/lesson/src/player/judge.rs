@@ -28,7 +28,7 @@ impl Player {
                         p.state = if p.latched { State::Met } else { State::Pending };
                         p.rests = None;
                     }
-                } else if !self.is_resting(index, line, now) {
+                } else if !self.is_resting(index, line, world) {
                     self.judge_line(index, line, world);
                 }
             }
@@ -101,9 +101,15 @@ impl Player {
         let (known, looked_at) = &*progress.vain;
         let new = if *known == words { from.max(*looked_at) } else { from };
         let fresh = Scene { done: self.done.get(new..).unwrap_or(&[]), ..scene };
-        let judge =
-            |claim: &Claim| if claim.stays_met() { fresh.judge(claim) } else { scene.judge(claim) };
-        let verdicts: Vec<Option<bool>> = line.claims.iter().map(judge).collect();
+        let mut verdicts = Vec::new();
+        for claim in &line.claims {
+            verdicts.push(match claim.stays_met() {
+                true => fresh.judge(claim),
+                // One claim that holds decides the line.
+                false if verdicts.contains(&Some(true)) => None,
+                false => scene.judge(claim),
+            });
+        }
         let holds = verdicts.contains(&Some(true));
         let mut judged = line.claims.iter().zip(&verdicts);
         let found = judged.any(|(claim, verdict)| claim.stays_met() && *verdict == Some(true));

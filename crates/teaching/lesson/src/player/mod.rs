@@ -5,6 +5,7 @@
 
 mod bind;
 mod commands;
+mod due;
 mod expected;
 mod feedback;
 mod ground;
@@ -28,6 +29,7 @@ use crate::coaching::contrast::Contrast;
 use crate::coaching::explain::Reason;
 use crate::format::lesson::{Lesson, Step};
 use api::{NodeRole, Timestamp};
+use due::Seen;
 use feedback::Attempt;
 use ground::{Ground, Whole};
 use litemap::LiteMap;
@@ -158,8 +160,8 @@ pub struct Player {
     hints: BTreeMap<String, u32>,
     /// Each machine's role since when, to know it as of a command's start.
     roles: Vec<(Timestamp, Roles)>,
-    /// The view's revision last looked at.
-    seen: Option<u64>,
+    /// The view that was last looked at.
+    seen: Option<Seen>,
     /// Inputs of the desk looked at, for the faults among them.
     read: Option<usize>,
     /// The objects at the step's beginning, or after the last attempt.
@@ -177,6 +179,8 @@ pub struct Player {
     failed: BTreeMap<usize, Failure>,
     /// See [`Self::was_carried`].
     carried: BTreeSet<usize>,
+    /// See [`Self::stop_advising`].
+    is_silent: bool,
 }
 
 impl Player {
@@ -216,6 +220,7 @@ impl Player {
             missed: BTreeSet::new(),
             failed: BTreeMap::new(),
             carried: BTreeSet::new(),
+            is_silent: false,
         };
         player.lines = player.fresh_lines();
         player
@@ -297,6 +302,11 @@ impl Player {
         self.messages.drain(..self.messages.len().saturating_sub(RECENT));
     }
 
+    /// Gives no more advice, which is a large part of what a wrong way costs.
+    pub(crate) const fn stop_advising(&mut self) {
+        self.is_silent = true;
+    }
+
     /// Answers given so far.
     #[must_use]
     pub const fn answers(&self) -> &BTreeMap<String, String> {
@@ -372,7 +382,6 @@ impl Player {
     /// Looks at the desk after an event, with the commands that ended in it.
     /// Whether anything a page shows may have changed.
     pub fn observe(&mut self, world: &dyn World, finished: &[Finished]) -> bool {
-        let same_view = self.seen == Some(world.view().revision);
         self.remember_roles(world);
         self.had.get_or_insert_with(|| Whole::of(world));
         if finished.is_empty() {
@@ -382,7 +391,9 @@ impl Player {
         // A second has hundreds of events, and a terminal that waits is not that urgent.
         let second = world.now().0 / 1_000_000;
         let due = std::mem::replace(&mut self.watched, second) != second || !idle;
-        let waits = due && world.desk().is_some_and(|desk| self.tell_waits(desk));
+        let waits =
+            due && !self.is_silent && world.desk().is_some_and(|desk| self.tell_waits(desk));
+        let same_view = self.seen.is_some_and(|seen| seen.suffices(world, due));
         if idle && same_view && !self.time_matters(world, due) {
             return waits;
         }
@@ -419,6 +430,9 @@ impl Player {
             return false;
         }
         self.later = None;
+        if self.is_silent {
+            return false;
+        }
         if self.late_rule(world) {
             return true;
         }
@@ -436,37 +450,13 @@ impl Player {
         true
     }
 
-    /// Time alone can change a line: one is held for `stable`, `within` runs out, or a rest ends.
-    /// What a held line sees beside the view is looked at once a second, and when its time is up.
-    fn time_matters(&self, world: &dyn World, is_new_second: bool) -> bool {
-        let Some(step) = self.step() else { return false };
-        self.later.is_some_and(|at| at <= world.now())
-            || self
-                .lines
-                .iter()
-                .any(|line| line.rests.is_some_and(|rest| rest.owes_a_look(world.now())))
-            || step.check.lines.iter().zip(&self.lines).any(|(line, progress)| {
-                progress.stable_at(line).is_some_and(|end| is_new_second || end <= world.now())
-            })
-    }
-
-    /// The first instant after `now` at which time alone may give the player something to do.
-    pub(crate) fn next_look(&self, now @ Timestamp(us): Timestamp) -> Timestamp {
-        let next_second = Timestamp(us.saturating_add(1).next_multiple_of(api::SECOND_US));
-        let lines = self.step().into_iter().flat_map(|step| &step.check.lines).zip(&self.lines);
-        let ends = lines.filter_map(|(line, progress)| {
-            progress.stable_at(line).or_else(|| progress.rests?.owed_look())
-        });
-        ends.chain(self.later).filter(|at| *at > now).fold(next_second, Timestamp::min)
-    }
-
     fn met(&self) -> Vec<bool> {
         self.lines.iter().map(|p| p.state == State::Met).collect()
     }
 
     /// Judges all lines; passes the step when it can. Whether anything changed.
     fn look(&mut self, world: &dyn World) -> bool {
-        self.seen = Some(world.view().revision);
+        self.seen = Some(Seen::of(world));
         let before = (self.current, self.lines.clone(), self.bindings.clone());
         self.bind(world);
         self.judge_lines(world);

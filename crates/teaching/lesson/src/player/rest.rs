@@ -1,28 +1,41 @@
-//! Pauses between the judgements of a slow line. A swarm that starts tasks changes many times a
-//! second, and each judgement of such a line lives through seconds in a copy of the lab.
+//! Pauses between the judgements of a line that asks a copy of the lab. A swarm that starts tasks
+//! changes many times a second, and each such judgement may live through seconds.
 
 use super::{Player, State};
 use crate::checks::claim::{Claim, Line};
+use crate::checks::world::World;
 use api::Timestamp;
 use serde::{Deserialize, Serialize};
 
-/// The length of a pause. The learner's next command ends it sooner.
+/// The length of a pause. The learner's next command or fault ends it sooner.
 const REST_US: u64 = 3_000_000;
+/// After this time without an input, little is left that could meet a line, and pauses are long.
+const IDLE_US: u64 = 300_000_000;
+const IDLE_REST_US: u64 = 30_000_000;
 
-/// A time in which a slow line that does not hold is not judged.
+/// A time in which a line that does not hold is not judged.
 #[derive(Clone, Copy, Debug, PartialEq, Serialize, Deserialize)]
 pub(super) struct Rest {
     until: Timestamp,
     /// How many commands the step had when the pause began.
     commands: usize,
+    /// How many faults it had then that were no commands.
+    faults: i64,
     /// Whether the lab has changed during the pause.
     has_missed: bool,
+    /// Whether the pause also ends when the lab comes to rest. A plain request is cheap enough for
+    /// that, and a learner who sees the tasks turn green expects the step to pass.
+    ends_with_calm: bool,
 }
 
 impl Rest {
     /// Whether the pause is over, and the line has not seen the lab's last change.
-    pub(super) fn owes_a_look(self, now: Timestamp) -> bool {
-        self.owed_look().is_some_and(|at| at <= now)
+    pub(super) fn owes_a_look(self, world: &dyn World) -> bool {
+        self.has_missed && self.is_over(world)
+    }
+
+    fn is_over(self, world: &dyn World) -> bool {
+        self.until <= world.now() || self.ends_with_calm && is_calm(world)
     }
 
     /// The end of the pause, if the line has not seen the lab's last change.
@@ -32,29 +45,55 @@ impl Rest {
 }
 
 impl Player {
-    /// Ends the pauses in which the lab has changed, and says whether there were any.
+    /// Ends the pauses in which the lab has changed, and says whether there were any. The long
+    /// pauses of an idle lab become short again.
     pub(crate) fn end_rests(&mut self, now: Timestamp) -> bool {
         let mut has_ended = false;
-        let rests = self.lines.iter_mut().filter_map(|line| line.rests.as_mut());
-        for rest in rests.filter(|rest| rest.has_missed) {
-            rest.until = now;
-            has_ended = true;
+        for rest in self.lines.iter_mut().filter_map(|line| line.rests.as_mut()) {
+            rest.until = if rest.has_missed { now } else { rest.until.min(now.after_us(REST_US)) };
+            has_ended |= rest.has_missed;
         }
         has_ended
     }
 
-    /// Whether a line is in a pause. A slow line that is not gets judged, and begins the next one.
-    pub(super) fn is_resting(&mut self, index: usize, line: &Line, now: Timestamp) -> bool {
-        let (commands, is_slow) = (self.done.len(), line.claims.iter().any(Claim::is_slow));
-        let Some(progress) = self.lines.get_mut(index).filter(|_| is_slow) else { return false };
-        let is_unmet = progress.state != State::Met;
-        let lasts = |rest: &&mut Rest| is_unmet && rest.commands == commands && now < rest.until;
-        if let Some(rest) = progress.rests.as_mut().filter(lasts) {
+    /// Whether a line is in a pause. One that is not gets judged, and begins the next one.
+    pub(super) fn is_resting(&mut self, index: usize, line: &Line, world: &dyn World) -> bool {
+        let is_slow = line.claims.iter().any(Claim::is_slow);
+        // A trial keeps its result instead, and real machines are only asked now and then.
+        if !is_slow && (line.is_trial() || world.desk().is_none()) {
+            return false;
+        }
+        let deeds = (self.done.len(), self.faults);
+        let is_idle = self.is_idle(line, world);
+        let Some(progress) = self.lines.get_mut(index) else { return false };
+        if !is_slow && progress.started.is_none() {
+            return false;
+        }
+        let ends_with_calm = !is_slow && !is_idle && !is_calm(world);
+        if let Some(rest) = &mut progress.rests
+            && progress.state != State::Met
+            && (rest.commands, rest.faults) == deeds
+            && !rest.is_over(world)
+        {
             rest.has_missed = true;
+            rest.ends_with_calm |= ends_with_calm;
             return true;
         }
-        let until = Timestamp(now.0 + REST_US);
-        progress.rests = Some(Rest { until, commands, has_missed: false });
+        let until = world.now().after_us(if is_idle { IDLE_REST_US } else { REST_US });
+        let (commands, faults) = deeds;
+        progress.rests = Some(Rest { until, commands, faults, has_missed: false, ends_with_calm });
         false
     }
+
+    /// Whether the learner has left the lab alone for long, and for longer than the line waits.
+    fn is_idle(&self, line: &Line, world: &dyn World) -> bool {
+        let Some(desk) = world.desk().filter(|desk| !desk.any_busy()) else { return false };
+        let last = desk.log().inputs.last().map_or(self.began, |input| input.at.max(self.began));
+        let last = self.done.last().map_or(last, |done| done.finished.ended.max(last));
+        desk.now().since_us(last) > IDLE_US.max(line.mode.within_ms.unwrap_or(0) * 1000)
+    }
+}
+
+fn is_calm(world: &dyn World) -> bool {
+    world.desk().is_some_and(|desk| desk.lab().quiet())
 }

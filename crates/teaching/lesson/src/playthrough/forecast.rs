@@ -29,7 +29,7 @@ impl Forecast {
         let times = lines.flat_map(|line: &Line| [line.mode.within_ms, line.mode.stable_ms]);
         let ms = times.flatten().fold(0, u64::saturating_add).clamp(AHEAD_MS.0, AHEAD_MS.1);
         Self {
-            ahead: Some(Playthrough::trial(desk.clone(), player.clone())),
+            ahead: Some(Playthrough::trial(desk.clone(), player.clone()).without_advice()),
             step: player.current(),
             until: Timestamp(desk.now().0 + ms * 1000),
             open: player.open_lines(),

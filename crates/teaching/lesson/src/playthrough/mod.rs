@@ -35,7 +35,7 @@ use share::effort::Meter;
 use shell::{Desk, DeskEvent, LabWord};
 
 /// The [`share::effort`] of a command, beside that of its events.
-const COMMAND_EFFORT: u64 = 100;
+const COMMAND_EFFORT: u64 = 250;
 /// Each event costs one more unit for so many containers.
 const CONTAINERS_PER_UNIT: usize = 4;
 
@@ -112,6 +112,13 @@ impl Playthrough {
     #[must_use]
     pub fn with_calendar(self, calendar: Calendar) -> Self {
         Self { calendar: Some(calendar), ..self }
+    }
+
+    /// Silences the coach, for a caller that needs only the verdicts.
+    #[must_use]
+    pub const fn without_advice(mut self) -> Self {
+        self.moment.player.stop_advising();
+        self
     }
 
     /// Stops the player. A free lab can be large, and has nothing to judge.

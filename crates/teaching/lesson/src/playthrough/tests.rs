@@ -8,7 +8,8 @@ use shell::DeskInput;
 const LESSON: &str = "---\nid: x\ntitle: X\ncluster: 1 machine\n---\n\n## A\n\n\
     ```check\nstep a\nstable 2500ms file[path == /root/a] exists\n```\n\n\
     ```hint\nUse touch.\n```\n\n```solution\nroot@node1 $ touch a\n```\n\n## B\n\n\
-    ```check\nstep b\nfile[path == /root/b] exists\n```\n\n```solution\nroot@node1 $ touch b\n```\n";
+    ```check\nstep b\nfile[path == /root/b] exists\n```\n\n\
+    ```solution\nroot@node1 $ touch b\n```\n";
 
 fn start() -> Playthrough {
     Playthrough::new(&Lesson::parse("x.md", LESSON).unwrap(), 1)
@@ -93,11 +94,47 @@ fn the_typed_words_for_undo_and_redo_are_no_commands() {
     let mut history = after(&["touch x", "touch y"]);
     let moves = [("undo", "x"), ("undo", ""), ("redo", "x"), ("redo", "x y"), ("undo", "x")];
     for (word, expected) in moves {
-        let is_undo = history.act(line(word)).words == [LabWord::Undo];
+        let is_undo = history.play(&mut Script::command("node1", word)).words == [LabWord::Undo];
         assert!(if is_undo { history.undo() } else { history.redo() });
         assert_eq!((files(&history), history.left_branches().len()), (expected.into(), 0));
     }
     history.play(&mut Script::command("node1", "touch z"));
-    history.act(line("redo"));
+    history.play(&mut Script::command("node1", "redo"));
     assert!(!history.redo() && history.left_branches().len() == 1);
+}
+
+/// A request passes the first step, and a command the second.
+const SITE: &str = "---\nid: x\ntitle: X\ncluster: 1 manager\n---\n\n\
+    ```setup\nroot@node1 $ docker pull nginx\n```\n\n## A\n\n\
+    ```check\nstep a\nhttp GET node1:80 == 200\n```\n\n\
+    ```solution\nroot@node1 $ ls\n```\n\n## B\n\n\
+    ```check\nstep b\nran \"echo b\"\n```\n\n```solution\nroot@node1 $ echo b\n```\n";
+
+#[test]
+fn a_resting_request_passes_soon_and_swallows_no_command_of_the_next_step() {
+    let mut lab = Playthrough::new(&Lesson::parse("x.md", SITE).unwrap(), 1);
+    // This service fails for ever, so the lab stays busy.
+    lab.play(&mut Script::command("node1", "docker service create -d --name cai alpine false"));
+    lab.play(&mut Script::command("node1", "docker service create -d -p 80:80 nginx"));
+    let request = lab.player().lesson().steps[0].check.lines[0].claims[0].clone();
+    while lab.player().scene(lab.desk(), 0).judge(&request) != Some(true) {
+        assert!(lab.player().current() == 0 && lab.now() < Timestamp(60 * SECOND_US));
+        lab.wait(SECOND_US / 10);
+    }
+    assert_eq!(lab.player().current(), 0, "the line does not rest");
+    assert_eq!(lab.clone().wait(3 * SECOND_US).passed, 0..1);
+    assert_eq!(lab.play(&mut Script::command("node1", "echo b")).passed, 0..2);
+}
+
+#[test]
+fn a_request_is_cheap_in_an_idle_lab_and_still_sees_a_late_repair() {
+    let mut lab = Playthrough::new(&Lesson::parse("x.md", SITE).unwrap(), 1);
+    lab.play(&mut Script::command("node1", "docker service create -d --name cai alpine false"));
+    lab.wait(300 * SECOND_US);
+    let watched = lab.effort();
+    lab.wait(300 * SECOND_US);
+    assert!(lab.effort() - watched < watched * 2 / 3, "{} after {watched}", lab.effort());
+    lab.play(&mut Script::command("node1", "docker service create -d -p 80:80 nginx"));
+    lab.wait(8 * SECOND_US);
+    assert_eq!(lab.player().current(), 1);
 }

@@ -7,7 +7,7 @@ use super::{Ground, command, failures, leader, verb};
 use lesson::checks::claim::Kind;
 use lesson::checks::facts::facts;
 use lesson::format::diagnostic::Findings;
-use lesson::format::transcript::{Entry, Verb};
+use lesson::format::transcript::{Entry, Transcript, Verb};
 use lesson::player::{MessageFrom, State};
 use locale::{Text, say, text};
 
@@ -37,7 +37,8 @@ impl Ground<'_> {
         if detour.is_empty() {
             return None;
         }
-        let run = self.play([detour, self.solution()].concat(), patience(self.step));
+        let way = Transcript { entries: [detour, self.solution()].concat() };
+        let run = self.solved.branch_with_advice(&way, patience(self.step));
         let is_explained = run.messages.last().is_some_and(|it| it.from != MessageFrom::Assertion);
         let is_stuck = run.passed.is_none() && !is_explained;
         let open = *run.player.open_lines().first().filter(|_| is_stuck)?;

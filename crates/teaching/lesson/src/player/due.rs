@@ -1,0 +1,70 @@
+//! When the player must look at the lab again. Most events change nothing that a check can see.
+
+use super::Player;
+use crate::checks::world::World;
+use api::{Timestamp, Version};
+use serde::{Deserialize, Serialize};
+
+/// The state of a world's view at a look.
+#[derive(Clone, Copy, Debug, PartialEq, Serialize, Deserialize)]
+pub(super) struct Seen {
+    revision: u64,
+    /// Only a desk has one.
+    outline: Option<Outline>,
+}
+
+/// What changes with a view, unless only the clocks and the messages of Raft have moved.
+#[derive(Clone, Copy, Debug, PartialEq, Serialize, Deserialize)]
+struct Outline {
+    machine_changes: u64,
+    store: Option<Version>,
+    leader: Option<lab::Machine>,
+    has_quorum: bool,
+}
+
+impl Outline {
+    fn of(world: &dyn World) -> Option<Self> {
+        let swarm = world.view().swarm.as_deref();
+        Some(Self {
+            machine_changes: world.desk()?.lab().machine_changes(),
+            store: swarm.map(|swarm| swarm.store_index),
+            leader: swarm.and_then(|swarm| swarm.leader),
+            has_quorum: swarm.is_some_and(lab::SwarmView::has_quorum),
+        })
+    }
+}
+
+impl Seen {
+    pub(super) fn of(world: &dyn World) -> Self {
+        Self { revision: world.view().revision, outline: Outline::of(world) }
+    }
+
+    /// Whether another look can wait. After a change of Raft alone, it waits for the next second.
+    pub(super) fn suffices(self, world: &dyn World, is_new_second: bool) -> bool {
+        self.revision == world.view().revision
+            || !is_new_second && self.outline.is_some() && self.outline == Outline::of(world)
+    }
+}
+
+impl Player {
+    /// Time alone can change a line: one is held for `stable`, `within` runs out, or a rest ends.
+    /// What a held line sees beside the view is looked at once a second, and when its time is up.
+    pub(super) fn time_matters(&self, world: &dyn World, is_new_second: bool) -> bool {
+        let Some(step) = self.step() else { return false };
+        self.later.is_some_and(|at| at <= world.now())
+            || self.lines.iter().any(|line| line.rests.is_some_and(|rest| rest.owes_a_look(world)))
+            || step.check.lines.iter().zip(&self.lines).any(|(line, progress)| {
+                progress.stable_at(line).is_some_and(|end| is_new_second || end <= world.now())
+            })
+    }
+
+    /// The first instant after `now` at which time alone may give the player something to do.
+    pub(crate) fn next_look(&self, now @ Timestamp(us): Timestamp) -> Timestamp {
+        let next_second = Timestamp(us.saturating_add(1).next_multiple_of(api::SECOND_US));
+        let lines = self.step().into_iter().flat_map(|step| &step.check.lines).zip(&self.lines);
+        let ends = lines.filter_map(|(line, progress)| {
+            progress.stable_at(line).or_else(|| progress.rests?.owed_look())
+        });
+        ends.chain(self.later).filter(|at| *at > now).fold(next_second, Timestamp::min)
+    }
+}
