@@ -1,7 +1,5 @@
 //! `enxame grade`: reads a class's files, has [`author::class`] count them, and prints.
 
-#![allow(clippy::disallowed_types, reason = "a teacher waits for a class in real time")]
-
 use crate::clock;
 use crate::teach::{Table, lesson_text};
 use anyhow::{Context, Result, ensure};
@@ -9,11 +7,11 @@ use author::Graded;
 use author::class::{Class, Report, Row, has_ending, is_visible};
 use lesson::format::exam::plain_identity;
 use locale::{say, text};
+use rayon::prelude::*;
 use serde_json::{Value, json};
 use std::fs;
 use std::io::Write;
 use std::path::{Path, PathBuf};
-use std::time::Instant;
 
 /// Grades files, and the works and archives under folders. Whether nothing was remarked.
 ///
@@ -46,10 +44,11 @@ pub fn run_for_file(
         add(&mut class, &file.display().to_string(), bytes.as_deref().map_err(|_| why));
     }
     ensure!(!class.is_empty(), say!("enxame.error.no-work-files", paths = format!("{paths:?}")));
-    let start = Instant::now();
     let course = |file: &str| lesson_text(file, lessons);
-    while class.step(&course, u64::try_from(start.elapsed().as_millis())?) {}
-    let report = class.report();
+    // Works differ much in length, so each is a job of its own.
+    let report = class.report_by(|tasks| {
+        tasks.into_par_iter().with_max_len(1).map(|task| task.count(&course)).collect()
+    });
     let mut is_well = report.rows.iter().all(|row| row.remarks.is_empty());
     match table {
         Table::Json => report.rows.iter().try_for_each(|row| writeln!(out, "{}", as_json(row)))?,

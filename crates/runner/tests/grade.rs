@@ -217,6 +217,26 @@ fn an_endless_work_is_given_up() {
     let work = work("x.md", &skeleton("x", "X"), &["while true; do :; done", "docker ps"]);
     let mut class = Class::default();
     class.add("a.json", Ok(work.to_text().as_bytes()));
-    assert!((0..600).any(|turn| !class.step(&|_| None, turn * 40)));
+    assert!((0..3000).any(|_| !class.step(&|_| None, 0)));
     assert!(class.report().rows[0].remarks[0].starts_with("leva tempo demais"));
+}
+
+#[test]
+fn a_slow_computer_gives_the_grade_that_many_cores_give() {
+    let class = || {
+        let mut class = Class::default();
+        class.add("a.json", Ok(work("x.md", &skeleton("x", "X"), &[CREATE]).to_text().as_bytes()));
+        class.add("b.json", Ok(b"{"));
+        class
+    };
+    let mut slow = class();
+    let mut ms = 0;
+    while slow.step(&|_| None, ms) {
+        ms += 60_000;
+    }
+    let report = slow.report();
+    assert!(report.rows.iter().any(|row| row.graded.as_ref().is_ok_and(|own| own.passed() == 1)));
+    let by_tasks =
+        class().report_by(|tasks| tasks.into_iter().map(|task| task.count(&|_| None)).collect());
+    assert_eq!(by_tasks, report);
 }

@@ -134,16 +134,13 @@ async fn count(files: Vec<Read>, outdated: Rc<Cell<bool>>, news: Box<dyn Fn(Coun
         }
     }
     let course = |file: &str| texts.get(file).cloned();
-    // Pauses do not count against a work: a hidden tab makes them long.
-    let mut spent = 0;
     while !outdated.get() {
         let start = host::milliseconds();
         while host::milliseconds() - start < PIECE_MS {
-            if !class.step(&course, spent) {
+            if !class.step(&course, 0) {
                 return show(Counted::Done(Rc::new(class.report())));
             }
         }
-        spent += (host::milliseconds() - start) as u64;
         let (done, all) = class.progress();
         show(Counted::Running(done, all));
         TimeoutFuture::new(0).await;

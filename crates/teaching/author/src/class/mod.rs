@@ -1,12 +1,14 @@
-//! A class's files become a [`Report`]. The caller reads the files and holds the clock, so the page
-//! can answer between two pieces of the count.
+//! A class's files become a [`Report`]. The caller reads the files and drives the count, so the
+//! page can answer between two pieces of the count.
 
 mod certificate;
 mod copies;
+mod count;
 mod edition;
 pub(crate) mod grade;
 mod handed;
 mod keys;
+mod limit;
 mod moodle;
 mod names;
 mod owners;
@@ -16,6 +18,7 @@ mod report;
 mod spreadsheet;
 mod trail;
 
+pub use count::Task;
 pub use edition::Edition;
 pub use handed::{has_ending, is_visible, may_hold_work};
 pub use moodle::MoodleSheet;
@@ -24,19 +27,15 @@ pub use spreadsheet::Decimal;
 pub use trail::Trail;
 
 use crate::archive;
-use crate::class::grade::{Graded, Remark};
-use edition::{Other, Own, Plan};
+use count::Count;
+use edition::{Own, Plan};
 use handed::base;
 use lesson::format::course;
 use lesson::format::encoding::decode;
 use lesson::work::{self, Work, WorkError};
-use lesson::work::{Replay, ReplayError};
 use locale::{Tongue, say};
 use people::Roll;
 use std::collections::{BTreeMap, BTreeSet};
-
-/// Real milliseconds that one replay may take; the rest of the class does not wait for it.
-const LIMIT_MS: u64 = 20_000;
 
 /// A student's archive lies in the platform's, and a teacher may pack several of those.
 const MOST_NESTED: u8 = 3;
@@ -204,25 +203,44 @@ impl Class {
         self.works.is_empty() && self.others.is_empty()
     }
 
-    /// Counts for one event of a lab; `ms` is the real time spent on the class so far. Whether
-    /// there is more to count.
-    pub fn step(&mut self, course: Course<'_>, ms: u64) -> bool {
+    /// Settles whose each work is, and which texts count, unless that is done.
+    fn prepare(&mut self) {
         self.refuse_others();
         if self.roll.senders.len() != self.works.len() {
             self.call_roll();
             self.demote_students_texts();
         }
+    }
+
+    /// Counts the whole class in the caller's way, which may use many threads. `count_all` must
+    /// give the row of each task, in the tasks' order.
+    #[must_use]
+    pub fn report_by(mut self, count_all: impl FnOnce(Vec<Task<'_>>) -> Vec<Row>) -> Report {
+        self.prepare();
+        let mut tasks = Vec::new();
+        for ((file, work), sender) in self.works.iter().zip(&self.roll.senders) {
+            let work = work.as_ref().map(Work::to_text).map_err(String::clone);
+            tasks.push(Task { file, work, sender, own: &self.own, packed: &self.packed });
+        }
+        self.rows = count_all(tasks);
+        self.report()
+    }
+
+    /// Counts for one event of a lab, and says whether there is more to count. The second argument
+    /// is ignored: a grade must not depend on real time.
+    pub fn step(&mut self, course: Course<'_>, _ms: u64) -> bool {
+        self.prepare();
         let Some((file, work)) = self.works.get(self.rows.len()) else { return false };
         let sender = &self.roll.senders[self.rows.len()];
         let counted = match (work, &mut self.count) {
             (Err(why), _) => Err(why.clone()),
-            (Ok(work), Some(count)) => match count.step(work, ms) {
+            (Ok(work), Some(count)) => match count.step(work) {
                 Some(counted) => counted.map_err(|error| error.to_string()),
                 None => return true,
             },
             (Ok(work), None) => match Plan::of(work, sender, &self.own, &self.packed, course) {
                 Ok(plan) => {
-                    self.count = Some(Count { plan, replay: None, first: None });
+                    self.count = Some(Count::new(plan));
                     return true;
                 }
                 Err(why) => Err(why),
@@ -260,57 +278,4 @@ fn works_in(text: &str) -> Result<Vec<Work>, String> {
         Err(_) => say!("class.file.foreign"),
     };
     Err(why)
-}
-
-/// One work on its way: played in the text that counts, then in its own if that is another.
-#[derive(Debug)]
-struct Count {
-    plan: Plan,
-    /// With the real time of its start.
-    replay: Option<(Replay, u64)>,
-    first: Option<Graded>,
-}
-
-impl Count {
-    fn step(&mut self, work: &Work, ms: u64) -> Option<Result<Graded, ReplayError>> {
-        let played = self.play(work, ms).transpose()?;
-        self.replay = None;
-        let (mut graded, own) = match (self.first.take(), played) {
-            (Some(first), own) => (first, own.ok()),
-            (None, Ok(first)) if self.plan.other.is_some() => {
-                self.first = Some(first);
-                return None;
-            }
-            (None, Ok(first)) => (first, None),
-            (None, Err(error)) => return Some(Err(error)),
-        };
-        let count = own.as_ref().map(|own| (own.passed(), own.steps.len()));
-        let remark = match (&self.plan.other, &own) {
-            (Some((Other::Draw, _)), _) => Some(Remark::OtherDraw(count.unwrap_or_default().0)),
-            // A word that the teacher has mended since is nothing to look into.
-            (_, Some(own)) if own.reach() == graded.reach() => None,
-            _ if self.plan.edition == Edition::Changed => Some(Remark::OtherText(count)),
-            _ => return Some(Ok(graded)),
-        };
-        let mut remarks = Vec::from_iter(remark);
-        remarks.extend(self.plan.evades_exam().then_some(Remark::NoExam));
-        remarks.extend(own.into_iter().flat_map(|own| own.remarks).filter(Remark::is_about_replay));
-        remarks.extend(graded.remarks.drain(..).filter(|remark| !remark.is_about_replay()));
-        graded.remarks = remarks;
-        Some(Ok(graded))
-    }
-
-    fn play(&mut self, work: &Work, ms: u64) -> Result<Option<Graded>, ReplayError> {
-        let Some((replay, start)) = &mut self.replay else {
-            let other = self.plan.other.as_ref().filter(|_| self.first.is_some());
-            let lesson = other.map_or(&self.plan.lesson, |(_, lesson)| lesson);
-            self.replay = Some((Replay::new(work, lesson)?, ms));
-            return Ok(None);
-        };
-        if ms > *start + LIMIT_MS {
-            return Err(ReplayError::TooLong);
-        }
-        let more = replay.step(&mut |_, _| {})?;
-        Ok((!more).then(|| Graded::of(work, &replay.played)))
-    }
 }

@@ -141,6 +141,12 @@ impl Replay {
         self.playthrough.effort()
     }
 
+    /// When the next act is due, or else the work's end.
+    #[must_use]
+    pub fn next_act(&self) -> Timestamp {
+        Timestamp(self.again.due())
+    }
+
     /// The files that nano or vi has saved with the last event or act.
     #[must_use]
     pub fn saved(&self) -> &[MachineFile] {

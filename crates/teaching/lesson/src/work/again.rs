@@ -90,6 +90,11 @@ impl Again {
         self.end + self.later
     }
 
+    /// The instant of the next act, or else of the end.
+    pub(crate) fn due(&self) -> u64 {
+        self.acts.front().map_or(self.end, |act| act.at) + self.later
+    }
+
     /// Whether an act came out otherwise than the work held it.
     #[must_use]
     pub const fn is_retold(&self) -> bool {
@@ -99,7 +104,7 @@ impl Again {
     /// The next thing to do, with the lab and the lesson as they are.
     pub fn next(&mut self, desk: &Desk, player: Option<&Player>) -> Turn {
         let now = desk.now().0;
-        let due = self.acts.front().map_or(self.end, |act| act.at) + self.later;
+        let due = self.due();
         if now < due {
             return Turn::Pass(Timestamp(due));
         }

@@ -1,0 +1,97 @@
+//! Counts one work: an event at a time for the page, or whole on any thread for the program.
+
+use super::edition::{Edition, Other, Own, Plan};
+use super::grade::{Graded, Remark};
+use super::limit::Limit;
+use super::people::Sender;
+use super::{Course, Row};
+use lesson::work::{Replay, ReplayError, Work};
+
+/// The count of one row, which another thread can make.
+#[derive(Debug)]
+pub struct Task<'c> {
+    pub(super) file: &'c str,
+    /// A work has shared values and cannot leave its thread, so it travels as its file's text.
+    pub(super) work: Result<String, String>,
+    pub(super) sender: &'c Sender,
+    pub(super) own: &'c [Own],
+    pub(super) packed: &'c [Own],
+}
+
+impl Task<'_> {
+    /// Plays the work, and gives its row.
+    #[must_use]
+    pub fn count(self, course: Course<'_>) -> Row {
+        let Self { file, work, sender, own, packed } = self;
+        let work = match work.and_then(|text| Work::from_text(&text).map_err(|e| e.to_string())) {
+            Ok(work) => work,
+            Err(why) => return Row::new(file, sender, None, None, Err(why)),
+        };
+        let mut count = match Plan::of(&work, sender, own, packed, course) {
+            Ok(plan) => Count::new(plan),
+            Err(why) => return Row::new(file, sender, Some(&work), None, Err(why)),
+        };
+        loop {
+            if let Some(graded) = count.step(&work) {
+                let graded = graded.map_err(|error| error.to_string());
+                return Row::new(file, sender, Some(&work), Some(count.plan), graded);
+            }
+        }
+    }
+}
+
+/// One work on its way: played in the text that counts, then in its own if that is another.
+#[derive(Debug)]
+pub(super) struct Count {
+    pub(super) plan: Plan,
+    replay: Option<(Replay, Limit)>,
+    first: Option<Graded>,
+}
+
+impl Count {
+    pub(super) const fn new(plan: Plan) -> Self {
+        Self { plan, replay: None, first: None }
+    }
+
+    pub(super) fn step(&mut self, work: &Work) -> Option<Result<Graded, ReplayError>> {
+        let played = self.play(work).transpose()?;
+        self.replay = None;
+        let (mut graded, own) = match (self.first.take(), played) {
+            (Some(first), own) => (first, own.ok()),
+            (None, Ok(first)) if self.plan.other.is_some() => {
+                self.first = Some(first);
+                return None;
+            }
+            (None, Ok(first)) => (first, None),
+            (None, Err(error)) => return Some(Err(error)),
+        };
+        let count = own.as_ref().map(|own| (own.passed(), own.steps.len()));
+        let remark = match (&self.plan.other, &own) {
+            (Some((Other::Draw, _)), _) => Some(Remark::OtherDraw(count.unwrap_or_default().0)),
+            // A word that the teacher has mended since is nothing to look into.
+            (_, Some(own)) if own.reach() == graded.reach() => None,
+            _ if self.plan.edition == Edition::Changed => Some(Remark::OtherText(count)),
+            _ => return Some(Ok(graded)),
+        };
+        let mut remarks = Vec::from_iter(remark);
+        remarks.extend(self.plan.evades_exam().then_some(Remark::NoExam));
+        remarks.extend(own.into_iter().flat_map(|own| own.remarks).filter(Remark::is_about_replay));
+        remarks.extend(graded.remarks.drain(..).filter(|remark| !remark.is_about_replay()));
+        graded.remarks = remarks;
+        Some(Ok(graded))
+    }
+
+    fn play(&mut self, work: &Work) -> Result<Option<Graded>, ReplayError> {
+        let Some((replay, limit)) = &mut self.replay else {
+            let other = self.plan.other.as_ref().filter(|_| self.first.is_some());
+            let lesson = other.map_or(&self.plan.lesson, |(_, lesson)| lesson);
+            self.replay = Some((Replay::new(work, lesson)?, Limit::default()));
+            return Ok(None);
+        };
+        if limit.is_exceeded(replay.played.desk.now(), replay.effort(), replay.next_act()) {
+            return Err(ReplayError::TooLong);
+        }
+        let more = replay.step(&mut |_, _| {})?;
+        Ok((!more).then(|| Graded::of(work, &replay.played)))
+    }
+}

@@ -1,0 +1,65 @@
+//! When a grade gives up on a work. Only simulated work counts, so all computers decide alike.
+
+use api::{SECOND_US, Timestamp};
+
+/// The [`share::effort`] that one replay may cost; the rest of the class does not wait for it.
+const MAX_EFFORT: u64 = 10_000_000;
+/// The pace of a lab is measured in stretches of this length.
+const STRETCH_US: u64 = 15 * 60 * SECOND_US;
+
+/// Follows one replay.
+#[derive(Debug, Default)]
+pub(super) struct Limit {
+    /// The beginning of a stretch without acts, and the effort up to there.
+    since: Timestamp,
+    effort_before: u64,
+    /// Whether a whole stretch lies between it and the last act, whose effects are then over.
+    is_steady: bool,
+    next_act: Timestamp,
+}
+
+impl Limit {
+    /// Whether the replay is over the limit, or will be far over it by its next act or its end.
+    pub(super) fn is_exceeded(&mut self, now: Timestamp, effort: u64, next_act: Timestamp) -> bool {
+        if effort > MAX_EFFORT {
+            return true;
+        }
+        let is_left_alone = next_act == self.next_act;
+        if is_left_alone && now.since_us(self.since) < STRETCH_US {
+            return false;
+        }
+        let pace = if is_left_alone && self.is_steady { effort - self.effort_before } else { 0 };
+        *self = Self { since: now, effort_before: effort, is_steady: is_left_alone, next_act };
+        pace.saturating_mul(next_act.since_us(now) / STRETCH_US) > 2 * MAX_EFFORT
+    }
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    /// The minute in which a work is given up, given each stretch's end and its effort a minute.
+    fn given_up(stretches: &[(u64, u64)]) -> Option<u64> {
+        let instant = |minute: u64| Timestamp(minute * 60 * SECOND_US);
+        let mut limit = Limit::default();
+        let mut effort = 0;
+        let mut minute = 0;
+        loop {
+            let (end, pace) = stretches.iter().find(|(end, _)| minute < *end)?;
+            if limit.is_exceeded(instant(minute), effort, instant(*end)) {
+                return Some(minute);
+            }
+            effort += pace;
+            minute += 1;
+        }
+    }
+
+    #[test]
+    fn an_endless_work_is_given_up_early_and_a_long_one_is_not() {
+        assert_eq!(given_up(&[(1_000_000, 1_000)]), Some(30));
+        assert_eq!(given_up(&[(20, 1_000_000)]), Some(11));
+        assert_eq!(given_up(&[(9_000, 1_000)]), None);
+        // A storm that an act has ended says nothing about the days behind it.
+        assert_eq!(given_up(&[(45, 100_000), (5_000, 1_000)]), None);
+    }
+}
