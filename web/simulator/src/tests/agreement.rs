@@ -165,8 +165,7 @@ fn graded(work: &Work) -> usize {
     graded.passed()
 }
 
-/// Plays one case, and gives the number of steps that have passed.
-fn play(file: &str, seed: u64) -> usize {
+fn play(file: &str, seed: u64) {
     println!("{file} with the seed {seed}");
     let mut learner = Learner { page: Page::of(&begun(file, seed)), dice: seed };
     for _ in 0..ROUNDS {
@@ -181,16 +180,13 @@ fn play(file: &str, seed: u64) -> usize {
     }
     let passed = graded(&learner.page.worker.lab.work());
     assert_eq!(passed, learner.playthrough().player().current());
-    passed
+    println!("{passed} steps have passed");
 }
 
 #[test]
 fn the_worker_the_terminal_and_the_grade_agree() {
     let lessons = course::lessons().map(|(file, _)| file);
-    let mut passed = 0;
     for file in sweep::named(4, lessons, |file| file) {
-        passed +=
-            play(file, (share::fnv(file.as_bytes()) >> 32) + sweep::Sweep::asked().seed as u64);
+        play(file, (share::fnv(file.as_bytes()) >> 32) + sweep::Sweep::asked().seed as u64);
     }
-    println!("{passed} steps have passed");
 }

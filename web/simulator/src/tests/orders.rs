@@ -64,7 +64,7 @@ fn another_lab_keeps_nothing_of_the_one_before() {
     page.run("docker service ps none");
     page.run("ls");
     page.give(Order::Undo);
-    assert!(page.frame.redo && page.frame.traffic.is_some() && !page.frame.meanings.is_empty());
+    assert!(page.frame.redo && page.frame.traffic.is_some() && !page.marks().is_empty());
     page.open(&free_lab());
     assert!(page.frame == Page::of(&free_lab()).frame);
 }
