@@ -1,7 +1,6 @@
 //! Plays a lesson beside a desk: which step, what is met, what to say.
 //!
-//! The player looks (after each event that changed the view) and never acts; what it wants done
-//! for a lesson's start is a list of inputs ([`Player::start`]).
+//! The player looks and never acts. `due.rs` says when it must look again.
 
 mod bind;
 mod commands;

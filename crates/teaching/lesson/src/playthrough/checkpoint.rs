@@ -11,7 +11,7 @@ use shell::Desk;
 /// Beyond this number of checkpoints, every other one of the older half goes.
 const MAX_CHECKPOINTS: usize = 48;
 /// The [`share::effort`] after which there is another one, so that no instant is far from one.
-const EFFORT_BETWEEN: u64 = 20_000;
+const EFFORT_BETWEEN: u64 = 5_000;
 
 pub(super) struct Checkpoint<M> {
     moment: Moment,
