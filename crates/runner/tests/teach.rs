@@ -564,6 +564,8 @@ fn the_labs_words_act_in_a_pipe() {
         let told = play(&format!("{CREATE}{words}\n"));
         assert!(told.ends_with(&format!("{passed} de 1 passos\n")), "{words}: {told}");
     }
+    let told = play("cat > a <<E\nb\nE\nundo\necho \"[$(ls)]\"\n");
+    assert!(told.contains("\n[]\n"), "{told}");
     let told = play("undo\nredo\nstep\nhint\nshare\n");
     assert_eq!(told.matches("Peça três réplicas").count(), 2, "{told}");
     for said in ["nada para desfazer", "nada para refazer", "O número de", "só existe na página"]

@@ -78,10 +78,18 @@ impl Obeying<'_> {
     }
 
     fn jump(&mut self, go: fn(&mut History) -> bool, refusal: Text) -> Vec<Row> {
+        let unfinished = self.unfinished_commands();
         if !go(&mut self.session.history) {
             return self.note(refusal);
         }
+        // A command of several lines goes whole, or its rest would swallow what is typed next.
+        while self.unfinished_commands() > unfinished && go(&mut self.session.history) {}
         self.after_jump()
+    }
+
+    fn unfinished_commands(&self) -> usize {
+        let desk = self.session.desk();
+        desk.view().machines.iter().filter_map(|machine| desk.unfinished(&machine.name)).count()
     }
 
     fn after_jump(&mut self) -> Vec<Row> {
