@@ -173,3 +173,18 @@ fn a_drain_is_recorded() -> Result<()> {
     enter_on(&journey, "manager3", by_id)?;
     journey.see(PASSED)
 }
+
+#[test]
+fn a_recording_outlives_its_trial_although_the_storage_is_full() -> Result<()> {
+    let journey = begin()?;
+    press(&journey, "start")?;
+    run_on(&journey, "worker1", "docker node ls", "not a swarm manager")?;
+    journey.script(crate::settings::FILL, &json!([]))?;
+    end_step(&journey, "deu erro em um trabalhador", "Liste os nós.")?;
+    journey.wait_for_text(".recorder", "não tem espaço")?;
+    press(&journey, "prove")?;
+    try_as_student(&journey)?;
+    journey.click("[data-write=text]")?;
+    journey.see(".take :checked:enabled")?;
+    has_fields(&journey, &["", "", "", "Liste os nós."])
+}

@@ -32,7 +32,7 @@ fn english_dark_and_still() -> Result<()> {
 }
 
 /// Takes all the room that the small storage has, to the last byte.
-const FILL: &str = "let text = 'x'.repeat(1 << 20); let k = 0; while (text) { \
+pub(crate) const FILL: &str = "let text = 'x'.repeat(1 << 20); let k = 0; while (text) { \
     try { localStorage.setItem('other' + k++, text); } \
     catch { text = text.slice(text.length / 2 + 1); } }";
 
