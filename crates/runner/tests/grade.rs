@@ -214,10 +214,12 @@ fn a_sheet_is_written_to_a_file_with_its_own_bytes() {
 
 #[test]
 fn an_endless_work_is_given_up() {
-    let work = work("x.md", &skeleton("x", "X"), &["while true; do :; done", "docker ps"]);
+    let mut work = work("x.md", &skeleton("x", "X"), &["while true; do :; done"]);
+    work.now = 600 * api::SECOND_US;
     let mut class = Class::default();
     class.add("a.json", Ok(work.to_text().as_bytes()));
-    assert!((0..3000).any(|_| !class.step(&|_| None, 0)));
+    // The loop has a thousand events in each simulated second.
+    assert!((0..10_000).any(|_| !class.step(&|_| None, 0)));
     assert!(class.report().rows[0].remarks[0].starts_with("leva tempo demais"));
 }
 

@@ -6,6 +6,8 @@ use api::{SECOND_US, Timestamp};
 const MAX_EFFORT: u64 = 10_000_000;
 /// The pace of a lab is measured in stretches of this length.
 const STRETCH_US: u64 = 15 * 60 * SECOND_US;
+/// A stretch ends sooner if it costs this much, as that of a loop without a pause does.
+const STRETCH_EFFORT: u64 = MAX_EFFORT / 10;
 
 /// Follows one replay.
 #[derive(Debug, Default)]
@@ -25,12 +27,15 @@ impl Limit {
             return true;
         }
         let is_left_alone = next_act == self.next_act;
-        if is_left_alone && now.since_us(self.since) < STRETCH_US {
+        let length_us = now.since_us(self.since);
+        let spent = effort - self.effort_before;
+        if is_left_alone && length_us < STRETCH_US && spent < STRETCH_EFFORT {
             return false;
         }
-        let pace = if is_left_alone && self.is_steady { effort - self.effort_before } else { 0 };
+        let is_steady = is_left_alone && self.is_steady;
         *self = Self { since: now, effort_before: effort, is_steady: is_left_alone, next_act };
-        pace.saturating_mul(next_act.since_us(now) / STRETCH_US) > 2 * MAX_EFFORT
+        let stretches_to_come = next_act.since_us(now) / length_us.max(SECOND_US);
+        is_steady && spent.saturating_mul(stretches_to_come) > 2 * MAX_EFFORT
     }
 }
 
@@ -57,6 +62,7 @@ mod tests {
     #[test]
     fn an_endless_work_is_given_up_early_and_a_long_one_is_not() {
         assert_eq!(given_up(&[(1_000_000, 1_000)]), Some(30));
+        assert_eq!(given_up(&[(60, 1_000_000)]), Some(2));
         assert_eq!(given_up(&[(20, 1_000_000)]), Some(11));
         assert_eq!(given_up(&[(9_000, 1_000)]), None);
         // A storm that an act has ended says nothing about the days behind it.
