@@ -21,7 +21,7 @@ pub enum LabWord {
     Undo,
     /// Bring back what was taken back last.
     Redo,
-    /// Begin the lab anew.
+    /// Go back to the lab's start.
     Restart,
     /// Show the solution of the open step.
     Solution,

@@ -139,7 +139,7 @@ impl Session {
     }
 
     /// After undo, the machine in front may be gone, and the command stands at its prompt again.
-    /// It would spoil the next `undo` that is typed there.
+    /// That text would spoil the next `undo` that is typed there.
     pub(super) fn return_to_prompt(&mut self) {
         if self.desk().terminal(&self.machine).is_none() {
             self.machine = first_machine(self.desk());

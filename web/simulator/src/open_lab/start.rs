@@ -85,8 +85,8 @@ impl OpenLab {
         lab
     }
 
-    /// The reader has chosen a language. Only the lab of each error's instant can explain that
-    /// error anew.
+    /// The reader has chosen a language. The history is played again to translate the notes under
+    /// errors, because each note is made from the lab as it was then.
     pub(crate) fn speak(&mut self, language: Tongue) {
         language.choose();
         self.screen.frame.why = Rc::default();
@@ -95,7 +95,7 @@ impl OpenLab {
             return;
         }
         let work = self.whole_work();
-        // The page begins a lab anew in which nothing was done.
+        // If nothing was done yet, the page itself restarts the lab in the new language.
         let is_used = work.acts.iter().any(|act| act.deed.is_work());
         if is_used && self.source.reword() {
             self.open_again(&work);

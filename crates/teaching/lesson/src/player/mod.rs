@@ -359,7 +359,7 @@ impl Player {
             && own.any(|line| line.claims.iter().all(|claim| scene.judge(claim) == Some(false)))
     }
 
-    /// Begins the current step anew at this instant (after undo or reset).
+    /// Forgets the current step's progress. This is no act, so a replay does not repeat it.
     pub fn restart_step(&mut self, world: &dyn World) {
         self.began = world.now();
         self.lines = self.fresh_lines();

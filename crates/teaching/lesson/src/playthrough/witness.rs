@@ -19,7 +19,7 @@ pub trait Witness {
     /// The player has just looked at the lab.
     fn see(&mut self, playthrough: &Playthrough, happened: &Happened);
 
-    /// A new act is about to be carried out. Whoever stores it now still has it after a crash.
+    /// A new act is about to be carried out. Store it here, so that a crash cannot lose it.
     fn before_act(&mut self, _act: &Act, _playthrough: &Playthrough) {}
 
     /// The next instant, from `now` on, at which the witness wants to [`visit`](Self::visit).

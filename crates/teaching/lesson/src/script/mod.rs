@@ -1,5 +1,5 @@
-//! Plays transcripts: a setup, a solution, a wrong way. Proposes inputs one at a time; whoever
-//! holds the desk carries them out and lets time pass.
+//! A script plays a transcript, such as a setup or a solution. It proposes one input at a time,
+//! and its caller gives that to the desk and lets time pass.
 
 pub(crate) mod setup;
 pub(crate) mod transcript;
