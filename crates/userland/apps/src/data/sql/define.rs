@@ -357,14 +357,19 @@ impl Sql<'_, '_, '_> {
         }
     }
 
-    /// Reads `name` or `'name'@'host'`. Gives a new user of that name, and the place of a known
-    /// one.
+    /// Reads `name` or `'name'@'host'`, and gives the name and the host.
+    pub(super) fn account_name(&mut self) -> Result<(String, String), String> {
+        let name = self.name()?;
+        let host = if self.eat("@") { self.name()? } else { "%".to_owned() };
+        Ok((name, host))
+    }
+
+    /// Reads an account. Gives a new user of that name, and the place of a known one.
     fn account(&mut self, users: &[[String; 4]]) -> Result<([String; 4], Option<usize>), String> {
         if self.user[GRANTS] != "*" {
             return Err(self.fail(printed!("no-privilege")));
         }
-        let name = self.name()?;
-        let host = if self.eat("@") { self.name()? } else { "%".to_owned() };
+        let (name, host) = self.account_name()?;
         let known = users.iter().position(|user| user[NAME] == name && user[HOST] == host);
         Ok(([name, host, String::new(), String::new()], known))
     }

@@ -14,6 +14,7 @@ mod define;
 mod describe;
 mod expr;
 mod extensions;
+mod password;
 mod roles;
 mod select;
 mod settings;
@@ -317,6 +318,9 @@ impl<'r> Sql<'r, '_, '_> {
                 Done::Lines(
                     if self.has("interactive") { "Database changed" } else { "" }.to_owned(),
                 )
+            }
+            "set" if self.run.edition == "mariadb" && self.eat("password") => {
+                self.set_password()?
             }
             "set" => self.set()?,
             "reset" if !self.is_mysql => self.reset()?,
