@@ -18,8 +18,8 @@ pub enum Failure {
 impl Player {
     /// Goes on to the next step of an exam without passing this one.
     pub fn skip(&mut self, world: &dyn World) {
-        if self.lesson.exam.is_some() && !self.finished() {
-            self.failed.insert(self.current, Failure::Skipped);
+        if self.judge.lesson.exam.is_some() && !self.finished() {
+            self.judge.failed.insert(self.judge.current, Failure::Skipped);
             self.pass(world);
             self.look(world);
         }
@@ -28,13 +28,13 @@ impl Player {
     /// Why a step that has ended does not count.
     #[must_use]
     pub fn failure(&self, step: usize) -> Option<Failure> {
-        self.failed.get(&step).copied()
+        self.judge.failed.get(&step).copied()
     }
 
     /// Ends all steps before this one, whether their checks hold or not.
     pub fn carry_to(&mut self, step: usize, world: &dyn World) {
-        while self.current < step && !self.finished() {
-            self.carried.insert(self.current);
+        while self.judge.current < step && !self.finished() {
+            self.judge.carried.insert(self.judge.current);
             self.pass(world);
             self.look(world);
         }
@@ -44,6 +44,6 @@ impl Player {
     /// for no grade, since anybody could write that into a file.
     #[must_use]
     pub fn was_carried(&self, step: usize) -> bool {
-        self.carried.contains(&step)
+        self.judge.carried.contains(&step)
     }
 }

@@ -148,7 +148,8 @@ impl Player {
     /// A question may give a mystery away, so one that a `then` line judges waits for that line.
     fn is_asked_yet(&self, step: usize, ask: &Ask) -> bool {
         let Some(line) = self.lesson().line_awaited_by(step, ask) else { return true };
-        let has_begun = self.lines.get(line).is_some_and(|progress| progress.started.is_some());
+        let has_begun =
+            self.judge.lines.get(line).is_some_and(|progress| progress.started.is_some());
         step < self.current() || step == self.current() && has_begun
     }
 
@@ -159,7 +160,7 @@ impl Player {
                 let (state, reason) = match index.cmp(&self.current()) {
                     std::cmp::Ordering::Less if self.harmed(index, k) => (State::Broken, None),
                     _ if self.failure(index).is_some() => (State::Pending, None),
-                    _ if self.missed(index, k) => (State::Broken, None),
+                    _ if self.judge.missed(index, k) => (State::Broken, None),
                     std::cmp::Ordering::Less => (State::Met, None),
                     std::cmp::Ordering::Equal => self.line(k, world),
                     std::cmp::Ordering::Greater => (State::Pending, None),
@@ -194,7 +195,7 @@ impl Player {
         let opened = self.hints_open(&step.check.id) as usize;
         let is_wrong = |ask: &&Ask| {
             let answered = index == self.current() && self.answers().contains_key(&ask.id);
-            answered && !ask.guess && self.open_line_about(&ask.id).is_some()
+            answered && !ask.guess && self.judge.open_line_about(&ask.id).is_some()
         };
         StepView {
             checks,

@@ -1,6 +1,6 @@
 //! The variables of a lesson: which object each stands for, and whether that object is gone.
 
-use super::Player;
+use super::Judge;
 use crate::checks::claim::{Claim, Kind};
 use crate::checks::columns;
 use crate::checks::eval::Binding;
@@ -9,9 +9,9 @@ use crate::checks::world::World;
 use share::Rc;
 use std::collections::BTreeMap;
 
-impl Player {
+impl Judge {
     /// Binds variables to their newest match and refreshes what was seen of bound objects.
-    pub(super) fn bind(&mut self, world: &dyn World) {
+    pub(crate) fn bind(&mut self, world: &dyn World) {
         let lesson = Rc::clone(&self.lesson);
         let Some(step) = lesson.steps.get(self.current) else { return };
         for line in &step.check.lines {
@@ -60,11 +60,9 @@ impl Player {
     }
 
     /// The name of an object that an earlier step bound and this one needs, if it is gone.
-    pub(super) fn lost_object(&self, kind: Kind, world: &dyn World) -> Option<String> {
-        let step = self.step()?;
+    pub(crate) fn lost_object(&self, kind: Kind, world: &dyn World) -> Option<String> {
         // A line that is met needs the object no longer, and may even have asked for its removal.
-        let open = self.open_lines().into_iter().filter_map(|line| step.check.lines.get(line));
-        let text: Vec<&str> = open.map(|line| line.source.as_str()).collect();
+        let text: Vec<&str> = self.open_lines().map(|(_, line)| line.source.as_str()).collect();
         let used = |var: &str| text.iter().any(|t| t.contains(&format!("{{{var}")));
         let (var, binding) = self.bindings.iter().find(|(var, binding)| {
             binding.frozen

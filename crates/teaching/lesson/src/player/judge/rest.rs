@@ -1,7 +1,7 @@
 //! Pauses between the judgements of a line that asks a copy of the lab. A swarm that starts tasks
 //! changes many times a second, and each such judgement may live through seconds.
 
-use super::{Player, State};
+use super::{Judge, State};
 use crate::checks::claim::{Claim, Line};
 use crate::checks::world::World;
 use api::Timestamp;
@@ -44,7 +44,7 @@ impl Rest {
     }
 }
 
-impl Player {
+impl Judge {
     /// Ends the pauses in which the lab has changed, and says whether there were any. The long
     /// pauses of an idle lab become short again.
     pub(crate) fn end_rests(&mut self, now: Timestamp) -> bool {

@@ -1,6 +1,6 @@
-//! When the player must look at the lab again. Most events change nothing that a check can see.
+//! When the judge must look at the lab again. Most events change nothing that a check can see.
 
-use super::Player;
+use super::Judge;
 use crate::checks::world::World;
 use api::{Timestamp, Version};
 use serde::{Deserialize, Serialize};
@@ -46,25 +46,34 @@ impl Seen {
     }
 }
 
-impl Player {
+impl Judge {
+    pub(crate) fn has_read_inputs(&self, world: &dyn World) -> bool {
+        self.read == Some(world.inputs())
+    }
+
+    /// Whether the view or the time may have changed a line since the last look.
+    pub(crate) fn must_look(&self, world: &dyn World, is_new_second: bool) -> bool {
+        !self.seen.is_some_and(|seen| seen.suffices(world, is_new_second))
+            || self.time_matters(world, is_new_second)
+    }
+
     /// Time alone can change a line: one is held for `stable`, `within` runs out, or a rest ends.
     /// What a held line sees beside the view is looked at once a second, and when its time is up.
-    pub(super) fn time_matters(&self, world: &dyn World, is_new_second: bool) -> bool {
+    fn time_matters(&self, world: &dyn World, is_new_second: bool) -> bool {
         let Some(step) = self.step() else { return false };
-        self.later.is_some_and(|at| at <= world.now())
-            || self.lines.iter().any(|line| line.rests.is_some_and(|rest| rest.owes_a_look(world)))
+        self.lines.iter().any(|line| line.rests.is_some_and(|rest| rest.owes_a_look(world)))
             || step.check.lines.iter().zip(&self.lines).any(|(line, progress)| {
                 progress.stable_at(line).is_some_and(|end| is_new_second || end <= world.now())
             })
     }
 
-    /// The first instant after `now` at which time alone may give the player something to do.
+    /// The first instant after `now` at which time alone may give the judge something to do.
     pub(crate) fn next_look(&self, now @ Timestamp(us): Timestamp) -> Timestamp {
         let next_second = Timestamp(us.saturating_add(1).next_multiple_of(api::SECOND_US));
         let lines = self.step().into_iter().flat_map(|step| &step.check.lines).zip(&self.lines);
         let ends = lines.filter_map(|(line, progress)| {
             progress.stable_at(line).or_else(|| progress.rests?.owed_look())
         });
-        ends.chain(self.later).filter(|at| *at > now).fold(next_second, Timestamp::min)
+        ends.filter(|at| *at > now).fold(next_second, Timestamp::min)
     }
 }

@@ -1,6 +1,6 @@
 //! Judges the check lines of the current step.
 
-use super::{Player, State};
+use super::{Judge, State};
 use crate::checks::claim::{Claim, Line};
 use crate::checks::eval::Scene;
 use crate::checks::subject::Cost;
@@ -9,16 +9,19 @@ use crate::checks::world::{Source, World};
 use api::Timestamp;
 use share::{Derived, Rc};
 
-impl Player {
-    pub(super) fn judge_lines(&mut self, world: &dyn World) {
+impl Judge {
+    /// Judges each line that is due. The result says whether a trial has just failed in a way that
+    /// the learner's own lab does not show.
+    pub(crate) fn judge_lines(&mut self, world: &dyn World) -> bool {
         let lesson = Rc::clone(&self.lesson);
-        let Some(step) = lesson.steps.get(self.current) else { return };
+        let Some(step) = lesson.steps.get(self.current) else { return false };
         let now = world.now();
+        let mut has_failed_unseen = false;
         let lines = || step.check.lines.iter().enumerate();
         for (index, line) in lines() {
             self.start_line(index, line, now);
             if cost(line) == Cost::Look {
-                self.judge_line(index, line, world);
+                has_failed_unseen |= self.judge_line(index, line, world);
             }
         }
         for own in [Cost::Request, Cost::Trial] {
@@ -29,10 +32,12 @@ impl Player {
                         p.rests = None;
                     }
                 } else if !self.is_resting(index, line, world) {
-                    self.judge_line(index, line, world);
+                    has_failed_unseen |= self.judge_line(index, line, world);
                 }
             }
         }
+        self.headway.note(&self.lines, now);
+        has_failed_unseen
     }
 
     /// Whether a line is judged now. It waits for all cheaper lines, and a trial also waits for the
@@ -78,24 +83,30 @@ impl Player {
         }
     }
 
-    fn judge_line(&mut self, index: usize, line: &Line, world: &dyn World) {
-        let now = world.now();
-        let Some(progress) = self.lines.get(index) else { return };
-        let Some((since, from)) = progress.started else { return };
+    /// The result is that of [`Self::judge_lines`].
+    fn judge_line(&mut self, index: usize, line: &Line, world: &dyn World) -> bool {
+        let Some(progress) = self.lines.get_mut(index).filter(|own| own.started.is_some()) else {
+            return false;
+        };
         if progress.latched || matches!(world.source(), Source::Outside(real) if real.skips(line)) {
-            if let Some(p) = self.lines.get_mut(index) {
-                p.state = State::Met;
-            }
-            return;
+            progress.state = State::Met;
+            return false;
         }
         if line.mode.never && progress.state == State::Broken {
-            return;
+            return false;
         }
         if line.is_trial() {
             return self.judge_trial(index, line, world);
         }
+        self.judge_claims(index, line, world);
+        false
+    }
+
+    fn judge_claims(&mut self, index: usize, line: &Line, world: &dyn World) {
+        let now = world.now();
         self.note_values(index, line, world);
         let Some(progress) = self.lines.get(index) else { return };
+        let Some((since, from)) = progress.started else { return };
         let scene = Scene { was: &progress.was, ..self.scene(world, from) };
         let words: Vec<_> = line.claims.iter().filter_map(|c| scene.about_commands(c)).collect();
         let (known, looked_at) = &*progress.vain;
@@ -153,28 +164,25 @@ impl Player {
     }
 
     /// A trial lives through minutes of a lab, so its result is kept until [`grounds`] changes.
-    fn judge_trial(&mut self, index: usize, line: &Line, world: &dyn World) {
+    fn judge_trial(&mut self, index: usize, line: &Line, world: &dyn World) -> bool {
         let scene = self.scene(world, 0);
         let grounds = grounds(line, &scene);
         let known = self.lines.get(index).and_then(|progress| progress.tried.clone());
         let known = known.filter(|(then, _)| *then == grounds).map(|(_, tried)| tried);
         let is_new = known.is_none();
         let tried = known.unwrap_or_else(|| trial(line, &scene));
-        if is_new
+        let has_failed_unseen = is_new
             && (line.after.is_some() || line.drill.is_some() && grounds > 0)
-            && !tried.passes(line)
-        {
-            // All looks well at this instant, so the learner would not know what is missing.
-            self.later = Some(world.now());
-        }
+            && !tried.passes(line);
         if let Some(progress) = self.lines.get_mut(index) {
             progress.state = if tried.passes(line) { State::Met } else { State::Pending };
             progress.tried = Some((grounds, tried));
         }
+        has_failed_unseen
     }
 
     /// Notes which choices of the step's questions came true.
-    pub(super) fn judge_choices(&mut self, world: &dyn World) {
+    pub(crate) fn judge_choices(&mut self, world: &dyn World) {
         let lesson = Rc::clone(&self.lesson);
         for ask in lesson.steps.get(self.current).into_iter().flat_map(|step| &step.asks) {
             let scene = self.scene(world, 0);
@@ -189,15 +197,14 @@ impl Player {
     }
 
     /// Whether a line is left unjudged until other lines are met.
-    #[must_use]
-    pub fn waits_for_others(&self, index: usize, line: &Line) -> bool {
+    pub(crate) fn waits_for_others(&self, index: usize, line: &Line) -> bool {
         let Some(progress) = self.lines.get(index) else { return false };
         let last = !self.is_due(index, line);
         progress.state != State::Met && (progress.started.is_none() || last)
     }
 
     /// Whether a line of a step is an aim that was missed.
-    pub(super) fn missed(&self, step: usize, index: usize) -> bool {
+    pub(crate) fn missed(&self, step: usize, index: usize) -> bool {
         let line =
             self.step().filter(|_| step == self.current).and_then(|it| it.check.lines.get(index));
         let fails =
@@ -205,7 +212,7 @@ impl Player {
         line.is_some_and(Line::is_par) && fails || self.missed.contains(&(step, index))
     }
 
-    pub(super) fn counts_as_met(&self, index: usize, line: &Line) -> bool {
+    pub(crate) fn counts_as_met(&self, index: usize, line: &Line) -> bool {
         let state = self.lines.get(index).map(|progress| progress.state);
         // whoever did harm in a challenge goes on, and it stands there
         let harm = || line.mode.never && state == Some(State::Broken) && self.challenge;

@@ -1,91 +1,73 @@
 //! Finds terminals that wait without the learner knowing why. No command ends there, so no attempt
 //! comes that feedback could answer.
 
-use super::{Ground, MessageFrom, Player};
-use crate::coaching::misread::misread;
+use super::reason::hides_request;
+use super::{Coach, Ground, MessageFrom};
 use crate::coaching::waiting::{hang, with_way_out};
-use crate::format::exam::Exam;
-use api::Timestamp;
+use crate::player::judge::Judge;
 use lab::MachineView;
 use locale::say;
-use shell::{Desk, DeskInput};
+use shell::Desk;
 
 /// An application has held a terminal for so long that one looks for the prompt.
 const HELD_US: u64 = 10_000_000;
 
-impl Player {
-    /// Whether a failed request may show only what its client saw: in an exam, under `clues: no`,
-    /// and until the graded questions of the open step are answered rightly.
-    #[must_use]
-    pub fn hides_causes(&self) -> bool {
-        let mut asks = self.step().into_iter().flat_map(|step| &step.asks);
-        self.lesson.exam.is_some()
-            || self.lesson.is_mystery
-            || asks.any(|ask| !ask.guess && self.open_line_about(&ask.id).is_some())
-    }
+/// A terminal that waits.
+pub(crate) struct Wait {
+    /// Tells this wait from a later one.
+    key: String,
+    why: String,
+}
 
-    /// Whether the coach must not say why the request of a terminal's last line has no answer.
-    #[must_use]
-    pub fn hides_request(&self, desk: &Desk, terminal: &str) -> bool {
-        desk.last_request(terminal).is_some() && self.hides_causes()
-    }
-
-    /// Tells, once each time, what a terminal waits for. Whether a message came or went.
-    pub(super) fn tell_waits(&mut self, desk: &Desk) -> bool {
-        let tongue = self.scene(desk, 0).tongue;
-        let is_exam = self.lesson.exam == Some(Exam::Student);
-        let waits = desk.view().machines.iter().find_map(|machine| {
+impl Coach {
+    /// The first terminal that waits. `after_interrupt` gives the mistake that would be named after
+    /// Ctrl+C in a terminal.
+    pub(crate) fn find_wait(
+        &self,
+        judge: &Judge,
+        desk: &Desk,
+        after_interrupt: &dyn Fn(&str) -> Option<String>,
+    ) -> Option<Wait> {
+        let tongue = judge.tongue();
+        desk.view().machines.iter().find_map(|machine| {
             let name = &machine.name;
             if let Some(text) = desk.unfinished(name).filter(|text| open_quote(text)) {
                 let text = text.lines().next().unwrap_or_default();
                 let why = say!(tongue => "coach.waiting.open-quote", machine = name);
-                return Some((format!("{name} {text}"), why));
+                return Some(Wait { key: format!("{name} {text}"), why });
             }
             if let Some(text) = desk.unfinished(name).filter(|text| lacks_semicolon(text)) {
                 let why = say!(tongue => "coach.waiting.open-loop", machine = name);
-                return Some((format!("{name} {text}"), why));
+                return Some(Wait { key: format!("{name} {text}"), why });
             }
             let (line, since) = desk.running(name)?;
-            let may_tell = |_: &String| !is_exam && !self.hides_request(desk, name);
+            let may_tell = |_: &String| !judge.is_exam() && !hides_request(judge, desk, name);
             if let Some(why) = hang(desk, name, tongue).filter(may_tell) {
                 let key = format!("{name} {}", since.0);
                 let new = self.told_wait.as_ref() != Some(&key);
-                let own = new.then(|| self.after_interrupt(desk, name)).flatten();
-                return Some((key, own.map_or(why, |own| with_way_out(&own, tongue))));
+                let own = new.then(|| after_interrupt(name)).flatten();
+                let why = own.map_or(why, |own| with_way_out(&own, tongue));
+                return Some(Wait { key, why });
             }
             let held = desk.now().since_us(since) >= HELD_US && alone(machine) && holds(line);
             held.then(|| {
                 let why = say!(tongue => "coach.waiting.attached", machine = name);
-                (format!("{name} {}", since.0), why)
+                Wait { key: format!("{name} {}", since.0), why }
             })
-        });
-        let (key, why) = waits.unzip();
+        })
+    }
+
+    /// Tells, once each time, what a terminal waits for. Whether a message came or went.
+    pub(crate) fn tell_wait(&mut self, wait: Option<Wait>, judge: &Judge, desk: &Desk) -> bool {
+        let (key, why) = wait.map(|wait| (wait.key, wait.why)).unzip();
         if self.told_wait == key {
             return false;
         }
         self.told_wait = key;
-        let Some(why) = why else { return self.drop_groundless(desk) };
-        self.say(MessageFrom::Common, why);
+        let Some(why) = why else { return self.drop_groundless(judge, desk) };
+        self.say(judge, MessageFrom::Common, why);
         self.ground = Some(Ground::of_terminal());
         true
-    }
-
-    /// The mistake that would be named after Ctrl+C in a terminal. A copy tries it.
-    fn after_interrupt(&self, desk: &Desk, terminal: &str) -> Option<String> {
-        let mut desk = desk.clone();
-        let mut player = self.clone();
-        desk.input(DeskInput::Interrupt { machine: terminal.to_owned() });
-        let until = Timestamp(desk.now().0 + 1_000_000);
-        while desk.busy(terminal) && desk.step(until) {}
-        let mut finished = desk.take_finished();
-        // Rules about the interruption itself must not fit: it has not happened.
-        for command in &mut finished {
-            command.screen = command.screen.replace("Operation continuing in background", "");
-        }
-        player.take_commands(&desk, &finished);
-        let said = player.said_after(self.last_said()).last()?;
-        let misread = finished.last().and_then(|last| misread(last, self.scene(&desk, 0).tongue));
-        (said.from == MessageFrom::Rule || misread.is_some()).then(|| said.text.clone())
     }
 }
 

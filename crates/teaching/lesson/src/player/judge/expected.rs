@@ -1,8 +1,6 @@
-//! Commands about which the coach has nothing to say: those that the lesson gave, failures that it
-//! wanted, and errands.
+//! Commands that are no mistakes: those that the lesson gave, failures that it wanted, and errands.
 
-use super::Player;
-use super::feedback::Attempt;
+use super::{Attempt, Judge};
 use crate::checks::claim::Claim;
 use crate::checks::eval::{Done, Scene};
 use crate::checks::world::World;
@@ -11,7 +9,7 @@ use crate::format::transcript::{Action, Entry, matches};
 use share::Rc;
 use shell::Finished;
 
-impl Player {
+impl Judge {
     /// Whether the last command belongs to the step before, which ended before the learner had
     /// typed all that its text gave.
     pub(super) fn is_left_over(&self, world: &dyn World) -> bool {
@@ -35,7 +33,7 @@ impl Player {
     }
 
     /// Whether the last command did what the lesson expects of it, or is no try at the step at all.
-    pub(super) fn is_expected(&self, world: &dyn World) -> bool {
+    pub(crate) fn is_expected(&self, world: &dyn World) -> bool {
         let Some((step, done)) = self.step().zip(self.done.last()) else { return false };
         let (scene, command) = (self.scene(world, 0), &done.finished);
         if !command.failed() {
@@ -49,7 +47,7 @@ impl Player {
 
     /// Whether the step now waits for the learner to look at something. Only then can a command
     /// that merely looks be a mistake.
-    pub(super) fn waits_for_a_look(&self, world: &dyn World) -> bool {
+    pub(crate) fn waits_for_a_look(&self, world: &dyn World) -> bool {
         let open = self.open_line(world).filter(|_| !self.lesson.is_mystery);
         open.is_some_and(|(_, line)| !line.is_trial() && line.claims.iter().any(Claim::stays_met))
     }

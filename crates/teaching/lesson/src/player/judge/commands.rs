@@ -1,7 +1,6 @@
-//! Takes the commands that have ended: what the checks may ask of each later, and who answers it.
+//! Keeps the commands that have ended, with what the checks may ask of each later.
 
-use super::feedback::Attempt;
-use super::{FORGOTTEN_MS, Player, after};
+use super::Judge;
 use crate::checks::claim::{Claim, Sight};
 use crate::checks::eval::Done;
 use crate::checks::world::World;
@@ -9,31 +8,10 @@ use api::{NodeRole, Timestamp};
 use share::Rc;
 use shell::Finished;
 
-impl Player {
-    /// Judges the step after each command that ended, and answers attempts.
-    pub(super) fn take_commands(&mut self, world: &dyn World, finished: &[Finished]) {
-        for command in finished {
-            let step = self.current;
-            let before = self.met();
-            let done = self.record(command, world);
-            self.done.push(Rc::new(done));
-            self.look(world);
-            self.drop_outdone(command, &before);
-            // what was typed for an earlier step is no attempt at this one
-            let own = self.current == step && command.started >= self.began && !self.finished();
-            if !own || self.is_left_over(world) {
-                continue;
-            }
-            if self.is_attempt(world) {
-                self.attempt(world, Attempt::Command, &before);
-            } else if !self.challenge && !self.is_silent {
-                // looking is no attempt, but whoever then stops may not know what else to do
-                self.later.get_or_insert(after(world, FORGOTTEN_MS));
-                if self.contrast.is_none() && self.met() == before && self.waits_for_a_look(world) {
-                    self.compare(command, world);
-                }
-            }
-        }
+impl Judge {
+    pub(crate) fn take_command(&mut self, command: &Finished, world: &dyn World) {
+        let done = self.record(command, world);
+        self.done.push(Rc::new(done));
     }
 
     fn record(&mut self, command: &Finished, world: &dyn World) -> Done {

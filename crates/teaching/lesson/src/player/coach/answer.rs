@@ -1,0 +1,158 @@
+//! Answers an attempt as the advisers say, with at most one message for each typed line.
+
+use super::advisers::advise;
+use super::situation::{Advice, Situation};
+use super::{Coach, FORGOTTEN_MS, Ground, SOON_MS, after};
+use crate::checks::world::World;
+use crate::coaching::contrast::{Contrast, Weight};
+use crate::format::lesson::Step;
+use crate::player::MessageFrom;
+use crate::player::judge::{Attempt, Before, Judge};
+use api::Timestamp;
+use serde::{Deserialize, Serialize};
+use shell::Finished;
+
+/// A command of a line that a message answers.
+#[derive(Clone, Debug, PartialEq, Serialize, Deserialize)]
+pub(super) struct Answered {
+    terminal: String,
+    /// When the line was typed.
+    typed: Timestamp,
+    /// `docker rm`, `curl`.
+    command: String,
+    /// The message's.
+    number: u64,
+}
+
+impl Answered {
+    fn is_line_of(&self, command: &Finished) -> bool {
+        self.typed == command.typed && self.terminal == command.terminal
+    }
+}
+
+impl Coach {
+    pub(crate) fn answer(
+        &mut self,
+        judge: &Judge,
+        world: &dyn World,
+        by: Attempt<'_>,
+        before: &Before,
+    ) {
+        if self.is_silent {
+            // The look that comes with a late explanation may find what the view does not show.
+            self.later = Some(after(world, SOON_MS));
+            return;
+        }
+        let last = judge.command_of(by).map(|done| &done.finished);
+        let command = last.map(|last| command(&last.words)).unwrap_or_default();
+        let same_line = self.answered.take_if(|own| last.is_some_and(|last| own.is_line_of(last)));
+        let typed = last.map_or(world.now(), |last| last.typed);
+        let failed = last.is_some_and(Finished::failed);
+        let old_ground = self.ground.replace(Ground::of_attempt(typed, failed));
+        self.contrast = contrast_of_attempt(judge, world, by);
+        // A loop has many commands and is one line.
+        let is_loop = same_line.as_ref().is_some_and(|own| own.command == command);
+        let answer = if is_loop { None } else { self.consult(judge, world, by, before) };
+        // An exam says what is still missing, and never how to get there.
+        let answer = answer.filter(|(from, _)| !judge.is_exam() || *from == MessageFrom::Assertion);
+        let Some((from, text)) = answer else {
+            self.restore_ground(old_ground, same_line.is_some());
+            self.answered = same_line.or(self.answered.take());
+            return;
+        };
+        self.say(judge, from, text);
+        if let Some(replaced) = same_line {
+            self.messages.retain(|message| message.number != replaced.number);
+        }
+        self.answered = last.map(|last| Answered {
+            terminal: last.terminal.clone(),
+            typed,
+            command,
+            number: self.last_said(),
+        });
+    }
+
+    /// Asks the advisers and follows their advice. The result is what must be said now.
+    fn consult(
+        &mut self,
+        judge: &Judge,
+        world: &dyn World,
+        by: Attempt<'_>,
+        before: &Before,
+    ) -> Option<(MessageFrom, String)> {
+        let situation = Situation::new(self, judge, world, by, before)?;
+        let advice = advise(&situation);
+        let has_failed = situation.has_failed();
+        // A command that brought the step forward may differ from the solution, and rightly, unless
+        // an adviser finds fault with the command itself.
+        if situation.is_forward && !matches!(advice, Advice::Say(..)) {
+            self.contrast.take_if(|own| own.weight < Weight::Slip || by != Attempt::Command);
+        }
+        match advice {
+            Advice::Say(from, text) => Some((from, text)),
+            Advice::Rule(from, fit) => Some((from, self.take_rule(fit, judge))),
+            Advice::Explain { line, text } => {
+                self.ground = Some(Ground::of_line(line));
+                let is_news = !text.is_empty() && (has_failed || !self.has_just_said(&text));
+                is_news.then_some((MessageFrom::Assertion, text))
+            }
+            Advice::Wait { ms } => {
+                self.later = Some(after(world, ms));
+                None
+            }
+            Advice::Silence => None,
+        }
+    }
+
+    /// Nothing new was said. The same line keeps its message; another may have mended the reason.
+    fn restore_ground(&mut self, old: Option<Ground>, is_same_line: bool) {
+        let under_way = self.later.is_some();
+        let lasts = |old: &Ground| old.attempt.is_none() && !(old.line.is_some() && under_way);
+        let repeated = self.ground.take().filter(|new| new.line.is_some());
+        self.ground = repeated.or(old.filter(|old| is_same_line || lasts(old)));
+    }
+
+    /// Looking is no attempt, but whoever then stops may not know what else to do.
+    pub(crate) fn note_looking(
+        &mut self,
+        judge: &Judge,
+        world: &dyn World,
+        command: &Finished,
+        before: &Before,
+    ) {
+        if judge.challenge || self.is_silent {
+            return;
+        }
+        self.later.get_or_insert(after(world, FORGOTTEN_MS));
+        if self.contrast.is_none() && judge.met() == before.met && judge.waits_for_a_look(world) {
+            self.contrast = contrast_of_command(judge, world, command);
+        }
+    }
+}
+
+fn contrast_of_attempt(judge: &Judge, world: &dyn World, by: Attempt<'_>) -> Option<Contrast> {
+    if let Attempt::Answer(question) = by {
+        let given = judge.answers.get(question)?;
+        return Contrast::of_answer(question, given, judge.step()?, &judge.scene(world, 0));
+    }
+    let command = &judge.command_of(by)?.finished;
+    let contrast = contrast_of_command(judge, world, command)?;
+    let gives_away = judge.challenge && !command.failed() && contrast.weight < Weight::Slip;
+    (!gives_away).then_some(contrast)
+}
+
+fn contrast_of_command(judge: &Judge, world: &dyn World, command: &Finished) -> Option<Contrast> {
+    // A drill judges what a command does, however it differs from the solution.
+    let has_drill = |step: &Step| step.check.lines.iter().any(|line| line.drill.is_some());
+    if judge.lesson.is_mystery || judge.step().is_some_and(has_drill) || judge.is_expected(world) {
+        return None;
+    }
+    Contrast::of_file(command, &judge.lesson)
+        .or_else(|| Contrast::of(command, judge.step()?, &judge.scene(world, 0)))
+}
+
+/// A command without its arguments.
+fn command(words: &[String]) -> String {
+    let length = if words.first().is_some_and(|word| word == "docker") { 2 } else { 1 };
+    words.iter().take(length).map(String::as_str).collect::<Vec<_>>().join(" ")
+}

@@ -1,0 +1,107 @@
+//! The reason for the newest message. A page shows the message until that reason is gone.
+
+use super::{Coach, reason};
+use crate::checks::capture::Words;
+use crate::checks::claim::{Claim, Loss, Rule};
+use crate::checks::eval::Scene;
+use crate::checks::world::World;
+use crate::player::judge::{Before, Judge, Whole};
+use crate::player::{Message, State};
+use api::Timestamp;
+use serde::{Deserialize, Serialize};
+use shell::Finished;
+
+/// The reason for a message. All its parts must still hold.
+#[derive(Clone, Debug, Default, PartialEq, Serialize, Deserialize)]
+pub(super) struct Ground {
+    /// The message answers an attempt of this instant.
+    pub(super) attempt: Option<Timestamp>,
+    /// The message was said of a command that failed.
+    failed: bool,
+    /// The message explains this unmet line.
+    pub(super) line: Option<usize>,
+    /// The message explains a terminal that waits.
+    terminal: bool,
+    is_of_rule: bool,
+    /// The claims of the message's rule about the cluster, and its placeholders.
+    claims: Vec<Claim>,
+    words: Words,
+}
+
+impl Ground {
+    pub(super) fn of_attempt(at: Timestamp, failed: bool) -> Self {
+        Self { attempt: Some(at), failed, ..Self::default() }
+    }
+
+    pub(super) fn of_line(line: usize) -> Self {
+        Self { line: Some(line), ..Self::default() }
+    }
+
+    pub(super) fn of_terminal() -> Self {
+        Self { terminal: true, ..Self::default() }
+    }
+
+    /// A rule answers the attempt. A rule about the cluster alone outlasts later attempts.
+    pub(super) fn take_rule(&mut self, rule: &Rule, words: Words) {
+        let lasts = |claim: &&Claim| claim.outlasts_attempt();
+        self.claims = rule.when.iter().filter(lasts).cloned().collect();
+        self.words = words;
+        self.is_of_rule = true;
+        if self.claims.len() == rule.when.len() {
+            self.attempt = None;
+        }
+    }
+
+    /// Whether the cluster no longer gives this reason.
+    pub(super) fn is_mended(&self, judge: &Judge, world: &dyn World) -> bool {
+        let scene = Scene { words: &self.words, ..judge.scene(world, 0) };
+        let mended = |claim: &Claim| {
+            (*claim == Claim::Lost(Loss::Quorum) && Whole::of(world).quorum)
+                || (*claim == Claim::Lost(Loss::Leader) && Whole::of(world).leader)
+                || scene.judge(claim) == Some(false)
+        };
+        let line = self.line.and_then(|line| judge.lines.get(line));
+        line.is_some_and(|line| line.state == State::Met || line.holds_since.is_some())
+            || self.claims.iter().any(mended)
+    }
+}
+
+impl Coach {
+    /// The newest message, while its reason lasts. The reason of an unmet line is told as it is at
+    /// this instant.
+    pub(crate) fn standing(&self, judge: &Judge, world: &dyn World) -> Option<Message> {
+        let (ground, message) = (self.ground.as_ref()?, self.messages.last()?);
+        let reason = ground.line.and_then(|line| reason::of_open(judge, line, world));
+        let text = reason.map_or_else(|| message.text.clone(), |why| why.text() + &self.remark);
+        Some(Message { text, ..message.clone() })
+    }
+
+    pub(crate) fn explained_line(&self, judge: &Judge, world: &dyn World) -> Option<usize> {
+        let ground = self.ground.as_ref()?;
+        if ground.failed || ground.terminal {
+            return None;
+        }
+        if ground.is_of_rule && ground.line.is_none() {
+            return judge.open_line(world).map(|(index, _)| index);
+        }
+        ground.line
+    }
+
+    /// Takes the message away if the cluster no longer gives a reason for it. Whether it went.
+    pub(super) fn drop_groundless(&mut self, judge: &Judge, world: &dyn World) -> bool {
+        let is_wait_over = self.told_wait.is_none();
+        self.ground
+            .take_if(|ground| ground.terminal && is_wait_over || ground.is_mended(judge, world))
+            .is_some()
+    }
+
+    /// A later line went well: it ends a message about a failure, and about any attempt if the
+    /// line brought the step forward.
+    pub(crate) fn drop_outdone(&mut self, judge: &Judge, command: &Finished, before: &Before) {
+        let Some(ground) = &self.ground else { return };
+        let is_later = ground.attempt.is_some_and(|at| command.typed > at);
+        if is_later && !command.failed() && (ground.failed || judge.has_met_more(before)) {
+            self.ground = None;
+        }
+    }
+}

@@ -1,0 +1,50 @@
+//! Why a line is unmet, as far as the lesson lets the coach tell.
+
+use crate::checks::claim::Line;
+use crate::checks::eval::Scene;
+use crate::checks::trial::grounds;
+use crate::checks::world::World;
+use crate::coaching::explain::{self, Reason};
+use crate::player::State;
+use crate::player::judge::Judge;
+use locale::say;
+use shell::Desk;
+
+/// Why a line of the current step is unmet, if it is and its turn has come.
+pub(crate) fn of_open(judge: &Judge, index: usize, world: &dyn World) -> Option<Reason> {
+    let line = judge.step()?.check.lines.get(index)?;
+    let progress = judge.lines.get(index).filter(|progress| progress.state != State::Met)?;
+    let (_, from) = progress.started?;
+    Some(of_line(judge, index, line, &judge.scene(world, from)))
+}
+
+pub(super) fn of_line(judge: &Judge, index: usize, line: &Line, scene: &Scene<'_>) -> Reason {
+    let holds = judge.lines.get(index).is_some_and(|p| p.holds_since.is_some());
+    if holds && line.mode.stable_ms.is_some() {
+        let fact = say!(scene.tongue => "coach.must-stay");
+        return Reason { author: String::new(), fact };
+    }
+    let reason = explain::reason(line, scene);
+    // What the lab sees of a task would name the cause that an exam asks for.
+    if judge.is_exam() || judge.lesson.is_mystery && !reason.author.is_empty() {
+        return Reason { fact: String::new(), ..reason };
+    }
+    match judge.lines.get(index).and_then(|progress| progress.tried.as_ref()) {
+        Some((then, tried)) if *then == grounds(line, &judge.scene(scene.world, 0)) => {
+            Reason { fact: tried.told(scene.tongue), ..reason }
+        }
+        _ if line.is_trial() => Reason { fact: String::new(), ..reason },
+        _ => reason,
+    }
+}
+
+pub(crate) fn hides_causes(judge: &Judge) -> bool {
+    let mut asks = judge.step().into_iter().flat_map(|step| &step.asks);
+    judge.lesson.exam.is_some()
+        || judge.lesson.is_mystery
+        || asks.any(|ask| !ask.guess && judge.open_line_about(&ask.id).is_some())
+}
+
+pub(crate) fn hides_request(judge: &Judge, desk: &Desk, terminal: &str) -> bool {
+    desk.last_request(terminal).is_some() && hides_causes(judge)
+}

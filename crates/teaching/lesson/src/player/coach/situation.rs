@@ -1,0 +1,133 @@
+//! What the advisers know of an attempt, and what they can advise.
+
+use super::rules::Fit;
+use super::{Coach, reason};
+use crate::checks::claim::{Line, Rule};
+use crate::checks::eval::Scene;
+use crate::checks::world::World;
+use crate::coaching::common;
+use crate::coaching::explain::Reason;
+use crate::format::lesson::Step;
+use crate::player::judge::{Attempt, Before, Judge};
+use crate::player::{MessageFrom, State};
+use locale::Tongue;
+use shell::Finished;
+use std::cell::OnceCell;
+
+/// What the coach is to do about an attempt.
+pub(super) enum Advice {
+    /// Say this about the attempt.
+    Say(MessageFrom, String),
+    /// Say a rule's message, which stands while the rule holds.
+    Rule(MessageFrom, Fit),
+    /// Say why a line is unmet, which stands until the line holds.
+    Explain { line: usize, text: String },
+    /// Explain the open line only after this time.
+    Wait { ms: u64 },
+    /// Say nothing, and ask no further adviser.
+    Silence,
+}
+
+/// An attempt that has just been judged.
+pub(super) struct Situation<'a> {
+    coach: &'a Coach,
+    pub(super) judge: &'a Judge,
+    pub(super) world: &'a dyn World,
+    pub(super) step: &'a Step,
+    pub(super) tongue: Tongue,
+    pub(super) by: Attempt<'a>,
+    /// Absent for an answer and for a fault.
+    pub(super) command: Option<&'a Finished>,
+    /// The command, if it was refused and the step has no use for that.
+    pub(super) refused: Option<&'a Finished>,
+    /// The attempt has met a line.
+    pub(super) is_forward: bool,
+    /// The command did what the lesson expects of it.
+    pub(super) is_expected: bool,
+    /// Finding the open line may take a request, so that is done at most once.
+    open_line: OnceCell<Option<(usize, &'a Line)>>,
+}
+
+impl<'a> Situation<'a> {
+    /// There is none once the lesson is finished.
+    pub(super) fn new(
+        coach: &'a Coach,
+        judge: &'a Judge,
+        world: &'a dyn World,
+        by: Attempt<'a>,
+        before: &Before,
+    ) -> Option<Self> {
+        let step = judge.step()?;
+        let command = judge.command_of(by).map(|done| &done.finished);
+        let is_forward =
+            judge.has_met_more(before) || command.is_some_and(|own| met_while_running(judge, own));
+        let is_expected = command.is_some() && judge.is_expected(world);
+        let refused = command.filter(|own| is_refused(own) && !is_forward && !is_expected);
+        Some(Self {
+            coach,
+            judge,
+            world,
+            step,
+            tongue: judge.tongue(),
+            by,
+            command,
+            refused,
+            is_forward,
+            is_expected,
+            open_line: OnceCell::new(),
+        })
+    }
+
+    pub(super) fn scene(&self) -> Scene<'a> {
+        self.judge.scene(self.world, 0)
+    }
+
+    pub(super) fn has_failed(&self) -> bool {
+        self.command.is_some_and(Finished::failed)
+    }
+
+    pub(super) fn is_guess(&self) -> bool {
+        matches!(self.by, Attempt::Answer(question) if self.judge.guesses(question))
+    }
+
+    pub(super) fn open_line(&self) -> Option<(usize, &'a Line)> {
+        *self.open_line.get_or_init(|| self.judge.open_line(self.world))
+    }
+
+    pub(super) fn reason(&self, index: usize, line: &Line) -> Reason {
+        reason::of_line(self.judge, index, line, &self.scene())
+    }
+
+    /// The first rule of the step that is admitted and fits.
+    pub(super) fn own_rule(&self, admits: impl Fn(&Rule) -> bool) -> Option<Fit> {
+        self.first_fit(0, &self.step.feedback, &admits)
+    }
+
+    /// The first common rule that is admitted and fits.
+    pub(super) fn common_rule(&self, admits: impl Fn(&Rule) -> bool) -> Option<Fit> {
+        self.first_fit(self.step.feedback.len(), common::rules(self.tongue), &admits)
+    }
+
+    fn first_fit(
+        &self,
+        first_number: usize,
+        rules: &'a [Rule],
+        admits: &dyn Fn(&Rule) -> bool,
+    ) -> Option<Fit> {
+        let mut admitted = (first_number..).zip(rules).filter(|(_, rule)| admits(rule));
+        self.coach.first_fit(&mut admitted, self.judge, self.world, self.by)
+    }
+}
+
+/// The effect of a command may have been seen before the command ended.
+fn met_while_running(judge: &Judge, command: &Finished) -> bool {
+    judge
+        .lines
+        .iter()
+        .any(|line| line.state == State::Met && line.holds_since > Some(command.started))
+}
+
+/// What was accepted wrote a name or an ID, even if it ended badly.
+fn is_refused(command: &Finished) -> bool {
+    command.failed() && command.stdout.trim().is_empty()
+}

@@ -1,0 +1,152 @@
+//! Takes what has happened to the judge first, and then to the coach.
+
+use super::judge::{Attempt, Before};
+use super::{MessageFrom, Player};
+use crate::checks::world::World;
+use crate::coaching::common;
+use crate::coaching::misread::misread;
+use api::Timestamp;
+use shell::{Desk, DeskInput, Finished};
+
+impl Player {
+    /// Looks at the desk after an event, with the commands that ended in it.
+    /// Whether anything a page shows may have changed.
+    pub fn observe(&mut self, world: &dyn World, finished: &[Finished]) -> bool {
+        self.judge.follow(world, !finished.is_empty());
+        let idle = finished.is_empty() && self.judge.has_read_inputs(world);
+        // A second has hundreds of events, and a terminal that waits is not that urgent.
+        let second = world.now().0 / 1_000_000;
+        let due = std::mem::replace(&mut self.watched, second) != second || !idle;
+        let waits = due && self.tell_waits(world);
+        let explains = !self.finished() && self.coach.owes_explanation(world.now());
+        if idle && !explains && !self.judge.must_look(world, due) {
+            return waits;
+        }
+        let mut changed = self.take_faults(world) || waits || !finished.is_empty();
+        self.take_commands(world, finished);
+        changed |= self.look(world);
+        self.coach.explain_late(&self.judge, world) || changed
+    }
+
+    /// Answers a question; an attempt.
+    pub fn answer(&mut self, id: &str, value: &str, world: &dyn World) {
+        self.judge.take_answer(id, value);
+        let before = self.judge.before();
+        self.look(world);
+        let passed_over = value.is_empty() && self.guesses(id);
+        if self.current() == before.step && !passed_over {
+            self.attempt(world, Attempt::Answer(id), &before);
+        }
+    }
+
+    /// Forgets the current step's progress. This is no act, so a replay does not repeat it.
+    pub fn restart_step(&mut self, world: &dyn World) {
+        self.judge.restart_step(world);
+        self.coach.forget_step();
+        self.look(world);
+    }
+
+    /// The first instant after `now` at which time alone may give the player something to do.
+    pub(crate) fn next_look(&self, now: Timestamp) -> Timestamp {
+        let next = self.judge.next_look(now);
+        self.explains_at().filter(|at| *at > now).map_or(next, |at| at.min(next))
+    }
+
+    /// Something was broken or mended since the last look: an attempt, as a command is one.
+    fn take_faults(&mut self, world: &dyn World) -> bool {
+        if !self.judge.take_faults(world) {
+            return false;
+        }
+        let before = self.judge.before();
+        self.look(world);
+        if self.current() == before.step {
+            self.attempt(world, Attempt::Fault, &before);
+        }
+        true
+    }
+
+    /// Judges the step after each command that ended, and answers attempts.
+    fn take_commands(&mut self, world: &dyn World, finished: &[Finished]) {
+        for command in finished {
+            let before = self.judge.before();
+            self.judge.take_command(command, world);
+            self.look(world);
+            self.coach.drop_outdone(&self.judge, command, &before);
+            if !self.judge.is_for_this_step(&before, world) {
+                continue;
+            }
+            if self.judge.is_attempt(world) || self.is_wrong_look(command, world) {
+                self.attempt(world, Attempt::Command, &before);
+            } else {
+                self.coach.note_looking(&self.judge, world, command, &before);
+            }
+        }
+    }
+
+    /// A command that only looks is an attempt if a common rule knows it as a mistake.
+    fn is_wrong_look(&self, command: &Finished, world: &dyn World) -> bool {
+        !command.words.iter().any(|word| word == "--help")
+            && self.judge.looked_elsewhere(common::rules(self.judge.tongue()), world)
+    }
+
+    fn attempt(&mut self, world: &dyn World, by: Attempt<'_>, before: &Before) {
+        self.judge.begin_attempt(world.now());
+        self.coach.later = None;
+        self.judge_lines(world);
+        self.coach.answer(&self.judge, world, by, before);
+        self.judge.end_attempt(by, before, world);
+    }
+
+    /// Judges all lines; passes the step when it can. Whether anything changed.
+    pub(super) fn look(&mut self, world: &dyn World) -> bool {
+        let before = self.judge.begin_look(world);
+        self.judge.bind(world);
+        self.judge_lines(world);
+        self.judge.watch_ahead(world);
+        while self.judge.passes() {
+            self.pass(world);
+            self.judge.bind(world);
+            self.judge_lines(world);
+        }
+        self.coach.after_look(&self.judge, world) || self.judge.differs_from(&before)
+    }
+
+    fn judge_lines(&mut self, world: &dyn World) {
+        let has_failed_unseen = self.judge.judge_lines(world);
+        if has_failed_unseen {
+            // All looks well at this instant, so the learner would not know what is missing.
+            self.coach.later = Some(world.now());
+        }
+    }
+
+    pub(super) fn pass(&mut self, world: &dyn World) {
+        self.coach.end_step(&self.judge, world);
+        self.judge.pass(world);
+    }
+
+    /// Has the coach look at the terminals. Whether a message came or went.
+    fn tell_waits(&mut self, world: &dyn World) -> bool {
+        let Some(desk) = world.desk().filter(|_| !self.coach.is_silent) else { return false };
+        let after_interrupt = |terminal: &str| self.after_interrupt(desk, terminal);
+        let wait = self.coach.find_wait(&self.judge, desk, &after_interrupt);
+        self.coach.tell_wait(wait, &self.judge, desk)
+    }
+
+    /// The mistake that would be named after Ctrl+C in a terminal. A copy tries it.
+    fn after_interrupt(&self, desk: &Desk, terminal: &str) -> Option<String> {
+        let mut desk = desk.clone();
+        let mut player = self.clone();
+        desk.input(DeskInput::Interrupt { machine: terminal.to_owned() });
+        let until = Timestamp(desk.now().0 + 1_000_000);
+        while desk.busy(terminal) && desk.step(until) {}
+        let mut finished = desk.take_finished();
+        // Rules about the interruption itself must not fit: it has not happened.
+        for command in &mut finished {
+            command.screen = command.screen.replace("Operation continuing in background", "");
+        }
+        player.take_commands(&desk, &finished);
+        let said = player.said_after(self.last_said()).last()?;
+        let misread = finished.last().and_then(|last| misread(last, self.judge.tongue()));
+        (said.from == MessageFrom::Rule || misread.is_some()).then(|| said.text.clone())
+    }
+}
