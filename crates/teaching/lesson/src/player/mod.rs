@@ -253,3 +253,6 @@ impl Player {
         self.judge.end_rests(now)
     }
 }
+
+#[cfg(test)]
+mod tests;
