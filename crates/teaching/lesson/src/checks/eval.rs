@@ -29,12 +29,21 @@ use std::collections::BTreeMap;
 pub(crate) struct Binding {
     pub(crate) kind: Kind,
     pub(crate) id: String,
+    /// The id of the object that `let` found, once a namesake has taken its place.
+    pub(crate) first_id: Option<String>,
     /// Whether the variable has stopped following the newest match.
     pub(crate) frozen: bool,
     /// Whether the object was gone when the present step began: the step does without it.
     pub(crate) ended: bool,
     /// Fields when it was last there.
     pub(crate) seen: BTreeMap<String, String>,
+}
+
+impl Binding {
+    /// What `{var.id}` stands for. It never changes, so a lesson can tell the old from the new.
+    fn identity(&self) -> &str {
+        self.first_id.as_deref().unwrap_or(&self.id)
+    }
 }
 
 /// A command that ended during a step, with the role its machine had.
@@ -83,6 +92,9 @@ impl<'a> Scene<'a> {
             "manager_token" => self.world.token(api::NodeRole::Manager)?,
             var if field.is_none() && !self.bindings.contains_key(var) => {
                 self.words.iter().find(|(name, _)| name == var)?.1.clone()
+            }
+            var if matches!(field, Some("id" | ".ID")) => {
+                self.bindings.get(var)?.identity().to_owned()
             }
             var => {
                 let binding = self.bindings.get(var)?;
@@ -177,7 +189,7 @@ impl<'a> Scene<'a> {
         // a bare {var} in a selector is that object: its id counts as much as its name
         if let Some(binding) = self.binding(value) {
             let name = wanted.unwrap_or_default();
-            let same = forms.any(|form| form == binding.id || form == name);
+            let same = forms.any(|form| form == binding.identity() || form == name);
             return match cmp {
                 Cmp::Eq | Cmp::Glob => same,
                 Cmp::Ne => !same,
@@ -448,7 +460,7 @@ pub fn typed(finished: &Finished, pattern: &str) -> bool {
         || finished.canonical.as_deref().is_some_and(|line| glob(pattern, line))
 }
 
-fn ordered(a: i64, cmp: Cmp, b: i64) -> bool {
+pub(crate) fn ordered(a: i64, cmp: Cmp, b: i64) -> bool {
     match cmp {
         Cmp::Eq | Cmp::Glob => a == b,
         Cmp::Ne => a != b,

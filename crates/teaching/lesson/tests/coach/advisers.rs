@@ -77,6 +77,15 @@ fn common_refusal() {
 }
 
 #[test]
+fn brought_back() {
+    let mut learner = needing_web();
+    learner.types("docker service rm web");
+    assert_eq!(learner.types("docker service create -d --name web nginx"), "");
+    assert_eq!(learner.sees(), "");
+    assert_eq!(learner.types("docker service create -d --name other nginx"), "Mine.");
+}
+
+#[test]
 fn rule_of_the_step() {
     let mut learner = with_rules("when volume vb exists -> Mine.");
     assert_eq!(learner.types("docker volume create va"), "Not yet.");

@@ -32,6 +32,7 @@ const ADVISERS: &[Adviser] = &[
     slip_of_the_hand,
     common_refusal,
     // The attempt may have been a right one.
+    brought_back,
     rule_of_the_step,
     on_the_way,
     // The attempt has led nowhere.
@@ -126,6 +127,14 @@ fn slip_of_the_hand(situation: &Situation<'_>) -> Option<Advice> {
 fn common_refusal(situation: &Situation<'_>) -> Option<Advice> {
     situation.refused?;
     Some(Advice::Rule(MessageFrom::Common, situation.common_rule(explains_refusal)?))
+}
+
+/// The command has made a lost object again. The rules would take it for a try at the step.
+fn brought_back(situation: &Situation<'_>) -> Option<Advice> {
+    if !situation.judge.has_brought_back(situation.command?) {
+        return None;
+    }
+    Some(remind_later(situation))
 }
 
 /// Any rule of the step fits. A refusal that nobody has explained is quoted before it.

@@ -142,6 +142,9 @@ fn contrast_of_attempt(judge: &Judge, world: &dyn World, by: Attempt<'_>) -> Opt
 }
 
 fn contrast_of_command(judge: &Judge, world: &dyn World, command: &Finished) -> Option<Contrast> {
+    if judge.has_brought_back(command) {
+        return None;
+    }
     // A drill judges what a command does, however it differs from the solution.
     let has_drill = |step: &Step| step.check.lines.iter().any(|line| line.drill.is_some());
     if judge.lesson.is_mystery || judge.step().is_some_and(has_drill) || judge.is_expected(world) {

@@ -55,9 +55,12 @@ impl Ground {
     /// Whether the cluster no longer gives this reason.
     pub(super) fn is_mended(&self, judge: &Judge, world: &dyn World) -> bool {
         let scene = Scene { words: &self.words, ..judge.scene(world, 0) };
+        let is_named = |name: String| self.words.iter().any(|(_, word)| *word == name);
+        let is_lost = |kind| judge.lost_object(kind, world).is_some_and(is_named);
         let mended = |claim: &Claim| {
             (*claim == Claim::Lost(Loss::Quorum) && Whole::of(world).quorum)
                 || (*claim == Claim::Lost(Loss::Leader) && Whole::of(world).leader)
+                || matches!(claim, Claim::Lost(Loss::Needed(kind)) if !is_lost(*kind))
                 || scene.judge(claim) == Some(false)
         };
         let line = self.line.and_then(|line| judge.lines.get(line));

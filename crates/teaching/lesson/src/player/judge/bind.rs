@@ -1,12 +1,14 @@
 //! The variables of a lesson: which object each stands for, and whether that object is gone.
 
 use super::Judge;
+use super::namesake;
 use crate::checks::claim::{Claim, Kind};
 use crate::checks::columns;
 use crate::checks::eval::Binding;
 use crate::checks::facts::facts;
 use crate::checks::world::World;
 use share::Rc;
+use shell::Finished;
 use std::collections::BTreeMap;
 
 impl Judge {
@@ -31,7 +33,7 @@ impl Judge {
                         let seen = BTreeMap::new();
                         self.bindings.insert(
                             var.clone(),
-                            Binding { kind, id, frozen: false, ended: false, seen },
+                            Binding { kind, id, first_id: None, frozen: false, ended: false, seen },
                         );
                     }
                     None if !*at_start => {
@@ -41,15 +43,32 @@ impl Judge {
                 }
             }
         }
-        for (_, binding) in &mut self.bindings {
-            let fact = facts(binding.kind, world)
-                .and_then(|all| all.into_iter().find(|f| f.id == binding.id));
-            if let Some(fact) = fact {
+        self.follow_objects(world);
+    }
+
+    /// Refreshes what was seen of each bound object, or of the namesake that has taken its place.
+    fn follow_objects(&mut self, world: &dyn World) {
+        for (var, binding) in &mut self.bindings {
+            let Some(all) = facts(binding.kind, world) else { continue };
+            if let Some(new) = namesake::of(binding, &all)
+                && !namesake::is_refused(&self.lesson, self.current, var, binding.kind)
+            {
+                let old = std::mem::replace(&mut binding.id, new.id.clone());
+                binding.first_id.get_or_insert(old);
+                binding.ended = false;
+                self.found_again = Some(world.now());
+            }
+            if let Some(fact) = all.iter().find(|fact| fact.id == binding.id) {
                 binding.seen = columns::names(binding.kind)
                     .filter_map(|name| Some((name.to_owned(), fact.field(name)?)))
                     .collect();
             }
         }
+    }
+
+    /// Whether a bound object was made again while this command ran.
+    pub(crate) fn has_brought_back(&self, command: &Finished) -> bool {
+        command.changes_state && self.found_again > Some(command.started)
     }
 
     /// Notes the objects that are gone when a step begins: the step does without them.
@@ -75,7 +94,8 @@ impl Judge {
     }
 }
 
-/// Whether a bound object is no longer there, as far as anybody can tell.
+/// Whether neither a bound object nor a namesake is there, as far as anybody can tell.
 fn is_gone(binding: &Binding, world: &dyn World) -> bool {
-    facts(binding.kind, world).is_some_and(|all| !all.iter().any(|f| f.id == binding.id))
+    let Some(all) = facts(binding.kind, world) else { return false };
+    all.iter().all(|fact| fact.id != binding.id) && namesake::of(binding, &all).is_none()
 }

@@ -8,6 +8,7 @@ mod commands;
 mod due;
 mod expected;
 mod lines;
+mod namesake;
 mod open;
 mod rest;
 mod rules;
@@ -85,6 +86,8 @@ pub(super) struct Judge {
     began: Timestamp,
     pub(super) lines: Vec<Progress>,
     bindings: LiteMap<String, Binding>,
+    /// When a variable last passed to an object that was made again.
+    found_again: Option<Timestamp>,
     done: Vec<Rc<Done>>,
     /// Absent until the first look at the world.
     requests: Option<Requests>,
@@ -126,6 +129,7 @@ impl Judge {
             began: Timestamp(0),
             lines: Vec::new(),
             bindings: LiteMap::new(),
+            found_again: None,
             done: Vec::new(),
             requests: None,
             answers: BTreeMap::new(),
