@@ -4,6 +4,7 @@
 
 mod advisers;
 mod namesakes;
+mod warnings;
 
 use api::SECOND_US;
 use lesson::work::Deed;

@@ -2,7 +2,7 @@
 //!
 //! An adviser changes nothing. Each has a test of its name in `tests/coach/advisers.rs`.
 
-use super::reason::hides_request;
+use super::reason::{hides_request, spoiling_line};
 use super::situation::{Advice, Situation};
 use super::{FORGOTTEN_MS, SOON_MS};
 use crate::checks::claim::{Claim, Loss, Rule, Value};
@@ -237,7 +237,11 @@ fn open_line(situation: &Situation<'_>) -> Option<Advice> {
     Some(Advice::Explain { line: index, text })
 }
 
+/// The advice after a right attempt. Only a step that can no longer pass is spoken of at once.
 fn remind_later(situation: &Situation<'_>) -> Advice {
+    if let Some((index, line)) = spoiling_line(situation.judge) {
+        return Advice::Explain { line: index, text: situation.reason(index, line).text() };
+    }
     match situation.open_line() {
         Some((_, line)) if !situation.is_guess() => {
             Advice::Wait { ms: line.mode.within_ms.unwrap_or(FORGOTTEN_MS) }

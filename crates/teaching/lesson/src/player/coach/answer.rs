@@ -61,6 +61,7 @@ impl Coach {
             return;
         };
         self.say(judge, from, text);
+        self.keep_warning(judge);
         if let Some(replaced) = same_line {
             self.messages.retain(|message| message.number != replaced.number);
         }

@@ -22,7 +22,7 @@ pub(super) struct Ground {
     pub(super) line: Option<usize>,
     /// The message explains a terminal that waits.
     terminal: bool,
-    is_of_rule: bool,
+    pub(super) is_of_rule: bool,
     /// The claims of the message's rule about the cluster, and its placeholders.
     claims: Vec<Claim>,
     words: Words,
@@ -52,6 +52,11 @@ impl Ground {
         }
     }
 
+    /// Whether the message is about a loss, and not about the command that caused it.
+    pub(super) fn is_loss(&self) -> bool {
+        self.attempt.is_none() && self.claims.iter().any(|claim| matches!(claim, Claim::Lost(_)))
+    }
+
     /// Whether the cluster no longer gives this reason.
     pub(super) fn is_mended(&self, judge: &Judge, world: &dyn World) -> bool {
         let scene = Scene { words: &self.words, ..judge.scene(world, 0) };
@@ -70,17 +75,26 @@ impl Ground {
 }
 
 impl Coach {
-    /// The newest message, while its reason lasts. The reason of an unmet line is told as it is at
-    /// this instant.
+    /// The newest message while its reason lasts, or else the newest warning. What another line
+    /// still needs matters less than the damage.
+    fn standing_with_ground(&self) -> Option<(&Message, &Ground)> {
+        let warning = self.warnings.last().map(|warning| (&warning.message, &warning.damage));
+        let newest = self.messages.last().zip(self.ground.as_ref());
+        newest.filter(|(_, ground)| ground.line.is_none()).or(warning).or(newest)
+    }
+
+    /// The reason of an unmet line is told as it is at this instant.
     pub(crate) fn standing(&self, judge: &Judge, world: &dyn World) -> Option<Message> {
-        let (ground, message) = (self.ground.as_ref()?, self.messages.last()?);
+        let (message, ground) = self.standing_with_ground()?;
+        let remark = if message.number == self.last_said() { self.remark.as_str() } else { "" };
         let reason = ground.line.and_then(|line| reason::of_open(judge, line, world));
-        let text = reason.map_or_else(|| message.text.clone(), |why| why.text() + &self.remark);
+        let text = reason.map_or_else(|| message.text.clone(), |why| why.text() + remark);
+
         Some(Message { text, ..message.clone() })
     }
 
     pub(crate) fn explained_line(&self, judge: &Judge, world: &dyn World) -> Option<usize> {
-        let ground = self.ground.as_ref()?;
+        let (_, ground) = self.standing_with_ground()?;
         if ground.failed || ground.terminal {
             return None;
         }

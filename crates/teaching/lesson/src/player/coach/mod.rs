@@ -9,6 +9,7 @@ pub(super) mod reason;
 mod rules;
 mod situation;
 mod terminals;
+mod warnings;
 
 use super::judge::{Attempt, Judge};
 use super::{Message, MessageFrom};
@@ -19,6 +20,7 @@ use api::Timestamp;
 use ground::Ground;
 use serde::{Deserialize, Serialize};
 use std::collections::BTreeMap;
+use warnings::Warning;
 
 /// A learner who did one thing of a step, and nothing for so long, is told what else the step
 /// needs.
@@ -40,6 +42,8 @@ pub(super) struct Coach {
     pub(super) messages: Vec<Message>,
     /// The reason for the newest message; absent once that reason is gone.
     ground: Option<Ground>,
+    /// The warnings of this step whose damage lasts, the newest last.
+    warnings: Vec<Warning>,
     /// What was answered last.
     answered: Option<Answered>,
     /// The terminal that waits and was spoken of, and since when.
@@ -85,6 +89,7 @@ impl Coach {
 
     pub(crate) fn forget_step(&mut self) {
         self.ground = None;
+        self.warnings.clear();
         self.shown.clear();
         self.contrast = None;
         self.later = None;
@@ -92,7 +97,8 @@ impl Coach {
 
     /// Follows a look of the judge, and says whether a message went.
     pub(crate) fn after_look(&mut self, judge: &Judge, world: &dyn World) -> bool {
-        let dropped = self.drop_groundless(judge, world);
+        let mended = self.drop_mended_warnings(judge, world);
+        let dropped = self.drop_groundless(judge, world) || mended;
         if dropped {
             // One thing was mended, and the learner may not know the next one.
             self.later.get_or_insert(after(world, FORGOTTEN_MS));
@@ -116,7 +122,7 @@ impl Coach {
         if self.late_rule(judge, world) {
             return true;
         }
-        let Some((index, line)) = judge.open_line(world) else { return false };
+        let Some((index, line)) = reason::line_to_explain(judge, world) else { return false };
         let text = reason::of_line(judge, index, line, &judge.scene(world, 0)).text();
         if text.is_empty() {
             return false;
@@ -126,6 +132,7 @@ impl Coach {
         }
         self.ground = Some(Ground::of_line(index));
         self.drop_groundless(judge, world);
+        self.keep_warning(judge);
         true
     }
 
@@ -139,6 +146,7 @@ impl Coach {
         };
         let text = self.take_rule(fit, judge);
         self.say(judge, MessageFrom::Rule, text);
+        self.keep_warning(judge);
         true
     }
 

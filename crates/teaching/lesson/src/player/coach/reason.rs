@@ -10,6 +10,26 @@ use crate::player::judge::Judge;
 use locale::say;
 use shell::Desk;
 
+/// The line that the coach explains when it knows nothing better.
+pub(super) fn line_to_explain<'j>(
+    judge: &'j Judge,
+    world: &dyn World,
+) -> Option<(usize, &'j Line)> {
+    spoiling_line(judge).or_else(|| judge.open_line(world))
+}
+
+/// A `never` line that came true. The step cannot pass any more, whatever the other lines ask for.
+pub(super) fn spoiling_line(judge: &Judge) -> Option<(usize, &Line)> {
+    judge
+        .broken_lines()
+        .find(|(_, line)| line.mode.never && has_own_words(line) && !judge.is_exam())
+}
+
+/// Whether a broken line has more to say than the value that it sees.
+pub(super) fn has_own_words(line: &Line) -> bool {
+    !line.message.is_empty() || line.kept_object().is_some()
+}
+
 /// Why a line of the current step is unmet, if it is and its turn has come.
 pub(crate) fn of_open(judge: &Judge, index: usize, world: &dyn World) -> Option<Reason> {
     let line = judge.step()?.check.lines.get(index)?;

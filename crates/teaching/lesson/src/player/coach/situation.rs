@@ -91,7 +91,7 @@ impl<'a> Situation<'a> {
     }
 
     pub(super) fn open_line(&self) -> Option<(usize, &'a Line)> {
-        *self.open_line.get_or_init(|| self.judge.open_line(self.world))
+        *self.open_line.get_or_init(|| reason::line_to_explain(self.judge, self.world))
     }
 
     pub(super) fn reason(&self, index: usize, line: &Line) -> Reason {

@@ -1,6 +1,6 @@
 //! The lines that keep the current step from passing.
 
-use super::Judge;
+use super::{Judge, State};
 use crate::checks::claim::{Claim, Line};
 use crate::checks::subject::Subject;
 use crate::checks::world::World;
@@ -10,6 +10,11 @@ impl Judge {
     pub(crate) fn open_lines(&self) -> impl Iterator<Item = (usize, &Line)> + Clone {
         let lines = self.step().map_or(&[][..], |step| &step.check.lines).iter().enumerate();
         lines.filter(|(k, line)| !self.counts_as_met(*k, line))
+    }
+
+    /// The `keep` and `never` lines among them that are broken.
+    pub(crate) fn broken_lines(&self) -> impl Iterator<Item = (usize, &Line)> {
+        self.open_lines().filter(|(index, _)| self.lines[*index].state == State::Broken)
     }
 
     /// The first line still unmet. A question that stands open hides nothing that was done, nor
