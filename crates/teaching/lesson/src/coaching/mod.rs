@@ -1,5 +1,6 @@
 //! What the coach can say to a learner. The player decides when to say it.
 
+pub(crate) mod absent;
 pub mod common;
 pub(crate) mod contrast;
 pub mod explain;

@@ -1,6 +1,6 @@
 //! A warning stands while its damage lasts, and names the damage.
 
-use crate::{Learner, MANAGER, has, lacks, step};
+use crate::{Learner, MANAGER, PAIR, has, lacks, step};
 
 const CREATE: &str = "docker service create -d --name web nginx";
 
@@ -62,4 +62,33 @@ fn a_step_that_can_no_longer_pass_says_so_although_a_line_was_met() {
     learner.types("docker service rm web");
     has(learner.types("docker service create -d --name web -p 80:80 nginx"), "created it again");
     outlasts_attempts(&mut learner, "created it again");
+}
+
+/// The fact of each line, once node2 has had a task of `web` and then got this command.
+fn facts_after(header: &str, command: &str) -> [String; 3] {
+    let lines = "service web replicas == 2/2\n\
+        task[service == web, current == running] count == 2\nservice web image == redis";
+    let mut learner = with_web(header, lines, "");
+    learner.types("docker service scale web=2");
+    learner.types_on("node2", command);
+    learner.waits(30);
+    [0, 1, 2].map(|line| {
+        let (_, reason) = learner.lab.player().line(line, learner.lab.desk());
+        reason.unwrap_or_default().fact
+    })
+}
+
+#[test]
+fn a_line_about_replicas_or_tasks_names_the_absent_machine() {
+    for (command, fact) in [
+        ("desligar node2", "node2, which ran `web`, is off"),
+        ("cortar node2", "node2, which ran `web`, is cut off"),
+        ("docker swarm leave", "node2 left the swarm"),
+    ] {
+        let [replicas, tasks, image] = facts_after(PAIR, command);
+        has(replicas, fact);
+        has(tasks, fact);
+        lacks(image, "node2");
+    }
+    lacks(facts_after(&format!("{PAIR}\nclues: no"), "desligar node2").concat(), "node2");
 }

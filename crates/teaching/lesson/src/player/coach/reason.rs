@@ -4,6 +4,7 @@ use crate::checks::claim::Line;
 use crate::checks::eval::Scene;
 use crate::checks::trial::grounds;
 use crate::checks::world::World;
+use crate::coaching::absent;
 use crate::coaching::explain::{self, Reason};
 use crate::player::State;
 use crate::player::judge::Judge;
@@ -54,8 +55,19 @@ pub(super) fn of_line(judge: &Judge, index: usize, line: &Line, scene: &Scene<'_
             Reason { fact: tried.told(scene.tongue), ..reason }
         }
         _ if line.is_trial() => Reason { fact: String::new(), ..reason },
-        _ => reason,
+        _ if hides_causes(judge) => reason,
+        _ => with_absent_machines(reason, line, scene),
     }
+}
+
+fn with_absent_machines(mut reason: Reason, line: &Line, scene: &Scene<'_>) -> Reason {
+    for fact in absent::machines(line, scene) {
+        if !reason.fact.is_empty() {
+            reason.fact.push_str("; ");
+        }
+        reason.fact.push_str(&fact);
+    }
+    reason
 }
 
 pub(crate) fn hides_causes(judge: &Judge) -> bool {
