@@ -15,6 +15,7 @@ pub mod facts;
 mod follows;
 pub mod notes;
 pub(crate) mod reference;
+pub(crate) mod safety;
 pub(crate) mod sight;
 pub mod subject;
 pub(crate) mod trial;

@@ -99,6 +99,7 @@ impl Player {
 
     /// Judges all lines; passes the step when it can. Whether anything changed.
     pub(super) fn look(&mut self, world: &dyn World) -> bool {
+        self.coach.review.begin(&self.judge.lesson, world);
         let before = self.judge.begin_look(world);
         self.judge.bind(world);
         self.judge_lines(world);

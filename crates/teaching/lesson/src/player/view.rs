@@ -71,7 +71,7 @@ pub struct StepView {
     pub passed: bool,
     /// It has ended because the student went on without it.
     pub skipped: bool,
-    /// The sentence for a check that holds.
+    /// The sentence for a check that holds. In a night it ends with what the repair made less safe.
     pub done: String,
 }
 
@@ -197,6 +197,7 @@ impl Player {
             let answered = index == self.current() && self.answers().contains_key(&ask.id);
             answered && !ask.guess && self.judge.open_line_about(&ask.id).is_some()
         };
+        let text = step.text(look);
         StepView {
             checks,
             wrong: step.asks.iter().filter(is_wrong).map(|ask| ask.id.clone()).collect(),
@@ -215,7 +216,8 @@ impl Player {
             passed: index < self.current(),
             skipped: self.failure(index).is_some(),
             comparisons: step.asks.iter().filter_map(compared).collect(),
-            ..step.text(look)
+            done: self.coach.review.with_remark(index, text.done),
+            ..text
         }
     }
 }

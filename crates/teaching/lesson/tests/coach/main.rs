@@ -4,6 +4,7 @@
 
 mod advisers;
 mod namesakes;
+mod nights;
 mod warnings;
 
 use api::SECOND_US;

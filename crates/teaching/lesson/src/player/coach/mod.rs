@@ -6,6 +6,7 @@ mod advisers;
 mod answer;
 mod ground;
 pub(super) mod reason;
+mod review;
 mod rules;
 mod situation;
 mod terminals;
@@ -18,6 +19,7 @@ use crate::coaching::contrast::Contrast;
 use answer::Answered;
 use api::Timestamp;
 use ground::Ground;
+use review::Review;
 use serde::{Deserialize, Serialize};
 use std::collections::BTreeMap;
 use warnings::Warning;
@@ -50,6 +52,7 @@ pub(super) struct Coach {
     told_wait: Option<String>,
     /// Rules shown in this step: (which, at which attempt).
     shown: Vec<(usize, i64)>,
+    pub(super) review: Review,
     /// Hints opened, per step id.
     hints: BTreeMap<String, u32>,
     /// See [`super::Player::stop_advising`].
@@ -81,8 +84,11 @@ impl Coach {
 
     /// Says the last words of the step that the judge is about to end.
     pub(crate) fn end_step(&mut self, judge: &Judge, world: &dyn World) {
-        if let Some(step) = judge.step().filter(|step| !step.check.done.is_empty()) {
-            self.say(judge, MessageFrom::Done, judge.scene(world, 0).fill(&step.check.done));
+        self.review.end_step(judge, world);
+        let done = judge.step().map(|step| judge.scene(world, 0).fill(&step.check.done));
+        let text = self.review.with_remark(judge.current, done.unwrap_or_default());
+        if !text.is_empty() {
+            self.say(judge, MessageFrom::Done, text);
         }
         self.forget_step();
     }
