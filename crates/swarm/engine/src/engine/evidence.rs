@@ -24,6 +24,13 @@ impl Engine {
         mounts.map(|mount| mount.name.as_str()).filter(|name| !name.is_empty())
     }
 
+    /// The paths of the files with content that a container has written over its image.
+    #[must_use]
+    pub fn written_files(&self, id: ContainerId) -> Vec<String> {
+        let changes = self.containers.get(&id).map(|own| own.changes()).unwrap_or_default();
+        changes.into_iter().filter(|(_, _, bytes)| *bytes > 0).map(|(path, ..)| path).collect()
+    }
+
     /// What a container has mounted.
     #[must_use]
     pub fn mount_points_of(&self, id: ContainerId) -> &[api::MountPoint] {

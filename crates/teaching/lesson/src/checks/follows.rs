@@ -6,7 +6,7 @@ use share::Rc;
 use shell::Desk;
 use std::collections::BTreeMap;
 
-const STACK_LABEL: &str = "com.docker.stack.namespace";
+pub(crate) const STACK_LABEL: &str = "com.docker.stack.namespace";
 
 /// Holds the image as the file wrote it at the last deploy, which makes no task different.
 const IMAGE_LABEL: &str = "com.docker.stack.image";

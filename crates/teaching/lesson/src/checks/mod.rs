@@ -12,7 +12,7 @@ pub mod errors;
 pub mod eval;
 mod exposure;
 pub mod facts;
-mod follows;
+pub(crate) mod follows;
 pub mod notes;
 pub(crate) mod reference;
 pub(crate) mod safety;

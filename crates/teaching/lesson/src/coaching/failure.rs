@@ -6,6 +6,9 @@ use shell::Finished;
 /// The sentence that quotes an error which no rule knows.
 pub(crate) fn failure(last: &Finished, tongue: Tongue) -> Option<String> {
     let note = last.notes.last().filter(|note| note.is_refusal() || last.stderr.is_empty());
+    if note == Some(&api::note!("note.word.already-so")) {
+        return Some(say!(tongue => "coach.already-so") + " ");
+    }
     let why = note.map(|note| note.worded(&tongue.wording())).or_else(|| refusal(last))?;
     Some(say!(tongue => "coach.failed", why) + " ")
 }

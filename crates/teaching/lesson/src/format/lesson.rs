@@ -106,7 +106,22 @@ pub struct Step {
     pub before_check: usize,
 }
 
+/// The time to pass that a step has if none of its lines names one.
+const USUAL_PATIENCE_MS: u64 = 60_000;
+
 impl Step {
+    /// How long the step may take to pass after its solution, in milliseconds.
+    #[must_use]
+    pub fn patience_ms(&self) -> u64 {
+        let named = self.check.lines.iter().filter_map(|line| {
+            [line.mode.within_ms, line.mode.stable_ms]
+                .into_iter()
+                .flatten()
+                .reduce(u64::saturating_add)
+        });
+        named.max().unwrap_or(USUAL_PATIENCE_MS).max(1000)
+    }
+
     /// The claims of its check, its rules and its questions.
     pub fn claims(&self) -> impl Iterator<Item = &Claim> {
         let rules = self.feedback.iter().chain(self.asks.iter().flat_map(|ask| &ask.outcomes));

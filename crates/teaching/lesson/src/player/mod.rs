@@ -234,16 +234,23 @@ impl Player {
         self.coach.standing(&self.judge, world)
     }
 
-    /// The open line that the standing message explains, or the first open line if the message is
-    /// a rule's. A message about a failed command, an answer or a waiting terminal has none.
-    #[allow(dead_code, reason = "the way back will ask for it")]
-    pub(crate) fn explained_line(&self, world: &dyn World) -> Option<usize> {
-        self.coach.explained_line(&self.judge, world)
+    /// The open line that the standing message explains. A rule's message explains none.
+    pub(crate) fn explained_line(&self) -> Option<usize> {
+        self.coach.explained_line()
+    }
+
+    /// Whether a `never` line keeps the open step from ever passing.
+    pub(crate) fn is_step_spoilt(&self) -> bool {
+        self.judge.broken_lines().any(|(_, line)| line.mode.never)
+    }
+
+    /// How many lines of the open step have been met at some time.
+    pub(crate) fn lines_reached(&self) -> usize {
+        self.judge.lines_reached()
     }
 
     /// How many typed lines, faults and answers were attempts since a line of this step was last
     /// met for the first time. The attempt that met it does not count, nor does a guess.
-    #[allow(dead_code, reason = "the way back will ask for it")]
     pub(crate) const fn vain_attempts(&self) -> usize {
         self.judge.vain_attempts()
     }

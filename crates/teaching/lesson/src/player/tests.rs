@@ -57,11 +57,11 @@ fn only_a_message_about_the_step_explains_a_line() {
     for (line, explained) in [
         ("touch x", Some(0)),
         ("touch a", None),
-        ("touch c", Some(1)),
+        ("touch c", None),
         ("docker nodes ls", None),
         ("echo 'open", None),
     ] {
         type_line(&mut desk, &mut player, line);
-        assert_eq!(player.explained_line(&desk), explained, "{line}");
+        assert_eq!(player.explained_line(), explained, "{line}");
     }
 }

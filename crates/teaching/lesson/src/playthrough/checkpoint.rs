@@ -2,6 +2,9 @@
 //! playing only what lies between it and the checkpoint before.
 
 use super::driver::Listener;
+use super::trail::{Move, Trail};
+use super::way_back::lookout::Lookout;
+use super::way_back::preparation::Preparation;
 use super::{Happened, Moment, Playthrough, Witness};
 use crate::work::Act;
 use api::Timestamp;
@@ -18,6 +21,7 @@ pub(super) struct Checkpoint<M> {
     /// How many acts of its branch were done.
     acts: usize,
     memory: M,
+    trail: Trail,
     step_start: Option<Rc<Self>>,
 }
 
@@ -87,9 +91,12 @@ impl<M> Branch<M> {
     }
 }
 
-/// Makes the checkpoints of the branch that is being played, and passes all on to the witness.
+/// Makes the checkpoints of the branch that is being played, and passes all on to its trail and to
+/// the witness.
 pub(super) struct Keeper<W: Witness> {
     pub(super) witness: W,
+    pub(super) trail: Trail,
+    pub(super) lookout: Lookout,
     checkpoints: Vec<Rc<Checkpoint<W::Memory>>>,
     /// Where the open step of the lesson began.
     pub(super) step_start: Option<Rc<Checkpoint<W::Memory>>>,
@@ -98,7 +105,13 @@ pub(super) struct Keeper<W: Witness> {
 impl<W: Witness> Keeper<W> {
     pub(super) fn new(mut witness: W, start: &Playthrough) -> Self {
         witness.see(start, &Happened { is_repeated: true, ..Happened::default() });
-        let mut keeper = Self { witness, checkpoints: Vec::new(), step_start: None };
+        let mut keeper = Self {
+            witness,
+            trail: Trail::new(start.player()),
+            lookout: Lookout::default(),
+            checkpoints: Vec::new(),
+            step_start: None,
+        };
         keeper.step_start = Some(keeper.checkpoint(start));
         keeper.add_checkpoint(start);
         keeper
@@ -125,13 +138,27 @@ impl<W: Witness> Keeper<W> {
         branch: &Branch<W::Memory>,
         checkpoint: &Checkpoint<W::Memory>,
     ) {
-        let Checkpoint { moment, acts, memory, step_start } = checkpoint;
+        let Checkpoint { moment, acts, memory, trail, step_start } = checkpoint;
         playthrough.moment = moment.clone();
         playthrough.acts = branch.acts[..*acts].to_vec();
         self.checkpoints.clone_from(&branch.checkpoints);
         self.checkpoints.retain(|own| own.is_no_later_than(*acts, moment.desk.now()));
         self.step_start.clone_from(step_start);
+        self.trail.clone_from(trail);
+        self.lookout.note_jump(trail);
         self.witness.recall(memory.clone(), playthrough);
+    }
+
+    /// Lets the lookout search on, with the checkpoints as its past.
+    pub(super) fn search_on(&mut self, present: &Playthrough) {
+        let checkpoints = &self.checkpoints;
+        let before = |next: &Move| {
+            let nearest = checkpoints.iter().rfind(|own| own.is_no_later_than(next.place, next.at));
+            let nearest = nearest.unwrap_or(&checkpoints[0]);
+            let acts = &present.acts[nearest.acts..next.place];
+            Preparation::of_state(nearest.moment.to_try(), acts, next.at)
+        };
+        self.lookout.search_on(present, &mut self.trail, &before);
     }
 
     fn checkpoint(&self, playthrough: &Playthrough) -> Rc<Checkpoint<W::Memory>> {
@@ -139,6 +166,7 @@ impl<W: Witness> Keeper<W> {
             moment: playthrough.moment.clone(),
             acts: playthrough.acts.len(),
             memory: self.witness.memory(),
+            trail: self.trail.clone(),
             step_start: self.step_start.clone(),
         })
     }
@@ -160,14 +188,22 @@ impl<W: Witness> Listener for Keeper<W> {
         self.witness.before_act(act, playthrough);
     }
 
-    fn before_command(&mut self, playthrough: &Playthrough) {
+    fn before_command(&mut self, act: &Act, playthrough: &Playthrough) {
         if self.checkpoints.last().is_none_or(|last| last.acts != playthrough.acts.len()) {
             self.add_checkpoint(playthrough);
+        }
+        if !playthrough.player().finished() && self.trail.begin(act, playthrough) {
+            self.lookout.note_change();
         }
     }
 
     fn after_look(&mut self, playthrough: &Playthrough, happened: &Happened) {
         self.witness.see(playthrough, happened);
+        if self.trail.see(playthrough, happened) {
+            self.lookout.note_change();
+        } else if happened.has_lesson_changed {
+            self.lookout.review(playthrough);
+        }
         if !happened.passed.is_empty() {
             self.step_start = Some(self.checkpoint(playthrough));
         }

@@ -11,7 +11,7 @@ use shell::Desk;
 pub(super) trait Listener {
     fn before_new_act(&mut self, _act: &Act, _playthrough: &Playthrough) {}
 
-    fn before_command(&mut self, _playthrough: &Playthrough) {}
+    fn before_command(&mut self, _act: &Act, _playthrough: &Playthrough) {}
 
     fn after_look(&mut self, _playthrough: &Playthrough, _happened: &Happened) {}
 
@@ -87,7 +87,7 @@ impl<'a> Driver<'a> {
         }
         let mut all = Happened::default();
         if act.deed.runs() {
-            self.listener.before_command(self.playthrough);
+            self.listener.before_command(&act, self.playthrough);
             // A step that is fulfilled already must not swallow a command of the next one.
             if let Some(happened) = self.playthrough.end_rests() {
                 all = self.report(happened);

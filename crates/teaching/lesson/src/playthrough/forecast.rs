@@ -5,6 +5,7 @@ use super::Playthrough;
 use crate::checks::claim::Line;
 use crate::player::Player;
 use api::Timestamp;
+use locale::{Tongue, say};
 use shell::Desk;
 
 /// The least and the most that a forecast looks ahead. The step's lines choose between them.
@@ -52,6 +53,24 @@ impl Forecast {
             self.ahead = None;
         }
         self.ahead.is_some()
+    }
+
+    /// The advice to wait, if the coach's standing message is about a line that waiting will meet.
+    #[must_use]
+    pub fn advice(&self, present: &Playthrough) -> Option<String> {
+        let player = present.player();
+        let explained = player.explained_line()?;
+        let will_be_met = self.met.iter().any(|(line, _)| *line == explained);
+        will_be_met.then(|| say!(Tongue::of(&player.lesson().lang) => "way-back.wait"))
+    }
+
+    /// Like [`Self::advice`], with a forecast that is made in one piece if it is needed.
+    #[must_use]
+    pub fn advice_at_once(present: &Playthrough) -> Option<String> {
+        present.player().explained_line()?;
+        let mut forecast = Self::new(present.desk(), present.player());
+        while forecast.look_on() {}
+        forecast.advice(present)
     }
 
     /// The lines that waiting will meet, each with its instant, the earliest first.

@@ -3,7 +3,7 @@
 //! | type | job |
 //! |---|---|
 //! | [`Playthrough`] | takes acts, lets time pass, and says what [`Happened`] |
-//! | [`History`] | adds checkpoints, undo and branches |
+//! | [`History`] | adds checkpoints, undo and branches, and finds a [`WayBack`] from a dead end |
 //! | [`Witness`] | keeps a program's own state in step with a history |
 //!
 //! **Invariant:** the player looks after each event and each act, and at instants that it names
@@ -15,11 +15,14 @@ pub(crate) mod forecast;
 mod happened;
 mod history;
 pub(crate) mod replay;
+mod trail;
+mod way_back;
 mod witness;
 
 pub use checkpoint::Branch;
 pub use happened::{Cause, Happened};
 pub use history::History;
+pub use way_back::offer::{Way, WayBack};
 pub use witness::Witness;
 
 use crate::format::lesson::Lesson;
@@ -62,6 +65,13 @@ struct Moment {
     /// The places of the acts that only entered the word for undo or redo.
     undo_words: Vec<usize>,
     effort: u64,
+}
+
+impl Moment {
+    /// A copy in which only the verdicts count.
+    fn to_try(&self) -> Playthrough {
+        Playthrough::trial(self.desk.clone(), self.player.clone()).without_advice()
+    }
 }
 
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]

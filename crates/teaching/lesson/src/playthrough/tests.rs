@@ -11,11 +11,11 @@ const LESSON: &str = "---\nid: x\ntitle: X\ncluster: 1 machine\n---\n\n## A\n\n\
     ```check\nstep b\nfile[path == /root/b] exists\n```\n\n\
     ```solution\nroot@node1 $ touch b\n```\n";
 
-fn start() -> Playthrough {
+pub(super) fn start() -> Playthrough {
     Playthrough::new(&Lesson::parse("x.md", LESSON).unwrap(), 1)
 }
 
-fn line(text: &str) -> Deed {
+pub(super) fn line(text: &str) -> Deed {
     Deed::Input(DeskInput::Line { machine: "node1".into(), line: text.into() })
 }
 

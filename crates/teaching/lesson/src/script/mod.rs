@@ -30,7 +30,7 @@ pub enum Next {
 }
 
 /// A command that shows no end is left alone after so long, with Ctrl+C.
-const PATIENCE_US: u64 = 120_000_000;
+pub(crate) const PATIENCE_US: u64 = 120_000_000;
 /// `@settle` gives up after 10 simulated minutes.
 const SETTLE_US: u64 = 600_000_000;
 

@@ -93,14 +93,8 @@ impl Coach {
         Some(Message { text, ..message.clone() })
     }
 
-    pub(crate) fn explained_line(&self, judge: &Judge, world: &dyn World) -> Option<usize> {
+    pub(crate) fn explained_line(&self) -> Option<usize> {
         let (_, ground) = self.standing_with_ground()?;
-        if ground.failed || ground.terminal {
-            return None;
-        }
-        if ground.is_of_rule && ground.line.is_none() {
-            return judge.open_line(world).map(|(index, _)| index);
-        }
         ground.line
     }
 

@@ -140,6 +140,10 @@ impl Judge {
         }
     }
 
+    pub(crate) fn lines_reached(&self) -> usize {
+        self.headway.reached.len()
+    }
+
     pub(crate) const fn vain_attempts(&self) -> usize {
         self.headway.vain_attempts
     }

@@ -1,8 +1,11 @@
 //! Coming back: undo, redo, the start of a step, any instant, and the branches that were left.
 
+mod help;
+
 use super::checkpoint::{Branch, Checkpoint, Keeper};
 use super::driver::Driver;
 use super::replay::{MAX_EFFORT, ReplayError};
+use super::way_back::files::LeftFile;
 use super::{Happened, Playthrough, Witness};
 use crate::script::Script;
 use crate::work::{Again, Deed, Turn, Work, settled};
@@ -23,6 +26,8 @@ pub struct History<W: Witness = ()> {
     /// While an earlier instant is shown, this has all that came after it.
     present: Option<Branch<W::Memory>>,
     displaced: Option<Displaced<W::Memory>>,
+    /// What the last way back has taken from the learner's files.
+    left_files: Vec<LeftFile>,
 }
 
 /// What redo could bring back until a key was pressed. That key may begin the word for redo.
@@ -50,6 +55,7 @@ impl<W: Witness> History<W> {
             left: Vec::new(),
             present: None,
             displaced: None,
+            left_files: Vec::new(),
         }
     }
 
@@ -94,8 +100,12 @@ impl<W: Witness> History<W> {
         if self.present.is_some() || !matches!(deed, Deed::Input(DeskInput::Resize { .. })) {
             self.branch_off();
         }
+        let is_hint = deed == Deed::Hint;
         let happened = self.live().act(deed);
         self.take_back_displaced(&happened);
+        if is_hint {
+            self.ask_for_help();
+        }
         happened
     }
 
@@ -172,6 +182,7 @@ impl<W: Witness> History<W> {
     /// Notes in the record that the solution of the open step was shown.
     pub fn note_solution(&mut self) {
         self.shown.record.note_solution(&self.shown.moment.player);
+        self.ask_for_help();
     }
 
     /// The place among the acts of the command, fault or answer that undo would take back. The
@@ -212,6 +223,7 @@ impl<W: Witness> History<W> {
         self.restore(&branch, &start);
         self.keeper.step_start = Some(start);
         self.undone.push(branch);
+        self.ask_for_help();
     }
 
     /// Goes back to the history's beginning. Redo comes back from there.
@@ -219,6 +231,7 @@ impl<W: Witness> History<W> {
         self.branch_off();
         let branch = self.branch();
         self.restore(&branch, branch.start());
+        self.left_files.clear();
         self.undone.push(branch);
     }
 

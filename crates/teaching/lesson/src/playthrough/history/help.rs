@@ -1,0 +1,94 @@
+//! The history's part in a way back: it drives the search, and goes back where that is offered.
+
+use super::History;
+use crate::playthrough::way_back::files::{self, LeftFile};
+use crate::playthrough::way_back::lookout::Lookout;
+use crate::playthrough::{Happened, WayBack, Witness};
+use crate::script::transcript::Transcript;
+use crate::work::Deed;
+use shell::{DeskInput, MachineFile};
+
+impl<W: Witness> History<W> {
+    /// Notes that the learner wants help, so a way back is offered if there is damage. A hint, a
+    /// solution and the step's start do that by themselves.
+    pub fn ask_for_help(&mut self) {
+        if self.present.is_none() {
+            self.keeper.lookout.ask(&self.shown, &self.keeper.trail);
+        }
+    }
+
+    /// Whether [`Self::search_on`] has something to do. It has only after a change or a request.
+    pub fn is_searching(&self) -> bool {
+        self.present.is_none() && self.keeper.lookout.is_searching(&self.shown, &self.keeper.trail)
+    }
+
+    /// Plays one more event on a copy of the lab, to find out whether the lesson can still be
+    /// finished. Says whether there was one to play.
+    pub fn search_on(&mut self) -> bool {
+        let is_searching = self.is_searching();
+        if is_searching {
+            self.keeper.search_on(&self.shown);
+        }
+        is_searching
+    }
+
+    /// Searches in one piece, as far as is needed to know what [`Self::way_back`] offers now.
+    pub fn search_at_once(&mut self) {
+        while self.keeper.lookout.is_urgent(&self.shown, &self.keeper.trail) && self.search_on() {}
+    }
+
+    /// What is offered to the learner now.
+    pub fn way_back(&self) -> Option<WayBack> {
+        self.keeper.lookout.offer(&self.shown)
+    }
+
+    /// The solution to show for the open step: its first one, or the rest of one that was begun and
+    /// cannot be typed twice. There is none if the last search found that all of those fail.
+    pub fn solution(&self) -> Option<&Transcript> {
+        self.keeper.lookout.solution(&self.shown)
+    }
+
+    /// Whether the search may still change what [`Self::solution`] gives.
+    pub fn is_trying_solution(&self) -> bool {
+        self.is_searching()
+            && !self.keeper.lookout.has_cleared_step(&self.shown, &self.keeper.trail)
+    }
+
+    /// Goes back to before the move that [`Self::way_back`] names, and says whether it names one.
+    /// Redo comes back from there.
+    pub fn go_back(&mut self) -> bool {
+        let offered = self.way_back().and(self.keeper.lookout.turning_point());
+        let Some(culprit) = offered.cloned() else { return false };
+        self.branch_off();
+        let branch = self.branch();
+        self.go(&branch, culprit.place, culprit.at);
+        self.keeper.lookout = Lookout::default();
+        // The command stands at its prompt again, where Enter would repeat the damage.
+        if let Some(machine) = branch.acts()[culprit.place].deed.terminal().map(str::to_owned) {
+            self.live().act(Deed::Input(DeskInput::Insert { machine, text: String::new() }));
+        }
+        self.left_files = files::edited(branch.desk(), self.shown.desk());
+        self.undone.push(branch);
+        true
+    }
+
+    /// The files whose texts [`Self::go_back`] has taken away, and that were not edited since.
+    pub fn left_files(&self) -> Vec<&MachineFile> {
+        self.missing_files().map(|left| &left.file).collect()
+    }
+
+    /// Saves those files again, as an editor would.
+    pub fn recover_files(&mut self) -> Happened {
+        let mut all = Happened::default();
+        for LeftFile { file, text, .. } in Vec::from_iter(self.missing_files().cloned()) {
+            let MachineFile { machine, path } = file;
+            all.append(self.act(Deed::Input(DeskInput::SaveFile { machine, path, text })));
+        }
+        all
+    }
+
+    fn missing_files(&self) -> impl Iterator<Item = &LeftFile> {
+        let desk = self.shown.desk();
+        self.left_files.iter().filter(|left| desk.file_text(&left.file) == left.earlier)
+    }
+}

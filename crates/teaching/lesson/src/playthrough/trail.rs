@@ -1,0 +1,182 @@
+//! A branch as its learner remembers it: whole commands, faults and answers, and not single keys.
+
+use super::{Happened, Playthrough};
+use crate::player::Player;
+use crate::work::{Act, Deed};
+use api::Timestamp;
+use lab::Fault;
+use share::Rc;
+use shell::{Desk, DeskInput, Finished, LabWord};
+
+/// These programs change nothing, unless their output goes into a file.
+const READERS: [&str; 24] = [
+    "cat", "clear", "curl", "cut", "date", "df", "diff", "echo", "grep", "head", "history", "jq",
+    "less", "ls", "nc", "ping", "pwd", "seq", "sleep", "sort", "tail", "uniq", "watch", "wc",
+];
+/// The shell's status for a program that does not exist.
+const NOT_FOUND: i32 = 127;
+
+/// What a learner has done in one move.
+#[derive(Clone, Debug, PartialEq)]
+pub(super) enum Doing {
+    Line { terminal: String, text: String },
+    Fault(Fault),
+    Save { path: String },
+    Answer,
+    Other,
+}
+
+/// One thing that a learner has done, with what came of it.
+#[derive(Clone, Debug, PartialEq)]
+pub(super) struct Move {
+    pub(super) doing: Doing,
+    /// The place of its first running act among the branch's acts.
+    pub(super) place: usize,
+    pub(super) at: Timestamp,
+    /// The step that was open.
+    pub(super) step: usize,
+    /// Whether a check line was met for the first time before the next move.
+    pub(super) has_advanced: bool,
+    /// Whether the solutions end the lesson after it, if a copy has tried that.
+    pub(super) leads_on: Option<bool>,
+    pub(super) has_failed: bool,
+    is_running: bool,
+    has_changed: bool,
+}
+
+impl Move {
+    /// Whether it may be more than a look.
+    pub(super) const fn matters(&self) -> bool {
+        self.is_running || self.has_changed || self.has_advanced
+    }
+
+    fn is_typed_at(&self, name: &str) -> bool {
+        matches!(&self.doing, Doing::Line { terminal, .. } if terminal == name)
+    }
+
+    pub(super) fn line(&self) -> Option<&str> {
+        let Doing::Line { text, .. } = &self.doing else { return None };
+        Some(text)
+    }
+
+    /// Whether it is this line, blanks aside.
+    pub(super) fn types(&self, line: &str) -> bool {
+        self.line().is_some_and(|text| text.split_whitespace().eq(line.split_whitespace()))
+    }
+}
+
+/// The moves of a branch, in order.
+#[derive(Clone, Debug, Default)]
+pub(super) struct Trail {
+    pub(super) moves: Vec<Rc<Move>>,
+    /// Whether the solutions end the lesson before any move, if a copy has tried that.
+    pub(super) start_leads_on: Option<bool>,
+    /// The state of the open step at the last look.
+    is_step_spoilt: bool,
+    lines_reached: usize,
+}
+
+impl Trail {
+    pub(super) fn new(player: &Player) -> Self {
+        Self { lines_reached: player.lines_reached(), ..Self::default() }
+    }
+
+    /// Notes a running act that is about to be carried out. Says whether the lab changes by it.
+    pub(super) fn begin(&mut self, act: &Act, playthrough: &Playthrough) -> bool {
+        let desk = playthrough.desk();
+        let doing = doing(&act.deed, desk);
+        if let Doing::Line { terminal, text } = &doing
+            && (text.trim().is_empty()
+                || desk.busy(terminal)
+                || desk.unfinished(terminal).is_some())
+        {
+            return false;
+        }
+        let is_line = matches!(doing, Doing::Line { .. });
+        self.moves.push(Rc::new(Move {
+            doing,
+            place: playthrough.acts().len(),
+            at: desk.now(),
+            step: playthrough.player().current(),
+            has_advanced: false,
+            leads_on: None,
+            is_running: is_line,
+            has_changed: !is_line,
+            has_failed: false,
+        }));
+        !is_line
+    }
+
+    /// Notes what came of the moves. Says whether the lesson may now end otherwise than before.
+    pub(super) fn see(&mut self, playthrough: &Playthrough, happened: &Happened) -> bool {
+        let mut is_news = false;
+        for command in happened.commands.iter().filter(|command| !only_looks(command)) {
+            // A loop is news with its first change and at its end, and not at each round.
+            if let Some(typed) = self.last_typed_at(&command.terminal) {
+                is_news |= !std::mem::replace(&mut typed.has_changed, true);
+            }
+        }
+        for line in &happened.lines {
+            let Some(typed) = self.last_typed_at(&line.terminal) else { continue };
+            if std::mem::take(&mut typed.is_running) {
+                typed.doing =
+                    Doing::Line { terminal: line.terminal.clone(), text: line.line.clone() };
+            }
+            typed.has_failed = line.exit != 0;
+            typed.leads_on = None;
+            is_news |= typed.has_changed;
+        }
+        if happened.has_lesson_changed {
+            is_news |= self.see_lesson(playthrough.player(), !happened.passed.is_empty());
+        }
+        is_news
+    }
+
+    fn see_lesson(&mut self, player: &Player, has_passed: bool) -> bool {
+        let has_advanced = has_passed || player.lines_reached() > self.lines_reached;
+        let is_newly_spoilt = player.is_step_spoilt() && !self.is_step_spoilt;
+        self.lines_reached = player.lines_reached();
+        self.is_step_spoilt = player.is_step_spoilt();
+        if let Some(last) = self.moves.last_mut().map(Rc::make_mut) {
+            last.has_advanced |= has_advanced;
+            last.has_changed |= is_newly_spoilt;
+        }
+        has_passed || is_newly_spoilt
+    }
+
+    fn last_typed_at(&mut self, terminal: &str) -> Option<&mut Move> {
+        self.moves.iter_mut().rfind(|own| own.is_typed_at(terminal)).map(Rc::make_mut)
+    }
+}
+
+fn doing(deed: &Deed, desk: &Desk) -> Doing {
+    if let Some(terminal) = deed.terminal() {
+        let mut text = desk.terminal(terminal).map(|view| view.line.clone()).unwrap_or_default();
+        if let Deed::Input(DeskInput::Line { line, .. }) = deed {
+            text.clone_from(line);
+        } else if let Deed::Input(DeskInput::Text { text: pasted, .. }) = deed {
+            text.push_str(pasted);
+        }
+        return Doing::Line { terminal: terminal.to_owned(), text };
+    }
+    match deed {
+        Deed::Input(DeskInput::Fault(fault)) => Doing::Fault(fault.clone()),
+        Deed::Input(DeskInput::SaveFile { path, .. }) => Doing::Save { path: path.clone() },
+        Deed::Answer { .. } => Doing::Answer,
+        Deed::Input(_) | Deed::Hint | Deed::Skip | Deed::Own(_) | Deed::Traffic(_) => Doing::Other,
+    }
+}
+
+/// Whether a command leaves its line a mere look. What is done on the map is a move of its own.
+fn only_looks(command: &Finished) -> bool {
+    let is_harmless = reads(&command.words) || command.exit == NOT_FOUND;
+    command.from_map || is_harmless && !command.changes_state && !command.changed_files
+}
+
+/// Whether a command with these words is known to change nothing by itself.
+pub(super) fn reads(words: &[String]) -> bool {
+    match words.first().map_or("", String::as_str) {
+        "docker" => !docker::changes_state(words),
+        program => READERS.contains(&program) || LabWord::of(program).is_some(),
+    }
+}

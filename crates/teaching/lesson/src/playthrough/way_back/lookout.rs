@@ -1,0 +1,242 @@
+//! Decides when to search for a way back, and when to offer one. A failed copy shows only that our
+//! solution fails, and the learner may be on another right way. So most findings stay unsaid.
+
+use super::offer::{Way, WayBack};
+use super::probe::{End, Verdict, Weight};
+use super::repair::Repair;
+use super::search::{Past, Remedy, Search};
+use crate::player::Player;
+use crate::playthrough::Playthrough;
+use crate::playthrough::trail::{Move, Trail};
+use crate::script::transcript::{Action, Transcript};
+use api::{SECOND_US, Timestamp};
+use std::ops::ControlFlow::Break;
+
+/// After so many attempts without progress, an offer comes unasked.
+const VAIN_ATTEMPTS: usize = 2;
+/// Time alone can mend or break a lab, so a request for help does not rely on an older search.
+const FRESH_US: u64 = 60 * SECOND_US;
+
+#[derive(Default)]
+pub(in crate::playthrough) struct Lookout {
+    /// Whether the lab has changed since the last search began.
+    is_stale: bool,
+    search: Option<Search>,
+    /// When the last search began, and after how many moves.
+    searched_at: Option<Timestamp>,
+    searched_moves: usize,
+    finding: Option<Finding>,
+    /// Whether a request for help waits for the search.
+    is_asked: bool,
+    /// Whether the finding is offered. That lasts until a search finds no damage.
+    is_raised: bool,
+}
+
+/// The result of the last search that has ended.
+struct Finding {
+    verdict: Option<Verdict>,
+    remedy: Remedy,
+    /// The number of moves before that search.
+    moves: usize,
+}
+
+impl Lookout {
+    pub(in crate::playthrough) fn note_change(&mut self) {
+        self.is_stale = true;
+        self.search = None;
+        if self.finding.take_if(|old| matches!(old.remedy, Remedy::Fallback(_))).is_some() {
+            self.is_raised = false;
+        }
+    }
+
+    /// The lab is at another point of its history, which has other moves.
+    pub(in crate::playthrough) fn note_jump(&mut self, trail: &Trail) {
+        self.note_change();
+        self.finding = None;
+        self.is_asked = false;
+        self.is_raised &= has_changes(trail);
+    }
+
+    pub(in crate::playthrough) fn ask(&mut self, present: &Playthrough, trail: &Trail) {
+        if !may_search(present, trail) {
+            return;
+        }
+        self.is_asked = true;
+        self.review(present);
+        if !self.has_fresh_search(present, trail) {
+            self.is_stale = true;
+            self.is_asked = true;
+        }
+    }
+
+    /// Whether the last search is a recent one, after which only lab words were typed.
+    fn has_fresh_search(&self, present: &Playthrough, trail: &Trail) -> bool {
+        let mut later = trail.moves.iter().skip(self.searched_moves);
+        self.searched_at.is_some_and(|at| present.now().since_us(at) <= FRESH_US)
+            && later.all(|own| own.line().and_then(shell::LabWord::of).is_some())
+    }
+
+    /// Whether [`Self::search_on`] has something to do.
+    pub(in crate::playthrough) fn is_searching(
+        &self,
+        present: &Playthrough,
+        trail: &Trail,
+    ) -> bool {
+        if self.is_stale {
+            return may_search(present, trail) && !is_editing(present);
+        }
+        let Some(search) = &self.search else { return false };
+        // A long event could keep a key waiting, so it needs a good reason.
+        match Weight::of_open_step(search.copy()) {
+            Weight::Light => true,
+            Weight::Trial => self.is_urgent(present, trail),
+            Weight::Heavy => self.is_asked || self.is_raised || present.player().is_step_spoilt(),
+        }
+    }
+
+    /// Whether a copy has passed the open step, in which the learner has changed nothing. So the
+    /// rest of the search will not choose another solution for it.
+    pub(in crate::playthrough) fn has_cleared_step(
+        &self,
+        present: &Playthrough,
+        trail: &Trail,
+    ) -> bool {
+        let open = present.player().current();
+        !trail.moves.iter().any(|own| own.step == open && own.matters())
+            && self.search.as_ref().is_some_and(|search| search.has_passed(open))
+    }
+
+    /// Whether the search may end in an offer at once. Any other only prepares for a request.
+    pub(in crate::playthrough) fn is_urgent(&self, present: &Playthrough, trail: &Trail) -> bool {
+        if self.is_asked || self.is_raised || is_learner_stuck(present.player()) {
+            return true;
+        }
+        let open = present.player().current();
+        let mut untried = trail.moves.iter().rev().take_while(|own| own.leads_on != Some(true));
+        untried.any(|own| may_block_unasked(own, open))
+            && trail.moves.last().is_some_and(|last| last.step < open)
+            && self.search.as_ref().is_none_or(|search| !search.has_passed(open))
+    }
+
+    pub(in crate::playthrough) fn search_on(
+        &mut self,
+        present: &Playthrough,
+        trail: &mut Trail,
+        past: Past<'_>,
+    ) {
+        if std::mem::take(&mut self.is_stale) {
+            self.search = Some(Search::new(present, trail, self.rest_of_repair(trail)));
+            self.searched_at = Some(present.now());
+            self.searched_moves = trail.moves.len();
+        }
+        let Some(search) = &mut self.search else { return };
+        let Break(remedy) = search.advance(trail, past) else { return };
+        self.is_raised &= matches!(remedy, Remedy::Found { .. });
+        let verdict = search.verdict.take();
+        self.finding = Some(Finding { verdict, remedy, moves: self.searched_moves });
+        self.search = None;
+        self.review(present);
+    }
+
+    /// The commands of the last repair that have not been typed since it was found.
+    fn rest_of_repair(&self, trail: &Trail) -> Repair {
+        let Some(Finding { remedy: Remedy::Found { repair: Some(repair), .. }, moves, .. }) =
+            &self.finding
+        else {
+            return Repair::new();
+        };
+        let mut rest = repair.clone();
+        for later in trail.moves.iter().skip(*moves) {
+            rest.retain(|own| !matches!(own, Action::Command { text, .. } if later.types(text)));
+        }
+        rest
+    }
+
+    /// Raises the finding, if it is about the lab as it is and its time has come.
+    pub(in crate::playthrough) fn review(&mut self, present: &Playthrough) {
+        let Some(finding) = self.finding.as_ref().filter(|_| self.is_current()) else { return };
+        let open = present.player().current();
+        let is_asked = std::mem::take(&mut self.is_asked);
+        self.is_raised |= match &finding.remedy {
+            Remedy::Nothing => false,
+            Remedy::Fallback(_) => is_asked,
+            Remedy::Found { culprit, .. } => {
+                let begins_blocked =
+                    finding.blocked() == Some(open) && may_block_unasked(culprit, open);
+                is_asked || begins_blocked || is_learner_stuck(present.player())
+            }
+        };
+    }
+
+    const fn is_current(&self) -> bool {
+        !self.is_stale && self.search.is_none()
+    }
+
+    /// The move before which the offer would go back.
+    pub(in crate::playthrough) fn turning_point(&self) -> Option<&Move> {
+        match &self.finding.as_ref().filter(|_| self.is_raised)?.remedy {
+            Remedy::Nothing => None,
+            Remedy::Found { culprit, .. } | Remedy::Fallback(culprit) => Some(culprit),
+        }
+    }
+
+    pub(in crate::playthrough) fn offer(&self, present: &Playthrough) -> Option<WayBack> {
+        let player = present.player();
+        let finding = self.finding.as_ref().filter(|_| !player.finished())?;
+        let (way, blocked) = match &finding.remedy {
+            Remedy::Found { repair, .. } => {
+                // The learner may just have passed that step in their own way.
+                let blocked = finding.blocked().filter(|step| *step >= player.current())?;
+                (repair.clone().map_or(Way::Return, Way::Repair), Some(blocked))
+            }
+            Remedy::Fallback(_) | Remedy::Nothing => (Way::Unknown, None),
+        };
+        Some(WayBack::new(way, blocked, self.turning_point()?, player))
+    }
+
+    /// See [`History::solution`](crate::playthrough::History::solution).
+    pub(in crate::playthrough) fn solution<'a>(
+        &'a self,
+        present: &'a Playthrough,
+    ) -> Option<&'a Transcript> {
+        let player = present.player();
+        let verdict = self.finding.as_ref().and_then(|finding| finding.verdict.as_ref());
+        match verdict.filter(|own| own.step == player.current() && own.end != End::Unknown) {
+            Some(verdict) => (verdict.end != End::Stuck(verdict.step)).then_some(&verdict.way),
+            None => player.step()?.solutions.first(),
+        }
+    }
+}
+
+impl Finding {
+    fn blocked(&self) -> Option<usize> {
+        let End::Stuck(step) = self.verdict.as_ref()?.end else { return None };
+        Some(step)
+    }
+}
+
+fn is_learner_stuck(player: &Player) -> bool {
+    player.is_step_spoilt() || player.vain_attempts() >= VAIN_ATTEMPTS
+}
+
+/// Whether a move's damage is told when a step begins. A move that has met a check line is a choice
+/// that the lesson left free, such as a name, and the learner will know how to go on from it.
+const fn may_block_unasked(earlier: &Move, open: usize) -> bool {
+    earlier.step < open && earlier.matters() && !earlier.has_advanced
+}
+
+fn has_changes(trail: &Trail) -> bool {
+    trail.moves.iter().any(|own| own.matters())
+}
+
+fn may_search(present: &Playthrough, trail: &Trail) -> bool {
+    let player = present.player();
+    !player.finished() && player.lesson().exam.is_none() && has_changes(trail)
+}
+
+/// A copy would type its solution into an open editor.
+fn is_editing(present: &Playthrough) -> bool {
+    let desk = present.desk();
+    let mut terminals = desk.view().machines.iter().filter_map(|own| desk.terminal(&own.name));
+    terminals.any(shell::TerminalView::edits)
+}

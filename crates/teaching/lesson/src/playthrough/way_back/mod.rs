@@ -1,0 +1,24 @@
+//! Finds out whether the solutions still end the lesson, and a way back if they do not.
+//!
+//! | module | job |
+//! |---|---|
+//! | `lookout` | decides when to search, and when to offer what was found |
+//! | `search` | tries the present, then earlier states, then repairs |
+//! | `preparation` | brings a copy of the lab to the state that is to be tried |
+//! | `probe` | plays the remaining solutions on such a copy |
+//! | `repair` | derives commands from what differs between two labs |
+//! | `offer` | words the result |
+//! | `files` | finds the files that going back takes away |
+//!
+//! **Invariant:** all of it runs on copies, and only in [`History::search_on`]. So it changes no
+//! verdict, and a replay never pays for it.
+//!
+//! [`History::search_on`]: super::History::search_on
+
+pub(super) mod files;
+pub(super) mod lookout;
+pub(super) mod offer;
+pub(super) mod preparation;
+mod probe;
+mod repair;
+pub(super) mod search;

@@ -1,0 +1,195 @@
+//! Fixes for machines, their terminals, and their part in the swarm.
+
+use super::containers::{has_fragile_data, holds_data};
+use super::{Comparison, Swarms, command, quoted};
+use crate::checks::claim::Kind;
+use crate::checks::columns;
+use crate::checks::facts::hostname;
+use crate::script::transcript::{Action, Verb};
+use api::{Availability, LocalNodeState, Node, NodeRole, NodeSpec};
+use lab::MachineView;
+
+impl<'a> Comparison<'a> {
+    /// Each machine as it was and as it is. Machines are only ever added, at the end.
+    pub(super) fn machine_pairs(&self) -> Vec<(&'a MachineView, &'a MachineView)> {
+        let pairs = self.good.view().machines.iter().zip(&self.later.view().machines);
+        pairs.map(|(good, later)| (&**good, &**later)).collect()
+    }
+
+    pub(super) fn machines(&mut self) {
+        for (good, later) in self.machine_pairs() {
+            let mut verbs = verbs(good, later);
+            let is_fragile = has_fragile_data(self.later, later);
+            if is_fragile || self.has_tasks_with_data(later) {
+                verbs.retain(|verb| !matches!(verb, Verb::PowerOff(_) | Verb::Cut(_)));
+            }
+            let mut actions = Vec::from_iter(verbs.into_iter().map(|verb| self.typed(verb, later)));
+            if good.daemon && later.powered && !later.daemon {
+                actions.push(command(&later.name, "systemctl start docker"));
+            }
+            actions.extend(self.terminal(&later.name).filter(|_| !is_fragile));
+            self.add(Kind::Machine, &later.name, actions);
+        }
+    }
+
+    /// A verb as a lab word, in another machine's terminal if there is one that works.
+    fn typed(&self, verb: Verb, target: &MachineView) -> Action {
+        let working = self.later.view().machines.iter().filter(|own| own.powered && !own.frozen);
+        let terminal = working.min_by_key(|own| own.machine == target.machine);
+        match terminal.zip(verb.typed(self.tongue)) {
+            Some((terminal, line)) => command(&terminal.name, &line),
+            None => Action::Verb(verb),
+        }
+    }
+
+    /// Leaves a container or another machine, or goes back to the folder.
+    fn terminal(&self, name: &str) -> Option<Action> {
+        let (good, later) = (self.good.terminal(name)?, self.later.terminal(name)?);
+        if !later.off && (later.raw && !good.raw || later.machine != name && good.machine == name) {
+            return Some(command(name, "exit"));
+        }
+        let folder = self.good.directory(name)?;
+        // A machine that is turned on again begins in the home folder.
+        let has_moved = self.later.directory(name).unwrap_or("/root") != folder;
+        has_moved.then(|| command(name, &format!("cd {}", quoted(folder))))
+    }
+
+    fn has_tasks_with_data(&self, machine: &MachineView) -> bool {
+        let mut containers = machine.containers.iter();
+        containers.any(|own| own.task.is_some() && holds_data(self.later, machine, own))
+    }
+
+    /// Takes machines out of a swarm that they were not in, and back into the one that they left.
+    pub(super) fn memberships(&mut self) {
+        for (good, later) in self.machine_pairs() {
+            if !good.daemon || !later.daemon {
+                continue;
+            }
+            let actions = match good.swarm {
+                LocalNodeState::Inactive => self.take_out(later),
+                LocalNodeState::Active => self.bring_back(good, later),
+                LocalNodeState::Pending | LocalNodeState::Error | LocalNodeState::Locked => None,
+            };
+            self.add(Kind::Swarm, &later.name, actions.unwrap_or_default());
+        }
+    }
+
+    fn leave(&self, machine: &MachineView) -> Option<Action> {
+        // The last manager takes the swarm's secrets and configs with it.
+        let swarm = self.later.view().swarm.as_deref().filter(|own| own.from == machine.machine);
+        let keeps_data = machine.swarm == LocalNodeState::Locked
+            || swarm.is_some_and(|own| !own.secrets.is_empty() || !own.configs.is_empty())
+            || self.has_tasks_with_data(machine);
+        (!keeps_data).then(|| command(&machine.name, "docker swarm leave --force"))
+    }
+
+    fn take_out(&self, machine: &MachineView) -> Option<Vec<Action>> {
+        let leave = self.leave(machine).filter(|_| machine.swarm != LocalNodeState::Inactive)?;
+        let Some((swarms, node)) = self.swarms().and_then(|own| Some((own, member(own, machine)?)))
+        else {
+            return Some(vec![leave]);
+        };
+        let mut actions = removal(swarms, node);
+        actions.insert(actions.len() - 1, leave);
+        Some(actions)
+    }
+
+    fn bring_back(&self, good: &MachineView, later: &MachineView) -> Option<Vec<Action>> {
+        let swarms = self.swarms()?;
+        let was = swarms.good.node(good.node_id?)?;
+        let is_member = member(swarms, later).is_some();
+        if later.swarm == LocalNodeState::Locked || is_member && later.node_id == good.node_id {
+            return None;
+        }
+        let former = swarms.later.node(was.id);
+        let mut actions = former.map(|node| removal(swarms, node)).unwrap_or_default();
+        if is_member {
+            return Some(actions);
+        }
+        if later.swarm != LocalNodeState::Inactive {
+            actions.push(self.leave(later)?);
+        }
+        let cluster = swarms.later.cluster.as_ref()?;
+        let token = match was.spec.desired_role {
+            NodeRole::Manager => &cluster.manager_token,
+            NodeRole::Worker => &cluster.worker_token,
+        };
+        let join = format!("docker swarm join --token {token} {}:2377", swarms.manager.ip);
+        actions.push(command(&later.name, &join));
+        let fresh = NodeSpec { desired_role: was.spec.desired_role, ..NodeSpec::default() };
+        actions.extend(node_update(swarms, was, &fresh));
+        Some(actions)
+    }
+
+    /// Gives the nodes their roles, availabilities and labels back.
+    pub(super) fn nodes(&mut self, swarms: Swarms<'_>) {
+        for (good, later) in self.machine_pairs() {
+            let was = good.node_id.and_then(|id| swarms.good.node(id));
+            let Some((was, node)) = was.zip(member(swarms, later)) else { continue };
+            let may_evict = was.spec.availability == Availability::Drain
+                || was.spec.annotations.labels != node.spec.annotations.labels;
+            if !(may_evict && self.has_tasks_with_data(later)) {
+                let update = node_update(swarms, was, &node.spec);
+                self.add(Kind::Node, &later.name, Vec::from_iter(update));
+            }
+        }
+    }
+}
+
+fn verbs(good: &MachineView, later: &MachineView) -> Vec<Verb> {
+    let name = || later.name.clone();
+    let mut verbs = Vec::new();
+    if good.powered != later.powered {
+        verbs.push(if good.powered { Verb::PowerOn(name()) } else { Verb::PowerOff(name()) });
+    }
+    if later.frozen && !good.frozen {
+        verbs.push(Verb::Thaw(name()));
+    }
+    if good.link.plugged != later.link.plugged {
+        verbs.push(if good.link.plugged { Verb::Heal(name()) } else { Verb::Cut(name()) });
+    }
+    for port in later.closed.iter().filter(|port| !good.closed.contains(port)) {
+        verbs.push(Verb::Open(name(), *port));
+    }
+    for port in good.closed.iter().filter(|port| !later.closed.contains(port)) {
+        verbs.push(Verb::Close(name(), *port));
+    }
+    verbs
+}
+
+/// The node that a machine is in the later swarm.
+fn member<'s>(swarms: Swarms<'s>, machine: &MachineView) -> Option<&'s Node> {
+    swarms.later.node(machine.node_id?)
+}
+
+/// Takes a node off the list. A machine that has joined again stands there twice under its name.
+fn removal(swarms: Swarms<'_>, node: &Node) -> Vec<Action> {
+    let namesakes = swarms.later.nodes.iter().filter(|own| hostname(own) == hostname(node));
+    let name = if namesakes.count() > 1 { node.id.to_string() } else { hostname(node).to_owned() };
+    let mut actions = Vec::new();
+    if node.spec.desired_role == NodeRole::Manager {
+        actions.push(swarms.docker(&format!("node demote {name}")));
+    }
+    actions.push(swarms.docker(&format!("node rm --force {name}")));
+    actions
+}
+
+fn node_update(swarms: Swarms<'_>, was: &Node, present: &NodeSpec) -> Option<Action> {
+    let mut flags = Vec::new();
+    if was.spec.desired_role != present.desired_role {
+        flags.push(format!("--role {}", was.spec.desired_role.as_str()));
+    }
+    if was.spec.availability != present.availability {
+        flags
+            .push(format!("--availability {}", columns::node(was, "availability")?.to_lowercase()));
+    }
+    let (wanted, labels) = (&was.spec.annotations.labels, &present.annotations.labels);
+    for (key, value) in wanted.iter().filter(|(key, value)| labels.get(*key) != Some(value)) {
+        flags.push(format!("--label-add {}", quoted(&format!("{key}={value}"))));
+    }
+    for key in labels.keys().filter(|key| !wanted.contains_key(*key)) {
+        flags.push(format!("--label-rm {}", quoted(key)));
+    }
+    let words = format!("node update {} {}", flags.join(" "), hostname(was));
+    (!flags.is_empty()).then(|| swarms.docker(&words))
+}

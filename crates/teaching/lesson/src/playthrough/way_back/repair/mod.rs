@@ -1,0 +1,203 @@
+//! Derives commands that may bring a lab back to a good state. They are guesses until a copy has
+//! played them.
+//!
+//! **Invariant:** no command removes a file, an image, a volume, a secret or a config, and none
+//! removes or replaces a container that holds data.
+
+mod containers;
+mod machines;
+mod options;
+mod services;
+
+use crate::checks::claim::Kind;
+use crate::playthrough::Playthrough;
+use crate::playthrough::trail::{Doing, Move};
+use crate::script::transcript::Action;
+use docker::LineParts;
+use lab::{SwarmView, View};
+use locale::Tongue;
+use share::Rc;
+use shell::Desk;
+use std::collections::VecDeque;
+
+const MAX_COMMANDS: usize = 3;
+const MAX_CANDIDATES: usize = 8;
+
+pub(super) type Repair = Vec<Action>;
+
+/// The states from which repairs are derived.
+pub(super) struct Labs<'a> {
+    /// The last one from which the solutions end the lesson.
+    pub(super) good: &'a Playthrough,
+    /// The one after the next move.
+    pub(super) damaged: &'a Playthrough,
+    pub(super) present: &'a Playthrough,
+    /// The moves that have led to the good state.
+    pub(super) moves: &'a [Rc<Move>],
+}
+
+/// Commands that take back one difference.
+#[derive(Clone, Debug, PartialEq)]
+struct Fix {
+    kind: Kind,
+    name: String,
+    actions: Vec<Action>,
+}
+
+impl Fix {
+    fn has_subject_of(&self, other: &Self) -> bool {
+        self.kind == other.kind && self.name == other.name
+    }
+
+    /// Tasks move as a consequence of other damage, and few lessons mind where they are.
+    fn only_moves_tasks(&self) -> bool {
+        self.kind == Kind::Task
+    }
+}
+
+/// The repairs that are worth a try, the likeliest first. What the damaging move has changed comes
+/// before the other differences, since those include the learner's right work.
+pub(super) fn candidates(labs: &Labs<'_>, begun: Repair) -> VecDeque<Repair> {
+    let lines = earlier_lines(labs);
+    let all = Comparison::fixes(labs.good, labs.present.desk(), &lines);
+    let mut damage = Comparison::fixes(labs.good, labs.damaged.desk(), &lines);
+    damage.retain(|fix| !fix.only_moves_tasks() && all.iter().any(|own| own.has_subject_of(fix)));
+    let is_damage = |fix: &Fix| damage.iter().any(|own| own.has_subject_of(fix));
+    let is_basic = |fix: &Fix| is_damage(fix) || matches!(fix.kind, Kind::Machine | Kind::Swarm);
+
+    let mut repairs = vec![begun, joined(&all, &is_damage), joined(&damage, &|_| true)];
+    repairs.push(joined(&all, &is_basic));
+    repairs.push(joined(&all, &|fix| !fix.only_moves_tasks()));
+    for other in all.iter().filter(|fix| !is_basic(fix)) {
+        repairs.push(joined(&all, &|fix| is_basic(fix) || fix == other));
+    }
+    repairs.extend(all.iter().filter(|fix| is_damage(fix)).map(|fix| fix.actions.clone()));
+
+    let mut distinct = VecDeque::new();
+    for repair in repairs {
+        if (1..=MAX_COMMANDS).contains(&repair.len()) && !distinct.contains(&repair) {
+            distinct.push_back(repair);
+        }
+    }
+    distinct.truncate(MAX_CANDIDATES);
+    distinct
+}
+
+/// The commands of the chosen fixes. Of the alternatives for one subject, the first counts.
+fn joined(fixes: &[Fix], is_chosen: &dyn Fn(&Fix) -> bool) -> Repair {
+    let mut taken: Vec<&Fix> = Vec::new();
+    for fix in fixes {
+        if is_chosen(fix) && !taken.iter().any(|own| own.has_subject_of(fix)) {
+            taken.push(fix);
+        }
+    }
+    taken.into_iter().flat_map(|fix| fix.actions.clone()).collect()
+}
+
+/// A single command of Docker that may have made something of the good state.
+struct EarlierLine {
+    machine: String,
+    text: String,
+    parts: LineParts,
+}
+
+/// The lines of the setup, of the passed steps' solutions and of the learner, in this order.
+fn earlier_lines(labs: &Labs<'_>) -> Vec<EarlierLine> {
+    let (desk, player) = (labs.good.desk(), labs.good.player());
+    let passed = player.lesson().steps.iter().take(player.current());
+    let solutions = passed.filter_map(|step| step.solutions.first());
+    let mut lines = Vec::new();
+    for entry in [&player.lesson().setup].into_iter().chain(solutions).flat_map(|way| &way.entries)
+    {
+        if let Action::Command { machine, text } = &entry.action {
+            lines.extend(earlier_line(&player.fill(machine, desk), &player.fill(text, desk)));
+        }
+    }
+    for own in labs.moves.iter().filter(|own| !own.has_failed) {
+        if let Doing::Line { terminal, text } = &own.doing {
+            lines.extend(earlier_line(terminal, text));
+        }
+    }
+    lines
+}
+
+fn earlier_line(machine: &str, text: &str) -> Option<EarlierLine> {
+    // Any other command in the same line might delete something.
+    if text.contains([';', '&', '|', '>', '(', '`', '\n']) {
+        return None;
+    }
+    let parts = docker::parts(&Vec::from_iter(text.split_whitespace().map(str::to_owned)))?;
+    Some(EarlierLine { machine: machine.to_owned(), text: text.to_owned(), parts })
+}
+
+/// A good lab and a later one, with the fixes that were found between them so far.
+struct Comparison<'a> {
+    good: &'a Desk,
+    later: &'a Desk,
+    lines: &'a [EarlierLine],
+    tongue: Tongue,
+    fixes: Vec<Fix>,
+}
+
+/// The same swarm in both labs.
+#[derive(Clone, Copy)]
+struct Swarms<'a> {
+    good: &'a SwarmView,
+    later: &'a SwarmView,
+    /// The machine on which the swarm's commands are typed.
+    manager: &'a lab::MachineView,
+}
+
+impl Swarms<'_> {
+    fn docker(self, words: &str) -> Action {
+        command(&self.manager.name, &format!("docker {words}"))
+    }
+}
+
+impl<'a> Comparison<'a> {
+    /// The fixes in the order in which they can be typed.
+    fn fixes(good: &'a Playthrough, later: &'a Desk, lines: &'a [EarlierLine]) -> Vec<Fix> {
+        let tongue = Tongue::of(&good.player().lesson().lang);
+        let mut comparison = Self { good: good.desk(), later, lines, tongue, fixes: Vec::new() };
+        comparison.machines();
+        comparison.memberships();
+        comparison.extra_containers();
+        if let Some(swarms) = comparison.swarms() {
+            comparison.nodes(swarms);
+            comparison.extra_services(swarms);
+            comparison.networks(swarms);
+            comparison.services(swarms);
+        }
+        comparison.containers();
+        comparison.fixes
+    }
+
+    fn add(&mut self, kind: Kind, name: &str, actions: Vec<Action>) {
+        let fix = Fix { kind, name: name.to_owned(), actions };
+        if !fix.actions.is_empty() && !self.fixes.contains(&fix) {
+            self.fixes.push(fix);
+        }
+    }
+
+    fn swarms(&self) -> Option<Swarms<'a>> {
+        let view: &'a View = self.later.view();
+        let (good, later) = (self.good.view().swarm.as_deref()?, view.swarm.as_deref()?);
+        let place = later.leader.unwrap_or(later.from);
+        let manager = view.machines.iter().find(|machine| machine.machine == place)?;
+        let is_same = good.cluster.as_ref()?.id == later.cluster.as_ref()?.id;
+        is_same.then_some(Swarms { good, later, manager })
+    }
+}
+
+fn command(machine: &str, text: &str) -> Action {
+    Action::Command { machine: machine.to_owned(), text: text.to_owned() }
+}
+
+/// A text as one word of the shell.
+fn quoted(text: &str) -> String {
+    let is_plain = |sign: char| sign.is_alphanumeric() || "-_./:=,@+%".contains(sign);
+    if !text.is_empty() && text.chars().all(is_plain) {
+        return text.to_owned();
+    }
+    format!("'{}'", text.replace('\'', r"'\''"))
+}

@@ -1,0 +1,293 @@
+//! One search for a way back: it tries the present, then earlier states until one is good, and
+//! then repairs. A state is good if the solutions end the lesson from it.
+//!
+//! A *point* is the state before one of the moves that matter. The last point is the present.
+
+use super::preparation::Preparation;
+use super::probe::{End, Probe, Tails, Verdict};
+use super::repair::{self, Repair};
+use crate::playthrough::Playthrough;
+use crate::playthrough::trail::{Move, Trail};
+use share::Rc;
+use share::effort::Meter;
+use std::collections::{BTreeMap, VecDeque};
+use std::ops::ControlFlow::{self, Break, Continue};
+
+/// The [`share::effort`] after which a search gives up. Our longest lesson takes a tenth of it.
+const MAX_EFFORT: u64 = 800_000;
+/// Of that, repairs may take so much. Going back is left if none is found.
+const MAX_REPAIR_EFFORT: u64 = 300_000;
+
+/// Gives the state before a move.
+pub(in crate::playthrough) type Past<'a> = &'a dyn Fn(&Move) -> Preparation;
+
+/// What can be done about the present.
+#[derive(Clone, Debug)]
+pub(super) enum Remedy {
+    /// No damage was found, or no state was ever good.
+    Nothing,
+    /// The state before this move is the last good one. A repair makes the present good too.
+    Found { culprit: Rc<Move>, repair: Option<Repair> },
+    /// The search has no answer. Nothing later than the state before this move is known as good.
+    Fallback(Rc<Move>),
+}
+
+#[derive(Clone, Copy)]
+enum Subject {
+    Point(usize),
+    /// The first of the repairs that are left.
+    Repair,
+}
+
+enum Task {
+    Prepare(Subject, Box<Preparation>),
+    Probe(Subject, Box<Probe>),
+}
+
+pub(super) struct Search {
+    /// The verdict on the present.
+    pub(super) verdict: Option<Verdict>,
+    /// For each point but the present, the place in the trail of the move that follows it.
+    points: Vec<usize>,
+    /// The points that were prepared.
+    states: BTreeMap<usize, Playthrough>,
+    /// The earliest point that was found not to be good.
+    bad: usize,
+    /// What the learner has not typed yet of the repair that was offered before.
+    begun_repair: Repair,
+    repairs: Option<VecDeque<Repair>>,
+    is_repaired: bool,
+    task: Task,
+    effort_left: u64,
+}
+
+impl Search {
+    pub(super) fn new(present: &Playthrough, trail: &Trail, begun_repair: Repair) -> Self {
+        let points = Vec::from_iter((0..trail.moves.len()).filter(|at| trail.moves[*at].matters()));
+        let preparation = Preparation::of_state(present.moment.to_try(), &[], present.now());
+        Self {
+            verdict: None,
+            states: BTreeMap::new(),
+            bad: points.len(),
+            begun_repair,
+            repairs: None,
+            is_repaired: false,
+            task: Task::Prepare(Subject::Point(points.len()), preparation.into()),
+            effort_left: MAX_EFFORT,
+            points,
+        }
+    }
+
+    /// The lab in which the next event will happen.
+    pub(super) fn copy(&self) -> &Playthrough {
+        match &self.task {
+            Task::Prepare(_, preparation) => &preparation.copy,
+            Task::Probe(_, probe) => probe.copy(),
+        }
+    }
+
+    /// Whether a copy of the present has got past a step.
+    pub(super) fn has_passed(&self, step: usize) -> bool {
+        match &self.verdict {
+            Some(verdict) => verdict.end > End::Stuck(step),
+            None => self.copy().player().current() > step,
+        }
+    }
+
+    /// Goes one event further. What it learns of a point stays in the trail, for later searches.
+    pub(super) fn advance(&mut self, trail: &mut Trail, past: Past<'_>) -> ControlFlow<Remedy> {
+        // Nothing has failed so far, and that step is tried when the learner needs help in it.
+        if let Task::Probe(_, probe) = &self.task
+            && self.verdict.is_none()
+            && probe.has_reached_heavy_step()
+        {
+            return Break(Remedy::Nothing);
+        }
+        let meter = Meter::start();
+        let is_task_done = self.work(trail);
+        self.effort_left = self.effort_left.saturating_sub(1 + meter.read());
+        if is_task_done {
+            self.task = self.next_task(trail, past)?;
+        }
+        if self.effort_left == 0 { Break(self.give_up(trail)) } else { Continue(()) }
+    }
+
+    /// Says whether the task is done.
+    fn work(&mut self, trail: &mut Trail) -> bool {
+        match &mut self.task {
+            Task::Prepare(subject, preparation) => {
+                if preparation.advance() {
+                    return false;
+                }
+                let state = preparation.copy.clone();
+                let Subject::Point(point) = *subject else {
+                    let probe = Probe::new(state, &trail.moves, Tails::Typed);
+                    self.task = Task::Probe(Subject::Repair, probe.into());
+                    return false;
+                };
+                self.states.insert(point, state);
+            }
+            Task::Probe(subject, probe) => {
+                let subject = *subject;
+                let Some(verdict) = probe.advance() else { return false };
+                self.learn(subject, verdict, trail);
+            }
+        }
+        true
+    }
+
+    fn learn(&mut self, subject: Subject, verdict: Verdict, trail: &mut Trail) {
+        let is_good = verdict.end == End::Through;
+        let Subject::Point(point) = subject else {
+            self.is_repaired = is_good;
+            if let Some(repairs) = self.repairs.as_mut().filter(|_| !is_good) {
+                repairs.pop_front();
+            }
+            return;
+        };
+        match point.checked_sub(1) {
+            Some(last) => {
+                Rc::make_mut(&mut trail.moves[self.points[last]]).leads_on = Some(is_good)
+            }
+            None => trail.start_leads_on = Some(is_good),
+        }
+        if point == self.present() {
+            self.verdict = Some(verdict);
+        }
+    }
+
+    fn next_task(&mut self, trail: &Trail, past: Past<'_>) -> ControlFlow<Remedy, Task> {
+        let Some(verdict) = &self.verdict else {
+            return Continue(self.try_point(self.present(), trail, past));
+        };
+        match verdict.end {
+            End::Through => return Break(Remedy::Nothing),
+            End::Unknown => return Break(self.before_step(verdict.step, trail)),
+            End::Stuck(_) => {}
+        }
+        if let Some(point) = self.next_point(trail) {
+            return Continue(self.try_point(point, trail, past));
+        }
+        let Some(good) = self.bad.checked_sub(1) else { return Break(Remedy::Nothing) };
+        let culprit = self.move_after(good, trail);
+        let player = self.states[&self.present()].player();
+        // A repair would give away what a mystery leaves to the learner.
+        if player.lesson().is_mystery || player.is_step_spoilt() {
+            return Break(Remedy::Found { culprit, repair: None });
+        }
+        if let Some(point) = (good..=self.bad).find(|point| !self.states.contains_key(point)) {
+            return Continue(self.try_point(point, trail, past));
+        }
+        match self.next_repair(good, trail) {
+            Some(repair) if !self.is_repaired => {
+                let present = self.states[&self.present()].clone();
+                let preparation = Preparation::of_repair(present, &repair);
+                Continue(Task::Prepare(Subject::Repair, preparation.into()))
+            }
+            repair => Break(Remedy::Found { culprit, repair }),
+        }
+    }
+
+    /// The point to try next, until a good one lies just before a bad one. Damage is mostly recent,
+    /// so the strides back begin short, and double.
+    fn next_point(&mut self, trail: &Trail) -> Option<usize> {
+        loop {
+            let earliest = self.last_good(trail).map_or(0, |good| good + 1);
+            if earliest == self.bad {
+                return None;
+            }
+            let stride = (self.present() - self.bad).max(1);
+            let point = self.bad.saturating_sub(stride).max(earliest.midpoint(self.bad - 1));
+            if self.is_good(point, trail).is_none() {
+                return Some(point);
+            }
+            self.bad = point;
+        }
+    }
+
+    fn try_point(&self, point: usize, trail: &Trail, past: Past<'_>) -> Task {
+        let subject = Subject::Point(point);
+        let Some(state) = self.states.get(&point) else {
+            return Task::Prepare(subject, past(&self.move_after(point, trail)).into());
+        };
+        // To miss a good earlier state only takes the learner a little further back.
+        let (moves, tails) = match self.points.get(point) {
+            Some(next) => (&trail.moves[..*next], Tails::Typed),
+            None => (&trail.moves[..], Tails::All),
+        };
+        Task::Probe(subject, Probe::new(state.clone(), moves, tails).into())
+    }
+
+    fn next_repair(&mut self, good: usize, trail: &Trail) -> Option<Repair> {
+        if self.repairs.is_none() {
+            let labs = repair::Labs {
+                good: &self.states[&good],
+                damaged: &self.states[&self.bad],
+                present: &self.states[&self.present()],
+                moves: &trail.moves[..self.points[good]],
+            };
+            self.repairs = Some(repair::candidates(&labs, self.begun_repair.clone()));
+            self.effort_left = self.effort_left.min(MAX_REPAIR_EFFORT);
+        }
+        self.repairs.as_ref()?.front().cloned()
+    }
+
+    fn give_up(&self, trail: &Trail) -> Remedy {
+        let good = self.last_good(trail);
+        let culprit = self.move_after(good.unwrap_or(0), trail);
+        if self.verdict.is_some() && good.is_some_and(|good| good + 1 == self.bad) {
+            return Remedy::Found { culprit, repair: None };
+        }
+        Remedy::Fallback(culprit)
+    }
+
+    /// Where a step cannot be tried, the solutions before it vouch only for its beginning.
+    fn before_step(&self, step: usize, trail: &Trail) -> Remedy {
+        let moves = self.points.iter().map(|place| &trail.moves[*place]);
+        let mut later = moves.skip(self.last_good(trail).unwrap_or(0));
+        later.find(|own| own.step == step).cloned().map_or(Remedy::Nothing, Remedy::Fallback)
+    }
+
+    const fn present(&self) -> usize {
+        self.points.len()
+    }
+
+    fn move_after(&self, point: usize, trail: &Trail) -> Rc<Move> {
+        Rc::clone(&trail.moves[self.points[point]])
+    }
+
+    fn is_good(&self, point: usize, trail: &Trail) -> Option<bool> {
+        match point.checked_sub(1) {
+            Some(last) => trail.moves[self.points[last]].leads_on,
+            None => trail.start_leads_on,
+        }
+    }
+
+    fn last_good(&self, trail: &Trail) -> Option<usize> {
+        (0..self.bad).rfind(|point| self.is_good(*point, trail) == Some(true))
+    }
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+    use crate::playthrough::tests::{line, start};
+    use crate::work::Act;
+
+    #[test]
+    fn past_its_count_a_search_claims_nothing_and_names_the_last_good_state() {
+        let mut lab = start();
+        let mut trail = Trail::new(lab.player());
+        for text in ["touch x", "touch y", "touch z"] {
+            trail.begin(&Act::new(lab.desk(), line(text)), &lab);
+            lab.act(line(text));
+        }
+        Rc::make_mut(&mut trail.moves[0]).leads_on = Some(true);
+        let mut search = Search::new(&lab, &trail, Repair::new());
+        search.effort_left = 3;
+        let mut steps = (0..3).map(|_| search.advance(&mut trail, &|_| unreachable!()));
+        let remedy = steps.find_map(ControlFlow::break_value);
+        assert!(matches!(remedy, Some(Remedy::Fallback(next)) if next.types("touch y")));
+        assert!(search.verdict.is_none());
+    }
+}
