@@ -2,7 +2,7 @@
 //! other values. Its ways are played with many seeds, and those that pass only sometimes are
 //! reported with their odds.
 
-use super::{Run, WRONG_MS, harm, patience, play};
+use super::{Run, WRONG_MS, harm, play};
 use lesson::format::diagnostic::{Findings, Place};
 use lesson::format::draw::{self, Among};
 use lesson::format::transcript::{Action, Transcript};
@@ -72,7 +72,7 @@ impl Luck {
         while let Some(step) = lesson.steps.get(player.current()) {
             let theirs = colleague.iter().filter_map(|it| it.steps.get(player.current()));
             for way in theirs.filter_map(|it| it.solutions.first()).filter(|it| has_command(it)) {
-                if play(&desk, &player, way, patience(step)).passed.is_some() {
+                if play(&desk, &player, way, step.patience_ms()).passed.is_some() {
                     self.copied.push(step.check.place);
                 }
             }
@@ -83,7 +83,7 @@ impl Luck {
                 }
             }
             let Some(solution) = step.solutions.first() else { break };
-            let run = play(&desk, &player, solution, patience(step));
+            let run = play(&desk, &player, solution, step.patience_ms());
             self.count(step, solution, &run);
             if run.passed.is_none() {
                 break;

@@ -31,9 +31,7 @@ use run::Solved;
 use share::Rc;
 use shell::Desk;
 
-/// How long a proof waits for a step after the last entry of its solution, when no line says.
-const PATIENCE_MS: u64 = 60_000;
-/// And after a wrong way.
+/// How long a proof waits for a step after a wrong way.
 const WRONG_MS: u64 = 15_000;
 
 const ENDLESS_SETUP: Text = text!("proof.endless-setup");
@@ -179,9 +177,23 @@ fn free_points(mut exam: Playthrough, found: &mut Findings) {
     }
 }
 
+/// The ways through the open step that a proof holds to be right: its solutions, the first one
+/// among harmless commands, and the other spellings of that one.
+#[must_use]
+pub fn right_ways(desk: &Desk, player: &Player) -> Vec<Transcript> {
+    let Some(step) = player.step() else { return Vec::new() };
+    let Some(first) = step.solutions.first() else { return Vec::new() };
+    let solved = Solved::new(desk, player, first, step.patience_ms());
+    let ground = tricks::Ground { step, desk, player, solved: &solved, others: &[] };
+    let mut ways = step.solutions.clone();
+    ways.push(with_noise(first, desk));
+    ways.extend(ground.spellings().into_iter().map(|(_, entries)| Transcript { entries }));
+    ways
+}
+
 /// A way must still pass with harmless commands among its own.
 fn among_noise(step: &Step, solved: &Solved<'_>, desk: &Desk, found: &mut Findings) {
-    let noisy = solved.branch(&with_noise(solved.way, desk), patience(step));
+    let noisy = solved.branch(&with_noise(solved.way, desk), step.patience_ms());
     if noisy.passed.is_none() {
         let open = noisy.player.open_lines().first().and_then(|k| step.check.lines.get(*k));
         let message = say!("proof.noise");
@@ -250,10 +262,10 @@ fn prove_checks(
     par(step, run, found);
     shown::console(step, player, solved, found);
     if found.list().len() == known && !is_translation {
-        needed.see(run, way, patience(step));
-        needed.leave_out(way, patience(step));
-        needed.after_mishaps(way, patience(step));
-        needed.with_other_values(patience(step));
+        needed.see(run, way, step.patience_ms());
+        needed.leave_out(way, step.patience_ms());
+        needed.after_mishaps(way, step.patience_ms());
+        needed.with_other_values(step.patience_ms());
         for line in needed.redundant() {
             let message = say!("proof.redundant-line", claim = line.source);
             found.warn(line.place, "W208", message, say!("proof.redundant-line.help"));
@@ -270,7 +282,7 @@ fn solution<'s>(
     player: &'s Player,
     found: &mut Findings,
 ) -> Option<Solved<'s>> {
-    let solved = Solved::new(desk, player, way, patience(step));
+    let solved = Solved::new(desk, player, way, step.patience_ms());
     let run = &solved.run;
     if let Some(place) = run.endless {
         endless_line(place, found);
@@ -321,7 +333,7 @@ fn no_detour(
         let kept = solution.entries.iter().enumerate();
         let kept = kept.filter(|(k, _)| k < from || !run.seen.changes.contains(k));
         let way = Transcript { entries: kept.map(|(_, entry)| unseen(entry)).collect() };
-        if needed.play(way, patience(step)).passed.is_some() {
+        if needed.play(way, step.patience_ms()).passed.is_some() {
             let idle = step.check.lines.iter().filter(|line| {
                 let of_state = line
                     .claims
@@ -433,14 +445,6 @@ fn with_noise(solution: &Transcript, desk: &Desk) -> Transcript {
         entries.push(unseen(entry));
     }
     Transcript { entries }
-}
-
-fn patience(step: &Step) -> u64 {
-    let named = step.check.lines.iter().filter_map(|l| {
-        let (within, stable) = (l.mode.within_ms, l.mode.stable_ms);
-        (within.is_some() || stable.is_some()).then(|| within.unwrap_or(0) + stable.unwrap_or(0))
-    });
-    named.max().unwrap_or(PATIENCE_MS).max(1000)
 }
 
 /// A wrong way must not pass, unless the harm it did stands there, and a rule must answer it.

@@ -12,7 +12,7 @@ pub(super) mod traces;
 mod values;
 pub(super) mod variants;
 
-use super::{Run, Solved, patience, unseen};
+use super::{Run, Solved, unseen};
 use lesson::Step;
 use lesson::format::diagnostic::Findings;
 use lesson::format::transcript::{Action, Entry, Transcript, Verb};
@@ -54,7 +54,7 @@ impl Ground<'_> {
     fn short_patience(&self) -> u64 {
         let last = self.solved.run.seen.begun.last().copied().unwrap_or(self.desk.now());
         let needed_ms = self.solved.run.desk.now().since_us(last) / 1000;
-        patience(self.step).min(needed_ms + MORE_MS)
+        self.step.patience_ms().min(needed_ms + MORE_MS)
     }
 
     /// Plays a way that should not pass.

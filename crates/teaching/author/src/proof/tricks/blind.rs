@@ -1,7 +1,7 @@
 //! Recipes that people type into any broken swarm. None of them may solve a mystery, even for a
 //! learner who guesses every answer.
 
-use super::super::{patience, typed};
+use super::super::typed;
 use super::cheats::CHEAT;
 use super::{Ground, leader, verb};
 use lesson::checks::claim::Kind;
@@ -19,7 +19,7 @@ impl Ground<'_> {
         answers.retain(|entry| matches!(entry.action, Action::Answer { .. }));
         let wins = |(_, recipe): &(Text, Vec<Entry>)| {
             let way = [answers.as_slice(), recipe].concat();
-            !recipe.is_empty() && self.play(way, patience(self.step)).passed.is_some()
+            !recipe.is_empty() && self.play(way, self.step.patience_ms()).passed.is_some()
         };
         if let Some((recipe, _)) = self.recipes().into_iter().find(wins) {
             let message = say!("proof.blind", step = self.step.check.id, recipe = recipe.read());

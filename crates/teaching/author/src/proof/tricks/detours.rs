@@ -1,7 +1,7 @@
 //! What an honest learner does before the solution: a wrong try, an earlier build under the same
 //! tag, a start that is removed again, or the step before once more.
 
-use super::super::{patience, typed, unseen};
+use super::super::{typed, unseen};
 use super::traces::{is_made_by_hand, traces};
 use super::{Ground, command, failures, leader, verb};
 use lesson::checks::claim::Kind;
@@ -38,7 +38,7 @@ impl Ground<'_> {
             return None;
         }
         let way = Transcript { entries: [detour, self.solution()].concat() };
-        let run = self.solved.branch_with_advice(&way, patience(self.step));
+        let run = self.solved.branch_with_advice(&way, self.step.patience_ms());
         let is_explained = run.messages.last().is_some_and(|it| it.from != MessageFrom::Assertion);
         let is_stuck = run.passed.is_none() && !is_explained;
         let open = *run.player.open_lines().first().filter(|_| is_stuck)?;

@@ -1,6 +1,5 @@
 //! Other right ways to type a solution. Each of them should pass.
 
-use super::super::patience;
 use super::line::{Simple, docker_words, rewritten};
 use super::{Ground, command, failures, is_of_cluster, with_commands};
 use api::NodeRole;
@@ -36,14 +35,10 @@ impl Ground<'_> {
             return;
         }
         let solution = self.solution();
-        let by_rule = RULES.iter().map(|(word, rule)| (*word, self.respelt(&solution, *rule)));
-        for (word, way) in by_rule.chain([("manager", self.on_other_manager())]) {
+        for (word, way) in self.spellings() {
             let mut pairs = way.iter().zip(&solution);
             let Some((other, _)) = pairs.find(|(other, own)| other != own) else { continue };
-            if step.check.exact.iter().any(|exact| exact == word) {
-                continue;
-            }
-            let run = self.play(way.clone(), patience(step));
+            let run = self.play(way.clone(), step.patience_ms());
             let open = run.player.open_lines().first().and_then(|at| step.check.lines.get(*at));
             // A way whose commands end otherwise is not the same way.
             let is_refused = run.passed.is_none() && failures(&run) == failures(&self.solved.run);
@@ -53,6 +48,16 @@ impl Ground<'_> {
                 found.warn(line.place, "W221", message, say!("proof.spelling.help", word));
             }
         }
+    }
+
+    /// The ways that differ from the solution and that the step allows, each with its rule's word.
+    pub(in crate::proof) fn spellings(&self) -> Vec<(&'static str, Vec<Entry>)> {
+        let solution = self.solution();
+        let by_rule = RULES.iter().map(|(word, rule)| (*word, self.respelt(&solution, *rule)));
+        let mut ways = Vec::from_iter(by_rule.chain([("manager", self.on_other_manager())]));
+        let exact = &self.step.check.exact;
+        ways.retain(|(word, way)| *way != solution && !exact.iter().any(|own| own == word));
+        ways
     }
 
     fn respelt(&self, solution: &[Entry], rule: Rule) -> Vec<Entry> {
