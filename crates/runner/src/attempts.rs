@@ -9,8 +9,9 @@ use anyhow::{Context, Result, bail};
 use author::proof::play;
 use author::translation;
 use lesson::format::transcript::{Action, parse_verb};
+use lesson::playthrough::{Way, WayBack};
 use lesson::work::Deed;
-use lesson::{Lesson, Player, Playthrough, Script, Severity, ready_desk};
+use lesson::{History, Lesson, Player, Playthrough, Script, Severity, ready_desk};
 use locale::say;
 use serde::Deserialize;
 use serde_json::{Value, json};
@@ -74,14 +75,13 @@ pub fn run_lines<'t>(
     for (number, line) in lines {
         let attempt: Attempt =
             serde_json::from_str(line).with_context(|| format!("{}:{number}", file.display()))?;
-        let played = start(&mut begun, lessons, &attempt).and_then(|start| {
-            let mut playthrough = start.clone();
-            let messages = attempts(&mut playthrough, &attempt.acts)?;
-            Ok((playthrough.player().current() > start.player().current(), messages))
-        });
-        let (error, (passed, messages)) = match played {
-            Ok(played) => (Value::Null, played),
-            Err(error) => (format!("{error:#}").into(), (false, Vec::new())),
+        let played = start(&mut begun, lessons, &attempt)
+            .and_then(|start| Played::of(start.clone(), &attempt.acts, &mut |_| {}));
+        let (error, passed, messages, history) = match played {
+            Ok(Played { has_passed, messages, history }) => {
+                (Value::Null, has_passed, messages, Some(history))
+            }
+            Err(error) => (format!("{error:#}").into(), false, Vec::new(), None),
         };
         let good = messages.iter().any(|message| message.contains(&plain(&attempt.says)));
         all += 1;
@@ -92,6 +92,8 @@ pub fn run_lines<'t>(
             let line = json!({
                 "n": n, "lesson": lesson, "step": step, "passed": passed, "messages": messages,
                 "error": error,
+                "passed_steps": history.as_ref().map(passed_steps).unwrap_or_default(),
+                "way_back": history.and_then(way_back),
             });
             writeln!(out, "{line}")?;
             continue;
@@ -112,6 +114,77 @@ pub fn run_lines<'t>(
         writeln!(out, "{}", say!("enxame.attempts.total", answered, all))?;
     }
     Ok(answered == all)
+}
+
+/// An attempt that was played to its end.
+#[non_exhaustive]
+pub struct Played {
+    /// Whether the step at which it began has passed.
+    pub has_passed: bool,
+    /// What the coach has said, without its marks.
+    pub messages: Vec<String>,
+    /// The lab from the beginning of that step on.
+    pub history: History,
+}
+
+impl Played {
+    /// Plays one line of a file of attempts, and calls `watch` after each of its acts.
+    ///
+    /// # Errors
+    /// When the line is no attempt at a lesson of the folder or of the course.
+    pub fn line(lessons: &Path, line: &str, watch: &mut dyn FnMut(&mut History)) -> Result<Self> {
+        let attempt: Attempt = serde_json::from_str(line)?;
+        Self::of(begin([lessons; 2], &attempt.lesson, &attempt.step)?, &attempt.acts, watch)
+    }
+
+    fn of(
+        start: Playthrough,
+        acts: &[(String, String)],
+        watch: &mut dyn FnMut(&mut History),
+    ) -> Result<Self> {
+        let step = start.player().current();
+        let mut history = History::new(start);
+        let messages = attempts(&mut history, acts, watch)?;
+        Ok(Self { has_passed: history.playthrough().player().current() > step, messages, history })
+    }
+}
+
+fn passed_steps(history: &History) -> Vec<String> {
+    let player = history.playthrough().player();
+    let passed = (0..player.current()).filter(|step| player.failure(*step).is_none());
+    passed.map(|step| player.lesson().steps[step].check.id.clone()).collect()
+}
+
+/// What the lab offers to a learner who now asks for help.
+fn way_back(mut history: History) -> Option<Value> {
+    history.ask_for_help();
+    history.search_at_once();
+    let offer = history.way_back()?;
+    let WayBack { way, blocked, culprit, lost, text, .. } = &offer;
+    let steps = &history.playthrough().player().lesson().steps;
+    let id = |step: usize| &steps[step].check.id;
+    let kind = match way {
+        Way::Repair(_) => "repair",
+        Way::Return => "return",
+        Way::Unknown | _ => "unknown",
+    };
+    Some(json!({
+        "kind": kind,
+        "blocked_step": blocked.map(id),
+        "before": culprit,
+        "commands": Vec::from_iter(offer.repair().iter().map(as_act)),
+        "lost_steps": Vec::from_iter(lost.clone().map(id)),
+        "text": plain(text),
+    }))
+}
+
+/// An action as the `do` of an attempt writes it.
+fn as_act(action: &Action) -> (&str, String) {
+    match action {
+        Action::Command { machine, text } => (machine, text.clone()),
+        Action::Answer { id, value } => ("answer", format!("{id} = {value}")),
+        Action::Verb(verb) => ("⚡", verb.written()),
+    }
 }
 
 fn start<'b>(
@@ -186,48 +259,54 @@ fn find(folders: [&Path; 2], id: &str) -> Result<Lesson> {
 }
 
 /// Does what a learner did; what was said meanwhile, without its marks.
-fn attempts(playthrough: &mut Playthrough, acts: &[(String, String)]) -> Result<Vec<String>> {
-    let said = playthrough.player().messages().len();
-    let old_token = playthrough.player().fill("{worker_token}", playthrough.desk());
+fn attempts(
+    history: &mut History,
+    acts: &[(String, String)],
+    watch: &mut dyn FnMut(&mut History),
+) -> Result<Vec<String>> {
+    let said = history.playthrough().player().messages().len();
+    let old_token =
+        history.playthrough().player().fill("{worker_token}", history.playthrough().desk());
     for (k, (place, text)) in acts.iter().enumerate() {
-        let text = placeholders(text, &old_token, playthrough);
-        let place = placeholders(place, &old_token, playthrough);
+        let text = placeholders(text, &old_token, history.playthrough());
+        let place = placeholders(place, &old_token, history.playthrough());
         match place.as_str() {
             "answer" => {
                 let (id, value) =
                     text.split_once('=').with_context(|| say!("enxame.error.answer-form"))?;
-                playthrough.act(Deed::Answer { id: id.trim().into(), value: value.trim().into() });
+                history.act(Deed::Answer { id: id.trim().into(), value: value.trim().into() });
             }
             "⚡" => {
                 let verb = parse_verb(text.trim_start_matches('@')).map_err(anyhow::Error::msg)?;
-                playthrough.play(&mut Script::of(Action::Verb(verb)));
+                history.play(&mut Script::of(Action::Verb(verb)));
             }
-            machine if text == "^C" => interrupt(playthrough, machine),
+            machine if text == "^C" => interrupt(history, machine),
             machine => {
                 let line = DeskInput::Line { machine: machine.to_owned(), line: text };
-                playthrough.act(Deed::Input(line));
+                history.act(Deed::Input(line));
                 let next = acts.get(k + 1);
                 let broken_off = next.is_some_and(|(at, text)| {
-                    placeholders(at, &old_token, playthrough) == machine && text == "^C"
+                    placeholders(at, &old_token, history.playthrough()) == machine && text == "^C"
                 });
                 let patience = if broken_off { CTRL_C_US } else { STUCK_US };
-                if wait(playthrough, machine, patience) && !broken_off {
-                    interrupt(playthrough, machine);
+                if wait(history, machine, patience) && !broken_off {
+                    interrupt(history, machine);
                 }
             }
         }
+        watch(history);
     }
     // whoever then waits is told what has not come
-    while let Some(at) = playthrough.player().explains_at()
-        && playthrough.step(at).is_some()
+    while let Some(at) = history.playthrough().player().explains_at()
+        && history.step(at).is_some()
     {}
-    let messages = playthrough.player().messages().get(said..).unwrap_or(&[]);
+    let messages = history.playthrough().player().messages().get(said..).unwrap_or(&[]);
     Ok(messages.iter().map(|message| plain(&message.text)).collect())
 }
 
-fn interrupt(playthrough: &mut Playthrough, machine: &str) {
-    playthrough.act(Deed::Input(DeskInput::Interrupt { machine: machine.to_owned() }));
-    wait(playthrough, machine, STUCK_US);
+fn interrupt(history: &mut History, machine: &str) {
+    history.act(Deed::Input(DeskInput::Interrupt { machine: machine.to_owned() }));
+    wait(history, machine, STUCK_US);
 }
 
 /// A message without its marks.
@@ -236,10 +315,10 @@ fn plain(text: &str) -> String {
 }
 
 /// Lets time pass while a terminal is busy, at most so long; whether it still is.
-fn wait(playthrough: &mut Playthrough, machine: &str, us: u64) -> bool {
-    let until = playthrough.now().after_us(us);
-    while playthrough.desk().busy(machine) && playthrough.step(until).is_some() {}
-    playthrough.desk().busy(machine)
+fn wait(history: &mut History, machine: &str, us: u64) -> bool {
+    let until = history.playthrough().now().after_us(us);
+    while history.playthrough().desk().busy(machine) && history.step(until).is_some() {}
+    history.playthrough().desk().busy(machine)
 }
 
 /// What stands for something of the lab: variables, drawn values, tokens, the container by itself.

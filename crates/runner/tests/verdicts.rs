@@ -7,7 +7,7 @@
 mod common;
 
 use rayon::prelude::*;
-use serde_json::Value;
+use runner::attempts::Played;
 use std::fs::{self, File};
 use std::path::{Path, PathBuf};
 use std::process::Command;
@@ -51,12 +51,9 @@ fn assert_verdicts(kind: &str, passes: bool) {
     let mut chosen = sweep::each(attempts(&format!("{kind}.")));
     chosen.extend(sweep::sample(SAMPLE, attempts(&format!("{kind}-"))));
     let misjudged = chosen.into_par_iter().filter_map(|(file, number, line)| {
-        let (mut out, lessons) = (Vec::new(), root().join("lessons"));
-        let lines = [(number, line.as_str())].into_iter();
-        runner::attempts::run_lines(&mut out, true, &lessons, &file, lines).unwrap();
-        let played: Value = serde_json::from_slice(&out).unwrap();
-        let is_misjudged = played["passed"] != passes || !played["error"].is_null();
-        is_misjudged.then(|| format!("{}: {played}\n", file.display()))
+        let played = Played::line(&root().join("lessons"), &line, &mut |_| {}).unwrap();
+        let is_misjudged = played.has_passed != passes;
+        is_misjudged.then(|| format!("{}:{number}: {:?}\n", file.display(), played.messages))
     });
     let misjudged: String = misjudged.collect();
     assert!(misjudged.is_empty(), "{misjudged}");

@@ -2,10 +2,11 @@
 
 use super::notes::Notes;
 use super::prose::{Row, Style, rows, said};
-use super::session::Session;
+use super::session::{Session, solution};
+use super::way_back::left_files;
 use lesson::work::Deed;
 use lesson::{History, LabWord};
-use locale::{Text, text};
+use locale::{Text, say, text};
 
 pub(super) const HELP: Text = text!("enxame.play.keys");
 const NO_STEP: Text = text!("enxame.play.no-step");
@@ -27,6 +28,32 @@ pub(super) fn obey(session: &mut Session, notes: &mut Notes, width: usize) -> Re
         obeying.reply.rows.extend(rows);
     }
     obeying.reply
+}
+
+/// Takes the way back that is offered, or else goes to the start of the step.
+pub(super) fn go_back(session: &mut Session, notes: &mut Notes, width: usize) -> Reply {
+    let history = &mut session.history;
+    history.search_at_once();
+    if history.way_back().is_some_and(|offer| offer.repair().is_empty()) {
+        history.go_back();
+    } else {
+        history.back_to_step();
+    }
+    let files = left_files(history);
+    let mut rows = Obeying { session, notes, width, reply: Reply::default() }.after_jump();
+    if let Some(files) = files {
+        rows.extend(said("·", &say!("enxame.play.left-files", files), width, Style::Note));
+    }
+    Reply { rows, has_jumped: true }
+}
+
+/// Gets back the files that a way back has taken away, and says which.
+pub(super) fn recover(session: &mut Session) -> String {
+    let Some(files) = left_files(&session.history) else {
+        return say!("enxame.play.nothing-to-recover");
+    };
+    session.history.recover_files();
+    say!("enxame.play.recovered", files)
 }
 
 struct Obeying<'a> {
@@ -60,6 +87,7 @@ impl Obeying<'_> {
 
     fn hint(&mut self) -> Vec<Row> {
         self.session.act(Deed::Hint);
+        self.notes.way_back.forget_offer();
         match self.session.step().and_then(|mut step| step.hints.pop()) {
             Some(hint) => rows(&hint, self.width),
             None => self.note(text!("enxame.play.no-hints")),
@@ -73,8 +101,21 @@ impl Obeying<'_> {
 
     /// The lines are neither wrapped nor indented, so that they can be pasted.
     fn solution(&mut self) -> Vec<Row> {
-        let Some(text) = self.session.solution() else { return self.note(NO_STEP) };
-        text.lines().map(|line| Row::new(line, Style::Note)).collect()
+        self.session.history.note_solution();
+        self.session.history.search_at_once();
+        self.notes.way_back.forget_offer();
+        let player = self.session.player();
+        let Some(first) = player.step().and_then(|step| step.solutions.first()) else {
+            return self.note(NO_STEP);
+        };
+        let (mut rows, way) = match self.session.history.solution() {
+            Some(way) if way == first => (Vec::new(), first),
+            Some(rest) => (self.note(text!("page.solution-rest")), rest),
+            None => (self.note(text!("page.solution-fails")), first),
+        };
+        let text = solution(way, player, self.session.desk());
+        rows.extend(text.lines().map(|line| Row::new(line, Style::Note)));
+        rows
     }
 
     fn jump(&mut self, go: fn(&mut History) -> bool, refusal: Text) -> Vec<Row> {

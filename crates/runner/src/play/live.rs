@@ -4,7 +4,7 @@
 #![allow(clippy::disallowed_types, reason = "time runs as fast as the person's who plays")]
 
 use super::area::{Area, height};
-use super::lab_words::{self, HELP};
+use super::lab_words::{self, HELP, Reply};
 use super::notes::{Notes, status};
 use super::own::{self, Own};
 use super::prose::{Row, Style, said};
@@ -84,7 +84,7 @@ pub(super) fn run(
     let mut before = Instant::now();
     while !live.ends {
         live.draw(out)?;
-        let mut wait = FRAME;
+        let mut wait = live.search()?;
         while event::poll(wait)? {
             let is_line = live.event(event::read()?)?;
             live.words()?;
@@ -123,6 +123,19 @@ impl Live<'_> {
             self.session.act(Deed::Input(DeskInput::Resize { machine, columns, rows }));
         }
         Ok(())
+    }
+
+    /// Searches for a way back until a key comes or the next picture is due. Gives the time that is
+    /// left until then.
+    fn search(&mut self) -> Result<Duration> {
+        let start = Instant::now();
+        while self.session.history.is_searching()
+            && start.elapsed() < FRAME
+            && !event::poll(Duration::ZERO)?
+        {
+            self.session.history.search_on();
+        }
+        Ok(FRAME.saturating_sub(start.elapsed()))
     }
 
     /// Whether a line was entered.
@@ -202,6 +215,15 @@ impl Live<'_> {
                 self.above.extend(lines.into_iter().map(|line| Row::new(line, Style::Note)));
             }
             Own::Skip => self.session.act(Deed::Skip),
+            Own::Back => {
+                let (width, _) = self.size;
+                let reply = lab_words::go_back(self.session, &mut self.notes, width);
+                self.take_reply(reply)?;
+            }
+            Own::Recover => {
+                let recovered = lab_words::recover(self.session);
+                self.say(&recovered);
+            }
             Own::Leave => self.ends = true,
         }
         Ok(())
@@ -215,6 +237,10 @@ impl Live<'_> {
     fn words(&mut self) -> Result<()> {
         let (width, _) = self.size;
         let reply = lab_words::obey(self.session, &mut self.notes, width);
+        self.take_reply(reply)
+    }
+
+    fn take_reply(&mut self, reply: Reply) -> Result<()> {
         self.above.extend(reply.rows);
         if !reply.has_jumped {
             return Ok(());
@@ -275,6 +301,7 @@ impl Live<'_> {
         self.printed.insert(machine, printed);
         above.append(&mut self.above);
         above.extend(self.notes.news(self.session.player(), self.session.desk(), width));
+        above.extend(self.notes.way_back.news(self.session, width));
         let text = self.area.draw(&above, live, at, width);
         if !text.is_empty() {
             out.write_all(text.as_bytes())?;

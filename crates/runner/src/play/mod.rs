@@ -8,6 +8,7 @@
 //! | `recording` | those of them that record a lesson |
 //! | `prose` | a lesson's text as lines |
 //! | `notes` | what there is to tell: steps, ticked checks, messages |
+//! | `way_back` | what copies of the lab have found |
 //! | `area` | lines that stay above lines that are drawn anew |
 //! | `live` | keys in, pictures out, time running |
 //! | `piped` | without a terminal: lines of standard input, one after the other |
@@ -23,6 +24,7 @@ mod prose;
 mod real;
 mod recording;
 mod session;
+mod way_back;
 
 pub use real::on_machines;
 

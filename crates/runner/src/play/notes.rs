@@ -2,6 +2,7 @@
 
 use super::prose::{Row, Style, rows, said};
 use super::session::Session;
+use super::way_back;
 use lesson::checks::world::World;
 use lesson::format::markdown::Block;
 use lesson::{MessageFrom, Player, State, StepView};
@@ -15,6 +16,7 @@ pub(super) struct Notes {
     messages: u64,
     /// The questions of the step that were shown.
     asked: Vec<String>,
+    pub(super) way_back: way_back::Told,
 }
 
 impl Notes {

@@ -20,6 +20,10 @@ pub(super) enum Own {
     Slip(String),
     /// Go on without the step of an exam.
     Skip,
+    /// Take the way back that is offered, or else go to the start of the step.
+    Back,
+    /// Get back the files that a way back has taken away.
+    Recover,
     /// Print the way of the last request.
     Trace,
     /// Something about the lesson that is being recorded.
@@ -42,6 +46,8 @@ pub(super) fn read(line: &str, view: &lab::View) -> Option<Own> {
     match word {
         "sair" | "quit" | "salir" if rest.is_empty() => Some(Own::Leave),
         "pular" | "skip" | "saltar" if rest.is_empty() => Some(Own::Skip),
+        "voltar" | "back" | "volver" if rest.is_empty() => Some(Own::Back),
+        "recuperar" | "recover" if rest.is_empty() => Some(Own::Recover),
         "caminho" | "trace" | "camino" if rest.is_empty() => Some(Own::Trace),
         "gravar" | "record" | "grabar" => Some(Own::Record(Wish::read(rest))),
         "node" | "no" | "nó" | "nodo" => find_machine(view, rest).map(Own::Machine),

@@ -37,6 +37,8 @@ pub(super) fn run(
                 writeln!(std::io::stderr(), "{}", recording::carry_out(session, wish).join("\n"))?;
             }
             Some(Own::Skip) => session.act(Deed::Skip),
+            Some(Own::Back) => print(out, &lab_words::go_back(session, &mut notes, WIDTH).rows)?,
+            Some(Own::Recover) => writeln!(out, "{}", lab_words::recover(session))?,
             Some(Own::Machine(machine)) => session.machine = machine,
             Some(Own::Typed { machine, line }) => match session.find(&machine) {
                 Some(machine) => {
@@ -57,10 +59,10 @@ pub(super) fn run(
             None => typed(out, session, &line)?,
         }
         print(out, &lab_words::obey(session, &mut notes, WIDTH).rows)?;
-        print(out, &notes.news(session.player(), session.desk(), WIDTH))?;
+        print_news(out, session, &mut notes)?;
     }
     session.carry_out(&Action::Verb(Verb::Settle));
-    print(out, &notes.news(session.player(), session.desk(), WIDTH))?;
+    print_news(out, session, &mut notes)?;
     let all = session.player().lesson().steps.len();
     let passed =
         (0..session.player().current()).filter(|k| session.player().failure(*k).is_none()).count();
@@ -68,6 +70,12 @@ pub(super) fn run(
         writeln!(out, "{}", say!("enxame.play.steps-passed", passed, all))?;
     }
     Ok(())
+}
+
+fn print_news(out: &mut impl Write, session: &mut Session, notes: &mut Notes) -> Result<()> {
+    print(out, &notes.news(session.player(), session.desk(), WIDTH))?;
+    session.history.search_at_once();
+    print(out, &notes.way_back.news(session, WIDTH))
 }
 
 /// A command with what its terminal shows at the end.

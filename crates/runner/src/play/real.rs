@@ -134,7 +134,9 @@ impl Seat {
             }
             Some(Own::Slip(why)) => bail!(why),
             Some(Own::Trace) => bail!(say!("enxame.play.real.no-trace")),
-            Some(Own::Record(_)) => bail!(say!("enxame.play.real.only-simulated", line)),
+            Some(Own::Record(_) | Own::Back | Own::Recover) => {
+                bail!(say!("enxame.play.real.only-simulated", line))
+            }
             Some(Own::Skip) => self.class.player.skip(&self.class.site),
             Some(Own::Leave) => {}
             None => self.typed(out, line)?,
@@ -160,11 +162,10 @@ impl Seat {
                 print(out, &rows(&hint, WIDTH))?;
             }
             Some(LabWord::Solution) => {
-                write!(
-                    out,
-                    "{}",
-                    solution(&self.class.player, &self.class.site).unwrap_or_default()
-                )?;
+                let Class { player, site, .. } = &self.class;
+                if let Some(first) = player.step().and_then(|step| step.solutions.first()) {
+                    write!(out, "{}", solution(first, player, site))?;
+                }
             }
             Some(_) => {
                 bail!(say!("enxame.play.real.only-simulated", line))

@@ -4,7 +4,7 @@ use crate::clock;
 use anyhow::{Context, Result, bail, ensure};
 use author::recorder::Recording;
 use lesson::checks::world::World;
-use lesson::format::transcript::{Action, Verb};
+use lesson::format::transcript::{Action, Transcript, Verb};
 use lesson::story::Story;
 use lesson::work::{Deed, ReplayError};
 use lesson::{History, LabWord, Lesson, Player, Playthrough, Script, StepView, Work};
@@ -99,12 +99,6 @@ impl Session {
         view.steps.into_iter().nth(view.current)
     }
 
-    /// The first way through it, as commands.
-    pub(super) fn solution(&mut self) -> Option<String> {
-        self.history.note_solution();
-        solution(self.player(), self.desk())
-    }
-
     /// The way of the last request, line by line.
     pub(super) fn trace(&self) -> Vec<String> {
         let (lab, tongue) = (self.desk().lab(), Tongue::reader());
@@ -162,21 +156,18 @@ fn first_machine(desk: &Desk) -> String {
     desk.view().machines.first().map(|machine| machine.name.clone()).unwrap_or_default()
 }
 
-/// The first way through the open step, in the lines that this program takes.
-pub(super) fn solution(player: &Player, world: &dyn World) -> Option<String> {
-    let step = player.step()?;
-    let mut out = String::new();
-    for entry in &step.solutions.first()?.entries {
-        let line = match &entry.action {
-            Action::Command { machine, text } => format!("root@{machine} $ {text}\n"),
-            Action::Answer { id, value } => {
-                format!("{} {id} = {value}\n", locale::text!("word.answer"))
-            }
-            Action::Verb(verb) => verb.written() + "\n",
-        };
-        out.push_str(&player.fill(&line, world));
+/// A way through the open step, in the lines that this program takes.
+pub(super) fn solution(way: &Transcript, player: &Player, world: &dyn World) -> String {
+    way.entries.iter().map(|entry| player.fill(&written(&entry.action), world) + "\n").collect()
+}
+
+/// The line with which this program takes an action.
+pub(super) fn written(action: &Action) -> String {
+    match action {
+        Action::Command { machine, text } => format!("root@{machine} $ {text}"),
+        Action::Answer { id, value } => format!("{} {id} = {value}", locale::text!("word.answer")),
+        Action::Verb(verb) => verb.written(),
     }
-    Some(out)
 }
 
 /// The id of the question that an answer is for: the named one, the first that has no answer, or

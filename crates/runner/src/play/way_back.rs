@@ -1,0 +1,57 @@
+//! Tells what copies of the lab have found: a way back from a dead end, or that waiting is enough.
+
+use super::prose::{Row, Style, said};
+use super::session::{Session, written};
+use lesson::playthrough::WayBack;
+use lesson::{Forecast, History};
+use locale::say;
+
+/// What was told so far.
+#[derive(Debug, Default)]
+pub(super) struct Told {
+    offer: Option<WayBack>,
+    /// The number of the coach's last message for which the lab has looked ahead.
+    message: u64,
+}
+
+impl Told {
+    /// Has a standing offer told again, because the learner has asked for help.
+    pub(super) fn forget_offer(&mut self) {
+        self.offer = None;
+    }
+
+    /// What has changed since the last call.
+    pub(super) fn news(&mut self, session: &Session, width: usize) -> Vec<Row> {
+        let mut rows = Vec::new();
+        let last_said = session.player().last_said();
+        if std::mem::replace(&mut self.message, last_said) != last_said
+            && let Some(advice) = Forecast::advice_at_once(session.history.playthrough())
+        {
+            rows.extend(said("»", &advice, width, Style::Note));
+        }
+        let offer = session.history.way_back();
+        if offer != self.offer {
+            rows.extend(offer.iter().flat_map(|offer| offer_rows(offer, width)));
+            self.offer = offer;
+        }
+        rows
+    }
+}
+
+/// The commands are neither wrapped nor indented, so that they can be pasted.
+fn offer_rows(offer: &WayBack, width: usize) -> Vec<Row> {
+    let mut rows = said("↩", &offer.text, width, Style::Note);
+    rows.extend(offer.repair().iter().map(|action| Row::new(written(action), Style::Note)));
+    if offer.repair().is_empty() {
+        let how = say!("enxame.play.type-back", button = offer.button);
+        rows.extend(said(" ", &how, width, Style::Note));
+    }
+    rows
+}
+
+/// The files that going back has taken away, as `scp` would name them.
+pub(super) fn left_files(history: &History) -> Option<String> {
+    let files = history.left_files();
+    let names = Vec::from_iter(files.iter().map(|file| format!("{}:{}", file.machine, file.path)));
+    (!names.is_empty()).then(|| names.join(", "))
+}
