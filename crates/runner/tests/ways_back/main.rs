@@ -1,0 +1,35 @@
+//! Whatever mess a student makes, the lab's offers and the shown solutions end the lesson. And a
+//! student who makes none is left alone. With `--nocapture`, the sweeps print their figures.
+
+#![allow(clippy::unwrap_used, reason = "a missing input is a failed test")]
+#![allow(clippy::print_stdout, reason = "the sweeps print their figures")]
+
+#[path = "../common/mod.rs"]
+mod common;
+mod detours;
+mod kept;
+mod messes;
+mod right_ways;
+mod rules;
+mod student;
+
+use lesson::Lesson;
+use std::fs;
+use std::path::{Path, PathBuf};
+
+fn root() -> PathBuf {
+    Path::new(env!("CARGO_MANIFEST_DIR")).join("../..")
+}
+
+fn input(path: &str) -> String {
+    fs::read_to_string(root().join("tests/lessons").join(path)).unwrap()
+}
+
+/// The files of the course's lessons, and of one that a teacher has recorded.
+fn files() -> Vec<&'static str> {
+    course::lessons().map(|(file, _)| file).chain(["teacher/recorded.md"]).collect()
+}
+
+fn read(file: &str) -> Lesson {
+    Lesson::parse(file, &course::text(file).map_or_else(|| input(file), str::to_owned)).unwrap()
+}

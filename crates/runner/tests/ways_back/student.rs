@@ -1,0 +1,147 @@
+//! A student who types what the lab shows, at a person's pace.
+
+use api::SECOND_US;
+use lesson::checks::claim::Kind;
+use lesson::checks::facts::facts;
+use lesson::format::transcript::{Action, Transcript, Verb};
+use lesson::playthrough::WayBack;
+use lesson::{History, Player, Script};
+use shell::Desk;
+use std::collections::BTreeSet;
+
+/// A student who has not ended a lesson after so many solutions and offers is going in circles.
+const MOST_TURNS: usize = 30;
+/// Nobody gives up on a step sooner.
+const LEAST_PATIENCE_MS: u64 = 90_000;
+
+pub(crate) struct Student {
+    pub(crate) history: History,
+    /// The offers that were followed.
+    pub(crate) offers: Vec<WayBack>,
+    /// What was done beside the solutions, for the report of a failure.
+    pub(crate) diary: Vec<String>,
+    /// Whether the student asks for help before the next solution.
+    pub(crate) is_worried: bool,
+    dice: u64,
+}
+
+impl Student {
+    pub(crate) const fn new(history: History, seed: u64) -> Self {
+        Self { history, offers: Vec::new(), diary: Vec::new(), is_worried: false, dice: seed }
+    }
+
+    pub(crate) fn roll(&mut self, sides: usize) -> usize {
+        self.dice = share::fnv(&self.dice.to_le_bytes());
+        usize::try_from(self.dice >> 32).unwrap() % sides
+    }
+
+    pub(crate) fn choose<T>(&mut self, mut choices: Vec<T>) -> Option<T> {
+        (!choices.is_empty()).then(|| choices.swap_remove(self.roll(choices.len())))
+    }
+
+    pub(crate) const fn desk(&self) -> &Desk {
+        self.history.playthrough().desk()
+    }
+
+    pub(crate) const fn player(&self) -> &Player {
+        self.history.playthrough().player()
+    }
+
+    /// Takes the time to read something.
+    pub(crate) fn pause(&mut self) {
+        let seconds = 5 + self.roll(20) as u64;
+        self.history.wait(seconds * SECOND_US);
+    }
+
+    pub(crate) fn carry_out(&mut self, action: &Action) {
+        self.diary.push(format!("    {action:?}"));
+        self.history.play(&mut Script::of(action.clone()));
+    }
+
+    /// Follows offers and solutions until this step is the open one, and says whether it is.
+    pub(crate) fn reach(&mut self, step: usize) -> bool {
+        for _ in 0..MOST_TURNS {
+            if self.player().current() >= step {
+                return true;
+            }
+            self.take_turn();
+        }
+        false
+    }
+
+    pub(crate) fn finish(&mut self) -> bool {
+        self.reach(self.player().lesson().steps.len())
+    }
+
+    fn take_turn(&mut self) {
+        if std::mem::take(&mut self.is_worried) {
+            self.history.note_solution();
+        }
+        self.history.search_at_once();
+        if let Some(offer) = self.history.way_back() {
+            return self.follow(offer);
+        }
+        let solution = self.history.solution().cloned().unwrap_or_default();
+        self.solve(&solution);
+    }
+
+    /// Plays a way through the open step, and waits for that step to pass.
+    pub(crate) fn solve(&mut self, way: &Transcript) {
+        let step = self.player().current();
+        self.history.play(&mut Script::new(way));
+        self.wait_for(step);
+        self.is_worried = self.player().current() == step;
+        if self.is_worried {
+            let open = self.player().open_lines();
+            self.diary.push(format!("step {} does not pass: lines {open:?}", step + 1));
+        }
+        self.pause();
+    }
+
+    pub(crate) fn wait_for(&mut self, step: usize) {
+        let patience_ms = self.player().step().map_or(0, lesson::Step::patience_ms);
+        let until = self.desk().now().after_us(patience_ms.max(LEAST_PATIENCE_MS) * 1000);
+        while self.player().current() == step && self.history.step(until).is_some() {}
+    }
+
+    fn follow(&mut self, offer: WayBack) {
+        self.diary.push(format!("offer in step {}: {}", self.player().current() + 1, offer.text));
+        if offer.repair().is_empty() {
+            assert!(self.history.go_back());
+            assert_eq!(self.player().current(), offer.lost.start, "{:#?}", self.diary);
+            self.pause();
+        } else {
+            self.repair(offer.repair());
+        }
+        self.offers.push(offer);
+    }
+
+    fn repair(&mut self, commands: &[Action]) {
+        assert!(commands.len() <= 3 && !self.player().lesson().is_mystery, "{commands:?}");
+        let before = belongings(self.desk());
+        for command in commands {
+            let can_be_done =
+                matches!(command, Action::Command { .. } | Action::Verb(Verb::PowerOn(_)));
+            assert!(can_be_done, "{command:?}");
+            self.carry_out(command);
+            self.pause();
+        }
+        let after = belongings(self.desk());
+        let lost = Vec::from_iter(before.difference(&after));
+        assert!(lost.is_empty(), "a repair has deleted {lost:?}: {:#?}", self.diary);
+    }
+}
+
+/// The files of the home folders, the named volumes, the secrets and the configs.
+fn belongings(desk: &Desk) -> BTreeSet<String> {
+    let mut all = BTreeSet::new();
+    for kind in [Kind::File, Kind::Secret, Kind::Config] {
+        let mut found = facts(kind, desk).unwrap_or_default();
+        found.retain(|fact| kind != Kind::File || fact.name.starts_with("/root/"));
+        all.extend(found.into_iter().map(|fact| fact.id));
+    }
+    for machine in &desk.view().machines {
+        all.extend(machine.volumes.iter().map(|name| format!("{}/{name}", machine.name)));
+    }
+    all
+}
