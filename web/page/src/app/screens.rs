@@ -121,7 +121,7 @@ impl App {
                     open={terminal.open.clone()} beside={terminal.shown_beside(shared)}
                     signs={map.signs.clone()} {menu} tools={shared.tools.clone()}
                     way={map.below_command(tongue, &to.map)}
-                    countdown={wait.unwrap_or_default()}
+                    countdown={wait.unwrap_or_default()} undone={frame.undone.clone()}
                     can_split={terminal.can_split(shared)} error={frame.error.clone()}
                     sought={self.sought()} here={shared.tab == Tab::Terminal}
                     dispatch={&to.terminal} />

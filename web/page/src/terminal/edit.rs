@@ -107,6 +107,8 @@ pub(crate) struct Press {
     pub(crate) selected: bool,
     /// The line holds nothing.
     pub(crate) empty: bool,
+    /// The line is the one that undo has just put back, and was not edited.
+    pub(crate) restored: bool,
     /// A program takes the keys as they are: `nano`, a shell in a container.
     pub(crate) raw: bool,
     /// That program is nano or vi.
@@ -124,7 +126,7 @@ pub(crate) enum Meaning {
     Interrupt,
     /// Ctrl+D.
     Eof,
-    /// Ctrl+Z on an empty line, outside an editor.
+    /// Ctrl+Z on an empty or a restored line, outside an editor.
     Undo,
 }
 
@@ -186,7 +188,7 @@ fn letter_with_ctrl(press: &Press, letter: char) -> Meaning {
         'c' if press.selected => Meaning::Browser,
         'c' => Meaning::Interrupt,
         'd' => Meaning::Eof,
-        'z' if press.empty => Meaning::Undo,
+        'z' if press.empty || press.restored => Meaning::Undo,
         'a' | 'b' | 'e' | 'f' | 'g' | 'k' | 'l' | 'p' | 'q' | 'r' | 'u' | 'y' => {
             Meaning::Key(Key::Ctrl(letter))
         }

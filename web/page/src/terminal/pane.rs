@@ -36,6 +36,8 @@ pub(crate) struct Props {
     /// The words of the step's checks.
     pub(crate) sought: AttrValue,
     pub(crate) error: Option<Rc<FileError>>,
+    /// The line that undo has just put back at a prompt.
+    pub(crate) undone: Option<String>,
     pub(crate) menu: Option<Menu>,
     pub(crate) tools: Tools,
     /// The wait that the step needs, with the button that skips it.
@@ -136,7 +138,7 @@ fn panel(props: &Props, machine: &str) -> Html {
                 meanings={props.meanings.clone()} signs={props.signs.clone()} {active}
                 sought={props.sought.clone()} way={way.map(|(_, way)| way.clone())}
                 error={props.error.clone().filter(|it| it.machine == *name)}
-                dispatch={props.dispatch.clone()} />
+                undone={props.undone.clone()} dispatch={props.dispatch.clone()} />
         </div>
     }
 }

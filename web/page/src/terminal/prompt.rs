@@ -18,6 +18,8 @@ pub(crate) struct Props {
     pub(crate) tongue: Tongue,
     pub(crate) machine: AttrValue,
     pub(crate) view: Rc<TerminalView>,
+    /// The line that undo has just put back at a prompt.
+    pub(crate) undone: Option<String>,
     /// Its terminal takes what is typed; another one only shows what stands there.
     pub(crate) active: bool,
     pub(crate) dispatch: Callback<Action>,
@@ -146,6 +148,7 @@ fn here(props: &Props) -> Callback<Action> {
 fn press(props: &Props, seen: &Seen) -> Callback<KeyboardEvent> {
     let (seen, dispatch, raw) = (seen.clone(), here(props), props.view.raw);
     let editor = props.view.edits();
+    let undone = props.undone.clone();
     Callback::from(move |event: KeyboardEvent| {
         let field: HtmlInputElement = event.target_unchecked_into();
         let (start, end) = dom::selection(&field);
@@ -162,6 +165,7 @@ fn press(props: &Props, seen: &Seen) -> Callback<KeyboardEvent> {
                 || (event.is_composing() && event.key() != "Enter"),
             selected: start != end || dom::page_selection(),
             empty: seen.borrow().0.is_empty(),
+            restored: undone.as_ref() == Some(&field.value()),
             raw,
             editor,
         };

@@ -33,6 +33,8 @@ pub(crate) struct Props {
     pub(crate) error: Option<Rc<FileError>>,
     /// The stations of the last line's request.
     pub(crate) way: Option<Html>,
+    /// The line that undo has just put back at a prompt.
+    pub(crate) undone: Option<String>,
     /// Takes what is typed.
     pub(crate) active: bool,
     pub(crate) dispatch: Callback<Action>,
@@ -84,7 +86,7 @@ pub(crate) fn Terminal(props: &Props) -> Html {
                 </div>
             </div>
             <Prompt {tongue} machine={props.machine.clone()} view={view.clone()}
-                active={props.active}
+                active={props.active} undone={props.undone.clone()}
                 dispatch={props.dispatch.clone()} />
             if !view.choices.is_empty() {
                 <ul class="choices" aria-label="Tab">
