@@ -77,6 +77,7 @@ globalThis.host = {
     console.error(words);
   },
   now: () => performance.now() - waited,
+  isWhole: () => placed.length === parts.length,
   file(path) {
     if (missing.has(path)) return undefined;
     try { return brought[path] ?? ask(path, "text"); } catch { missing.add(path); }

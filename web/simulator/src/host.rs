@@ -17,6 +17,10 @@ extern "C" {
     #[wasm_bindgen(js_namespace = host, js_name = now)]
     pub(super) fn milliseconds() -> f64;
 
+    /// Whether all parts of this program have come.
+    #[wasm_bindgen(js_namespace = host, js_name = isWhole)]
+    pub(super) fn is_whole() -> bool;
+
     /// Waits for a file beside the page.
     #[wasm_bindgen(js_namespace = host)]
     pub(super) fn file(path: &str) -> Option<String>;

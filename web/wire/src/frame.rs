@@ -25,6 +25,8 @@ pub struct Frame {
     pub hang: Option<String>,
     /// The command that was just taken back; empty for an answer or a fault.
     pub undone: Option<String>,
+    /// Whether the simulator wants [`Order::Search`](crate::Order::Search).
+    pub is_searching: bool,
     pub lesson: Option<Rc<LessonShown>>,
     pub marks: Rc<Vec<Mark>>,
     pub meanings: Rc<Vec<Meaning>>,
@@ -232,6 +234,8 @@ pub enum Todo {
     },
     /// A question is answered so, in its own words.
     Answer(String),
+    /// This machine is turned on or thawed on the map, since no terminal works.
+    Revive(String),
     /// Words of the lab, for any terminal.
     Words(String),
     /// Simulated seconds go by.
@@ -240,6 +244,26 @@ pub enum Todo {
     Kill(String),
     /// Ctrl+C.
     Interrupt,
+}
+
+/// What a copy of the lab has found out about the solution that is shown.
+#[derive(Clone, Copy, Debug, Default, PartialEq, Eq, Serialize, Deserialize)]
+pub enum SolutionState {
+    /// Nothing speaks against it.
+    #[default]
+    Whole,
+    /// It is only what is left to do, since its beginning cannot be typed twice.
+    Rest,
+    Fails,
+}
+
+/// A way back from a dead end. Its texts may have code between backticks.
+#[derive(Clone, Debug, PartialEq, Serialize, Deserialize)]
+pub struct Offer {
+    pub text: String,
+    /// Where it is empty, the way is the button.
+    pub repair: Vec<Todo>,
+    pub button: String,
 }
 
 /// A lesson as the pane draws it.
@@ -259,8 +283,12 @@ pub struct LessonShown {
     pub due: Vec<(usize, Timestamp)>,
     /// The player's message about the last attempt.
     pub message: Vec<Block>,
-    /// The current step's first way through.
+    /// The current step's way through.
     pub solution: Vec<Todo>,
+    pub solution_state: SolutionState,
+    pub offer: Option<Offer>,
+    /// The paths of the edited files that a way back has taken away.
+    pub left_files: Vec<String>,
     /// The question whose answer the message is about.
     pub asked: Option<String>,
     /// The machines that the current step is about, in its order.

@@ -65,6 +65,12 @@ pub enum Order {
     /// The last election is played again, slowly.
     Review,
     StepStart,
+    /// The simulator has nothing else to do, and may play one slice of its search for a way back.
+    Search,
+    /// The learner takes the way back that is offered.
+    GoBack,
+    /// The learner wants the files that this has taken away.
+    RecoverFiles,
     Answer {
         id: String,
         value: String,
@@ -133,6 +139,11 @@ impl Order {
         matches!(self, Self::Advance(_) | Self::Auto(_) | Self::Follow(_))
     }
 
+    /// Whether the page gives the order by itself, so that nobody waits for its answer.
+    pub const fn is_routine(&self) -> bool {
+        self.is_time() || matches!(self, Self::Search)
+    }
+
     /// Whether the order must wait while a lab is being opened.
     pub const fn needs_lab(&self) -> bool {
         !matches!(
@@ -180,6 +191,8 @@ pub enum News {
     Preview(Box<LessonShown>),
     /// The answer to [`Order::Check`]: the text, and whether it can be played.
     Checked(String, bool),
+    /// The search for a way back can take its next slice at once.
+    Searching,
     Keep(Keep),
     Frame(Box<Frame>),
     /// This machine's terminal is to be open.

@@ -46,6 +46,7 @@ mod something_broke;
 mod terminal;
 mod time;
 mod truth;
+mod way_back;
 mod whole_lesson;
 mod without_network;
 mod workbench;

@@ -34,7 +34,7 @@ pub(super) fn asks(order: &Order) -> bool {
             order,
             Order::Why(_) | Order::Open(None) | Order::TurnPage | Order::Language(_)
         );
-        return !(unasked || order.is_time() || matches!(order, Order::Start { .. }));
+        return !(unasked || order.is_routine() || matches!(order, Order::Start { .. }));
     };
     let edits = matches!(input, DeskInput::Insert { .. } | DeskInput::Resize { .. })
         || matches!(input, DeskInput::Key { key, .. } if !matches!(key, Key::Enter | Key::Tab))

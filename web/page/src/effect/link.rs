@@ -89,12 +89,12 @@ impl Link {
 
     /// Whether the simulator still owes the answer to something that a person did.
     pub(super) fn is_open(&self) -> bool {
-        self.orders().any(|order| !order.is_time())
+        self.orders().any(|order| !order.is_routine())
     }
 
     /// Whether that answer can be expected at once.
     pub(super) fn is_answering(&self) -> bool {
-        self.listens && !self.stuck && self.sent.iter().any(|order| !order.is_time())
+        self.listens && !self.stuck && self.sent.iter().any(|order| !order.is_routine())
     }
 
     /// Whether a command is unanswered, or another thing whose result a person waits for.
@@ -128,7 +128,7 @@ impl Link {
         if order.is_time() && (!self.listens || self.is_previewed()) {
             return;
         }
-        self.changed |= !order.is_time();
+        self.changed |= !order.is_routine();
         match &mut self.held {
             Some(held) if order.needs_lab() => held.push(order),
             Some(_) | None => self.unsent.push_back(order),
@@ -189,11 +189,11 @@ impl Link {
         let acted = news.iter().any(|news| matches!(news, News::Keep(Keep::Act(_))));
         self.acted = done.is_none() && (self.acted || acted);
         self.silent_since = None;
-        self.changed |= done.as_ref().is_some_and(|order| !order.is_time());
+        self.changed |= done.as_ref().is_some_and(|order| !order.is_routine());
         // Work that was played ends in the terminal where it was done, unless the person has begun
         // to use another one.
         let started = done.as_ref().is_some_and(is_start);
-        let in_use = self.unsent.iter().any(|order| !is_size(order) && !order.is_time());
+        let in_use = self.unsent.iter().any(|order| !is_size(order) && !order.is_routine());
         let chosen = started && self.early || (started || self.real.playing.is_some()) && in_use;
         let left = self.is_previewed();
         news.retain_mut(|news| {
@@ -206,6 +206,14 @@ impl Link {
         });
         self.flush();
         news
+    }
+
+    /// Lets the simulator search for a way back, if it wants to and owes nobody an answer.
+    pub(super) fn let_search(&mut self) {
+        let is_free = self.listens && !self.is_previewed() && self.orders().all(Order::is_time);
+        if self.real.is_searching && is_free {
+            self.give(Order::Search);
+        }
     }
 
     /// The picture to draw, if it has changed: the last one, with what was typed since.
@@ -228,7 +236,8 @@ impl Link {
 
     /// Looks at the clock. Says whether the simulator is stuck, when that has changed.
     pub(super) fn watch(&mut self, now_ms: f64) -> Option<bool> {
-        let silent = self.listens && !self.sent.is_empty();
+        // A search ends by itself, and ending the worker would cost the last command.
+        let silent = self.listens && self.sent.front().is_some_and(|order| *order != Order::Search);
         self.silent_since = silent.then(|| self.silent_since.unwrap_or(now_ms));
         let stuck = self.silent_since.is_some_and(|since| now_ms - since > STUCK_MS);
         (std::mem::replace(&mut self.stuck, stuck) != stuck).then_some(stuck)

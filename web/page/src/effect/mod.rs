@@ -126,8 +126,9 @@ impl Effects {
         self.link.is_answering()
     }
 
-    /// The action for a simulator that has begun or ceased to be stuck.
+    /// Lets an idle simulator search. An action tells that it has begun or ceased to be stuck.
     pub(crate) fn watch(&mut self) -> Option<Action> {
+        self.link.let_search();
         self.link.watch(dom::milliseconds()).map(Action::Stuck)
     }
 
@@ -217,6 +218,7 @@ impl Effects {
     fn take(&mut self, news: News) {
         let action = match news {
             News::Begun => return drop(self.labs.pop_front()),
+            News::Searching => return self.link.let_search(),
             News::Preview(lesson) => return self.link.show_early(*lesson),
             News::Checked(text, is_playable) => return self.take_check(&text, is_playable),
             News::Keep(change) => return self.keep_change(change),

@@ -1,5 +1,6 @@
 //! Help below the lesson: the step's ticks, the one message that counts, the way on.
 
+use super::way_back::way_back;
 use super::{Action, result};
 use crate::widgets::prose::{self, Context};
 use crate::widgets::{coloured, icon, send};
@@ -46,6 +47,7 @@ pub(crate) fn Coach(props: &Props) -> Html {
                 { passed.zip(view).map(|(step, view)| result::step_result(context, step, view)) }
                 if let Some(text) = message(props) { <div class="note w prose">{ text }</div> }
             </div>
+            { props.lesson.as_ref().map(|lesson| way_back(context, lesson, &props.dispatch)) }
         </aside>
     }
 }

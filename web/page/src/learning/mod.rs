@@ -10,6 +10,7 @@ mod preface;
 mod question;
 mod result;
 mod solution;
+mod way_back;
 
 pub(crate) use coach::{Coach, countdown};
 pub(crate) use gate::gate;
@@ -51,6 +52,9 @@ pub(crate) enum Action {
     /// Time hurries to an instant.
     Skip(Timestamp),
     StepStart,
+    /// The way back that is offered is taken.
+    GoBack,
+    RecoverFiles,
     Hint,
     Solution(String),
     /// The step's solution is typed before the learner's eyes, or no longer.
@@ -92,6 +96,8 @@ impl State {
                 vec![Effect::Ask(Intent::Resume), Effect::Desk(Order::Skip(to)), Effect::Focus]
             }
             Action::StepStart => vec![Effect::Desk(Order::StepStart), Effect::Focus],
+            Action::GoBack => vec![Effect::Desk(Order::GoBack), Effect::Focus],
+            Action::RecoverFiles => vec![Effect::Desk(Order::RecoverFiles), Effect::Focus],
             Action::Hint => and(reveal(shared, Part::Hint), Effect::Desk(Order::Hint)),
             Action::Solution(step) => self.toggle_solution(shared, step),
             Action::ShowMe => vec![Effect::Ask(Intent::Resume), Effect::Desk(Order::ShowMe)],

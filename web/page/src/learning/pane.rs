@@ -205,7 +205,7 @@ fn help(props: &Props, lesson: &LessonShown, step: &StepView) -> Html {
                 <div class="note prose" data-hint="">{ prose::blocks(context, hint) }</div>
             }) }</div>
             if solved && !lesson.solution.is_empty() {
-                { solution::solution(context, &lesson.solution, lesson.showing, &props.dispatch) }
+                { solution::solution(context, lesson, &props.dispatch) }
             }
             <div class="acts">
                 if opened < step.hint_count as usize {

@@ -4,22 +4,29 @@ use super::Action;
 use crate::widgets::prose::{self, Context};
 use crate::widgets::{icon, send, yes};
 use locale::{say, text};
-use wire::Todo;
+use wire::{LessonShown, SolutionState, Todo};
 use yew::prelude::*;
 
-/// The solution, and the button that types it; `showing`: it is being typed.
+/// The solution, and the button that types it.
 pub(super) fn solution(
     context: &Context,
-    parts: &[Todo],
-    showing: bool,
+    lesson: &LessonShown,
     dispatch: &Callback<Action>,
 ) -> Html {
     let tongue = context.tongue;
     let act = send(dispatch, Action::ShowMe);
+    let showing = lesson.showing;
+    let remark = match lesson.solution_state {
+        SolutionState::Whole => None,
+        SolutionState::Rest => Some(text!(tongue => "page.solution-rest")),
+        SolutionState::Fails => Some(text!(tongue => "page.solution-fails")),
+    };
     html! {
         <div class="note" data-solution="">
-            { for parts.iter().map(|part| todo(context, part)) }
+            if let Some(remark) = remark { <p><b>{ remark }</b></p> }
+            { for lesson.solution.iter().map(|part| todo(context, part)) }
             <button type="button" class="btn s" aria-pressed={yes(showing)} data-show-me=""
+                disabled={lesson.solution_state == SolutionState::Fails && !showing}
                 title={text!(tongue => "page.show-me-title")} onclick={act}>
                 { icon(if showing { "pause" } else { "play" }, 14) }
                 { if showing {
@@ -31,13 +38,14 @@ pub(super) fn solution(
     }
 }
 
-fn todo(context: &Context, part: &Todo) -> Html {
+pub(super) fn todo(context: &Context, part: &Todo) -> Html {
     let tongue = context.tongue;
     let say = |text: String| html! { <p>{ prose::sentence(&text) }</p> };
     match part {
         Todo::Command { machine, line } => prose::command(context, machine, line),
         Todo::Answer(text) => say(say!(tongue => "page.the-answer", answer = text)),
         Todo::Words(text) => say(say!(tongue => "page.in-a-terminal", words = text)),
+        Todo::Revive(machine) => say(say!(tongue => "page.revive-on-map", machine)),
         Todo::Kill(task) => say(say!(tongue => "page.kill-on-map", task)),
         Todo::AddMachine => say(text!(tongue => "page.press-add").to_owned()),
         Todo::Interrupt => say(text!(tongue => "page.press-interrupt").to_owned()),

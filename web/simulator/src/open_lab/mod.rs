@@ -19,6 +19,7 @@ mod teaching;
 mod time;
 mod traffic;
 mod watcher;
+mod way_back;
 
 pub(crate) use share_work::offered_link;
 pub(crate) use source::{Source, playable};
@@ -40,7 +41,9 @@ pub(crate) struct OpenLab {
     reopening: Option<start::Reopening>,
     past: past::Past,
     /// A solution that is being typed for the learner.
-    show: Option<show::Show>,
+    show: Option<show::Showing>,
+    /// When the learner last typed or clicked, by the real clock.
+    last_input_ms: f64,
     /// The commands of a course's page that are being typed.
     course: Option<course::Course>,
     fetch: Option<offers::Fetch>,
@@ -66,6 +69,7 @@ impl OpenLab {
             reopening: None,
             past: past::Past::default(),
             show: None,
+            last_input_ms: 0.0,
             course: None,
             fetch: None,
             screen: publish::Screen::default(),
@@ -113,8 +117,11 @@ impl OpenLab {
         if show::takes_over(order) && self.show.take().is_some() {
             self.fleeting().is_lesson_shown = false;
         }
+        if order.inputs().next().is_some() {
+            self.last_input_ms = host::milliseconds();
+        }
         let only_looks = matches!(order, Order::Input(DeskInput::Resize { .. }) | Order::Why(_));
-        if !order.is_time() && !only_looks {
+        if !order.is_routine() && !only_looks {
             self.end_review();
         }
     }
@@ -138,6 +145,7 @@ impl OpenLab {
 
     pub(crate) fn note_solution(&mut self) {
         self.history.note_solution();
+        self.fleeting().is_lesson_shown = false;
     }
 
     /// All that the page is to know after an order.

@@ -68,7 +68,7 @@ impl OpenLab {
     }
 
     /// Keeps the shorter work, and the strip of the customers who were taken back.
-    fn keep_undone(&mut self) {
+    pub(super) fn keep_undone(&mut self) {
         let undone = self.history.undone().first().and_then(|longest| self.undone_try(longest));
         self.past.undone = undone.or(self.past.undone.take());
         self.keep_all();

@@ -70,6 +70,7 @@ impl OpenLab {
             hiding: names.filter(|name| self.desk().hides_input(name)).cloned().collect(),
             hang: self.hang(),
             undone: fleeting.undone.clone(),
+            is_searching: self.wants_to_search(),
             lesson: if has_lesson_changed { self.lesson() } else { old.lesson.clone() },
             marks: if old.marks == *marks { old.marks.clone() } else { marks.clone() },
             meanings: meanings.clone(),
@@ -124,6 +125,7 @@ impl OpenLab {
             && frame.customer.is_none()
             && frame.ended.is_none()
             && frame.lesson == old.lesson
+            && frame.is_searching == old.is_searching
             && (frame.undo, frame.redo) == (old.undo, old.redo)
             && (&frame.hang, &frame.undone) == (&old.hang, &old.undone)
             && (frame.past, frame.playing) == (old.past, old.playing)

@@ -1,4 +1,4 @@
-//! "Mostre-me": a step's first solution, typed before the learner's eyes. What it does are acts
+//! "Mostre-me": a step's solution, typed before the learner's eyes. What it does are acts
 //! like the learner's own, kept and undone with them; whoever does something meanwhile takes over.
 
 use super::OpenLab;
@@ -10,6 +10,13 @@ use wire::{News, Order};
 
 /// A line stands in the prompt so long before Enter: time to read it.
 const READ_US: u64 = 1_500_000;
+
+#[derive(Debug)]
+pub(super) enum Showing {
+    /// A copy of the lab is still trying the solution of this step.
+    Trying(usize),
+    Typing(Show),
+}
 
 /// A solution being shown.
 #[derive(Debug)]
@@ -30,15 +37,37 @@ impl OpenLab {
         }
         let Some(player) = self.player() else { return };
         let Some(step) = player.step() else { return };
-        let Some(solution) = step.solutions.first() else { return };
-        let show = Show { script: Script::new(solution), step: player.current(), enter: None };
+        if step.solutions.is_empty() {
+            return;
+        }
         let closed = step.hints.len().saturating_sub(player.hints_open(&step.check.id) as usize);
         for _ in 0..closed {
             self.act(Deed::Hint);
         }
         self.note_solution();
-        self.show = Some(show);
+        self.show = Some(Showing::Trying(self.current()));
         self.show_on();
+    }
+
+    /// Time went by: the next thing may be due.
+    pub(super) fn show_on(&mut self) {
+        match self.show.take() {
+            Some(Showing::Trying(step)) => self.begin_typing(step),
+            Some(Showing::Typing(show)) => self.type_on(show),
+            None => {}
+        }
+    }
+
+    /// Waits for the search, and then types the solution unless that is known to fail.
+    fn begin_typing(&mut self, step: usize) {
+        if self.wants_to_search() && self.history.is_trying_solution() {
+            self.show = Some(Showing::Trying(step));
+            return;
+        }
+        self.fleeting().is_lesson_shown = false;
+        if let Some(solution) = self.history.solution().filter(|_| step == self.current()) {
+            self.type_on(Show { script: Script::new(solution), step, enter: None });
+        }
     }
 
     fn is_guess(&self, id: &str) -> bool {
@@ -52,13 +81,11 @@ impl OpenLab {
         }
     }
 
-    /// Time went by: the next thing may be due.
-    pub(super) fn show_on(&mut self) {
-        let Some(mut show) = self.show.take() else { return };
+    fn type_on(&mut self, mut show: Show) {
         while self.watcher().page == show.step {
             if let Some((machine, due)) = &show.enter {
                 if self.desk().now() < *due {
-                    self.show = Some(show);
+                    self.show = Some(Showing::Typing(show));
                     return;
                 }
                 let enter = DeskInput::Key { machine: machine.clone(), key: Key::Enter };
@@ -76,7 +103,7 @@ impl OpenLab {
                 Next::Answer { id, .. } if self.is_guess(&id) => self.pass_over(id),
                 Next::Answer { id, value } => self.act(Deed::Answer { id, value }),
                 Next::Event => {
-                    self.show = Some(show);
+                    self.show = Some(Showing::Typing(show));
                     return;
                 }
                 Next::Done => break,
@@ -96,6 +123,8 @@ pub(super) fn takes_over(order: &Order) -> bool {
             | Order::Answer { .. }
             | Order::SkipStep
             | Order::StepStart
+            | Order::GoBack
+            | Order::RecoverFiles
             | Order::Undo
             | Order::Redo
             | Order::Travel(_)

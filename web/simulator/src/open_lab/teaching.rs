@@ -74,9 +74,11 @@ impl OpenLab {
         let player = self.player()?;
         let Watcher { annals, fleeting, .. } = self.watcher();
         let record = self.playthrough().record();
-        let view = player.view(self.desk());
+        let mut view = player.view(self.desk());
         let page = self.watcher().page.min(view.current);
         let open = page == view.current;
+        let open_step = view.steps.get_mut(page).filter(|_| open);
+        let solution_state = open_step.map(|step| self.fit_solution(step)).unwrap_or_default();
         let is_due =
             |m: &&Message| open && ![fleeting.unmeant, annals.noted].contains(&Some(m.number));
         let message = view.message.as_ref().filter(is_due);
@@ -88,12 +90,19 @@ impl OpenLab {
         let fill = |text: &str| player.fill(text, self.desk());
         let solution = step.map(|s| steps::solution(s, &fill)).unwrap_or_default();
         let forecast = fleeting.forecast.as_ref().filter(|_| open);
+        let mut said = message.map(|message| message.text.clone()).unwrap_or_default();
+        if let Some(wait) = message.and(forecast).and_then(|own| own.advice(self.playthrough())) {
+            said = format!("{said} {wait}");
+        }
         Some(Rc::new(LessonShown {
             file: self.source.file.clone(),
             foreign: self.source.is_foreign,
             lang: player.lesson().lang.clone(),
             page,
-            message: message.map(|message| blocks(&message.text)).unwrap_or_default(),
+            message: blocks(&said),
+            solution_state,
+            offer: self.offered_way_back().filter(|_| open),
+            left_files: self.history.left_files().iter().map(|file| file.path.clone()).collect(),
             due: forecast.map(|forecast| forecast.met().to_vec()).unwrap_or_default(),
             showing: self.show.is_some(),
             student: record.student.clone().filter(|_| view.is_exam).map(|it| it.name),

@@ -14,6 +14,10 @@ pub(super) fn milliseconds() -> f64 {
     CLOCK.replace(CLOCK.get() + 4.0)
 }
 
+pub(super) const fn is_whole() -> bool {
+    true
+}
+
 pub(super) const fn date() -> Date {
     Date { ms: 1_798_336_800_000, zone: -180 }
 }

@@ -2,6 +2,7 @@
 
 mod agreement;
 mod orders;
+mod way_back;
 
 use crate::host;
 use crate::worker::Worker;

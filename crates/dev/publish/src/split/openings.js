@@ -13,6 +13,8 @@ let tick;
 globalThis.host = {
   post() {},
   now: () => (clock += tick),
+  // What waits for the whole program must not be taken for an opening.
+  isWhole: () => false,
   file(path) {
     try { return readFileSync(join(page, path), "utf8"); } catch { return undefined; }
   },

@@ -1,0 +1,88 @@
+//! Lets the history search for a way back between the learner's keys, and shows what it offers.
+
+use super::OpenLab;
+use super::show::Showing;
+use crate::host;
+use lesson::StepView;
+use lesson::format::transcript::{Action, Verb};
+use wire::{Keep, News, Offer, SolutionState, Todo};
+
+/// The real milliseconds of one slice, which is the longest that an order should wait for it.
+const SLICE_MS: f64 = 6.0;
+/// No slice begins so soon after a key, since the next key may be Enter.
+const TYPING_MS: f64 = 400.0;
+
+impl OpenLab {
+    /// Whether the page is to send [`wire::Order::Search`]. The solutions of later steps would make
+    /// the worker wait for parts of its program that have not come yet.
+    pub(super) fn wants_to_search(&self) -> bool {
+        self.history.is_searching()
+            && !self.is_reopening()
+            && !matches!(self.show, Some(Showing::Typing(_)))
+            && host::is_whole()
+    }
+
+    /// Plays one slice of the search.
+    pub(crate) fn search(&mut self) -> Option<News> {
+        let start = host::milliseconds();
+        if !self.wants_to_search() || start - self.last_input_ms < TYPING_MS {
+            return None;
+        }
+        while self.history.search_on() {
+            if host::milliseconds() - start > SLICE_MS && self.history.is_searching() {
+                return Some(News::Searching);
+            }
+        }
+        self.fleeting().is_lesson_shown = false;
+        None
+    }
+
+    pub(crate) fn go_back(&mut self) {
+        if !self.history.go_back() {
+            return;
+        }
+        // A reload loses the branch that was left, and would take the edited files with it.
+        if !self.history.left_files().is_empty() {
+            host::tell(News::Keep(Keep::Beside));
+        }
+        self.keep_undone();
+    }
+
+    pub(crate) fn recover_files(&mut self) {
+        self.leave_past();
+        self.history.recover_files();
+        self.keep_clock();
+    }
+
+    /// Puts the solution that works in front of the open step's others.
+    pub(super) fn fit_solution(&self, step: &mut StepView) -> SolutionState {
+        match self.history.solution() {
+            way if way == step.solutions.first() => SolutionState::Whole,
+            Some(rest) => {
+                step.solutions.insert(0, rest.clone());
+                SolutionState::Rest
+            }
+            None => SolutionState::Fails,
+        }
+    }
+
+    pub(super) fn offered_way_back(&self) -> Option<Offer> {
+        let way_back = self.history.way_back()?;
+        let repair = way_back.repair().iter().filter_map(todo).collect();
+        Some(Offer { text: way_back.text, repair, button: way_back.button })
+    }
+}
+
+/// A repair has a verb only where no terminal works.
+fn todo(action: &Action) -> Option<Todo> {
+    match action {
+        Action::Command { machine, text } => {
+            Some(Todo::Command { machine: machine.clone(), line: text.clone() })
+        }
+        Action::Verb(Verb::PowerOn(machine) | Verb::Thaw(machine)) => {
+            Some(Todo::Revive(machine.clone()))
+        }
+        Action::Verb(verb) => verb.typed(locale::Tongue::reader()).map(Todo::Words),
+        Action::Answer { .. } => None,
+    }
+}

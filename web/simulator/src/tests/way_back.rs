@@ -1,0 +1,63 @@
+//! The search for a way back runs only when the page has time for it, and "Mostre-me" heeds it.
+
+use super::Page;
+use lesson::Work;
+use lesson::work::Head;
+use wire::{Keep, News, Order, SolutionState};
+
+const LESSON: &str = "---\nid: x\ntitle: X\ncluster: 1 machine\n---\n\n\
+    ```setup\nroot@node1 $ touch base\n```\n\n## A\n\n\
+    ```check\nstep a\nfile[path == /root/a] exists\n```\n\n\
+    ```solution\nroot@node1 $ cp base a\n```\n";
+
+impl Page {
+    fn after(line: &str) -> Self {
+        let head = Head { text: Some(LESSON.to_owned()), ..Head::default() };
+        let mut page = Self::of(&Work::new("x.md", head.in_this_build(), Vec::new(), 0, 0));
+        page.enter("node1", line);
+        page
+    }
+
+    fn let_search(&mut self) {
+        while self.frame.is_searching {
+            self.give(Order::Search);
+        }
+    }
+
+    fn show_me(&mut self) {
+        self.give(Order::ShowMe);
+        self.let_search();
+        (0..4).for_each(|_| self.wait(1));
+    }
+}
+
+#[test]
+fn a_search_gives_way_to_keys_and_an_idle_page_has_none() {
+    assert!(!Page::after("ls").frame.is_searching);
+    let mut page = Page::after("rm base");
+    assert!(page.frame.is_searching);
+    assert!(!page.give(Order::Search).contains(&News::Searching));
+    assert!((0..200).any(|_| page.give(Order::Search).contains(&News::Searching)));
+    page.let_search();
+    page.wait(300);
+    assert!(!page.frame.is_searching && page.frame.lesson.unwrap().offer.is_none());
+}
+
+#[test]
+fn show_me_starts_no_solution_that_fails_and_the_button_leads_to_one_that_works() {
+    let mut page = Page::after("rm base; date > meu");
+    let acts = page.stored.acts.len();
+    page.show_me();
+    let lesson = page.frame.lesson.clone().unwrap();
+    assert_eq!((lesson.solution_state, lesson.showing), (SolutionState::Fails, false));
+    assert!(lesson.offer.is_some() && page.stored.acts.len() == acts);
+
+    assert!(page.give(Order::GoBack).contains(&News::Keep(Keep::Beside)));
+    assert!(page.frame.redo && page.worker.lab.desk().terminal("node1").unwrap().line.is_empty());
+    assert_eq!(page.frame.lesson.as_ref().unwrap().left_files, ["/root/meu"]);
+    page.give(Order::RecoverFiles);
+    assert!(page.frame.lesson.as_ref().unwrap().left_files.is_empty());
+    page.show_me();
+    assert_eq!(page.stored.passed, Some(1));
+    assert_eq!(page.stored.acts, page.worker.lab.playthrough().acts());
+}
