@@ -55,8 +55,10 @@ impl Judge {
             {
                 let old = std::mem::replace(&mut binding.id, new.id.clone());
                 binding.first_id.get_or_insert(old);
-                binding.ended = false;
-                self.found_again = Some(world.now());
+                // To make again what was gone before this step may be the step's very task.
+                if !std::mem::take(&mut binding.ended) {
+                    self.found_again = Some(world.now());
+                }
             }
             if let Some(fact) = all.iter().find(|fact| fact.id == binding.id) {
                 binding.seen = columns::names(binding.kind)
