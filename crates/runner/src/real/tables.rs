@@ -181,6 +181,18 @@ fn node(node: &Value) -> Row {
     labels.fold(row, |row, (key, value)| row.with(&format!("label.{key}"), text(value, "")))
 }
 
+/// How many tasks of a service Docker goes on counting on nodes that are down.
+fn stranded_tasks(service: &Value, swarm: &Answers) -> u64 {
+    let down = objects(swarm, "nodes").iter().filter(|node| text(node, "/Status/State") == "down");
+    let down = Vec::from_iter(down.map(|node| text(node, "/ID")));
+    let stranded = objects(swarm, "tasks").iter().filter(|task| {
+        text(task, "/ServiceID") == text(service, "/ID")
+            && text(task, "/Status/State") == "running"
+            && down.contains(&text(task, "/NodeID"))
+    });
+    stranded.count() as u64
+}
+
 fn service(service: &Value, swarm: &Answers) -> Row {
     let template = service.pointer("/Spec/TaskTemplate").unwrap_or(&Value::Null);
     let network = |wanted: &Value| {
@@ -192,9 +204,11 @@ fn service(service: &Value, swarm: &Answers) -> Row {
     let mut ports: Vec<&Value> = ingress_ports(service).collect();
     ports.sort_by_key(|port| (text(port, "/Protocol"), number(port, "/PublishedPort")));
     let count = |which| number(service, &format!("/ServiceStatus/{which}Tasks"));
+    let running = count("Running").saturating_sub(stranded_tasks(service, swarm));
     stored(service, &text(service, "/Spec/Name"))
         .with("mode", keys(service, "/Spec/Mode").concat().replace("Job", " job").to_lowercase())
         .with("replicas", format!("{}/{}", count("Running"), count("Desired")))
+        .with("running", format!("{running}/{}", count("Desired")))
         .with("image", familiar(&text(template, "/ContainerSpec/Image")))
         .with("ports", ports.into_iter().map(published).collect::<Vec<_>>().join(", "))
         .with_some("update", some(text(service, "/UpdateStatus/State")))

@@ -178,7 +178,7 @@ fn count(line: &Line, task: &[(u32, &str)], found: &mut Findings) {
             (Some(*count), &[][..])
         }
         [Claim::Field { field, cmp: Cmp::Eq, value: Value::Word(v) | Value::Text(v), .. }]
-            if field == "replicas" =>
+            if field == "replicas" || field == "running" =>
         {
             (v.split_once('/').filter(|(a, b)| a == b).and_then(|(a, _)| a.parse().ok()), task)
         }

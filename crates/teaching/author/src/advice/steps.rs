@@ -385,7 +385,7 @@ impl<'a> Look<'a> {
             (_, "node") | (Kind::Machine | Kind::Node, "name" | "hostname") if !is_drawn(text) => {
                 self.machine(text, &[]);
             }
-            (Kind::Service, "replicas") if text.parse::<u32>().is_ok() => {
+            (Kind::Service, "replicas" | "running") if text.parse::<u32>().is_ok() => {
                 let message = say!("advice.bare-replicas", number = text);
                 self.error("E125", message, say!("advice.bare-replicas.help", number = text));
             }

@@ -15,6 +15,9 @@ use std::collections::BTreeSet;
 /// Columns of every kind.
 pub(crate) const COMMON: [&str; 2] = ["id", "name"];
 
+/// The columns of a service that give its tasks as a fraction.
+pub(crate) const FRACTIONS: [&str; 2] = ["replicas", "running"];
+
 /// Columns whose name goes on behind a dot, with the kinds that have them.
 const OPEN: [(Kind, &str); 5] = [
     (Kind::Node, "label."),
@@ -111,6 +114,7 @@ columns!(NODE, node(node: &api::Node) {
 columns!(SERVICE, service((view, lab): (&ServiceView, &Lab)) {
     "mode" => Some(mode(&view.service.spec.mode).into()),
     "replicas" => Some(format!("{}/{}", view.running, view.desired)),
+    "running" => Some(running(view, lab.view().swarm.as_deref()?)),
     "image" => Some(familiar(&view.service.spec.task.container.image)),
     "ports" => Some(service_ports(&view.service)),
     "update" => view.service.update_status.as_ref().map(|u| u.state.as_str().to_owned()),
@@ -301,6 +305,19 @@ fn yes(is_so: bool) -> String {
 fn without_comments(text: &str) -> String {
     let lines = text.lines().map(|line| passage::lines::strip_comment(line).trim_end());
     lines.filter(|line| !line.is_empty()).collect::<Vec<_>>().join("\n")
+}
+
+/// Like `replicas`, without the tasks that Docker goes on counting on a node that is down.
+fn running(view: &ServiceView, swarm: &SwarmView) -> String {
+    let stranded = swarm.tasks.iter().filter(|task| {
+        task.service_id == Some(view.service.id)
+            && task.status.state == api::TaskState::Running
+            && task
+                .node_id
+                .and_then(|id| swarm.node(id))
+                .is_some_and(|node| node.status.state == NodeState::Down)
+    });
+    format!("{}/{}", view.running.saturating_sub(stranded.count() as u64), view.desired)
 }
 
 /// How many images answer for a service. A task that is being stopped gets no more requests.

@@ -3,6 +3,7 @@
 //! The manager goes on counting the tasks of such a machine as running, so `4/3` explains nothing.
 
 use crate::checks::claim::{Claim, Kind, Line, Object, Select};
+use crate::checks::columns::FRACTIONS;
 use crate::checks::eval::Scene;
 use crate::checks::facts::hostname;
 use api::{Task, TaskState};
@@ -72,12 +73,12 @@ fn is_upset_by(claim: &Claim, task: &Task, swarm: &SwarmView, scene: &Scene<'_>)
     let has = |object: &Object, id: String| {
         scene.select(object).is_some_and(|all| all.iter().any(|fact| fact.id == id))
     };
-    if object.kind == Kind::Service && claim.columns().any(|column| column == "replicas") {
+    if object.kind == Kind::Service && claim.columns().any(|column| FRACTIONS.contains(&column)) {
         let is_uneven = swarm
             .services
             .iter()
             .any(|own| own.service.id == service && own.running != own.desired);
-        return is_uneven && has(&without(object, &["replicas"]), service.to_string());
+        return is_uneven && has(&without(object, &FRACTIONS), service.to_string());
     }
     // The task would be one of those asked for, if the manager had not given it up.
     object.kind == Kind::Task
