@@ -8,7 +8,8 @@ mod common;
 
 use rayon::prelude::*;
 use runner::attempts::Played;
-use std::fs::{self, File};
+use serde_json::json;
+use std::fs;
 use std::path::{Path, PathBuf};
 use std::process::Command;
 
@@ -70,13 +71,25 @@ fn every_unusual_right_attempt_passes() {
 }
 
 #[test]
+fn a_night_passes_a_repair_that_opens_its_database_and_remarks_on_it() {
+    let line = fs::read_to_string(input("remarked.jsonl")).unwrap();
+    let played = Played::line(&root().join("lessons"), &line, &mut |_| {}).unwrap();
+    let last = played.messages.last().unwrap();
+    assert!(played.has_passed && last.contains("publica a porta 3306"), "{last}");
+}
+
+#[test]
 fn a_static_page_wins_no_night() {
     let nights = course::lessons().map(|it| it.0).filter(|it| it.starts_with("plantao-fila"));
+    let lines = fs::read_to_string(input("night-with-no-data.txt")).unwrap();
+    let place = |line: &str| if line.starts_with('@') { "⚡" } else { "node1" };
+    let acts = Vec::from_iter(lines.lines().chain(["@settle"]).map(|line| [place(line), line]));
     for night in sweep::each(nights) {
-        let mut play = enxame(&["play", "--lang", "en", &format!("lessons/{night}")]);
-        let ended = play.stdin(File::open(input("night-with-no-data.txt")).unwrap()).output();
-        let said = String::from_utf8(ended.unwrap().stdout).unwrap();
-        assert!(said.contains("0 of 1 steps"), "{night}: {said}");
+        let attempt =
+            json!({"lesson": night.trim_end_matches(".md"), "step": "plantao", "do": acts});
+        let played =
+            Played::line(&root().join("lessons"), &attempt.to_string(), &mut |_| {}).unwrap();
+        assert!(!played.has_passed, "{night}: {:?}", played.messages);
     }
 }
 
