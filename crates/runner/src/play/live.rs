@@ -300,8 +300,7 @@ impl Live<'_> {
         }
         self.printed.insert(machine, printed);
         above.append(&mut self.above);
-        above.extend(self.notes.news(self.session.player(), self.session.desk(), width));
-        above.extend(self.notes.way_back.news(self.session, width));
+        above.extend(self.notes.news_of(self.session, width));
         let text = self.area.draw(&above, live, at, width);
         if !text.is_empty() {
             out.write_all(text.as_bytes())?;

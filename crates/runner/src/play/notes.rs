@@ -43,6 +43,14 @@ impl Notes {
         out
     }
 
+    /// Like [`Self::news`], with what copies of a simulated lab have found.
+    pub(super) fn news_of(&mut self, session: &Session, width: usize) -> Vec<Row> {
+        self.messages = self.messages.max(session.history.objection_to_repair().unwrap_or(0));
+        let mut rows = self.news(session.player(), session.desk(), width);
+        rows.extend(self.way_back.news(session, width));
+        rows
+    }
+
     /// What has changed since last asked.
     pub(super) fn news(&mut self, player: &Player, world: &dyn World, width: usize) -> Vec<Row> {
         let mut out = Vec::new();

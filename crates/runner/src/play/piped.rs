@@ -73,9 +73,8 @@ pub(super) fn run(
 }
 
 fn print_news(out: &mut impl Write, session: &mut Session, notes: &mut Notes) -> Result<()> {
-    print(out, &notes.news(session.player(), session.desk(), WIDTH))?;
     session.history.search_at_once();
-    print(out, &notes.way_back.news(session, WIDTH))
+    print(out, &notes.news_of(session, WIDTH))
 }
 
 /// A command with what its terminal shows at the end.

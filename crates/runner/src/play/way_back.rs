@@ -25,6 +25,7 @@ impl Told {
         let mut rows = Vec::new();
         let last_said = session.player().last_said();
         if std::mem::replace(&mut self.message, last_said) != last_said
+            && session.history.objection_to_repair() != Some(last_said)
             && let Some(advice) = Forecast::advice_at_once(session.history.playthrough())
         {
             rows.extend(said("»", &advice, width, Style::Note));

@@ -100,6 +100,22 @@ fn a_warning_stays_while_its_damage_does() {
 }
 
 #[test]
+fn no_rule_objects_to_a_repair_that_was_offered() {
+    let rule = "```feedback\nstep a\nwhen ran \"ligar *\" on any -> Nada de ligar.\n```\n";
+    for has_asked in [true, false] {
+        let mut history = begin(&(text("") + rule));
+        enter(&mut history, &["desligar node2"]);
+        if has_asked {
+            asked(&mut history);
+        }
+        enter(&mut history, &["ligar node2"]);
+        let last = history.playthrough().player().messages().last().unwrap();
+        assert_eq!(last.text, "Nada de ligar.");
+        assert_eq!(history.objection_to_repair(), has_asked.then_some(last.number));
+    }
+}
+
+#[test]
 fn a_mystery_offers_only_going_back_and_an_exam_nothing() {
     for (header, way) in [("clues: no\n", Some(Way::Return)), ("exam: yes\n", None)] {
         let mut history = begin(&text(header));
@@ -112,6 +128,9 @@ fn a_mystery_offers_only_going_back_and_an_exam_nothing() {
 fn a_solution_that_cannot_be_typed_twice_goes_on_where_the_student_is() {
     let mut history = after(&["touch a.nota", "printf 'x\\n' > rascunho"]);
     assert_eq!(asked(&mut history), None);
+    enter(&mut history, &["echo x >> rascunho"]);
+    assert!(history.go_back());
+    history.search_at_once();
     let rest = history.solution().unwrap().clone();
     assert_eq!((rest.entries.len(), history.play(&mut Script::new(&rest)).passed), (1, 1..2));
 }

@@ -218,6 +218,10 @@ fn follow_step(shared: &mut Shared, before: &Frame) -> Vec<Effect> {
             shared.announce([met, &line.text.replace('`', "")].concat());
         }
     }
+    // An offer takes room from the pane, in which the help that was just asked for must stay seen.
+    if old.offer.is_none() && new.offer.is_some() {
+        return vec![Effect::Reveal(Part::Hint), Effect::Reveal(Part::Solution)];
+    }
     let ends = old.view.current == old.page && new.view.current > new.page;
     ends.then_some(Effect::Reveal(Part::Result)).into_iter().collect()
 }

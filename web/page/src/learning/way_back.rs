@@ -33,8 +33,9 @@ pub(super) fn way_back(
 
 fn offered(context: &Context, offer: &Offer, dispatch: &Callback<Action>) -> Html {
     html! {
-        <div class="way-back prose" data-way-back="">
-            <p>{ prose::sentence(&offer.text) }</p>
+        // A learner on another right way can fold it.
+        <details class="way-back prose" open=true data-way-back="">
+            <summary>{ prose::sentence(&offer.text) }</summary>
             { for offer.repair.iter().map(|part| solution::todo(context, part)) }
             if offer.repair.is_empty() {
                 <button type="button" class="btn s" data-go-back=""
@@ -42,6 +43,6 @@ fn offered(context: &Context, offer: &Offer, dispatch: &Callback<Action>) -> Htm
                     { icon("undo", 14) }<span>{ prose::sentence(&offer.button) }</span>
                 </button>
             }
-        </div>
+        </details>
     }
 }

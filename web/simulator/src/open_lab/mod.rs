@@ -119,6 +119,9 @@ impl OpenLab {
         }
         if order.inputs().next().is_some() {
             self.last_input_ms = host::milliseconds();
+        } else if matches!(order, Order::Hint | Order::Solution) {
+            // Whoever asks for help has stopped typing.
+            self.last_input_ms = 0.0;
         }
         let only_looks = matches!(order, Order::Input(DeskInput::Resize { .. }) | Order::Why(_));
         if !order.is_routine() && !only_looks {

@@ -79,8 +79,8 @@ impl OpenLab {
         let open = page == view.current;
         let open_step = view.steps.get_mut(page).filter(|_| open);
         let solution_state = open_step.map(|step| self.fit_solution(step)).unwrap_or_default();
-        let is_due =
-            |m: &&Message| open && ![fleeting.unmeant, annals.noted].contains(&Some(m.number));
+        let hidden = [fleeting.unmeant, annals.noted, self.history.objection_to_repair()];
+        let is_due = |message: &&Message| open && !hidden.contains(&Some(message.number));
         let message = view.message.as_ref().filter(is_due);
         let asked = fleeting.asked.clone().filter(|it| Some(it.1) == message.map(|m| m.number));
         let begun = self.playthrough().passed_at().last().copied().unwrap_or_default();

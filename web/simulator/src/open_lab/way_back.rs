@@ -9,6 +9,8 @@ use wire::{Keep, News, Offer, SolutionState, Todo};
 
 /// The real milliseconds of one slice, which is the longest that an order should wait for it.
 const SLICE_MS: f64 = 6.0;
+/// While the learner waits for an offer, fewer pictures are drawn between the slices.
+const URGENT_SLICE_MS: f64 = 30.0;
 /// No slice begins so soon after a key, since the next key may be Enter.
 const TYPING_MS: f64 = 400.0;
 
@@ -28,8 +30,9 @@ impl OpenLab {
         if !self.wants_to_search() || start - self.last_input_ms < TYPING_MS {
             return None;
         }
+        let slice_ms = if self.history.is_search_urgent() { URGENT_SLICE_MS } else { SLICE_MS };
         while self.history.search_on() {
-            if host::milliseconds() - start > SLICE_MS && self.history.is_searching() {
+            if host::milliseconds() - start > slice_ms && self.history.is_searching() {
                 return Some(News::Searching);
             }
         }

@@ -64,18 +64,26 @@ impl Learner {
 
     fn move_in_the_page(&mut self) {
         let now = self.playthrough().now();
-        let orders = match self.roll(14) {
+        let orders = match self.roll(15) {
             0 => vec![Order::Undo],
             1 => vec![Order::Undo, Order::Undo, Order::Redo],
             2 => vec![Order::StepStart],
             3 => vec![Order::Choose(0)],
             4 => vec![Order::Travel(now.before_us(self.roll(30_000_000) as u64)), Order::Hint],
             5 => return self.reload(),
+            6 => return self.go_back(),
             _ => return self.any_actions().into_iter().for_each(|action| self.carry_out(action)),
         };
         for order in orders {
             self.page.give(order);
         }
+    }
+
+    fn go_back(&mut self) {
+        self.page.give(Order::Solution);
+        self.page.let_search();
+        self.page.give(Order::GoBack);
+        self.page.give(Order::RecoverFiles);
     }
 
     fn reload(&mut self) {

@@ -18,7 +18,7 @@ impl Page {
         page
     }
 
-    fn let_search(&mut self) {
+    pub(super) fn let_search(&mut self) {
         while self.frame.is_searching {
             self.give(Order::Search);
         }

@@ -199,6 +199,7 @@ impl<W: Witness> Listener for Keeper<W> {
 
     fn after_look(&mut self, playthrough: &Playthrough, happened: &Happened) {
         self.witness.see(playthrough, happened);
+        self.lookout.note_objection(playthrough.player(), &happened.commands);
         if self.trail.see(playthrough, happened) {
             self.lookout.note_change();
         } else if happened.has_lesson_changed {

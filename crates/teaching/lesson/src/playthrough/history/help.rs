@@ -2,7 +2,6 @@
 
 use super::History;
 use crate::playthrough::way_back::files::{self, LeftFile};
-use crate::playthrough::way_back::lookout::Lookout;
 use crate::playthrough::{Happened, WayBack, Witness};
 use crate::script::transcript::Transcript;
 use crate::work::Deed;
@@ -32,14 +31,25 @@ impl<W: Witness> History<W> {
         is_searching
     }
 
+    /// Whether the search may end in an offer at once. Any other only prepares for a request.
+    pub fn is_search_urgent(&self) -> bool {
+        self.keeper.lookout.is_urgent(&self.shown, &self.keeper.trail)
+    }
+
     /// Searches in one piece, as far as is needed to know what [`Self::way_back`] offers now.
     pub fn search_at_once(&mut self) {
-        while self.keeper.lookout.is_urgent(&self.shown, &self.keeper.trail) && self.search_on() {}
+        while self.is_search_urgent() && self.search_on() {}
     }
 
     /// What is offered to the learner now.
     pub fn way_back(&self) -> Option<WayBack> {
-        self.keeper.lookout.offer(&self.shown)
+        self.keeper.lookout.offer(&self.shown, &self.keeper.trail)
+    }
+
+    /// The number of the coach's message that objects to a command of the offered repair. It should
+    /// not be shown.
+    pub const fn objection_to_repair(&self) -> Option<u64> {
+        self.keeper.lookout.objection
     }
 
     /// The solution to show for the open step: its first one, or the rest of one that was begun and
@@ -61,14 +71,16 @@ impl<W: Witness> History<W> {
         let Some(culprit) = offered.cloned() else { return false };
         self.branch_off();
         let branch = self.branch();
+        self.left_step = self.shown.player().current();
         self.go(&branch, culprit.place, culprit.at);
-        self.keeper.lookout = Lookout::default();
         // The command stands at its prompt again, where Enter would repeat the damage.
         if let Some(machine) = branch.acts()[culprit.place].deed.terminal().map(str::to_owned) {
             self.live().act(Deed::Input(DeskInput::Insert { machine, text: String::new() }));
         }
         self.left_files = files::edited(branch.desk(), self.shown.desk());
         self.undone.push(branch);
+        // That state may lie halfway through a solution, of which only the rest must be shown.
+        self.ask_for_help();
         true
     }
 
@@ -89,6 +101,9 @@ impl<W: Witness> History<W> {
 
     fn missing_files(&self) -> impl Iterator<Item = &LeftFile> {
         let desk = self.shown.desk();
-        self.left_files.iter().filter(|left| desk.file_text(&left.file) == left.earlier)
+        let are_wanted = self.shown.player().current() <= self.left_step;
+        self.left_files
+            .iter()
+            .filter(move |left| are_wanted && desk.file_text(&left.file) == left.earlier)
     }
 }

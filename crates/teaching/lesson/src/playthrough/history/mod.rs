@@ -28,6 +28,8 @@ pub struct History<W: Witness = ()> {
     displaced: Option<Displaced<W::Memory>>,
     /// What the last way back has taken from the learner's files.
     left_files: Vec<LeftFile>,
+    /// The step that was open before it. Whoever gets further has done without those files.
+    left_step: usize,
 }
 
 /// What redo could bring back until a key was pressed. That key may begin the word for redo.
@@ -56,6 +58,7 @@ impl<W: Witness> History<W> {
             present: None,
             displaced: None,
             left_files: Vec::new(),
+            left_step: 0,
         }
     }
 

@@ -5,11 +5,12 @@ use super::offer::{Way, WayBack};
 use super::probe::{End, Verdict, Weight};
 use super::repair::Repair;
 use super::search::{Past, Remedy, Search};
-use crate::player::Player;
+use crate::player::{MessageFrom, Player};
 use crate::playthrough::Playthrough;
 use crate::playthrough::trail::{Move, Trail};
 use crate::script::transcript::{Action, Transcript};
 use api::{SECOND_US, Timestamp};
+use shell::{Finished, LabWord, TerminalView};
 use std::ops::ControlFlow::Break;
 
 /// After so many attempts without progress, an offer comes unasked.
@@ -30,6 +31,10 @@ pub(in crate::playthrough) struct Lookout {
     is_asked: bool,
     /// Whether the finding is offered. That lasts until a search finds no damage.
     is_raised: bool,
+    /// The number of the coach's last message at the last look.
+    last_said: u64,
+    /// The number of a message with which a rule has answered a command of the offered repair.
+    pub(in crate::playthrough) objection: Option<u64>,
 }
 
 /// The result of the last search that has ended.
@@ -54,6 +59,7 @@ impl Lookout {
         self.note_change();
         self.finding = None;
         self.is_asked = false;
+        self.objection = None;
         self.is_raised &= has_changes(trail);
     }
 
@@ -73,7 +79,7 @@ impl Lookout {
     fn has_fresh_search(&self, present: &Playthrough, trail: &Trail) -> bool {
         let mut later = trail.moves.iter().skip(self.searched_moves);
         self.searched_at.is_some_and(|at| present.now().since_us(at) <= FRESH_US)
-            && later.all(|own| own.line().and_then(shell::LabWord::of).is_some())
+            && later.all(|own| own.line().and_then(LabWord::of).is_some())
     }
 
     /// Whether [`Self::search_on`] has something to do.
@@ -106,7 +112,7 @@ impl Lookout {
             && self.search.as_ref().is_some_and(|search| search.has_passed(open))
     }
 
-    /// Whether the search may end in an offer at once. Any other only prepares for a request.
+    /// Whether the search may end in an offer at once.
     pub(in crate::playthrough) fn is_urgent(&self, present: &Playthrough, trail: &Trail) -> bool {
         if self.is_asked || self.is_raised || is_learner_stuck(present.player()) {
             return true;
@@ -140,16 +146,25 @@ impl Lookout {
 
     /// The commands of the last repair that have not been typed since it was found.
     fn rest_of_repair(&self, trail: &Trail) -> Repair {
-        let Some(Finding { remedy: Remedy::Found { repair: Some(repair), .. }, moves, .. }) =
-            &self.finding
-        else {
-            return Repair::new();
-        };
-        let mut rest = repair.clone();
-        for later in trail.moves.iter().skip(*moves) {
+        let Some(finding) = &self.finding else { return Repair::new() };
+        let mut rest = finding.repair().to_vec();
+        for later in trail.moves.iter().skip(finding.moves) {
             rest.retain(|own| !matches!(own, Action::Command { text, .. } if later.types(text)));
         }
         rest
+    }
+
+    /// The lesson's rules know nothing of repairs, and may take one's command for a mistake.
+    pub(in crate::playthrough) fn note_objection(&mut self, player: &Player, ended: &[Finished]) {
+        let said = player.said_after(std::mem::replace(&mut self.last_said, player.last_said()));
+        let Some((message, finding)) = said.last().zip(self.finding.as_ref()) else { return };
+        let Some(command) = ended.last().filter(|command| !command.failed()) else { return };
+        let typed =
+            Action::Command { machine: command.terminal.clone(), text: command.line.clone() };
+        if self.is_raised && message.from != MessageFrom::Done && finding.repair().contains(&typed)
+        {
+            self.objection = Some(message.number);
+        }
     }
 
     /// Raises the finding, if it is about the lab as it is and its time has come.
@@ -180,14 +195,24 @@ impl Lookout {
         }
     }
 
-    pub(in crate::playthrough) fn offer(&self, present: &Playthrough) -> Option<WayBack> {
+    pub(in crate::playthrough) fn offer(
+        &self,
+        present: &Playthrough,
+        trail: &Trail,
+    ) -> Option<WayBack> {
         let player = present.player();
         let finding = self.finding.as_ref().filter(|_| !player.finished())?;
         let (way, blocked) = match &finding.remedy {
             Remedy::Found { repair, .. } => {
                 // The learner may just have passed that step in their own way.
                 let blocked = finding.blocked().filter(|step| *step >= player.current())?;
-                (repair.clone().map_or(Way::Return, Way::Repair), Some(blocked))
+                let rest = self.rest_of_repair(trail);
+                match repair {
+                    // The next search says whether it has helped.
+                    Some(_) if rest.is_empty() => return None,
+                    Some(_) => (Way::Repair(rest), Some(blocked)),
+                    None => (Way::Return, Some(blocked)),
+                }
             }
             Remedy::Fallback(_) | Remedy::Nothing => (Way::Unknown, None),
         };
@@ -209,6 +234,10 @@ impl Lookout {
 }
 
 impl Finding {
+    fn repair(&self) -> &[Action] {
+        if let Remedy::Found { repair: Some(repair), .. } = &self.remedy { repair } else { &[] }
+    }
+
     fn blocked(&self) -> Option<usize> {
         let End::Stuck(step) = self.verdict.as_ref()?.end else { return None };
         Some(step)
@@ -238,5 +267,5 @@ fn may_search(present: &Playthrough, trail: &Trail) -> bool {
 fn is_editing(present: &Playthrough) -> bool {
     let desk = present.desk();
     let mut terminals = desk.view().machines.iter().filter_map(|own| desk.terminal(&own.name));
-    terminals.any(shell::TerminalView::edits)
+    terminals.any(TerminalView::edits)
 }

@@ -15,8 +15,8 @@ use std::ops::ControlFlow::{self, Break, Continue};
 
 /// The [`share::effort`] after which a search gives up. Our longest lesson takes a tenth of it.
 const MAX_EFFORT: u64 = 800_000;
-/// Of that, repairs may take so much. Going back is left if none is found.
-const MAX_REPAIR_EFFORT: u64 = 300_000;
+/// With less than this left, no further repair is tried.
+const RESERVE_EFFORT: u64 = 300_000;
 
 /// Gives the state before a move.
 pub(in crate::playthrough) type Past<'a> = &'a dyn Fn(&Move) -> Preparation;
@@ -165,27 +165,36 @@ impl Search {
             End::Unknown => return Break(self.before_step(verdict.step, trail)),
             End::Stuck(_) => {}
         }
-        if let Some(point) = self.next_point(trail) {
+        // The start is good in any proven lesson, so it is tried only when no repair has worked.
+        let untried = self.next_point(trail);
+        if let Some(point) = untried.filter(|_| self.bad > 1) {
             return Continue(self.try_point(point, trail, past));
         }
         let Some(good) = self.bad.checked_sub(1) else { return Break(Remedy::Nothing) };
         let culprit = self.move_after(good, trail);
-        let player = self.states[&self.present()].player();
-        // A repair would give away what a mystery leaves to the learner.
-        if player.lesson().is_mystery || player.is_step_spoilt() {
-            return Break(Remedy::Found { culprit, repair: None });
-        }
-        if let Some(point) = (good..=self.bad).find(|point| !self.states.contains_key(point)) {
-            return Continue(self.try_point(point, trail, past));
-        }
-        match self.next_repair(good, trail) {
-            Some(repair) if !self.is_repaired => {
+        if self.may_repair() {
+            if let Some(point) = (good..=self.bad).find(|point| !self.states.contains_key(point)) {
+                return Continue(self.try_point(point, trail, past));
+            }
+            if let Some(repair) = self.next_repair(good, trail) {
+                if self.is_repaired {
+                    return Break(Remedy::Found { culprit, repair: Some(repair) });
+                }
                 let present = self.states[&self.present()].clone();
                 let preparation = Preparation::of_repair(present, &repair);
-                Continue(Task::Prepare(Subject::Repair, preparation.into()))
+                return Continue(Task::Prepare(Subject::Repair, preparation.into()));
             }
-            repair => Break(Remedy::Found { culprit, repair }),
         }
+        match untried {
+            Some(start) => Continue(self.try_point(start, trail, past)),
+            None => Break(Remedy::Found { culprit, repair: None }),
+        }
+    }
+
+    /// A repair would give away what a mystery leaves to the learner.
+    fn may_repair(&self) -> bool {
+        let player = self.states[&self.present()].player();
+        !player.lesson().is_mystery && !player.is_step_spoilt()
     }
 
     /// The point to try next, until a good one lies just before a bad one. Damage is mostly recent,
@@ -197,7 +206,7 @@ impl Search {
                 return None;
             }
             let stride = (self.present() - self.bad).max(1);
-            let point = self.bad.saturating_sub(stride).max(earliest.midpoint(self.bad - 1));
+            let point = self.bad.saturating_sub(stride).max(earliest.midpoint(self.bad));
             if self.is_good(point, trail).is_none() {
                 return Some(point);
             }
@@ -227,9 +236,9 @@ impl Search {
                 moves: &trail.moves[..self.points[good]],
             };
             self.repairs = Some(repair::candidates(&labs, self.begun_repair.clone()));
-            self.effort_left = self.effort_left.min(MAX_REPAIR_EFFORT);
         }
-        self.repairs.as_ref()?.front().cloned()
+        let is_affordable = self.is_repaired || self.effort_left > RESERVE_EFFORT;
+        self.repairs.as_ref()?.front().filter(|_| is_affordable).cloned()
     }
 
     fn give_up(&self, trail: &Trail) -> Remedy {
@@ -281,6 +290,7 @@ mod tests {
         for text in ["touch x", "touch y", "touch z"] {
             trail.begin(&Act::new(lab.desk(), line(text)), &lab);
             lab.act(line(text));
+            lab.wait(api::SECOND_US);
         }
         Rc::make_mut(&mut trail.moves[0]).leads_on = Some(true);
         let mut search = Search::new(&lab, &trail, Repair::new());

@@ -34,7 +34,8 @@ impl Comparison<'_> {
     /// Frees the names and the ports of new containers.
     pub(super) fn extra_containers(&mut self) {
         for (good, later) in self.machine_pairs() {
-            if has_fragile_data(self.later, later) {
+            let is_inside = self.later.terminal(&later.name).is_some_and(|own| own.raw);
+            if is_inside || has_fragile_data(self.later, later) {
                 continue;
             }
             for extra in by_hand(later).filter(|own| named(good, &own.name).is_none()) {
