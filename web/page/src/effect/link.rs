@@ -36,6 +36,43 @@ pub(super) struct Link {
     /// When the simulator was first found silent, and whether it has been for too long.
     silent_since: Option<f64>,
     stuck: bool,
+    pause: Pause,
+}
+
+/// Keeps the search for a way back from delaying the answer to a command.
+#[derive(Clone, Copy, PartialEq)]
+enum Pause {
+    None,
+    /// It lasts so many milliseconds from the next look at the clock.
+    For(f64),
+    Until(f64),
+}
+
+impl Pause {
+    /// The answer to a command is drawn within this time.
+    const AFTER_ENTER_MS: f64 = 400.0;
+    /// A person reads a line once more before Enter.
+    const WITHIN_LINE_MS: f64 = 3000.0;
+
+    fn after(self, order: &Order) -> Self {
+        if order.is_routine() || is_size(order) {
+            return self;
+        }
+        match order.inputs().next() {
+            Some(_) if echo::asks(order) => Self::For(Self::AFTER_ENTER_MS),
+            Some(_) => Self::For(Self::WITHIN_LINE_MS),
+            // Whoever presses a button has stopped typing.
+            None => Self::None,
+        }
+    }
+
+    fn at(self, now_ms: f64) -> Self {
+        match self {
+            Self::For(ms) => Self::Until(now_ms + ms),
+            Self::Until(end) if now_ms < end => self,
+            Self::Until(_) | Self::None => Self::None,
+        }
+    }
 }
 
 const fn is_start(order: &Order) -> bool {
@@ -63,6 +100,7 @@ impl Link {
             early: false,
             silent_since: None,
             stuck: false,
+            pause: Pause::None,
         }
     }
 
@@ -129,6 +167,7 @@ impl Link {
             return;
         }
         self.changed |= !order.is_routine();
+        self.pause = self.pause.after(&order);
         match &mut self.held {
             Some(held) if order.needs_lab() => held.push(order),
             Some(_) | None => self.unsent.push_back(order),
@@ -211,7 +250,7 @@ impl Link {
     /// Lets the simulator search for a way back, if it wants to and owes nobody an answer.
     pub(super) fn let_search(&mut self) {
         let is_free = self.listens && !self.is_previewed() && self.orders().all(Order::is_time);
-        if self.real.is_searching && is_free {
+        if self.real.is_searching && is_free && self.pause == Pause::None {
             self.give(Order::Search);
         }
     }
@@ -234,8 +273,11 @@ impl Link {
         Some(frame)
     }
 
-    /// Looks at the clock. Says whether the simulator is stuck, when that has changed.
+    /// Looks at the clock, and lets an idle simulator search. Says whether the simulator is stuck,
+    /// when that has changed.
     pub(super) fn watch(&mut self, now_ms: f64) -> Option<bool> {
+        self.pause = self.pause.at(now_ms);
+        self.let_search();
         // A search ends by itself, and ending the worker would cost the last command.
         let silent = self.listens && self.sent.front().is_some_and(|order| *order != Order::Search);
         self.silent_since = silent.then(|| self.silent_since.unwrap_or(now_ms));
@@ -345,5 +387,27 @@ mod tests {
         assert_eq!((link.watch(9000.0), link.watch(12_000.0)), (None, Some(true)));
         answer(&mut link, &mut simulator, Vec::new());
         assert_eq!(link.watch(12_010.0), Some(false));
+    }
+
+    #[test]
+    fn a_search_waits_for_a_line_that_is_being_typed_and_not_for_a_hint() {
+        for (order, now_ms, may_search) in [
+            (typed("ls"), 1000.0, false),
+            (typed("ls"), 4000.0, true),
+            (typed("ls\n"), 100.0, false),
+            (typed("ls\n"), 1000.0, true),
+            (Order::Hint, 0.0, true),
+        ] {
+            let mut link = link();
+            link.listens(true);
+            link.sent.clear();
+            link.real.is_searching = true;
+            link.give(order);
+            link.watch(0.0);
+            assert!(!SENT.take().contains(&Order::Search));
+            link.sent.clear();
+            link.watch(now_ms);
+            assert_eq!(SENT.take() == [Order::Search], may_search, "{now_ms}");
+        }
     }
 }

@@ -126,9 +126,8 @@ impl Effects {
         self.link.is_answering()
     }
 
-    /// Lets an idle simulator search. An action tells that it has begun or ceased to be stuck.
+    /// The action for a simulator that has begun or ceased to be stuck.
     pub(crate) fn watch(&mut self) -> Option<Action> {
-        self.link.let_search();
         self.link.watch(dom::milliseconds()).map(Action::Stuck)
     }
 

@@ -42,8 +42,6 @@ pub(crate) struct OpenLab {
     past: past::Past,
     /// A solution that is being typed for the learner.
     show: Option<show::Showing>,
-    /// When the learner last typed or clicked, by the real clock.
-    last_input_ms: f64,
     /// The commands of a course's page that are being typed.
     course: Option<course::Course>,
     fetch: Option<offers::Fetch>,
@@ -69,7 +67,6 @@ impl OpenLab {
             reopening: None,
             past: past::Past::default(),
             show: None,
-            last_input_ms: 0.0,
             course: None,
             fetch: None,
             screen: publish::Screen::default(),
@@ -116,12 +113,6 @@ impl OpenLab {
     pub(crate) fn give_way_to(&mut self, order: &Order) {
         if show::takes_over(order) && self.show.take().is_some() {
             self.fleeting().is_lesson_shown = false;
-        }
-        if order.inputs().next().is_some() {
-            self.last_input_ms = host::milliseconds();
-        } else if matches!(order, Order::Hint | Order::Solution) {
-            // Whoever asks for help has stopped typing.
-            self.last_input_ms = 0.0;
         }
         let only_looks = matches!(order, Order::Input(DeskInput::Resize { .. }) | Order::Why(_));
         if !order.is_routine() && !only_looks {

@@ -11,8 +11,6 @@ use wire::{Keep, News, Offer, SolutionState, Todo};
 const SLICE_MS: f64 = 6.0;
 /// While the learner waits for an offer, fewer pictures are drawn between the slices.
 const URGENT_SLICE_MS: f64 = 30.0;
-/// No slice begins so soon after a key, since the next key may be Enter.
-const TYPING_MS: f64 = 400.0;
 
 impl OpenLab {
     /// Whether the page is to send [`wire::Order::Search`]. The solutions of later steps would make
@@ -27,7 +25,7 @@ impl OpenLab {
     /// Plays one slice of the search.
     pub(crate) fn search(&mut self) -> Option<News> {
         let start = host::milliseconds();
-        if !self.wants_to_search() || start - self.last_input_ms < TYPING_MS {
+        if !self.wants_to_search() {
             return None;
         }
         let slice_ms = if self.history.is_search_urgent() { URGENT_SLICE_MS } else { SLICE_MS };

@@ -32,12 +32,11 @@ impl Page {
 }
 
 #[test]
-fn a_search_gives_way_to_keys_and_an_idle_page_has_none() {
+fn a_search_runs_in_slices_and_an_idle_page_has_none() {
     assert!(!Page::after("ls").frame.is_searching);
     let mut page = Page::after("rm base");
     assert!(page.frame.is_searching);
-    assert!(!page.give(Order::Search).contains(&News::Searching));
-    assert!((0..200).any(|_| page.give(Order::Search).contains(&News::Searching)));
+    assert!(page.give(Order::Search).contains(&News::Searching));
     page.let_search();
     page.wait(300);
     assert!(!page.frame.is_searching && page.frame.lesson.unwrap().offer.is_none());
