@@ -9,7 +9,7 @@ use lesson::{History, Player, Script};
 use shell::Desk;
 use std::collections::BTreeSet;
 
-/// A student who has not ended a lesson after so many solutions and offers is going in circles.
+/// The most solutions and offers that a student follows. A run that needs more goes in circles.
 const MOST_TURNS: usize = 30;
 /// Nobody gives up on a step sooner.
 const LEAST_PATIENCE_MS: u64 = 90_000;

@@ -4,7 +4,7 @@ use crate::{Learner, MANAGER, PAIR, has, lacks, step};
 
 const CREATE: &str = "docker service create -d --name web nginx";
 
-/// Somebody who has created `web`, at a step that also asks for two volumes.
+/// A learner who has created `web`, and whose open step also asks for two volumes.
 fn with_web(header: &str, lines: &str, rules: &str) -> Learner {
     let lines = format!("{lines}\nvolume va exists -> No a.\nvolume vb exists -> No b.");
     let steps = step("a", "let s = service web", "") + &step("b", &lines, rules);

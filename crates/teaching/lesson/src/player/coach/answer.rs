@@ -113,7 +113,7 @@ impl Coach {
         self.ground = repeated.or(old.filter(|old| is_same_line || lasts(old)));
     }
 
-    /// Looking is no attempt, but whoever then stops may not know what else to do.
+    /// A look is no attempt, but a learner who stops after one may need a reminder.
     pub(crate) fn note_looking(
         &mut self,
         judge: &Judge,

@@ -79,7 +79,7 @@ pub(super) struct Verdicts {
 #[derive(Clone, Debug, PartialEq, Serialize, Deserialize)]
 pub(super) struct Judge {
     pub(super) lesson: Rc<Lesson>,
-    /// Whether the lesson is a challenge. To tell it anew takes a look at each of its lines.
+    /// Whether the lesson is a challenge. It is kept because finding out reads every check line.
     pub(super) challenge: bool,
     pub(super) current: usize,
     /// When the current step began.

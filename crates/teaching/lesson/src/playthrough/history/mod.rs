@@ -28,7 +28,7 @@ pub struct History<W: Witness = ()> {
     displaced: Option<Displaced<W::Memory>>,
     /// What the last way back has taken from the learner's files.
     left_files: Vec<LeftFile>,
-    /// The step that was open before it. Whoever gets further has done without those files.
+    /// The step from which the learner went back. The files are offered until that step passes.
     left_step: usize,
 }
 

@@ -96,8 +96,8 @@ impl Comparison<'_> {
             self.add(Kind::Service, name, vec![swarms.docker(&way)]);
         }
         if was.id != service.id && stack(was).is_none() {
-            let anew = [format!("service rm {name}"), options::creation(&was.spec, swarms.good)];
-            self.add(Kind::Service, name, anew.map(|words| swarms.docker(&words)).to_vec());
+            let both = [format!("service rm {name}"), options::creation(&was.spec, swarms.good)];
+            self.add(Kind::Service, name, both.map(|words| swarms.docker(&words)).to_vec());
         }
     }
 }
