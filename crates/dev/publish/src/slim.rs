@@ -2,7 +2,7 @@
 
 /// A style sheet as it is published.
 pub(crate) fn style(source: &str) -> String {
-    tight(&lines(&without_comments(source)))
+    tight(&lines(&without_comments(source)).replace('\n', " "))
 }
 
 /// A script or a style without indentation, empty lines and lines that only comment.
@@ -30,7 +30,7 @@ fn without_comments(style: &str) -> String {
 /// A style sheet without the blanks around its punctuation. Its texts, which all stand between
 /// double quotes, stay as they are.
 fn tight(style: &str) -> String {
-    let blanks = [(": ", ":"), (" { ", "{"), ("; }", "}"), ("; ", ";"), (", ", ",")];
+    let blanks = [(": ", ":"), (" { ", "{"), ("; }", "}"), ("; ", ";"), (", ", ","), ("} ", "}")];
     let pieces = style.split('"').enumerate().map(|(k, piece)| {
         let own = blanks.iter().filter(|_| k % 2 == 0);
         own.fold(piece.to_owned(), |piece, (wide, narrow)| piece.replace(wide, narrow))
@@ -50,5 +50,11 @@ mod tests {
     fn a_tight_style_keeps_its_texts() {
         let style = "a :hover, b { content: \"x: y, z\"; margin: 0 1px; }";
         assert_eq!(super::tight(style), "a :hover,b{content:\"x: y, z\";margin:0 1px}");
+    }
+
+    #[test]
+    fn a_rule_on_several_lines_is_published_like_one_on_a_single_line() {
+        let style = "/* Why. */\na,\n  b {\n  top: 0;\n  margin: 0\n    1px;\n}\nc { top: 0; }\n";
+        assert_eq!(super::style(style), "a,b{top:0;margin:0 1px}c{top:0}");
     }
 }

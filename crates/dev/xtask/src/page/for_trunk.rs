@@ -7,7 +7,7 @@ use std::path::Path;
 use anyhow::{Result, ensure};
 
 use super::marks::marks;
-use super::{ONE_FILE, PART, is_lesson_page, named};
+use super::{ONE_FILE, PART, STYLE, is_lesson_page, named};
 use crate::common::root;
 use crate::offline;
 
@@ -37,6 +37,8 @@ fn differing(html: &str, built: &[String]) -> Vec<String> {
             "rust" => {
                 marked.extend([".js", ".wasm"].map(|end| [mark.get("data-bin"), end].concat()))
             }
+            // The style sheets are joined here, and apart in Trunk's page.
+            "css" => marked.extend([STYLE.to_owned()]),
             "" => marked.extend([file(mark.get("src"))]),
             _ => marked.extend([file(mark.get("href"))]),
         }
@@ -60,8 +62,9 @@ mod tests {
     #[test]
     fn a_folder_without_a_mark_and_a_mark_without_a_file_are_named() {
         let html = "<link data-trunk rel=\"css\" href=\"web/a.css\">\
+            <link data-trunk rel=\"css\" href=\"web/b.css\">\
             <link data-trunk rel=\"copy-file\" href=\"web/icon.svg\">";
-        let built = ["index.html", "a-0123456789abcdef.css", "sw.js", "jobs.html", "lessons"]
+        let built = ["index.html", "style-0123456789abcdef.css", "sw.js", "jobs.html", "lessons"]
             .map(String::from);
         assert_eq!(differing(html, &built), ["icon.svg", "lessons"]);
     }

@@ -72,7 +72,9 @@ pub fn bundle(recipe: &dyn Recipe, index: &Path, out: &Path) -> Result<Option<Pr
     };
     let mut page = html.clone();
     let (mut files, mut simulator) = (Files::default(), None);
-    for mark in marks(&html) {
+    let marks = marks(&html);
+    let sheets: Vec<&Mark<'_>> = marks.iter().filter(|mark| mark.get("rel") == "css").collect();
+    for mark in &marks {
         let element = match mark.get("rel") {
             "copy-file" if mark.get("href") == WORKER => {
                 let script = recipe.script(&read(WORKER)?);
@@ -90,18 +92,20 @@ pub fn bundle(recipe: &dyn Recipe, index: &Path, out: &Path) -> Result<Option<Pr
                 lessons(&index.with_file_name(mark.get("href")), &out.join(mark.get("href")))?;
                 String::new()
             }
+            "css" if sheets.first() != Some(&mark) => String::new(),
             "css" => {
-                let style = recipe.style(&read(mark.get("href"))?);
-                let name = files.named(mark.get("href"), style.as_bytes());
+                let sources = sheets.iter().map(|sheet| read(sheet.get("href")));
+                let style = recipe.style(&sources.collect::<Result<String>>()?);
+                let name = files.named(STYLE, style.as_bytes());
                 let hash = integrity(&style);
                 format!("<link rel=\"stylesheet\" href=\"./{name}\" integrity=\"{hash}\">")
             }
             "rust" if mark.is_worker() => {
-                let program = simulator.insert(recipe.program(index, &mark)?);
+                let program = simulator.insert(recipe.program(index, mark)?);
                 files.simulator(mark.get("data-bin"), &recipe.parts(program, out)?)
             }
             "rust" => {
-                let program = recipe.program(index, &mark)?;
+                let program = recipe.program(index, mark)?;
                 files.program(mark.get("data-bin"), &recipe.script(&program.script), &program.wasm)
             }
             "" => {
@@ -118,6 +122,9 @@ pub fn bundle(recipe: &dyn Recipe, index: &Path, out: &Path) -> Result<Option<Pr
     files.write(out)?;
     Ok(simulator)
 }
+
+/// The page's one style sheet: all marked ones, joined in the order of their marks.
+const STYLE: &str = "style.css";
 
 /// The script of the simulator's worker.
 const WORKER: &str = "web/worker.js";
@@ -250,7 +257,7 @@ mod tests {
         let build = |style: &str| {
             let mut files = Files::default();
             files.plain("web/icon.svg", "<svg>");
-            let name = files.named("web/style.css", style.as_bytes());
+            let name = files.named(STYLE, style.as_bytes());
             files.write(&out).unwrap();
             name
         };
