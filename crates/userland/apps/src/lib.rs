@@ -27,6 +27,7 @@ pub mod packages;
 mod passwords;
 pub mod profile;
 pub mod program;
+pub mod routing;
 mod shell;
 mod small;
 mod web;
@@ -42,6 +43,7 @@ use os::net::{HttpOutcome, HttpRequest, NetAnswer, NetRequest};
 use os::{FileAnswer, FileAsk, FileTree, signal};
 use profile::gate::Gate;
 use program::{Cx, Program};
+use routing::Routing;
 use serde::{Deserialize, Serialize};
 use sh::Facts;
 use share::{Fnv, Rc};
@@ -353,6 +355,18 @@ impl App {
     #[must_use]
     pub fn data(&self, files: &FileTree, wanted: Wanted<'_>) -> Option<String> {
         self.kind.program().data(files, wanted)
+    }
+
+    /// The rules by which it passes requests on, if it is a proxy.
+    #[must_use]
+    pub fn routings(&self) -> Vec<Routing> {
+        self.kind.program().routings()
+    }
+
+    /// The one of those rules that takes a request.
+    #[must_use]
+    pub fn routing(&self, port: u16, request: &HttpRequest) -> Option<Routing> {
+        self.kind.program().routing(port, request)
     }
 
     /// Whether keys of its terminal go to it one by one, Ctrl+C and Ctrl+D among them.

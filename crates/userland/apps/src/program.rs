@@ -6,9 +6,10 @@
 use super::profile::Profile;
 use super::profile::condition::Situation;
 use super::{Input, Place, Reaction, Step, Wanted};
+use crate::routing::Routing;
 use api::Timestamp;
 use os::files::{FileTree, absolute};
-use os::net::{HttpOutcome, NetRequest};
+use os::net::{HttpOutcome, HttpRequest, NetRequest};
 
 /// The first bytes of a program's file.
 const MAGIC: &str = "\x7fELF ";
@@ -73,6 +74,16 @@ pub(crate) trait Program {
 
     /// What it holds under a name, if it is a data server.
     fn data(&self, _files: &FileTree, _wanted: Wanted<'_>) -> Option<String> {
+        None
+    }
+
+    /// The rules by which it passes requests on, if it is a proxy.
+    fn routings(&self) -> Vec<Routing> {
+        Vec::new()
+    }
+
+    /// The one of those rules that takes a request.
+    fn routing(&self, _port: u16, _request: &HttpRequest) -> Option<Routing> {
         None
     }
 

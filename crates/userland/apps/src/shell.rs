@@ -8,6 +8,7 @@ use super::profile::condition::numbers;
 use super::profile::furnish::EXTRAS;
 use super::program::{Cx, Program};
 use super::{App, Input, LaunchError, Place, Reaction, Step};
+use crate::routing::Routing;
 use api::Timestamp;
 use litemap::LiteMap;
 use os::FileTree;
@@ -154,6 +155,14 @@ impl Program for Run {
 
     fn data(&self, files: &FileTree, wanted: crate::Wanted<'_>) -> Option<String> {
         self.children.values().find_map(|child| child.data(files, wanted))
+    }
+
+    fn routings(&self) -> Vec<Routing> {
+        self.children.values().flat_map(App::routings).collect()
+    }
+
+    fn routing(&self, port: u16, request: &os::HttpRequest) -> Option<Routing> {
+        self.children.values().find(|child| child.listens(port))?.routing(port, request)
     }
 
     /// An interrupt goes to what runs; other signals need a trap.

@@ -5,6 +5,7 @@ use super::page::{PAGE_US, answer};
 use super::{haproxy::Haproxy, httpd::Httpd, nginx::Nginx, traefik::Traefik, whoami::Whoami};
 use crate::profile::{Profile, rows};
 use crate::program::{Cx, Program, ends_in_order};
+use crate::routing::Routing;
 use crate::{Input, Reaction};
 use api::Timestamp;
 use os::connection::{KeepAlive, Pool};
@@ -63,6 +64,16 @@ pub(super) trait Rules {
     }
 
     fn route(&mut self, cx: &mut Cx<'_>, port: u16, request: &HttpRequest) -> Route;
+
+    /// See [`Program::routings`].
+    fn routings(&self) -> Vec<Routing> {
+        Vec::new()
+    }
+
+    /// See [`Program::routing`].
+    fn routing(&self, _port: u16, _request: &HttpRequest) -> Option<Routing> {
+        None
+    }
 
     /// The page for a request that no upstream answered: 502, 504 for silence, or 500 for a
     /// handshake that has failed.
@@ -303,6 +314,14 @@ impl Program for Front {
 
     fn takes_ipv6(&self, port: u16) -> bool {
         self.rules().takes_ipv6(port)
+    }
+
+    fn routings(&self) -> Vec<Routing> {
+        self.rules().routings()
+    }
+
+    fn routing(&self, port: u16, request: &HttpRequest) -> Option<Routing> {
+        self.rules().routing(port, request)
     }
 
     fn megabytes(&self) -> u32 {

@@ -16,6 +16,7 @@ mod keywords;
 mod lines;
 mod links;
 mod reading;
+mod routing;
 mod servers;
 mod system;
 
@@ -25,9 +26,10 @@ use super::front::{
 use crate::Input;
 use crate::profile::condition::numbers;
 use crate::program::Cx;
+use crate::routing::Routing;
 use api::{Complaint, Timestamp};
 use conditions::Condition;
-use config::{Config, Section};
+use config::{Config, Line, Section};
 use forwardfor::ForwardFor;
 use os::connection::KeepAlive;
 use os::net::{HttpRequest, HttpResponse};
@@ -75,16 +77,24 @@ impl Haproxy {
     /// The `backend` or `listen` whose servers get a request.
     fn backend(&self, port: u16, request: &HttpRequest) -> Option<&Section> {
         let frontend = self.frontend(port)?;
+        match self.switch(frontend, request) {
+            Some(rule) => self.config.backend(rule.arg(0)),
+            None => self.default_backend(frontend),
+        }
+    }
+
+    /// The first `use_backend` that takes a request.
+    fn switch<'a>(&self, frontend: &'a Section, request: &HttpRequest) -> Option<&'a Line> {
         let mut acls = self.config.inherited(frontend, "acl");
         acls.retain(|acl| conditions::holds(acl.args_from(1), request));
         let met: BTreeSet<&str> = acls.iter().map(|acl| acl.arg(0)).collect();
-        for rule in frontend.all("use_backend") {
-            if Condition::read(rule.args_from(1)).is_ok_and(|own| own.holds(&met, request))
-                && let Some(backend) = self.config.backend(rule.arg(0))
-            {
-                return Some(backend);
-            }
-        }
+        frontend.all("use_backend").find(|rule| {
+            Condition::read(rule.args_from(1)).is_ok_and(|own| own.holds(&met, request))
+                && self.config.backend(rule.arg(0)).is_some()
+        })
+    }
+
+    fn default_backend<'a>(&'a self, frontend: &'a Section) -> Option<&'a Section> {
         match self.config.inherited(frontend, "default_backend").pop() {
             Some(rule) => self.config.backend(rule.arg(0)),
             None => frontend.kind.is_backend().then_some(frontend),
@@ -235,6 +245,18 @@ impl Rules for Haproxy {
             option.apply(&mut passed);
         }
         Route::Pass(servers, passed, os::net::Headers::default())
+    }
+
+    fn routings(&self) -> Vec<Routing> {
+        self.ports().into_iter().flat_map(|port| self.routings_at(port)).collect()
+    }
+
+    fn routing(&self, port: u16, request: &HttpRequest) -> Option<Routing> {
+        let frontend = self.frontend(port)?;
+        match self.switch(frontend, request) {
+            Some(switch) => Some(self.switched_routing(frontend, switch, port, Some(request))),
+            None => self.default_routing(frontend, port),
+        }
     }
 
     fn failed(&self, _: &mut Cx<'_>, _: u16, _: &Upstream) -> HttpResponse {

@@ -36,8 +36,9 @@ mod whoami;
 use super::profile::Profile;
 use super::program::{Cx, Program, put, write};
 use super::{Input, Reaction};
+use crate::routing::Routing;
 use front::Front;
-use os::FileTree;
+use os::{FileTree, HttpRequest};
 use serde::{Deserialize, Serialize};
 use share::Rc;
 use unknown::Unknown;
@@ -118,6 +119,14 @@ impl Program for Web {
 
     fn listens(&self, port: u16) -> bool {
         self.program().listens(port)
+    }
+
+    fn routings(&self) -> Vec<Routing> {
+        self.program().routings()
+    }
+
+    fn routing(&self, port: u16, request: &HttpRequest) -> Option<Routing> {
+        self.program().routing(port, request)
     }
 
     fn megabytes(&self) -> u32 {

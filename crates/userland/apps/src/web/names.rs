@@ -78,6 +78,14 @@ impl Resolver {
         None
     }
 
+    /// The addresses of the last answer for a name, sorted. No question is asked.
+    pub(super) fn known(&self, name: &str) -> Vec<String> {
+        let last = self.lookups.iter().rfind(|own| own.name == name && own.answered.is_some());
+        let mut addresses = last.map(|lookup| lookup.addresses.clone()).unwrap_or_default();
+        addresses.sort();
+        addresses
+    }
+
     /// Keeps an answer, if the question was one of its own.
     pub(super) fn hear(&mut self, now: Timestamp, question: u64, answer: &NetAnswer) {
         if let Some(lookup) = self.lookups.iter_mut().find(|lookup| lookup.question == question) {

@@ -3,6 +3,7 @@
 use crate::engine::{Asker, Engine, EngineEffect, Job, Key, PROGRAM_CALLS};
 use api::{ApiError, ContainerId, ContainerStatusWord, Request, Response, Timestamp};
 use apps::Input;
+use apps::routing::Routing;
 use os::net::{HttpOutcome, HttpRequest, LOOPBACK_V6, NetAnswer, NetRequest};
 use sim::Streams;
 
@@ -108,6 +109,19 @@ impl Engine {
     pub fn listened_ports(&self, id: ContainerId) -> Vec<u16> {
         let process = self.containers.get(&id).and_then(|container| container.process.as_ref());
         process.map(|process| process.app.ports()).unwrap_or_default()
+    }
+
+    /// The rules by which a container's main program passes requests on.
+    #[must_use]
+    pub fn routings(&self, id: ContainerId) -> Vec<Routing> {
+        let process = self.containers.get(&id).and_then(|container| container.process.as_ref());
+        process.map(|process| process.app.routings()).unwrap_or_default()
+    }
+
+    /// The one of those rules that takes a request.
+    #[must_use]
+    pub fn routing(&self, id: ContainerId, port: u16, request: &HttpRequest) -> Option<Routing> {
+        self.containers.get(&id)?.process.as_ref()?.app.routing(port, request)
     }
 
     /// The address, if a host is the container itself. One on the machine's network has none.

@@ -4,6 +4,7 @@ use os::net::{HttpRequest, Range};
 use std::collections::BTreeSet;
 
 /// The part of a request that a test looks at.
+#[derive(Clone, Copy)]
 enum Sample<'a> {
     Path,
     Url,
@@ -116,6 +117,13 @@ impl<'a> Test<'a> {
         self.patterns.iter().any(|pattern| self.method.holds(&text, &self.folded(pattern)))
     }
 
+    /// The pattern that a request meets. Without a request it is the first one.
+    fn pattern(&self, request: Option<&HttpRequest>) -> Option<&'a str> {
+        let mut singles = self.patterns.chunks(1).map(|patterns| Self { patterns, ..*self });
+        let met = singles.find(|test| request.is_none_or(|request| test.holds(request)))?;
+        met.patterns.first().map(String::as_str)
+    }
+
     fn folded(&self, text: &str) -> String {
         if self.ignores_case { text.to_ascii_lowercase() } else { text.to_owned() }
     }
@@ -128,6 +136,23 @@ pub(super) fn is_modelled(test: &[String]) -> bool {
 /// A test that the lab lacks never holds.
 pub(super) fn holds(test: &[String], request: &HttpRequest) -> bool {
     Test::read(test).is_some_and(|test| test.holds(request))
+}
+
+pub(super) fn wanted_host<'a>(
+    test: &'a [String],
+    request: Option<&HttpRequest>,
+) -> Option<&'a str> {
+    let test = Test::read(test)?;
+    let is_host = matches!(test.sample, Sample::Header(name) if name.eq_ignore_ascii_case("host"));
+    test.pattern(request).filter(|_| is_host)
+}
+
+pub(super) fn wanted_path<'a>(
+    test: &'a [String],
+    request: Option<&HttpRequest>,
+) -> Option<&'a str> {
+    let test = Test::read(test)?;
+    test.pattern(request).filter(|_| matches!(test.sample, Sample::Path | Sample::Url))
 }
 
 /// Whether one of HAProxy's own ACLs holds, if the lab has it.
@@ -208,6 +233,13 @@ impl<'a> Condition<'a> {
 
     pub(super) fn terms(&self) -> impl Iterator<Item = Term<'a>> {
         self.alternatives.iter().flatten().map(|factor| factor.term)
+    }
+
+    /// For each alternative, the terms that must hold. `unless` demands none.
+    pub(super) fn demands(&self) -> impl Iterator<Item = Vec<Term<'a>>> {
+        self.alternatives.iter().filter(|_| !self.is_negated).map(|factors| {
+            factors.iter().filter(|factor| !factor.is_negated).map(|factor| factor.term).collect()
+        })
     }
 
     /// `met` has the declared ACLs that hold for the request.

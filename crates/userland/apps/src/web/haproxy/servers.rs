@@ -8,6 +8,7 @@
 use super::config::{Config, Line, Section};
 use super::health::{Check, Health, LEAST_INTER_US, Outcome, httpchk};
 use crate::program::Cx;
+use crate::routing::Destination;
 use crate::web::front::Upstream;
 use crate::web::names::{Resolver, by_libc, is_address};
 use api::{Complaint, Timestamp};
@@ -366,6 +367,18 @@ impl Servers {
             list.extend(server.address.clone().map(|address| (address, server.port)));
         }
         [active, backups]
+    }
+
+    /// All servers of a proxy, for a client that has come to that port.
+    pub(super) fn destinations(&self, proxy: &str, port: u16) -> Vec<Destination> {
+        let destination = |server: &Server| Destination {
+            name: Some(server.name.clone()),
+            host: server.host.clone(),
+            address: server.address.clone(),
+            port: if server.port == SAME_PORT { port } else { server.port },
+            is_down: !server.health.is_up,
+        };
+        self.all.iter().filter(|server| server.proxy == proxy).map(destination).collect()
     }
 
     /// The servers that take a proxy's requests. `None` means that a name is being asked.

@@ -12,6 +12,7 @@ mod directives;
 mod keepalive;
 mod review;
 mod route;
+mod routing;
 mod upstreams;
 mod variables;
 
@@ -22,6 +23,7 @@ use super::names::{Resolver, by_libc};
 use crate::profile::condition::numbers;
 use crate::profile::{access, rows};
 use crate::program::{Cx, write};
+use crate::routing::Routing;
 use crate::{Input, Step};
 use config::{Directive, Reader};
 use directives::Context;
@@ -306,6 +308,14 @@ impl Rules for Nginx {
         let Some(loaded) = &self.running else { return Route::Later };
         let mut upstreams = Upstreams { loaded, resolver: &mut self.resolver };
         route::route(cx, &mut upstreams, &mut self.turns, &self.version, port, request)
+    }
+
+    fn routings(&self) -> Vec<Routing> {
+        self.running.iter().flat_map(|loaded| routing::all(loaded, &self.resolver)).collect()
+    }
+
+    fn routing(&self, port: u16, request: &HttpRequest) -> Option<Routing> {
+        routing::of_request(self.running.as_ref()?, &self.resolver, port, request)
     }
 
     fn failed(&self, cx: &mut Cx<'_>, status: u16, (host, port): &Upstream) -> HttpResponse {

@@ -12,7 +12,7 @@ use std::cell::Cell;
 use std::cmp::Reverse;
 
 /// Internal redirections of one request, as in nginx.
-const REDIRECTIONS: u32 = 10;
+pub(super) const REDIRECTIONS: u32 = 10;
 /// Bytes of a text with its variables filled in.
 const LONGEST: usize = 256 * 1024;
 /// Bytes that the variables of one request may come to, with one for each directive looked at.
@@ -85,7 +85,7 @@ pub(super) fn page(status: u16, version: &str) -> HttpResponse {
 /// A request at its place in the configuration.
 pub(super) struct At<'a> {
     /// From `http` to the innermost location.
-    blocks: Vec<&'a Directive>,
+    pub(super) blocks: Vec<&'a Directive>,
     request: &'a HttpRequest,
     port: u16,
     path: String,
@@ -142,7 +142,7 @@ impl<'a> At<'a> {
         at
     }
 
-    fn go_to(&mut self, path: String) {
+    pub(super) fn go_to(&mut self, path: String) {
         self.blocks.truncate(2);
         while let Some(inner) = self.blocks.last().and_then(|block| location(block, &path)) {
             self.blocks.push(inner);

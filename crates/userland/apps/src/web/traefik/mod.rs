@@ -33,16 +33,17 @@ pub(crate) mod version;
 use super::front::{Route, Rules, TEXT, Turns, Upstream, are_loopback, log_line, response};
 use crate::Input;
 use crate::program::Cx;
+use crate::routing::{Destination, Routing};
 use acme::Resolver;
 use api::{ApiError, ApiVersion, Complaint, ErrorKind, Response, Timestamp};
 use keys::{Keys, Major};
 use labels::Declared;
 use log::{Level, Line, Log};
-use middleware::Passage;
+use middleware::{Middleware, Passage};
 use os::net::{Headers, HttpRequest, HttpResponse, NetAnswer, NetRequest, Range};
 use os::tls::{Certificate, Hello};
 use provider::Provider;
-use routers::{Builder, Entry, OWN_ENTRY, Router};
+use routers::{Builder, Entry, OWN_ENTRY, Ready, Router};
 use serde::{Deserialize, Serialize};
 use version::Version;
 
@@ -76,6 +77,9 @@ pub(super) struct Traefik {
     /// The port that `traefik healthcheck` has asked. A server has none.
     pinged: Option<u16>,
 }
+
+/// A router, with its middlewares at one entry point.
+type Way<'a> = (&'a Ready, &'a [Middleware]);
 
 fn not_found() -> HttpResponse {
     response(404, TEXT, "404 page not found\n")
@@ -349,6 +353,41 @@ impl Traefik {
         passed
     }
 
+    /// The routers of an entry point that speak a request's protocol, with their middlewares.
+    fn ways<'a>(
+        &'a self,
+        entry: &'a Entry,
+        request: &HttpRequest,
+    ) -> impl Iterator<Item = Way<'a>> {
+        let is_tls = request.tls.is_some();
+        let fitting = self.routers.iter().filter(move |own| own.tls(entry).is_some() == is_tls);
+        fitting.filter_map(|router| router.way(entry))
+    }
+
+    fn way_of<'a>(&'a self, entry: &'a Entry, request: &HttpRequest) -> Option<Way<'a>> {
+        let taking =
+            self.ways(entry, request).filter(|(ready, _)| ready.rule.takes(request, false));
+        taking.max_by_key(|(ready, _)| ready.priority)
+    }
+
+    /// A router as an onlooker is told it. One that leads to Traefik's own pages passes nothing on.
+    fn routing_of(
+        &self,
+        ready: &Ready,
+        port: u16,
+        request: Option<&HttpRequest>,
+    ) -> Option<Routing> {
+        if ready.service.ends_with("@internal") {
+            return None;
+        }
+        let mut servers = Vec::new();
+        for server in &self.declared.services.get(&ready.service)?.servers {
+            let (host, port) = &server.place;
+            servers.push(Destination::new(host, Some(host.clone()), *port));
+        }
+        Some(Routing { rule: ready.rule.short(port, request), servers })
+    }
+
     /// Passes a request to the next server of a service.
     fn balance(&mut self, name: &str, Passage { mut request, added, .. }: Passage) -> Route {
         let Some(service) = self.declared.services.get(name) else {
@@ -429,15 +468,9 @@ impl Rules for Traefik {
         if let Some(answer) = challenges.min_by_key(|answer| answer.status) {
             return Route::Answer(answer);
         }
-        let here = || {
-            let fitting =
-                self.routers.iter().filter(|it| it.tls(entry).is_some() == request.tls.is_some());
-            fitting.filter_map(|router| router.way(entry))
-        };
-        let taking = here().filter(|(ready, _)| ready.rule.takes(request, false));
-        let Some((ready, way)) = taking.max_by_key(|(ready, _)| ready.priority) else {
-            let other_method =
-                self.major != Major::Three && here().any(|it| it.0.rule.takes(request, true));
+        let Some((ready, way)) = self.way_of(entry, request) else {
+            let other_method = self.major != Major::Three
+                && self.ways(entry, request).any(|(ready, _)| ready.rule.takes(request, true));
             return Route::Answer(if other_method { response(405, "", "") } else { not_found() });
         };
         let request = Self::forwarded(cx, entry, request);
@@ -450,6 +483,22 @@ impl Rules for Traefik {
         };
         answer.headers.apply(&passage.added);
         Route::Answer(answer)
+    }
+
+    fn routings(&self) -> Vec<Routing> {
+        let mut routings = Vec::new();
+        for entry in &self.entries {
+            for (ready, _) in self.routers.iter().filter_map(|router| router.way(entry)) {
+                routings.extend(self.routing_of(ready, entry.port, None));
+            }
+        }
+        routings
+    }
+
+    fn routing(&self, port: u16, request: &HttpRequest) -> Option<Routing> {
+        let entry = self.entries.iter().find(|entry| entry.port == port)?;
+        let (ready, _) = self.way_of(entry, request)?;
+        self.routing_of(ready, port, Some(request))
     }
 
     fn failed(&self, cx: &mut Cx<'_>, status: u16, _: &Upstream) -> HttpResponse {

@@ -2,6 +2,7 @@
 //! words of each version, and held against a request.
 
 use super::keys::Major;
+use crate::routing::short_rule;
 use crate::web::front::host_of;
 use api::{Complaint, Labels};
 use os::HttpRequest;
@@ -334,6 +335,34 @@ impl Rule {
             }),
             Test::Client(range) => range.has(&request.from),
         })
+    }
+
+    /// The rule for the eye. A pattern is too long for that, and shows as `*`.
+    pub(super) fn short(&self, port: u16, request: Option<&HttpRequest>) -> String {
+        let (mut host, mut path) = (None, None);
+        for test in self.demands(request) {
+            match test {
+                Test::Host(name) => host = Some(name.as_str()),
+                Test::HostPattern(_) => host = Some("*"),
+                Test::Path(Match::Whole(text) | Match::Start(text)) => path = Some(text.as_str()),
+                Test::Path(Match::Pattern(_)) => path = Some("/*"),
+                Test::Method(_) | Test::Header(..) | Test::Query(..) | Test::Client(_) => {}
+            }
+        }
+        short_rule(host, path, port)
+    }
+
+    /// The tests of the alternative that takes a request. Without a request it is the first one.
+    fn demands(&self, request: Option<&HttpRequest>) -> Vec<&Test> {
+        match self {
+            Self::One(test) => vec![test],
+            Self::Not(_) => Vec::new(),
+            Self::All(parts) => parts.iter().flat_map(|part| part.demands(request)).collect(),
+            Self::Any(parts) => {
+                let takes = |part: &&Self| request.is_none_or(|request| part.takes(request, false));
+                parts.iter().find(takes).map(|part| part.demands(request)).unwrap_or_default()
+            }
+        }
     }
 
     /// The hosts that it names, which get certificates.
