@@ -290,8 +290,8 @@ impl Lab {
     }
 
     /// The living manager whose store is freshest.
-    fn freshest(&self) -> Option<Machine> {
-        self.all()
+    pub(crate) fn freshest(&self, among: impl Iterator<Item = Machine>) -> Option<Machine> {
+        among
             .filter_map(|m| {
                 let state = self.at(m)?;
                 let manager = state.manager()?;
@@ -305,7 +305,7 @@ impl Lab {
     }
 
     fn refresh_swarm(&mut self) -> bool {
-        let Some(from) = self.freshest() else {
+        let Some(from) = self.freshest(self.all()) else {
             let gone = self.all().all(|m| self.at(m).is_none_or(|s| s.manager().is_none()));
             if gone {
                 self.last_swarm = None;
@@ -325,7 +325,7 @@ impl Lab {
         true
     }
 
-    fn swarm_view(&self, from: Machine) -> Option<SwarmView> {
+    pub(crate) fn swarm_view(&self, from: Machine) -> Option<SwarmView> {
         let manager = self.at(from)?.manager()?;
         let raft = manager.raft.as_ref()?;
         let store = &manager.store;
@@ -366,7 +366,7 @@ impl Lab {
             leader: self.all().find(|m| {
                 self.at(*m).is_some_and(|s| {
                     s.is_powered() && s.engine().is_up() && s.manager().is_some_and(Manager::leads)
-                })
+                }) && self.are_in_one_swarm(from, *m)
             }),
             members: count,
             quorum: count / 2 + 1,

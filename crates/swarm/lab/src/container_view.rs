@@ -1,9 +1,38 @@
 //! A machine's containers, volumes and ports as the view shows them.
 
-use crate::{ContainerView, PortView};
-use api::{ContainerSummary, TaskId};
+use crate::{ContainerView, Lab, PortView};
+use api::{ContainerId, ContainerSummary, TaskId};
 use engine::{Bookmark, Engine};
 use node::mesh::Mesh;
+use serde::{Deserialize, Serialize};
+
+/// A named volume in a container.
+#[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
+#[non_exhaustive]
+pub struct Mounted {
+    /// The container, which may have ended.
+    pub container: ContainerId,
+    /// The volume's name on the container's machine.
+    pub volume: String,
+}
+
+impl Lab {
+    /// The named volumes of every container.
+    #[must_use]
+    pub fn mounted_volumes(&self) -> Vec<Mounted> {
+        let mut all = Vec::new();
+        for (node, view) in self.nodes().zip(&self.view.machines) {
+            for volume in &view.volumes {
+                for container in node.engine().container_ids() {
+                    if node.engine().volumes_of(container).any(|name| name == volume) {
+                        all.push(Mounted { container, volume: volume.clone() });
+                    }
+                }
+            }
+        }
+        all
+    }
+}
 
 /// Brings the list of containers, newest first, from `read` to the present.
 pub(crate) fn renew(all: &mut Vec<ContainerView>, read: Option<Bookmark>, engine: &Engine) {

@@ -135,7 +135,13 @@ impl Lab {
         Firewall { machine, port, is_ufw: !self.closed.contains(&(machine, port)) }
     }
 
-    fn publishes(&self, machine: Machine, address: &str, port: u16, protocol: Protocol) -> bool {
+    pub(crate) fn publishes(
+        &self,
+        machine: Machine,
+        address: &str,
+        port: u16,
+        protocol: Protocol,
+    ) -> bool {
         self.at(machine).is_some_and(|node| {
             node.mesh().ports().contains_key(&(port, protocol))
                 || node.engine().port_owner(address, port, protocol).is_some()

@@ -23,16 +23,19 @@ mod faults;
 mod firewall;
 pub mod flight;
 mod github;
+mod holder;
 mod lab;
 mod named;
 mod network;
 mod outside;
+mod proxies;
 mod quiet;
 mod registries;
 mod request;
 mod sharing;
 mod steer;
 mod step;
+mod swarms;
 pub mod trace;
 pub mod tracing;
 pub mod ufw;
@@ -40,6 +43,7 @@ mod view;
 
 pub use call::{Hop, HttpOutcome, HttpReply, Origin, RequestId};
 pub use config::{LabConfig, MOST_MACHINES, machine_names};
+pub use container_view::Mounted;
 pub use dns::{MOST_DOMAINS, is_domain};
 pub use engine::apps::distribution::htpasswd_on_machine as htpasswd;
 pub use engine::apps::packages;
@@ -62,6 +66,8 @@ pub use manager::{NoRestart, Refusal, Trace as Decision, Unallocated, node_match
 pub use named::Named;
 pub use node::{Answer, CallId, Hardware, Machine, MachineConfig, Note};
 pub use os;
+pub use proxies::ProxyRule;
+pub use swarms::Swarm;
 pub use trace::{TraceEvent, TraceLine};
 pub use ufw::{Ufw, UfwAction, UfwRule};
 pub use view::{

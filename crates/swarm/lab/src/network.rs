@@ -3,7 +3,7 @@
 use crate::event::Event;
 use crate::lab::Lab;
 use crate::request::{ReplyTo, Target, WebRequest, party_of};
-use crate::tracing::{self, Cause, Network, Seen, Station};
+use crate::tracing::{self, Cause, Detail, Network, Seen, Station};
 use crate::{CallId, HttpOutcome, Machine, Origin, RequestId};
 use api::{ContainerId, NetworkId, ServiceId};
 use engine::Asker;
@@ -83,6 +83,7 @@ impl Lab {
         let occasion = asker.follower.and_then(|call| self.traces.occasion_of(CallId(call)));
         if let Some(parent) = parent {
             self.traces.join(RequestId(parent), trace());
+            self.trace_choice(node, container, RequestId(parent), (&host, port));
         } else if let Some(occasion) = occasion {
             self.traces.begin(trace());
             self.watch_request(id, occasion);
@@ -131,6 +132,10 @@ impl Lab {
             return;
         }
         let cause = self.why_unknown(node, caller, host).unwrap_or(Cause::UnknownName);
+        if matches!(cause, Cause::NotAnnounced(_)) {
+            let unheard = self.endpoint_called(node, caller, host);
+            self.traces.add_detail(id, unheard.map(|(party, _)| Detail::Unheard(party)));
+        }
         self.traces.fail(id, tracing::Place::LookUp, cause);
         self.traces.end(id, Seen::UnknownName, self.now);
     }
@@ -193,6 +198,7 @@ impl Lab {
                 let cause = self.why_unknown(node, caller, &web.address);
                 let cause = cause.unwrap_or_else(|| self.why_no_route(Some(machine), &web.address));
                 self.traces.fail(id, tracing::Place::AtStation, cause);
+                self.traces.add_detail(id, self.stranded(node, caller, &web));
             }
             Destination::Nowhere => {}
         }

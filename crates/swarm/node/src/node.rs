@@ -202,6 +202,11 @@ impl Node {
         self.swarm.as_ref()?.certificate.as_ref().map(|c| c.swarm)
     }
 
+    /// The managers that its disk names.
+    pub fn remembered_managers(&self) -> impl Iterator<Item = NodeId> {
+        self.swarm.iter().flat_map(|swarm| &swarm.managers).map(|(id, _)| *id)
+    }
+
     /// How gossip introduces this node.
     #[must_use]
     pub fn neighbour(&self) -> Option<Neighbour> {

@@ -44,7 +44,10 @@ impl Lab {
             // dockerd and sshd speak no HTTP.
             self.back(id, HttpOutcome::Empty, REFUSAL_US);
         } else {
-            self.refuse(id, self.why_port_is_closed(node, port));
+            let cause = self.why_port_is_closed(node, port);
+            let detail = self.detail_of_closed_port(node, request, &cause);
+            self.traces.add_detail(id, detail);
+            self.refuse(id, cause);
         }
     }
 
@@ -158,6 +161,7 @@ impl Lab {
             trace.legs.retain(|leg| matches!(leg.to, Station::Port(_)));
             trace.calls.clear();
             trace.failure = None;
+            trace.relay = None;
             trace.is_reused = false;
         }
         self.requests.insert(id, request);

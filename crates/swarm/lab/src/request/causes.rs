@@ -58,7 +58,7 @@ impl Lab {
     }
 
     /// The services of the swarm in which a node is.
-    fn services_of(&self, node: &Node) -> impl Iterator<Item = &ServiceView> {
+    pub(super) fn services_of(&self, node: &Node) -> impl Iterator<Item = &ServiceView> {
         let own = node.swarm_id();
         let swarms = self.view.swarm.iter();
         swarms
@@ -130,14 +130,14 @@ impl Lab {
     }
 }
 
-fn answers_to(record: &EndpointRecord, host: &str) -> bool {
+pub(crate) fn answers_to(record: &EndpointRecord, host: &str) -> bool {
     let own = [&record.service_name, &record.task_name, bare(&record.ip), bare(&record.vip)];
     let aliases = record.aliases.iter().chain(&record.task_aliases).map(String::as_str);
     own.into_iter().chain(aliases).any(|name| name.eq_ignore_ascii_case(host))
 }
 
 /// Whether a running container, or its service, has that name.
-fn is_called(container: &ContainerSummary, name: &str) -> bool {
+pub(crate) fn is_called(container: &ContainerSummary, name: &str) -> bool {
     let labels = ["com.docker.compose.service", "com.docker.swarm.service.name"];
     let services = labels.into_iter().filter_map(|label| container.labels.get(label));
     container.state.status == ContainerStatusWord::Running
@@ -168,7 +168,7 @@ pub(crate) fn party_of(node: &Node, container: ContainerId) -> Party {
     }
 }
 
-pub(super) fn party_of_record(machine: Machine, record: &EndpointRecord) -> Party {
+pub(crate) fn party_of_record(machine: Machine, record: &EndpointRecord) -> Party {
     let service = record.service.map(|_| record.service_name.clone());
     let name = short_name(&record.task_name, service.as_deref());
     Party { machine, name, service, task: Some(record.task), container: None }

@@ -6,12 +6,14 @@
 //! | `arrive` | a machine's port, its balancer, and the container |
 //! | `reply` | the answer, and the connection that may stay open |
 //! | `causes` | what stood in the way, for the request's [trace](crate::tracing) |
+//! | `details` | whom a failed request was meant for |
 
 mod arrive;
 mod causes;
+mod details;
 mod reply;
 
-pub(crate) use causes::party_of;
+pub(crate) use causes::{answers_to, is_called, party_of, party_of_record};
 
 use crate::event::Event;
 use crate::lab::Lab;

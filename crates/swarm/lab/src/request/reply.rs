@@ -33,6 +33,9 @@ impl Lab {
                 if let Some((host, port)) = response.unresolved.take() {
                     self.trace_unmade_call(node, container, id, &host, port);
                 }
+                if matches!(response.status, 502 | 503) {
+                    self.trace_lack_of_choice(node, container, id);
+                }
                 let done = HttpOutcome::Ok {
                     status: response.status,
                     body: response.body.clone(),

@@ -1,6 +1,6 @@
 //! Where a request failed, and why.
 
-use super::Party;
+use super::{Leg, Party};
 use crate::Machine;
 use serde::{Deserialize, Serialize};
 
@@ -11,6 +11,25 @@ pub struct Failure {
     pub place: Place,
     /// Why it happened.
     pub cause: Cause,
+}
+
+/// What an onlooker of all machines can add to a [`Failure`].
+#[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
+#[non_exhaustive]
+pub enum Detail {
+    /// The request was sent to a task of another machine, to which its node knows no way.
+    Stranded {
+        /// The hop that it would have made.
+        leg: Box<Leg>,
+        /// The machine that keeps the two apart.
+        edge: Machine,
+        /// The fault between the two, unless only their gossip is missing.
+        obstacle: Option<Cause>,
+    },
+    /// The name or the port would lead to this task, if the node had heard of it.
+    Unheard(Party),
+    /// The closed port is published for UDP.
+    UdpOnly,
 }
 
 /// The place of a failure, at the end of a trace.

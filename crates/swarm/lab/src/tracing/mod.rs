@@ -10,7 +10,7 @@
 mod cause;
 mod store;
 
-pub use cause::{Cause, Failure, Firewall, Place};
+pub use cause::{Cause, Detail, Failure, Firewall, Place};
 pub(crate) use store::Traces;
 pub use store::{MOST_WATCHED, Occasion};
 
@@ -42,6 +42,10 @@ pub struct RequestTrace {
     pub calls_left_out: u32,
     /// What went wrong. A lost request has its failure while its caller still waits.
     pub failure: Option<Failure>,
+    /// What the lab knows of that failure beyond its cause.
+    pub detail: Option<Detail>,
+    /// The choice of its server, if that is a proxy.
+    pub relay: Option<Relay>,
     /// The first bytes of the answer, if the request has an occasion.
     pub page: Vec<u8>,
     /// The lab's notes about that answer.
@@ -132,6 +136,32 @@ pub struct Balancer {
     pub tasks: u32,
 }
 
+/// A proxy's rule and its servers, as a request met them.
+#[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
+#[non_exhaustive]
+pub struct Relay {
+    /// The proxy.
+    pub proxy: Party,
+    /// The rule for the eye, such as `example.com/api` or `:80`.
+    pub rule: String,
+    /// The servers of that rule. None is chosen if all are down.
+    pub backends: Vec<Backend>,
+    /// How many servers the proxy had tried in vain before the chosen one.
+    pub failed_tries: u32,
+}
+
+/// One server of a proxy's rule.
+#[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
+#[non_exhaustive]
+pub struct Backend {
+    /// The proxy's own name for it, or else that of its task, service, container or machine.
+    pub label: String,
+    /// The request goes to it.
+    pub is_chosen: bool,
+    /// The proxy has taken it out of its turns.
+    pub is_down: bool,
+}
+
 /// A task or a plain container.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
 pub struct Party {
@@ -216,6 +246,8 @@ impl RequestTrace {
             calls: Vec::new(),
             calls_left_out: 0,
             failure: None,
+            detail: None,
+            relay: None,
             page: Vec::new(),
             notes: Vec::new(),
             end: None,

@@ -1,6 +1,6 @@
 //! The traces that a lab keeps: the latest ones that a person caused, and those still awaited.
 
-use super::{Cause, Failure, Leg, Place, RequestTrace, Seen};
+use super::{Cause, Detail, Failure, Leg, Place, Relay, RequestTrace, Seen};
 use crate::{CallId, Lab, Machine, RequestId};
 use api::Timestamp;
 use serde::{Deserialize, Serialize};
@@ -45,7 +45,14 @@ struct Chain {
 
 impl RequestTrace {
     fn has(&self, id: RequestId) -> bool {
-        self.id == id || self.calls.iter().any(|call| call.has(id))
+        self.find(id).is_some()
+    }
+
+    fn find(&self, id: RequestId) -> Option<&Self> {
+        if self.id == id {
+            return Some(self);
+        }
+        self.calls.iter().find_map(|call| call.find(id))
     }
 
     fn find_mut(&mut self, id: RequestId) -> Option<&mut Self> {
@@ -98,6 +105,25 @@ impl Traces {
     pub(crate) fn add_leg(&mut self, id: RequestId, leg: Leg) {
         if let Some(trace) = self.get_mut(id) {
             trace.legs.push(leg);
+        }
+    }
+
+    /// The port of the station that a request has reached.
+    pub(crate) fn last_port(&self, id: RequestId) -> Option<u16> {
+        Some(self.chain(id)?.find(id)?.legs.last()?.port)
+    }
+
+    /// Notes a proxy's choice. A proxy chooses again only after a try has failed.
+    pub(crate) fn relay(&mut self, id: RequestId, relay: Relay) {
+        if let Some(trace) = self.get_mut(id) {
+            let failed_tries = trace.relay.as_ref().map_or(0, |earlier| earlier.failed_tries + 1);
+            trace.relay = Some(Relay { failed_tries, ..relay });
+        }
+    }
+
+    pub(crate) fn add_detail(&mut self, id: RequestId, detail: Option<Detail>) {
+        if let Some(trace) = self.get_mut(id) {
+            trace.detail = detail;
         }
     }
 
