@@ -3,11 +3,11 @@
 use super::Proof;
 use super::teller::Teller;
 use lab::Machine;
-use lab::tracing::{Cause, Firewall, Party, RequestTrace, Station};
+use lab::tracing::{Cause, Detail, Firewall, Party, Place, RequestTrace, Station};
 use locale::{say, text};
 
 /// The machine at whose edge a cause stops the packets.
-pub(super) const fn machine(cause: &Cause) -> Option<Machine> {
+const fn machine(cause: &Cause) -> Option<Machine> {
     let (Cause::MachineOff(machine)
     | Cause::MachineFrozen(machine)
     | Cause::Unplugged(machine)
@@ -20,8 +20,45 @@ pub(super) const fn machine(cause: &Cause) -> Option<Machine> {
     Some(*machine)
 }
 
+/// The machine at whose edge a request was lost, if it was lost on its way.
+pub(super) fn edge(trace: &RequestTrace) -> Option<Machine> {
+    if let Some(Detail::Stranded { edge, .. }) = trace.detail {
+        return Some(edge);
+    }
+    machine(&trace.failure.as_ref().filter(|failure| failure.place == Place::OnTheWay)?.cause)
+}
+
+/// The trace in which a stranded request sets out to its task and is lost. The network drops it
+/// at its sender, but a learner who saw it die there would blame the wrong container.
+pub(super) fn with_stranded_legs(mut trace: RequestTrace) -> RequestTrace {
+    if trace.culprit().is_none() {
+        return trace;
+    }
+    if let Some(Detail::Stranded { leg, obstacle, .. }) = trace.detail.clone()
+        && let Some(failure) = &mut trace.failure
+    {
+        trace.legs.push(*leg);
+        failure.place = Place::OnTheWay;
+        if let Some(obstacle) = obstacle {
+            failure.cause = obstacle;
+        }
+    }
+    let last = trace.calls.pop();
+    trace.calls.extend(last.map(with_stranded_legs));
+    trace
+}
+
+/// The station at which a failure shows. For a stranded request that is its sender.
+fn witness(trace: &RequestTrace) -> &Station {
+    let is_stranded = matches!(trace.detail, Some(Detail::Stranded { .. }));
+    if is_stranded { &trace.caller } else { trace.last_station() }
+}
+
 /// The container that a request was meant for, and could not even set out to.
 pub(super) fn missed(culprit: &RequestTrace) -> Option<Party> {
+    if let Some(Detail::Unheard(party)) = &culprit.detail {
+        return Some(party.clone());
+    }
     let (Cause::NoCommonNetwork(party) | Cause::DefaultBridge(party)) = culprit.cause()? else {
         return None;
     };
@@ -36,7 +73,7 @@ impl Teller<'_> {
     pub(super) fn cause(&self, trace: &RequestTrace, cause: &Cause) -> String {
         let (tongue, host, port) = (self.tongue, &trace.asked.host, last_port(trace));
         let server = self.server(trace);
-        let place = machine(cause).or_else(|| trace.last_station().machine());
+        let place = machine(cause).or_else(|| witness(trace).machine());
         let machine = place.map_or("", |place| self.name(place));
         let kind = |rule: &Firewall| match rule.is_ufw {
             true => "ufw",
@@ -65,6 +102,9 @@ impl Teller<'_> {
                 let (port, kind) = (rule.port, kind(rule));
                 say!(tongue => "story.cause.overlay", machine, port, kind, server)
             }
+            Cause::PortClosed if trace.detail == Some(Detail::UdpOnly) => {
+                say!(tongue => "story.cause.udp-only", machine, port)
+            }
             Cause::PortClosed => say!(tongue => "story.cause.port-closed", machine, port),
             Cause::ContainerGone => say!(tongue => "story.cause.gone", server),
             Cause::SilentShare(nfs) => say!(tongue => "story.cause.silent-share", server, nfs),
@@ -87,7 +127,7 @@ impl Teller<'_> {
 
     pub(super) fn proof(&self, culprit: &RequestTrace) -> Option<Proof> {
         let (cause, host, port) = (culprit.cause()?, &culprit.asked.host, last_port(culprit));
-        let station = culprit.last_station();
+        let station = witness(culprit);
         let here = station.machine().unwrap_or(Machine(0));
         let manager = self.view.swarm.as_ref().map_or(here, |swarm| swarm.from);
         let container = station.party().and_then(|party| Some(party.container?.short()));

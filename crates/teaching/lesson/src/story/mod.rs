@@ -6,9 +6,12 @@
 
 mod cause;
 mod page;
+mod relay;
 mod teller;
 
-use lab::tracing::{Asked, Occasion, Party, RequestTrace, Scheme, Seen, Station};
+pub use lab::tracing::{Backend, Relay};
+
+use lab::tracing::{Asked, Cause, Occasion, Party, RequestTrace, Scheme, Seen, Station};
 use lab::{Lab, Machine, RequestId};
 use locale::{Tongue, say, text};
 use serde::{Deserialize, Serialize};
@@ -38,7 +41,7 @@ pub struct Story {
     pub proof: Option<Proof>,
     /// The stations, in order.
     pub steps: Vec<Step>,
-    /// The container that the request was meant for, if no network leads to it.
+    /// The container that the request was meant for, if it could not even set out to it.
     pub missed: Option<Party>,
     /// Who has answered the requests of the same occasion, up to this one.
     pub tally: Vec<Count>,
@@ -48,6 +51,8 @@ pub struct Story {
     pub page: String,
     /// [`Self::again`] has a request.
     can_repeat: bool,
+    relays: Vec<Relay>,
+    ends_at_split: bool,
 }
 
 /// A command, and where to type it.
@@ -163,10 +168,13 @@ impl Spot {
 
 impl Story {
     /// Tells a trace. With `hides_causes`, a request without a good answer shows only what its
-    /// client saw, and any other leaves out the calls that failed.
+    /// client saw, and any other leaves out the calls that failed and what its proxies know.
     #[must_use]
     pub fn of(lab: &Lab, trace: &RequestTrace, hides_causes: bool, tongue: Tongue) -> Self {
-        let teller = Teller { view: lab.view(), now: lab.now(), hides_causes, tongue };
+        let trace = &cause::with_stranded_legs(trace.clone());
+        let mut teller =
+            Teller { view: lab.view(), now: lab.now(), hides_causes, is_spread: false, tongue };
+        teller.is_spread = teller.spreads(trace);
         let seen = trace.seen(lab.now());
         let is_told = teller.may_tell(trace);
         let culprit = trace.culprit().filter(|_| is_told);
@@ -195,7 +203,21 @@ impl Story {
             tally,
             page: if is_clicked { page::excerpt(trace, tongue) } else { String::new() },
             can_repeat: trace.asked.is_plain && !matches!(trace.caller, Station::Container(_)),
+            relays: teller.relays(trace),
+            ends_at_split: matches!(culprit.and_then(RequestTrace::cause), Some(Cause::Split(_))),
         }
+    }
+
+    /// The proxies that the request has passed, in its order, as they were then.
+    #[must_use]
+    pub fn relays(&self) -> &[Relay] {
+        &self.relays
+    }
+
+    /// Whether the step with [`Fate::Lost`] was lost to a split of the network.
+    #[must_use]
+    pub const fn ends_at_split(&self) -> bool {
+        self.ends_at_split
     }
 
     /// The address as a person writes it.

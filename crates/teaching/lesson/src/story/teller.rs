@@ -10,6 +10,8 @@ pub(super) struct Teller<'a> {
     pub(super) view: &'a View,
     pub(super) now: Timestamp,
     pub(super) hides_causes: bool,
+    /// A proxy or a balancer has a part in the request, so no step may say that it passes none.
+    pub(super) is_spread: bool,
     pub(super) tongue: Tongue,
 }
 
@@ -131,11 +133,12 @@ impl Teller<'_> {
         if let Some(failure) = trace.failure.as_ref().filter(|_| is_culprit) {
             last.caption = self.cause(trace, &failure.cause);
             last.fate = Fate::Dies;
-            if let (Place::OnTheWay, Some(edge)) = (failure.place, cause::machine(&failure.cause)) {
+            if let Some(edge) = cause::edge(trace) {
                 last.fate = Fate::Lost(edge);
                 last.title = say!(self.tongue => "story.title.lost", server = self.server(trace));
             }
         }
+        self.add_choice(trace, &mut last.caption);
         if trace.calls_left_out > 0 && !self.hides_causes {
             last.caption += " ";
             last.caption += &say!(self.tongue => "story.more-calls", count = trace.calls_left_out);
@@ -236,6 +239,7 @@ impl Teller<'_> {
     fn at_container(&self, passage: &Passage<'_>, party: &Party, network: &str) -> Step {
         let (tongue, server, machine) = (self.tongue, &party.name, self.name(party.machine));
         let caption = match passage.from {
+            Station::Port(_) if self.is_spread => say!(tongue => "story.leads", server),
             Station::Port(_) => say!(tongue => "story.direct", server),
             Station::Container(caller) => {
                 say!(tongue => "story.calls", caller = caller.name, server, machine, network)
@@ -248,6 +252,9 @@ impl Teller<'_> {
             }
         };
         let title = match passage.from {
+            Station::Port(_) if self.is_spread => {
+                say!(tongue => "story.title.leads", server, machine)
+            }
             Station::Port(_) => say!(tongue => "story.title.direct", server, machine),
             Station::Outside
             | Station::Machine(_)
@@ -261,6 +268,12 @@ impl Teller<'_> {
     }
 
     pub(super) fn summary(&self, trace: &RequestTrace) -> String {
+        let mut summary = self.outcome(trace);
+        self.add_down(&self.relays(trace), &mut summary);
+        summary
+    }
+
+    fn outcome(&self, trace: &RequestTrace) -> String {
         let (tongue, seen, server) = (self.tongue, trace.seen(self.now), self.server(trace));
         let result = result(seen, tongue);
         if !self.may_tell(trace) {
@@ -277,20 +290,29 @@ impl Teller<'_> {
         if matches!(seen, Seen::Waiting | Seen::Silence) {
             return say!(tongue => "story.sum.slow", server);
         }
+        if let Some(summary) = self.relayed(trace, &result) {
+            return self.with_helpers(summary, self.behind_proxies(trace));
+        }
         let balancer = trace.legs.iter().find(|leg| matches!(leg.to, Station::Balancer(_)));
-        let mut summary = match balancer.and_then(|leg| Some(self.name(leg.to.machine()?))) {
+        let summary = match balancer.and_then(|leg| Some(self.name(leg.to.machine()?))) {
             Some(machine) if trace.is_reused => {
                 say!(tongue => "story.sum.kept", machine, server, result)
             }
             Some(machine) => say!(tongue => "story.sum.balanced", machine, server, result),
+            None if self.is_spread => say!(tongue => "story.sum.reached", server, result),
             None => say!(tongue => "story.sum.direct", server, result),
         };
+        self.with_helpers(summary, trace)
+    }
+
+    /// Adds to a summary the servers that a request's own server has called.
+    fn with_helpers(&self, mut summary: String, trace: &RequestTrace) -> String {
         let mut helpers = Vec::new();
         trace.calls.iter().for_each(|call| self.count(call, &mut helpers));
         if !helpers.is_empty() {
             let names: Vec<String> = helpers.iter().map(|count| self.party(&count.party)).collect();
             summary += " ";
-            summary += &say!(tongue => "story.sum.behind", servers = names.join(", "));
+            summary += &say!(self.tongue => "story.sum.behind", servers = names.join(", "));
         }
         summary
     }
