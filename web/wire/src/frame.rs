@@ -1,5 +1,6 @@
 //! What the simulator tells the page to draw.
 
+use crate::Survey;
 use api::{TaskId, Timestamp};
 use lab::{Flight, Machine, View};
 use lesson::coaching::file_error::FileError;
@@ -17,6 +18,7 @@ use shell::{FinishedLine, TerminalView};
 pub struct Frame {
     pub now: Timestamp,
     pub view: Rc<View>,
+    pub survey: Rc<Survey>,
     /// In the lab's order.
     pub terminals: Rc<Vec<(String, Rc<TerminalView>)>>,
     /// The machines whose terminals are reading a password.
@@ -123,7 +125,7 @@ pub enum Customer {
     /// The one with which a first visit begins.
     Greeting(Rc<Story>),
     /// One of a strip, with the cluster that it met.
-    Recalled(Rc<Story>, Rc<View>),
+    Recalled(Rc<Story>, Rc<View>, Rc<Survey>),
 }
 
 /// Why the machines refuse a task that waits for a node.
@@ -293,6 +295,8 @@ pub struct LessonShown {
     pub asked: Option<String>,
     /// The machines that the current step is about, in its order.
     pub machines: Vec<String>,
+    /// The existing services and plain containers that the step being read names.
+    pub subjects: Vec<String>,
     /// The part of its text that says what to do now.
     pub instruction: Vec<Block>,
     /// Whether the solution is being typed before the learner's eyes.

@@ -16,10 +16,13 @@ pub mod managers;
 pub mod recording;
 pub mod rehearsing;
 pub mod steps;
+mod survey;
 pub mod tasks;
 
 pub use author::Recipe;
 pub use frame::*;
+pub use lab::{Mounted, ProxyRule, Swarm};
+pub use survey::Survey;
 
 use api::Timestamp;
 use author::class::Report;

@@ -130,7 +130,7 @@ impl State {
         let Some(customer) = &shared.frame.customer else { return };
         self.request = Some(match customer {
             Customer::Greeting(story) => Shown::new(story, shared.picture.clone(), Sender::Greeter),
-            Customer::Recalled(story, view) => {
+            Customer::Recalled(story, view, _) => {
                 self.picked = None;
                 let met = Picture::of(view, hues, shared.frame.shows());
                 Shown::new(story, Rc::new(met), Sender::Customer)

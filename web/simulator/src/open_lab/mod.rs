@@ -15,6 +15,7 @@ mod share_work;
 mod show;
 mod source;
 mod start;
+mod subjects;
 mod teaching;
 mod time;
 mod traffic;

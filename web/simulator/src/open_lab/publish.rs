@@ -1,11 +1,12 @@
 //! What the page is told after each frame: terminals, lesson, decisions, only if they changed.
 
 use super::watcher::Watcher;
-use super::{OpenLab, past, requests};
-use api::Timestamp;
+use super::{OpenLab, past, requests, subjects};
+use api::{SECOND_US, Timestamp};
+use lesson::Player;
 use share::Rc;
 use shell::TerminalView;
-use wire::{Because, Customer, Flights, Frame, Mark, News, Path, Picked};
+use wire::{Because, Customer, Flights, Frame, Mark, News, Path, Picked, Survey};
 
 /// Decisions shown under "why".
 const WHY: usize = 40;
@@ -50,8 +51,16 @@ impl OpenLab {
         // The reason of an unmet line tells the cluster's present state.
         let explains = old.lesson.as_ref().is_some_and(|lesson| !lesson.message.is_empty());
         let store = |view: &lab::View| view.swarm.as_ref().map(|swarm| swarm.store_index);
-        let has_lesson_changed =
-            !fleeting.is_lesson_shown || explains && store(&view) != store(&old.view);
+        let has_view_changed = !Rc::ptr_eq(&view, &old.view);
+        let has_lesson_changed = !fleeting.is_lesson_shown
+            || explains && store(&view) != store(&old.view)
+            || has_view_changed && self.have_subjects_changed();
+        // A proxy may read new rules without any change of the view.
+        let is_new_second = self.desk().now().0 / SECOND_US != old.now.0 / SECOND_US;
+        let survey = match has_view_changed || has_lesson_changed || is_new_second {
+            true => shared(Some(&old.survey), self.survey(self.desk().lab())),
+            false => old.survey.clone(),
+        };
         let why = match &self.screen.why_of {
             None => Rc::new(Vec::new()),
             Some(_) if Rc::ptr_eq(&view, &old.view) && !old.why.is_empty() => old.why.clone(),
@@ -107,10 +116,12 @@ impl OpenLab {
             election: annals.chronicle.shown(self.desk().lab()),
             refusals: self.refusals(),
             view,
+            survey,
             preview: false,
             wait: wire::Wait::Nothing,
         };
         let same = Rc::ptr_eq(&frame.view, &old.view)
+            && Rc::ptr_eq(&frame.survey, &old.survey)
             && Rc::ptr_eq(&frame.terminals, &old.terminals)
             && Rc::ptr_eq(&frame.marks, &old.marks)
             && Rc::ptr_eq(&frame.meanings, &old.meanings)
@@ -131,7 +142,7 @@ impl OpenLab {
             && (frame.past, frame.playing) == (old.past, old.playing)
             && Rc::ptr_eq(&frame.others, &old.others)
             && Rc::ptr_eq(&frame.flights, &old.flights)
-            && frame.now.0 / 1_000_000 == old.now.0 / 1_000_000;
+            && !is_new_second;
         let fleeting = self.fleeting();
         fleeting.shown_revision = Some(frame.view.revision);
         fleeting.is_lesson_shown = true;
@@ -141,6 +152,20 @@ impl OpenLab {
         }
         self.screen.frame = frame.clone();
         Some(News::Frame(Box::new(frame)))
+    }
+
+    /// The survey of a lab, without what the lesson keeps back.
+    pub(super) fn survey(&self, lab: &lab::Lab) -> Survey {
+        let mut survey = Survey::of(lab);
+        if self.player().is_some_and(Player::hides_causes) {
+            survey.rules.clear();
+        }
+        survey
+    }
+
+    fn have_subjects_changed(&self) -> bool {
+        let Some(shown) = &self.screen.frame.lesson else { return false };
+        shown.subjects != subjects::of(shown.step(), self.desk().lab())
     }
 
     /// The end and the name of each branch that was left. A branch is named when the list changes.
@@ -217,7 +242,7 @@ pub(super) fn shared<T: PartialEq>(old: Option<&Rc<T>>, new: T) -> Rc<T> {
 }
 
 /// Whether a line names something as a word of its own: `web.1` is not in `web.12`.
-fn mentions(line: &str, name: &str) -> bool {
+pub(super) fn mentions(line: &str, name: &str) -> bool {
     line.match_indices(name).any(|(at, _)| {
         let before = line.get(..at).and_then(|t| t.chars().next_back());
         let after = line.get(at + name.len()..).and_then(|t| t.chars().next());

@@ -1,8 +1,8 @@
 //! The page's own part in a lesson: the step that the learner reads, and the time that a line
 //! still needs. None of it is kept with a work.
 
-use super::OpenLab;
 use super::watcher::{Fleeting, Watcher};
+use super::{OpenLab, subjects};
 use crate::host;
 use lesson::coaching::waiting::hang;
 use lesson::format::markdown::blocks;
@@ -109,6 +109,7 @@ impl OpenLab {
             deadline: record.begun.zip(view.limit).map(|(at, limit)| at.after(limit).time()),
             asked: asked.map(|(id, _)| id),
             machines: step.map(|step| steps::about(step, &solution)).unwrap_or_default(),
+            subjects: subjects::of(step, self.desk().lab()),
             instruction: step.map(|it| steps::instruction(&it.body, &run)).unwrap_or_default(),
             solution,
             view,

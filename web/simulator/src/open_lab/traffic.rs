@@ -214,7 +214,11 @@ impl OpenLab {
         };
         let call = Call::play(&desk, &strip.address)?;
         let story = self.customer_story(call.desk.lab(), &call.trace);
-        Some(Customer::Recalled(story, Rc::new(desk.view().clone())))
+        Some(Customer::Recalled(
+            story,
+            Rc::new(desk.view().clone()),
+            Rc::new(self.survey(desk.lab())),
+        ))
     }
 
     /// A request that crosses the mesh. It enters at a machine with a task, because the lesson will

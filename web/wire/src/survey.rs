@@ -1,0 +1,21 @@
+//! What the map needs of a lab, and its view lacks.
+
+use lab::{Lab, Mounted, ProxyRule, Swarm};
+use serde::{Deserialize, Serialize};
+
+/// The swarms, the proxies' rules and the mounted volumes of one instant.
+#[derive(Clone, Debug, Default, PartialEq, Serialize, Deserialize)]
+pub struct Survey {
+    /// In the order of their first machines.
+    pub swarms: Vec<Swarm>,
+    /// A frame has none while a lesson keeps causes back.
+    pub rules: Vec<ProxyRule>,
+    pub volumes: Vec<Mounted>,
+}
+
+impl Survey {
+    /// The page must not call this, or its program would hold the simulation.
+    pub fn of(lab: &Lab) -> Self {
+        Self { swarms: lab.swarms(), rules: lab.proxy_rules(), volumes: lab.mounted_volumes() }
+    }
+}
