@@ -218,14 +218,18 @@ impl Terminal {
         self.view.blocks.last().map(|block| block.notes()).unwrap_or_default()
     }
 
+    /// Gives a running command a new block if it has emptied the screen, its own block too.
+    pub(crate) fn replace_cleared_block(&mut self, now: Timestamp) {
+        if self.busy() && self.view.blocks.is_empty() {
+            self.open_block(Vec::new(), String::new(), now);
+        }
+    }
+
     /// Makes the last block the one that takes what a program has to say now.
     fn reach_block(&mut self, now: Timestamp) {
         let finished = self.view.blocks.last().is_none_or(|block| block.ended.is_some());
         if self.busy() {
-            // The running command has emptied the screen, its own block too.
-            if self.view.blocks.is_empty() {
-                self.open_block(Vec::new(), String::new(), now);
-            }
+            self.replace_cleared_block(now);
         } else if finished {
             let own = self
                 .view

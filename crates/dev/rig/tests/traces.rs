@@ -256,6 +256,19 @@ fn nothing_in_the_background_is_watched() {
 }
 
 #[test]
+fn a_line_that_has_cleared_the_screen_still_has_its_requests() {
+    let mut desk = swarm(1, 1);
+    run(&mut desk, "docker run -d --name web -p 80:80 nginx");
+    for request in ["curl node1", "curl -so /dev/null node1", "docker exec web curl -s node1"] {
+        run(&mut desk, &format!("clear; {request}"));
+        assert!(desk.last_request("node1").is_some(), "{request}");
+    }
+    run(&mut desk, "clear");
+    assert!(desk.terminal("node1").unwrap().blocks.is_empty());
+    assert!(desk.last_request("node1").is_none());
+}
+
+#[test]
 fn a_compose_project_is_traced_over_its_bridge() {
     let mut desk = swarm(1, 1);
     run(

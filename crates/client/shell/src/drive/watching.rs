@@ -9,7 +9,7 @@ use lab::{CallId, Machine, RequestId};
 
 impl Desk {
     /// The line that a program belongs to. Jobs of cron and of the background have none.
-    pub(super) fn occasion(&self, at: At) -> Option<Occasion> {
+    pub(super) fn occasion(&mut self, at: At) -> Option<Occasion> {
         let mut program = Some((at.session, at.ticket));
         while let Some((session, ticket)) = program {
             let session = self.session(at.terminal, session)?;
@@ -18,7 +18,12 @@ impl Desk {
             }
             program = session.parent;
         }
-        self.last_line(at.terminal).filter(|_| !is_unattended(at.terminal))
+        if is_unattended(at.terminal) {
+            return None;
+        }
+        let now = self.now();
+        self.terminals.get_mut(&at.terminal)?.replace_cleared_block(now);
+        self.last_line(at.terminal)
     }
 
     /// Asks a daemon for a program. If the call follows a program of a container, as those of
