@@ -55,6 +55,16 @@ mod tests {
     }
 
     #[test]
+    fn the_page_for_all_exit_codes_names_none_in_its_title() {
+        let printed = "task: non-zero exit (137)";
+        for tongue in locale::Tongue::ALL {
+            let page = text(&tongue.file(error_page(printed).unwrap())).unwrap();
+            assert!(printed.contains(field(page, "title").unwrap().trim_matches('"')));
+        }
+        assert_eq!(error_page("Exited (137)"), None);
+    }
+
+    #[test]
     fn links_between_lessons_lead_to_the_same_lessons_in_each_language() {
         let links = |file: &str| -> Vec<&'static str> {
             let targets = text(file).unwrap_or_default().split("](").skip(1);
