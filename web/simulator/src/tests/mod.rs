@@ -2,6 +2,7 @@
 
 mod agreement;
 mod orders;
+mod survey;
 mod way_back;
 
 use crate::host;
