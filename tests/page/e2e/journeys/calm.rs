@@ -78,6 +78,31 @@ fn watching_editing_and_browsing_share_one_layout() -> Result<()> {
 }
 
 #[test]
+fn the_coach_does_not_move_the_map_of_a_phone_a_tablet_or_a_projector() -> Result<()> {
+    let journey = teach(STEP)?;
+    more(&journey, "screen")?;
+    let maps = |name: &str, awaited: &str| -> Result<Vec<[i64; 4]>> {
+        let mut places = Vec::new();
+        for (width, height) in [(390, 844), (820, 1180), (1366, 650)] {
+            journey.viewport(width, height)?;
+            journey.script("document.querySelector('[data-open-tab=map]').click()", &json!([]))?;
+            in_view(&journey, awaited)?;
+            journey.screenshot(&format!("coach-{name}-{width}"), width, height)?;
+            places.push(journey.place(".map")?);
+        }
+        Ok(places)
+    };
+    let before = maps("ticks", ".ticks li")?;
+    run(&journey, "echo um", "um")?;
+    journey.click("[data-undo]")?;
+    ensure!(maps("message", ".coach .note")? == before, "a message moved the map");
+    journey.click("[data-redo]")?;
+    run(&journey, "echo pronto", "pronto")?;
+    ensure!(maps("result", "[data-continue]")? == before, "the result moved the map");
+    Ok(())
+}
+
+#[test]
 fn a_tablet_a_phone_and_a_projector_show_their_panes() -> Result<()> {
     let journey = Journey::start()?;
     journey.viewport(820, 1180)?;

@@ -25,6 +25,9 @@ fn a_repair_and_the_button_are_in_view_and_lead_out() -> Result<()> {
     journey.viewport(390, 844)?;
     journey.wait_for_text("[data-go-back]", "Voltar para antes de docker swarm leave --force")?;
     in_view(&journey, "[data-go-back]")?;
+    journey.click("[data-open-tab=map]")?;
+    in_view(&journey, "[data-go-back]")?;
+    journey.screenshot("coach-offer", 390, 844)?;
     journey.click("[data-go-back]")?;
     journey.see("[data-show-me]:enabled")
 }

@@ -34,7 +34,8 @@ pub(crate) fn Coach(props: &Props) -> Html {
     let shown = |check: &&CheckView| !check.guard || check.state == State::Broken;
     let view = props.lesson.as_ref().map(|lesson| &lesson.view);
     html! {
-        <aside class="coach" aria-label={text!(tongue => "page.check")}>
+        // It may scroll, which a keyboard can do only with the focus.
+        <aside class="coach" tabindex="0" aria-label={text!(tongue => "page.check")}>
             if let Some((step, lesson)) = open.zip(props.lesson.as_ref()) {
                 { instruction(props, lesson, step) }
                 <ul class="ticks">
