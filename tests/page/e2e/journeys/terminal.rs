@@ -1,9 +1,9 @@
 //! The terminal follows its output, leaves a reader alone, and keeps its tables on a phone.
 
-use crate::{in_view, open, run};
+use crate::{in_view, more, open, run};
 use anyhow::{Result, ensure};
 use e2e::Journey;
-use e2e::key::CONTROL;
+use e2e::key::{CONTROL, ENTER};
 use serde_json::json;
 
 /// The last row that a command has printed.
@@ -69,4 +69,66 @@ fn a_phone_shows_the_leader_in_a_table() -> Result<()> {
     journey.screenshot("phone-table", 390, 844)?;
     journey.click("[data-fold]")?;
     journey.wait_for_text(".row.whole", "ENGINE VERSION")
+}
+
+/// The number of rows that are whole in sight.
+const ROWS: &str = "const log = document.querySelector('.log'); \
+    const { top } = log.getBoundingClientRect(); \
+    return [...log.querySelectorAll('.row')].map((row) => row.getBoundingClientRect()) \
+        .filter((row) => row.top >= top && row.bottom <= top + log.clientHeight + 1).length";
+
+#[test]
+fn a_laptop_shows_eleven_rows_and_the_buttons_take_none() -> Result<()> {
+    let journey = Journey::start()?;
+    journey.viewport(1366, 650)?;
+    open(&journey, "?cluster=1 manager")?;
+    run(&journey, "docker service create -q --name web --replicas 14 nginx; echo fim", "fim")?;
+    journey.see("[data-busy=false]")?;
+    run(&journey, "docker service ps --no-trunc web", "web.14")?;
+    for timeline in [false, true] {
+        journey.see(&format!("[data-time={timeline}]"))?;
+        in_view(&journey, "[data-fold]")?;
+        in_view(&journey, "[data-to-start]")?;
+        let rows = journey.script(ROWS, &json!([]))?;
+        ensure!(rows == 11, "{rows} rows");
+        more(&journey, "clock")?;
+    }
+    journey.screenshot("eleven-rows", 1366, 650)?;
+    journey.type_into("[data-to-start]", &ENTER.to_string())?;
+    in_view(&journey, ".col")
+}
+
+/// The headings and words of folded tables that stand on more than one line.
+const BROKEN: &str = "const broken = []; \
+    for (const cell of document.querySelectorAll('.folded td')) { \
+        const whole = cell.parentElement.rowIndex ? /\\S+/g : /.+/g; \
+        const texts = document.createTreeWalker(cell, NodeFilter.SHOW_TEXT); \
+        while (texts.nextNode()) for (const word of texts.currentNode.data.matchAll(whole)) { \
+            const range = new Range(); \
+            range.setStart(texts.currentNode, word.index); \
+            range.setEnd(texts.currentNode, word.index + word[0].length); \
+            if (range.getClientRects().length > 1) broken.push(word[0]); \
+        } \
+    } \
+    return broken";
+
+#[test]
+fn a_table_with_an_error_breaks_no_word() -> Result<()> {
+    let journey = Journey::start()?;
+    open(&journey, "?cluster=1 manager")?;
+    let create = "docker service create -d --name loja-de-doces alpine false; sleep 12; echo fim";
+    run(&journey, create, "fim")?;
+    journey.see("[data-busy=false]")?;
+    for (width, height) in [(1920, 1080), (1366, 650), (390, 844)] {
+        journey.viewport(width, height)?;
+        journey.script("document.querySelector('[data-open-tab=terminal]').click()", &json!([]))?;
+        for option in ["", "--no-trunc"] {
+            run(&journey, &format!("docker service ps {option} loja-de-doces"), "non-zero")?;
+        }
+        in_view(&journey, ".block:not(:has(~ .block)) .folded tr:last-child td:last-child")?;
+        journey.screenshot(&format!("table-{width}"), width, height)?;
+        let broken = journey.script(BROKEN, &json!([]))?;
+        ensure!(broken == json!([]), "at {width}: {broken}");
+    }
+    Ok(())
 }

@@ -196,8 +196,9 @@ pub(crate) fn focus_terminal(click: &web_sys::Event) {
 /// Scrolls the terminal that was clicked to the beginning of its last answer.
 pub(crate) fn show_answer(click: &web_sys::Event) {
     let button = click.target().and_then(|target| target.dyn_into::<Element>().ok());
-    let block = button.and_then(|button| button.previous_element_sibling());
-    if let Some((block, log)) = block.and_then(|it| Some((it.clone(), it.closest(".log").ok()??))) {
+    if let Some(log) = button.and_then(|button| button.closest(".log").ok()?)
+        && let Ok(Some(block)) = log.query_selector(".block:not(:has(~ .block))")
+    {
         let top = |element: &Element| element.get_bounding_client_rect().top();
         log.scroll_by_with_x_and_y(0.0, top(&block) - top(&log));
     }

@@ -139,6 +139,12 @@ pub(crate) fn headers(line: &str) -> Vec<(usize, usize)> {
     if places.len() < 2 { Vec::new() } else { places }
 }
 
+/// Whether a line heads a table of any program: it has three or more columns, all in capitals.
+pub(super) fn is_heading(line: &str) -> bool {
+    let cells = line.split("  ").filter(|cell| cell.bytes().any(|byte| byte.is_ascii_uppercase()));
+    cells.count() > 2 && !line.bytes().any(|byte| byte.is_ascii_lowercase())
+}
+
 #[cfg(test)]
 mod tests {
     use super::*;
@@ -158,6 +164,14 @@ mod tests {
                      BLOCK I/O   PIDS   ";
         assert_eq!(found(stats).get(3), Some(&"MEM USAGE / LIMIT"));
         assert_eq!(headers("DRIVER    VOLUME NAME "), [(0, 6), (10, 21)]);
+    }
+
+    #[test]
+    fn a_table_with_unknown_columns_has_a_heading_too() {
+        assert!(is_heading("NAME      IMAGE     COMMAND   SERVICE"));
+        for line in ["", "ERROR  FATAL", "1  2  3", "INFO  GET  Not found"] {
+            assert!(!is_heading(line), "{line}");
+        }
     }
 
     #[test]

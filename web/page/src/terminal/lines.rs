@@ -21,10 +21,11 @@ pub(super) fn lines(
     let heads: Vec<_> = block.lines.iter().map(|line| columns::headers(&line.text)).collect();
     // Only a table keeps its lines whole, and is moved sideways.
     let table = heads.iter().any(|heads| !heads.is_empty());
+    let is_headed = block.lines.first().is_some_and(|line| columns::is_heading(&line.text));
     // A table's header is its first row, or comes again while a command repaints.
     let row = |(line, heads): (&shell::Line, &Vec<_>)| {
         // and docker's bars, which are as wide as a table
-        let whole = table || line.text.contains("[=") || line.text.contains("[>");
+        let whole = table || is_headed || line.text.contains("[=") || line.text.contains("[>");
         let class = match (line.stderr, whole) {
             _ if sign.is_some_and(|sign| speaks(&line.text, sign)) => "row whole hl",
             (true, _) => "row e",

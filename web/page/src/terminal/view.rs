@@ -118,6 +118,7 @@ fn fitting(view: &TerminalView, mut rows: usize) -> usize {
 fn ways_on(props: &Props) -> Html {
     let (tongue, view) = (props.tongue, &props.view);
     let lines = view.blocks.last().filter(|_| !view.busy).map_or(0, |block| block.lines.len());
+    let to_start = say!(tongue => "page.answer-start", lines);
     let to_line = |error: &Rc<FileError>| {
         let at = Path { machine: error.machine.clone(), path: error.path.clone() };
         let label = say!(tongue => "page.files.open-line", line = error.line, file = error.path);
@@ -131,8 +132,8 @@ fn ways_on(props: &Props) -> Html {
     html! {
         <>
             if view.rows > 0 && lines > view.rows as usize {
-                <button type="button" class="way" data-to-start=""
-                    aria-label={say!(tongue => "page.answer-start", lines)}
+                <button type="button" class="to-start" data-to-start=""
+                    aria-label={to_start.clone()} title={to_start}
                     onclick={Callback::from(|event: MouseEvent| dom::show_answer(&event))} />
             }
             { props.error.as_ref().map(to_line) }
