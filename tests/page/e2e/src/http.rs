@@ -11,9 +11,13 @@ use ureq::http::Request;
 /// Longer than any script or page load a journey waits for.
 const PATIENCE: Duration = Duration::from_secs(120);
 
+/// Each request fills new buffers, which is slow with their usual size in a build for tests.
+const BUFFER: usize = 8192;
+
 /// Sends `body` as JSON and gives back the answer's `value`; an answer with `error` is an error.
 pub(crate) fn request(port: u16, method: &str, path: &str, body: Option<&Value>) -> Result<Value> {
     let config = Agent::config_builder().proxy(None).http_status_as_error(false);
+    let config = config.input_buffer_size(BUFFER).output_buffer_size(BUFFER);
     let agent = config.timeout_global(Some(PATIENCE)).build().new_agent();
     let request = Request::builder().method(method).uri(format!("http://127.0.0.1:{port}{path}"));
     let answer = agent.run(request.body(body.map(Value::to_string).unwrap_or_default())?);
