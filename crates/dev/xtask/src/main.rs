@@ -61,6 +61,7 @@ fn chore(chore: XtaskCmd) -> Result<()> {
         | XtaskCmd::Size(_)
         | XtaskCmd::Figures(_)
         | XtaskCmd::Film(_)
+        | XtaskCmd::Measure(_)
         | XtaskCmd::Walk(_) => publish::pass_on(),
         XtaskCmd::Texts(_) => texts::command(),
         XtaskCmd::Translations(_) => languages::command(),

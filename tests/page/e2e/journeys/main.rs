@@ -24,6 +24,7 @@ mod keys;
 mod languages;
 mod links;
 mod looked_at;
+mod measured;
 mod never_waits;
 mod not_now;
 mod nothing_is_lost;

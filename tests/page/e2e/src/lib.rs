@@ -16,10 +16,13 @@ mod journey;
 pub mod kept;
 pub mod key;
 mod marionette;
+pub mod measure;
 pub mod scorm;
+mod shown;
 mod webdriver;
 mod webkit;
 
 pub use device::Cut;
 pub use journey::Journey;
+pub use shown::Speed;
 pub use webdriver::Browser;

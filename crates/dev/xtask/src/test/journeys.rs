@@ -34,7 +34,7 @@ const CHANGED: usize = 5;
 
 /// Journeys that need the published page: its parts, articles, service worker, one-file edition or
 /// speed.
-const NEED_PUBLISHED: [&str; 14] = [
+const NEED_PUBLISHED: [&str; 15] = [
     "articles::",
     "errors::",
     "gaps::",
@@ -43,6 +43,7 @@ const NEED_PUBLISHED: [&str; 14] = [
     "languages::",
     "links::",
     "looked_at::",
+    "measured::a_sample",
     "never_waits::",
     "one_file",
     "own_course::",

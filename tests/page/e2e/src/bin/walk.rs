@@ -6,7 +6,7 @@
 //! A translation's pictures go to a folder of its own, and its walk fails at a line of Portuguese.
 
 use anyhow::{Context, Result, ensure};
-use e2e::Journey;
+use e2e::{Journey, Speed};
 use serde_json::json;
 use std::collections::BTreeSet;
 use std::fs;
@@ -49,8 +49,6 @@ const READ: &str = "const all = (css) => [...document.querySelectorAll(css)]; \
     ...all('[title], [aria-label], [alt]').map((it) => it.title || it.ariaLabel || it.alt), \
     ''].join('\\n')";
 
-const PRESS: &str = "document.querySelector(arguments[0])?.click()";
-
 fn main() -> Result<()> {
     let (quick, mut wanted): (Vec<_>, Vec<_>) =
         std::env::args().skip(1).partition(|word| word == "--quick");
@@ -62,8 +60,7 @@ fn main() -> Result<()> {
     fs::create_dir_all(folder.join("slides"))?;
     let journey = Journey::start()?;
     // Else a theme that is being changed has the colours of both.
-    let still = json!({ "features": [{ "name": "prefers-reduced-motion", "value": "reduce" }] });
-    journey.devtools("Emulation.setEmulatedMedia", &still)?;
+    journey.reduce_motion()?;
     journey.goto(&format!("?lang={tag}"))?;
     journey.wait_until("document.querySelector('[data-ready]')?.dataset.simulator === 'here'")?;
     journey.click("[data-lesson-menu]")?;
@@ -109,14 +106,7 @@ fn is_portuguese(line: &str) -> bool {
 /// Plays one; the number of its steps, and all that the page said at each.
 fn lesson(journey: &Journey, file: &str, folder: &Path, quick: bool) -> Result<(u64, String)> {
     journey.viewport(1366, 650)?;
-    journey.goto(&format!("?licao={file}"))?;
-    let open = format!("document.querySelector('[data-pane=lesson]')?.dataset.lesson === '{file}'");
-    journey.wait_until(&open)?;
-    journey.wait_until("document.querySelector('[data-ready]').dataset.simulator === 'here'")?;
-    journey.wait_until("!!document.querySelector('[data-terminal-input]')")?;
-    journey.wait_until("!!document.querySelector('[data-step-state=current]')")?;
-    let count = "return document.querySelectorAll('[data-step]').length";
-    let count = journey.script(count, &json!([]))?.as_u64().context("no steps")?;
+    let count = journey.open_lesson(file)?;
     let stem = file.trim_end_matches(".md");
     let mut read = String::new();
     for step in 0..count {
@@ -124,15 +114,7 @@ fn lesson(journey: &Journey, file: &str, folder: &Path, quick: bool) -> Result<(
         if !quick {
             fs::write(folder.join(format!("{name}-begins.png")), journey.picture()?)?;
         }
-        journey.script(PRESS, &json!([".speed button:nth-of-type(3)"]))?;
-        // "Show me" makes no guess, and the pictures are to show one.
-        journey.script(PRESS, &json!([".ask:has([data-pass-over]) [type=radio]"]))?;
-        journey.script(PRESS, &json!(["[data-solution-button]"]))?;
-        journey.wait_until("!!document.querySelector('[data-show-me]')")?;
-        journey.script(PRESS, &json!(["[data-show-me]"]))?;
-        let passed = "document.querySelector('[data-showing=false] + .coach [data-continue]')";
-        journey.wait_until(passed).with_context(|| format!("step {}", step + 1))?;
-        journey.script(PRESS, &json!([".speed button"]))?;
+        journey.show_step(Speed::Tenfold).with_context(|| format!("step {}", step + 1))?;
         read += journey.script(READ, &json!([]))?.as_str().context("no text")?;
         if quick {
             fs::write(folder.join(format!("{name}.png")), journey.picture()?)?;
@@ -143,9 +125,7 @@ fn lesson(journey: &Journey, file: &str, folder: &Path, quick: bool) -> Result<(
             let bytes: Vec<u8> = serde_json::from_value(journey.script(MAP, &json!([]))?)?;
             fs::write(folder.join(format!("slides/{slide}.png")), bytes)?;
         }
-        journey.click("[data-continue]")?;
-        // The next step's buttons come with the simulator's answer.
-        journey.wait_until("!document.querySelector('[data-continue]')")?;
+        journey.leave_step()?;
     }
     journey.wait_until("!!document.querySelector('[data-lesson-finished]')")?;
     fs::write(folder.join(format!("{stem}-end.png")), journey.picture()?)?;
@@ -159,11 +139,10 @@ fn pictures(journey: &Journey, folder: &Path, name: &str) -> Result<()> {
     for (width, height, panes) in SCREENS {
         journey.viewport(width, height)?;
         for pane in panes {
-            journey.script(PRESS, &json!([format!("[data-open-tab={pane}]")]))?;
+            journey.activate(&format!("[data-open-tab={pane}]"))?;
             journey.script(DRAWN, &json!([]))?;
             for theme in ["dark", "light"] {
-                let set = "document.documentElement.dataset.theme = arguments[0]";
-                journey.script(set, &json!([theme]))?;
+                journey.set_theme(theme)?;
                 let file = folder.join(format!("{name}-{width}-{pane}-{theme}.png"));
                 fs::write(file, journey.picture()?)?;
             }

@@ -1,0 +1,212 @@
+// Measures the map's pane as the browser draws it now. `Look` in mod.rs is the answer's form.
+
+const SMALLEST_TEXT = 11;
+/** A cluster with more machines may scroll. */
+const MOST_MACHINES = 9;
+/** Rounding may take an edge so many pixels beyond another. */
+const SLACK = 1;
+const FIGURE = ".mapwrap figure";
+const DRAWING = ".canvas > svg";
+const MACHINES = "[data-machine] > .mc:not(.mc ~ .mc)";
+const BORDERS = [".map", ".term", FIGURE, ".stagebar"];
+const SHAPES = "text, rect, circle, ellipse, line, path, polygon, polyline, use, image";
+
+const findings = [];
+const report = (kind, detail) => findings.push({ kind, detail });
+const one = (css) => document.querySelector(css);
+const all = (css, root = document) => [...root.querySelectorAll(css)];
+const box = (element) => element.getBoundingClientRect();
+
+function named(element) {
+  const text = element.textContent.trim().slice(0, 60);
+  return [element.localName, ...element.classList].join(".") + (text && ` "${text}"`);
+}
+
+function* selfAndAncestors(element) {
+  for (let at = element; at; at = at.parentElement) yield at;
+}
+
+function isVisible(element) {
+  const { width, height } = box(element);
+  const isOnlySpoken = (at) => getComputedStyle(at).clipPath === "inset(50%)";
+  return width + height > 0 && !element.closest("defs, marker, pattern, symbol, clipPath, mask") &&
+    element.checkVisibility({ opacityProperty: true, visibilityProperty: true }) &&
+    ![...selfAndAncestors(element)].some(isOnlySpoken);
+}
+
+function holds(outer, inner) {
+  return inner.left >= outer.left - SLACK && inner.right <= outer.right + SLACK &&
+    inner.top >= outer.top - SLACK && inner.bottom <= outer.bottom + SLACK;
+}
+
+function overlap(a, b) {
+  return Math.min(a.right, b.right) - Math.max(a.left, b.left) > SLACK &&
+    Math.min(a.bottom, b.bottom) - Math.max(a.top, b.top) > SLACK;
+}
+
+/** An element's box without its borders and scroll bars. */
+function innerBox(element) {
+  const { x, y } = box(element);
+  const { clientLeft, clientTop, clientWidth, clientHeight } = element;
+  return new DOMRect(x + clientLeft, y + clientTop, clientWidth, clientHeight);
+}
+
+/** The box of a text has empty room above and below its letters, which neighbours may share. */
+function letters({ x, y, width, height }) {
+  const empty = Math.min(height * 0.15, 4);
+  return new DOMRect(x, y + empty, width, height - 2 * empty);
+}
+
+const ink = (shape) => shape.matches("text") ? letters(box(shape)) : box(shape);
+
+function visibleTexts(root) {
+  const nodes = [root, ...all("*", root)].flatMap((element) => [...element.childNodes]);
+  return nodes.filter((node) =>
+    node instanceof Text && node.data.trim() && isVisible(node.parentElement));
+}
+
+/** Whether the window, the element or one of its ancestors cuts this rectangle. */
+function isClipped(rectangle, element) {
+  const cuts = (at) => at instanceof HTMLElement && getComputedStyle(at).overflow !== "visible" &&
+    getComputedStyle(at).display !== "inline" && !holds(innerBox(at), rectangle);
+  return !holds(new DOMRect(0, 0, innerWidth, innerHeight), rectangle) ||
+    [...selfAndAncestors(element)].some(cuts);
+}
+
+function isWholeIn(element, frame) {
+  return isVisible(element) && visibleTexts(element).every((text) => {
+    const range = new Range();
+    range.selectNode(text);
+    const lines = [...range.getClientRects()].map(letters);
+    return lines.every((line) => holds(box(frame), line) && !isClipped(line, text.parentElement));
+  });
+}
+
+function findSmallTexts(pane) {
+  const elements = new Set(visibleTexts(pane).map((text) => text.parentElement));
+  for (const element of [...elements, ...all("select", pane).filter(isVisible)]) {
+    const { a, b, c, d } = element.getScreenCTM?.() ?? new DOMMatrix();
+    const scale = Math.min(Math.hypot(a, b), Math.hypot(c, d));
+    const size = (parseFloat(getComputedStyle(element).fontSize) * scale).toFixed(1);
+    if (Number(size) < SMALLEST_TEXT) report("SmallText", `${named(element)} has ${size} px`);
+  }
+}
+
+function isOpaquePlate(shape) {
+  if (!shape.matches("rect, circle, ellipse")) return false;
+  const { fill, fillOpacity } = getComputedStyle(shape);
+  return fill.startsWith("rgb(") && fillOpacity === "1" &&
+    [...selfAndAncestors(shape)].every((at) => getComputedStyle(at).opacity === "1");
+}
+
+/** Holds each text against the texts and plates that are painted after it. */
+function findOverlaps(shapes) {
+  const solid = shapes.filter((shape) => shape.matches("text") || isOpaquePlate(shape));
+  const boxes = solid.map(ink);
+  for (const [at, text] of solid.entries()) {
+    if (!text.matches("text")) continue;
+    for (let later = at + 1; later < solid.length; later++) {
+      if (!overlap(boxes[at], boxes[later])) continue;
+      const kind = solid[later].matches("text") ? "Overlap" : "Covered";
+      report(kind, `${named(text)} under ${named(solid[later])}`);
+    }
+  }
+}
+
+function findOutside(shapes, isPhone) {
+  const figure = one(FIGURE);
+  const room = innerBox(figure);
+  if (isClipped(room, figure)) report("Outside", "the drawing's box itself");
+  const isLarge = all(MACHINES).length > MOST_MACHINES;
+  if (isLarge) room.width = figure.scrollWidth;
+  if (isLarge || isPhone) room.height = figure.scrollHeight;
+  const [right, down] = [figure.scrollWidth - room.width, figure.scrollHeight - room.height];
+  if (right > 0 || down > 0) report("Scrolls", `${right} px to the right, ${down} px down`);
+  const drawing = one(DRAWING);
+  const sheet = getComputedStyle(drawing).overflow === "visible" ? room : box(drawing);
+  for (const shape of shapes) {
+    if (!holds(room, ink(shape)) || !holds(sheet, ink(shape))) report("Outside", named(shape));
+  }
+}
+
+/** Finds the elements of the page that lie over the drawing. A pane's handle is transparent. */
+function findCovers(shapes) {
+  const [drawing, room] = [one(DRAWING), innerBox(one(FIGURE))];
+  const others = all("body *:not(svg *, .split, .log *, .lesson *)").filter((other) =>
+    !other.contains(drawing) && overlap(box(other), room) && isVisible(other));
+  for (const shape of shapes) {
+    const cover = others.find((other) => {
+      const boxes = [ink(shape), box(other), room];
+      const x = Math.max(...boxes.map(({ left }) => left)) + 2 * SLACK;
+      const y = Math.max(...boxes.map(({ top }) => top)) + 2 * SLACK;
+      return boxes.every(({ right, bottom }) => x < right && y < bottom) &&
+        other.contains(document.elementFromPoint(x, y));
+    });
+    if (cover) report("Covered", `${named(shape)} under ${named(cover)}`);
+  }
+}
+
+function findClipped(pane) {
+  for (const chip of all(".legend li", pane)) {
+    if (isClipped(box(chip), chip) || !isWholeIn(chip, pane)) report("ClippedChip", named(chip));
+  }
+  for (const caption of all("[data-caption]", pane)) {
+    const bar = caption.closest(".stagebar");
+    if (!caption.textContent.trim() || bar && isWholeIn(caption, bar)) continue;
+    report("ClippedCaption", caption.textContent);
+  }
+}
+
+/** A log with little in it is lower than its room, so the free room below the prompt counts too. */
+function findFewRows(wanted) {
+  const log = one(".log");
+  const used = Math.max(...[...log.parentElement.children].map((part) => box(part).bottom));
+  const free = Math.min(box(log.parentElement).bottom, innerHeight) - used;
+  const rows = Math.floor((log.clientHeight + free) / parseFloat(getComputedStyle(log).lineHeight));
+  if (rows < wanted) report("FewRows", `${rows} rows`);
+}
+
+function rectangle(element) {
+  const { x, y, width, height } = box(element);
+  return [x, y, width, height].map(Math.round);
+}
+
+function places() {
+  const machine = (card) => [card.parentElement.dataset.machine, rectangle(card)];
+  return {
+    borders: Object.fromEntries(BORDERS.filter(one).map((css) => [css, rectangle(one(css))])),
+    machines: Object.fromEntries(all(MACHINES).map(machine)),
+  };
+}
+
+/** The page learns its size in one frame and draws for it in a later one. */
+async function untilStill() {
+  let before;
+  for (let frame = 0; frame < 60; frame++) {
+    await new Promise(requestAnimationFrame);
+    await new Promise((done) => setTimeout(done));
+    const now = JSON.stringify(places());
+    if (now === before) return;
+    before = now;
+  }
+  report("BorderMoved", "the page does not come to rest");
+}
+
+async function look(isPhone, terminalRows) {
+  one("[data-open-tab=map][aria-selected=false]")?.click();
+  one("[data-mode=map][aria-pressed=false]")?.click();
+  one("[data-picked] .shut")?.click();
+  await untilStill();
+  one(FIGURE).scrollTo(0, 0);
+  for (const css of [...BORDERS, MACHINES]) if (!one(css)) report("Missing", css);
+  const pane = one("[data-pane=map]");
+  const shapes = all(SHAPES, one(DRAWING)).filter(isVisible);
+  if (!shapes.length) report("Missing", "a visible drawing");
+  findSmallTexts(pane);
+  findOverlaps(shapes);
+  findOutside(shapes, isPhone);
+  findCovers(shapes);
+  findClipped(pane);
+  if (terminalRows) findFewRows(terminalRows);
+  return { findings, ...places() };
+}
