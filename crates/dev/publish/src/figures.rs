@@ -1,10 +1,9 @@
 //! What only a person can judge: `figures` prints what the page costs, measured in a browser beside
 //! the budgets, and the same of a page that does nothing, as the floor; `film` makes the README's
-//! moving picture; `walk` and `measure` play all lessons. Nothing fails for being slow: that is no
-//! mistake of the page.
+//! moving picture; `walk` plays all lessons. Nothing fails for being slow: that is no mistake of
+//! the page.
 
 use std::fs;
-use std::path::{self, Path};
 use std::process::Command;
 
 use anyhow::Result;
@@ -41,24 +40,13 @@ pub(crate) fn walk(flags: &flags::Walk) -> Result<()> {
     run(walk.args(flags.lang.iter().flat_map(|tag| ["--lang", tag])).args(&flags.lesson))
 }
 
-/// `cargo xtask measure`. Its program reads the same words.
-pub(crate) fn measure(flags: flags::Measure) -> Result<()> {
-    let mut measure = match flags.from {
-        Some(page) => driving_on("measure", setup::browser()?, &path::absolute(page)?),
-        None => driving("measure")?,
-    };
-    run(measure.arg("--").args(std::env::args_os().skip(1)))
-}
-
 /// Builds the page, and gives a program that drives it.
 fn driving(program: &str) -> Result<Command> {
-    Ok(driving_on(program, setup::browser()?, &dist::build_scratch()?))
-}
-
-fn driving_on(program: &str, browser: setup::Browser, page: &Path) -> Command {
+    let browser = setup::browser()?;
+    let page = dist::build_scratch()?;
     let mut command = cargo();
     command.args(["run", "--package", "enxame-e2e", "--features", "journeys", "--bin", program]);
     command.env("ENXAME_PAGE", page).env_remove("FIREFOX");
     command.env("CHROMEDRIVER", browser.driver).env("CHROMIUM", browser.chromium);
-    command
+    Ok(command)
 }

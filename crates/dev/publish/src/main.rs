@@ -1,4 +1,4 @@
-//! The chores that need the published page: `dist`, `size`, `figures`, `film`, `walk`, `measure`.
+//! The chores that need the published page: `dist`, `size`, `figures`, `film` and `walk`.
 //!
 //! `cargo xtask` passes them on to this program, so that a plain `serve` waits for no splitter and
 //! no compressor to compile.
@@ -34,7 +34,6 @@ fn chore(chore: XtaskCmd) -> Result<()> {
         XtaskCmd::Figures(_) => figures::figures(),
         XtaskCmd::Film(_) => figures::film(),
         XtaskCmd::Walk(flags) => figures::walk(&flags),
-        XtaskCmd::Measure(flags) => figures::measure(flags),
         _ => bail!("`cargo xtask` does this chore itself"),
     }
 }

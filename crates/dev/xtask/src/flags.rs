@@ -72,20 +72,6 @@ xflags::xflags! {
             optional --quick
             optional --lang tag: String
         }
-        /// Measures the map and the panes at each step of each lesson, in three windows.
-        cmd measure {
-            repeated lesson: String
-            /// Plays one lesson in so many.
-            optional --every count: usize
-            /// First leaves so many lessons out, for a process that shares the work.
-            optional --skip count: usize
-            /// Saves pictures of so many steps in target/measure.
-            optional --pictures count: usize
-            /// Draws other steps for the pictures.
-            optional --seed seed: u64
-            /// Measures a page that is built already.
-            optional --from page: PathBuf
-        }
         /// Lists the texts that each language lacks, and copies those of web/embed.js into it.
         cmd texts {}
         /// Adds the translated lessons to a page that Trunk builds.

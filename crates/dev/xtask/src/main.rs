@@ -8,6 +8,7 @@
 mod bench;
 mod develop;
 mod editions;
+mod measure;
 mod private_flags;
 mod public_items;
 mod publish;
@@ -48,6 +49,7 @@ fn help() -> Result<()> {
 fn private_chore(chore: private_flags::XtaskCmd) -> Result<()> {
     match chore {
         private_flags::XtaskCmd::PublicItems(flags) => public_items::command(&flags),
+        private_flags::XtaskCmd::Measure(flags) => measure::command(flags),
     }
 }
 
@@ -61,7 +63,6 @@ fn chore(chore: XtaskCmd) -> Result<()> {
         | XtaskCmd::Size(_)
         | XtaskCmd::Figures(_)
         | XtaskCmd::Film(_)
-        | XtaskCmd::Measure(_)
         | XtaskCmd::Walk(_) => publish::pass_on(),
         XtaskCmd::Texts(_) => texts::command(),
         XtaskCmd::Translations(_) => languages::command(),

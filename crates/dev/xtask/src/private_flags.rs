@@ -4,6 +4,8 @@
 
 #![allow(unreachable_pub, reason = "the macro makes every item `pub`")]
 
+use std::path::PathBuf;
+
 xflags::xflags! {
     cmd xtask {
         /// Fails if a public Rust item of the last release is broken.
@@ -13,11 +15,25 @@ xflags::xflags! {
             /// Compares with this commit instead.
             optional --since commit: String
         }
+        /// Measures the map and the panes at each step of each lesson, in three windows.
+        cmd measure {
+            repeated lesson: String
+            /// Plays one lesson in so many.
+            optional --every count: usize
+            /// First leaves so many lessons out, for a process that shares the work.
+            optional --skip count: usize
+            /// Saves pictures of so many steps in target/measure.
+            optional --pictures count: usize
+            /// Draws other steps for the pictures.
+            optional --seed seed: usize
+            /// Measures a page that is built already.
+            optional --from page: PathBuf
+        }
     }
 }
 
 /// The names of these chores.
-pub(crate) const CHORES: [&str; 1] = ["public-items"];
+pub(crate) const CHORES: [&str; 2] = ["public-items", "measure"];
 
 /// The help of these chores, which continues that of the library's.
 pub(crate) fn help() -> &'static str {

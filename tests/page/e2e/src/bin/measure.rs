@@ -5,21 +5,21 @@ use e2e::{Journey, measure};
 use std::collections::BTreeMap;
 use std::hash::{DefaultHasher, Hash, Hasher};
 use std::io::{Write, stdout};
-use xtask::flags::{Xtask, XtaskCmd};
 
 fn main() -> Result<()> {
-    let XtaskCmd::Measure(flags) = Xtask::from_env_or_exit().subcommand else {
-        bail!("this program takes the words of `cargo xtask measure`");
+    let words = Vec::from_iter(std::env::args().skip(1));
+    let [every, skip, pictures, seed, wanted @ ..] = &words[..] else {
+        bail!("usage: measure EVERY SKIP PICTURES SEED [LESSON…]");
     };
     let mut lessons = Journey::lessons()?;
     lessons.sort();
-    if !flags.lesson.is_empty() {
-        lessons.retain(|name| flags.lesson.iter().any(|wanted| name.contains(wanted)));
+    if !wanted.is_empty() {
+        lessons.retain(|name| wanted.iter().any(|part| name.contains(part)));
     }
-    let (skip, every) = (flags.skip.unwrap_or(0), flags.every.unwrap_or(1));
+    let (skip, every): (usize, usize) = (skip.parse()?, every.parse()?);
     ensure!(every > 0 && skip < lessons.len(), "no lesson is chosen");
     // Processes that share the lessons draw the same lots, and so share the pictures too.
-    let mut lots = draw_lots(&lessons, flags.pictures.unwrap_or(0), flags.seed.unwrap_or(0));
+    let mut lots = draw_lots(&lessons, pictures.parse()?, seed.parse()?);
 
     let journey = Journey::start()?;
     let (mut played, mut steps, mut totals) = (0, 0, BTreeMap::new());

@@ -1,0 +1,24 @@
+//! `cargo xtask measure`: builds the published page, and lets a browser measure its map.
+
+use std::path;
+
+use anyhow::Result;
+
+use crate::common::{cargo, run};
+use crate::private_flags::Measure;
+use crate::{page, publish, setup};
+
+pub(crate) fn command(flags: Measure) -> Result<()> {
+    let browser = setup::browser()?;
+    if flags.from.is_none() {
+        publish::page(&page::scratch())?;
+    }
+    let folder = path::absolute(flags.from.unwrap_or_else(page::scratch))?;
+    let mut measure = cargo();
+    measure.args(["run", "--package", "enxame-e2e", "--features", "journeys", "--bin", "measure"]);
+    measure.env("ENXAME_PAGE", folder).env_remove("FIREFOX");
+    measure.env("CHROMEDRIVER", browser.driver).env("CHROMIUM", browser.chromium);
+    let numbers = [flags.every.or(Some(1)), flags.skip, flags.pictures, flags.seed];
+    let numbers = numbers.map(|number| number.unwrap_or(0).to_string());
+    run(measure.arg("--").args(numbers).args(flags.lesson))
+}
