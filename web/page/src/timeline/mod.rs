@@ -70,7 +70,7 @@ impl State {
 
     /// Whether clock, speeds and timeline are shown. A clock that does not run as usual always is.
     pub(crate) fn is_shown(&self, Shared { frame, .. }: &Shared) -> bool {
-        let needed = frame.shows().contains(&Show::Time) || !frame.others.is_empty();
+        let needed = frame.shows().contains(&Show::Time);
         self.paused
             || frame.has_travelled()
             || self.speed != Speed::Auto
