@@ -17,23 +17,15 @@ pub fn same_slot(one: &Task, other: &Task) -> bool {
     one.slot == other.slot && (one.slot != 0 || one.node_id == other.node_id)
 }
 
-/// How a task is drawn.
+/// The states that look alike on the map.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum Shape {
-    /// Filled.
     Running,
-    /// Half filled.
     Starting,
-    /// Dashed.
     Preparing,
-    /// Dotted.
     Pending,
-    /// Cut corners.
     Failed,
-    /// Grey.
     Done,
-    /// An outline: only managers believe that it runs.
-    Gone,
 }
 
 /// The shape of a state.

@@ -168,7 +168,7 @@ impl Component for App {
                 data-editor={(shared.mode == Mode::Files).then_some("")}
                 data-folded={state.is_folded().then_some("")}
                 data-projector={shared.projector.then_some("")}
-                style={sizes(state.panes, state.map.wanted_height(shared))}
+                style={sizes(state.panes)}
                 onclick={self.click()} onkeydown={self.escape()}>
                 if shared.screen == Screen::Lab {
                     <button type="button" class="skip"
@@ -189,9 +189,8 @@ impl Component for App {
     }
 }
 
-/// The sizes that somebody gave the panes, for the style sheet. Unless the terminals have one, they
-/// yield room to a request on the map, whose bars take 4 rem more.
-fn sizes(panes: Panes, map: Option<u32>) -> Option<String> {
+/// The sizes that somebody gave the panes, for the style sheet.
+fn sizes(panes: Panes) -> Option<String> {
     let mut out = String::new();
     if panes.lesson > 0 {
         out.push_str(&format!("--w-lesson:clamp(15rem,{}px,60vw);", panes.lesson));
@@ -200,8 +199,6 @@ fn sizes(panes: Panes, map: Option<u32>) -> Option<String> {
         let size = panes.terminals;
         let under = "var(--h-under,var(--h-time))";
         out.push_str(&format!("--r-term:clamp(10rem,calc({size}px - {under}),75vh)"));
-    } else if let Some(map) = map {
-        out.push_str(&format!("--r-map:min({map}px + 4rem,100vh - 15rem)"));
     }
     (!out.is_empty()).then_some(out)
 }

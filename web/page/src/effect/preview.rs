@@ -106,14 +106,18 @@ mod tests {
             assert_eq!((&preview.prompt, &preview.machine), (&real.prompt, &real.machine));
         }
 
-        let picture = |view: &View| Picture::of(view, &Hues::new(), &[]).cards;
-        let (preview, real) = (picture(&front.view), picture(desk.view()));
+        let picture = |view: &View, survey| Picture::of(view, &survey, &Hues::new(), &[]).cards;
+        let (preview, real) = (
+            picture(&front.view, wire::Survey::default()),
+            picture(desk.view(), wire::Survey::of(desk.lab())),
+        );
         assert_eq!(preview.len(), real.len());
         for (a, b) in preview.iter().zip(&real) {
             let standing = match b.standing {
                 Standing::Leader => Standing::Manager,
                 same @ (Standing::None
                 | Standing::Locked
+                | Standing::Removed
                 | Standing::Worker
                 | Standing::Manager) => same,
             };

@@ -1,6 +1,7 @@
 //! A line across the map parts the network: which machines stand on which side of it.
 
-use super::{State, layout};
+use super::State;
+use super::layout::{Area, Grid};
 use crate::shared::{Effect, Intent, Mode, Shared, input};
 use lab::Fault;
 use shell::DeskInput;
@@ -60,14 +61,13 @@ impl State {
 
     /// The machines on the line's right, if there are some on its left too.
     fn side_of(&self, shared: &Shared, cut: Cut) -> Option<Vec<String>> {
-        let layout =
-            layout::place(&shared.picture, None, self.room(shared), shared.mode == Mode::Browser);
+        let layout = Grid::of(self.stage(shared), shared.picture.cards.len());
         let (dx, dy) = (cut.to.0 - cut.from.0, cut.to.1 - cut.from.1);
         if dx.abs() + dy.abs() < SHORTEST {
             return None;
         }
         let place = |n: u32| i32::try_from(n).unwrap_or(i32::MAX);
-        let right = |area: &&layout::Area| {
+        let right = |area: &&Area| {
             let (x, y) = (place(area.middle()), place(area.y + area.h / 2));
             i64::from(dx) * i64::from(y - cut.from.1) < i64::from(dy) * i64::from(x - cut.from.0)
         };
@@ -81,18 +81,20 @@ impl State {
 #[cfg(test)]
 mod tests {
     use super::*;
+    use crate::map::Size;
     use crate::picture::scene::Scene;
     use share::Rc;
 
+    const STAGE: Size = Size { width: 1000, height: 306 };
+
     fn side_of(cut: Cut) -> Option<Vec<String>> {
         let shared = Shared { picture: Rc::new(Scene::loose(5).picture()), ..Shared::default() };
-        State { size: (1014, 306), ..State::default() }.side_of(&shared, cut)
+        State { size: STAGE, ..State::default() }.side_of(&shared, cut)
     }
 
     #[test]
     fn a_line_between_two_machines_parts_them() {
-        let picture = Scene::loose(5).picture();
-        let layout = layout::place(&picture, None, (1014, 306), false);
+        let layout = Grid::of(STAGE, 5);
         let x = i32::try_from(layout.cards[1].right()).unwrap() + 5;
         let side = side_of(Cut { from: (x, 4), to: (x, 280) }).unwrap();
         let other = side_of(Cut { from: (x, 280), to: (x, 4) }).unwrap();
@@ -106,7 +108,7 @@ mod tests {
     fn a_drag_parts_the_network_only_once_after_it_was_asked_for() {
         let mut shared =
             Shared { picture: Rc::new(Scene::loose(5).picture()), ..Shared::default() };
-        let mut state = State { size: (1014, 306), ..State::default() };
+        let mut state = State { size: STAGE, ..State::default() };
         let drag = [Stroke::From(400, 4), Stroke::To(400, 280), Stroke::End];
         let mut parts = |strokes: &[Stroke]| {
             let effects = strokes.iter().flat_map(|stroke| state.draw_line(&mut shared, *stroke));

@@ -1,37 +1,43 @@
 //! The map's legend: each shape, drawn as on the map, beside its meaning.
 
+use super::draw::units::sample;
 use super::layout::Area;
-use super::shapes::{hatch, rect};
-use super::svg::starred;
-use super::tasks::body;
+use super::shapes::{group, hatch, rect, socket, starred};
+use crate::picture::Look;
 use locale::{Tongue, text};
-use wire::tasks::Shape;
 use yew::prelude::*;
 
-const SAMPLE: Area = Area { x: 2, y: 1, w: 48, h: 26 };
+const SAMPLE: Area = Area { x: 2, y: 1, w: 48, h: 20 };
 
 pub(super) fn legend(tongue: Tongue) -> Html {
-    let task = |shape| body(shape, 1, false, SAMPLE);
+    let task = |look| sample(look, SAMPLE);
     let machine = |class, sign: Html| html! { <>{ rect(class, SAMPLE, 6) }{ sign }</> };
     let tasks = vec![
-        (task(Shape::Pending), "New, Pending, Assigned"),
-        (task(Shape::Preparing), "Preparing"),
-        (task(Shape::Starting), text!(tongue => "page.legend-half")),
-        (task(Shape::Running), "Running"),
-        (task(Shape::Failed), "Failed, Rejected"),
-        (task(Shape::Done), "Shutdown, Complete"),
-        (task(Shape::Gone), text!(tongue => "page.legend-gone")),
-        (rect("local", SAMPLE, 4), text!(tongue => "page.container-of")),
+        (task(Look::Pending), "New, Pending, Assigned"),
+        (task(Look::Preparing), "Preparing"),
+        (task(Look::Starting), "Ready, Starting"),
+        (task(Look::Checking), "health: starting"),
+        (task(Look::Running), "Running"),
+        (task(Look::Healthy), "healthy"),
+        (task(Look::Unhealthy), "unhealthy"),
+        (task(Look::Paused), "Paused"),
+        (task(Look::Stopping), text!(tongue => "page.leaving")),
+        (task(Look::Restarting), text!(tongue => "page.legend-again")),
+        (task(Look::Failed), "Failed, Rejected"),
+        (task(Look::Done), "Shutdown, Complete"),
+        (task(Look::Gone), text!(tongue => "page.legend-gone")),
+        (group("s0", vec![rect("tk run", SAMPLE, 0)]), text!(tongue => "page.container-of")),
     ];
     let machines = vec![
         (machine("mc", html! {}), text!(tongue => "page.worker")),
         (machine("mc mgr", html! {}), text!(tongue => "page.manager")),
-        (machine("mc mgr", starred(20, 7)), text!(tongue => "page.leader")),
-        (machine("mc drain", hatch(SAMPLE)), "drain"),
+        (machine("mc mgr", starred(20, 4)), text!(tongue => "page.leader")),
+        (machine("mc", hatch(SAMPLE)), "drain"),
         (machine("mc off", html! {}), text!(tongue => "page.off")),
         (machine("mc cut", html! {}), text!(tongue => "page.cut")),
-        (rect("port", SAMPLE, 13), text!(tongue => "page.legend-mesh")),
+        (rect("port", SAMPLE, 10), text!(tongue => "page.legend-mesh")),
         (rect("port own", SAMPLE, 0), text!(tongue => "page.legend-own")),
+        (socket(tongue, Area { x: 20, y: 5, w: 12, h: 12 }), text!(tongue => "page.way.balancer")),
     ];
     html! {
         <div class="pop menu shapes" role="region" aria-label={text!(tongue => "page.legend")}>
@@ -44,7 +50,7 @@ pub(super) fn legend(tongue: Tongue) -> Html {
 fn column(title: &'static str, rows: Vec<(Html, &'static str)>) -> Html {
     html! {
         <div><h3>{ title }</h3><ul>{ for rows.into_iter().map(|(shape, meaning)| html! {
-            <li><svg class="g s1" width="52" height="28" aria-hidden="true">{ shape }</svg>
+            <li><svg class="g s1" width="52" height="22" aria-hidden="true">{ shape }</svg>
                 { meaning }</li>
         }) }</ul></div>
     }

@@ -1,34 +1,26 @@
 //! The map: its three forms, what is picked or pointed at, and the requests that are made on it.
 
+mod bar;
+mod choice;
 mod cut;
-mod election;
-mod flow;
+mod draw;
 mod layout;
 mod legend;
-mod marks;
-mod network;
 mod pane;
-mod pointer;
+mod panel;
 mod raft;
-mod raft_line;
-mod refusal;
-mod request;
 mod requests;
-mod route;
 mod same;
+mod services;
 mod shapes;
-mod shelves;
-mod side;
 mod standing;
-mod strip;
-mod succession;
-mod svg;
 mod table;
-mod tasks;
-mod thing;
-mod trouble;
+#[cfg(test)]
+mod tests;
 mod version;
 
+use choice::Choice;
+pub(crate) use layout::Size;
 pub(crate) use pane::Map;
 use same::Same;
 
@@ -41,14 +33,15 @@ use lesson::Switch;
 use requests::Shown;
 use share::Rc;
 use shell::DeskInput;
-use wire::{Order, Picked, Try};
+use wire::{Frame, Order, Picked, Try};
 
-/// An answer of more lines does not fit into a terminal that has yielded to the map.
-const LONG_ANSWER: usize = 9;
+/// The percent to which the map may grow, on a screen and on a projector.
+const MOST_ZOOM: u32 = 150;
+const MOST_PROJECTED: u32 = 200;
 
 #[derive(Clone, Debug, Default, PartialEq)]
 pub(crate) struct State {
-    pub(crate) picked: Option<Picked>,
+    pub(crate) choice: Option<Choice>,
     /// The thing under the pointer, on the map or in a terminal.
     pub(crate) pointed: Option<Picked>,
     /// Words by which a terminal's rows speak of it.
@@ -58,18 +51,13 @@ pub(crate) struct State {
     pub(crate) request: Option<Shown>,
     /// The latest requests, the newest first.
     requests: Vec<Shown>,
-    /// Size of the map's pane, CSS pixels.
-    size: (u32, u32),
-    /// The greatest height that the cards have needed under this step's traffic. The pane keeps it,
-    /// or the terminal would jump with every task of an update.
-    tallest: u32,
-    /// The last command has printed a long answer, which needs the room more than the traffic does.
-    is_reading: bool,
+    /// The stage's size in CSS pixels.
+    size: Size,
 }
 
 #[derive(Clone, Debug)]
 pub(crate) enum Action {
-    Pick(Option<Picked>),
+    Choose(Option<Choice>),
     /// A line across the map begins, goes on, or ends and parts the network.
     Cut(Stroke),
     Fault(Fault),
@@ -85,14 +73,18 @@ pub(crate) enum Action {
     /// A request is shown whole, or at one of its steps.
     Show(RequestId, Option<usize>),
     CloseRequest,
-    Size(u32, u32),
+    Size(Size),
     Page(Intent),
 }
 
 impl State {
     pub(crate) fn reduce(&mut self, shared: &mut Shared, action: Action) -> Vec<Effect> {
         match action {
-            Action::Pick(picked) => self.pick(shared, picked),
+            Action::Choose(choice) => self.choose(shared, choice),
+            // The panel closes, so that the learner looks at the replacement.
+            Action::Fault(kill @ Fault::KillContainer { .. }) => {
+                and(self.choose(shared, None), Effect::Desk(Order::Input(DeskInput::Fault(kill))))
+            }
             Action::Cut(stroke) => self.draw_line(shared, stroke),
             Action::Fault(fault) => {
                 shared.menu = None;
@@ -110,53 +102,20 @@ impl State {
             Action::SlowMotion => self.watch_at(Speed::Messages),
             Action::Show(id, step) => self.show(id, step),
             Action::CloseRequest => and(self.close_request(), Effect::Focus),
-            Action::Size(width, height) => self.resize(width, height),
+            Action::Size(size) => set(&mut self.size, size),
             Action::Page(intent) => vec![Effect::Ask(intent)],
         }
     }
 
-    fn resize(&mut self, width: u32, height: u32) -> Vec<Effect> {
-        let (former_width, _) = self.size;
-        if width != former_width {
-            self.tallest = 0;
-        }
-        set(&mut self.size, (width, height))
+    fn zoom(&self, shared: &Shared) -> u32 {
+        let most = if shared.projector { MOST_PROJECTED } else { MOST_ZOOM };
+        layout::zoom(self.size, shared.picture.cards.len(), most)
     }
 
-    /// The percent by which the map is enlarged. A phone shrinks it to three columns while a change
-    /// is watched, since that may happen on any machine.
-    pub(crate) fn zoom(&self, shared: &Shared) -> u32 {
-        let ((width, _), picture) = (self.size, &shared.picture);
-        if shared.projector {
-            (width / 10).clamp(100, 200)
-        } else if picture.is_watched() && matches!(picture.cards.len(), 5 | 6) {
-            (width * 100 / layout::THREE_COLUMNS).clamp(70, 100)
-        } else {
-            100
-        }
-    }
-
-    /// The size of the map's pane in the map's own pixels.
-    pub(crate) fn room(&self, shared: &Shared) -> (u32, u32) {
-        (self.size.0 * 100 / self.zoom(shared), self.size.1 * 100 / self.zoom(shared))
-    }
-
-    /// The height in CSS pixels in which a request, the traffic or an election is all in sight.
-    pub(crate) fn wanted_height(&self, shared: &Shared) -> Option<u32> {
-        let has_sheet = self.request.as_ref().is_some_and(Shown::has_sheet);
-        let below = u32::from(has_sheet) * layout::SHEET
-            + u32::from(shared.picture.has_traffic) * strip::HEIGHT
-            + u32::from(!shared.picture.seats.is_empty()) * raft_line::HEIGHT;
-        if below == 0
-            || self.is_reading && !has_sheet
-            || !matches!(shared.mode, Mode::Map | Mode::Browser)
-        {
-            return None;
-        }
-        let (picture, story) = requests::drawn(&shared.picture, self.request.as_ref());
-        let (width, _) = self.room(shared);
-        let layout = layout::place(&picture, story, (width, 0), shared.mode == Mode::Browser);
-        Some((layout.floor.max(self.tallest) + below) * self.zoom(shared) / 100)
+    /// The stage's size in the map's own pixels.
+    fn stage(&self, shared: &Shared) -> Size {
+        let (Size { width, height }, zoom) = (self.size, self.zoom(shared));
+        Size { width: width * 100 / zoom, height: height * 100 / zoom }
     }
 
     /// Shows the bare map, with time running at a speed.
@@ -165,45 +124,30 @@ impl State {
         vec![Effect::Ask(Intent::Mode(Mode::Map)), Effect::Ask(Intent::Speed(speed))]
     }
 
-    /// Closes whatever stands below the map.
+    /// Closes the panel and the request, and ends a line across the map.
     pub(crate) fn clear(&mut self) {
-        (self.picked, self.request, self.cut) = (None, None, None);
-        self.tallest = 0;
-        self.is_reading = false;
+        (self.choice, self.request, self.cut) = (None, None, None);
     }
 
-    /// Notes what the pane's height depends on.
-    fn measure(&mut self, shared: &Shared) {
-        let (Shared { picture, frame, .. }, (width, _)) = (shared, self.room(shared));
-        self.tallest = match picture.has_traffic && width > 0 && shared.mode == Mode::Map {
-            true => self.tallest.max(layout::place(picture, None, (width, 0), false).floor),
-            false => 0,
-        };
-        if let Some(ended) = &frame.ended {
-            self.is_reading = ended.line.screen.lines().count() > LONG_ANSWER;
-        } else if frame.terminals.iter().any(|(_, terminal)| terminal.busy) {
-            self.is_reading = false;
-        }
-    }
-
-    /// Follows a new frame: a panel closes when its thing is gone.
-    pub(crate) fn take_frame(&mut self, shared: &Shared) -> Option<Effect> {
-        let was_picked = self.picked.is_some();
+    /// Follows a new frame. A panel closes when its thing is gone, and at a new command, whose
+    /// answer it would cover.
+    pub(crate) fn take_frame(&mut self, shared: &Shared, before: &Frame) -> Option<Effect> {
+        let had_choice = self.choice.is_some();
         self.take_requests(shared);
-        self.close_old_request(shared);
-        self.measure(shared);
-        self.picked.take_if(|picked| !shared.picture.has(picked));
-        (was_picked && self.picked.is_none()).then_some(Effect::Desk(Order::Why(None)))
+        self.close_old_request(shared, before);
+        let has_new_command = last_blocks(before) != last_blocks(&shared.frame);
+        self.choice.take_if(|choice| has_new_command || !choice.exists(&shared.picture));
+        (had_choice && self.choice.is_none()).then_some(Effect::Desk(Order::Why(None)))
     }
 
-    fn pick(&mut self, shared: &mut Shared, picked: Option<Picked>) -> Vec<Effect> {
+    fn choose(&mut self, shared: &mut Shared, choice: Option<Choice>) -> Vec<Effect> {
         shared.menu = None;
-        // The panel stands below the map.
-        let is_hidden = picked.is_some() && matches!(shared.mode, Mode::Files | Mode::Browser);
+        let is_hidden = choice.is_some() && matches!(shared.mode, Mode::Files | Mode::Browser);
         let mut effects = Vec::from_iter(is_hidden.then_some(Effect::Ask(Intent::Mode(Mode::Map))));
-        self.picked = if self.picked == picked { None } else { picked };
-        effects.push(Effect::Desk(Order::Why(self.picked.clone())));
-        effects.extend(self.picked.is_none().then_some(Effect::Focus));
+        self.choice = if self.choice == choice { None } else { choice };
+        let picked = self.choice.as_ref().and_then(|choice| choice.picked(&shared.picture));
+        effects.push(Effect::Desk(Order::Why(picked)));
+        effects.extend(self.choice.is_none().then_some(Effect::Focus));
         effects
     }
 
@@ -216,4 +160,9 @@ impl State {
         }
         Vec::new()
     }
+}
+
+/// The number of the last command in each terminal that has one.
+fn last_blocks(frame: &Frame) -> Vec<u64> {
+    frame.terminals.iter().filter_map(|(_, terminal)| Some(terminal.blocks.last()?.id)).collect()
 }

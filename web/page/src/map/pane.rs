@@ -1,17 +1,17 @@
-//! The map's pane: its bar, the picture in one of three forms, the editor or the browser,
-//! what was clicked, the traffic, and Raft in one line.
+//! The map's pane: its head, the stage with the editor or the browser, and the bar below them.
 
+use super::bar::bar;
+use super::draw::Canvas;
 use super::legend::legend;
+use super::panel::panel;
 use super::raft::raft_pane;
-use super::raft_line::raft_line;
-use super::side::side_sheet;
-use super::strip::strips;
+use super::services::Services;
 use super::table::tables;
-use super::{Action, Cutting, Same, Shown, Stroke, svg};
-use crate::picture::{Picture, ServiceRow};
+use super::{Action, Choice, Cutting, Same, Shown, Size, Stroke};
+use crate::picture::Picture;
 use crate::platform::dom;
 use crate::shared::{Intent, Menu, Mode, Shared, Speed, Tab, Tool, Tools};
-use crate::widgets::{icon, machine_icon, send, service_class, to_come, use_size, yes};
+use crate::widgets::{icon, machine_icon, send, to_come, use_size, yes};
 use lab::{Fault, View};
 use lesson::story::Story;
 use locale::{Tongue, say, text};
@@ -27,13 +27,13 @@ pub(crate) struct Props {
     pub(crate) mode: Mode,
     pub(crate) tools: Tools,
     /// In the map's own pixels, which are drawn at so many percent.
-    pub(crate) size: (u32, u32),
+    pub(crate) stage: Size,
     pub(crate) zoom: u32,
     /// The editor or the browser.
     pub(crate) bench: Html,
     pub(crate) log: Option<Rc<Log>>,
     pub(crate) menu: Option<Menu>,
-    pub(crate) picked: Option<Picked>,
+    pub(crate) choice: Option<Choice>,
     pub(crate) request: Option<Shown>,
     pub(crate) requests: Same<Vec<Rc<Story>>>,
     pub(crate) traffic: Option<Same<Traffic>>,
@@ -60,12 +60,12 @@ impl super::State {
             view: Same(frame.view.clone()),
             mode: shared.mode,
             tools: shared.tools.clone(),
-            size: self.room(shared),
+            stage: self.stage(shared),
             zoom: self.zoom(shared),
             bench: Html::default(),
             log: frame.log.clone(),
             menu: shared.menu,
-            picked: self.picked.clone(),
+            choice: self.choice.clone(),
             request: self.request.clone(),
             requests: Same(frame.requests.clone()),
             traffic: frame.traffic.clone().map(Same),
@@ -82,84 +82,89 @@ impl super::State {
     }
 }
 
-/// The pane.
+impl Props {
+    /// The properties without those that change with every heartbeat.
+    fn still(&self, no_view: &Same<View>) -> Self {
+        let (why, bench, log) = Default::default();
+        Self { view: no_view.clone(), why, bench, log, ..self.clone() }
+    }
+}
+
+/// An element's size in CSS pixels. While it is hidden, it keeps the last one.
+#[hook]
+pub(super) fn use_measured(node: &NodeRef) -> Size {
+    let size = use_state_eq(Size::default);
+    let setter = size.setter();
+    use_size(node, move |element| {
+        let (width, height) = dom::size(element);
+        if width > 0 {
+            setter.set(Size { width, height });
+        }
+    });
+    *size
+}
+
+/// The pane, and beside it the panel.
 #[component]
 pub(crate) fn Map(props: &Props) -> Html {
     let tongue = props.tongue;
-    let (pane, no_view) = (use_node_ref(), use_state(Same::<View>::default));
+    let (stage, no_view) = (use_node_ref(), use_state(Same::<View>::default));
     let dispatch = props.dispatch.clone();
-    let mut last = (0, 0);
-    use_size(&pane, move |pane| {
-        let size = dom::size(pane);
-        if size != last && size.0 > 0 {
-            last = size;
-            dispatch.emit(Action::Size(size.0, size.1));
-        }
-    });
-    let side = side_sheet(props);
+    let size = use_measured(&stage);
+    use_effect_with(size, move |size| dispatch.emit(Action::Size(*size)));
+    let still = props.still(&no_view);
     let label = say!(tongue => "page.map-label", machines = props.picture.cards.len(), services =
         props.picture.services.len());
     let inside = match props.mode {
         Mode::Files => html! {},
-        Mode::Map | Mode::Browser => {
-            // The view changes with every heartbeat, the picture only when there is news.
-            let still = Props {
-                view: (*no_view).clone(),
-                why: Rc::default(),
-                bench: Html::default(),
-                log: None,
-                ..props.clone()
-            };
-            html! { <svg::Canvas ..still /> }
-        }
+        Mode::Map | Mode::Browser => html! { <Canvas ..still.clone() /> },
         Mode::Raft | Mode::Table if props.coming => to_come(tongue),
         Mode::Raft => raft_pane(props),
         Mode::Table => tables(tongue, &props.picture, &props.dispatch),
     };
     html! {
-        <section class="map" role={props.here.then_some("main")}
-            aria-label={text!(tongue => "page.map")} data-pane="map">
-            { bar(props) }
-            if props.mode != Mode::Files { { services(props) } }
-            <div class="bench">
-                { props.bench.clone() }
-                <div class="mapwrap" ref={pane}>
-                    <figure aria-label={label}>{ inside }</figure>
-                    { side }
+        <>
+            <section class="map" role={props.here.then_some("main")}
+                aria-label={text!(tongue => "page.map")} data-pane="map">
+                { head(props) }
+                <div class="bench">
+                    { props.bench.clone() }
+                    <div class="mapwrap" ref={stage}>
+                        <figure aria-label={label}>{ inside }</figure></div>
                 </div>
-            </div>
-            // Each keeps its place when it is absent, or Yew would replace the measured element.
-            { strips(props).unwrap_or_default() }
-            { raft_line(props).unwrap_or_default() }
-        </section>
+                // An absent part keeps its place, or Yew would replace the measured element.
+                { (props.mode != Mode::Files).then(|| bar(props, still)).unwrap_or_default() }
+            </section>
+            { panel(props).unwrap_or_default() }
+        </>
     }
 }
 
-fn bar(props: &Props) -> Html {
+fn head(props: &Props) -> Html {
     let tongue = props.tongue;
     let ask = |intent| send(&props.dispatch, Action::Page(intent));
     let has = |mode| props.tools.has(Tool::View(mode));
-    let mode = |mode: Mode, icon_name: &'static str, label: &'static str, id: &'static str| {
+    let mode = |mode: Mode, label: &'static str, id: &'static str| {
         if mode != Mode::Map && !has(mode) {
             return html! {};
         }
         html! {
             <button type="button" aria-pressed={yes(props.mode == mode)} data-mode={id}
                 title={(mode == Mode::Raft).then(|| text!(tongue => "page.word.raft"))}
-                onclick={ask(Intent::Mode(mode))}>
-                if !icon_name.is_empty() { { icon(icon_name, 13) } }{ label }</button>
+                onclick={ask(Intent::Mode(mode))}>{ label }</button>
         }
     };
     let faults_open = props.menu == Some(Menu::Faults);
     let legend_open = props.menu == Some(Menu::Legend);
     html! {
         <div class="ph mapbar">
-            <h2>{ match props.mode {
+            <h2 class="vh">{ match props.mode {
                 Mode::Files => text!(tongue => "page.files"),
                 Mode::Browser => text!(tongue => "page.browser"),
                 Mode::Map | Mode::Raft | Mode::Table => text!(tongue => "page.map"),
             } }</h2>
-            <span class="grow"></span>
+            <Services {tongue} picture={props.picture.clone()} choice={props.choice.clone()}
+                dispatch={props.dispatch.clone()} />
             if props.tools.has(Tool::Faults) {
                 <div class="hang wide">
                     <button type="button" class="btn q s" aria-expanded={yes(faults_open)}
@@ -172,59 +177,26 @@ fn bar(props: &Props) -> Html {
             }
             if props.tools.has(Tool::Legend) {
                 <div class="hang wide">
-                    <button type="button" class="btn q s" aria-expanded={yes(legend_open)}
+                    <button type="button" class="btn q s i" aria-expanded={yes(legend_open)}
+                        aria-label={text!(tongue => "page.legend")}
+                        title={text!(tongue => "page.legend")}
                         onclick={ask(Intent::Menu(Some(Menu::Legend)))}>
-                        { icon("legend", 14) }{ text!(tongue => "page.legend") }</button>
+                        { icon("legend", 14) }</button>
                     if legend_open { { legend(tongue) } }
                 </div>
             }
             if [Mode::Raft, Mode::Table, Mode::Files, Mode::Browser].into_iter().any(has) {
                 <div class="seg sm" role="group" aria-label={text!(tongue => "page.view-as")}>
-                    { mode(Mode::Map, "map", text!(tongue => "page.map"), "map") }
+                    { mode(Mode::Map, text!(tongue => "page.map"), "map") }
                     if props.picture.swarm || props.mode == Mode::Raft {
-                        { mode(Mode::Raft, "", "Raft", "raft") }
+                        { mode(Mode::Raft, "Raft", "raft") }
                     }
-                    { mode(Mode::Table, "table", text!(tongue => "page.table"), "table") }
-                    { mode(Mode::Files, "file", text!(tongue => "page.files"), "files") }
-                    { mode(Mode::Browser, "web", text!(tongue => "page.browser"), "browser") }
+                    { mode(Mode::Table, text!(tongue => "page.table"), "table") }
+                    { mode(Mode::Files, text!(tongue => "page.files"), "files") }
+                    { mode(Mode::Browser, text!(tongue => "page.browser"), "browser") }
                 </div>
             }
         </div>
-    }
-}
-
-/// The services with their counts, those in trouble first. A click opens a service's panel.
-fn services(props: &Props) -> Html {
-    let tongue = props.tongue;
-    let chip = |service: &ServiceRow| {
-        let ServiceRow { name, running, desired, counted, update, .. } = service;
-        let this = Some(Picked::Service(name.clone()));
-        html! {
-            <li key={name.clone()} data-service={name.clone()}>
-                <button type="button" class={service.troubled.then_some("troubled")}
-                    aria-expanded={yes(props.picked == this)}
-                    onclick={send(&props.dispatch, Action::Pick(this))}>
-                    <span class={["sw ", service_class(service.hue)].concat()}></span>
-                    <span class="mono">{ name }</span>{ format!(" {running}/{desired} ") }
-                    if service.troubled {
-                        { icon("warn", 13) }
-                        <span class="vh">{ text!(tongue => "page.troubled") }</span>
-                    }
-                    if !matches!(*update, "" | "completed") { <b>{ *update }</b> }
-                    if counted != running {
-                        <i>{ say!(tongue => "page.counted", count = counted) }</i>
-                    }
-                </button>
-            </li>
-        }
-    };
-    let mut all: Vec<&ServiceRow> = props.picture.services.iter().collect();
-    all.sort_by_key(|service| !service.troubled);
-    html! {
-        if !all.is_empty() {
-            <ul class="legend" aria-label={text!(tongue => "page.services")}>
-                { for all.into_iter().map(chip) }</ul>
-        }
     }
 }
 
@@ -237,7 +209,7 @@ fn faults(props: &Props) -> Html {
             <p>{ text!(tongue => "page.what-to-break") }</p>
             { for props.picture.cards.iter().map(|c| html! {
                 <button type="button" class="item"
-                    onclick={act(Action::Pick(Some(Picked::Machine(c.name.clone()))))}>
+                    onclick={act(Action::Choose(Some(Choice::Machine(c.name.clone()))))}>
                     { machine_icon(c.hue, 13) }{ c.name.clone() }{ "…" }</button>
             }) }
             <hr />

@@ -3,11 +3,12 @@
 use super::State;
 use crate::picture::{Card, Hues, Picture};
 use crate::shared::{Effect, Intent, Mode, Shared, Tab, set};
+use api::ContainerId;
 use lab::RequestId;
 use lesson::story::{Spot, Story};
 use share::Rc;
 use shell::DeskInput;
-use wire::{Customer, Order};
+use wire::{Customer, Frame, Order};
 
 /// A request, as the map shows it.
 #[derive(Clone, Debug, PartialEq)]
@@ -37,12 +38,18 @@ enum Sender {
 /// Whether a request would find a spot the same on two cards of one machine.
 fn is_alike(spot: &Spot, then: &Card, now: &Card) -> bool {
     let state = |card: &Card| {
-        let is_open = matches!(spot, Spot::Port { port, .. } if card.ports.contains(port));
+        let is_open = matches!(spot, Spot::Port { port, .. } if card.port(*port).is_some());
         let runs =
-            spot.party().and_then(|party| card.position(party)).is_some_and(|at| card.runs(at));
+            spot.party().and_then(|party| card.unit(party)).is_some_and(|unit| unit.look.serves());
         (card.powered, card.frozen, card.plugged, card.part, is_open, runs)
     };
     state(then) == state(now) && then.closed == now.closed
+}
+
+/// The containers of a service that take requests, each with its networks.
+fn serving<'p>(picture: &'p Picture, family: &str) -> Vec<(Option<ContainerId>, &'p [String])> {
+    let own = picture.placed().filter(|(_, unit)| unit.family == family && unit.look.serves());
+    own.map(|(_, unit)| (unit.container, &unit.networks[..])).collect()
 }
 
 impl Shown {
@@ -62,10 +69,29 @@ impl Shown {
         self.sender != Sender::Greeter
     }
 
-    /// Whether one of the request's stations has changed since. Its client does not count, because
-    /// that of `docker run --rm` ends at once. A customer's request is always one of the past.
+    /// The services that the request has called, or has tried to call.
+    fn called(&self) -> Vec<&str> {
+        let mut called =
+            Vec::from_iter(self.story.missed.as_ref().and_then(|own| own.service.as_deref()));
+        for step in &self.story.steps {
+            called.extend(match &step.to {
+                Spot::Container { party, .. } => party.service.as_deref(),
+                Spot::Name { name, .. } => Some(name.as_str()),
+                Spot::Port { machine, port } => {
+                    self.met.card(*machine).and_then(|card| Some(card.port(*port)?.family.as_str()))
+                }
+                Spot::Client | Spot::Internet | Spot::Balancer { .. } => None,
+            });
+        }
+        called
+    }
+
+    /// Whether one of the request's stations has changed since, or the tasks that could have had
+    /// their turn. Its client does not count, because that of `docker run --rm` ends at once. A
+    /// customer's request is always one of the past.
     pub(crate) fn is_stale(&self, now: &Picture) -> bool {
-        if self.sender == Sender::Customer {
+        let has_changed = |family| serving(&self.met, family) != serving(now, family);
+        if self.sender == Sender::Customer || self.called().into_iter().any(has_changed) {
             return true;
         }
         self.story.steps.iter().filter(|step| step.from.is_some()).any(|step| {
@@ -95,7 +121,7 @@ pub(super) fn drawn<'a>(
 
 impl State {
     pub(super) fn send(&mut self, shared: &mut Shared, request: DeskInput) -> Vec<Effect> {
-        self.picked = None;
+        self.choice = None;
         if shared.tab == Tab::Terminal {
             shared.tab = Tab::Map;
         }
@@ -113,14 +139,21 @@ impl State {
     }
 
     /// A request that is out of date closes with the next command. Under traffic it would be in the
-    /// way of the change, so either of the two closes it.
-    pub(super) fn close_old_request(&mut self, Shared { picture, frame, .. }: &Shared) {
+    /// way of the change, so either of the two closes it. An election needs the caption's place.
+    pub(super) fn close_old_request(
+        &mut self,
+        Shared { picture, frame, .. }: &Shared,
+        before: &Frame,
+    ) {
         let Some(shown) = &mut self.request else { return };
         let (has_ended, is_stale) = (frame.ended.is_some(), shown.is_stale(picture));
         shown.lines_since += u32::from(has_ended);
         let is_in_the_way =
             picture.has_traffic && !shown.is_chosen && (is_stale || shown.lines_since > 1);
-        if is_in_the_way || has_ended && (is_stale || shown.sender == Sender::Greeter) {
+        let [was_decided, is_decided] =
+            [before, frame].map(|own| Some(own.election.as_ref()?.is_decided));
+        let has_news = is_decided.is_some() && is_decided != was_decided && !shown.is_chosen;
+        if is_in_the_way || has_news || has_ended && (is_stale || shown.sender == Sender::Greeter) {
             self.request = None;
         }
     }
@@ -130,9 +163,9 @@ impl State {
         let Some(customer) = &shared.frame.customer else { return };
         self.request = Some(match customer {
             Customer::Greeting(story) => Shown::new(story, shared.picture.clone(), Sender::Greeter),
-            Customer::Recalled(story, view, _) => {
-                self.picked = None;
-                let met = Picture::of(view, hues, shared.frame.shows());
+            Customer::Recalled(story, view, survey) => {
+                self.choice = None;
+                let met = Picture::of(view, survey, hues, shared.frame.shows());
                 Shown::new(story, Rc::new(met), Sender::Customer)
             }
         });
@@ -156,7 +189,7 @@ impl State {
         if known(newest.story.id).is_none() && !self.request.as_ref().is_some_and(is_studied) {
             let is_new_occasion =
                 before.first().is_none_or(|last| last.story.occasion != newest.story.occasion);
-            self.picked.take_if(|_| is_new_occasion);
+            self.choice.take_if(|_| is_new_occasion);
             self.request = Some(newest.clone());
         } else if let Some(shown) = &mut self.request
             && let Some(now) = self.requests.iter().find(|own| own.story.id == shown.story.id)
@@ -168,14 +201,11 @@ impl State {
 }
 
 /// A picture that has each container of a request. One that no longer exists is drawn as ended.
-fn with_stations(picture: &Rc<Picture>, story: &Story) -> Rc<Picture> {
+pub(super) fn with_stations(picture: &Rc<Picture>, story: &Story) -> Rc<Picture> {
     let mut picture = picture.clone();
     for party in story.steps.iter().filter_map(|step| step.to.party()) {
-        if picture.card(party.machine).is_some_and(|card| card.position(party).is_none()) {
+        if picture.card(party.machine).is_some_and(|card| card.unit(party).is_none()) {
             Rc::make_mut(&mut picture).add_gone(party);
-        }
-        if let Some(task) = party.task.filter(|_| picture.has_traffic) {
-            Rc::make_mut(&mut picture).unfade(task);
         }
     }
     picture

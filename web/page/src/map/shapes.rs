@@ -1,29 +1,20 @@
 //! The few shapes that the map is drawn with.
 
 use super::layout::Area;
-use crate::widgets::service_class;
+use locale::{Tongue, text};
 use yew::prelude::*;
 
 /// The patterns that fill shapes of the map, and the heads of arrows.
 pub(super) fn patterns() -> Html {
-    let hatch = |k: u8| {
-        let line = ["hx ", service_class(k)].concat();
-        html! {
-            <pattern id={format!("h{k}")} patternUnits="userSpaceOnUse" width="5" height="5"
-                patternTransform="rotate(45)"><line class={line} x1="1" y1="0" x2="1" y2="5"
-                    /></pattern>
-        }
-    };
     html! {
         <defs>
             <pattern id="hd" patternUnits="userSpaceOnUse" width="7" height="7"
                 patternTransform="rotate(45)">
                 <line class="hatchline" x1="0" y1="0" x2="0" y2="7" /></pattern>
-            { for (1..=6).map(hatch) }
             <marker id="ar" viewBox="0 0 8 8" refX="6.5" refY="4" markerWidth="3" markerHeight="3"
                 orient="auto-start-reverse"><path class="flowfill" d="M0 0l8 4-8 4z" /></marker>
-            <marker id="heir" viewBox="0 0 8 8" refX="6.5" refY="4" markerWidth="5" markerHeight="5"
-                orient="auto"><path class="star" d="M0 0l8 4-8 4z" /></marker>
+            <marker id="heir" viewBox="0 0 8 8" refX="6.5" refY="4" markerWidth="4" markerHeight="4"
+                orient="auto"><path class="inkfill" d="M0 0l8 4-8 4z" /></marker>
         </defs>
     }
 }
@@ -55,7 +46,7 @@ pub(super) fn text(class: &'static str, x: u32, y: u32, words: &str) -> Html {
 
 /// The ring that shows the focus.
 pub(super) fn ring(a: Area) -> Html {
-    rect("ring", a.grown(3), 8)
+    rect("ring", a.grown(1), 6)
 }
 
 /// A hatched rectangle.
@@ -63,5 +54,22 @@ pub(super) fn hatch(a: Area) -> Html {
     html! {
         <rect x={a.x.to_string()} y={a.y.to_string()} width={a.w.to_string()}
             height={a.h.to_string()} rx="8" fill="url(#hd)" />
+    }
+}
+
+/// An outline around the centre of an area.
+pub(super) fn sign(area: Area, outline: &str) -> Html {
+    path("tg", format!("M{} {}{outline}", area.middle(), area.waist()))
+}
+
+pub(super) fn starred(x: u32, y: u32) -> Html {
+    path("star", format!("M{x} {y}m6.5 1l1.7 3.6 4 .5-2.9 2.7.8 4-3.6-2-3.6 2 .8-4-2.9-2.7 4-.5z"))
+}
+
+/// A balancer at rest.
+pub(super) fn socket(tongue: Tongue, area: Area) -> Html {
+    html! {
+        <g class="balancer"><title>{ text!(tongue => "page.way.balancer") }</title>
+            { rect("", area, 6) }{ sign(area, "m0-3v3l-3 2m3-2l3 2") }</g>
     }
 }

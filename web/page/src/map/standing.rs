@@ -1,68 +1,127 @@
-//! A machine in words: its part in the swarm, what is out of the ordinary with it.
+//! States in words, the same on the drawing, in the panel and in the tables.
 
-use crate::picture::{Card, Standing};
+use super::layout::{Ink, Word};
+use crate::picture::{Belief, Card, Look, Picture, ShelfKind, Standing, Unit};
 use api::{Availability, NodeState};
+use lab::RaftRole;
 use locale::{Tongue, say, text};
+use wire::managers::{Seat, Timer};
 
 pub(super) fn standing_word(tongue: Tongue, card: &Card) -> &'static str {
     match card.standing {
         Standing::None => text!(tongue => "page.no-swarm"),
         Standing::Locked => text!(tongue => "page.locked"),
+        Standing::Removed => text!(tongue => "page.removed"),
         Standing::Worker => text!(tongue => "page.worker"),
-        Standing::Manager | Standing::Leader => text!(tongue => "page.manager"),
+        Standing::Manager => text!(tongue => "page.manager"),
+        Standing::Leader => text!(tongue => "page.leader"),
     }
 }
 
-/// The troubles of a machine, the gravest first.
-pub(super) fn trouble(tongue: Tongue, card: &Card) -> Vec<String> {
-    let mut out = Vec::new();
-    let mut add = |on: bool, text: &str| {
-        if on {
-            out.push(text.to_owned());
-        }
+/// What is out of the ordinary with a machine, the gravest first.
+pub(super) fn notes(tongue: Tongue, picture: &Picture, card: &Card) -> Vec<Word> {
+    let mut notes = Vec::new();
+    let mut add = |holds: bool, ink: Ink, text: &str| notes.extend(holds.then(|| ink.word(text)));
+    add(!card.powered, Ink::Fault, text!(tongue => "page.off"));
+    add(card.powered && card.frozen, Ink::Fault, text!(tongue => "page.frozen"));
+    add(!card.plugged, Ink::Fault, text!(tongue => "page.cut"));
+    add(card.powered && !card.daemon, Ink::Fault, text!(tongue => "page.no-daemon"));
+    add(card.status == Some(NodeState::Down), Ink::Fault, "Down");
+    add(card.status == Some(NodeState::Disconnected), Ink::Fault, "Disconnected");
+    add(card.status == Some(NodeState::Unknown), Ink::Fault, "Unknown");
+    add(card.availability == Some(Availability::Drain), Ink::Mark, "drain");
+    add(card.availability == Some(Availability::Pause), Ink::Mark, "pause");
+    add(card.part > 0, Ink::Mark, &say!(tongue => "page.side", number = card.part));
+    add(card.disk_full, Ink::Fault, text!(tongue => "page.disk-full"));
+    let ports = lesson::closed_ports(&card.closed);
+    add(!card.closed.is_empty(), Ink::Fault, &say!(tongue => "page.port-closed", ports));
+    add(card.slow_ms > 0, Ink::Fault, &say!(tongue => "page.slow", ms = card.slow_ms));
+    add(card.is_unreachable, Ink::Fault, "Unreachable");
+    add(picture.is_ghost(card), Ink::Mark, text!(tongue => "page.belief.ready"));
+    if let Some(swarm) = card.swarm {
+        add(picture.has_several_swarms, Ink::Mark, &format!("swarm {}", swarm + 1));
+    }
+    notes
+}
+
+/// A machine's notes in one line.
+pub(super) fn condition(tongue: Tongue, picture: &Picture, card: &Card) -> String {
+    let notes: Vec<String> =
+        notes(tongue, picture, card).into_iter().map(|note| note.text).collect();
+    if notes.is_empty() { text!(tongue => "page.on").to_owned() } else { notes.join(", ") }
+}
+
+pub(super) fn state_word(tongue: Tongue, unit: &Unit) -> &'static str {
+    match unit.look {
+        Look::Running => "Running",
+        Look::Checking => "health: starting",
+        Look::Healthy => "healthy",
+        Look::Unhealthy => "unhealthy",
+        Look::Paused => "Paused",
+        Look::Stopping => text!(tongue => "page.leaving"),
+        Look::Gone => text!(tongue => "page.gone"),
+        Look::Pending
+        | Look::Preparing
+        | Look::Starting
+        | Look::Restarting
+        | Look::Failed
+        | Look::Done => unit.state,
+    }
+}
+
+pub(super) fn belief_words(tongue: Tongue, belief: Belief) -> &'static str {
+    match belief {
+        Belief::Runs => text!(tongue => "page.belief.running"),
+        Belief::GivenUp => text!(tongue => "page.belief.given-up"),
+    }
+}
+
+/// A unit's state with the managers' belief.
+pub(super) fn whole_state(tongue: Tongue, unit: &Unit) -> String {
+    let state = state_word(tongue, unit);
+    unit.belief
+        .map_or_else(|| state.to_owned(), |own| [state, belief_words(tongue, own)].join(", "))
+}
+
+pub(super) fn shelf_word(tongue: Tongue, kind: ShelfKind) -> &'static str {
+    if kind == ShelfKind::Images { text!(tongue => "page.images") } else { kind.as_str() }
+}
+
+/// A manager's role in Raft, its term, and what it is doing.
+pub(super) fn seat_words(
+    tongue: Tongue,
+    picture: &Picture,
+    card: &Card,
+    seat: Option<&Seat>,
+) -> Vec<Word> {
+    let former_leader = picture.election.as_ref().and_then(|election| election.former_leader);
+    let role = match seat.map(|seat| seat.role) {
+        Some(RaftRole::Leader) => text!(tongue => "page.raft-leader"),
+        Some(RaftRole::Candidate) => text!(tongue => "page.raft-candidate"),
+        Some(RaftRole::Follower) => text!(tongue => "page.raft-follower"),
+        None if former_leader == Some(card.machine()) => text!(tongue => "page.seat.former"),
+        None => text!(tongue => "page.seat.absent"),
     };
-    add(!card.powered, text!(tongue => "page.off"));
-    add(card.powered && card.frozen, text!(tongue => "page.frozen"));
-    add(!card.plugged, text!(tongue => "page.cut"));
-    add(card.powered && !card.daemon, text!(tongue => "page.no-daemon"));
-    add(card.slow_ms > 0, &say!(tongue => "page.slow", ms = card.slow_ms));
-    add(card.part > 0, &say!(tongue => "page.side", number = card.part));
-    add(card.disk_full, text!(tongue => "page.disk-full"));
-    add(
-        !card.closed.is_empty(),
-        &say!(tongue => "page.port-closed", ports = lesson::closed_ports(&card.closed)),
-    );
-    match card.availability {
-        Some(Availability::Drain) => add(true, "drain"),
-        Some(Availability::Pause) => add(true, "pause"),
-        Some(Availability::Active) | None => {}
+    let mut words = vec![Ink::Plain.word(role)];
+    if let Some(seat) = seat {
+        words.push(Ink::Plain.word(&format!("{} {}", text!(tongue => "page.term"), seat.term)));
+        words.extend(doing(tongue, picture, seat).map(|doing| Ink::Plain.word(&doing)));
     }
-    match card.status {
-        Some(NodeState::Down) => add(true, "Down"),
-        Some(NodeState::Disconnected) => add(true, "Disconnected"),
-        Some(NodeState::Unknown) => add(true, "Unknown"),
-        Some(NodeState::Ready) | None => {}
-    }
-    out
+    words
 }
 
-/// A machine in words, for those who listen.
-pub(super) fn spoken(tongue: Tongue, card: &Card) -> String {
-    let mut parts =
-        vec![card.name.clone(), card.ip.clone(), standing_word(tongue, card).to_owned()];
-    if card.standing == Standing::Leader {
-        parts.push(text!(tongue => "page.leader").to_owned());
+fn doing(tongue: Tongue, picture: &Picture, seat: &Seat) -> Option<String> {
+    let Seat { reached, members, .. } = seat;
+    if !seat.has_majority() {
+        return Some(say!(tongue => "page.seat.minority", reached, members));
     }
-    parts.extend(trouble(tongue, card));
-    parts.join(", ")
-}
-
-pub(super) fn role_name(card: &Card) -> &'static str {
-    match card.standing {
-        Standing::None => "none",
-        Standing::Locked => "locked",
-        Standing::Worker => "worker",
-        Standing::Manager => "manager",
-        Standing::Leader => "leader",
+    if let Some(Timer { passed_s, whole_s }) = seat.timer {
+        return Some(say!(tongue => "page.seat.timer", passed = passed_s, seconds = whole_s));
     }
+    let chosen = picture.card(picture.live_vote(seat)?)?;
+    if chosen.machine() != seat.machine {
+        return Some(say!(tongue => "page.seat.voted", name = chosen.name));
+    }
+    let voters = picture.seats.iter().filter(|own| picture.live_vote(own) == seat.vote);
+    Some(say!(tongue => "page.seat.votes", votes = voters.count(), members))
 }

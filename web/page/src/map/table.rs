@@ -1,12 +1,11 @@
 //! Everything on the map as tables: the same facts for those who do not see it.
 
-use super::Action;
-use super::standing::trouble;
-use crate::picture::{Card, Picture, ServiceRow, Standing, TaskBox, word};
+use super::standing::{condition, standing_word, whole_state};
+use super::{Action, Choice};
+use crate::picture::{Card, Picture, Port, ServiceRow, Unit, word};
 use crate::widgets::{machine_icon, send, service_class};
 use locale::{Tongue, text};
 use share::Rc;
-use wire::Picked;
 use yew::prelude::*;
 
 #[derive(Properties, PartialEq)]
@@ -25,12 +24,8 @@ pub(crate) fn tables(tongue: Tongue, picture: &Rc<Picture>, dispatch: &Callback<
 #[component]
 fn Table(props: &Props) -> Html {
     let (tongue, picture) = (props.tongue, &props.picture);
-    let mut tasks: Vec<(Option<&Card>, &TaskBox)> = picture
-        .cards
-        .iter()
-        .flat_map(|c| c.tasks.iter().map(move |t| (Some(c), t)))
-        .chain(picture.waiting.iter().map(|t| (None, t)))
-        .collect();
+    let (mut tasks, containers): (Vec<_>, Vec<_>) =
+        picture.units().partition(|(_, unit)| unit.task.is_some());
     tasks.sort_by_key(|(card, task)| card.is_some() && !task.is_faulty());
     html! {
         <div class="tables" tabindex="0" role="region" aria-label={text!(tongue => "page.table")}
@@ -45,20 +40,22 @@ fn Table(props: &Props) -> Html {
                 { table(text!(tongue => "page.tasks"), &[text!(tongue => "page.name"),
                     text!(tongue => "page.state"), text!(tongue => "page.desired"),
                         text!(tongue => "page.node"), text!(tongue => "page.error")],
-                    tasks.iter().map(|(c, t)| task(props, *c, t)).collect()) }
+                    tasks.iter().filter_map(|(c, t)| task(props, *c, t)).collect()) }
             }
             { table(text!(tongue => "page.machines"), &[text!(tongue => "page.name"),
                 text!(tongue => "page.address"), text!(tongue => "page.role"),
                     text!(tongue => "page.state"), text!(tongue => "page.ports")],
                 picture.cards.iter().map(|c| machine(props, c)).collect()) }
-            if picture.cards.iter().any(|c| !c.containers.is_empty()) {
+            if !containers.is_empty() {
                 { table(text!(tongue => "page.containers"), &[text!(tongue => "page.machine"),
                     text!(tongue => "page.name"), text!(tongue => "page.image"),
-                        text!(tongue => "page.state")], picture.cards.iter()
-                    .flat_map(|c| c.containers.iter().map(|l| html! {
-                        <tr><td>{ &c.name }</td><td class="mono">{ &l.name }</td>
-                            <td class="mono">{ &l.image }</td><td>{ l.state }</td></tr>
-                    })).collect()) }
+                        text!(tongue => "page.state")],
+                    containers.iter().map(|(card, unit)| html! {
+                        <tr><td>{ card.map_or("", |card| &card.name) }</td>
+                            <td class="mono">{ &unit.name }</td>
+                            <td class="mono">{ &unit.image }</td>
+                            <td>{ whole_state(tongue, unit) }</td></tr>
+                    }).collect()) }
             }
         </div>
     }
@@ -77,28 +74,16 @@ fn table(caption: &'static str, heads: &[&'static str], rows: Vec<Html>) -> Html
 
 fn machine(props: &Props, card: &Card) -> Html {
     let tongue = props.tongue;
-    let role = match card.standing {
-        Standing::None => text!(tongue => "page.no-swarm"),
-        Standing::Locked => text!(tongue => "page.locked"),
-        Standing::Worker => text!(tongue => "page.worker"),
-        Standing::Manager => text!(tongue => "page.manager"),
-        Standing::Leader => text!(tongue => "page.leader"),
-    };
-    let notes = trouble(tongue, card);
-    let ports: Vec<String> = card.ports.iter().map(u16::to_string).collect();
-    let pick = Action::Pick(Some(Picked::Machine(card.name.clone())));
+    let ports: Vec<String> = card.ports.iter().map(Port::label).collect();
+    let pick = Action::Choose(Some(Choice::Machine(card.name.clone())));
     html! {
         <tr data-row-machine={card.name.clone()}>
             <td><button type="button" class="link \
                 pair" onclick={send(&props.dispatch, pick)}>
                 { machine_icon(card.hue, 12) }{ &card.name }</button></td>
             <td class="mono">{ &card.ip }</td>
-            <td>{ role }</td>
-            <td>{ if notes.is_empty() {
-                text!(tongue => "page.on").to_owned()
-            } else {
-                notes.join(", ")
-            } }</td>
+            <td>{ standing_word(tongue, card) }</td>
+            <td>{ condition(tongue, &props.picture, card) }</td>
             <td class="mono">{ ports.join(" ") }</td>
         </tr>
     }
@@ -106,8 +91,8 @@ fn machine(props: &Props, card: &Card) -> Html {
 
 fn service(props: &Props, row: &ServiceRow) -> Html {
     let ports: Vec<String> =
-        row.ports.iter().map(|(from, to, kind)| format!("{from}→{to}/{kind}")).collect();
-    let pick = Action::Pick(Some(Picked::Service(row.name.clone())));
+        row.ports.iter().map(|(from, to, kind)| format!("{from}→{to}/{}", kind.as_str())).collect();
+    let pick = Action::Choose(Some(Choice::Service { swarm: row.swarm, name: row.name.clone() }));
     html! {
         <tr data-row-service={row.name.clone()}>
             <td><button type="button" class="link pair"
@@ -123,18 +108,19 @@ fn service(props: &Props, row: &ServiceRow) -> Html {
     }
 }
 
-fn task(props: &Props, card: Option<&Card>, task: &TaskBox) -> Html {
-    let pick = Action::Pick(Some(Picked::Task(task.id)));
-    html! {
-        <tr data-row-task={task.name.clone()}>
+fn task(props: &Props, card: Option<&Card>, unit: &Unit) -> Option<Html> {
+    let task = unit.task.as_ref()?;
+    let pick = Action::Choose(Some(Choice::Task(task.id)));
+    Some(html! {
+        <tr data-row-task={unit.name.clone()}>
             <td><button type="button" class="link \
                 pair" onclick={send(&props.dispatch, pick)}>
-                <span class={["sw ", service_class(task.hue)].concat()}></span>{ &task.name
+                <span class={["sw ", service_class(unit.hue)].concat()}></span>{ &unit.name
                     }</button></td>
-            <td>{ word(task.state) }</td>
+            <td>{ whole_state(props.tongue, unit) }</td>
             <td>{ word(task.desired) }</td>
             <td>{ card.map_or(text!(props.tongue => "page.waiting-node"), |c| &c.name) }</td>
             <td>{ &task.error }</td>
         </tr>
-    }
+    })
 }

@@ -1,35 +1,37 @@
-//! The networks on the map, and what is attached to each.
+//! The networks on the map, what is attached to each, and who can reach whom over them.
 
-use super::{Card, Picture};
+use super::{Card, Picture, Unit};
 use api::{NetworkAttachment, NetworkId};
 use lab::{Machine, SwarmView};
+
+/// Between machines, an overlay needs the port of gossip and that of its data.
+const GOSSIP: u16 = 7946;
+const USUAL_DATA: u16 = 4789;
 
 /// A network that joins tasks and containers.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub(crate) struct Lane {
-    pub(crate) kind: LaneKind,
+    pub(crate) scope: Scope,
     pub(crate) name: String,
+    pub(crate) is_ingress: bool,
     /// Empty for a bridge.
     pub(crate) subnet: String,
-    /// The services whose names resolve on it. `ingress` has no names.
-    pub(crate) names: Vec<Name>,
+    data_port: u16,
+    /// The services that have a virtual address on it.
+    pub(crate) vips: Vec<Vip>,
 }
 
+/// Where a network's name means that network.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub(crate) enum LaneKind {
-    Ingress,
-    Overlay,
-    /// A network of this machine alone.
-    Bridge(Machine),
+pub(crate) enum Scope {
+    Swarm(usize),
+    Machine(Machine),
 }
 
-/// A service's name on a network.
 #[derive(Clone, Debug, PartialEq, Eq)]
-pub(crate) struct Name {
+pub(crate) struct Vip {
     pub(crate) service: String,
-    pub(crate) hue: u8,
-    /// Empty in the mode `dnsrr`.
-    pub(crate) vip: String,
+    pub(crate) ip: String,
 }
 
 /// An address on an overlay.
@@ -41,24 +43,85 @@ pub(crate) struct Address {
 
 impl Lane {
     /// Whether this is the network that a name means on a machine.
-    pub(crate) fn is(&self, name: &str, machine: Machine) -> bool {
-        self.name == name && !matches!(self.kind, LaneKind::Bridge(own) if own != machine)
+    pub(crate) fn is(&self, name: &str, card: &Card) -> bool {
+        let is_known = match self.scope {
+            Scope::Swarm(swarm) => card.swarm == Some(swarm),
+            Scope::Machine(machine) => card.machine() == machine,
+        };
+        is_known && self.name == name
     }
 
-    pub(crate) fn has_any(&self, addresses: &[Address]) -> bool {
-        addresses.iter().any(|address| address.network == self.name)
+    pub(crate) fn has(&self, card: &Card, unit: &Unit) -> bool {
+        unit.networks.iter().any(|name| self.is(name, card))
     }
 
-    /// For each of a card's tasks, and then of its containers, whether it is attached.
-    pub(crate) fn attached(&self, card: &Card) -> Vec<bool> {
-        let is_own = |name: &String| self.is(name, card.machine());
-        let tasks = card.tasks.iter().map(|task| !task.gone && self.has_any(&task.addresses));
-        tasks.chain(card.containers.iter().map(|own| own.networks.iter().any(is_own))).collect()
-    }
-
-    /// Whether a card has a wire to it.
+    /// Whether anything on a machine is attached to it.
     pub(crate) fn reaches(&self, card: &Card) -> bool {
-        self.has_any(&card.balancer) || self.attached(card).contains(&true)
+        card.balancer.iter().any(|address| self.is(&address.network, card))
+            || card.units.iter().any(|unit| self.has(card, unit))
+    }
+}
+
+impl Picture {
+    /// Whether one unit can call another by its name. `ingress` carries no such call.
+    pub(crate) fn can_reach(&self, from: (&Card, &Unit), to: (&Card, &Unit)) -> bool {
+        let ((home, caller), (goal, called)) = (from, to);
+        let is_closed = |port| home.closed.contains(&port) || goal.closed.contains(&port);
+        let joins = |lane: &Lane| {
+            let is_barred =
+                home.number != goal.number && (is_closed(GOSSIP) || is_closed(lane.data_port));
+            !lane.is_ingress && !is_barred && lane.has(home, caller) && lane.has(goal, called)
+        };
+        called.look.is_up() && home.is_linked_to(goal) && self.lanes.iter().any(joins)
+    }
+
+    /// Adds the overlays of a swarm, with `ingress` first.
+    pub(super) fn take_overlays(&mut self, swarm: usize, store: &SwarmView) {
+        let first = self.lanes.len();
+        for network in store.networks.iter().filter(|network| !network.predefined) {
+            let lane = Lane {
+                scope: Scope::Swarm(swarm),
+                name: network.spec.annotations.name.clone(),
+                is_ingress: network.spec.ingress,
+                subnet: network.ipam.first().map(|range| range.subnet.clone()).unwrap_or_default(),
+                data_port: store.cluster.as_ref().map_or(USUAL_DATA, |own| own.data_path_port),
+                vips: vips(store, network.id),
+            };
+            self.lanes.insert(if lane.is_ingress { first } else { self.lanes.len() }, lane);
+        }
+    }
+
+    /// Adds the networks that only containers tell of: bridges, and overlays without a manager.
+    pub(super) fn take_other_networks(&mut self, is_managed: impl Fn(usize) -> bool) {
+        for card in &self.cards {
+            for name in card.units.iter().flat_map(|unit| &unit.networks) {
+                let is_dockers = matches!(name.as_str(), "bridge" | "host" | "none");
+                if is_dockers || self.lanes.iter().any(|lane| lane.is(name, card)) {
+                    continue;
+                }
+                let unmanaged = card.swarm.filter(|swarm| !is_managed(*swarm));
+                self.lanes.push(Lane {
+                    scope: unmanaged.map_or(Scope::Machine(card.machine()), Scope::Swarm),
+                    name: name.clone(),
+                    is_ingress: name == "ingress",
+                    subnet: String::new(),
+                    data_port: USUAL_DATA,
+                    vips: Vec::new(),
+                });
+            }
+        }
+    }
+
+    /// A network's name, with its swarm or its machine where another network has that name too.
+    pub(crate) fn lane_label(&self, lane: &Lane) -> String {
+        let name = &lane.name;
+        match lane.scope {
+            _ if self.lanes.iter().filter(|other| other.name == *name).count() == 1 => name.clone(),
+            Scope::Swarm(swarm) => format!("{name} (swarm {})", swarm + 1),
+            Scope::Machine(machine) => {
+                format!("{name} ({})", self.card(machine).map_or("", |card| &card.name))
+            }
+        }
     }
 }
 
@@ -75,52 +138,13 @@ pub(super) fn addresses(swarm: &SwarmView, attachments: &[NetworkAttachment]) ->
     attachments.iter().filter_map(address).collect()
 }
 
-/// `ingress` comes first, and the bridges last.
-pub(super) fn of(picture: &Picture, swarm: Option<&SwarmView>) -> Vec<Lane> {
-    let mut lanes = swarm.map(|swarm| overlays(picture, swarm)).unwrap_or_default();
-    for card in &picture.cards {
-        for name in card.containers.iter().flat_map(|container| &container.networks) {
-            let is_dockers = matches!(name.as_str(), "bridge" | "host" | "none");
-            if !is_dockers && !lanes.iter().any(|lane| lane.is(name, card.machine())) {
-                let (kind, name) = (LaneKind::Bridge(card.machine()), name.clone());
-                lanes.push(Lane { kind, name, subnet: String::new(), names: Vec::new() });
-            }
+fn vips(store: &SwarmView, network: NetworkId) -> Vec<Vip> {
+    let mut vips = Vec::new();
+    for service in store.services.iter().map(|view| &view.service) {
+        let all = service.endpoint.iter().flat_map(|endpoint| &endpoint.virtual_ips);
+        for vip in all.filter(|vip| vip.network == network) {
+            vips.push(Vip { service: service.spec.annotations.name.clone(), ip: bare(&vip.addr) });
         }
     }
-    lanes
-}
-
-fn overlays(picture: &Picture, swarm: &SwarmView) -> Vec<Lane> {
-    let mut lanes = Vec::new();
-    for network in swarm.networks.iter().filter(|network| !network.predefined) {
-        let lane = Lane {
-            kind: LaneKind::Overlay,
-            name: network.spec.annotations.name.clone(),
-            subnet: network.ipam.first().map(|range| range.subnet.clone()).unwrap_or_default(),
-            names: Vec::new(),
-        };
-        if network.spec.ingress {
-            lanes.insert(0, Lane { kind: LaneKind::Ingress, ..lane });
-        } else if picture.cards.iter().any(|card| lane.reaches(card)) {
-            lanes.push(Lane { names: names(picture, swarm, &lane, network.id), ..lane });
-        }
-    }
-    lanes
-}
-
-fn names(picture: &Picture, swarm: &SwarmView, lane: &Lane, network: NetworkId) -> Vec<Name> {
-    let mut names = Vec::new();
-    for (row, view) in picture.services.iter().zip(&swarm.services) {
-        let mut tasks = picture.cards.iter().flat_map(|card| &card.tasks);
-        if tasks.any(|task| task.service == row.name && lane.has_any(&task.addresses)) {
-            let mut vips = view.service.endpoint.iter().flat_map(|own| &own.virtual_ips);
-            let vip = vips.find(|vip| vip.network == network).map(|vip| bare(&vip.addr));
-            names.push(Name {
-                service: row.name.clone(),
-                hue: row.hue,
-                vip: vip.unwrap_or_default(),
-            });
-        }
-    }
-    names
+    vips
 }

@@ -1,6 +1,6 @@
 //! The same thing in two places: a task or machine on the map, its row in a table of a terminal.
 
-use super::{Card, Picture, TaskBox};
+use super::{Card, Picture, Unit};
 use shell::TerminalView;
 use wire::Picked;
 
@@ -8,18 +8,21 @@ use wire::Picked;
 /// a machine.
 pub(crate) fn thing_of(picture: &Picture, text: &str) -> Option<Picked> {
     text.split_whitespace().find_map(|word| {
-        let task = |t: &TaskBox| is_task(t, word).then_some(Picked::Task(t.id));
+        let task = |(_, unit): (_, &Unit)| unit.task_id().filter(|_| is_task(unit, word));
         let machine =
             |c: &Card| (signs(c).any(|s| s == word)).then(|| Picked::Machine(c.name.clone()));
-        let tasks = picture.cards.iter().flat_map(|c| &c.tasks).chain(&picture.waiting);
-        tasks.into_iter().find_map(task).or_else(|| picture.cards.iter().find_map(machine))
+        picture
+            .units()
+            .find_map(task)
+            .map(Picked::Task)
+            .or_else(|| picture.cards.iter().find_map(machine))
     })
 }
 
 /// `docker service ps` has a task's id and name, `docker ps` the id of its container, and a name
 /// that goes on with the task's id.
-fn is_task(task: &TaskBox, word: &str) -> bool {
-    let id = word.len() >= 12 && task.id.to_string().starts_with(word);
+fn is_task(task: &Unit, word: &str) -> bool {
+    let id = word.len() >= 12 && task.task_id().is_some_and(|id| id.to_string().starts_with(word));
     let container = task.container.is_some_and(|c| c.short() == word);
     let rest = word.strip_prefix(&task.name);
     id || container || rest.is_some_and(|rest| rest.is_empty() || rest.starts_with('.'))
@@ -79,13 +82,14 @@ mod tests {
         scene.service("web", 2, 0);
         scene.pass(40);
         let picture = scene.picture();
-        let task = picture.cards.iter().flat_map(|c| &c.tasks).find(|t| t.name == "web.2").unwrap();
-        let thing = Picked::Task(task.id);
-        let (id, container) = (task.id.short(), task.container.unwrap().short());
+        let task = picture.cards.iter().flat_map(|c| &c.units).find(|t| t.name == "web.2").unwrap();
+        let task_id = task.task_id().unwrap();
+        let thing = Picked::Task(task_id);
+        let (id, container) = (task_id.short(), task.container.unwrap().short());
         for row in [
             format!("{id}   web.2     nginx:latest   node2"),
-            format!("{container}   nginx   Up 2 seconds   web.2.{}", task.id),
-            task.id.to_string(),
+            format!("{container}   nginx   Up 2 seconds   web.2.{}", task_id),
+            task_id.to_string(),
         ] {
             assert_eq!(thing_of(&picture, &row), Some(thing.clone()), "{row}");
             let signs = signs_of(&picture, &thing);

@@ -100,17 +100,16 @@ impl Scene {
 
     /// How the page sees it now.
     pub(crate) fn picture(&mut self) -> Picture {
-        self.hues = hues(&self.hues, self.lab.view());
-        Picture::of(self.lab.view(), &self.hues, &[])
+        let survey = wire::Survey::of(&self.lab);
+        self.hues = hues(&self.hues, &survey);
+        Picture::of(self.lab.view(), &survey, &self.hues, &[])
     }
 }
 
 mod tests {
     use super::*;
-    use crate::picture::{Card, Standing};
-    use api::TaskState;
+    use crate::picture::{Belief, Card, Look, Standing};
     use wire::managers::managers_up;
-    use wire::tasks::{Shape, shape};
 
     #[test]
     fn loose_machines_are_cards_outside_any_swarm() {
@@ -128,11 +127,15 @@ mod tests {
         let picture = scene.picture();
         assert_eq!(picture.cards[0].standing, Standing::Leader);
         assert_eq!(picture.cards[1].standing, Standing::Worker);
-        let boxes: Vec<_> = picture.cards.iter().flat_map(|c| &c.tasks).collect();
+        let boxes: Vec<_> = picture.cards.iter().flat_map(|c| &c.units).collect();
         assert_eq!(boxes.len(), 2);
-        assert!(boxes.iter().all(|t| shape(t.state) == Shape::Running), "{boxes:?}");
-        assert!(picture.cards.iter().all(|c| c.ports == [5000]), "{:?}", picture.cards);
-        assert_eq!(picture.services[0].ports, [(5000, 5000, "tcp")]);
+        assert!(boxes.iter().all(|t| t.look == Look::Running), "{boxes:?}");
+        assert!(
+            picture.cards.iter().all(|c| matches!(&c.ports[..], [only] if only.takes(5000))),
+            "{:?}",
+            picture.cards
+        );
+        assert_eq!(picture.services[0].ports, [(5000, 5000, api::Protocol::Tcp)]);
         assert!(picture.services[0].vip.as_deref().is_some_and(|v| v.starts_with("10.0.0.")));
     }
 
@@ -142,15 +145,14 @@ mod tests {
         scene.service("web", 1, 0);
         scene.pass(30);
         let cards = scene.picture().cards;
-        let failed = cards.iter().position(|card| !card.tasks.is_empty()).unwrap();
+        let failed = cards.iter().position(|card| !card.units.is_empty()).unwrap();
         scene.fault(&Fault::KillContainer { service: "web".into(), slot: 1 });
         scene.pass(30);
         let picture = scene.picture();
-        let there = picture.cards[failed].tasks.first().unwrap();
-        let behind = there.behind.iter().copied().map(shape);
-        assert_eq!(behind.chain([there.shape()]).filter(|s| *s == Shape::Failed).count(), 1);
-        let running =
-            |card: &Card| card.tasks.iter().filter(|t| t.shape() == Shape::Running).count();
+        let there = picture.cards[failed].units.first().unwrap();
+        let earlier = there.task.as_ref().unwrap().failures;
+        assert_eq!(earlier + usize::from(there.look == Look::Failed), 1);
+        let running = |card: &Card| card.units.iter().filter(|t| t.look == Look::Running).count();
         assert_eq!(picture.cards.iter().map(running).sum::<usize>(), 1);
     }
 
@@ -161,9 +163,9 @@ mod tests {
         scene.pass(30);
         scene.fault(&Fault::PowerOff("node2".into()));
         let picture = scene.picture();
-        let tasks = &picture.cards[1].tasks;
+        let tasks = &picture.cards[1].units;
         assert!(!tasks.is_empty());
-        assert!(tasks.iter().all(|t| t.state == TaskState::Running && t.shape() == Shape::Gone));
+        assert!(tasks.iter().all(|t| t.belief == Some(Belief::Runs) && t.look == Look::Gone));
     }
 
     #[test]
@@ -174,7 +176,7 @@ mod tests {
         scene.pass(5);
         let picture = scene.picture();
         assert_eq!(picture.waiting.len(), 2);
-        assert!(!picture.waiting[0].error.is_empty());
+        assert!(!picture.waiting[0].task.as_ref().unwrap().error.is_empty());
     }
 
     #[test]

@@ -1,8 +1,10 @@
 //! The tasks that the map draws, slot by slot, each beside the truth of its machine.
 
-use super::{HUES, Hues, Picture, TaskBox, Version, lives, plain_image};
-use api::{Availability, NodeId, NodeState, Task, TaskId, TaskState, Timestamp};
-use lab::{SwarmView, View};
+use super::unit::lives;
+use super::versions::Version;
+use super::{Belief, Card, Look, Picture, TaskFacts, Unit, plain_image, word};
+use api::{Availability, NodeId, NodeState, Task, TaskState, Timestamp};
+use lab::{MachineView, SwarmView, View};
 use litemap::LiteMap;
 use wire::tasks::{Shape, shape};
 
@@ -16,33 +18,68 @@ impl Picture {
     pub(super) fn take_tasks(
         &mut self,
         view: &View,
-        swarm: &SwarmView,
-        hues: &Hues,
+        swarm: usize,
+        store: &SwarmView,
         versions: bool,
     ) {
-        for (node, mut task) in fronts(swarm, hues, view.now) {
-            task.gone = task.state == TaskState::Running && !there(view, node, task.id);
-            if let Some(service) = self.services.iter_mut().find(|s| s.name == task.service) {
-                service.running += u64::from(task.state == TaskState::Running && !task.gone);
-                let is_shown = versions || service.images.len() > 1;
-                task.version = is_shown.then(|| Version::of(&task.image, &service.images));
+        for (node, mut unit) in fronts(store, view.now) {
+            let is_home =
+                |card: &Card| node.is_some() && (card.node, card.swarm) == (node, Some(swarm));
+            let home = self.cards.iter().position(is_home);
+            if let Some(home) = home {
+                let manager = self.card(store.from).filter(|own| own.powered && own.daemon);
+                unit.take_truth(&view.machines[home], &self.cards[home], manager);
             }
-            match node.and_then(|node| self.cards.iter_mut().find(|c| c.node == Some(node))) {
-                Some(card) => card.tasks.push(task),
-                None if shape(task.state) == Shape::Pending => self.waiting.push(task),
+            let mut services = self.services.iter_mut().filter(|service| service.swarm == swarm);
+            if let Some(service) = services.find(|service| service.name == unit.family) {
+                let is_counted =
+                    unit.task.as_ref().is_some_and(|own| own.state == TaskState::Running);
+                service.running += u64::from(is_counted && unit.look.is_up());
+                let is_shown = versions || service.images.len() > 1;
+                unit.version = is_shown.then(|| Version::of(&unit.image, &service.images));
+                unit.hue = service.hue;
+            }
+            match home {
+                Some(home) => self.cards[home].units.push(unit),
+                None if unit.look == Look::Pending => self.waiting.push(unit),
                 None => {}
             }
         }
         for card in &mut self.cards {
-            card.tasks.sort_by_key(|task| task.state > TaskState::Running && !task.is_changing);
+            card.units.sort_by_key(|unit| {
+                !unit.look.is_up() && unit.look != Look::Gone && !unit.is_changing
+            });
         }
     }
 }
 
-/// Whether the container of a task runs on its node.
-fn there(view: &View, node: Option<NodeId>, task: TaskId) -> bool {
-    let mut machines = view.machines.iter().filter(|machine| machine.node_id == node);
-    machines.any(|m| m.containers.iter().any(|c| c.task == Some(task) && lives(m, c)))
+impl Unit {
+    /// Corrects a task by what its machine does. Without a `manager` that runs, nobody believes
+    /// anything else.
+    fn take_truth(&mut self, machine: &MachineView, card: &Card, manager: Option<&Card>) {
+        let Some(task) = &self.task else { return };
+        let is_given_up = matches!(task.desired, TaskState::Shutdown | TaskState::Remove);
+        let mut containers = machine.containers.iter().filter(|own| lives(machine, own));
+        let Some(container) = containers.find(|own| own.task == Some(task.id)) else {
+            if self.look == Look::Gone {
+                self.belief = (!is_given_up && manager.is_some()).then_some(Belief::Runs);
+                self.networks.clear();
+            }
+            return;
+        };
+        self.container = Some(container.id);
+        self.networks.clone_from(&container.networks);
+        self.look = Look::of_living(container);
+        let is_told = card.daemon
+            && card.status == Some(NodeState::Ready)
+            && manager.is_some_and(|manager| card.is_linked_to(manager));
+        if is_given_up && !is_told {
+            self.belief = Some(Belief::GivenUp);
+            self.is_changing = false;
+        } else if is_given_up && self.look.serves() {
+            self.look = Look::Stopping;
+        }
+    }
 }
 
 /// A slot: for a global service, the node takes the slot's place.
@@ -51,7 +88,7 @@ type SlotKey<'a> = (&'a str, u64, Option<NodeId>);
 /// The boxes to draw, slot by slot: every task that still is to run, with the ended ones of its
 /// node behind it; a slot with none shows the newest ended one. A failure stands where it
 /// happened, and so does a task that has just been replaced on another node.
-fn fronts(swarm: &SwarmView, hues: &Hues, now: Timestamp) -> Vec<(Option<NodeId>, TaskBox)> {
+fn fronts(swarm: &SwarmView, now: Timestamp) -> Vec<(Option<NodeId>, Unit)> {
     let mut slots: LiteMap<SlotKey<'_>, Vec<&Task>> = LiteMap::new();
     // A task without a service only attaches a container of `docker run` to a network.
     for task in swarm.tasks.iter().filter(|task| task.spec.attachment.is_none()) {
@@ -84,20 +121,19 @@ fn fronts(swarm: &SwarmView, hues: &Hues, now: Timestamp) -> Vec<(Option<NodeId>
             }
         }
         for task in front {
-            let own = task_box(swarm, task, std::mem::take(&mut behind), hues);
+            let own = task_unit(swarm, task, &std::mem::take(&mut behind));
             // The older task keeps its row, and its successor comes below it.
             boxes.insert(first_of_slot, (task.node_id, own));
         }
         for (node, failed) in elsewhere.iter() {
-            let older = failed.iter().skip(1).map(|task| task.status.state).collect();
-            boxes.extend(
-                failed.first().map(|task| (Some(*node), task_box(swarm, task, older, hues))),
-            );
+            let older: Vec<_> = failed.iter().skip(1).map(|task| task.status.state).collect();
+            boxes.extend(failed.first().map(|task| (Some(*node), task_unit(swarm, task, &older))));
         }
         let Some((old, new)) = succession else { continue };
         for (_, own) in boxes.iter_mut().skip(first_of_slot) {
-            own.is_changing |= own.id == old.id || own.id == new.id;
-            own.follows = (own.id == new.id).then_some(old.id);
+            let Some(task) = &mut own.task else { continue };
+            own.is_changing |= task.id == old.id || task.id == new.id;
+            task.follows = (task.id == new.id).then_some(old.id);
         }
     }
     boxes
@@ -124,36 +160,46 @@ fn age(task: &Task) -> Timestamp {
     task.meta.created_at
 }
 
-fn task_box(swarm: &SwarmView, task: &Task, behind: Vec<TaskState>, hues: &Hues) -> TaskBox {
-    let service = task.service_annotations.name.clone();
-    let (name, short) = if task.slot == 0 {
-        (service.clone(), service.clone())
-    } else {
-        (format!("{service}.{}", task.slot), format!(".{}", task.slot))
-    };
+/// A task as the store has it. It runs only once its machine says so.
+fn task_unit(swarm: &SwarmView, task: &Task, behind: &[TaskState]) -> Unit {
+    let (service, state) = (&task.service_annotations.name, task.status.state);
     let stack = task.service_annotations.labels.get("com.docker.stack.namespace");
-    let inner = stack.and_then(|stack| name.strip_prefix(stack)?.strip_prefix('_'));
-    let attached = if task.status.state <= TaskState::Running { &task.networks[..] } else { &[] };
-    TaskBox {
-        addresses: super::lanes::addresses(swarm, attached),
-        inner: inner.unwrap_or(&name).to_owned(),
-        id: task.id,
-        hue: task.service_id.and_then(|id| hues.get(&id)).copied().unwrap_or(HUES),
-        name,
-        short,
-        state: task.status.state,
-        gone: false,
-        desired: task.desired_state,
-        error: task.status.err.clone(),
-        behind,
-        service,
+    let label = stack.and_then(|stack| service.strip_prefix(stack)?.strip_prefix('_'));
+    let attached = if state <= TaskState::Running { &task.networks[..] } else { &[] };
+    let addresses = super::lanes::addresses(swarm, attached);
+    let failures = behind.iter().take_while(|state| shape(**state) == Shape::Failed).count();
+    let look = match shape(state) {
+        _ if failures > 0 && state < TaskState::Running && task.node_id.is_some() => {
+            Look::Restarting
+        }
+        Shape::Pending => Look::Pending,
+        Shape::Preparing => Look::Preparing,
+        Shape::Starting => Look::Starting,
+        Shape::Running => Look::Gone,
+        Shape::Failed => Look::Failed,
+        Shape::Done => Look::Done,
+    };
+    Unit {
+        name: if task.slot == 0 { service.clone() } else { format!("{service}.{}", task.slot) },
+        family: service.clone(),
+        label: label.unwrap_or(service).to_owned(),
         slot: task.slot,
+        look,
+        state: word(state),
         image: plain_image(&task.spec.container.image),
-        version: None,
-        follows: None,
-        is_changing: task.status.state < TaskState::Running
-            || task.status.state == TaskState::Running && task.desired_state > TaskState::Complete,
-        is_faded: false,
-        container: task.status.container.as_ref().map(|c| c.id),
+        container: task.status.container.as_ref().map(|container| container.id),
+        networks: addresses.iter().map(|address| address.network.clone()).collect(),
+        is_changing: state < TaskState::Running
+            || state == TaskState::Running && task.desired_state > TaskState::Complete,
+        task: Some(TaskFacts {
+            id: task.id,
+            state,
+            desired: task.desired_state,
+            error: task.status.err.clone(),
+            failures,
+            follows: None,
+            addresses,
+        }),
+        ..Unit::default()
     }
 }

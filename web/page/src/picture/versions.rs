@@ -7,7 +7,7 @@ use wire::tasks::tasks_of;
 /// One image among those of a service.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub(crate) struct Version {
-    /// Its place among them, which gives its shape and its colour.
+    /// Its place among them, which gives its shape.
     pub(crate) place: usize,
     /// `v2`, `alpine`, or the image's name where the tag does not tell.
     pub(crate) label: String,
@@ -31,7 +31,7 @@ impl Version {
     }
 }
 
-fn name_and_tag(image: &str) -> (&str, &str) {
+pub(super) fn name_and_tag(image: &str) -> (&str, &str) {
     let last = image.rsplit('/').next().unwrap_or(image);
     last.split_once(':').unwrap_or((last, "latest"))
 }

@@ -1,14 +1,20 @@
 //! What a picture gets while a change is watched: the managers' seats, refusals, and the fading.
 
 use super::{Hues, Picture};
-use api::TaskId;
+use lab::{Machine, RaftRole};
 use wire::Frame;
 use wire::managers::{Seat, seats};
 
 impl Picture {
     /// The picture of a frame: its view, and what the simulator has added to that.
     pub(crate) fn of_frame(frame: &Frame, hues: &Hues) -> Self {
-        let mut picture = Self::of(&frame.view, hues, frame.shows()).with_images(&frame.images);
+        let mut picture = Self::of(&frame.view, &frame.survey, hues, frame.shows());
+        picture.take_images(&frame.view, &frame.images);
+        if let Some(lesson) = &frame.lesson {
+            for unit in picture.units_mut() {
+                unit.is_subject = lesson.subjects.contains(&unit.family);
+            }
+        }
         let seats = seats(&frame.view);
         if picture.raft
             || frame.is_review
@@ -28,25 +34,28 @@ impl Picture {
 
     /// Fades the tasks of other services, unless something is happening to them.
     fn fade_all_but(&mut self, services: &[String]) {
-        for task in self.cards.iter_mut().flat_map(|card| &mut card.tasks) {
-            let is_other = !services.is_empty() && !services.contains(&task.service);
-            task.is_faded = is_other && !task.is_changing && !task.is_ghost();
+        for unit in self.units_mut().filter(|unit| unit.task.is_some()) {
+            let is_called = services.contains(&unit.family);
+            let has_news = unit.is_changing || unit.is_faulty();
+            unit.is_subject |= is_called;
+            unit.is_faded = !services.is_empty() && !is_called && !has_news;
         }
     }
 
-    pub(crate) fn unfade(&mut self, id: TaskId) {
-        for task in self.cards.iter_mut().flat_map(|card| &mut card.tasks) {
-            task.is_faded &= task.id != id;
-        }
-    }
-
-    /// Whether customers or the managers' roles are on the map.
-    pub(crate) const fn is_watched(&self) -> bool {
-        self.has_traffic || !self.seats.is_empty()
+    /// A manager's vote, if it belongs to the election that is shown.
+    pub(crate) fn live_vote(&self, voter: &Seat) -> Option<Machine> {
+        let election = self.election.as_ref()?;
+        let chosen = self.seats.iter().find(|seat| Some(seat.machine) == voter.vote)?;
+        let is_running = match chosen.role {
+            RaftRole::Candidate => true,
+            RaftRole::Leader => election.is_decided && chosen.has_majority(),
+            RaftRole::Follower => false,
+        };
+        (is_running && chosen.term == voter.term).then_some(chosen.machine)
     }
 
     /// Whether some task starts or stops.
     pub(crate) fn is_changing(&self) -> bool {
-        self.cards.iter().flat_map(|card| &card.tasks).any(|task| task.is_changing)
+        self.placed().any(|(_, unit)| unit.is_changing)
     }
 }

@@ -119,10 +119,17 @@ pub(crate) fn reveal_tab() {
     }
 }
 
-/// Scrolls the lesson just so far that the end of one of its elements is in sight.
+/// Scrolls the map to what is chosen on it. On a phone, its panel has taken some of the stage.
+pub(crate) fn reveal_chosen() {
+    if let Ok(Some(chosen)) = gloo::utils::document().query_selector(".canvas .hl") {
+        reveal_end(&chosen);
+    }
+}
+
+/// Scrolls the lesson or the map just so far that the end of one of its elements is in sight.
 pub(crate) fn reveal_end(element: &Element) {
     let bottom = |element: &Element| element.get_bounding_client_rect().bottom();
-    if let Ok(Some(pane)) = element.closest(".body") {
+    if let Ok(Some(pane)) = element.closest(".body, .mapwrap figure") {
         pane.scroll_by_with_x_and_y(0.0, (bottom(element) + 8.0 - bottom(&pane)).max(0.0));
     }
 }

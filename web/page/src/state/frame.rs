@@ -13,7 +13,7 @@ impl State {
         let frame = &shared.frame;
         let was_changing = shared.picture.is_changing();
         if changes_picture(&before, frame) {
-            self.hues = picture::hues(&self.hues, &frame.view);
+            self.hues = picture::hues(&self.hues, &frame.survey);
             let picture = Picture::of_frame(frame, &self.hues);
             if *shared.picture != picture {
                 shared.picture = Rc::new(picture);
@@ -25,7 +25,7 @@ impl State {
         }
         // Who types in the past begins a branch of their own, and its time runs.
         self.time.paused &= frame.past || !before.past;
-        let mut effects = Vec::from_iter(self.map.take_frame(shared));
+        let mut effects = Vec::from_iter(self.map.take_frame(shared, &before));
         self.map.take_customer(shared, &self.hues);
         effects.extend(self.editing.settle(shared));
         // The editor would hide the very change that its file has begun.
@@ -50,7 +50,11 @@ impl State {
 fn changes_picture(before: &Frame, frame: &Frame) -> bool {
     let [called_before, called] =
         [before, frame].map(|own| own.traffic.as_ref().map(|own| (own.is_on, &own.services)));
+    let [subjects_before, subjects] =
+        [before, frame].map(|own| own.lesson.as_ref().map(|lesson| &lesson.subjects));
     !Rc::ptr_eq(&before.view, &frame.view)
+        || !Rc::ptr_eq(&before.survey, &frame.survey)
+        || subjects_before != subjects
         || before.images != frame.images
         || (&before.election, &before.refusals) != (&frame.election, &frame.refusals)
         || called_before != called

@@ -115,7 +115,7 @@ impl State {
     }
 
     fn open_browser(&mut self) -> Vec<Effect> {
-        (self.shared.tab, self.map.picked) = (Tab::Map, None);
+        (self.shared.tab, self.map.choice) = (Tab::Map, None);
         self.open_mode(Mode::Browser)
     }
 

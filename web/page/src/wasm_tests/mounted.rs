@@ -30,21 +30,22 @@ pub(super) fn unmount() {
 }
 
 /// Mounts the map alone, as wide as on a laptop, with one request.
-pub(super) async fn mount_map(view: &lab::View, story: lesson::story::Story) {
+pub(super) async fn mount_map(lab: &lab::Lab, story: lesson::story::Story) {
     let requests = Rc::new(vec![Rc::new(story)]);
-    mount_frame(&Frame { view: Rc::new(view.clone()), requests, ..Frame::default() }).await;
+    let (view, survey) = (Rc::new(lab.view().clone()), Rc::new(wire::Survey::of(lab)));
+    mount_frame(&Frame { view, survey, requests, ..Frame::default() }).await;
 }
 
 /// Mounts the map of a frame in the place of whatever was mounted, and waits for its drawing.
 pub(super) async fn mount_frame(frame: &Frame) {
     unmount();
     read_all(".map", &[]).await;
-    let hues = hues(&Hues::new(), &frame.view);
+    let hues = hues(&Hues::new(), &frame.survey);
     let picture = Rc::new(Picture::of_frame(frame, &hues));
     let mut shared = Shared { picture, frame: frame.clone(), ..Shared::default() };
     let mut state = map::State::default();
-    state.reduce(&mut shared, map::Action::Size(982, 320));
-    state.take_frame(&shared);
+    state.reduce(&mut shared, map::Action::Size(map::Size { width: 982, height: 248 }));
+    state.take_frame(&shared, frame);
     state.take_customer(&shared, &hues);
     let props = state.props(&shared, yew::Callback::noop());
     MAP.set(Some(Renderer::<Map>::with_root_and_props(see("#app").await, props).render()));

@@ -1,6 +1,6 @@
 //! What the terminal, the map and the lesson's pane put into the document.
 
-use super::mounted::{count, fill, open, press, read, run, see};
+use super::mounted::{count, fill, open, press, read, read_all, run, see};
 use wasm_bindgen_test::wasm_bindgen_test;
 
 #[wasm_bindgen_test]
@@ -41,7 +41,7 @@ async fn the_map_shows_what_runs_where_the_managers_believe_otherwise() {
     assert_eq!([count("[data-task-state=running]"), count("[data-gone]")], [5, 0]);
     run("desligar worker1").await;
     read("[data-machine=worker1] [data-gone]", "caiu").await;
-    read("[data-shelf=ghosts]", "O gerente ainda acha que está no ar").await;
+    read("[data-about=ghosts]", "O gerente ainda acha que está no ar").await;
 
     // The line of the quorum counts the managers that hear each other.
     run("desligar manager2").await;
@@ -58,20 +58,35 @@ async fn the_map_shows_what_runs_where_the_managers_believe_otherwise() {
 #[wasm_bindgen_test]
 async fn the_map_shows_networks_labels_versions_secrets_and_volumes_when_they_exist() {
     open("?cluster=1 manager, 1 worker").await;
-    assert_eq!(count("[data-shelf], [data-labels]"), 0);
+    assert_eq!(count("[data-shelf], [data-network]:not([data-network=ingress])"), 0);
     run("docker network create -d overlay n; docker node update --label-add a=b node2").await;
     run("echo 1 | docker secret create s -; echo 2 | docker config create c -").await;
     let create = "docker service create --name w --replicas 2 --network n --secret s --config c \
                   --mount src=dados,dst=/v nginx:1.24";
     assert!(run(create).await.contains("converged"));
-    see("[data-machine=node2] [data-labels='a=b']").await;
-    read("[data-lane=n]", "w: VIP 10.0.1.").await;
+    read("[data-machine=node2] .head", "a=b").await;
+    press("[data-network=n]").await;
+    see(".lit[data-lane=n]").await;
+    read("[data-picked]", "w VIP 10.0.1.").await;
     for kind in ["secret", "config", "volume"] {
-        see(&format!("[data-shelf={kind}] [data-member=w]")).await;
+        read(&format!("[data-shelf={kind}]"), "→w").await;
     }
     run("docker service update -d --update-delay 9h --image nginx:1.25 w").await;
     see("[data-task-state=running] .v1[data-version='v1.25']").await;
     see("[data-task-state=running] .v0[data-version='v1.24']").await;
+}
+
+#[wasm_bindgen_test]
+async fn a_count_opens_on_a_click_and_a_command_closes_the_panel() {
+    open("?cluster=1 manager, 2 workers").await;
+    run("docker service create -q --name web --replicas 36 nginx").await;
+    read("[data-machine=node2] [data-folds]", "web ×12").await;
+    press("[data-machine=node2] [data-folds]").await;
+    press("[data-picked] li:nth-child(12) .link").await;
+    see("[data-machine=node2] [data-task] .hl").await;
+    read("[data-machine=node2] [data-folds]", "web ×11").await;
+    run("true").await;
+    read_all("[data-picked]", &[]).await;
 }
 
 /// Waits until a step has passed, and turns the page.

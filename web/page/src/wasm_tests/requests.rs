@@ -24,7 +24,7 @@ async fn a_loop_is_counted_on_the_tasks_and_a_request_can_be_stepped_through() {
 #[wasm_bindgen_test]
 async fn a_first_visit_draws_one_request_that_is_no_act() {
     open("").await;
-    see("[data-flow] .client.good").await;
+    see(".canvas:has([data-flow]) .client.good").await;
     assert_eq!(count("[data-request], [data-strip], [data-check-state=met]"), 0);
     run("docker node ls").await;
     read_all("[data-flow]", &[]).await;

@@ -33,7 +33,7 @@ async fn play(lines: &[&str]) -> RequestTrace {
         run(&mut desk, line);
     }
     let trace = desk.last_request("node1").unwrap_or_else(|| panic!("{}", desk.screen("node1")));
-    mount_map(desk.view(), Story::of(desk.lab(), trace, false, Tongue::Portuguese)).await;
+    mount_map(desk.lab(), Story::of(desk.lab(), trace, false, Tongue::Portuguese)).await;
     see("[data-flow]").await;
     assert_eq!(count(".station"), count(".stations li"), "a step is not drawn");
     trace.clone()
@@ -167,7 +167,7 @@ async fn a_chain_leads_from_the_proxy_to_the_app_and_its_database() {
     assert_answered_by("redis.1");
     assert!(touches(&hop(5), "[data-lane=frente]") && touches(&hop(7), "[data-lane=fundo]"));
     let vip = &trace.calls[0].calls[0].resolved[0];
-    assert!(texts_of(".station").concat().contains(&format!("redis → {vip}")));
+    assert!(texts_of(".look-up text").join(" ").contains(&format!("redis → {vip}")));
 }
 
 #[wasm_bindgen_test]

@@ -57,7 +57,7 @@ pub(crate) const fn machine_class(hue: u8) -> &'static str {
     }
 }
 
-/// The class with a service's colour; grey for the hue 0, which no service has.
+/// The class with a service's colour; grey for the hue 0.
 pub(crate) const fn service_class(hue: u8) -> &'static str {
     match hue {
         1 => "s1",
@@ -66,6 +66,8 @@ pub(crate) const fn service_class(hue: u8) -> &'static str {
         4 => "s4",
         5 => "s5",
         6 => "s6",
+        7 => "s7",
+        8 => "s8",
         _ => "s0",
     }
 }

@@ -1,192 +1,186 @@
-//! Where things stand within a machine's card: its ports, its balancer, its tasks and its wires.
+//! Fills a machine's card: its head, and below that its columns with the networks between them.
 
-use super::{Area, BOX, HEAD, LABEL, Layout, MARKS, PITCH, holds, marks, to_u32, wanted};
-use crate::picture::{Card, Picture, TaskBox};
-use lesson::story::{Spot, Story};
+use super::column::{AISLE, Column, Limit};
+use super::fold::Depth;
+use super::head::Brevity;
+use super::tile::{GAP, ROW};
+use super::units::Detail;
+use super::{Area, Ink, Kind, Point, Scene, Tile, letters_in, to_u32};
+use crate::picture::{Card, Lane};
 
-/// Room in a card above its head, for the way from its ports.
-const PORCH: u32 = 7;
-/// A port's tab with its gap.
-const TAB: u32 = 48;
-/// A full card keeps a box for so many tasks that change.
-const MOST_BOXED: usize = 2;
+/// Free strips along a card's upper and lower edges, for a request's line.
+pub(super) const PORCH: u32 = 9;
+pub(super) const FLOOR: u32 = 9;
+/// A narrower card has no room for the tiers of a stack side by side.
+const LEAST_STACK: u32 = 330;
+/// Between two tiers: the networks' names, and the bends of their wires on both sides.
+const NETWORK: u32 = 128;
+const BEND: u32 = 26;
+const LEAST_WIRED_COLUMN: u32 = 130;
 
-/// The measures within a card, which are the same for all.
+/// The head gives way in these steps, each time that the columns would have to give up more.
+const ATTEMPTS: [(Brevity, Detail, Depth); 6] = [
+    (Brevity::Whole, Detail::Plain, Depth::OthersByService),
+    (Brevity::Short, Detail::Terse, Depth::OthersByService),
+    (Brevity::Whole, Detail::Terse, Depth::ByService),
+    (Brevity::Short, Detail::Scant, Depth::BySoundness),
+    (Brevity::Curt, Detail::Bare, Depth::StationsToo),
+    (Brevity::Least, Detail::Bare, Depth::StationsToo),
+];
+
+#[derive(Clone, Debug)]
+pub(crate) struct PlacedCard<'a> {
+    pub(crate) card: &'a Card,
+    pub(crate) area: Area,
+    pub(crate) tiles: Vec<Tile<'a>>,
+    pub(crate) wires: Vec<Wire<'a>>,
+}
+
+/// The wire between a unit and a network in a stack.
 #[derive(Clone, Copy, Debug)]
-pub(super) struct Inside {
-    /// From its top to its head's text.
-    porch: u32,
-    /// The height of its balancer; 0 if none is drawn.
-    balancer: u32,
-    /// The heights of its rows for Raft and for a refusal, with their gaps; 0 if there is none.
-    seat: u32,
-    refusal: u32,
-    /// From its top to its first row.
-    pub(super) first_row: u32,
-    /// Beside its rows, for the way of a request.
-    pub(super) left: u32,
-    /// Beside its rows, for the wires to the lanes.
-    pub(super) right: u32,
+pub(crate) struct Wire<'a> {
+    pub(crate) lane: &'a Lane,
+    pub(crate) from: Point,
+    pub(crate) to: Point,
 }
 
-impl Inside {
-    pub(super) fn of(
-        picture: &Picture,
-        story: Option<&Story>,
-        has_client: bool,
-        compact: bool,
-    ) -> Self {
-        let porch = if has_client { PORCH } else { 0 };
-        let (head, balancer) =
-            if compact { (24, 20) } else { (HEAD + 4 + picture.label_lines * LABEL, 33) };
-        let balancer = match picture.balances {
-            // The strip needs the room more than an idle balancer's address does.
-            true if picture.has_traffic && story.is_none() => 18,
-            true => balancer,
-            false => 0,
-        };
-        let note = if compact { 21 } else { 34 };
-        let seat = if picture.seats.is_empty() { 0 } else { note };
-        let refusal = if picture.refusals.is_some() { note } else { 0 };
-        let first_row = porch + head + seat + refusal + balancer + 4;
-        let wires = |card: &Card| picture.lanes.iter().filter(|lane| lane.reaches(card)).count();
-        let wires = to_u32(picture.cards.iter().map(wires).max().unwrap_or(0)).clamp(1, 4);
-        let (left, right) = if has_client { (17, 11 + 6 * wires) } else { (10, 10) };
-        Self { porch, balancer, seat, refusal, first_row, left, right }
+/// What stands below a card's head.
+#[derive(Default)]
+struct Body<'a> {
+    tiles: Vec<Tile<'a>>,
+    wires: Vec<Wire<'a>>,
+}
+
+/// The free strip along each side of a card.
+const fn gutter(card: Area) -> u32 {
+    if card.w < 150 { 8 } else { 12 }
+}
+
+impl PlacedCard<'_> {
+    /// How far beside a tile a line passes.
+    pub(super) const fn clearance(&self) -> u32 {
+        gutter(self.area) / 2
+    }
+
+    /// The sign of the balancer on the card's lower edge, where the lanes are tied to it.
+    pub(crate) const fn socket(&self) -> Area {
+        Area { x: self.area.x + 14, y: self.area.bottom() - 6, w: 12, h: 12 }
     }
 }
 
-/// The spots of a request.
-fn spots(story: Option<&Story>) -> impl Iterator<Item = &Spot> {
-    story.into_iter().flat_map(|story| &story.steps).map(|step| &step.to)
-}
-
-/// The places of the tasks and containers of a card that a request is about.
-fn visited(story: Option<&Story>, card: &Card) -> Vec<usize> {
-    let parties =
-        spots(story).filter_map(Spot::party).chain(story.and_then(|own| own.missed.as_ref()));
-    let places: Vec<usize> = parties.filter_map(|party| card.position(party)).collect();
-    (0..wanted(card)).filter(|place| places.contains(place)).collect()
-}
-
-/// The places on a card that have a box however full it is: a request's stations, the first tasks
-/// that change, and those that customers reach if they are few.
-pub(super) fn boxed(picture: &Picture, story: Option<&Story>, card: &Card) -> Vec<usize> {
-    let mut places = visited(story, card);
-    let tasks = || card.tasks.iter().enumerate();
-    let is_few = card.tasks.iter().filter(|task| !task.is_faded).count() <= MOST_BOXED;
-    let changing = tasks().filter(|(_, task)| task.is_changing).take(MOST_BOXED);
-    let called = tasks().filter(|(_, task)| picture.has_traffic && is_few && !task.is_faded);
-    for (place, _) in changing.chain(called) {
-        if !places.contains(&place) {
-            places.push(place);
-        }
-    }
-    places
-}
-
-/// The names that a request has looked up on a card.
-pub(crate) fn names<'a>(story: Option<&'a Story>, card: &Card) -> Vec<&'a Spot> {
-    let is_here =
-        |spot: &&Spot| matches!(spot, Spot::Name { machine, .. } if *machine == card.machine());
-    spots(story).filter(is_here).collect()
-}
-
-impl Layout<'_> {
-    pub(crate) fn area(&self, card: &Card) -> Area {
-        self.cards.get(card.number as usize).copied().unwrap_or_default()
-    }
-
-    /// A card without the room above its head.
-    pub(crate) const fn below_porch(&self, card: Area) -> Area {
-        Area { y: card.y + self.inside.porch, h: card.h - self.inside.porch, ..card }
-    }
-
-    /// The row of a task or container in a card.
-    pub(crate) fn row(&self, card: Area, row: usize) -> Area {
-        let Inside { first_row, left, right, .. } = self.inside;
-        let y = card.y + first_row + to_u32(row) * PITCH;
-        Area { x: card.x + left, y, w: card.w - left - right, h: BOX }
-    }
-
-    /// The place of a node's balancer, above its tasks.
-    pub(crate) fn balancer(&self, card: &Card) -> Option<Area> {
-        let (first, h) = (self.row(self.area(card), 0), self.inside.balancer);
-        (h > 0).then(|| Area { y: first.y - h - 4, h, ..first })
-    }
-
-    /// The place of a manager's role in Raft.
-    pub(crate) fn seat(&self, card: &Card) -> Option<Area> {
-        self.note_row(card, self.inside.seat, self.inside.refusal)
-    }
-
-    /// The place of a node's reason for refusing a task.
-    pub(crate) fn refusal(&self, card: &Card) -> Option<Area> {
-        self.note_row(card, self.inside.refusal, 0)
-    }
-
-    /// A row of some height, so far `above` the balancer.
-    fn note_row(&self, card: &Card, height: u32, above: u32) -> Option<Area> {
-        let (area, h) = (self.area(card), height.checked_sub(3)?);
-        let y = self.row(area, 0).y - 4 - self.inside.balancer - above - height;
-        Some(Area { x: area.x + 9, y, w: area.w - 15, h })
-    }
-
-    /// The ports on a card's upper edge. One that a request has called has a tab in any case.
-    pub(crate) fn tabs(&self, card: &Card) -> Vec<(u16, Area)> {
-        let area = self.area(card);
-        let room = (area.w.saturating_sub(26) / TAB).max(1) as usize;
-        let mut ports: Vec<u16> = card.ports.iter().copied().take(room).collect();
-        for spot in spots(self.story.or(self.customer)) {
-            if let Spot::Port { machine, port } = spot
-                && *machine == card.machine()
-                && !ports.contains(port)
-            {
-                ports.truncate(room - 1);
-                ports.insert(0, *port);
+impl<'a> Scene<'a> {
+    pub(super) fn place_card(&self, card: &'a Card, area: Area) -> PlacedCard<'a> {
+        let (x, w) = (area.x + gutter(area), area.w - 2 * gutter(area));
+        let inside = Area { x, y: area.y + PORCH, w, h: area.h - PORCH - FLOOR };
+        let columns = self.columns(card, self.is_stack() && area.w >= LEAST_STACK);
+        let mut placed = PlacedCard { card, area, tiles: Vec::new(), wires: Vec::new() };
+        for (brevity, detail, depth) in ATTEMPTS {
+            placed.tiles = self.head_tiles(card, inside, brevity);
+            let y = placed.tiles.last().map_or(inside.y, |tile| tile.area.bottom()) + GAP;
+            let Some(h) = inside.bottom().checked_sub(y) else { continue };
+            let room = Area { y, h, ..inside };
+            let unwired = Limit { detail, depth, is_wired: false };
+            let body =
+                self.wired(card, &columns, room).or_else(|| self.plain(&columns, room, unwired));
+            if let Some(Body { tiles, wires }) = body {
+                placed.tiles.extend(tiles);
+                placed.wires = wires;
+                break;
             }
         }
-        let left = area.middle() - to_u32(ports.len()) * TAB / 2 + 2;
-        let tab = |k: u32| Area { x: left + k * TAB, y: area.y - 13, w: TAB - 4, h: 19 };
-        ports.into_iter().zip((0..).map(tab)).collect()
+        placed.tiles.extend(self.port_tiles(card, area));
+        placed
     }
 
-    /// Where a card's wire to a lane runs down beside its rows.
-    pub(crate) fn wire_x(&self, card: &Card, lane: usize) -> u32 {
-        let wired = |lanes: usize| {
-            to_u32(self.picture.lanes.iter().take(lanes).filter(|own| own.reaches(card)).count())
-        };
-        let pitch = (self.inside.right - 11) / wired(usize::MAX).max(1);
-        self.area(card).right() - self.inside.right + 11 + wired(lane) * pitch.min(6)
-    }
-
-    /// The place of each of a card's tasks, and behind those of each of its containers. What has no
-    /// room for a box gets a mark, and then what is [`boxed`] and faults come first.
-    pub(crate) fn places(&self, card: &Card, area: Area) -> Vec<Area> {
-        let count = wanted(card);
-        let below = |row: usize| Area {
-            h: (to_u32(self.rows - row) * PITCH).saturating_sub(4),
-            ..self.row(area, row)
-        };
-        if count <= self.rows && !self.compact {
-            return (0..count).map(|row| self.row(area, row)).collect();
+    /// The tiles of each column, with so much room between two columns.
+    fn side_by_side(
+        &self,
+        columns: &[Column<'a>],
+        room: Area,
+        between: u32,
+        limit: Limit,
+    ) -> Option<Vec<Vec<Tile<'a>>>> {
+        let pitch = (room.w + between) / to_u32(columns.len());
+        let mut all = Vec::new();
+        for (k, column) in (0..).zip(columns) {
+            let own = Area { x: room.x + k * pitch, w: pitch - between, ..room };
+            all.push(self.fit(column, own, limit)?);
         }
-        let boxed = boxed(self.picture, self.story, card);
-        let fits = |boxes: &usize| !self.compact && holds(below(*boxes), MARKS[1]) >= count - boxes;
-        let boxes = (0..self.rows).rfind(fits).unwrap_or(0).max(boxed.len());
-        let all =
-            (0..boxes).map(|row| self.row(area, row)).chain(marks(below(boxes), count - boxes));
-        let mut order: Vec<usize> = (0..count).collect();
-        order.sort_by_key(|k| {
-            let task = card.tasks.get(*k);
-            (
-                !boxed.contains(k),
-                task.is_some_and(|task| task.is_faded),
-                !task.is_some_and(TaskBox::is_faulty),
-            )
-        });
-        let mut places: Vec<_> = order.into_iter().zip(all).collect();
-        places.sort_by_key(|(k, _)| *k);
-        places.into_iter().map(|(_, place)| place).collect()
+        Some(all)
+    }
+
+    fn plain(&self, columns: &[Column<'a>], room: Area, limit: Limit) -> Option<Body<'a>> {
+        let tiles = self.side_by_side(columns, room, AISLE, limit)?.concat();
+        Some(Body { tiles, wires: Vec::new() })
+    }
+
+    /// A stack with its networks between its tiers, if every service can keep its name beside them.
+    fn wired(&self, card: &'a Card, columns: &[Column<'a>], room: Area) -> Option<Body<'a>> {
+        let (count, between) = (to_u32(columns.len()), NETWORK + 2 * BEND);
+        // A wire would end in the air where its network goes on to another machine.
+        let has_all = self.picture.placed().count() == card.units.len();
+        if !has_all || count < 2 || count * (LEAST_WIRED_COLUMN + between) > room.w + between {
+            return None;
+        }
+        let limit = Limit { detail: Detail::Terse, depth: Depth::ByService, is_wired: true };
+        let tiers = self.side_by_side(columns, room, between, limit)?;
+        let mut body = Body { tiles: tiers.concat(), wires: Vec::new() };
+        for gap in 1..tiers.len() {
+            let x = tiers[gap - 1].first()?.area.right() + BEND;
+            let w = tiers[gap].first()?.area.x - BEND - x;
+            let mut lanes = Vec::new();
+            for lane in self.picture.lanes.iter().filter(|lane| !lane.is_ingress) {
+                lanes.extend(Crossing::of(lane, card, &tiers, gap));
+            }
+            self.wire(lanes, Area { x, w, ..room }, &mut body)?;
+        }
+        Some(body)
+    }
+
+    /// Puts each network as near to its members as the others allow.
+    fn wire(&self, mut lanes: Vec<Crossing<'a>>, room: Area, body: &mut Body<'a>) -> Option<()> {
+        let mut top = room.y;
+        while let Some(next) = (0..lanes.len()).min_by_key(|place| lanes[*place].height()) {
+            let lowest = room.y + room.h.checked_sub(to_u32(lanes.len()) * ROW)?;
+            let y = lanes[next].height().saturating_sub(ROW).max(top).min(lowest);
+            let Crossing { lane, members } = lanes.remove(next);
+            let tile = Tile::new(Kind::Network(lane), room.w);
+            let name = self.lane_name(&lane.name, letters_in(tile.room() - Ink::Network.lead()));
+            body.tiles.push(tile.with(&[Ink::Network.word(&name)], 1).at(room.x, y));
+            top = y + ROW;
+            for member in members {
+                let (own, end) = match member.x < room.x {
+                    true => (member.right(), room.x),
+                    false => (member.x, room.right()),
+                };
+                let (from, to) = (Point { x: own, y: member.waist() }, Point { x: end, y: top });
+                body.wires.push(Wire { lane, from, to });
+            }
+        }
+        Some(())
+    }
+}
+
+/// A network in the gap between two tiers, with the tiles of its members in both.
+struct Crossing<'a> {
+    lane: &'a Lane,
+    members: Vec<Area>,
+}
+
+impl<'a> Crossing<'a> {
+    /// A network stands in each gap that it spans. One of a single tier stands beside that tier.
+    fn of(lane: &'a Lane, card: &Card, tiers: &[Vec<Tile<'_>>], gap: usize) -> Option<Self> {
+        let is_member = |tile: &Tile<'_>| tile.units().iter().any(|unit| lane.has(card, unit));
+        let first = tiers.iter().position(|tier| tier.iter().any(is_member))?;
+        let last = tiers.iter().rposition(|tier| tier.iter().any(is_member))?;
+        let nearest = (first + 1).min(tiers.len() - 1);
+        let beside = tiers[gap - 1..=gap].iter().flatten().filter(|tile| is_member(tile));
+        let members = beside.map(|tile| tile.area).collect();
+        (gap == nearest || first < gap && gap <= last).then_some(Self { lane, members })
+    }
+
+    fn height(&self) -> u32 {
+        let sum: u32 = self.members.iter().map(|member| member.waist()).sum();
+        sum / to_u32(self.members.len()).max(1)
     }
 }

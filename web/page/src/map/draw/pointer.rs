@@ -1,10 +1,8 @@
 //! The pointer on the map: what it is at is marked in the terminal too, and a line drawn between
 //! machines parts the network.
 
-use super::layout::Layout;
-use super::pane::Props;
-use super::{Action, Cut, Stroke};
-use crate::picture::Picture;
+use crate::map::pane::Props;
+use crate::map::{Action, Cut, Stroke};
 use crate::shared::Intent;
 use wasm_bindgen::JsCast;
 use web_sys::Element;
@@ -56,21 +54,6 @@ fn closest(event: &web_sys::Event, css: &str) -> Option<Element> {
 fn speaks(event: &MouseEvent) -> String {
     let mark = closest(event, "[data-speaks]");
     mark.and_then(|mark| mark.get_attribute("data-speaks")).unwrap_or_default()
-}
-
-/// Where the network is split between two machines that stand side by side.
-pub(super) fn sides(picture: &Picture, layout: &Layout<'_>) -> Html {
-    let cards = || picture.cards.iter().zip(&layout.cards);
-    let between = cards()
-        .zip(cards().skip(1))
-        .filter(|((a, left), (b, right))| a.part != b.part && left.y == right.y);
-    html! {
-        <g aria-hidden="true">{ for between.map(|((_, left), (_, right))| {
-            let x = u32::midpoint(left.right(), right.x);
-            let (top, bottom) = (left.y.saturating_sub(8), left.bottom() + 16);
-            html! { <path class="cutting" d={format!("M{x} {top}V{bottom}")} /> }
-        }) }</g>
-    }
 }
 
 /// The line that is being drawn.

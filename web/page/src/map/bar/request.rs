@@ -1,7 +1,7 @@
 //! A request in words: one caption at a time, and on a phone the line of its own stations.
 
-use super::side::close;
-use super::{Action, Shown, State, pane, strip};
+use super::{close, strip};
+use crate::map::{Action, Shown, State, pane};
 use crate::shared::{Intent, Mode};
 use crate::widgets::{icon, send};
 use lab::RequestId;
@@ -14,11 +14,11 @@ use shell::browser::Address;
 use web_sys::HtmlSelectElement;
 use yew::prelude::*;
 
-/// The sheet below the map.
+/// The request in the bar.
 pub(super) fn sheet(props: &pane::Props, shown: &Shown) -> Html {
     let (tongue, dispatch, story) = (props.tongue, &props.dispatch, &shown.story);
     html! {
-        <aside class="side request" aria-label={text!(tongue => "page.request")}
+        <aside class="request" aria-label={text!(tongue => "page.request")}
             data-request={format!("{}:{}", story.asked.host, story.asked.port)}>
             <div class="steer">
                 { chooser(props, shown) }
@@ -27,8 +27,8 @@ pub(super) fn sheet(props: &pane::Props, shown: &Shown) -> Html {
                 <span class="grow"></span>
                 { for buttons(props, shown) }
             </div>
-            { remark(props, shown) }
-            { told(tongue, shown, dispatch) }
+            <div class="caption" tabindex="0">
+                { remark(props, shown) }{ told(tongue, shown, dispatch) }</div>
             { close(tongue, dispatch, Action::CloseRequest) }
         </aside>
     }
@@ -168,7 +168,7 @@ fn remark(props: &pane::Props, shown: &Shown) -> Option<Html> {
     };
     shown.is_stale(&props.picture).then(|| {
         let button = button(&props.dispatch, "time", label, action);
-        html! { <p class="c-warn">{ words }{ " " }{ button }</p> }
+        html! { <p class="bygone">{ words }{ " " }{ button }</p> }
     })
 }
 
@@ -192,6 +192,8 @@ fn told(tongue: Tongue, shown: &Shown, dispatch: &Callback<Action>) -> Html {
     let step = shown.step.and_then(|k| story.steps.get(k));
     let (caption, totals, detail) = match step {
         Some(step) => (&step.caption, "", &step.packet),
+        // A cause and its command need the whole bar, and the tasks show their own counts.
+        None if story.proof.is_some() => (&story.summary, "", &story.page),
         None => (&story.summary, story.totals.as_str(), &story.page),
     };
     let proof = story.proof.as_ref().filter(|_| step.is_none_or(|step| step.fate.is_failure()));
@@ -199,7 +201,7 @@ fn told(tongue: Tongue, shown: &Shown, dispatch: &Callback<Action>) -> Html {
         <div class="told">
             <ol class="stations">{ for story.steps.iter().enumerate().map(station) }</ol>
             <p data-caption="" aria-live={if shown.is_chosen { "polite" } else { "off" }}>
-                { caption }{ " " }<b>{ totals }</b>{ " " }<code>{ detail }</code>
+                { caption }{ " " }{ totals }{ " " }<code>{ detail }</code>
                 { proof.map(|proof| command(tongue, proof, dispatch)) }
             </p>
         </div>

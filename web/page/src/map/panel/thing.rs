@@ -1,61 +1,17 @@
 //! The panel of a machine, a service or a task that was clicked: what is wrong with it, its state,
 //! its log and its history, and what can be broken.
 
-use super::side::close;
-use super::standing::trouble;
+use super::Props;
 use super::trouble::{diagnosis, log};
-use super::{Action, Same};
-use crate::picture::{Card, Picture, ServiceRow, Standing, TaskBox, word};
+use crate::map::Action;
+use crate::map::standing::{condition, notes, standing_word, whole_state};
+use crate::picture::{Card, Picture, ServiceRow, Standing, TaskFacts, Unit, word};
 use crate::shared::Intent;
-use crate::widgets::{clock, icon, machine_icon, prose, send, service_class};
+use crate::widgets::{icon, machine_icon, prose, send, service_class};
 use api::TaskState;
-use lab::{Fault, View};
+use lab::Fault;
 use locale::{Tongue, say, text};
-use share::Rc;
-use wire::{Because, Log, Picked};
 use yew::prelude::*;
-
-#[derive(Properties, PartialEq)]
-pub(crate) struct Props {
-    pub(crate) tongue: Tongue,
-    pub(crate) picture: Rc<Picture>,
-    pub(crate) picked: Picked,
-    pub(crate) why: Rc<Vec<Because>>,
-    pub(crate) view: Same<View>,
-    pub(crate) log: Option<Rc<Log>>,
-    pub(crate) hides_causes: bool,
-    pub(crate) shows_all_faults: bool,
-    pub(crate) dispatch: Callback<Action>,
-}
-
-/// The panel.
-#[component]
-pub(crate) fn ThingSide(props: &Props) -> Html {
-    let tongue = props.tongue;
-    let inside = match &props.picked {
-        Picked::Machine(name) => {
-            props.picture.cards.iter().find(|c| c.name == *name).map(|c| machine(props, c))
-        }
-        Picked::Service(name) => {
-            props.picture.services.iter().find(|s| s.name == *name).map(|s| service(props, s))
-        }
-        Picked::Task(id) => props.picture.task(*id).map(|(card, t)| task(props, card, t)),
-    };
-    html! {
-        <aside class="side" aria-label={text!(tongue => "page.why")} data-picked="">
-            { inside.unwrap_or_default() }
-            <section tabindex="0">
-                <h3>{ text!(tongue => "page.why") }</h3>
-                if props.why.is_empty() { <p>{ text!(tongue => "page.why-none") }</p> }
-                <ol class="trace">{ for props.why.iter().map(|because| html! {
-                    <li><span class="mono c-3">{ clock(because.at.0 / 1_000_000) }</span>
-                        <span>{ prose::sentence(&because.text) }</span></li>
-                }) }</ol>
-            </section>
-            { close(tongue, &props.dispatch, Action::Pick(None)) }
-        </aside>
-    }
-}
 
 fn title(mark: Html, name: &str) -> Html {
     html! { <div class="side-h">{ mark }<h3 class="grow">{ name }</h3></div> }
@@ -63,6 +19,11 @@ fn title(mark: Html, name: &str) -> Html {
 
 fn fact(name: &str, value: &str) -> Html {
     html! { <><dt>{ name }</dt><dd>{ value }</dd></> }
+}
+
+/// A fact that is a list. An empty one is left out.
+fn listed(name: &str, values: &[String]) -> Option<Html> {
+    (!values.is_empty()).then(|| fact(name, &values.join(", ")))
 }
 
 /// The docker command that shows something, ready for the prompt of a manager.
@@ -77,11 +38,11 @@ pub(super) fn shows(props: &Props, machine: &str, line: String) -> Html {
     }
 }
 
-/// A machine where swarm commands work, or the first one.
-pub(super) fn manager(picture: &Picture) -> &str {
-    let manages = |c: &&Card| matches!(c.standing, Standing::Leader | Standing::Manager);
-    let leads = picture.cards.iter().find(|c| c.standing == Standing::Leader);
-    let any = leads.or_else(|| picture.cards.iter().find(manages)).or(picture.cards.first());
+/// A machine where the commands of a swarm work, or the first one.
+pub(super) fn manager(picture: &Picture, swarm: Option<usize>) -> &str {
+    let mut managers = picture.cards.iter().filter(|c| c.swarm == swarm && c.standing.manages());
+    let leads = managers.clone().find(|c| c.standing == Standing::Leader);
+    let any = leads.or_else(|| managers.next()).or(picture.cards.first());
     any.map_or("", |c| &c.name)
 }
 
@@ -89,24 +50,19 @@ fn addresses(all: &[crate::picture::Address]) -> Html {
     all.iter().map(|address| fact(&address.network, &address.ip)).collect()
 }
 
-fn machine(props: &Props, card: &Card) -> Html {
+pub(super) fn machine(props: &Props, card: &Card) -> Html {
     let tongue = props.tongue;
-    let notes = trouble(tongue, card);
-    let role = match card.standing {
-        Standing::None => text!(tongue => "page.no-swarm"),
-        Standing::Locked => text!(tongue => "page.locked"),
-        Standing::Worker => text!(tongue => "page.worker"),
-        Standing::Manager => text!(tongue => "page.manager"),
-        Standing::Leader => text!(tongue => "page.leader"),
-    };
-    let line = match card.standing {
-        Standing::None | Standing::Locked => "docker info".to_owned(),
+    let is_troubled = !notes(tongue, &props.picture, card).is_empty();
+    let (on, line) = match card.standing {
+        Standing::None | Standing::Locked | Standing::Removed => {
+            (card.name.as_str(), "docker info".to_owned())
+        }
         Standing::Worker | Standing::Manager | Standing::Leader => {
-            format!("docker node ps {}", card.name)
+            (manager(&props.picture, card.swarm), format!("docker node ps {}", card.name))
         }
     };
-    let on =
-        if card.standing == Standing::None { card.name.as_str() } else { manager(&props.picture) };
+    let published: Vec<String> =
+        card.ports.iter().map(|port| format!("{} {}", port.label(), port.family)).collect();
     let named = breakable(tongue, card).into_iter().chain(sides(tongue, &props.picture, card));
     let ports = lab::SWARM_PORTS.map(|port| toggle_port(tongue, card, port));
     let all = named.map(|(label, fault)| (label.to_owned(), fault)).chain(ports);
@@ -119,18 +75,18 @@ fn machine(props: &Props, card: &Card) -> Html {
                 <dl class="facts">
                     { fact(text!(tongue => "page.address"), &card.ip) }
                     { addresses(&card.balancer) }
-                    { fact(text!(tongue => "page.role"), role) }
-                    { fact(text!(tongue => "page.state"), &if notes.is_empty()
-                        { text!(tongue => "page.on").to_owned() } else {
-                        notes.join(", ") }) }
-                    if !card.labels.is_empty() { { fact("Labels", &card.labels.join(", ")) } }
+                    { fact(text!(tongue => "page.role"), standing_word(tongue, card)) }
+                    { fact(text!(tongue => "page.state"),
+                        &condition(tongue, &props.picture, card)) }
+                    { listed(text!(tongue => "page.ports"), &published) }
+                    { listed("Labels", &card.labels) }
                 </dl>
                 { shows(props, on, line) }
             </section>
             <section>
                 <h3>{ text!(tongue => "page.what-to-break") }</h3>
             <div class="acts">{ power }</div>
-                <details open={props.shows_all_faults || !notes.is_empty()}>
+                <details open={props.shows_all_faults || is_troubled}>
                     <summary>{ text!(tongue => "page.other-faults") }</summary>
                     <div class="acts">{ for faults }</div>
                 </details>
@@ -197,7 +153,7 @@ fn sides(tongue: Tongue, picture: &Picture, card: &Card) -> Option<(&'static str
     (!alone).then(|| (text!(tongue => "page.other-side"), fault))
 }
 
-fn service(props: &Props, row: &ServiceRow) -> Html {
+pub(super) fn service(props: &Props, row: &ServiceRow) -> Html {
     let tongue = props.tongue;
     let mark = html! { <span class={["sw ", service_class(row.hue)].concat()}></span> };
     html! {
@@ -205,14 +161,28 @@ fn service(props: &Props, row: &ServiceRow) -> Html {
             <section tabindex="0" data-picked-service={row.name.clone()}>
                 { title(mark, &row.name) }
                 { diagnosis(props, &row.name, None) }
-                <dl class="facts">{ fact(text!(tongue => "page.image"), &row.image) }</dl>
+                <dl class="facts">
+                    { fact(text!(tongue => "page.image"), &row.image) }
+                    { listed(text!(tongue => "page.reaches"), &reached(props, row)) }
+                </dl>
             </section>
             { log(props, &row.name) }
         </>
     }
 }
 
-fn task(props: &Props, card: Option<&Card>, task: &TaskBox) -> Html {
+/// The other services and containers that the chosen service lights.
+fn reached(Props { picture, choice, .. }: &Props, service: &ServiceRow) -> Vec<String> {
+    let mut names = Vec::new();
+    for (card, unit) in picture.units().filter(|(_, unit)| unit.family != service.name) {
+        if !names.contains(&unit.family) && choice.lights(picture, card, unit) == Some(true) {
+            names.push(unit.family.clone());
+        }
+    }
+    names
+}
+
+pub(super) fn task(props: &Props, card: Option<&Card>, unit: &Unit, task: &TaskFacts) -> Html {
     let tongue = props.tongue;
     let state = format!(
         "{} ({} {})",
@@ -220,35 +190,38 @@ fn task(props: &Props, card: Option<&Card>, task: &TaskBox) -> Html {
         text!(tongue => "page.desired"),
         word(task.desired)
     );
-    let mark = html! { <span class={["sw ", service_class(task.hue)].concat()}></span> };
-    let kill = Fault::KillContainer { service: task.service.clone(), slot: task.slot };
+    let mark = html! { <span class={["sw ", service_class(unit.hue)].concat()}></span> };
+    let kill = Fault::KillContainer { service: unit.family.clone(), slot: unit.slot };
     html! {
         <>
-        <section tabindex="0" data-picked-task={task.name.clone()}>
-            { title(mark, &task.name) }
-            { diagnosis(props, &task.service, Some(task)) }
+        <section tabindex="0" data-picked-task={unit.name.clone()}>
+            { title(mark, &unit.name) }
+            { diagnosis(props, &unit.family, Some(unit)) }
             <dl class="facts">
                 { fact("ID", task.id.short()) }
                 { fact(text!(tongue => "page.state"), &state) }
-                if task.is_ghost() { { fact(text!(tongue => "page.gone"),
-                    text!(tongue => "page.still-counted")) } }
+                if whole_state(tongue, unit) != unit.state {
+                    { fact(text!(tongue => "page.on-machine"), &whole_state(tongue, unit)) }
+                }
                 { fact(text!(tongue => "page.node"),
                     card.map_or(text!(tongue => "page.waiting-node"), |c| &c.name)) }
-                if let Some(id) = task.container
+                if let Some(id) = unit.container
                     { { fact(text!(tongue => "page.container"), &id.short()) } }
                 if !task.error.is_empty() {
                     { fact(text!(tongue => "page.error"), &task.error) }
                 }
-                { fact(text!(tongue => "page.image"), &task.image) }
+                { fact(text!(tongue => "page.image"), &unit.image) }
                 { addresses(&task.addresses) }
+                { listed("Volumes", &unit.volumes) }
+                { listed(text!(tongue => "page.rules"), &unit.rules) }
             </dl>
-            if task.state == TaskState::Running && !task.gone {
+            if task.state == TaskState::Running && unit.look.is_up() && props.is_followed() {
                 <div class="acts"><button type="button" class="btn s" data-fault="kill"
                     onclick={send(&props.dispatch, Action::Fault(kill))}>
                     { text!(tongue => "page.kill-task") }</button></div>
             }
         </section>
-        { log(props, &task.service) }
+        { log(props, &unit.family) }
         </>
     }
 }

@@ -3,8 +3,9 @@
 use super::cells::{self, Cell};
 use super::{Row, is_from};
 use crate::map::Action;
-use crate::map::layout::{Area, fit, to_u32, width_of};
+use crate::map::layout::{Area, letters_in, to_u32, width_of};
 use crate::map::shapes::{path, rect, text};
+use crate::picture::squeeze;
 use crate::picture::versions::Version;
 use crate::widgets::send;
 use rehearsal::strip::{Event, EventKind};
@@ -29,7 +30,7 @@ impl Row<'_> {
         let (width, height) = (self.width + 2, TOP + BAND);
         html! {
             <svg class="g" viewBox={format!("0 0 {width} {height}")} aria-hidden="true"
-                width={(width * self.props.zoom.max(100) / 100).to_string()}>
+                width={width.to_string()}>
                 { for self.images.iter().map(|image| self.signs(image, &placed)) }
                 { for placed.iter().filter_map(|(cell, area)| self.loss_or_fold(cell, *area)) }
                 { for self.flags(&placed, x) }
@@ -46,7 +47,7 @@ impl Row<'_> {
 
     fn loss_or_fold(&self, cell: Cell<'_>, area: Area) -> Option<Html> {
         let (x, y) = (area.middle(), area.waist());
-        let fold = (cell.len() > 1).then(|| text("t10 mid", x, y + 4, &format!("+{}", cell.len())));
+        let fold = (cell.len() > 1).then(|| text("mid", x, y + 4, &format!("+{}", cell.len())));
         let Some(lost) = cell.iter().find(|visit| visit.is_lost()) else { return fold };
         Some(html! {
             <g class="loss hit"
@@ -66,7 +67,7 @@ impl Row<'_> {
             let class = match kind {
                 EventKind::Command => "flag",
                 EventKind::Fault => "flag c-err",
-                EventKind::Swarm => "flag c-warn",
+                EventKind::Swarm => "flag c-3",
             };
             // A flag near the right edge has its words on the left.
             let words = label.trim_start_matches("docker ");
@@ -75,12 +76,12 @@ impl Row<'_> {
             } else {
                 x
             };
-            let room = limit.saturating_sub(left + 2) * 11 / 10;
+            let room = limit.saturating_sub(left + 4);
             flags.push(html! {
                 <g {class}><title>{ label }</title>
                     { path("", format!("M{x} {}V{}", if left < x { TOP } else { 2 }, TOP + BAND)) }
                     if room >= width_of(words).min(LEAST_WORDS) {
-                        { text("mn t10", left + 3, 10, &fit(words, room)) }
+                        { text("mn", left + 3, 11, &squeeze(words, letters_in(room))) }
                     }
                 </g>
             });

@@ -3,11 +3,10 @@
 mod cells;
 mod marks;
 
-use super::Action;
-use super::pane::Props;
-use super::shapes::path;
+use crate::map::Action;
+use crate::map::pane::{Props, use_measured};
+use crate::map::shapes::path;
 use crate::picture::versions::Version;
-use crate::shared::Mode;
 use crate::widgets::{coloured, send, yes};
 use lesson::Switch;
 use locale::{say, text};
@@ -16,11 +15,15 @@ use shell::browser::Address;
 use wire::{Traffic, Try};
 use yew::prelude::*;
 
-/// The height of a strip with its counts.
-pub(super) const HEIGHT: u32 = 64;
+/// In a narrower bar, the former strip stands above the latest.
+const SIDE_BY_SIDE: u32 = 700;
 
-/// In a narrower pane, the former strip stands above the latest.
-const SIDE_BY_SIDE: u32 = 860;
+#[derive(Properties, PartialEq)]
+pub(super) struct StripsProps {
+    pub(super) map: Props,
+    /// The bar has no caption, so the former strip may stand in its place.
+    pub(super) has_room: bool,
+}
 
 /// The switch for the customers of an address.
 pub(super) fn switch(props: &Props, address: &Address, is_on: bool) -> Html {
@@ -33,26 +36,22 @@ pub(super) fn switch(props: &Props, address: &Address, is_on: bool) -> Html {
     }
 }
 
-pub(super) fn strips(props: &Props) -> Option<Html> {
-    let traffic = props.traffic.as_ref().filter(|_| props.mode != Mode::Files)?;
-    let (images, (width, _)) = (images(props, traffic), props.size);
-    // The strip grows with the map, and does not shrink with it.
-    let width = width * props.zoom.min(100) / 100;
-    let former = traffic.former.as_ref().filter(|_| traffic.is_on);
-    let is_paired = former.is_some() && width >= SIDE_BY_SIDE;
-    let widths = if is_paired { [width * 2 / 5, width * 3 / 5] } else { [width; 2] };
-    let mut rows = Vec::new();
-    for ((strip, of), width) in
-        [(former, Try::Former), (Some(&traffic.latest), Try::Latest)].into_iter().zip(widths)
-    {
-        let width = width.max(240) - 24;
-        rows.extend(
-            strip.map(|strip| Row { props, strip, of, images: &images, width }.view(traffic)),
-        );
+#[component]
+pub(super) fn Strips(StripsProps { map: props, has_room }: &StripsProps) -> Html {
+    let node = use_node_ref();
+    let room = use_measured(&node);
+    let Some(traffic) = &props.traffic else { return html! {} };
+    let images = images(props, traffic);
+    let former = traffic.former.as_ref().filter(|_| traffic.is_on && *has_room);
+    let is_paired = former.is_some() && room.width >= SIDE_BY_SIDE;
+    let width = (room.width / if is_paired { 2 } else { 1 }).max(240) - 24;
+    let row = |strip, of| Row { props, strip, of, images: &images, width }.view(traffic);
+    html! {
+        <div class={if is_paired { "traffic paired" } else { "traffic" }} ref={node}>
+            { former.map(|strip| row(strip, Try::Former)).unwrap_or_default() }
+            { row(&traffic.latest, Try::Latest) }
+        </div>
     }
-    Some(html! {
-        <div class={if is_paired { "traffic paired" } else { "traffic" }}>{ for rows }</div>
-    })
 }
 
 /// The images that have answered, in the order that gives each the sign which it has on the map.

@@ -1,7 +1,7 @@
-//! Raft in one line below the map: the quorum, and the caption of an election's latest event.
+//! Raft in the bar: the quorum, and the caption of an election's latest event.
 
-use super::Action;
-use super::pane::Props;
+use crate::map::Action;
+use crate::map::pane::Props;
 use crate::shared::{Mode, Speed};
 use crate::widgets::{coloured, icon, send};
 use lab::{Flight, RaftSays, SwarmView, View};
@@ -9,13 +9,14 @@ use locale::{Tongue, say, text};
 use wire::managers::{manager_groups, managers_up};
 use yew::prelude::*;
 
-pub(super) const HEIGHT: u32 = 30;
-
 /// The line, where a lesson asks for it or something is happening to the managers.
 pub(super) fn raft_line(props: &Props) -> Option<Html> {
     let (tongue, swarm, election) =
         (props.tongue, props.view.swarm.as_ref()?, &props.picture.election);
-    let up = managers_up(&props.view);
+    let mut view = View::clone(&props.view);
+    let swarm_of = |machine| props.picture.card(machine).and_then(|card| card.swarm);
+    view.machines.retain(|own| swarm_of(own.machine) == props.picture.main_swarm);
+    let up = managers_up(&view);
     let is_asked = props.picture.raft
         || props.is_review
         || props.speed == Speed::Messages
@@ -29,8 +30,8 @@ pub(super) fn raft_line(props: &Props) -> Option<Html> {
         <div class="foot" data-raft={if has_quorum { "quorum" } else { "lost" }}
             data-term={swarm.term.to_string()}>
             <span class="pair">{ coloured(class, sign, 12) }
-                { quorum(tongue, &props.view, swarm) }</span>
-            <b class="grow" data-election={election.as_ref().map(|_| "")}>
+                { quorum(tongue, &view, swarm) }</span>
+            <b data-election={election.as_ref().map(|_| "")}>
                 { caption(props, swarm, up) }</b>
             if props.is_review {
                 <button type="button" class="btn s p"

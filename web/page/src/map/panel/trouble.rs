@@ -1,7 +1,8 @@
 //! The first parts of a service's or a task's panel: what is wrong, and the end of the log.
 
-use super::thing::{Props, manager, shows};
-use crate::picture::TaskBox;
+use super::Props;
+use super::thing::{manager, shows};
+use crate::picture::Unit;
 use crate::picture::diagnosis::{Fact, facts};
 use crate::widgets::{coloured, prose};
 use locale::{say, text};
@@ -9,9 +10,11 @@ use yew::prelude::*;
 
 /// The facts about a service, or about the slot of one of its tasks. For a task without a fault,
 /// the first fact is why it was put on its node.
-pub(super) fn diagnosis(props: &Props, service: &str, task: Option<&TaskBox>) -> Html {
-    let Some(swarm) = props.view.swarm.as_deref() else { return html! {} };
-    let own = task.and_then(|task| swarm.tasks.iter().find(|own| own.id == task.id));
+pub(super) fn diagnosis(props: &Props, service: &str, task: Option<&Unit>) -> Html {
+    let Some(swarm) = props.view.swarm.as_deref().filter(|_| props.is_followed()) else {
+        return html! {};
+    };
+    let own = task.and_then(|task| swarm.tasks.iter().find(|own| Some(own.id) == task.task_id()));
     let of = |service| facts(props.tongue, swarm, service, own.map(AsRef::as_ref));
     let mut all = swarm.service(service).map(of).unwrap_or_default();
     if task.is_some_and(|task| !task.is_faulty()) {
@@ -26,7 +29,7 @@ pub(super) fn diagnosis(props: &Props, service: &str, task: Option<&TaskBox>) ->
                 <p class="pair">
                     if grave { { coloured("c-err", "err", 14) } }
                     <span>{ prose::sentence(&text) }</span></p>
-                { shows(props, manager(&props.picture), command) }
+                { shows(props, manager(&props.picture, props.picture.main_swarm), command) }
                 { page.and_then(|file| prose::error_page(props.tongue, file)) }
             </li>
         }
@@ -37,6 +40,9 @@ pub(super) fn diagnosis(props: &Props, service: &str, task: Option<&TaskBox>) ->
 /// The last lines of the log.
 pub(super) fn log(props: &Props, service: &str) -> Html {
     let tongue = props.tongue;
+    if !props.is_followed() {
+        return html! {};
+    }
     html! {
         <section tabindex="0" class="of-log">
             if let Some(log) = &props.log {
@@ -46,7 +52,7 @@ pub(super) fn log(props: &Props, service: &str) -> Html {
             } else {
                 <h3>{ "Log" }</h3><p>{ text!(tongue => "page.log-empty") }</p>
             }
-            { shows(props, manager(&props.picture),
+            { shows(props, manager(&props.picture, props.picture.main_swarm),
                 format!("docker service logs --tail 20 {service}")) }
         </section>
     }

@@ -1,0 +1,82 @@
+//! The bar below the stage. Its height is fixed, and it has one caption and the strip.
+
+mod raft_line;
+mod request;
+mod strip;
+
+use super::pane::Props;
+use super::{Action, Stroke};
+use crate::picture::{Belief, Picture};
+use crate::shared::Mode;
+use crate::widgets::{icon, send};
+use locale::{Tongue, text};
+use strip::Strips;
+use yew::prelude::*;
+
+/// The strips get the `still` properties, so that a heartbeat does not draw them again.
+pub(super) fn bar(props: &Props, still: Props) -> Html {
+    let caption = caption(props);
+    let has_room = caption.is_none();
+    let hint = (has_room && props.traffic.is_none() && props.mode == Mode::Map).then(|| {
+        html! { <p class="caption c-3">{ text!(props.tongue => "page.map-hint") }</p> }
+    });
+    html! {
+        <div class="stagebar">
+            { caption.or(hint).unwrap_or_default() }
+            if props.traffic.is_some() { <Strips map={still} {has_room} /> }
+        </div>
+    }
+}
+
+fn caption(props: &Props) -> Option<Html> {
+    if props.cut.is_some() {
+        return Some(html! {
+            <p class="caption" role="status">{ text!(props.tongue => "page.split-note") }
+                { close(props.tongue, &props.dispatch, Action::Cut(Stroke::Cancel)) }</p>
+        });
+    }
+    let request =
+        props.request.as_ref().filter(|_| matches!(props.mode, Mode::Map | Mode::Browser));
+    if let Some(shown) = request.filter(|shown| shown.has_sheet()) {
+        return Some(request::sheet(props, shown));
+    }
+    let mut lines = Vec::from_iter(raft_line::raft_line(props));
+    lines.extend(remarks(props.tongue, &props.picture));
+    let greeting = request.filter(|shown| !shown.is_stale(&props.picture));
+    lines.extend(greeting.map(|shown| html! { <p>{ &shown.story.summary }</p> }));
+    (!lines.is_empty()).then(|| html! { <div class="caption" tabindex="0">{ for lines }</div> })
+}
+
+/// Says where the managers are wrong about the cluster, and who waits for an address.
+fn remarks(tongue: Tongue, picture: &Picture) -> Vec<Html> {
+    let believed = |belief| {
+        let units = picture.placed().filter(|(_, unit)| unit.belief == Some(belief));
+        units.map(|(_, unit)| unit.name.as_str()).collect::<Vec<_>>()
+    };
+    let machines = picture.cards.iter().filter(|card| picture.is_ghost(card));
+    let ghosts = machines.map(|card| card.name.as_str()).chain(believed(Belief::Runs)).collect();
+    let stuck = picture.services.iter().filter(|service| service.lacks_address);
+    let mut remarks = Vec::new();
+    for (kind, words, names) in [
+        ("ghosts", text!(tongue => "page.believed-up"), ghosts),
+        ("given-up", text!(tongue => "page.given-up"), believed(Belief::GivenUp)),
+        (
+            "addresses",
+            text!(tongue => "page.no-address"),
+            stuck.map(|own| own.name.as_str()).collect(),
+        ),
+    ] {
+        if !names.is_empty() {
+            remarks.push(html! { <p data-about={kind}>{ words }{ " " }{ names.join(", ") }</p> });
+        }
+    }
+    remarks
+}
+
+pub(super) fn close(tongue: Tongue, dispatch: &Callback<Action>, action: Action) -> Html {
+    html! {
+        <button type="button" class="btn q s i shut" aria-label={text!(tongue => "page.close")}
+            title={text!(tongue => "page.close")}
+            onclick={send(dispatch, action)}>{ icon("x", 12) }</button>
+    }
+}

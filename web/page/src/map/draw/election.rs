@@ -1,0 +1,122 @@
+//! Raft between the managers' cards: the votes, the messages, and the leader's star.
+
+use crate::map::layout::{Area, Kind, Layout, Point, width_of};
+use crate::map::pane::Props;
+use crate::map::shapes::{circle, group, path, rect, starred, text};
+use lab::{Flight, Machine, RaftRole, RaftSays};
+use locale::text;
+use wire::managers::Seat;
+use yew::prelude::*;
+
+/// The way of a message from one card's upper edge to another's.
+struct Arc {
+    from: Point,
+    control: Point,
+    to: Point,
+}
+
+impl Arc {
+    fn between(layout: &Layout<'_>, from: Machine, to: Machine) -> Option<Self> {
+        let [home, goal] = [layout.scene.picture.card(from)?, layout.scene.picture.card(to)?]
+            .map(|card| layout.card(card).area);
+        // The ports begin at a card's left corner, so its right one is free.
+        let [from, to] = [home, goal].map(|card| Point { x: card.right() - 12, y: card.y });
+        let control = match home.x == goal.x {
+            true => Point { x: from.x + 30, y: from.y.midpoint(to.y) },
+            false => Point { x: from.x.midpoint(to.x), y: from.y.min(to.y).saturating_sub(46) },
+        };
+        Some(Self { from, control, to })
+    }
+
+    fn path(&self) -> String {
+        let Self { from, control, to } = self;
+        format!("M{} {}Q{} {} {} {}", from.x, from.y, control.x, control.y, to.x, to.y)
+    }
+
+    fn at(&self, percent: u32) -> Point {
+        let (Self { from, control, to }, rest) = (self, 100 - percent);
+        let mix = |a: u32, b: u32, c: u32| {
+            (rest * rest * a + 2 * rest * percent * b + percent * percent * c) / 10_000
+        };
+        Point { x: mix(from.x, control.x, to.x), y: mix(from.y, control.y, to.y) }
+    }
+}
+
+/// What passes between the cards, and the star.
+pub(super) fn ballots(props: &Props, layout: &Layout<'_>) -> Html {
+    let seats = &layout.scene.picture.seats;
+    let mut arrows = Vec::new();
+    for seat in seats.iter().filter(|_| props.flights.list.is_empty()) {
+        let asks = |own: &&Seat| {
+            own.role == RaftRole::Candidate && own.term > seat.term && own.has_majority()
+        };
+        if let Some(chosen) =
+            layout.scene.picture.live_vote(seat).filter(|own| *own != seat.machine)
+        {
+            let arc = Arc::between(layout, seat.machine, chosen);
+            arrows.extend(arc.map(|arc| arrow("ballot", &arc)));
+        } else if let Some(candidate) = seats.iter().find(asks).filter(|_| seat.has_majority()) {
+            let arc = Arc::between(layout, candidate.machine, seat.machine);
+            arrows.extend(arc.map(|arc| arrow("ballot asked", &arc)));
+        }
+    }
+    html! {
+        <g class="raft-layer" aria-hidden="true">
+            <g>{ for arrows }</g>
+            <g>{ for props.flights.list.iter().filter_map(|own| flight(props, layout, own)) }</g>
+            { star(layout) }
+        </g>
+    }
+}
+
+fn arrow(class: &'static str, arc: &Arc) -> Html {
+    // Only a new element starts the dot's animation.
+    html! {
+        <g {class} key={[class, &arc.path()].concat()}>
+            { path("arrow", arc.path()) }
+            <path class="dot" pathLength="100" d={arc.path()} />
+        </g>
+    }
+}
+
+/// A word on a slip of paper.
+fn slip(Point { x, y }: Point, words: &str) -> Html {
+    let w = width_of(words) + 14;
+    let area = Area { x: x.saturating_sub(w / 2), y: y.saturating_sub(8), w, h: 16 };
+    group("slip", vec![rect("", area, 3), text("b mid", area.middle(), area.y + 12, words)])
+}
+
+/// A message in slow motion, as far as it has come.
+fn flight(props: &Props, layout: &Layout<'_>, flight: &Flight) -> Option<Html> {
+    let (tongue, arc) = (props.tongue, Arc::between(layout, flight.from, flight.to)?);
+    let percent =
+        props.flights.now.since_us(flight.sent) * 100 / flight.due.since_us(flight.sent).max(1);
+    let at = arc.at(u32::try_from(percent.min(100)).ok()?);
+    let message = match flight.says {
+        RaftSays::AskVote => slip(at, text!(tongue => "page.seat.asks")),
+        RaftSays::Vote(true) => slip(at, text!(tongue => "page.vote")),
+        RaftSays::Vote(false) => slip(at, text!(tongue => "page.seat.denies")),
+        RaftSays::Heartbeat | RaftSays::Heard => circle("beat", at.x, at.y, 4),
+        RaftSays::Append(_)
+        | RaftSays::Appended
+        | RaftSays::Gap
+        | RaftSays::Snapshot
+        | RaftSays::Campaign => circle("", at.x, at.y, 6),
+    };
+    Some(group("fly", vec![path("", arc.path()), message]))
+}
+
+/// One element for all cards, so that it glides. While nobody leads, it is hollow and stays behind.
+fn star(layout: &Layout<'_>) -> Option<Html> {
+    let picture = layout.scene.picture;
+    let leaders = picture.seats.iter().filter(|seat| seat.role == RaftRole::Leader);
+    let leader = leaders.max_by_key(|seat| seat.term).map(|seat| seat.machine);
+    let card = picture.card(leader.or_else(|| picture.election.as_ref()?.former_leader)?)?;
+    let seat = layout.card(card).tiles.iter().find(|tile| matches!(tile.kind, Kind::Seat(_)))?;
+    let Area { x, y, .. } = seat.area;
+    Some(html! {
+        <g class={if leader.is_some() { "office" } else { "office vacant" }}
+            data-office={card.name.clone()}
+            style={format!("transform:translate({x}px,{y}px) scale(1.2)")}>{ starred(3, 1) }</g>
+    })
+}

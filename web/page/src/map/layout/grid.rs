@@ -1,0 +1,106 @@
+//! Where the machines stand.
+//!
+//! **Invariant:** only the stage's size and the number of machines decide that.
+
+use super::tile::{GAP, ROW};
+use super::{Area, Point, Size, to_u32};
+
+/// Above the first row, for the client and the ports.
+const TOP: u32 = 38;
+/// Below each row, for the lanes.
+pub(super) const CORRIDOR: u32 = 17;
+/// Between two rows, for the lanes, the way to the ports and the ports.
+const BETWEEN: u32 = CORRIDOR + 22;
+pub(super) const MARGIN: u32 = 8;
+/// Beside several rows, for the lanes that join them.
+const TRUNK: u32 = 10;
+const SCROLL_BAR: u32 = 10;
+
+const LEAST: Size = Size { width: 96, height: 100 };
+/// A larger card is no reason for another number of rows.
+const ENOUGH: Size = Size { width: 180, height: 170 };
+/// Several rows scroll before their cards get lower than this.
+const LOWEST_OF_ROWS: u32 = 132;
+const TALLEST: u32 = 360;
+/// A card on a map that scrolls.
+const SCROLLING: Size = Size { width: 150, height: 184 };
+
+#[derive(Clone, Debug, PartialEq, Eq)]
+pub(crate) struct Grid {
+    /// It is higher than the stage if the map must scroll.
+    pub(crate) size: Size,
+    pub(crate) cards: Vec<Area>,
+    pub(super) columns: usize,
+    /// The room below the cards for all that has no machine.
+    pub(super) tray: Area,
+}
+
+/// The percent by which a stage enlarges the map. It is never below 100.
+pub(crate) fn zoom(stage: Size, machines: usize, most: u32) -> u32 {
+    let needed = to_u32(machines.div_ceil(6)) * 200 + 60;
+    (stage.width / 10).min(stage.height * 100 / needed).clamp(100, most)
+}
+
+impl Grid {
+    pub(crate) fn of(stage: Size, machines: usize) -> Self {
+        let (count, width) = (to_u32(machines).max(1), stage.width.max(240));
+        let tray_lines = if width < 540 || stage.height >= 330 { 2 } else { 1 };
+        let tray_height = tray_lines * (ROW + GAP);
+        let free = stage.height.saturating_sub(TOP + CORRIDOR + tray_height);
+        let (columns, card, width) = match best_columns(count, Size { width, height: free }) {
+            Some((columns, card)) => (columns, card, width),
+            None => {
+                let width = width - SCROLL_BAR;
+                let most = (width - MARGIN - TRUNK) / (SCROLLING.width + MARGIN);
+                let columns = count.div_ceil(count.div_ceil(most));
+                (columns, Size { width: card_width(count, columns, width), ..SCROLLING }, width)
+            }
+        };
+        let place = |k: u32| Area {
+            x: MARGIN + k % columns * (card.width + MARGIN),
+            y: TOP + k / columns * (card.height + BETWEEN),
+            w: card.width,
+            h: card.height,
+        };
+        let y = place(count - 1).bottom() + CORRIDOR;
+        Self {
+            size: Size { width, height: y + tray_height },
+            cards: (0..count).map(place).collect(),
+            columns: columns as usize,
+            tray: Area { x: MARGIN, y, w: width - 2 * MARGIN, h: tray_height },
+        }
+    }
+
+    /// The card whose surroundings a point lies in. A corridor belongs to the row above it.
+    pub(super) fn card_near(&self, Point { x, y }: Point) -> usize {
+        let begins_before = |card: &Area| {
+            let is_first_row = card.y == TOP;
+            (card.x == MARGIN || card.x - MARGIN / 2 <= x)
+                && (is_first_row || card.y + CORRIDOR - BETWEEN <= y)
+        };
+        self.cards.iter().rposition(begins_before).unwrap_or(0)
+    }
+}
+
+const fn card_width(count: u32, columns: u32, width: u32) -> u32 {
+    let trunk = if columns < count { TRUNK } else { 0 };
+    ((width - MARGIN - trunk) / columns).saturating_sub(MARGIN)
+}
+
+/// The columns that give the best cards, if all can be in sight. Of equals, fewer rows win.
+fn best_columns(count: u32, room: Size) -> Option<(u32, Size)> {
+    let (mut best, mut best_worth) = (None, 0);
+    for rows in 1..=count {
+        let columns = count.div_ceil(rows);
+        let width = card_width(count, columns, room.width);
+        let height = (room.height.saturating_sub((rows - 1) * BETWEEN) / rows).min(TALLEST);
+        let lowest = if rows == 1 { LEAST.height } else { LOWEST_OF_ROWS };
+        // Two machines may hold a stack, which needs more width.
+        let enough = if count == 2 { 2 * ENOUGH.width } else { ENOUGH.width };
+        let worth = width.min(enough) * height.min(ENOUGH.height);
+        if width >= LEAST.width && height >= lowest && worth > best_worth {
+            (best, best_worth) = (Some((columns, Size { width, height })), worth);
+        }
+    }
+    best
+}

@@ -1,0 +1,92 @@
+//! The panel of what was clicked. It stands outside the stage, so it covers nothing on the map.
+
+mod lists;
+mod thing;
+mod trouble;
+
+use super::bar::close;
+use super::choice::Choice;
+use super::{Action, Same, pane};
+use crate::picture::Picture;
+use crate::widgets::{clock, prose};
+use lab::View;
+use locale::{Tongue, text};
+use share::Rc;
+use wire::{Because, Log};
+use yew::prelude::*;
+
+#[derive(Properties, PartialEq)]
+struct Props {
+    tongue: Tongue,
+    picture: Rc<Picture>,
+    choice: Choice,
+    why: Rc<Vec<Because>>,
+    view: Same<View>,
+    log: Option<Rc<Log>>,
+    hides_causes: bool,
+    shows_all_faults: bool,
+    dispatch: Callback<Action>,
+}
+
+impl Props {
+    /// Whether the view, the log and the decisions are about the chosen thing.
+    fn is_followed(&self) -> bool {
+        self.choice.picked(&self.picture).is_some()
+    }
+}
+
+pub(super) fn panel(props: &pane::Props) -> Option<Html> {
+    let (tongue, choice) = (props.tongue, props.choice.clone()?);
+    Some(html! {
+        <Panel {tongue} {choice} picture={props.picture.clone()} dispatch={props.dispatch.clone()}
+            hides_causes={props.tools.hides_causes} shows_all_faults={props.tools.is_all}
+            why={props.why.clone()} view={props.view.clone()} log={props.log.clone()} />
+    })
+}
+
+#[component]
+fn Panel(props: &Props) -> Html {
+    html! {
+        <aside class="side" aria-label={text!(props.tongue => "page.details")} data-picked="">
+            <div class="sections">
+                { sections(props).unwrap_or_default() }
+                if props.is_followed() { { decisions(props) } }
+            </div>
+            { close(props.tongue, &props.dispatch, Action::Choose(None)) }
+        </aside>
+    }
+}
+
+fn sections(props: &Props) -> Option<Html> {
+    let Props { picture, choice, .. } = props;
+    Some(match choice {
+        Choice::Machine(name) => {
+            thing::machine(props, picture.cards.iter().find(|card| card.name == *name)?)
+        }
+        Choice::Service { swarm, name } => thing::service(props, picture.service(*swarm, name)?),
+        Choice::Task(id) => {
+            let (card, unit) = picture.task(*id)?;
+            thing::task(props, card, unit, unit.task.as_ref()?)
+        }
+        Choice::Network { .. } => {
+            lists::network(props, picture.lanes.iter().find(|lane| choice.is_on(picture, lane))?)
+        }
+        Choice::Units { machine, .. } => {
+            lists::units(props, machine.and_then(|own| picture.card(own)))
+        }
+        Choice::Inventory => lists::inventory(props),
+    })
+}
+
+fn decisions(Props { tongue, why, .. }: &Props) -> Html {
+    html! {
+        <section tabindex="0">
+            <h3>{ text!(*tongue => "page.why") }</h3>
+            if why.is_empty() { <p>{ text!(*tongue => "page.why-none") }</p> }
+            <ol class="trace">{ for why.iter().map(|because| html! {
+                <li><span class="mono c-3">{ clock(because.at.0 / 1_000_000) }</span>
+                    <span>{ prose::sentence(&because.text) }</span></li>
+            }) }</ol>
+        </section>
+    }
+}

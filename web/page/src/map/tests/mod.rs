@@ -1,0 +1,60 @@
+//! The map of any cluster is legible and true.
+//!
+//! | module | job |
+//! |---|---|
+//! | `cluster` | a real lab that a seed fills and breaks |
+//! | `legible` | what must hold of every layout |
+//! | `truthful` | holds a picture against what Docker's commands print |
+//! | `scenes` | single rules, each on a cluster that shows it |
+
+mod cluster;
+mod legible;
+mod scenes;
+mod truthful;
+
+use super::layout::Scene;
+use super::{Choice, Size, requests};
+use crate::picture::Picture;
+use cluster::Cluster;
+use lesson::story::Story;
+use locale::Tongue;
+use share::Rc;
+
+/// The stages of a laptop, without and with the timeline, of a large screen, and of a phone.
+const LAPTOP: Size = Size { width: 982, height: 246 };
+const WITH_TIMELINE: Size = Size { width: 982, height: 212 };
+const LARGE: Size = Size { width: 1000, height: 370 };
+const PHONE: Size = Size { width: 390, height: 440 };
+
+/// A cluster is looked at so often, with a new fault between two looks.
+const ROUNDS: usize = 5;
+
+#[test]
+fn any_cluster_is_legible_and_true() {
+    for seed in sweep::sample(6, 0..300) {
+        println!("seed {seed}");
+        let mut cluster = Cluster::drawn(seed);
+        for _ in 0..ROUNDS {
+            truthful::check(&cluster);
+            let (story, picture) = (cluster.call_any_port(), Rc::new(cluster.picture()));
+            lay_out(&mut cluster, &picture, None);
+            lay_out(&mut cluster, &requests::with_stations(&picture, &story), Some(&story));
+            cluster.break_something();
+        }
+    }
+}
+
+fn lay_out(cluster: &mut Cluster, picture: &Picture, story: Option<&Story>) {
+    let mut choices = vec![None; 1 + picture.lanes.len()];
+    choices.extend(picture.lanes.iter().map(|lane| Some(Choice::of_lane(lane))));
+    let any = Size { width: 320 + cluster.roll(1300), height: 150 + cluster.roll(500) };
+    for stage in [LAPTOP, WITH_TIMELINE, LARGE, PHONE, any] {
+        let mut scene = Scene::of(picture, *cluster.pick(Tongue::ALL.as_ref()));
+        (scene.story, scene.choice) = (story, cluster.pick(&choices).as_ref());
+        let layout = scene.place(stage);
+        let may_scroll = stage == PHONE || stage == any;
+        assert!(layout.grid.size.width <= stage.width);
+        assert!(layout.grid.size.height <= stage.height || may_scroll, "{stage:?} scrolls");
+        legible::check(&layout);
+    }
+}
