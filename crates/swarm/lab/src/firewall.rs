@@ -178,7 +178,9 @@ impl Lab {
         self.is_on(to) && has_way && listens && !by_ufw && !self.closed.contains(&(to, port))
     }
 
-    fn data_port(&self) -> u16 {
+    /// The UDP port that carries the overlays between machines.
+    #[must_use]
+    pub fn data_port(&self) -> u16 {
         let cluster = self.view.swarm.as_ref().and_then(|swarm| swarm.cluster.as_ref());
         cluster.map_or(DATA, |cluster| cluster.data_path_port)
     }

@@ -5,11 +5,13 @@
 //! **Invariant:** a story that must keep a cause back does not contain it.
 
 mod cause;
+mod packet;
 mod page;
 mod relay;
 mod teller;
 
 pub use lab::tracing::{Backend, Relay};
+pub use packet::{Envelope, Header, Packet};
 
 use lab::tracing::{Asked, Cause, Occasion, Party, RequestTrace, Scheme, Seen, Station};
 use lab::{Lab, Machine, RequestId};
@@ -52,6 +54,8 @@ pub struct Story {
     /// [`Self::again`] has a request.
     can_repeat: bool,
     relays: Vec<Relay>,
+    /// One for each step that travels.
+    packets: Vec<Packet>,
     ends_at_split: bool,
 }
 
@@ -186,6 +190,9 @@ impl Story {
             teller.count(request, &mut tally);
         }
         tally.sort_by(|one, other| one.party.name.cmp(&other.party.name));
+        let mut steps = if is_told { teller.steps(trace) } else { Vec::new() };
+        let packets = teller.packets(lab, trace);
+        teller.explain_envelope(&mut steps, &packets);
         let is_clicked = matches!(trace.occasion, Some(Occasion::Map(_)));
         Self {
             id: trace.id,
@@ -197,7 +204,8 @@ impl Story {
             result: result(seen, tongue),
             summary: teller.summary(trace),
             proof: culprit.and_then(|culprit| teller.proof(culprit)),
-            steps: if is_told { teller.steps(trace) } else { Vec::new() },
+            steps,
+            packets,
             missed: culprit.and_then(cause::missed),
             totals: if round.len() > 1 { teller.totals(&round, &tally) } else { String::new() },
             tally,
@@ -206,6 +214,13 @@ impl Story {
             relays: teller.relays(trace),
             ends_at_split: matches!(culprit.and_then(RequestTrace::cause), Some(Cause::Split(_))),
         }
+    }
+
+    /// The packet of a step, if that step travels.
+    #[must_use]
+    pub fn packet(&self, step: usize) -> Option<&Packet> {
+        self.steps.get(step)?.from.as_ref()?;
+        self.packets.get(self.steps[..step].iter().filter(|earlier| earlier.from.is_some()).count())
     }
 
     /// The proxies that the request has passed, in its order, as they were then.
