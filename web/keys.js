@@ -45,6 +45,20 @@ addEventListener("paste", (event) => {
   field.dispatchEvent(new ClipboardEvent("paste", event));
 });
 
+// On the projector the arrows, and a presenter's remote control, step through a request. A line
+// that is being typed and an editor keep them.
+const STEPS = { ArrowLeft: "back", PageUp: "back", ArrowRight: "on", PageDown: "on" };
+addEventListener("keydown", (event) => {
+  const { target } = event;
+  const button = STEPS[event.key] && document.querySelector(`.slide-tools [data-go=${STEPS[event.key]}]`);
+  const isIdle = target.id === "prompt" && !target.value && !target.closest(".edits");
+  const isWanted = target.closest?.(FIELD + ", input, [role=tab], .split") && !isIdle;
+  if (!button || isWanted || event.altKey || event.ctrlKey || event.metaKey || event.shiftKey) return;
+  event.preventDefault();
+  event.stopPropagation();
+  button.click();
+}, true);
+
 // F2 leads from the prompt to the thing that the lesson waits for, and back.
 const AWAITED = ["[data-continue]", "[data-answered=false] input", ".ask input", ".now h2", ".body"];
 function toLesson() {

@@ -77,6 +77,8 @@ impl Worker {
             Order::Why(picked) => lab.screen.pick(picked),
             Order::Open(path) => lab.screen.open = path,
             Order::Pack(folder) => host::tell(lab.packed(&folder)),
+            Order::Recall(sight) => lab.recall(sight),
+            Order::ShareSight(sight) => lab.share_sight(sight),
             Order::Share(form) => lab.share(form),
             Order::Outside => lab.outside(),
 

@@ -119,13 +119,14 @@ pub enum Try {
     Latest,
 }
 
-/// A request that was played on a copy of the lab.
+/// A request that is shown though the learner has not just sent it.
 #[derive(Clone, Debug, PartialEq, Serialize, Deserialize)]
 pub enum Customer {
     /// The one with which a first visit begins.
     Greeting(Rc<Story>),
-    /// One of a strip, with the cluster that it met.
-    Recalled(Rc<Story>, Rc<View>, Rc<Survey>),
+    /// One of a strip or of a link, with the cluster that it met. No link leads to a try that was
+    /// undone, so its customers have no sight.
+    Recalled { story: Rc<Story>, view: Rc<View>, survey: Rc<Survey>, sight: Option<crate::Sight> },
 }
 
 /// Why the machines refuse a task that waits for a node.

@@ -15,6 +15,7 @@ pub mod lessons;
 pub mod managers;
 pub mod recording;
 pub mod rehearsing;
+mod sight;
 pub mod steps;
 mod survey;
 pub mod tasks;
@@ -22,6 +23,7 @@ pub mod tasks;
 pub use author::Recipe;
 pub use frame::*;
 pub use lab::{Mounted, ProxyRule, Swarm};
+pub use sight::Sight;
 pub use survey::Survey;
 
 use api::Timestamp;
@@ -65,6 +67,8 @@ pub enum Order {
     Traffic(Switch),
     /// The way of the customer of that instant is wanted.
     Customer(Try, Timestamp),
+    /// The request that a link has shown is wanted.
+    Recall(Sight),
     /// The last election is played again, slowly.
     Review,
     StepStart,
@@ -95,6 +99,8 @@ pub enum Order {
     /// A folder of a machine is wanted as a file.
     Pack(Path),
     Share(Form),
+    /// A link is wanted that opens at this request.
+    ShareSight(Sight),
     /// These files are counted for a certificate: the works, and the lessons of a teacher's course.
     Certify(Vec<Read>),
     /// The class that is shown is wanted as a file.

@@ -78,9 +78,8 @@ fn watching_editing_and_browsing_share_one_layout() -> Result<()> {
 }
 
 #[test]
-fn the_coach_does_not_move_the_map_of_a_phone_a_tablet_or_a_projector() -> Result<()> {
+fn the_coach_does_not_move_the_map_of_a_phone_or_a_tablet() -> Result<()> {
     let journey = teach(STEP)?;
-    more(&journey, "screen")?;
     let maps = |name: &str, awaited: &str| -> Result<Vec<[i64; 4]>> {
         let mut places = Vec::new();
         for (width, height) in [(390, 844), (820, 1180), (1366, 650)] {
@@ -118,9 +117,9 @@ fn a_tablet_a_phone_and_a_projector_show_their_panes() -> Result<()> {
     more(&journey, "screen")?;
     let size = "parseFloat(getComputedStyle(document.querySelector('.log')).fontSize)";
     journey
-        .wait_until(&format!("{size} > 24 && !document.querySelector('.lesson').offsetParent"))?;
+        .wait_until(&format!("{size} >= 24 && !document.querySelector('.lesson').offsetParent"))?;
     in_view(&journey, ".canvas [data-machine=node5]")?;
-    in_view(&journey, ".ticks")
+    in_view(&journey, ".slide-title")
 }
 
 #[test]

@@ -42,6 +42,7 @@ mod safari;
 mod scorm;
 mod served;
 mod settings;
+mod slide;
 mod snippets;
 mod something_broke;
 mod terminal;

@@ -121,6 +121,13 @@ fn an_exam_from_a_link_is_sat_and_graded() -> Result<()> {
     let after = |word| words.iter().skip_while(|it| **it != word).nth(1).context("not asked");
     let (name, port) = (after("serviço")?, after("porta")?);
     run(&ana, &format!("docker service create --name {name} -p {port}:80 nginx"), "converged")?;
+    run(&ana, "curl localhost:1", "curl: (7)")?;
+    ana.see("[data-request]")?;
+    let slide = String::from_utf8(ana.saved_slide("svg")?)?;
+    ensure!(slide.contains(&format!("{name}.1")) && slide.contains("faz parte do exercício"));
+    for kept_back in ["docker", "curl", "Nada escuta", "Ana"] {
+        ensure!(!slide.contains(kept_back), "the exam's picture has {kept_back}");
+    }
     go_on(&ana)?;
     ana.press("[data-skip-step]")?;
     ana.reload()?;

@@ -9,6 +9,20 @@ use std::fs;
 use std::path::Path;
 
 impl Journey {
+    /// The file that the share menu makes of the map, as `svg` or `png`.
+    pub fn saved_slide(&self, kind: &str) -> Result<Vec<u8>> {
+        let save = "return (async () => { const own = download; \
+            const made = new Promise((done) => { download = done }); \
+            document.querySelector(`[data-picture=${arguments[0]}]`).click(); \
+            const file = await made; download = own; \
+            return [...new Uint8Array(await file.arrayBuffer())] })()";
+        self.click("[data-menu=share]")?;
+        self.see("[data-to-save]")?;
+        let bytes = serde_json::from_value(self.script(save, &json!([kind]))?)?;
+        self.activate("[data-menu=share][aria-expanded=true]")?;
+        Ok(bytes)
+    }
+
     /// Waits for an element.
     pub fn see(&self, css: &str) -> Result<()> {
         self.wait_until(&format!("document.querySelector({})", json!(css)))

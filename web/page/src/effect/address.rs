@@ -7,9 +7,10 @@ use crate::shared::{Intent, Keeping, Notice, Place, Screen};
 use crate::state::Action;
 use crate::storage::{self, Slot};
 use crate::teaching::building::Build;
-use crate::{rehearsing, teaching};
+use crate::{map, rehearsing, teaching};
 use api::Release;
 use lesson::work::{LESSON_LINK, LINK};
+use wire::Sight;
 
 /// Behind the page's address: a lesson's name or address.
 const LESSON: &str = "?licao=";
@@ -77,9 +78,10 @@ pub(super) fn asked() -> (Keeping, Option<Action>) {
             if let Some((order, notice)) = free_lab(&asked) {
                 return (order, notice.map(Action::Notice));
             }
+            let sight = Sight::of_link(&asked).map(|sight| Action::Map(map::Action::Await(sight)));
             let asked = own_part(&asked);
             match asked.strip_prefix(LESSON) {
-                _ if asked.starts_with('#') => return (Keeping::OpenWork(asked), None),
+                _ if asked.starts_with('#') => return (Keeping::OpenWork(asked), sight),
                 Some(address) if address.starts_with("https://") => {
                     let question = Notice::AskLesson { address: address.to_owned() };
                     return (last(), Some(Action::Notice(question)));

@@ -8,6 +8,7 @@ mod layout;
 mod legend;
 mod pane;
 mod panel;
+mod projector;
 mod raft;
 mod requests;
 mod same;
@@ -25,19 +26,16 @@ pub(crate) use pane::Map;
 use same::Same;
 
 use crate::picture::pointed;
-use crate::shared::{Effect, Intent, Mode, Shared, Speed, and, input, set};
+use crate::shared::{Effect, Intent, Menu, Mode, Shared, Speed, and, input, set};
 use api::Timestamp;
 use cut::{Cut, Cutting, Stroke};
 use lab::{Fault, RequestId};
+use layout::Slide;
 use lesson::Switch;
-use requests::Shown;
+use requests::{Caller, Shown};
 use share::Rc;
 use shell::DeskInput;
-use wire::{Frame, Order, Picked, Try};
-
-/// The percent to which the map may grow, on a screen and on a projector.
-const MOST_ZOOM: u32 = 150;
-const MOST_PROJECTED: u32 = 200;
+use wire::{Frame, Order, Picked, Sight, Try};
 
 #[derive(Clone, Debug, Default, PartialEq)]
 pub(crate) struct State {
@@ -51,6 +49,10 @@ pub(crate) struct State {
     pub(crate) request: Option<Shown>,
     /// The latest requests, the newest first.
     requests: Vec<Shown>,
+    /// The last customers, the oldest first.
+    customers: Rc<Vec<Caller>>,
+    /// The request of the link that is being opened.
+    awaited: Option<Sight>,
     /// The stage's size in CSS pixels.
     size: Size,
 }
@@ -73,6 +75,9 @@ pub(crate) enum Action {
     /// A request is shown whole, or at one of its steps.
     Show(RequestId, Option<usize>),
     CloseRequest,
+    /// A first visit's request goes on to its next step.
+    Tour,
+    Await(Sight),
     Size(Size),
     Page(Intent),
 }
@@ -102,20 +107,30 @@ impl State {
             Action::SlowMotion => self.watch_at(Speed::Messages),
             Action::Show(id, step) => self.show(id, step),
             Action::CloseRequest => and(self.close_request(), Effect::Focus),
+            Action::Tour => self.tour_on(),
+            Action::Await(sight) => set(&mut self.awaited, Some(sight)),
             Action::Size(size) => set(&mut self.size, size),
             Action::Page(intent) => vec![Effect::Ask(intent)],
         }
     }
 
     fn zoom(&self, shared: &Shared) -> u32 {
-        let most = if shared.projector { MOST_PROJECTED } else { MOST_ZOOM };
-        layout::zoom(self.size, shared.picture.cards.len(), most)
+        match shared.projector {
+            true => Slide::zoom(self.size),
+            false => layout::zoom(self.size, shared.picture.cards.len()),
+        }
     }
 
     /// The stage's size in the map's own pixels.
     fn stage(&self, shared: &Shared) -> Size {
         let (Size { width, height }, zoom) = (self.size, self.zoom(shared));
         Size { width: width * 100 / zoom, height: height * 100 / zoom }
+    }
+
+    /// A line across the map needs the bar's explanation, and the faults' menu the head.
+    fn is_projected(&self, shared: &Shared) -> bool {
+        let needs_head = matches!(shared.menu, Some(Menu::Faults | Menu::Legend));
+        shared.projector && shared.mode == Mode::Map && self.cut.is_none() && !needs_head
     }
 
     /// Shows the bare map, with time running at a speed.
@@ -134,6 +149,7 @@ impl State {
     pub(crate) fn take_frame(&mut self, shared: &Shared, before: &Frame) -> Option<Effect> {
         let had_choice = self.choice.is_some();
         self.take_requests(shared);
+        self.take_callers(&shared.frame);
         self.close_old_request(shared, before);
         let has_new_command = last_blocks(before) != last_blocks(&shared.frame);
         self.choice.take_if(|choice| has_new_command || !choice.exists(&shared.picture));

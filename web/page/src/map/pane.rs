@@ -1,23 +1,29 @@
 //! The map's pane: its head, the stage with the editor or the browser, and the bar below them.
 
 use super::bar::bar;
-use super::draw::Canvas;
+use super::draw::{Canvas, slide_to_save};
+use super::layout::to_u32;
 use super::legend::legend;
 use super::panel::panel;
 use super::raft::raft_pane;
 use super::services::Services;
 use super::table::tables;
-use super::{Action, Choice, Cutting, Same, Shown, Size, Stroke};
+use super::{Action, Caller, Choice, Cutting, Same, Shown, Size, Stroke, projector};
 use crate::picture::Picture;
 use crate::platform::dom;
 use crate::shared::{Intent, Menu, Mode, Shared, Speed, Tab, Tool, Tools};
 use crate::widgets::{icon, machine_icon, send, to_come, use_size, yes};
+use gloo::timers::callback::Timeout;
 use lab::{Fault, View};
 use lesson::story::Story;
 use locale::{Tongue, say, text};
 use share::Rc;
 use wire::{Because, Flights, Log, Picked, Traffic};
 use yew::prelude::*;
+
+/// A first visit's request stays so long at a step, and longer for each letter of its caption.
+const STEP_MS: u32 = 1500;
+const LETTER_MS: u32 = 40;
 
 #[derive(Properties, PartialEq, Clone)]
 pub(crate) struct Props {
@@ -37,6 +43,11 @@ pub(crate) struct Props {
     pub(crate) request: Option<Shown>,
     pub(crate) requests: Same<Vec<Rc<Story>>>,
     pub(crate) traffic: Option<Same<Traffic>>,
+    pub(crate) customers: Same<Vec<Caller>>,
+    /// The map is drawn as a slide.
+    pub(crate) is_projected: bool,
+    /// It is empty while no slide is drawn.
+    pub(crate) title: String,
     pub(crate) why: Rc<Vec<Because>>,
     pub(crate) pointed: Option<Picked>,
     pub(crate) cut: Option<Cutting>,
@@ -54,6 +65,7 @@ impl super::State {
     /// The pane's properties, but for the bench and the speed, which other features have.
     pub(crate) fn props(&self, shared: &Shared, dispatch: Callback<Action>) -> Props {
         let frame = &shared.frame;
+        let has_slide = shared.projector || shared.menu == Some(Menu::Share);
         Props {
             tongue: shared.language,
             picture: shared.picture.clone(),
@@ -69,6 +81,9 @@ impl super::State {
             request: self.request.clone(),
             requests: Same(frame.requests.clone()),
             traffic: frame.traffic.clone().map(Same),
+            customers: Same(self.customers.clone()),
+            is_projected: self.is_projected(shared),
+            title: if has_slide { projector::title(frame) } else { String::new() },
             why: frame.why.clone(),
             pointed: self.pointed.clone(),
             cut: self.cut,
@@ -104,6 +119,19 @@ pub(super) fn use_measured(node: &NodeRef) -> Size {
     *size
 }
 
+/// Moves a first visit's request on, once the map has been in sight. Whether it still moves.
+#[hook]
+fn use_tour(props: &Props) -> bool {
+    let step = props.request.as_ref().and_then(|shown| shown.story.steps.get(shown.tour()?));
+    let (dispatch, caption) = (props.dispatch.clone(), step.map(|step| step.caption.clone()));
+    use_effect_with(caption.filter(|_| props.stage.width > 0), move |caption| {
+        let time = caption.as_ref().map(|caption| STEP_MS + LETTER_MS * to_u32(caption.len()));
+        let timer = time.map(|time| Timeout::new(time, move || dispatch.emit(Action::Tour)));
+        move || drop(timer)
+    });
+    step.is_some()
+}
+
 /// The pane, and beside it the panel.
 #[component]
 pub(crate) fn Map(props: &Props) -> Html {
@@ -113,10 +141,13 @@ pub(crate) fn Map(props: &Props) -> Html {
     let size = use_measured(&stage);
     use_effect_with(size, move |size| dispatch.emit(Action::Size(*size)));
     let still = props.still(&no_view);
+    let is_touring = use_tour(props);
     let label = say!(tongue => "page.map-label", machines = props.picture.cards.len(), services =
         props.picture.services.len());
+    let has_bar = props.mode != Mode::Files && !props.is_projected;
     let inside = match props.mode {
         Mode::Files => html! {},
+        Mode::Map if props.is_projected => html! { <Canvas ..props.clone() /> },
         Mode::Map | Mode::Browser => html! { <Canvas ..still.clone() /> },
         Mode::Raft | Mode::Table if props.coming => to_come(tongue),
         Mode::Raft => raft_pane(props),
@@ -125,17 +156,19 @@ pub(crate) fn Map(props: &Props) -> Html {
     html! {
         <>
             <section class="map" role={props.here.then_some("main")}
-                aria-label={text!(tongue => "page.map")} data-pane="map">
-                { head(props) }
+                aria-label={text!(tongue => "page.map")} data-pane="map"
+                data-tour={is_touring.then_some("")}>
+                { if props.is_projected { projector::tools(props) } else { head(props) } }
                 <div class="bench">
                     { props.bench.clone() }
                     <div class="mapwrap" ref={stage}>
                         <figure aria-label={label}>{ inside }</figure></div>
                 </div>
                 // An absent part keeps its place, or Yew would replace the measured element.
-                { (props.mode != Mode::Files).then(|| bar(props, still)).unwrap_or_default() }
+                { if has_bar { bar(props, still) } else { Html::default() } }
             </section>
             { panel(props).unwrap_or_default() }
+            { slide_to_save(props).unwrap_or_default() }
         </>
     }
 }

@@ -3,12 +3,22 @@
 use super::State;
 use crate::picture::{Card, Hues, Picture};
 use crate::shared::{Effect, Intent, Mode, Shared, Tab, set};
-use api::ContainerId;
+use api::{ContainerId, Timestamp};
 use lab::RequestId;
 use lesson::story::{Spot, Story};
 use share::Rc;
 use shell::DeskInput;
-use wire::{Customer, Frame, Order};
+use wire::{Customer, Frame, Order, Sight};
+
+/// A still picture of the traffic has the customers of this much time.
+const RECENT_US: u64 = 6_000_000;
+
+/// A customer of the steady traffic.
+#[derive(Clone, Debug, PartialEq)]
+pub(crate) struct Caller {
+    pub(crate) at: Timestamp,
+    pub(crate) story: Rc<Story>,
+}
 
 /// A request, as the map shows it.
 #[derive(Clone, Debug, PartialEq)]
@@ -21,6 +31,8 @@ pub(crate) struct Shown {
     /// The learner has asked for this request, so it is drawn even if the cluster has changed.
     pub(crate) is_chosen: bool,
     sender: Sender,
+    /// How a link names it.
+    sight: Option<Sight>,
     /// The lines that have ended since it was sent, with its own.
     lines_since: u32,
 }
@@ -29,6 +41,8 @@ pub(crate) struct Shown {
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 enum Sender {
     Learner,
+    /// Whoever has made the link that was opened.
+    Link,
     /// A customer of the steady traffic.
     Customer,
     /// The page, at a first visit.
@@ -58,15 +72,21 @@ impl Shown {
             story: story.clone(),
             met,
             step: None,
-            is_chosen: sender == Sender::Customer,
+            is_chosen: matches!(sender, Sender::Customer | Sender::Link),
+            sight: None,
             sender,
             lines_since: 0,
         }
     }
 
-    /// A first visit's request is only drawn: its sheet would add seven controls to the first view.
+    /// A first visit's request only has a caption: a sheet would add seven controls to that view.
     pub(crate) fn has_sheet(&self) -> bool {
         self.sender != Sender::Greeter
+    }
+
+    /// The step at which a first visit's request stands, while it goes on by itself.
+    pub(crate) fn tour(&self) -> Option<usize> {
+        self.step.filter(|_| self.sender == Sender::Greeter && !self.is_chosen)
     }
 
     /// The services that the request has called, or has tried to call.
@@ -134,6 +154,46 @@ impl State {
         set(&mut self.request, chosen)
     }
 
+    pub(super) fn tour_on(&mut self) -> Vec<Effect> {
+        if let Some(shown) = &mut self.request
+            && let Some(step) = shown.tour()
+        {
+            shown.step = Some(step + 1).filter(|next| *next < shown.story.steps.len());
+        }
+        Vec::new()
+    }
+
+    /// What a link must say to open at the request and the step that are shown.
+    pub(crate) fn sight(&self) -> Option<Sight> {
+        let shown = self.request.as_ref()?;
+        Some(Sight { step: shown.step, ..shown.sight? })
+    }
+
+    /// Asks for a link's request, once its work has been played.
+    pub(crate) fn ask_for_awaited(&mut self, shared: &mut Shared) -> Option<Effect> {
+        let Frame { preview, playing, terminals, .. } = &shared.frame;
+        let sight =
+            self.awaited.take_if(|_| !preview && playing.is_none() && !terminals.is_empty())?;
+        shared.tab = Tab::Map;
+        Some(Effect::Desk(Order::Recall(sight)))
+    }
+
+    pub(super) fn take_callers(&mut self, frame: &Frame) {
+        let latest = frame.traffic.as_ref().and_then(|traffic| {
+            Some(Caller { at: traffic.latest.visits.last()?.at, story: traffic.way.clone()? })
+        });
+        let at = latest.as_ref().map(|caller| caller.at);
+        if at == self.customers.last().map(|caller| caller.at) {
+            return;
+        }
+        // An undo leads to an earlier instant, which the later customers have not met.
+        let is_recent = |caller: &&Caller| {
+            at.is_some_and(|at| caller.at < at && at.since_us(caller.at) < RECENT_US)
+        };
+        let earlier = self.customers.iter().filter(is_recent).cloned();
+        self.customers = Rc::new(earlier.chain(latest).collect());
+    }
+
     pub(crate) fn close_request(&mut self) -> Vec<Effect> {
         set(&mut self.request, None)
     }
@@ -153,7 +213,12 @@ impl State {
         let [was_decided, is_decided] =
             [before, frame].map(|own| Some(own.election.as_ref()?.is_decided));
         let has_news = is_decided.is_some() && is_decided != was_decided && !shown.is_chosen;
-        if is_in_the_way || has_news || has_ended && (is_stale || shown.sender == Sender::Greeter) {
+        let is_over = if shown.sender == Sender::Greeter {
+            has_ended || is_stale
+        } else {
+            has_ended && is_stale
+        };
+        if is_in_the_way || has_news || is_over {
             self.request = None;
         }
     }
@@ -162,11 +227,18 @@ impl State {
     pub(crate) fn take_customer(&mut self, shared: &Shared, hues: &Hues) {
         let Some(customer) = &shared.frame.customer else { return };
         self.request = Some(match customer {
-            Customer::Greeting(story) => Shown::new(story, shared.picture.clone(), Sender::Greeter),
-            Customer::Recalled(story, view, survey) => {
+            Customer::Greeting(story) => Shown {
+                step: Some(0),
+                ..Shown::new(story, shared.picture.clone(), Sender::Greeter)
+            },
+            Customer::Recalled { story, view, survey, sight } => {
                 self.choice = None;
                 let met = Picture::of(view, survey, hues, shared.frame.shows());
-                Shown::new(story, Rc::new(met), Sender::Customer)
+                let is_linked = sight.is_some_and(|sight| sight.request.is_some());
+                let sender = if is_linked { Sender::Link } else { Sender::Customer };
+                let step =
+                    sight.and_then(|sight| sight.step).filter(|step| *step < story.steps.len());
+                Shown { step, sight: *sight, ..Shown::new(story, Rc::new(met), sender) }
             }
         });
     }
@@ -178,7 +250,9 @@ impl State {
         let known = |id: RequestId| before.iter().find(|own| own.story.id == id);
         for story in shared.frame.requests.iter() {
             let met = known(story.id).map_or(&shared.picture, |known| &known.met).clone();
-            self.requests.push(Shown::new(story, met, Sender::Learner));
+            let now = Sight { at: shared.frame.now, request: Some(story.id), step: None };
+            let sight = known(story.id).map_or(Some(now), |known| known.sight);
+            self.requests.push(Shown { sight, ..Shown::new(story, met, Sender::Learner) });
         }
         let Some(newest) = self.requests.first() else {
             self.request.take_if(|shown| shown.sender == Sender::Learner);

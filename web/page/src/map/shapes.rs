@@ -4,16 +4,13 @@ use super::layout::Area;
 use locale::{Tongue, text};
 use yew::prelude::*;
 
-/// The patterns that fill shapes of the map, and the heads of arrows.
-pub(super) fn patterns() -> Html {
+/// The heads of arrows.
+pub(super) fn arrow_heads() -> Html {
     html! {
         <defs>
-            <pattern id="hd" patternUnits="userSpaceOnUse" width="7" height="7"
-                patternTransform="rotate(45)">
-                <line class="hatchline" x1="0" y1="0" x2="0" y2="7" /></pattern>
             <marker id="ar" viewBox="0 0 8 8" refX="6.5" refY="4" markerWidth="3" markerHeight="3"
-                orient="auto-start-reverse"><path class="flowfill" d="M0 0l8 4-8 4z" /></marker>
-            <marker id="heir" viewBox="0 0 8 8" refX="6.5" refY="4" markerWidth="4" markerHeight="4"
+                orient="auto"><path class="flowfill" d="M0 0l8 4-8 4z" /></marker>
+            <marker id="vote" viewBox="0 0 8 8" refX="6.5" refY="4" markerWidth="4" markerHeight="4"
                 orient="auto"><path class="inkfill" d="M0 0l8 4-8 4z" /></marker>
         </defs>
     }
@@ -49,12 +46,29 @@ pub(super) fn ring(a: Area) -> Html {
     rect("ring", a.grown(1), 6)
 }
 
-/// A hatched rectangle.
-pub(super) fn hatch(a: Area) -> Html {
-    html! {
-        <rect x={a.x.to_string()} y={a.y.to_string()} width={a.w.to_string()}
-            height={a.h.to_string()} rx="8" fill="url(#hd)" />
-    }
+/// Slanted lines within an area. Not every program that opens a saved slide can draw a pattern.
+pub(super) fn hatch(area: Area) -> Html {
+    let (x, y, w, h) = (area.x + 3, area.y + 3, area.w - 6, area.h - 6);
+    let line = |sum: u32| {
+        let (right, down) = (sum.min(w), sum.min(h));
+        format!("M{} {}L{} {}", x + right, y + sum - right, x + sum - down, y + down)
+    };
+    path("hatchline", (0..w + h).step_by(10).map(line).collect())
+}
+
+pub(super) fn shifted(class: &'static str, x: u32, y: u32, parts: Vec<Html>) -> Html {
+    html! { <g {class} transform={format!("translate({x} {y})")}>{ for parts }</g> }
+}
+
+/// The number of a request's step, which is counted from 0.
+pub(super) fn number(x: u32, y: u32, step: usize) -> Html {
+    group("", vec![circle("flownum", x, y, 8), text("flownumt", x, y + 4, &(step + 1).to_string())])
+}
+
+/// The place where a request has died.
+pub(super) fn cross(x: u32, y: u32) -> Html {
+    let lines = path("cross", format!("M{x} {y}m-3-3l6 6m0-6l-6 6"));
+    group("", vec![circle("flownum", x, y, 8), lines])
 }
 
 /// An outline around the centre of an area.

@@ -63,7 +63,12 @@ impl Picture {
                 let users = units.filter(|unit| unit.look.is_up() && unit.volumes.contains(name));
                 let mut users: Vec<String> = users.map(|unit| unit.family.clone()).collect();
                 users.dedup();
-                self.shelve(ShelfKind::Volume, &format!("{name} ({})", machine.name), users);
+                let whole = format!("{name} ({})", machine.name);
+                self.shelve(
+                    ShelfKind::Volume,
+                    if view.machines.len() > 1 { &whole } else { name },
+                    users,
+                );
             }
         }
     }

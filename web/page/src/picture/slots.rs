@@ -10,7 +10,7 @@ use wire::tasks::{Shape, shape};
 
 /// A task is tied to the one before it until it has run for so long.
 const TIED_US: u64 = 6_000_000;
-/// Like [`TIED_US`], where the one before it had to leave its node.
+/// One that had to leave its node stays in sight until its successor has run for so long.
 const MOVED_US: u64 = 90_000_000;
 
 impl Picture {
@@ -61,7 +61,10 @@ impl Unit {
         let is_given_up = matches!(task.desired, TaskState::Shutdown | TaskState::Remove);
         let mut containers = machine.containers.iter().filter(|own| lives(machine, own));
         let Some(container) = containers.find(|own| own.task == Some(task.id)) else {
-            if self.look == Look::Gone {
+            let has_begun = (TaskState::Accepted..TaskState::Running).contains(&task.state);
+            if has_begun && !machine.powered {
+                (self.look, self.is_changing) = (Look::Gone, false);
+            } else if self.look == Look::Gone {
                 self.belief = (!is_given_up && manager.is_some()).then_some(Belief::Runs);
                 self.networks.clear();
             }
@@ -133,7 +136,9 @@ fn fronts(swarm: &SwarmView, now: Timestamp) -> Vec<(Option<NodeId>, Unit)> {
         for (_, own) in boxes.iter_mut().skip(first_of_slot) {
             let Some(task) = &mut own.task else { continue };
             own.is_changing |= task.id == old.id || task.id == new.id;
-            task.follows = (task.id == new.id).then_some(old.id);
+            let is_new = new.status.state < TaskState::Running
+                || now.since_us(new.status.timestamp) < TIED_US;
+            task.follows = (task.id == new.id && is_new).then_some(old.id);
         }
     }
     boxes

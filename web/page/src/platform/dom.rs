@@ -119,9 +119,19 @@ pub(crate) fn reveal_tab() {
     }
 }
 
-/// Scrolls the map to what is chosen on it. On a phone, its panel has taken some of the stage.
+/// Whether the reader has asked for less motion.
+pub(crate) fn wants_stillness() -> bool {
+    let query = gloo::utils::window().match_media("(prefers-reduced-motion: reduce)");
+    query.ok().flatten().is_some_and(|query| query.matches())
+}
+
+/// Scrolls the map to what is chosen on it, or to the step that is shown.
 pub(crate) fn reveal_chosen() {
-    if let Ok(Some(chosen)) = gloo::utils::document().query_selector(".canvas .hl") {
+    if let Ok(Some(chosen)) = gloo::utils::document().query_selector(".canvas :is(.hl, .here)") {
+        let top = |element: &Element| element.get_bounding_client_rect().top();
+        if let Ok(Some(stage)) = chosen.closest("figure") {
+            stage.scroll_by_with_x_and_y(0.0, (top(&chosen) - 8.0 - top(&stage)).min(0.0));
+        }
         reveal_end(&chosen);
     }
 }

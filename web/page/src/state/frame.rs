@@ -26,6 +26,7 @@ impl State {
         // Who types in the past begins a branch of their own, and its time runs.
         self.time.paused &= frame.past || !before.past;
         let mut effects = Vec::from_iter(self.map.take_frame(shared, &before));
+        effects.extend(self.map.ask_for_awaited(shared));
         self.map.take_customer(shared, &self.hues);
         effects.extend(self.editing.settle(shared));
         // The editor would hide the very change that its file has begun.

@@ -49,7 +49,8 @@ impl State {
                 shared.menu = None;
                 let kept =
                     if let Form::All(it) = &form { shared.remember(it.clone()) } else { vec![] };
-                and(kept, Effect::Desk(Order::Share(form)))
+                let sight = self.map.sight().filter(|_| matches!(form, Form::Link));
+                and(kept, Effect::Desk(sight.map_or(Order::Share(form), Order::ShareSight)))
             }
             Intent::Copy(text) => vec![Effect::Copy(text)],
             Intent::Download { name, text } => vec![Effect::Download { name: name.into(), text }],

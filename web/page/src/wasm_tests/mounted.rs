@@ -30,14 +30,19 @@ pub(super) fn unmount() {
 }
 
 /// Mounts the map alone, as wide as on a laptop, with one request.
-pub(super) async fn mount_map(lab: &lab::Lab, story: lesson::story::Story) {
-    let requests = Rc::new(vec![Rc::new(story)]);
+pub(super) async fn mount_map(lab: &lab::Lab, story: &lesson::story::Story, step: Option<usize>) {
+    let requests = Rc::new(vec![Rc::new(story.clone())]);
     let (view, survey) = (Rc::new(lab.view().clone()), Rc::new(wire::Survey::of(lab)));
-    mount_frame(&Frame { view, survey, requests, ..Frame::default() }).await;
+    let frame = Frame { view, survey, requests, ..Frame::default() };
+    mount_after(&frame, Some(map::Action::Show(story.id, step))).await;
 }
 
 /// Mounts the map of a frame in the place of whatever was mounted, and waits for its drawing.
 pub(super) async fn mount_frame(frame: &Frame) {
+    mount_after(frame, None).await;
+}
+
+async fn mount_after(frame: &Frame, action: Option<map::Action>) {
     unmount();
     read_all(".map", &[]).await;
     let hues = hues(&Hues::new(), &frame.survey);
@@ -47,6 +52,9 @@ pub(super) async fn mount_frame(frame: &Frame) {
     state.reduce(&mut shared, map::Action::Size(map::Size { width: 982, height: 248 }));
     state.take_frame(&shared, frame);
     state.take_customer(&shared, &hues);
+    if let Some(action) = action {
+        state.reduce(&mut shared, action);
+    }
     let props = state.props(&shared, yew::Callback::noop());
     MAP.set(Some(Renderer::<Map>::with_root_and_props(see("#app").await, props).render()));
     see("[data-machine]").await;

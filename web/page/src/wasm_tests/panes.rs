@@ -78,13 +78,16 @@ async fn the_map_shows_networks_labels_versions_secrets_and_volumes_when_they_ex
 
 #[wasm_bindgen_test]
 async fn a_count_opens_on_a_click_and_a_command_closes_the_panel() {
-    open("?cluster=1 manager, 2 workers").await;
-    run("docker service create -q --name web --replicas 36 nginx").await;
-    read("[data-machine=node2] [data-folds]", "web ×12").await;
+    open("?cluster=1 manager, 4 workers").await;
+    run(
+        "docker service create -q --name web --replicas 16 --constraint node.hostname==node2 nginx",
+    )
+    .await;
+    read("[data-machine=node2] [data-folds]", "web ×16").await;
     press("[data-machine=node2] [data-folds]").await;
-    press("[data-picked] li:nth-child(12) .link").await;
+    press("[data-picked] li:nth-child(16) .link").await;
     see("[data-machine=node2] [data-task] .hl").await;
-    read("[data-machine=node2] [data-folds]", "web ×11").await;
+    read("[data-machine=node2] [data-folds]", "web ×15").await;
     run("true").await;
     read_all("[data-picked]", &[]).await;
 }

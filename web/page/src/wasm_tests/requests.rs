@@ -11,6 +11,7 @@ async fn a_loop_is_counted_on_the_tasks_and_a_request_can_be_stepped_through() {
     read("[data-caption]", "Últimas 6 requisições").await;
     read_all(".tally", &["2×"; 3]).await;
     assert_eq!(count("[data-request] option"), 6);
+    see(".runner ~ .runner").await;
     for caption in ["entra pela porta 5000 do node4", "rodízio entre 3 tarefas"] {
         press("[data-go=on]").await;
         read("[data-caption]", caption).await;
@@ -22,9 +23,11 @@ async fn a_loop_is_counted_on_the_tasks_and_a_request_can_be_stepped_through() {
 }
 
 #[wasm_bindgen_test]
-async fn a_first_visit_draws_one_request_that_is_no_act() {
+async fn a_first_visit_explains_one_request_that_is_no_act() {
     open("").await;
     see(".canvas:has([data-flow]) .client.good").await;
+    read("[data-tour] [data-caption]", "2/4 O balanceador").await;
+    see(".packet .struck").await;
     assert_eq!(count("[data-request], [data-strip], [data-check-state=met]"), 0);
     run("docker node ls").await;
     read_all("[data-flow]", &[]).await;

@@ -6,8 +6,8 @@ use super::mounted::{count, mount_map, see};
 use super::texts_of;
 use api::SECOND_US;
 use gloo::utils::document;
-use lab::Machine;
-use lab::tracing::{Cause, Firewall, Network, Place, RequestTrace, Seen, Station};
+use lab::tracing::{Cause, Firewall, Leg, Network, Place, RequestTrace, Seen, Station};
+use lab::{Lab, Machine};
 use lesson::story::Story;
 use lesson::work::Head;
 use locale::Tongue;
@@ -33,10 +33,75 @@ async fn play(lines: &[&str]) -> RequestTrace {
         run(&mut desk, line);
     }
     let trace = desk.last_request("node1").unwrap_or_else(|| panic!("{}", desk.screen("node1")));
-    mount_map(desk.lab(), Story::of(desk.lab(), trace, false, Tongue::Portuguese)).await;
+    let story = Story::of(desk.lab(), trace, false, Tongue::Portuguese);
+    assert_cards(&desk, &story, trace).await;
+    mount_map(desk.lab(), &story, None).await;
     see("[data-flow]").await;
     assert_eq!(count(".station"), count(".stations li"), "a step is not drawn");
     trace.clone()
+}
+
+/// Each leg of a trace and of its calls, as the trace that has it and its place there.
+fn legs(trace: &RequestTrace) -> Vec<(&RequestTrace, usize)> {
+    let own = (0..trace.legs.len()).map(|place| (trace, place));
+    own.chain(trace.calls.iter().flat_map(legs)).collect()
+}
+
+/// At each hop the card has the addresses of the trace, and those that the task has printed.
+async fn assert_cards(desk: &Desk, story: &Story, whole: &RequestTrace) {
+    let lab = desk.lab();
+    let addresses = |leg: &Leg| [leg.source.clone(), format!("{}:{}", leg.destination, leg.port)];
+    let mut legs = legs(whole).into_iter();
+    for (number, step) in story.steps.iter().enumerate() {
+        mount_map(lab, story, Some(number)).await;
+        if step.from.is_none() {
+            assert_eq!(count(".packet"), 0);
+            continue;
+        }
+        let (trace, place) = legs.next().unwrap();
+        let (leg, next) = (&trace.legs[place], trace.legs.get(place + 1));
+        let shown = texts_of(".letter > .b");
+        assert_eq!(shown, addresses(next.unwrap_or(leg)));
+        let replaced = addresses(leg).into_iter().filter(|old| !shown.contains(old));
+        assert_eq!(texts_of(".letter .struck"), Vec::from_iter(replaced));
+        assert_envelope(lab, trace, place);
+        if next.is_none() {
+            assert_printed(desk, trace, &shown[0]);
+        }
+    }
+    assert!(legs.next().is_none());
+}
+
+fn assert_envelope(lab: &Lab, trace: &RequestTrace, place: usize) {
+    let leg = &trace.legs[place];
+    let from = place.checked_sub(1).map_or(&trace.caller, |before| &trace.legs[before].to);
+    let [home, goal] = [from, &leg.to].map(|station| {
+        let mut machines = lab.view().machines.iter();
+        &machines.find(|own| Some(own.machine) == station.machine()).unwrap().ip
+    });
+    let is_wrapped = home != goal && matches!(leg.network, Network::Docker(_));
+    let words =
+        if is_wrapped { vec!["UDP 4789".to_owned(), format!("{home} → {goal}")] } else { vec![] };
+    assert_eq!(texts_of(".envelope .mn"), words);
+    let is_stopped = is_wrapped && matches!(trace.cause(), Some(Cause::OverlayDropped(_)));
+    assert_eq!(count(".envelope.died"), usize::from(is_stopped));
+}
+
+/// A web server that has answered names the card's sender on its page or in its log.
+fn assert_printed(desk: &Desk, trace: &RequestTrace, sender: &str) {
+    let (Seen::Status(_), Some(party)) = (trace.seen(desk.now()), trace.last_station().party())
+    else {
+        return;
+    };
+    let mut copy = desk.clone();
+    run(&mut copy, &format!("docker service logs {}", party.service.as_ref().unwrap()));
+    let printed = copy.take_lines().pop().unwrap().screen + &String::from_utf8_lossy(&trace.page);
+    // The voting app's log has only its votes.
+    let is_silent = printed.contains("Received vote");
+    assert!(
+        is_silent || printed.split([' ', ':', '\n']).any(|word| word == sender),
+        "{sender}: {printed}"
+    );
 }
 
 fn run(desk: &mut Desk, line: &str) {

@@ -31,7 +31,7 @@ async fn stop_first_leaves_a_gap_that_stays_beside_a_start_first_after_the_undo(
     let first = traffic(&lab).latest.clone();
     assert!(first.longest_gap_us() > 10_000_000);
     mount_frame(&lab.frame).await;
-    assert_eq!(count(".loss"), first.lost());
+    read_all(".loss", &vec![""; first.lost()]).await;
     see(&format!("[data-lost='{}']", first.lost())).await;
     read_all(".flag title", &[UPDATE]).await;
 
@@ -82,17 +82,20 @@ async fn the_switch_is_one_act_and_a_link_gives_the_same_strip() {
 }
 
 #[wasm_bindgen_test]
-async fn a_drained_manager_stays_one_and_a_line_leads_from_its_task() {
+async fn a_drained_manager_stays_one_and_a_brief_trail_leads_from_its_task() {
     let mut lab = called("--replicas 5").await;
     lab.output("manager1", "docker service create --constraint node.role==worker redis").await;
     // A service that came under traffic would not fade.
     lab.order(Order::Traffic(Switch::of("worker1").unwrap())).await;
     lab.output("manager1", "docker node update --availability drain manager2").await;
+    lab.pass(2).await;
+    mount_frame(&lab.frame).await;
+    assert_eq!([count(".heir"), count(".grows"), count(".runner")], [1; 3]);
     lab.pass(30).await;
     mount_frame(&lab.frame).await;
     read("[data-machine=manager2]:has(.mgr) text", "gerente").await;
     see("[data-machine=manager2] [data-task-state=shutdown]").await;
-    assert_eq!([count(".heir"), count(".faded"), count(".loss")], [1, 1, 0]);
+    assert_eq!([count(".heir"), count(".faded"), count(".loss")], [0, 1, 0]);
 }
 
 #[wasm_bindgen_test]

@@ -1,12 +1,14 @@
-//! The stories of the requests that the learner has just sent.
+//! The stories of the requests that the learner has just sent, or that a link names.
 
 use super::OpenLab;
 use super::publish::shared;
+use lab::Lab;
 use lab::tracing::{RequestTrace, Seen};
 use lesson::Player;
 use lesson::story::Story;
 use locale::Tongue;
 use share::Rc;
+use wire::{Customer, News, Notice, Sight, Try};
 
 /// The learner can choose among so many requests.
 const MOST_TOLD: usize = 12;
@@ -22,6 +24,34 @@ pub(super) struct Sources {
 }
 
 impl OpenLab {
+    /// Shows the request of a link, or says that the work has no such request.
+    pub(crate) fn recall(&mut self, sight: Sight) {
+        self.screen.customer = match sight.request {
+            _ if sight.at > self.desk().now() => None,
+            Some(_) => self.recall_request(sight),
+            None => self.recall_customer(Try::Latest, sight),
+        };
+        if self.screen.customer.is_none() {
+            self.out.push(News::Notice(Notice::Plain(locale::say!("page.sight-lost"))));
+        }
+    }
+
+    /// The present lab knows how the request ended, unless a long loop has pushed it out.
+    fn recall_request(&self, sight: Sight) -> Option<Customer> {
+        let then = self.history.branch().desk_at(sight.at)?;
+        let hides_causes = self.player().is_some_and(Player::hides_causes);
+        let story = [self.desk().lab(), then.lab()].into_iter().find_map(|lab| {
+            let trace = lab.watched_requests().find(|trace| Some(trace.id) == sight.request)?;
+            Some(Story::of(lab, trace, hides_causes, Tongue::reader()))
+        })?;
+        Some(self.recalled(Rc::new(story), then.lab(), Some(sight)))
+    }
+
+    pub(super) fn recalled(&self, story: Rc<Story>, met: &Lab, sight: Option<Sight>) -> Customer {
+        let (view, survey) = (Rc::new(met.view().clone()), Rc::new(self.survey(met)));
+        Customer::Recalled { story, view, survey, sight }
+    }
+
     /// The newest comes first.
     pub(super) fn stories(&mut self) -> Rc<Vec<Rc<Story>>> {
         let (lab, unseen, old) =

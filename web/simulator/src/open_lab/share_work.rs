@@ -3,7 +3,7 @@
 use super::OpenLab;
 use lesson::{Work, work};
 use locale::text;
-use wire::{Form, News, Purpose, lessons};
+use wire::{Form, News, Purpose, Sight, lessons};
 
 impl OpenLab {
     pub(crate) fn work(&self) -> Work {
@@ -37,6 +37,12 @@ impl OpenLab {
                 self.out.push(News::Link(work::lesson_to_link(&text)));
             }
         }
+    }
+
+    pub(crate) fn share_sight(&mut self, sight: Sight) {
+        self.finish_instant();
+        let end = self.link(self.work()) + &sight.to_link();
+        self.out.push(offered_link(end, self.has_passwords()));
     }
 
     /// Whether a file with a password was brought into a free lab. Those of lessons are examples.

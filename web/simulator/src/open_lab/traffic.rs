@@ -13,7 +13,7 @@ use rehearsal::strip::{Event, EventKind, Strip};
 use share::Rc;
 use shell::Finished;
 use shell::browser::Address;
-use wire::{Customer, Try};
+use wire::{Customer, Sight, Try};
 
 /// The traffic of one way through the lab. Undo takes it back with the desk.
 #[derive(Clone, Default)]
@@ -198,27 +198,24 @@ impl OpenLab {
     }
 
     pub(crate) fn show_customer(&mut self, of: Try, at: Timestamp) {
-        self.screen.customer = self.recall_customer(of, at);
+        self.screen.customer = self.recall_customer(of, Sight { at, request: None, step: None });
     }
 
     /// Plays a customer of a strip again, on the lab of its instant.
-    fn recall_customer(&self, of: Try, at: Timestamp) -> Option<Customer> {
+    pub(super) fn recall_customer(&self, of: Try, sight: Sight) -> Option<Customer> {
         let shown = self.screen.frame.traffic.as_ref()?;
         let strip = match of {
             Try::Former => shown.former.as_ref()?,
             Try::Latest => &shown.latest,
         };
-        let desk = match self.past.undone.as_ref().filter(|undone| undone.strip == *strip) {
-            Some(undone) => undone.way.desk_at(at)?,
-            None => self.history.branch().desk_at(at)?,
+        let (desk, sight) = match self.past.undone.as_ref().filter(|undone| undone.strip == *strip)
+        {
+            Some(undone) => (undone.way.desk_at(sight.at)?, None),
+            None => (self.history.branch().desk_at(sight.at)?, Some(sight)),
         };
         let call = Call::play(&desk, &strip.address)?;
         let story = self.customer_story(call.desk.lab(), &call.trace);
-        Some(Customer::Recalled(
-            story,
-            Rc::new(desk.view().clone()),
-            Rc::new(self.survey(desk.lab())),
-        ))
+        Some(self.recalled(story, desk.lab(), sight))
     }
 
     /// A request that crosses the mesh. It enters at a machine with a task, because the lesson will

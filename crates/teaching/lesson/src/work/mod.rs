@@ -381,6 +381,8 @@ impl Work {
     /// # Errors
     /// See [`WorkError`].
     pub fn from_link(link: &str) -> Result<Self, WorkError> {
+        // Behind an `&` the page notes the request that its map has shown.
+        let link = link.split('&').next().unwrap_or(link);
         Self::from_text(&unpack(link.strip_prefix(LINK).unwrap_or(link))?)
     }
 }

@@ -184,7 +184,7 @@ fn under_traffic() -> Result<()> {
     journey.click("[data-port='80'][data-host=manager1]")?;
     journey.click("[data-act=traffic]")?;
     run(&journey, "docker service update -d --image nginx:1.27 --update-parallelism 2 web")?;
-    for (rate, aim) in [(4, 30), (1, 50)] {
+    for (rate, aim) in [(4, 45), (1, 60)] {
         journey.devtools("Emulation.setCPUThrottlingRate", &json!({ "rate": rate }))?;
         let frames = figures(&journey, FRAMES, &json!([10]))?.len() / 10;
         println!("an update under traffic, slowed {rate} ×: {frames} frames a second (aim {aim})");
@@ -216,6 +216,7 @@ fn idle(view: &str) -> Result<f64> {
         let time = metrics.find(|it| it["name"] == "ProcessTime");
         time.and_then(|it| it["value"].as_f64()).context("no ProcessTime")
     };
+    journey.wait_until("!document.querySelector('[data-tour]')")?;
     let before = after(15)?;
     Ok((after(20)? - before) / 20.0 * 100.0)
 }

@@ -1,30 +1,64 @@
-//! The moving picture of the README: traffic, a leader that dies, and the recovery.
-//! `cargo xtask film` makes it.
+//! `cargo xtask film`: the README's moving picture, as a projector shows it, and the docs' slides.
 
 use anyhow::{Context, Result, ensure};
 use e2e::Journey;
-use e2e::key::ENTER;
+use e2e::key::{ENTER, RIGHT};
+use serde_json::json;
 use std::fs;
 use std::path::Path;
 use std::thread::sleep;
 use std::time::Duration;
 
-const COMMAND: &str =
-    "docker service create -q --name web --replicas 5 -p 5000:5000 sposigor/app-flask-teste:1";
+const IMAGE: &str = "sposigor/app-flask-teste";
+const CREATE: &str = "docker service create -q --name web -p 5000:5000";
 
 fn main() -> Result<()> {
-    let journey = Journey::start()?;
-    journey.viewport(1100, 690)?;
-    journey.goto("?cluster=3 managers, 2 workers&lang=en")?;
-    journey.see("[data-simulator=here] #prompt")?;
-    journey.type_into("#prompt", &format!("{COMMAND}{ENTER}"))?;
-    journey.see("[data-exit='0']")?;
-    journey.click("[role=tab][data-machine=manager2]")?;
-    journey.type_into("#prompt", &format!("docker service ls{ENTER}"))?;
-    journey.click("[data-port='5000'][data-host=worker1]")?;
-    journey.click("[data-act=traffic]")?;
-    journey.wait_until("document.querySelector('[data-answers]')?.dataset.answers > 12")?;
+    film()?;
+    two_tries()
+}
 
+fn write(name: &str, bytes: &[u8]) -> Result<()> {
+    let file = Path::new(env!("CARGO_MANIFEST_DIR")).join("../../../docs/pictures").join(name);
+    fs::write(&file, bytes).with_context(|| format!("cannot write {}", file.display()))
+}
+
+/// Five machines on the projector.
+fn projected() -> Result<Journey> {
+    let journey = Journey::start()?;
+    journey.viewport(1280, 720)?;
+    journey.goto("?cluster=3 managers, 2 workers&lang=en")?;
+    journey.see("[data-simulator=here]:has(.loading.off) #prompt")?;
+    journey.click("[role=tab][data-machine=manager2]")?;
+    journey.click("[data-project]")?;
+    Ok(journey)
+}
+
+fn run(journey: &Journey, line: &str) -> Result<()> {
+    let ended = "document.querySelectorAll('[data-exit=\"0\"]').length";
+    let before = journey.script(&format!("return {ended}"), &json!([]))?;
+    journey.type_into("#prompt", &format!("{line}{ENTER}"))?;
+    journey.wait_until(&format!("{ended} > {before}"))
+}
+
+/// An update with a gap, and then one without.
+fn two_tries() -> Result<()> {
+    let journey = projected()?;
+    run(&journey, &format!("{CREATE} {IMAGE}:1; curl worker1:5000"))?;
+    journey.click("[data-act=traffic]")?;
+    for change in
+        [format!("--image {IMAGE}:2"), format!("--update-order start-first --image {IMAGE}:1")]
+    {
+        sleep(Duration::from_secs(6));
+        run(&journey, &format!("docker service update {change} web"))?;
+    }
+    write("traffic.png", &journey.saved_slide("png")?)
+}
+
+/// A request step by step, then traffic, a leader that dies, and the recovery.
+fn film() -> Result<()> {
+    let journey = projected()?;
+    run(&journey, &format!("{CREATE} --replicas 3 --constraint node.hostname!=worker1 {IMAGE}:1"))?;
+    run(&journey, "curl worker1:5000")?;
     let mut pictures = Vec::new();
     // Takes some pictures, with a pause before each.
     let mut shoot = |count: u32, pause_ms: u64, shown_ms: u16| -> Result<()> {
@@ -34,25 +68,31 @@ fn main() -> Result<()> {
         }
         Ok(())
     };
-    journey.type_into("#prompt", "turnoff manager1")?;
-    shoot(3, 400, 600)?;
-    journey.type_into("#prompt", &ENTER.to_string())?;
-    shoot(3, 2500, 900)?;
-    for scene in [".ballot.asked", "[data-review]", ".heir"] {
-        journey.see(scene)?;
-        shoot(1, 1100, 1400)?;
+    for _ in 0..3 {
+        journey.keys(&RIGHT.to_string())?;
+        shoot(1, 2200, 2600)?;
     }
-    journey.wait_for_text(".legend", "5/5")?;
-    shoot(1, 1000, 3500)?;
+    write("request.png", &journey.saved_slide("png")?)?;
+    journey.click("[data-act=traffic]")?;
+    journey.type_into("#prompt", "turnoff manager1")?;
+    shoot(1, 4000, 250)?;
+    shoot(4, 0, 250)?;
+    journey.type_into("#prompt", &ENTER.to_string())?;
+    shoot(2, 3000, 1100)?;
+    for scene in ["[data-review]", ".heir"] {
+        journey.see(scene)?;
+        shoot(1, 700, 1600)?;
+    }
+    journey.wait_for_text(".slide-captions", "3/3")?;
+    shoot(1, 3000, 3000)?;
 
-    // Where nothing moves, the first picture stands alone, and the last one tells the whole story.
-    pictures.rotate_right(1);
+    // Where nothing moves, the first picture stands alone, and the balancer's says the most.
+    pictures.rotate_left(1);
     let mut film = Film::default();
     for (picture, shown_ms) in pictures {
         film.add(&picture, shown_ms)?;
     }
-    let file = Path::new(env!("CARGO_MANIFEST_DIR")).join("../../../docs/pictures/film.png");
-    fs::write(&file, film.finish()).with_context(|| format!("cannot write {}", file.display()))
+    write("film.png", &film.finish())
 }
 
 /// Pictures of one size after each other, as an animated PNG (PNG specification, third edition):

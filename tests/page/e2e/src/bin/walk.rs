@@ -31,14 +31,6 @@ const SLIDES: [(&str, u64, &str); 10] = [
     ("perder-o-quorum", 1, "sem-quorum"),
 ];
 
-/// The bytes of the map's picture, as the share menu makes it.
-const MAP: &str = "return (async () => { \
-    const made = new Promise((done) => { URL.createObjectURL = done }); \
-    HTMLAnchorElement.prototype.click = () => {}; \
-    const button = document.body.appendChild(document.createElement('i')); \
-    button.dataset.picture = 'png'; button.click(); button.remove(); \
-    return [...new Uint8Array(await (await made).arrayBuffer())] })()";
-
 /// Waits until the page has been laid out and drawn.
 const DRAWN: &str = "return (async () => { \
     for (let frame = 0; frame < 3; frame++) await new Promise(requestAnimationFrame) })()";
@@ -122,8 +114,7 @@ fn lesson(journey: &Journey, file: &str, folder: &Path, quick: bool) -> Result<(
             pictures(journey, folder, &name)?;
         }
         for (.., slide) in SLIDES.iter().filter(|s| (s.0, s.1) == (stem, step + 1)) {
-            let bytes: Vec<u8> = serde_json::from_value(journey.script(MAP, &json!([]))?)?;
-            fs::write(folder.join(format!("slides/{slide}.png")), bytes)?;
+            fs::write(folder.join(format!("slides/{slide}.png")), journey.saved_slide("png")?)?;
         }
         journey.leave_step()?;
     }

@@ -1,8 +1,8 @@
 //! The bar below the stage. Its height is fixed, and it has one caption and the strip.
 
-mod raft_line;
-mod request;
-mod strip;
+pub(super) mod raft_line;
+pub(super) mod request;
+pub(super) mod strip;
 
 use super::pane::Props;
 use super::{Action, Stroke};
@@ -40,15 +40,33 @@ fn caption(props: &Props) -> Option<Html> {
     if let Some(shown) = request.filter(|shown| shown.has_sheet()) {
         return Some(request::sheet(props, shown));
     }
-    let mut lines = Vec::from_iter(raft_line::raft_line(props));
-    lines.extend(remarks(props.tongue, &props.picture));
-    let greeting = request.filter(|shown| !shown.is_stale(&props.picture));
-    lines.extend(greeting.map(|shown| html! { <p>{ &shown.story.summary }</p> }));
+    if let Some((shown, place)) = request.and_then(|shown| Some((shown, shown.step?))) {
+        let steps = &shown.story.steps;
+        return Some(html! {
+            <div class="caption tour">
+                <p data-caption=""><b>{ format!("{}/{} ", place + 1, steps.len()) }</b>
+                    { &steps.get(place)?.caption }</p>
+                { close(props.tongue, &props.dispatch, Action::CloseRequest) }
+            </div>
+        });
+    }
+    let mut lines = Vec::from_iter(raft_line::view(props));
+    for (kind, sentence) in remarks(props.tongue, &props.picture) {
+        lines.push(html! { <p data-about={kind}>{ sentence }</p> });
+    }
+    lines.extend(request.map(|greeting| html! { <p>{ &greeting.story.summary }</p> }));
     (!lines.is_empty()).then(|| html! { <div class="caption" tabindex="0">{ for lines }</div> })
 }
 
+/// What the bar says of Raft and of the managers' beliefs, as plain sentences.
+pub(super) fn news(props: &Props) -> Vec<String> {
+    let raft = raft_line::of(props).map(|line| format!("{}. {}", line.quorum, line.caption));
+    let remarks = remarks(props.tongue, &props.picture).into_iter();
+    raft.into_iter().chain(remarks.map(|(_, sentence)| sentence + ".")).collect()
+}
+
 /// Says where the managers are wrong about the cluster, and who waits for an address.
-fn remarks(tongue: Tongue, picture: &Picture) -> Vec<Html> {
+fn remarks(tongue: Tongue, picture: &Picture) -> Vec<(&'static str, String)> {
     let believed = |belief| {
         let units = picture.placed().filter(|(_, unit)| unit.belief == Some(belief));
         units.map(|(_, unit)| unit.name.as_str()).collect::<Vec<_>>()
@@ -67,7 +85,7 @@ fn remarks(tongue: Tongue, picture: &Picture) -> Vec<Html> {
         ),
     ] {
         if !names.is_empty() {
-            remarks.push(html! { <p data-about={kind}>{ words }{ " " }{ names.join(", ") }</p> });
+            remarks.push((kind, format!("{words} {}", names.join(", "))));
         }
     }
     remarks

@@ -9,8 +9,15 @@ use locale::{Tongue, say, text};
 use wire::managers::{manager_groups, managers_up};
 use yew::prelude::*;
 
+pub(super) struct RaftLine {
+    has_quorum: bool,
+    term: u64,
+    pub(super) quorum: String,
+    pub(super) caption: String,
+}
+
 /// The line, where a lesson asks for it or something is happening to the managers.
-pub(super) fn raft_line(props: &Props) -> Option<Html> {
+pub(super) fn of(props: &Props) -> Option<RaftLine> {
     let (tongue, swarm, election) =
         (props.tongue, props.view.swarm.as_ref()?, &props.picture.election);
     let mut view = View::clone(&props.view);
@@ -24,26 +31,39 @@ pub(super) fn raft_line(props: &Props) -> Option<Html> {
     if up >= swarm.members && swarm.leader.is_some() && election.is_none() && !is_asked {
         return None;
     }
-    let has_quorum = up >= swarm.quorum;
+    Some(RaftLine {
+        has_quorum: up >= swarm.quorum,
+        term: swarm.term,
+        quorum: quorum(tongue, &view, swarm),
+        caption: caption(props, swarm, up),
+    })
+}
+
+pub(super) fn view(props: &Props) -> Option<Html> {
+    let RaftLine { has_quorum, term, quorum, caption } = of(props)?;
     let (class, sign) = if has_quorum { ("c-ok", "ok") } else { ("c-err", "no") };
     Some(html! {
         <div class="foot" data-raft={if has_quorum { "quorum" } else { "lost" }}
-            data-term={swarm.term.to_string()}>
-            <span class="pair">{ coloured(class, sign, 12) }
-                { quorum(tongue, &view, swarm) }</span>
-            <b data-election={election.as_ref().map(|_| "")}>
-                { caption(props, swarm, up) }</b>
-            if props.is_review {
-                <button type="button" class="btn s p"
-                    onclick={send(&props.dispatch, Action::EndReview)}>
-                    { text!(tongue => "page.way.now") }</button>
-            } else if election.as_ref().is_some_and(|election| election.is_decided) {
-                <button type="button" class="btn s" data-review=""
-                    onclick={send(&props.dispatch, Action::Review)}>
-                    { icon("play", 10) }{ text!(tongue => "page.review-election") }</button>
-            }
+            data-term={term.to_string()}>
+            <span class="pair">{ coloured(class, sign, 12) }{ quorum }</span>
+            <b data-election={props.picture.election.as_ref().map(|_| "")}>{ caption }</b>
+            { review_button(props) }
         </div>
     })
+}
+
+pub(in crate::map) fn review_button(props: &Props) -> Html {
+    html! {
+        if props.is_review {
+            <button type="button" class="btn s p"
+                onclick={send(&props.dispatch, Action::EndReview)}>
+                { text!(props.tongue => "page.way.now") }</button>
+        } else if props.picture.election.as_ref().is_some_and(|election| election.is_decided) {
+            <button type="button" class="btn s" data-review=""
+                onclick={send(&props.dispatch, Action::Review)}>
+                { icon("play", 10) }{ text!(props.tongue => "page.review-election") }</button>
+        }
+    }
 }
 
 fn caption(props: &Props, swarm: &SwarmView, up: u32) -> String {

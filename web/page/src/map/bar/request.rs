@@ -17,6 +17,7 @@ use yew::prelude::*;
 /// The request in the bar.
 pub(super) fn sheet(props: &pane::Props, shown: &Shown) -> Html {
     let (tongue, dispatch, story) = (props.tongue, &props.dispatch, &shown.story);
+    let is_stale = shown.is_stale(&props.picture);
     html! {
         <aside class="request" aria-label={text!(tongue => "page.request")}
             data-request={format!("{}:{}", story.asked.host, story.asked.port)}>
@@ -25,10 +26,18 @@ pub(super) fn sheet(props: &pane::Props, shown: &Shown) -> Html {
                 { result(story) }
                 { stepper(tongue, shown, dispatch) }
                 <span class="grow"></span>
-                { for buttons(props, shown) }
+                if is_stale { { time_button(props, shown) } }
+                { for buttons(props, story, is_stale) }
             </div>
             <div class="caption" tabindex="0">
-                { remark(props, shown) }{ told(tongue, shown, dispatch) }</div>
+                if is_stale && !shown.is_chosen {
+                    <p class="bygone">{ text!(tongue => "page.stale-request") }</p>
+                }
+                { told(tongue, shown, dispatch) }
+                if is_stale && shown.is_chosen {
+                    <p class="bygone">{ text!(tongue => "page.way.then") }</p>
+                }
+            </div>
             { close(tongue, dispatch, Action::CloseRequest) }
         </aside>
     }
@@ -84,7 +93,11 @@ fn result(story: &Story) -> Html {
 }
 
 /// The buttons and the arrow keys that go round: the whole way, its first step, its second…
-fn stepper(tongue: Tongue, shown: &Shown, dispatch: &Callback<Action>) -> Option<Html> {
+pub(in crate::map) fn stepper(
+    tongue: Tongue,
+    shown: &Shown,
+    dispatch: &Callback<Action>,
+) -> Option<Html> {
     let (id, count) = (shown.story.id, shown.story.steps.len());
     let last = count.checked_sub(1)?;
     let back = shown.step.map_or(Some(last), |step| step.checked_sub(1));
@@ -121,18 +134,23 @@ fn button(dispatch: &Callback<Action>, name: &'static str, label: &str, action: 
     }
 }
 
-fn buttons(props: &pane::Props, Shown { story, .. }: &Shown) -> Vec<Html> {
-    let (tongue, dispatch) = (props.tongue, &props.dispatch);
-    let (again, is_secure) = (story.again(&props.view), story.asked.scheme == Scheme::Https);
-    if again.is_none() && !is_secure {
-        return Vec::new();
+/// The address at which the browser and the customers find what a request has asked for.
+pub(in crate::map) fn address(props: &pane::Props, story: &Story) -> Option<Address> {
+    let is_secure = story.asked.scheme == Scheme::Https;
+    if story.again(&props.view).is_none() && !is_secure {
+        return None;
     }
     // The browser and the customers are outside, where `localhost` means another computer.
     let is_local = story.asked.host == "localhost" || story.asked.host.starts_with("127.");
     let own = story.client_at.and_then(|machine| props.picture.card(machine)).filter(|_| is_local);
     let host = own.map_or(&story.asked.host, |card| &card.name);
     let Asked { port, path, .. } = story.asked.clone();
-    let address = Address { is_secure, host: host.clone(), port, path };
+    Some(Address { is_secure, host: host.clone(), port, path })
+}
+
+fn buttons(props: &pane::Props, story: &Story, is_stale: bool) -> Vec<Html> {
+    let (tongue, dispatch, again) = (props.tongue, &props.dispatch, story.again(&props.view));
+    let Some(address) = address(props, story) else { return Vec::new() };
     let open = Action::Page(Intent::Browse(Browse::Open(address.to_string())));
     // Once there is a strip, it has the switch.
     let traffic = match &props.traffic {
@@ -143,7 +161,8 @@ fn buttons(props: &pane::Props, Shown { story, .. }: &Shown) -> Vec<Html> {
             button(dispatch, "traffic", label, Action::Traffic(Switch::On(address)))
         }
     };
-    let Some(again) = again.filter(|_| props.mode == Mode::Map) else { return vec![traffic] };
+    let has_room = props.mode == Mode::Map && !(is_stale && props.traffic.is_some());
+    let Some(again) = again.filter(|_| has_room) else { return vec![traffic] };
     vec![
         button(dispatch, "one", text!(tongue => "page.send-1"), Action::Send(again)),
         traffic,
@@ -151,25 +170,13 @@ fn buttons(props: &pane::Props, Shown { story, .. }: &Shown) -> Vec<Html> {
     ]
 }
 
-/// Says that the map and the request are of different times.
-fn remark(props: &pane::Props, shown: &Shown) -> Option<Html> {
-    let tongue = props.tongue;
-    let (words, label, action) = match shown.is_chosen {
-        true => (
-            text!(tongue => "page.way.then"),
-            text!(tongue => "page.way.now"),
-            Action::CloseRequest,
-        ),
-        false => (
-            text!(tongue => "page.stale-request"),
-            text!(tongue => "page.way.review"),
-            Action::Show(shown.story.id, None),
-        ),
+/// The button that leads from the present to a stale request's time, or back.
+fn time_button(props: &pane::Props, shown: &Shown) -> Html {
+    let (label, action) = match shown.is_chosen {
+        true => (text!(props.tongue => "page.way.now"), Action::CloseRequest),
+        false => (text!(props.tongue => "page.way.review"), Action::Show(shown.story.id, None)),
     };
-    shown.is_stale(&props.picture).then(|| {
-        let button = button(&props.dispatch, "time", label, action);
-        html! { <p class="bygone">{ words }{ " " }{ button }</p> }
-    })
+    button(&props.dispatch, "time", label, action)
 }
 
 /// The stations, and the caption of the chosen one or of the whole way.
@@ -201,7 +208,8 @@ fn told(tongue: Tongue, shown: &Shown, dispatch: &Callback<Action>) -> Html {
         <div class="told">
             <ol class="stations">{ for story.steps.iter().enumerate().map(station) }</ol>
             <p data-caption="" aria-live={if shown.is_chosen { "polite" } else { "off" }}>
-                { caption }{ " " }{ totals }{ " " }<code>{ detail }</code>
+                { caption }{ " " }{ totals }{ " " }
+                <code class={step.map(|_| "addresses")}>{ detail }</code>{ " " }
                 { proof.map(|proof| command(tongue, proof, dispatch)) }
             </p>
         </div>

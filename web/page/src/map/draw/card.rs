@@ -5,10 +5,10 @@ use super::tiles::labels;
 use crate::map::Action;
 use crate::map::choice::Choice;
 use crate::map::layout::{Area, Kind, PlacedCard, Tile};
-use crate::map::shapes::{group, hatch, rect, ring, socket};
+use crate::map::shapes::{group, hatch, rect, ring, sign, socket};
 use crate::map::standing::{condition, standing_word};
 use crate::picture::{Card, Port, Standing};
-use crate::widgets::{machine_shape, service_class};
+use crate::widgets::service_class;
 use api::{Availability, Protocol};
 use lab::RaftRole;
 use locale::say;
@@ -16,6 +16,16 @@ use shell::DeskInput;
 use wire::Picked;
 use wire::managers::{Seat, Timer};
 use yew::prelude::*;
+
+/// The signs that the machines have on their terminals' tabs too.
+const GLYPHS: [&str; 6] = [
+    "m0-5.5l4.7 2.7v5.6l-4.7 2.7-4.7-2.7v-5.6z",
+    "m-5 0a5 5 0 1010 0a5 5 0 10-10 0",
+    "m-4.5-4.5h9v9h-9z",
+    "m0-5l5.5 9.5h-11z",
+    "m0-5.5l5.5 5.5-5.5 5.5-5.5-5.5z",
+    "m0-5.5l5.5 4-2.1 6.5h-6.8l-2.1-6.5z",
+];
 
 impl Drawing<'_> {
     pub(super) fn card(&self, placed: &PlacedCard<'_>) -> Html {
@@ -45,24 +55,32 @@ impl Drawing<'_> {
                 if is_marked { { rect("hl", *area, 8) } }
                 if has_work && !is_open { { socket(tongue, placed.socket()) } }
                 { self.wires(&placed.wires) }
-                <g>{ for placed.tiles.iter().map(|tile| self.tile(Some(card), tile)) }</g>
+                <g>{ for (0..placed.tiles.len()).map(|place| self.keyed(placed, place)) }</g>
             </g>
         }
     }
 
+    /// A task keeps its element while others come and go, so it grows only once.
+    fn keyed(&self, placed: &PlacedCard<'_>, place: usize) -> Html {
+        let tile = &placed.tiles[place];
+        let key = match (tile.units().first().and_then(|unit| unit.task_id()), &tile.kind) {
+            (Some(task), _) => task.to_string(),
+            (None, Kind::Port(port)) => port.label(),
+            (None, _) => place.to_string(),
+        };
+        html! { <g {key}>{ self.tile(Some(placed.card), tile) }</g> }
+    }
+
     pub(super) fn head(&self, card: &Card, tile: &Tile<'_>) -> Html {
         let (onclick, onkeydown) = self.choose(Choice::Machine(card.name.clone()));
-        let Area { x, y, .. } = tile.sign(0);
+        let glyph = GLYPHS[usize::from(card.hue).saturating_sub(1) % GLYPHS.len()];
         html! {
             <g role="button" tabindex="0" class="hit head" {onclick} {onkeydown}
                 data-speaks={card.name.clone()}>
                 { rect("clear", tile.area, 0) }
-                if tile.signs > 0 {
-                    <use href={["#i-", machine_shape(card.hue)].concat()} x={x.to_string()}
-                        y={y.to_string()} width="14" height="14" />
-                }
+                if tile.signs > 0 { { sign(tile.sign(0), glyph) } }
                 { labels(tile) }
-                { ring(self.layout.card(card).area) }
+                { ring(tile.area) }
             </g>
         }
     }

@@ -117,6 +117,6 @@ fn star(layout: &Layout<'_>) -> Option<Html> {
     Some(html! {
         <g class={if leader.is_some() { "office" } else { "office vacant" }}
             data-office={card.name.clone()}
-            style={format!("transform:translate({x}px,{y}px) scale(1.2)")}>{ starred(3, 1) }</g>
+            transform={format!("translate({x} {y}) scale(1.2)")}>{ starred(3, 1) }</g>
     })
 }

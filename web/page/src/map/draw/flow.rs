@@ -2,11 +2,10 @@
 
 use super::Drawing;
 use super::tiles::labels;
-use crate::map::layout::{Layout, Line, Point, Route, Tile};
-use crate::map::shapes::{circle, group, path, rect, sign, text};
+use crate::map::layout::{Layout, Point, Route, Tile};
+use crate::map::shapes::{cross, group, number, path, rect, sign};
 use lab::tracing::Seen;
 use lesson::story::{Fate, Step, Story};
-use rehearsal::strip::Visit;
 use yew::prelude::*;
 
 const LAPTOP: &str = "m-4-4h9v6h-9zm-2 9h13";
@@ -16,27 +15,17 @@ impl Drawing<'_> {
     pub(super) fn flow(&self) -> Html {
         let (layout, current) = (&self.layout, self.layout.scene.step);
         let Some(story) = layout.scene.story else {
-            return self.latest_customer().unwrap_or_default();
+            return html! {};
         };
         let routes: Vec<Route> =
             story.steps.iter().map(|step| layout.route(story, step).unwrap_or_default()).collect();
         let mut parts = lines(layout, story, &routes, current);
-        parts.push(dot(story, &routes, current));
         let missed = story.missed.as_ref().and_then(|party| layout.party(party));
         parts.extend(missed.map(|place| rect("unreached", place.area.grown(3), 6)));
         for (k, (step, route)) in story.steps.iter().zip(&routes).enumerate() {
             parts.extend(station(layout, k, step, route));
         }
         html! { <g aria-hidden="true" data-flow="">{ for parts }</g> }
-    }
-
-    /// A thin trail without numbers, which moves on with each customer.
-    fn latest_customer(&self) -> Option<Html> {
-        let way = self.layout.scene.customer?;
-        let routes = way.steps.iter().filter_map(|step| self.layout.route(way, step));
-        let lines = routes.map(|route| path("trickle", route.travelled.path())).collect();
-        let is_lost = self.props.traffic.as_ref()?.latest.visits.last().is_some_and(Visit::is_lost);
-        Some(group(if is_lost { "customers bad" } else { "customers" }, lines))
     }
 
     pub(super) fn client(&self, tile: &Tile<'_>) -> Html {
@@ -92,24 +81,6 @@ fn lines(
     lines
 }
 
-/// The dot that runs once along the chosen step, or along the whole way and back.
-fn dot(story: &Story, routes: &[Route], current: Option<usize>) -> Html {
-    let mut line = Line::default();
-    for (k, route) in routes.iter().enumerate() {
-        if current.is_none_or(|chosen| chosen == k) {
-            line = line.then(&route.travelled);
-        }
-    }
-    for (k, route) in routes.iter().enumerate().rev() {
-        if is_answered(story, k) && (current.is_none() || is_returning(story, current)) {
-            line = line.then(&route.travelled.clone().reversed());
-        }
-    }
-    // Only a new element starts the animation again.
-    let key = format!("{} {}", story.id.0, current.map_or(0, |k| k + 1));
-    html! { <g>{ for [html! { <path {key} class="dot" pathLength="100" d={line.path()} /> }] }</g> }
-}
-
 /// A step's number at its station, or a cross where the request died.
 fn station(layout: &Layout<'_>, k: usize, step: &Step, route: &Route) -> Option<Html> {
     let (area, is_failure) = (layout.spot(&step.to)?, step.fate.is_failure());
@@ -117,11 +88,7 @@ fn station(layout: &Layout<'_>, k: usize, step: &Step, route: &Route) -> Option<
         if is_failure { route.missed.points.is_empty() } else { layout.scene.step == Some(k) };
     let mut parts = Vec::from_iter(is_here.then(|| rect("here", area.grown(1), 6)));
     if let Some(Point { x, y }) = layout.number_at(k, route) {
-        parts.push(circle("flownum", x, y, 8));
-        parts.push(match is_failure {
-            true => path("cross", format!("M{x} {y}m-3-3l6 6m0-6l-6 6")),
-            false => text("flownumt", x, y + 4, &(k + 1).to_string()),
-        });
+        parts.push(if is_failure { cross(x, y) } else { number(x, y, k) });
     }
     Some(group(if is_failure { "station died" } else { "station" }, parts))
 }

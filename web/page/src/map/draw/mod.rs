@@ -1,20 +1,27 @@
 //! Draws a [`Layout`] as SVG. Where things stand and what they say is decided there.
 
 mod card;
+mod dots;
 mod election;
 mod flow;
 mod network;
+mod packet;
 mod pointer;
+mod slide;
 mod succession;
-mod tiles;
+pub(super) mod tiles;
 pub(super) mod units;
 
 use super::choice::Choice;
-use super::layout::{Layout, Scene};
+use super::layout::{Layout, Scene, Size, Slide};
 use super::pane::Props;
-use super::shapes::patterns;
+use super::shapes::arrow_heads;
 use super::{Action, Cutting, requests};
+use crate::picture::Picture;
 use crate::platform::dom;
+use crate::shared::Menu;
+use dots::Dots;
+use lesson::story::Story;
 use locale::text;
 use yew::prelude::*;
 
@@ -22,49 +29,94 @@ use yew::prelude::*;
 struct Drawing<'a> {
     props: &'a Props,
     layout: Layout<'a>,
+    /// No dots run, so lines must say where the customers go.
+    is_still: bool,
 }
 
 #[component]
 pub(super) fn Canvas(props: &Props) -> Html {
-    use_effect_with(props.choice.clone(), |_| dom::reveal_chosen());
+    let step = props.request.as_ref().and_then(|shown| shown.step);
+    use_effect_with((props.choice.clone(), step), |_| dom::reveal_chosen());
+    let dots = use_mut_ref(Dots::default);
     if props.stage.width == 0 {
         return html! {};
     }
     let (picture, story) = requests::drawn(&props.picture, props.request.as_ref());
-    let mut scene = Scene::of(&picture, props.tongue);
-    scene.story = story;
-    scene.step = props.request.as_ref().and_then(|shown| shown.step);
-    scene.customer = props.traffic.as_ref().and_then(|traffic| traffic.way.as_deref());
-    scene.choice = props.choice.as_ref();
-    Drawing { props, layout: scene.place(props.stage) }.view()
+    let slide = props.is_projected.then(|| Slide::of(props.stage, picture.cards.len()));
+    let stage = slide.map_or(props.stage, |slide| slide.stage);
+    let drawing =
+        Drawing { is_still: dom::wants_stillness(), ..Drawing::of(props, &picture, story, stage) };
+    let (size, top, content) = match &slide {
+        Some(slide) => (slide.size, slide.top, drawing.slide(slide, true)),
+        None => (drawing.layout.grid.size, 0, drawing.map()),
+    };
+    let drawn = |length: u32| (length * props.zoom / 100).to_string();
+    let pointer = pointer::handlers(props);
+    let dots = dots.borrow_mut().follow(&drawing);
+    html! {
+        <div class="canvas" tabindex={(size.height > props.stage.height).then_some("0")}
+            data-cutting={props.cut.map(|_| "")}
+            data-looks-back={drawing.looks_back().then_some("")}>
+            <svg class="g" viewBox={view_box(size)} width={drawn(size.width)}
+                height={drawn(size.height)} role="group"
+                aria-label={text!(props.tongue => "page.map")}
+                onpointerdown={pointer.down} onpointermove={pointer.moves}
+                onpointerup={pointer.up} onmouseover={pointer.over}>{ content }</svg>
+            <div class="runners"
+                style={format!("transform:scale({}%) translateY({top}px)", props.zoom)}>
+                { dots }</div>
+        </div>
+    }
 }
 
-impl Drawing<'_> {
-    fn view(&self) -> Html {
-        let (Self { props, layout }, size) = (self, self.layout.grid.size);
-        let drawn = |length: u32| (length * props.zoom / 100).to_string();
-        let pointer = pointer::handlers(props);
-        let is_past = props.request.as_ref().is_some_and(|shown| shown.looks_back(&props.picture));
+/// While the share menu is open, `web/picture.js` finds the slide here.
+pub(super) fn slide_to_save(props: &Props) -> Option<Html> {
+    props.menu.filter(|menu| *menu == Menu::Share)?;
+    let props = &Props { pointed: None, ..props.clone() };
+    let (picture, story) = requests::drawn(&props.picture, props.request.as_ref());
+    let slide = Slide::to_save(picture.cards.len());
+    let content = Drawing::of(props, &picture, story, slide.stage).slide(&slide, false);
+    Some(html! {
+        <div hidden=true data-to-save="">
+            <svg class="g" viewBox={view_box(slide.size)}>{ content }</svg></div>
+    })
+}
+
+fn view_box(Size { width, height }: Size) -> String {
+    format!("0 0 {width} {height}")
+}
+
+impl<'a> Drawing<'a> {
+    fn of(props: &'a Props, picture: &'a Picture, story: Option<&'a Story>, stage: Size) -> Self {
+        let mut scene = Scene::of(picture, props.tongue);
+        scene.story = story;
+        scene.step = props.request.as_ref().and_then(|shown| shown.step);
+        scene.customers = props.customers.iter().map(|caller| &*caller.story).collect();
+        scene.choice = props.choice.as_ref();
+        Self { props, layout: scene.place(stage), is_still: true }
+    }
+
+    fn looks_back(&self) -> bool {
+        self.props.request.as_ref().is_some_and(|shown| shown.looks_back(&self.props.picture))
+    }
+
+    fn map(&self) -> Html {
+        let Self { props, layout, .. } = self;
         html! {
-            <div class="canvas" tabindex={(size.height > props.stage.height).then_some("0")}
-                data-cutting={props.cut.map(|_| "")} data-looks-back={is_past.then_some("")}>
-                <svg class="g" viewBox={format!("0 0 {} {}", size.width, size.height)}
-                    width={drawn(size.width)} height={drawn(size.height)} role="group"
-                    aria-label={text!(props.tongue => "page.map")}
-                    onpointerdown={pointer.down} onpointermove={pointer.moves}
-                    onpointerup={pointer.up} onmouseover={pointer.over}>
-                    { patterns() }
-                    { self.pipes() }
-                    <g role="list" aria-label={text!(props.tongue => "page.machines")}>
-                        { for layout.cards.iter().map(|card| self.card(card)) }</g>
-                    <g>{ for layout.tiles.iter().map(|tile| self.tile(None, tile)) }</g>
-                    { self.walls() }
-                    { self.successions() }
-                    { self.flow() }
-                    { election::ballots(props, layout) }
-                    if let Some(Cutting::Drawing(cut)) = props.cut { { pointer::cut_line(cut) } }
-                </svg>
-            </div>
+            <>
+                { arrow_heads() }
+                { self.pipes() }
+                <g role="list" aria-label={text!(props.tongue => "page.machines")}>
+                    { for layout.cards.iter().map(|card| self.card(card)) }</g>
+                <g>{ for layout.tiles.iter().map(|tile| self.tile(None, tile)) }</g>
+                { self.walls() }
+                { self.successions() }
+                { self.fan() }
+                { self.flow() }
+                { election::ballots(props, layout) }
+                { self.packet().unwrap_or_default() }
+                if let Some(Cutting::Drawing(cut)) = props.cut { { pointer::cut_line(cut) } }
+            </>
         }
     }
 

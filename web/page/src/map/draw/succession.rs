@@ -1,4 +1,5 @@
-//! The line from a task to the one that takes its place on another machine.
+//! The brief trail from a task to its successor on another machine. Swarm moves no container, so
+//! nothing travels along it.
 
 use super::Drawing;
 use crate::map::shapes::{group, path};
@@ -25,6 +26,8 @@ impl Drawing<'_> {
         })?;
         let new = self.layout.find(&|_, own| own.task_id() == unit.task_id())?;
         let line = self.layout.line_between(old, new, None);
-        Some(group(service_class(unit.hue), vec![path("heir", line.path())]))
+        // Only a new element starts the fading.
+        let (key, class) = (format!("{former} {}", card.number), service_class(unit.hue));
+        Some(html! { <g {key} {class}>{ path("heir", line.path()) }</g> })
     }
 }

@@ -30,7 +30,7 @@ impl Drawing<'_> {
             (Kind::Network(lane), _) => self.network(lane, tile, card.is_some()),
             (Kind::Shelf(_) | Kind::More, _) => self.button("hit chip", tile, Choice::Inventory),
             (Kind::Client, _) => self.client(tile),
-            (Kind::Waiting, _)
+            (Kind::Words, _)
             | (Kind::Head | Kind::Port(_) | Kind::ClosedPort(_) | Kind::MorePorts, None) => {
                 labels(tile)
             }
@@ -51,7 +51,7 @@ impl Drawing<'_> {
     }
 }
 
-pub(super) fn labels(tile: &Tile<'_>) -> Html {
+pub(in crate::map) fn labels(tile: &Tile<'_>) -> Html {
     tile.labels.iter().map(label).collect()
 }
 
@@ -60,6 +60,11 @@ fn label(Label { word, area }: &Label) -> Html {
     let (frame, icon) = (rect("", *area, 3), Area { w: 12, ..*area });
     match word.ink {
         Ink::Machine => letters("mn b t12"),
+        Ink::Title => letters("mn b t14"),
+        Ink::Struck => {
+            let line = path("strike", format!("M{} {}h{}", area.x, area.waist(), area.w));
+            group("struck", vec![letters("mn i2"), line])
+        }
         Ink::Name => letters("mn b"),
         Ink::Plain => letters("i2"),
         Ink::Item | Ink::Address => letters("mn i2"),

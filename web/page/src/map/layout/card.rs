@@ -14,7 +14,7 @@ pub(super) const FLOOR: u32 = 9;
 /// A narrower card has no room for the tiers of a stack side by side.
 const LEAST_STACK: u32 = 330;
 /// Between two tiers: the networks' names, and the bends of their wires on both sides.
-const NETWORK: u32 = 128;
+const NETWORK: u32 = 150;
 const BEND: u32 = 26;
 const LEAST_WIRED_COLUMN: u32 = 130;
 
@@ -146,7 +146,14 @@ impl<'a> Scene<'a> {
             let Crossing { lane, members } = lanes.remove(next);
             let tile = Tile::new(Kind::Network(lane), room.w);
             let name = self.lane_name(&lane.name, letters_in(tile.room() - Ink::Network.lead()));
-            body.tiles.push(tile.with(&[Ink::Network.word(&name)], 1).at(room.x, y));
+            let mut tile = tile.with(&[Ink::Network.word(&name)], 1);
+            // A wire stays away from a tier in which it has no member.
+            let on_left = members.iter().filter(|member| member.x < room.x).count();
+            if on_left == 0 || on_left == members.len() {
+                tile = tile.snug();
+            }
+            let x = if on_left == 0 { room.right() - tile.area.w } else { room.x };
+            body.tiles.push(tile.at(x, y));
             top = y + ROW;
             for member in members {
                 let (own, end) = match member.x < room.x {

@@ -58,6 +58,16 @@ impl Area {
         shares_x && self.y < other.bottom() && other.y < self.bottom()
     }
 
+    /// The pixels that two areas have in common.
+    pub(crate) fn shared_with(self, other: Self) -> u32 {
+        let width = self.right().min(other.right()).saturating_sub(self.x.max(other.x));
+        width * self.bottom().min(other.bottom()).saturating_sub(self.y.max(other.y))
+    }
+
+    pub(crate) fn nearest_to(self, Point { x, y }: Point) -> Point {
+        Point { x: x.max(self.x).min(self.right()), y: y.max(self.y).min(self.bottom()) }
+    }
+
     fn between(one: Point, other: Point) -> Self {
         let (w, h) = (one.x.abs_diff(other.x), one.y.abs_diff(other.y));
         Self { x: one.x.min(other.x), y: one.y.min(other.y), w, h }
@@ -102,6 +112,13 @@ impl Line {
 
     pub(crate) fn crosses(&self, area: Area) -> bool {
         self.points.windows(2).any(|piece| Area::between(piece[0], piece[1]).overlaps(area))
+    }
+
+    /// The middle of its lowest level piece.
+    pub(crate) fn lowest_middle(&self) -> Point {
+        let pieces = self.points.windows(2).map(|piece| Area::between(piece[0], piece[1]));
+        let lowest = pieces.max_by_key(|piece| piece.y).unwrap_or_default();
+        Point { x: lowest.middle(), y: lowest.y }
     }
 
     /// The line before and behind its last pixel that passes a test. Without one, all is behind.

@@ -16,7 +16,8 @@ pub(super) const MARGIN: u32 = 8;
 const TRUNK: u32 = 10;
 const SCROLL_BAR: u32 = 10;
 
-const LEAST: Size = Size { width: 96, height: 100 };
+const MOST_ZOOM: u32 = 150;
+const LEAST: Size = Size { width: 88, height: 100 };
 /// A larger card is no reason for another number of rows.
 const ENOUGH: Size = Size { width: 180, height: 170 };
 /// Several rows scroll before their cards get lower than this.
@@ -36,9 +37,9 @@ pub(crate) struct Grid {
 }
 
 /// The percent by which a stage enlarges the map. It is never below 100.
-pub(crate) fn zoom(stage: Size, machines: usize, most: u32) -> u32 {
+pub(crate) fn zoom(stage: Size, machines: usize) -> u32 {
     let needed = to_u32(machines.div_ceil(6)) * 200 + 60;
-    (stage.width / 10).min(stage.height * 100 / needed).clamp(100, most)
+    (stage.width / 10).min(stage.height * 100 / needed).clamp(100, MOST_ZOOM)
 }
 
 impl Grid {

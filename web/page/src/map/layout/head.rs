@@ -141,7 +141,7 @@ impl<'a> Scene<'a> {
         };
         let width = |tabs: &[Tile<'_>]| tabs.iter().map(|tab| tab.area.w + 2).sum::<u32>();
         let mut left_out = 0;
-        while width(&tabs) + MORE_PORTS * left_out.min(1) > area.w - 2 {
+        while width(&tabs) + if left_out > 0 { MORE_PORTS } else { 0 } > area.w + 2 {
             let least = (0..tabs.len()).rev().min_by_key(|place| worth(&tabs[*place]));
             let dropped = tabs.remove(least.unwrap_or(0));
             left_out += u32::from(matches!(dropped.kind, Kind::Port(_)));
@@ -161,7 +161,7 @@ impl<'a> Scene<'a> {
 
     fn called_ports(&self, card: &Card) -> Vec<u16> {
         let mut called = Vec::new();
-        for step in self.story.or(self.customer).into_iter().flat_map(|story| &story.steps) {
+        for step in self.travelled() {
             if let Spot::Port { machine, port } = step.to
                 && machine == card.machine()
                 && !called.contains(&port)

@@ -6,7 +6,8 @@
 //! | `card`, `head`, `column` | what a card has room for |
 //! | `fold`, `units`, `stations` | which units share a tile, and what each tile says |
 //! | `tray`, `pipes` | what stands below and between the cards |
-//! | `route` | the lines of a request |
+//! | `route`, `packet` | the lines of a request, and its card |
+//! | `slide` | the title and the captions around a map |
 
 mod card;
 mod column;
@@ -14,8 +15,10 @@ mod fold;
 mod geometry;
 mod grid;
 mod head;
+mod packet;
 mod pipes;
 mod route;
+mod slide;
 mod stations;
 mod tile;
 mod tray;
@@ -25,15 +28,17 @@ mod words;
 pub(crate) use card::{PlacedCard, Wire};
 pub(crate) use geometry::{Area, Line, Point, Size, to_u32};
 pub(crate) use grid::{Grid, zoom};
+pub(crate) use packet::PacketCard;
 pub(crate) use pipes::Pipe;
 pub(crate) use route::Route;
+pub(crate) use slide::{Slide, captions, paragraph};
 pub(crate) use tile::{Kind, Label, Tile};
 pub(crate) use units::{common_look, is_one_family};
 pub(crate) use words::{Ink, Word, letters_in, width_of};
 
 use super::choice::Choice;
 use crate::picture::{Card, Picture, shorten};
-use lesson::story::Story;
+use lesson::story::{Step, Story};
 use locale::Tongue;
 
 /// The heights of a roomy tile with its gap, and of a card's head and balancer together.
@@ -48,8 +53,8 @@ pub(crate) struct Scene<'a> {
     /// The request that is drawn, and the step that the learner has gone to.
     pub(crate) story: Option<&'a Story>,
     pub(crate) step: Option<usize>,
-    /// The way of the latest customer, which opens no balancer and folds nothing.
-    pub(crate) customer: Option<&'a Story>,
+    /// The ways of the last customers, which open no balancer and fold nothing.
+    pub(crate) customers: Vec<&'a Story>,
     pub(crate) choice: Option<&'a Choice>,
     /// The labels of all families, which a shortened one must differ from.
     labels: Vec<&'a str>,
@@ -77,8 +82,8 @@ impl<'a> Scene<'a> {
                 labels.push(&unit.label);
             }
         }
-        let (story, step, customer, choice) = Default::default();
-        Self { tongue, picture, story, step, customer, choice, labels, is_roomy: false }
+        let (story, step, customers, choice) = Default::default();
+        Self { tongue, picture, story, step, customers, choice, labels, is_roomy: false }
     }
 
     pub(crate) fn place(mut self, stage: Size) -> Layout<'a> {
@@ -95,6 +100,12 @@ impl<'a> Scene<'a> {
             grid,
             scene: self,
         }
+    }
+
+    /// The steps that need ports and pipes: the drawn request's, or else the customers'.
+    fn travelled(&self) -> impl Iterator<Item = &'a Step> {
+        let stories = if self.story.is_some() { self.story.as_slice() } else { &self.customers };
+        stories.iter().flat_map(|story| &story.steps)
     }
 
     /// Whether the machines are so few that their cards can show a stack's parts.

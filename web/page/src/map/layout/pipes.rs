@@ -26,8 +26,8 @@ impl<'a> Scene<'a> {
             |lane| self.choice.is_some_and(|own: &Choice| own.is_on(self.picture, lane));
         let mut piped: Vec<&Lane> =
             lanes.clone().filter(|lane| self.crosses(lane) || is_chosen(lane)).collect();
-        // Under traffic the pipes would come and go with each customer.
-        if piped.is_empty() || self.story.is_none() && self.customer.is_some() {
+        // The mesh stays in sight also while customers go past it.
+        if piped.is_empty() || self.story.is_none() && !self.customers.is_empty() {
             piped = lanes.filter(|lane| lane.is_ingress || piped.contains(lane)).collect();
         }
         piped
@@ -35,8 +35,7 @@ impl<'a> Scene<'a> {
 
     /// Whether the request goes from one machine to another over a lane, or a customer uses it.
     pub(crate) fn crosses(&self, lane: &Lane) -> bool {
-        let mut steps = self.story.or(self.customer).into_iter().flat_map(|story| &story.steps);
-        steps.any(|step| {
+        self.travelled().any(|step| {
             let home = step.from.as_ref().and_then(|from| self.picture.card(from.machine()?));
             let (Some(home), Some(name)) = (home, &step.network) else { return false };
             let leaves = step.to.machine() != Some(home.machine());

@@ -52,6 +52,13 @@ impl Place<'_> {
 }
 
 impl PlacedCard<'_> {
+    /// An open port without a tab is among the counted ones, and a closed one at the card's corner.
+    fn place_without_tab(&self, port: u16) -> Area {
+        let count = self.tiles.iter().find(|tile| matches!(tile.kind, Kind::MorePorts));
+        let corner = Area { x: self.area.x, y: self.area.y - TAB_RISE, w: 8, h: TAB_RISE };
+        count.filter(|_| self.card.port(port).is_some()).map_or(corner, |tile| tile.area)
+    }
+
     /// Joins a line to a door, along the wire of a network or at the first height that is free.
     fn join(&self, start: Line, door: Line, network: Option<&str>) -> Line {
         let (from, to) = (start.end(), door.end());
@@ -81,20 +88,26 @@ impl Layout<'_> {
         self.find(&|own, unit| own.card.machine() == party.machine && unit.is(party))
     }
 
-    /// A balancer or a look-up without a tile is at the socket, and a port at the card's last tab.
+    /// A balancer or a look-up without a tile is at the socket.
     fn place(&self, spot: &Spot) -> Option<Place<'_>> {
         if let Some(party) = spot.party() {
             return self.party(party);
         }
         let card = self.card(self.scene.picture.card(spot.machine()?)?);
+        let is_foreign = self.scene.steps().iter().all(|step| step.to != *spot);
         let is_it = |tile: &&Tile<'_>| match (&tile.kind, spot) {
             (Kind::Port(own), Spot::Port { port, .. }) => own.takes(*port),
             (Kind::ClosedPort(own), Spot::Port { port, .. }) => own == port,
+            // Another request of a loop has met other turns at the same balancer.
+            (Kind::Balancer, Spot::Balancer { .. }) if is_foreign => true,
             _ => tile.steps.iter().any(|k| self.scene.steps()[*k].to == *spot),
         };
-        let last_tab = card.tiles.last().filter(|_| matches!(spot, Spot::Port { .. }));
-        let tile = card.tiles.iter().find(is_it).or(last_tab);
-        Some(Place { card, area: tile.map_or(card.socket(), |tile| tile.area) })
+        let area = match (card.tiles.iter().find(is_it), spot) {
+            (Some(tile), _) => tile.area,
+            (None, Spot::Port { port, .. }) => card.place_without_tab(*port),
+            (None, _) => card.socket(),
+        };
+        Some(Place { card, area })
     }
 
     fn outside(&self, spot: &Spot) -> Option<Area> {

@@ -106,7 +106,7 @@ impl<'a> Scene<'a> {
             }
         };
         let ring = ring.iter().map(turn).collect();
-        if lines == 1 {
+        if lines == 1 || name.width().min(address.width()) > tile.room() {
             return turns(ring, tile.room());
         }
         // In two lines, its address and its choice say more than its name.
@@ -122,9 +122,9 @@ impl<'a> Scene<'a> {
 
     /// The client stands above its machine if that is in the first row, or else in the corner.
     pub(super) fn outside_tiles(&self, grid: &Grid) -> Vec<Tile<'a>> {
-        let Some(story) = self.story.or(self.customer) else { return Vec::new() };
+        let Some(story) = self.story.or(self.customers.last().copied()) else { return Vec::new() };
         let (mut tiles, mut right) = (Vec::new(), grid.size.width - MARGIN);
-        if story.steps.iter().any(|step| step.to == Spot::Internet) {
+        if self.travelled().any(|step| step.to == Spot::Internet) {
             let steps = self.steps_to(&|spot| *spot == Spot::Internet);
             let tile = Tile::new(Kind::Internet, INTERNET - MARGIN).visited(steps);
             right -= INTERNET;

@@ -15,6 +15,8 @@ pub(super) const PADDING: u32 = 4;
 pub(super) const SPACE: u32 = 5;
 /// The room of a sign, or of a step's number, before the first word.
 pub(crate) const SIGN: u32 = 17;
+/// A proxy may have hundreds of servers, and trying to set them all would be slow.
+const MOST_WORDS: usize = 24;
 
 #[derive(Clone, Debug)]
 pub(crate) enum Kind<'a> {
@@ -34,8 +36,8 @@ pub(crate) enum Kind<'a> {
     Shelf(&'a Shelf),
     /// The count of networks or shelves that have no room.
     More,
-    /// The words before the tasks that wait for a node.
-    Waiting,
+    /// Words that stand for no thing of the cluster.
+    Words,
     Client,
     Internet,
 }
@@ -82,10 +84,11 @@ impl<'a> Tile<'a> {
     /// Sets as many of the words as fit into so many lines. The first one is never left out.
     pub(super) fn with(mut self, words: &[Word], lines: u32) -> Self {
         let Some(first) = words.first() else { return self };
-        let mut settings = (1..=words.len()).rev().map(|kept| {
+        let mut settings = (1..=words.len().min(MOST_WORDS)).rev().map(|kept| {
             let left_out = words[kept..].iter().filter(|word| word.ink.is_counted()).count();
-            // Behind a unit's name, a number would read as so many more units.
-            let mark = if self.units().is_empty() { format!("+{left_out}") } else { "…".into() };
+            // A number would read as so many more tasks, and a story may have only some turns.
+            let is_about_tasks = matches!(self.kind, Kind::Units(_) | Kind::Balancer);
+            let mark = if is_about_tasks { "…".into() } else { format!("+{left_out}") };
             let count = (left_out > 0).then(|| Ink::Item.word(&mark));
             self.set(&[&words[..kept], count.as_slice()].concat())
         });

@@ -9,7 +9,7 @@ use crate::picture::{Lane, Shelf, ShelfKind, shorten};
 use locale::text;
 
 /// No name in the tray has more letters.
-const LETTERS: usize = 24;
+const LETTERS: usize = 32;
 const WIDEST_TASK: u32 = 200;
 
 /// What the tray gives up, in this order.
@@ -115,7 +115,7 @@ impl<'a> Scene<'a> {
             return Vec::new();
         }
         let words = [Ink::Plain.word(text!(self.tongue => "page.waiting-node"))];
-        let mut tiles = vec![Tile::new(Kind::Waiting, WIDEST_TASK).with(&words, 1).snug()];
+        let mut tiles = vec![Tile::new(Kind::Words, WIDEST_TASK).with(&words, 1).snug()];
         let setting =
             Setting { card: None, width: WIDEST_TASK, detail: Detail::Bare, is_wired: false };
         tiles.extend(folding.groups.iter().map(|group| self.group_tile(group, setting).snug()));

@@ -16,7 +16,7 @@ use locale::{say, text};
 pub(super) enum Detail {
     /// Like `Rich`, in a higher tile.
     Roomy,
-    /// In a stack, also its rules, volumes and networks.
+    /// Also its rules and volumes, and in a stack its networks.
     Rich,
     Plain,
     Terse,
@@ -184,9 +184,12 @@ impl<'a> Scene<'a> {
 
     fn add_belongings(&self, unit: &Unit, setting: Setting<'_>, words: &mut Vec<Word>) {
         let Some(card) = setting.card.filter(|_| unit.look.is_up()) else { return };
+        // A container has no colour that would tell which ports are its own.
+        let ports = card.ports.iter().filter(|port| unit.hue == 0 && port.family == unit.family);
+        words.extend(ports.map(|port| Ink::Address.word(&port.label())));
         let mut relays = self.story.into_iter().flat_map(|story| story.relays());
         let is_relaying = relays.any(|relay| is_among(&relay.proxy, Some(card), &[unit]));
-        if self.is_stack() && !is_relaying {
+        if !is_relaying {
             words.extend(unit.rules.iter().map(|rule| Ink::Item.word(rule)));
         }
         words.extend(unit.volumes.iter().map(|volume| Ink::Volume.word(volume)));

@@ -3,9 +3,10 @@
 use super::to_u32;
 use crate::picture::squeeze;
 
-/// The widths of a monospaced letter and of one in a machine's name, in tenths of a pixel.
+/// The widths of monospaced letters in tenths of a pixel: the usual one, a machine's, a title's.
 const LETTER: u32 = 67;
 pub(super) const LARGE_LETTER: u32 = 73;
+const TITLE_LETTER: u32 = 85;
 
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub(crate) struct Word {
@@ -16,6 +17,8 @@ pub(crate) struct Word {
 /// What a word is, which decides how it is drawn.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub(crate) enum Ink {
+    /// A slide's title.
+    Title,
     Machine,
     Name,
     Plain,
@@ -23,6 +26,8 @@ pub(crate) enum Ink {
     Item,
     /// A part of an address would be another address, so it stands whole or not at all.
     Address,
+    /// An address that has been replaced.
+    Struck,
     Fault,
     /// Something out of the ordinary that is no fault.
     Mark,
@@ -47,9 +52,14 @@ impl Ink {
         match self {
             Self::Leader | Self::Version(_) | Self::Volume | Self::Network => 14,
             Self::Mark | Self::Tally | Self::Turn | Self::ChosenTurn | Self::DownTurn => 2,
-            Self::Machine | Self::Name | Self::Plain | Self::Item | Self::Address | Self::Fault => {
-                0
-            }
+            Self::Title
+            | Self::Struck
+            | Self::Machine
+            | Self::Name
+            | Self::Plain
+            | Self::Item
+            | Self::Address
+            | Self::Fault => 0,
         }
     }
 
@@ -67,6 +77,8 @@ impl Ink {
     pub(super) fn width(self, text: &str) -> u32 {
         let tenths = if matches!(self, Self::Plain | Self::Fault | Self::Mark | Self::Leader) {
             text.chars().map(sans_letter).sum()
+        } else if self == Self::Title {
+            to_u32(text.chars().count()) * TITLE_LETTER
         } else {
             to_u32(text.chars().count()) * if self == Self::Machine { LARGE_LETTER } else { LETTER }
         };

@@ -1,8 +1,9 @@
 //! What must hold of every layout: nothing overlaps, leaves its room, or is lost.
 
-use crate::map::layout::{Area, Ink, Kind, Layout, PlacedCard, Tile, is_one_family};
+use crate::map::layout::{Area, Ink, Kind, Layout, PlacedCard, Tile, captions, is_one_family};
 use crate::map::standing::notes;
 use crate::picture::Unit;
+use lesson::story::Story;
 use std::collections::BTreeMap;
 
 pub(super) fn check(layout: &Layout<'_>) {
@@ -22,10 +23,20 @@ pub(super) fn check(layout: &Layout<'_>) {
     assert_named_or_counted(&layout.scene.picture.waiting, &layout.tiles);
     assert_names_differ(layout);
     assert_way_is_free(layout);
+    assert_apart(stage, layout.packet_card().map(|card| card.area).into_iter());
     for pipe in &layout.pipes {
         let first = pipe.cards[0];
         assert!(pipe.cards.iter().all(|own| (own.swarm, own.part) == (first.swarm, first.part)));
     }
+}
+
+/// The step that is shown has its whole caption, and no caption covers another.
+pub(super) fn check_captions(story: &Story, step: Option<usize>, room: Area) {
+    let tiles = captions(story, step, room);
+    assert_apart(room, tiles.iter().flat_map(|tile| &tile.labels).map(|label| label.area));
+    let shown = tiles.iter().find(|tile| tile.steps.first() == step.as_ref()).unwrap();
+    let lines = Vec::from_iter(shown.labels.iter().map(|label| label.word.text.trim()));
+    assert!(lines.join(" ").starts_with(&story.steps[shown.steps[0]].caption), "{lines:?}");
 }
 
 #[track_caller]
@@ -106,7 +117,8 @@ fn assert_way_is_free(layout: &Layout<'_>) {
             "{step:?}"
         );
         let route = route.unwrap_or_default();
-        assert!(!step.fate.is_failure() || layout.number_at(k, &route).is_some(), "{step:?}");
+        let is_due = layout.scene.step.map_or(step.fate.is_failure(), |shown| shown == k);
+        assert!(!is_due || layout.number_at(k, &route).is_some(), "{step:?}");
         let line = route.travelled.then(&route.missed);
         let mut labels = layout.all_tiles().flat_map(|tile| &tile.labels);
         let crossed = labels.find(|label| line.crosses(label.area));

@@ -12,7 +12,7 @@ mod legible;
 mod scenes;
 mod truthful;
 
-use super::layout::Scene;
+use super::layout::{Scene, Slide, to_u32};
 use super::{Choice, Size, requests};
 use crate::picture::Picture;
 use cluster::Cluster;
@@ -25,6 +25,8 @@ const LAPTOP: Size = Size { width: 982, height: 246 };
 const WITH_TIMELINE: Size = Size { width: 982, height: 212 };
 const LARGE: Size = Size { width: 1000, height: 370 };
 const PHONE: Size = Size { width: 390, height: 440 };
+/// The slide on a projector of 1280×720.
+const PROJECTOR: Size = Size { width: 876, height: 342 };
 
 /// A cluster is looked at so often, with a new fault between two looks.
 const ROUNDS: usize = 5;
@@ -47,10 +49,15 @@ fn any_cluster_is_legible_and_true() {
 fn lay_out(cluster: &mut Cluster, picture: &Picture, story: Option<&Story>) {
     let mut choices = vec![None; 1 + picture.lanes.len()];
     choices.extend(picture.lanes.iter().map(|lane| Some(Choice::of_lane(lane))));
+    let projected = Slide::of(PROJECTOR, picture.cards.len());
     let any = Size { width: 320 + cluster.roll(1300), height: 150 + cluster.roll(500) };
-    for stage in [LAPTOP, WITH_TIMELINE, LARGE, PHONE, any] {
+    for stage in [LAPTOP, WITH_TIMELINE, LARGE, projected.stage, PHONE, any] {
         let mut scene = Scene::of(picture, *cluster.pick(Tongue::ALL.as_ref()));
         (scene.story, scene.choice) = (story, cluster.pick(&choices).as_ref());
+        if let Some(story) = story.filter(|_| cluster.roll(2) == 0) {
+            scene.step = Some(cluster.roll(to_u32(story.steps.len())) as usize);
+            legible::check_captions(story, scene.step, projected.foot);
+        }
         let layout = scene.place(stage);
         let may_scroll = stage == PHONE || stage == any;
         assert!(layout.grid.size.width <= stage.width);

@@ -16,6 +16,7 @@ const PITCH: u32 = 8;
 /// The marks stand below the flags' words.
 const TOP: u32 = 14;
 const BAND: u32 = 18;
+pub(super) const HEIGHT: u32 = TOP + BAND;
 /// Words that are cut to less than this width say nothing.
 const LEAST_WORDS: u32 = 104;
 
@@ -27,15 +28,9 @@ impl Row<'_> {
             placed.push((cell, Area { x, y: TOP, w, h: BAND }));
             x += w;
         }
-        let (width, height) = (self.width + 2, TOP + BAND);
-        html! {
-            <svg class="g" viewBox={format!("0 0 {width} {height}")} aria-hidden="true"
-                width={width.to_string()}>
-                { for self.images.iter().map(|image| self.signs(image, &placed)) }
-                { for placed.iter().filter_map(|(cell, area)| self.loss_or_fold(cell, *area)) }
-                { for self.flags(&placed, x) }
-            </svg>
-        }
+        let signs = self.images.iter().map(|image| self.signs(image, &placed));
+        let others = placed.iter().filter_map(|(cell, area)| self.loss_or_fold(cell, *area));
+        signs.chain(others).chain(self.flags(&placed, x)).collect()
     }
 
     /// All answers of one version are one path, which is cheap to draw again.

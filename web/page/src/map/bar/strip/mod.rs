@@ -4,8 +4,10 @@ mod cells;
 mod marks;
 
 use crate::map::Action;
+use crate::map::draw::tiles::labels;
+use crate::map::layout::{Area, Ink, Word, paragraph};
 use crate::map::pane::{Props, use_measured};
-use crate::map::shapes::path;
+use crate::map::shapes::{path, shifted};
 use crate::picture::versions::Version;
 use crate::widgets::{coloured, send, yes};
 use lesson::Switch;
@@ -26,7 +28,7 @@ pub(super) struct StripsProps {
 }
 
 /// The switch for the customers of an address.
-pub(super) fn switch(props: &Props, address: &Address, is_on: bool) -> Html {
+pub(in crate::map) fn switch(props: &Props, address: &Address, is_on: bool) -> Html {
     let switch = if is_on { Switch::Off } else { Switch::On(address.clone()) };
     html! {
         <button type="button" class="btn s switch" role="switch" aria-checked={yes(is_on)}
@@ -52,6 +54,22 @@ pub(super) fn Strips(StripsProps { map: props, has_room }: &StripsProps) -> Html
             { row(&traffic.latest, Try::Latest) }
         </div>
     }
+}
+
+/// The strips as a drawing. The former one stands above the latest if there is room for both.
+pub(in crate::map) fn on_slide(props: &Props, traffic: &Traffic, room: Area) -> Html {
+    const COUNTS: u32 = 20;
+    const EACH: u32 = COUNTS + marks::HEIGHT + 4;
+    let (images, mut parts, mut y) = (images(props, traffic), Vec::new(), room.y);
+    let former = traffic.former.as_ref().filter(|_| traffic.is_on && room.h >= 2 * EACH);
+    for (strip, of) in [(former, Try::Former), (Some(&traffic.latest), Try::Latest)] {
+        let Some(strip) = strip else { continue };
+        let row = Row { props, strip, of, images: &images, width: room.w - 6 };
+        parts.push(labels(&paragraph(&row.words(), Area { y, h: COUNTS, ..room })));
+        parts.push(shifted("slide-strip", room.x + 4, y + COUNTS, vec![row.marks()]));
+        y += EACH;
+    }
+    parts.into_iter().collect()
 }
 
 /// The images that have answered, in the order that gives each the sign which it has on the map.
@@ -101,19 +119,45 @@ impl Row<'_> {
                         <span class="c-2">{ text!(self.props.tongue => "page.traffic.cut") }</span>
                     }
                 </p>
-                if traffic.is_on { { self.marks() } }
+                if traffic.is_on {
+                    <svg class="g" width={(self.width + 2).to_string()} aria-hidden="true"
+                        height={marks::HEIGHT.to_string()}>{ self.marks() }</svg>
+                }
             </div>
         }
     }
 
-    /// A version's sign with the number of its answers.
-    fn answers(&self, image: &str) -> Option<Html> {
+    /// The counts as words of a slide.
+    fn words(&self) -> Vec<Word> {
+        let (tongue, Address { host, port, .. }) = (self.props.tongue, &self.strip.address);
+        let mut words = vec![match self.of {
+            Try::Former => Ink::Name.word(text!(tongue => "page.traffic.former")),
+            Try::Latest => Ink::Name.word(&format!("{host}:{port}")),
+        }];
+        words.push(match self.strip.lost() {
+            0 => Ink::Plain.word(text!(tongue => "page.traffic.none-lost")),
+            count => Ink::Fault.word(&say!(tongue => "page.traffic.lost", count)),
+        });
+        for (count, version, text) in self.images.iter().map(|image| self.count(image)) {
+            words.extend((count > 0).then(|| Ink::Version(version.place).word(&text)));
+        }
+        words
+    }
+
+    /// The answers of an image, as a number and in words.
+    fn count(&self, image: &str) -> (usize, Version, String) {
         let count = self.strip.visits.iter().filter(|visit| is_from(visit, image)).count();
         let version = Version::of(image, self.images);
         let words = match self.images {
             [_] => say!(self.props.tongue => "page.traffic.answers", count),
             _ => format!("{}: {count}", version.label),
         };
+        (count, version, words)
+    }
+
+    /// A version's sign with the number of its answers.
+    fn answers(&self, image: &str) -> Option<Html> {
+        let (count, version, words) = self.count(image);
         (count > 0).then(|| {
             html! {
                 <span class="pair" title={image.to_owned()} data-answers={count.to_string()}>
