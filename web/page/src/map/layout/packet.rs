@@ -2,7 +2,7 @@
 
 use super::tile::{GAP, LINE, PADDING, ROW};
 use super::{Area, Ink, Kind, Layout, Line, Point, Tile, Word, to_u32};
-use lesson::story::{Envelope, Header, Packet};
+use lesson::story::{Envelope, Header, Packet, Spot};
 use locale::text;
 
 /// The places that are tried lie so far apart.
@@ -44,10 +44,13 @@ impl<'a> Layout<'a> {
         let (story, place, tongue) = (self.scene.story?, self.scene.step?, self.scene.tongue);
         let (Packet { arriving, leaving, envelope, .. }, step) =
             (story.packet(place)?, &story.steps[place]);
-        let mut inner = self.rows(&[
+        let rows = [
             row(text!(tongue => "page.packet.from"), &arriving.source, &leaving.source),
             row(text!(tongue => "page.packet.to"), &destination(arriving), &destination(leaving)),
-        ]);
+        ];
+        // Above the ports there is room for one line.
+        let is_flat = matches!(step.to, Spot::Port { .. }) && arriving == leaving;
+        let mut inner = if is_flat { self.rows(&[rows.concat()]) } else { self.rows(&rows) };
         let mut area = inner.area;
         let outer = envelope.as_ref().map(|envelope| self.envelope_tile(envelope));
         if let Some(outer) = &outer {
