@@ -74,6 +74,10 @@ impl Teller<'_> {
         from: &Station,
         leg: &Leg,
     ) -> Option<Envelope> {
+        // The data port is a clue where the student must find what a firewall has closed.
+        if self.hides_causes {
+            return None;
+        }
         let (home, goal) = (from.machine()?, leg.to.machine()?);
         let is_stranded = matches!(trace.detail, Some(Detail::Stranded { .. }));
         if home == goal || is_stranded || !matches!(leg.network, Network::Docker(_)) {
