@@ -186,7 +186,10 @@ impl<'a> Scene<'a> {
         let Some(card) = setting.card.filter(|_| unit.look.is_up()) else { return };
         // A container has no colour that would tell which ports are its own.
         let ports = card.ports.iter().filter(|port| unit.hue == 0 && port.family == unit.family);
-        words.extend(ports.map(|port| Ink::Address.word(&port.label())));
+        // Behind the container's address, a machine's port would read as the container's port.
+        if words.iter().all(|word| word.ink != Ink::Address) {
+            words.extend(ports.map(|port| Ink::Address.word(&port.label())));
+        }
         let mut relays = self.story.into_iter().flat_map(|story| story.relays());
         let is_relaying = relays.any(|relay| is_among(&relay.proxy, Some(card), &[unit]));
         if !is_relaying {

@@ -136,3 +136,18 @@ fn a_request_is_past_once_its_own_service_has_other_tasks() {
     cluster.run("docker service scale web=2");
     assert!(shown.is_stale(&cluster.picture()));
 }
+
+#[test]
+fn a_published_port_never_follows_a_containers_address() {
+    let mut cluster = Cluster::of(1, 1);
+    cluster.run("docker run -d --name web -p 8080:80 nginx; sleep 2; curl node1:8080");
+    let (picture, story) = (cluster.picture(), cluster.story());
+    for (story, address) in [(None, ":8080"), (Some(&story), "172.17.0.2")] {
+        let mut scene = Scene::of(&picture, Tongue::Portuguese);
+        scene.story = story;
+        let layout = scene.place(LAPTOP);
+        let tile = layout.all_tiles().find(|tile| !tile.units().is_empty()).unwrap();
+        let words = tile.labels.iter().map(|label| &label.word.text);
+        assert_eq!(Vec::from_iter(words), ["web", address]);
+    }
+}
