@@ -1,4 +1,6 @@
-//! Who has an address or a name that a container uses, whether or not its node has heard of it.
+//! Finds the machine, service or container behind an address or a name.
+//!
+//! The search covers the whole swarm, so it also finds tasks that the caller's node does not know.
 
 use crate::request::{answers_to, is_called, party_of, party_of_record};
 use crate::tracing::Party;

@@ -15,7 +15,7 @@ use serde::{Deserialize, Serialize};
 pub struct ProxyRule {
     /// The proxy's container.
     pub proxy: ContainerId,
-    /// The rule for the eye, such as `example.com/api` or `:80`.
+    /// The rule's short form, such as `example.com/api` or `:80`.
     pub rule: String,
     /// The whole names of the services, plain containers and machines that it leads to.
     pub targets: Vec<String>,

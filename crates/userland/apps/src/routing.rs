@@ -4,7 +4,7 @@
 #[derive(Clone, Debug, PartialEq, Eq)]
 #[non_exhaustive]
 pub struct Routing {
-    /// The rule for the eye, such as `example.com/api` or `:80`.
+    /// The rule's short form, such as `example.com/api` or `:80`.
     pub rule: String,
     /// The servers, in the order of their turns.
     pub servers: Vec<Destination>,

@@ -41,7 +41,7 @@ pub(crate) struct Shown {
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 enum Sender {
     Learner,
-    /// Whoever has made the link that was opened.
+    /// The author of a shared link.
     Link,
     /// A customer of the steady traffic.
     Customer,

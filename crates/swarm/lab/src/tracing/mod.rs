@@ -142,7 +142,7 @@ pub struct Balancer {
 pub struct Relay {
     /// The proxy.
     pub proxy: Party,
-    /// The rule for the eye, such as `example.com/api` or `:80`.
+    /// The rule's short form, such as `example.com/api` or `:80`.
     pub rule: String,
     /// The servers of that rule. None is chosen if all are down.
     pub backends: Vec<Backend>,

@@ -19,7 +19,7 @@ pub struct Packet {
     pub envelope: Option<Envelope>,
 }
 
-/// Who has sent a packet, and to whom.
+/// The source and the destination of a packet.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
 #[non_exhaustive]
 pub struct Header {

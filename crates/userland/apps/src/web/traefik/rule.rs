@@ -337,7 +337,7 @@ impl Rule {
         })
     }
 
-    /// The rule for the eye. A pattern is too long for that, and shows as `*`.
+    /// The rule's short form. A pattern is too long for that, and shows as `*`.
     pub(super) fn short(&self, port: u16, request: Option<&HttpRequest>) -> String {
         let (mut host, mut path) = (None, None);
         for test in self.demands(request) {
