@@ -4,6 +4,7 @@
 //! |---|---|
 //! | [`replay`] | recordings of a real Docker, played on a desk and compared |
 //! | [`transcript`] | terminal sessions, played again with the lab's answers |
+//! | [`conformance`] | Docker's own tests as typed commands, played and judged |
 //! | [`fuzz`] | random faults, lines, files and works, then invariants |
 //! | [`kept`] | what kept works come to |
 //! | `cases` | facts about a swarm, played |
@@ -15,6 +16,7 @@
 mod bench;
 mod cases;
 mod command;
+pub mod conformance;
 pub mod fuzz;
 pub mod kept;
 pub mod replay;

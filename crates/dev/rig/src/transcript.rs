@@ -33,7 +33,20 @@ pub(crate) fn run(out: &mut impl Write, write: bool, files: &[PathBuf]) -> Resul
     Ok(true)
 }
 
-struct Player {
+/// What a typed line came to.
+pub(crate) struct Answer {
+    screen: String,
+    pub(crate) notes: Vec<api::Note>,
+    pub(crate) exit: i32,
+}
+
+impl Answer {
+    pub(crate) fn shown(&self) -> String {
+        shown(&self.screen, &self.notes)
+    }
+}
+
+pub(crate) struct Player {
     desk: Desk,
     names: Vec<String>,
     /// Where the trace was read last.
@@ -77,6 +90,11 @@ impl Player {
         let config =
             if number(words, "addresses") == Some(1) { config.with_one_address() } else { config };
         let config = LabConfig { release, offers_stand_ins: words.contains(&"free"), ..config };
+        Self::of_lab(config, names, managers)
+    }
+
+    /// A player whose first machines are a swarm's managers, and the others its workers.
+    pub(crate) fn of_lab(config: LabConfig, names: Vec<String>, managers: u64) -> Self {
         let mut player = Self { desk: Desk::new(config), names, traced: 0 };
         if managers > 0 {
             player.swarm(managers);
@@ -110,7 +128,7 @@ impl Player {
         Some((block.id, block.ended.is_some()))
     }
 
-    fn run(&mut self, machine: &str, line: &str) -> (String, i32) {
+    pub(crate) fn run(&mut self, machine: &str, line: &str) -> Answer {
         let before = self.last_block(machine);
         let input = DeskInput::Line { machine: machine.to_owned(), line: line.to_owned() };
         self.desk.input(input);
@@ -118,16 +136,21 @@ impl Player {
         let mut interrupted = false;
         loop {
             if let Some(done) = self.desk.take_lines().into_iter().find(|l| l.terminal == machine) {
-                return (shown(&done.screen, &done.notes), done.exit);
+                return Answer { screen: done.screen, notes: done.notes, exit: done.exit };
             }
             let block = self.last_block(machine);
             if !self.desk.busy(machine) && block != before && block.is_some_and(|(_, over)| over) {
                 // The prompt itself answered, without running a command.
-                return (shown(&self.desk.screen(machine), &self.desk.notes(machine)), 0);
+                let (screen, notes) = (self.desk.screen(machine), self.desk.notes(machine));
+                return Answer { screen, notes, exit: 0 };
             }
             if !self.desk.step(until) {
                 if interrupted {
-                    return ("(it did not end)".into(), -1);
+                    return Answer {
+                        screen: "(it did not end)".into(),
+                        notes: Vec::new(),
+                        exit: -1,
+                    };
                 }
                 interrupted = true;
                 until.0 += PATIENCE;
@@ -137,7 +160,7 @@ impl Player {
         }
     }
 
-    fn verb(&mut self, line: &str) -> Result<Vec<String>> {
+    pub(crate) fn verb(&mut self, line: &str) -> Result<Vec<String>> {
         let words: Vec<&str> = line.split_whitespace().collect();
         let name = |k: usize| words.get(k).map(|w| (*w).to_owned()).unwrap_or_default();
         let fault = match words.first().copied().unwrap_or_default() {
@@ -332,7 +355,8 @@ pub fn play_as(unnamed: Release, text: &str) -> Result<String> {
                 command += &format!("\n{}", more.get(2..).unwrap_or(""));
             }
             let player = player.get_or_insert_with(|| Player::new(&[], unnamed));
-            let (screen, exit) = player.run(machine, &command);
+            let answer = player.run(machine, &command);
+            let (screen, exit) = (answer.shown(), answer.exit);
             let answer = screen.lines().map(|l| l.trim_end().to_owned());
             printed = answer.clone().filter(|l| is_comment(l)).collect();
             out.extend(answer);

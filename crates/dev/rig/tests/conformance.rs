@@ -1,0 +1,76 @@
+//! The suites of `tests/docker/conformance`: each case holds, or the lab says that it cannot.
+//! A run of all cases ends with the counts of each suite.
+
+#![allow(clippy::print_stdout, reason = "the counts are what people run this program for")]
+
+mod common;
+
+use anyhow::{Context, Result};
+use libtest_mimic::{Arguments, Failed, Trial};
+use rig::conformance::Case;
+use std::{fmt, fs};
+
+/// The folders of the suites, and how many cases of each `cargo test` plays.
+const SUITES: [(&str, usize); 3] = [("swarm", 12), ("manual", 4), ("reports", usize::MAX)];
+
+#[derive(Default)]
+struct Counts {
+    hold: usize,
+    noted: usize,
+    out_of_scope: usize,
+}
+
+impl fmt::Display for Counts {
+    fn fmt(&self, out: &mut fmt::Formatter) -> fmt::Result {
+        let Self { hold, noted, out_of_scope } = self;
+        write!(out, "{hold} hold, {noted} get a note, and {out_of_scope} are out of scope")
+    }
+}
+
+fn check(case: &Case, shows_session: bool) -> Result<(), Failed> {
+    let outcome = case.play(sweep::Sweep::asked().seed as u64 + 1)?;
+    if !outcome.faults.is_empty() {
+        return Err(format!("{}\n\n{}", outcome.faults.join("\n"), outcome.session).into());
+    }
+    if shows_session {
+        println!("\n{}", outcome.session);
+    }
+    Ok(())
+}
+
+/// A suite's trials, and its counts if they all pass.
+fn read_suite(suite: &str, shows_sessions: bool) -> Result<(Vec<Trial>, Counts)> {
+    let folder = common::input("docker/conformance").join(suite);
+    let (mut trials, mut counts) = (Vec::new(), Counts::default());
+    for path in common::files(&folder, "txt") {
+        let name = format!("{suite}/{}", path.strip_prefix(&folder)?.display());
+        let case = Case::parse(&fs::read_to_string(&path)?).with_context(|| name.clone())?;
+        if case.is_noted() {
+            counts.noted += 1;
+        } else {
+            counts.hold += 1;
+        }
+        trials.push(Trial::test(name, move || check(&case, shows_sessions)));
+    }
+    let table = folder.join("out-of-scope.tsv");
+    if table.exists() {
+        counts.out_of_scope = fs::read_to_string(table)?.lines().skip(1).count();
+    }
+    Ok((trials, counts))
+}
+
+fn main() -> Result<()> {
+    let arguments = Arguments::from_args();
+    let (mut chosen, mut summary, mut total) = (Vec::new(), Vec::new(), 0);
+    for (suite, sample) in SUITES {
+        let (trials, counts) = read_suite(suite, arguments.nocapture)?;
+        total += trials.len();
+        summary.push(format!("{suite}: {counts}"));
+        chosen.extend(sweep::named(sample, trials, Trial::name));
+    }
+    let conclusion = libtest_mimic::run(&arguments, chosen);
+    if conclusion.num_passed == total as u64 {
+        println!("{}", summary.join("\n"));
+    }
+    conclusion.exit()
+}
