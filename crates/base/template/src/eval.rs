@@ -1,72 +1,19 @@
 //! The part of Go's `text/template` that `--format` is used with: executing.
 
+use super::functions::{Call, Function, Parameter};
 use super::types::{self, Type};
+use super::value::{Dot, Val, kind_word, truth};
 use super::{Data, Kind, Node, Operand, Pipe, Template, Term};
 use serde_json::Value;
 
-/// Go's functions.
-pub(crate) const FUNCTIONS: [&str; 19] = [
-    "println", "print", "printf", "len", "index", "slice", "eq", "ne", "lt", "le", "gt", "ge",
-    "and", "or", "not", "html", "js", "urlquery", "call",
-];
-
-/// The names of [`OWN`].
-pub(crate) const OWN_NAMES: [&str; 8] =
-    ["json", "split", "join", "title", "lower", "upper", "pad", "truncate"];
-
-/// Docker's own: name, how many arguments, whether the first is a list.
-const OWN: &[(&str, usize, bool)] = &[
-    ("json", 1, false),
-    ("split", 2, false),
-    ("join", 2, true),
-    ("title", 1, false),
-    ("lower", 1, false),
-    ("upper", 1, false),
-    ("pad", 3, false),
-    ("truncate", 2, false),
-];
-
 /// The most bytes that one execution may make or write. Loops within loops and values that double
 /// would otherwise fill the page's memory, or never end.
-const MOST_BYTES: usize = 16_000_000;
+pub(crate) const MOST_BYTES: usize = 16_000_000;
 
 /// What a command or a round of a loop counts for, beside its text.
 const STEP_BYTES: usize = 64;
 
-const TOO_LARGE: &str = "result is too large";
-
-/// A value with its type in Go.
-#[derive(Clone, Debug, Default, PartialEq)]
-struct Val {
-    json: Value,
-    of: Type,
-}
-
-impl Val {
-    fn new(json: impl Into<Value>) -> Self {
-        Self { json: json.into(), of: Type::Unknown }
-    }
-
-    fn dot(&self) -> Dot<'_> {
-        Dot { json: &self.json, of: self.of }
-    }
-
-    /// Go's `%v`.
-    fn show(&self) -> String {
-        types::show(&self.json, self.of, false)
-    }
-
-    fn type_name(&self) -> String {
-        if self.of == Type::Unknown { kind_word(&self.json).to_owned() } else { self.of.name() }
-    }
-}
-
-/// The same, borrowed: the data may be large.
-#[derive(Clone, Copy)]
-struct Dot<'d> {
-    json: &'d Value,
-    of: Type,
-}
+pub(crate) const TOO_LARGE: &str = "result is too large";
 
 struct Eval<'a> {
     data: &'a Data<'a>,
@@ -84,29 +31,6 @@ pub(crate) fn execute(template: &Template, data: &Data<'_>) -> Result<String, St
     let mut eval = Eval { data, vars: Vec::new(), out: String::new(), leaving: None, spent: 0 };
     eval.nodes(&template.nodes, Dot { json: data.root, of })?;
     Ok(eval.out)
-}
-
-/// Go's truth: not zero, not empty; a structure always.
-fn truth(value: &Val) -> bool {
-    match &value.json {
-        Value::Null => false,
-        _ if value.of.is_struct() => true,
-        Value::Bool(b) => *b,
-        Value::Number(n) => n.as_f64() != Some(0.0),
-        Value::String(s) => !s.is_empty(),
-        Value::Array(a) => !a.is_empty(),
-        Value::Object(o) => !o.is_empty(),
-    }
-}
-
-/// JSON as Go's encoder prints it, without escaping HTML.
-pub(crate) fn json(value: &Value) -> String {
-    value.to_string()
-}
-
-/// JSON with `<`, `>` and `&` escaped, as `json.Marshal` does.
-pub(crate) fn json_html(value: &Value) -> String {
-    value.to_string().replace('<', "\\u003c").replace('>', "\\u003e").replace('&', "\\u0026")
 }
 
 impl Eval<'_> {
@@ -238,8 +162,11 @@ impl Eval<'_> {
         dot: Dot<'_>,
     ) -> Result<Val, String> {
         let Some((first, rest)) = command.split_first() else { return Ok(Val::default()) };
-        let is = |name: &str| matches!(&first.term, Term::Func(own) if own == name);
-        let ends = if is("and") { Some(false) } else { is("or").then_some(true) };
+        if first.term == Term::Nil {
+            return Err(self.error(Some(first), "nil is not a command"));
+        }
+        let is = |function| first.term == Term::Func(function);
+        let ends = if is(Function::And) { Some(false) } else { is(Function::Or).then_some(true) };
         let mut args = Vec::new();
         for operand in rest {
             let value = self.operand(operand, dot)?;
@@ -251,12 +178,12 @@ impl Eval<'_> {
             args.push(value);
         }
         args.extend(piped);
-        if let Term::Func(name) = &first.term {
-            self.check(name, &args, command)?;
-            return self.call(name, &args).map_err(|why| {
+        if let Term::Func(function) = first.term {
+            self.check(function, &args, command)?;
+            return Call { function, args: &args, data: self.data }.result().map_err(|why| {
                 let words: Vec<&str> = command.iter().map(|word| word.text.as_str()).collect();
                 let whole = Operand { text: words.join(" "), ..first.clone() };
-                self.error(Some(&whole), &format!("error calling {name}: {why}"))
+                self.error(Some(&whole), &format!("error calling {}: {why}", first.text))
             });
         }
         let value = self.operand(first, dot)?;
@@ -351,192 +278,44 @@ impl Eval<'_> {
         }
     }
 
-    /// Whether docker's own functions get what they want.
-    fn check(&self, name: &str, args: &[Val], command: &[Operand]) -> Result<(), String> {
-        let strict = matches!(self.data.kind, Kind::Strict(_));
-        let Some((_, want, list)) = OWN.iter().find(|(own, ..)| *own == name && !strict) else {
-            return Ok(());
-        };
-        if args.len() != *want {
-            let why = format!("wrong number of args for {name}: want {want} got {}", args.len());
+    /// Whether a function gets as many arguments as it wants, and of the right types.
+    fn check(&self, function: Function, args: &[Val], command: &[Operand]) -> Result<(), String> {
+        let signature = function.signature();
+        let (want, got) = (signature.parameters.len(), args.len());
+        if got < want || got > want && !signature.is_variadic {
+            let name = command.first().map_or("", |word| &word.text);
+            let bound = if signature.is_variadic { "at least " } else { "" };
+            let why = format!("wrong number of args for {name}: want {bound}{want} got {got}");
             return Err(self.error(command.first(), &why));
         }
-        let kind = if *list { "[]string" } else { "string" };
-        match args.first() {
-            Some(value) if *list && (value.json.is_array() || value.of.is_list()) => Ok(()),
-            Some(value) if !list && value.json.is_string() => Ok(()),
-            Some(value) if name != "json" && self.data.kind != Kind::Headers => {
-                let got = value.type_name();
-                let why = format!("wrong type for value; expected {kind}; got {got}");
-                Err(self.error(command.get(1).or(command.first()), &why))
-            }
-            _ => Ok(()),
+        if self.data.kind == Kind::Headers {
+            return Ok(());
         }
-    }
-
-    fn call(&self, name: &str, args: &[Val]) -> Result<Val, String> {
-        let nothing = Val::default();
-        let first = args.first().unwrap_or(&nothing);
-        if self.data.kind == Kind::Headers && name != "pad" && OWN.iter().any(|own| own.0 == name) {
-            // docker's functions leave headings alone
-            return Ok(first.clone());
+        for (at, (parameter, value)) in signature.parameters.iter().zip(args).enumerate() {
+            if !parameter.takes(value) {
+                let written = command.get(at + 1);
+                let why = mismatch(*parameter, value, written);
+                return Err(self.error(written.or(command.first()), &why));
+            }
         }
-        let text = |k: usize| args.get(k).map(Val::show).unwrap_or_default();
-        let size = |k: usize| {
-            let given = args.get(k).and_then(|value| value.json.as_i64()).unwrap_or(0);
-            usize::try_from(given).unwrap_or(0)
-        };
-        let order = || compare(&first.json, args.get(1).map_or(&Value::Null, |arg| &arg.json));
-        let rest = args.get(1..).unwrap_or(&[]);
-        Ok(Val::new(match name {
-            "join" if matches!(self.data.kind, Kind::Strict(_)) => {
-                let words: Vec<String> = rest.iter().map(Val::show).collect();
-                Value::from(words.join(&text(0)))
-            }
-            "env" | "secret" | "config" => {
-                let asked = text(0);
-                let found = self.data.root.get(name).and_then(|all| all.get(&asked));
-                match found {
-                    Some(found) => found.clone(),
-                    None if name == "env" => Value::from(""),
-                    None => return Err(format!("{name} target {asked} not found")),
-                }
-            }
-            "json" => Value::from(self.json(&first.json)),
-            "split" => text(0).split(&text(1)).map(Value::from).collect::<Vec<Value>>().into(),
-            "join" => {
-                let items = first.json.as_array().map(Vec::as_slice).unwrap_or_default();
-                let parts: Vec<String> =
-                    items.iter().map(|item| types::show(item, Type::Str, false)).collect();
-                if parts.len().saturating_mul(text(1).len()) > MOST_BYTES {
-                    return Err(TOO_LARGE.to_owned());
-                }
-                Value::from(parts.join(&text(1)))
-            }
-            "title" => Value::from(title(&text(0))),
-            "lower" => Value::from(text(0).to_lowercase()),
-            "upper" => Value::from(text(0).to_uppercase()),
-            "pad" if size(1).max(size(2)) > MOST_BYTES => return Err(TOO_LARGE.to_owned()),
-            "pad" => {
-                let (left, right) = (" ".repeat(size(1)), " ".repeat(size(2)));
-                let body = text(0);
-                Value::from(if body.is_empty() { body } else { format!("{left}{body}{right}") })
-            }
-            "truncate" => Value::from(text(0).chars().take(size(1)).collect::<String>()),
-            "print" => Value::from(args.iter().map(Val::show).collect::<String>()),
-            "println" => {
-                let words: Vec<String> = args.iter().map(Val::show).collect();
-                Value::from(words.join(" ") + "\n")
-            }
-            "printf" => Value::from(printf(&text(0), rest)),
-            "len" => match &first.json {
-                Value::Array(a) => Value::from(a.len()),
-                Value::Object(o) => Value::from(o.len()),
-                Value::String(s) if first.of == Type::Bytes => {
-                    Value::from(types::unbase64(s).len())
-                }
-                Value::String(s) => Value::from(s.len()),
-                Value::Null => Value::from(0),
-                Value::Bool(_) | Value::Number(_) => {
-                    return Err(format!("len of type {}", first.type_name()));
-                }
-            },
-            "html" | "js" | "urlquery" => {
-                Value::from(escaped(name, &args.iter().map(Val::show).collect::<String>()))
-            }
-            "call" => return Err(format!("non-function of type {}", first.type_name())),
-            "index" => return index(first, rest),
-            "slice" => {
-                let (text, length) = (text(0), text(0).len());
-                let end = args.get(2).map_or(length, |_| size(2));
-                let odd = if size(1) > length { size(1) } else { end };
-                let part = text.get(size(1)..end);
-                Value::from(part.ok_or_else(|| format!("index out of range: {odd}"))?)
-            }
-            "eq" | "ne" | "lt" | "le" | "gt" | "ge"
-                if args.iter().any(|arg| !comparable(arg, first)) =>
-            {
-                return Err("incompatible types for comparison".to_owned());
-            }
-            "eq" => Value::from(rest.iter().any(|value| value.json == first.json)),
-            "ne" => Value::from(!rest.iter().any(|value| value.json == first.json)),
-            "lt" => Value::from(order().is_lt()),
-            "le" => Value::from(order().is_le()),
-            "gt" => Value::from(order().is_gt()),
-            "ge" => Value::from(order().is_ge()),
-            "and" | "or" => return Ok(args.last().cloned().unwrap_or_default()),
-            _ => Value::from(!truth(first)),
-        }))
-    }
-
-    fn json(&self, value: &Value) -> String {
-        match (self.data.kind, value) {
-            (Kind::Row(_), Value::Object(map)) if value == self.data.root => {
-                let mut shown = map.clone();
-                shown.shift_remove("Label");
-                json_html(&Value::Object(shown))
-            }
-            _ => json(value),
-        }
+        Ok(())
     }
 }
 
-fn index(of: &Val, keys: &[Val]) -> Result<Val, String> {
-    let mut value = of.clone();
-    for key in keys {
-        let place = |kind: &str, length: usize| match (key.json.as_i64(), &key.json) {
-            (Some(at), _) => match usize::try_from(at) {
-                Ok(at) if at < length => Ok(at),
-                // Go looks for the end, and reflect for the place
-                Ok(at) if at == length => Err(format!("reflect: {kind} index out of range")),
-                Ok(_) | Err(_) => Err(format!("index out of range: {at}")),
-            },
-            (None, Value::Null) => Err("cannot index slice/array with nil".to_owned()),
-            (None, _) => Err(format!("cannot index slice/array with type {}", key.type_name())),
-        };
-        let of = value.of.element();
-        let json = match (&value.json, &key.json) {
-            (Value::Object(_), Value::String(_)) if value.of.is_by_port() => {
-                return Err("value has type string; should be nat.Port".to_owned());
-            }
-            (Value::Object(map), Value::String(key)) => {
-                map.get(key).cloned().unwrap_or_else(|| of.zero())
-            }
-            (Value::Object(_), _) => {
-                return Err(format!("value has type {}; should be string", key.type_name()));
-            }
-            (Value::Array(items), _) => {
-                items.get(place("slice", items.len())?).cloned().unwrap_or_default()
-            }
-            (Value::String(text), _) => text
-                .as_bytes()
-                .get(place("string", text.len())?)
-                .copied()
-                .map_or(Value::Null, Value::from),
-            (Value::Null, _) if value.of.is_map() => of.zero(),
-            (Value::Null, _) if value.of.is_list() => place("slice", 0)?.into(),
-            (Value::Null, _) => return Err("index of untyped nil".to_owned()),
-            _ => return Err(format!("can't index item of type {}", value.type_name())),
-        };
-        value = Val { json, of };
-    }
-    Ok(value)
-}
-
-/// Go compares no pointers with what they point to, and no texts with numbers.
-fn comparable(a: &Val, b: &Val) -> bool {
-    let same = std::mem::discriminant(&a.json) == std::mem::discriminant(&b.json)
-        && a.json.is_f64() == b.json.is_f64();
-    a.json.is_null() || b.json.is_null() || same && a.of.is_pointer() == b.of.is_pointer()
-}
-
-fn compare(a: &Value, b: &Value) -> std::cmp::Ordering {
-    if let (true, Some(a), Some(b)) = (a.is_f64(), a.as_f64(), b.as_f64()) {
-        return a.total_cmp(&b);
-    }
-    match (a.as_i64(), b.as_i64()) {
-        (Some(a), Some(b)) => a.cmp(&b),
-        _ => a.as_str().cmp(&b.as_str()),
+/// Go's words for an argument of a wrong type. A constant gets other words than a computed value.
+fn mismatch(parameter: Parameter, value: &Val, written: Option<&Operand>) -> String {
+    let constant =
+        written.filter(|word| matches!(word.term, Term::Str(_) | Term::Number(_) | Term::Bool(_)));
+    let expected = parameter.type_name();
+    let Some(Operand { text, .. }) = constant else {
+        return format!("wrong type for value; expected {expected}; got {}", value.type_name());
+    };
+    match parameter {
+        Parameter::Text => format!("expected string; found {text}"),
+        Parameter::Integer => format!("expected integer; found {text}"),
+        Parameter::List | Parameter::Any => {
+            format!("can't handle {text} for arg of type {expected}")
+        }
     }
 }
 
@@ -544,123 +323,4 @@ fn compare(a: &Value, b: &Value) -> std::cmp::Ordering {
 fn last(operand: &Operand) -> &Operand {
     let Term::Paren(pipe) = &operand.term else { return operand };
     pipe.commands.last().and_then(|command| command.last()).map_or(operand, last)
-}
-
-/// What the functions for pages and addresses make of a text.
-fn escaped(function: &str, text: &str) -> String {
-    let mut out = String::new();
-    for c in text.chars() {
-        let code = u32::from(c);
-        match (function, c) {
-            ("html", '"' | '\'' | '&' | '<' | '>') => {
-                let name = match c {
-                    '&' => "amp",
-                    '<' => "lt",
-                    '>' => "gt",
-                    '"' => "#34",
-                    _ => "#39",
-                };
-                out += &format!("&{name};");
-            }
-            ("js", '\'' | '"' | '\\') => out.extend(['\\', c]),
-            ("js", '<' | '>' | '&' | '=') => out += &format!("\\u{code:04X}"),
-            ("js", c) if c.is_control() => out += &format!("\\u{code:04X}"),
-            ("urlquery", ' ') => out.push('+'),
-            ("urlquery", c) if !c.is_ascii_alphanumeric() && !"-_.~".contains(c) => {
-                let mut bytes = [0; 4];
-                let bytes = c.encode_utf8(&mut bytes).bytes();
-                out.extend(bytes.map(|byte| format!("%{byte:02X}")));
-            }
-            _ => out.push(c),
-        }
-    }
-    out
-}
-
-/// Go's `strings.Title`: every word's first letter upper.
-fn title(text: &str) -> String {
-    let mut out = String::new();
-    let mut start = true;
-    for c in text.chars() {
-        if start {
-            out.extend(c.to_uppercase())
-        } else {
-            out.push(c)
-        }
-        start = !(c.is_alphanumeric() || c == '_' || c == '\'');
-    }
-    out
-}
-
-/// `%s`, `%d`, `%v`, `%q`, `%t`, `%x`, `%%`, with width and `-`.
-fn printf(format: &str, args: &[Val]) -> String {
-    let mut out = String::new();
-    let mut args = args.iter();
-    let mut chars = format.chars().peekable();
-    while let Some(c) = chars.next() {
-        if c != '%' {
-            out.push(c);
-            continue;
-        }
-        let mut spec = String::new();
-        while let Some(c) = chars.peek().filter(|c| c.is_ascii_digit() || matches!(c, '-' | '.')) {
-            spec.push(*c);
-            chars.next();
-        }
-        let Some(verb) = chars.next() else {
-            out += "%!(NOVERB)";
-            break;
-        };
-        if verb == '%' {
-            out.push('%');
-            continue;
-        }
-        let Some(value) = args.next() else {
-            out += &format!("%!{verb}(MISSING)");
-            continue;
-        };
-        let (width, precision) = spec.split_once('.').unwrap_or((&spec, ""));
-        // a pointer to a number or a truth is printed as one
-        let inside = value.of.is_pointer() && !value.of.behind().is_struct();
-        let shown = types::show(&value.json, value.of, inside);
-        let body = match (verb, &value.json) {
-            ('s', Value::String(text)) if value.of == Type::Bytes => {
-                String::from_utf8_lossy(&types::unbase64(text)).into_owned()
-            }
-            ('s' | 'v', Value::String(text)) if !precision.is_empty() => {
-                text.chars().take(precision.parse().unwrap_or(0)).collect()
-            }
-            ('q', Value::String(text)) => crate::quote(text),
-            ('x', Value::Number(n)) => format!("{:x}", n.as_i64().unwrap_or(0)),
-            ('d', Value::Number(n)) => n.to_string(),
-            ('d', Value::String(_) | Value::Bool(_)) | ('s', Value::Number(_) | Value::Bool(_))
-                if !matches!(value.of.behind(), Type::Duration | Type::Time) =>
-            {
-                format!("%!{verb}({}={shown})", value.type_name())
-            }
-            _ => shown,
-        };
-        let left = width.starts_with('-');
-        let zero = width.starts_with('0');
-        // Rust's formatter takes no greater width.
-        let width = usize::from(width.trim_start_matches('-').parse::<u16>().unwrap_or(0));
-        out += &match (left, zero) {
-            (true, _) => format!("{body:<width$}"),
-            (false, true) => format!("{body:0>width$}"),
-            (false, false) => format!("{body:>width$}"),
-        };
-    }
-    out
-}
-
-fn kind_word(value: &Value) -> &'static str {
-    match value {
-        Value::Null => "<nil>",
-        Value::Bool(_) => "bool",
-        Value::Number(n) if n.is_f64() => "float64",
-        Value::Number(_) => "int",
-        Value::String(_) => "string",
-        Value::Array(_) => "[]interface {}",
-        Value::Object(_) => "map[string]interface {}",
-    }
 }

@@ -2,13 +2,18 @@
 //! of services and the contents of configs. Here: parsing.
 //!
 //! Fields, variables, literals, pipelines, `if`, `range`, `with`, `else`, comments and trimming.
-//! **Left out:** `define`, `template`, `block`, complex numbers; more than 100 levels of blocks,
-//! parentheses or fields.
+//! **Left out:** what [`unmodelled`] finds; more than 100 levels of blocks, parentheses or fields.
 
 mod eval;
+mod functions;
+mod gaps;
+mod printf;
 mod text;
 pub mod types;
+mod value;
 
+use functions::{Function, Table};
+pub use gaps::unmodelled;
 use serde_json::Value;
 pub use text::{go_duration, parse_duration, quote, quote_char, scaled};
 use types::{Type, swarm};
@@ -101,7 +106,7 @@ pub(crate) enum Term {
     Str(String),
     Number(Value),
     Bool(bool),
-    Func(String),
+    Func(Function),
     Paren(Box<Pipe>),
 }
 
@@ -111,11 +116,19 @@ impl Template {
     /// # Errors
     /// When it is no template.
     pub fn parse(source: &str) -> Result<Self, String> {
-        Self::parse_with(source, &eval::OWN_NAMES)
+        Self::parse_with(source, functions::OF_CLIENT_20_10)
     }
 
-    fn parse_with(source: &str, own: &'static [&'static str]) -> Result<Self, String> {
-        let mut parser = Parser { pieces: lex(source)?, at: 0, ranges: 0, depth: 0, own };
+    /// Like [`Self::parse`], with the functions of client 29.
+    ///
+    /// # Errors
+    /// When it is no template.
+    pub fn parse_29(source: &str) -> Result<Self, String> {
+        Self::parse_with(source, functions::OF_CLIENT_29)
+    }
+
+    fn parse_with(source: &str, functions: &'static [Table]) -> Result<Self, String> {
+        let mut parser = Parser { pieces: lex(source)?, at: 0, ranges: 0, depth: 0, functions };
         let (nodes, end) = parser.list()?;
         match end {
             End::Eof => Ok(Self { nodes }),
@@ -153,11 +166,11 @@ pub fn expand(text: &str, root: &Value, payload: bool) -> Result<String, String>
     if !text.contains("{{") {
         return Ok(text.to_owned());
     }
-    let (own, of): (&[&str], _) = match payload {
-        true => (&["join", "env", "secret", "config"], Type::Pointer(&swarm::PAYLOAD_CONTEXT)),
-        false => (&["join"], Type::Pointer(&swarm::CONTEXT)),
+    let (functions, of) = match payload {
+        true => (functions::OF_PAYLOAD, Type::Pointer(&swarm::PAYLOAD_CONTEXT)),
+        false => (functions::OF_SPEC, Type::Pointer(&swarm::CONTEXT)),
     };
-    let done = Template::parse_with(text, own)
+    let done = Template::parse_with(text, functions)
         .and_then(|template| template.execute(&Data { root, kind: Kind::Strict(of) }));
     done.map_err(|why| named(&why, "expansion"))
 }
@@ -336,8 +349,7 @@ struct Parser {
     ranges: u32,
     /// How many blocks of any kind are open.
     depth: usize,
-    /// Functions beside Go's.
-    own: &'static [&'static str],
+    functions: &'static [Table],
 }
 
 enum End {
@@ -415,7 +427,7 @@ impl Parser {
     }
 
     fn pipe(&self, tokens: &[Token], line: usize, context: &str) -> Result<Pipe, String> {
-        let mut cursor = Cursor { tokens, at: 0, line, depth: 0, own: self.own };
+        let mut cursor = Cursor { tokens, at: 0, line, depth: 0, functions: self.functions };
         let pipe = cursor.pipe(context)?;
         match cursor.peek() {
             None => Ok(pipe),
@@ -434,7 +446,7 @@ struct Cursor<'a> {
     line: usize,
     /// How many parentheses are open.
     depth: usize,
-    own: &'static [&'static str],
+    functions: &'static [Table],
 }
 
 impl Cursor<'_> {
@@ -504,7 +516,11 @@ impl Cursor<'_> {
             }
             Some('.') => {}
             Some('$') => operand.term = Term::Var(token.text.clone()),
-            Some('"') => operand.term = Term::Str(unquote(&token.text)),
+            Some('"') => {
+                let text = unquote(&token.text)
+                    .ok_or_else(|| format!("template: :{line}: invalid syntax"))?;
+                operand.term = Term::Str(text);
+            }
             Some('`') => {
                 operand.term = Term::Str(token.text.trim_matches('`').to_owned());
             }
@@ -537,12 +553,9 @@ impl Cursor<'_> {
                     "true" => Term::Bool(true),
                     "false" => Term::Bool(false),
                     "nil" => Term::Nil,
-                    name if eval::FUNCTIONS.contains(&name) || self.own.contains(&name) => {
-                        Term::Func(name.to_owned())
-                    }
-                    name => {
-                        return Err(format!("template: :{line}: function {name:?} not defined"));
-                    }
+                    name => Term::Func(Function::named(name, self.functions).ok_or_else(|| {
+                        format!("template: :{line}: function {name:?} not defined")
+                    })?),
                 }
             }
             None => return Err(format!("template: :{line}: missing value for command")),
@@ -566,7 +579,7 @@ impl Cursor<'_> {
 /// Go's constants: `0x1F`, `0b11`, `017`, `1_000`, `1.5`, `1e3`, `'a'`.
 fn number(text: &str) -> Option<Value> {
     if text.starts_with('\'') {
-        return unquote(text).chars().next().map(|c| Value::from(u32::from(c)));
+        return unquote(text)?.chars().next().map(|c| Value::from(u32::from(c)));
     }
     let plain = text.replace('_', "");
     let digits = plain.trim_start_matches(['-', '+']);
@@ -593,21 +606,35 @@ pub fn float(text: &str) -> Option<f64> {
     text.parse().ok().filter(|number: &f64| number.is_finite())
 }
 
-fn unquote(text: &str) -> String {
-    let mut out = String::new();
-    let inner = text.get(1..text.len().saturating_sub(1)).unwrap_or("");
-    let mut chars = inner.chars();
-    while let Some(c) = chars.next() {
-        match c {
-            '\\' => match chars.next() {
-                Some('n') => out.push('\n'),
-                Some('t') => out.push('\t'),
-                Some('r') => out.push('\r'),
-                Some(other) => out.push(other),
-                None => {}
-            },
-            c => out.push(c),
-        }
+/// The text of a quoted constant, unless it has an escape that Go does not know.
+fn unquote(text: &str) -> Option<String> {
+    let mut bytes = Vec::new();
+    let mut rest = text.get(1..text.len().checked_sub(1)?)?;
+    while let Some((plain, escape)) = rest.split_once('\\') {
+        bytes.extend(plain.bytes());
+        rest = unescape(escape, &mut bytes)?;
     }
-    out
+    bytes.extend(rest.bytes());
+    Some(String::from_utf8_lossy(&bytes).into_owned())
+}
+
+/// Adds what the text behind a backslash stands for, and returns what follows the escape.
+fn unescape<'t>(text: &'t str, bytes: &mut Vec<u8>) -> Option<&'t str> {
+    let (letter, rest) = text.split_at_checked(1)?;
+    if let Some(at) = "abfnrtv\\\"'".find(letter) {
+        bytes.extend(b"\x07\x08\x0c\n\r\t\x0b\\\"'".get(at));
+        return Some(rest);
+    }
+    let ((digits, rest), radix) = match letter {
+        "x" => (rest.split_at_checked(2)?, 16),
+        "u" => (rest.split_at_checked(4)?, 16),
+        "U" => (rest.split_at_checked(8)?, 16),
+        _ => (text.split_at_checked(3)?, 8),
+    };
+    let code = u32::from_str_radix(digits, radix).ok()?;
+    match letter {
+        "u" | "U" => bytes.extend(char::from_u32(code)?.to_string().bytes()),
+        _ => bytes.push(code.try_into().ok()?),
+    }
+    Some(rest)
 }

@@ -95,7 +95,7 @@ pub(super) const CONTAINER_STATE: Type = whole("types.ContainerState", &[
 
 const HEALTH: Type = whole("types.Health", &[
     field("Status", Str), field("FailingStreak", Int),
-    field("Log", List(&opaque("types.HealthcheckResult"))),
+    field("Log", List(&HEALTHCHECK_RESULT)),
 ]);
 
 pub(super) const MOUNT_POINT: Type = whole("types.MountPoint", &[
@@ -196,4 +196,8 @@ pub const EVENT: Type = partial("events.Message", &[field("Actor", EVENT_ACTOR)]
 
 const EVENT_ACTOR: Type = whole("events.Actor", &[
     field("ID", Str), field("Attributes", Map(&Str)),
+]);
+
+const HEALTHCHECK_RESULT: Type = whole("types.HealthcheckResult", &[
+    field("Start", Time), field("End", Time), field("ExitCode", Int), field("Output", Str),
 ]);

@@ -65,7 +65,7 @@ pub enum Type {
 /// A field of a structure.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub struct Field {
-    name: &'static str,
+    pub(crate) name: &'static str,
     /// Its name in JSON. An embedded structure has none: its fields are in the same object.
     pub key: Option<&'static str>,
     /// Its type.
@@ -310,4 +310,8 @@ pub(crate) fn show(value: &Value, of: Type, inside: bool) -> String {
 /// The bytes behind standard base64; none if the text is not base64.
 pub(crate) fn unbase64(text: &str) -> Vec<u8> {
     STANDARD.decode(text).unwrap_or_default()
+}
+
+pub(crate) fn base64(bytes: &[u8]) -> String {
+    STANDARD.encode(bytes)
 }

@@ -314,7 +314,35 @@ pub(super) const SWARM_INFO: Type = whole("swarm.Info", &[
 const PEER: Type = whole("swarm.Peer", &[field("NodeID", Str), field("Addr", Str)]);
 
 const CLUSTER_INFO: Type = whole("swarm.ClusterInfo", &[
-    field("ID", Str), embedded("Meta", META), field("Spec", opaque("swarm.Spec")),
+    field("ID", Str), embedded("Meta", META), field("Spec", CLUSTER_SPEC),
     field("TLSInfo", TLS_INFO), field("RootRotationInProgress", Bool),
     field("DefaultAddrPool", List(&Str)), field("SubnetSize", Uint), field("DataPathPort", Uint),
 ]);
+
+const CLUSTER_SPEC: Type = whole("swarm.Spec", &[
+    embedded("Annotations", ANNOTATIONS), field("Orchestration", ORCHESTRATION),
+    field("Raft", RAFT), field("Dispatcher", DISPATCHER), field("CAConfig", CA_CONFIG),
+    field("TaskDefaults", TASK_DEFAULTS), field("EncryptionConfig", ENCRYPTION),
+]);
+
+const ORCHESTRATION: Type = whole("swarm.OrchestrationConfig", &[
+    field("TaskHistoryRetentionLimit", Pointer(&Int)),
+]);
+
+const RAFT: Type = whole("swarm.RaftConfig", &[
+    field("SnapshotInterval", Uint), field("KeepOldSnapshots", Pointer(&Uint)),
+    field("LogEntriesForSlowFollowers", Uint), field("ElectionTick", Int),
+    field("HeartbeatTick", Int),
+]);
+
+const DISPATCHER: Type = whole("swarm.DispatcherConfig", &[field("HeartbeatPeriod", Duration)]);
+
+const CA_CONFIG: Type = whole("swarm.CAConfig", &[
+    field("NodeCertExpiry", Duration),
+    field("ExternalCAs", List(&Pointer(&opaque("swarm.ExternalCA")))),
+    field("SigningCACert", Str), field("SigningCAKey", Str), field("ForceRotate", Uint),
+]);
+
+const TASK_DEFAULTS: Type = whole("swarm.TaskDefaults", &[field("LogDriver", Pointer(&DRIVER))]);
+
+const ENCRYPTION: Type = whole("swarm.EncryptionConfig", &[field("AutoLockManagers", Bool)]);

@@ -1,6 +1,6 @@
 //! JSON as docker prints it, and `inspect`'s `--format`.
 
-use super::template::{Data, Kind, Template};
+use super::template::{Data, Kind};
 use crate::inspection::Found;
 use crate::message::Message;
 use api::Release;
@@ -58,7 +58,7 @@ pub(crate) fn render(
     raw: bool,
 ) -> Result<(String, Vec<Message>), String> {
     let told = |why| format!("template parsing error: {why}");
-    let template = Template::parse(format).map_err(told)?;
+    let template = super::parse(release, format).map_err(told)?;
     let compact = format == "json" && release >= Release::V29;
     let (mut text, mut all, mut errors) = (String::new(), Vec::new(), Vec::new());
     for one in found {

@@ -5,7 +5,7 @@
 use super::version;
 use crate::command;
 use crate::format::inspect;
-use crate::format::template::{Data, Kind as DataKind, Template};
+use crate::format::template::{Data, Kind as DataKind};
 use crate::logins;
 use crate::prelude::*;
 use crate::wording::system::{Facts, facts, with_types};
@@ -61,7 +61,7 @@ fn formatted(
     debug: bool,
 ) -> Flow {
     let release = cx.release();
-    let template = match Template::parse(&version::source(release, format)) {
+    let template = match crate::format::parse(release, &version::source(release, format)) {
         Ok(template) => template,
         Err(why) => return exit(64, format!("template parsing error: {why}")),
     };

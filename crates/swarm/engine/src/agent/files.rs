@@ -85,6 +85,10 @@ impl Agent {
             seen.insert("secret".to_owned(), serde_json::json!(secrets));
             seen.insert("config".to_owned(), serde_json::json!(configs));
         }
-        template::expand(&text_of(text), &seen, true).map(String::into_bytes)
+        let text = text_of(text);
+        if let Some(words) = template::unmodelled(&text) {
+            return Err(api::not_modelled(words).plain());
+        }
+        template::expand(&text, &seen, true).map(String::into_bytes)
     }
 }

@@ -117,9 +117,14 @@ fn templates(container: &ContainerSpec) -> Checked {
             "Platform": { "Architecture": "architecture", "OS": "os" } },
         "Task": { "ID": "", "Name": "taskname", "Slot": "1" },
     });
-    let check = |what: &str, text: &str| match template::expand(text, &seen, false) {
-        Ok(_) => Ok(()),
-        Err(why) => invalid(format!("expanding {what}: {why}")),
+    let check = |what: &str, text: &str| {
+        if let Some(words) = template::unmodelled(text) {
+            return refuse(Code::Unimplemented, api::not_modelled(words));
+        }
+        match template::expand(text, &seen, false) {
+            Ok(_) => Ok(()),
+            Err(why) => invalid(format!("expanding {what}: {why}")),
+        }
     };
     for entry in &container.env {
         let value = entry.split_once('=').map_or("", |(_, value)| value);
