@@ -62,6 +62,7 @@ mod pull;
 mod script;
 mod secret;
 mod service;
+mod settings;
 mod stack;
 mod stdin;
 mod stored;

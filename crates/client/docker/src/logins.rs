@@ -1,6 +1,6 @@
 //! The client's `config.json`: who is logged in at which registry (`cli/config`).
 //!
-//! **Left out:** credential helpers, and all other keys: they are kept and have no effect.
+//! The other keys are read by `settings`. **Left out:** credential helpers.
 
 use crate::command::GLOBAL_FLAGS;
 use crate::prelude::*;
@@ -26,7 +26,7 @@ pub fn config_path(argv: &[String], vars: &BTreeMap<String, String>) -> String {
     }
 }
 
-fn read(env: &Env) -> Result<Map<String, Value>, String> {
+pub(crate) fn read(env: &Env) -> Result<Map<String, Value>, String> {
     if env.config.trim_ascii().is_empty() {
         return Ok(Map::new());
     }

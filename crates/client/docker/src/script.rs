@@ -167,7 +167,9 @@ struct Begun {
 impl Cx<'_> {
     /// Runs a command's own function. Later runs begin right there, so that a long command line is
     /// parsed only once.
-    pub(crate) fn begin(&mut self, command: &'static Command, parsed: Parsed) -> Flow {
+    pub(crate) fn begin(&mut self, command: &'static Command, mut parsed: Parsed) -> Flow {
+        crate::settings::apply(self, command.path, &mut parsed);
+        crate::format::check(&parsed)?;
         let parsed = Rc::new(parsed);
         self.begun = Some(Begun { command, parsed: Rc::clone(&parsed), from: self.next });
         command.carry_out(self, &parsed)

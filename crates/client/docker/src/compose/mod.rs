@@ -198,6 +198,10 @@ pub(crate) fn main(cx: &mut Cx<'_>, words: &[String], called: Program) -> Flow {
     if voice.is_5() && called == Plugin && line.global.bool("version") {
         return words::help("", voice, columns).map(|text| cx.out(text)).or_else(fail);
     }
+    if ["up", "create", "run", "build"].contains(&line.command) {
+        crate::settings::apply(cx, "compose", &mut Parsed::default());
+    }
+    crate::format::check(&line.flags)?;
     let voice = voice.showing(cx, &line.global)?;
     match carry_out(cx, voice, &line) {
         // `docker-compose` 1.29 loses the errors of `exec`
