@@ -83,6 +83,8 @@ pub(crate) const PLATFORM: &Rule =
     &Rule::ByValue(&["linux", "amd64", "x86_64", "linux/amd64", "linux/x86_64"]);
 pub(crate) const NOT_DEFAULT: &Rule = &Rule::Unless(&["default"]);
 pub(crate) const NOT_PRIVATE: &Rule = &Rule::Unless(&["private", "shareable"]);
+/// The overlays of the lab always travel over `eth0`.
+pub(crate) const DATA_PATH: &Rule = &Rule::Unless(&["eth0"]);
 pub(crate) const DETACH_KEYS: &Rule = &Rule::Unless(&["ctrl-p,ctrl-q"]);
 /// `--disable-content-trust` and `--ipv4` ask for something only when they are switched off.
 pub(crate) const TRUST: &Rule = &Rule::Unless(&["true"]);

@@ -56,6 +56,7 @@ mod newer;
 mod node;
 mod objects;
 mod plugin;
+mod port_clashes;
 mod prelude;
 pub mod process;
 mod pull;

@@ -208,6 +208,10 @@ impl World for Around<'_> {
         self.lab.drops_gossip(self.machine, peer)
     }
 
+    fn data_port(&self) -> u16 {
+        self.lab.data_port()
+    }
+
     fn is_cut(&self) -> bool {
         self.lab.net.is_cut(self.me())
     }

@@ -71,6 +71,7 @@ impl Lab {
 
     /// Sets [`Self::sshd_ports`].
     pub fn set_sshd_ports(&mut self, machine: Machine, ports: Vec<u16>) {
+        self.act(machine, |node, _| node.kernel_mut().set_sshd_ports(ports.clone()));
         self.sshd_ports.insert(machine, ports);
     }
 

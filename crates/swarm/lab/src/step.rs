@@ -139,7 +139,7 @@ impl Lab {
         if wire.is_datagram() && self.drops_gossip(to, from) {
             return;
         }
-        let listens = self.at(to).is_some_and(|node| node.daemon_up() && node.swarm().is_some());
+        let listens = self.at(to).is_some_and(Node::runs_node);
         if !listens || (from != to && wire.is_tls() && self.mistrust(from, to)) {
             let event = Event::Undelivered { from, to, wire, why: Broken::Refused };
             self.after(REFUSED_US, event);

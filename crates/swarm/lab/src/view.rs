@@ -46,10 +46,12 @@ impl View {
         self.machines.iter().find(|m| m.name == name).map(Rc::as_ref)
     }
 
-    /// The machine that is this node of the swarm.
+    /// The machine that is this node of the swarm. A restored backup gives two machines the same
+    /// node, and then one whose daemon runs comes first.
     #[must_use]
     pub fn machine_of(&self, node: NodeId) -> Option<&MachineView> {
-        self.machines.iter().find(|m| m.node_id == Some(node)).map(Rc::as_ref)
+        let holders = self.machines.iter().filter(|machine| machine.node_id == Some(node));
+        holders.min_by_key(|machine| !machine.daemon).map(Rc::as_ref)
     }
 }
 

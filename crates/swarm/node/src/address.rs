@@ -15,6 +15,13 @@ const BAD_ADVERTISE: &str = "advertise address must be a non-zero IP address or 
 const BAD_DATA_PATH: &str = "data path address must be a non-zero IP address or network interface \
 (without a port number)";
 
+/// Where a node listens, and the address with port that it tells others.
+pub(crate) struct Addresses {
+    pub(crate) listen_host: String,
+    pub(crate) listen_port: u16,
+    pub(crate) advertised: String,
+}
+
 /// Splits `host:port` or `host`; the port is [`PORT`] unless the text has one.
 fn split(addr: &str) -> Option<(&str, u16)> {
     match addr.rsplit_once(':') {
@@ -60,33 +67,26 @@ pub(crate) fn listen(config: &MachineConfig, asked: &str) -> Result<(String, u16
     }
 }
 
-/// The listen address must be one of the machine's own.
-pub(crate) fn can_listen(config: &MachineConfig, host: &str, port: u16) -> Result<(), ApiError> {
-    let own = host == "0.0.0.0"
-        || host == LOOPBACK
-        || interfaces(config).iter().any(|(_, ip)| *ip == host);
-    if own {
-        return Ok(());
-    }
-    Err(ApiError::new(
-        500,
-        format!(
-            "manager stopped: failed to listen on remote API address: listen tcp {host}:{port}: \
-             bind: cannot assign requested address"
-        ),
-    ))
+/// Whether a program of the machine can listen on an address.
+pub(crate) fn is_own(config: &MachineConfig, host: &str) -> bool {
+    host == "0.0.0.0" || host == LOOPBACK || interfaces(config).iter().any(|(_, ip)| *ip == host)
+}
+
+/// Whether an address lies in the /24 of the machine's `eth0`.
+pub(crate) fn is_nearby(config: &MachineConfig, host: &str) -> bool {
+    config.ip.split('.').take(3).eq(host.split('.').take(3))
 }
 
 /// The address to advertise, with port, for `swarm init`.
 pub(crate) fn advertise(
     config: &MachineConfig,
     asked: &str,
-    listen: (&str, u16),
+    listen_port: u16,
 ) -> Result<String, ApiError> {
     if !asked.is_empty() {
         let (host, port) = match asked.rsplit_once(':') {
             Some(_) => split(asked).ok_or_else(|| invalid(BAD_ADVERTISE))?,
-            None => (asked, listen.1),
+            None => (asked, listen_port),
         };
         let ip = if is_ipv4(host) { Some(host) } else { by_interface(config, host) };
         return match ip {
@@ -94,12 +94,9 @@ pub(crate) fn advertise(
             Some(_) | None => Err(invalid(BAD_ADVERTISE)),
         };
     }
-    if listen.0 != "0.0.0.0" {
-        return Ok(format!("{}:{}", listen.0, listen.1));
-    }
     let all = interfaces(config);
     match all.as_slice() {
-        [(_, ip)] => Ok(format!("{ip}:{}", listen.1)),
+        [(_, ip)] => Ok(format!("{ip}:{listen_port}")),
         [(a, ip_a), (b, ip_b), ..] if a == b => Err(invalid(format!(
             "could not choose an IP address to advertise since this system has multiple addresses \
              on interface {a} ({ip_a} and {ip_b})"

@@ -88,13 +88,17 @@ impl Node {
 
     /// Sends a message of the agent to its manager.
     pub(crate) fn agent_speaks(&mut self, cx: &mut dyn World, to: &str, message: ToDispatcher) {
-        self.agent_via = cx.look_up(host_of(to)).map(|(machine, _)| machine);
+        self.agent_via = if self.is_own_manager(to) {
+            Some(self.machine)
+        } else {
+            cx.look_up(host_of(to)).map(|(machine, _)| machine)
+        };
         let mut addr = String::new();
         if matches!(message, ToDispatcher::Session { .. }) {
             addr.clone_from(&self.config.ip);
         }
         let (agent, message) = (self.machine, Box::new(message));
-        self.send_to(cx, to, Wire::Dispatch { agent, addr, proxied: false, message });
+        self.send_to_manager(cx, to, Wire::Dispatch { agent, addr, proxied: false, message });
     }
 
     /// Tells the agent that its connection is gone, so that it looks for another manager.

@@ -12,7 +12,7 @@ pub(crate) enum Call {
     Engine,
     /// It is a request about the swarm (moby `daemon/cluster`).
     Swarm(Box<SwarmCall>),
-    /// An init, join or leave under way.
+    /// An init, join, unlock or leave under way.
     Entering,
 }
 

@@ -412,6 +412,7 @@ impl Manager {
         now: Timestamp,
         rng: &mut Streams,
     ) -> Vec<manager::StoreEvent> {
+        let had_cluster = self.store.cluster().is_some();
         let events = self.store.apply(Version(index), command.at, &command.actions);
         let ours = self
             .in_flight
@@ -421,6 +422,9 @@ impl Manager {
             self.in_flight = None;
         }
         if let Some(cluster) = self.store.cluster() {
+            if had_cluster && self.unlock_key != cluster.unlock_key {
+                self.key_version = index;
+            }
             self.unlock_key.clone_from(&cluster.unlock_key);
         }
         if let Some(leader) = &mut self.leader {

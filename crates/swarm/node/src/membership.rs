@@ -7,10 +7,11 @@
 //! **Invariant:** a change of membership is proposed only while no other one is under way.
 
 use crate::calls::{About, Question};
+use crate::daemon::texts;
 use crate::member::raft_id;
 use crate::state::{ConfWork, Manager, member_context, read_context};
-use crate::wire::{Rpc, Wire};
-use crate::{Alarm, Node, Note, SwarmStep, World};
+use crate::wire::{Broken, Rpc, Wire};
+use crate::{Alarm, Node, Note, SwarmStep, World, address};
 use api::{ApiError, Code};
 use manager::RaftRequest;
 use raft::ConfChange;
@@ -71,24 +72,52 @@ impl Node {
 
     /// Lets a joiner's change of membership go ahead if it answered the probe, and drops the change
     /// if not.
-    pub(crate) fn probe_answered(&mut self, cx: &mut dyn World, probe: Rpc, alive: bool) {
+    pub(crate) fn probe_answered(
+        &mut self,
+        cx: &mut dyn World,
+        probe: Rpc,
+        failure: Option<Broken>,
+    ) {
         let Some(manager) = self.manager_mut() else { return };
         let Some(at) = manager.conf_queue.iter().position(|work| work.probe == Some(probe)) else {
             return;
         };
-        if alive {
+        let Some(why) = failure else {
             if let Some(work) = manager.conf_queue.get_mut(at) {
                 work.probe = None;
             }
             return;
-        }
+        };
         let work = manager.conf_queue.remove(at);
-        if let Some(call) = work.call {
-            let text = "could not connect to prospective new cluster member using its advertised \
-                        address: rpc error: code = DeadlineExceeded desc = context deadline \
-                        exceeded";
-            self.join_answered(cx, call, Err(ApiError::rpc(Code::Unknown, text)));
+        if let (Some(call), ConfChange::Add { context, .. }) = (work.call, &work.change)
+            && let Some((_, addr)) = read_context(context)
+        {
+            let error = self.failed_probe(cx, addr, why);
+            self.join_answered(cx, call, Err(error));
         }
+    }
+
+    /// The refusal of a joiner that could not be called back (`checkHealth`).
+    fn failed_probe(&self, cx: &dyn World, addr: &str, why: Broken) -> ApiError {
+        let release = self.engine.release();
+        let host = crate::host_of(addr);
+        let is_unused = address::is_nearby(&self.config, host) && cx.look_up(host).is_none();
+        let (code, cause) = match why {
+            Broken::Refused | Broken::NotLeader => {
+                (Code::Unavailable, texts::cannot_dial(release, addr, "connection refused"))
+            }
+            Broken::Silent if is_unused => {
+                (Code::Unavailable, texts::cannot_dial(release, addr, "no route to host"))
+            }
+            Broken::Silent => {
+                let mut cause = texts::deadline();
+                cause.message += release.pick("", " while waiting for connections to become ready");
+                (Code::DeadlineExceeded, cause)
+            }
+        };
+        let text = "could not connect to prospective new cluster member using its advertised \
+                    address";
+        ApiError::rpc(release.pick(Code::Unknown, code), cause.within(text).message)
     }
 
     /// Proposes the next change that is ready. Returns whether anything happened.

@@ -55,7 +55,7 @@ pub struct Node {
 /// What happened to a node in [`Node::drain`] that the world must tell other machines.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
 pub struct News {
-    /// Its daemon came up.
+    /// Its daemon came up, or its node did after an unlock.
     pub started: bool,
     /// The node came into a swarm.
     pub joined: bool,
@@ -252,7 +252,7 @@ impl Node {
         if !self.powered {
             return None;
         }
-        let swarm = self.swarm.as_ref().filter(|_| self.engine.is_up());
+        let swarm = self.swarm.as_ref().filter(|swarm| self.engine.is_up() && swarm.runs());
         let agent = swarm.and_then(|swarm| swarm.agent.as_ref()?.next_wakeup());
         let leader = swarm.and_then(|swarm| swarm.manager.as_ref()?.leader.as_ref()?.next_wakeup());
         [self.engine.next_wakeup(), agent, leader].into_iter().flatten().min()
@@ -267,7 +267,7 @@ impl Node {
         if !self.engine.is_up() {
             return;
         }
-        let Some(swarm) = &mut self.swarm else { return };
+        let Some(swarm) = self.swarm.as_mut().filter(|swarm| swarm.runs()) else { return };
         if let Some(agent) = &mut swarm.agent {
             agent.poll(&mut self.engine, now, &mut self.rng);
         }
@@ -302,7 +302,8 @@ impl Node {
     fn drain_engine(&mut self, cx: &mut dyn World) -> bool {
         let now = cx.now();
         let before = self.engine.revision();
-        let agent = self.swarm.as_mut().and_then(|swarm| swarm.agent.as_mut());
+        let swarm = self.swarm.as_mut().filter(|swarm| swarm.runs());
+        let agent = swarm.and_then(|swarm| swarm.agent.as_mut());
         if let Some(agent) = agent.filter(|_| self.powered && self.engine.is_up()) {
             agent.poll(&mut self.engine, now, &mut self.rng);
         } else if self.engine.is_up() {
@@ -502,10 +503,16 @@ impl Node {
         self.engine.serve_http(ticket, container, port, request, now, &mut self.rng);
     }
 
+    /// Whether its daemon runs a node, which takes the messages of other nodes.
+    #[must_use]
+    pub const fn runs_node(&self) -> bool {
+        self.daemon_up() && matches!(&self.swarm, Some(swarm) if swarm.runs())
+    }
+
     /// Whether its daemon takes part in a swarm's gossip.
     #[must_use]
     pub const fn gossips(&self) -> bool {
-        self.daemon_up() && !self.frozen && self.swarm.is_some()
+        self.runs_node() && !self.frozen
     }
 
     /// Whether this node and another one hear each other's gossip.

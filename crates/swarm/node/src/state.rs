@@ -17,6 +17,8 @@ use std::collections::BTreeSet;
 pub struct SwarmNode {
     /// Its address as others reach it, with port.
     pub addr: String,
+    /// The address on which it listens; `0.0.0.0` stands for all.
+    pub(crate) listen_host: String,
     /// The port on which it listens for managers and agents.
     pub listen_port: u16,
     pub state: LocalNodeState,
@@ -44,6 +46,25 @@ pub struct SwarmNode {
     pub(crate) stops_at: Option<Timestamp>,
     /// The call of a `swarm leave` that is under way.
     pub(crate) leaving: Option<CallId>,
+    pub(crate) unlocking: Option<Unlocking>,
+    pub(crate) stopped: Option<Stopped>,
+}
+
+/// An unlock whose node is not ready yet.
+#[derive(Clone, Debug, PartialEq, Serialize, Deserialize)]
+pub(crate) struct Unlocking {
+    pub(crate) call: CallId,
+    /// The requests that wait for its end.
+    pub(crate) waiting: Vec<(CallId, api::Request)>,
+}
+
+/// Why a node stays stopped until its daemon starts again.
+#[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, Deserialize)]
+pub(crate) enum Stopped {
+    /// `--force-new-cluster` stopped it, and was then refused.
+    ByInit,
+    /// Its manager's address is taken, or belongs to another machine.
+    CannotListen,
 }
 
 /// How a machine is coming into a swarm.
@@ -95,6 +116,8 @@ pub struct Manager {
     pub(crate) removed: bool,
     /// The key that a restart needs, if autolock is on.
     pub(crate) unlock_key: Option<String>,
+    /// The cluster's version at the last change of that key.
+    pub(crate) key_version: u64,
 }
 
 /// A manager's connection to another member.
@@ -189,6 +212,7 @@ impl Manager {
             book: LiteMap::new(),
             removed: false,
             unlock_key: None,
+            key_version: 0,
         }
     }
 

@@ -10,7 +10,7 @@
 //! unnoticed.
 
 use crate::state::SwarmNode;
-use crate::{Node, World};
+use crate::{Node, World, address, host_of};
 use api::Timestamp;
 use os::{FileAnswer, FileAsk, FileTree};
 use share::Rc;
@@ -82,6 +82,27 @@ impl Node {
         }
     }
 
+    /// Empties the folder of a daemon that has no node (moby `clearPersistentState`).
+    pub(crate) fn clear_state_files(&mut self, cx: &mut dyn World) {
+        self.swarm_files = None;
+        if self.engine.files().exists(FOLDER) {
+            self.write_state_files(cx);
+        }
+    }
+
+    /// Makes the daemon forget its node, whose files stay for the next start.
+    pub(crate) fn leave_state_on_disk(&mut self, cx: &mut dyn World) {
+        self.write_state_files(cx);
+        self.swarm = None;
+        self.swarm_files = None;
+    }
+
+    /// Whether the folder holds a state that needs an unlock key.
+    pub(crate) fn finds_locked_state(&self, cx: &dyn World) -> bool {
+        let state = number(self.engine.files()).and_then(|number| cx.state(number));
+        state.is_some_and(|state| state.state == api::LocalNodeState::Locked)
+    }
+
     /// Whether a daemon that starts now is a node of a swarm.
     pub(crate) fn finds_swarm(&self) -> bool {
         let found = number(self.engine.files());
@@ -96,6 +117,12 @@ impl Node {
             self.swarm_files = found;
             let state = found.and_then(|number| cx.state(number));
             self.swarm = state.map(|state| SwarmNode::clone(&state));
+            if let Some(swarm) = &mut self.swarm
+                && !address::is_own(&self.config, host_of(&swarm.addr))
+            {
+                // The saved agent would describe the hardware of another machine.
+                swarm.agent = None;
+            }
         }
     }
 
@@ -128,15 +155,21 @@ fn texts(node: &SwarmNode, number: u64) -> Vec<(&'static str, String)> {
     let root =
         about.map(|certificate| certificate.tls.trust_root.digest.to_string()).unwrap_or_default();
     let id = about.map(|certificate| certificate.node.to_string()).unwrap_or_default();
+    let is_locked = node.state == api::LocalNodeState::Locked;
+    let label = if is_locked { "ENCRYPTED PRIVATE KEY" } else { "PRIVATE KEY" };
+    let version = node.manager.as_ref().map_or(0, |manager| manager.key_version);
     let mut texts = vec![
-        (KEY, pem("PRIVATE KEY", format!("kek-version: 0\n{NUMBER}{number:016x}"))),
+        (KEY, pem(label, format!("kek-version: {version}\n{NUMBER}{number:016x}"))),
         ("certificates/swarm-node.crt", pem("CERTIFICATE", id)),
         ("certificates/swarm-root-ca.crt", pem("CERTIFICATE", root)),
         (
             "docker-state.json",
             format!(
-                "{{\"LocalAddr\":\"{0}\",\"ListenAddr\":\"0.0.0.0:{1}\"}}",
-                node.addr, node.listen_port
+                r#"{{"LocalAddr":"{}","ListenAddr":"{}:{}","AdvertiseAddr":"{}"}}"#,
+                host_of(&node.addr),
+                node.listen_host,
+                node.listen_port,
+                node.addr
             ),
         ),
         ("state.json", format!("[{}]", managers.join(","))),

@@ -1,19 +1,21 @@
 //! Coming into a swarm, changing role in it, leaving it: a node's life (SwarmKit `node/node.go`,
 //! moby `daemon/cluster/swarm.go`, `noderunner.go`).
 //!
-//! **Left out:** external certificate authorities. `--force-new-cluster` keeps the node's address
-//! and needs no `--advertise-addr`; when it refuses an address, the manager goes on.
+//! **Left out:** external certificate authorities.
 
 mod demoted;
 mod join;
+mod lock;
+mod ports;
 mod renewer;
+mod rescue;
 
-use crate::address;
+use crate::address::{self, Addresses};
 use crate::calls::{About, Question};
 use crate::daemon::texts::{self, unavailable};
 use crate::member::{draw, raft_config, raft_id};
 use crate::node::News;
-use crate::state::{Entering, Manager, SwarmNode, description, member_context};
+use crate::state::{Entering, Manager, Stopped, SwarmNode, description, member_context};
 use crate::wire::{Broken, Raft, Rpc, Wire};
 use crate::{Alarm, CallId, Node, Note, SwarmStep, World};
 use api::dispatch::{Certificate, ToAgent};
@@ -63,24 +65,20 @@ impl Node {
         init: &SwarmInit,
     ) -> Result<(), ApiError> {
         let now = cx.now();
-        if init.force_new_cluster {
-            if self.swarm.is_none() {
-                self.read_state_files(cx);
-            }
-            if self.manager().is_some() && !init.advertise_addr.is_empty() {
-                self.addresses(init)?;
-            }
-            if self.swarm.is_some() {
-                return self.force_new_cluster(cx, call);
-            }
+        if self.swarm.is_some() && init.force_new_cluster {
+            return self.force_new_cluster(cx, call, init);
         }
         if self.swarm.is_some() {
             return Err(unavailable(texts::ALREADY_PART));
         }
-        let (host, port, addr) = self.addresses(init)?;
-        check_init(init)?;
+        let addresses = self.addresses(init)?;
         self.engine.may_enter_swarm()?;
-        address::can_listen(&self.config, &host, port)?;
+        self.read_state_files(cx);
+        if self.swarm.is_some() {
+            return self.init_from_state(cx, call, init, addresses);
+        }
+        let Addresses { listen_host, listen_port, advertised: addr } = addresses;
+        self.can_listen(&listen_host, listen_port)?;
         let node = new_node_id(&mut self.rng);
         let mut manager = Manager::new();
         let mut entering = Entering::new(call, now, init.availability);
@@ -106,7 +104,8 @@ impl Node {
         manager.raft = Some(Raft::bootstrap(id, &context, config, &mut draw(&mut self.rng)));
         self.swarm = Some(SwarmNode {
             addr,
-            listen_port: port,
+            listen_host,
+            listen_port,
             certificate: Some(first_certificate(node, now)),
             manager: Some(manager),
             entering: Some(entering),
@@ -117,40 +116,14 @@ impl Node {
         Ok(())
     }
 
-    /// The host and port to listen on, and the address to advertise.
-    fn addresses(&self, init: &SwarmInit) -> Result<(String, u16, String), ApiError> {
+    /// Checks an init's addresses, ports and pools, and resolves the node's own addresses.
+    fn addresses(&self, init: &SwarmInit) -> Result<Addresses, ApiError> {
         let (host, port) = address::listen(&self.config, &init.listen_addr)?;
-        let addr = address::advertise(&self.config, &init.advertise_addr, (&host, port))?;
+        let addr = address::advertise(&self.config, &init.advertise_addr, port)?;
         address::data_path(&self.config, &init.data_path_addr)?;
         address::local(&self.config, &host, &addr)?;
-        Ok((host, port, addr))
-    }
-
-    fn force_new_cluster(&mut self, cx: &mut dyn World, call: CallId) -> Result<(), ApiError> {
-        let Some(swarm) = &mut self.swarm else { return Err(unavailable(texts::NO_SWARM)) };
-        let Some(manager) = &mut swarm.manager else { return Err(unavailable(texts::WORKER)) };
-        let disk = match manager.raft.take() {
-            Some(raft) => raft.into_disk(),
-            None => match manager.disk.take() {
-                Some(disk) => *disk,
-                None => return Err(unavailable(texts::PREPARING)),
-            },
-        };
-        let me = swarm.certificate.as_ref().map(|c| c.node);
-        let context = me.map(|me| member_context(me, &swarm.addr)).unwrap_or_default();
-        let orphans = manager.step_down();
-        manager.peers.clear();
-        manager.removed = false;
-        manager.store = manager::Store::new();
-        let config = raft_config(manager);
-        let disk = raft::force_new_cluster(disk, &context);
-        manager.raft = Some(Raft::restart(config, disk, &mut draw(&mut self.rng)));
-        swarm.entering = Some(Entering::new(call, cx.now(), api::Availability::Active));
-        swarm.agent = None;
-        self.leadership_lost(cx, orphans);
-        self.tolerate_expiry(cx);
-        self.start_ticks(cx);
-        Ok(())
+        check_init(init)?;
+        Ok(Addresses { listen_host: host, listen_port: port, advertised: addr })
     }
 
     /// `docker swarm join`.
@@ -187,22 +160,28 @@ impl Node {
                 ApiError::new(500, text)
             })?
         };
-        let addr = if join.advertise_addr.is_empty() {
-            format!("{}:{port}", self.config.ip)
-        } else {
-            address::advertise(&self.config, &join.advertise_addr, (&host, port))?
+        // The daemon drops an address that it cannot read, since the manager sees the joiner's.
+        let addr = match address::advertise(&self.config, &join.advertise_addr, port) {
+            Ok(addr) if !join.advertise_addr.is_empty() => addr,
+            Ok(_) | Err(_) => format!("{}:{port}", self.config.ip),
         };
         address::data_path(&self.config, &join.data_path_addr)?;
+        let remote = format!("{ip}:{remote_port}");
+        if self.finds_locked_state(cx) {
+            self.clear_state_files(cx);
+            return Err(unavailable(texts::LOCKED));
+        }
         if !join.join_token.is_empty() && token_digest(&join.join_token).is_none() {
             return Err(texts::invalid("invalid join token"));
         }
         let entering = Entering {
             token: join.join_token.clone(),
-            remote: format!("{ip}:{remote_port}"),
+            remote,
             ..Entering::new(call, cx.now(), join.availability)
         };
         self.swarm = Some(SwarmNode {
             addr,
+            listen_host: host,
             listen_port: port,
             entering: Some(entering),
             ..SwarmNode::new()
@@ -218,6 +197,7 @@ impl Node {
         }
         if let Some(swarm) = &mut self.swarm {
             swarm.manager = None;
+            swarm.error.clear();
         }
     }
 
@@ -270,6 +250,11 @@ impl Node {
     pub(crate) fn progress(&mut self, cx: &mut dyn World, news: &mut News) -> bool {
         if !self.daemon_up() {
             return false;
+        }
+        self.hold_swarm_ports(cx);
+        if self.finish_unlock(cx) {
+            news.started = true;
+            return true;
         }
         let Some(swarm) = &mut self.swarm else { return false };
         self.opening &= !swarm.has_session;
@@ -341,7 +326,7 @@ impl Node {
         }
         // A demoted manager stops counting as one as soon as raft has removed it.
         let manages = swarm.manager.as_ref().is_some_and(|manager| !manager.removed);
-        if manages && !force {
+        if manages && swarm.stopped.is_none() && !force {
             self.fail(cx, call, texts::leave_warning_inactive());
             return;
         }
@@ -372,47 +357,35 @@ impl Node {
             self.after(cx, 100_000, Alarm::Swarm(SwarmStep::Left));
             return;
         }
-        self.gossip_leave(cx);
+        self.leave_mesh(cx);
         let Some(swarm) = self.swarm.take() else { return };
-        self.agent_via = None;
-        self.mesh = share::Rc::default();
-        self.engine.set_ingress_ports(std::collections::BTreeSet::new());
-        self.engine.drop_ingress_sandbox(cx.now());
-        self.keep_state_files(cx);
+        self.clear_state_files(cx);
         cx.note(Note::Left);
         if let Some(call) = swarm.leaving {
             self.finish(cx, call, Ok(Response::Done));
         }
     }
 
-    /// `docker swarm unlock`.
-    pub(crate) fn swarm_unlock(&mut self, cx: &mut dyn World, call: CallId, key: &str) {
-        let result = self.unlock(key);
-        if result.is_ok() {
-            self.start_node(cx);
-        }
-        self.finish(cx, call, result.map(|()| Response::Done));
+    fn leave_mesh(&mut self, cx: &mut dyn World) {
+        self.gossip_leave(cx);
+        self.agent_via = None;
+        self.mesh = share::Rc::default();
+        self.engine.set_ingress_ports(std::collections::BTreeSet::new());
+        self.engine.drop_ingress_sandbox(cx.now());
     }
 
-    fn unlock(&mut self, key: &str) -> Result<(), ApiError> {
-        let swarm = self.swarm.as_mut().ok_or_else(|| unavailable(texts::NO_SWARM))?;
-        if swarm.state != LocalNodeState::Locked {
-            return Err(ApiError::new(409, texts::NOT_LOCKED));
+    /// Ends the node's tasks and its gossip, because it stops while the daemon runs on.
+    fn abandon_tasks(&mut self, cx: &mut dyn World) {
+        if let Some(mut agent) = self.swarm.as_mut().and_then(|swarm| swarm.agent.take()) {
+            agent.leave(&mut self.engine, cx.now(), &mut self.rng);
+            self.leave_mesh(cx);
         }
-        if !well_formed_key(key) {
-            return Err(texts::invalid("invalid key string"));
-        }
-        let wanted = swarm.manager.as_ref().and_then(|p| p.unlock_key.as_deref());
-        if wanted != Some(key) {
-            return Err(ApiError::new(401, texts::BAD_KEY));
-        }
-        swarm.state = LocalNodeState::Pending;
-        Ok(())
     }
 
     /// Starts the agent and the manager from what is on disk, when the daemon comes up.
     pub(crate) fn start_node(&mut self, cx: &mut dyn World) {
         let now = cx.now();
+        let listens = self.manager_can_listen();
         let Some(swarm) = &mut self.swarm else { return };
         let Some(certificate) = &swarm.certificate else { return };
         if certificate.not_after < now {
@@ -421,6 +394,19 @@ impl Node {
             cx.note(Note::CertificateExpired);
             return;
         }
+        if let Err(error) = listens {
+            swarm.state = LocalNodeState::Error;
+            swarm.stopped = Some(Stopped::CannotListen);
+            swarm.error = error.message;
+            return;
+        }
+        self.run_node(cx);
+    }
+
+    fn run_node(&mut self, cx: &mut dyn World) {
+        let now = cx.now();
+        let Some(swarm) = &mut self.swarm else { return };
+        let Some(certificate) = &swarm.certificate else { return };
         if let Some(agent) = &mut swarm.agent {
             agent.restarted(now, &mut self.rng);
         } else {
@@ -457,6 +443,7 @@ impl Node {
         self.boot += 1;
         self.agent_via = None;
         self.opening = false;
+        self.engine.set_swarm_ports(None, None);
         self.swarm = self.swarm.take().and_then(SwarmNode::at_rest);
         self.keep_state_files(cx);
     }
@@ -476,6 +463,12 @@ impl Entering {
 }
 
 impl SwarmNode {
+    /// Whether its agent works. One that could not start only clears up when the node leaves.
+    pub(crate) const fn runs(&self) -> bool {
+        let has_started = !matches!(self.state, LocalNodeState::Locked | LocalNodeState::Error);
+        has_started && self.stopped.is_none() || self.leaving.is_some()
+    }
+
     /// The node as its disk keeps it, without what it had in memory.
     pub(crate) fn at_rest(mut self) -> Option<Self> {
         self.certificate.as_ref()?;
@@ -485,6 +478,8 @@ impl SwarmNode {
         self.renew_at = None;
         self.entering = None;
         self.leaving = None;
+        self.unlocking = None;
+        self.stopped = None;
         if let Some(manager) = &mut self.manager {
             let _ = manager.step_down();
             if let Some(raft) = manager.raft.take() {
@@ -502,6 +497,7 @@ impl SwarmNode {
     fn new() -> Self {
         Self {
             addr: String::new(),
+            listen_host: String::new(),
             listen_port: address::PORT,
             state: LocalNodeState::Pending,
             error: String::new(),
@@ -517,6 +513,8 @@ impl SwarmNode {
             has_session: false,
             handed_over: None,
             stops_at: None,
+            unlocking: None,
+            stopped: None,
         }
     }
 }
@@ -564,13 +562,6 @@ fn check_init(init: &SwarmInit) -> Result<(), ApiError> {
         }
     }
     Ok(())
-}
-
-/// Whether a key is `SWMKEY-1-` and 43 characters of base 64.
-fn well_formed_key(key: &str) -> bool {
-    key.strip_prefix("SWMKEY-1-").is_some_and(|rest| {
-        rest.len() == 43 && rest.bytes().all(|b| b.is_ascii_alphanumeric() || b"+/".contains(&b))
-    })
 }
 
 /// The digest of the root certificate in a token of the right shape.

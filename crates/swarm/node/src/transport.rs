@@ -44,6 +44,21 @@ impl Node {
         self.send_behind(cx, to, listens, wire);
     }
 
+    /// Whether an address is that of this node's running manager.
+    pub(crate) fn is_own_manager(&self, addr: &str) -> bool {
+        self.is_active_manager() && self.swarm.as_ref().is_some_and(|swarm| swarm.addr == addr)
+    }
+
+    /// Sends a call to a manager. A node reaches its own one through a socket, so that works even
+    /// if another machine has the address (SwarmKit `connectionbroker`).
+    pub(crate) fn send_to_manager(&mut self, cx: &mut dyn World, addr: &str, wire: Wire) {
+        if self.is_own_manager(addr) {
+            self.transmit(cx, self.machine, wire);
+        } else {
+            self.send_to(cx, addr, wire);
+        }
+    }
+
     fn send_behind(&mut self, cx: &mut dyn World, to: Machine, listens: bool, wire: Wire) {
         if listens {
             self.transmit(cx, to, wire);

@@ -97,6 +97,11 @@ pub trait World {
     /// Whether a closed port keeps this machine's gossip from another machine.
     fn drops_gossip(&self, peer: Machine) -> bool;
 
+    /// The UDP port that carries the swarm's overlays.
+    fn data_port(&self) -> u16 {
+        4789
+    }
+
     /// Whether this machine's cable is out.
     fn is_cut(&self) -> bool;
 

@@ -187,6 +187,7 @@ impl Run<'_> {
         }
         let parsed = self.create_words(spec).or_else(fail)?;
         let mut config = crate::container::config::config(cx, &parsed, true)?;
+        cx.no_effect(|| crate::port_clashes::of_container(&config));
         config.image = self.image(service);
         config.cmd = line(spec, "command")?.unwrap_or_default();
         let cleared =

@@ -64,6 +64,7 @@ pub(crate) fn create(cx: &mut Cx<'_>, parsed: &Parsed, config: &ContainerConfig)
     {
         pull(cx, name, quiet)?;
     }
+    cx.no_effect(|| crate::port_clashes::of_container(config));
     let request = Request::ContainerCreate {
         name: parsed.str("name").to_owned(),
         config: Box::new(config.clone()),

@@ -32,6 +32,7 @@ fn start(cx: &mut Cx<'_>, parsed: &Parsed) -> Flow {
         return fail(Message::refusal("memory swap provided, but no memory-limit was set"));
     }
     crate::logins::attach(cx, parsed, &mut spec);
+    cx.no_effect(|| crate::port_clashes::of_service(&spec));
     let request = Request::ServiceCreate {
         spec: Box::new(spec),
         query_registry: !parsed.bool("no-resolve-image"),

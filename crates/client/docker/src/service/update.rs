@@ -38,6 +38,7 @@ fn start(cx: &mut Cx<'_>, parsed: &Parsed) -> Flow {
         files.extend(options::files(cx, &parsed.list(&format!("{}-add", kind.word())), kind)?);
     }
     crate::logins::attach(cx, parsed, &mut spec);
+    cx.no_effect(|| crate::port_clashes::of_service(&spec));
     let request = Request::ServiceUpdate {
         service: service.id,
         version: service.meta.version,

@@ -342,6 +342,7 @@ fn deploy(
     resolve: &str,
 ) -> Flow<String> {
     let (mut spec, refused) = (service.spec.clone(), &service.refused);
+    cx.no_effect(|| crate::port_clashes::of_service(&spec));
     let name = spec.annotations.name.clone();
     let old = old.iter().find(|old| old.spec.annotations.name == name);
     let (verb, request) = match old {

@@ -28,7 +28,8 @@ static FLAGS: &[Flag] = &[
         "data-path-addr",
         Kind::Str,
         "Address or interface to use for data path traffic (format: <ip|interface>)",
-    ),
+    )
+    .noted(effect::DATA_PATH),
     flag(
         "data-path-port",
         Kind::Uint32,
@@ -100,6 +101,9 @@ fn start(cx: &mut Cx<'_>, parsed: &Parsed) -> Flow {
         Ok(_other) => return confused(),
         Err(error) => return fail(error_text(&error).map(advise)),
     };
+    if parsed.bool("force-new-cluster") {
+        apply_settings(cx, parsed)?;
+    }
     cx.out(format!("Swarm initialized: current node ({node}) is now a manager.\n\n"));
     swarm::print_join_command(cx, &node, true)?;
     cx.out(
@@ -110,6 +114,24 @@ fn start(cx: &mut Cx<'_>, parsed: &Parsed) -> Flow {
     if autolock {
         let key = swarm::unlock_key(cx)?;
         swarm::print_unlock_command(cx, &key);
+    }
+    Ok(())
+}
+
+/// Lays the typed settings over those that a rescued swarm has kept. Docker's daemon does that
+/// (`initClusterSpec`), but a [`SwarmInit`] cannot tell it which settings were typed.
+fn apply_settings(cx: &mut Cx<'_>, parsed: &Parsed) -> Flow {
+    let cluster = swarm::cluster(cx)?;
+    let mut spec = cluster.spec.clone();
+    swarm::merge(parsed, &mut spec);
+    if spec != cluster.spec {
+        cx.ask(Request::SwarmUpdate {
+            version: cluster.meta.version,
+            spec: Box::new(spec),
+            rotate_worker_token: false,
+            rotate_manager_token: false,
+            rotate_manager_unlock_key: false,
+        })?;
     }
     Ok(())
 }

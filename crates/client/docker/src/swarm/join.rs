@@ -17,7 +17,8 @@ static FLAGS: &[Flag] = &[
         "data-path-addr",
         Kind::Str,
         "Address or interface to use for data path traffic (format: <ip|interface>)",
-    ),
+    )
+    .noted(effect::DATA_PATH),
     flag(
         "listen-addr",
         Kind::NodeAddr,

@@ -97,6 +97,7 @@ pub(super) fn control(system: &mut System<'_>, verb: &str, unit: Unit) -> Start 
             // Only a reload tests the files before it ends the server that runs.
             if verb != "reload" {
                 units.ssh = Server::Stopped;
+                system.change(Change::SetSshdPorts(Vec::new()));
             }
             system.report(Report::Changed);
             if verb == "stop" { done("") } else { start_sshd(system) }

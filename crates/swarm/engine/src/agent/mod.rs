@@ -355,6 +355,23 @@ impl Agent {
         }
     }
 
+    /// Like [`Self::close`], for a node that stops while its daemon runs on.
+    pub fn give_up_tasks(&mut self, engine: &mut Engine, now: Timestamp, rng: &mut Streams) {
+        *self.read = None;
+        for (_, worker) in std::mem::take(&mut self.workers) {
+            let Ok(container) = engine.find(&worker.task.name()) else { continue };
+            if controller::has_service_binding(&worker.task, &self.networks) {
+                let call = self.new_call(Purpose::Nothing);
+                engine.stop_later(call, container, controller::CONVERGE_US, now);
+            } else {
+                let container = container.to_string();
+                let request =
+                    api::Request::ContainerRemove { container, force: true, volumes: true };
+                self.ask(Purpose::Nothing, request, engine, now, rng);
+            }
+        }
+    }
+
     /// The node leaves the swarm: the containers of its tasks are removed at once.
     pub fn leave(&mut self, engine: &mut Engine, now: Timestamp, rng: &mut Streams) {
         for (container, _) in engine.task_containers(None) {

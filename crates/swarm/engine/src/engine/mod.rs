@@ -201,6 +201,8 @@ pub(crate) enum Job {
     DaemonUp,
     /// The removal of a task's container has waited for gossip.
     RemoveLater { call: u64, id: ContainerId },
+    /// An agent that has ended still stops a container.
+    StopLater { call: u64, id: ContainerId },
 }
 
 /// A machine's engine.
@@ -227,6 +229,7 @@ pub struct Engine {
     early_input: Vec<(u64, Vec<u8>)>,
     events: VecDeque<Event>,
     ingress_ports: BTreeSet<(u16, Protocol)>,
+    listeners: network::listeners::Listeners,
     #[serde(with = "share::entries")]
     jobs: BTreeMap<(Timestamp, u64), Job>,
     /// Numbers jobs, tickets and programs.
@@ -278,6 +281,7 @@ impl Engine {
             streams: LiteMap::new(),
             events: VecDeque::new(),
             ingress_ports: BTreeSet::new(),
+            listeners: network::listeners::Listeners::new(),
             jobs: BTreeMap::new(),
             next: 0,
             next_pid: 600,
@@ -524,6 +528,11 @@ impl Engine {
             Job::Later { call, request } => {
                 let result = self.change_now(*request, now, rng);
                 self.done(call, result);
+            }
+            Job::StopLater { call, id } => {
+                let (container, signal) = (id.to_string(), String::new());
+                let request = Request::ContainerStop { container, timeout_s: None, signal };
+                self.handle(call, request, now, rng);
             }
             Job::DaemonUp => self.daemon_up(now, rng),
             Job::RemoveLater { call, id } => self.remove_when_ended(call, id, now, rng),

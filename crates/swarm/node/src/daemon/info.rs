@@ -1,10 +1,11 @@
 //! The swarm's part of `docker info` (moby `daemon/cluster/cluster.go`, `Info`).
 
-use super::Learned;
+use super::{Learned, texts};
 use crate::calls::Call;
 use crate::mesh::Neighbour;
+use crate::state::Stopped;
 use crate::{CallId, Machine, Node, World, host_of};
-use api::{LocalNodeState, NetworkService, NetworkTask, NodeRole, Request, Response, SwarmInfo};
+use api::{LocalNodeState, NetworkService, NetworkTask, Request, Response, SwarmInfo};
 use std::collections::{BTreeMap, BTreeSet};
 
 /// The random stream for the order in which a node that is no manager lists its managers.
@@ -131,12 +132,20 @@ impl Node {
             node_id: swarm.certificate.as_ref().map(|c| c.node.to_string()).unwrap_or_default(),
             node_addr: host_of(&swarm.addr).to_owned(),
             local_node_state: swarm.state,
-            control_available: active,
+            control_available: active || swarm.stopped == Some(Stopped::ByInit),
             error: swarm.error.clone(),
             ..SwarmInfo::default()
         };
         if swarm.state == LocalNodeState::Locked {
+            texts::LOCKED.clone_into(&mut info.error);
+        }
+        if swarm.state == LocalNodeState::Locked || swarm.stopped.is_some() {
             info.node_id = String::new();
+            return info;
+        }
+        if !swarm.error.is_empty() {
+            // A node whose manager keeps failing has this state, while its agent works.
+            info.local_node_state = LocalNodeState::Error;
         }
         let mut remotes: Vec<(String, String)> =
             swarm.managers.iter().map(|(id, addr)| (id.to_string(), addr.clone())).collect();
@@ -147,8 +156,7 @@ impl Node {
         info.remote_managers = remotes;
         if active {
             if let Some(nodes) = &learned.nodes {
-                let managers =
-                    nodes.iter().filter(|n| n.spec.desired_role == NodeRole::Manager).count();
+                let managers = nodes.iter().filter(|node| node.manager_status.is_some()).count();
                 info.nodes = u32::try_from(nodes.len()).unwrap_or(u32::MAX);
                 info.managers = u32::try_from(managers).unwrap_or(u32::MAX);
             }

@@ -25,7 +25,7 @@ pub use steps::service_status;
 pub(crate) mod texts;
 
 use crate::calls::Call;
-use crate::state::SwarmNode;
+use crate::state::{Stopped, SwarmNode};
 use crate::{Answer, CallId, Node, World};
 use api::{
     ApiError, Config, ControlRequest, LocalNodeState, Network, Request, Response, Secret, Service,
@@ -89,6 +89,9 @@ impl Node {
     /// Takes a client's request. Answers go to [`World::answer`].
     #[expect(clippy::wildcard_enum_match_arm, reason = "what is not the swarm's is the engine's")]
     pub fn call(&mut self, cx: &mut dyn World, call: CallId, request: Request) {
+        if self.waits_for_unlock(call, &request) {
+            return;
+        }
         match &request {
             Request::SwarmInit(init) => {
                 self.calls.insert(call, Call::Entering);
@@ -208,6 +211,11 @@ impl Node {
             return Ok(());
         }
         let Some(swarm) = &self.swarm else { return Err(texts::unavailable(texts::NO_SWARM)) };
+        match swarm.stopped {
+            Some(Stopped::ByInit) => return Err(texts::connection_closing()),
+            Some(Stopped::CannotListen) => return Err(texts::unavailable(texts::NO_SWARM)),
+            None => {}
+        }
         let refused = match (swarm.state, &swarm.manager) {
             (LocalNodeState::Locked, _) => texts::LOCKED,
             (LocalNodeState::Error, _) => texts::EXPIRED,

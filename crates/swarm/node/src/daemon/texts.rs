@@ -78,6 +78,21 @@ pub(crate) fn deadline() -> ApiError {
     ApiError::rpc(Code::DeadlineExceeded, "context deadline exceeded")
 }
 
+/// The daemon calls a manager that it has stopped.
+pub(crate) fn connection_closing() -> ApiError {
+    ApiError::new(500, "rpc error: code = Canceled desc = grpc: the client connection is closing")
+}
+
+/// A connection to another daemon could not be made.
+pub(crate) fn cannot_dial(release: Release, addr: &str, why: &str) -> ApiError {
+    let text = format!(
+        "connection error: desc = \"transport: Error while dialing{} dial tcp {addr}: connect: \
+         {why}\"",
+        release.pick("", ":")
+    );
+    ApiError::rpc(Code::Unavailable, text)
+}
+
 /// Raft knows of no leader.
 pub(crate) fn no_leader() -> ApiError {
     ApiError::rpc(Code::Unknown, NO_LEADER)

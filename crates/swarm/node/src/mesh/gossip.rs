@@ -99,7 +99,7 @@ impl Node {
     /// Tells the peers in reach that this node leaves the swarm.
     pub(crate) fn gossip_leave(&mut self, cx: &mut dyn World) {
         for peer in self.gossip_peers(cx) {
-            if self.hears(cx, peer) {
+            if cx.reach(peer) == Reach::Daemon && !cx.drops_gossip(peer) {
                 self.transmit(cx, peer, Wire::GossipLeave);
             }
         }

@@ -49,7 +49,7 @@ impl Node {
         self.after(cx, patience, Alarm::Deadline { rpc });
         self.questions.insert(rpc, Question { about, asked: None });
         let (origin, request) = (self.machine, Box::new(request));
-        self.send_to(cx, addr, Wire::Join { rpc, origin, proxied: false, request });
+        self.send_to_manager(cx, addr, Wire::Join { rpc, origin, proxied: false, request });
     }
 
     pub(super) fn ask_certificate(&mut self, cx: &mut dyn World) {
@@ -64,12 +64,29 @@ impl Node {
     fn join_failed(&mut self, cx: &mut dyn World) {
         let entering = self.swarm.as_mut().and_then(|swarm| swarm.entering.take());
         let Some(entering) = entering else { return };
+        self.abandon_tasks(cx);
         self.swarm = None;
+        self.keep_state_files(cx);
         let error = entering.failure.unwrap_or_else(texts::deadline);
         cx.note(Note::JoinFailed(error.clone()));
         if let Some(call) = entering.call {
             self.finish(cx, call, Err(error));
         }
+    }
+
+    /// Ends a join whose manager could not start. A promoted node shows the error and tries again
+    /// (moby `daemon/cluster/noderunner.go`, `handleNodeExit`).
+    fn manager_failed(&mut self, cx: &mut dyn World, error: ApiError) {
+        let Some(swarm) = &mut self.swarm else { return };
+        if swarm.manager.as_ref().is_none_or(|manager| manager.raft.is_some()) {
+            return;
+        }
+        if let Some(entering) = swarm.entering.as_mut().filter(|entering| entering.call.is_some()) {
+            entering.failure = Some(error);
+            return self.join_failed(cx);
+        }
+        swarm.error = error.message;
+        self.step_later(cx, SwarmStep::JoinRaft);
     }
 
     /// The address of any other manager.
@@ -88,6 +105,9 @@ impl Node {
         let waits = swarm.manager.as_ref().is_some_and(|p| p.raft.is_none() && !p.removed);
         let (Some(certificate), true) = (&swarm.certificate, waits) else { return };
         let request = JoinRequest::JoinRaft { node: certificate.node, addr: swarm.addr.clone() };
+        if let Err(error) = self.manager_can_listen() {
+            return self.manager_failed(cx, error);
+        }
         match self.a_manager() {
             Some(remote) => self.ask(cx, &remote, About::JoinRaft, request),
             None => self.step_later(cx, SwarmStep::JoinRaft),
@@ -124,7 +144,7 @@ impl Node {
             About::Certificate => self.certificate_answer(cx, answer, managers),
             About::JoinRaft => self.join_raft_answer(cx, answer),
             About::Renew => self.renewal_answer(cx, answer),
-            About::Probe => self.probe_answered(cx, rpc, answer.is_ok()),
+            About::Probe => self.probe_answered(cx, rpc, answer.err().map(|_| Broken::Refused)),
             About::Leaving => self.after(cx, LEAVE_US, Alarm::Swarm(SwarmStep::Left)),
             About::Control(..) => {}
         }
@@ -137,7 +157,7 @@ impl Node {
             About::Certificate => self.certificate_broken(cx, why),
             About::JoinRaft => self.step_later(cx, SwarmStep::JoinRaft),
             About::Renew => self.step_later(cx, SwarmStep::Renew),
-            About::Probe => self.probe_answered(cx, rpc, false),
+            About::Probe => self.probe_answered(cx, rpc, Some(why)),
             About::Leaving | About::Control(..) => {}
         }
     }
@@ -147,12 +167,8 @@ impl Node {
         let Some(remote) = entering.map(|entering| &entering.remote) else { return };
         match why {
             Broken::Refused | Broken::NotLeader => {
-                let text = format!(
-                    "connection error: desc = \"transport: Error while dialing{} dial tcp \
-                     {remote}: connect: connection refused\"",
-                    self.engine.release().pick("", ":")
-                );
-                self.certificate_refused(cx, ApiError::rpc(Code::Unavailable, text));
+                let error = texts::cannot_dial(self.engine.release(), remote, "connection refused");
+                self.certificate_refused(cx, error);
             }
             Broken::Silent => {
                 self.after(cx, JOIN_RETRY_US, Alarm::Swarm(SwarmStep::Certificate));
@@ -195,6 +211,10 @@ impl Node {
         // The manager that was asked comes first in the list.
         let remote = swarm.entering.as_ref().map(|entering| entering.remote.as_str());
         managers.sort_by_key(|(_, addr)| Some(addr.as_str()) != remote);
+        if let (Some(remote), Some((_, addr))) = (remote, managers.first_mut()) {
+            // Until its first session a node uses the typed address, which raft may not have.
+            remote.clone_into(addr);
+        }
         swarm.managers.clone_from(&managers);
         swarm.agent = Some(Agent::new(certificate.node, description, managers));
         let role = certificate.role;
@@ -217,12 +237,17 @@ impl Node {
         cx: &mut dyn World,
         answer: Result<Box<JoinResponse>, ApiError>,
     ) {
-        let Ok(JoinResponse::Joined { raft_id, members }) = answer.map(|response| *response) else {
-            self.step_later(cx, SwarmStep::JoinRaft);
-            return;
+        let (raft_id, members) = match answer.map(|response| *response) {
+            Ok(JoinResponse::Joined { raft_id, members }) => (raft_id, members),
+            Ok(JoinResponse::Certificate(_) | JoinResponse::Healthy) => return,
+            Err(error) => {
+                let error = error.within("manager stopped: can't initialize raft node");
+                return self.manager_failed(cx, error);
+            }
         };
-        let manager = self.swarm.as_mut().and_then(|swarm| swarm.manager.as_mut());
-        let Some(manager) = manager else { return };
+        let Some(swarm) = &mut self.swarm else { return };
+        let Some(manager) = &mut swarm.manager else { return };
+        swarm.error.clear();
         if manager.raft.is_none() {
             manager.book = members.into_iter().map(|(id, _, addr)| (id, addr)).collect();
             let config = raft_config(manager);

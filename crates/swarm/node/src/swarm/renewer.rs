@@ -1,4 +1,4 @@
-//! The life of a node's certificate: renewed in time, expired, tolerated (SwarmKit
+//! The life of a node's certificate: renewed in time, or expired (SwarmKit
 //! `ca/renewer.go`, `ca/certificates.go`).
 //!
 //! **Left out:** the growing pauses after failed attempts. Pauses grow only after a certificate
@@ -37,17 +37,6 @@ impl Node {
         swarm.renew_at = None;
         swarm.renewing = swarm.certificate.as_ref().map(|c| c.role);
         self.ask_renewal(cx);
-    }
-
-    /// Lets `--force-new-cluster` start with an expired certificate. The node is its own authority
-    /// then, and asks for a new one at once.
-    pub(super) fn tolerate_expiry(&mut self, cx: &mut dyn World) {
-        let expired = |swarm: &&mut SwarmNode| swarm.state == LocalNodeState::Error;
-        let Some(swarm) = self.swarm.as_mut().filter(expired) else { return };
-        swarm.state = LocalNodeState::Pending;
-        swarm.error.clear();
-        swarm.renewing = swarm.certificate.as_ref().map(|c| c.role);
-        self.step_later(cx, SwarmStep::Renew);
     }
 
     /// Whether its certificate has expired, so that others refuse to speak to it.

@@ -406,6 +406,11 @@ impl Engine {
         Ok(None)
     }
 
+    /// Stops a container after a delay, unless the daemon has ended by then.
+    pub(crate) fn stop_later(&mut self, call: u64, id: ContainerId, us: u64, now: Timestamp) {
+        self.after(now, us, Job::StopLater { call, id });
+    }
+
     /// Calls [`Self::remove_when_ended`] after a delay, unless the daemon has ended by then.
     pub(crate) fn remove_later(&mut self, call: u64, id: ContainerId, us: u64, now: Timestamp) {
         self.after(now, us, Job::RemoveLater { call, id });

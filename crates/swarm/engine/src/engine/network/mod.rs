@@ -5,6 +5,7 @@
 
 pub(super) mod attach;
 pub(super) mod endpoints;
+pub(super) mod listeners;
 mod ports;
 pub(super) mod shared;
 

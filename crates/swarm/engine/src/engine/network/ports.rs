@@ -1,5 +1,6 @@
 //! Ports of the machine that containers publish (libnetwork `portallocator`, `drivers/bridge`).
 
+use super::listeners::overlap;
 use crate::engine::{Container, Engine, EngineEffect};
 use api::{ApiError, BoundPort, ContainerId, ErrorKind, PortBinding, Protocol, Unbound};
 use sim::Streams;
@@ -10,6 +11,8 @@ use std::collections::BTreeMap;
 pub(super) const FIRST_DYNAMIC: u16 = 32_768;
 /// Last of them.
 const LAST_DYNAMIC: u16 = 60_999;
+/// How many ports of a range are tried (`maxAllocateAttempts`).
+const MOST_ATTEMPTS: usize = 10;
 
 impl Engine {
     /// Which container has that port of the machine, and its own port behind it.
@@ -30,6 +33,10 @@ impl Engine {
             })?;
             Some((container.id, bound.private_port))
         })
+    }
+
+    pub(super) fn is_allocated(&self, addr: &str, port: u16, protocol: Protocol) -> bool {
+        Taken::of(self.containers.values()).has(addr, port, protocol)
     }
 
     /// Binds what a starting container publishes, all or nothing.
@@ -99,18 +106,18 @@ impl Engine {
         let number = if low == 0 {
             self.dynamic(taken, addr, protocol).ok_or_else(none_left)?
         } else {
-            let free = (low..=high).find(|number| !taken.has(addr, *number, protocol));
-            let number = free.ok_or_else(|| match low == high {
+            let free = (low..=high).filter(|number| !taken.has(addr, *number, protocol));
+            let first = free.clone().next().ok_or_else(|| match low == high {
                 true => ApiError::new(
                     500,
                     format!("Bind for {addr}:{low} failed: port is already allocated"),
                 ),
                 false => none_left(),
             })?;
-            if self.ingress_ports.contains(&(number, protocol)) {
-                return Err(refused(number, Unbound::InUse));
-            }
-            number
+            // 20.10 gives a range up at the first port that the kernel refuses.
+            let mut tried = free.take(release.pick(1, MOST_ATTEMPTS));
+            let unused = tried.find(|number| !self.is_in_use(addr, *number, protocol));
+            unused.ok_or_else(|| refused(first, Unbound::InUse))?
         };
         taken.add(addr, number, protocol);
         let mut bindings = vec![(addr.to_owned(), number)];
@@ -126,9 +133,7 @@ impl Engine {
             let next = self.next_port.entry(protocol).or_insert(FIRST_DYNAMIC);
             let number = *next;
             *next = if number >= LAST_DYNAMIC { FIRST_DYNAMIC } else { number + 1 };
-            if !taken.has(addr, number, protocol)
-                && !self.ingress_ports.contains(&(number, protocol))
-            {
+            if !taken.has(addr, number, protocol) && !self.is_in_use(addr, number, protocol) {
                 return Some(number);
             }
         }
@@ -155,7 +160,7 @@ impl Taken {
     }
 
     fn has(&self, addr: &str, number: u16, protocol: Protocol) -> bool {
-        let overlaps = |on: &String| on == addr || on == "0.0.0.0" || addr == "0.0.0.0";
+        let overlaps = |on: &String| overlap(on, addr);
         self.0.get(&(number, protocol)).is_some_and(|addrs| addrs.iter().any(overlaps))
     }
 }
