@@ -170,6 +170,12 @@ pub(crate) fn net_answer(reply: &HttpReply, connect_only: bool) -> NetAnswer {
     }
 }
 
+/// A machine's interface on one of Docker's bridge networks.
+fn bridge(lab: &Lab, machine: Machine, name: &str, network: &str) -> Option<Interface> {
+    let (cidr, broadcast) = lab.at(machine)?.engine().bridge_interface(network)?;
+    Some(interface(name, &cidr, &broadcast, machine))
+}
+
 /// A machine's names and addresses, for its programs.
 pub(crate) fn facts(lab: &Lab, machine: Machine) -> Facts {
     let Some(view) = view_of(lab, machine) else { return Facts::default() };
@@ -185,10 +191,9 @@ pub(crate) fn facts(lab: &Lab, machine: Machine) -> Facts {
         card.up = view.link.plugged || name != "eth0";
         interfaces.push(card);
     }
-    interfaces.push(interface("docker0", "172.17.0.1/16", "172.17.255.255", machine));
+    interfaces.extend(bridge(lab, machine, "docker0", "bridge"));
     if view.swarm == LocalNodeState::Active {
-        // eth1 holds 172.18.0.0/16, so dockerd takes the next default network
-        interfaces.push(interface("docker_gwbridge", "172.19.0.1/16", "172.19.255.255", machine));
+        interfaces.extend(bridge(lab, machine, "docker_gwbridge", "docker_gwbridge"));
     }
     for (index, card) in (1..).zip(&mut interfaces) {
         card.index = index;

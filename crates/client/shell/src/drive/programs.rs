@@ -330,6 +330,9 @@ impl Desk {
         }
         if running && runs {
             self.note(at.terminal, self.lab.ignored_settings(on));
+            if self.lab.at(on).is_some_and(|node| node.engine().has_address_pools()) {
+                self.note(at.terminal, vec![api::note!("note.docker.pools-in-info")]);
+            }
         }
         self.actions.push_back(Action::End(at, i32::from(tired)));
     }

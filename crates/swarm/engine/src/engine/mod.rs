@@ -245,6 +245,8 @@ pub struct Engine {
     /// Repositories that images came from or went to, the latest last.
     visited: Vec<String>,
     settings: daemon::settings::Settings,
+    /// The interface of the default bridge outlasts the daemon, but not the power.
+    has_docker0: bool,
     unit: daemon::unit::Unit,
     daemon: daemon::Daemon,
     disk_full: bool,
@@ -290,6 +292,7 @@ impl Engine {
             registry_tickets: LiteMap::new(),
             visited: Vec::new(),
             settings: daemon::settings::Settings::default(),
+            has_docker0: true,
             unit: daemon::unit::Unit::default(),
             daemon: daemon::Daemon::Up,
             disk_full: false,

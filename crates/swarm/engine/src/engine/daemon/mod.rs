@@ -69,6 +69,7 @@ impl Engine {
         self.unmount_all();
         system::load_hostname(&mut self.files);
         self.load_unit();
+        self.has_docker0 = false;
         self.forget();
         self.jobs.clear();
         self.execs.clear();
@@ -149,6 +150,7 @@ impl Engine {
         }
         let Ok(settings) = self.read_settings() else { return };
         self.settings = settings;
+        self.set_up_default_bridge();
         self.daemon = Daemon::Starting;
         let drawn = timing::draw(timing::DAEMON_START, &self.facts.hostname, rng);
         let us = us.unwrap_or(drawn);

@@ -1,12 +1,13 @@
 //! `/etc/docker/daemon.json`, as the daemon reads it at its start (moby `daemon/config`).
 //!
-//! **Left out:** the effect of all keys but those of [`OBEYED`] and the options of `json-file`.
-//! A note names the others. Mirrors are shown and never asked.
+//! **Left out:** the effect of all keys but those of [`OBEYED`], those of [`Addressing`] and the
+//! options of `json-file`. A note names the others. Mirrors are shown and never asked.
 
 use super::directives::Directives;
 use super::unit::Unit;
 use super::validate;
 use crate::engine::container::log;
+use crate::engine::network::pools::Addressing;
 use crate::engine::network::{cidr, ip_number, mask};
 use api::{ApiError, ApiVersion, ErrorKind, HostConfig, Release};
 use serde::{Deserialize, Serialize};
@@ -40,6 +41,8 @@ impl crate::engine::Engine {
     pub fn ignored_settings(&self) -> Vec<String> {
         let asks = |key: &str, value: &str| match USUAL.iter().find(|(own, _)| *own == key) {
             _ if key == "log-opts" && !self.settings.log_options.is_empty() => false,
+            _ if key == "default-address-pools" && self.has_address_pools() => false,
+            _ if key == "bip" && self.settings.addressing.has_bip() => false,
             // Engine 29 leaves containerd's store for any driver that the file names.
             _ if key == "storage-driver" && self.release() >= Release::V29_7 => true,
             Some((_, usual)) => value != *usual,
@@ -61,7 +64,12 @@ impl crate::engine::Engine {
 
     /// The configuration of a daemon that would start now, or dockerd's reason not to start.
     pub(super) fn read_settings(&self) -> Result<Settings, String> {
-        Settings::of(&self.directives()?, &self.unit, self.release())
+        let release = self.release();
+        let settings = Settings::of(&self.directives()?, &self.unit, release)?;
+        match self.range_for_default_bridge(&settings.addressing) {
+            Ok(_) => Ok(settings),
+            Err(kind) => Err(validate::without_default_bridge(release, &kind.worded(release))),
+        }
     }
 
     /// Why dockerd would not start now, in its words.
@@ -128,6 +136,7 @@ pub(crate) struct Settings {
     /// The floor of the API, if it is not that of the release.
     least_api: Option<ApiVersion>,
     log_options: api::Labels,
+    pub(in crate::engine) addressing: Addressing,
     live_restore: bool,
     needs_nftables: bool,
 }
@@ -152,6 +161,11 @@ impl Settings {
             generic_resources: resources.map_err(|why| validate::invalid(release, &why))?,
             log_options: log_options(file, release)?,
             least_api: validate::least_api(file, unit, release)?,
+            addressing: Addressing::read(
+                file.get("default-address-pools"),
+                file.text("bip"),
+                release,
+            ),
             live_restore: *file.get("live-restore") == true,
             needs_nftables: file.text("firewall-backend") == Some("nftables")
                 && *file.get("iptables") != false

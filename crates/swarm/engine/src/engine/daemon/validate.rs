@@ -31,6 +31,12 @@ pub(super) fn unusable(why: &str) -> String {
     format!("failed to start daemon: {why}")
 }
 
+/// A reason why its default bridge gets no subnet.
+pub(super) fn without_default_bridge(release: Release, why: &str) -> String {
+    let step = format!("{} creating default \"bridge\" network", release.pick("Error", "error"));
+    unusable(&format!("Error initializing network controller: {step}: {why}"))
+}
+
 /// The unit starts one daemon, whose flags do not repeat a key of the file.
 pub(super) fn flags(file: &Directives, unit: &Unit) -> Result<(), String> {
     match &unit.starts[..] {

@@ -6,6 +6,7 @@
 pub(super) mod attach;
 pub(super) mod endpoints;
 pub(super) mod listeners;
+pub(super) mod pools;
 mod ports;
 pub(super) mod shared;
 
@@ -241,32 +242,6 @@ impl Engine {
             }
         }
         Ok(())
-    }
-
-    /// Those of the machine's interfaces: nobody but the engine itself minds them.
-    fn own_ranges(&self) -> impl Iterator<Item = (u32, u8)> {
-        self.facts.addresses.iter().filter_map(|(interface, addr)| {
-            let bits = if interface == "eth1" { 16 } else { 24 };
-            ip_number(addr).map(|number| (number & mask(bits), bits))
-        })
-    }
-
-    /// The first free default range: 172.17 to 172.31 /16, then 192.168.x.0/20.
-    fn free_range(&self) -> Option<(u32, u8)> {
-        let used: Vec<_> = self.used_ranges().into_iter().chain(self.own_ranges()).collect();
-        let sixteen = (17_u32..32).map(|k| (172 << 24 | k << 16, 16));
-        let twenty = (0_u32..16).map(|k| (192 << 24 | 168 << 16 | k << 12, 20));
-        sixteen.chain(twenty).find(|range| !used.iter().any(|other| overlap(*range, *other)))
-    }
-
-    fn default_range(&self) -> Result<IpamConfig, ApiError> {
-        let (first, bits) =
-            self.free_range().ok_or_else(|| self.error(404, ErrorKind::NoFreePool))?;
-        Ok(IpamConfig {
-            subnet: format!("{}/{bits}", ip_text(first)),
-            range: String::new(),
-            gateway: ip_text(first + 1),
-        })
     }
 
     /// A network of this engine (`docker network create` without `-d overlay`).
