@@ -58,7 +58,8 @@ impl Agent {
             let Some(network) = NetworkId::parse(&id) else {
                 continue;
             };
-            let mut wanted = self.workers.values().flat_map(|worker| &worker.task.networks);
+            let living = self.workers.values().filter(|worker| !worker.has_ended());
+            let mut wanted = living.flat_map(|worker| &worker.task.networks);
             let ingress = self.networks.get(&network).is_some_and(|n| n.spec.ingress)
                 && attached.contains(&network);
             if !ingress && !wanted.any(|on| on.network == network) {

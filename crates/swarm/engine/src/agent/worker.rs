@@ -106,6 +106,10 @@ impl Worker {
         self.removed || self.task.desired_state >= TaskState::Shutdown
     }
 
+    pub(super) fn has_ended(&self) -> bool {
+        self.status.state > TaskState::Running
+    }
+
     /// Whether the task only watches its container, which is not among the changed ones.
     fn rests(&self, changed: &[ContainerId]) -> bool {
         matches!(self.doing, Doing::Probing | Doing::Watching)

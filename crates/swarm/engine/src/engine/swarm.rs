@@ -2,6 +2,7 @@
 //! swarm gave, and this machine's part of overlay networks.
 
 use super::container::create::Create;
+use super::container::is_plain;
 use super::network::endpoints::GATEWAYS;
 use super::network::{Network, bridge_mac, cidr, ip_text, labels, mac_of};
 use super::{Busy, Container, Engine, Job, TaskFile, timing};
@@ -212,12 +213,13 @@ impl Engine {
         gone
     }
 
-    /// Whether a container of this machine, running or not, is meant to be on that network.
+    /// Whether a container of this machine, running or not, is meant to be on that network. That
+    /// of a task counts only while it runs.
     #[must_use]
     pub fn is_network_used(&self, id: &str) -> bool {
         let on = |c: &Container| c.endpoints.values().any(|e| e.network_id == id);
         let means = |c: &Container| c.config.endpoints.values().any(|e| e.network_id == id);
-        self.containers.values().any(|c| (on(c) && c.is_running()) || means(c))
+        self.containers.values().any(|c| (on(c) && c.is_running()) || (means(c) && is_plain(c)))
     }
 
     /// Networks of the swarm that are on this machine: (id, name).
