@@ -222,7 +222,7 @@ impl Agent {
     }
 
     /// Copies container id, pid and exit code into the status.
-    fn note_container(&mut self, id: TaskId, engine: &Engine) {
+    pub(super) fn note_container(&mut self, id: TaskId, engine: &Engine) {
         let Some(worker) = self.workers.get_mut(&id) else {
             return;
         };

@@ -254,6 +254,8 @@ impl Agent {
                 true
             }
             TaskState::Ready => {
+                self.find_container(id, engine);
+                self.note_container(id, engine);
                 self.observed(id, TaskState::Starting, "starting", String::new(), now);
                 true
             }
