@@ -237,6 +237,15 @@ pub struct Network {
     pub predefined: bool,
 }
 
+impl Network {
+    /// Whether it spans the nodes and gets its addresses from the managers. Each node makes any
+    /// other network for itself.
+    #[must_use]
+    pub fn is_overlay(&self) -> bool {
+        matches!(self.spec.driver.as_str(), "" | "overlay")
+    }
+}
+
 /// A secret.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
 #[allow(missing_docs, reason = "id, meta, spec as everywhere")]

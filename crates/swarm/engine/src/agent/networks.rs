@@ -11,7 +11,7 @@ use sim::Streams;
 impl Agent {
     /// A network whose members the swarm gives addresses.
     pub(super) fn is_overlay(&self, id: NetworkId) -> bool {
-        self.networks.get(&id).is_none_or(|network| !network.predefined)
+        self.networks.get(&id).is_none_or(|network| network.is_overlay())
     }
 
     /// This node's own address on a network (CIDR), from which its balancer speaks.
@@ -87,7 +87,7 @@ impl Agent {
                     continue;
                 };
                 let told = self.told.contains_key(&(*id, network.id));
-                if network.predefined || !worker.bound && !told {
+                if !network.is_overlay() || !worker.bound && !told {
                     continue;
                 }
                 let addr = attachment.addresses.first().map(String::as_str).unwrap_or_default();

@@ -215,7 +215,8 @@ pub(super) fn attach_networks(
         let addr = attachment.addresses.first().map(String::as_str).unwrap_or_default();
         let (ip, bits) = addr.split_once('/').unwrap_or((addr, "24"));
         let mut aliases = attachment.aliases.clone();
-        aliases.retain(|alias| !alias.is_empty());
+        // Only gossip spreads the names of a service, and only on overlays.
+        aliases.retain(|alias| network.is_overlay() && !alias.is_empty());
         let endpoint = EndpointSettings {
             network_id: network.id.to_string(),
             fixed_ip: ip.to_owned(),

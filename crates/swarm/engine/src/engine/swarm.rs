@@ -67,15 +67,13 @@ impl Engine {
         self.containers.get(&id)?.probe_note.as_ref()
     }
 
-    /// Networks of the swarm that a container is on, for the time its start takes.
+    /// Overlay networks that a container is on, for the time its start takes.
     pub(super) fn overlays_of(&self, id: ContainerId) -> usize {
         let endpoints = self.containers.get(&id).map(|c| &c.endpoints);
         endpoints
             .into_iter()
             .flat_map(|all| all.values())
-            .filter(|e| {
-                self.networks.get(&e.network_id).is_some_and(|n| n.resource.scope == "swarm")
-            })
+            .filter(|e| self.networks.get(&e.network_id).is_some_and(Network::is_overlay))
             .count()
     }
 
@@ -131,7 +129,8 @@ impl Engine {
     /// load-balancing address there (CIDR), if it has one.
     ///
     /// # Errors
-    /// If a network of the machine has a part of its subnet, which the managers cannot know.
+    /// If a network of the machine has a part of its subnet, which the managers cannot know, or
+    /// if the machine has no subnet left for a bridge.
     pub fn provide_network(
         &mut self,
         network: &api::Network,
@@ -143,6 +142,9 @@ impl Engine {
         let name = network.spec.annotations.name.clone();
         if !self.networks.contains_key(&id) {
             self.check_overlay_ranges(&network.ipam)?;
+            // SwarmKit drops the subnets of a network that each node makes for itself.
+            let ipam =
+                if network.is_overlay() { ipam_of(network) } else { vec![self.default_range()?] };
             let resource = NetworkResource {
                 id: id.clone(),
                 name: name.clone(),
@@ -158,7 +160,7 @@ impl Engine {
                 attachable: network.spec.attachable,
                 ingress: network.spec.ingress,
                 ipam_driver: "default".to_owned(),
-                ipam: ipam_of(network),
+                ipam,
                 options: network.driver_state.clone(),
                 labels: network.spec.annotations.labels.clone(),
                 ..NetworkResource::default()

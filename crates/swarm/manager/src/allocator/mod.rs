@@ -27,7 +27,7 @@ use api::{
     ServiceId, Task, TaskId, TaskState, Timestamp, VirtualIp,
 };
 use ipam::{Pool, Subnet};
-use needs::{is_dead, is_service_allocated, is_swarm_driver, networks_of_node, virtual_networks};
+use needs::{is_dead, is_service_allocated, networks_of_node, virtual_networks};
 use ports::Ports;
 use serde::{Deserialize, Serialize};
 use share::Rc;
@@ -234,7 +234,7 @@ impl Allocator {
 
     fn allocate_network(&mut self, draft: &mut Draft<'_>, id: NetworkId) {
         let Some(network) = draft.network(id).cloned() else { return };
-        if network.predefined || !network.ipam.is_empty() || !is_swarm_driver(&network) {
+        if network.predefined || !network.ipam.is_empty() || !network.is_overlay() {
             return;
         }
         let Some(cluster) = draft.cluster().cloned() else { return };
@@ -349,7 +349,7 @@ impl Allocator {
             if virtual_ips.iter().any(|vip: &VirtualIp| vip.network == network) {
                 continue;
             }
-            if draft.network(network).is_some_and(|n| n.predefined || !is_swarm_driver(n)) {
+            if draft.network(network).is_some_and(|n| n.predefined || !n.is_overlay()) {
                 virtual_ips.push(VirtualIp { network, addr: String::new() });
                 continue;
             }
@@ -424,7 +424,7 @@ impl Allocator {
         let mut attachments: Vec<NetworkAttachment> = Vec::new();
         for (network, aliases, wish) in wanted {
             let object = draft.network(network).cloned()?;
-            let addresses = if object.predefined || !is_swarm_driver(&object) {
+            let addresses = if object.predefined || !object.is_overlay() {
                 Some(Vec::new())
             } else {
                 let address = match wish {

@@ -2,7 +2,7 @@
 
 use super::ports;
 use crate::Store;
-use api::{EndpointMode, Network, NetworkId, Node, PublishMode, Service, Task, TaskState};
+use api::{EndpointMode, NetworkId, Node, PublishMode, Service, Task, TaskState};
 use std::collections::BTreeSet;
 
 /// Neither runs nor is wanted to.
@@ -14,10 +14,6 @@ pub(super) fn is_dead(task: &Task) -> bool {
 pub(crate) fn needs_ingress(service: &Service) -> bool {
     let ports = &service.spec.endpoint.ports;
     ports.iter().any(|port| port.publish_mode == PublishMode::Ingress)
-}
-
-pub(super) fn is_swarm_driver(network: &Network) -> bool {
-    matches!(network.spec.driver.as_str(), "" | "overlay")
 }
 
 /// Networks on which the service has a virtual address. It is empty on a network that each node

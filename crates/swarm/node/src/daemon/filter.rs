@@ -195,7 +195,9 @@ pub(crate) fn network(filters: &Filters, network: &NetworkResource) -> bool {
 /// A swarm's network as `docker network ls/inspect` shows it.
 pub(crate) fn resource(network: &Network) -> NetworkResource {
     let spec = &network.spec;
-    let mut options = spec.driver_options.clone();
+    // SwarmKit drops the options of a network that each node makes for itself.
+    let mut options =
+        if network.is_overlay() { spec.driver_options.clone() } else { api::Labels::new() };
     options.extend(network.driver_state.clone());
     NetworkResource {
         id: network.id.to_string(),

@@ -30,7 +30,9 @@ impl Node {
             }
             (Response::Network(mut network), work) if network.scope == "swarm" => {
                 network.peers = self.network_peers(cx, &network.id, network.ingress);
-                network.allocated = self.allocated_on(&network.id);
+                if network.driver == "overlay" {
+                    network.allocated = self.allocated_on(&network.id);
+                }
                 if let Some(Call::Swarm(work)) = work
                     && matches!(work.request, Request::NetworkInspect { verbose: true, .. })
                 {

@@ -199,7 +199,9 @@ fn several(networks: &[Rc<Network>], reference: &str) -> Option<(usize, &'static
 fn with_swarm_facts(response: Response, networks: &[Rc<Network>]) -> Response {
     match response {
         Response::Network(mut here) => {
-            if let Some(found) = networks.iter().find(|n| n.id.as_str() == here.id) {
+            if let Some(found) =
+                networks.iter().find(|n| n.is_overlay() && n.id.as_str() == here.id)
+            {
                 let swarm = filter::resource(found);
                 let (containers, peers) = (here.containers.clone(), here.peers.clone());
                 *here = NetworkResource { containers, peers, ..swarm };

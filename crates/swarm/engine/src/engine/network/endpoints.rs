@@ -96,8 +96,8 @@ impl Engine {
     fn join_gateway(&mut self, id: ContainerId, sandbox: &str) {
         let Some(container) = self.containers.get(&id) else { return };
         let leads_out = |endpoint: &EndpointSettings| {
-            let network = self.networks.get(&endpoint.network_id).map(|n| &n.resource);
-            network.is_some_and(|network| network.scope == "swarm" && !network.internal)
+            let network = self.networks.get(&endpoint.network_id);
+            network.is_some_and(|network| network.is_overlay() && !network.resource.internal)
         };
         let mut endpoints = container.endpoints.values();
         let needs = endpoints.clone().any(|endpoint| leads_out(endpoint))
@@ -142,6 +142,7 @@ impl Engine {
         if let Some(kind) = network.refuses(self.release(), wish) {
             return Err(self.error(400, kind));
         }
+        let is_local = !network.is_overlay();
         let resource = network.resource.clone();
         let mut endpoint = EndpointSettings {
             network_id: resource.id.clone(),
@@ -162,20 +163,20 @@ impl Engine {
             && let Some((first, bits)) = cidr(&config.subnet)
         {
             let gateway = ip_number(&config.gateway).unwrap_or(first + 1);
-            let addr = match place {
+            let addr = match place.filter(|_| !is_local) {
                 Some(place) => place.address,
                 None => self.free_address(&resource.id, (first, bits), gateway, &wish.fixed_ip)?,
             };
             endpoint.ip_prefix_len = bits;
             let host = self.containers.get(&id).map(|c| &c.config.host);
             let mac = host.map(|host| &host.mac_address).filter(|mac| !mac.is_empty());
-            let made = match resource.scope == "local" {
+            let made = match is_local {
                 true => bridge_mac(self.release(), &addr, &endpoint.endpoint_id),
                 false => mac_of(&addr),
             };
             endpoint.mac_address = mac.cloned().unwrap_or(made);
             endpoint.ip_address = addr;
-            if resource.scope == "local" {
+            if is_local {
                 endpoint.gateway = ip_text(gateway);
             }
         }
@@ -295,7 +296,7 @@ impl Engine {
     /// Whether the machine itself has that address on one of its bridges.
     #[must_use]
     pub fn is_bridge_address(&self, addr: &str) -> bool {
-        let local = self.networks.values().filter(|n| n.resource.scope == "local");
+        let local = self.networks.values().filter(|network| !network.is_overlay());
         local.flat_map(|n| &n.resource.ipam).any(|range| range.gateway == addr)
     }
 
@@ -352,7 +353,7 @@ impl Engine {
         let mut found = Vec::new();
         let is_local = |endpoint: &EndpointSettings| {
             let network = self.networks.get(&endpoint.network_id);
-            network.is_some_and(|network| network.resource.scope == "local")
+            network.is_some_and(|network| !network.is_overlay())
         };
         let networks = own.endpoints.iter().filter(|(_, endpoint)| is_local(endpoint));
         let (internal, open): (Vec<_>, Vec<_>) = networks

@@ -35,6 +35,11 @@ impl Network {
         self.resource.ipam.iter().filter_map(|config| cidr(&config.subnet))
     }
 
+    /// Whether it spans machines. A bridge does not, even if its scope is the swarm.
+    pub(super) fn is_overlay(&self) -> bool {
+        self.resource.driver == "overlay"
+    }
+
     fn is_predefined(&self) -> bool {
         matches!(self.resource.name.as_str(), "bridge" | "host" | "none")
     }
@@ -234,7 +239,7 @@ impl Engine {
 
     /// Refuses the ranges of an overlay if one of the machine's own networks has a part of them.
     pub(super) fn check_overlay_ranges(&self, ipam: &[IpamConfig]) -> Result<(), ApiError> {
-        let own = self.networks.values().filter(|network| network.resource.scope == "local");
+        let own = self.networks.values().filter(|network| !network.is_overlay());
         for used in own.flat_map(Network::ranges) {
             let mut wanted = ipam.iter().filter_map(|config| cidr(&config.subnet));
             if wanted.any(|range| overlap(range, used)) {

@@ -229,7 +229,7 @@ impl Engine {
                 mac: endpoint.mac_address.clone(),
                 up: true,
                 // VXLAN's own header takes the rest
-                mtu: if network.is_some_and(|n| n.resource.scope == "swarm") {
+                mtu: if network.is_some_and(super::network::Network::is_overlay) {
                     1_450
                 } else {
                     1_500
