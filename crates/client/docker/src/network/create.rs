@@ -133,6 +133,23 @@ fn check_prefix(subnet: &str) -> Result<(), String> {
     Err(format!("netip.ParsePrefix({}): {why}", quote(subnet)))
 }
 
+/// The lab's networks always have IPv4, so the daemon's refusals of `--ipv4=false` are made here.
+fn check_ipv4(cx: &mut Cx<'_>, parsed: &Parsed) -> Flow {
+    if !parsed.changed("ipv4") || parsed.bool("ipv4") {
+        return Ok(());
+    }
+    if parsed.str("driver") == "overlay" || parsed.str("scope") == "swarm" {
+        let Response::Info(info) = cx.ask(Request::Info)? else { return confused() };
+        // Any other daemon refuses the network because it is no manager.
+        if info.swarm.control_available {
+            return fail(Message::refusal("IPv4 cannot be disabled in a Swarm scoped network"));
+        }
+    } else if !parsed.bool("ipv6") {
+        return fail(Message::refusal("IPv4 or IPv6 must be enabled"));
+    }
+    Ok(())
+}
+
 fn start(cx: &mut Cx<'_>, parsed: &Parsed) -> Flow {
     let ipam = match ipam(parsed) {
         Ok(ipam) => ipam,
@@ -141,9 +158,7 @@ fn start(cx: &mut Cx<'_>, parsed: &Parsed) -> Flow {
     if cx.release() >= Release::V29 {
         ipam.iter().try_for_each(|pool| check_prefix(&pool.subnet))?;
     }
-    if parsed.changed("ipv4") && !parsed.bool("ipv4") && !parsed.bool("ipv6") {
-        return fail("Error response from daemon: IPv4 or IPv6 must be enabled");
-    }
+    check_ipv4(cx, parsed)?;
     let spec = NetworkSpec {
         annotations: Annotations {
             name: parsed.arg(0).to_owned(),
