@@ -21,6 +21,8 @@ pub(crate) struct Logs {
     pub(crate) missing: Message,
     /// Put the time before each line.
     pub(crate) timestamps: bool,
+    /// The program wrote to a terminal, which puts a carriage return before each line's end.
+    pub(crate) tty: bool,
     /// The prefixes of tasks' lines; absent: none.
     pub(crate) prefixes: Option<Prefixes>,
     pub(crate) call: Option<Call>,
@@ -189,7 +191,8 @@ impl Logs {
         if let Some(note) = line.note.clone() {
             return io.steps.push(crate::Step::Note(note.behind(&(time + prefix))));
         }
-        let text = format!("{time}{prefix}{}\n", line.text);
+        let end = if self.tty { "\r\n" } else { "\n" };
+        let text = format!("{time}{prefix}{}{end}", line.text);
         if line.stderr { io.err(text) } else { io.out(text) }
     }
 }

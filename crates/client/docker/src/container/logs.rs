@@ -44,7 +44,7 @@ pub(crate) const LEGACY: Command = Command { path: "logs", aliases: &[], ..COMMA
 
 fn start(cx: &mut Cx<'_>, parsed: &Parsed) -> Flow {
     let name = parsed.arg(0);
-    super::find(cx, name)?;
+    let tty = super::find(cx, name)?.config.tty;
     let options = match logs::options(parsed, cx.now()) {
         Ok(options) => options,
         Err(why) => return fail(why),
@@ -54,6 +54,7 @@ fn start(cx: &mut Cx<'_>, parsed: &Parsed) -> Flow {
             request: Request::ContainerLogs { container: name.to_owned(), options },
             missing: Message::no_such("Error: No", Noun::Container, name),
             timestamps: parsed.bool("timestamps"),
+            tty,
             prefixes: None,
             call: None,
         }))

@@ -101,7 +101,7 @@ fn start(cx: &mut Cx<'_>, parsed: &Parsed) -> Flow {
     let request = Request::ServiceLogs { service: target.to_owned(), options };
     let timestamps = parsed.bool("timestamps");
     let (code, text) = cx.end_of(|| {
-        Sub::Logs(Box::new(Logs { request, missing, timestamps, prefixes, call: None }))
+        Sub::Logs(Box::new(Logs { request, missing, timestamps, tty, prefixes, call: None }))
     })?;
     if code == 0 { Ok(()) } else { fail(text) }
 }
