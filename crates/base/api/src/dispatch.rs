@@ -36,7 +36,7 @@ pub enum ToDispatcher {
         /// New statuses of tasks.
         updates: Vec<(TaskId, TaskStatus)>,
     },
-    /// Log lines for a subscription of the log broker.
+    /// Log lines for a subscription of the log broker. Each begins with its [`crate::LogDetails`].
     Logs {
         /// The agent's node.
         node: NodeId,

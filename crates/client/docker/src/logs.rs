@@ -8,7 +8,7 @@ use crate::objects::{Names, node_name};
 use crate::process::{Call, Input};
 use crate::script::{Got, NO_DAEMON, error_text};
 use crate::sub::{Io, answer_of};
-use api::{ApiError, Item, Request, Response, Task, dispatch::LogLine};
+use api::{ApiError, Item, LogDetails, Request, Response, Task, dispatch::LogLine};
 use serde::{Deserialize, Serialize};
 use share::Rc;
 use std::collections::{BTreeMap, VecDeque};
@@ -51,7 +51,7 @@ pub(crate) struct Style {
     pub(crate) no_resolve: bool,
     pub(crate) no_task_ids: bool,
     pub(crate) no_trunc: bool,
-    /// Labels that a log driver kept, of which there are none here, and a blank.
+    /// The lines begin with their details, which go behind the bar.
     pub(crate) details: bool,
     /// Digits of the service's highest slot.
     pub(crate) width: u32,
@@ -173,10 +173,11 @@ impl Logs {
     /// Shows what waits, up to a task that is not known yet.
     fn show_held(&mut self, io: &mut Io<'_>) {
         while let Some(prefixes) = self.prefixes.as_mut().filter(|p| p.asked.is_none()) {
-            let Some(line) = prefixes.held.pop_front() else { return };
+            let Some(mut line) = prefixes.held.pop_front() else { return };
             let task = line.task.map(|id| id.to_string()).unwrap_or_default();
             if let Some(prefix) = prefixes.known.get(&task) {
-                let details = if prefixes.style.details { " " } else { "" };
+                let details =
+                    if prefixes.style.details { take_details(&mut line) } else { String::new() };
                 let prefix = format!("{prefix}    | {details}");
                 self.show(&prefix, &line, io);
             } else {
@@ -195,6 +196,16 @@ impl Logs {
         let text = format!("{time}{prefix}{}{end}", line.text);
         if line.stderr { io.err(text) } else { io.out(text) }
     }
+}
+
+/// Takes the details off a task's line, and words those that its prefix does not tell already.
+fn take_details(line: &mut LogLine) -> String {
+    let (details, text) = LogDetails::split(&line.text);
+    line.text = text.to_owned();
+    let mut pairs: Vec<String> =
+        details.without_context().map(|(key, value)| format!("{key}={value}")).collect();
+    pairs.sort();
+    pairs.join(",") + " "
 }
 
 /// `--since`/`--until`: a date, Unix seconds, or a duration before now.

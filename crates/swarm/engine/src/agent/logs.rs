@@ -30,8 +30,16 @@ impl Agent {
         tail: Option<u64>,
         since: Option<Timestamp>,
     ) {
-        let options =
-            LogOptions { stdout: true, stderr: true, follow, tail, since, ..LogOptions::default() };
+        // An agent always sends the details, and the reader's daemon drops unwanted ones.
+        let options = LogOptions {
+            stdout: true,
+            stderr: true,
+            follow,
+            tail,
+            since,
+            until: None,
+            details: true,
+        };
         let tasks: BTreeSet<TaskId> = tasks.into_iter().collect();
         match self.subscriptions.get_mut(&id) {
             // more tasks of the same subscription

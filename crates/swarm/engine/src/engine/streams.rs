@@ -3,11 +3,9 @@
 use super::{Container, Engine, Job, Key, no_such, timing};
 use api::dispatch::LogLine;
 use api::{
-    ApiError, ContainerConfig, ContainerId, Event, Filters, Item, LogOptions, Request, Response,
-    Stats, Timestamp,
+    ApiError, ContainerId, Event, Filters, Item, LogOptions, Request, Response, Stats, Timestamp,
 };
 use serde::{Deserialize, Serialize};
-use std::collections::BTreeMap;
 
 /// An open call.
 #[derive(Clone, Debug, PartialEq, Serialize, Deserialize)]
@@ -65,7 +63,7 @@ impl Engine {
         }
         let mut lines = select(&container.log, &options);
         if options.details {
-            let details = details(&container.config);
+            let details = container.log_details();
             lines.iter_mut().for_each(|line| line.text = format!("{details} {}", line.text));
         }
         let ends = !container.is_running() && container.busy == super::Busy::No;
@@ -143,7 +141,7 @@ impl Engine {
                 && *container == id
             {
                 let own = self.containers.get(&id).filter(|_| options.details);
-                let details = own.map(|c| details(&c.config) + " ").unwrap_or_default();
+                let details = own.map(|c| format!("{} ", c.log_details())).unwrap_or_default();
                 let wanted = lines.iter().filter(|line| side(line, options)).cloned();
                 told.extend(wanted.map(|line| {
                     (*call, LogLine { text: format!("{details}{}", line.text), ..line })
@@ -289,19 +287,6 @@ fn sample(container: &Container, machine_memory: u64) -> Stats {
         pids: u32::try_from(pids).unwrap_or(0),
         ..Stats::default()
     }
-}
-
-/// Labels and variables that the log driver was told to keep with each line (moby
-/// `daemon/logger/loginfo.go`, `ExtraAttributes`).
-fn details(config: &ContainerConfig) -> String {
-    let wanted = |option: &str| config.host.log_options.get(option).map_or("", String::as_str);
-    let has = |option: &str, key: &str| wanted(option).split(',').any(|word| word == key);
-    let env = config.env.iter().filter_map(|entry| entry.split_once('='));
-    let env = env.filter(|(key, _)| has("env", key));
-    let labels = config.labels.iter().map(|(key, value)| (key.as_str(), value.as_str()));
-    let all: BTreeMap<&str, &str> =
-        labels.filter(|(key, _)| has("labels", key)).chain(env).collect();
-    all.iter().map(|(key, value)| format!("{key}={value}")).collect::<Vec<_>>().join(",")
 }
 
 fn side(line: &LogLine, options: &LogOptions) -> bool {

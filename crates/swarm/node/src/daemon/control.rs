@@ -11,7 +11,10 @@ use crate::member::{Asked, Caller};
 use crate::wire::{Broken, Rpc, Wire};
 use crate::{Alarm, Answer, CallId, Machine, Node, World, host_of};
 use api::dispatch::LogLine;
-use api::{ApiError, Code, ControlRequest, ControlResponse, Item, Request, Response};
+use api::{
+    ApiError, Code, ControlRequest, ControlResponse, Item, LogDetails, LogOptions, Request,
+    Response,
+};
 
 const NO_LEADER_RETRY_US: u64 = 1_000_000;
 const NEW_LEADER_RETRY_US: u64 = 500_000;
@@ -170,8 +173,11 @@ impl Node {
             return;
         };
         let call = *call;
-        if self.calls.contains_key(&call) {
-            for line in lines {
+        if let Some(Call::Swarm(work)) = self.calls.get(&call)
+            && let Request::ServiceLogs { options, .. } = &work.request
+        {
+            for mut line in lines {
+                line.text = self.text_for_reader(&line, options);
                 cx.answer(call, Answer::Item(Item::Log(line)));
             }
         }
@@ -180,6 +186,18 @@ impl Node {
             let answer = end.map(|()| Response::Done).map_err(|error| ungrabbed(&error));
             self.finish(cx, call, answer);
         }
+    }
+
+    /// An agent's line without its details, or with them and the ids of its task.
+    fn text_for_reader(&self, line: &LogLine, options: &LogOptions) -> String {
+        let (mut details, text) = LogDetails::split(&line.text);
+        if !options.details {
+            return text.to_owned();
+        }
+        if let Some(task) = line.task.and_then(|id| self.manager()?.store.task(id)) {
+            details.add_context(task);
+        }
+        format!("{details} {text}")
     }
 
     /// Handles a control call that arrives at this manager.

@@ -52,6 +52,7 @@ pub(in crate::engine) fn check(release: Release, host: &HostConfig) -> Result<()
     }
     let known = match driver {
         "" | "json-file" => LOG_OPTIONS.as_slice(),
+        "local" if release >= Release::V29_7 => LOG_OPTIONS.as_slice(),
         "local" => &["compress", "max-buffer-size", "max-file", "max-size", "mode"],
         // These drivers write no files, so the options of rotation are a common mistake.
         "fluentd" | "journald" | "syslog"

@@ -7,6 +7,7 @@ mod lifecycle;
 mod limits;
 mod list;
 pub(super) mod log;
+mod log_details;
 pub(super) mod run;
 pub(super) mod store;
 
