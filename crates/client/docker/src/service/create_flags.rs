@@ -89,7 +89,7 @@ pub(crate) static FLAGS: &[Flag] = &[
     ),
     flag("mount", Kind::Mount, "Attach a filesystem mount to the service"),
     flag("name", Kind::Str, "Service name"),
-    flag("network", Kind::Network, "Network attachments"),
+    flag("network", Kind::Network, "Network attachments").noted(effect::ENDPOINT),
     flag("no-healthcheck", Kind::Bool, "Disable any container-specified HEALTHCHECK"),
     flag(
         "no-resolve-image",

@@ -103,7 +103,7 @@ pub(crate) static FLAGS: &[Flag] = &[
     .since(V29_7),
     flag("mount-add", Kind::Mount, "Add or update a mount on a service"),
     flag("mount-rm", Kind::List, "Remove a mount by its target path"),
-    flag("network-add", Kind::Network, "Add a network"),
+    flag("network-add", Kind::Network, "Add a network").noted(effect::ENDPOINT),
     flag("network-rm", Kind::List, "Remove a network"),
     flag("no-healthcheck", Kind::Bool, "Disable any container-specified HEALTHCHECK"),
     flag(
