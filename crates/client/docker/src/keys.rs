@@ -4,8 +4,8 @@
 //! A path has its names between dots, and `*` stands for each entry of a mapping.
 
 use crate::effect::{
-    ANY, CAPABILITY, DNS, DNS_SEARCH, DOMAIN, INTERNAL, LIMIT, LOG_DRIVER, MEMORY, NETWORK_DRIVER,
-    NOT_DEFAULT, NOT_PRIVATE, OPTION, PLATFORM, Rule, USER,
+    ANY, CAPABILITY, DNS, DNS_SEARCH, DOMAIN, GROUP, INTERNAL, LIMIT, LOG_DRIVER, MEMORY,
+    NETWORK_DRIVER, NOT_DEFAULT, NOT_PRIVATE, OPTION, PLATFORM, Rule, USER,
 };
 use api::Words;
 use compose::Dict;
@@ -51,7 +51,7 @@ pub(crate) static CONTAINER: &Keys = &[
     ("devices", ANY),
     ("domainname", DOMAIN),
     ("gpus", ANY),
-    ("group_add", ANY),
+    ("group_add", GROUP),
     ("healthcheck.start_interval", ANY),
     ("ipc", NOT_PRIVATE),
     ("isolation", NOT_DEFAULT),

@@ -46,7 +46,7 @@ pub mod tty;
 pub use edit::{Edited, Editor, Key};
 pub use env::{Env, Kind};
 pub use parse::{ParseError, parse};
-pub use place::{Disk, serve};
+pub use place::{Disk, serve, serve_with_groups};
 pub use shell::{CROWDED_US, Mode, Options, Shell, invoked};
 pub use step::{
     Answer, Ask, Child, Exec, FOREVER, Facts, Input, Interface, Listener, Ran, Step, Ticket,

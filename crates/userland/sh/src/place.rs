@@ -16,16 +16,40 @@ pub struct Disk {
     pub image_bytes: u64,
 }
 
+/// What only the host knows about a question.
+#[derive(Clone, Copy)]
+pub(crate) struct Surroundings<'a> {
+    pub(crate) disk: Disk,
+    /// The names or numbers of the asking program's supplementary groups.
+    pub(crate) groups: &'a [String],
+}
+
 /// Answers a question with a tree, on a disk that may be full.
 pub fn serve(tree: &mut FileTree, ask: &FileAsk, disk: Disk, now: Timestamp) -> FileAnswer {
+    serve_with_groups(tree, ask, disk, &[], now)
+}
+
+/// Like [`serve`], for a program with supplementary groups, given by name or number.
+pub fn serve_with_groups(
+    tree: &mut FileTree,
+    ask: &FileAsk,
+    disk: Disk,
+    groups: &[String],
+    now: Timestamp,
+) -> FileAnswer {
     // a pipe needs no room on the disk
     tree.full = disk.full && !matches!(ask, FileAsk::Lend(_));
-    let answer = answer(tree, ask, disk, now);
+    let answer = answer(tree, ask, Surroundings { disk, groups }, now);
     tree.full = false;
     answer
 }
 
-fn answer(tree: &mut FileTree, ask: &FileAsk, disk: Disk, now: Timestamp) -> FileAnswer {
+fn answer(
+    tree: &mut FileTree,
+    ask: &FileAsk,
+    around: Surroundings<'_>,
+    now: Timestamp,
+) -> FileAnswer {
     match ask {
         FileAsk::Read(path) => tree
             .content(path)
@@ -70,7 +94,7 @@ fn answer(tree: &mut FileTree, ask: &FileAsk, disk: Disk, now: Timestamp) -> Fil
                 let dash_prefix = caller.as_ref().and_then(|caller| caller.dash_prefix.as_deref());
                 return test::run(tree, argv, cwd, dash_prefix);
             }
-            files::run(tree, argv, cwd, *columns, caller.as_deref(), disk, now)
+            files::run(tree, argv, cwd, *columns, caller.as_deref(), around, now)
         }
     }
 }

@@ -97,7 +97,7 @@ const SHARED: &[Flag] = &[
     flag("env-file", Kind::List, "Read in a file of environment variables"),
     flag("expose", Kind::List, "Expose a port or a range of ports"),
     flag("gpus", Kind::GpuRequest, "GPU devices to add to the container ('all' to pass all GPUs)"),
-    flag("group-add", Kind::List, "Add additional groups to join").noted(effect::ANY),
+    flag("group-add", Kind::List, "Add additional groups to join").noted(effect::GROUP),
     flag("health-cmd", Kind::Str, "Command to run to check health"),
     flag(
         "health-interval",

@@ -32,7 +32,7 @@ pub(crate) static FLAGS: &[Flag] = &[
     flag("env-file", Kind::List, "Read in a file of environment variables"),
     flag("generic-resource", Kind::Generic, "User defined resources"),
     flag("group", Kind::List, "Set one or more supplementary user groups for the container")
-        .noted(effect::ANY),
+        .noted(effect::GROUP),
     flag("health-cmd", Kind::Str, "Command to run to check health"),
     flag("health-interval", Kind::Positive, "Time between running the check (ms|s|m|h)"),
     flag("health-retries", Kind::Int, "Consecutive failures needed to report unhealthy"),

@@ -42,7 +42,7 @@ pub(crate) static FLAGS: &[Flag] = &[
     flag("generic-resource-add", Kind::Generic, "Add a Generic resource"),
     flag("generic-resource-rm", Kind::List, "Remove a Generic resource"),
     flag("group-add", Kind::List, "Add an additional supplementary user group to the container")
-        .noted(effect::ANY),
+        .noted(effect::GROUP),
     flag(
         "group-rm",
         Kind::List,

@@ -14,7 +14,7 @@ mod look;
 mod ls;
 mod users;
 
-use crate::Disk;
+use crate::place::Surroundings;
 use api::{Complaint, Timestamp};
 use copy::merge;
 pub(super) use git::request_of_clone;
@@ -51,6 +51,7 @@ struct Job<'a> {
     name: &'a str,
     columns: Option<u32>,
     caller: Option<&'a Caller>,
+    groups: &'a [String],
     out: String,
     /// Output that is no text; it follows `out`.
     bytes: Vec<u8>,
@@ -69,7 +70,7 @@ pub(crate) fn run(
     cwd: &str,
     columns: Option<u32>,
     caller: Option<&Caller>,
-    disk: Disk,
+    Surroundings { disk, groups }: Surroundings<'_>,
     now: Timestamp,
 ) -> FileAnswer {
     let name = argv.first().map_or("", String::as_str);
@@ -81,6 +82,7 @@ pub(crate) fn run(
         name,
         columns,
         caller,
+        groups,
         out: String::new(),
         bytes: Vec::new(),
         wants_input: false,

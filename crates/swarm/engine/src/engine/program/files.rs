@@ -78,7 +78,9 @@ impl Engine {
             return self.lock(key, id, folder);
         }
         let disk = self.disk_for(ask);
-        self.change_view(id, |tree| sh::serve(tree, ask, disk, now))
+        let host = self.container(id).map(|container| &container.config.host);
+        let groups = host.map(|host| host.group_add.clone()).unwrap_or_default();
+        self.change_view(id, |tree| sh::serve_with_groups(tree, ask, disk, &groups, now))
             .unwrap_or_else(|error| refusal(ask, error))
     }
 }

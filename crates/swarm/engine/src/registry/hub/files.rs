@@ -83,7 +83,8 @@ pub(super) fn base(id: &str, version: &str) -> FileTree {
     );
     write(&mut tree, "/etc/passwd", &users);
     let groups = "root:x:0:\ndaemon:x:1:\nwww-data:x:33:\nusers:x:100:\nnogroup:x:65534:\n";
-    write(&mut tree, "/etc/group", groups);
+    let own = if id == "busybox" { "wheel:x:10:\naudio:x:29:\nstaff:x:50:\n" } else { "" };
+    write(&mut tree, "/etc/group", &[groups, own].concat());
     write(&mut tree, "/etc/hosts", "127.0.0.1\tlocalhost\n");
     write(&mut tree, "/etc/resolv.conf", "nameserver 192.168.0.1\n");
     if let Some((_, name, usual)) = SYSTEMS.iter().find(|(known, ..)| *known == id) {

@@ -72,6 +72,10 @@ impl Job<'_> {
             let is_member = field(line, 3).split(',').any(|name| name == field(&row, 0));
             groups.extend(field(line, 2).parse().ok().filter(|id| is_member && gid != Some(*id)));
         }
+        let is_supplemented = args.rest.is_empty() && !self.groups.is_empty();
+        if is_supplemented {
+            self.add_supplementary(&mut groups);
+        }
         let names = self.name != "id" || args.has("-n");
         let whole = !names && args.given.is_empty();
         let shown = |list: &str, ids: &[u32]| {
@@ -83,6 +87,9 @@ impl Job<'_> {
             ids.iter().map(one).collect::<Vec<_>>().join(if whole { "," } else { " " })
         };
         let (user, group) = (shown("passwd", &[uid]), shown("group", &groups[..1]));
+        if whole && is_supplemented {
+            groups.sort_unstable();
+        }
         let text = match self.name {
             "whoami" if row.is_empty() => return self.error(format!("unknown uid {uid}")),
             "id" if whole => format!("uid={user} gid={group} groups={}", shown("group", &groups)),
@@ -91,6 +98,19 @@ impl Job<'_> {
             _ => shown("group", &groups),
         };
         self.out += &format!("{text}\n");
+    }
+
+    /// Adds the groups that the program was started with, in order behind its first one.
+    fn add_supplementary(&mut self, groups: &mut Vec<u32>) {
+        for name in self.groups {
+            match self.id_of("group", name) {
+                Some(id) if groups.contains(&id) => {}
+                Some(id) => groups.push(id),
+                // The lab's images have fewer groups than the real ones.
+                None => self.notes.push(api::not_modelled(format!("{name} (/etc/group)"))),
+            }
+        }
+        groups[1..].sort_unstable();
     }
 
     /// `adduser`, `addgroup`, `useradd`, `groupadd` and `usermod`.
