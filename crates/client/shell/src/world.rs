@@ -130,6 +130,9 @@ pub(crate) fn ask_net(lab: &mut Lab, from: Machine, request: &NetRequest) -> Way
                     let addr = addr.to_owned();
                     return Way::After(took_us, NetAnswer::Reached { addr, name: None, took_us });
                 }
+                if lab.is_vacant(from, host) {
+                    return Way::After(500, NetAnswer::Unreachable { addr: host.clone() });
+                }
                 if looks_like_address(host) {
                     return Way::After(500, NetAnswer::NoAnswer { addr: host.clone() });
                 }
@@ -144,7 +147,7 @@ pub(crate) fn ask_net(lab: &mut Lab, from: Machine, request: &NetRequest) -> Way
                 Some(took_us) => {
                     Way::After(took_us, NetAnswer::Reached { addr, name: None, took_us })
                 }
-                None => Way::After(500, NetAnswer::NoAnswer { addr }),
+                None => Way::After(500, NetAnswer::Unreachable { addr }),
             }
         }
     }

@@ -45,7 +45,7 @@ pub enum HttpOutcome {
     Empty,
     /// The name does not resolve.
     UnknownHost,
-    /// A network without a route to it.
+    /// "No route to host": nobody on the network answers for that address.
     Unreachable,
 }
 

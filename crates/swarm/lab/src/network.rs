@@ -28,7 +28,9 @@ enum Destination {
     Container(Machine, ContainerId, Option<String>),
     /// A machine's own address.
     Machine(Machine),
-    /// Nothing that the node knows has it.
+    /// It belongs to a neighbouring network, where nobody answers for it.
+    Vacant,
+    /// Packets to it are lost.
     Nowhere,
 }
 
@@ -194,15 +196,29 @@ impl Lab {
             Destination::Nowhere if self.outside_us(machine, &web.address).is_some() => {
                 self.answer_outside(id, machine, &mut web);
             }
-            Destination::Nowhere if self.traces.has(id) => {
-                let cause = self.why_unknown(node, caller, &web.address);
-                let cause = cause.unwrap_or_else(|| self.why_no_route(Some(machine), &web.address));
-                self.traces.fail(id, tracing::Place::AtStation, cause);
-                self.traces.add_detail(id, self.stranded(node, caller, &web));
+            Destination::Nowhere => self.trace_unknown_address(node, caller, id, &web),
+            Destination::Vacant => {
+                self.trace_unknown_address(node, caller, id, &web);
+                web.target = Target::Back(HttpOutcome::Unreachable);
             }
-            Destination::Nowhere => {}
         }
         self.send_request(id, web);
+    }
+
+    fn trace_unknown_address(
+        &mut self,
+        node: &Node,
+        caller: ContainerId,
+        id: RequestId,
+        web: &WebRequest,
+    ) {
+        if !self.traces.has(id) {
+            return;
+        }
+        let cause = self.why_unknown(node, caller, &web.address);
+        let cause = cause.unwrap_or_else(|| self.why_no_route(Some(node.machine()), &web.address));
+        self.traces.fail(id, tracing::Place::AtStation, cause);
+        self.traces.add_detail(id, self.stranded(node, caller, web));
     }
 
     fn answer_net(&mut self, machine: Machine, ticket: u64, answer: NetAnswer, after_us: u64) {
@@ -262,9 +278,12 @@ impl Lab {
             }
             Owner::Container(found) => Destination::Container(machine, found, None),
             Owner::Host => Destination::Machine(machine),
-            Owner::Unknown => self
-                .route(Some(machine), address)
-                .map_or(Destination::Nowhere, Destination::Machine),
+            Owner::Unknown => match self.route(Some(machine), address) {
+                Some(found) => Destination::Machine(found),
+                None if node.engine().is_on_link(Some(container), address) => Destination::Vacant,
+                None if self.is_vacant_on_cable(machine, address) => Destination::Vacant,
+                None => Destination::Nowhere,
+            },
         }
     }
 
@@ -284,7 +303,14 @@ impl Lab {
                 return (NetAnswer::NoAnswer { addr }, DNS_US);
             }
             Destination::Container(owner, _, name) => (owner, name),
-            Destination::Machine(found) => (found, None),
+            Destination::Machine(found)
+                if self.obstacle(Origin::Machine(machine), found).is_none() =>
+            {
+                (found, None)
+            }
+            Destination::Machine(_) | Destination::Vacant => {
+                return (NetAnswer::Unreachable { addr }, DNS_US);
+            }
             Destination::Nowhere => {
                 return match self.outside_us(machine, &addr) {
                     Some(took_us) => (NetAnswer::Reached { addr, name: None, took_us }, took_us),

@@ -11,6 +11,9 @@ use std::net::Ipv4Addr;
 /// The one address of IPv6 that the lab has: a container's own loopback, as a URL writes it.
 pub const LOOPBACK_V6: &str = "[::1]";
 
+/// Linux asks three times who has an address of its own network, and gives up after so long.
+pub const NO_ROUTE_US: u64 = 3_060_000;
+
 /// A question to the network, asked by a program.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
 pub enum NetRequest {
@@ -121,7 +124,7 @@ pub enum NetAnswer {
         /// The address tried, empty if even the name server did not answer.
         addr: String,
     },
-    /// No route to that network.
+    /// "No route to host": nobody on the network answers for that address.
     Unreachable {
         /// The address tried.
         addr: String,

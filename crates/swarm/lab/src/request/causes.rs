@@ -28,6 +28,23 @@ impl Lab {
         }
     }
 
+    /// Whether an address belongs to one of a machine's own networks, and nobody there has it.
+    #[must_use]
+    pub fn is_vacant(&self, from: Machine, address: &str) -> bool {
+        let is_on_bridge = self.at(from).map(Node::engine).is_some_and(|engine| {
+            engine.is_on_link(None, address) && engine.on_bridge(address).is_none()
+        });
+        is_on_bridge || self.is_vacant_on_cable(from, address)
+    }
+
+    pub(crate) fn is_vacant_on_cable(&self, from: Machine, address: &str) -> bool {
+        let Some(own) = self.config_of(from) else { return false };
+        let subnet = os::net::Range::read(&format!("{}/24", own.ip));
+        subnet.is_ok_and(|subnet| subnet.has(address))
+            && address != crate::firewall::OUTSIDE
+            && self.machine_at(address).is_none()
+    }
+
     /// Why an address that no machine has leads nowhere.
     pub(crate) fn why_no_route(&self, from: Option<Machine>, address: &str) -> Cause {
         match (Self::outside(address), from) {

@@ -215,6 +215,9 @@ impl Lab {
             self.traces.fail(id, Place::LookUp, Cause::UnknownName);
         } else {
             self.traces.fail(id, Place::AtStation, self.why_no_route(own, &request.address));
+            if own.is_some_and(|own| self.is_vacant(own, &request.address)) {
+                request.target = Target::Back(HttpOutcome::Unreachable);
+            }
         }
         self.send_request(id, request);
     }
@@ -233,12 +236,20 @@ impl Lab {
             (request.from, request.target.clone(), request.address.clone());
         self.requests.insert(id, request);
         match target {
+            Target::Port(machine, _)
+                if from != Origin::Outside
+                    && let Some(cause) = self.obstacle(from, machine) =>
+            {
+                self.traces.fail(id, Place::OnTheWay, cause);
+                self.find_no_host(id);
+            }
             Target::Port(machine, port) => {
                 let firewall = self.request_firewall(from, machine, &address, port);
                 self.travel(id, from, machine, firewall.map(Cause::Dropped));
             }
             Target::Container { machine, .. } => self.travel_inside(id, from, machine),
             Target::Back(HttpOutcome::NoAnswer) => self.wait_out(id),
+            Target::Back(HttpOutcome::Unreachable) => self.find_no_host(id),
             Target::Back(_) => {
                 self.after(2_000, Event::Request { request: id });
             }
@@ -279,6 +290,14 @@ impl Lab {
         request.target = Target::Back(HttpOutcome::NoAnswer);
         let at = request.deadline();
         self.schedule(at, Event::Request { request: id });
+    }
+
+    /// Nobody answers for a neighbour's address. Only a new connection fails at that.
+    fn find_no_host(&mut self, id: RequestId) {
+        if self.requests.get(&id).is_some_and(|request| request.http.connection.is_some()) {
+            return self.wait_out(id);
+        }
+        self.back(id, HttpOutcome::Unreachable, os::net::NO_ROUTE_US);
     }
 
     /// The station that a request has reached refuses the connection.

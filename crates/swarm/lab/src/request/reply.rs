@@ -137,6 +137,8 @@ impl Lab {
     ) -> Option<Rc<RequestTrace>> {
         let trace = self.traces.get_mut(id)?;
         let seen = request.seen(outcome);
+        trace.has_no_route =
+            *outcome == HttpOutcome::Unreachable && trace.seen(self.now) == Seen::Waiting;
         let cause = match seen {
             Seen::Status(500..) if *outcome == HttpOutcome::Outside => Some(Cause::LeavesTheLab),
             Seen::Status(status @ 500..) => Some(Cause::ServerError(status)),

@@ -50,6 +50,8 @@ pub struct RequestTrace {
     pub page: Vec<u8>,
     /// The lab's notes about that answer.
     pub notes: Vec<api::Note>,
+    /// Its [`Seen::Silence`] has ended with "No route to host", before the caller gave up.
+    pub has_no_route: bool,
     end: Option<Seen>,
     gives_up_at: Option<Timestamp>,
 }
@@ -250,6 +252,7 @@ impl RequestTrace {
             relay: None,
             page: Vec::new(),
             notes: Vec::new(),
+            has_no_route: false,
             end: None,
             gives_up_at,
         }

@@ -8,7 +8,7 @@ use crate::checks::claim::{Claim, Cmp, Reference, Rule, Value};
 use crate::checks::errors;
 use crate::checks::reference::fill;
 use crate::coaching::slip::slip;
-use crate::coaching::waiting::{INTERRUPTED, unanswered};
+use crate::coaching::waiting::{INTERRUPTED, found_no_machine, unanswered};
 use crate::format::diagnostic::{Diagnostic, Findings};
 use crate::format::lesson::feedback_of;
 use docker::MessageKind;
@@ -87,7 +87,9 @@ pub fn of_line(
             None
         }
         0 => return just_elected(last?, tongue),
-        INTERRUPTED => unanswered(desk, &line.terminal, &line.line, tongue),
+        exit if exit == INTERRUPTED || found_no_machine(desk, &line.terminal) => {
+            unanswered(desk, &line.terminal, &line.line, tongue)
+        }
         _ => last.and_then(|last| slip(last, desk.view().release, tongue)),
     };
     own.or_else(|| meaning(tongue, &line.machine, &line.screen, &desk.kinds_in(&line.screen)))

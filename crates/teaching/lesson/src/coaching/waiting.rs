@@ -82,6 +82,12 @@ pub(crate) fn unanswered(
     }
 }
 
+/// Whether the last line of a terminal has ended with "No route to host" at one of the machines.
+pub(crate) fn found_no_machine(desk: &Desk, terminal: &str) -> bool {
+    desk.last_request(terminal).is_some_and(|request| request.has_no_route)
+        && stopped_request(desk, terminal).is_some()
+}
+
 /// The machine that the line's request was going to, if its trace says that it is out of reach.
 fn stopped_request<'a>(desk: &'a Desk, terminal: &str) -> Option<&'a MachineView> {
     use lab::tracing::Cause::{MachineFrozen, MachineOff, Split, Unplugged};

@@ -201,7 +201,7 @@ impl Story {
             client_at: trace.caller.machine(),
             client: teller.client(&trace.caller),
             seen,
-            result: result(seen, tongue),
+            result: result(trace, seen, tongue),
             summary: teller.summary(trace),
             proof: culprit.and_then(|culprit| teller.proof(culprit)),
             steps,
@@ -279,7 +279,7 @@ fn address(Asked { scheme, host, port, path, .. }: &Asked) -> String {
     }
 }
 
-fn result(seen: Seen, tongue: Tongue) -> String {
+fn result(trace: &RequestTrace, seen: Seen, tongue: Tongue) -> String {
     let words = match seen {
         Seen::Status(status) => return status.to_string(),
         Seen::Waiting => text!(tongue => "story.seen.waiting"),
@@ -288,6 +288,7 @@ fn result(seen: Seen, tongue: Tongue) -> String {
         Seen::BadTls => text!(tongue => "story.seen.bad-tls"),
         Seen::Refused => text!(tongue => "story.seen.refused"),
         Seen::Closed => text!(tongue => "story.seen.closed"),
+        Seen::Silence if trace.has_no_route => text!(tongue => "story.seen.no-route"),
         Seen::Silence => text!(tongue => "story.seen.silence"),
         Seen::UnknownName => text!(tongue => "story.seen.unknown-name"),
     };

@@ -90,7 +90,7 @@ impl Teller<'_> {
         if seen == Seen::Waiting {
             return steps;
         }
-        let (result, server) = (result(seen, tongue), self.server(trace));
+        let (result, server) = (result(trace, seen, tongue), self.server(trace));
         let (fate, title, caption) = match has_answer(seen) {
             true => (
                 Fate::Returns,
@@ -275,7 +275,7 @@ impl Teller<'_> {
 
     fn outcome(&self, trace: &RequestTrace) -> String {
         let (tongue, seen, server) = (self.tongue, trace.seen(self.now), self.server(trace));
-        let result = result(seen, tongue);
+        let result = result(trace, seen, tongue);
         if !self.may_tell(trace) {
             return say!(tongue => "story.hidden", result);
         }

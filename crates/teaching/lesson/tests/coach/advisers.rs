@@ -49,6 +49,14 @@ fn interrupted_wait() {
 }
 
 #[test]
+fn wait_that_ends_without_a_route() {
+    let mut learner = Learner::new(PAIR, &step("a", OPEN, ""));
+    lacks(learner.types("curl node2"), "node2 does not answer");
+    learner.types("desligar node2");
+    has(learner.types("curl node2:8080"), "node2 does not answer");
+}
+
+#[test]
 fn missing_name() {
     let mut learner = with_rules("when ran \"docker *\" -> Mine.");
     has(learner.types("docker service ps"), "at the end, after the options");

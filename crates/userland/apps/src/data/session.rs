@@ -339,7 +339,8 @@ impl Session {
             NetAnswer::Refused { .. } if !self.has("host") => printed!("no-socket", self.shown("")),
             NetAnswer::Refused { addr } => printed!("refused", self.shown(&addr)),
             NetAnswer::UnknownName { .. } => printed!("unknown-host", self.shown("")),
-            NetAnswer::NoAnswer { addr } | NetAnswer::Unreachable { addr } => {
+            NetAnswer::Unreachable { addr } => printed!("no-route", self.shown(&addr)),
+            NetAnswer::NoAnswer { addr } => {
                 printed!("timeout", self.shown(&addr))
             }
             NetAnswer::EmptyReply { addr }

@@ -30,6 +30,46 @@ pub(super) enum Route {
     Later,
 }
 
+/// Why no upstream has answered a request.
+#[derive(Clone, Copy, PartialEq, Eq)]
+pub(super) enum Miss {
+    NoServer,
+    Refused,
+    NoRoute,
+    Silence,
+    Handshake,
+}
+
+impl Miss {
+    /// The miss behind an answer that cannot be passed on.
+    const fn of(answer: &NetAnswer) -> Self {
+        match answer {
+            NetAnswer::NoAnswer { .. } => Self::Silence,
+            NetAnswer::Unreachable { .. } => Self::NoRoute,
+            NetAnswer::Http { .. } => Self::Handshake,
+            NetAnswer::Refused { .. }
+            | NetAnswer::EmptyReply { .. }
+            | NetAnswer::UnknownName { .. }
+            | NetAnswer::Addresses { .. }
+            | NetAnswer::Name { .. }
+            | NetAnswer::Reached { .. } => Self::Refused,
+        }
+    }
+
+    pub(super) const fn status(self) -> u16 {
+        match self {
+            Self::Handshake => 500,
+            Self::Refused | Self::NoRoute => 502,
+            Self::NoServer => 503,
+            Self::Silence => 504,
+        }
+    }
+
+    pub(super) fn page(self) -> HttpResponse {
+        response(self.status(), TEXT, os::net::reason(self.status()))
+    }
+}
+
 /// The part in which servers differ.
 pub(super) trait Rules {
     /// Takes its start, signals, and the answers to its own questions.
@@ -75,10 +115,9 @@ pub(super) trait Rules {
         None
     }
 
-    /// The page for a request that no upstream answered: 502, 504 for silence, or 500 for a
-    /// handshake that has failed.
-    fn failed(&self, _cx: &mut Cx<'_>, status: u16, _upstream: &Upstream) -> HttpResponse {
-        response(status, TEXT, os::net::reason(status))
+    /// The page for a request that no upstream answered.
+    fn failed(&self, _cx: &mut Cx<'_>, miss: Miss, _upstream: &Upstream) -> HttpResponse {
+        miss.page()
     }
 
     /// Logs an answer, and adds the server's own headers.
@@ -199,7 +238,7 @@ impl Front {
         }
         sent.effort = open.request.effort;
         let Some((host, port)) = upstreams.first().cloned() else {
-            let response = self.rules().failed(cx, 503, &Upstream::default());
+            let response = self.rules().failed(cx, Miss::NoServer, &Upstream::default());
             return self.send(cx, &open, response);
         };
         let within_s = self.rules().reuses_within_s(cx, open.port, &open.request);
@@ -223,16 +262,13 @@ impl Front {
         let Some(Passed { mut upstreams, request, .. }) = open.passed.take() else { return };
         let upstream = upstreams.remove(0);
         open.request.effort = effort::after(open.request.effort, &answer);
-        let mut status = if matches!(answer, NetAnswer::NoAnswer { .. }) { 504 } else { 502 };
-        if let NetAnswer::Http { response, .. } = &answer {
-            if request.tls.as_ref().is_none_or(|hello| hello.accepts(response.certificate.as_ref()))
-            {
-                self.pool.keep(response);
-                return self.send(cx, &open, response.clone());
-            }
-            status = 500;
+        if let NetAnswer::Http { response, .. } = &answer
+            && request.tls.as_ref().is_none_or(|hello| hello.accepts(response.certificate.as_ref()))
+        {
+            self.pool.keep(response);
+            return self.send(cx, &open, response.clone());
         }
-        let response = self.rules().failed(cx, status, &upstream);
+        let response = self.rules().failed(cx, Miss::of(&answer), &upstream);
         // trying all after an empty reply would multiply a loop
         if upstreams.is_empty() || matches!(answer, NetAnswer::EmptyReply { .. }) {
             self.send(cx, &open, response);

@@ -21,7 +21,7 @@ mod servers;
 mod system;
 
 use super::front::{
-    HTML, Route, Rules, Turns, Upstream, are_loopback, opens_ipv6, port_of, response,
+    HTML, Miss, Route, Rules, Turns, Upstream, are_loopback, opens_ipv6, port_of, response,
 };
 use crate::Input;
 use crate::profile::condition::numbers;
@@ -259,7 +259,7 @@ impl Rules for Haproxy {
         }
     }
 
-    fn failed(&self, _: &mut Cx<'_>, _: u16, _: &Upstream) -> HttpResponse {
+    fn failed(&self, _: &mut Cx<'_>, _: Miss, _: &Upstream) -> HttpResponse {
         response(503, HTML, UNAVAILABLE)
     }
 

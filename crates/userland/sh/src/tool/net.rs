@@ -9,6 +9,7 @@ use super::{Ctx, Event, Flow};
 use crate::step::{Answer, Ask, Facts, Interface, Listener};
 use fetch::Fetch;
 use names::{connect, lookup};
+use os::NetAnswer;
 use os::getopt::Args;
 use os::options;
 use ping::Ping;
@@ -47,6 +48,16 @@ impl Net {
             (Self::Facts, Event::Answer(Answer::Facts(facts))) => tell(ctx, &facts),
             (Self::Facts, _) => Flow::Ask(Ask::Facts),
         }
+    }
+}
+
+/// The system's words for a connection to an address that was not made.
+pub(crate) const fn connect_error(answer: &NetAnswer) -> Option<&'static str> {
+    match answer {
+        NetAnswer::Refused { .. } => Some("Connection refused"),
+        NetAnswer::Unreachable { .. } => Some("No route to host"),
+        NetAnswer::NoAnswer { .. } => Some("Connection timed out"),
+        _ => None,
     }
 }
 

@@ -219,9 +219,10 @@ impl Talk {
             NetAnswer::Refused { addr } => {
                 format!("dial tcp {addr}:{port}: connect: connection refused")
             }
-            NetAnswer::NoAnswer { .. } | NetAnswer::Unreachable { .. } => {
-                "context deadline exceeded".to_owned()
+            NetAnswer::Unreachable { addr } => {
+                format!("dial tcp {addr}:{port}: connect: no route to host")
             }
+            NetAnswer::NoAnswer { .. } => "context deadline exceeded".to_owned(),
             NetAnswer::EmptyReply { .. }
             | NetAnswer::Addresses { .. }
             | NetAnswer::Name { .. }

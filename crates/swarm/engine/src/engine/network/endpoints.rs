@@ -293,6 +293,22 @@ impl Engine {
             .collect()
     }
 
+    /// Whether an address would be a neighbour on a container's networks, or without a container
+    /// on the machine's bridges. `ingress` does not count, since its tasks drop what they get.
+    #[must_use]
+    pub fn is_on_link(&self, container: Option<ContainerId>, addr: &str) -> bool {
+        let endpoints = container.and_then(|id| self.network_owner(id)).map(|own| &own.endpoints);
+        let networks = self.networks.values().map(|network| &network.resource);
+        let attached = networks.filter(|network| match endpoints {
+            Some(endpoints) => network.name != "ingress" && endpoints.contains_key(&network.name),
+            None => network.scope == "local",
+        });
+        attached.flat_map(|network| &network.ipam).any(|range| {
+            range.gateway != addr
+                && os::net::Range::read(&range.subnet).is_ok_and(|subnet| subnet.has(addr))
+        })
+    }
+
     /// Whether the machine itself has that address on one of its bridges.
     #[must_use]
     pub fn is_bridge_address(&self, addr: &str) -> bool {

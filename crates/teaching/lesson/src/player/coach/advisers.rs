@@ -11,7 +11,7 @@ use crate::checks::subject::Subject;
 use crate::coaching::failure::failure;
 use crate::coaching::misread::misread;
 use crate::coaching::slip::{missing, slip, unknown_flag};
-use crate::coaching::waiting::{INTERRUPTED, unanswered};
+use crate::coaching::waiting::{INTERRUPTED, found_no_machine, unanswered};
 use crate::coaching::{common, explain};
 use crate::format::lesson::Step;
 use crate::player::MessageFrom;
@@ -68,10 +68,13 @@ fn gone_image(situation: &Situation<'_>) -> Option<Advice> {
     Some(Advice::Say(MessageFrom::Common, text))
 }
 
-/// Ctrl+C has ended a command that got no answer.
+/// Ctrl+C, or the lack of a route, has ended a command that got no answer.
 fn interrupted_wait(situation: &Situation<'_>) -> Option<Advice> {
-    let command = situation.refused.filter(|command| command.exit == INTERRUPTED)?;
+    let command = situation.refused?;
     let desk = situation.world.desk()?;
+    if command.exit != INTERRUPTED && !found_no_machine(desk, &command.terminal) {
+        return None;
+    }
     if situation.judge.lesson.is_mystery || hides_request(situation.judge, desk, &command.terminal)
     {
         return None;

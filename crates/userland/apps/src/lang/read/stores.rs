@@ -105,9 +105,8 @@ pub(in super::super) fn entry(answer: &NetAnswer) -> String {
         }
         (None, NetAnswer::Reached { .. }) => "+".to_owned(),
         (None, NetAnswer::UnknownName { .. }) => "ENOTFOUND".to_owned(),
-        (None, NetAnswer::NoAnswer { .. } | NetAnswer::Unreachable { .. }) => {
-            "ETIMEDOUT".to_owned()
-        }
+        (None, NetAnswer::Unreachable { .. }) => "EHOSTUNREACH".to_owned(),
+        (None, NetAnswer::NoAnswer { .. }) => "ETIMEDOUT".to_owned(),
         (None, _) => "ECONNREFUSED".to_owned(),
     };
     entry.truncate(entry.floor_char_boundary(super::LARGEST));
@@ -167,6 +166,7 @@ impl Reader<'_, '_> {
         let (number, why) = match entry.as_str() {
             "ENOTFOUND" => (-2, "Name or service not known"),
             "ETIMEDOUT" => (110, "Connection timed out"),
+            "EHOSTUNREACH" => (113, "No route to host"),
             _ => (111, "Connection refused"),
         };
         Err(Stop::Raise(match (entry.strip_prefix('-'), self.language) {

@@ -121,6 +121,7 @@ pub(super) fn httpchk(words: &[String]) -> Box<HttpRequest> {
 pub(super) enum Outcome {
     Connected,
     Refused,
+    NoRoute,
     Timeout,
     Status(u16),
     NoHttp,
@@ -133,8 +134,8 @@ impl Outcome {
             NetAnswer::Http { response, .. } => Self::Status(response.status),
             NetAnswer::EmptyReply { .. } => Self::NoHttp,
             NetAnswer::NoAnswer { .. } => Self::Timeout,
+            NetAnswer::Unreachable { .. } => Self::NoRoute,
             NetAnswer::Refused { .. }
-            | NetAnswer::Unreachable { .. }
             | NetAnswer::UnknownName { .. }
             | NetAnswer::Addresses { .. }
             | NetAnswer::Name { .. } => Self::Refused,
@@ -149,6 +150,7 @@ impl Outcome {
         match self {
             Self::Connected => "Layer4 check passed".to_owned(),
             Self::Refused => "Layer4 connection problem, info: \"Connection refused\"".to_owned(),
+            Self::NoRoute => "Layer4 connection problem, info: \"No route to host\"".to_owned(),
             Self::Timeout => "Layer4 timeout".to_owned(),
             Self::NoHttp => "Layer7 invalid response".to_owned(),
             Self::Status(code) if self.passes() => format!("Layer7 check passed, code: {code}"),

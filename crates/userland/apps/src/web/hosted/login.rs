@@ -15,6 +15,7 @@ pub(super) enum Failure {
     /// The address refused, or spoke another protocol.
     Refused(String),
     Silent(String),
+    NoRoute(String),
     /// The server's words about the user or the password.
     Denied(String),
     NoDatabase(String),
@@ -39,9 +40,8 @@ impl Failure {
             }
             (Some(Err(text)), _) if has(&text, &["ERROR 1146"]) => Self::NoTable,
             (Some(Err(text)), _) => Self::Other(text),
-            (None, NetAnswer::NoAnswer { addr } | NetAnswer::Unreachable { addr }) => {
-                Self::Silent(addr.clone())
-            }
+            (None, NetAnswer::Unreachable { addr }) => Self::NoRoute(addr.clone()),
+            (None, NetAnswer::NoAnswer { addr }) => Self::Silent(addr.clone()),
             (
                 None,
                 NetAnswer::Refused { addr }
@@ -132,6 +132,7 @@ impl Login {
             Failure::UnknownHost => (words.unknown_host, "", ""),
             Failure::Refused(address) => (words.refused, address.as_str(), ""),
             Failure::Silent(address) => (words.silent, address.as_str(), ""),
+            Failure::NoRoute(address) => (words.no_route, address.as_str(), ""),
             Failure::Denied(error) => (words.denied, "", error.as_str()),
             Failure::NoDatabase(error) => (words.no_database, "", error.as_str()),
             Failure::NoTable => ("", "", ""),

@@ -153,6 +153,7 @@ const PRISMA: Words = Words {
                   URL.",
     unknown_host: UNREACHED,
     refused: UNREACHED,
+    no_route: UNREACHED,
     silent: UNREACHED,
     denied: "P1000: Authentication failed against database server at `{host}`, the provided \
              database credentials for `{user}` are not valid.",
@@ -243,6 +244,8 @@ const CHATWOOT_DB: Need = Need {
                        (ActiveRecord::DatabaseConnectionError)",
         refused: "connection to server at \"{address}\", port {port} failed: Connection refused \
                   (PG::ConnectionBad)",
+        no_route: "connection to server at \"{address}\", port {port} failed: Host is unreachable \
+                   (PG::ConnectionBad)",
         silent: "connection to server at \"{address}\", port {port} failed: Operation timed out \
                  (PG::ConnectionBad)",
         denied: "There is an issue connecting to your database with your username/password, \
@@ -264,6 +267,7 @@ const CHATWOOT_REDIS: Need = Need {
         bad_address: BAD_URI,
         unknown_host: "getaddrinfo: Name does not resolve",
         refused: "Connection refused - connect(2) for {address}:{port}",
+        no_route: "Host is unreachable - connect(2) for {address}:{port}",
         silent: "Connection timed out",
         ..WORDS
     },
@@ -445,6 +449,7 @@ const NEXTCLOUD_MYSQL: Need = Need {
                 Retrying install...",
         unknown_host: "getaddrinfo for {host} failed: Name or service not known",
         refused: "Connection refused",
+        no_route: "No route to host",
         silent: "Connection timed out",
         ..WORDS
     },
@@ -524,6 +529,7 @@ const KEYCLOAK_DB: Need = Need {
         unknown_host: "The connection attempt failed.\nERROR: {host}",
         refused: "Connection to {host}:{port} refused. Check that the hostname and port are \
                   correct and that the postmaster is accepting TCP/IP connections.",
+        no_route: "The connection attempt failed.\nERROR: No route to host",
         silent: "The connection attempt failed.\nERROR: Connect timed out",
         ..WORDS
     },

@@ -18,7 +18,7 @@ mod variables;
 
 pub(super) use route::expand;
 
-use super::front::{Route, Rules, Turns, Upstream, log_line, opens_ipv6};
+use super::front::{Miss, Route, Rules, Turns, Upstream, log_line, opens_ipv6};
 use super::names::{Resolver, by_libc};
 use crate::profile::condition::numbers;
 use crate::profile::{access, rows};
@@ -318,13 +318,21 @@ impl Rules for Nginx {
         routing::of_request(self.running.as_ref()?, &self.resolver, port, request)
     }
 
-    fn failed(&self, cx: &mut Cx<'_>, status: u16, (host, port): &Upstream) -> HttpResponse {
-        let why = match status {
-            504 => "upstream timed out (110: Connection timed out)",
-            _ => "connect() failed (111: Connection refused)",
+    fn failed(&self, cx: &mut Cx<'_>, miss: Miss, (host, port): &Upstream) -> HttpResponse {
+        let why = match miss {
+            Miss::Silence => "upstream timed out (110: Connection timed out)",
+            Miss::NoRoute => "connect() failed (113: No route to host)",
+            Miss::Refused | Miss::NoServer => "connect() failed (111: Connection refused)",
+            Miss::Handshake => {
+                "SSL_do_handshake() failed (SSL: error:0A00010B:SSL routines::wrong version number)"
+            }
         };
-        let upstream = format!("upstream: \"http://{host}:{port}/\"");
-        log_error(cx, &format!("{why} while connecting to upstream, {upstream}"));
+        let (doing, scheme, status) = match miss == Miss::Handshake {
+            true => ("SSL handshaking", "https", 502),
+            false => ("connecting", "http", miss.status()),
+        };
+        let upstream = format!("upstream: \"{scheme}://{host}:{port}/\"");
+        log_error(cx, &format!("{why} while {doing} to upstream, {upstream}"));
         route::page(status, &self.version)
     }
 

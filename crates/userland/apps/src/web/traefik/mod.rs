@@ -30,7 +30,7 @@ mod settings;
 mod values;
 pub(crate) mod version;
 
-use super::front::{Route, Rules, TEXT, Turns, Upstream, are_loopback, log_line, response};
+use super::front::{Miss, Route, Rules, TEXT, Turns, Upstream, are_loopback, log_line, response};
 use crate::Input;
 use crate::program::Cx;
 use crate::routing::{Destination, Routing};
@@ -501,12 +501,12 @@ impl Rules for Traefik {
         self.routing_of(ready, port, Some(request))
     }
 
-    fn failed(&self, cx: &mut Cx<'_>, status: u16, _: &Upstream) -> HttpResponse {
-        if status == 500 && self.major == Major::Three {
+    fn failed(&self, cx: &mut Cx<'_>, miss: Miss, _: &Upstream) -> HttpResponse {
+        if miss == Miss::Handshake && self.major == Major::Three {
             let line = Line::new(Level::Error, "500 Internal Server Error");
             self.log.write(cx, &line.because("tls: the handshake with the server has failed"));
         }
-        response(status, TEXT, os::net::reason(status))
+        miss.page()
     }
 
     fn sent(&self, cx: &mut Cx<'_>, _: u16, request: &HttpRequest, sent: &mut HttpResponse) {

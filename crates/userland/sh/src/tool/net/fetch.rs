@@ -288,16 +288,18 @@ impl Fetch {
             (_, None) => {}
             (answer, Some(_)) if self.wget => ctx.complain(wget_failure(&answer, &host)),
             (answer, Some((code, why))) => {
-                if let (NetAnswer::Refused { addr }, true) = (&answer, self.verbose) {
+                if let NetAnswer::Refused { addr } | NetAnswer::Unreachable { addr } = &answer
+                    && self.verbose
+                    && let Some(error) = super::connect_error(&answer)
+                {
                     ctx.complain(format!(
                         "*   Trying {addr}:{port}...\n\
-                         * connect to {addr} port {port} failed: Connection refused\n\
+                         * connect to {addr} port {port} failed: {error}\n\
                          * {why}\n\
                          * Closing connection 0"
                     ));
                 }
-                if !matches!(answer, NetAnswer::UnknownName { .. } | NetAnswer::Unreachable { .. })
-                {
+                if !matches!(answer, NetAnswer::UnknownName { .. }) {
                     self.meter(ctx, 0);
                 }
                 self.error(ctx, code, &why);

@@ -2,10 +2,10 @@
 
 use super::super::misc;
 use super::super::{Ctx, Event, Flow};
-use crate::step::{Answer, Ask};
+use crate::step::{Answer, Ask, Facts};
 use api::Timestamp;
 use os::getopt::Args;
-use os::net::{NetAnswer, NetRequest};
+use os::net::{NO_ROUTE_US, NetAnswer, NetRequest, Range};
 use os::options;
 use serde::{Deserialize, Serialize};
 
@@ -25,6 +25,30 @@ pub(crate) struct Ping {
     last: Timestamp,
     headed: bool,
     sleeping: bool,
+    /// How long it waits for an error after its last packet.
+    linger_us: u64,
+    queued: Option<Queued>,
+    errors: u64,
+}
+
+/// Packets that wait while the system asks in vain who has their address.
+#[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
+struct Queued {
+    address: String,
+    /// The address from which the error will come.
+    reporter: String,
+    /// The number of the first one.
+    first: u64,
+    until: Timestamp,
+}
+
+/// The own address on the network of `address`, or else the gateway's.
+fn reporter<'a>(facts: &'a Facts, address: &str) -> Option<&'a str> {
+    let mut subnets = facts.interfaces.iter().map(|interface| &interface.cidr);
+    match subnets.find(|cidr| Range::read(cidr).is_ok_and(|subnet| subnet.has(address))) {
+        Some(cidr) => cidr.split('/').next(),
+        None => facts.default_route.as_ref().map(|(gateway, _)| gateway.as_str()),
+    }
 }
 
 impl Ping {
@@ -40,6 +64,7 @@ impl Ping {
                 self.count = args.value("-c").and_then(|n| n.parse().ok());
                 self.interval_us = us("-i").unwrap_or(1_000_000).max(2_000);
                 self.wait_us = us("-W").unwrap_or(1_000_000);
+                self.linger_us = us("-W").unwrap_or(NO_ROUTE_US);
                 self.quiet = args.has("-q");
                 let Some(host) = args.rest.first() else {
                     ctx.complain("ping: usage error: Destination address required");
@@ -50,8 +75,10 @@ impl Ping {
                 self.send(ctx)
             }
             Event::Answer(Answer::Net(answer)) => self.answered(ctx, answer),
+            Event::Answer(Answer::Facts(facts)) => self.await_error(ctx, &facts),
             // either a pause is over, or an answer did not come in time
             Event::Answer(_) => {
+                self.report_errors(ctx);
                 if self.sleeping {
                     self.sleeping = false;
                     return self.send(ctx);
@@ -91,6 +118,7 @@ impl Ping {
                 if !self.headed {
                     self.header(ctx, &addr);
                 }
+                self.queued = None;
                 self.times.push(took_us);
                 if ctx.env.busybox {
                     if !self.quiet {
@@ -118,19 +146,24 @@ impl Ping {
                 ctx.complain(format!("ping: bad address '{}'", self.host));
                 return Flow::Exit(1);
             }
-            NetAnswer::Unreachable { .. } if ctx.env.busybox => {
-                ctx.complain("ping: sendto: Network is unreachable");
-                return Flow::Exit(1);
-            }
             NetAnswer::UnknownName { .. } => {
                 ctx.complain(format!("ping: {}: Name or service not known", self.host));
                 return Flow::Exit(2);
             }
-            NetAnswer::Unreachable { .. } => {
-                ctx.complain("ping: connect: Network is unreachable");
-                return Flow::Exit(2);
+            // BusyBox does not tell of that error.
+            NetAnswer::Unreachable { addr } if !ctx.env.busybox => {
+                if !self.headed {
+                    self.header(ctx, &addr);
+                }
+                self.queued.get_or_insert(Queued {
+                    address: addr,
+                    reporter: String::new(),
+                    first: self.sent,
+                    until: Timestamp(self.last.0 + NO_ROUTE_US),
+                });
+                return Flow::Ask(Ask::Facts);
             }
-            NetAnswer::NoAnswer { addr } => {
+            NetAnswer::NoAnswer { addr } | NetAnswer::Unreachable { addr } => {
                 if !self.headed {
                     let addr = if addr.is_empty() { self.host.clone() } else { addr };
                     self.header(ctx, &addr);
@@ -144,6 +177,27 @@ impl Ping {
             _ => {}
         }
         self.after(ctx)
+    }
+
+    fn await_error(&mut self, ctx: &mut Ctx<'_>, facts: &Facts) -> Flow {
+        if let Some(queued) = &mut self.queued {
+            queued.reporter = reporter(facts, &queued.address).unwrap_or_default().to_owned();
+            if self.count == Some(self.sent) {
+                return Flow::Ask(Ask::Sleep(queued.until.since_us(ctx.now).min(self.linger_us)));
+            }
+        }
+        self.after(ctx)
+    }
+
+    fn report_errors(&mut self, ctx: &mut Ctx<'_>) {
+        let due = self.queued.take_if(|queued| queued.until <= ctx.now);
+        let Some(Queued { reporter, first, .. }) = due else { return };
+        for seq in first..=self.sent {
+            self.errors += 1;
+            if !self.quiet {
+                ctx.print(format!("From {reporter} icmp_seq={seq} Destination Host Unreachable\n"));
+            }
+        }
     }
 
     fn after(&mut self, ctx: &mut Ctx<'_>) -> Flow {
@@ -164,8 +218,13 @@ impl Ping {
         let busybox = ctx.env.busybox;
         let packets = if busybox { " packets" } else { "" };
         let time = if busybox { String::new() } else { format!(", time {span}ms") };
+        let errors = match self.errors {
+            0 => String::new(),
+            count => format!("+{count} errors, "),
+        };
         ctx.print(format!(
-            "{} packets transmitted, {received}{packets} received, {loss}% packet loss{time}\n",
+            "{} packets transmitted, {received}{packets} received, {errors}{loss}% \
+             packet loss{time}\n",
             self.sent
         ));
         if received == 0 {

@@ -41,7 +41,7 @@ pub(super) fn wget_failure(answer: &NetAnswer, host: &str) -> String {
             "wget: can't connect to remote host: Connection refused".into()
         }
         NetAnswer::Refused { addr } => unconnected(addr, "Connection refused"),
-        NetAnswer::Unreachable { addr } => unconnected(addr, "Network unreachable"),
+        NetAnswer::Unreachable { addr } => unconnected(addr, "No route to host"),
         NetAnswer::EmptyReply { .. }
         | NetAnswer::Addresses { .. }
         | NetAnswer::Name { .. }
