@@ -77,10 +77,27 @@ fn looks_like_address(host: &str) -> bool {
     host.split('.').count() == 4 && host.split('.').all(|p| p.parse::<u8>().is_ok())
 }
 
+/// The address that a host has for programs on `from`.
+fn address_for(lab: &Lab, from: Machine, host: &str) -> Option<String> {
+    let host = lab.translated(Some(from), host);
+    if host == "localhost" {
+        return Some("127.0.0.1".to_owned());
+    }
+    if looks_like_address(&host) {
+        return Some(host);
+    }
+    let of_machine = resolve(lab, from, &host).map(|machine| address_of(lab, machine));
+    of_machine.or_else(|| Lab::outside(&host).map(str::to_owned))
+}
+
 /// Asks the network on behalf of a program on a machine.
 pub(crate) fn ask_net(lab: &mut Lab, from: Machine, request: &NetRequest) -> Way {
     let unknown = || NetAnswer::UnknownName { server: SERVER.into() };
     match request {
+        NetRequest::Http { host, port, request } if request.is_datagram() => {
+            let addr = address_for(lab, from, host);
+            Way::After(500, addr.map_or_else(unknown, |addr| lab.send_datagram(from, addr, *port)))
+        }
         NetRequest::Http { host, port, request } => {
             Way::Request(lab.request_with(Origin::Machine(from), host, *port, request.clone()))
         }

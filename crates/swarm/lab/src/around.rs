@@ -34,6 +34,7 @@ impl Lab {
         act: impl FnOnce(&mut Node, &mut Around<'_>) -> R,
     ) -> Option<R> {
         self.looked.touch(machine);
+        self.note_data_port(machine);
         self.act_unseen(machine, act)
     }
 

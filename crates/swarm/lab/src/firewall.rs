@@ -87,7 +87,7 @@ impl Lab {
                 (CONTROL, Protocol::Tcp),
                 (GOSSIP, Protocol::Tcp),
                 (GOSSIP, Protocol::Udp),
-                (DATA, Protocol::Udp),
+                (self.data_port_of(machine), Protocol::Udp),
             ];
             ports.extend(
                 own.into_iter().filter(|(port, protocol)| is_shut(*port, *protocol)).map(|it| it.0),
@@ -104,7 +104,13 @@ impl Lab {
         self.drops_packet(from, to, port, Protocol::Tcp)
     }
 
-    fn drops_packet(&self, from: Machine, to: Machine, port: u16, protocol: Protocol) -> bool {
+    pub(crate) fn drops_packet(
+        &self,
+        from: Machine,
+        to: Machine,
+        port: u16,
+        protocol: Protocol,
+    ) -> bool {
         let by_ufw =
             |ufw: &Ufw| self.config_of(from).is_some_and(|it| ufw.drops(&it.ip, port, protocol));
         from != to && (self.closed.contains(&(to, port)) || self.ufw(to).is_some_and(by_ufw))
@@ -143,10 +149,7 @@ impl Lab {
         port: u16,
         protocol: Protocol,
     ) -> bool {
-        self.at(machine).is_some_and(|node| {
-            node.mesh().ports().contains_key(&(port, protocol))
-                || node.engine().port_owner(address, port, protocol).is_some()
-        })
+        self.at(machine).is_some_and(|node| is_published(node, address, port, protocol))
     }
 
     /// Whether a sender reaches something that listens on a machine's port, past cables and both
@@ -166,7 +169,7 @@ impl Lab {
         let listens = is_published
             || self.own_ports(to).iter().any(|own| (own.0, own.1) == (port, is_udp))
             || self.at(to).is_some_and(|node| {
-                node.swarm().is_some() && [CONTROL, GOSSIP, self.data_port()].contains(&port)
+                node.swarm().is_some() && [CONTROL, GOSSIP, self.data_port_of(to)].contains(&port)
                     || !is_udp && node.engine().at_host_port(port).is_some()
             });
         let sender = from.map_or(STRANGER, address);
@@ -179,11 +182,30 @@ impl Lab {
         self.is_on(to) && has_way && listens && !by_ufw && !self.closed.contains(&(to, port))
     }
 
-    /// The UDP port that carries the overlays between machines.
+    /// The UDP port that carries the overlays between the machines of the swarm in the view.
     #[must_use]
     pub fn data_port(&self) -> u16 {
         let cluster = self.view.swarm.as_ref().and_then(|swarm| swarm.cluster.as_ref());
         cluster.map_or(DATA, |cluster| cluster.data_path_port)
+    }
+
+    /// The UDP port that carries the overlays of a machine's own swarm.
+    #[must_use]
+    pub fn data_port_of(&self, machine: Machine) -> u16 {
+        self.at(machine).map_or(DATA, |node| self.data_port_at(node))
+    }
+
+    pub(crate) fn data_port_at(&self, node: &Node) -> u16 {
+        node.swarm_id().and_then(|swarm| self.data_ports.get(&swarm)).copied().unwrap_or(DATA)
+    }
+
+    /// Keeps the data port of a manager's swarm, which the workers go on using without it.
+    pub(crate) fn note_data_port(&mut self, machine: Machine) {
+        let manager = self.at(machine).and_then(Node::manager);
+        if let Some(cluster) = manager.and_then(|manager| manager.store.cluster()) {
+            let (swarm, port) = (cluster.id, cluster.data_path_port);
+            self.data_ports.insert(swarm, port);
+        }
     }
 
     pub(crate) fn drops_calls(&self, from: Machine, to: Machine) -> bool {
@@ -197,9 +219,15 @@ impl Lab {
 
     /// The firewall that drops an overlay's packets between two machines, there or back.
     pub(crate) fn overlay_firewall(&self, from: Machine, to: Machine) -> Option<Firewall> {
-        let port = self.data_port();
+        let port = self.data_port_of(to);
         let drops = |(from, to): &(_, _)| self.drops_packet(*from, *to, port, Protocol::Udp);
         let (_, closed) = [(from, to), (to, from)].into_iter().find(drops)?;
         Some(self.firewall_at(closed, port))
     }
+}
+
+/// Whether Docker publishes a port at that address of a node.
+pub(crate) fn is_published(node: &Node, address: &str, port: u16, protocol: Protocol) -> bool {
+    node.mesh().ports().contains_key(&(port, protocol))
+        || node.engine().port_owner(address, port, protocol).is_some()
 }

@@ -42,6 +42,8 @@ pub struct Lab {
     pub(crate) ufw: LiteMap<Machine, crate::Ufw>,
     /// The ports of each `sshd` that has read its files. Until then it listens on 22.
     pub(crate) sshd_ports: LiteMap<Machine, Vec<u16>>,
+    /// The `--data-path-port` of each swarm.
+    pub(crate) data_ports: LiteMap<api::ClusterId, u16>,
     /// What a person has fetched from GitHub.
     pub(crate) downloads: Vec<Rc<os::github::Download>>,
     /// The public DNS: names with their addresses.
@@ -130,6 +132,7 @@ impl Lab {
             closed: Vec::new(),
             ufw: LiteMap::new(),
             downloads: Vec::new(),
+            data_ports: LiteMap::new(),
             sshd_ports: LiteMap::new(),
             domains: BTreeMap::new(),
             rng: Streams::new(config.seed),

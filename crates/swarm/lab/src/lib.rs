@@ -16,6 +16,7 @@ mod build_view;
 pub mod call;
 pub mod config;
 mod container_view;
+mod datagram;
 mod dns;
 mod event;
 pub mod fault;

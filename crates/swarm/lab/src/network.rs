@@ -69,6 +69,10 @@ impl Lab {
                 self.after(CALL_BACK_US, Event::CallBack { machine, ticket, request });
                 return;
             }
+            NetRequest::Http { host, port, request } if request.is_datagram() => {
+                let answer = self.datagram(node, container, &host, port);
+                return self.answer_net(machine, ticket, answer, DNS_US);
+            }
             NetRequest::Connect { host, port, trace } => (host, port, trace, None),
             NetRequest::Http { host, port, request } => (host, port, request.trace, Some(request)),
         };
@@ -280,10 +284,37 @@ impl Lab {
             Owner::Host => Destination::Machine(machine),
             Owner::Unknown => match self.route(Some(machine), address) {
                 Some(found) => Destination::Machine(found),
-                None if node.engine().is_on_link(Some(container), address) => Destination::Vacant,
+                None if self.is_vacant_beside(node, container, address) => Destination::Vacant,
                 None if self.is_vacant_on_cable(machine, address) => Destination::Vacant,
                 None => Destination::Nowhere,
             },
+        }
+    }
+
+    /// Whether nobody on a container's own networks has an address. A task that a firewall hides
+    /// from gossip stays silent, as lessons expect of every firewall.
+    fn is_vacant_beside(&self, node: &Node, container: ContainerId, address: &str) -> bool {
+        if !node.engine().is_on_link(Some(container), address) {
+            return false;
+        }
+        let Some((task, _)) = self.endpoint_called(node, container, address) else { return true };
+        let (here, there) = (node.machine(), task.machine);
+        !self.drops_gossip(here, there) && !self.drops_gossip(there, here)
+    }
+
+    fn datagram(&self, node: &mut Node, sender: ContainerId, host: &str, port: u16) -> NetAnswer {
+        let addr = match self.addresses(node, sender, host) {
+            Ok(addresses) => addresses.into_iter().next().unwrap_or_default(),
+            Err(answer) => return *answer,
+        };
+        match self.destination(node, sender, &addr) {
+            Destination::Vip(..) | Destination::Container(..) => {
+                crate::datagram::at_container(addr)
+            }
+            Destination::Machine(to) => {
+                self.datagram_at(node.machine(), self.at(to).unwrap_or(node), addr, port)
+            }
+            Destination::Vacant | Destination::Nowhere => NetAnswer::NoAnswer { addr },
         }
     }
 

@@ -18,7 +18,7 @@ use sh::Ticket;
 /// Tools that an image has only with a file of their name.
 const OPTIONAL: &[&str] = &[
     "curl", "dig", "envsubst", "gawk", "getent", "git", "host", "jq", "openssl", "ss", "tree",
-    "dos2unix", "file", "hexdump", "unix2dos", "xxd",
+    "dos2unix", "file", "hexdump", "unix2dos", "xxd", "telnet",
 ];
 
 /// Words that only a shell knows; no such file is in an image.
@@ -44,6 +44,10 @@ pub(super) fn wget_prefers_ipv6(files: &FileTree) -> bool {
 pub(super) fn brings(files: &FileTree, name: &str) -> bool {
     if OF_BUSYBOX.contains(&name) || EXTRAS.contains(&name) {
         return is_busybox(files);
+    }
+    if name == "telnet" {
+        // Alpine keeps it in the package `busybox-extras`.
+        return is_busybox(files) && !files.exists("/etc/alpine-release");
     }
     if name == "dash" {
         return files.exists("/etc/debian_version");

@@ -61,7 +61,19 @@ pub enum NetRequest {
     },
 }
 
+/// The method of a request that is one datagram. The protocols of databases travel likewise.
+const UDP: &str = "UDP";
+
 impl NetRequest {
+    /// One datagram of UDP. A closed port answers [`NetAnswer::Refused`], while an open one and a
+    /// firewall both give [`NetAnswer::NoAnswer`]. [`NetAnswer::Reached`] says that it went to a
+    /// container, of whose programs the lab does not know whether they take UDP.
+    #[must_use]
+    pub fn datagram(host: &str, port: u16) -> Self {
+        let request = HttpRequest { method: UDP.to_owned(), ..HttpRequest::default() };
+        Self::Http { host: host.to_owned(), port, request }
+    }
+
     /// Marks a question that a server asks in order to answer a request.
     #[must_use]
     pub const fn caused_by(mut self, served: &HttpRequest) -> Self {
@@ -226,6 +238,12 @@ impl HttpRequest {
         let (before, servers) = (self.customer?, servers.max(1) as u64);
         self.customer = Some(before / servers);
         usize::try_from(before % servers).ok()
+    }
+
+    /// Whether it is a [`NetRequest::datagram`].
+    #[must_use]
+    pub fn is_datagram(&self) -> bool {
+        self.method == UDP && self.path.is_empty()
     }
 
     /// Whether it came to its server's loopback.

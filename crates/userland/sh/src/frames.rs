@@ -4,6 +4,7 @@ mod leave;
 mod open;
 mod prepare;
 mod script;
+mod socket;
 mod substitute;
 
 use super::arith;

@@ -218,7 +218,7 @@ pub struct Listener {
     pub udp: bool,
     /// It is bound to `127.0.0.1`.
     pub is_loopback_only: bool,
-    /// Process id and name of the program.
+    /// Process id and name of the program. A port of the kernel's has an empty name.
     pub program: (u32, String),
 }
 

@@ -52,18 +52,27 @@ impl Lab {
     }
 
     /// Ports that a machine's own programs listen on, whether it is udp, and the program: what a
-    /// firewall has to let through for a swarm.
+    /// firewall has to let through for a swarm. The kernel's port has no program's name.
     #[must_use]
     pub fn own_ports(&self, machine: Machine) -> Vec<(u16, bool, &'static str)> {
+        self.at(machine).map(|node| self.ports_of(node)).unwrap_or_default()
+    }
+
+    /// [`Self::own_ports`] of a node that may be acting.
+    pub(crate) fn ports_of(&self, node: &Node) -> Vec<(u16, bool, &'static str)> {
+        let (machine, data_port) = (node.machine(), self.data_port_at(node));
         let mut ports =
             Vec::from_iter(self.sshd_ports(machine).iter().map(|port| (*port, false, "sshd")));
         ports.extend(self.nfs_ports(machine));
-        let node = self.at(machine).and_then(Node::swarm);
-        if let Some(node) = node.filter(|node| node.state == api::LocalNodeState::Active) {
+        if let Some(node) = node.swarm().filter(|node| node.state == api::LocalNodeState::Active) {
             if node.manager.is_some() {
                 ports.push((node.listen_port, false, "dockerd"));
             }
-            ports.extend([(7946, false, "dockerd"), (7946, true, "dockerd")]);
+            ports.extend([
+                (7946, false, "dockerd"),
+                (data_port, true, ""),
+                (7946, true, "dockerd"),
+            ]);
         }
         ports
     }

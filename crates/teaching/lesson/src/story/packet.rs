@@ -86,7 +86,7 @@ impl Teller<'_> {
         let (source, destination) = (self.advertised(home)?, self.advertised(goal)?);
         let cause = trace.failure.as_ref().map(|failure| &failure.cause);
         Some(Envelope {
-            header: Header { source, destination, port: lab.data_port() },
+            header: Header { source, destination, port: lab.data_port_of(goal) },
             is_stopped: matches!(cause, Some(Cause::OverlayDropped(_))),
         })
     }

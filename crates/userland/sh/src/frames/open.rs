@@ -3,6 +3,7 @@
 use crate::env::{Call, Env, Kind};
 use os::Errno;
 
+use super::socket::Socket;
 use super::{
     Answer, Ask, Command, Fd, Fds, FileAnswer, FileAsk, Frame, Opening, Pipe, RedirectKind, Shell,
     Thread, WordGroup,
@@ -13,9 +14,18 @@ impl Shell {
     pub(super) fn open(&mut self, id: u32, thread: &mut Thread, mut opening: Box<Opening>) {
         while let Some((fd, kind, target)) = opening.redirects.front().cloned() {
             let slot = usize::from(fd.unwrap_or(1));
+            let socket = Socket::of(thread.env.kind, kind, &target);
             let opened = if opening.asked {
                 opening.asked = false;
-                self.opened(thread, kind, &target)
+                match &socket {
+                    Some(socket) => self.connected(thread, socket, &opening.argv),
+                    None => self.opened(thread, kind, &target),
+                }
+            } else if let Some(socket) = socket {
+                opening.asked = true;
+                thread.frames.push(Frame::Open(opening));
+                self.ask(id, thread, Ask::Net(socket.request()));
+                return;
             } else if let Some(end) = self.open_process(thread, &opening) {
                 Ok(end)
             } else {

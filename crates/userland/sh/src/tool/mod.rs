@@ -157,6 +157,7 @@ pub(crate) const NAMES: &[&str] = &[
     "which", "whoami", "xargs", "yes", ".", "[[", "addgroup", "adduser", "chgrp", "cmp", "diff",
     "envsubst", "git", "groupadd", "gunzip", "gzip", "install", "jq", "md5sum", "tar", "useradd",
     "usermod", "zcat", "dd", "od", "hexdump", "xxd", "file", "dos2unix", "unix2dos", "gpasswd",
+    "telnet",
 ];
 
 impl Tool {

@@ -3,17 +3,20 @@
 pub(crate) mod fetch;
 mod ip;
 mod names;
+mod netcat;
 mod ping;
+mod sockets;
+mod telnet;
 
 use super::{Ctx, Event, Flow};
-use crate::step::{Answer, Ask, Facts, Interface, Listener};
+use crate::step::{Answer, Ask, Facts, Interface};
 use fetch::Fetch;
-use names::{connect, lookup};
+use names::lookup;
+use netcat::Netcat;
 use os::NetAnswer;
-use os::getopt::Args;
-use os::options;
 use ping::Ping;
 use serde::{Deserialize, Serialize};
+use telnet::Telnet;
 
 /// One of these tools under way.
 #[derive(Clone, Debug, PartialEq, Serialize, Deserialize)]
@@ -21,7 +24,8 @@ pub(crate) enum Net {
     Fetch(Box<Fetch>),
     Ping(Box<Ping>),
     Lookup,
-    Connect,
+    Netcat(Box<Netcat>),
+    Telnet(Telnet),
     /// `ip`, `ifconfig`, `ss`: told by the place's facts.
     Facts,
 }
@@ -32,7 +36,8 @@ impl Net {
             "curl" | "wget" => Self::Fetch(Box::default()),
             "ping" => Self::Ping(Box::default()),
             "nslookup" | "dig" | "host" | "getent" => Self::Lookup,
-            "nc" | "ncat" | "telnet" => Self::Connect,
+            "nc" | "ncat" => Self::Netcat(Box::default()),
+            "telnet" => Self::Telnet(Telnet::Resolving),
             "ip" | "ifconfig" | "ss" | "netstat" => Self::Facts,
             _ => return None,
         })
@@ -44,7 +49,8 @@ impl Net {
             (_, Event::Interrupt) => Flow::Exit(130),
             (Self::Fetch(fetch), event) => fetch.resume(ctx, event),
             (Self::Lookup, event) => lookup(ctx, event),
-            (Self::Connect, event) => connect(ctx, event),
+            (Self::Netcat(netcat), event) => netcat.resume(ctx, event),
+            (Self::Telnet(telnet), event) => telnet.resume(ctx, event),
             (Self::Facts, Event::Answer(Answer::Facts(facts))) => tell(ctx, &facts),
             (Self::Facts, _) => Flow::Ask(Ask::Facts),
         }
@@ -59,6 +65,22 @@ pub(crate) const fn connect_error(answer: &NetAnswer) -> Option<&'static str> {
         NetAnswer::NoAnswer { .. } => Some("Connection timed out"),
         _ => None,
     }
+}
+
+/// The address to which a connection or a datagram went.
+fn tried_address(answer: &NetAnswer) -> Option<&str> {
+    match answer {
+        NetAnswer::Reached { addr, .. }
+        | NetAnswer::Refused { addr }
+        | NetAnswer::Unreachable { addr }
+        | NetAnswer::NoAnswer { addr } => Some(addr),
+        _ => None,
+    }
+}
+
+/// The note for a tool that would go on to talk over its connection.
+pub(crate) fn only_connects() -> api::Note {
+    api::not_modelled_but(api::note!("note.net.talk"), api::note!("note.net.only-connects"))
 }
 
 /// A text as part of an address.
@@ -87,52 +109,9 @@ fn tell(ctx: &mut Ctx<'_>, facts: &Facts) -> Flow {
             Flow::Exit(0)
         }
         _ => {
-            listeners(ctx, facts);
+            sockets::list(ctx, facts);
             Flow::Exit(0)
         }
-    }
-}
-
-/// `ss` and `netstat`: only what listens; connections are over before anybody could look.
-fn listeners(ctx: &mut Ctx<'_>, facts: &Facts) {
-    let options = options! { "-t" "--tcp", "-u" "--udp", "-l" "--listening", "-n" "--numeric" };
-    let args = Args::new(&ctx.args(), options);
-    let has = |letter| args.has_letter(letter);
-    let both = has('t') == has('u');
-    let wanted = facts.listening.iter().filter(|l| both || l.udp == has('u'));
-    let netstat = ctx.name() == "netstat";
-    let columns = if netstat {
-        ctx.line("Active Internet connections (only servers)");
-        (
-            "Proto Recv-Q Send-Q Local Address           Foreign Address         State",
-            "PID/Program name",
-        )
-    } else {
-        ("Netid State  Recv-Q Send-Q Local Address:Port  Peer Address:Port", "Process")
-    };
-    let process = if has('p') { columns.1 } else { "" };
-    let gap = if netstat { 6 } else { 0 };
-    ctx.line(format!("{} {:gap$}{process}", columns.0, "").trim_end());
-    for Listener { port, udp, is_loopback_only, program: (pid, name) } in wanted {
-        let protocol = if *udp { "udp" } else { "tcp" };
-        let line = if netstat {
-            let state = if *udp { "" } else { "LISTEN" };
-            let program = if has('p') { format!("{pid}/{name}") } else { String::new() };
-            let (family, own, peer) = match is_loopback_only {
-                true => (' ', format!("127.0.0.1:{port}"), "0.0.0.0:*"),
-                false => ('6', format!(":::{port}"), ":::*"),
-            };
-            format!("{protocol}{family}       0      0 {own:<23} {peer:<23} {state:<11} {program}")
-        } else {
-            let state = if *udp { "UNCONN" } else { "LISTEN" };
-            let users = format!("users:((\"{name}\",pid={pid},fd=7))");
-            let program = if has('p') { users } else { String::new() };
-            let (host, peer) =
-                if *is_loopback_only { ("127.0.0.1", "0.0.0.0:*") } else { ("*", "*:*") };
-            let own = format!("{host}:{port:<5}");
-            format!("{protocol}   {state} 0      4096   {own:>19} {peer:>14}     {program}")
-        };
-        ctx.line(line.trim_end());
     }
 }
 

@@ -72,6 +72,9 @@ impl Engine {
             | NetRequest::FromOutside { .. } => None,
         };
         match (own, request) {
+            (Some(addr), NetRequest::Http { request, .. }) if request.is_datagram() => {
+                Some(NetAnswer::Reached { addr, name: None, took_us: 60 })
+            }
             (Some(addr), NetRequest::Connect { port, .. } | NetRequest::Http { port, .. })
                 if !self.listens(container, port) =>
             {

@@ -1,11 +1,8 @@
-//! `nslookup`, `getent`, `dig`, `host`, and `nc`: one question to the network each.
+//! `nslookup`, `getent`, `dig` and `host`: one question to the network each.
 
-use super::super::misc;
 use super::super::{Ctx, Event, Flow};
 use crate::step::{Answer, Ask};
-use os::getopt::Args;
 use os::net::{NetAnswer, NetRequest};
-use os::options;
 
 /// `nslookup`, `dig`, `host`, `getent`.
 pub(super) fn lookup(ctx: &mut Ctx<'_>, event: Event) -> Flow {
@@ -32,7 +29,7 @@ pub(super) fn lookup(ctx: &mut Ctx<'_>, event: Event) -> Flow {
     }
 }
 
-fn is_address(name: &str) -> bool {
+pub(super) fn is_address(name: &str) -> bool {
     name.split('.').count() == 4 && name.chars().all(|c| c.is_ascii_digit() || c == '.')
 }
 
@@ -143,66 +140,6 @@ fn host_tell(ctx: &mut Ctx<'_>, name: &str, answer: NetAnswer) -> Flow {
         }
         _ => {
             ctx.print(";; connection timed out; no servers could be reached\n");
-            Flow::Exit(1)
-        }
-    }
-}
-
-/// `nc`: does something listen there?
-pub(super) fn connect(ctx: &mut Ctx<'_>, event: Event) -> Flow {
-    let args = Args::new(&ctx.args(), options! { "-w": Value, "-i": Value, "-p": Value });
-    let (Some(host), Some(port)) =
-        (args.rest.first(), args.rest.get(1).and_then(|p| p.parse::<u16>().ok()))
-    else {
-        let name = ctx.name().to_owned();
-        ctx.complain(format!("usage: {name} [-vz] [-w timeout] [destination] [port]"));
-        return Flow::Exit(1);
-    };
-    let verbose = args.has("-v");
-    match event {
-        Event::Start => {
-            let ask = Ask::Net(NetRequest::Connect { host: host.clone(), port, trace: None });
-            match args.value("-w").and_then(misc::duration_us) {
-                Some(us) => Flow::Within { ask, us },
-                None => Flow::Ask(ask),
-            }
-        }
-        Event::Answer(Answer::Net(answer)) => {
-            let (addr, outcome) = match answer {
-                NetAnswer::Reached { addr, .. } => {
-                    if verbose {
-                        ctx.complain(format!(
-                            "Connection to {host} ({addr}) {port} port [tcp/*] succeeded!"
-                        ));
-                    }
-                    return Flow::Exit(0);
-                }
-                NetAnswer::Refused { addr } => (addr, "Connection refused"),
-                NetAnswer::Unreachable { addr } => (addr, "Network is unreachable"),
-                NetAnswer::UnknownName { .. } => {
-                    ctx.complain(format!(
-                        "nc: getaddrinfo for host \"{host}\" port {port}: Name or service not known"
-                    ));
-                    return Flow::Exit(1);
-                }
-                NetAnswer::NoAnswer { addr } | NetAnswer::EmptyReply { addr } => {
-                    (addr, "Connection timed out")
-                }
-                _ => (String::new(), "Connection refused"),
-            };
-            if verbose {
-                ctx.complain(format!(
-                    "nc: connect to {host} ({addr}) port {port} (tcp) failed: {outcome}"
-                ));
-            }
-            Flow::Exit(1)
-        }
-        _ => {
-            if verbose {
-                ctx.complain(format!(
-                    "nc: connect to {host} port {port} (tcp) timed out: Operation now in progress"
-                ));
-            }
             Flow::Exit(1)
         }
     }
