@@ -5,6 +5,7 @@
 //! | [`files`] | a tree of files, its mounts, globs, and questions about a host's tree |
 //! | [`tar`], [`gzip`] | archives |
 //! | [`net`] | what a program asks of the network, and what it is told |
+//! | [`tls`], [`pem`] | certificates, and their files |
 //! | [`date`], [`signal`] | the calendar, and the signals of Linux |
 //! | [`getopt`] | the options of a command line |
 //! | [`texts`] | the format of the files that hold what programs print |
@@ -19,6 +20,7 @@ pub mod getopt;
 pub mod github;
 pub mod gzip;
 pub mod net;
+pub mod pem;
 pub mod samples;
 pub mod signal;
 pub mod tar;

@@ -4,14 +4,13 @@
 //! **Left out:** storage other than files, tokens, notifications, the pull-through cache, a
 //! full disk.
 
-use super::fingerprint;
 use super::store::Store;
 use super::v2::{Api, Code, Route, refusal, response, uuid, with};
 use crate::passwords::{bcrypt, credentials};
 use crate::program::Cx;
 use api::Complaint;
 use os::date::Civil;
-use os::tls::{Certificate, Issuer};
+use os::tls::Certificate;
 use os::{HttpRequest, HttpResponse};
 use serde::{Deserialize, Serialize};
 use std::collections::BTreeMap;
@@ -40,7 +39,7 @@ pub(crate) struct Server {
     settings: BTreeMap<String, String>,
     instance: String,
     pub(super) port: Option<u16>,
-    /// The fingerprint of its certificate; empty without TLS.
+    /// The file of its certificate; empty without TLS.
     certificate: String,
     /// The last password with the hash that it was held against, and whether they fit: bcrypt is
     /// slow on purpose, and a push asks a dozen times.
@@ -194,7 +193,7 @@ impl Server {
                 }
             };
             let (certificate, _key) = (pem("certificate")?, pem("key")?);
-            self.certificate = fingerprint(certificate.as_bytes());
+            self.certificate = certificate;
             place += ", tls";
         }
         self.port = Some(port);
@@ -234,8 +233,7 @@ impl Server {
         cx.out(format!(
             "{from} - - [{time}] \"{method} {path} HTTP/1.1\" {status} {size} \"\" \"{agent}\"\n"
         ));
-        let issuer = Issuer::Itself(self.certificate.clone());
-        let certificate = request.tls.as_ref().map(|_| Certificate { names: Vec::new(), issuer });
+        let certificate = request.tls.as_ref().map(|_| Certificate::of_file(&self.certificate));
         HttpResponse { certificate, ..answer }
     }
 

@@ -50,8 +50,9 @@ impl Misc {
     pub(crate) fn find(name: &str) -> Option<Self> {
         Some(match name {
             "echo" | "printf" | "expr" | "true" | "false" | "date" | "env" | "printenv" | "pwd"
-            | "history" | "clear" | "reset" | "basename" | "dirname" | "sync" | "tty" | "arch"
-            | "openssl" => Self::Plain,
+            | "history" | "clear" | "reset" | "basename" | "dirname" | "sync" | "tty" | "arch" => {
+                Self::Plain
+            }
             "which" | "type" | "command" => Self::Which,
             "sleep" => Self::Sleep,
             "seq" => Self::Seq(None),
@@ -103,7 +104,6 @@ fn plain(ctx: &mut Ctx<'_>) -> Flow {
         "echo" => echo(ctx, &words),
         "printf" => return printf_tool(ctx, &words),
         "expr" => return expr(ctx, &words),
-        "openssl" => return super::openssl::openssl(ctx, &words),
         "false" => return Flow::Exit(1),
         "date" => return date(ctx, &words),
         "env" => return env(ctx, &words),

@@ -139,6 +139,7 @@ pub(crate) enum Tool {
     Filter(Box<filter::Filter>),
     Misc(misc::Misc),
     Net(net::Net),
+    Openssl(Box<openssl::Openssl>),
     Top(top::Top),
     Xargs(xargs::Xargs),
 }
@@ -171,6 +172,7 @@ impl Tool {
             .or_else(|| misc::Misc::find(name).map(Self::Misc))
             .or_else(|| net::Net::find(name).map(Self::Net))
             .or_else(|| (name == "jq").then(|| Self::Jq(Box::default())))
+            .or_else(|| (name == "openssl").then(|| Self::Openssl(Box::default())))
             .or_else(|| (name == "top").then(|| Self::Top(top::Top::default())))
             .or_else(|| (name == "xargs").then(|| Self::Xargs(xargs::Xargs::default())))
     }
@@ -187,6 +189,7 @@ impl Tool {
             Self::Filter(filter) => filter.resume(ctx, event),
             Self::Misc(misc) => misc.resume(ctx, event),
             Self::Net(net) => net.resume(ctx, event),
+            Self::Openssl(openssl) => openssl.resume(ctx, event),
             Self::Top(top) => top.resume(ctx, event),
             Self::Xargs(xargs) => xargs.resume(ctx, event),
         }

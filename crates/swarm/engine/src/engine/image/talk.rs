@@ -13,7 +13,7 @@ use crate::registry::{FetchReply, ImageData, Question, Reference, is_public, sea
 use api::{
     ApiError, Digest, ErrorKind, Filters, RegistryCall, Release, Request, Response, Timestamp,
 };
-use apps::distribution::{MANIFEST, fingerprint};
+use apps::distribution::MANIFEST;
 use os::net::reason;
 use os::tls::{Certificate, Hello, Issuer};
 use os::{HttpRequest, HttpResponse, NetAnswer};
@@ -438,9 +438,9 @@ impl Engine {
         }
     }
 
-    /// Whether `/etc/docker/certs.d` has that certificate for a registry.
+    /// Whether `/etc/docker/certs.d` has that certificate, or its signer, for a registry.
     fn trusts(&self, host: &str, certificate: &Certificate) -> bool {
-        let Issuer::Itself(own) = &certificate.issuer else {
+        let Issuer::Itself(_) = &certificate.issuer else {
             return certificate.flaw(host.split(':').next().unwrap_or_default()).is_none();
         };
         let folder = format!("/etc/docker/certs.d/{host}");
@@ -448,7 +448,7 @@ impl Engine {
         let mut names = names.iter().filter(|name| name.ends_with(".crt"));
         names.any(|name| {
             let bytes = self.files.read(&format!("{folder}/{name}"));
-            bytes.is_ok_and(|bytes| fingerprint(&bytes) == *own)
+            bytes.is_ok_and(|bytes| certificate.is_trusted_by(&String::from_utf8_lossy(&bytes)))
         })
     }
 

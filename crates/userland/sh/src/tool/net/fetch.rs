@@ -63,6 +63,10 @@ pub(crate) struct Fetch {
     secure: bool,
     /// A certificate that its server signed itself is taken.
     trusts: bool,
+    /// `--cacert`, until it is read.
+    authorities_file: Option<String>,
+    /// The text of that file.
+    authorities: Option<String>,
     /// `--resolve`: hosts and ports with their addresses.
     resolved: Vec<(String, u16, String)>,
     /// `--http1.1`
@@ -99,6 +103,9 @@ impl Fetch {
                 let body = self.body.get_or_insert_default();
                 body.extend(bytes);
                 if body.len() > MOST_INPUT { ctx.fail("out of memory") } else { Flow::Read }
+            }
+            Event::Answer(Answer::File(answer)) if self.awaits_authorities() => {
+                self.take_authorities(ctx, &answer)
             }
             Event::Answer(Answer::File(FileAnswer::Bytes(content))) => {
                 self.body.get_or_insert_default().extend(content.to_vec());
@@ -144,7 +151,9 @@ impl Fetch {
         }
         request.headers.set("User-Agent", if self.wget { "Wget" } else { "curl/7.88.1" });
         request.headers.set("Accept", "*/*");
-        request.tls = self.secure.then(|| Hello::new(&self.host, self.trusts));
+        // A hello cannot name authorities, so with `--cacert` curl judges the answer itself.
+        let trusts = self.trusts || self.authorities.is_some();
+        request.tls = self.secure.then(|| Hello::new(&self.host, trusts));
         if let Some(body) = &self.body {
             request.body.clone_from(body);
             request.headers.set("Content-Length", &body.len().to_string());
@@ -201,6 +210,11 @@ impl Fetch {
         self.secure = scheme == "https";
         self.path = path;
         self.started = ctx.now;
+        if let Some(file) = self.authorities_file.as_ref().filter(|_| self.awaits_authorities()) {
+            let read = FileAsk::Read(ctx.path(file));
+            self.urls.push_front(url);
+            return Flow::Ask(Ask::File(read));
+        }
         if self.sample().is_some() {
             return Flow::Ask(Ask::Sleep(SAMPLE_US));
         }
@@ -273,7 +287,8 @@ impl Fetch {
     fn answered(&mut self, ctx: &mut Ctx<'_>, answer: NetAnswer) -> Flow {
         let (host, port) = (self.host.clone(), self.port);
         let ms = ctx.now.since_us(self.started) / 1000;
-        let failure = curl_failure(&answer, (&host, port), self.request().tls.as_ref(), ms);
+        let failure = curl_failure(&answer, (&host, port), self.request().tls.as_ref(), ms)
+            .or_else(|| self.verify(ctx, &answer));
         if let (NetAnswer::Refused { .. }, Some(source)) =
             (&answer, Source::of_request(&host, &self.path))
             && source.file.is_some()
@@ -326,7 +341,7 @@ impl Fetch {
         }
         if self.verbose {
             self.tell_connection(ctx, addr, &response);
-            self.tell_headers(ctx, &head);
+            self.tell_headers(ctx, self.protocol(&response), &head);
         }
         self.location = match response.headers.get("Location") {
             place if place.starts_with('/') => self.url(place),
@@ -394,14 +409,15 @@ impl Fetch {
         format!("{scheme}://{}{port}{path}", self.host)
     }
 
-    /// Every server of the lab that speaks TLS also speaks HTTP/2.
-    const fn protocol(&self) -> &'static str {
-        if self.secure && !self.old_http && !self.wget { "HTTP/2" } else { "HTTP/1.1" }
+    /// HTTP/2 forbids the header `Connection`, so a server that sends it does not speak that.
+    fn protocol(&self, response: &HttpResponse) -> &'static str {
+        let is_offered = self.secure && response.headers.get("Connection").is_empty();
+        if is_offered && !self.old_http && !self.wget { "HTTP/2" } else { "HTTP/1.1" }
     }
 
     /// The status line and the headers of an answer, with the empty line behind them.
     fn head_of(&self, ctx: &Ctx<'_>, response: &HttpResponse) -> String {
-        let (code, protocol) = (response.status, self.protocol());
+        let (code, protocol) = (response.status, self.protocol(response));
         let is_new = protocol == "HTTP/2";
         let date = Civil::at(ctx.now).format("%a, %d %b %Y %H:%M:%S GMT");
         let length = response.body.len().to_string();
@@ -440,9 +456,9 @@ impl Fetch {
         }
     }
 
-    fn tell_headers(&self, ctx: &mut Ctx<'_>, head: &str) {
+    fn tell_headers(&self, ctx: &mut Ctx<'_>, protocol: &str, head: &str) {
         let request = self.request();
-        ctx.complain(format!("> {} {} {}", request.method, self.path, self.protocol()));
+        ctx.complain(format!("> {} {} {protocol}", request.method, self.path));
         for (name, value) in &request.headers.0 {
             ctx.complain(format!("> {name}: {value}"));
         }

@@ -36,6 +36,8 @@ const WGET: &[Opt] = options! {
     "-d" "--post-data": Value as "data-raw", "-U" "-A" "--user-agent": Value,
     "-k" "--no-check-certificate", "-s" "--spider", "-S" "--server-response",
 };
+/// curl trusts these anyway.
+const SYSTEM_AUTHORITIES: &str = "/etc/ssl/certs/ca-certificates.crt";
 const TRY: &str = "curl: try 'curl --help' or 'curl --manual' for more information";
 
 impl Fetch {
@@ -118,7 +120,7 @@ impl Fetch {
                     self.resolved.push((host.to_owned(), port, address.to_owned()));
                 }
             }
-            "cacert" => self.trusts = true,
+            "cacert" if value != SYSTEM_AUTHORITIES => self.authorities_file = Some(value),
             "dump-header" => self.dumps = matches!(value.as_str(), "-" | "/dev/stdout"),
             "header" => self.sent.push(value),
             "user-agent" => self.sent.push(format!("User-Agent: {value}")),

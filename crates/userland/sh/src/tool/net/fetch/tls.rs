@@ -1,8 +1,11 @@
 //! What `curl` and `wget` say about a server's certificate.
 
 use super::Fetch;
-use crate::tool::Ctx;
-use os::tls::{Certificate, Flaw, Issuer};
+use crate::tool::openssl::subject_and_issuer;
+use crate::tool::{Ctx, Flow};
+use os::pem::{Claims, Label};
+use os::tls::{Certificate, Flaw};
+use os::{FileAnswer, NetAnswer};
 
 /// What a server that speaks plain HTTP makes of a client's first encrypted words.
 const WRONG_VERSION: &str = "OpenSSL/3.0.15: error:0A00010B:SSL routines::wrong version number";
@@ -23,26 +26,75 @@ const fn verdict(flaw: Flaw) -> (&'static str, u8) {
 
 /// curl's exit status and words for a server that has no certificate, or one with a flaw.
 pub(super) fn refusal(host: &str, certificate: Option<&Certificate>) -> (i32, String) {
-    let why = match certificate.and_then(|it| it.flaw(host)) {
-        None => return (35, WRONG_VERSION.to_owned()),
-        Some(Flaw::OtherName) => format!(
+    match certificate.and_then(|own| Some((own, own.flaw(host)?))) {
+        Some((certificate, flaw)) => refusal_for(flaw, host, certificate),
+        None => (35, WRONG_VERSION.to_owned()),
+    }
+}
+
+fn refusal_for(flaw: Flaw, host: &str, certificate: &Certificate) -> (i32, String) {
+    let why = match flaw {
+        Flaw::OtherName if certificate.claims().is_some_and(|own| own.alt_names.is_empty()) => {
+            format!(
+                "SSL: certificate subject name '{}' does not match target host name '{host}'",
+                certificate.subject()
+            )
+        }
+        Flaw::OtherName => format!(
             "SSL: no alternative certificate subject name matches target host name '{host}'"
         ),
-        Some(flaw) => format!("SSL certificate problem: {}", verdict(flaw).0),
+        Flaw::SelfSigned | Flaw::UnknownIssuer => {
+            let (words, _) = verdict(flaw);
+            format!("SSL certificate problem: {words}")
+        }
     };
     (60, format!("{why}\n{ADVICE}"))
 }
 
 impl Fetch {
+    /// curl opens the file of `--cacert` only when it must verify a server.
+    pub(super) const fn awaits_authorities(&self) -> bool {
+        self.secure && !self.trusts && self.authorities_file.is_some()
+    }
+
+    pub(super) fn take_authorities(&mut self, ctx: &mut Ctx<'_>, answer: &FileAnswer) -> Flow {
+        let file = self.authorities_file.take().unwrap_or_default();
+        if let FileAnswer::Bytes(content) = answer {
+            let text = String::from_utf8_lossy(&content.to_vec()).into_owned();
+            if Label::Certificate.contents(&text).next().is_some() {
+                self.authorities = Some(text);
+                return self.next(ctx);
+            }
+        }
+        self.error(ctx, 77, &format!("error setting certificate file: {file}"));
+        Flow::Exit(77)
+    }
+
+    /// curl's exit status and words for a server for which `--cacert` does not vouch.
+    pub(super) fn verify(&self, ctx: &mut Ctx<'_>, answer: &NetAnswer) -> Option<(i32, String)> {
+        let NetAnswer::Http { response, .. } = answer else { return None };
+        let (authorities, certificate) =
+            self.authorities.as_ref().zip(response.certificate.as_ref())?;
+        let are_both_real = certificate.claims().is_none()
+            && Claims::read(Label::Certificate, authorities).next().is_none();
+        if are_both_real {
+            ctx.complain(api::note!("note.unchecked", things = "curl --cacert"));
+            return None;
+        }
+        Some(refusal_for(self.flaw_of(certificate)?, &self.host, certificate))
+    }
+
+    fn flaw_of(&self, certificate: &Certificate) -> Option<Flaw> {
+        if self.authorities.as_ref().is_some_and(|trusted| certificate.is_trusted_by(trusted)) {
+            return (!certificate.covers(&self.host)).then_some(Flaw::OtherName);
+        }
+        certificate.flaw(&self.host)
+    }
+
     /// The lines of `-v` about a certificate.
     pub(super) fn tell_certificate(&self, ctx: &mut Ctx<'_>, certificate: &Certificate) {
-        let subject = format!("CN={}", certificate.subject());
-        let issuer = match certificate.issuer {
-            Issuer::Itself(_) => &subject,
-            Issuer::LetsEncrypt => "C=US; O=Let's Encrypt; CN=R12",
-            Issuer::Staging => "C=US; O=(STAGING) Let's Encrypt; CN=(STAGING) Riddling Rhubarb R12",
-        };
-        let result = certificate.flaw(&self.host).map(verdict).map_or_else(
+        let (subject, issuer) = subject_and_issuer(certificate, "=", "; ");
+        let result = self.flaw_of(certificate).map(verdict).map_or_else(
             || "ok.".to_owned(),
             |(why, number)| format!("result: {why} ({number}), continuing anyway."),
         );
