@@ -99,7 +99,7 @@ pub(super) trait Rules {
     }
 
     /// The certificate that it shows to a client, if it speaks TLS.
-    fn certificate(&self, _hello: &Hello) -> Option<Certificate> {
+    fn certificate(&self, _port: u16, _hello: &Hello) -> Option<Certificate> {
         None
     }
 
@@ -266,7 +266,10 @@ impl Front {
             && request.tls.as_ref().is_none_or(|hello| hello.accepts(response.certificate.as_ref()))
         {
             self.pool.keep(response);
-            return self.send(cx, &open, response.clone());
+            let mut response = response.clone();
+            // That header is about the upstream's own connection.
+            response.headers.set("Connection", "");
+            return self.send(cx, &open, response);
         }
         let response = self.rules().failed(cx, Miss::of(&answer), &upstream);
         // trying all after an empty reply would multiply a loop
@@ -282,13 +285,13 @@ impl Front {
         response.connection = None;
         response.keep_alive = self.rules().keep_alive(cx, open.port, &open.request);
         response.headers.apply(&open.added);
-        response.certificate = self.certificate(&open.request);
+        response.certificate = self.certificate(open.port, &open.request);
         self.rules().sent(cx, open.port, &open.request, &mut response);
         cx.reply(open.number, answer(&open.request, response, PAGE_US));
     }
 
-    fn certificate(&self, request: &HttpRequest) -> Option<Certificate> {
-        self.rules().certificate(request.tls.as_ref()?)
+    fn certificate(&self, port: u16, request: &HttpRequest) -> Option<Certificate> {
+        self.rules().certificate(port, request.tls.as_ref()?)
     }
 
     /// Sets the timer, unless it rings early enough as it is.
@@ -313,7 +316,7 @@ impl Program for Front {
         let now = cx.now;
         self.alarm.take_if(|_| input == Input::Timer);
         if let Input::Request(number, port, mut request) = input {
-            if let Some(outcome) = hung_up(&request, self.certificate(&request)) {
+            if let Some(outcome) = hung_up(&request, self.certificate(port, &request)) {
                 return cx.reply(number, outcome);
             }
             request.effort = request.effort.saturating_add(effort::LEAST);

@@ -124,12 +124,12 @@ fn listen(address: &str, options: &[&str], findings: &mut Findings) -> Result<()
     findings.listener("listen", address);
     for option in options {
         match option.split_inclusive('=').next().unwrap_or_default() {
-            "ssl" | "quic" | "proxy_protocol" | "spdy" => {
+            "quic" | "proxy_protocol" | "spdy" => {
                 findings.without_effect(&format!("listen … {option}"));
             }
             "default_server" | "default" | "bind" | "fastopen=" | "backlog=" | "rcvbuf="
             | "sndbuf=" | "accept_filter=" | "deferred" | "ipv6only=" | "reuseport"
-            | "multipath" | "http2" | "so_keepalive=" => {}
+            | "multipath" | "ssl" | "http2" | "so_keepalive=" => {}
             _ => return invalid(option),
         }
     }
@@ -168,9 +168,6 @@ fn upstream_address(address: &str, written: &str, findings: &mut Findings) -> Re
 fn proxy_pass(url: &str, findings: &mut Findings) -> Result<(), String> {
     let (scheme, rest) = url.split_once("://").unwrap_or_default();
     let scheme = scheme.to_ascii_lowercase();
-    if scheme == "https" {
-        findings.without_effect("proxy_pass https://");
-    }
     if url.contains('$') {
         return Ok(());
     }

@@ -1,6 +1,7 @@
 //! nginx's configuration: its grammar and `include`.
 
 use super::directives::{Context, Directives};
+use super::tls::Certificates;
 use super::{arguments, is_packaged, review};
 use crate::web::findings::Findings;
 use api::Complaint;
@@ -59,6 +60,7 @@ pub(super) struct Reader<'a> {
     /// The table is read only for a file that is not the image's own.
     known: Option<Directives>,
     pub(super) findings: Findings,
+    pub(super) certificates: Certificates,
 }
 
 /// The rest of a file.
@@ -131,6 +133,7 @@ impl<'a> Reader<'a> {
             version,
             known: None,
             findings: Findings::default(),
+            certificates: Certificates::default(),
         }
     }
 
@@ -140,6 +143,10 @@ impl<'a> Reader<'a> {
         let main = Directive { block: self.file(path, Context::Main, 0)?, ..Directive::default() };
         if let Some(known) = &self.known {
             review::check(&main, known, self.files, &self.folder, &mut self.findings)?;
+            if let Some(http) = main.all("http").next() {
+                self.certificates =
+                    Certificates::load(http, self.files, &self.folder, &mut self.findings)?;
+            }
         }
         if main.all("events").next().is_none() {
             return Err("no \"events\" section in configuration".into());

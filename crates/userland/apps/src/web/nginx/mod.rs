@@ -3,8 +3,7 @@
 //! The names of upstreams are resolved once, at the start, unless they stand in a variable or
 //! have `resolve`.
 //!
-//! **Left out:** TLS, and the directives that `directives.txt` marks. A note names them at the
-//! start.
+//! **Left out:** the directives that `directives.txt` marks. A note names them at the start.
 
 mod arguments;
 mod config;
@@ -13,6 +12,7 @@ mod keepalive;
 mod review;
 mod route;
 mod routing;
+mod tls;
 mod upstreams;
 mod variables;
 
@@ -30,6 +30,7 @@ use directives::Context;
 use os::FileTree;
 use os::connection::KeepAlive;
 use os::net::{HttpRequest, HttpResponse, NetAnswer, NetRequest};
+use os::tls::{Certificate, Hello};
 use route::At;
 use serde::{Deserialize, Serialize};
 use std::collections::BTreeMap;
@@ -82,6 +83,7 @@ struct Wanted {
 struct Loaded {
     /// The block `http`.
     http: Directive,
+    certificates: tls::Certificates,
     addresses: BTreeMap<String, Vec<String>>,
     /// Names that are still to be resolved; the last one is being asked.
     unknown: Vec<Wanted>,
@@ -179,7 +181,8 @@ impl Nginx {
 
     fn load(&mut self, cx: &mut Cx<'_>) {
         let mut reader = Reader::new(cx.files, numbers(&self.version));
-        let (read, findings) = (reader.read(&config_path(cx)), reader.findings);
+        let read = reader.read(&config_path(cx));
+        let Reader { findings, certificates, .. } = reader;
         let main = match read {
             Ok(main) => main,
             Err(why) => return self.refuse(cx, why),
@@ -206,7 +209,14 @@ impl Nginx {
         unknown.reverse();
         self.go_on(
             cx,
-            Loaded { http, addresses: BTreeMap::new(), unknown, foreground, is_default_on_ipv6 },
+            Loaded {
+                http,
+                certificates,
+                addresses: BTreeMap::new(),
+                unknown,
+                foreground,
+                is_default_on_ipv6,
+            },
         );
     }
 
@@ -304,8 +314,16 @@ impl Rules for Nginx {
         })
     }
 
+    fn certificate(&self, port: u16, hello: &Hello) -> Option<Certificate> {
+        let Loaded { http, certificates, .. } = self.running.as_ref()?;
+        certificates.shown(http, port, hello)
+    }
+
     fn route(&mut self, cx: &mut Cx<'_>, port: u16, request: &HttpRequest) -> Route {
         let Some(loaded) = &self.running else { return Route::Later };
+        if request.tls.is_none() && tls::is_secure(&loaded.http, port) {
+            return Route::Answer(tls::plain_request(&self.version));
+        }
         let mut upstreams = Upstreams { loaded, resolver: &mut self.resolver };
         route::route(cx, &mut upstreams, &mut self.turns, &self.version, port, request)
     }
@@ -340,6 +358,10 @@ impl Rules for Nginx {
         sent.server = format!("nginx/{}", self.version);
         if let Some(loaded) = &self.running {
             route::add_headers(cx, loaded, port, request, sent);
+            if request.tls.is_some() && !tls::speaks_http2(&loaded.http, port, request) {
+                let closes = request.asks_to_close() || sent.keep_alive == KeepAlive::Seconds(0);
+                sent.headers.set("Connection", if closes { "close" } else { "keep-alive" });
+            }
         }
         let told = |name| Some(request.headers.get(name)).filter(|it| !it.is_empty());
         let [agent, before] = ["User-Agent", "X-Forwarded-For"].map(|it| told(it).unwrap_or("-"));

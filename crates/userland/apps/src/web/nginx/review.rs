@@ -138,12 +138,7 @@ fn address_of(listen: &Directive) -> String {
     }
 }
 
-fn has_certificate(block: &Directive) -> bool {
-    block.all("ssl_certificate").chain(block.all("ssl_reject_handshake")).next().is_some()
-}
-
 fn check_listeners(http: &Directive, findings: &mut Findings) -> Result<(), String> {
-    let lacks_certificates = !has_certificate(http) && !http.all("server").any(has_certificate);
     let (mut defaults, mut sites) = (BTreeSet::new(), BTreeSet::new());
     for server in http.all("server") {
         let mut own = BTreeSet::new();
@@ -154,11 +149,6 @@ fn check_listeners(http: &Directive, findings: &mut Findings) -> Result<(), Stri
             }
             if has(listen, "default_server") && !defaults.insert(address.clone()) {
                 return listen.refuse(format!("a duplicate default server for {address}"));
-            }
-            if has(listen, "ssl") && lacks_certificates {
-                return server.refuse(
-                    "no \"ssl_certificate\" is defined for the \"listen ... ssl\" directive",
-                );
             }
         }
         // One address is enough to show a conflict, and all of them would multiply the work.

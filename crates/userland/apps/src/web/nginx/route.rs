@@ -8,6 +8,7 @@ use crate::web::front::{
     HTML, Route, Turns, Upstream, file, host_of, path_of, port_of, response, upstream,
 };
 use os::net::{HttpRequest, HttpResponse, Range, reason};
+use os::tls::Hello;
 use std::cell::Cell;
 use std::cmp::Reverse;
 
@@ -27,6 +28,16 @@ pub(super) fn ports(server: &Directive) -> Vec<u16> {
 pub(super) fn target(url: &str) -> (&str, &str) {
     let rest = url.split_once("://").map_or(url, |(_, rest)| rest);
     rest.split_at(rest.find('/').unwrap_or(rest.len()))
+}
+
+fn is_https(url: &str) -> bool {
+    url.split_once("://").is_some_and(|(scheme, _)| scheme.eq_ignore_ascii_case("https"))
+}
+
+/// The host of a URL, with its port unless that is 80.
+pub(super) fn place_of(url: &str) -> String {
+    let (host, _) = target(url);
+    if is_https(url) && !host.contains(':') { format!("{host}:443") } else { host.to_owned() }
 }
 
 /// The names in a block that are resolved at the start.
@@ -98,7 +109,7 @@ pub(super) fn has(directive: &Directive, word: &str) -> bool {
     directive.args.iter().any(|arg| arg == word)
 }
 
-fn server<'a>(http: &'a Directive, port: u16, host: &str) -> Option<&'a Directive> {
+pub(super) fn server<'a>(http: &'a Directive, port: u16, host: &str) -> Option<&'a Directive> {
     let listening = || http.all("server").filter(|it| ports(it).contains(&port));
     // An exact name wins, then the longest that begins with `*`, then the longest that ends with
     // it.
@@ -109,8 +120,15 @@ fn server<'a>(http: &'a Directive, port: u16, host: &str) -> Option<&'a Directiv
     };
     let ranked = listening().filter_map(|it| Some((rank(it)?, it)));
     let named = ranked.min_by_key(|(rank, _)| Reverse(*rank)).map(|(_, server)| server);
-    let default = || listening().find(|it| it.all("listen").any(|it| has(it, "default_server")));
-    named.or_else(default).or_else(|| listening().next())
+    named.or_else(|| default_server(http, port))
+}
+
+pub(super) fn default_server(http: &Directive, port: u16) -> Option<&Directive> {
+    let is_default = |listen: &Directive| {
+        has(listen, "default_server") && port_of(listen.arg(0)).unwrap_or(80) == port
+    };
+    let marked = http.all("server").find(|server| server.all("listen").any(is_default));
+    marked.or_else(|| http.all("server").find(|server| ports(server).contains(&port)))
 }
 
 /// An exact location wins, then the longest prefix if it has `^~`, then the first pattern.
@@ -169,6 +187,10 @@ impl<'a> At<'a> {
         self.path.strip_prefix(prefix).unwrap_or_default()
     }
 
+    const fn scheme(&self) -> &'static str {
+        if self.request.tls.is_some() { "https" } else { "http" }
+    }
+
     fn variable(&self, name: &str) -> Option<String> {
         let HttpRequest { headers, from, to, method, path, .. } = self.request;
         let forwarded = headers.get("X-Forwarded-For");
@@ -185,7 +207,8 @@ impl<'a> At<'a> {
             "uri" => self.path.clone(),
             "request_uri" => path.clone(),
             "request_method" => method.clone(),
-            "scheme" => "http".to_owned(),
+            "scheme" => self.scheme().to_owned(),
+            "https" => if self.request.tls.is_some() { "on" } else { "" }.to_owned(),
             "server_addr" => to.clone(),
             "proxy_add_x_forwarded_for" if !forwarded.is_empty() => format!("{forwarded}, {from}"),
             "remote_addr" | "proxy_add_x_forwarded_for" => from.clone(),
@@ -264,6 +287,14 @@ impl<'a> At<'a> {
         }
     }
 
+    /// nginx trusts every upstream, and names the host that it wants only if it is told to.
+    fn hello(&self, place: &str) -> Hello {
+        let tells_name = self.inherited("proxy_ssl_server_name").iter().any(|own| has(own, "on"));
+        let given = self.inherited("proxy_ssl_name").first().map(|name| self.expand(name.arg(0)));
+        let (name, _) = upstream(given.as_deref().unwrap_or(place));
+        Hello::new(if tells_name { &name } else { "" }, true)
+    }
+
     fn passed(
         &self,
         cx: &mut Cx<'_>,
@@ -280,6 +311,7 @@ impl<'a> At<'a> {
             let query = request.path.find('?').and_then(|at| request.path.get(at..));
             request.path = [path, self.rest(), query.unwrap_or_default()].concat();
         }
+        request.tls = is_https(&expanded).then(|| self.hello(host));
         request.headers.set("Host", host);
         for header in self.inherited("proxy_set_header") {
             request.headers.set(header.arg(0), &self.expand(header.arg(1)));
@@ -289,7 +321,7 @@ impl<'a> At<'a> {
             of_group(cx, group, upstreams, turns, &mut request)?
         } else {
             let resolver = self.inherited("resolver").pop();
-            turns.order(host, upstreams.of_host(cx, host, resolver)?, &mut request)
+            turns.order(host, upstreams.of_host(cx, &place_of(&expanded), resolver)?, &mut request)
         };
         Ok(Route::Pass(all, request, os::net::Headers::default()))
     }
@@ -304,7 +336,8 @@ impl<'a> At<'a> {
             return page(404, version);
         }
         if !path.ends_with('/') {
-            return moved(301, &format!("http://{}{path}/", host_of(self.request)), version);
+            let folder = format!("{}://{}{path}/", self.scheme(), host_of(self.request));
+            return moved(301, &folder, version);
         }
         let index = self.inherited("index");
         let given = index.iter().flat_map(|index| &index.args).map(String::as_str);

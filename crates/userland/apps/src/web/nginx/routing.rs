@@ -2,7 +2,7 @@
 
 use super::Loaded;
 use super::config::Directive;
-use super::route::{At, REDIRECTIONS, has, ports, target};
+use super::route::{At, REDIRECTIONS, has, place_of, ports, target};
 use crate::routing::{Destination, Routing, short_rule};
 use crate::web::front::{host_of, upstream};
 use crate::web::names::{Resolver, is_address};
@@ -66,7 +66,10 @@ impl Reader<'_> {
         }
         let (place, _) = target(&url);
         let Some(group) = self.loaded.http.all("upstream").find(|own| own.arg(0) == place) else {
-            return Some(Routing { rule: self.rule(at), servers: self.destinations(place) });
+            return Some(Routing {
+                rule: self.rule(at),
+                servers: self.destinations(&place_of(&url)),
+            });
         };
         let mut servers = Vec::new();
         for server in group.all("server") {

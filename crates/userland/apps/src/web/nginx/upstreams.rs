@@ -2,7 +2,7 @@
 //! a name in a variable or a server with `resolve`.
 
 use super::config::{Directive, seconds};
-use super::route::{has, target};
+use super::route::{has, place_of};
 use super::{Loaded, log_error};
 use crate::profile::condition::numbers;
 use crate::program::Cx;
@@ -62,8 +62,7 @@ fn is_fixed(block: &Directive, wanted: &Upstream) -> bool {
     if block.name != "proxy_pass" {
         return block.block.iter().any(|inner| is_fixed(inner, wanted));
     }
-    let (place, _) = target(block.arg(0));
-    !block.arg(0).contains('$') && upstream(place) == *wanted
+    !block.arg(0).contains('$') && upstream(&place_of(block.arg(0))) == *wanted
 }
 
 fn with_port(addresses: Vec<String>, port: u16) -> Vec<Upstream> {

@@ -451,7 +451,7 @@ impl Rules for Traefik {
         are_loopback(self.entries.iter().map(|entry| entry.keys.get("address")), port)
     }
 
-    fn certificate(&self, hello: &Hello) -> Option<Certificate> {
+    fn certificate(&self, _: u16, hello: &Hello) -> Option<Certificate> {
         let mut all = self.resolvers.iter().flat_map(|resolver| &resolver.certificates);
         let own = all.find(|certificate| certificate.covers(&hello.name)).cloned();
         own.or_else(|| Some(Certificate::self_signed("TRAEFIK DEFAULT CERT")))
