@@ -171,6 +171,11 @@ pub(super) fn open(
             ["\\dump ", &words.join("\n\\dump ")].concat()
         }
         ("mysqldump", _) => ["\\dump ", &words.join(" ")].concat(),
+        (_, [verb, password]) if verb == "password" => {
+            run.warn(printed!("plain-password"));
+            session.settings.set("new-password", password);
+            "\\password".to_owned()
+        }
         (_, [verb, name]) if among("create drop", verb) => format!("{verb} DATABASE `{name}`"),
         (_, [verb, ..]) if among("ping status version shutdown", verb) => ["\\", verb].concat(),
         (_, [verb, ..]) => {

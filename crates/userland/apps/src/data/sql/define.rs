@@ -393,18 +393,21 @@ impl Sql<'_, '_, '_> {
         self.name()
     }
 
-    fn user_options(&mut self, user: &mut [String; 4]) -> Result<(), String> {
-        while self.at < self.tokens.len() {
+    pub(super) fn user_options(&mut self, user: &mut [String; 4]) -> Result<(), String> {
+        while self.at < self.tokens.len() && !(self.is_mysql && self.is(",")) {
             if self.eat(if self.is_mysql { "by" } else { "password" }) {
+                if self.is_mysql && self.is_among("random password") {
+                    return Err(self.stuck());
+                }
                 user[PASSWORD] = self.password()?;
-            } else if self.eat("superuser") {
+            } else if !self.is_mysql && self.eat("superuser") {
                 user[GRANTS] = "*".to_owned();
             } else if self.eat("nosuperuser") {
                 user[GRANTS].clear();
-            } else if self.is("rename") {
+            } else if self.is("rename") || self.is_mysql && self.is_among("as using retain") {
                 return Err(self.stuck());
             } else {
-                if self.is_among("nologin valid lock expire require") {
+                if self.is_among("nologin valid lock expire require replace") {
                     self.no_effect(self.tokens[self.at].text.to_uppercase());
                 }
                 self.skip();

@@ -74,6 +74,7 @@ impl Sql<'_, '_, '_> {
                 }
                 Ok(Done::Lines(answer.unwrap_or_default()))
             }
+            ("password", _) if self.setting("client") == "mysqladmin" => self.admin_password(),
             ("dump", _) => self.dump(word, &words.collect::<Vec<_>>()),
             ("l" | "list", _) => {
                 let described = |name: &String| {

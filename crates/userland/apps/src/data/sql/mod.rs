@@ -187,9 +187,11 @@ impl<'r> Sql<'r, '_, '_> {
         let denied = |text| Err((DENIED, self.run.text(text)));
         if self.is_mysql {
             let from = if is_socket { "localhost" } else { &self.request.from };
+            // A session outlives a change of its password.
+            let is_logged_in = user.is_some() && self.has("logged-in");
             if self.setting("client") == "mysql-health" && is_local {
                 return Ok(());
-            } else if !is_right {
+            } else if !is_right && !is_logged_in {
                 return denied(printed!(
                     "wrong-password",
                     name,
@@ -247,6 +249,9 @@ impl<'r> Sql<'r, '_, '_> {
 
     fn answer(mut self) -> HttpResponse {
         self.reply.headers.set("sign", if self.user[GRANTS] == "*" { "#" } else { ">" });
+        if self.is_mysql {
+            self.reply.headers.set("logged-in", "1");
+        }
         let is_vertical = self.source.ends_with("\\G");
         for end in ["\\G", "\\g", "\n;"] {
             self.source = self.source.trim_end_matches(end);
@@ -307,6 +312,7 @@ impl<'r> Sql<'r, '_, '_> {
             "delete" | "truncate" => self.delete()?,
             "create" => self.create()?,
             "drop" => self.drop()?,
+            "alter" if self.is_mysql && self.eat("user") => self.alter_accounts()?,
             "alter" => self.alter()?,
             "grant" => self.grant()?,
             "show" => Done::Rows(self.show_command()?),
@@ -319,9 +325,7 @@ impl<'r> Sql<'r, '_, '_> {
                     if self.has("interactive") { "Database changed" } else { "" }.to_owned(),
                 )
             }
-            "set" if self.run.edition == "mariadb" && self.eat("password") => {
-                self.set_password()?
-            }
+            "set" if self.is_mysql && self.eat("password") => self.set_password()?,
             "set" => self.set()?,
             "reset" if !self.is_mysql => self.reset()?,
             "begin" | "start" if verb == "begin" || self.is("transaction") => {

@@ -386,7 +386,7 @@ impl Sql<'_, '_, '_> {
             let value = self.checked("character_set_client", &value)?;
             return names
                 .try_for_each(|it| self.keep(&format!("character_set_{it}"), value.clone()));
-        } else if self.is_among("password persist persist_only") {
+        } else if self.is_among("persist persist_only") {
             return Err(self.stuck());
         }
         let (name, is_global) = self.mysql_name()?;
