@@ -77,7 +77,7 @@ impl Resolver {
     fn load(&mut self, cx: &mut Cx<'_>) -> Result<(), String> {
         let (file, path) = (self.storage(), os::absolute(&cx.place.cwd, self.storage()));
         let Ok(stat) = cx.files.stat(&path) else {
-            let made = cx.files.write(&path, Vec::new(), cx.now);
+            let made = cx.may_write(&path).and_then(|()| cx.files.write(&path, Vec::new(), cx.now));
             let made = made.and_then(|()| cx.files.set_mode(&path, 0o600, cx.now));
             return made.map_err(|why| format!("open {file}: {}", why.text().to_lowercase()));
         };
@@ -99,7 +99,8 @@ impl Resolver {
         Value::Object(read.unwrap_or_default())
     }
 
-    fn save(&self, cx: &mut Cx<'_>) {
+    /// Writes the store. A line tells why the certificates stay in memory alone.
+    fn save(&self, cx: &mut Cx<'_>) -> Option<Line> {
         let kept = self
             .certificates
             .iter()
@@ -108,7 +109,9 @@ impl Resolver {
         let account = json!({"Email": self.keys.get("email")});
         store[&self.name] = json!({"Account": account, "Certificates": kept.collect::<Value>()});
         let path = os::absolute(&cx.place.cwd, self.storage());
-        let _lost = cx.files.write(&path, format!("{store:#}").into_bytes(), cx.now);
+        let bytes = format!("{store:#}").into_bytes();
+        let why = cx.may_write(&path).and_then(|()| cx.files.write(&path, bytes, cx.now)).err()?;
+        Some(Line::new(Level::Error, format!("open {}: {}", self.storage(), why.go_text())))
     }
 
     /// Orders a certificate for those names that have none. A line tells why that cannot be.
@@ -150,6 +153,11 @@ impl Resolver {
                        please select TLS or HTTP or DNS Challenge";
             return Some(self.failure(&order, why));
         }
+        if let Some(name) =
+            order.names.iter().find(|name| has_invalid_character(name.trim_start_matches("*.")))
+        {
+            return Some(self.refusal(&order, &rejected(name, "contains an invalid character")));
+        }
         self.prove(cx, order);
         None
     }
@@ -188,11 +196,7 @@ impl Resolver {
         let at = self.orders.iter().position(|order| order.question == number)?;
         let mut order = self.orders.remove(at);
         if let Some(why) = self.problem(&order, answer) {
-            let names = order.names.join(" ");
-            return Some(self.failure(
-                &order,
-                &format!("unable to generate a certificate for the domains [{names}]: {why}"),
-            ));
+            return Some(self.refusal(&order, &why));
         }
         order.proven += 1;
         if order.proven < order.names.len() {
@@ -202,8 +206,7 @@ impl Resolver {
         let is_staging = self.keys.get("caserver").contains("staging");
         let issuer = if is_staging { Issuer::Staging } else { Issuer::LetsEncrypt };
         self.certificates.push(Certificate { names: order.names, issuer });
-        self.save(cx);
-        None
+        self.save(cx)
     }
 
     /// Let's Encrypt's objection to the answer at a name, if it has one.
@@ -237,13 +240,7 @@ impl Resolver {
             | NetAnswer::Addresses { .. }
             | NetAnswer::Name { .. }
             | NetAnswer::Reached { .. } => match rejection(name) {
-                Some(why) => {
-                    return Some(format!(
-                        "acme: error: 400 :: {PROBLEM}:rejectedIdentifier :: \
-                         Invalid identifiers requested :: Cannot issue for {name:?}: \
-                          Domain name {why}"
-                    ));
-                }
+                Some(why) => return Some(rejected(name, why)),
                 None => (
                     400,
                     "dns",
@@ -258,6 +255,15 @@ impl Resolver {
             "error: one or more domains had a problem:\n\
              [{name}] acme: error: {status} :: {PROBLEM}:{kind} :: {why}\n"
         ))
+    }
+
+    /// The line for an order to which Let's Encrypt objects.
+    fn refusal(&self, order: &Order, why: &str) -> Line {
+        let names = order.names.join(" ");
+        self.failure(
+            order,
+            &format!("unable to generate a certificate for the domains [{names}]: {why}"),
+        )
     }
 
     fn failure(&self, order: &Order, why: &str) -> Line {
@@ -281,12 +287,25 @@ fn bad_contact(email: &str) -> Option<String> {
         "contains non-ASCII characters".to_owned()
     } else if FORBIDDEN.contains(&domain.as_str()) {
         format!("has forbidden domain {domain:?}")
-    } else if domain.contains(|c: char| !c.is_ascii_alphanumeric() && !".-".contains(c)) {
+    } else if has_invalid_character(&domain) {
         "has invalid domain: Domain name contains an invalid character".to_owned()
     } else {
         format!("has invalid domain: Domain name {}", rejection(&domain)?)
     };
     Some(format!("contact email {why}"))
+}
+
+/// Letters beyond ASCII pass, since a client sends them as Punycode.
+fn has_invalid_character(name: &str) -> bool {
+    name.contains(|c: char| !c.is_alphanumeric() && !".-".contains(c))
+}
+
+/// Let's Encrypt's words for a name that it does not even try.
+fn rejected(name: &str, why: &str) -> String {
+    format!(
+        "acme: error: 400 :: {PROBLEM}:rejectedIdentifier :: Invalid identifiers requested :: \
+         Cannot issue for {name:?}: Domain name {why}"
+    )
 }
 
 /// What is wrong with a name that can be in no public DNS.
