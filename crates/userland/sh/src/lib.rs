@@ -39,6 +39,7 @@ mod run;
 pub mod shell;
 pub mod step;
 pub mod syntax;
+mod system_files;
 mod thread;
 mod tool;
 pub mod tty;

@@ -39,8 +39,11 @@ pub fn serve_with_groups(
 ) -> FileAnswer {
     // a pipe needs no room on the disk
     tree.full = disk.full && !matches!(ask, FileAsk::Lend(_));
-    let answer = answer(tree, ask, Surroundings { disk, groups }, now);
+    let mut answer = answer(tree, ask, Surroundings { disk, groups }, now);
     tree.full = false;
+    if let FileAnswer::Tool { notes, .. } = &mut answer {
+        notes.extend(crate::system_files::note_of_tool(tree, ask));
+    }
     answer
 }
 

@@ -16,6 +16,7 @@ use super::thread::{Fd, Frame, Job, Next, Prog, Thread, Wait};
 use super::tool::{Event, Flow};
 use api::Timestamp;
 use litemap::LiteMap;
+use os::{Errno, FileAnswer};
 use serde::{Deserialize, Serialize};
 use share::Rc;
 
@@ -39,6 +40,8 @@ pub struct Shell {
     /// The job that `fg` waits for.
     pub(crate) foreground: Option<u32>,
     owners: LiteMap<Ticket, u32>,
+    /// The notes of open questions about files that only a real machine may have.
+    notes_if_missing: LiteMap<Ticket, api::Note>,
     next_id: u32,
     next_pid: u32,
     pub(crate) steps: Vec<Step>,
@@ -134,6 +137,7 @@ impl Shell {
             jobs: Vec::new(),
             foreground: None,
             owners: LiteMap::new(),
+            notes_if_missing: LiteMap::new(),
             next_id: 1,
             steps: Vec::new(),
             now: Timestamp(0),
@@ -221,6 +225,11 @@ impl Shell {
             Input::Line(text) => self.line(&text),
             Input::Answer(ticket, _) if self.resting == Some(ticket) => self.resting = None,
             Input::Answer(ticket, answer) => {
+                if let Some(note) = self.notes_if_missing.remove(&ticket)
+                    && matches!(answer, Answer::File(FileAnswer::Failed(Errno::NoEnt)))
+                {
+                    self.steps.push(Step::Note(note));
+                }
                 if let Some(id) = self.owners.remove(&ticket)
                     && let Some(mut thread) = self.threads.remove(&id)
                 {
@@ -362,8 +371,11 @@ impl Shell {
     /// Asks the host something on behalf of a thread.
     pub(crate) fn ask(&mut self, id: u32, thread: &mut Thread, ask: Ask) {
         let ticket = Ticket(self.new_id());
-        if let Ask::File(_) = ask {
+        if let Ask::File(question) = &ask {
             self.spent.1 += FILE_STEPS;
+            if let Some(note) = crate::system_files::note_if_missing(question) {
+                self.notes_if_missing.insert(ticket, note);
+            }
         }
         self.owners.insert(ticket, id);
         thread.wait = Wait::Answer(ticket);
@@ -398,6 +410,7 @@ impl Shell {
     /// Stops waiting for the answer to a question.
     pub(crate) fn forget(&mut self, ticket: Ticket) {
         self.owners.remove(&ticket);
+        self.notes_if_missing.remove(&ticket);
         self.steps.push(Step::Cancel(ticket));
     }
 

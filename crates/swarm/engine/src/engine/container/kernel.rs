@@ -59,12 +59,37 @@ pub(super) fn check_runtime(release: Release, host: &HostConfig) -> Result<(), A
         return Err(ApiError::of(400, ErrorKind::UnknownRuntime(host.runtime.clone()), release));
     }
     for option in &host.security_opt {
-        let key = option.split(['=', ':']).next().unwrap_or_default();
-        if !matches!(key, "label" | "apparmor" | "seccomp" | "no-new-privileges" | "systempaths") {
+        let (key, value) = security_option(option);
+        let is_valid = match key {
+            "label" | "apparmor" | "seccomp" | "systempaths" => true,
+            "no-new-privileges" => truth(value).is_some(),
+            "writable-cgroups" => release >= Release::V29 && truth(value).is_some(),
+            _ => false,
+        };
+        if !is_valid {
             return Err(ApiError::new(400, format!("invalid --security-opt 2: {option:?}")));
         }
     }
     Ok(())
+}
+
+/// The key and the value of a `--security-opt`.
+fn security_option(option: &str) -> (&str, &str) {
+    option.split_once(['=', ':']).unwrap_or((option, "true"))
+}
+
+/// Go's `strconv.ParseBool`.
+fn truth(value: &str) -> Option<bool> {
+    match value {
+        "1" | "t" | "T" | "true" | "TRUE" | "True" => Some(true),
+        "0" | "f" | "F" | "false" | "FALSE" | "False" => Some(false),
+        _ => None,
+    }
+}
+
+pub(in crate::engine) fn has_writable_cgroups(host: &HostConfig) -> bool {
+    let mut options = host.security_opt.iter().map(|option| security_option(option));
+    options.any(|(key, value)| key == "writable-cgroups" && truth(value) == Some(true))
 }
 
 /// Devices must be there when the container starts; no machine here has a graphics card (moby

@@ -11,6 +11,8 @@ mod log_details;
 pub(super) mod run;
 pub(super) mod store;
 
+pub(super) use kernel::has_writable_cgroups;
+
 use crate::engine::wording;
 use crate::registry::ImageData;
 use api::dispatch::LogLine;

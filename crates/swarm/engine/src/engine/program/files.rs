@@ -74,6 +74,9 @@ impl Engine {
         ask: &FileAsk,
         now: Timestamp,
     ) -> FileAnswer {
+        if let Some(answer) = self.serve_kernel_files(id, ask, now) {
+            return answer;
+        }
         if let FileAsk::Lock(folder) = ask {
             return self.lock(key, id, folder);
         }

@@ -2,6 +2,7 @@
 
 pub(super) mod exec;
 pub(super) mod files;
+mod kernel_files;
 mod lock;
 mod serve;
 #[cfg(test)]
