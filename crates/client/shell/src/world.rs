@@ -260,7 +260,7 @@ fn listeners(lab: &Lab, machine: Machine, view: &MachineView) -> Vec<Listener> {
 }
 
 /// The process id of dockerd on every machine.
-pub(crate) const DOCKERD_PID: u32 = 312;
+pub(crate) const DOCKERD_PID: u32 = lab::DOCKERD_PID;
 
 fn interface(name: &str, cidr: &str, broadcast: &str, machine: Machine) -> Interface {
     let last = u8::try_from((machine.0 + 13) % 256).unwrap_or(0);

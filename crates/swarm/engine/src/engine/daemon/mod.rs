@@ -98,6 +98,7 @@ impl Engine {
             return;
         }
         self.daemon = Daemon::Stopping;
+        system::remove_pid_file(&mut self.files, now);
         // A pending start would bring up a program that nobody stops afterwards.
         for container in self.containers.values_mut().filter(|c| c.busy == Busy::Starting) {
             container.busy = Busy::No;
@@ -160,6 +161,7 @@ impl Engine {
             }
             self.shut(id, now, rng);
         }
+        system::write_pid_file(&mut self.files, now);
         self.after(now, us, Job::DaemonUp);
     }
 

@@ -2,7 +2,7 @@
 
 use crate::engine::{Container, Engine};
 use api::{ContainerStatusWord, Digest, DiskUsage, Release, SystemInfo, Timestamp, VersionInfo};
-use os::files::FileTree;
+use os::files::{Entry, FileTree};
 
 const KERNEL_VERSION: &str = "6.18.44";
 
@@ -21,6 +21,25 @@ BUG_REPORT_URL="https://bugs.debian.org/"
 pub(super) fn load_hostname(files: &mut FileTree) {
     if let Ok(name) = files.get("/etc/hostname") {
         let _shown = files.show(sh::Facts::HOSTNAME_FILE, &name, Timestamp(0));
+    }
+}
+
+/// The process id of dockerd on every machine.
+pub const DOCKERD_PID: u32 = 312;
+
+/// A machine has no links, so the file stands under both names of its folder.
+const PID_FILES: [&str; 2] = ["/run/docker.pid", "/var/run/docker.pid"];
+
+pub(super) fn write_pid_file(files: &mut FileTree, now: Timestamp) {
+    let entry = Entry::file(DOCKERD_PID.to_string().into_bytes(), now);
+    for path in PID_FILES {
+        let _shown = files.show(path, &entry, now);
+    }
+}
+
+pub(super) fn remove_pid_file(files: &mut FileTree, now: Timestamp) {
+    for path in PID_FILES {
+        let _removed = files.remove_file(path, now);
     }
 }
 
@@ -95,6 +114,7 @@ pub(in crate::engine) fn machine_files(release: Release, hostname: &str) -> File
         assert!(written.is_ok(), "a machine cannot get its file {path}");
     }
     load_hostname(&mut tree);
+    write_pid_file(&mut tree, at);
     tree
 }
 
