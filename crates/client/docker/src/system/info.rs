@@ -89,8 +89,28 @@ fn formatted(
     }
     let data = Data { root: &root, kind: DataKind::Struct(template::types::engine::SYSTEM_INFO) };
     let text = template.execute(&data);
+    if text.is_err()
+        && let Some(field) = left_out_field(format, &root)
+    {
+        return fail(api::not_modelled(format!("docker info --format .{field}")));
+    }
     cx.line(text.as_deref().unwrap_or(""));
     text.map(drop).or_else(|why| fail(with_types(release, why)))
+}
+
+/// Fields of the real answer that the lab lacks, in some releases or in all.
+#[rustfmt::skip]
+const LEFT_OUT: &[&str] = &[
+    "CPUCfsPeriod", "CPUCfsQuota", "CPUSet", "CPUShares", "ClientInfo", "Containerd",
+    "ContainerdCommit", "DefaultAddressPools", "DriverStatus", "HTTPProxy", "HTTPSProxy",
+    "IPv4Forwarding", "InitCommit", "Isolation", "MemoryLimit", "NEventsListener", "NFd",
+    "NGoroutines", "NoProxy", "OSVersion", "OomKillDisable", "PidsLimit", "ProductLicense",
+    "RuncCommit", "Runtimes", "SwapLimit", "SystemTime",
+];
+
+fn left_out_field<'a>(format: &'a str, root: &Value) -> Option<&'a str> {
+    let mut words = format.split(|c: char| !c.is_ascii_alphanumeric());
+    words.find(|word| LEFT_OUT.contains(word) && root.get(word).is_none())
 }
 
 /// Where the client's plugins lie, up to their names.
