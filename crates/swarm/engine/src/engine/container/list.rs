@@ -1,8 +1,11 @@
 //! `docker ps` and its filters (moby `daemon/list.go`).
 
 use crate::engine::filters::{check_keys, check_truth, has_labels, matches};
+use crate::engine::network::endpoints::wanted_networks;
 use crate::engine::{Container, Engine};
-use api::{ApiError, ContainerStatusWord, ContainerSummary, ErrorKind, Filters, Protocol, Release};
+use api::{
+    ApiError, ContainerStatusWord, ContainerSummary, Digest, ErrorKind, Filters, Protocol, Release,
+};
 
 /// `80`, `80/udp` or `8000-8010` of an `expose` or `publish` filter.
 fn ports(key: &str, value: &str) -> Result<(u16, u16, String), ApiError> {
@@ -83,9 +86,7 @@ impl Engine {
         check_truth(self.release(), filters, "is-task", &["true", "false"])?;
         let bounds = (self.bound(filters, "before")?, self.bound(filters, "since")?);
         // a status asked for, or a number of rows, shows those that do not run too
-        let all = all
-            || limit > 0
-            || ["status", "before", "since"].iter().any(|k| filters.contains_key(*k));
+        let all = all || limit > 0 || filters.contains_key("status");
         let rows = self.order.iter().enumerate().rev().filter(|(place, _)| {
             bounds.0.is_none_or(|before| *place < before)
                 && bounds.1.is_none_or(|since| *place > since)
@@ -119,6 +120,12 @@ impl Engine {
         Ok(self.order.iter().position(|other| *other == id))
     }
 
+    /// Whether an image is that ancestor, or has it among its parents.
+    fn descends(&self, image: Digest, ancestor: Digest) -> bool {
+        let mut line = std::iter::successors(Some(image), |id| self.images.get(id)?.parent);
+        line.any(|id| id == ancestor)
+    }
+
     fn fits(&self, container: &Container, filters: &Filters) -> bool {
         let has = |key: &str, test: &dyn Fn(&str) -> bool| {
             filters.get(key).is_none_or(|values| values.iter().any(|value| test(value)))
@@ -148,20 +155,27 @@ impl Engine {
                     && container.state.exit_code.to_string() == v
             })
             && has("ancestor", &|v| {
-                self.find_image(v).is_ok_and(|image| image.id == container.image.id)
+                self.find_image(v).is_ok_and(|image| self.descends(container.image.id, image.id))
             })
             && has("health", &|v| v == health)
             && has("publish", &|v| port(v, true))
             && has("expose", &|v| port(v, false))
             && has("is-task", &|v| matches!(v, "true" | "1") == task)
-            && has("network", &|v| {
-                container.endpoints.iter().any(|(name, e)| name == v || e.network_id == v)
-            })
+            && has("network", &|v| is_on_network(container, v))
             && has("volume", &|v| {
                 container.mounts.iter().any(|m| m.name == v || m.destination == v || m.source == v)
             })
             && has_labels(filters, &container.config.labels)
     }
+}
+
+/// `network` is a name, or the beginning of an id. A new container knows only names.
+fn is_on_network(container: &Container, network: &str) -> bool {
+    if container.state.status == ContainerStatusWord::Created {
+        return wanted_networks(&container.config).iter().any(|(name, _)| name == network);
+    }
+    let mut endpoints = container.endpoints.iter();
+    endpoints.any(|(name, endpoint)| name == network || endpoint.network_id.starts_with(network))
 }
 
 /// Without `-a`: what runs, waits to run again or is paused.
