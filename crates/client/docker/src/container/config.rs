@@ -167,7 +167,7 @@ fn networks(
             let why = "network-scoped aliases are only supported for user-defined networks";
             return Err(why.to_owned());
         }
-        let shared = network.target.starts_with("container:");
+        let shared = network.target.starts_with("container:") || network.target == "host";
         if shared && parsed.changed("link") && release == Release::V20_10 {
             return Err("links are only supported for user-defined networks".to_owned());
         }

@@ -24,7 +24,10 @@ pub(crate) const LEGACY: Command = Command { path: "rm", aliases: &[], ..COMMAND
 
 fn start(cx: &mut Cx<'_>, parsed: &Parsed) -> Flow {
     if parsed.bool("link") {
-        // there are no links here, only the name that a container has anyway
+        // A link is named `CONTAINER/ALIAS`.
+        if parsed.args.iter().any(|name| name.trim_start_matches('/').contains('/')) {
+            return fail(api::not_modelled("docker rm --link"));
+        }
         let name = cx.release().pick("name", "link name");
         let why = format!("Conflict, cannot remove the default {name} of the container");
         return fail(format!("Error response from daemon: {why}"));

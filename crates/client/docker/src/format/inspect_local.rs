@@ -118,6 +118,17 @@ fn device([host, inside, may]: &[String; 3]) -> Value {
     json!({ "PathOnHost": host, "PathInContainer": inside, "CgroupPermissions": may })
 }
 
+/// The links on the default bridge, as `/OTHER:/OWN/ALIAS`. Others stand only in their endpoint.
+fn legacy_links(container: &ContainerInspect) -> Vec<String> {
+    let host = &container.config.host;
+    if !matches!(host.network_mode.as_str(), "default" | "bridge") {
+        return Vec::new();
+    }
+    let own = container.summary.names.first().map_or("", String::as_str);
+    let pairs = host.links.iter().map(|link| link.split_once(':').unwrap_or((link, link)));
+    pairs.map(|(other, alias)| format!("/{other}:/{own}/{alias}")).collect()
+}
+
 fn host_config(container: &ContainerInspect) -> Value {
     let host = &container.config.host;
     let task = is_task(container);
@@ -157,7 +168,7 @@ fn host_config(container: &ContainerInspect) -> Value {
         .put("GroupAdd", list(&host.group_add))
         .put("IpcMode", if host.ipc_mode.is_empty() { "private" } else { &host.ipc_mode })
         .put("Cgroup", "")
-        .put("Links", list(&host.links))
+        .put("Links", list(&legacy_links(container)))
         .put("OomScoreAdj", host.oom_score_adj)
         .put("PidMode", host.pid_mode.clone())
         .put("Privileged", host.privileged)

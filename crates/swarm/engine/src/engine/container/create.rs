@@ -88,14 +88,7 @@ impl Engine {
         if let Some(name) = host.pid_mode.strip_prefix("container:") {
             self.find(name).map_err(|error| ApiError { status: 400, ..error })?;
         }
-        for wish in &host.links {
-            let name = wish.split(':').next().unwrap_or(wish);
-            self.find(name).map_err(|error| ApiError {
-                status: 400,
-                ..error.within(&format!("could not get container for {name}"))
-            })?;
-        }
-        Ok(())
+        self.check_links(host)
     }
 
     /// Nobody else may have that name.

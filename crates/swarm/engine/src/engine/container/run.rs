@@ -131,6 +131,7 @@ impl Engine {
         let plain = |why: String| ApiError::new(500, why);
         let told = self.containers.get(&id).map(|c| {
             let host = &c.config.host;
+            self.check_links_run(c)?;
             super::kernel::check_devices(host).map_err(plain)?;
             let checked = super::kernel::check_places(host).and_then(|()| super::log::start(host));
             checked.map_err(|kind| self.error(500, kind))

@@ -413,7 +413,7 @@ pub(super) fn outside(wish: &str, (first, bits): (u32, u8)) -> Option<ErrorKind>
 }
 
 /// `CONTAINER:ALIAS`, or the container alone.
-fn link(wish: &str) -> (&str, &str) {
+pub(super) fn link(wish: &str) -> (&str, &str) {
     let (name, alias) = wish.split_once(':').unwrap_or((wish, wish));
     (name, alias.strip_prefix('/').unwrap_or(alias))
 }
