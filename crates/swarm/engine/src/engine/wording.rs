@@ -22,6 +22,14 @@ pub(super) fn no_network_owner(release: Release, error: ApiError) -> ApiError {
     release.pick(error.clone(), error.within("joining network namespace of container"))
 }
 
+pub(super) fn stays_on_host(release: Release) -> &'static str {
+    release.pick(
+        "container cannot be disconnected from host network or connected to host network",
+        "cannot disconnect container from host network - container was created in host network \
+         mode",
+    )
+}
+
 /// The result of a probe that took too long. 29 adds what the probe has printed.
 pub(super) fn probe_timeout(release: Release, timeout: &str, output: &[u8]) -> String {
     let output = release.pick("".into(), String::from_utf8_lossy(output));

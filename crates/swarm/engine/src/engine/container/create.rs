@@ -122,19 +122,18 @@ impl Engine {
                 "" => self.free_name(rng)?,
                 name => name.to_owned(),
             };
+            let has_hostname = !create.config.hostname.is_empty();
             let mut config = complete(*create.config, &image, id);
             self.pin_network_owner(&mut config);
             let mut warnings = super::limits::warnings(&config.host);
             warnings.extend(crate::engine::wording::old_links(self.release(), &config.host));
-            if config.host.uts_mode == "host" {
+            let is_on_host = config.host.network_mode == "host";
+            if config.host.uts_mode == "host" || is_on_host && !has_hostname {
                 config.hostname = self.hostname();
             }
-            if config.host.network_mode == "host" {
-                config.hostname = self.hostname();
-                if !config.host.port_bindings.is_empty() {
-                    let why = "Published ports are discarded when using host network mode";
-                    warnings.push(why.to_owned());
-                }
+            if is_on_host && !config.host.port_bindings.is_empty() {
+                let why = "Published ports are discarded when using host network mode";
+                warnings.push(why.to_owned());
             }
             let (entrypoint, cmd) = command(&config, &image);
             config.cmd.clone_from(&cmd);
@@ -266,6 +265,9 @@ fn check_config(release: Release, config: &ContainerConfig) -> Result<(), ApiErr
     let host = &config.host;
     let bad = |text: String| Err(ApiError::new(400, text));
     check_shared_network(config).or_else(bad)?;
+    if host.uts_mode == "host" && !config.hostname.is_empty() {
+        return bad("conflicting options: hostname and the UTS mode".to_owned());
+    }
     check_restart(host).map_err(|kind| ApiError::of(400, kind, release))?;
     if host.auto_remove && !matches!(host.restart_policy.as_str(), "" | "no") {
         return bad("can't create 'AutoRemove' container with restart policy".to_owned());

@@ -406,6 +406,9 @@ impl Engine {
             None if !running => network.to_owned(),
             None => return Err(ApiError::not_found(Noun::Network, network)),
         };
+        if found.is_some_and(Network::is_predefined) && !endpoint.aliases.is_empty() {
+            return Err(self.error(400, ErrorKind::AliasOnPredefinedNetwork));
+        }
         if target.endpoints.contains_key(&name) {
             // 29 only notes the wish of a container that does not run.
             if !running && self.release() >= Release::V29 {
@@ -420,7 +423,8 @@ impl Engine {
             return Err(ApiError::new(403, text));
         }
         let mode = target.config.host.network_mode.as_str();
-        let joins = |wanted: &str| name == wanted || mode == wanted;
+        let has_left_all = running && target.endpoints.is_empty();
+        let joins = |wanted: &str| !has_left_all && (name == wanted || mode == wanted);
         let conflict = if name == "host" && mode != "host" {
             return Err(self.error(400, ErrorKind::HostNetworkLater));
         } else if joins("host") || mode.starts_with("container:") {
@@ -440,6 +444,11 @@ impl Engine {
         }
         if let Some(target) = self.containers.get_mut(&id) {
             let config = share::Rc::make_mut(&mut target.config);
+            // From now on the endpoints decide what a start joins, so the bridge needs one too.
+            if config.host.network_mode == "default" && config.endpoints.is_empty() && !has_left_all
+            {
+                config.endpoints.insert("bridge".to_owned(), EndpointSettings::default());
+            }
             config.endpoints.insert(name, endpoint);
         }
         self.changed();
@@ -465,6 +474,9 @@ impl Engine {
         let Some(target) = self.containers.get_mut(&id) else {
             return Err(no_such(container));
         };
+        if name == "host" && target.is_running() && target.config.host.network_mode == "host" {
+            return Err(ApiError::new(400, super::wording::stays_on_host(target.release)));
+        }
         let config = share::Rc::make_mut(&mut target.config);
         let planned = config.endpoints.remove(&name).is_some();
         target.attachments.retain(|_, place| place.network != id_of_network);
