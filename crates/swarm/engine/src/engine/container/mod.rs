@@ -117,7 +117,7 @@ pub(crate) struct Container {
     pub(crate) sandbox_id: String,
     /// The network namespace of another container, which its last start entered.
     pub(crate) joined: Option<super::network::shared::Namespace>,
-    /// Lines of its `/etc/hosts` about containers that it is linked to on the default bridge.
+    /// Lines of its `/etc/hosts` about the default bridge: linked containers, and the machine.
     pub(crate) linked: Vec<String>,
     pub(crate) mounts: Vec<MountPoint>,
     pub(crate) ports: Vec<BoundPort>,
@@ -363,7 +363,9 @@ impl Container {
         let at = self.created;
         let mut hosts = wording::hosts(self.release);
         for entry in &self.config.host.extra_hosts {
-            if let Some((name, addr)) = entry.split_once(':') {
+            if let Some((name, addr)) = entry.split_once(':')
+                && addr != "host-gateway"
+            {
                 hosts.push_str(&format!("{addr}\t{name}\n"));
             }
         }

@@ -3,10 +3,12 @@
 use super::{attach, bridge_mac, cidr, ip_number, ip_text, mac_of, mask};
 use crate::engine::Engine;
 use api::{
-    ApiError, ContainerConfig, ContainerId, EndpointSettings, ErrorKind, Noun, Release, Timestamp,
+    ApiError, ContainerConfig, ContainerId, EndpointSettings, ErrorKind, IpamConfig, Noun, Release,
+    Timestamp,
 };
 use sim::Streams;
 use std::collections::BTreeSet;
+use std::ops::Range;
 
 /// The bridge over which overlay containers reach their machine and the world.
 pub(in crate::engine) const GATEWAYS: &str = "docker_gwbridge";
@@ -64,12 +66,22 @@ impl Engine {
         }
         let sandbox = self.new_hex(rng).to_string();
         self.join_gateway(id, &sandbox);
-        let linked = self.linked(id);
+        let mut linked = self.names_of_the_machine(&config.host.extra_hosts);
+        linked.extend(self.linked(id));
         if let Some(container) = self.containers.get_mut(&id) {
             container.sandbox_id = sandbox;
             container.linked = linked;
         }
         Ok(())
+    }
+
+    /// The lines of `/etc/hosts` for `--add-host NAME:host-gateway`, which means the machine's
+    /// address on the default bridge.
+    fn names_of_the_machine(&self, extra_hosts: &[String]) -> Vec<String> {
+        let bridge = self.find_network("bridge").and_then(|bridge| bridge.resource.ipam.first());
+        let Some(address) = bridge.and_then(gateway_number).map(ip_text) else { return Vec::new() };
+        let names = extra_hosts.iter().filter_map(|entry| entry.strip_suffix(":host-gateway"));
+        names.map(|name| format!("{address}\t{name}\n")).collect()
     }
 
     /// `--link` on the default bridge, where no server answers for names (moby
@@ -161,8 +173,8 @@ impl Engine {
         }
         if let Some(config) = resource.ipam.first()
             && let Some((first, bits)) = cidr(&config.subnet)
+            && let Some(gateway) = gateway_number(config)
         {
-            let gateway = ip_number(&config.gateway).unwrap_or(first + 1);
             let addr = match place.filter(|_| !is_local) {
                 Some(place) => place.address,
                 None => self.free_address(&resource.id, (first, bits), gateway, &wish.fixed_ip)?,
@@ -208,9 +220,9 @@ impl Engine {
             }
             return Ok(wish.to_owned());
         }
-        let last = first | !mask(bits);
-        (first + 1..last)
-            .find(|n| *n != gateway && !used.contains(n) && !boxes.contains(n))
+        let config = self.networks.get(network).and_then(|network| network.resource.ipam.first());
+        let mut pool = config.and_then(address_pool).unwrap_or_default();
+        pool.find(|n| *n != gateway && !used.contains(n) && !boxes.contains(n))
             .map(ip_text)
             .ok_or_else(|| {
                 ApiError::new(403, "no available IPv4 addresses on this network's address pools")
@@ -313,7 +325,8 @@ impl Engine {
     #[must_use]
     pub fn is_bridge_address(&self, addr: &str) -> bool {
         let local = self.networks.values().filter(|network| !network.is_overlay());
-        local.flat_map(|n| &n.resource.ipam).any(|range| range.gateway == addr)
+        let mut gateways = local.flat_map(|n| &n.resource.ipam).filter_map(gateway_number);
+        ip_number(addr).is_some_and(|number| gateways.any(|gateway| gateway == number))
     }
 
     /// A container's address on the bridge that its own ports are published over, and the
@@ -404,6 +417,20 @@ impl Engine {
         }
         found
     }
+}
+
+/// The addresses that a network hands out: those of its `--ip-range`, or else of its subnet, but
+/// never the subnet's first and last.
+fn address_pool(config: &IpamConfig) -> Option<Range<u32>> {
+    let (first, bits) = cidr(&config.subnet)?;
+    let (start, range_bits) = cidr(&config.range).unwrap_or((first, bits));
+    let end = (start | !mask(range_bits)).saturating_add(1);
+    Some(start.max(first.saturating_add(1))..end.min(first | !mask(bits)))
+}
+
+/// A gateway that nobody chose takes the first address of the pool.
+fn gateway_number(config: &IpamConfig) -> Option<u32> {
+    ip_number(&config.gateway).or_else(|| Some(address_pool(config)?.start))
 }
 
 /// The complaint about an address that does not lie in a network's range.
