@@ -269,8 +269,12 @@ fn host(
             }
         }
     }
-    let mut binds = Vec::new();
+    let (mut binds, mut anonymous) = (Vec::new(), Vec::new());
+    let mut seen = BTreeSet::new();
     for volume in parsed.list("volume") {
+        if !seen.insert(volume.clone()) {
+            continue;
+        }
         if release >= Release::V29 {
             compose::stack::volume_spec(&volume)?;
         }
@@ -283,7 +287,14 @@ fn host(
             // only a place in the container: a volume without a name
             let volume_driver = parsed.str("volume-driver").to_owned();
             let kind = MountKind::Volume;
-            mounts.push(Mount { kind, target: volume, volume_driver, ..Mount::default() });
+            anonymous.push(Mount { kind, target: volume, volume_driver, ..Mount::default() });
+        }
+    }
+    // A volume without a name yields its place to any other mount.
+    for volume in anonymous {
+        let is_bound = binds.iter().any(|bind| bind.split(':').nth(1) == Some(&volume.target));
+        if !is_bound && mounts.iter().all(|mount| mount.target != volume.target) {
+            mounts.push(volume);
         }
     }
     let tmpfs = parsed

@@ -102,6 +102,19 @@ pub(in crate::engine) fn check(mount: &Mount, files: &FileTree) -> Result<(), Ap
     found.map_err(|why| ApiError::new(400, of_kind(mount.kind, &why)))
 }
 
+/// Only a bind has a propagation, and only a volume can do without a copy.
+fn check_mode(kind: MountKind, mode: &str) -> Result<(), String> {
+    let [_, _, propagations, copying, _] = MODES;
+    let (foreign, field) = match kind == MountKind::Bind {
+        true => (copying, "VolumeOptions"),
+        false => (propagations, "BindOptions"),
+    };
+    if mode.split(',').any(|word| foreign.contains(&word)) {
+        return Err(format!("field {field} must not be specified"));
+    }
+    Ok(())
+}
+
 /// `-v`: `SOURCE:TARGET[:MODE]`, or `TARGET` alone for a volume without a name.
 fn parse_bind(bind: &str) -> Result<(Mount, &str), String> {
     let invalid = format!("invalid volume specification: '{bind}'");
@@ -123,7 +136,9 @@ fn parse_bind(bind: &str) -> Result<(Mount, &str), String> {
         read_only: mode.split(',').any(|word| word == "ro"),
         ..Mount::default()
     };
-    fault(&mount).map_err(|why| format!("{invalid}: {}", of_kind(mount.kind, &why)))?;
+    fault(&mount)
+        .and_then(|()| check_mode(mount.kind, mode))
+        .map_err(|why| format!("{invalid}: {}", of_kind(mount.kind, &why)))?;
     Ok((mount, mode))
 }
 
