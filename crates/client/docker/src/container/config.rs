@@ -51,6 +51,7 @@ pub(crate) fn config(cx: &mut Cx<'_>, parsed: &Parsed, detach: bool) -> Flow<Con
             attach.insert("stdin".to_owned());
         }
     }
+    options::ok(check_health_flags(parsed))?;
     let (mode, endpoints) = options::ok(networks(release, parsed))?;
     let mut host = host(release, parsed, bindings, mode)?;
     match release {
@@ -83,6 +84,20 @@ pub(crate) fn config(cx: &mut Cx<'_>, parsed: &Parsed, detach: bool) -> Flow<Con
         host,
         endpoints,
     })
+}
+
+fn check_health_flags(parsed: &Parsed) -> Result<(), String> {
+    let values = [
+        ("interval", parsed.duration("health-interval")),
+        ("timeout", parsed.duration("health-timeout")),
+        ("retries", parsed.i64("health-retries")),
+        ("start-period", parsed.duration("health-start-period")),
+        ("start-interval", parsed.duration("health-start-interval")),
+    ];
+    match values.iter().find(|(_, value)| value.is_some_and(i64::is_negative)) {
+        Some((name, _)) => Err(format!("--health-{name} cannot be negative")),
+        None => Ok(()),
+    }
 }
 
 /// The warnings of 20.10's client.

@@ -101,25 +101,25 @@ const SHARED: &[Flag] = &[
     flag("health-cmd", Kind::Str, "Command to run to check health"),
     flag(
         "health-interval",
-        Kind::Positive,
+        Kind::Duration,
         "Time between running the check (ms|s|m|h) (default 0s)",
     ),
     flag("health-retries", Kind::Int, "Consecutive failures needed to report unhealthy"),
     flag(
         "health-start-interval",
-        Kind::Positive,
+        Kind::Duration,
         "Time between running the check during the start period (ms|s|m|h) (default 0s)",
     )
     .since(Release::V29),
     flag(
         "health-start-period",
-        Kind::Positive,
+        Kind::Duration,
         "Start period for the container to initialize before starting health-retries countdown \
          (ms|s|m|h) (default 0s)",
     ),
     flag(
         "health-timeout",
-        Kind::Positive,
+        Kind::Duration,
         "Maximum time to allow one check to run (ms|s|m|h) (default 0s)",
     ),
     flag("help", Kind::Bool, "Print usage"),

@@ -353,8 +353,21 @@ fn merge_health(own: Option<HealthConfig>, image: Option<&HealthConfig>) -> Opti
     let Some(mut own) = own else {
         return image.cloned();
     };
-    if let (true, Some(image)) = (own.test.is_empty(), image) {
-        own.test.clone_from(&image.test);
+    if let Some(image) = image {
+        if own.test.is_empty() {
+            own.test.clone_from(&image.test);
+        }
+        for (value, of_image) in [
+            (&mut own.interval_ns, image.interval_ns),
+            (&mut own.timeout_ns, image.timeout_ns),
+            (&mut own.start_period_ns, image.start_period_ns),
+            (&mut own.start_interval_ns, image.start_interval_ns),
+            (&mut own.retries, image.retries),
+        ] {
+            if *value == 0 {
+                *value = of_image;
+            }
+        }
     }
     (!own.test.is_empty()).then_some(own)
 }
