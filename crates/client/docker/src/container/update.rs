@@ -14,7 +14,7 @@ static FLAGS: &[Flag] = &[
         Kind::Uint16,
         "Block IO (relative weight), between 10 and 1000, or 0 to disable (default 0)",
     )
-    .unseen(),
+    .noted(effect::LIMIT),
     flag("cpu-period", Kind::Int, "Limit CPU CFS (Completely Fair Scheduler) period")
         .noted(effect::LIMIT),
     flag("cpu-quota", Kind::Int, "Limit CPU CFS (Completely Fair Scheduler) quota")

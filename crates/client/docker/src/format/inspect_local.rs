@@ -215,7 +215,7 @@ fn host_config(container: &ContainerInspect) -> Value {
         .put("MemorySwap", host.memory_swap_bytes)
         .put("MemorySwappiness", Value::Null)
         .put("OomKillDisable", host.oom_kill_disable)
-        .put("PidsLimit", if host.pids_limit == 0 { Value::Null } else { host.pids_limit.into() })
+        .put("PidsLimit", (host.pids_limit != 0).then_some(host.pids_limit.max(0)))
         .put(
             "Ulimits",
             if task || !host.ulimits.is_empty() {

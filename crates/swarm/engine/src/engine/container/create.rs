@@ -126,6 +126,7 @@ impl Engine {
             let mut config = complete(*create.config, &image, id);
             self.pin_network_owner(&mut config);
             let mut warnings = super::limits::warnings(&config.host);
+            super::limits::discard_void(&mut config.host);
             warnings.extend(crate::engine::wording::old_links(self.release(), &config.host));
             let is_on_host = config.host.network_mode == "host";
             if config.host.uts_mode == "host" || is_on_host && !has_hostname {

@@ -532,14 +532,8 @@ impl Engine {
         super::create::check_restart(host).map_err(|kind| self.error(400, kind))?;
         let container = self.get(reference)?;
         let id = container.id;
-        if host.memory_bytes > container.config.host.memory_swap_bytes
-            && host.memory_swap_bytes == 0
-        {
-            let why = format!(
-                "Cannot update container {id}: Memory limit should be smaller than already set \
-                 memoryswap limit, update the memoryswap at the same time"
-            );
-            return Err(ApiError::new(409, why));
+        if let Some(why) = super::limits::conflict(&container.config.host, host) {
+            return Err(ApiError::new(409, format!("Cannot update container {id}: {why}")));
         }
         super::limits::apply(update, &mut Rc::make_mut(&mut container.config).host);
         self.container_event(now, id, "update", &[]);

@@ -85,10 +85,44 @@ pub(super) fn warnings(host: &HostConfig) -> Vec<String> {
     told.iter().filter(|(applies, _)| *applies).map(|(_, text)| (*text).to_owned()).collect()
 }
 
-/// Lays the changes of `docker update` over a configuration.
+/// Drops the weight, which this kernel lacks, and a limit of processes that means none.
+pub(super) fn discard_void(host: &mut HostConfig) {
+    host.blkio_weight = 0;
+    host.pids_limit = host.pids_limit.max(0);
+}
+
+/// Why a container cannot take the changes of `docker update` (moby `UpdateContainer`).
+pub(super) fn conflict(old: &HostConfig, changes: &HostConfig) -> Option<String> {
+    let rivals = [
+        ("Nano CPUs", changes.nano_cpus, "CPU Period", old.cpu_period_us),
+        ("Nano CPUs", changes.nano_cpus, "CPU Quota", old.cpu_quota_us),
+        ("CPU Period", changes.cpu_period_us, "NanoCPUs", old.nano_cpus),
+        ("CPU Quota", changes.cpu_quota_us, "NanoCPUs", old.nano_cpus),
+    ];
+    for (name, value, rival, rival_value) in rivals {
+        if value > 0 && rival_value > 0 {
+            return Some(format!(
+                "Conflicting options: {name} cannot be updated as {rival} has already been set"
+            ));
+        }
+    }
+    if changes.memory_bytes > old.memory_swap_bytes.max(0) && changes.memory_swap_bytes == 0 {
+        let why = "Memory limit should be smaller than already set memoryswap limit, update the \
+                   memoryswap at the same time";
+        return Some(why.to_owned());
+    }
+    if old.auto_remove && !matches!(changes.restart_policy.as_str(), "" | "no") {
+        let why =
+            "Restart policy cannot be updated because AutoRemove is enabled for the container";
+        return Some(why.to_owned());
+    }
+    None
+}
+
+/// Lays the changes of `docker update` over a configuration. Zero leaves a limit as it is.
 pub(super) fn apply(update: &HostUpdate, host: &mut HostConfig) {
-    fn set<T: Clone>(place: &mut T, new: Option<&T>) {
-        if let Some(new) = new {
+    fn set<T: Clone + Default + PartialEq>(place: &mut T, new: Option<&T>) {
+        if let Some(new) = new.filter(|new| **new != T::default()) {
             place.clone_from(new);
         }
     }
@@ -105,7 +139,6 @@ pub(super) fn apply(update: &HostUpdate, host: &mut HostConfig) {
     set(&mut host.cpu_quota_us, update.cpu_quota_us.as_ref());
     set(&mut host.cpuset_cpus, update.cpuset_cpus.as_ref());
     set(&mut host.cpuset_mems, update.cpuset_mems.as_ref());
-    set(&mut host.blkio_weight, update.blkio_weight.as_ref());
     set(&mut host.pids_limit, update.pids_limit.as_ref());
 }
 
