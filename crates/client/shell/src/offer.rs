@@ -27,7 +27,7 @@ pub struct Offer {
 /// What a line needs once it lacks nothing.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq, PartialOrd, Ord, Serialize, Deserialize)]
 pub enum AfterOffer {
-    /// Nothing, because the swarm goes on trying.
+    /// Nothing, because the services start over by themselves.
     #[default]
     Wait,
     /// It must run again.
@@ -79,15 +79,24 @@ fn is_unknown(lab: &lab::Lab, image: &str) -> bool {
 }
 
 impl Desk {
-    /// Looks at a service on its way to the daemon. An update whose task fails is paused.
+    /// Looks at a service on its way to the daemon.
     pub(crate) fn offer_for_service(&mut self, at: At, request: &Request) {
+        if let Some(image) = self.wanted_image(request) {
+            self.offer_stand_ins(at, &[image], AfterOffer::Wait);
+        }
+    }
+
+    /// The image that a request gives to a service. A rollback carries the spec that it leaves.
+    fn wanted_image(&self, request: &Request) -> Option<String> {
         let (Request::ServiceCreate { spec, .. } | Request::ServiceUpdate { spec, .. }) = request
         else {
-            return;
+            return None;
         };
-        let is_new = matches!(request, Request::ServiceCreate { .. });
-        let after = if is_new { AfterOffer::Wait } else { AfterOffer::Repeat };
-        self.offer_stand_ins(at, std::slice::from_ref(&spec.task.container.image), after);
+        if matches!(request, Request::ServiceUpdate { rollback, .. } if rollback == "previous") {
+            let view = self.view().swarm.as_ref()?.service(&spec.annotations.name)?;
+            return Some(view.service.previous_spec.as_ref()?.task.container.image.clone());
+        }
+        Some(spec.task.container.image.clone())
     }
 
     pub(crate) fn offer_stand_ins(&mut self, at: At, images: &[String], after: AfterOffer) {

@@ -4,6 +4,7 @@
 #![allow(clippy::print_stdout, reason = "the counts are what people run this program for")]
 
 mod common;
+mod stand_ins;
 
 use anyhow::{Context, Result};
 use libtest_mimic::{Arguments, Failed, Trial};
@@ -69,6 +70,9 @@ fn main() -> Result<()> {
         summary.push(format!("{suite}: {counts}"));
         chosen.extend(sweep::named(sample, trials, Trial::name));
     }
+    let generated = stand_ins::trials();
+    total += generated.len();
+    chosen.extend(generated);
     let conclusion = libtest_mimic::run(&arguments, chosen);
     if conclusion.num_passed == total as u64 {
         println!("{}", summary.join("\n"));

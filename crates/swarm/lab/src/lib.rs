@@ -63,7 +63,7 @@ pub use firewall::SWARM_PORTS;
 pub use flight::{Flight, RaftSays};
 pub use lab::Lab;
 /// A leader's decision and its reason.
-pub use manager::{NoRestart, Refusal, Trace as Decision, Unallocated, node_matches};
+pub use manager::{Constraint, NoRestart, Refusal, Trace as Decision, Unallocated, node_matches};
 pub use named::Named;
 pub use node::{Answer, CallId, Hardware, Machine, MachineConfig, Note};
 pub use os;

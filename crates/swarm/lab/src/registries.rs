@@ -5,9 +5,11 @@ use crate::event::Event;
 use crate::lab::Lab;
 use crate::request::ReplyTo;
 use crate::{Machine, Origin, RequestId};
+use api::Platform;
 use engine::FetchReply;
 use engine::apps::unknown::{Behaviour, is_stand_in};
 use engine::registry::{Question, Reference, is_public};
+use manager::LateImage;
 use node::Node;
 use share::Rc;
 use sim::Host;
@@ -54,7 +56,10 @@ impl Lab {
     /// Gives an image a stand-in, unless the lab knows it. A registry outside of the lab's table
     /// cannot be asked, so each machine gets the stand-in of such an image at once. So does a
     /// machine that has an earlier stand-in, which `docker run` would not pull again.
+    ///
+    /// The services that lacked the image start over, as if it had always been there.
     pub fn add_stand_in(&mut self, reference: &Reference, behaviour: Behaviour) {
+        let lacked = self.lacked_images();
         Rc::make_mut(&mut self.catalog).add_stand_in(reference, behaviour);
         let image = reference.to_string();
         for machine in self.all() {
@@ -64,6 +69,39 @@ impl Lab {
                 self.preload(machine, &image);
             }
         }
+        for (leader, reference) in lacked {
+            if !self.is_unknown_image(&reference) {
+                let (image, now) = (self.late_image(reference), self.now);
+                self.act(leader, |node, _| node.handle_late_image(image, now));
+                self.drain(leader);
+            }
+        }
+    }
+
+    /// The unknown images that services have asked for, each with the leader of their swarm.
+    fn lacked_images(&self) -> Vec<(Machine, Reference)> {
+        let mut all = Vec::new();
+        for node in self.nodes() {
+            let Some(leader) = node.manager().and_then(|manager| manager.leader.as_ref()) else {
+                continue;
+            };
+            for image in leader.asked_images() {
+                all.extend(Reference::parse(&image).map(|reference| (node.machine(), reference)));
+            }
+        }
+        all.retain(|(_, reference)| self.is_unknown_image(reference));
+        all
+    }
+
+    /// Only a public registry would have told a client the stand-in's digest and platform.
+    fn late_image(&self, reference: Reference) -> LateImage {
+        let name = reference.familiar();
+        let Some(image) = self.image(&reference).filter(|_| is_public(&reference.host)) else {
+            return LateImage::new(name.clone(), name, Vec::new());
+        };
+        let pinned = Reference { digest: Some(image.manifest), ..reference };
+        let platform = Platform { architecture: "amd64".to_owned(), os: "linux".to_owned() };
+        LateImage::new(name, pinned.familiar(), vec![platform])
     }
 
     /// Whether a pull finds an image that is no stand-in.
@@ -85,7 +123,11 @@ impl Lab {
         } else {
             host.contains('.') && !node::is_ipv4(host) && self.translated(None, host) == host
         };
-        is_missing && !self.nodes().any(|node| node.engine().has_image(&reference.to_string()))
+        // An image's id reads like a tag of the repository `sha256`, and no registry has that.
+        let is_id = reference.familiar_name() == "sha256";
+        is_missing
+            && !is_id
+            && !self.nodes().any(|node| node.engine().has_image(&reference.familiar()))
     }
 
     /// The note about an image that the real registries refuse on the lab's day.

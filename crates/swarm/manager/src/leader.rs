@@ -10,6 +10,7 @@
 use crate::allocator::Allocator;
 use crate::ca::{self, Authority, Outcome};
 use crate::dispatcher::Dispatcher;
+use crate::late_image::LateImage;
 use crate::logbroker::{LogBroker, Published};
 use crate::orchestrator::loops::{Enabled, Loops};
 use crate::rolemanager::RoleManager;
@@ -23,7 +24,7 @@ use api::{
 };
 use serde::{Deserialize, Serialize};
 use sim::Streams;
-use std::collections::VecDeque;
+use std::collections::{BTreeSet, VecDeque};
 
 /// How the first leader sets the swarm up (`docker swarm init`).
 #[derive(Clone, Debug, Default, PartialEq, Serialize, Deserialize)]
@@ -87,6 +88,7 @@ enum Write {
     Control(u64, Box<ControlRequest>),
     Join(u64, JoinRequest),
     Resource(ToDispatcher),
+    LateImage(LateImage),
 }
 
 /// Everything that exists only while this manager leads.
@@ -294,6 +296,25 @@ impl Leader {
         self.round(now, rng);
     }
 
+    /// The images that services have asked for, also in updates that were rolled back.
+    #[must_use]
+    pub fn asked_images(&self) -> BTreeSet<String> {
+        let of_tasks = self.view.tasks().map(|task| task.spec.container.image.clone());
+        let mut all = BTreeSet::from_iter(of_tasks);
+        for service in self.view.services() {
+            for version in self.loops.before_rollback(service).iter().chain([service]) {
+                all.insert(version.spec.task.container.image.clone());
+            }
+        }
+        all
+    }
+
+    /// Lets the services that lacked an image start over, as if it had always been there.
+    pub fn handle_late_image(&mut self, image: LateImage, now: Timestamp, rng: &mut Streams) {
+        self.writes.push_back(Write::LateImage(image));
+        self.round(now, rng);
+    }
+
     /// Does what is due. Call it also once right after an election and whenever raft's
     /// members change.
     pub fn poll(&mut self, store: &Store, members: &Members, now: Timestamp, rng: &mut Streams) {
@@ -418,6 +439,9 @@ impl Leader {
                     };
                     self.settle(call, outcome);
                 }
+                Write::LateImage(image) => {
+                    image.arrive(&mut draft, &mut self.loops, &mut self.scheduler)
+                }
                 Write::Resource(message) => {
                     let answer = resourceapi::write(message, &mut draft);
                     let count = draft.count();
@@ -499,7 +523,7 @@ impl Leader {
         });
         let queued = self.writes.iter().filter_map(|write| match write {
             Write::Control(call, _) => Some(*call),
-            Write::Join(..) | Write::Resource(_) => None,
+            Write::Join(..) | Write::Resource(_) | Write::LateImage(_) => None,
         });
         waiting.chain(queued).collect()
     }

@@ -186,6 +186,14 @@ impl Node {
         self.swarm.as_ref()?.manager.as_ref()
     }
 
+    /// Tells this node's leader, if it has one, of an image that the lab lacked until now.
+    pub fn handle_late_image(&mut self, image: manager::LateImage, now: Timestamp) {
+        let manager = self.swarm.as_mut().and_then(|swarm| swarm.manager.as_mut());
+        if let Some(leader) = manager.and_then(|manager| manager.leader.as_mut()) {
+            leader.handle_late_image(image, now, &mut self.rng);
+        }
+    }
+
     pub(crate) fn manager_mut(&mut self) -> Option<&mut Manager> {
         self.swarm.as_mut()?.manager.as_mut()
     }

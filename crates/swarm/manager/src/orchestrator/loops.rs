@@ -6,8 +6,9 @@ use super::{
 };
 use crate::Store;
 use crate::store::{Draft, StoreEvent};
-use api::Timestamp;
+use api::{Service, ServiceId, Timestamp};
 use serde::{Deserialize, Serialize};
+use share::Rc;
 
 /// Which of them run: all, but in tests of one alone.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, Deserialize)]
@@ -85,6 +86,16 @@ impl Loops {
         self.jobs.run(draft, &mut self.restart);
         self.global.run(draft, &mut self.restart, &mut self.updater);
         self.updater.run(draft, &mut self.restart);
+    }
+
+    pub(crate) fn before_rollback(&self, service: &Service) -> Option<Rc<Service>> {
+        self.updater.before_rollback(service)
+    }
+
+    /// Gives a service all its restart attempts back, and lets its update go on.
+    pub(crate) fn start_over(&mut self, draft: &mut Draft<'_>, service: ServiceId) {
+        self.restart.forget_service(service);
+        self.updater.start_over(draft, service);
     }
 
     pub(crate) fn next_wakeup(&self, now: Timestamp) -> Option<Timestamp> {

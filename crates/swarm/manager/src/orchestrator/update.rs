@@ -39,6 +39,9 @@ type Slot = Vec<Rc<Task>>;
 #[derive(Clone, Debug, Default, PartialEq, Serialize, Deserialize)]
 pub(crate) struct Updater {
     updates: LiteMap<ServiceId, Update>,
+    /// Each service as its last update found it. An automatic rollback erases that spec from the
+    /// store, and `late_image` may need it again.
+    attempted: LiteMap<ServiceId, Rc<Service>>,
 }
 
 /// One update.
@@ -87,9 +90,12 @@ impl Updater {
             return;
         }
         self.updates.remove(&service.id);
-        if let Some(mut update) = begin(draft, service, slots)
-            && !update.run(draft, sup)
-        {
+        let Some(mut update) = begin(draft, service, slots) else { return };
+        if !update.rolling_back && update.config.failure_action == FailureAction::Rollback {
+            let started = draft.service(service.id).unwrap_or(service);
+            self.attempted.insert(service.id, Rc::clone(started));
+        }
+        if !update.run(draft, sup) {
             self.updates.insert(service.id, update);
         }
     }
@@ -97,6 +103,34 @@ impl Updater {
     /// A deleted service is not updated.
     pub(crate) fn forget_service(&mut self, service: ServiceId) {
         self.updates.remove(&service);
+        self.attempted.remove(&service);
+    }
+
+    /// The service before an automatic rollback, if that was its last change.
+    pub(crate) fn before_rollback(&self, service: &Service) -> Option<Rc<Service>> {
+        self.attempted.get(&service.id).filter(|_| service.previous_spec.is_none()).cloned()
+    }
+
+    /// Forgets the failures of a service's update, so that the orchestrator begins it again.
+    pub(crate) fn start_over(&mut self, draft: &mut Draft<'_>, id: ServiceId) {
+        self.forget_service(id);
+        let Some(status) = current(draft, id) else { return };
+        let (state, message) = match status.state {
+            UpdateState::Updating | UpdateState::Paused | UpdateState::Completed => {
+                (UpdateState::Updating, "update in progress")
+            }
+            UpdateState::RollbackStarted
+            | UpdateState::RollbackPaused
+            | UpdateState::RollbackCompleted => {
+                (UpdateState::RollbackStarted, "manually requested rollback")
+            }
+        };
+        let message = message.to_owned();
+        write_status(draft, id, UpdateStatus { state, message, completed_at: None, ..status });
+        // The global orchestrator calls no updater for a service without live tasks.
+        if draft.tasks_of_service(id).all(|task| task.desired_state > TaskState::Running) {
+            complete(draft, id);
+        }
     }
 
     pub(crate) fn on_event(&mut self, event: &StoreEvent) {

@@ -7,13 +7,14 @@ use std::net::IpAddr;
 
 /// A constraint taken apart.
 #[derive(Clone, Debug, PartialEq, Eq)]
-pub(crate) struct Constraint {
+#[non_exhaustive]
+pub struct Constraint {
     /// `node.role`, `node.labels.zone`, …
-    pub(crate) key: String,
+    pub key: String,
     /// `==`, otherwise `!=`.
-    pub(crate) equal: bool,
+    pub equal: bool,
     /// The value that the node's one is compared to.
-    pub(crate) value: String,
+    pub value: String,
 }
 
 /// Takes constraints apart; the first bad one's error otherwise.
@@ -65,6 +66,18 @@ pub fn node_matches(placement: &Placement, node: &Node) -> bool {
 }
 
 impl Constraint {
+    /// Reads one constraint, unless the API would refuse it. Its key comes in small letters, but
+    /// for a label's name, in which case counts.
+    #[must_use]
+    pub fn read(text: &str) -> Option<Self> {
+        let mut constraint = parse_one(text).ok()?;
+        let small = constraint.key.to_ascii_lowercase();
+        let prefix =
+            ["node.labels.", "engine.labels."].into_iter().find(|prefix| small.starts_with(prefix));
+        constraint.key.get_mut(..prefix.unwrap_or(&small).len())?.make_ascii_lowercase();
+        Some(constraint)
+    }
+
     /// Whether a node meets it. An unknown key is met by no node.
     #[must_use]
     pub(crate) fn matches(&self, node: &Node) -> bool {
@@ -99,7 +112,9 @@ impl Constraint {
         }
     }
 
-    fn compare(&self, actual: &str) -> bool {
+    /// Whether a node meets it that has this value under its key.
+    #[must_use]
+    pub fn compare(&self, actual: &str) -> bool {
         self.value.to_lowercase() == actual.to_lowercase() && self.equal
             || self.value.to_lowercase() != actual.to_lowercase() && !self.equal
     }

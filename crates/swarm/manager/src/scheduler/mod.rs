@@ -167,6 +167,10 @@ impl Scheduler {
         times.push(now);
     }
 
+    pub(crate) fn forget_failures(&mut self, service: ServiceId) {
+        self.failures.retain(|((of, _), _), _| *of != Some(service));
+    }
+
     /// Recent failures of a service by position of the node; empty if there are none.
     fn failures_of(&self, nodes: &NodeSet, of: VersionedService, now: Timestamp) -> Vec<u64> {
         let mut failures = Vec::new();
