@@ -13,6 +13,7 @@ mod system;
 mod unchecked;
 mod watching;
 
+use crate::binds;
 use crate::desk::{Desk, is_unattended};
 use crate::finished::{Finished, FinishedLine};
 use crate::host::nfs::mount::note_on_waiting;
@@ -277,7 +278,14 @@ impl Desk {
             return self.set_timer(RETRY_US, Timer::Files(at, ask, waited_us + RETRY_US));
         }
         let now = self.clock_of(at.terminal);
+        let session = self.session(at.terminal, at.session);
+        let replaces = binds::replaces(&ask)
+            || session.is_some_and(|session| session.shell.asks_to_replace(at.ticket));
+        let before = if replaces { binds::Snapshot::of(&self.lab, on) } else { None };
         let Some(answer) = self.lab.serve_files_at(on, &ask, now) else { return };
+        if let Some(note) = before.and_then(|before| before.note(&self.lab)) {
+            self.shell_notes(at.terminal, at.session, note);
+        }
         let input = sh::Input::Answer(at.ticket, sh::Answer::File(answer));
         self.actions.push_back(Action::Shell(at.terminal, at.session, input));
     }

@@ -23,6 +23,7 @@
 //! **Invariant:** the desk is a value: the same configuration and the same [`InputLog`] give the
 //! same desk, byte for byte.
 
+mod binds;
 pub mod block;
 pub mod browser;
 mod complete;

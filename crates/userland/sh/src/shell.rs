@@ -13,7 +13,7 @@ use super::env::{Call, Env, Kind};
 use super::pipe::Pipe;
 use super::step::{Answer, Ask, Child, Input, Step, Ticket};
 use super::thread::{Fd, Frame, Job, Next, Prog, Thread, Wait};
-use super::tool::{Event, Flow};
+use super::tool::{Event, Flow, Tool};
 use api::Timestamp;
 use litemap::LiteMap;
 use os::{Errno, FileAnswer};
@@ -366,6 +366,17 @@ impl Shell {
     pub fn asks_in_background(&self, ticket: Ticket) -> bool {
         let thread = self.owners.get(&ticket).and_then(|id| self.threads.get(id));
         thread.is_some_and(|thread| thread.job.is_some() && thread.job != self.foreground)
+    }
+
+    /// Whether a question comes from `sed -i`, which really puts a new file in the old one's place.
+    #[must_use]
+    pub fn asks_to_replace(&self, ticket: Ticket) -> bool {
+        let thread = self.owners.get(&ticket).and_then(|id| self.threads.get(id));
+        let Some(Frame::Run(run)) = thread.and_then(|thread| thread.frames.last()) else {
+            return false;
+        };
+        let Prog::Tool(tool) = &run.prog else { return false };
+        matches!(&**tool, Tool::Filter(filter) if filter.is_replacing())
     }
 
     /// Asks the host something on behalf of a thread.

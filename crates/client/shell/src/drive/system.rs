@@ -33,6 +33,7 @@ impl Desk {
             match report {
                 Report::Changed => self.count_as_change(at),
                 Report::Stderr(text) => self.program_writes(at, text.into_bytes(), true),
+                Report::Note(note) => self.program_notes(at, note),
                 Report::Ignored(settings) => self.note(at.terminal, settings),
             }
         }

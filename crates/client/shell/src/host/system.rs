@@ -5,6 +5,7 @@
 //! [`Start`](super::Start) that it returns.
 
 use super::units::Units;
+use crate::binds;
 use crate::world::{self, Fault, FaultError, Lab, Machine};
 use lab::{Ufw, nfs};
 use litemap::LiteMap;
@@ -28,6 +29,8 @@ pub(crate) enum Report {
     Stderr(String),
     /// It has accepted these settings, which have no effect in the lab.
     Ignored(Vec<String>),
+    /// The lab has this to say about it.
+    Note(api::Note),
 }
 
 /// A change of the program's own machine that has no answer.
@@ -87,7 +90,11 @@ impl<'a> System<'a> {
     }
 
     pub(super) fn serve_files(&mut self, machine: Machine, ask: &FileAsk) -> Option<FileAnswer> {
-        self.lab.serve_files(machine, ask)
+        let before =
+            if binds::replaces(ask) { binds::Snapshot::of(self.lab, machine) } else { None };
+        let answer = self.lab.serve_files(machine, ask);
+        self.reports.extend(before.and_then(|before| before.note(self.lab)).map(Report::Note));
+        answer
     }
 
     /// The text of a machine's file.

@@ -37,6 +37,13 @@ impl Engine {
         self.containers.get(&id).map_or(&[], |container| &container.mounts)
     }
 
+    /// The paths of this machine that running containers have mounted.
+    pub fn bound_paths(&self) -> impl Iterator<Item = &str> {
+        let running = self.containers.values().filter(|container| container.is_running());
+        let mounts = running.flat_map(|container| &container.mounts);
+        mounts.filter(|mount| mount.kind == "bind").map(|mount| mount.source.as_str())
+    }
+
     /// The settings with which a container was made.
     #[must_use]
     pub fn config_of(&self, id: ContainerId) -> Option<&api::ContainerConfig> {

@@ -212,6 +212,10 @@ impl Filter {
         }
     }
 
+    pub(crate) fn is_replacing(&self) -> bool {
+        matches!(self.kind, Kind::Sed(_)) && self.state == State::Writing
+    }
+
     /// The next part of what was read.
     fn piece(&mut self, ctx: &mut Ctx<'_>) -> Option<Flow> {
         let (contents, from) = std::mem::take(&mut self.contents);
