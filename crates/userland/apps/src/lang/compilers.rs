@@ -60,6 +60,9 @@ pub(super) fn go(cx: &mut Cx<'_>, version: &str, args: &[String]) -> Started {
     if files.is_empty() {
         return end(cx, printed!("go-lacks-sources", folder));
     }
+    if let Some(error) = files.iter().find_map(|file| missing_package(cx, file)) {
+        return end(cx, error);
+    }
     let source = joined(cx, &files);
     let output = match (command, words.value("-o")) {
         ("run", _) => {
@@ -79,6 +82,37 @@ pub(super) fn go(cx: &mut Cx<'_>, version: &str, args: &[String]) -> Started {
         (_, None) => format!("{programs}/{name}"),
     };
     make(cx, &output, "built.go", &source)
+}
+
+/// Go's error for a file that does not begin with its package's name.
+fn missing_package(cx: &Cx<'_>, file: &str) -> Option<os::texts::Text> {
+    let text = source(cx, file)?;
+    let code = behind_comments(&text);
+    let word = code.split(|sign: char| !sign.is_alphanumeric() && sign != '_').next()?;
+    let found = match word {
+        "package" => return None,
+        "import" | "func" | "var" | "const" | "type" => format!("'{word}'"),
+        "" => format!("'{}'", code.chars().next().map_or("EOF".to_owned(), String::from)),
+        name => name.to_owned(),
+    };
+    let before = text.strip_suffix(code)?;
+    let line = before.split('\n').count();
+    let column = before.rsplit('\n').next()?.len() + 1;
+    let file = file.strip_prefix(&format!("{}/", cx.place.cwd)).unwrap_or(file);
+    Some(printed!("go-lacks-package", file, line, column, found))
+}
+
+fn behind_comments(text: &str) -> &str {
+    let mut rest = text.trim_start_matches('\u{feff}');
+    loop {
+        rest = rest.trim_start();
+        let end = match rest.get(..2) {
+            Some("//") => "\n",
+            Some("/*") => "*/",
+            _ => return rest,
+        };
+        rest = rest.split_once(end).map_or("", |(_, behind)| behind);
+    }
 }
 
 /// `go get` and `go install` of an address: a program among the samples, or else a library.

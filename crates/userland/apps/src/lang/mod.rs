@@ -17,6 +17,7 @@ mod install;
 mod java;
 mod libraries;
 mod make;
+mod morgan;
 mod node;
 mod npm;
 mod pages;

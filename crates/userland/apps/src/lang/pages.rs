@@ -15,7 +15,7 @@ use os::{options, printed};
 const HTML: &str = "text/html; charset=utf-8";
 
 /// Work for one page, microseconds.
-const PAGE_US: u64 = 2_000;
+pub(super) const PAGE_US: u64 = 2_000;
 
 /// Frameworks, each with its usual address and its header `Server`.
 const SERVERS: &[(&str, &str, &str)] = &[
@@ -177,10 +177,11 @@ pub(super) fn of_reply(
 ) -> HttpResponse {
     if reply.is_unknown {
         let asked = escaped(&path_of(request));
-        let why = api::not_modelled_but(
-            api::note!("note.lang.route"),
-            api::note!("note.lang.plain-text"),
-        );
+        let route = api::note!("note.lang.route");
+        let why = match reply.place {
+            Some(place) => api::not_modelled_but(route, api::note!("note.lang.depends-on", place)),
+            None => api::not_modelled(route),
+        };
         let page = contents(
             "",
             printed!("page", escaped(path), cx.place.hostname, request.method, asked, why.plain()),
@@ -256,6 +257,10 @@ pub(super) fn finished(
             request.headers.get("User-Agent")
         );
         say_as(cx, &server.framework, line);
+    }
+    if let Some(format) = server.access_log {
+        let line = format.line(cx, server, request, &response);
+        cx.out(line + "\n");
     }
     answer(request, response, PAGE_US)
 }

@@ -6,7 +6,7 @@
 use super::read::{self, has};
 use super::read::{Address, Journal, Language, Listens, Question, Reader, Script, Stop, Variables};
 use super::texts::{TEXTS, end_as, not_run, say, say_as};
-use super::{own_address, pages};
+use super::{morgan, own_address, pages};
 use crate::program::Cx;
 use crate::web::effort;
 use crate::{Input, Reaction};
@@ -66,6 +66,7 @@ pub(super) struct Running {
     /// Its `index.html` answers every path that has no file.
     pub(super) one_page: bool,
     pub(super) is_quiet: bool,
+    pub(super) access_log: Option<morgan::Format>,
     /// The watcher that reloads a changed source: `nodemon` or `flask`.
     pub(super) watcher: String,
     /// The source comes on standard input.
@@ -353,6 +354,7 @@ impl Running {
                 reply.is_unknown |= matches!(result, Err(Stop::Unreadable));
                 // any call of a page of PHP may print
                 reply.is_unknown |= !has_source && reader.unread().is_some();
+                reply.place = Some(reader.place_of_reply());
                 if let Err(Stop::Raise(error)) = result {
                     self.complain(reader.cx, [&file, &line, &error]);
                     reply = read::Reply { status: Some(500), ..read::Reply::default() };
@@ -398,6 +400,7 @@ impl Running {
     fn started(&mut self, reader: &mut Reader<'_, '_>, result: &Result<(), Stop>) {
         self.start = reader.journal.clone();
         self.handles_term = reader.handles_term;
+        self.access_log = reader.access_log;
         self.watched =
             reader.files().into_iter().map(|it| (it.clone(), modified(reader.cx, &it))).collect();
         let waits = matches!(result, Err(Stop::Asks(_)));

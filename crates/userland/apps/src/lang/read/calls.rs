@@ -189,7 +189,7 @@ impl Reader<'_, '_> {
                 Value::Map(vec![("port".to_owned(), Value::Number(port.into()))])
             }
             "python_version" | "phpversion" => text(&self.script.version),
-            "require" if language == Node && first.is_known() => self.require(word)?,
+            "require" if language == Node && first.is_known() => self.require_by_call(word)?,
             "exit" | "Exit" | "_exit" | "die" => {
                 if first.as_text().is_some() {
                     self.print(Some(format!("{word}\n")), language != Php)?;

@@ -5,6 +5,8 @@
 //! behind its call of `next` happens before the next handler, and not after it. Static files are
 //! served before any handler, and all apps of a source count as one.
 
+use super::super::morgan::Format;
+use super::super::texts::not_run;
 use super::routes::fit;
 use super::value::{Entries, Value, named, nth, placed, text, thing};
 use super::{Reader, Stop};
@@ -99,6 +101,15 @@ impl Reader<'_, '_> {
         if patterns.is_empty() && takes == Takes::Below && *first != Value::Unknown {
             patterns.push("/");
         }
+        for value in &values {
+            if let Value::Thing(library, arguments) = value
+                && library == "morgan"
+            {
+                let is_for_all =
+                    takes == Takes::Below && patterns == ["/"] && named(held, "#").is_none();
+                self.add_logger(arguments, is_for_all)?;
+            }
+        }
         let before = self.layers.len();
         for handler in
             values.into_iter().filter(|own| own.is_function() || router_of(own).is_some())
@@ -114,6 +125,26 @@ impl Reader<'_, '_> {
             }
         }
         Ok(self.layers.len() > before)
+    }
+
+    /// Takes a morgan that logs every request in a named format. Any other gets a note in the log.
+    fn add_logger(&mut self, arguments: &Entries, is_for_all: bool) -> Result<(), Stop> {
+        let follows_route =
+            self.layers.iter().any(|layer| layer.owner.is_none() && layer.takes != Takes::Below);
+        if let [(_, Value::Text(name))] = arguments.as_slice()
+            && let Some(format) = Format::named(name)
+            && is_for_all
+            && !follows_route
+        {
+            self.access_log = Some(format);
+            return Ok(());
+        }
+        let (file, line) = self.place();
+        self.once(&mut |cx| {
+            cx.complain(not_run(&format!("{file}:{line}")));
+            String::new()
+        })?;
+        Ok(())
     }
 
     pub(super) fn answer_by_layers(&mut self, method: &str, url: &str) -> Result<(), Stop> {

@@ -140,6 +140,19 @@ impl Reader<'_, '_> {
         }
     }
 
+    /// From version 3 on `node-fetch` is an ES module, of which `require` gives no function.
+    pub(super) fn require_by_call(&mut self, name: &str) -> Read {
+        let module = self.require(name)?;
+        if name != "node-fetch" {
+            return Ok(module);
+        }
+        let manifest = npm::manifest(self.cx, "node_modules/node-fetch").unwrap_or_default();
+        if manifest["version"].as_str().is_some_and(|version| version.starts_with('3')) {
+            return Ok(Value::Map(vec![("default".to_owned(), module)]));
+        }
+        Ok(module)
+    }
+
     /// Node's `require`.
     pub(super) fn require(&mut self, name: &str) -> Read {
         let folder = self.folder();

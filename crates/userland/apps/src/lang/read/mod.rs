@@ -19,6 +19,7 @@ mod assignment;
 mod calls;
 mod express;
 mod expression;
+mod http;
 mod imports;
 mod methods;
 mod reply;
@@ -34,6 +35,7 @@ pub(super) use reply::Reply;
 pub(super) use routes::Listens;
 pub(super) use stores::{Address, entry};
 
+use super::morgan;
 use crate::program::Cx;
 use os::net::{HttpRequest, NetRequest};
 use scan::{Kind, Token};
@@ -158,6 +160,8 @@ pub(super) struct Reader<'a, 'b> {
     decorated: Vec<routes::Route>,
     /// The first token of which the reader could make nothing.
     unread: Option<usize>,
+    /// The statement in which the reply became unknown.
+    reply_lost_at: Option<usize>,
     /// Functions of `setInterval` and `setTimeout`: microseconds, whether again, the function.
     timers: Vec<(u64, bool, Value)>,
     request: Option<HttpRequest>,
@@ -169,6 +173,8 @@ pub(super) struct Reader<'a, 'b> {
     pub(super) listens: Option<Listens>,
     /// The source has a handler for SIGTERM.
     pub(super) handles_term: bool,
+    /// The format in which the app logs its requests.
+    pub(super) access_log: Option<morgan::Format>,
 }
 
 /// The text of a file that is short enough to be read.
@@ -202,6 +208,7 @@ impl<'a, 'b> Reader<'a, 'b> {
             passed_on: None,
             decorated: Vec::new(),
             unread: None,
+            reply_lost_at: None,
             timers: Vec::new(),
             request: None,
             captured: Vec::new(),
@@ -209,6 +216,7 @@ impl<'a, 'b> Reader<'a, 'b> {
             folders: Vec::new(),
             listens: None,
             handles_term: false,
+            access_log: None,
         }
     }
 
@@ -290,6 +298,13 @@ impl<'a, 'b> Reader<'a, 'b> {
     /// File and line of the first thing that was not read.
     pub(super) fn unread(&self) -> Option<(String, String)> {
         self.unread.map(|token| self.place_of(token))
+    }
+
+    /// File and line of the statement that an unknown reply comes from.
+    pub(super) fn place_of_reply(&self) -> String {
+        let in_page = self.unread.filter(|_| self.language == Language::Php);
+        let (file, line) = self.place_of(self.reply_lost_at.or(in_page).unwrap_or(self.here));
+        format!("{file}:{line}")
     }
 
     fn place_of(&self, token: usize) -> (String, String) {

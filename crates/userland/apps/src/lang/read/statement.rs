@@ -39,8 +39,13 @@ impl Reader<'_, '_> {
             while has(MODIFIERS, this.at(*at)) && !matches!(this.at(*at + 1), "=" | "." | "(") {
                 *at += 1;
             }
-            this.here = *at;
-            this.keyword(at)
+            let first = *at;
+            this.here = first;
+            let value = this.keyword(at);
+            if this.reply.is_unknown {
+                this.reply_lost_at.get_or_insert(first);
+            }
+            value
         })
     }
 

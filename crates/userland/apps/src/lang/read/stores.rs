@@ -2,10 +2,11 @@
 
 use super::Language::{Go, Node, Php, Python};
 use super::calls::Area;
+use super::http::Client;
 use super::value::{Entries, Value, named, nth, placed, text};
 use super::{Question, Read, Reader, Stop, has};
 use crate::data;
-use os::net::{HttpRequest, NetAnswer, NetRequest};
+use os::net::{NetAnswer, NetRequest};
 
 /// Commands of redis that answer with a number, and those that answer with a text.
 const COUNTING: &str = "incr incrby decr del exists rpush lpush llen hset hincrby expire dbsize";
@@ -128,11 +129,8 @@ impl Reader<'_, '_> {
         };
         let asked = if path == "wait-port" {
             self.wait_for(&given).map(Some)
-        } else if has(
-            "urllib.request.urlopen requests.get httpx.get fetch axios.get http.get http.Get",
-            path,
-        ) {
-            let page = self.page(path, nth(&given, 0).and_then(Value::as_text))?;
+        } else if let Some(client) = Client::called(path) {
+            let page = self.page(client, held, &given)?;
             return callback
                 .map_or(Ok(page.clone()), |it| self.call(it, placed(&[page])))
                 .map(Some);
@@ -153,7 +151,7 @@ impl Reader<'_, '_> {
     }
 
     /// Asks a server. A failure is an exception in the words of that kind of library.
-    fn server(
+    pub(super) fn server(
         &mut self,
         kind: &str,
         (host, port): (&str, u16),
@@ -306,37 +304,6 @@ impl Reader<'_, '_> {
             self.pause(1_000_000)?;
         }
         self.print(Some("Timeout\n".to_owned()), false)
-    }
-
-    /// The answer to a `GET`, with the names that the libraries have for its parts.
-    fn page(&mut self, library: &str, url: Option<&str>) -> Read {
-        let Some(rest) = url.and_then(|url| url.strip_prefix("http://")) else {
-            return Ok(Value::Unknown);
-        };
-        let (place, path) = rest.split_at(rest.find('/').unwrap_or(rest.len()));
-        let address = Address::parse(place);
-        let (host, port) = (address.host.unwrap_or_default(), address.port.unwrap_or(80));
-        let request = HttpRequest::get(&host, port, if path.is_empty() { "/" } else { path });
-        let request = NetRequest::Http { host: host.clone(), port, request };
-        let answer = self.server("ConnectionError", (&host, port), request)?;
-        let (status, body) = answer.split_once(' ').unwrap_or_default();
-        let status = status.parse().unwrap_or(0);
-        if status >= 400 && has("urllib.request.urlopen axios.get", library) {
-            return Err(Stop::Raise(format!("HTTPError: HTTP Error {status}")));
-        }
-        let json = Value::parse(body);
-        let parts = [
-            ("status status_code statusCode StatusCode getcode", Value::Number(status)),
-            ("ok", Value::Truth(status < 400)),
-            ("text read", text(body)),
-            ("json data", if json.is_known() { json } else { text(body) }),
-            ("raise_for_status", Value::Nothing),
-        ];
-        let mut all = Entries::new();
-        for (names, value) in parts {
-            all.extend(names.split(' ').map(|name| (name.to_owned(), value.clone())));
-        }
-        Ok(Value::Map(all))
     }
 }
 
