@@ -34,8 +34,12 @@ impl Engine {
     /// The bytes of all images. A layer that several of them share counts once.
     pub(super) fn layers_size(&self) -> u64 {
         let layers = self.images.values().flat_map(|image| &image.data.layers);
-        let sizes: BTreeMap<Digest, u64> =
-            layers.map(|layer| (layer.chain, self.on_disk(layer))).collect();
+        let mut sizes = BTreeMap::<Digest, u64>::new();
+        for layer in layers {
+            // The everyday images of one layer have the same digest for it, and their own sizes.
+            let size = sizes.entry(layer.chain).or_default();
+            *size = self.on_disk(layer).max(*size);
+        }
         sizes.values().sum()
     }
 

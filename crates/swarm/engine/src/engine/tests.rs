@@ -325,7 +325,7 @@ fn rm_of_images_counts_names_and_users() {
     match bench.ask(Request::ImagePrune { filters: Default::default() }).unwrap() {
         Response::Pruned { deleted, reclaimed } => {
             assert!(deleted[0].starts_with("deleted: sha256:bbf34e1d1448"));
-            assert_eq!((deleted.len(), reclaimed), (3, 1_984_545));
+            assert_eq!((deleted.len(), reclaimed), (3, 187_000_000));
         }
         other => panic!("{other:?}"),
     }

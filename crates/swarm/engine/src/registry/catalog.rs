@@ -159,7 +159,7 @@ mod tests {
         let nginx = image("nginx");
         assert_eq!(nginx.id.short(), "bbf34e1d1448");
         assert_eq!(nginx, image("nginx:1.25"));
-        assert_eq!(nginx.size(), 1_984_545);
+        assert_eq!(nginx.size(), 187_000_000);
         let text = format!("nginx@sha256:{}", nginx.manifest);
         assert_eq!(nginx, image(&text));
         let flask = image("sposigor/app-flask-teste:1");

@@ -1,6 +1,9 @@
-//! The images of the course. Recorded images have their recorded digests, sizes and layers
+//! The images of the course. Recorded images have their recorded digests and layers
 //! (`tests/docker/recorded/g_local.jsonl`, `i_slow.jsonl`, `f_service_*.jsonl`); the others get
 //! digests made from their names.
+//!
+//! The recordings ran small images under these names, and their replay has its own. The sizes here
+//! are those of `images.txt`; an app that has no row there is as large as its language's image.
 
 use super::day::{Everyday, Software, everyday};
 use super::files::{add_user, base};
@@ -14,7 +17,19 @@ use os::FileTree;
 
 pub(super) const PATH: &str = "PATH=/usr/local/sbin:/usr/local/bin:/usr/sbin:/usr/bin:/sbin:/bin";
 pub(super) const DAY: u64 = 86_400;
-const BASE_SIZE: u64 = 1_984_350;
+
+const ALPINE_SIZE: u64 = 8_013_256;
+const BUSYBOX_SIZE: u64 = 4_013_256;
+const NETSHOOT_SIZE: u64 = 550_000_000;
+const NGINX_SIZE: u64 = 187_000_000;
+const NGINX_ALPINE_SIZE: u64 = 48_000_000;
+const REDIS_SIZE: u64 = 117_000_000;
+const REDIS_ALPINE_SIZE: u64 = 41_000_000;
+const PYTHON_SLIM_SIZE: u64 = 130_000_000;
+const NODE_SLIM_SIZE: u64 = 220_000_000;
+
+/// All these images share their first layer, because the time of a pull in a kept work rests on it.
+const BASE_SIZE: u64 = ALPINE_SIZE;
 
 /// The digest written as hex (a prefix is filled up from itself), or one made from `text`.
 fn digest(hex: &str, text: &str) -> Digest {
@@ -61,7 +76,7 @@ pub(in crate::registry) fn recorded() -> Vec<Named> {
     let mut all = vec![flask_1(debian), flask(debian, "2", 2), flask_bad(debian)];
     all.extend(nginx_all(debian, small));
     all.extend([
-        redis("7.2.3", debian),
+        redis("7.2.3", REDIS_SIZE, debian),
         alpine(small),
         busybox(),
         netshoot(small),
@@ -73,18 +88,23 @@ pub(in crate::registry) fn recorded() -> Vec<Named> {
 }
 
 /// The images that have taken over tags of the recorded ones on the day of a release, each with its
-/// repository and tags. They are as small as the recorded ones, so that a pull takes as long.
+/// repository and tags. They have as many layers as the recorded ones, so a pull takes as long.
 pub(in crate::registry) fn moved_on(
     release: Release,
 ) -> impl Iterator<Item = (&'static str, &'static [&'static str], ImageData)> {
     everyday(release).iter().map(|&Everyday { software, version, on, tags }| {
         let system = &base(on.0, on.1);
+        let (nginx_size, redis_size) = match on {
+            ("alpine", _) => (NGINX_ALPINE_SIZE, REDIS_ALPINE_SIZE),
+            _ => (NGINX_SIZE, REDIS_SIZE),
+        };
         let (path, mut image) = match software {
             Software::Alpine => ("library/alpine", alpine(system).1),
             Software::Nginx => {
-                ("library/nginx", nginx(version, "", "", 0, layer("", "", "", 195, ""), system))
+                let top = layer("", "", "", nginx_size - BASE_SIZE, "");
+                ("library/nginx", nginx(version, "", "", 0, top, system))
             }
-            Software::Redis => ("library/redis", redis(version, system).1),
+            Software::Redis => ("library/redis", redis(version, redis_size, system).1),
         };
         let name = [path, version, on.0].join(" ");
         if let Some(top) = image.layers.get_mut(1) {
@@ -152,7 +172,7 @@ fn flask_1(debian: &FileTree) -> Named {
                 "2ca6aa051888",
                 "",
                 "2e284b262a5e2d34491d383b57ea69ed07bf7d77a2538bb352b87756d1768dd6",
-                182,
+                PYTHON_SLIM_SIZE - BASE_SIZE,
                 "python",
             ),
             layer(
@@ -240,7 +260,7 @@ fn nginx_all(debian: &FileTree, small: &FileTree) -> Vec<Named> {
             "8d1c546e3ebe",
             "97f4f6f505ba2f8170a949457ab0cbc676e51697101ebeb99450d0568177f4e7",
             "adc294cce08c48e1d5078bd2cc61940176359e132c7b1a5486dcb44a218a8196",
-            195,
+            NGINX_SIZE - BASE_SIZE,
             "nginx 1.25.3",
         ),
         debian,
@@ -254,13 +274,13 @@ fn nginx_all(debian: &FileTree, small: &FileTree) -> Vec<Named> {
             "",
             "",
             "bd00bc398fdcdc0a0befe9b2fa6e9f4031beec4ab93f7233a6811b71a2e6b9ae",
-            195,
+            NGINX_SIZE - BASE_SIZE,
             "nginx 1.24.0",
         ),
         debian,
     );
-    let alpine =
-        nginx("1.25.3", "", "", NGINX_BUILT_S, layer("", "", "", 195, "nginx alpine"), small);
+    let top = layer("", "", "", NGINX_ALPINE_SIZE - BASE_SIZE, "nginx alpine");
+    let alpine = nginx("1.25.3", "", "", NGINX_BUILT_S, top, small);
     let alpine = ImageData {
         id: made_up("nginx alpine id"),
         manifest: made_up("nginx alpine manifest"),
@@ -273,7 +293,7 @@ fn nginx_all(debian: &FileTree, small: &FileTree) -> Vec<Named> {
     ]
 }
 
-fn redis(version: &str, debian: &FileTree) -> Named {
+fn redis(version: &str, size: u64, debian: &FileTree) -> Named {
     let image = ImageData {
         id: digest("cfc96fb0693158244527099da982b7c77c31cff9b2bfeab3f3159c395d828c8a", ""),
         manifest: digest("fd87da1e409c4b78b148f74fa7021c09c34d145ce1214c4f574f71ef9b19ff3c", ""),
@@ -284,7 +304,7 @@ fn redis(version: &str, debian: &FileTree) -> Named {
                 "cc1dbb4cde68",
                 "",
                 "bffdd0ec335d7f5ec4d194c044bbf078ccb9f0a214104a291faed3b1e7c32ae8",
-                139,
+                size - BASE_SIZE,
                 "redis",
             ),
         ],
@@ -334,6 +354,7 @@ fn busybox() -> Named {
         1100 * DAY,
     );
     image.files = base("busybox", "");
+    image.layers = vec![Layer { size: BUSYBOX_SIZE, ..base_layer() }];
     (vec!["library/busybox:latest"], image)
 }
 
@@ -344,6 +365,7 @@ fn netshoot(alpine: &FileTree) -> Named {
     image.files =
         with_tools(&["curl", "dig", "getent", "git", "host", "jq", "openssl", "ss"], alpine);
     put(&mut image.files, "/bin/bash", "tool bash");
+    image.layers = vec![Layer { size: NETSHOOT_SIZE, ..base_layer() }];
     (vec!["nicolaka/netshoot:latest"], image)
 }
 
@@ -361,7 +383,7 @@ fn visualizer(debian: &FileTree) -> Named {
                 "",
                 "",
                 "c9402179fe6b1415a1daaf327e70d11f1e21a6d4e46b1ef5d87a98c892ad9150",
-                205,
+                NODE_SLIM_SIZE - BASE_SIZE,
                 "visualizer",
             ),
         ],
@@ -386,7 +408,8 @@ fn voting(debian: &FileTree) -> Vec<Named> {
         let mut image = small("", "", program, 2000 * DAY);
         image.id = made_up(&format!("{text} id"));
         image.manifest = made_up(&format!("{text} manifest"));
-        image.layers.push(layer("", "", "", 210, text));
+        let size = if program == "node" { NODE_SLIM_SIZE } else { PYTHON_SLIM_SIZE };
+        image.layers.push(layer("", "", "", size - BASE_SIZE, text));
         image.config.ports = vec![(port, Protocol::Tcp)];
         image.files = with_tools(&["curl"], debian);
         let mark = format!("web voting {part}");
