@@ -1,12 +1,12 @@
 //! One pass over a plan: its deployment, and then a trial for each fault. It goes on in pieces.
 
-use crate::judge::{at_rest, excuse, in_trial, untested};
+use crate::judge::{at_rest, excuse, in_trial, peers, untested};
 use crate::read::plan::Plan;
 use crate::read::setup::{Reason, Setup};
 use crate::read::{data, stated, traefik};
 use crate::report::cause::Cause;
 use crate::report::{Finding, Level, Report, quote, told};
-use crate::trials::baseline::{self, Baseline};
+use crate::trials::baseline::{self, Baseline, Service};
 use crate::trials::fault::{self, Fault, Scope};
 use crate::trials::testbed::Replay;
 use crate::trials::trial::{self, Trial};
@@ -141,6 +141,10 @@ fn replace_excused(setup: &mut Setup, seen: &mut Baseline) -> bool {
         }
         let service = &seen.services[at];
         let Some(cause) = at_rest::trouble(setup, service) else { continue };
+        let mut awaited = peers::failed(setup, seen, service).into_iter();
+        if cause.may_follow_from_peer() && awaited.any(|peer| fails_by_itself(setup, seen, peer)) {
+            continue;
+        }
         let lacks = excuse::suspects(setup, seen, service, cause).join(", ");
         if !lacks.is_empty() {
             setup.services[at].stand_in =
@@ -149,4 +153,10 @@ fn replace_excused(setup: &mut Setup, seen: &mut Baseline) -> bool {
         }
     }
     has_replaced
+}
+
+/// Whether nothing that the lab made up or lacks could have caused a service's failure.
+fn fails_by_itself(setup: &Setup, seen: &Baseline, service: &Service) -> bool {
+    let cause = at_rest::trouble(setup, service);
+    cause.is_some_and(|cause| excuse::suspects(setup, seen, service, cause).is_empty())
 }

@@ -314,6 +314,13 @@ impl<'a> Case<'a> {
             .say(say!("rehearse.cure.rollback"))
     }
 
+    /// Whether the report asks for a volume that two tasks must then never share.
+    fn lacks_exclusive_volume(&self) -> bool {
+        let takes_one = self.own.traits.kept.iter().any(|kept| kept.writers == Writers::One);
+        let mut all = self.service.data.iter();
+        all.any(|data| data.writers == Some(Writers::One) || data.is_usually_kept && takes_one)
+    }
+
     /// Keeps a task within reach during all of an update.
     fn seamless(&self) -> Draft<'a> {
         let mut draft = self.draft();
@@ -321,7 +328,8 @@ impl<'a> Case<'a> {
         let update = service.update();
 
         let has_volume = service.data.iter().any(|data| data.reach != Reach::Container);
-        if update.order != UpdateOrder::StartFirst && !has_volume {
+        if update.order != UpdateOrder::StartFirst && !has_volume && !self.lacks_exclusive_volume()
+        {
             draft = draft.set(ORDER, "start-first").say(say!("rehearse.cure.start-first"));
         }
         if service.working_endpoint().is_some_and(|endpoint| endpoint.is_routed) {

@@ -161,7 +161,20 @@ impl<'a> Draft<'a> {
 
 /// Makes in `target` the changes that lead from `old` to `new`.
 fn carry_over(old: &Value, new: &Value, target: &mut Value) {
-    if old == new {
+    if old == new || target == new {
+        return;
+    }
+    // Two cures may each add to one list, such as that of the constraints.
+    if target != old
+        && let (Value::Array(new_items), Value::Array(items)) = (new, &mut *target)
+    {
+        let old_items = old.as_array().map_or(&[][..], Vec::as_slice);
+        items.retain(|item| !old_items.contains(item) || new_items.contains(item));
+        for item in new_items {
+            if !old_items.contains(item) && !items.contains(item) {
+                items.push(item.clone());
+            }
+        }
         return;
     }
     let (Value::Object(new_fields), Value::Object(fields)) = (new, &mut *target) else {

@@ -1,22 +1,26 @@
 //! Cures: each is applied to a copy of the files and rehearsed before anybody sees it.
 //!
 //! **Invariant:** with a cure its finding is gone, its service works, every answer is still there,
-//! and whatever is new is less grave.
+//! and whatever is new is less grave. That also holds when all cures of a report are applied.
 
 mod candidates;
 mod draft;
 mod pin;
 mod proof;
+mod together;
 
+use crate::read::plan::Source;
 use crate::report::{Cure, JointCure, Report};
 use crate::run::Run;
 use crate::trials::fault::Scope;
 use draft::Draft;
+use together::Together;
 
-/// The searches for all cures of a report: one for each finding, and then one for each cause that
-/// several services have.
+/// The searches for all cures of a report: one for each finding, then the trial of all together,
+/// and then one for each cause that several services have.
 pub(crate) struct Cures {
     searches: Vec<Search>,
+    together: Option<Together>,
     has_joined: bool,
 }
 
@@ -38,15 +42,24 @@ struct Search {
 impl Cures {
     pub(crate) fn new(run: &Run) -> Self {
         let searches = targets(run).into_iter().filter_map(|target| Search::single(run, target));
-        Self { searches: searches.collect(), has_joined: false }
+        Self { searches: searches.collect(), together: None, has_joined: false }
     }
 
     /// Does the next piece of a proof. Returns false when none was left.
     pub(crate) fn advance(&mut self, run: &mut Run) -> bool {
         if !self.has_joined && self.searches.iter().all(Search::is_over) {
+            let together = self.together.get_or_insert_with(|| Together::new(run));
+            if together.advance(run) {
+                return true;
+            }
             self.has_joined = true;
-            self.searches
-                .extend(groups(run).into_iter().filter_map(|group| Search::joint(run, group)));
+            for group in groups(run) {
+                let Some(mut search) = Search::joint(run, group) else { continue };
+                match search.candidates.pop_if(|cure| together.has_passed(&cure.sources)) {
+                    Some(cure) => search.record(cure, &mut run.report),
+                    None => self.searches.push(search),
+                }
+            }
         }
         let Some(search) = self.searches.iter_mut().find(|search| !search.is_over()) else {
             return false;
@@ -97,6 +110,34 @@ fn groups(run: &Run) -> Vec<Vec<Target>> {
     groups
 }
 
+/// The cures of some findings of one stack as one change.
+fn joined(run: &Run, targets: &[Target]) -> Option<Cure> {
+    let release = run.setup.plan.docker;
+    let mut draft = Draft::new(&run.setup.services[targets.first()?.service]);
+    for target in targets {
+        draft = draft.join(run.report.findings[target.finding].cure.as_ref()?, release)?;
+    }
+    draft.finish(release)
+}
+
+/// A rehearsal of changed files, with the same stand-ins.
+fn begin_proof(before: &Run, changed: &[Source], scope: Scope) -> Option<Run> {
+    let plan = before.setup.plan.with(changed);
+    let mut run = Run::new(plan, before.swarm.clone(), scope).ok()?;
+    for (own, old) in run.setup.services.iter_mut().zip(&before.setup.services) {
+        own.stand_in.clone_from(&old.stand_in);
+    }
+    Some(run)
+}
+
+/// That rehearsal one piece further, unless this speaks against the cure of a target.
+fn advance_proof(before: &Run, mut after: Run, targets: &[Target]) -> Option<Run> {
+    after.advance().ok()?;
+    let gravest =
+        targets.iter().map(|target| before.report.findings[target.finding].level).min()?;
+    targets.iter().all(|target| proof::holds(before, &after, *target, gravest)).then_some(after)
+}
+
 impl Search {
     fn single(run: &Run, target: Target) -> Option<Self> {
         let cause = run.report.findings[target.finding].cause;
@@ -108,12 +149,7 @@ impl Search {
     }
 
     fn joint(run: &Run, targets: Vec<Target>) -> Option<Self> {
-        let release = run.setup.plan.docker;
-        let mut draft = Draft::new(&run.setup.services[targets.first()?.service]);
-        for target in &targets {
-            draft = draft.join(run.report.findings[target.finding].cure.as_ref()?, release)?;
-        }
-        Some(Self { targets, candidates: vec![draft.finish(release)?], proof: None })
+        Some(Self { candidates: vec![joined(run, &targets)?], targets, proof: None })
     }
 
     const fn is_over(&self) -> bool {
@@ -135,26 +171,16 @@ impl Search {
 
     /// The candidate's rehearsal one piece further, unless that speaks against the candidate.
     fn step(&mut self, before: &Run) -> Option<Run> {
-        let mut after = self.proof.take().or_else(|| self.begin(before))?;
-        after.advance().ok()?;
-        let holds = self
-            .targets
-            .iter()
-            .all(|target| proof::holds(before, &after, target.finding, target.service));
-        holds.then_some(after)
+        let after = self.proof.take().or_else(|| self.begin(before))?;
+        advance_proof(before, after, &self.targets)
     }
 
     fn begin(&self, before: &Run) -> Option<Run> {
-        let plan = before.setup.plan.with(&self.candidates.last()?.sources);
         let scope = match self.targets.as_slice() {
             [only] => Scope::Around(only.service),
             _ => Scope::Machines,
         };
-        let mut run = Run::new(plan, before.swarm.clone(), scope).ok()?;
-        for (own, old) in run.setup.services.iter_mut().zip(&before.setup.services) {
-            own.stand_in.clone_from(&old.stand_in);
-        }
-        Some(run)
+        begin_proof(before, &self.candidates.last()?.sources, scope)
     }
 
     fn record(&self, cure: Cure, report: &mut Report) {

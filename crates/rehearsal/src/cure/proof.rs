@@ -1,5 +1,6 @@
 //! The rule that says whether a cure's rehearsal speaks against the cure.
 
+use super::Target;
 use crate::judge::excuse;
 use crate::report::cause::Cause;
 use crate::report::{Code, Finding, Level};
@@ -7,7 +8,9 @@ use crate::run::Run;
 use crate::trials::baseline::{Baseline, Service, Status};
 
 /// Whether nothing that `after` has shown so far speaks against the cure of a service's finding.
-pub(super) fn holds(before: &Run, after: &Run, finding: usize, service: usize) -> bool {
+/// Whatever is new must be less grave than `gravest`.
+pub(super) fn holds(before: &Run, after: &Run, target: Target, gravest: Level) -> bool {
+    let Target { finding, service } = target;
     let (Some(old), Some(new)) = (&before.baseline, &after.baseline) else {
         // A stand-in would work whatever the file says.
         return !is_replaced(before, after, service);
@@ -28,7 +31,7 @@ pub(super) fn holds(before: &Run, after: &Run, finding: usize, service: usize) -
     }
     let target = &before.report.findings[finding];
     after.report.findings.iter().all(|found| {
-        !remains(target, found) && is_tolerable(&side_effect(before, old, found), target.level)
+        !remains(target, found) && is_tolerable(&side_effect(before, old, found), gravest)
     })
 }
 

@@ -2,14 +2,16 @@
 
 use super::rules::answer::{self, Guesses, Request};
 use super::rules::data::Sharing;
-use super::{asks_socket, blind_at, finding, of_stack, peers, rules};
-use crate::read::data::{Data, Files, Reach, seems_file};
+use super::{asks_socket, blind_at, finding, local_image, of_stack, peers, readers, rules};
+use crate::read::data::{
+    Data, Files, Reach, has_usual_command, is_for_logs, seems_file, watches_machine,
+};
 use crate::read::file::{deploy_labels, pairs};
 use crate::read::setup::{Declared, Setup};
 use crate::read::stated::Statement;
 use crate::read::{ports, traefik};
 use crate::report::cause::Cause;
-use crate::report::{Code, Finding, quote};
+use crate::report::{Code, Finding, Level, quote};
 use crate::trials::baseline::{self, Baseline, Service, Status};
 use crate::trials::endpoints::{Endpoint, ProbeResult};
 use crate::trials::placement;
@@ -82,11 +84,16 @@ pub(crate) fn findings(setup: &Setup, baseline: &Baseline) -> Vec<Finding> {
             all.push(failure);
         }
         all.extend(of_data);
+        all.extend(case.separate_servers());
+        for (ruling, message) in readers::cut_off(setup, baseline, &baseline.testbed, service) {
+            all.push(finding(own, ruling, message));
+        }
         let blind = blind_at(&baseline.testbed, own);
         all.extend(
             blind.map(|machine| finding(own, Cause::OnWorker, say!("rehearse.on-worker", machine))),
         );
         all.extend(case.of_stand_in());
+        all.extend(local_image::finding(setup, baseline, service));
     }
     all
 }
@@ -114,6 +121,9 @@ impl Case<'_> {
             sentences.push(say!("rehearse.listens", port));
         }
         sentences.push(self.what_was_seen()?);
+        if cause == Cause::Unplaced && !setup.plan.fits_nodes && setup.plan.nodes.is_empty() {
+            sentences.push(say!("rehearse.unplaced.fit"));
+        }
         let lab = baseline.testbed.desk.lab();
         if let Some(note) = own.reference.as_ref().and_then(|image| lab.gone_image(image)) {
             sentences.push(note.worded(&locale::Tongue::reader().wording()));
@@ -126,16 +136,9 @@ impl Case<'_> {
         if ruling == cause.in_doubt() {
             sentences.push(say!("rehearse.other-proxy"));
         }
-        let is_implied = cause.may_follow_from_peer() && self.waits_for_failed_peer();
+        let is_implied =
+            cause.may_follow_from_peer() && !peers::failed(setup, baseline, service).is_empty();
         Some(Finding { is_implied, ..finding(own, ruling, sentences.join(" ")) })
-    }
-
-    /// Only a peer that waits for nobody counts, or two services would hide behind each other.
-    fn waits_for_failed_peer(&self) -> bool {
-        peers::of(self.setup, self.service).into_iter().any(|at| {
-            let peer = &self.baseline.services[at];
-            matches!(peer.status, Status::Fails(..)) && peers::of(self.setup, peer).is_empty()
-        })
     }
 
     fn what_was_seen(&self) -> Option<String> {
@@ -217,10 +220,10 @@ impl Case<'_> {
         if !self.setup.made_up_at(self.own, "/deploy/placement").is_empty() {
             return true;
         }
-        // The lab gives a label to one machine, and several real ones may have it.
+        // The lab gives a label to few machines, and more of the real ones may have it.
         let granted = placement::granted(self.setup);
-        let asks_granted = placement::rules(self.own)
-            .any(|rule| granted.iter().any(|wish| rule.starts_with(&wish.key)));
+        let asks_granted = placement::constraints(self.own)
+            .any(|rule| granted.iter().any(|wish| rule.key == wish.key));
         asks_granted && !self.service.places.is_empty()
     }
 
@@ -260,7 +263,8 @@ impl Case<'_> {
             is_templated: data.is_templated(),
             is_clustered: self.own.traits.clusters,
             is_bound,
-            is_global: self.service.spec.mode == api::ServiceMode::Global,
+            is_for_logs: is_for_logs(&data.target),
+            is_of_agent: watches_machine(self.own) && !self.service.is_balanced(),
             is_modelled: self.own.is_modelled(),
         })?;
         let mut message = if ruling.cause == Cause::SharesFiles {
@@ -273,6 +277,21 @@ impl Case<'_> {
             message.extend([" ", &say!("rehearse.splits.unknown")]);
         }
         Some(finding(self.own, ruling, message))
+    }
+
+    /// The question about several servers whose data may be lost, but should be the same in all.
+    fn separate_servers(&self) -> Option<Finding> {
+        let Self { own, service, .. } = *self;
+        let count = service.places.len();
+        let has_own_rule = service.data.iter().any(|data| data.writers.is_some());
+        if count < 2 || has_own_rule || own.traits.clusters {
+            return None;
+        }
+        let serves = has_usual_command(own) || !service.listened.is_empty();
+        let has_state =
+            own.traits.holds_keys || service.data.iter().any(|data| data.is_usually_kept);
+        let ruling = Cause::Splits.at_level(Level::Unknown);
+        (serves && has_state).then(|| finding(own, ruling, say!("rehearse.splits.servers", count)))
     }
 
     /// An earlier service, or else this one, of which another task has the very same files.
@@ -300,7 +319,7 @@ impl Case<'_> {
     fn machines_with(&self, data: &Data) -> Vec<&str> {
         let mut machines = Vec::new();
         // Two services that are tied to different nodes never see each other's files.
-        if data.writers == Some(Writers::Many) && self.service.has_constraints() {
+        if data.writers != Some(Writers::One) && self.service.has_constraints() {
             for other in self.baseline.sharers(self.service) {
                 let mounts_them = other.data.iter().any(|theirs| theirs.source == data.source);
                 if other.at < self.service.at && other.has_constraints() && mounts_them {

@@ -5,7 +5,7 @@ use super::rules::outage::{self, Aftermath};
 use super::rules::restart::{self, Abandoned};
 use super::rules::update::{self, BadRelease, Update};
 use super::rules::{self, Ruling};
-use super::{blind_at, finding, of_stack};
+use super::{blind_at, finding, of_stack, readers};
 use crate::read::data::{self, Data, Reach};
 use crate::read::file::binds;
 use crate::read::setup::{Declared, Reason, Setup};
@@ -27,6 +27,7 @@ pub(crate) fn findings(setup: &Setup, trial: &Trial<'_>) -> Vec<Finding> {
         // Whatever else happens under a bad release is the release's doing.
         if !matches!(trial.fault, Fault::Service(_, ServiceFault::Release(_))) {
             all.extend(seen.service.data.iter().filter_map(|data| case.left_behind(data)));
+            all.extend(case.cut_off_from_writers());
             all.extend(case.abandoned());
             all.extend(case.misplaced());
             all.extend(case.silent());
@@ -157,19 +158,37 @@ impl<'a> Case<'a> {
         Some(self.finding(ruling, &what))
     }
 
+    const fn has_lost_machine(&self) -> bool {
+        matches!(self.trial.fault, Fault::Machine(_, Outage::Drain | Outage::PowerOff))
+    }
+
+    /// The findings for a reader and a writer that had shared a machine only by chance.
+    fn cut_off_from_writers(&self) -> Vec<Finding> {
+        let Self { setup, trial, service, .. } = *self;
+        if !self.has_lost_machine() {
+            return Vec::new();
+        }
+        let all = readers::cut_off(setup, trial.baseline, &trial.testbed, service);
+        all.into_iter().map(|(ruling, message)| self.finding(ruling, &message)).collect()
+    }
+
     /// The finding for a task that no node takes after a machine's fault.
     fn without_node(&self) -> Option<Finding> {
         self.trial.fault.machine()?;
-        let why = self.trial.testbed.unplaced(&self.service.full_name)?;
         let cause = outage::without_node(&self.aftermath());
+        // A global service has no task that waits: it is simply gone with its only node.
+        let is_global = self.service.spec.mode == api::ServiceMode::Global;
+        if is_global && self.has_lost_machine() && self.seen.running == 0 {
+            return Some(self.noticed(cause));
+        }
+        let why = self.trial.testbed.unplaced(&self.service.full_name)?;
         Some(self.finding(cause, &say!("rehearse.cannot-move", why)))
     }
 
     /// The finding for a replica that the swarm no longer tries to run.
     fn abandoned(&self) -> Option<Finding> {
         let Self { trial, service, own, .. } = *self;
-        let is_gone = matches!(trial.fault, Fault::Machine(_, Outage::Drain | Outage::PowerOff));
-        if is_gone || self.wanted_tasks().count() >= service.places.len() {
+        if self.has_lost_machine() || self.wanted_tasks().count() >= service.places.len() {
             return None;
         }
         let policy = service.spec.task.restart.as_ref()?;

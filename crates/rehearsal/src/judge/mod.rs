@@ -5,7 +5,9 @@ pub(crate) mod at_rest;
 pub(crate) mod excuse;
 mod hints;
 pub(crate) mod in_trial;
+mod local_image;
 pub(crate) mod peers;
+mod readers;
 mod rules;
 pub(crate) mod untested;
 

@@ -1,7 +1,7 @@
 //! The other services that a service has turned to, and whether a network leads there.
 
 use crate::read::setup::{Declared, Setup};
-use crate::trials::baseline::Service;
+use crate::trials::baseline::{Baseline, Service, Status};
 use compose::value::{entries, text, words};
 
 /// The service that a host name means, whether or not a network leads there.
@@ -25,10 +25,35 @@ pub(crate) fn shared_network(one: &Declared, other: &Declared) -> Option<String>
 }
 
 /// The other services that a service has turned to.
-pub(super) fn of(setup: &Setup, service: &Service) -> Vec<usize> {
+fn of(setup: &Setup, service: &Service) -> Vec<usize> {
     let own = &setup.services[service.at];
     let all = service.traces.sought.iter().filter_map(|host| named(setup, own, host));
     all.filter(|at| *at != service.at).collect()
+}
+
+/// The failed services that a service waits for, also by way of others that do not work. Only one
+/// that waits for nobody counts, or two services would hide behind each other.
+pub(crate) fn failed<'a>(
+    setup: &Setup,
+    baseline: &'a Baseline,
+    service: &Service,
+) -> Vec<&'a Service> {
+    let mut roots = Vec::new();
+    let mut visited = vec![service.at];
+    let mut left = of(setup, service);
+    while let Some(at) = left.pop() {
+        let peer = &baseline.services[at];
+        if peer.works() || visited.contains(&at) {
+            continue;
+        }
+        visited.push(at);
+        let further = of(setup, peer);
+        if further.is_empty() && matches!(peer.status, Status::Fails(..)) {
+            roots.push(peer);
+        }
+        left.extend(further);
+    }
+    roots
 }
 
 /// A host that a service has turned to, and that none of its networks can have on any server.

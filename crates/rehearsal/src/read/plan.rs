@@ -162,13 +162,16 @@ impl Plan {
     /// Docker's words for a file that it refuses.
     pub fn needs(&self) -> Result<Needs, String> {
         let setup = Setup::read(self.clone())?;
+        let mut constraints = Vec::new();
+        for wish in crate::trials::placement::wishes(&setup) {
+            if !constraints.contains(&wish.rule()) {
+                constraints.push(wish.rule());
+            }
+        }
         Ok(Needs {
             variables: self.file_variables().open,
             external: setup.external().into_iter().map(|(_, name)| name).collect(),
-            constraints: crate::trials::placement::wishes(&setup)
-                .iter()
-                .map(|wish| wish.rule())
-                .collect(),
+            constraints,
         })
     }
 }

@@ -120,7 +120,7 @@ fn by_place(key: &str, mention: &Mention<'_>) -> Option<Kind> {
         return Some(if is_tag { Kind::Fixed("latest") } else { Kind::Name });
     }
     // Two variables for host names must not come to mean one node.
-    if before.contains("node.hostname") {
+    if before.to_ascii_lowercase().contains("node.hostname") {
         return Some(Kind::Name);
     }
     if before.ends_with("Host(`") {

@@ -310,6 +310,13 @@ impl Service {
         self.spec.endpoint.ports.iter().any(|port| port.publish_mode == api::PublishMode::Host)
     }
 
+    /// Whether requests from outside reach its tasks in turn.
+    pub(crate) fn is_balanced(&self) -> bool {
+        let mut ports = self.spec.endpoint.ports.iter();
+        ports.any(|port| port.publish_mode == api::PublishMode::Ingress)
+            || self.endpoint.as_ref().is_some_and(|(endpoint, _)| endpoint.is_routed)
+    }
+
     pub(crate) fn has_constraints(&self) -> bool {
         !self.spec.task.placement.constraints.is_empty()
     }

@@ -100,6 +100,20 @@ impl Testbed {
         self.desk.view().machine_of(task.node_id?)
     }
 
+    /// The machines to which the scheduler may give a task with these constraints.
+    pub(crate) fn eligible(&self, placement: &api::Placement) -> Vec<&str> {
+        let mut names = Vec::new();
+        for node in self.swarm().into_iter().flat_map(|swarm| &swarm.nodes) {
+            if node.spec.availability == api::Availability::Active
+                && lab::node_matches(placement, node)
+            {
+                names.extend(self.desk.view().machine_of(node.id).map(|view| view.name.as_str()));
+            }
+        }
+        names.sort_unstable();
+        names
+    }
+
     /// The state of a task's container.
     pub(crate) fn state_of(&self, task: &Task) -> Option<ContainerState> {
         let engine = self.desk.lab().at(self.machine_of(task)?.machine)?.engine();

@@ -69,8 +69,10 @@ pub(crate) struct Sharing {
     pub(crate) is_clustered: bool,
     /// It is a path of the machines, and no volume.
     pub(crate) is_bound: bool,
-    /// The service has one task for each machine, as an agent does.
-    pub(crate) is_global: bool,
+    /// It is named like a folder of logs.
+    pub(crate) is_for_logs: bool,
+    /// Each task watches its own machine, and no requests reach the tasks in turn.
+    pub(crate) is_of_agent: bool,
     /// The lab plays the program, and knows of no data there.
     pub(crate) is_modelled: bool,
 }
@@ -85,12 +87,33 @@ pub(crate) fn shared(mount: &Sharing) -> Option<Ruling> {
     if mount.writers.is_some() {
         return Some(Cause::Splits.into());
     }
-    if mount.is_global {
-        return None;
+    if mount.is_for_logs || mount.is_of_agent {
+        return Some(Cause::Splits.at_level(Level::Unknown));
     }
     // A volume starts empty, so it is there to be written. A folder may only be read.
     let may_be_unwritten = mount.is_bound || mount.is_modelled;
     Some(Cause::Splits.at_level(if may_be_unwritten { Level::Unknown } else { Level::Serious }))
+}
+
+/// A local mount that a task only reads, on a machine where nobody writes it.
+#[derive(Clone, Copy, Debug, Default)]
+pub(crate) struct Reading {
+    /// Another service writes it elsewhere.
+    pub(crate) has_writer: bool,
+    /// The reader also has a task beside each task that writes.
+    pub(crate) meets_every_writer: bool,
+    /// The reader is a server, so any of its tasks may be asked for the files.
+    pub(crate) is_asked: bool,
+    /// It is a path of the machines, which the person may fill on each.
+    pub(crate) is_bound: bool,
+}
+
+pub(crate) fn read_elsewhere(mount: &Reading) -> Option<Ruling> {
+    // A collector of logs or backups misses nothing on a machine that has nothing.
+    if !mount.has_writer || mount.meets_every_writer && !mount.is_asked {
+        return None;
+    }
+    Some(Cause::Splits.at_level(if mount.is_bound { Level::Unknown } else { Level::Serious }))
 }
 
 #[cfg(test)]
@@ -136,6 +159,21 @@ mod tests {
     }
 
     #[test]
+    fn a_reader_must_be_where_its_writer_is() {
+        let apart = Reading { has_writer: true, ..Reading::default() };
+        let collector = Reading { meets_every_writer: true, ..apart };
+        for (seen, wanted) in [
+            (apart, Some(Splits.into())),
+            (Reading { has_writer: false, ..apart }, None),
+            (Reading { is_bound: true, ..apart }, Some(Splits.at_level(Level::Unknown))),
+            (collector, None),
+            (Reading { is_asked: true, ..collector }, Some(Splits.into())),
+        ] {
+            assert_eq!(read_elsewhere(&seen), wanted, "{seen:?}");
+        }
+    }
+
+    #[test]
     fn replicas_must_neither_share_a_database_nor_split_their_files() {
         let database = Sharing { writers: Some(Writers::One), ..Sharing::default() };
         let unknown = Sharing { is_spread: true, ..Sharing::default() };
@@ -144,7 +182,9 @@ mod tests {
             (database, None),
             (unknown, Some(Splits.into())),
             (Sharing { is_spread: false, ..unknown }, None),
-            (Sharing { is_global: true, ..unknown }, None),
+            (Sharing { is_of_agent: true, ..unknown }, Some(Splits.at_level(Level::Unknown))),
+            (Sharing { is_for_logs: true, ..unknown }, Some(Splits.at_level(Level::Unknown))),
+            (Sharing { is_spread: true, is_for_logs: true, ..uploads }, Some(Splits.into())),
             (Sharing { is_bound: true, ..unknown }, Some(Splits.at_level(Level::Unknown))),
             (Sharing { is_modelled: true, ..unknown }, Some(Splits.at_level(Level::Unknown))),
             (Sharing { has_rival: true, ..database }, Some(SharesFiles.into())),

@@ -4,6 +4,7 @@
 mod mount;
 mod role;
 
+use crate::read::file::binds;
 use crate::read::setup::Declared;
 use crate::read::stated::Statement;
 use compose::value::words;
@@ -23,6 +24,9 @@ const OF_MACHINE: [&str; 17] = [
     "/etc/hostname", "/etc/machine-id", "/var/lib/docker", "/var/lib/docker/volumes",
     "/var/lib/docker/containers", "/var/log", "/usr/bin/docker", "/tmp", "/etc/ssl/certs",
 ];
+
+/// The paths among those that any app may mount.
+const FOR_ANY_APP: [&str; 4] = ["/etc/localtime", "/etc/timezone", "/tmp", "/etc/ssl/certs"];
 
 /// Who else sees the files of a mount.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
@@ -101,6 +105,38 @@ pub(crate) fn is_among(path: &str, paths: &[&str]) -> bool {
 
 pub(crate) fn is_of_machine(path: &str) -> bool {
     is_among(path, &OF_MACHINE) || is_among(path, &SOCKETS)
+}
+
+/// Whether a service mounts what an agent needs in order to watch its machine.
+pub(crate) fn watches_machine(service: &Declared) -> bool {
+    binds(&service.body).any(|(path, _)| is_of_machine(path) && !is_among(path, &FOR_ANY_APP))
+}
+
+/// Whether a place in a container is named like a folder of logs.
+pub(crate) fn is_for_logs(target: &str) -> bool {
+    parts(target).iter().any(|name| matches!(*name, "log" | "logs"))
+}
+
+/// A volume or a folder of the person's, of which each machine has its own.
+#[derive(PartialEq, Eq)]
+pub(crate) struct LocalFolder {
+    pub(crate) source: String,
+    pub(crate) is_writable: bool,
+}
+
+/// Those that a service mounts, but for the ones that it calls shared or a cache.
+pub(crate) fn local_folders(service: &Declared) -> Vec<LocalFolder> {
+    let mut all = Vec::new();
+    for mount in mounts(service) {
+        let stated = mount.statements(service);
+        let is_excepted = stated.contains(&Statement::Shared) || stated.contains(&Statement::Cache);
+        let is_setting =
+            mount.is_bound() && (is_of_machine(&mount.source) || seems_file(service, mount.target));
+        if mount.reach == Reach::Machine && !mount.in_memory && !is_excepted && !is_setting {
+            all.push(LocalFolder { is_writable: mount.is_lasting(), source: mount.source });
+        }
+    }
+    all
 }
 
 /// Whether the lab makes up a file, and not a folder, for what is bound at a place of a container.

@@ -17,6 +17,7 @@ pub(super) struct Mount<'a> {
     pub(super) reach: Reach,
     /// It cannot be written, or lies in memory.
     pub(super) keeps_nothing: bool,
+    pub(super) in_memory: bool,
 }
 
 impl<'a> Mount<'a> {
@@ -27,6 +28,7 @@ impl<'a> Mount<'a> {
             target,
             reach: Reach::Container,
             keeps_nothing: false,
+            in_memory: false,
         }
     }
 
@@ -42,7 +44,7 @@ impl<'a> Mount<'a> {
         };
         let in_memory = text(mount, "type") == "tmpfs" || volume["driver_opts"]["type"] == "tmpfs";
         let keeps_nothing = in_memory || flag(mount, "read_only");
-        Self { written, source, target: text(mount, "target"), reach, keeps_nothing }
+        Self { written, source, target: text(mount, "target"), reach, keeps_nothing, in_memory }
     }
 
     /// Whether what a task writes there outlasts its container.

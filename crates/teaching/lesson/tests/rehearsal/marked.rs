@@ -1,6 +1,6 @@
 //! The files in `tests/docker/stacks/marked` get the result that their first comments name: the
-//! `exit` state with `--fail-on serious`, the service that it `blames`, and a pattern that the
-//! report `never` has.
+//! `exit` state with `--fail-on serious`, the service that it `blames`, a code that it `finds`, and
+//! a pattern that the report `never` has.
 
 use crate::{cured, input, on};
 use regex::Regex;
@@ -35,6 +35,9 @@ fn each_file_gives_the_result_on_its_top() {
         assert_eq!(mark(&file, "exit"), Some(if serious.is_empty() { "0" } else { "1" }), "{file}");
         if let Some(service) = mark(&file, "blames") {
             assert!(serious.iter().any(|found| found.service == service), "{file}");
+        }
+        if let Some(code) = mark(&file, "finds") {
+            assert!(crate::weighty(&rehearsal).any(|found| found.code.name() == code), "{file}");
         }
         if let Some(pattern) = mark(&file, "never") {
             let text = printed(cured(rehearsal).report());

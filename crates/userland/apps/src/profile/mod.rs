@@ -104,6 +104,8 @@ enum Fact {
     KeepsByHostname,
     /// Several such servers form a cluster, in which each has a folder of its own on purpose.
     Clusters,
+    /// It holds its clients' keys in its own memory, where no second server sees them.
+    HoldsKeys,
     /// The real server of a stand-in exits with 0 on its stop signal.
     EndsCleanly,
     /// The server asks the machine's Docker socket about the swarm, which only a manager answers.

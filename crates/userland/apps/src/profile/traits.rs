@@ -39,6 +39,8 @@ pub struct ImageTraits {
     pub needs_hostname: bool,
     /// Its replicas form a cluster, in which each has data of its own.
     pub clusters: bool,
+    /// It holds its clients' keys in its own memory, where no second server sees them.
+    pub holds_keys: bool,
     /// It exits with 0 on its stop signal, although the lab plays only a stand-in.
     pub ends_cleanly: bool,
     /// The folder at which a new volume must lie, if the server could not write one elsewhere.
@@ -78,6 +80,7 @@ impl ImageTraits {
                 Fact::WritableVolume(folder) => all.writable_volume = Some(folder),
                 Fact::KeepsByHostname => all.needs_hostname = true,
                 Fact::Clusters => all.clusters = true,
+                Fact::HoldsKeys => all.holds_keys = true,
                 Fact::EndsCleanly => all.ends_cleanly = true,
                 Fact::ReadsSwarm => all.reads_swarm = true,
                 Fact::Reads(names) => all.reads = Some(names),

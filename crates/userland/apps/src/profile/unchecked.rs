@@ -80,6 +80,7 @@ impl Covered {
                 | Fact::Disposable(_)
                 | Fact::KeepsByHostname
                 | Fact::Clusters
+                | Fact::HoldsKeys
                 | Fact::Volume(_)
                 | Fact::WritableVolume(_)
                 | Fact::EndsCleanly

@@ -475,6 +475,7 @@ pub(crate) static REDIS: Profile = Profile {
         MayKeep(DUMPS, One)
             .by(REDIS_SETTINGS)
             .when(All(&[LONE_REDIS, Not(&Any(&[APPENDS, NEVER_SAVES, EVICTS]))])),
+        HoldsKeys.by(REDIS_SETTINGS).when(LONE_REDIS),
         Disposable(&["/data"]).by(REDIS_SETTINGS).when(LONE_REDIS),
         Disposable(&["/usr/local/etc/*", "/etc/*", "*.conf", "/var/log*"]).by(REDIS_MANUAL),
         AnyWord(&["REDISCLI_AUTH"]).by(REDIS_CLIENT),
@@ -555,6 +556,7 @@ static MEMCACHED: Profile = Profile {
     images: &["memcached"],
     facts: &[
         Tools(&[]).by(MEMCACHED_IMAGE),
+        HoldsKeys.by(MEMCACHED_MAIN),
         WritesNoMore.by(MEMCACHED_MAIN),
         Ipv6(true).by(MEMCACHED_MAIN),
         // It reads the last two in `sasl_defs.c`.

@@ -1,0 +1,130 @@
+//! The rules about where tasks, images and files lie, each from both sides. Most need only the
+//! deployment, which costs far less than the faults.
+
+use crate::{cured, on, weighty};
+use rehearsal::Cause::{self, *};
+use rehearsal::Level::{self, Serious, Unknown};
+use rehearsal::{Plan, Progress, Rehearsal};
+
+fn file(services: &str) -> String {
+    format!("services: {{{services}}}\nvolumes: {{up: }}\n")
+}
+
+fn deployed(services: &str) -> Rehearsal {
+    let plan = Plan { fits_nodes: true, ..Plan::new(file(services), (1, 3)) };
+    let mut rehearsal = lesson::rehearse::begin(plan).expect("a good file");
+    while rehearsal.progress() == Progress::Deploying {
+        rehearsal.advance().expect("a file that Docker deploys");
+    }
+    rehearsal
+}
+
+fn level_of(cause: Cause, rehearsal: &Rehearsal) -> Option<Level> {
+    weighty(rehearsal).find(|found| found.cause == cause).map(|found| found.level)
+}
+
+/// Fills each case into the `@` of the services, and compares the level of one cause.
+fn check(cause: Cause, services: &str, cases: &[(&str, Option<Level>)]) {
+    for (case, wanted) in cases {
+        let services = services.replace('@', case);
+        assert_eq!(level_of(cause, &deployed(&services)), *wanted, "{services}");
+    }
+}
+
+#[test]
+fn an_image_without_an_owner_runs_only_where_it_was_built() {
+    let on_manager = "api, build: ., deploy: {placement: {constraints: [node.role != worker]}}";
+    check(
+        MissingImage,
+        "a: {image: @}",
+        &[
+            ("'api:${TAG}', build: ., deploy: {mode: global}", Some(Serious)),
+            ("api", Some(Unknown)),
+            ("ana/api, build: .", None),
+            ("'${IMAGE}', build: .", None),
+            (on_manager, None),
+        ],
+    );
+}
+
+#[test]
+fn a_global_service_splits_its_data_as_replicas_do() {
+    for mode in ["replicas: 2", "mode: global"] {
+        check(
+            Splits,
+            &format!("a: {{image: @, deploy: {{{mode}}}}}"),
+            &[
+                ("ana/a, volumes: ['up:/catalogs']", Some(Serious)),
+                ("ana/a, volumes: ['up:/app/logs']", Some(Unknown)),
+                ("ana/a, volumes: ['up:/state', '/proc:/host:ro']", Some(Unknown)),
+                ("memcached", Some(Unknown)),
+                ("redis, command: --maxmemory-policy allkeys-lru", Some(Unknown)),
+                ("redis, command: sleep 1d", None),
+            ],
+        );
+    }
+}
+
+#[test]
+fn a_global_service_of_one_node_has_nowhere_to_go() {
+    let text = file("a: {image: nginx, deploy: {mode: global}}");
+    assert_eq!(crate::found(&on((1, 1), &text)), ["cannot-move:a", "single-copy:a"]);
+}
+
+#[test]
+fn a_reader_needs_the_machine_of_its_writer() {
+    let pair = "a: {image: ana/a, volumes: ['up:/out'], \
+                    deploy: {placement: {constraints: [node.hostname == node2]}}}, \
+                b: {image: ana/b, volumes: ['up:/in:ro'], @}";
+    check(
+        Splits,
+        pair,
+        &[
+            ("deploy: {placement: {constraints: [node.hostname == node2]}}", None),
+            ("deploy: {mode: global}", None),
+            ("deploy: {mode: global}, ports: ['80:80']", Some(Serious)),
+            ("deploy: {mode: global}, ports: ['80:80'], x-enxame: {shared: [up]}", None),
+        ],
+    );
+}
+
+#[test]
+fn fitted_nodes_are_as_many_as_needed_and_ignore_case() {
+    let placed = "a: {image: nginx, deploy: {replicas: 2, placement: {constraints: @}}}";
+    check(
+        Unplaced,
+        placed,
+        &[
+            ("[node.role == Worker, node.labels.zone == a]", None),
+            ("[Node.Labels.Zone==A, NODE.HOSTNAME == Node3, Engine.Labels.os == x]", None),
+            ("[node.labels.zone == a, node.role != MANAGER], max_replicas_per_node: 1", None),
+            ("[node.hostname == vps], max_replicas_per_node: 1", Some(Unknown)),
+            ("[node.role == boss]", Some(Serious)),
+        ],
+    );
+}
+
+#[test]
+fn an_app_is_excused_only_if_its_database_is() {
+    let blog = "blog: {image: wordpress, ports: ['80:80'], environment: [WORDPRESS_DB_HOST=db], \
+                volumes: ['./themes:/var/www/html/wp-content/themes']}";
+    for (keys, excused) in [("", 0), ("env_file: db.env", 2)] {
+        let rehearsal = deployed(&format!("{blog}, db: {{image: mysql, {keys}}}"));
+        assert_eq!(rehearsal.report().excused.len(), excused, "{keys}");
+    }
+}
+
+#[test]
+fn a_cure_that_fails_beside_a_graver_one_is_withdrawn() {
+    // The cure of either service ties it to the manager, which has room for only one large task.
+    for (cpus, wanted) in [("0.5", 2), ("1.5", 1)] {
+        let service = format!(
+            "{{image: dockersamples/visualizer, \
+             volumes: ['/var/run/docker.sock:/var/run/docker.sock'], \
+             deploy: {{resources: {{reservations: {{cpus: '{cpus}'}}}}}}}}"
+        );
+        let rehearsal = cured(on((1, 3), &file(&format!("a: {service}, b: {service}"))));
+        let cures = weighty(&rehearsal).filter(|found| found.cure.is_some());
+        assert_eq!(cures.count(), wanted, "{cpus}");
+    }
+}
