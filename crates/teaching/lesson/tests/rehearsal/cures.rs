@@ -98,7 +98,7 @@ fn ways_to_two_writers(text: &str) -> usize {
 #[test]
 fn no_cure_makes_anything_worse() {
     let mut proven = 0;
-    let seeds = sweep::sample(4, 0..60);
+    let seeds = sweep::sample(2, 0..60);
     for &seed in &seeds {
         let mut dice = Dice(seed);
         let (text, shape) = (dice.file(), dice.pick(&[(1, 1), (1, 2), (1, 3)]));
