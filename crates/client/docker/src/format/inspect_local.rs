@@ -228,9 +228,11 @@ fn host_config(container: &ContainerInspect) -> Value {
         .put("CpuPercent", 0)
         .put("IOMaximumIOps", 0)
         .put("IOMaximumBandwidth", 0);
-    // a volume without a name is in the image's way of saying it, `Config.Volumes`
-    let mounts: Vec<Value> =
-        host.mounts.iter().filter(|m| !m.source.is_empty()).map(inspect::mount).collect();
+    // The client sends `-v PATH` in the image's way of saying it, `Config.Volumes`.
+    let is_listed = |mount: &&api::Mount| {
+        task || mount.kind == api::MountKind::Tmpfs || !mount.source.is_empty()
+    };
+    let mounts: Vec<Value> = host.mounts.iter().filter(is_listed).map(inspect::mount).collect();
     obj = obj.opt("Mounts", mounts);
     obj = if host.privileged {
         obj.put("MaskedPaths", Value::Null).put("ReadonlyPaths", Value::Null)
