@@ -1,6 +1,7 @@
 //! A program's questions about the files of its container.
 
 use crate::engine::nfs::{Program, RETRY_US};
+use crate::engine::volume::mount_table;
 use crate::engine::{Engine, Job, Key};
 use api::{ContainerId, Timestamp};
 use apps::Input;
@@ -79,6 +80,12 @@ impl Engine {
         }
         if let FileAsk::Lock(folder) = ask {
             return self.lock(key, id, folder);
+        }
+        if let FileAsk::Read(path) = ask
+            && mount_table::PATHS.contains(&path.as_str())
+            && let Some(table) = self.mount_table(id)
+        {
+            return FileAnswer::Bytes(table.into_bytes().into());
         }
         let disk = self.disk_for(ask);
         let host = self.container(id).map(|container| &container.config.host);

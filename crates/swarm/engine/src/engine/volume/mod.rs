@@ -2,6 +2,7 @@
 
 mod devices;
 mod mount_options;
+pub(super) mod mount_table;
 pub(super) mod mounts;
 mod root_dir;
 mod view;

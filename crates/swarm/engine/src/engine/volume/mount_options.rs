@@ -6,6 +6,8 @@ use os::files::Entry;
 use std::fmt;
 
 const READ_ONLY: u32 = 1;
+const NO_ATIME: u32 = 0x400;
+const RELATIME: u32 = 1 << 21;
 const BIND: u32 = 0x1000;
 const PAGE: u64 = 4096;
 /// A larger size is cut to this one, with which tools can still reckon.
@@ -20,11 +22,11 @@ const FLAGS: [(&str, Option<&str>, u32); 13] = [
     ("sync", Some("async"), 0x10),
     ("mand", Some("nomand"), 0x40),
     ("dirsync", None, 0x80),
-    ("noatime", Some("atime"), 0x400),
+    ("noatime", Some("atime"), NO_ATIME),
     ("nodiratime", Some("diratime"), 0x800),
     ("bind", None, BIND),
     ("rbind", None, BIND | 0x4000),
-    ("relatime", Some("norelatime"), 1 << 21),
+    ("relatime", Some("norelatime"), RELATIME),
     ("strictatime", Some("nostrictatime"), 1 << 24),
 ];
 
@@ -68,6 +70,14 @@ impl MountOptions {
 
     pub(super) const fn is_bind(&self) -> bool {
         self.flags & BIND != 0
+    }
+
+    /// The flags that `/proc/mounts` lists behind `ro` or `rw`.
+    pub(super) fn listed_flags(&self) -> String {
+        let usual = if self.flags & NO_ATIME == 0 { RELATIME } else { 0 };
+        let flags = (self.flags | usual) & !READ_ONLY;
+        let set = FLAGS.iter().filter(|(.., bits)| flags & bits != 0);
+        Vec::from_iter(set.map(|(word, ..)| *word)).join(",")
     }
 
     /// The tmpfs that they ask for, unless the kernel refuses them.
@@ -160,6 +170,24 @@ impl Tmpfs {
             Size::Percent(percent) => memory.saturating_mul(percent).div_ceil(100),
         };
         bytes.min(MOST_BYTES).next_multiple_of(PAGE)
+    }
+
+    /// The options that differ from the kernel's defaults, each behind a comma.
+    pub(super) fn listed_options(self, memory: u64) -> String {
+        let (usual, (user, group)) = (Self::default(), self.owner);
+        let mut listed = String::new();
+        if self.bytes(memory) != usual.bytes(memory) {
+            listed += &format!(",size={}k", self.bytes(memory) >> 10);
+        }
+        if self.mode != usual.mode {
+            listed += &format!(",mode={:03o}", self.mode);
+        }
+        for (key, id) in [("uid", user), ("gid", group)] {
+            if id != 0 {
+                listed += &format!(",{key}={id}");
+            }
+        }
+        listed
     }
 
     /// Its folder when it is mounted.

@@ -57,7 +57,7 @@ impl Laid {
 }
 
 /// The options of a `--tmpfs`, with those that the daemon puts before them.
-fn tmpfs_options(text: &str) -> MountOptions {
+pub(super) fn tmpfs_options(text: &str) -> MountOptions {
     MountOptions::parse(&format!("noexec,nosuid,nodev,{text}"))
 }
 
