@@ -21,6 +21,15 @@ impl Lab {
         result
     }
 
+    /// Signals the first process of a running container from its machine. False if `pid` is no
+    /// such process.
+    pub fn signal_process(&mut self, machine: Machine, pid: u32, number: i32) -> bool {
+        let now = self.now();
+        let sent = self.act(machine, |node, _| node.kernel_mut().signal_process(pid, number, now));
+        self.after_change();
+        sent == Some(true)
+    }
+
     /// Lets all machines notice that the world around them has changed.
     pub(crate) fn after_change(&mut self) {
         self.check_gossip();

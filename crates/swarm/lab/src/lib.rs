@@ -57,7 +57,7 @@ pub use engine::names::is_generated;
 pub use engine::nfs;
 /// The parts of a registry, for callers that bring one of their own.
 pub use engine::registry;
-pub use engine::{Chore, ChoreKind, DOCKERD_PID, Pace, first_pace};
+pub use engine::{Chore, ChoreKind, DOCKERD_PID, MachineProcess, Pace, first_pace};
 pub use fault::{Fault, FaultError};
 pub use firewall::SWARM_PORTS;
 pub use flight::{Flight, RaftSays};

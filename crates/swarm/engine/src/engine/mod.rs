@@ -44,6 +44,7 @@ pub use container::log::log_drivers;
 pub use container::store::Bookmark;
 pub use daemon::system::DOCKERD_PID;
 pub use network::subnet;
+pub use program::processes::MachineProcess;
 pub use steer::{Chore, ChoreKind};
 pub use timing::{Pace, first_pace};
 

@@ -4,6 +4,7 @@ pub(super) mod exec;
 pub(super) mod files;
 mod kernel_files;
 mod lock;
+pub(super) mod processes;
 mod serve;
 #[cfg(test)]
 mod tests;

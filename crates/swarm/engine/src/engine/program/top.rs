@@ -17,58 +17,21 @@ impl Engine {
     ) -> Result<Response, ApiError> {
         let id = self.find(reference)?;
         let container = self.container(id).ok_or_else(|| crate::engine::no_such(reference))?;
-        let Some(process) = &container.process else {
+        if container.process.is_none() {
             return Err(container.not_running());
-        };
+        }
         let columns = top_columns(&options.join(" ")).map_err(|why| ApiError::new(500, why))?;
         if !columns.iter().any(|(title, _)| *title == "PID") {
             return Err(ApiError::new(500, "Couldn't find PID field in ps output"));
         }
-        let tty = if container.config.tty { "pts/0" } else { "?" };
-        let minutes = container.state.started_at.unwrap_or_default().0 / 60_000_000 + 12 * 60;
-        let stime = format!("{:02}:{:02}", minutes / 60 % 24, minutes % 60);
-        let files = self.view_of(id).unwrap_or_default();
-        let mut rows = Vec::new();
-        let mut row = |app: &apps::App, pid: u32, parent: u32, line: String| {
-            let cells = [
-                user_on_machine(&app.place().user, &files, self.files()),
-                pid.to_string(),
-                parent.to_string(),
-                "0".to_owned(),
-                stime.clone(),
-                tty.to_owned(),
-                "00:00:00".to_owned(),
-                line.clone(),
-                line.split([' ', '/']).find(|word| !word.is_empty()).unwrap_or("").to_owned(),
-                "0.0".to_owned(),
-                "2268".to_owned(),
-                "1444".to_owned(),
-                if parent < process.pid { "Ss" } else { "S" }.to_owned(),
-                "0:00".to_owned(),
-            ];
-            rows.push(columns.iter().filter_map(|(_, at)| cells.get(*at).cloned()).collect());
-        };
-        for (k, line) in (0_u32..).zip(process.app.command_lines()) {
-            let parent = if k == 0 { process.pid.saturating_sub(21) } else { process.pid };
-            row(&process.app, process.pid + 27 * k, parent, line);
-        }
-        for exec in self.execs.values().filter(|exec| exec.container == id) {
-            if let Some(inner) = &exec.process {
-                row(
-                    &inner.app,
-                    inner.pid,
-                    process.pid.saturating_sub(21),
-                    exec.config.cmd.join(" "),
-                );
-            }
-        }
+        let rows = self.processes_of(container).iter().map(|row| row.cells(&columns)).collect();
         let titles = columns.iter().map(|(title, _)| (*title).to_owned()).collect();
         Ok(Response::Top { titles, processes: rows })
     }
 }
 
 /// The machine's name for the number of a container's user, or else that number.
-fn user_on_machine(user: &str, container: &FileTree, machine: &FileTree) -> String {
+pub(super) fn user_on_machine(user: &str, container: &FileTree, machine: &FileTree) -> String {
     let user = user.split_once(':').map_or(user, |(user, _group)| user);
     let inside = accounts(container).into_iter().find(|(name, _)| name == user);
     let uid = inside.map_or_else(|| user.to_owned(), |(_, uid)| uid);
@@ -87,7 +50,7 @@ fn accounts(files: &FileTree) -> Vec<(String, String)> {
 }
 
 /// Title and cell of each column that `ps` is asked for.
-fn top_columns(options: &str) -> Result<Vec<(&'static str, usize)>, String> {
+pub(super) fn top_columns(options: &str) -> Result<Vec<(&'static str, usize)>, String> {
     let wanted = options.split_once("-o").or_else(|| options.split_once("-eo"));
     let Some((_, list)) = wanted else {
         // BSD's letters have no dash
