@@ -1,7 +1,9 @@
 //! Commands that concern the shell itself: they run in it, at once.
 
 mod declare;
+pub(crate) mod names;
 pub(crate) mod read;
+mod settings;
 mod sudo;
 
 use super::env::Kind;
@@ -11,7 +13,7 @@ use super::step::Step;
 use super::thread::{Frame, Job, Limit, Run, Thread, Wait};
 use super::tool::Flow;
 
-/// Names of the shell's own commands, for `type` and completion.
+/// Names of the shell's own commands, for completion.
 pub(crate) const NAMES: &[&str] = &[
     ".",
     ":",
@@ -79,7 +81,8 @@ impl Shell {
         let args: Vec<&str> = words.iter().skip(1).map(String::as_str).collect();
         let flow = match name {
             ":" => Flow::Exit(0),
-            "exit" | "logout" if self.is_program() => return None,
+            // `xargs` ends with the `exit` of a subshell, also where it is a program.
+            "exit" | "logout" if self.is_program() && id == MAIN => return None,
             "exit" | "logout" => self.exit_builtin(id, thread, run, &args),
             "break" | "continue" => {
                 let depth = args.first().and_then(|n| n.parse().ok()).unwrap_or(1);
@@ -143,6 +146,9 @@ impl Shell {
             "trap" => trap(thread, run, &args),
             "alias" => alias(thread, run, &args),
             "unalias" => {
+                if args.contains(&"-a") {
+                    thread.env.aliases.clear();
+                }
                 for arg in &args {
                     thread.env.aliases.remove(*arg);
                 }
@@ -196,7 +202,10 @@ impl Shell {
             "kill" if args.iter().any(|a| a.starts_with('%') || self.is_pid_of_job(a)) => {
                 self.kill(thread, run, &args)
             }
-            "umask" | "ulimit" | "times" | "disown" | "shopt" | "hash" | "stty" => Flow::Exit(0),
+            "umask" | "ulimit" | "stty" => settings::answer(run, name, &args),
+            "shopt" | "disown" if thread.env.kind == Kind::Bash => {
+                settings::answer(run, name, &args)
+            }
             _ => return None,
         };
         Some(flow)
@@ -361,6 +370,10 @@ fn complain(run: &mut Run, name: &str, why: &str) -> Flow {
     Flow::Exit(125)
 }
 
+/// The options of `set` that would change what a script does, and that the lab does not heed.
+const UNHEEDED: &[&str] =
+    &["C", "noclobber", "f", "noglob", "n", "noexec", "v", "verbose", "posix", "vi"];
+
 fn set(thread: &mut Thread, run: &mut Run, args: &[&str]) -> Flow {
     if args.is_empty() {
         let vars = thread.env.vars.iter();
@@ -393,6 +406,11 @@ fn set(thread: &mut Thread, run: &mut Run, args: &[&str]) -> Flow {
                         "x" | "xtrace" => thread.env.xtrace = on,
                         "pipefail" => thread.env.pipefail = on,
                         _ if name.ends_with('\r') => return refuse_option(thread, run, c, name),
+                        "" => run.complain(api::not_modelled(format!("set {flags}"))),
+                        _ if on && UNHEEDED.contains(&name) => {
+                            let option = if c == 'o' { "-o " } else { "-" };
+                            run.complain(api::without_effect(format!("set {option}{name}")));
+                        }
                         _ => {}
                     }
                 }
@@ -448,6 +466,8 @@ fn trap(thread: &mut Thread, run: &mut Run, args: &[&str]) -> Flow {
             traps.remove(&number);
         } else if number >= 0 {
             traps.insert(number, (*action).to_owned());
+        } else {
+            run.complain(api::without_effect(format!("trap … {signal}")));
         }
     }
     Flow::Exit(0)

@@ -3,7 +3,8 @@
 //!
 //! **Left out:** what a syntax error was "expecting"; that `time` is no keyword.
 
-use crate::env::Env;
+use crate::builtin::names::is_builtin;
+use crate::env::{Env, Kind};
 use crate::frames::unwind;
 use crate::thread::{Run, Thread};
 use crate::tool::Flow;
@@ -12,13 +13,6 @@ use os::options;
 
 /// The status behind each error of dash itself.
 pub(crate) const FAILED: i32 = 2;
-
-/// The commands of bash that dash does not find.
-#[rustfmt::skip] // one name a line would fill half a page
-const OF_BASH: &[&str] = &[
-    "[[", "builtin", "declare", "disown", "history", "let", "logout", "mapfile", "readarray",
-    "shopt", "source", "typeset",
-];
 
 /// The letters that `set` takes.
 const SET_LETTERS: &str = "abCEefIilmnopsuVvx";
@@ -34,7 +28,7 @@ const SET_NAMES: &[&str] = &[
 pub(crate) fn refuse(thread: &mut Thread, run: &mut Run) -> Option<Flow> {
     let (name, args) = run.words.split_first()?;
     let prefix = thread.env.prefix();
-    if OF_BASH.contains(&name.as_str()) {
+    if name == "[[" || is_builtin(Kind::Bash, name) && !is_builtin(Kind::Dash, name) {
         run.complain(format!("{prefix}{name}: not found"));
         return Some(Flow::Exit(127));
     }

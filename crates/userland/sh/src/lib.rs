@@ -7,6 +7,7 @@
 //! | [`step`] | what a shell is given ([`Input`]) and what it asks for ([`Step`]) |
 //! | [`shell`] | threads, pipes, jobs; `frames`, `run` and `builtin` are its parts |
 //! | `dash` | the commands that Debian's `sh` refuses |
+//! | `base` | the programs that real systems have ([`Base`]) |
 //! | `tool` | the small tools: `cat`, `grep`, `curl`, `ip` … |
 //! | [`place`] | files: the one question a host answers with its own tree |
 //! | [`edit`] | a line editor with readline's keys |
@@ -24,6 +25,7 @@
 
 mod arith;
 mod array;
+mod base;
 mod braces;
 mod builtin;
 mod dash;
@@ -40,10 +42,12 @@ pub mod shell;
 pub mod step;
 pub mod syntax;
 mod system_files;
+mod terminals;
 mod thread;
 mod tool;
 pub mod tty;
 
+pub use base::Base;
 pub use edit::{Edited, Editor, Key};
 pub use env::{Env, Kind};
 pub use parse::{ParseError, parse};
@@ -52,6 +56,7 @@ pub use shell::{CROWDED_US, Mode, Options, Shell, invoked};
 pub use step::{
     Answer, Ask, Child, Exec, FOREVER, Facts, Input, Interface, Listener, Ran, Step, Ticket,
 };
+pub use terminals::Terminals;
 pub use tool::files::new_mode;
 pub use tool::net::fetch::curl_failure;
 pub use tool::regex::Regex;
@@ -64,4 +69,10 @@ pub fn names() -> Vec<&'static str> {
     names.sort_unstable();
     names.dedup();
     names
+}
+
+/// Whether the shell can stand in for the program of that name ([`Mode::Program`]).
+#[must_use]
+pub fn is_tool(name: &str) -> bool {
+    tool::Tool::find(name).is_some() || matches!(name, "nohup" | "stty" | "timeout")
 }

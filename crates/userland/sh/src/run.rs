@@ -1,6 +1,7 @@
 //! Programs: how one is started, fed, listened to and ended.
 
 use super::array::Assignment;
+use super::builtin::names::is_builtin;
 use super::env::{Env, Kind, Var, shown};
 use super::frames::{enter_source, push_script, restore, unwind};
 use super::pipe::Pipe;
@@ -8,6 +9,7 @@ use super::shell::{Mode, NO_FORK, Shell, no_fork};
 use super::step::{Answer, Ask, Child, Exec, Ran, Step, Ticket};
 use super::thread::{Fd, Fds, Frame, Limit, Next, Prog, Run, Thread, Wait};
 use super::tool::{Ctx, Event, Flow, Tool};
+use crate::Base;
 use api::Complaint;
 use os::FileAnswer;
 use share::Rc;
@@ -350,12 +352,8 @@ impl Shell {
             Some(Child::Note(note)) => self.steps.push(Step::Note(note)),
             Some(Child::Exit(status)) => run.next = Next::Flow(Flow::Exit(status)),
             Some(Child::NotFound) => {
-                let name = run.words.first().map_or("", String::as_str);
-                let (text, status) = match thread.frames.last() {
-                    Some(Frame::Sudo(_)) => (format!("sudo: {name}: command not found\n"), 1),
-                    _ => (not_found(&thread.env, name), 127),
-                };
-                run.take(Vec::new(), text.into_bytes());
+                let (why, status) = unknown_command(thread, run);
+                run.complain(why);
                 run.prog = Prog::Starting;
                 run.next = Next::Flow(Flow::Exit(status));
             }
@@ -399,15 +397,25 @@ impl Shell {
         }
         // `command x`: the words may have changed
         let name = run.words.first().cloned().unwrap_or_default();
-        let tool = ["/bin/", "/usr/bin/"].iter().find_map(|place| name.strip_prefix(place));
+        let on_machine = self.base == Some(Base::Machine);
+        let tool = match name.rsplit_once('/') {
+            Some(("/bin" | "/usr/bin", tool)) => Some(tool),
+            Some(("/sbin" | "/usr/sbin", tool)) if on_machine && Base::Machine.has(tool) => {
+                Some(tool)
+            }
+            Some(_) | None => None,
+        };
         if let (Some(tool), Some(first)) = (tool, run.words.first_mut()) {
             tool.clone_into(first);
             run.process = true;
         }
+        if on_machine && matches!(tool, Some("nohup" | "stty" | "su" | "sudo" | "timeout")) {
+            return self.find_program(id, thread, run);
+        }
         let name = tool.unwrap_or(&name).to_owned();
-        if !self.options.without.contains(&name)
-            && let Some(tool) = Tool::find(&name)
-        {
+        // A machine has its own `ps`, which sees into its containers.
+        let is_of_host = on_machine && name == "ps" || self.options.without.contains(&name);
+        if !is_of_host && let Some(tool) = Tool::find(&name) {
             run.prog = Prog::Tool(Box::new(tool));
             self.resume_tool(run, &mut thread.env, Event::Start);
             return;
@@ -448,6 +456,8 @@ impl Shell {
             notes: Vec::new(),
             stdout_tty: self.options.stdout_tty && run.fds[1] == Fd::Stdout,
             stdin_tty: self.options.stdin_tty && run.fds[0] == Fd::Stdin,
+            terminals: self.terminals.behind(&run.fds),
+            base: self.base,
             columns: self.options.columns,
             history: &self.history,
             lacks: &self.options.without,
@@ -509,12 +519,24 @@ pub(crate) fn times(us: u64) -> String {
     format!("\nreal\t{minutes}m{seconds}.{ms:03}s\nuser\t0m0.000s\nsys\t0m0.000s\n")
 }
 
+/// The error and the status of a command that neither the shell nor its host has.
+fn unknown_command(thread: &Thread, run: &Run) -> (Complaint, i32) {
+    let name = run.words.first().map_or("", String::as_str);
+    if let Some(Frame::Sudo(_)) = thread.frames.last() {
+        return (format!("sudo: {name}: command not found").into(), 1);
+    }
+    if !run.process && is_builtin(thread.env.kind, name) {
+        return (api::not_modelled(run.words.join(" ")).into(), 1);
+    }
+    (not_found(&thread.env, name).into(), 127)
+}
+
 fn not_found(env: &Env, name: &str) -> String {
     match env.kind {
         Kind::Bash if name.contains('/') => {
-            format!("{}{name}: No such file or directory\n", env.prefix())
+            format!("{}{name}: No such file or directory", env.prefix())
         }
-        Kind::Bash => format!("{}{}: command not found\n", env.prefix(), shown(name)),
-        Kind::Ash | Kind::Dash => format!("{}{name}: not found\n", env.prefix()),
+        Kind::Bash => format!("{}{}: command not found", env.prefix(), shown(name)),
+        Kind::Ash | Kind::Dash => format!("{}{name}: not found", env.prefix()),
     }
 }

@@ -14,6 +14,7 @@ use super::pipe::Pipe;
 use super::step::{Answer, Ask, Child, Input, Step, Ticket};
 use super::thread::{Fd, Frame, Job, Next, Prog, Thread, Wait};
 use super::tool::{Event, Flow, Tool};
+use crate::{Base, Terminals};
 use api::Timestamp;
 use litemap::LiteMap;
 use os::{Errno, FileAnswer};
@@ -24,6 +25,9 @@ use share::Rc;
 #[derive(Clone, Debug, PartialEq, Serialize, Deserialize)]
 pub struct Shell {
     pub(crate) options: Options,
+    /// The real system whose programs its host answers for.
+    pub(crate) base: Option<Base>,
+    pub(crate) terminals: Terminals,
     pub(crate) threads: LiteMap<u32, Thread>,
     /// Statuses of threads that ended and were not yet asked for.
     pub(crate) ended: LiteMap<u32, i32>,
@@ -125,6 +129,8 @@ impl Shell {
         };
         Self {
             next_pid: options.pid + 1,
+            base: None,
+            terminals: Terminals::of(&options),
             options,
             threads: LiteMap::from_iter([(MAIN, main)]),
             ended: LiteMap::new(),
@@ -170,6 +176,13 @@ impl Shell {
     /// reads its commands there keeps them to itself.
     pub const fn set_piped(&mut self) {
         self.piped = matches!(self.options.mode, Mode::Script { .. });
+    }
+
+    /// The shell on a system whose programs `which` and `type` then find.
+    #[must_use]
+    pub const fn on_base(mut self, base: Option<Base>) -> Self {
+        self.base = base;
+        self
     }
 
     /// Whether programs that inherit its standard input are fed from a pipe.

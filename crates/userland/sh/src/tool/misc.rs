@@ -53,7 +53,7 @@ impl Misc {
             | "history" | "clear" | "reset" | "basename" | "dirname" | "sync" | "tty" | "arch" => {
                 Self::Plain
             }
-            "which" | "type" | "command" => Self::Which,
+            "which" | "type" | "command" | "hash" => Self::Which,
             "sleep" => Self::Sleep,
             "seq" => Self::Seq(None),
             "hostname" | "uname" | "nproc" | "free" | "ps" | "uptime" => Self::Facts,
@@ -126,7 +126,10 @@ fn plain(ctx: &mut Ctx<'_>) -> Flow {
             ctx.line(&cwd);
         }
         "arch" => ctx.print("x86_64\n"),
-        "tty" => ctx.print("/dev/pts/0\n"),
+        "tty" => return tty(ctx, &words),
+        "history" if words.iter().any(|word| word.starts_with('-')) => {
+            ctx.complain(api::without_effect(ctx.words.join(" ")));
+        }
         "history" => history(ctx, &words),
         "clear" | "reset" => return Flow::Clear,
         "basename" => match words.as_slice() {
@@ -152,6 +155,13 @@ fn plain(ctx: &mut Ctx<'_>) -> Flow {
         _ => {}
     }
     Flow::Exit(0)
+}
+
+fn tty(ctx: &mut Ctx<'_>, words: &[String]) -> Flow {
+    if !words.iter().any(|word| word == "-s") {
+        ctx.line(if ctx.terminals.stdin { "/dev/pts/0" } else { "not a tty" });
+    }
+    Flow::Exit(i32::from(!ctx.terminals.stdin))
 }
 
 fn echo(ctx: &mut Ctx<'_>, words: &[String]) {

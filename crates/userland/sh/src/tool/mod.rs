@@ -80,6 +80,8 @@ pub(crate) struct Ctx<'a> {
     pub(crate) is_of_dash: bool,
     pub(crate) stdout_tty: bool,
     pub(crate) stdin_tty: bool,
+    pub(crate) terminals: crate::Terminals,
+    pub(crate) base: Option<crate::Base>,
     pub(crate) columns: u32,
     pub(crate) history: &'a [String],
     /// Tools that this place does not have.
@@ -246,7 +248,10 @@ fn files_tool(ctx: &mut Ctx<'_>, input: &mut Content, event: Event) -> Flow {
             Flow::Exit(128)
         }
         Event::Start | Event::Eof => Flow::Ask(Ask::File(FileAsk::Tool {
-            argv: ctx.words.to_vec(),
+            argv: match ctx.name() {
+                "test" | "[" | "[[" => test::with_terminals(ctx.words, ctx.terminals),
+                _ => ctx.words.to_vec(),
+            },
             cwd: ctx.env.cwd.clone(),
             columns: ctx.stdout_tty.then_some(ctx.columns),
             caller: Some(Box::new(Caller {

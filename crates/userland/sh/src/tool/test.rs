@@ -14,6 +14,18 @@ pub(crate) fn takes_pattern(operator: &str) -> bool {
     matches!(operator, "==" | "=" | "!=")
 }
 
+/// The words of a test, with the true `-n N` in place of each `-t N` that holds. The test runs on a
+/// tree of files, which knows no terminal.
+pub(super) fn with_terminals(words: &[String], terminals: crate::Terminals) -> Vec<String> {
+    let mut decided = words.to_vec();
+    for (word, next) in decided.iter_mut().zip(words.iter().skip(1)) {
+        if word == "-t" && terminals.has(next) {
+            "-n".clone_into(word);
+        }
+    }
+    decided
+}
+
 /// Runs the words `test …`, `[ … ]` or `[[ … ]]` on a tree. With a prefix it is dash's.
 pub(crate) fn run(
     tree: &FileTree,
