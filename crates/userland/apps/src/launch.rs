@@ -85,8 +85,25 @@ fn head(files: &FileTree, name: &str, place: &Place) -> Result<String, LaunchErr
         None if shell::brings(files, last) && files.exists("/bin/sh") => {
             Ok(format!("\x7fELF tool {last}"))
         }
-        None => Err(missing(name.to_owned())),
+        None => match mark_in_base(files, last) {
+            Some(mark) => Ok(format!("\x7fELF {mark}")),
+            None => Err(missing(name.to_owned())),
+        },
     }
+}
+
+/// The mark of a program that the real image has from its base.
+fn mark_in_base(files: &FileTree, name: &str) -> Option<String> {
+    if !sh::Base::of_image(files)?.has(name) {
+        return None;
+    }
+    Some(match name {
+        "httpd" => "web busybox-httpd".to_owned(),
+        _ if name == "mount" || sh::is_tool(name) => format!("tool {name}"),
+        // A stand-in has its own answer, with which health checks pass.
+        _ if web::unknown::is_stand_in(files) => return None,
+        _ => "packages missing".to_owned(),
+    })
 }
 
 /// The program that `argv` names among these files.
@@ -139,7 +156,8 @@ fn kind(mark: &str, files: &FileTree, argv: &[String], place: &Place) -> Option<
             ("env" | "printenv", [_]) => Kind::Small(Small::Environment),
             ("su", _) => Kind::Small(Small::Su),
             ("kill", _) => Kind::Small(Small::Kill),
-            ("busybox", [_, _, ..]) => Kind::Small(Small::Entry(String::new())),
+            ("mount", _) => Kind::Small(Small::Mount),
+            ("busybox", _) => Kind::Small(Small::BusyBox),
             _ => Kind::Shell(Box::new(shell::Run::new(name, about, files, argv, place))),
         },
         "entry" => Kind::Small(Small::Entry(rest.to_owned())),

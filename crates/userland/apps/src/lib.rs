@@ -256,6 +256,11 @@ impl App {
         steps
     }
 
+    /// False for a program that only says that the lab lacks it.
+    fn is_modelled(&self) -> bool {
+        !matches!(&self.kind, Kind::Packages(program) if program.is_missing())
+    }
+
     /// Processes that run, this one among them.
     fn processes(&self) -> usize {
         if let Kind::Shell(run) = &self.kind { run.processes() } else { 1 }

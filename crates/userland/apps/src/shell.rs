@@ -15,11 +15,14 @@ use os::FileTree;
 use serde::{Deserialize, Serialize};
 use sh::Ticket;
 
-/// Tools that an image has only with a file of their name.
+/// Tools that an image has only with a file of their name, or by its [`sh::Base`].
 const OPTIONAL: &[&str] = &[
     "curl", "dig", "envsubst", "gawk", "getent", "git", "host", "jq", "openssl", "ss", "tree",
-    "dos2unix", "file", "hexdump", "unix2dos", "xxd", "telnet",
+    "dos2unix", "file", "hexdump", "unix2dos", "xxd", "telnet", "ncat",
 ];
+
+/// Tools for accounts that every distribution has, but BusyBox has not.
+const OF_SHADOW: [&str; 4] = ["gpasswd", "groupadd", "useradd", "usermod"];
 
 /// Words that only a shell knows; no such file is in an image.
 const BUILT_IN: &str = ": . alias bg break builtin cd command continue declare eval exec exit \
@@ -42,18 +45,17 @@ pub(super) fn wget_prefers_ipv6(files: &FileTree) -> bool {
 
 /// Whether an image with a shell has a program of that name, without a file for it.
 pub(super) fn brings(files: &FileTree, name: &str) -> bool {
-    if OF_BUSYBOX.contains(&name) || EXTRAS.contains(&name) {
+    if OF_BUSYBOX.contains(&name) || EXTRAS.contains(&name) || name == "busybox" {
         return is_busybox(files);
     }
-    if name == "telnet" {
-        // Alpine keeps it in the package `busybox-extras`.
-        return is_busybox(files) && !files.exists("/etc/alpine-release");
+    if OF_SHADOW.contains(&name) {
+        return !is_busybox(files);
     }
     if name == "dash" {
         return files.exists("/etc/debian_version");
     }
     let apart = OPTIONAL.contains(&name) || BUILT_IN.split(' ').any(|word| word == name);
-    matches!(name, "ash" | "busybox" | "su") || !apart && sh::names().contains(&name)
+    matches!(name, "ash" | "su") || !apart && sh::names().contains(&name)
 }
 
 /// Whether the shell runs the last command of `-c TEXT` as if `exec` stood before it. Bash and
@@ -196,7 +198,7 @@ impl Run {
         argv: &[String],
         place: &Place,
     ) -> Self {
-        let (mut mode, file) = if matches!(name, "sh" | "ash" | "bash" | "dash" | "busybox") {
+        let (mut mode, file) = if matches!(name, "sh" | "ash" | "bash" | "dash") {
             sh::invoked(argv, place.tty)
         } else {
             let words = std::iter::once(name.to_owned()).chain(argv.iter().skip(1).cloned());
@@ -224,7 +226,8 @@ impl Run {
             "wget" if wget_prefers_ipv6 => true,
             other => !brings(files, other) && which(files, other, place).is_none(),
         };
-        let mut shell = sh::Shell::new(sh::Options {
+        let optional = OPTIONAL.iter().chain(&EXTRAS).chain(&OF_SHADOW);
+        let options = sh::Options {
             kind: kind_of(name, files),
             dash_has_pipefail: dash_has_pipefail(files),
             greeting: greeting.to_owned(),
@@ -235,12 +238,13 @@ impl Run {
             columns: 80,
             stdin_tty: place.tty,
             stdout_tty: place.tty,
-            without: OPTIONAL.iter().chain(&EXTRAS).filter(lacks).map(|&it| it.into()).collect(),
+            without: optional.filter(lacks).map(|&tool| tool.into()).collect(),
             wget_prefers_ipv6,
             pid: if place.pid_one { 1 } else { 30 },
             seed: place.seed,
             user: place.user.clone(),
-        });
+        };
+        let mut shell = sh::Shell::new(options).on_base(sh::Base::of_image(files));
         if place.stdin && !place.tty {
             shell.set_piped();
         }
@@ -390,6 +394,7 @@ impl Run {
     }
 
     fn start_child(&mut self, cx: &mut Cx<'_>, ticket: Ticket, exec: sh::Exec) {
+        let terminals = self.shell.terminals_for(&exec);
         let mut place = Place {
             env: exec.vars.into_iter().collect(),
             cwd: exec.cwd,
@@ -414,7 +419,10 @@ impl Run {
             return self.tell(cx, ticket, sh::Child::NoRoom);
         }
         match launch(cx.files, &exec.argv, place, Starter::Shell) {
-            Ok(app) => {
+            Ok(mut app) => {
+                if let super::Kind::Shell(child) = &mut app.kind {
+                    child.shell.inherit_terminals(terminals);
+                }
                 *cx.room -= 1;
                 self.children.insert(ticket, app);
                 self.child(cx, ticket, Input::Start);

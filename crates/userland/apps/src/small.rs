@@ -1,8 +1,8 @@
-//! Programs without a state: entry scripts, a fixed text, `env`, `kill` and `su`.
+//! Programs without a state: entry scripts, a text, `env`, `kill`, `su`, `mount`, `busybox`.
 
 use super::program::{Cx, Program};
 use super::{Input, Place, Step};
-use os::signal;
+use os::{FileAnswer, FileAsk, signal};
 use serde::{Deserialize, Serialize};
 
 /// How long `app-flask-teste:bad` lived in the recordings, in microseconds.
@@ -23,6 +23,10 @@ pub(super) enum Small {
     Kill,
     /// `su`: a shell of another user.
     Su,
+    /// `mount`, which only lists what is mounted.
+    Mount,
+    /// `busybox APPLET`
+    BusyBox,
 }
 
 impl Program for Small {
@@ -36,6 +40,12 @@ impl Program for Small {
                 cx.exit(0);
             }
             (Self::Su, Input::Start) => su(cx),
+            (Self::BusyBox, Input::Start) => run_applet(cx),
+            (Self::Mount, Input::Start) => {
+                let number = cx.number();
+                cx.step(Step::File(number, FileAsk::Read("/proc/mounts".to_owned())));
+            }
+            (Self::Mount, Input::File(_, table)) => list_mounts(cx, &table),
             (Self::Kill, Input::Start) => cx.steps = kill(cx.args()),
             (Self::Says { text, code: 0 }, Input::Start) => {
                 cx.out(text);
@@ -55,6 +65,44 @@ fn enter(cx: &mut Cx<'_>, server: &str) {
         words.splice(0..0, server.split_whitespace().map(str::to_owned));
     }
     if words.is_empty() { cx.exit(0) } else { cx.exec(words) }
+}
+
+/// Ends a use of the program that the lab lacks.
+fn refuse(cx: &mut Cx<'_>) {
+    cx.complain(api::not_modelled(cx.argv.join(" ")));
+    cx.exit(1);
+}
+
+fn run_applet(cx: &mut Cx<'_>) {
+    let Some(path) = cx.args().first().filter(|word| !word.starts_with('-')) else {
+        return refuse(cx);
+    };
+    let applet = path.rsplit('/').next().unwrap_or_default();
+    if !sh::Base::of_image(cx.files).is_some_and(|base| base.has(applet)) {
+        return cx.fail(127, format!("{applet}: applet not found\n"));
+    }
+    cx.exec(cx.args().to_vec());
+}
+
+/// `mount [-t TYPE,…]`
+fn list_mounts(cx: &mut Cx<'_>, table: &FileAnswer) {
+    let args = os::getopt::Args::new(cx.args(), os::options! { "-t" "--types": Value, "-l", "-v" });
+    let FileAnswer::Bytes(table) = table else { return refuse(cx) };
+    if args.unknown().is_some() || !args.rest.is_empty() {
+        return refuse(cx);
+    }
+    let mut listed = String::new();
+    for line in String::from_utf8_lossy(&table.to_vec()).lines() {
+        let [device, place, kind, options, ..] = Vec::from_iter(line.split(' '))[..] else {
+            continue;
+        };
+        if args.value("-t").is_none_or(|kinds| kinds.split(',').any(|wanted| wanted == kind)) {
+            let place = place.replace("\\040", " ");
+            listed += &format!("{device} on {place} type {kind} ({options})\n");
+        }
+    }
+    cx.out(listed);
+    cx.exit(0);
 }
 
 /// `su [-] [USER] [-c COMMAND]`

@@ -88,6 +88,10 @@ impl Packages {
         Some(Self { name: name.to_owned(), about: about.to_owned(), read: None })
     }
 
+    pub(super) fn is_missing(&self) -> bool {
+        self.name == "missing"
+    }
+
     fn is_toy(&self) -> bool {
         matches!(self.name.as_str(), "cowsay" | "figlet")
     }

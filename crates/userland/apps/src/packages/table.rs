@@ -114,7 +114,7 @@ pub(super) fn bring(word: &str, version: &str, tree: &mut FileTree) -> bool {
     }
     let (name, mark) = match word.split_once(':') {
         Some((name, mark)) => (name, Some(mark.replace(',', " "))),
-        None if sh::names().contains(&word) => (word, Some(format!("tool {word}"))),
+        None if sh::is_tool(word) => (word, Some(format!("tool {word}"))),
         None if install(word, version, tree) => return true,
         None => (word, None),
     };

@@ -12,10 +12,12 @@
 //! | `web flask GREETING`, `web visualizer [PAGE]` | the images of the course |
 //! | `web voting vote`, and likewise `result` and `worker` | the voting app |
 //! | `web nginx VERSION`, and likewise `httpd`, `haproxy`, `traefik`, `whoami` | these servers |
+//! | `web busybox-httpd` | BusyBox's `httpd` |
 //! | `web stand-in NAME ABOUT` | what the recordings' images hold in place of a server |
 //!
 //! PORTS are apart by blanks. `{host}`, `{from}` and `{to}` of a PAGE are filled in.
 
+mod busybox_httpd;
 pub(super) mod effort;
 mod findings;
 pub(super) mod front;
@@ -37,6 +39,7 @@ use super::profile::Profile;
 use super::program::{Cx, Program, put, write};
 use super::{Input, Reaction};
 use crate::routing::Routing;
+use busybox_httpd::BusyBoxHttpd;
 use front::Front;
 use os::{FileTree, HttpRequest};
 use serde::{Deserialize, Serialize};
@@ -54,6 +57,7 @@ pub(super) enum Web {
     Visualizer(visualizer::Visualizer),
     Voting(voting::Site),
     VoteWorker(voting::Worker),
+    BusyBoxHttpd(BusyBoxHttpd),
 }
 
 impl Web {
@@ -63,6 +67,7 @@ impl Web {
             ("unknown", image) => Some(Self::Unknown(Unknown::server(image))),
             ("failing", image) => Some(Self::Unknown(Unknown::Failing(image.to_owned()))),
             ("absent", _) => Some(Self::Unknown(Unknown::Absent)),
+            ("busybox-httpd", _) => Some(Self::BusyBoxHttpd(BusyBoxHttpd::default())),
             ("hosted", _) => hosted::Hosted::new(about).map(Self::Hosted),
             ("visualizer", _) => visualizer::Visualizer::new(about).map(Self::Visualizer),
             ("voting", "worker") => Some(Self::VoteWorker(voting::Worker::default())),
@@ -82,6 +87,7 @@ impl Web {
             Self::Visualizer(it) => it,
             Self::Voting(it) => it,
             Self::VoteWorker(it) => it,
+            Self::BusyBoxHttpd(server) => server,
             Self::Front(it) => &**it,
         }
     }
@@ -97,6 +103,7 @@ impl Program for Web {
             Self::Visualizer(it) => it.resume(cx, input),
             Self::Voting(it) => it.resume(cx, input),
             Self::VoteWorker(it) => it.resume(cx, input),
+            Self::BusyBoxHttpd(server) => server.resume(cx, input),
             Self::Front(it) => super::own(it).resume(cx, input),
         }
     }

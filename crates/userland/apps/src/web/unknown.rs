@@ -50,7 +50,8 @@ pub fn first_process(files: &FileTree, argv: Vec<String>, place: &Place) -> Vec<
     own.set_read_only(false);
     let _removed = own.remove_file(ABSENT, api::Timestamp(0));
     let runs_script = matches!(&argv[..], [program, _, ..] if is_shell(program));
-    if runs_script || launch(&own, &argv, place.clone(), Starter::Runc).is_err() {
+    let launched = launch(&own, &argv, place.clone(), Starter::Runc);
+    if runs_script || !launched.is_ok_and(|app| app.is_modelled()) {
         return [vec![SERVER.to_owned()], argv].concat();
     }
     argv

@@ -146,7 +146,6 @@ pub(super) fn put_hello(tree: &mut FileTree) {
 fn hello() -> Named {
     let mut image = blank("library/hello-world:linux", 0);
     image.config = ImageConfig { env: words(&[PATH]), cmd: words(&["/hello"]), ..image.config };
-    image.files = base("busybox", "");
     put_hello(&mut image.files);
     (vec!["library/hello-world:latest"], image)
 }
@@ -358,6 +357,10 @@ fn busybox() -> Named {
     (vec!["library/busybox:latest"], image)
 }
 
+/// The best known programs in the Dockerfile of nicolaka/netshoot that the lab cannot run.
+const UNMODELLED_OF_NETSHOOT: [&str; 10] =
+    ["drill", "iperf", "iperf3", "iptables", "ipvsadm", "mtr", "nmap", "socat", "tcpdump", "zsh"];
+
 fn netshoot(alpine: &FileTree) -> Named {
     let mut image = small("", "", "sh", 400 * DAY);
     image.id = made_up("netshoot id");
@@ -366,6 +369,10 @@ fn netshoot(alpine: &FileTree) -> Named {
         with_tools(&["curl", "dig", "getent", "git", "host", "jq", "openssl", "ss"], alpine);
     put(&mut image.files, "/bin/bash", "tool bash");
     image.layers = vec![Layer { size: NETSHOOT_SIZE, ..base_layer() }];
+    put(&mut image.files, "/usr/bin/telnet", "tool telnet");
+    for program in UNMODELLED_OF_NETSHOOT {
+        put(&mut image.files, &format!("/usr/bin/{program}"), "packages missing");
+    }
     (vec!["nicolaka/netshoot:latest"], image)
 }
 
