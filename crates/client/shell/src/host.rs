@@ -7,6 +7,7 @@ pub(crate) mod cron;
 mod elsewhere;
 mod journal;
 pub(crate) mod nfs;
+mod processes;
 pub(crate) mod ssh;
 pub(crate) mod system;
 mod systemd;
@@ -158,6 +159,12 @@ fn start_on(
         "umount" => nfs::mount::umount(system, exec),
         "exportfs" => nfs::exportfs(system, argv),
         "showmount" => nfs::showmount(system, argv),
+        "ps" => processes::ps(system, argv),
+        "pidof" => processes::pidof(system, argv),
+        "pgrep" => processes::pgrep(system, argv),
+        "pkill" => processes::pkill(system, argv),
+        "killall" => processes::killall(system, argv),
+        "kill" => processes::kill(system, argv),
         "ufw" => ufw::ufw(system, args),
         "journalctl" => journal::journalctl(system, argv),
         "timedatectl" => systemd::timedatectl(system, args),
@@ -196,15 +203,6 @@ impl Desk {
         match argv.first().map_or("", String::as_str) {
             "watch" => watch(&args, exec),
             "dockerd" => self.dockerd(on, &args),
-            "pidof" | "pgrep" => {
-                let wanted = args.contains(&"dockerd");
-                if wanted && world::view_of(self.lab(), on).is_some_and(|m| m.daemon) {
-                    done(format!("{}\n", world::DOCKERD_PID))
-                } else {
-                    failed("", 1)
-                }
-            }
-            "kill" | "pkill" | "killall" => self.kill(on, argv),
             "nano" | "vi" | "vim" => self.nano(on, exec, &args),
             // the machines have no Python, but tutorials indent JSON with this module
             "python" | "python3" if args.starts_with(&["-m", "json.tool"]) => {
@@ -266,6 +264,8 @@ impl Desk {
             && exec.inherits_stdout
             && !exec.background
             && session.is_some_and(|session| session.interactive);
+        let terminals =
+            session.map(|session| session.shell.terminals_for(exec)).unwrap_or_default();
         let kind = sh::Kind::on_debian(&exec.argv[0]);
         let (mut mode, file) = sh::invoked(&exec.argv, tty);
         if mode == (sh::Mode::Stdin { prompt: true }) {
@@ -287,7 +287,11 @@ impl Desk {
         }
         let parent = Some((at.session, at.ticket));
         let sh::Exec { vars, cwd, user, .. } = exec.clone();
-        self.open_shell(at.terminal, on, parent, Launch { kind, mode, vars, cwd, user });
+        let inner =
+            self.open_shell(at.terminal, on, parent, Launch { kind, mode, vars, cwd, user });
+        if let Some(inner) = self.session_mut(at.terminal, inner) {
+            inner.shell.inherit_terminals(terminals);
+        }
         Start::Runs(Program::Shell { host: String::new() })
     }
 
@@ -343,49 +347,6 @@ impl Desk {
             return failed(format!("failed to start daemon: {why}\n"), 1);
         }
         Start::Sleeps(daemon(true, false), 100_000)
-    }
-
-    fn kill(&mut self, on: Machine, argv: &[String]) -> Start {
-        let by_name = argv.first().is_some_and(|n| n != "kill");
-        let hard = argv.iter().any(|a| matches!(a.as_str(), "-9" | "-KILL" | "-SIGKILL" | "-s9"));
-        let targets: Vec<&String> = argv.iter().skip(1).filter(|a| !a.starts_with('-')).collect();
-        let machine = world::name_of(self.lab(), on);
-        let name = argv.first().map_or("", String::as_str);
-        let Some(target) = targets.first() else {
-            let usage = if by_name {
-                "[-9] NAME"
-            } else {
-                "[-s sigspec | -n signum | -sigspec] pid | jobspec ... or kill -l [sigspec]"
-            };
-            return failed(format!("{name}: usage: {name} {usage}\n"), 2);
-        };
-        if !by_name && target.parse::<i32>().is_err() {
-            let why = "arguments must be process or job IDs";
-            return failed(format!("bash: kill: {target}: {why}\n"), 1);
-        }
-        let dockerd = if by_name {
-            target.as_str() == "dockerd"
-        } else {
-            target.parse() == Ok(world::DOCKERD_PID)
-        };
-        let runs = world::view_of(self.lab(), on).is_some_and(|m| m.daemon);
-        if !dockerd || !runs {
-            return if by_name {
-                failed(
-                    if name == "killall" {
-                        format!("{target}: no process found\n")
-                    } else {
-                        String::new()
-                    },
-                    1,
-                )
-            } else {
-                failed(format!("bash: kill: ({target}) - No such process\n"), 1)
-            };
-        }
-        let fault = if hard { Fault::DaemonKill(machine) } else { Fault::DaemonStop(machine) };
-        let _ = self.fault(&fault);
-        done("")
     }
 
     fn nano(&mut self, on: Machine, exec: &sh::Exec, args: &[&str]) -> Start {

@@ -28,7 +28,7 @@ pub(crate) fn interpreter(
             Err((format!("{path}: -\r: invalid option").into(), 2))
         }
         ("sh" | "bash" | "dash", _) => Ok([vec![program.to_owned()], options].concat()),
-        (tool, _) if sh::names().contains(&tool) => Err((
+        (tool, _) if sh::names().contains(&tool) || sh::Base::Machine.has(tool) => Err((
             api::not_modelled(format!("#!{tool}")).behind(&format!("bash: {name}: ")).into(),
             126,
         )),

@@ -68,7 +68,7 @@ impl Desk {
         };
         let session = Session {
             machine,
-            shell: sh::Shell::new(options),
+            shell: sh::Shell::new(options).on_base(Some(sh::Base::Machine)),
             children: LiteMap::new(),
             parent,
             interactive,

@@ -19,19 +19,26 @@ pub(crate) const NAMES: &[&str] = &[
     "vagrant",
 ];
 
-/// What a program of other machines says here, if it is one.
+/// What a program that the lab lacks says here, if real machines have it.
 pub(super) fn advice(name: &str) -> Start {
+    let is_installed = sh::Base::Machine.has(name);
     let instead = match name {
         "yum" | "dnf" | "apk" | "snap" | "amazon-linux-extras" | "chkconfig" => {
             api::note!("note.host.debian")
         }
         "iptables" | "nft" | "firewall-cmd" => api::note!("note.host.firewall"),
         "code" | "gedit" | "emacs" => api::note!("note.host.edit"),
-        "python" | "python3" | "node" | "npm" => api::note!("note.host.run"),
+        "python" | "python3" | "pip" | "pip3" | "node" | "npm" | "go" | "java" | "mvn" => {
+            api::note!("note.host.run")
+        }
+        "help" => api::note!("note.host.help"),
         "gluster" | "sshfs" => api::note!("note.host.share"),
+        "fdisk" | "cfdisk" | "sfdisk" | "parted" | "lsblk" | "blkid" | "mkfs" | "mkfs.ext4"
+        | "mkfs.xfs" => api::note!("note.host.disks"),
+        _ if is_installed => return lacking(name),
         _ => return Start::NotFound,
     };
-    refused(api::not_modelled_but(name, instead), 127)
+    refused(api::not_modelled_but(name, instead), if is_installed { 1 } else { 127 })
 }
 
 /// `gpg --dearmor -o FILE` only passes a key on to where `apt` would look for it.

@@ -129,6 +129,15 @@ impl<'a> System<'a> {
         self.lab.fault(&Fault::DaemonStop(world::name_of(self.lab, self.machine)))
     }
 
+    pub(super) fn kill_docker(&mut self) -> Result<(), FaultError> {
+        self.lab.fault(&Fault::DaemonKill(world::name_of(self.lab, self.machine)))
+    }
+
+    /// See [`Lab::signal_process`].
+    pub(super) fn signal_container(&mut self, pid: u32, number: i32) -> bool {
+        self.lab.signal_process(self.machine, pid, number)
+    }
+
     /// Asks the kernel for a mount, or how far it has come with it.
     pub(super) fn mount(&mut self, wish: &nfs::Wish) -> Option<nfs::Progress> {
         let now = self.lab.now();
