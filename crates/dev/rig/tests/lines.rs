@@ -2,6 +2,9 @@
 
 #![allow(clippy::panic, reason = "a failed line is a failed test")]
 
+#[path = "lines/programs.rs"]
+mod programs;
+
 use rig::fuzz::{lines, words::Writer};
 use std::collections::BTreeSet;
 
