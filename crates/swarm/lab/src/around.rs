@@ -209,8 +209,8 @@ impl World for Around<'_> {
         self.lab.drops_gossip(self.machine, peer)
     }
 
-    fn data_port(&self) -> u16 {
-        self.lab.data_port()
+    fn data_port(&self, node: &Node) -> u16 {
+        self.lab.data_port_at(node)
     }
 
     fn is_cut(&self) -> bool {

@@ -97,8 +97,8 @@ pub trait World {
     /// Whether a closed port keeps this machine's gossip from another machine.
     fn drops_gossip(&self, peer: Machine) -> bool;
 
-    /// The UDP port that carries the swarm's overlays.
-    fn data_port(&self) -> u16 {
+    /// The UDP port that carries the overlays of the acting node's swarm.
+    fn data_port(&self, _node: &crate::Node) -> u16 {
         4789
     }
 

@@ -29,7 +29,8 @@ fn processes(system: &System<'_>) -> Vec<MachineProcess> {
     let facts = world::facts(lab, machine);
     all.extend(facts.processes.iter().map(|(pid, _, line)| MachineProcess::daemon(*pid, line)));
     for sh::Listener { program: (pid, name), .. } in &facts.listening {
-        all.push(MachineProcess::daemon(*pid, name));
+        // A port of the kernel's has no process.
+        all.extend((!name.is_empty()).then(|| MachineProcess::daemon(*pid, name)));
     }
     all.sort_by_key(|process| process.pid);
     all.dedup_by_key(|process| process.pid);

@@ -33,6 +33,7 @@ impl Node {
         let Some(swarm) = &self.swarm else { return self.engine.set_swarm_ports(None, None) };
         let listener = (swarm.listen_host.as_str(), swarm.listen_port);
         let manager = self.is_active_manager().then_some(listener);
-        self.engine.set_swarm_ports(manager, swarm.has_session.then(|| cx.data_port()));
+        let data_port = swarm.has_session.then(|| cx.data_port(self));
+        self.engine.set_swarm_ports(manager, data_port);
     }
 }
