@@ -269,11 +269,7 @@ impl Filter {
         if !ctx.words.iter().any(|word| word == "-F") {
             self.followed.retain(|(own, _)| *own != file);
         }
-        let path = ctx.path(&file);
-        if error == Errno::NoEnt && (path.starts_with("/proc/") || path.starts_with("/sys/")) {
-            // The lab has next to none of the kernel's files.
-            ctx.complain(api::not_modelled(path));
-        } else if !matches!(&self.kind, Kind::Grep(grep) if grep.no_messages) {
+        if !matches!(&self.kind, Kind::Grep(grep) if grep.no_messages) {
             ctx.complain(format!("{name}: {text}"));
         }
         let grave = matches!(name.as_str(), "grep" | "egrep" | "fgrep" | "sort" | "sed" | "awk");
