@@ -31,7 +31,7 @@ pub use agent::{Agent, EndpointRecord};
 pub use apps;
 pub use engine::nfs;
 pub use engine::{
-    Asker, Bookmark, Chore, ChoreKind, DOCKERD_PID, Engine, EngineAnswer, EngineEffect, MachineFacts,
-    MachineProcess, PROGRAM_CALLS, Pace, first_pace, subnet,
+    Asker, Bookmark, Chore, ChoreKind, DOCKERD_PID, Engine, EngineAnswer, EngineEffect,
+    MachineFacts, MachineProcess, PROGRAM_CALLS, Pace, first_pace, subnet,
 };
 pub use registry::{Catalog, FetchReply};

@@ -313,7 +313,7 @@ impl Engine {
         let networks = self.networks.values().map(|network| &network.resource);
         let attached = networks.filter(|network| match endpoints {
             Some(endpoints) => network.name != "ingress" && endpoints.contains_key(&network.name),
-            None => network.scope == "local",
+            None => network.driver != "overlay",
         });
         attached.flat_map(|network| &network.ipam).any(|range| {
             range.gateway != addr
