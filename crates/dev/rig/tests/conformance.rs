@@ -6,7 +6,7 @@
 mod common;
 mod stand_ins;
 
-use anyhow::{Context, Result};
+use anyhow::{Context, Result, ensure};
 use libtest_mimic::{Arguments, Failed, Trial};
 use rig::conformance::Case;
 use std::{fmt, fs};
@@ -66,6 +66,10 @@ fn main() -> Result<()> {
     let (mut chosen, mut summary, mut total) = (Vec::new(), Vec::new(), 0);
     for (suite, sample) in SUITES {
         let (trials, counts) = read_suite(suite, arguments.nocapture)?;
+        if suite == "swarm" {
+            let readme = fs::read_to_string(common::input("../README.md"))?;
+            ensure!(readme.contains(&counts.to_string()), "README.md must say: {counts}");
+        }
         total += trials.len();
         summary.push(format!("{suite}: {counts}"));
         chosen.extend(sweep::named(sample, trials, Trial::name));
