@@ -20,7 +20,7 @@ fn is_device(path: &str) -> bool {
     DEVICES.iter().any(|device| is_within(name, device))
 }
 
-fn note_about(path: &str) -> Option<Note> {
+pub(crate) fn note_about(path: &str) -> Option<Note> {
     let folder = match path == "/dev" || is_device(path) {
         true => "/dev",
         false => FOLDERS.into_iter().find(|folder| is_within(path, folder))?,

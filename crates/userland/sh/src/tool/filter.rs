@@ -269,7 +269,10 @@ impl Filter {
         if !ctx.words.iter().any(|word| word == "-F") {
             self.followed.retain(|(own, _)| *own != file);
         }
-        if !matches!(&self.kind, Kind::Grep(grep) if grep.no_messages) {
+        // The shell's note stands for the error, since a real machine may have the file.
+        let is_noted =
+            error == Errno::NoEnt && crate::system_files::note_about(&ctx.path(&file)).is_some();
+        if !is_noted && !matches!(&self.kind, Kind::Grep(grep) if grep.no_messages) {
             ctx.complain(format!("{name}: {text}"));
         }
         let grave = matches!(name.as_str(), "grep" | "egrep" | "fgrep" | "sort" | "sed" | "awk");
