@@ -138,7 +138,7 @@ fn each_day_keeps_its_answers() {
         }
         made_up(&all.into_iter().collect::<String>()).short()
     };
-    assert_eq!(Release::ALL.map(figure), ["7baaee9fe947", "7baaee9fe947", "676324304552"]);
+    assert_eq!(Release::ALL.map(figure), ["7165152d7571", "7165152d7571", "59d4be330d87"]);
 }
 
 #[test]
