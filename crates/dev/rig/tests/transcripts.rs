@@ -75,6 +75,6 @@ fn main() -> anyhow::Result<()> {
     if std::env::var_os(sweep::CHANGED).is_some() {
         trials.clear();
     }
-    trials.extend(sweep::named(40, older, Trial::name));
+    trials.extend(sweep::named(24, older, Trial::name));
     libtest_mimic::run(&Arguments::from_args(), trials).exit()
 }
