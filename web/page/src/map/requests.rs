@@ -7,7 +7,7 @@ use api::{ContainerId, Timestamp};
 use lab::RequestId;
 use lesson::story::{Spot, Story};
 use share::Rc;
-use shell::DeskInput;
+use shell::{DeskInput, FinishedLine};
 use wire::{Customer, Frame, Order, Sight};
 
 /// A still picture of the traffic has the customers of this much time.
@@ -121,6 +121,11 @@ impl Shown {
         })
     }
 
+    /// Whether a line began after the request. Its own line may end when it is stale already.
+    fn precedes(&self, line: &FinishedLine) -> bool {
+        self.sight.is_none_or(|sight| sight.at < line.started)
+    }
+
     /// Whether the map shows the cluster of the request's time, in place of the present one.
     pub(crate) fn looks_back(&self, now: &Picture) -> bool {
         self.is_chosen && self.is_stale(now)
@@ -216,7 +221,7 @@ impl State {
         let is_over = if shown.sender == Sender::Greeter {
             has_ended || is_stale
         } else {
-            has_ended && is_stale
+            is_stale && frame.ended.as_ref().is_some_and(|ended| shown.precedes(&ended.line))
         };
         if is_in_the_way || has_news || is_over {
             self.request = None;
