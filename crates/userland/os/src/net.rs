@@ -11,7 +11,7 @@ use std::net::Ipv4Addr;
 /// The one address of IPv6 that the lab has: a container's own loopback, as a URL writes it.
 pub const LOOPBACK_V6: &str = "[::1]";
 
-/// Linux asks three times who has an address of its own network, and gives up after so long.
+/// The time until "No route to host": Linux gives a neighbour up after three unanswered ARP probes.
 pub const NO_ROUTE_US: u64 = 3_060_000;
 
 /// A question to the network, asked by a program.

@@ -31,7 +31,7 @@ pub(crate) struct Ping {
     errors: u64,
 }
 
-/// Packets that wait while the system asks in vain who has their address.
+/// Packets that wait for an ARP reply from their destination, which does not come.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
 struct Queued {
     address: String,
