@@ -2,6 +2,7 @@
 //! proves.
 
 pub(crate) mod changes;
+pub(crate) mod id;
 pub(crate) mod names;
 pub(crate) mod ran;
 pub(crate) mod recipes;

@@ -214,7 +214,7 @@ impl Recording {
     /// The lesson's id, which also names its file.
     #[must_use]
     pub fn id(&self) -> String {
-        let id = write::id(&self.outline.title);
+        let id = crate::draft::id::own_id(&self.outline.title);
         if id.is_empty() { write::id(text!("draft.title").read()) } else { id }
     }
 
