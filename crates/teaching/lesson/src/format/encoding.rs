@@ -8,6 +8,12 @@ const WINDOWS: &str = "€�‚ƒ„…†‡ˆ‰Š‹Œ�Ž��‘’“�
 const MAC: &str = "ÄÅÇÉÑÖÜáàâäãåçéèêëíìîïñóòôöõúùûü†°¢£§•¶ß®©™´¨≠ÆØ∞±≤≥¥µ∂∑∏π∫ªºΩæø\
     ¿¡¬√ƒ≈∆«»…\u{a0}ÀÃÕŒœ–—“”‘’÷◊ÿŸ⁄€‹›ﬁﬂ‡·‚„‰ÂÊÁËÈÍÎÏÌÓÔ\u{f8ff}ÒÚÛÙıˆ˜¯˘˙˚¸˝˛ˇ";
 
+/// The number of a file's first bytes that [`is_binary`] looks at.
+pub const FIRST_BYTES: usize = 1024;
+
+/// Makes a unit of UTF-16 from its two bytes.
+type ByteOrder = fn([u8; 2]) -> u16;
+
 /// The text of a file in UTF-8, UTF-16, Windows-1252 or Mac Roman. It has no byte-order mark, and
 /// its lines end with LF.
 ///
@@ -17,22 +23,59 @@ pub fn decode(bytes: &[u8]) -> Result<String, String> {
     if let Some(sentence) = document(bytes) {
         return Err(sentence);
     }
-    // Most letters of our texts are ASCII, and UTF-16 gives each of those a zero byte.
-    let wide = |from: usize| {
-        bytes.iter().skip(from).step_by(2).filter(|byte| **byte == 0).count() > bytes.len() / 4
-    };
-    let text = match bytes {
-        [0xff, 0xfe, ..] => utf16(bytes, u16::from_le_bytes),
-        [0xfe, 0xff, ..] => utf16(bytes, u16::from_be_bytes),
-        _ if wide(1) => utf16(bytes, u16::from_le_bytes),
-        _ if wide(0) => utf16(bytes, u16::from_be_bytes),
-        _ => narrow(bytes),
-    };
-    let controls = text.bytes().filter(|byte| matches!(byte, 0..=8 | 14..=26 | 28..=31)).count();
-    if controls > text.len() / 32 {
+    if is_binary(bytes) {
         return Err(say!("file.not-text"));
     }
+    let text = match byte_order(bytes) {
+        Some(order) => utf16(bytes, order),
+        None if has_many_controls(bytes) => return Err(say!("file.not-text")),
+        None => narrow(bytes),
+    };
     Ok(text.trim_start_matches('\u{feff}').replace("\r\n", "\n").replace('\r', "\n"))
+}
+
+/// Whether a file is no text in any encoding, by its [`FIRST_BYTES`].
+#[must_use]
+pub fn is_binary(bytes: &[u8]) -> bool {
+    let first = bytes.get(..FIRST_BYTES).unwrap_or(bytes);
+    // These formats may begin with long texts, such as a photo's description, or with plain pixels.
+    let is_known = matches!(
+        first,
+        [0xff, 0xd8, 0xff, ..]
+            | [0x89, b'P', b'N', b'G', ..]
+            | [b'B', b'M', _, _, _, _, 0, 0, ..]
+            | [b'%', b'P', b'D', b'F', b'-', ..]
+            | [b'P', b'K', 3, 4, ..]
+            | [0, 0, 0, _, b'f', b't', b'y', b'p', ..]
+    );
+    if is_known {
+        return true;
+    }
+    match byte_order(first) {
+        Some(order) => has_many_controls(utf16(first, order).as_bytes()),
+        None => has_many_controls(first),
+    }
+}
+
+fn has_many_controls(bytes: &[u8]) -> bool {
+    let controls = bytes.iter().filter(|byte| matches!(byte, 0..=8 | 14..=26 | 28..=31));
+    controls.count() > bytes.len() / 32
+}
+
+/// The order of a file's bytes, if it begins as UTF-16.
+fn byte_order(bytes: &[u8]) -> Option<ByteOrder> {
+    let first = bytes.get(..FIRST_BYTES).unwrap_or(bytes);
+    // Most letters of our texts are ASCII, and UTF-16 gives each of those a zero byte.
+    let wide = |from: usize| {
+        first.iter().skip(from).step_by(2).filter(|byte| **byte == 0).count() > first.len() / 4
+    };
+    match first {
+        [0xff, 0xfe, ..] => Some(u16::from_le_bytes),
+        [0xfe, 0xff, ..] => Some(u16::from_be_bytes),
+        _ if wide(1) => Some(u16::from_le_bytes),
+        _ if wide(0) => Some(u16::from_be_bytes),
+        _ => None,
+    }
 }
 
 /// The advice for a word processor's document, a PDF or an archive; nothing for other files.
@@ -51,7 +94,7 @@ pub fn document(bytes: &[u8]) -> Option<String> {
     })
 }
 
-fn utf16(bytes: &[u8], unit: fn([u8; 2]) -> u16) -> String {
+fn utf16(bytes: &[u8], unit: ByteOrder) -> String {
     let units = bytes.as_chunks().0.iter().copied().map(unit);
     char::decode_utf16(units).map(|letter| letter.unwrap_or(char::REPLACEMENT_CHARACTER)).collect()
 }
