@@ -27,6 +27,7 @@ mod draft;
 mod foreign;
 mod import;
 pub mod intake;
+pub mod omission;
 mod paper;
 pub mod proof;
 pub mod publish;

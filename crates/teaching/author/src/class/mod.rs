@@ -1,6 +1,7 @@
 //! A class's files become a [`Report`]. The caller reads the files and drives the count, so the
 //! page can answer between two pieces of the count.
 
+mod archives;
 mod certificate;
 mod copies;
 mod count;
@@ -26,7 +27,6 @@ pub use report::{Report, Row, Sheet, Total};
 pub use spreadsheet::Decimal;
 pub use trail::Trail;
 
-use crate::archive;
 use count::Count;
 use edition::{Own, Plan};
 use handed::base;
@@ -36,9 +36,6 @@ use lesson::work::{self, Work, WorkError};
 use locale::{Tongue, say};
 use people::Roll;
 use std::collections::{BTreeMap, BTreeSet};
-
-/// A student's archive lies in the platform's, and a teacher may pack several of those.
-const MOST_NESTED: u8 = 3;
 
 /// Gives a file of the course's folder, former editions too.
 pub type Course<'c> = &'c dyn Fn(&str) -> Option<String>;
@@ -71,18 +68,7 @@ impl Class {
     /// Like [`Self::add`], for a file that lies within so many archives.
     fn add_within(&mut self, archives: u8, file: &str, bytes: Result<&[u8], &str>) {
         if let Some(bytes) = bytes.ok().filter(|_| has_ending(file, "zip")) {
-            if archives == MOST_NESTED {
-                return self.refuse(file, say!("class.file.bad-entry"));
-            }
-            match archive::unpack(bytes, is_visible) {
-                Ok(files) if files.is_empty() => self.refuse(file, say!("class.file.empty-zip")),
-                Ok(files) => files.into_iter().for_each(|(path, bytes)| {
-                    let bytes = bytes.as_deref().map_err(String::as_str);
-                    self.add_within(archives + 1, &format!("{file}/{path}"), bytes);
-                }),
-                Err(why) => self.refuse(file, why),
-            }
-            return;
+            return self.add_archive(archives, file, bytes);
         }
         let may_be_teachers = handed::submission(file).is_none();
         match bytes.map_err(str::to_owned).and_then(decode) {

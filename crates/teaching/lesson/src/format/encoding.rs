@@ -7,6 +7,9 @@ const WINDOWS: &str = "€�‚ƒ„…†‡ˆ‰Š‹Œ�Ž��‘’“�
 /// The upper half of Mac Roman.
 const MAC: &str = "ÄÅÇÉÑÖÜáàâäãåçéèêëíìîïñóòôöõúùûü†°¢£§•¶ß®©™´¨≠ÆØ∞±≤≥¥µ∂∑∏π∫ªºΩæø\
     ¿¡¬√ƒ≈∆«»…\u{a0}ÀÃÕŒœ–—“”‘’÷◊ÿŸ⁄€‹›ﬁﬂ‡·‚„‰ÂÊÁËÈÍÎÏÌÓÔ\u{f8ff}ÒÚÛÙıˆ˜¯˘˙˚¸˝˛ˇ";
+/// The upper half of code page 850.
+const DOS: &str = "ÇüéâäàåçêëèïîìÄÅÉæÆôöòûùÿÖÜø£Ø×ƒáíóúñÑªº¿®¬½¼¡«»░▒▓│┤ÁÂÀ©╣║╗╝¢¥┐\
+    └┴┬├─┼ãÃ╚╔╩╦╠═╬¤ðÐÊËÈıÍÎÏ┘┌█▄¦Ì▀ÓßÔÒõÕµþÞÚÛÙýÝ¯´\u{ad}±‗¾¶§÷¸°¨·¹³²■\u{a0}";
 
 /// The number of a file's first bytes that [`is_binary`] looks at.
 pub const FIRST_BYTES: usize = 1024;
@@ -32,6 +35,12 @@ pub fn decode(bytes: &[u8]) -> Result<String, String> {
         None => narrow(bytes),
     };
     Ok(text.trim_start_matches('\u{feff}').replace("\r\n", "\n").replace('\r', "\n"))
+}
+
+/// A text in code page 850, in which a Brazilian Windows writes the names in a ZIP.
+#[must_use]
+pub fn decode_dos(bytes: &[u8]) -> String {
+    by_table(bytes, DOS)
 }
 
 /// Whether a file is no text in any encoding, by its [`FIRST_BYTES`].
@@ -81,17 +90,29 @@ fn byte_order(bytes: &[u8]) -> Option<ByteOrder> {
 /// The advice for a word processor's document, a PDF or an archive; nothing for other files.
 #[must_use]
 pub fn document(bytes: &[u8]) -> Option<String> {
-    let holds = |part: &[u8]| bytes.windows(part.len()).any(|window| window == part);
     let save = |kind: String| say!("file.document", kind);
     Some(match bytes {
-        [b'P', b'K', 3, 4, ..] if holds(b"opendocument.text") => save(say!("file.document.odt")),
-        [b'P', b'K', 3, 4, ..] if holds(b"word/document") => save(say!("file.document.docx")),
+        [b'P', b'K', 3, 4, ..] if zip_names(bytes, b"opendocument.text") => {
+            save(say!("file.document.odt"))
+        }
+        [b'P', b'K', 3, 4, ..] if zip_names(bytes, b"word/document") => {
+            save(say!("file.document.docx"))
+        }
         [b'P', b'K', 3, 4, ..] => say!("file.zip"),
         [0xd0, 0xcf, 0x11, 0xe0, ..] => save(say!("file.document.doc")),
         _ if bytes.starts_with(b"{\\rtf") => save(say!("file.document.rtf")),
         _ if bytes.starts_with(b"%PDF-") => say!("file.pdf"),
         _ => return None,
     })
+}
+
+/// Whether these bytes stand in a ZIP's first entry or in the directory at its end. The pictures
+/// between them are not searched.
+fn zip_names(zip: &[u8], part: &[u8]) -> bool {
+    const LONGEST_DIRECTORY: usize = 32_000;
+    let first = zip.get(..FIRST_BYTES).unwrap_or(zip);
+    let last = &zip[zip.len().saturating_sub(LONGEST_DIRECTORY)..];
+    first.windows(part.len()).chain(last.windows(part.len())).any(|window| window == part)
 }
 
 fn utf16(bytes: &[u8], unit: ByteOrder) -> String {

@@ -11,7 +11,7 @@ const ACCENTS: [(char, &str, &str); 6] = [
     ('\u{300}', "aeiouAEIOU", "àèìòùÀÈÌÒÙ"),
     ('\u{302}', "aeiouAEIOU", "âêîôûÂÊÎÔÛ"),
     ('\u{303}', "aonAON", "ãõñÃÕÑ"),
-    ('\u{308}', "aouAOU", "äöüÄÖÜ"),
+    ('\u{308}', "aeiouAEIOU", "äëïöüÄËÏÖÜ"),
     ('\u{327}', "cC", "çÇ"),
 ];
 
@@ -92,6 +92,17 @@ fn letters(text: &str) -> String {
         out.push(changed.unwrap_or(c));
     }
     out
+}
+
+/// A file's name as a keyboard types it. macOS stores each accent behind its letter.
+#[must_use]
+pub fn with_joined_accents(name: &str) -> String {
+    let mut joined = String::with_capacity(name.len());
+    for sign in name.chars() {
+        let letter = accented(&mut joined, sign).unwrap_or(sign);
+        joined.push(letter);
+    }
+    joined
 }
 
 /// Takes the last letter off a text, if it has a form with this accent.

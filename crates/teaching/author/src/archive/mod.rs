@@ -1,16 +1,19 @@
 //! Reads and writes `.zip` files: a class's works as a school's platform gives them, and a course's
 //! folder.
 
-use lesson::format::encoding::decode;
-use locale::say;
+mod names;
+mod read;
+
+pub use names::is_system_file;
+pub(crate) use read::{Entry, Room, entries};
+
+use crate::omission::Reason;
 use miniz_oxide::deflate::compress_to_vec;
-use miniz_oxide::inflate::decompress_to_vec_with_limit;
-use rawzip::{CompressionMethod, DataDescriptorOutput, ZipArchive, ZipArchiveWriter};
+use rawzip::{CompressionMethod, DataDescriptorOutput, ZipArchiveWriter};
 use std::io::Write;
 
-/// The most bytes that one file of an archive unpacks to, and that all of them do.
-const MOST_EACH: usize = 32_000_000;
-const MOST_ALL: usize = 256_000_000;
+/// The most bytes that one file of an archive unpacks to.
+pub(crate) const MOST_EACH: usize = 32_000_000;
 
 /// A file's path, and its bytes or why they cannot be read.
 pub type Unpacked = (String, Result<Vec<u8>, String>);
@@ -29,24 +32,11 @@ pub(crate) fn unpack_up_to(
     bytes: &[u8],
     wanted: fn(&str) -> bool,
 ) -> Result<Vec<Unpacked>, String> {
-    let damaged = |_| say!("class.file.bad-zip");
-    let archive = ZipArchive::from_slice(bytes).map_err(damaged)?;
-    let (mut entries, mut files, mut left) = (archive.entries(), Vec::new(), MOST_ALL);
-    while let Some(entry) = entries.next_entry().map_err(damaged)? {
-        let path = decode(entry.file_path().as_bytes()).unwrap_or_default();
-        if !wanted(&path) {
-            continue;
-        }
-        let packed = archive.get_entry(entry.wayfinder()).map_err(damaged)?.data();
-        let bytes = match entry.compression_method() {
-            CompressionMethod::STORE => Some(packed.to_vec()).filter(|it| it.len() <= left),
-            CompressionMethod::DEFLATE => decompress_to_vec_with_limit(packed, most.min(left)).ok(),
-            _ => None,
-        };
-        // A file that fails may have cost as much as the largest.
-        left = left.saturating_sub(bytes.as_ref().map_or(most / 8, Vec::len));
-        let whole = bytes.filter(|bytes| rawzip::crc32(bytes) == entry.crc32());
-        files.push((path, whole.ok_or_else(|| say!("class.file.bad-entry"))));
+    let mut room = Room::of(bytes);
+    let mut files = Vec::new();
+    for entry in entries(bytes)?.into_iter().filter(|entry| wanted(&entry.path)) {
+        let bytes = entry.read(most, &mut room).map_err(Reason::advice_for_zip);
+        files.push((entry.path, bytes));
     }
     Ok(files)
 }
