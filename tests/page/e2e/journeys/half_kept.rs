@@ -48,6 +48,17 @@ fn a_half_kept_page_opens_offline_says_what_it_lacks_and_goes_on_by_itself() -> 
 }
 
 #[test]
+fn a_teachers_rule_reads_a_note_without_the_english_catalogue() -> Result<()> {
+    let journey = Journey::start()?;
+    journey.block(&["/packs/", "/texts/en."]);
+    open(&journey, "?cluster=1 machine")?;
+    journey.drop_file("note.md", include_bytes!("../../../lessons/teacher/note.md"))?;
+    journey.wait_for_text("[data-pane=lesson]", "Desligue o node2")?;
+    run(&journey, "echo feito; desligar node9", "feito")?;
+    journey.wait_for_text("[data-meaning], .coach", "REGRA CASOU")
+}
+
+#[test]
 fn a_page_without_its_catalogue_says_so_and_opens_when_that_comes() -> Result<()> {
     let journey = Journey::start()?;
     journey.block(&["/texts/pt.txt"]);
