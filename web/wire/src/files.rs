@@ -4,7 +4,7 @@ use crate::Notice;
 use lesson::format::bundle::file_name;
 use lesson::format::course;
 use lesson::format::encoding::decode;
-use serde::{Deserialize, Serialize};
+use serde::{Deserialize, Deserializer, Serialize, Serializer};
 
 /// Bytes of a file that goes to a machine. They become part of the work, which the browser keeps.
 pub const FOR_MACHINE: usize = author::intake::MOST_EACH;
@@ -14,7 +14,27 @@ pub const FOR_MACHINE: usize = author::intake::MOST_EACH;
 pub struct Read {
     /// Its name, behind those of the folders that came with it.
     pub path: String,
+    #[serde(serialize_with = "write_at_once", deserialize_with = "read_at_once")]
     pub bytes: Result<Vec<u8>, String>,
+}
+
+/// Bytes that are copied at once. Serde takes those of a `Vec` one by one, which is slow.
+struct AtOnce<'b> {
+    bytes: &'b [u8],
+}
+
+impl Serialize for AtOnce<'_> {
+    fn serialize<S: Serializer>(&self, to: S) -> Result<S::Ok, S::Error> {
+        to.serialize_bytes(self.bytes)
+    }
+}
+
+fn write_at_once<S: Serializer>(read: &Result<Vec<u8>, String>, to: S) -> Result<S::Ok, S::Error> {
+    read.as_deref().map(|bytes| AtOnce { bytes }).serialize(to)
+}
+
+fn read_at_once<'m, D: Deserializer<'m>>(from: D) -> Result<Result<Vec<u8>, String>, D::Error> {
+    Ok(Result::<&[u8], String>::deserialize(from)?.map(<[u8]>::to_vec))
 }
 
 impl Read {

@@ -494,6 +494,14 @@ mod tests {
     }
 
     #[test]
+    fn files_arrive_with_their_bytes_or_their_reason() {
+        let unread = Read { path: "b".into(), bytes: Err("no".into()) };
+        let sent = vec![Read::of_text("a", "pão"), unread];
+        let arrived = Order::from_bytes(&Order::Certify(sent.clone()).to_bytes());
+        assert!(matches!(arrived, Order::Certify(files) if files == sent));
+    }
+
+    #[test]
     fn both_ends_forget_at_the_same_answer() {
         let (mut simulator, mut page) = (End::default(), End::default());
         let frame = Frame { undone: Some("x".repeat(FORGET_BYTES / 10)), ..Frame::default() };
