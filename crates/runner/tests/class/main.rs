@@ -1,10 +1,12 @@
 //! Whole classes as they are handed in: nobody is missing, and nobody is wrongly accused.
 #![allow(clippy::unwrap_used, reason = "a test that cannot go on should stop")]
 
+mod clones;
 #[path = "../common/mod.rs"]
 mod common;
 mod dates;
 mod generated;
+mod handed_in;
 mod moodle;
 mod owners;
 mod rules;

@@ -31,6 +31,11 @@ impl Lab {
         self.downloads.iter().map(Rc::as_ref).rfind(|download| download.source == *source)
     }
 
+    /// The source of each download, the newest first.
+    pub fn fetched_sources(&self) -> impl Iterator<Item = &Source> {
+        self.downloads.iter().rev().map(|download| &download.source)
+    }
+
     /// GitHub's answer to a request, if the lab has it.
     pub(crate) fn answer_of_github(
         &self,

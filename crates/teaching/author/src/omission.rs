@@ -1,5 +1,6 @@
 //! Why a file of a ZIP, a folder or a repository was not taken.
 
+use lab::os::github::Skipped;
 use locale::say;
 
 /// Why a file was not taken.
@@ -87,5 +88,48 @@ impl Reason {
             return say!("class.file.damaged");
         }
         say!("class.file.bad-entry", reason = self.told())
+    }
+}
+
+/// The files that were not taken, each with its reason.
+#[derive(Debug, Default)]
+pub struct Omissions {
+    files: Vec<(String, Reason)>,
+}
+
+impl Omissions {
+    pub(crate) fn add(&mut self, path: &str, reason: Reason) {
+        self.files.push((path.to_owned(), reason));
+    }
+
+    /// Each path with its reason.
+    pub fn iter(&self) -> impl Iterator<Item = (&str, Reason)> {
+        self.files.iter().map(|(path, reason)| (path.as_str(), *reason))
+    }
+
+    /// The paths alone, as a work keeps them.
+    pub(crate) fn skipped(&self) -> Skipped {
+        let mut skipped = Skipped::default();
+        for (path, _) in self.iter() {
+            skipped.add(path);
+        }
+        skipped
+    }
+
+    /// A sentence that gives each reason once, behind its first paths. None if all was taken.
+    #[must_use]
+    pub fn told(&self) -> Option<String> {
+        let mut groups: Vec<(Reason, Skipped)> = Vec::new();
+        for (path, reason) in self.iter() {
+            match groups.iter_mut().find(|(shared, _)| *shared == reason) {
+                Some((_, paths)) => paths.add(path),
+                None => groups.push((reason, Skipped { named: vec![path.to_owned()], more: 0 })),
+            }
+        }
+        let mut parts = Vec::new();
+        for (reason, paths) in groups {
+            parts.push(format!("{} ({})", paths.listed()?, reason.told()));
+        }
+        (!parts.is_empty()).then(|| say!("files.skipped", paths = parts.join("; ")))
     }
 }

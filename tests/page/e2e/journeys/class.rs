@@ -31,7 +31,7 @@ fn files_reach_a_machine_and_a_class_is_graded() -> Result<()> {
     journey.drop_on("svg [data-machine=node3]", &[("daemon.json", "{}")])?;
     journey.wait_for_text("[data-notice]", "node3: /root/daemon.json")?;
     journey.drop_on("body", &[("grande.yml", &"x".repeat(100_001))])?;
-    journey.wait_for_text("[data-notice]", "até 100 kB")?;
+    journey.wait_for_text("[data-notice]", "grande.yml (mais de 100 kB")?;
     journey.drop_file("compose.yml", b"\xef\xbb\xbfa\r\n")?;
     journey.wait_for_text("[data-notice]", "node1: /root/compose.yml")?;
     run(&journey, "wc -c compose.yml", "6 compose.yml")?;

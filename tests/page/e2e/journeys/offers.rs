@@ -95,3 +95,24 @@ fn the_zip_of_a_repository_answers_its_clone() -> Result<()> {
     journey.wait_for_text("[role=log]", "Receiving objects")?;
     run(&journey, "cat aula/a.txt", "broa de milho")
 }
+
+#[test]
+fn a_clone_that_meets_the_limit_keeps_what_came_until_its_zip_completes_it() -> Result<()> {
+    let listing = json!({ "truncated": false, "tree": [
+        { "path": "a.txt", "mode": "100644", "size": 4 },
+        { "path": "b.txt", "mode": "100644", "size": 4 },
+    ] });
+    let journey = after_a_failed_clone(&json!({
+        LISTING: [200, listing.to_string()],
+        "https://raw.githubusercontent.com/ana/aula/HEAD/a.txt": [429, ""],
+        "https://raw.githubusercontent.com/ana/aula/HEAD/b.txt": [200, "bolo"],
+    }))?;
+    journey.click("[data-offer]")?;
+    journey.wait_for_text("[data-notice]", "a.txt (o GitHub recusou por excesso")?;
+    journey.wait_for_text("[role=log]", "Ficaram de fora: a.txt")?;
+    run(&journey, "cat aula/b.txt", "bolo")?;
+    let zip = include_bytes!("aula-main.zip");
+    journey.drop_bytes_on("[data-terminal=node1]", "aula-main.zip", zip)?;
+    journey.wait_for_text("[data-notice]", "repita o git clone")?;
+    run(&journey, &format!("{CLONE} outra && cat outra/a.txt"), "broa de milho")
+}

@@ -1,11 +1,9 @@
 //! Puts files that a person has handed in on a machine.
 
 use super::OpenLab;
-use author::archive::Unpacked;
 use author::class::has_ending;
-use author::intake;
+use author::intake::{self, Handed};
 use lesson::work::Deed;
-use locale::say;
 use shell::DeskInput;
 use wire::files::{Read, Told, refused};
 use wire::{News, Notice};
@@ -17,15 +15,16 @@ const fn tell(told: Told) -> News {
 impl OpenLab {
     /// The files that were handed in, with those inside each ZIP. A ZIP that answers an offer gives
     /// none.
-    fn unpacked(&mut self, machine: &str, files: Vec<Read>) -> Vec<Unpacked> {
+    fn unpacked(&mut self, machine: &str, files: Vec<Read>) -> Vec<Handed> {
         let mut all = Vec::new();
         for file in files {
             let is_zip = has_ending(&file.path, "zip") && !file.in_folder();
             let inside = file.bytes.and_then(|bytes| match is_zip {
-                true => intake::unzip(&bytes),
-                false => Ok(vec![(file.path.clone(), Ok(bytes))]),
+                true => Handed::all_in_zip(&bytes),
+                false => Ok(vec![Handed::new(&file.path, Ok(bytes))]),
             });
             match inside {
+                Ok(inside) if inside.is_empty() => self.out.push(tell(Told::Empty)),
                 Ok(inside) if is_zip && self.supply_from_zip(machine, &inside) => {}
                 Ok(inside) => all.extend(inside),
                 Err(why) => self.out.push(News::Notice(refused(&file.path, &why))),
@@ -34,17 +33,18 @@ impl OpenLab {
         all
     }
 
+    /// This notice stays until it is closed, unlike that about the files which have come.
+    pub(super) fn tell_of_omissions(&mut self, told: Option<String>) {
+        self.out.extend(told.map(Notice::Plain).map(News::Notice));
+    }
+
     pub(crate) fn put_files(&mut self, machine: &str, files: Vec<Read>) {
-        let (files, skipped) = intake::choose(self.unpacked(machine, files));
-        if let Some(paths) = skipped.listed() {
-            let (each, all) = (intake::MOST_EACH / 1000, intake::MOST_ALL / 1000);
-            let text = say!("files.skipped", paths, each, all, most = intake::MOST_FILES);
-            self.out.push(News::Notice(Notice::Plain(text)));
-        }
+        let (files, omissions) = intake::choose_with_reasons(self.unpacked(machine, files));
+        self.tell_of_omissions(omissions.told());
         let dir =
             self.desk().directory(machine).unwrap_or("/root").trim_end_matches('/').to_owned();
         let mut there = Vec::new();
-        for (path, bytes) in files {
+        for Handed { path, bytes, .. } in files {
             let Ok(bytes) = bytes else { continue };
             // A folder is named once, without its files.
             let top = [&dir, "/", path.split_inclusive('/').next().unwrap_or_default()].concat();

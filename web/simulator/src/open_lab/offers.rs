@@ -1,8 +1,8 @@
 //! The offers under a line, once the learner accepts one: stand-ins, or files from GitHub.
 
 use super::OpenLab;
-use author::archive::Unpacked;
-use author::intake::github::{Fetching, Reply, of_zip};
+use author::intake::Handed;
+use author::intake::github::{Fetching, Reply, completed_by_zip, of_zip_with_reasons};
 use lab::os::github::Download;
 use lesson::work::Deed;
 use locale::say;
@@ -72,6 +72,7 @@ impl OpenLab {
     fn fetch_on(&mut self, fetch: Fetch) {
         let addresses = fetch.fetching.addresses();
         if addresses.is_empty() {
+            self.tell_of_omissions(fetch.fetching.shortfall());
             return self.supply_files(&fetch.line, fetch.fetching.download);
         }
         self.out.push(News::Fetch(addresses));
@@ -79,16 +80,30 @@ impl OpenLab {
     }
 
     /// Takes a ZIP for the download that a line of this terminal lacks. Whether there was one.
-    pub(super) fn supply_from_zip(&mut self, terminal: &str, zip: &[Unpacked]) -> bool {
+    pub(super) fn supply_from_zip(&mut self, terminal: &str, zip: &[Handed]) -> bool {
         let with_download = |block: &Rc<Block>| {
-            let download = block.offer.sources.iter().find_map(|source| of_zip(source, zip))?;
-            Some((Rc::clone(block), download))
+            let mut sources = block.offer.sources.iter();
+            let (download, omissions) =
+                sources.find_map(|source| of_zip_with_reasons(source, zip))?;
+            Some((Rc::clone(block), download, omissions))
         };
-        let Some((block, download)) = self.blocks_of(terminal).iter().rev().find_map(with_download)
-        else {
-            return false;
-        };
+        let found = self.blocks_of(terminal).iter().rev().find_map(with_download);
+        let Some((block, download, omissions)) = found else { return self.complete_from_zip(zip) };
+        self.tell_of_omissions(omissions.told());
         self.supply_files(&Lacking { terminal: terminal.to_owned(), block }, download);
+        true
+    }
+
+    /// Takes a ZIP in the place of a clone that came only in part. Whether there was one.
+    fn complete_from_zip(&mut self, zip: &[Handed]) -> bool {
+        let lab = self.desk().lab();
+        let completed = lab
+            .fetched_sources()
+            .find_map(|source| completed_by_zip(lab.download_of(source)?, zip));
+        let Some((download, omissions)) = completed else { return false };
+        self.tell_of_omissions(omissions.told());
+        self.tell_of_offer(say!("github.completed", address = download.source.address()));
+        self.act(Deed::Input(DeskInput::Supply(Supply::Files(download.into()))));
         true
     }
 

@@ -5,8 +5,10 @@ pub mod github;
 #[cfg(test)]
 mod tests;
 
-use crate::archive;
+use crate::archive::{self, Room, is_system_file};
+use crate::omission::{Omissions, Reason};
 use lab::os::github::Skipped;
+use lesson::format::saved::with_joined_accents;
 
 /// The most bytes of one file.
 pub const MOST_EACH: usize = 100_000;
@@ -40,12 +42,22 @@ fn need_of(path: &str) -> Need {
     }
 }
 
-/// Whether a path stays in its folder, and within the limits.
-fn is_sound(path: &str) -> bool {
-    path.len() <= LONGEST_PATH
-        && path.split('/').count() <= MOST_DEPTH
-        && !path.contains(|c: char| c.is_control() || c == '\\')
-        && path.split('/').all(|name| !matches!(name, "" | "." | ".."))
+/// Refuses a path that leaves its folder, or the limits.
+fn check_path(path: &str) -> Result<(), Reason> {
+    if path.contains(|c: char| c.is_control() || c == '\\')
+        || path.split('/').any(|name| matches!(name, "" | "." | ".."))
+    {
+        return Err(Reason::UnsafePath);
+    }
+    if path.len() > LONGEST_PATH || path.split('/').count() > MOST_DEPTH {
+        return Err(Reason::LongPath);
+    }
+    Ok(())
+}
+
+/// Whether a file only stands for one in Git LFS. Its `docs/spec.md` gives the form and the size.
+fn is_lfs_pointer(bytes: &[u8]) -> bool {
+    bytes.len() < 1024 && bytes.starts_with(b"version https://git-lfs.github.com/spec/v1")
 }
 
 /// The beginning of a path up to a folder of [`LEFT_OUT`], if it lies in one.
@@ -60,6 +72,64 @@ pub trait Candidate {
     fn path(&self) -> &str;
     /// Its bytes, or `None` if it cannot be read.
     fn size(&self) -> Option<usize>;
+    /// Why it has no size.
+    fn obstacle(&self) -> Reason {
+        Reason::Unreadable
+    }
+}
+
+/// A file that a person has handed in: alone, in a folder or in a ZIP.
+#[derive(Clone, Debug, PartialEq, Eq)]
+#[non_exhaustive]
+pub struct Handed {
+    /// Its path, as a keyboard types it.
+    pub path: String,
+    /// What it holds, or why that cannot be had.
+    pub bytes: Result<Vec<u8>, Reason>,
+}
+
+impl Handed {
+    /// A file under the path that its system gave it.
+    #[must_use]
+    pub fn new(path: &str, bytes: Result<Vec<u8>, Reason>) -> Self {
+        let is_pointer = bytes.as_deref().is_ok_and(is_lfs_pointer);
+        let bytes = if is_pointer { Err(Reason::LfsPointer) } else { bytes };
+        Self { path: with_joined_accents(path), bytes }
+    }
+
+    /// The files that a person has put into a ZIP. Those that can never come are not unpacked.
+    ///
+    /// # Errors
+    /// When the bytes are no whole archive: a sentence says so.
+    pub fn all_in_zip(zip: &[u8]) -> Result<Vec<Self>, String> {
+        let mut room = Room::of(zip);
+        let mut files = Vec::new();
+        for entry in archive::entries(zip)? {
+            if entry.path.ends_with('/') || is_system_file(&entry.path) {
+                continue;
+            }
+            let bytes = match left_out_folder(&entry.path) {
+                Some(_) => Err(Reason::Generated),
+                None => entry.read(MOST_EACH, &mut room),
+            };
+            files.push(Self::new(&entry.path, bytes));
+        }
+        Ok(files)
+    }
+}
+
+impl Candidate for Handed {
+    fn path(&self) -> &str {
+        &self.path
+    }
+
+    fn size(&self) -> Option<usize> {
+        self.bytes.as_ref().ok().map(Vec::len)
+    }
+
+    fn obstacle(&self) -> Reason {
+        self.bytes.as_ref().err().copied().unwrap_or(Reason::Unreadable)
+    }
 }
 
 impl Candidate for archive::Unpacked {
@@ -75,32 +145,54 @@ impl Candidate for archive::Unpacked {
 }
 
 /// The files that come, in the order of their paths, and the others, the most needed first.
-pub fn choose<File: Candidate>(mut files: Vec<File>) -> (Vec<File>, Skipped) {
+pub fn choose<File: Candidate>(files: Vec<File>) -> (Vec<File>, Skipped) {
+    let (chosen, omissions) = choose_with_reasons(files);
+    (chosen, omissions.skipped())
+}
+
+/// Like [`choose`], and says why each other file stays out. A system's own files go unmentioned.
+pub fn choose_with_reasons<File: Candidate>(mut files: Vec<File>) -> (Vec<File>, Omissions) {
+    files.retain(|file| !is_system_file(file.path()));
     files.sort_by_cached_key(|file| {
         (need_of(file.path()), file.path().matches('/').count(), file.size())
     });
-    let (mut chosen, mut skipped, mut room) = (Vec::new(), Skipped::default(), MOST_ALL);
+    let (mut chosen, mut omissions, mut room) = (Vec::new(), Omissions::default(), MOST_ALL);
     let mut folders = std::collections::BTreeSet::new();
     for file in files {
         if let Some(folder) = left_out_folder(file.path()) {
             folders.insert(folder);
             continue;
         }
-        match file.size() {
-            Some(size)
-                if size <= MOST_EACH.min(room)
-                    && chosen.len() < MOST_FILES
-                    && is_sound(file.path()) =>
-            {
+        match admit(&file, &chosen, room) {
+            Ok(size) => {
                 room -= size;
                 chosen.push(file);
             }
-            Some(_) | None => skipped.add(file.path()),
+            Err(reason) => omissions.add(file.path(), reason),
         }
     }
-    folders.iter().for_each(|folder| skipped.add(folder));
+    folders.iter().for_each(|folder| omissions.add(folder, Reason::Generated));
     chosen.sort_by(|one, other| one.path().cmp(other.path()));
-    (chosen, skipped)
+    (chosen, omissions)
+}
+
+/// The size of a file, if it may join the chosen ones. Its own faults come before a lack of room.
+fn admit<File: Candidate>(file: &File, chosen: &[File], room: usize) -> Result<usize, Reason> {
+    check_path(file.path())?;
+    let size = file.size().ok_or_else(|| file.obstacle())?;
+    if size > MOST_EACH {
+        return Err(Reason::TooLarge { most: MOST_EACH });
+    }
+    if chosen.len() == MOST_FILES {
+        return Err(Reason::TooMany { most: MOST_FILES });
+    }
+    if size > room {
+        return Err(Reason::NoRoom { most: MOST_ALL });
+    }
+    if chosen.iter().any(|other| other.path() == file.path()) {
+        return Err(Reason::SamePath);
+    }
+    Ok(size)
 }
 
 /// The files of a ZIP. Those above [`MOST_EACH`] are not unpacked.

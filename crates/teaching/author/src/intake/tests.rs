@@ -122,7 +122,7 @@ fn each_failure_has_its_own_message_with_the_zip_as_the_way_out() {
     }
     assert_eq!(messages.iter().filter(|message| message.contains("Download ZIP")).count(), 5);
     let breaks_off =
-        |address: &str| if address.ends_with(".sh") { Reply::Nothing } else { github(address) };
+        |address: &str| if address == LISTING { github(address) } else { Reply::Nothing };
     assert_eq!(fetch(REPOSITORY, breaks_off), Err(Failure::Offline));
     assert_eq!(fetch(RAW, |_| Reply::Body(vec![0; MOST_EACH + 1])), Err(Failure::TooLarge));
 }
