@@ -39,6 +39,7 @@ fn files_land_in_the_working_directory_and_stay() -> Result<()> {
     let site = [("site/a.css", "a"), ("site/js/b.js", "b"), ("site/node_modules/c.js", &large)];
     choose_folder(&journey, &site)?;
     journey.wait_for_text("[data-notice]", "node1: /root/app/site/")?;
+    journey.wait_for_text("[data-notice]", "site/node_modules/ (pasta gerada")?;
     run(&journey, "until [ -f site/js/b.js ]; do sleep 1; done; ls site/js", "b.js")?;
 
     // Taking a later command back leaves them, and so does a reload.

@@ -56,7 +56,8 @@ pub(crate) fn sort_out(target: DropTarget, files: Vec<Read>) -> Vec<Action> {
                 Ok(text) => Action::Rehearse(rehearsing::Action::Text(text)),
                 Err(why) => Action::Notice(refused(&file.path, &why).into()),
             };
-            return files.first().map(open).into_iter().collect();
+            let first = files.iter().find(|file| !file.path.ends_with('/'));
+            return first.map(open).into_iter().collect();
         }
     };
     let mut files: Vec<Read> = files.into_iter().map(named_as_lesson).collect();

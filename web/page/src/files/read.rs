@@ -1,6 +1,7 @@
 //! Reads the files and folders that a person handed to the page.
 
-use author::class::may_hold_work;
+use author::archive::is_system_file;
+use author::class::{has_ending, may_hold_work};
 use author::intake::LEFT_OUT;
 use js_sys::{Array, Function, Promise, Uint8Array};
 use locale::{Text, text};
@@ -13,6 +14,9 @@ use wire::files::{FOR_MACHINE, Read};
 pub(crate) const MOST: usize = 2000;
 /// Bytes of a work or a lesson.
 const LARGEST: f64 = 32_000_000.0;
+/// Bytes of a ZIP, in which a class's pictures lie beside its works. Page and simulator each hold
+/// several copies of it.
+const LARGEST_ZIP: f64 = 128_000_000.0;
 
 #[wasm_bindgen]
 extern "C" {
@@ -45,7 +49,14 @@ pub(crate) async fn read(mut left: Vec<JsValue>) -> Option<Vec<Read>> {
         let path = entry.full_path().or_else(|| entry.relative_path());
         let path = path.filter(|path| !path.is_empty()).unwrap_or_else(|| entry.name());
         let path = path.trim_start_matches('/').to_owned();
-        if path.split('/').skip(1).any(|name| LEFT_OUT.contains(&name)) {
+        if is_system_file(&path) {
+            continue;
+        }
+        // Such a folder is not read. An empty file stands for it, so that a machine can name it.
+        if let Some(folder) = generated_folder(&path) {
+            if let Err(place) = files.binary_search_by(|file| file.path.cmp(&folder)) {
+                files.insert(place, Read::of_text(&folder, ""));
+            }
             continue;
         }
         seen += 1;
@@ -63,6 +74,13 @@ pub(crate) async fn read(mut left: Vec<JsValue>) -> Option<Vec<Read>> {
         files.insert(files.partition_point(|file| file.path < path), Read { path, bytes });
     }
     Some(files)
+}
+
+/// The folder of [`LEFT_OUT`] in which a path lies, unless the person chose that very folder.
+fn generated_folder(path: &str) -> Option<String> {
+    let names: Vec<&str> = path.split('/').collect();
+    let last = (1..names.len()).find(|place| LEFT_OUT.contains(&names[*place]))?;
+    Some(names[..=last].join("/") + "/")
 }
 
 const UNREAD: Text = text!("page.file-unread");
@@ -87,11 +105,15 @@ async fn bytes(entry: Entry, path: &str) -> Result<Vec<u8>, Text> {
     } else {
         entry.unchecked_into()
     };
-    if may_hold_work(path) && file.size() > LARGEST {
+    let is_zip = has_ending(path, "zip");
+    if is_zip && file.size() > LARGEST_ZIP {
+        return Err(text!("page.zip-too-large"));
+    }
+    if !is_zip && may_hold_work(path) && file.size() > LARGEST {
         return Err(text!("page.file-too-large"));
     }
     // The start of any other file tells what it is, and whether a machine takes it.
-    let end = if may_hold_work(path) { LARGEST } else { (FOR_MACHINE + 1) as f64 };
+    let end = if may_hold_work(path) { file.size() } else { (FOR_MACHINE + 1) as f64 };
     let part = file.slice_with_f64_and_f64(0.0, end).map_err(|_| UNREAD)?;
     let buffer = JsFuture::from(part.array_buffer()).await.map_err(|_| UNREAD)?;
     Ok(Uint8Array::new(&buffer).to_vec())
