@@ -3,11 +3,11 @@
 
 use crate::course_file;
 use crate::report::{Format, Report};
-use crate::teach::{attached, read};
+use crate::teach::{attached, is_namesake, read};
 use crate::words::{self, Translation};
 use anyhow::{Context, Result, ensure};
 use author::proof::{Extent, Prover};
-use author::{advice, routes, translation};
+use author::{advice, namesake, routes, translation};
 use lesson::coaching::common;
 use lesson::format::course::{self, Course};
 use lesson::format::exam::Exam;
@@ -114,6 +114,9 @@ fn checked(file: &Path, text: &str, extent: Extent) -> (Vec<Diagnostic>, String)
             found = advice::with_proof(&found, &proven);
         }
         found.extend(advice::unattached(&name, text));
+        if is_namesake(&format!("{}.md", lesson.id), text) {
+            found.extend(namesake::warning(&name, text));
+        }
         let lucky = found.iter().any(|found| found.code == "W213");
         let proven = say!("enxame.check.proven", count = lesson.steps.len());
         (found, if lucky { say!("enxame.check.lucky") } else { proven })

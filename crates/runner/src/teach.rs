@@ -199,8 +199,15 @@ pub fn run(out: &mut impl Write, command: Teach) -> Result<bool> {
         Teach::Scorm(scorm) => return scorm.run(out),
         Teach::New { id, title, output } => {
             let id = id.strip_suffix(".md").unwrap_or(&id);
-            let text = author::skeleton(id.rsplit(['/', '\\']).next().unwrap_or(id), &title);
-            let file = output.unwrap_or_else(|| PathBuf::from(format!("{id}.md")));
+            let name = id.rsplit(['/', '\\']).next().unwrap_or(id);
+            let text = author::skeleton(name, &title);
+            let mut file = PathBuf::from(format!("{id}.md"));
+            if course::text(&format!("{name}.md")).is_some() {
+                let id = Lesson::header(&text).id;
+                file.set_file_name(format!("{id}.md"));
+                writeln!(std::io::stderr(), "{}", say!("enxame.new.other-name", name, id))?;
+            }
+            let file = output.unwrap_or(file);
             if file.exists() {
                 bail!(say!("enxame.error.file-exists", file = file.display()));
             }
@@ -379,7 +386,13 @@ pub(crate) fn lesson_text(file: &str, lessons: &Path) -> Option<String> {
     let folder = if file.starts_with("edicoes/") { "edicoes/" } else { "" };
     let known = || course::text(&format!("{folder}{}", name.to_string_lossy()));
     let own = read_or_translate(&lessons.join(folder).join(name));
-    own.ok().or_else(|| known().map(str::to_owned))
+    let own = own.ok().filter(|text| !is_namesake(file, text));
+    own.or_else(|| known().map(str::to_owned))
+}
+
+/// Whether a lesson has nothing but this name in common with one of the course.
+pub(crate) fn is_namesake(name: &str, text: &str) -> bool {
+    author::namesake::is_namesake(name, text, &|file| course::text(file).map(str::to_owned))
 }
 
 /// Writes a text where it is wanted.

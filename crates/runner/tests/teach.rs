@@ -274,12 +274,12 @@ fn a_new_lesson_may_be_named_with_its_ending() {
 fn a_new_lesson_joins_the_course_beside_it_and_one_that_is_omitted_is_named() {
     let folder = folder("listed");
     good(&folder, &["new", "antes", "--title", "Antes"], "");
-    let course = "# C\r\n## Um\r\n- [J](jobs.md)\r\n\r\n## No fim\r\nVocê sabe.\r\n";
+    let course = "# C\r\n## Um\r\n- [J](tarefas.md)\r\n\r\n## No fim\r\nVocê sabe.\r\n";
     fs::write(folder.join("curso.MD"), course).unwrap();
     fs::write(folder.join("notas.md"), "---\nid: notas\n---\n# Notas\n").unwrap();
     good(&folder, &["new", "depois", "--title", "Depois"], "");
-    good(&folder, &["new", "jobs"], "");
-    let listed = course.replace("(jobs.md)", "(jobs.md)\r\n- [Depois](depois.md)");
+    good(&folder, &["new", "tarefas"], "");
+    let listed = course.replace("(tarefas.md)", "(tarefas.md)\r\n- [Depois](depois.md)");
     assert_eq!(fs::read_to_string(folder.join("curso.MD")).unwrap(), listed);
 
     let checked = good(&folder, &["check", "curso.MD"], "");

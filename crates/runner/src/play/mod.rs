@@ -28,8 +28,11 @@ mod way_back;
 
 pub use real::on_machines;
 
-use crate::teach::{deliver_recorded, find_lesson, parse_cluster, parse_lesson, read_work};
+use crate::teach::{
+    deliver_recorded, find_lesson, is_namesake, parse_cluster, parse_lesson, read_work,
+};
 use anyhow::{Context, Result, bail, ensure};
+use author::namesake;
 use author::recorder::{Recorded, Recording};
 use lesson::Lesson;
 use lesson::Work;
@@ -88,11 +91,13 @@ fn play_lesson(
     student: Student,
 ) -> Result<()> {
     let (name, text) = find_lesson(file)?;
+    // The page takes a work with the name of one of our lessons for progress in that one.
+    let kept_as = if is_namesake(&name, &text) { namesake::kept_as(&name) } else { name.clone() };
     let text = exam::playable(&text);
     let lesson = parse_lesson(&file.display().to_string(), &text)?;
     let saved = save.filter(|save| save.exists()).map(read_work).transpose()?;
     let session = match saved {
-        Some(work) if work.lesson != name => {
+        Some(work) if work.lesson != name && work.lesson != namesake::kept_as(&name) => {
             bail!(say!("enxame.error.work-of-another-lesson", name, saved = work.lesson))
         }
         Some(work) => {
@@ -109,7 +114,7 @@ fn play_lesson(
         }
         None => {
             let head = Head { seed: seed(), text: Some(text), ..Head::default() };
-            let mut work = Work::new(&name, head.in_this_build(), Vec::new(), 0, 0);
+            let mut work = Work::new(&kept_as, head.in_this_build(), Vec::new(), 0, 0);
             if lesson.exam.is_some() {
                 ensure!(!student.name.is_empty(), say!("enxame.error.exam-without-name"));
                 work.head.seed = exam::seed_of(&lesson.id, student.identity());

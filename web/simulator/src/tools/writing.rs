@@ -2,8 +2,8 @@
 
 use crate::host;
 use crate::open_lab::{Source, playable};
-use author::advice;
 use author::proof::Prover;
+use author::{advice, namesake};
 use gloo_timers::future::TimeoutFuture;
 use lesson::Diagnostic;
 use locale::text;
@@ -59,12 +59,15 @@ impl Proofs {
     /// Says what reading a text finds.
     pub(crate) fn look(&self, file: &str, text: String) -> News {
         self.stop_proving();
-        let (_, findings) = advice::review(file, &text, &|_| true);
+        let (_, mut findings) = advice::review(file, &text, &|_| true);
+        findings.extend(namesake::warning(file, &text));
         News::Found(text, findings)
     }
 
     pub(crate) fn prove(&self, file: &str, text: String) {
-        self.prove_and_tell(file, &text.clone(), move |proof, findings| {
+        let taken_id = namesake::warning(file, &text);
+        self.prove_and_tell(file, &text.clone(), move |proof, mut findings| {
+            findings.extend(taken_id.clone());
             host::tell(match proof {
                 Proof::None => News::Found(text.clone(), findings),
                 Proof::Running(..) | Proof::Done => News::Proof(proof, findings),

@@ -213,7 +213,7 @@ pub(crate) fn proven(
 /// A first lesson that passes its proof, with notes on what to change.
 #[must_use]
 pub fn skeleton(id: &str, title: &str) -> String {
-    let id = write::id(id);
+    let id = id::own_id(id);
     let title =
         if title.trim().is_empty() { text!("draft.skeleton-title").read() } else { title.trim() };
     skeleton_in(Tongue::reader())

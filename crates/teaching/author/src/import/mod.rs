@@ -8,6 +8,7 @@ mod script;
 mod terminal;
 
 use crate::draft::changes;
+use crate::draft::id::own_id;
 use crate::draft::names::Names;
 use crate::draft::ran;
 use crate::draft::shape;
@@ -94,7 +95,7 @@ fn begin(
     let stem = file.rsplit(['/', '\\']).next().unwrap_or_default();
     let stem = stem.split('.').next().unwrap_or_default();
     let title = if title.is_empty() { stem.to_owned() } else { title };
-    let id = if stem.is_empty() || stem == "index" { write::id(&title) } else { write::id(stem) };
+    let id = own_id(if stem.is_empty() || stem == "index" { &title } else { stem });
     let draft = Draft {
         id: if id.is_empty() { "licao".into() } else { id },
         title,
