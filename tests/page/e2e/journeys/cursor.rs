@@ -72,7 +72,7 @@ fn a_hidden_prompt_takes_a_key_before_the_page_is_drawn_again() -> Result<()> {
     Ok(())
 }
 
-/// A lesson of one step under the name of one of the course: another one comes after it.
+/// A lesson of one step. Its work names one of the course, so another one comes after it.
 const SHORT: &str = "---\nid: curta\ntitle: Curta\nlang: pt-BR\ncluster: 2 machines\n---\n\
     ## Diga oi\n\n```console\nroot@node2 $ echo oi\n```\n\n\
     ```check\nstep oi\nran \"echo oi\" -> Digite `echo oi`.\n```\n\
@@ -94,7 +94,9 @@ fn after_each_arrival_the_next_key_goes_to_the_terminal_of_the_step() -> Result<
         let machine = lesson(&journey, "Secrets e configs")?;
         next_key_goes_to(&journey, &machine)?;
 
-        journey.drop_file("overlay-e-dns.md", SHORT.as_bytes())?;
+        let head = json!({ "seed": 1, "text": SHORT });
+        let work = json!({ "enxame": 3, "lesson": "overlay-e-dns.md", "head": head, "acts": [] });
+        journey.drop_file("curta.json", work.to_string().as_bytes())?;
         let machine = lesson(&journey, "Curta")?;
         next_key_goes_to(&journey, &machine)?;
         journey.keys(&format!("echo oi{ENTER}"))?;

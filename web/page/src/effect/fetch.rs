@@ -9,7 +9,7 @@ use std::collections::BTreeMap;
 use wasm_bindgen::prelude::{JsValue, wasm_bindgen};
 use wire::browser::{bytes_of, reason, reply_of, with_figures};
 use wire::files::refused;
-use wire::lessons::{fetch, fetch_editions, file_today, known};
+use wire::lessons::{fetch, fetch_editions, file_today};
 use yew::Callback;
 
 /// Brings a lesson from beside the page, in a language. If it does not come, `own` will do, which
@@ -129,13 +129,12 @@ fn raw(address: &str) -> String {
     file.or_else(gist).unwrap_or_else(|| address.to_owned())
 }
 
-/// The last part of an address, as a lesson's file that is none of ours.
+/// The last part of an address, as a lesson's file.
 fn file_name(address: &str) -> String {
     let path = address.split(['?', '#']).next().unwrap_or_default();
     let name = path.rsplit('/').find(|part| !part.is_empty()).unwrap_or_default();
     let name = name.strip_suffix(".md").unwrap_or(name);
-    let own = if known(&[name, ".md"].concat()) { "-" } else { "" };
-    [own, name, ".md"].concat()
+    [name, ".md"].concat()
 }
 
 #[cfg(test)]
@@ -156,6 +155,7 @@ mod tests {
         assert_eq!(file_name(file), "malha.md");
         assert_eq!(file_name("https://a.b/texto?x=1.md"), "texto.md");
         let ours = list()[0].file;
-        assert_eq!(file_name(&format!("https://a.b/{ours}")), format!("-{ours}"));
+        let opened = Keeping::dropped(&file_name(&format!("https://a.b/{ours}")), String::new());
+        assert_eq!(opened.slot(), Some(&Slot::Lesson(format!("-{ours}"))));
     }
 }

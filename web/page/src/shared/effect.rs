@@ -5,6 +5,7 @@ use crate::platform::dom::Part;
 use crate::storage::shelf::Pieces;
 use crate::storage::{Slot, Unsaved};
 use api::Release;
+use author::namesake;
 use lesson::work::Student;
 use locale::Tongue;
 use shell::DeskInput;
@@ -111,9 +112,11 @@ impl Keeping {
             || matches!(self, Self::Model(..) | Self::FreeWith(..) | Self::FreeLab | Self::Restart)
     }
 
-    /// The order for a file that a person has handed in or written.
+    /// The order for a file that a person has handed in or written. It never opens in the slot of
+    /// one of our lessons, which holds the work and the progress in that one.
     pub(crate) fn dropped(name: &str, text: String) -> Self {
-        Self::ReadLesson { slot: Slot::from_key(name), text }
+        let name = if wire::lessons::known(name) { namesake::kept_as(name) } else { name.into() };
+        Self::ReadLesson { slot: Slot::from_key(&name), text }
     }
 
     /// The slot of the lab that the order opens, if it names one.
