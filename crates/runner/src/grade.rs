@@ -4,13 +4,14 @@ use crate::clock;
 use crate::teach::{Table, lesson_text};
 use anyhow::{Context, Result, ensure};
 use author::Graded;
-use author::class::{Class, Report, Row, has_ending, is_visible};
+use author::class::{Class, Report, Row, has_ending, is_visible, may_hold_work};
+use lesson::format::encoding::{FIRST_BYTES, is_binary};
 use lesson::format::exam::plain_identity;
 use locale::{say, text};
 use rayon::prelude::*;
 use serde_json::{Value, json};
 use std::fs;
-use std::io::Write;
+use std::io::{self, Read, Write};
 use std::path::{Path, PathBuf};
 
 /// Grades files, and the works and archives under folders. Whether nothing was remarked.
@@ -34,7 +35,7 @@ pub fn run_for_file(
 ) -> Result<bool> {
     let mut class = Class::default();
     for file in files(lessons, paths)? {
-        let bytes = fs::read(&file);
+        let bytes = needed_bytes(&file, paths.contains(&file));
         let why = if file.exists() {
             text!("enxame.grade.unreadable").read()
         } else {
@@ -75,10 +76,21 @@ pub fn run_for_file(
     Ok(is_well)
 }
 
+/// A whole file, or only the first bytes of a picture or a video that lies beside the works.
+fn needed_bytes(path: &Path, is_named: bool) -> io::Result<Vec<u8>> {
+    let mut file = fs::File::open(path)?;
+    let mut bytes = Vec::new();
+    (&mut file).take(FIRST_BYTES as u64).read_to_end(&mut bytes)?;
+    if is_named || may_hold_work(&path.to_string_lossy()) || !is_binary(&bytes) {
+        file.read_to_end(&mut bytes)?;
+    }
+    Ok(bytes)
+}
+
 /// Writes the first sheet for Moodle, and says whether it holds the whole class. The others go
 /// beside `file`, or else to standard error.
 fn moodle(out: &mut impl Write, file: Option<&Path>, report: &Report) -> Result<bool> {
-    let mut told = std::io::stderr();
+    let mut told = io::stderr();
     // These sheets have no place for a remark.
     for row in report.rows.iter().filter(|row| !row.remarks.is_empty()) {
         writeln!(told, "{}: {}", row.file, row.remarks.join("; "))?;

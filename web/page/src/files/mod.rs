@@ -14,13 +14,15 @@ use author::class::{self, has_ending, is_visible};
 use author::intake::is_zip_of_repository;
 use lesson::format::attached::{attach, missing_figures};
 use lesson::format::bundle::file_name;
-use lesson::format::encoding::document;
+use lesson::format::encoding::{document, is_binary};
 use lesson::format::saved::is_lesson;
 use wire::files::{FOR_MACHINE, Read, Told, figures, refused};
 
 /// A truncated work counts, and a `daemon.json` does not.
 fn is_work(file: &Read) -> bool {
-    file.text().is_ok_and(|text| class::is_work(&text))
+    // The reason why a ZIP is no text takes a search through all of it.
+    !file.bytes.as_deref().is_ok_and(is_binary)
+        && file.text().is_ok_and(|text| class::is_work(&text))
 }
 
 /// Notepad and Word put `.txt` behind the name of a lesson.

@@ -18,7 +18,7 @@ const PIECE_MS: f64 = 40.0;
 /// The files of the class that is shown.
 #[derive(Default)]
 pub(crate) struct Folder {
-    files: Vec<Read>,
+    files: Vec<Rc<Read>>,
     /// Tells the count that is under way to end.
     outdated: Rc<Cell<bool>>,
     /// Likewise for the count of a certificate.
@@ -65,6 +65,7 @@ impl Folder {
     /// Counts the learner's own file of works.
     pub(crate) fn certify(&mut self, files: Vec<Read>) {
         std::mem::take(&mut self.uncertified).set(true);
+        let files = files.into_iter().map(Rc::new).collect();
         spawn_local(count(files, self.uncertified.clone(), Box::new(News::Certified)));
     }
 
@@ -72,10 +73,10 @@ impl Folder {
         let mut lessons = 0;
         for mut file in files {
             if has_ending(&file.path, "md") {
-                // The first text of a lesson counts, and the teacher means the one given last.
-                self.files.insert(lessons, file);
+                // A text corrects those behind it, and the teacher means the one given last.
+                self.files.insert(lessons, Rc::new(file));
                 lessons += 1;
-            } else if !self.files.contains(&file) {
+            } else if self.files.iter().all(|other| **other != file) {
                 // Two learners may hand in files of one name.
                 if self.files.iter().any(|other| other.path == file.path) {
                     let number = self.files.len() + 1;
@@ -84,7 +85,7 @@ impl Folder {
                         None => format!("{} ({number})", file.path),
                     };
                 }
-                self.files.push(file);
+                self.files.push(Rc::new(file));
             }
         }
     }
@@ -114,7 +115,7 @@ fn offer_grades(report: &Report) -> Vec<News> {
     }
 }
 
-async fn count(files: Vec<Read>, outdated: Rc<Cell<bool>>, news: Box<dyn Fn(Counted) -> News>) {
+async fn count(files: Vec<Rc<Read>>, outdated: Rc<Cell<bool>>, news: Box<dyn Fn(Counted) -> News>) {
     let show = |counted| {
         if !outdated.get() {
             host::tell(news(counted));
@@ -122,10 +123,14 @@ async fn count(files: Vec<Read>, outdated: Rc<Cell<bool>>, news: Box<dyn Fn(Coun
     };
     show(Counted::Running(0, files.len()));
     let mut class = Class::default();
+    let mut start = host::milliseconds();
     for file in files {
         let add = if file.in_folder() { Class::add } else { Class::add_named };
         add(&mut class, &file.path, file.bytes.as_deref().map_err(String::as_str));
-        TimeoutFuture::new(0).await;
+        if host::milliseconds() - start >= PIECE_MS {
+            TimeoutFuture::new(0).await;
+            start = host::milliseconds();
+        }
     }
     let mut texts = BTreeMap::new();
     for file in class.lessons().filter(|file| lessons::known(file)) {
