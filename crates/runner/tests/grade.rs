@@ -112,6 +112,41 @@ fn every_folder_of_moodles_archive_gets_a_row() {
     assert!(!told.contains(".png"), "{told}");
 }
 
+fn teachers(file: &str) -> Vec<u8> {
+    let folder = Path::new(env!("CARGO_MANIFEST_DIR")).join("../../tests/lessons/teacher");
+    fs::read(folder.join(file)).unwrap()
+}
+
+#[test]
+fn two_versions_that_were_shared_by_link_give_one_column_and_two_certificates() {
+    let mut class = Class::default();
+    class.add("turma.zip", Ok(&teachers("two-versions.zip")));
+    while class.step(&|_| None, 0) {}
+    let report = class.report();
+    let sheet = "Email address,Nome,Aula 3\r\n\
+        a2@escola.example,Aluno Dois,10.0\r\na1@escola.example,Aluno Um,10.0\r\n";
+    assert_eq!(report.moodle(), sheet);
+    assert!(report.rows.iter().all(|row| row.remarks.is_empty() && row.earns_certificate()));
+    assert!(report.totals.iter().all(|total| total.passed == total.steps));
+}
+
+#[test]
+fn a_student_keeps_the_accents_of_a_name_in_explorers_zip() {
+    let (_, told) = grade("explorer", &[("turma.zip", teachers("class-explorer.zip"))], &[]);
+    assert!(told.contains("Aluno Não Padrão     4/4") && !told.contains("a pasta é de"), "{told}");
+}
+
+#[test]
+fn a_folder_tells_a_picture_from_a_work_by_its_bytes() {
+    let work = work("aula.md", &skeleton("aula", "Três"), &["ls"]).signed("Ana", 0).to_text();
+    let files = [
+        ("Ana_1_assignsubmission_file/a.jpg", utf16(&work)),
+        ("Bia_2_assignsubmission_file/a.jpg", (0..=u8::MAX).cycle().take(100_000).collect()),
+    ];
+    let (_, told) = grade("pictures", &files, &[]);
+    assert!(told.contains("0/1") && told.matches("só a.jpg").count() == 1, "{told}");
+}
+
 #[test]
 fn two_students_with_one_id_both_appear_and_one_student_with_two_spellings_once() {
     let text = skeleton("aula", "Três");

@@ -1,7 +1,8 @@
-//! Generated classes with renamed, copied, nested, late and unreadable works.
+//! Generated classes with renamed, copied, nested, late and unreadable works. They are done in two
+//! versions of a lesson, have pictures beside them, and are packed by different systems.
 
-use crate::{File, Sitting, graded, sheet_rows};
-use author::archive::pack;
+use crate::systems::System;
+use crate::{File, LESSON, Sitting, counted, second_version, sheet_rows};
 use author::class::{Decimal, Report};
 use lesson::work::{Student, Work};
 
@@ -9,6 +10,12 @@ use lesson::work::{Student, Work};
 const FIRST_NAMES: [&str; 3] = ["Ana", "João", "Cecília"];
 const LAST_NAMES: [&str; 2] = ["Lima", "Araújo"];
 const FILE_NAMES: [&str; 5] = ["enxame.json", "prova (1).json.txt", "a.pdf", "lição", ".json"];
+/// What a work calls a lesson that came as a file, by a link or in a course.
+const SHARED_AS: [&str; 4] = ["aula.md", "aula (1).md", "aula-1f.md", "redes--aula.md"];
+
+fn steps_of(text: &str) -> usize {
+    text.matches("```check").count()
+}
 
 struct Dice {
     state: u64,
@@ -22,6 +29,12 @@ impl Dice {
 
     fn pick<T: Clone>(&mut self, all: &[T]) -> T {
         all[self.below(all.len())].clone()
+    }
+
+    fn picture(&mut self) -> Vec<u8> {
+        let mut bytes = self.pick(&[&b"\xff\xd8\xff\xe0"[..], b"\x89PNG", b""]).to_vec();
+        bytes.resize_with(2000, || self.below(256).try_into().unwrap());
+        bytes
     }
 
     fn shuffle<T>(&mut self, all: &mut [T]) {
@@ -64,8 +77,10 @@ impl Pupil {
             true => Punctual,
             false => dice.pick(&[Punctual, Late, Copies, CopiesAndSigns, Unreadable]),
         };
-        let sitting = Sitting { steps: 1 + dice.below(2), ..Sitting::new(number) };
-        let work = match conduct {
+        let text = &dice.pick(&[LESSON.into(), second_version()]);
+        let sitting =
+            Sitting { text, steps: 1 + dice.below(steps_of(text)), ..Sitting::new(number) };
+        let mut work = match conduct {
             Punctual | Unreadable => sitting.by(&typed, &key),
             Late => Sitting { minutes: 17, ..sitting }.by(&typed, &key),
             Copies => dice.pick(&sources).work.clone(),
@@ -74,6 +89,7 @@ impl Pupil {
                 work.clone().signed(Student::new(&typed, &key), work.passed.unwrap())
             }
         };
+        work.lesson = dice.pick(&SHARED_AS).into();
         let key = if matches!(conduct, Copies | Unreadable) { String::new() } else { key };
         Self { folder: format!("{name}_{number}_assignsubmission_file/"), name, key, conduct, work }
     }
@@ -84,9 +100,14 @@ impl Pupil {
             bytes.truncate(dice.pick(&[0, 100]));
         }
         let renamed = (self.folder.clone() + dice.pick(&FILE_NAMES), bytes.clone());
-        let archive = pack(&[("pasta/a.json".into(), bytes)]).unwrap();
+        let archive = dice.pick(&System::ALL).pack(&[("lição/a.json".into(), bytes)]);
         let nested = (format!("{}a.zip", self.folder), archive);
-        dice.pick(&[vec![renamed.clone()], vec![nested.clone()], vec![renamed, nested]])
+        let mut files =
+            dice.pick(&[vec![renamed.clone()], vec![nested.clone()], vec![renamed, nested]]);
+        for name in ["tela.png", "vídeo"].iter().take(dice.below(3)) {
+            files.push((self.folder.clone() + name, dice.picture()));
+        }
+        files
     }
 
     fn assert_remarked(&self, report: &Report, seed: u64) {
@@ -97,13 +118,15 @@ impl Pupil {
                 .filter(|row| row.file.contains(self.folder.trim_end_matches("file/"))),
         );
         assert!(!rows.is_empty(), "class {seed} lacks {}", self.folder);
+        // Three commands at the same instants show a copy by themselves.
+        let copied = if self.work.acts.len() < 3 { "mesmo sorteio" } else { "mesmos comandos" };
         for row in rows {
             let said = row.remarks.join("; ");
             let is_right = match self.conduct {
                 Conduct::Punctual => said.is_empty(),
                 Conduct::Late => row.remarks.len() == 1 && said.contains("7 min depois"),
-                Conduct::Copies => said.contains("a pasta é de") && said.contains("veio do outro"),
-                Conduct::CopiesAndSigns => said.starts_with("mesmo sorteio"),
+                Conduct::Copies => said.contains("a pasta é de") && said.contains(copied),
+                Conduct::CopiesAndSigns => said.starts_with(copied),
                 Conduct::Unreadable => row.graded.is_err(),
             };
             assert!(is_right, "class {seed}, {}, {:?}: {said}", row.file, self.conduct);
@@ -111,16 +134,28 @@ impl Pupil {
     }
 
     fn has_row(&self, row: &str) -> bool {
+        let steps = steps_of(self.work.head.text.as_ref().unwrap()) as f64;
         let mark = match self.conduct == Conduct::Unreadable {
             true => ",".to_owned(),
-            false => format!(",{}.0", 5 * self.work.passed.unwrap()),
+            false => format!(",{:.1}", 10.0 * f64::from(self.work.passed.unwrap()) / steps),
         };
         row.starts_with(&format!("{},{}", self.key, self.name)) && row.ends_with(&mark)
     }
 }
 
-fn downloaded(files: &[File]) -> Report {
-    graded(&[("turma.zip".into(), pack(files).unwrap())])
+/// The report on a class's ZIP, with each version of the lesson in it or beside it.
+fn downloaded(files: &[File], dice: &mut Dice) -> Report {
+    let mut names = ["aula.md", "aula (1).md", "lições/nova.md"];
+    dice.shuffle(&mut names);
+    let (mut packed, mut loose) = (files.to_vec(), Vec::new());
+    for (name, text) in names.into_iter().zip([LESSON.into(), second_version()]) {
+        let place = if dice.below(2) == 0 { &mut packed } else { &mut loose };
+        place.push((name.into(), text.replace('\n', dice.pick(&["\n", "\r\n"])).into()));
+    }
+    dice.shuffle(&mut packed);
+    loose.push(("turma.zip".into(), dice.pick(&System::ALL).pack(&packed)));
+    dice.shuffle(&mut loose);
+    counted(&loose)
 }
 
 fn sorted_spreadsheet(report: &Report) -> Vec<String> {
@@ -137,8 +172,8 @@ fn nobody_is_missing_and_no_order_of_files_changes_a_grade() {
         for number in 1..=8 {
             pupils.push(Pupil::new(&mut dice, number, &pupils));
         }
-        let mut files = Vec::from_iter(pupils.iter().flat_map(|pupil| pupil.hands_in(&mut dice)));
-        let report = downloaded(&files);
+        let files = Vec::from_iter(pupils.iter().flat_map(|pupil| pupil.hands_in(&mut dice)));
+        let report = downloaded(&files, &mut dice);
         let mut rows = sheet_rows(&report);
         for pupil in &pupils {
             pupil.assert_remarked(&report, seed);
@@ -148,8 +183,7 @@ fn nobody_is_missing_and_no_order_of_files_changes_a_grade() {
         }
         assert!(rows.is_empty(), "class {seed} has further rows: {rows:#?}");
 
-        dice.shuffle(&mut files);
-        let shuffled = downloaded(&files);
+        let shuffled = downloaded(&files, &mut dice);
         assert_eq!(shuffled.moodle_sheets(), report.moodle_sheets(), "class {seed}");
         assert_eq!(sorted_spreadsheet(&shuffled), sorted_spreadsheet(&report), "class {seed}");
     }

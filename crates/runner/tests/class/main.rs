@@ -8,14 +8,19 @@ mod dates;
 mod generated;
 mod handed_in;
 mod moodle;
+mod namesakes;
 mod owners;
 mod rules;
+mod systems;
+mod versions;
 
 use author::class::{Class, Report};
 use lesson::format::exam;
 use lesson::work::{Act, Date, Deed, Head, Record, Student, Work};
 use lesson::{Lesson, Player};
 use shell::DeskInput;
+use std::fs;
+use std::path::Path;
 
 /// A lesson without a swarm, so that a replay costs next to nothing.
 const LESSON: &str = "---\nid: aula\ntitle: Aula\ncluster: 1 machine\nlimit: 10\n---\n\
@@ -30,7 +35,7 @@ type File = (String, Vec<u8>);
 #[derive(Clone, Copy)]
 struct Sitting<'t> {
     text: &'t str,
-    /// Gives the work its own seed and its own first date.
+    /// Gives the work its own seed, instants and first date.
     number: u32,
     steps: usize,
     minutes: u32,
@@ -49,9 +54,11 @@ impl Sitting<'_> {
             None => self.number.into(),
         };
         let mut acts = Vec::new();
-        for (second, line) in (1..).zip(["pwd", "hostname"]).take(self.steps) {
+        let solutions = self.text.lines().filter_map(|line| line.strip_prefix("root@node1 $ "));
+        for (second, line) in (1..).zip(solutions).take(self.steps) {
             let deed = Deed::Input(DeskInput::Line { machine: "node1".into(), line: line.into() });
-            acts.push(Act { at: second * 1_000_000, deed, sense: None, continues: false });
+            let at = second * 1_000_000 + u64::from(self.number) * 2000;
+            acts.push(Act { at, deed, sense: None, continues: false });
         }
         let begun = Date { ms: self.number.into(), zone: 0 };
         let mut record = Record::of_exam(student.clone(), begun);
@@ -59,13 +66,26 @@ impl Sitting<'_> {
         record.note_ended(0..self.steps, &Player::new(share::Rc::new(lesson)), ended);
         record.note_date(ended);
         let head = Head { seed, text: Some(exam::playable(self.text)), ..Head::default() };
-        let work = Work::new("aula.md", head, acts, 3_000_000, 0).with_record(record);
+        let work = Work::new("aula.md", head, acts, 4_000_000, 0).with_record(record);
         work.signed(student, self.steps.try_into().unwrap())
     }
 }
 
 fn as_exam() -> String {
     LESSON.replace("limit:", "exam: yes\ndraw:\n  n: 100..999\nlimit:").replace("Um", "Um {n}")
+}
+
+/// Another version of [`LESSON`]. No work in that one passes its first step.
+fn second_version() -> String {
+    let step = "## Zero\n\n```check\nstep zero\nran \"whoami\"\n```\n\
+        ```solution\nroot@node1 $ whoami\n```\n\n## Um";
+    LESSON.replace("## Um", step)
+}
+
+/// A file of `tests/lessons/teacher`.
+fn teachers(name: &str) -> File {
+    let folder = Path::new(env!("CARGO_MANIFEST_DIR")).join("../../tests/lessons/teacher");
+    (name.to_owned(), fs::read(folder.join(name)).unwrap())
 }
 
 fn file(path: &str, work: &Work) -> File {
@@ -82,7 +102,13 @@ fn counted(files: &[File]) -> Report {
     for (path, bytes) in files {
         class.add(path, Ok(bytes));
     }
-    while class.step(&|_| None, 0) {}
+    // The page fetches only the lessons that the class asks for, with their editions.
+    let asked = Vec::from_iter(class.lessons());
+    let fetched = |file: &str| {
+        let is_there = file.starts_with("edicoes/") || asked.iter().any(|name| name == file);
+        course::text(file).filter(|_| is_there).map(str::to_owned)
+    };
+    while class.step(&fetched, 0) {}
     class.report()
 }
 

@@ -54,7 +54,7 @@ impl Report {
 fn certificate(rows: &[&Row], course: &Course, today: &str) -> Option<Vec<Block>> {
     let mut done: Vec<&Row> = Vec::new();
     for row in rows {
-        if row.earns_certificate() && done.iter().all(|other| other.id != row.id) {
+        if row.earns_certificate() && done.iter().all(|other| other.column != row.column) {
             done.push(row);
         }
     }
@@ -64,7 +64,8 @@ fn certificate(rows: &[&Row], course: &Course, today: &str) -> Option<Vec<Block>
     let code = done.iter().fold(edition(name), |code, row| code ^ row.print);
     // A work in a former text counts for that lesson's successor.
     let place = |row: &Row| {
-        course.lessons().position(|it| it.strip_suffix(".md") == Some(course::successor(&row.id)))
+        let ours = Some(course::successor(&row.column.id)).filter(|_| !row.column.is_apart)?;
+        course.lessons().position(|file| file.strip_suffix(".md") == Some(ours))
     };
     done.sort_by_key(|row| place(row).unwrap_or(usize::MAX));
     let minutes: u32 = done.iter().fold(0, |sum, row| sum.saturating_add(row.minutes));

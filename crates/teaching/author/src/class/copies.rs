@@ -73,7 +73,7 @@ impl<'c> Compared<'c> {
     }
 
     fn has_draw_of(&self, other: &Self) -> bool {
-        let is_same_lesson = !self.row.id.is_empty() && self.row.id == other.row.id;
+        let is_same_lesson = !self.row.column.id.is_empty() && self.row.column == other.row.column;
         if !is_same_lesson || self.work.head.seed != other.work.head.seed {
             return false;
         }
@@ -85,7 +85,7 @@ impl<'c> Compared<'c> {
     }
 
     fn is_drawn_by_name(&self) -> bool {
-        self.work.head.seed == seed_of(&self.row.id, &self.row.name)
+        self.work.head.seed == seed_of(&self.row.column.id, &self.row.name)
     }
 
     /// Whether both works say that they were first signed by the learner of this one.

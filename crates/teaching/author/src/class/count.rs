@@ -1,9 +1,10 @@
 //! Counts one work: an event at a time for the page, or whole on any thread for the program.
 
-use super::edition::{Edition, Other, Own, Plan};
+use super::edition::{Edition, Other, Plan};
 use super::grade::{Graded, Remark};
 use super::limit::Limit;
 use super::people::Sender;
+use super::texts::Own;
 use super::{Course, Row};
 use lesson::work::{Replay, ReplayError, Work};
 
@@ -14,20 +15,19 @@ pub struct Task<'c> {
     /// A work has shared values and cannot leave its thread, so it travels as its file's text.
     pub(super) work: Result<String, String>,
     pub(super) sender: &'c Sender,
-    pub(super) own: &'c [Own],
-    pub(super) packed: &'c [Own],
+    pub(super) texts: &'c [Own],
 }
 
 impl Task<'_> {
     /// Plays the work, and gives its row.
     #[must_use]
     pub fn count(self, course: Course<'_>) -> Row {
-        let Self { file, work, sender, own, packed } = self;
+        let Self { file, work, sender, texts } = self;
         let work = match work.and_then(|text| Work::from_text(&text).map_err(|e| e.to_string())) {
             Ok(work) => work,
             Err(why) => return Row::new(file, sender, None, None, Err(why)),
         };
-        let mut count = match Plan::of(&work, sender, own, packed, course) {
+        let mut count = match Plan::of(&work, sender, texts, course) {
             Ok(plan) => Count::new(plan),
             Err(why) => return Row::new(file, sender, Some(&work), None, Err(why)),
         };

@@ -1,16 +1,16 @@
 //! Which text a work is counted in. A work carries its lesson's text, and a learner can change it.
 
+use super::Course;
+use super::choice::{Choice, our_file};
 use super::keys::KeyKind;
 use super::names::{Closeness, Name};
 use super::owners::Signature;
 use super::people::Sender;
-use super::{Course, base};
+use super::texts::{Origin, Own};
+use crate::namesake::{editions, is_namesake};
 use lesson::Lesson;
-use lesson::format::attached;
-use lesson::format::exam::{self, Exam};
-use lesson::format::saved::as_meant;
-use lesson::work::lesson_of;
-use lesson::work::{self, Student, Work};
+use lesson::format::exam;
+use lesson::work::{Student, Work, lesson_of};
 use locale::{Tongue, say};
 use serde::{Deserialize, Serialize};
 
@@ -30,47 +30,6 @@ pub enum Edition {
     Unchecked,
 }
 
-/// A text of a lesson, with what tells the lesson.
-#[derive(Clone, Debug)]
-pub(super) struct Own {
-    pub(super) file: String,
-    text: String,
-    id: String,
-    title: String,
-    exam: Option<Exam>,
-}
-
-impl Own {
-    /// None for other Markdown, such as a README.
-    pub(super) fn read(file: &str, text: String) -> Option<Self> {
-        let (Lesson { id, title, steps, exam, .. }, _) = Lesson::read(file, &text);
-        (!id.is_empty() || !steps.is_empty()).then(|| Self {
-            file: file.into(),
-            text,
-            id,
-            title,
-            exam,
-        })
-    }
-
-    /// The students' edition of an exam lacks the right answers.
-    pub(super) fn can_grade(&self) -> bool {
-        self.exam != Some(Exam::Student)
-    }
-
-    pub(super) fn is_same_lesson(&self, other: &Self) -> bool {
-        self.id == other.id || self.title == other.title
-    }
-
-    /// How surely this is the lesson of a work. A link gives a lesson another file's name, and a
-    /// translation has the id of its source, so no single sign is enough.
-    fn fits(&self, file: &str, carried: Option<&Self>) -> u8 {
-        let same = |of: fn(&Self) -> &str| u8::from(carried.is_some_and(|c| of(c) == of(self)));
-        let named = u8::from(base(&self.file) == file);
-        4 * same(|own| &own.id) + 2 * named + same(|own| &own.title)
-    }
-}
-
 /// How the lesson of a work differs from the one that counts.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub(super) enum Other {
@@ -84,26 +43,18 @@ pub(super) enum Other {
 pub(super) struct Plan {
     /// The one that counts.
     pub(super) lesson: Lesson,
-    /// The same in the teacher's language, if that is another: a class that mixes languages has one
-    /// sheet.
+    /// The same as the sheets name it, such as in the teacher's language: a class that mixes
+    /// languages has one sheet.
     pub(super) shown: Option<Lesson>,
     /// The one in which the work was done, if that is another and opens.
     pub(super) other: Option<(Other, Lesson)>,
     pub(super) edition: Edition,
     /// The teacher's file, unless it is the course's text.
     pub(super) source: Option<String>,
-}
-
-fn same(one: &str, other: &str) -> bool {
-    let (one, _) = attached::split(one);
-    let (other, _) = attached::split(other);
-    one == other || as_meant(one).trim() == as_meant(other).trim()
-}
-
-/// A work's text is nearly always one of the editions to the byte, which is much cheaper to see.
-fn is_among(text: &str, editions: &[String]) -> bool {
-    let (own, _) = attached::split(text);
-    editions.iter().any(|old| old == own) || editions.iter().any(|old| same(text, old))
+    /// Whether the lesson has the id of one of ours, and does not count as that one.
+    pub(super) is_apart: bool,
+    /// A file that has the work's text, and does not count because a student may have brought it.
+    pub(super) doubted: Option<String>,
 }
 
 /// The seed that the sender's exam should have. A student may have begun the exam with a name and
@@ -133,64 +84,90 @@ impl Plan {
         self.lesson.exam.is_some() && is_ordinary
     }
 
+    const fn plain(lesson: Lesson, edition: Edition) -> Self {
+        Self {
+            lesson,
+            shown: None,
+            other: None,
+            edition,
+            source: None,
+            is_apart: false,
+            doubted: None,
+        }
+    }
+
     pub(super) fn of(
         work: &Work,
         sender: &Sender,
-        own: &[Own],
-        packed: &[Own],
+        texts: &[Own],
         course: Course<'_>,
     ) -> Result<Self, String> {
-        let done_in = lesson_of(work, course).map_err(|error| error.to_string());
-        let plain =
-            |lesson, edition| Self { lesson, shown: None, other: None, edition, source: None };
-        let translated = Some(work.file_in_its_language()).filter(|file| course(file).is_some());
-        let file = translated.as_deref().unwrap_or(&work.lesson);
-        if file.is_empty() {
-            return Ok(plain(done_in?, Edition::Same));
+        let done_in = || lesson_of(work, course).map_err(|error| error.to_string());
+        if work.lesson.is_empty() {
+            return Ok(Self::plain(done_in()?, Edition::Same));
         }
-        let text = work.head.text.clone();
-        let text = text.or_else(|| work::text_of(work.head.edition, file, course));
-        let carried = text.clone().and_then(|text| Own::read(file, text));
-        let today = course(file).and_then(|today| match text.as_ref() == Some(&today) {
-            true => carried.clone(),
-            false => Own::read(file, today),
-        });
-        let fits = |own: &&Own| own.fits(file, carried.as_ref());
-        let best = own.iter().chain(&today).filter(|own| fits(own) > 0).rev().max_by_key(fits);
-        let in_archive = || packed.iter().filter(|own| fits(own) > 0).rev().max_by_key(fits);
-        let Some(teachers) = best.or_else(in_archive) else {
-            return match done_in? {
-                Lesson { exam: Some(_), title, .. } => Err(say!("class.no-exam-text", title)),
-                lesson => Ok(plain(lesson, Edition::Unchecked)),
-            };
+        let choice = Choice::new(work, texts, course);
+        let Some((teachers, edition)) = choice.counted() else {
+            return Self::unchecked(done_in()?, choice.carried.as_ref(), course);
         };
-        let of_course = today.as_ref().is_some_and(|today| same(&today.text, &teachers.text));
-        let former = (1..).map_while(|number| course(&::course::editions::name(file, number)));
-        let text = text.filter(|text| work.head.text.is_some() || !work.head.names_another(text));
-        let is_missing = text.is_none() && work.head.names_another(&teachers.text);
-        let other = text.filter(|text| !same(text, &exam::playable(&teachers.text)));
-        if of_course && other.as_ref().is_some_and(|text| is_among(text, &Vec::from_iter(former))) {
-            return Ok(plain(done_in?, Edition::Former));
+        if edition == Edition::Former {
+            return Ok(Self::plain(done_in()?, edition));
         }
+        let file = &choice.file;
         let lesson = Lesson::parse(file, &teachers.text)
             .map_err(|_| say!("class.bad-lesson", file = teachers.file))?;
-        let edition = match other {
-            Some(_) => Edition::Changed,
-            None if is_missing => Edition::Missing,
-            None => Edition::Same,
-        };
-        let source = (!of_course).then(|| teachers.file.clone());
-        let other = other.and(done_in.ok()).map(|lesson| (Other::Text, lesson));
-        if lesson.exam.is_none() {
-            let in_readers = Tongue::reader().file(&Tongue::of_file(file).0);
-            let text = (of_course && in_readers != file).then(|| course(&in_readers)).flatten();
-            let shown = text.and_then(|text| Lesson::parse(&in_readers, &text).ok());
-            return Ok(Self { lesson, shown, other, edition, source });
+        let mut plan = Self::plain(lesson, edition);
+        if edition == Edition::Changed {
+            plan.other = done_in().ok().map(|lesson| (Other::Text, lesson));
+            plan.doubted = choice.identical_file();
         }
-        let due = due_seed(work, sender, &lesson.id);
-        let keyed = |seed| exam::keyed(file, &teachers.text, seed);
-        let is_foreign = due != work.head.seed && !lesson.draws.is_empty();
-        let other = if is_foreign { Some((Other::Draw, keyed(work.head.seed))) } else { other };
-        Ok(Self { lesson: keyed(due), shown: None, other, edition, source })
+        if plan.lesson.exam.is_some() {
+            let due = due_seed(work, sender, &plan.lesson.id);
+            if due != work.head.seed && !plan.lesson.draws.is_empty() {
+                plan.other = Some((Other::Draw, exam::keyed(file, &teachers.text, work.head.seed)));
+            }
+            plan.lesson = exam::keyed(file, &teachers.text, due);
+        }
+        if !choice.is_todays(teachers) {
+            plan.source = Some(teachers.file.clone());
+            plan.set_apart(teachers, course);
+        } else if plan.lesson.exam.is_none() {
+            plan.shown = in_readers_language(file, course);
+        }
+        Ok(plan)
     }
+
+    fn unchecked(lesson: Lesson, text: Option<&Own>, course: Course<'_>) -> Result<Self, String> {
+        if lesson.exam.is_some() {
+            return Err(say!("class.no-exam-text", title = lesson.title));
+        }
+        let mut plan = Self::plain(lesson, Edition::Unchecked);
+        if let Some(text) = text {
+            plan.set_apart(text, course);
+        }
+        Ok(plan)
+    }
+
+    /// Of the texts with the id of one of our lessons, only a teacher's adaptation that has kept
+    /// its title counts as that lesson.
+    fn set_apart(&mut self, text: &Own, course: Course<'_>) {
+        let Some(ours) = our_file(&text.text) else { return };
+        let has_our_title =
+            editions(&ours, course).any(|edition| Lesson::header(&edition).title == text.title);
+        self.is_apart = self.edition == Edition::Unchecked
+            || text.origin > Origin::WholeClass
+            || !has_our_title
+            || is_namesake(&ours, &text.text, course);
+        if self.is_apart && has_our_title {
+            let title = say!("class.not-of-the-course", title = self.lesson.title);
+            self.shown = Some(Lesson { title, ..self.lesson.clone() });
+        }
+    }
+}
+
+/// A lesson of the course in the reader's language, unless its file is in that one.
+fn in_readers_language(file: &str, course: Course<'_>) -> Option<Lesson> {
+    let (original, _) = Tongue::of_file(file);
+    let readers = Some(Tongue::reader().file(&original)).filter(|readers| readers != file)?;
+    Lesson::parse(&readers, &course(&readers)?).ok()
 }

@@ -49,6 +49,12 @@ pub(super) fn folder(file: &str) -> &str {
     &file[..file.len() - base(file).len()]
 }
 
+/// The innermost archive around a file, with its last separator.
+pub(super) fn archive(file: &str) -> &str {
+    const END: &str = ".zip/";
+    file.to_ascii_lowercase().rfind(END).map_or("", |at| &file[..at + END.len()])
+}
+
 /// Whether a file belongs to a [`submission`], or to a folder that is given without its separator.
 pub(super) fn lies_in(file: &str, path: &str) -> bool {
     submission(file) == Some(path)

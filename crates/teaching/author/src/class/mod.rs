@@ -3,6 +3,7 @@
 
 mod archives;
 mod certificate;
+mod choice;
 mod copies;
 mod count;
 mod edition;
@@ -17,6 +18,7 @@ mod people;
 mod remarks;
 mod report;
 mod spreadsheet;
+mod texts;
 mod trail;
 
 pub use count::Task;
@@ -28,14 +30,15 @@ pub use spreadsheet::Decimal;
 pub use trail::Trail;
 
 use count::Count;
-use edition::{Own, Plan};
+use edition::Plan;
 use handed::base;
 use lesson::format::course;
 use lesson::format::encoding::decode;
 use lesson::work::{self, Work, WorkError};
 use locale::{Tongue, say};
 use people::Roll;
-use std::collections::{BTreeMap, BTreeSet};
+use std::collections::BTreeMap;
+use texts::{Handed, Own};
 
 /// Gives a file of the course's folder, former editions too.
 pub type Course<'c> = &'c dyn Fn(&str) -> Option<String>;
@@ -43,9 +46,10 @@ pub type Course<'c> = &'c dyn Fn(&str) -> Option<String>;
 /// A class that is being counted.
 #[derive(Debug, Default)]
 pub struct Class {
-    own: Vec<Own>,
-    /// Lessons from archives and from learners' folders. Any other text comes first.
-    packed: Vec<Own>,
+    /// The lessons among the files, in the order in which they came.
+    given: Vec<Own>,
+    /// Those of them that may count, once the count has begun.
+    texts: Vec<Own>,
     /// The files of the teacher's course, in its order.
     order: Vec<String>,
     /// Each work with its file, or why the file has none.
@@ -60,7 +64,7 @@ pub struct Class {
 
 impl Class {
     /// Takes a file of works, a lesson or the course of the teacher, or an archive of such files.
-    /// Of two texts of a lesson the first counts. A work is known by its content.
+    /// A work is known by its content, and counts in the version of its lesson that it was done in.
     pub fn add(&mut self, file: &str, bytes: Result<&[u8], &str>) {
         self.add_within(0, file, bytes);
     }
@@ -78,12 +82,10 @@ impl Class {
             }
             Ok(text) if is_work(&text) => self.add_works(file, Ok(text)),
             Ok(text) if may_be_teachers && has_ending(file, "md") => {
-                let lesson = Own::read(file, text).filter(Own::can_grade);
-                if lesson.is_none() {
-                    self.add_other(archives, file);
+                match Own::read(file, text).filter(Own::can_grade) {
+                    Some(lesson) => self.add_lesson(archives, lesson),
+                    None => self.add_other(archives, file),
                 }
-                let lessons = if archives == 0 { &mut self.own } else { &mut self.packed };
-                lessons.extend(lesson);
             }
             text if ["json", "zip"].iter().any(|it| has_ending(file, it)) => {
                 self.add_works(file, text);
@@ -99,6 +101,13 @@ impl Class {
         if self.works.len() == known && !has_ending(file, "md") && !has_ending(file, "zip") {
             self.add_works(file, bytes.map_err(str::to_owned).and_then(decode));
         }
+    }
+
+    fn add_lesson(&mut self, archives: u8, mut lesson: Own) {
+        lesson.is_packed = archives > 0;
+        self.given.push(lesson);
+        // A count that has begun did not know this text, and begins again.
+        self.roll = Roll::default();
     }
 
     fn add_works(&mut self, file: &str, text: Result<String, String>) {
@@ -122,12 +131,13 @@ impl Class {
     fn refuse_others(&mut self) {
         let others = std::mem::take(&mut self.others);
         // The folders within a folder come first, and their rows also stand for it.
-        for (owner, names) in others.into_iter().rev() {
-            let is_lessons = || self.packed.iter().any(|it| it.file.starts_with(&owner));
+        for (owner, mut names) in others.into_iter().rev() {
+            let is_lessons = || self.given.iter().any(|text| text.file.starts_with(&owner));
             let has_row = self.works.iter().any(|(file, _)| file.starts_with(&owner));
             if has_row || names.is_empty() && is_lessons() {
                 continue;
             }
+            names.sort();
             let why = match names.as_slice() {
                 [] => say!("class.file.empty-folder"),
                 names => say!("class.file.only-others", files = report::plain(&names.join(", "))),
@@ -144,36 +154,30 @@ impl Class {
         self.count = None;
     }
 
-    /// A text in one student's folder gives way to any other text of that lesson.
-    fn demote_students_texts(&mut self) {
-        let [mut own, mut packed] = [&mut self.own, &mut self.packed].map(std::mem::take);
-        let is_students = |text: &mut Own| self.is_one_students(handed::folder(&text.file));
-        let mut students: Vec<Own> = own.extract_if(.., is_students).collect();
-        students.extend(packed.extract_if(.., is_students));
-        students.retain(|text| !packed.iter().any(|other| other.is_same_lesson(text)));
-        packed.append(&mut students);
-        self.own = own;
-        self.packed = packed;
-    }
-
-    /// Whether a folder holds the works of only one student among several.
-    fn is_one_students(&self, folder: &str) -> bool {
-        let all = self.works.iter().zip(&self.roll.senders);
-        let inside = all.filter(|((file, work), _)| work.is_ok() && file.starts_with(folder));
-        let people: BTreeSet<usize> = inside.map(|(_, sender)| sender.person).collect();
-        people.len() == 1 && self.roll.people.len() > 1
+    fn rank_texts(&mut self) {
+        let mut works = Vec::new();
+        for ((file, work), sender) in self.works.iter().zip(&self.roll.senders) {
+            works.extend(work.is_ok().then_some(Handed { file, sender }));
+        }
+        self.texts = texts::ranked(&self.given, &works);
     }
 
     fn refuse(&mut self, file: &str, why: String) {
         self.works.push((file.into(), Err(why)));
     }
 
-    /// The lessons' files that the count asks for: that of each work in its own language, and in
-    /// the reader's.
+    /// The lessons' files that the count asks for: that of each work, and ours with the id of any
+    /// text. Each comes in its own language and in the reader's.
     pub fn lessons(&self) -> impl Iterator<Item = String> {
-        let works = self.works.iter().filter_map(|(_, work)| work.as_ref().ok());
-        works.flat_map(|work| {
-            [work.file_in_its_language(), Tongue::reader().file(&Tongue::of_file(&work.lesson).0)]
+        let mut files =
+            Vec::from_iter(self.given.iter().filter_map(|own| choice::our_file(&own.text)));
+        for work in self.works.iter().filter_map(|(_, work)| work.as_ref().ok()) {
+            files.push(work.file_in_its_language());
+            files.extend(work.head.text.as_deref().and_then(choice::our_file));
+        }
+        files.into_iter().flat_map(|file| {
+            let (original, _) = Tongue::of_file(&file);
+            [file, Tongue::reader().file(&original)]
         })
     }
 
@@ -194,7 +198,7 @@ impl Class {
         self.refuse_others();
         if self.roll.senders.len() != self.works.len() {
             self.call_roll();
-            self.demote_students_texts();
+            self.rank_texts();
         }
     }
 
@@ -206,7 +210,7 @@ impl Class {
         let mut tasks = Vec::new();
         for ((file, work), sender) in self.works.iter().zip(&self.roll.senders) {
             let work = work.as_ref().map(Work::to_text).map_err(String::clone);
-            tasks.push(Task { file, work, sender, own: &self.own, packed: &self.packed });
+            tasks.push(Task { file, work, sender, texts: &self.texts });
         }
         self.rows = count_all(tasks);
         self.report()
@@ -224,7 +228,7 @@ impl Class {
                 Some(counted) => counted.map_err(|error| error.to_string()),
                 None => return true,
             },
-            (Ok(work), None) => match Plan::of(work, sender, &self.own, &self.packed, course) {
+            (Ok(work), None) => match Plan::of(work, sender, &self.texts, course) {
                 Ok(plan) => {
                     self.count = Some(Count::new(plan));
                     return true;

@@ -4,8 +4,10 @@
 //! or unknown value there (`grade/import/csv/classes/load_data.php`). So each kind of key gets a
 //! file, and so do the students without a usable key.
 
+use super::handed::base;
 use super::keys::KeyKind;
 use super::people::Person;
+use super::report::Column;
 use super::spreadsheet::cell;
 use super::{Decimal, Report, Row};
 use locale::{say, text};
@@ -96,7 +98,7 @@ impl Report {
             Some(KeyKind::Number) | None => "ID number",
         };
         let mut head = vec![cell(field), cell(text!("class.moodle-name").read())];
-        head.extend(self.lessons.iter().map(|id| cell(self.title(id))));
+        head.extend(self.lessons.iter().map(|lesson| cell(&self.heading(lesson))));
         let mut sheet = MoodleSheet { kind, students: Vec::new(), csv: head.join(",") + "\r\n" };
         for &place in people {
             let person = &self.people[place];
@@ -105,7 +107,7 @@ impl Report {
                 None => (person.keys.join(" "), self.unmistakable_name(person)),
             };
             let mut cells = vec![cell(&key), cell(&name)];
-            cells.extend(self.lessons.iter().map(|id| self.best_mark(place, id)));
+            cells.extend(self.lessons.iter().map(|lesson| self.best_mark(place, lesson)));
             sheet.csv.push_str(&(cells.join(",") + "\r\n"));
             sheet.students.push(name);
         }
@@ -120,14 +122,24 @@ impl Report {
         }
     }
 
-    fn title(&self, lesson: &str) -> &str {
-        let works = self.rows.iter().filter(|row| row.id == lesson);
-        works.min_by_key(|row| &row.file).map_or("", |row| &row.title)
+    /// The teacher's files tell two lessons with one title apart.
+    fn heading(&self, lesson: &Column) -> String {
+        let Some(Row { title, source, .. }) = self.first_row(lesson) else { return String::new() };
+        let all = self.lessons.iter().filter_map(|other| self.first_row(other));
+        let is_shared = all.filter(|other| other.title == *title).count() > 1;
+        match source {
+            Some(file) if is_shared => format!("{title} ({})", base(file)),
+            Some(_) | None => title.clone(),
+        }
+    }
+
+    fn first_row(&self, lesson: &Column) -> Option<&Row> {
+        self.rows.iter().filter(|row| row.column == *lesson).min_by_key(|row| &row.file)
     }
 
     /// A lesson that was not begun has no mark.
-    fn best_mark(&self, person: usize, lesson: &str) -> String {
-        let works = self.rows.iter().filter(|row| row.person == person && row.id == lesson);
+    fn best_mark(&self, person: usize, lesson: &Column) -> String {
+        let works = self.rows.iter().filter(|row| row.person == person && row.column == *lesson);
         let best = works.filter_map(Row::tenths).max();
         best.map(|tenths| Decimal::Point.mark(tenths)).unwrap_or_default()
     }

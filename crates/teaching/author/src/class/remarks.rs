@@ -92,6 +92,7 @@ impl Row {
         };
         let source = self.files(Likeness::Source).map(|files| say!("class.note.source", files));
         let twice = is_twice.then(|| say!("class.note.twice"));
-        [edition, source, twice].into_iter().flatten().collect()
+        let doubted = self.doubted.as_ref().map(|file| say!("class.note.doubted-text", file));
+        [edition, doubted, source, twice].into_iter().flatten().collect()
     }
 }

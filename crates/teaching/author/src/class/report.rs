@@ -49,14 +49,26 @@ pub struct Row {
     pub(super) is_classmates: bool,
     /// Who first signed the work, or began the exam.
     pub(super) begun_by: String,
-    /// The lesson's id, which its editions and translations share.
-    pub(super) id: String,
+    pub(super) column: Column,
+    /// A file that has the work's text, and does not count because a student may have brought it.
+    pub(super) doubted: Option<String>,
     /// The author's estimate of the lesson's length, in minutes.
     pub(super) minutes: u32,
     /// A fingerprint of the whole work.
     pub(super) print: u64,
     /// Equal for all works of a learner: the place among the class's people.
     pub(super) person: usize,
+}
+
+/// What a learner gets one grade for: a lesson in all its versions and translations.
+#[derive(Clone, Debug, PartialEq, Eq, PartialOrd, Ord, Serialize, Deserialize)]
+pub(super) struct Column {
+    /// The lesson's id.
+    pub(super) id: String,
+    /// Whether one of our lessons has this id too, and is another lesson.
+    pub(super) is_apart: bool,
+    /// A version for practice has hints and solutions, so it cannot stand for the exam.
+    is_exam: bool,
 }
 
 /// Makes a stranger's text safe to print on a teacher's terminal.
@@ -92,7 +104,12 @@ impl Row {
             lesson: work.map(|work| work.lesson.clone()),
             title: plain(title),
             headings: steps.map(|step| plain(&step.heading).replace('`', "")).collect(),
-            id: lesson.map(|lesson| lesson.id.clone()).unwrap_or_default(),
+            column: Column {
+                id: lesson.map(|lesson| lesson.id.clone()).unwrap_or_default(),
+                is_apart: plan.as_ref().is_some_and(|plan| plan.is_apart),
+                is_exam: lesson.is_some_and(|lesson| lesson.exam.is_some()),
+            },
+            doubted: plan.as_ref().and_then(|plan| plan.doubted.as_deref()).map(plain),
             minutes: lesson.map_or(0, |lesson| lesson.minutes),
             edition: plan.as_ref().map(|plan| plan.edition),
             build: work.and_then(|work| work.head.build.clone()),
@@ -186,8 +203,8 @@ pub struct Report {
     pub rows: Vec<Row>,
     /// One for each learner with a counted work.
     pub totals: Vec<Total>,
-    /// The ids of the lessons, in the order of the teacher's course, and else of their files.
-    pub(super) lessons: Vec<String>,
+    /// The lessons, in the order of the teacher's course, and else of their files.
+    pub(super) lessons: Vec<Column>,
     /// Everybody who handed something in.
     pub(super) people: Vec<Person>,
 }
@@ -206,31 +223,31 @@ pub(super) fn group(rows: &[Row], together: fn(&Row, &Row) -> bool) -> Vec<Sheet
 
 impl Report {
     pub(super) fn new(mut rows: Vec<Row>, people: Vec<Person>, order: &[String]) -> Self {
-        let keys: Vec<_> = rows.iter().map(|row| (row.person, row.id.clone())).collect();
+        let keys: Vec<_> = rows.iter().map(|row| (row.person, row.column.clone())).collect();
         for row in &mut rows {
-            let same = keys.iter().filter(|key| key.0 == row.person && key.1 == row.id);
+            let same = keys.iter().filter(|key| key.0 == row.person && key.1 == row.column);
             let is_twice = !row.headings.is_empty() && same.count() > 1;
             (row.remarks, row.notes) = (row.worded_remarks(), row.worded_notes(is_twice));
             let mark =
                 |tenths: usize| say!("class.mark", whole = tenths / 10, tenths = tenths % 10);
             row.mark = row.tenths().map(mark).unwrap_or_default();
         }
-        let mut lessons = group(&rows, |one, other| one.id == other.id);
+        let mut lessons = group(&rows, |one, other| one.column == other.column);
         for lesson in &mut lessons {
             // Editions differ in their steps, and the files' order must not choose among them.
             lesson.first = lesson.rows.iter().min_by_key(|row| &row.file).unwrap_or(&lesson.first);
         }
         lessons.sort_by_key(|Sheet { first, .. }| {
             let file = base(first.source.as_ref().or(first.lesson.as_ref()).map_or("", |it| it));
-            (order.iter().position(|it| it == file).unwrap_or(usize::MAX), file, &first.id)
+            (order.iter().position(|it| it == file).unwrap_or(usize::MAX), file, &first.column)
         });
         let total = |own: &Sheet<'_>| {
             let person = own.first.person;
             let name = people[person].name.clone();
             let mut total = Total { name, passed: 0, steps: 0, person };
             for lesson in &lessons {
-                let works = own.rows.iter().filter(|row| row.id == lesson.first.id);
-                let best = works.max_by_key(|row| (row.passed(), row.tenths(), &row.file));
+                let works = own.rows.iter().filter(|row| row.column == lesson.first.column);
+                let best = works.max_by_key(|row| (row.tenths(), row.passed(), &row.file));
                 total.passed += best.map_or(0, |row| row.passed());
                 total.steps += best.unwrap_or(&lesson.first).headings.len();
             }
@@ -238,8 +255,9 @@ impl Report {
         };
         let counted = group(&rows, |one, other| one.person == other.person);
         let totals = counted.iter().map(total).collect();
-        let ids = lessons.iter().map(|it| it.first.id.clone()).filter(|id| !id.is_empty());
-        Self { lessons: ids.collect(), totals, rows, people }
+        let columns = lessons.iter().map(|lesson| lesson.first.column.clone());
+        let lessons = columns.filter(|column| !column.id.is_empty()).collect();
+        Self { lessons, totals, rows, people }
     }
 
     /// The counted works by lesson.
@@ -247,10 +265,10 @@ impl Report {
     pub fn sheets(&self) -> Vec<Sheet<'_>> {
         // The headings of a drawn lesson differ from learner to learner.
         let mut sheets = group(&self.rows, |a, b| {
-            (&a.id, &a.title, &a.source) == (&b.id, &b.title, &b.source)
+            (&a.column, &a.title, &a.source) == (&b.column, &b.title, &b.source)
                 && (a.headings == b.headings || a.differs && a.headings.len() == b.headings.len())
         });
-        sheets.sort_by_key(|sheet| self.lessons.iter().position(|id| *id == sheet.first.id));
+        sheets.sort_by_key(|sheet| self.lessons.iter().position(|own| *own == sheet.first.column));
         sheets
     }
 }
