@@ -47,7 +47,8 @@ pub(super) fn of_line(judge: &Judge, index: usize, line: &Line, scene: &Scene<'_
     }
     let reason = explain::reason(line, scene);
     // What the lab sees of a task would name the cause that an exam asks for.
-    if judge.is_exam() || judge.lesson.is_mystery && !reason.author.is_empty() {
+    let is_worded = !reason.author.is_empty() || line.label.is_some() && !line.mode.never;
+    if judge.is_exam() || judge.lesson.is_mystery && is_worded {
         return Reason { fact: String::new(), ..reason };
     }
     match judge.lines.get(index).and_then(|progress| progress.tried.as_ref()) {
