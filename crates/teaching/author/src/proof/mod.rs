@@ -31,6 +31,9 @@ use run::Solved;
 use share::Rc;
 use shell::Desk;
 
+/// With this word in its `free` line, a step of a mystery may be solved by a blind recipe.
+pub(crate) const ANY_REPAIR: &str = "repair";
+
 /// How long a proof waits for a step after a wrong way.
 const WRONG_MS: u64 = 15_000;
 

@@ -1,7 +1,7 @@
 //! Recipes that people type into any broken swarm. None of them may solve a mystery, even for a
 //! learner who guesses every answer.
 
-use super::super::typed;
+use super::super::{ANY_REPAIR, typed};
 use super::cheats::CHEAT;
 use super::{Ground, leader, verb};
 use lesson::checks::claim::Kind;
@@ -12,7 +12,8 @@ use locale::{Text, say, text};
 
 impl Ground<'_> {
     pub(super) fn play_blind(&self, found: &mut Findings) {
-        if !self.player.lesson().is_mystery {
+        let takes_any = self.step.check.free.iter().any(|word| word == ANY_REPAIR);
+        if !self.player.lesson().is_mystery || takes_any {
             return;
         }
         let mut answers = self.solution();
