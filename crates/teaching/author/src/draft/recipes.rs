@@ -1,13 +1,14 @@
 //! Ten ready steps that the editor adds to a lesson. Each brings its own objects, so they can be
 //! added in any order.
 
-use super::changes::SOON;
+use super::changes::{SOON, founding_leader, other_leader, runs_image};
 use super::stage::{command, entry, settle};
 use super::write::{self, fence, labelled};
 use super::{Step, paragraphs};
+use lesson::checks::claim::{Claim, Kind};
 use lesson::format::attached;
 use lesson::format::transcript::{Action, Verb};
-use lesson::{Cluster, Lesson, Place};
+use lesson::{Cluster, Lesson, Place, ready_desk};
 use locale::{Text, say, text};
 use passage::lines::{At, lines};
 use serde::{Deserialize, Serialize};
@@ -84,7 +85,7 @@ impl Recipe {
     /// The sentence that says why the step does not fit the lesson.
     pub fn add_to(self, text: &str) -> Result<(String, Place), String> {
         let (lesson, _) = Lesson::read("", text);
-        let Parts { preparation, mut step } = self.parts(&self.cast(&lesson.cluster)?);
+        let Parts { preparation, mut step } = self.parts(&self.cast(&lesson.cluster)?, &lesson);
         step.heading = self.title().to_string();
         step.id = write::id(&step.heading);
         if lesson.steps.iter().any(|known| known.check.id == step.id) {
@@ -114,7 +115,7 @@ impl Recipe {
         Ok(Cast { manager, last: &cluster.machines[machines - 1], machines })
     }
 
-    fn parts(self, cast: &Cast<'_>) -> Parts {
+    fn parts(self, cast: &Cast<'_>, lesson: &Lesson) -> Parts {
         let mut parts = Parts::default();
         match self {
             Self::Service => parts.service(cast),
@@ -125,7 +126,7 @@ impl Recipe {
             Self::Secret => parts.secret(cast),
             Self::Stack => parts.stack(cast),
             Self::Drain => parts.drain(cast),
-            Self::Election => parts.election(),
+            Self::Election => parts.election(lesson),
             Self::Question => parts.question(cast),
         }
         parts
@@ -143,6 +144,21 @@ fn sections(text: &str) -> [String; 3] {
         placed.iter().rposition(|(_, at, line)| *at != At::Text || line.contains("</details>"));
     let closing = last_block.filter(|last| *last > first).map_or(all.len(), |last| last + 1);
     [&all[..first], &all[first..closing], &all[closing..]].map(|part| part.join("\n"))
+}
+
+/// The manager that leads at the end of a lesson, unless an election may have taken place.
+fn last_leader(lesson: &Lesson) -> Option<String> {
+    let lines = lesson.steps.iter().flat_map(|step| &step.check.lines);
+    if lines.flat_map(|line| &line.claims).any(may_need_election) {
+        return None;
+    }
+    founding_leader(&ready_desk(lesson, lesson.seed.unwrap_or(1)))
+}
+
+fn may_need_election(claim: &Claim) -> bool {
+    matches!(claim.kind(), Some(Kind::Swarm | Kind::Machine))
+        || claim.kind() == Some(Kind::Node)
+            && claim.columns().any(|column| ["status", "role", "manager-status"].contains(&column))
 }
 
 fn the_service(name: &str) -> String {
@@ -168,9 +184,8 @@ impl Parts {
         self.check(&format!("{SOON} service {name} replicas == {count}/{count}"), &sentence);
     }
 
-    fn check_kept(&mut self, name: &str) {
-        let sentence = say!("draft.service.kept", subject = the_service(name));
-        self.check(&format!("never service {name} id changed"), &sentence);
+    fn allow_anew(&mut self, name: &str) {
+        self.step.checks.push(format!("free {name}"));
     }
 
     fn solve(&mut self, machine: &str, line: &str) {
@@ -193,7 +208,7 @@ impl Parts {
         self.prepare(cast.manager, "docker service create -d --name api nginx");
         self.step.text = say!("draft.recipe.scale");
         self.check_replicas("api", 4);
-        self.check_kept("api");
+        self.allow_anew("api");
         self.solve(cast.manager, "docker service scale api=4");
     }
 
@@ -215,9 +230,9 @@ impl Parts {
         self.prepare(cast.manager, "docker service create -d --name blog --replicas 2 nginx:1.24");
         self.step.text = say!("draft.recipe.update");
         self.check_image("blog", "nginx:1.25");
-        let sentence = say!("draft.service.updated", subject = the_service("blog"));
-        self.check(&format!("{SOON} service blog update == completed"), &sentence);
-        self.check_kept("blog");
+        let updated = runs_image("blog", &the_service("blog"), "nginx:1.25");
+        self.check(&updated.claim, &updated.sentence);
+        self.allow_anew("blog");
         self.solve(cast.manager, "docker service update --image nginx:1.25 blog");
     }
 
@@ -227,7 +242,7 @@ impl Parts {
         let thing = say!("draft.used.secret", name = "token");
         let sentence = say!("draft.uses", subject = the_service("app"), thing);
         self.check("service app secret == token", &sentence);
-        self.check_kept("app");
+        self.allow_anew("app");
         self.solve(cast.manager, "echo 1234 | docker secret create token -");
         self.solve(cast.manager, "docker service update --secret-add token app");
     }
@@ -258,9 +273,9 @@ impl Parts {
         self.step.solution.push(settle());
     }
 
-    fn election(&mut self) {
+    fn election(&mut self, lesson: &Lesson) {
         self.step.text = say!("draft.recipe.election");
-        self.check(&format!("{SOON} swarm leader changed"), &say!("draft.swarm.leader"));
+        self.check(&other_leader(last_leader(lesson).as_deref()), &say!("draft.swarm.leader"));
         let fault = Verb::PowerOff("{swarm.leader}".to_owned());
         self.step.solution = vec![entry(Action::Verb(fault)), settle()];
     }

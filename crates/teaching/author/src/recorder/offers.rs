@@ -10,11 +10,14 @@ use crate::draft::changes::Weight::{Detail, Look, Optional, Outcome};
 use crate::draft::stage::Stage;
 use crate::draft::write::{around, short_line, value};
 use crate::draft::{one_step, ran, shape};
+use crate::proof::ANY_REPAIR;
 use lab::tracing::{Asked, RequestTrace, Scheme, Seen};
 use lesson::State;
+use lesson::checks::claim::{Claim, Cmp, Line, Object, Select, Value};
 use lesson::format::transcript::{Action, Entry};
 use locale::say;
 use shell::{Desk, Finished};
+use std::collections::BTreeSet;
 
 const NO_SUCH_PROGRAM: i32 = 127;
 
@@ -91,9 +94,12 @@ fn of_request(request: &RequestTrace, desk: &Desk) -> Vec<Statement> {
         return vec![Statement::new(Outcome, format!("{visited} == {status}"), sentence)];
     }
     let anywhere = format!("visited any:{port}{path}");
+    // The machine at which the teacher happens to sit is no choice of hers.
+    let is_own = machine.is_some() && entry == request.caller.machine();
+    let (here, elsewhere) = if is_own { (Optional, Outcome) } else { (Outcome, Optional) };
     let mut all = vec![
-        Statement::new(Outcome, visited.clone(), say!("draft.visit", address)),
-        Statement::new(Optional, anywhere.clone(), say!("draft.visit.any", port)),
+        Statement::new(here, visited.clone(), say!("draft.visit", address)),
+        Statement::new(elsewhere, anywhere.clone(), say!("draft.visit.any", port)),
         Statement::new(Optional, format!("{anywhere} by other"), say!("draft.visit.other", port)),
     ];
     if let Some(text) = lasting_words(&String::from_utf8_lossy(&request.page)) {
@@ -103,7 +109,7 @@ fn of_request(request: &RequestTrace, desk: &Desk) -> Vec<Statement> {
     all
 }
 
-/// A stack that was deployed from a file should go on running as that file says.
+/// A stack runs as its file says. This is never suggested, since a student may use another file.
 fn of_deploy(command: &Finished, desk: &Desk) -> Option<Statement> {
     let parts = docker::parts(&command.words).filter(|parts| parts.command == "stack deploy")?;
     let file = parts.flags.iter().find(|flag| flag.long == "compose-file")?.value.as_ref()?;
@@ -111,7 +117,7 @@ fn of_deploy(command: &Finished, desk: &Desk) -> Option<Statement> {
     let name = parts.args.first()?;
     let node = &command.machine;
     let claim = format!("stack {} follows {node}:{path}", value(name));
-    Some(Statement::new(Detail, claim, say!("draft.follows", name, path, node)))
+    Some(Statement::new(Optional, claim, say!("draft.follows", name, path, node)))
 }
 
 /// `ran … failing` holds after a typo too, so a wanted error is also known by its first sentence.
@@ -184,7 +190,7 @@ pub(super) fn confirmed(stage: &mut Stage, lets: &[String], step: Retake) -> Vec
             held.push(statement);
         }
     }
-    with_ticks(held)
+    with_ticks(&held)
 }
 
 /// The lab of a student who makes none of the teacher's pauses, if the commands work without them.
@@ -202,6 +208,36 @@ fn hurried(start: &Stage, solution: &[Entry]) -> Option<Stage> {
         stage.play(&pause);
     }
     Some(stage)
+}
+
+/// A check line as a lesson reads it.
+pub(super) fn parsed(claim: &str) -> Option<Line> {
+    one_step(&[claim.to_owned()]).steps.pop()?.check.lines.pop()
+}
+
+/// The `free` line of a step. It tells the proof which other ways the ticks allow on purpose.
+pub(super) fn free_line(offers: &[Offer], is_mystery: bool) -> Option<String> {
+    let mut words = BTreeSet::from_iter(is_mystery.then(|| ANY_REPAIR.to_owned()));
+    for offer in offers {
+        let Some(line) = parsed(&offer.claim) else { continue };
+        if let [Claim::Follows { stack: Value::Word(stack), .. }] = line.claims.as_slice() {
+            words.insert(stack.clone());
+        }
+        words.extend(waived(&line).filter(|_| !offer.is_ticked).map(str::to_owned));
+    }
+    (!words.is_empty()).then(|| format!("free {}", Vec::from_iter(words).join(", ")))
+}
+
+/// The proof's word for the way that only this line would refuse.
+fn waived(line: &Line) -> Option<&str> {
+    if let Some(Object { select: Select::Name(Value::Word(name)), .. }) = line.kept_object() {
+        return Some(name);
+    }
+    match line.claims.as_slice() {
+        [Claim::Follows { path, .. }] => path.rsplit('/').next(),
+        [Claim::Field { field, cmp: Cmp::Eq, .. }] if field == "ports" => Some("--publish-rm"),
+        _ => None,
+    }
 }
 
 /// A name or a label may have signs that no check line can hold.
@@ -224,12 +260,17 @@ fn holds(stage: &Stage, place: usize) -> bool {
 }
 
 /// A step is about its changes. Without any it is about its errors and requests, or else its looks.
-fn with_ticks(statements: Vec<Statement>) -> Vec<Offer> {
+/// The means to a ticked goal are left to the student.
+fn with_ticks(statements: &[Statement]) -> Vec<Offer> {
     let weightiest = statements.iter().map(|statement| statement.weight).min();
     let lightest_ticked = weightiest.unwrap_or(Look).clamp(Detail, Look);
     let mut offers = Vec::new();
-    for Statement { claim, sentence, rule, weight } in statements {
-        offers.push(Offer { claim, sentence, rule, is_ticked: weight <= lightest_ticked });
+    for statement in statements {
+        let mut goals = statements.iter().filter(|goal| goal.weight <= lightest_ticked);
+        let is_means = goals.any(|goal| statement.gives_way_to(goal));
+        let Statement { claim, sentence, rule, weight, .. } = statement.clone();
+        let is_ticked = weight <= lightest_ticked && !is_means;
+        offers.push(Offer { claim, sentence, rule, is_ticked });
     }
     offers.sort_by_key(|offer| !offer.is_ticked);
     offers

@@ -1,11 +1,15 @@
 //! Changes of the machines, of their nodes, and of the swarm as a whole.
 
 use super::Weight::{Detail, Main, Optional};
-use super::{Comparison, Pair, SOON, labels};
+use super::{Comparison, Pair, SOON, Topic, labels};
 use crate::draft::write::value;
 use lesson::checks::claim::Kind;
 use lesson::checks::facts::facts;
 use locale::{Text, Tongue, say, text};
+use shell::Desk;
+
+/// The term of raft in which the founder of a swarm leads it.
+const FIRST_TERM: u64 = 2;
 
 /// A column with few values.
 struct Column {
@@ -133,7 +137,23 @@ impl Comparison<'_> {
         let kind = object.new.kind.word();
         let claim = format!("{kind} {name} {} == {}", column.name, now.to_lowercase());
         let claim = if column.is_slow { format!("{SOON} {claim}") } else { claim };
-        self.add(Main, claim, sentence.fill(Tongue::reader(), &[("name", name)]));
+        let sentence = sentence.fill(Tongue::reader(), &[("name", name)]);
+        match self.topic_of(name, column) {
+            Some(topic) => self.add_about(topic, Main, claim, sentence),
+            None => self.add(Main, claim, sentence),
+        }
+    }
+
+    fn topic_of(&self, machine: &str, column: &Column) -> Option<Topic> {
+        let is_manager = [self.before, self.after].iter().any(|desk| {
+            desk.view().machine(machine).is_some_and(|own| own.role == Some(api::NodeRole::Manager))
+        });
+        let machine = machine.to_owned();
+        match column.name {
+            "power" | "cable" | "docker" => Some(Topic::Switch { machine, is_manager }),
+            "status" => Some(Topic::Presence { machine, is_manager }),
+            _ => None,
+        }
     }
 
     fn node_labels(&mut self, node: &Pair<'_>) {
@@ -142,11 +162,11 @@ impl Comparison<'_> {
         let new = labels(node.new.field(".Spec.Labels"));
         for (key, text) in new.iter().filter(|(key, text)| old.get(*key) != Some(text)) {
             let claim = format!("node {name} label.{key} == {}", value(text));
-            self.add(Detail, claim, say!("draft.node.label", name, key, text));
+            self.add_about(Topic::Label, Detail, claim, say!("draft.node.label", name, key, text));
         }
         for key in old.keys().filter(|key| !new.contains_key(*key)) {
             let claim = format!("node[name == {name}, label.{key} ~ \"*\"] count == 0");
-            self.add(Detail, claim, say!("draft.node.no-label", name, key));
+            self.add_about(Topic::Label, Detail, claim, say!("draft.node.no-label", name, key));
         }
     }
 
@@ -175,14 +195,53 @@ impl Comparison<'_> {
                 "ok" => say!("draft.swarm.quorum"),
                 _ => say!("draft.swarm.no-quorum"),
             };
-            self.add(Detail, format!("{SOON} swarm quorum == {quorum}"), sentence);
+            let claim = format!("{SOON} swarm quorum == {quorum}");
+            self.add_about(Topic::Quorum, Detail, claim, sentence);
         } else if swarm.changed("leader", "").is_some_and(|leader| !leader.is_empty()) {
-            self.add(Detail, format!("{SOON} swarm leader changed"), say!("draft.swarm.leader"));
+            self.election(&swarm);
         }
+        self.returned_managers();
         for (column, sentence) in DRAWN {
             if swarm.changed(column, "").is_some() {
                 self.add(Detail, format!("swarm {column} changed"), sentence.to_string());
             }
         }
+    }
+
+    fn election(&mut self, swarm: &Pair<'_>) {
+        let Some(former) = swarm.was("leader") else { return };
+        let sentence = say!("draft.swarm.leader");
+        if founding_leader(self.before).is_some() {
+            return self.add(Detail, other_leader(Some(&former)), sentence);
+        }
+        // The second claim is for a student whose election has ended before the step began.
+        let claim =
+            format!("{} or node {former} manager-status == unreachable", other_leader(None));
+        self.add_about(Topic::Reelection(former), Detail, claim, sentence);
+    }
+
+    /// A student may have other managers to bring back than the teacher had.
+    fn returned_managers(&mut self) {
+        let Some(old) = &self.before.view().swarm else { return };
+        let Some(new) = &self.after.view().swarm else { return };
+        let count = new.alive;
+        if old.members == new.members && count > old.alive.max(new.quorum) {
+            let claim = format!("{SOON} swarm reachable >= {count}");
+            self.add(Detail, claim, say!("draft.swarm.reachable", count));
+        }
+    }
+}
+
+/// The leader of a swarm that has had no election. It is the same for every student.
+pub(crate) fn founding_leader(desk: &Desk) -> Option<String> {
+    desk.view().swarm.as_ref().filter(|swarm| swarm.term <= FIRST_TERM)?;
+    facts(Kind::Swarm, desk)?.first()?.field("leader")
+}
+
+/// The claim of an election. Only without a known leader does it ask for a change during its step.
+pub(crate) fn other_leader(former: Option<&str>) -> String {
+    match former {
+        Some(former) => format!("{SOON} swarm leader != {former}"),
+        None => format!("{SOON} swarm leader changed"),
     }
 }

@@ -2,7 +2,7 @@
 
 use super::Weight::{self, Detail, Optional};
 use super::{Comparison, Pair};
-use crate::draft::write::{around, selector, short_line};
+use crate::draft::write::{around, selector, short_line, value};
 use lesson::checks::claim::Kind;
 use lesson::checks::facts::Fact;
 use locale::say;
@@ -44,12 +44,28 @@ impl Comparison<'_> {
         if file.old.is_none() {
             self.add(weight, format!("{name} exists"), say!("draft.exists", subject));
         } else if lines.is_empty() {
-            self.add(weight, format!("{name} code changed"), say!("draft.edited", subject));
+            self.shortened_file(file, weight);
         }
         for text in lines {
             // Quotes are the student's choice.
             let glob = around(text.replace(['"', '\''], "*").trim_matches('*'));
             self.add(weight, format!("{name} code ~ {glob}"), say!("draft.holds", subject, text));
+        }
+    }
+
+    fn shortened_file(&mut self, file: &Pair<'_>, weight: Weight) {
+        let subject = subject(&file.new);
+        let was = file.was("code").unwrap_or_default();
+        let removed = new_lines(&was, &file.new.field("code").unwrap_or_default());
+        if removed.is_empty() {
+            let claim = format!("{} code changed", selector(&file.new));
+            self.add(weight, claim, say!("draft.edited", subject));
+        }
+        let node = file.new.field("node").unwrap_or_default();
+        let chosen = format!("name == {}, node == {node}", value(&file.new.name));
+        for text in removed {
+            let claim = format!("file[{chosen}, code ~ {}] count == 0", around(text));
+            self.add(weight, claim, say!("draft.holds-no-more", subject, text));
         }
     }
 }

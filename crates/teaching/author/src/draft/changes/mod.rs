@@ -6,12 +6,19 @@ mod files;
 mod objects;
 mod services;
 mod settings;
+mod topic;
+
+pub(crate) use cluster::{founding_leader, other_leader};
+pub(crate) use objects::BUILT_IN;
+pub(crate) use services::{REPLICAS, running_tasks, runs_image};
+pub(crate) use settings::{FORCED, as_typed};
 
 use super::names::Names;
 use lesson::checks::claim::Kind;
 use lesson::checks::facts::{Fact, facts};
 use shell::Desk;
 use std::collections::BTreeMap;
+use topic::Topic;
 
 /// Begins a claim that the swarm needs time to make true.
 pub(crate) const SOON: &str = "within 60s";
@@ -26,6 +33,7 @@ pub(crate) struct Statement {
     /// A rule of `feedback` for a student who gets stuck at this line.
     pub(crate) rule: Option<String>,
     pub(crate) weight: Weight,
+    pub(crate) topic: Option<Topic>,
 }
 
 /// How likely a statement is to be what its step is about, from the most likely on.
@@ -45,7 +53,13 @@ pub(crate) enum Weight {
 
 impl Statement {
     pub(crate) const fn new(weight: Weight, claim: String, sentence: String) -> Self {
-        Self { claim, sentence, rule: None, weight }
+        Self { claim, sentence, rule: None, weight, topic: None }
+    }
+
+    /// Whether this is only a means to another statement, or its by-product.
+    pub(crate) fn gives_way_to(&self, goal: &Self) -> bool {
+        let topics = self.topic.as_ref().zip(goal.topic.as_ref());
+        topics.is_some_and(|(own, other)| own.gives_way_to(other))
     }
 }
 
@@ -99,6 +113,19 @@ impl<'a> Comparison<'a> {
     fn add(&mut self, weight: Weight, claim: String, sentence: String) {
         if self.found.iter().all(|known| known.claim != claim) {
             self.found.push(Statement::new(weight, claim, sentence));
+        }
+    }
+
+    fn add_about(&mut self, topic: Topic, weight: Weight, claim: String, sentence: String) {
+        let first = self.found.len();
+        self.add(weight, claim, sentence);
+        self.set_topic(first, &topic);
+    }
+
+    /// Gives a topic to all statements from this place on.
+    fn set_topic(&mut self, first: usize, topic: &Topic) {
+        for statement in &mut self.found[first..] {
+            statement.topic = Some(topic.clone());
         }
     }
 

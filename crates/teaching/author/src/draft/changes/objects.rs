@@ -20,7 +20,7 @@ const NAMED: [(Kind, Text); 5] = [
 ];
 
 /// The networks that come with a machine or a swarm.
-const BUILT_IN: [&str; 5] = ["bridge", "host", "none", "ingress", "docker_gwbridge"];
+pub(crate) const BUILT_IN: [&str; 5] = ["bridge", "host", "none", "ingress", "docker_gwbridge"];
 
 impl Comparison<'_> {
     pub(super) fn named_objects(&mut self) {

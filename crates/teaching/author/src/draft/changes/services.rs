@@ -1,7 +1,7 @@
 //! Changes of services, and what became of their tasks.
 
 use super::Weight::{self, Detail, Main, Optional};
-use super::{Comparison, Pair, SOON, Statement, only_in};
+use super::{Comparison, Pair, SOON, Statement, Topic, only_in};
 use crate::draft::write::{around, constraint_glob, value};
 use lesson::checks::claim::Kind;
 use lesson::checks::facts::{Fact, facts};
@@ -20,6 +20,13 @@ const LISTS: [(&str, Text); 5] = [
 
 /// The states in which a task stays without running, the most telling first.
 const STOPPED: [&str; 4] = ["Rejected", "Failed", "Pending", "Complete"];
+
+/// The number of replicas that a service asks for.
+pub(crate) const REPLICAS: &str = ".Spec.Mode.Replicated.Replicas";
+
+/// The constraints that admit the same nodes.
+const SAME_ROLE: [[&str; 2]; 2] =
+    [["node.role==worker", "node.role!=manager"], ["node.role==manager", "node.role!=worker"]];
 
 /// A service that is being compared.
 pub(super) struct Service<'a> {
@@ -42,13 +49,17 @@ impl Comparison<'_> {
                 weight: if is_in_stack { Detail } else { Main },
                 pair,
             };
+            let first = self.found.len();
             self.image_and_mode(&service);
             self.ports(&service);
             self.constraints(&service);
             self.lists(&service);
             self.settings(&service);
-            self.update(&service);
-            self.tasks(&service);
+            let is_reconfigured = self.found.len() > first;
+            self.forced(&service);
+            self.update(&service, first);
+            self.tasks(&service, is_reconfigured);
+            self.direction(&service);
             self.identity(&service);
         }
         for fact in self.gone(Kind::Service) {
@@ -70,7 +81,11 @@ impl Comparison<'_> {
             self.add(Optional, format!("service {name} exists"), say!("draft.exists", subject));
         }
         if let Some(image) = pair.changed("image", "") {
-            let claim = format!("service {name} image == {}", value(&image));
+            // A teacher who gives a new service no tag leaves it to the student.
+            let claim = match image.strip_suffix(":latest").filter(|_| pair.old.is_none()) {
+                Some(repository) => format!("service {name} image ~ \"{repository}:*\""),
+                None => format!("service {name} image == {}", value(&image)),
+            };
             let image = image.trim_end_matches(":latest");
             self.add(*weight, claim, say!("draft.image", subject, image));
         }
@@ -88,9 +103,11 @@ impl Comparison<'_> {
             let claim = format!("service {name} ports ~ {}", around(port.trim_start_matches('*')));
             self.add(*weight, claim, say!("draft.port", subject, port = as_published(port)));
         }
+        // A student may publish the new port beside the old one.
+        let weight = if only_in(&now, &was).is_empty() { *weight } else { Optional };
         for port in only_in(&was, &now) {
             let sentence = say!("draft.service.no-port", subject, port = as_published(port));
-            self.add(*weight, format!("service {name} ports == {}", value(&now)), sentence);
+            self.add(weight, format!("service {name} ports == {}", value(&now)), sentence);
         }
     }
 
@@ -98,8 +115,9 @@ impl Comparison<'_> {
         let Service { pair, name, subject, weight } = service;
         let Some(now) = pair.changed("constraint", "") else { return };
         let was = pair.was("constraint").unwrap_or_default();
+        let first = self.found.len();
         for rule in only_in(&now, &was) {
-            let claim = format!("service {name} constraint ~ {}", constraint_glob(rule));
+            let claim = has_constraint(name, rule);
             self.add(*weight, claim, say!("draft.service.constraint", subject, rule));
         }
         for rule in only_in(&was, &now) {
@@ -107,6 +125,7 @@ impl Comparison<'_> {
             let claim = format!("service[name == {name}, constraint ~ {glob}] count == 0");
             self.add(*weight, claim, say!("draft.service.no-constraint", subject, rule));
         }
+        self.set_topic(first, &Topic::Setting(name.clone()));
     }
 
     fn lists(&mut self, service: &Service<'_>) {
@@ -130,7 +149,10 @@ impl Comparison<'_> {
         }
     }
 
-    fn update(&mut self, service: &Service<'_>) {
+    /// A service that is made anew has had no update. So the end of one is a goal only if no other
+    /// statement tells what it has brought. The service's statements begin at `first`.
+    fn update(&mut self, service: &Service<'_>, first: usize) {
+        let is_told = self.found.len() > first;
         let Service { pair, name, subject, .. } = service;
         if pair.old.is_none() || pair.changed(".UpdateStatus", "").is_none() {
             return;
@@ -145,18 +167,26 @@ impl Comparison<'_> {
         let claim = format!("service {name} update == {state}");
         // If a student repeats an update, the previous spec has the new image too, so a rollback
         // keeps that image.
-        let image = pair.changed("image", "").filter(|_| state == "rollback_completed");
-        let rule = image.map(|image| {
+        let image = pair.changed("image", "").filter(|_| state.ends_with("completed"));
+        let rule = image.as_ref().filter(|_| state == "rollback_completed").map(|image| {
             let message = say!("draft.service.rolled-back.rule", image);
-            format!("when {claim} and service {name} image != {} -> {message}", value(&image))
+            let rollback = format!("service {name} update ~ \"rollback*\"");
+            format!("when {rollback} and service {name} image != {} -> {message}", value(image))
         });
-        self.found.push(Statement {
-            rule,
-            ..Statement::new(Detail, format!("{SOON} {claim}"), sentence)
-        });
+        let is_means = image.is_some() || is_told && state == "completed";
+        if let Some(image) = image {
+            // After an update that failed at once, the remaining tasks have the old image anyway.
+            let old = tasks_with(&pair.new, self.before, "current", "running");
+            if old.iter().any(|task| task.field("image").as_ref() != Some(&image)) {
+                self.found.push(Statement { rule, ..runs_image(name, subject, &image) });
+            } else if let Some(statement) = self.found.get_mut(first) {
+                statement.rule = rule;
+            }
+        }
+        self.add(if is_means { Optional } else { Detail }, format!("{SOON} {claim}"), sentence);
     }
 
-    fn tasks(&mut self, service: &Service<'_>) {
+    fn tasks(&mut self, service: &Service<'_>, is_reconfigured: bool) {
         let Service { pair, name, subject, .. } = service;
         let Some(view) = pair.new.swarm_service() else { return };
         let is_failing = keeps_failing(&pair.new, self.after);
@@ -169,30 +199,56 @@ impl Comparison<'_> {
         if is_replicated && !vacated.is_empty() && view.running >= count {
             return self.moved_tasks(service, &vacated, count);
         }
+        let old = pair.old.as_ref().and_then(Fact::swarm_service);
+        let was_short = old.is_some_and(|old| old.running < old.desired);
         if is_replicated && pair.changed(".Spec.Mode", "").is_none() {
-            self.new_hosts(service);
+            self.new_hosts(service, is_reconfigured || was_short);
         }
         let has_stopped_tasks = self.stopped_tasks(service, is_failing || view.running < count);
         let has_converged = view.running == count && !is_failing;
         if has_converged && (has_stopped_tasks || pair.changed("replicas", "").is_some()) {
-            let claim = format!("{SOON} service {name} replicas == {count}/{count}");
-            self.add(Main, claim, say!("draft.service.converged", subject, count));
+            self.converged(service, count, was_short);
         } else if is_replicated && pair.changed(".Spec.Mode", "").is_some() {
-            let claim = format!("service {name} .Spec.Mode.Replicated.Replicas == {count}");
+            let claim = format!("service {name} {REPLICAS} == {count}");
             self.add(Detail, claim, say!("draft.service.replicas", subject, count));
         }
     }
 
+    fn converged(&mut self, service: &Service<'_>, count: u64, was_short: bool) {
+        let Service { name, subject, .. } = service;
+        // `replicas` also counts the tasks that a student may have on a node that is down.
+        let nodes = facts(Kind::Node, self.after).unwrap_or_default();
+        let is_any_down = nodes.iter().any(|node| node.field("status").as_deref() == Some("Down"));
+        let column = if is_any_down { "running" } else { "replicas" };
+        let claim = format!("{SOON} service {name} {column} == {count}/{count}");
+        let sentence = say!("draft.service.converged", subject, count);
+        let topic = was_short.then(|| Topic::Recovery(name.clone()));
+        self.found.push(Statement { topic, ..Statement::new(Main, claim, sentence) });
+    }
+
+    /// Scaling, for a text that leaves the number to the student.
+    fn direction(&mut self, service: &Service<'_>) {
+        let Service { pair, name, subject, .. } = service;
+        let counts = [pair.was(REPLICAS), pair.changed(REPLICAS, "")];
+        let [Some(old), Some(new)] = counts.map(|count| count?.parse::<u64>().ok()) else { return };
+        let (sign, sentence) = match new > old {
+            true => (">", say!("draft.service.more", subject)),
+            false => ("<", say!("draft.service.fewer", subject)),
+        };
+        self.add(Optional, format!("service {name} {REPLICAS} {sign} {old}"), sentence);
+    }
+
     /// Chance decides which nodes get tasks, unless the service has come to run on all of them.
-    fn new_hosts(&mut self, service: &Service<'_>) {
+    fn new_hosts(&mut self, service: &Service<'_>, is_by_product: bool) {
         let Service { pair, name, subject, .. } = service;
         let now = hosts(&pair.new, self.after);
         let nodes = facts(Kind::Node, self.after).unwrap_or_default();
-        let weight = if now.len() == nodes.len() { Detail } else { Optional };
+        let weight = if now.len() == nodes.len() && !is_by_product { Detail } else { Optional };
         for node in now.difference(&hosts(&pair.new, self.before)) {
             let tasks = format!("service == {name}, node == {node}, desired == running");
             let sentence = say!("draft.service.host", subject, node);
-            self.add(weight, format!("{SOON} task[{tasks}] current == running"), sentence);
+            let claim = format!("{SOON} task[{tasks}] current == running");
+            self.add_about(Topic::Spread(name.clone()), weight, claim, sentence);
         }
     }
 
@@ -214,12 +270,13 @@ impl Comparison<'_> {
         let elsewhere = String::from_iter(vacated.iter().map(|node| format!("node != {node}, ")));
         let tasks = format!("service == {name}, {elsewhere}desired == running, current == running");
         let sentence = say!("draft.service.moved", subject, count, nodes = vacated.join(", "));
-        self.add(Detail, format!("{SOON} task[{tasks}] count == {count}"), sentence);
+        let claim = format!("{SOON} task[{tasks}] count == {count}");
+        self.add_about(Topic::Vacated(vacated.to_vec()), Detail, claim, sentence);
     }
 
     /// Tells of tasks that have newly come to a stop, and whether there are any.
     fn stopped_tasks(&mut self, service: &Service<'_>, is_short: bool) -> bool {
-        let Service { pair, name, subject, .. } = service;
+        let Service { pair, subject, .. } = service;
         // A service that was just made or changed, and runs, may have stumbled by chance.
         if !is_short && pair.changed(".Version.Index", "").is_some() {
             return false;
@@ -230,25 +287,63 @@ impl Comparison<'_> {
             if tasks_with(&pair.new, self.after, "current", &current).len() <= had {
                 continue;
             }
-            let tasks = format!("{SOON} task[service == {name}, current == {current}]");
-            let claim = match had {
-                0 => format!("{tasks} exists"),
-                _ => format!("{tasks} count > {had}"),
-            };
-            let weight = if is_short { Main } else { Detail };
+            let claim = format!("{SOON} {}", self.one_more_task(service, &current));
+            let weight = if is_short { Main } else { Optional };
             self.add(weight, claim, say!("draft.service.task", subject, state));
+            if !is_short {
+                self.lost_task(service);
+            }
             return true;
         }
         false
+    }
+
+    /// A killed container fails, and a stopped one may complete. What becomes of the tasks of a
+    /// machine that returns depends on how it went away.
+    fn lost_task(&mut self, service: &Service<'_>) {
+        if self.found.iter().any(|own| matches!(own.topic, Some(Topic::Switch { .. }))) {
+            return;
+        }
+        let ends = ["failed", "complete"].map(|current| self.one_more_task(service, current));
+        let sentence = say!("draft.service.lost-task", subject = service.subject);
+        self.add(Detail, format!("{SOON} {}", ends.join(" or ")), sentence);
+    }
+
+    fn one_more_task(&self, service: &Service<'_>, current: &str) -> String {
+        let tasks = format!("task[service == {}, current == {current}]", service.name);
+        match tasks_with(&service.pair.new, self.before, "current", current).len() {
+            0 => format!("{tasks} exists"),
+            had => format!("{tasks} count > {had}"),
+        }
     }
 
     fn identity(&mut self, service: &Service<'_>) {
         let Service { pair, name, subject, .. } = service;
         if pair.old.is_some() && pair.changed(".Spec", "").is_some() {
             let claim = format!("never service {name} id changed");
-            self.add(Detail, claim, say!("draft.service.kept", subject));
+            self.add(Optional, claim, say!("draft.service.kept", subject));
         }
     }
+}
+
+/// The words of a check line for the tasks that serve a service now.
+pub(crate) fn running_tasks(service: &str) -> String {
+    format!("task[service == {service}, desired == running, current == running]")
+}
+
+/// The end of an update to an image, which a service that was made anew reaches too.
+pub(crate) fn runs_image(service: &str, subject: &str, image: &str) -> Statement {
+    let claim = format!("{SOON} every {} image == {}", running_tasks(service), value(image));
+    let image = image.trim_end_matches(":latest");
+    Statement::new(Detail, claim, say!("draft.service.runs-image", subject, image))
+}
+
+fn has_constraint(service: &str, rule: &str) -> String {
+    let rule = rule.replace(' ', "");
+    let same = SAME_ROLE.iter().find(|rules| rules.contains(&rule.as_str()));
+    let rules = same.map_or_else(|| vec![rule.as_str()], |rules| rules.to_vec());
+    let globs = rules.into_iter().map(constraint_glob);
+    Vec::from_iter(globs.map(|glob| format!("service {service} constraint ~ {glob}"))).join(" or ")
 }
 
 /// The nodes on which a service is meant to run.

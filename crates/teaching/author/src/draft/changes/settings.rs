@@ -2,7 +2,7 @@
 
 use super::Weight::Detail;
 use super::services::Service;
-use super::{Comparison, labels};
+use super::{Comparison, Topic, labels};
 use crate::draft::write::{around, short_line, value};
 use locale::say;
 
@@ -76,7 +76,8 @@ const SETTINGS: [Setting; 29] = [
     plain("health-retries", "TaskTemplate.ContainerSpec.Healthcheck.Retries", "0"),
 ];
 
-const FORCED: &str = ".Spec.TaskTemplate.ForceUpdate";
+/// How often a service was updated by force.
+pub(crate) const FORCED: &str = ".Spec.TaskTemplate.ForceUpdate";
 const ARGUMENTS: &str = ".Spec.TaskTemplate.ContainerSpec.Args";
 const HEALTH_TEST: &str = ".Spec.TaskTemplate.ContainerSpec.Healthcheck.Test";
 
@@ -99,18 +100,34 @@ impl Unit {
     }
 }
 
+/// The value at a path of a service's specification, as its option takes it.
+pub(crate) fn as_typed(path: &str, stored: &str) -> String {
+    let setting = SETTINGS.iter().find(|own| path.strip_prefix(".Spec.") == Some(own.path));
+    setting.map_or(Unit::Plain, |setting| setting.unit).typed(stored)
+}
+
 impl Comparison<'_> {
     pub(super) fn settings(&mut self, service: &Service<'_>) {
+        let first = self.found.len();
         for setting in &SETTINGS {
             self.setting(service, setting);
         }
-        if service.pair.changed(FORCED, "0").is_some() {
-            let sentence = say!("draft.service.forced", subject = service.subject);
-            self.add(Detail, format!("service {} {FORCED} changed", service.name), sentence);
-        }
         self.commands(service);
+        self.set_topic(first, &Topic::Setting(service.name.clone()));
         self.host_ports(service);
         self.service_labels(service);
+    }
+
+    pub(super) fn forced(&mut self, service: &Service<'_>) {
+        let Service { pair, name, subject, .. } = service;
+        let Some(count) = pair.changed(FORCED, "0").filter(|count| count != "0") else { return };
+        let mut claim = format!("service {name} {FORCED} >= {count}");
+        // A student may have done the earlier steps without force.
+        if count != "1" {
+            claim.push_str(&format!(" or service {name} {FORCED} changed"));
+        }
+        let sentence = say!("draft.service.forced", subject);
+        self.add_about(Topic::Forced(name.clone()), Detail, claim, sentence);
     }
 
     fn setting(&mut self, service: &Service<'_>, setting: &Setting) {
