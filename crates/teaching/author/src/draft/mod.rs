@@ -38,6 +38,8 @@ pub(crate) struct Draft {
     pub(crate) release: Release,
     pub(crate) seed: u64,
     pub(crate) minutes: u32,
+    /// The header says `clues: no`.
+    pub(crate) is_mystery: bool,
     /// Markdown before the first step.
     pub(crate) intro: String,
     /// Machine, path, content.
@@ -85,9 +87,10 @@ impl Draft {
     pub(crate) fn text(&self) -> String {
         let Self { id, title, cluster, release, seed, minutes, .. } = self;
         let (title, lang) = (title.replace('\n', " "), text!("draft.lang"));
+        let clues = if self.is_mystery { "clues: no\n" } else { "" };
         let header = format!(
             "---\nid: {id}\ntitle: {title}\nlang: {lang}\ncluster: {cluster}\ndocker: {release}\n\
-             seed: {seed}\nminutes: {minutes}\n---\n\n# {title}"
+             seed: {seed}\nminutes: {minutes}\n{clues}---\n\n# {title}"
         );
         let mut parts = vec![header, self.intro.clone()];
         for (machine, path, content) in &self.files {

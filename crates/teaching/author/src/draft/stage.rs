@@ -77,6 +77,16 @@ impl Stage {
         Shown { exit, screen, finished: happened.commands }
     }
 
+    /// Lets an open step pass if it has a `stable` line, for which no solution waits.
+    pub(crate) fn wait_for_verdict(&mut self, step: usize) {
+        let lines = self.player().step().into_iter().flat_map(|open| &open.check.lines);
+        let Some(ms) = lines.filter_map(|line| line.mode.stable_ms).max() else { return };
+        let until = self.desk().now().after_us(ms * 1000);
+        while self.player().current() == step && self.desk().now() <= until {
+            self.playthrough.follow(Next::Event);
+        }
+    }
+
     /// A desk when nothing is under way any more, or after the minute that a check waits.
     pub(crate) fn settled(desk: &Desk) -> Desk {
         let mut later = desk.clone();

@@ -1,7 +1,7 @@
 //! Writes the lesson of a recording. Its solutions do no more than the ticked sentences need.
 
 use super::entries::{is_failure, is_pause};
-use super::{Recorded, Recording, entries_of};
+use super::{Recorded, Recording, entries_of, offers};
 use crate::draft::stage::{Shown, Stage};
 use crate::draft::write::{fence, labelled};
 use crate::draft::{Draft, Step, paragraphs, shape};
@@ -70,6 +70,7 @@ impl Recording {
             let switch = traffic.take().map(|address| fence("traffic", address));
             open.text = paragraphs(&[text, switch.unwrap_or_default()]);
             open.checks.extend(step.ticked().map(|offer| labelled(&offer.claim, &offer.sentence)));
+            open.checks.extend(offers::free_line(&step.offers, self.hides_causes));
             let rules = step.ticked().filter_map(|offer| offer.rule.as_deref());
             open.after = rules.map(|rule| fence("feedback", rule)).collect();
             steps.push(std::mem::take(&mut open));
@@ -114,6 +115,7 @@ fn trim(steps: &mut [Step], mut stage: Stage) {
                 stage = after;
             }
         }
+        stage.wait_for_verdict(place);
     }
 }
 
@@ -131,6 +133,7 @@ fn finishes(stage: &Stage, place: usize, rest: &[Entry], later: &[Step]) -> bool
         for entry in solution {
             stage.play(entry);
         }
+        stage.wait_for_verdict(step);
         if stage.player().current() <= step {
             return false;
         }

@@ -5,20 +5,25 @@
 //! | `tape`, `entries` | replay her work, and write what she did as entries of a transcript |
 //! | `retake`, `rest` | play those entries in the lesson's own lab, and cut them into steps |
 //! | `offers` | says what a step could check, and suggests some of it |
+//! | `demands`, `recovery`, `goals` | free what her text never names, or ask only for a recovery |
 //! | `outline` | holds her words and her ticks |
 //! | `finish` | writes the lesson, with solutions that do only what is ticked |
 //!
 //! **Invariant:** a sentence is offered only after its line has held in the lesson's own lab.
 
+mod demands;
 mod entries;
 mod finish;
+mod goals;
 mod offers;
 mod outline;
+mod recovery;
 mod rest;
 mod retake;
 mod tape;
 
 pub use finish::worded;
+pub use goals::Unnamed;
 pub use outline::{Edit, Field, Offer, Outline, OutlineStep};
 
 use crate::draft::changes::{self, Weight};
@@ -53,6 +58,9 @@ pub struct Recording {
     start: Mark,
     /// One for each step of the outline.
     takes: Vec<Take>,
+    /// The lesson is one of "find and mend".
+    #[serde(default)]
+    hides_causes: bool,
 }
 
 /// What was done in a step.
@@ -131,6 +139,7 @@ impl Recording {
             files: lesson.files,
             start: Mark::beginning_of(work),
             takes: Vec::new(),
+            hides_causes: false,
         }
     }
 
@@ -251,6 +260,7 @@ impl Recording {
             release: self.release,
             seed: self.seed,
             minutes: 5,
+            is_mystery: self.hides_causes,
             intro: self.outline.intro.clone(),
             files: self.files.clone(),
             setup: entries_of(&self.setup),
