@@ -1,6 +1,8 @@
 //! What the recorder makes of a teacher's work, and the steps that recipes add.
 #![expect(clippy::unwrap_used, reason = "a test's helpers may stop it")]
 
+mod goals;
+
 use api::Release;
 use author::proof::{self, Extent, Prover};
 use author::recorder::{Edit, Recording, Refusal};
@@ -121,7 +123,7 @@ fn a_rebalancing_wants_a_replica_on_the_node_that_came_back() {
     let typo = "root@node1 $ docker servce ls\n";
     teacher.step(&mut recording, &[activate, typo, force].concat()).unwrap();
     assert!(
-        recording.outline.steps[0].offers.iter().all(|offer| offer.is_ticked),
+        recording.outline.steps[0].offers.iter().all(|offer| !offer.claim.ends_with("failing")),
         "a typo is offered"
     );
     let lesson = proven(&recording.text(), Extent::WithoutTricks);
@@ -138,8 +140,8 @@ fn a_work_that_undoes_its_changes_is_cut_into_steps() {
     let recorded = author::record(&teacher.work, &former, "Manutenção").unwrap();
     assert_eq!(proven(&recorded.text, Extent::Whole).steps.len(), 2);
     let (first, second) = recorded.text.split_once("## 2.").unwrap();
-    assert!(first.contains("availability == drain") && first.contains("swarm leader changed"));
-    assert!(second.contains("power == on") && second.contains("availability == active"));
+    assert!(first.contains("availability == drain") && first.contains("swarm leader != "));
+    assert!(second.contains("status == ready") && second.contains("availability == active"));
 }
 
 #[test]
@@ -176,10 +178,13 @@ fn edited_files_and_requests_from_the_map_count() {
     }
     teacher.step(&mut recording, "").unwrap();
     assert!(ticked(&recording, 0)[2].ends_with("code ~ \"*81:80*\""), "{recording:#?}");
-    assert!(ticked(&recording, 1).contains(&"stack loja follows node1:/root/loja/s.yml"));
+    let follows = "stack loja follows node1:/root/loja/s.yml";
+    let offer = recording.outline.steps[1].offers.iter().position(|own| own.claim == follows);
+    recording.outline.edit(Edit::Toggle { step: 1, offer: offer.unwrap() });
+    assert!(ticked(&recording, 1).contains(&follows));
     let mut visits = ticked(&recording, 2);
     visits.sort_unstable();
-    assert_eq!(visits, ["visited node1:81", "visited node1:82 failing"]);
+    assert_eq!(visits, ["visited any:81", "visited node1:82 failing"]);
     proven(&recording.text(), Extent::Whole);
 }
 
