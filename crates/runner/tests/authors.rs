@@ -118,6 +118,29 @@ fn a_first_draft_passes_after_one_round_of_the_lines_that_its_findings_give() {
 }
 
 #[test]
+fn an_election_that_traps_a_hasty_student_is_found_and_its_cure_frees_her() {
+    let works = lesson::work::all_from_text(&text("../teacher/leader-stuck.json")).unwrap();
+    let steps_passed = |lesson: &Lesson| {
+        lesson::work::replay(&works[0], lesson, &mut |_, _| {}).unwrap().player.current()
+    };
+    let recorded = text("../teacher/leader.md");
+    let mut lesson = Lesson::parse("", &recorded).unwrap();
+    assert_eq!(steps_passed(&lesson), 1);
+    // The later steps would cost more than these two.
+    lesson.steps.truncate(2);
+    let found = author::proof::try_tricks("", &lesson, 1);
+    assert_eq!(codes(&found), ["W222"]);
+    let line = recorded.lines().nth(found[0].place.line as usize - 1).unwrap();
+    assert!(line.contains("swarm leader changed"), "{line}");
+    assert!(found[0].help.contains("«leader != manager1»"), "{found:?}");
+
+    let mended = recorded.replace("leader changed", "leader != manager1");
+    let mended = Lesson::parse("", &mended).unwrap();
+    assert_eq!(author::proof::try_haste("", &mended, 1), []);
+    assert_eq!(steps_passed(&mended), 2);
+}
+
+#[test]
 fn the_cluster_is_blamed_only_if_all_machines_have_the_other_names() {
     let lines = |cluster: &str, first: &str, second: &str| {
         let lesson = text("base.md").replace("1 manager, 1 worker", cluster);

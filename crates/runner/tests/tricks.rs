@@ -1,4 +1,5 @@
-//! No step of the course passes with a cheat or a blind recipe, and none stops an honest learner.
+//! No step of the course passes with a cheat or a blind recipe, and none stops an honest learner
+//! or traps a hasty one.
 
 use libtest_mimic::{Arguments, Trial};
 

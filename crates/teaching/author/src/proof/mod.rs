@@ -2,10 +2,11 @@
 //! its last changes, and with harmless commands among its own; every wrong way does not pass and is
 //! answered; every transcript shown is what the lab prints; every line of a check is needed.
 //! It also tries to cheat and changes values, and takes the detours and spellings of an honest
-//! learner.
+//! learner, who may also be hasty.
 
 mod cause;
 mod early;
+mod haste;
 mod luck;
 mod mishaps;
 mod needed;
@@ -17,6 +18,7 @@ mod tricks;
 pub use run::{Run, play};
 pub(crate) use tricks::traces::is_made_by_hand;
 
+use haste::Unsettled;
 use lesson::checks::claim::Claim;
 use lesson::format::ask::Ask;
 use lesson::format::diagnostic::{Diagnostic, Findings, Place, Severity};
@@ -44,7 +46,7 @@ const ENDLESS_SETUP: Text = text!("proof.endless-setup");
 pub enum Extent {
     /// Everything.
     Whole,
-    /// Everything but the ways derived by rule: cheats, changed values, detours, spellings.
+    /// Everything but the ways derived by rule: cheats, changed values, detours, spellings, haste.
     WithoutTricks,
     /// Like `WithoutTricks`, and without the further draws that look for luck.
     OneDraw,
@@ -69,6 +71,34 @@ pub fn try_tricks(file: &str, lesson: &Lesson, seed: u64) -> Vec<Diagnostic> {
     Prover { setups: Vec::new().into_iter(), ..prover }.finish()
 }
 
+/// Like [`try_tricks`], for the hasty student alone. A first solution that fails is reported too.
+#[must_use]
+pub fn try_haste(file: &str, lesson: &Lesson, seed: u64) -> Vec<Diagnostic> {
+    let mut found = Findings::new(file);
+    let (mut desk, mut player) = Playthrough::new(lesson, seed).without_advice().into_parts();
+    let mut unsettled: Option<Unsettled> = None;
+    while let Some(step) = player.step()
+        && let Some(way) = step.solutions.first()
+    {
+        let Some(solved) = solution(step, way, &desk, &player, &mut found) else { break };
+        if let Some(earlier) = unsettled {
+            earlier.hurry_into(step, &solved, &mut found);
+        }
+        unsettled = Unsettled::of(&solved);
+        Run { desk, player, .. } = solved.run;
+    }
+    found.list().to_vec()
+}
+
+/// Where the proof of a step begins.
+#[derive(Clone, Debug)]
+struct Beginning {
+    desk: Desk,
+    player: Player,
+    /// The step before it, if a hasty student can go on while that one is open.
+    unsettled: Option<Unsettled>,
+}
+
 /// Proves a lesson step by step, so that a page can do other things in between.
 #[derive(Clone, Debug)]
 pub struct Prover {
@@ -79,7 +109,7 @@ pub struct Prover {
     is_first_setup: bool,
     extent: Extent,
     /// Where the next step begins; `None` when nothing can be proven any more in this setup.
-    at: Option<(Desk, Player)>,
+    at: Option<Beginning>,
     index: usize,
     /// The draws of a lesson that differs from learner to learner, until they are done.
     luck: Option<Luck>,
@@ -116,7 +146,9 @@ impl Prover {
         }
         let start = Playthrough::trial(desk, Player::new(Rc::clone(&self.lesson)));
         free_points(start.clone(), &mut found);
-        (self.at, self.index) = ((!found.has_errors()).then(|| start.into_parts()), 0);
+        let (desk, player) = start.into_parts();
+        self.at = (!found.has_errors()).then_some(Beginning { desk, player, unsettled: None });
+        self.index = 0;
         self.add(&found);
     }
 
@@ -144,9 +176,8 @@ impl Prover {
     /// left.
     pub fn step(&mut self) -> bool {
         let mut found = Findings::new(&self.file);
-        if let Some((step, (desk, player))) = self.lesson.steps.get(self.index).zip(self.at.take())
-        {
-            self.at = prove_step(step, self.index, desk, player, self.extent, &mut found);
+        if let Some((step, beginning)) = self.lesson.steps.get(self.index).zip(self.at.take()) {
+            self.at = prove_step(step, self.index, beginning, self.extent, &mut found);
             self.index += 1;
             self.add(&found);
             return true;
@@ -209,16 +240,16 @@ fn among_noise(step: &Step, solved: &Solved<'_>, desk: &Desk, found: &mut Findin
 fn prove_step(
     step: &Step,
     index: usize,
-    desk: Desk,
-    player: Player,
+    beginning: Beginning,
     extent: Extent,
     found: &mut Findings,
-) -> Option<(Desk, Player)> {
+) -> Option<Beginning> {
+    let Beginning { desk, player, unsettled } = beginning;
     if player.current() > index {
         let place = step.check.lines.first().map_or(step.place, |line| line.place);
         let message = say!("proof.met-at-start", step = step.check.id);
         found.error(place, "P201", message, say!("proof.met-at-start.help"));
-        return Some((desk, player));
+        return Some(Beginning { desk, player, unsettled: None });
     }
     for (k, line) in step.check.lines.iter().enumerate() {
         if line.mode.keep && player.line(k, &desk).0 == State::Broken {
@@ -234,14 +265,19 @@ fn prove_step(
     if extent != Extent::OnlyTricks {
         prove_checks(step, &desk, &player, &solved, extent, found);
     }
-    if matches!(extent, Extent::Whole | Extent::OnlyTricks) && !found.has_errors() {
+    let has_tricks = matches!(extent, Extent::Whole | Extent::OnlyTricks);
+    if has_tricks && !found.has_errors() {
         tricks::Ground { step, desk: &desk, player: &player, solved: &solved, others: &others }
             .try_tricks(found);
+        if let Some(earlier) = unsettled {
+            earlier.hurry_into(step, &solved, found);
+        }
     }
+    let unsettled = if has_tricks { Unsettled::of(&solved) } else { None };
     let mut run = solved.run;
     // each way of each later step is played from a copy
     run.player.forget_messages();
-    Some((run.desk, run.player))
+    Some(Beginning { desk: run.desk, player: run.player, unsettled })
 }
 
 /// Holds a step's checks and its text against its wrong ways and variations of its solution.
