@@ -125,7 +125,7 @@ impl Display for Text {
 /// needed.
 #[must_use]
 pub fn comes_later(key: &str) -> bool {
-    const GROUPS: [&str; 21] = [
+    const GROUPS: [&str; 22] = [
         "advice",
         "class",
         "coach.argument",
@@ -138,6 +138,7 @@ pub fn comes_later(key: &str) -> bool {
         "enxame",
         "finding",
         "import",
+        "page.record",
         "paper",
         "proof",
         "reference",

@@ -26,7 +26,7 @@ use write::fence;
 /// How long a step may take to pass after its solution.
 const PATIENCE_MS: u64 = 60_000;
 /// A claim that no command makes true: the step stays open.
-const NEVER: &str = "ran \"(nunca)\"";
+pub(crate) const NEVER: &str = "ran \"(nunca)\"";
 
 /// A lesson in parts.
 #[derive(Clone, Debug, Default)]
@@ -69,18 +69,7 @@ pub(crate) struct Step {
 impl Draft {
     /// The lesson, and the errors of its first step that has any. A warning is no failure.
     pub(crate) fn errors(&self) -> (Lesson, Vec<Diagnostic>) {
-        let errors = |found: &[Diagnostic]| -> Vec<Diagnostic> {
-            found.iter().filter(|one| one.severity == Severity::Error).cloned().collect()
-        };
-        let file = format!("{}.md", self.id);
-        let (lesson, found) = Lesson::read(&file, &self.text());
-        let mut found = errors(&found);
-        if found.is_empty() {
-            let mut prover = proof::Prover::new(&file, &lesson, proof::Extent::WithoutTricks);
-            while errors(prover.found()).is_empty() && prover.step() {}
-            found = errors(prover.found());
-        }
-        (lesson, found)
+        errors(&format!("{}.md", self.id), &self.text())
     }
 
     /// The lesson's file.
@@ -93,9 +82,7 @@ impl Draft {
              seed: {seed}\nminutes: {minutes}\n{clues}---\n\n# {title}"
         );
         let mut parts = vec![header, self.intro.clone()];
-        for (machine, path, content) in &self.files {
-            parts.push(fence("file", &format!("{machine}:{path}\n{content}")));
-        }
+        parts.extend(self.files.iter().map(write::file));
         if !self.setup.is_empty() {
             parts.push(fence("setup", &write::transcript(&self.setup)));
         }
@@ -108,6 +95,21 @@ impl Draft {
     }
 }
 
+/// Like [`Draft::errors`], for any text.
+pub(crate) fn errors(file: &str, text: &str) -> (Lesson, Vec<Diagnostic>) {
+    let errors = |found: &[Diagnostic]| -> Vec<Diagnostic> {
+        found.iter().filter(|one| one.severity == Severity::Error).cloned().collect()
+    };
+    let (lesson, found) = Lesson::read(file, text);
+    let mut found = errors(&found);
+    if found.is_empty() {
+        let mut prover = proof::Prover::new(file, &lesson, proof::Extent::WithoutTricks);
+        while errors(prover.found()).is_empty() && prover.step() {}
+        found = errors(prover.found());
+    }
+    (lesson, found)
+}
+
 /// The parts that hold anything, with an empty line between each two.
 pub(crate) fn paragraphs(parts: &[String]) -> String {
     let filled = parts.iter().filter(|part| !part.trim().is_empty());
@@ -118,7 +120,11 @@ pub(crate) fn paragraphs(parts: &[String]) -> String {
 impl Step {
     /// The step's part of a file. `bound` has the `let` lines of the steps before it.
     fn section(&self, number: usize, bound: &mut BTreeSet<String>) -> String {
-        let heading = format!("## {number}. {}", self.heading);
+        self.below(format!("## {number}. {}", self.heading), bound)
+    }
+
+    /// Like [`Self::section`], below this line.
+    pub(crate) fn below(&self, heading: String, bound: &mut BTreeSet<String>) -> String {
         let mut parts = vec![heading, self.text.clone(), self.check(bound)];
         parts.extend(self.hints.iter().map(|hint| fence("hint", hint.trim_matches('\n'))));
         if !self.solution.is_empty() {

@@ -108,6 +108,14 @@ impl Stage {
     }
 }
 
+/// Gives a step the time that its lines allow, and says whether it has passed.
+pub(crate) fn wait_for_step(playthrough: &mut Playthrough, step: usize) -> bool {
+    let patience_ms = playthrough.player().step().map_or(0, lesson::Step::patience_ms);
+    let until = playthrough.now().after_us(patience_ms * 1000);
+    while playthrough.player().current() == step && playthrough.step(until).is_some() {}
+    playthrough.player().current() > step
+}
+
 /// An entry without output or hint.
 pub(crate) fn entry(action: Action) -> Entry {
     Entry { place: Place::default(), action, expected: Vec::new(), hint: String::new() }

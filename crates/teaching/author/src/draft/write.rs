@@ -47,6 +47,11 @@ pub(crate) fn fence(info: &str, text: &str) -> String {
     format!("{marks}{info}\n{}\n{marks}\n", text.trim_end_matches('\n'))
 }
 
+/// The `file` block of a machine, a path and a content.
+pub(crate) fn file((machine, path, content): &(String, String, String)) -> String {
+    fence("file", &format!("{machine}:{path}\n{content}"))
+}
+
 /// The words of `cluster:` that give these machines, if any do.
 pub(crate) fn cluster(cluster: &Cluster) -> Option<String> {
     let all = cluster.machines.len();

@@ -1,9 +1,14 @@
 //! Lets a teacher ask for the goal of a step, and not for her own way to it.
 
 use super::demands::{self, Known, Texts};
-use super::{Offer, Recording, entries_of, recovery};
+use super::rest::Rest;
+use super::source::Source;
+use super::steps::{bindings, is_beyond_recording, name_draws};
+use super::{Offer, Recording, Take, drawn, recovery};
 use crate::draft::stage::Stage;
-use lesson::{Cluster, Lesson};
+use crate::draft::write;
+use lesson::format::transcript::Action;
+use lesson::{Cluster, Playthrough};
 use serde::{Deserialize, Serialize};
 
 /// A value that a ticked line demands, and that the student's text never names.
@@ -20,7 +25,17 @@ impl Recording {
     /// What a step demands without the texts so far saying so.
     #[must_use]
     pub fn unnamed(&self, step: usize) -> Vec<Unnamed> {
-        let Some(known) = self.known(step) else { return Vec::new() };
+        self.unnamed_with(step, &self.solutions())
+    }
+
+    /// The text of each step's first solution.
+    pub(super) fn solutions(&self) -> Vec<String> {
+        let source = self.source.as_deref().map(Source::read);
+        self.takes.iter().map(|take| write::transcript(&take.entries(source.as_ref()))).collect()
+    }
+
+    pub(super) fn unnamed_with(&self, step: usize, solutions: &[String]) -> Vec<Unnamed> {
+        let Some(known) = self.known(step, solutions) else { return Vec::new() };
         let mut all = Vec::new();
         for (offer, line) in self.outline.steps[step].offers.iter().enumerate() {
             if line.is_ticked {
@@ -42,7 +57,7 @@ impl Recording {
     }
 
     fn free_in(&mut self, step: usize, values: &[String]) {
-        let Some(known) = self.known(step) else { return };
+        let Some(known) = self.known(step, &self.solutions()) else { return };
         let mut offers = self.outline.steps[step].offers.clone();
         let mut freed = Vec::new();
         for offer in offers.iter_mut().filter(|offer| offer.is_ticked) {
@@ -53,33 +68,44 @@ impl Recording {
                 offer.is_ticked = false;
             }
         }
-        merge(&mut offers, freed);
+        merge(&mut offers, freed, &self.takes[step]);
         self.outline.steps[step].offers = offers;
     }
 
-    /// Makes the lesson one of "find and mend". A step that mends nothing keeps its ticks.
+    /// Makes the lesson one of "find and mend", or gives it its former ticks back. A step that
+    /// mends nothing keeps its ticks.
     pub fn hide_causes(&mut self, is_hidden: bool) {
-        self.hides_causes = is_hidden;
-        if !is_hidden {
+        if is_hidden && !self.is_mystery {
+            self.ask_for_recoveries();
+        }
+        self.is_mystery = is_hidden;
+        if is_hidden {
             return;
         }
-        let (lesson, _) = Lesson::read("", &self.beginning().text());
-        let mut stage = Stage::new(&Lesson { steps: Vec::new(), ..lesson }, self.seed);
-        for (step, take) in self.outline.steps.iter_mut().zip(&self.takes) {
-            let solution = entries_of(&take.solution);
-            let recovered = recovery::offers(&stage, &take.lets, &solution);
-            for offer in &mut step.offers {
-                offer.is_ticked &= recovered.is_empty();
-            }
-            merge(&mut step.offers, recovered);
-            stage.go_on(&take.lets);
-            for entry in &solution {
-                stage.play(entry);
+        for (step, take) in self.outline.steps.iter_mut().zip(&mut self.takes) {
+            let Some(ticked) = take.plain_ticks.take() else { continue };
+            for offer in step.offers.iter_mut().filter(|offer| !is_beyond_recording(&offer.claim)) {
+                offer.is_ticked = ticked.contains(&offer.claim);
             }
         }
     }
 
-    fn known(&self, step: usize) -> Option<Known<'_>> {
+    fn ask_for_recoveries(&mut self) {
+        let mut recovered = Vec::new();
+        // The steps behind one that does not pass keep their ticks, and the proof tells of that one.
+        let _ =
+            self.solve(self.takes.len(), &mut |step, lab| recovered.push((step, recovery_in(lab))));
+        let source = self.source.as_deref().map(Source::read);
+        for (step, offers) in recovered {
+            let take = &mut self.takes[step];
+            if let Some(source) = &source {
+                take.drawn = drawn::meant(&source.lesson, &source.section(take.origin));
+            }
+            ask_only_for(offers, &mut self.outline.steps[step].offers, take);
+        }
+    }
+
+    fn known(&self, step: usize, solutions: &[String]) -> Option<Known<'_>> {
         let offers = &self.outline.steps.get(step)?.offers;
         let mut read = format!("{}\n{}", self.outline.title, self.outline.intro);
         for own in &self.outline.steps[..=step] {
@@ -95,16 +121,48 @@ impl Recording {
         for (machine, path, text) in &self.files {
             given.push_str(&format!("\n{machine}:{path}\n{text}"));
         }
-        let solution = &self.takes.get(step)?.solution;
-        let earlier = String::from_iter(self.takes[..step].iter().map(|take| &*take.solution));
+        let solution = solutions.get(step)?;
+        let earlier = solutions[..step].concat();
         Some(Known::new(Texts { read: &read, given: &given, earlier: &earlier, solution }, offers))
     }
 }
 
-/// Adds offers to those of a step. Each takes the place of one with the same line.
-fn merge(offers: &mut Vec<Offer>, more: Vec<Offer>) {
+/// What recovers through the first solution of the open step.
+fn recovery_in(lab: &Playthrough) -> Vec<Offer> {
+    let step = lab.player().step();
+    let mut solution =
+        step.and_then(|step| step.solutions.first()).cloned().unwrap_or_default().entries;
+    solution.retain(|entry| !matches!(entry.action, Action::Answer { .. }));
+    let start = Stage { playthrough: lab.clone() };
+    let mut end = start.clone();
+    for entry in &solution {
+        end.play(entry);
+    }
+    // A written solution need not wait for its own consequences.
+    solution.extend(Rest::of(end.desk()).pause(u64::MAX));
+    recovery::offers(&start, &bindings(step), &solution)
+}
+
+/// Ticks a step's recovery instead of its other lines, if it has one.
+pub(super) fn ask_only_for(mut recovered: Vec<Offer>, offers: &mut Vec<Offer>, take: &mut Take) {
+    if recovered.is_empty() {
+        return;
+    }
+    let ticked = offers.iter().filter(|offer| offer.is_ticked);
+    take.plain_ticks = Some(ticked.map(|offer| offer.claim.clone()).collect());
+    for offer in offers.iter_mut() {
+        offer.is_ticked &= is_beyond_recording(&offer.claim);
+    }
+    name_draws(&mut recovered, &take.drawn);
+    merge(offers, recovered, take);
+}
+
+/// Adds offers to those of a step. Each takes the place of one with the same line, but leaves it a
+/// sentence that a person wrote.
+fn merge(offers: &mut Vec<Offer>, more: Vec<Offer>, take: &Take) {
     for offer in more {
         match offers.iter_mut().find(|known| known.claim == offer.claim) {
+            Some(known) if take.is_written(known) => known.is_ticked = offer.is_ticked,
             Some(known) => *known = offer,
             None => offers.push(offer),
         }

@@ -6,32 +6,47 @@
 //! | `retake`, `rest` | play those entries in the lesson's own lab, and cut them into steps |
 //! | `offers` | says what a step could check, and suggests some of it |
 //! | `demands`, `recovery`, `goals` | free what her text never names, or ask only for a recovery |
-//! | `outline` | holds her words and her ticks |
-//! | `finish` | writes the lesson, with solutions that do only what is ticked |
+//! | `steps`, `drawn` | put such a step into the recording, perhaps in the place of a former one |
+//! | `outline`, `overview` | hold her words and her ticks, and tell what follows from them |
+//! | `edits`, `cursor` | open a file, rearrange steps, and bring a lab to any of them |
+//! | `finish`, `trim` | write the lesson, with solutions that do only what is ticked |
+//! | `source` | reads an opened file, and rewrites only the lines that she has changed |
 //!
-//! **Invariant:** a sentence is offered only after its line has held in the lesson's own lab.
+//! **Invariant:** a new sentence is offered only after its line has held in the lesson's own lab.
+//! No edit loses what she has typed.
 
+mod cursor;
 mod demands;
+mod drawn;
+mod edits;
 mod entries;
 mod finish;
 mod goals;
 mod offers;
 mod outline;
+mod overview;
 mod recovery;
 mod rest;
 mod retake;
+mod source;
+mod steps;
 mod tape;
+mod trim;
 
+pub use cursor::{LAB_FILE, Unsolved};
+pub use edits::Unopened;
 pub use finish::worded;
 pub use goals::Unnamed;
 pub use outline::{Edit, Field, Offer, Outline, OutlineStep};
+pub use overview::{Overview, StepOverview};
 
 use crate::draft::changes::{self, Weight};
-use crate::draft::names::Names;
-use crate::draft::stage::Stage;
 use crate::draft::{Draft, write};
 use api::Release;
+use cursor::Cursor;
+use edits::Aside;
 use lesson::format::diagnostic::Findings;
+use lesson::format::draw::Drawn;
 use lesson::format::grammar::Lines;
 use lesson::format::transcript::{Entry, transcript};
 use lesson::work::ReplayError;
@@ -40,6 +55,8 @@ use locale::{say, text};
 use rest::Rest;
 use serde::{Deserialize, Serialize};
 use shell::Desk;
+use source::Source;
+use std::collections::BTreeSet;
 use tape::{Mark, Tape};
 
 /// A lesson that is being recorded. The page keeps it as JSON, so a new field needs a default.
@@ -58,21 +75,62 @@ pub struct Recording {
     start: Mark,
     /// One for each step of the outline.
     takes: Vec<Take>,
-    /// The lesson is one of "find and mend".
+    /// The file that was opened, as it was then.
     #[serde(default)]
-    hides_causes: bool,
+    source: Option<String>,
+    #[serde(default)]
+    cursor: Cursor,
+    #[serde(default)]
+    aside: Vec<Aside>,
+    /// The lesson has `clues: no`.
+    #[serde(default)]
+    is_mystery: bool,
 }
 
 /// What was done in a step.
-#[derive(Clone, Debug, PartialEq, Serialize, Deserialize)]
+#[derive(Clone, Debug, Default, PartialEq, Serialize, Deserialize)]
+#[serde(default)]
 struct Take {
+    /// Empty until [`Recording::keep_ids`] has given it one.
+    id: String,
+    /// The step's place in the opened file.
+    origin: Option<usize>,
     /// The `let` lines of the objects whose names are drawn.
     lets: Vec<String>,
-    /// The text of the `solution` block.
+    /// The text of the `solution` block; empty while the opened file has the solution.
     solution: String,
     /// The text of the `traffic` block, if the traffic was switched.
     traffic: Option<String>,
     end: Mark,
+    /// The drawn values that the step was recorded with.
+    drawn: Vec<Drawn>,
+    /// The claims whose sentences the teacher has written.
+    reworded: BTreeSet<String>,
+    /// The claims that were ticked before the step asked only for a recovery.
+    plain_ticks: Option<BTreeSet<String>>,
+    /// The files that she dropped during the step, which the solution writes.
+    dropped_files: Vec<(String, String, String)>,
+    /// The student gets those files with the lesson instead.
+    gives_files: bool,
+}
+
+impl Take {
+    /// The first solution, from the opened file unless it was recorded.
+    fn entries(&self, source: Option<&Source>) -> Vec<Entry> {
+        let Some((source, origin)) = source.zip(self.origin).filter(|_| !self.is_recorded()) else {
+            return entries_of(&self.solution);
+        };
+        source.lesson.steps[origin].solutions.first().cloned().unwrap_or_default().entries
+    }
+
+    /// Whether a person may have written an offer's sentence.
+    fn is_written(&self, offer: &Offer) -> bool {
+        self.origin.is_some() || self.reworded.contains(&offer.claim)
+    }
+
+    const fn is_recorded(&self) -> bool {
+        self.origin.is_none() || !self.solution.is_empty()
+    }
 }
 
 /// A recorded lesson.
@@ -139,7 +197,10 @@ impl Recording {
             files: lesson.files,
             start: Mark::beginning_of(work),
             takes: Vec::new(),
-            hides_causes: false,
+            source: None,
+            cursor: Cursor::default(),
+            aside: Vec::new(),
+            is_mystery: false,
         }
     }
 
@@ -153,7 +214,7 @@ impl Recording {
         let mut tape = Tape::play(work, lesson, start, recording.start)?;
         recording.start = start;
         recording.add_files(&tape);
-        let mut stage = recording.stage(&mut tape.names);
+        let mut stage = recording.stage_from(recording.before_steps(Vec::new()), &mut tape.names);
         let before = stage.desk().clone();
         let setup = retake::setup(&mut stage, &mut tape);
         recording.setup.push_str(&write::transcript(&setup));
@@ -168,22 +229,33 @@ impl Recording {
     /// # Errors
     /// See [`Refusal`]. The recording is then as it was.
     pub fn end_step(&mut self, work: &Work, lesson: &Lesson) -> Result<(), Refusal> {
-        let last = self.takes.last().map_or(self.start, |take| take.end);
-        if !self.start.is_in(work) {
+        let in_lab = self.steps_in_lab();
+        let first = self.cursor.mark.unwrap_or(self.start);
+        let last = self.takes[in_lab.clone()].last().map_or(first, |take| take.end);
+        if self.cursor.is_lost || !first.is_in(work) {
             return Err(Refusal::OtherLab);
         }
         if !last.is_in(work) {
             return Err(Refusal::Undone);
         }
         let mut tape = Tape::play(work, lesson, self.start, last).map_err(Refusal::Unplayable)?;
+        let solved = self.solve(in_lab.start, &mut |_, _| {}).map_err(|_| Refusal::OtherLab)?;
+        let mut stage = self.stage_from(solved, &mut tape.names);
+        let before = stage.desk().clone();
         let mut longer = self.clone();
-        longer.add_files(&tape);
-        longer.add_steps(&mut tape, Mark::end_of(work));
-        let added = &mut longer.outline.steps[self.takes.len()..];
-        if added.iter().all(|step| step.offers.is_empty()) {
+        longer.keep_ids();
+        let mut is_seen = false;
+        while !tape.deeds.is_empty() {
+            is_seen |= longer.add_step(&mut stage, &mut tape, Mark::end_of(work));
+        }
+        note_differences(&mut tape, &before, stage.desk());
+        if !is_seen {
             return Err(Refusal::NothingToCheck(tape.remarks));
         }
-        added[0].remarks = tape.remarks;
+        longer.keep_ids();
+        let added = in_lab.end..longer.steps_in_lab().end;
+        let added = &mut longer.outline.steps[added];
+        added[0].remarks.extend(tape.remarks);
         for step in &mut added[1..] {
             step.was_cut_off = true;
         }
@@ -207,22 +279,21 @@ impl Recording {
         Ok(())
     }
 
-    /// Takes back the last [`Self::end_step`]. What was done belongs to the next step again.
-    pub fn reopen_step(&mut self) {
-        self.takes.truncate(self.first_of_last_steps());
-        self.outline.steps.truncate(self.takes.len());
-    }
-
     /// The place of the first step that the last [`Self::end_step`] has added.
     #[must_use]
     pub fn first_of_last_steps(&self) -> usize {
-        let last = self.takes.last().map(|take| take.end);
-        self.takes.iter().take_while(|take| Some(take.end) != last).count()
+        let in_lab = self.steps_in_lab();
+        let takes = &self.takes[in_lab.clone()];
+        let last = takes.last().map(|take| take.end);
+        in_lab.start + takes.iter().take_while(|take| Some(take.end) != last).count()
     }
 
     /// The lesson's id, which also names its file.
     #[must_use]
     pub fn id(&self) -> String {
+        if let Some(text) = &self.source {
+            return Lesson::header(text).id;
+        }
         let id = crate::draft::id::own_id(&self.outline.title);
         if id.is_empty() { write::id(text!("draft.title").read()) } else { id }
     }
@@ -235,19 +306,9 @@ impl Recording {
         }
     }
 
-    fn add_steps(&mut self, tape: &mut Tape, end: Mark) {
-        let mut stage = self.stage(&mut tape.names);
-        let before = stage.desk().clone();
-        while !tape.deeds.is_empty() {
-            let step = retake::step(&stage, tape);
-            let solution = write::transcript(&step.solution);
-            let claims = String::from_iter(step.statements.iter().map(|own| own.claim.as_str()));
-            let lets = tape.names.lets(&[solution.as_str(), &claims].concat());
-            let offers = offers::confirmed(&mut stage, &lets, step);
-            self.outline.steps.push(OutlineStep { offers, ..OutlineStep::default() });
-            self.takes.push(Take { lets, solution, traffic: tape.traffic.take(), end });
-        }
-        note_differences(tape, &before, stage.desk());
+    /// The files that were dropped during a step, and that the student gets all the same.
+    fn given_files(&self) -> impl Iterator<Item = &(String, String, String)> {
+        self.takes.iter().filter(|take| take.gives_files).flat_map(|take| &take.dropped_files)
     }
 
     /// The lesson without its steps.
@@ -260,28 +321,12 @@ impl Recording {
             release: self.release,
             seed: self.seed,
             minutes: 5,
-            is_mystery: self.hides_causes,
             intro: self.outline.intro.clone(),
-            files: self.files.clone(),
+            is_mystery: self.is_mystery,
+            files: self.files.iter().chain(self.given_files()).cloned().collect(),
             setup: entries_of(&self.setup),
             ..Draft::default()
         }
-    }
-
-    /// The lesson's own lab behind its last step.
-    fn stage(&self, names: &mut Names) -> Stage {
-        let (lesson, _) = Lesson::read("", &self.beginning().text());
-        let mut stage = Stage::new(&Lesson { steps: Vec::new(), ..lesson }, self.seed);
-        names.run_again();
-        names.learn(stage.desk());
-        for take in &self.takes {
-            stage.go_on(&take.lets);
-            for entry in entries_of(&take.solution) {
-                stage.play(&entry);
-                names.learn(stage.desk());
-            }
-        }
-        stage
     }
 }
 

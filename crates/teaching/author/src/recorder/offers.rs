@@ -215,8 +215,8 @@ pub(super) fn parsed(claim: &str) -> Option<Line> {
     one_step(&[claim.to_owned()]).steps.pop()?.check.lines.pop()
 }
 
-/// The `free` line of a step. It tells the proof which other ways the ticks allow on purpose.
-pub(super) fn free_line(offers: &[Offer], is_mystery: bool) -> Option<String> {
+/// The words of a step's `free` line, which tell the proof what the ticks allow on purpose.
+pub(super) fn free_words(offers: &[Offer], is_mystery: bool) -> BTreeSet<String> {
     let mut words = BTreeSet::from_iter(is_mystery.then(|| ANY_REPAIR.to_owned()));
     for offer in offers {
         let Some(line) = parsed(&offer.claim) else { continue };
@@ -225,6 +225,10 @@ pub(super) fn free_line(offers: &[Offer], is_mystery: bool) -> Option<String> {
         }
         words.extend(waived(&line).filter(|_| !offer.is_ticked).map(str::to_owned));
     }
+    words
+}
+
+pub(super) fn free_line(words: BTreeSet<String>) -> Option<String> {
     (!words.is_empty()).then(|| format!("free {}", Vec::from_iter(words).join(", ")))
 }
 

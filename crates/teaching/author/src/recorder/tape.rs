@@ -19,7 +19,7 @@ const PATIENCE_US: u64 = 60_000_000;
 const MOMENT_US: u64 = 1_000_000;
 
 /// A place in a work. An instant would not do, since the lab's clock may stand between two acts.
-#[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, Deserialize)]
+#[derive(Clone, Copy, Debug, Default, PartialEq, Eq, Serialize, Deserialize)]
 pub(super) struct Mark {
     /// The seed of the work's lab.
     lab: u64,
@@ -48,6 +48,11 @@ impl Mark {
     pub(super) fn end_of(work: &Work) -> Self {
         let instants = instants(&work.acts);
         Self { lab: work.head.seed, acts: instants.len(), last_at: instants.last().copied() }
+    }
+
+    /// A seed for a work in which this mark is not.
+    pub(super) const fn next_lab(self) -> u64 {
+        self.lab.wrapping_add(1)
     }
 
     pub(super) fn is_in(self, work: &Work) -> bool {
@@ -200,12 +205,19 @@ impl Listener {
                 return Some(command(entries::working_machine(desk), &line));
             }
             DeskInput::PutFile { machine, path, content } if self.first_at.is_some() => {
-                // The lesson gives the file to the student, so it is no change of a step.
-                self.tape.before.input(input.clone());
-                match String::from_utf8(content.clone()) {
-                    Ok(text) => self.tape.dropped_files.push((machine.clone(), path.clone(), text)),
-                    Err(_) => self.leave_out(path),
+                let Ok(text) = std::str::from_utf8(content) else {
+                    self.tape.before.input(input.clone());
+                    self.leave_out(path);
+                    return None;
+                };
+                self.tape.dropped_files.push((machine.clone(), path.clone(), text.to_owned()));
+                if self.acts > self.start.acts {
+                    // The step may ask for this very file, so it counts as written there.
+                    self.tape.names.typed(text);
+                    return Some(entries::of_file(machine, path, &text.replace("\r\n", "\n")));
                 }
+                // The lesson gives the file to the student, so it is no change of the setup.
+                self.tape.before.input(input.clone());
             }
             DeskInput::Browse(Browse::Post { to, .. }) => self.leave_out(&format!("POST {to}")),
             DeskInput::Browse(_)

@@ -8,7 +8,7 @@ use lesson::format::markdown::plain_blocks;
 use lesson::{Lesson, Playthrough};
 
 /// A transcript in which a line without a prompt is typed on node1.
-fn script(lines: &str) -> String {
+pub(super) fn script(lines: &str) -> String {
     let prompted = lines.lines().map(str::trim_start).map(|line| {
         let is_whole = line.starts_with(['@', '>']) || line.starts_with("root@");
         if is_whole { format!("{line}\n") } else { format!("root@node1 $ {line}\n") }
@@ -26,7 +26,7 @@ fn record(mut teacher: Teacher, setup: &str, steps: &[(&str, &str)]) -> Recordin
     recording
 }
 
-/// Records a lesson of an earlier recorder once more. The files are written in the second step.
+/// Records a lesson of an earlier recorder once more. The files are dropped in the second step.
 fn record_again(name: &str) -> Recording {
     let file = format!("{}/../../../tests/lessons/teacher/{name}", env!("CARGO_MANIFEST_DIR"));
     let mut former = Lesson::parse(name, &std::fs::read_to_string(file).unwrap()).unwrap();
@@ -35,7 +35,7 @@ fn record_again(name: &str) -> Recording {
     let mut recording = teacher.start_after("");
     for (place, step) in former.steps.iter().enumerate() {
         for (machine, path, text) in files.iter().filter(|_| place == 1).cloned() {
-            teacher.input(shell::DeskInput::SaveFile { machine, path, text });
+            teacher.input(shell::DeskInput::PutFile { machine, path, content: text.into() });
         }
         teacher.play(&step.solutions[0]);
         teacher.step(&mut recording, "").unwrap();
@@ -44,7 +44,7 @@ fn record_again(name: &str) -> Recording {
     recording
 }
 
-fn write(recording: &mut Recording, step: usize, text: &str) {
+pub(super) fn write(recording: &mut Recording, step: usize, text: &str) {
     recording.outline.edit(Edit::Write(Field::Text(step), text.to_owned()));
 }
 

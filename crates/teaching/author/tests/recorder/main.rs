@@ -1,6 +1,7 @@
 //! What the recorder makes of a teacher's work, and the steps that recipes add.
 #![expect(clippy::unwrap_used, reason = "a test's helpers may stop it")]
 
+mod edits;
 mod goals;
 
 use api::Release;
