@@ -84,7 +84,8 @@ shelf.everything = async () => {
 // Work that is not kept would be gone without a word. A lab in a course's page is tried, not kept.
 addEventListener("beforeunload", (event) => {
   const lost = document.querySelector("[data-saved=false]") && document.querySelector("[data-exit]");
-  if (lost && !("embed" in root.dataset)) event.preventDefault();
+  const unkept = document.querySelector("[data-recording=unkept]");
+  if ((lost || unkept) && !("embed" in root.dataset)) event.preventDefault();
 });
 
 addEventListener("click", (event) => event.target.closest?.("[data-menu=share]") && persist());

@@ -92,7 +92,7 @@ impl Worker {
             Order::Look(file, text) => news.push(tools.proofs.look(&file, text)),
             Order::Prove(file, text) => tools.proofs.prove(&file, text),
             Order::Import(file, text) => tools.proofs.import(file, &text),
-            Order::Record(asked) => news.extend(tools.recorder.answer(asked, lab, &tools.proofs)),
+            Order::Record(asked) => tools.recorder.answer(asked, lab, &tools.proofs),
             Order::Rehearse(asked) => news.extend(tools.rehearser.answer(asked)),
         }
     }

@@ -140,7 +140,6 @@ fn an_election_is_recorded() -> Result<()> {
     press(&journey, "start")?;
     enter_on(&journey, "manager2", "desligar manager1")?;
     end_step(&journey, "Outro gerente é o líder", "Tire o líder do ar.")?;
-    journey.click(".choice[title*='power == off'] input")?;
     prove(&journey)?;
     journey.screenshot("recorder-proven", 1920, 1080)?;
 
@@ -186,5 +185,50 @@ fn a_recording_outlives_its_trial_although_the_storage_is_full() -> Result<()> {
     try_as_student(&journey)?;
     journey.click("[data-write=text]")?;
     journey.see(".take :checked:enabled")?;
+    has_fields(&journey, &["", "", "", "Liste os nós."])?;
+    journey.reload()?;
+    journey.see(".take :checked:enabled")?;
     has_fields(&journey, &["", "", "", "Liste os nós."])
+}
+
+const BY_HAND: &str = include_str!("../../../lessons/teacher/by-hand.md");
+
+fn press_in(journey: &Journey, step: &str, button: &str) -> Result<()> {
+    journey.press(&format!("[data-step={step}] [data-record={button}]:enabled"))
+}
+
+#[test]
+fn a_saved_lesson_is_changed_and_the_recording_before_it_stays() -> Result<()> {
+    let journey = begin()?;
+    press(&journey, "start")?;
+    journey.see(".recorder textarea:enabled")?;
+    journey.type_into(".recorder textarea", "A anterior")?;
+    journey.drop_file("a-mao.md", BY_HAND.as_bytes())?;
+    press_in(&journey, "copie", "insert")?;
+    journey.wait_for_text(".recorder [role=status]", "antes do 2")?;
+    journey.settle();
+    run(&journey, "docker volume create extra; docker volume ls", "DRIVER")?;
+    journey.reload()?;
+    press(&journey, "end")?;
+    journey.see("[data-record=try]")?;
+    journey.type_into("[data-step=passo-1] .words:last-child textarea", "Crie um **volume**.")?;
+    journey.wait_for_text("[data-step=passo-1] .preview b", "volume")?;
+    journey.wait_for_text("[data-step=passo-1] .unnamed", "extra")?;
+
+    press_in(&journey, "copie", "remove")?;
+    journey.wait_for_text(".found .finding", "P203")?;
+    press(&journey, "restore")?;
+    journey.see(".found .c-ok")?;
+    journey.keep_downloads()?;
+    press(&journey, "download")?;
+    let text = offered(&journey)?;
+    let lost = Vec::from_iter(BY_HAND.lines().filter(|line| !text.contains(line)));
+    ensure!(lost == ["## 2. Copie", "## 3. Apague"] && text.contains("create extra"), "{text}");
+
+    journey.press("details:has([data-record=resume]) > summary")?;
+    press(&journey, "resume")?;
+    journey.wait_until("document.querySelector('.recorder textarea')?.value == 'A anterior'")?;
+    journey.drop_file("a-mao.md", BY_HAND.replace("```console", "```text").as_bytes())?;
+    journey.wait_for_text(".writer h2", "a-mao.md")?;
+    journey.wait_for_text("body", "Faltam soluções")
 }

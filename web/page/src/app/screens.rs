@@ -148,7 +148,7 @@ impl App {
             return writer_pane(shared.language, draft, here, &self.to.teaching);
         }
         if let Some(recorder) = teaching.open_recorder() {
-            return recorder_pane(shared.language, recorder, here, &self.to.teaching);
+            return recorder_pane(&self.prose(), recorder, here, &self.to.teaching);
         }
         html! {
             <LessonPane context={self.prose()} lesson={shared.frame.lesson.clone()}

@@ -45,11 +45,14 @@ use share::Rc;
 use shell::DeskInput;
 use std::collections::VecDeque;
 use wire::files::Told;
+use wire::recording::Told as Recorded;
 use wire::{Form, News, Order, Origin};
 use yew::Callback;
 
 /// The setting that holds the lesson being written: its file, a line end, its text.
 const DRAFT: &str = "draft";
+/// The setting that holds the draft before that one.
+const FORMER_DRAFT: &str = "former-draft";
 
 /// Carries effects out.
 pub(crate) struct Effects {
@@ -112,6 +115,7 @@ impl Effects {
             effects.out.push(Action::Saved(Save::Absent));
         }
         let mut actions = effects.run(Effect::Labs(first));
+        actions.extend(effects.return_to_recorder());
         actions.extend(course.into_iter().chain(then).chain(stack));
         (effects, actions)
     }
@@ -163,19 +167,30 @@ impl Effects {
                 });
             }
             Effect::Look(file, text) => {
-                let kept = storage::set_setting(DRAFT, &[&file, "\n", &text].concat());
+                let kept = storage::set_or_rescue_setting(DRAFT, &[&file, "\n", &text].concat());
                 self.out.push(write(Write::Kept(kept)));
                 self.link.give(Order::Look(file, text));
             }
             Effect::Draft(origin) => {
-                let kept = storage::setting(DRAFT).filter(|_| origin == Origin::Last);
+                let last = storage::rescued_setting(DRAFT);
+                let kept = match origin {
+                    Origin::Last => last,
+                    Origin::Former => storage::rescued_setting(FORMER_DRAFT).or(last),
+                    Origin::Lesson | Origin::Model => None,
+                };
                 match kept.as_ref().and_then(|kept| kept.split_once('\n')) {
                     Some((file, text)) => self.take(News::Draft(file.into(), text.into())),
                     None => self.link.give(Order::Draft(origin)),
                 }
             }
-            Effect::OpenRecording => self.open_recording(),
-            Effect::KeepRecording(text) => self.keep_recording(&text),
+            Effect::KeepFormerDraft(new) => {
+                let last = storage::rescued_setting(DRAFT).unwrap_or_default();
+                if last.split_once('\n').is_some_and(|(_, text)| text != new) {
+                    storage::set_or_rescue_setting(FORMER_DRAFT, &last);
+                }
+            }
+            Effect::LeaveRecorder => recording::leave_recorder(),
+            Effect::OpenRecording(then) => self.open_recording(then),
             Effect::KeepRecordedLab => self.keep_recorded_lab(),
             Effect::OfferLink(end) => self.take(News::Link(end)),
             Effect::KeepStack(text, report) => storage::set_stack([&text, &report]),
@@ -243,6 +258,12 @@ impl Effects {
             News::Counted(counted) => Action::Teach(teaching::Action::Counted(counted)),
             News::Draft(file, text) => write(Write::Text(file, text.into())),
             News::StepAdded(text, place) => write(Write::StepAdded(text, place)),
+            News::Recorded(Recorded::Keep(text)) => return self.keep_recording(&text),
+            News::Recorded(Recorded::Lab(work)) => return self.open_recorded_lab(*work),
+            News::Recorded(Recorded::Unopened { name, text, reason }) => {
+                self.out.push(write(Write::Text(name, text.into())));
+                Action::Notice(Notice::plain(reason))
+            }
             News::Recorded(told) => recording::record(Record::Heard(told)),
             News::Found(text, found) => write(Write::Found(text.into(), Rc::new(found))),
             News::Proof(proof, found) => write(Write::Proof(proof, Rc::new(found))),
@@ -314,6 +335,9 @@ const fn write(write: Write) -> Action {
 /// Fetches the texts of a language, and then lets the page speak it.
 fn bring_language(tongue: Tongue, dispatch: Callback<Action>) {
     wasm_bindgen_futures::spawn_local(async move {
+        if recording::is_recorder_open() {
+            texts::bring_later(tongue).await;
+        }
         dispatch.emit(match texts::bring(tongue).await {
             true => Action::Speak(tongue),
             false => Action::Notice(Notice::plain(say!("page.no-language"))),

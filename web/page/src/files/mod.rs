@@ -9,6 +9,7 @@ pub(crate) mod read;
 use crate::shared::{DropTarget, Intent, Keeping, Notice, Screen};
 use crate::state::Action;
 use crate::teaching::building::Build;
+use crate::teaching::recording::Record;
 use crate::{rehearsing, teaching};
 use author::class::{self, has_ending, is_visible};
 use author::intake::is_zip_of_repository;
@@ -17,6 +18,7 @@ use lesson::format::bundle::file_name;
 use lesson::format::encoding::{document, is_binary};
 use lesson::format::saved::is_lesson;
 use wire::files::{FOR_MACHINE, Read, Told, figures, refused};
+use wire::recording::Asked;
 
 /// A truncated work counts, and a `daemon.json` does not.
 fn is_work(file: &Read) -> bool {
@@ -48,9 +50,10 @@ fn shall_open(file: &Read, on_machine: bool) -> bool {
 
 /// The actions for files that were read.
 pub(crate) fn sort_out(target: DropTarget, files: Vec<Read>) -> Vec<Action> {
+    let is_recording = matches!(target, DropTarget::Recorder(_));
     let machine = match target {
         DropTarget::Machine(machine) => return vec![Action::Put(machine, files)],
-        DropTarget::Any(machine) => Some(machine),
+        DropTarget::Any(machine) | DropTarget::Recorder(machine) => Some(machine),
         DropTarget::Course => return vec![to_course(files)],
         DropTarget::Class => None,
         DropTarget::Rehearsal => {
@@ -76,7 +79,7 @@ pub(crate) fn sort_out(target: DropTarget, files: Vec<Read>) -> Vec<Action> {
         Some(_) if !is_class && is_beside && files.iter().any(Read::is_course) => {
             vec![to_course(files)]
         }
-        Some(machine) if !is_class => open_or_put(machine, files),
+        Some(machine) if !is_class => open_or_put(machine, files, is_recording),
         machine => {
             files.retain(|file| !file.in_folder() || is_visible(&file.path));
             let count = teaching::Action::Count { files, new_class: machine.is_some() };
@@ -93,7 +96,7 @@ fn to_course(mut files: Vec<Read>) -> Action {
     Action::Teach(teaching::Action::Build(Build::Files(files)))
 }
 
-fn open_or_put(machine: String, files: Vec<Read>) -> Vec<Action> {
+fn open_or_put(machine: String, files: Vec<Read>, is_recording: bool) -> Vec<Action> {
     let (mut actions, mut others, mut opened) = (Vec::new(), Vec::new(), false);
     let (all, mut shown) = (files.clone(), Vec::new());
     for file in files {
@@ -106,7 +109,13 @@ fn open_or_put(machine: String, files: Vec<Read>) -> Vec<Action> {
             Ok(_) if opened => Action::Notice(Notice::files(Told::OneLesson(file.path))),
             Ok(text) => {
                 (opened, shown) = (true, missing_figures(&text));
-                Action::labs(Keeping::dropped(&file.path, attach(&text, &figures(&all), &[])))
+                let text = attach(&text, &figures(&all), &[]);
+                if is_recording && has_ending(&file.path, "md") && is_lesson(&text) {
+                    let asked = Asked::File { name: file.path, text };
+                    Action::Teach(teaching::Action::Record(Record::Ask(asked)))
+                } else {
+                    Action::labs(Keeping::dropped(&file.path, text))
+                }
             }
         });
     }

@@ -158,7 +158,7 @@ pub(crate) enum Part {
     End,
     /// The heading of the screen that has taken the lab's place.
     Screen,
-    /// The recorder's answer, and its last step.
+    /// The recorder's answer, and the step that it is about.
     Recorded,
     /// The address line of the small browser.
     Address,
@@ -188,7 +188,7 @@ pub(crate) fn reveal(part: Part) {
         Part::Recorded => {
             // The button that was pressed has lost the focus while it was disabled.
             focus(find(".recorder [role=status]").filter(|_| find(":focus:enabled").is_none()));
-            (".take:last-of-type", 0.0)
+            (".take.now", 0.0)
         }
         Part::Step => (".step.now", 0.0),
         Part::Hint => ("[data-hint]:last-child", 0.5),

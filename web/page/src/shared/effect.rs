@@ -48,11 +48,14 @@ pub(crate) enum Effect {
     Draft(Origin),
     /// A lesson's text is to be kept and read: its file, the text.
     Look(String, String),
-    /// The lab of the kept recording is to open, and then the recording.
-    OpenRecording,
-    KeepRecording(String),
+    /// The lab of the kept recording is to open, and then the recording. This is asked next.
+    OpenRecording(Option<wire::recording::Asked>),
     /// The open lab is that of the recording from now on.
     KeepRecordedLab,
+    /// A reload no longer returns to the recorder.
+    LeaveRecorder,
+    /// The kept draft is about to be replaced by this text.
+    KeepFormerDraft(String),
     /// A notice offers the address that ends so.
     OfferLink(String),
     /// The file and the report of the rehearsal are to outlast a reload of this tab.

@@ -67,6 +67,8 @@ pub(crate) enum DropTarget {
     Any(String),
     /// This machine, whatever they are.
     Machine(String),
+    /// Like `Any`, but a lesson opens in the recorder.
+    Recorder(String),
     /// The class that is shown.
     Class,
     /// The course that is being made.

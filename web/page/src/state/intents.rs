@@ -141,6 +141,9 @@ impl State {
             (DropTarget::Any(_), Screen::Class) => DropTarget::Class,
             (DropTarget::Any(_), Screen::Builder) => DropTarget::Course,
             (DropTarget::Any(_), Screen::Rehearsal) => DropTarget::Rehearsal,
+            (DropTarget::Any(machine), Screen::Lab) if self.teaching.open_recorder().is_some() => {
+                DropTarget::Recorder(machine)
+            }
             (target, _) => target,
         }
     }
@@ -156,7 +159,7 @@ impl State {
             self.teaching.break_off();
             return vec![Effect::Labs(order), Effect::Focus];
         } else if order.opens_another() || matches!(order, Keeping::Reopen(..)) {
-            self.teaching.leave_lab(matches!(order, Keeping::Model(..) | Keeping::Restart));
+            self.teaching.leave_lab(&order);
             self.leave_lab();
         } else if is_read || matches!(order, Keeping::TakeBack) {
             self.shared.notices.retain(|notice| !matches!(notice, Notice::Unread { .. }));

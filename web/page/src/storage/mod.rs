@@ -156,16 +156,36 @@ pub(crate) fn set_setting(name: &str, value: &str) -> bool {
     storage().is_some_and(|s| s.set_item(&["enxame.", name].concat(), value).is_ok())
 }
 
+fn tab_storage() -> Option<Storage> {
+    gloo::utils::window().session_storage().ok()?
+}
+
+/// Like [`set_setting`]. Without room, the tab's own storage keeps the value through a reload.
+pub(crate) fn set_or_rescue_setting(name: &str, value: &str) -> bool {
+    let is_kept = set_setting(name, value);
+    let key = ["enxame.", name].concat();
+    if let Some(tab) = tab_storage() {
+        let _ = if is_kept { tab.remove_item(&key) } else { tab.set_item(&key, value) };
+    }
+    is_kept
+}
+
+/// A setting that [`set_or_rescue_setting`] has kept.
+pub(crate) fn rescued_setting(name: &str) -> Option<String> {
+    let rescued = tab_storage().and_then(|tab| tab.get_item(&["enxame.", name].concat()).ok()?);
+    rescued.or_else(|| setting(name))
+}
+
 const STACK: [&str; 2] = ["enxame.stack", "enxame.stack-report"];
 
 /// The rehearsal's file and report. They may hold passwords, so they last only as long as the tab.
 pub(crate) fn stack() -> [String; 2] {
-    let read = |key| gloo::utils::window().session_storage().ok()??.get_item(key).ok()?;
+    let read = |key| tab_storage()?.get_item(key).ok()?;
     STACK.map(|key| read(key).unwrap_or_default())
 }
 
 pub(crate) fn set_stack(texts: [&str; 2]) {
-    let Ok(Some(storage)) = gloo::utils::window().session_storage() else { return };
+    let Some(storage) = tab_storage() else { return };
     for (key, text) in STACK.into_iter().zip(texts) {
         // Without room a text lasts as long as the page.
         let _ = storage.set_item(key, text);

@@ -64,11 +64,11 @@ pub(super) fn reduce(open: &mut Option<Draft>, shared: &mut Shared, write: Write
     if let Write::Text(file, text) = write {
         shared.tab = Tab::Lesson;
         shared.screen = Screen::Lab;
-        // The editor's undo brings back the text that stood there.
+        let former = Effect::KeepFormerDraft(text.to_string());
         let draft = Draft { file, text, open: true, ..Draft::default() };
         let look = Effect::Look(draft.file.clone(), draft.text.to_string());
         *open = Some(draft);
-        return vec![look];
+        return vec![former, look];
     }
     let Some(draft) = open else { return Vec::new() };
     match write {
@@ -150,7 +150,7 @@ mod tests {
     fn the_findings_of_an_older_text_are_dropped() {
         let (mut draft, mut shared) = (None, Shared::default());
         let first = Write::Text("a.md".into(), "um".into());
-        assert!(matches!(reduce(&mut draft, &mut shared, first)[..], [Effect::Look(..)]));
+        assert!(matches!(reduce(&mut draft, &mut shared, first)[..], [_, Effect::Look(..)]));
         reduce(&mut draft, &mut shared, Write::Typed("dois".into()));
         let late = Write::Found("um".into(), Rc::new(vec![at(1, 1)]));
         reduce(&mut draft, &mut shared, late);

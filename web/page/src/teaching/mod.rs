@@ -15,12 +15,13 @@ pub(crate) use class::class_pane;
 pub(crate) use recorder::recorder_pane;
 pub(crate) use teachers::teachers;
 
-use crate::shared::{Effect, Intent, Shared, set};
+use crate::shared::{Effect, Intent, Keeping, Shared, set};
 use building::{Build, Building};
 use draft::{Draft, Write};
 use locale::{Text, text};
 use recording::{Record, Recorder};
 use wire::files::Read;
+use wire::recording::Asked;
 use wire::{Counted, Export, Order, Proof};
 
 #[derive(Clone, Debug, Default, PartialEq)]
@@ -38,6 +39,8 @@ pub(crate) enum Action {
     Write(Write),
     /// Something happens to the lesson that is being recorded.
     Record(Record),
+    /// The lesson that is being written goes on in the recorder.
+    RecordDraft,
     /// Something happens to the course that is being made.
     Build(Build),
     /// Works are counted: with the class so far, or as a new one.
@@ -54,10 +57,18 @@ impl State {
     pub(crate) fn reduce(&mut self, shared: &mut Shared, action: Action) -> Vec<Effect> {
         match action {
             Action::Write(write) => {
-                if matches!(write, Write::Text(..)) {
-                    self.recorder = None;
-                }
-                draft::reduce(&mut self.draft, shared, write)
+                let left = self.recorder.take_if(|_| matches!(write, Write::Text(..)));
+                let mut effects = draft::reduce(&mut self.draft, shared, write);
+                effects.extend(left.map(|_| Effect::LeaveRecorder));
+                effects
+            }
+            Action::RecordDraft => {
+                let Some(Draft { file, text, .. }) = self.draft.take() else { return Vec::new() };
+                self.recorder = Some(Recorder::default());
+                vec![Effect::OpenRecording(Some(Asked::File {
+                    name: file,
+                    text: text.to_string(),
+                }))]
             }
             Action::Record(record) => {
                 if matches!(record, Record::Open) {
@@ -106,9 +117,11 @@ impl State {
     }
 
     /// A recording that has started belongs to its lab. Until then, new machines may be chosen.
-    pub(crate) fn leave_lab(&mut self, is_for_new_machines: bool) {
+    pub(crate) fn leave_lab(&mut self, order: &Keeping) {
         if let Some(recorder) = &mut self.recorder {
-            recorder.is_shown &= is_for_new_machines && recorder.outline.is_none();
+            let is_for_new_machines = matches!(order, Keeping::Model(..) | Keeping::Restart);
+            recorder.is_shown &= is_for_new_machines && recorder.outline.is_none()
+                || order.slot() == Some(&recording::brought_lab());
         }
     }
 
@@ -116,7 +129,7 @@ impl State {
     pub(crate) fn break_off(&mut self) {
         self.counted = Counted::Nothing;
         // The new worker gets the recording when its pane opens again.
-        self.leave_lab(false);
+        self.leave_lab(&Keeping::BreakOff);
         self.draft.iter_mut().for_each(|draft| draft.proof = Proof::None);
     }
 }

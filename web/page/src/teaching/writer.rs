@@ -63,11 +63,16 @@ pub(crate) fn writer_pane(
             { found(tongue, draft, dispatch) }
             <div class="acts tools from">
                 { recipes(tongue, dispatch) }
+                <button type="button" class="btn s" data-write="record"
+                    onclick={send(dispatch, Action::RecordDraft)}>
+                    { text!(tongue => "page.to-recorder") }</button>
                 <span class="c-2">{ text!(tongue => "page.begin-from") }</span>
                 { button(text!(tongue => "page.from-lesson"), "from-lesson",
                     Write::From(Origin::Lesson)) }
                 { button(text!(tongue => "page.from-model"), "from-model",
                     Write::From(Origin::Model)) }
+                { button(text!(tongue => "page.from-former"), "from-former",
+                    Write::From(Origin::Former)) }
             </div>
         </section>
     }

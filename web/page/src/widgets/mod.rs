@@ -125,6 +125,7 @@ pub(crate) fn chooser(
     let name = match target {
         DropTarget::Any(_) => "any",
         DropTarget::Machine(_) => "machine",
+        DropTarget::Recorder(_) => "recorder",
         DropTarget::Class => "class",
         DropTarget::Course => "course",
         DropTarget::Rehearsal => "stack",

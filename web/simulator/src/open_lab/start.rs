@@ -10,6 +10,7 @@ use locale::Tongue;
 use rehearsal::customers::KEPT_US;
 use share::Rc;
 use shell::Desk;
+use wire::recording::LAB_FILE;
 use wire::{Keep, News, Notice};
 
 /// Real milliseconds of a picture that may go into playing a kept lab again.
@@ -63,8 +64,8 @@ impl OpenLab {
     fn open(source: Source, work: &Work, lesson: &Lesson) -> Self {
         let (start, endless) = Playthrough::before(work, lesson);
         let start = match work.head.text {
-            Some(_) => start.with_calendar(|_| host::date()),
-            None => start.unjudged(),
+            Some(_) if work.lesson != LAB_FILE => start.with_calendar(|_| host::date()),
+            Some(_) | None => start.unjudged(),
         };
         let mut lab = Self::new(source, start);
         if let Some(place) = endless {

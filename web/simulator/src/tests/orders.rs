@@ -5,7 +5,7 @@ use api::{Release, SECOND_US};
 use lesson::work::Head;
 use lesson::{Switch, Work};
 use shell::DeskInput;
-use wire::recording::{Asked, Told};
+use wire::recording::{Asked, Change, Edit, Field, Told};
 use wire::{News, Order};
 
 fn free_lab() -> Work {
@@ -36,12 +36,27 @@ fn a_recording_outlives_the_lab_in_which_it_is_tried_although_the_storage_is_ful
     let mut page = Page::of(&free_lab());
     let stored = page.record(Asked::Start).unwrap();
     page.run("docker volume create dados");
-    let refused = page.record(Asked::EndStep).unwrap();
+    let refused = page.record(Asked::Change(Change::EndStep)).unwrap();
     assert_ne!(stored, refused);
     page.open(&begun(course::ENTRANCE, 1));
     for kept in [stored, String::new()] {
         assert_eq!(page.record(Asked::Open(kept)).as_ref(), Some(&refused));
     }
+}
+
+#[test]
+fn a_recording_that_makes_way_for_a_file_is_kept_and_comes_back_after_a_reload() {
+    let mut page = Page::of(&free_lab());
+    page.record(Asked::Start);
+    page.record(Asked::Change(Change::Edit(Edit::Write(Field::Title, "Só minha".into()))));
+    let text = author::skeleton("outra", "Outra");
+    let both = page.record(Asked::File { name: "outra.md".into(), text }).unwrap();
+    assert!(both.lines().map(|line| line.contains("Só minha")).eq([false, true]));
+    let mut reloaded = Page::of(&free_lab());
+    reloaded.record(Asked::Open(both));
+    // The file was not changed, so it needs no room.
+    let own = reloaded.record(Asked::Other(0)).unwrap();
+    assert!(own.lines().map(|line| line.contains("Só minha")).eq([true]));
 }
 
 #[test]
@@ -52,7 +67,7 @@ fn only_a_discard_erases_a_recording_and_another_tab_may_go_on_with_it() {
     let mut second = Page::of(&free_lab());
     second.record(Asked::Open(started));
     second.run("docker volume create dados");
-    let longer = second.record(Asked::EndStep).unwrap();
+    let longer = second.record(Asked::Change(Change::EndStep)).unwrap();
     assert_eq!(first.record(Asked::Open(longer.clone())), Some(longer));
     assert_eq!(first.record(Asked::Discard), Some(String::new()));
 }

@@ -14,7 +14,7 @@ use wire::{News, Notice, Origin, Proof, Recipe, lessons};
 /// Brings a text to write on.
 pub(crate) fn draft(origin: Origin, open: &Source) -> News {
     let found = match origin {
-        Origin::Last => own_lesson(open).filter(|_| !lessons::known(&open.file)),
+        Origin::Last | Origin::Former => own_lesson(open).filter(|_| !lessons::known(&open.file)),
         Origin::Lesson => own_lesson(open),
         Origin::Model => None,
     };
@@ -131,7 +131,7 @@ impl Proofs {
     }
 
     /// Ends a proof that is under way: the text it is about has changed.
-    fn stop_proving(&self) -> Rc<Cell<u32>> {
+    pub(super) fn stop_proving(&self) -> Rc<Cell<u32>> {
         self.begun.set(self.begun.get() + 1);
         self.begun.clone()
     }
