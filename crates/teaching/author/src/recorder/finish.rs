@@ -1,6 +1,6 @@
 //! Writes the lesson of a recording. Its solutions do no more than the ticked sentences need.
 
-use super::offers::{free_line, free_words};
+use super::offers::{free_line, free_words, parsed};
 use super::source::Source;
 use super::trim::trim;
 use super::{OutlineStep, Recorded, Recording, Take, entries_of};
@@ -9,7 +9,7 @@ use crate::draft::write::{fence, labelled};
 use crate::draft::{self, Draft, Step, paragraphs};
 use lesson::format::diagnostic::Findings;
 use lesson::{Diagnostic, Lesson, Place};
-use locale::{say, text};
+use locale::{Text, text};
 
 /// The code of something that the teacher did and the lesson lacks.
 const NOT_RECORDED: &str = "W230";
@@ -122,24 +122,25 @@ fn add_words(step: &mut Step, outline: &OutlineStep, traffic: Option<&str>) {
     step.after = rules.map(|rule| fence("feedback", rule)).collect();
 }
 
-/// The findings of the proof that say that a step checks too little.
-const TOO_LAX: [&str; 4] = ["P201", "P204", "W218", "W220"];
+/// The cures that need no editor, each behind the codes of its findings.
+const CURES: [(&[&str], Text); 4] = [
+    (&["P201", "P204", "W218", "W220"], text!("draft.tick-more")),
+    (&["P203", "P206", "W222"], text!("draft.redo")),
+    (&["W208"], text!("draft.harmless")),
+    (&["W221"], text!("draft.too-strict")),
+];
 
-/// The findings that recording a step again cures: it fails, or traps a hasty student.
-const OUTDATED: [&str; 3] = ["P203", "P206", "W222"];
-
-/// A finding for a teacher who sees the outline and not the file: with its line instead of that
-/// line's number, and with a cure that needs no editor.
+/// A finding for a teacher who sees the outline and not the file: with its sentence or its line
+/// instead of that line's number, and with a cure that needs no editor.
 #[must_use]
 pub fn worded(finding: &Diagnostic, text: &str) -> String {
     let Diagnostic { code, place, message, help, .. } = finding;
-    let line = text.lines().take(place.line as usize).last().unwrap_or_default().replace('`', "");
-    let help = if TOO_LAX.contains(code) {
-        &say!("draft.tick-more")
-    } else if OUTDATED.contains(code) {
-        &say!("draft.redo")
-    } else {
-        help
-    };
-    format!("`{line}`: {message} ({code}). {help}")
+    let line = text.lines().take(place.line as usize).last().unwrap_or_default();
+    let sentence = parsed(line).and_then(|check| check.label).filter(|label| !label.is_empty());
+    let subject = sentence.unwrap_or_else(|| format!("`{}`", line.replace('`', "")));
+    let cure = CURES.iter().find(|(codes, _)| codes.contains(code));
+    format!(
+        "{subject}: {message} ({code}). {}",
+        cure.map_or(help.as_str(), |(_, cure)| cure.read())
+    )
 }

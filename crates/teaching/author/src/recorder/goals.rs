@@ -19,6 +19,8 @@ pub struct Unnamed {
     pub offer: usize,
     /// The value, as a person writes it.
     pub value: String,
+    /// The line says nothing without the value, so freeing it takes its tick.
+    pub is_whole_line: bool,
 }
 
 impl Recording {
@@ -40,7 +42,9 @@ impl Recording {
         for (offer, line) in self.outline.steps[step].offers.iter().enumerate() {
             if line.is_ticked {
                 let values = demands::unnamed(line, &known);
-                all.extend(values.into_iter().map(|value| Unnamed { offer, value }));
+                let is_whole_line =
+                    !values.is_empty() && demands::freed(line, &values, &known).is_empty();
+                all.extend(values.into_iter().map(|value| Unnamed { offer, value, is_whole_line }));
             }
         }
         all

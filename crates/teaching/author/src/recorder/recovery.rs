@@ -110,7 +110,7 @@ impl Repair<'_> {
         }
         let sentence = match count {
             1 => say!("draft.runs", subject),
-            _ => say!("draft.service.converged", subject, count),
+            _ => say!("draft.service.enough", subject, count),
         };
         let was_failing = is_crashing(service, &self.before);
         let had_enough = holds(&self.before, &claim);

@@ -40,7 +40,12 @@ impl Pane<'_> {
     fn offer(&self, step: usize, at: usize, offer: &Offer) -> Html {
         if self.recorder.rewording == Some(step) && offer.is_ticked {
             let reword = move |sentence| Change::Reword { step, offer: at, sentence };
-            return self.text_area(&offer.claim, 2, &offer.sentence, reword.into());
+            return self.text_area(
+                text!(self.tongue => "page.record.sentence"),
+                2,
+                &offer.sentence,
+                reword.into(),
+            );
         }
         let hidden = say!(self.tongue => "page.record.hidden", claim = offer.claim);
         let sentence = if offer.sentence.is_empty() { &hidden } else { &offer.sentence };
@@ -67,6 +72,9 @@ impl Pane<'_> {
             let free = change(Change::Free { step, offer: unnamed.offer });
             html! {
                 <p class="c-warn unnamed">{ prose::sentence(&warning) }{ " " }
+                    if unnamed.is_whole_line {
+                        { text!(self.tongue => "page.record.unticks") }{ " " }
+                    }
                     { self.button("btn s", "free", text!("page.record.free"), free) }</p>
             }
         });
