@@ -24,7 +24,7 @@ mod works;
 
 use crate::files::{self, sort_out};
 use crate::platform::{dom, frame, location, report, texts, worker};
-use crate::shared::{Effect, Intent, Keeping, Menu, Mode, Notice, Reopen};
+use crate::shared::{Effect, Intent, Keeping, Menu, Mode, Notice, Place, Reopen};
 use crate::state::Action;
 use crate::storage::shelf::Pieces;
 use crate::storage::starting::Starting;
@@ -115,7 +115,10 @@ impl Effects {
             effects.out.push(Action::Saved(Save::Absent));
         }
         let mut actions = effects.run(Effect::Labs(first));
-        actions.extend(effects.return_to_recorder());
+        let names_screen = matches!(then, Some(Action::Go(Place::Screen(_))));
+        if course.is_empty() && stack.is_empty() && !names_screen {
+            actions.extend(effects.return_to_recorder());
+        }
         actions.extend(course.into_iter().chain(then).chain(stack));
         (effects, actions)
     }

@@ -39,7 +39,7 @@ impl Effects {
         storage::set_or_rescue_setting(IS_OPEN, "yes");
         let kept = kept();
         let open = self.slot();
-        self.out.push(match lab_of(&kept) {
+        self.out.push(match lab_of(&kept).filter(|lab| *lab == open || storage::is_kept(lab)) {
             Some(lab) if lab != open => Action::labs(Keeping::Open(lab)),
             None if !open.file().is_empty() => {
                 Action::labs(Keeping::Model(Model::Swarm(3, 2), Release::NEWEST))
@@ -62,7 +62,11 @@ impl Effects {
         }
         let open = self.slot();
         let is_free = matches!(open, Slot::FirstFree | Slot::Free(_));
-        if lab_of(&kept()).map_or(is_free, |lab| lab == open) {
+        let kept = kept();
+        // A full storage may have refused the lab too.
+        let is_rescued = storage::setting(RECORDING).unwrap_or_default() != kept;
+        if lab_of(&kept).map_or(is_free, |lab| lab == open || is_rescued && !storage::is_kept(&lab))
+        {
             return Some(record(Record::Open));
         }
         matches!(open, Slot::Lesson(file) if !lessons::known(&file)).then(|| record(Record::Offer))

@@ -10,6 +10,7 @@ impl Pane<'_> {
     pub(super) fn step(&self, place: usize, step: &OutlineStep, seen: &StepOverview) -> Html {
         let overview = &self.recorder.overview;
         let is_redone = overview.is_redo && overview.next == Some(place);
+        let is_unticked = step.ticked().next().is_none();
         let class = classes!(
             "take",
             is_redone.then_some("redone"),
@@ -22,14 +23,16 @@ impl Pane<'_> {
                 { self.note(step.was_cut_off, "", text!("page.record.cut")) }
                 { sentences("c-warn", &step.remarks) }
                 <div>{ for offers }</div>
-                { self.note(step.ticked().next().is_none(), "c-warn", text!("page.record.unticked")) }
+                { self.note(is_unticked, "c-warn", text!("page.record.unticked")) }
                 { self.dropped_files(place, seen) }
                 <div>
-                    { self.field(Field::Heading(place), text!("page.record.heading"), &step.heading) }
+                    { self.field(Field::Heading(place), text!("page.record.heading"),
+                        &step.heading) }
                     { self.field(Field::Text(place), text!("page.record.text"), &step.text) }
                 </div>
                 // What changes with a key stands below the field, which so stays where it is.
-                <div>{ self.preview(&step.text, &seen.text) }{ self.unnamed(place, step, seen) }</div>
+                <div>{ self.preview(&step.text, &seen.text) }
+                    { self.unnamed(place, step, seen) }</div>
                 { self.fold(text!("page.record.solution"), is_redone,
                     html! { <pre>{ seen.solution.clone() }</pre> }) }
                 { self.tools(place) }
