@@ -52,7 +52,7 @@ fn a_teachers_rule_reads_a_note_without_the_english_catalogue() -> Result<()> {
     let journey = Journey::start()?;
     journey.block(&["/packs/", "/texts/en."]);
     open(&journey, "?cluster=1 machine")?;
-    journey.drop_file("note.md", include_bytes!("../../../lessons/teacher/note.md"))?;
+    journey.drop_file("note.md", crate::teachers_file("note.md")?.as_bytes())?;
     journey.wait_for_text("[data-pane=lesson]", "Desligue o node2")?;
     run(&journey, "echo feito; desligar node9", "feito")?;
     journey.wait_for_text("[data-meaning], .coach", "REGRA CASOU")

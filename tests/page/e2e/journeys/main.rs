@@ -157,3 +157,9 @@ fn offered(journey: &Journey) -> Result<String> {
     let text = journey.script("return window.offered.text()", &json!([]))?;
     text.as_str().map(str::to_owned).context("no file was offered")
 }
+
+/// A file of `tests/lessons/teacher`.
+fn teachers_file(name: &str) -> Result<String> {
+    let folder = concat!(env!("CARGO_MANIFEST_DIR"), "/../../lessons/teacher/");
+    Ok(std::fs::read_to_string([folder, name].concat())?)
+}

@@ -191,19 +191,18 @@ fn a_recording_outlives_its_trial_although_the_storage_is_full() -> Result<()> {
     has_fields(&journey, &["", "", "", "Liste os nós."])
 }
 
-const BY_HAND: &str = include_str!("../../../lessons/teacher/by-hand.md");
-
 fn press_in(journey: &Journey, step: &str, button: &str) -> Result<()> {
     journey.press(&format!("[data-step={step}] [data-record={button}]:enabled"))
 }
 
 #[test]
 fn a_saved_lesson_is_changed_and_the_recording_before_it_stays() -> Result<()> {
+    let by_hand = crate::teachers_file("by-hand.md")?;
     let journey = begin()?;
     press(&journey, "start")?;
     journey.see(".recorder textarea:enabled")?;
     journey.type_into(".recorder textarea", "A anterior")?;
-    journey.drop_file("a-mao.md", BY_HAND.as_bytes())?;
+    journey.drop_file("a-mao.md", by_hand.as_bytes())?;
     press_in(&journey, "copie", "insert")?;
     journey.wait_for_text(".recorder [role=status]", "antes do 2")?;
     journey.settle();
@@ -222,13 +221,13 @@ fn a_saved_lesson_is_changed_and_the_recording_before_it_stays() -> Result<()> {
     journey.keep_downloads()?;
     press(&journey, "download")?;
     let text = offered(&journey)?;
-    let lost = Vec::from_iter(BY_HAND.lines().filter(|line| !text.contains(line)));
+    let lost = Vec::from_iter(by_hand.lines().filter(|line| !text.contains(line)));
     ensure!(lost == ["## 2. Copie", "## 3. Apague"] && text.contains("create extra"), "{text}");
 
     journey.press("details:has([data-record=resume]) > summary")?;
     press(&journey, "resume")?;
     journey.wait_until("document.querySelector('.recorder textarea')?.value == 'A anterior'")?;
-    journey.drop_file("a-mao.md", BY_HAND.replace("```console", "```text").as_bytes())?;
+    journey.drop_file("a-mao.md", by_hand.replace("```console", "```text").as_bytes())?;
     journey.wait_for_text(".writer h2", "a-mao.md")?;
     journey.wait_for_text("body", "Faltam soluções")
 }

@@ -96,7 +96,7 @@ impl Recording {
 
     fn ask_for_recoveries(&mut self) {
         let mut recovered = Vec::new();
-        // The steps behind one that does not pass keep their ticks, and the proof tells of that one.
+        // The steps behind one that does not pass keep their ticks, and the proof names that one.
         let _ =
             self.solve(self.takes.len(), &mut |step, lab| recovered.push((step, recovery_in(lab))));
         let source = self.source.as_deref().map(Source::read);

@@ -14,7 +14,7 @@ use lesson::format::transcript::{Action, Entry};
 use locale::say;
 
 impl Recording {
-    /// Adds the tape's first step at the lab's place. Says whether a check could see anything of it.
+    /// Adds the tape's first step at the lab's place. Says whether a check can see any of it.
     pub(super) fn add_step(&mut self, stage: &mut Stage, tape: &mut Tape, end: Mark) -> bool {
         let place = self.steps_in_lab().end;
         let former = self.take_former(place);

@@ -1,7 +1,7 @@
 //! A lesson's file opens in the recorder. An edit changes what it concerns, and loses nothing.
 
 use super::goals::{script, write};
-use super::{Teacher, proven, ticked};
+use super::{Teacher, proven, teachers_file, ticked};
 use author::proof::Extent;
 use author::recorder::{Edit, Field, Recording, Refusal, Unopened};
 use lesson::format::exam;
@@ -13,7 +13,9 @@ use rand_pcg::Pcg32;
 use shell::DeskInput;
 use std::collections::BTreeMap;
 
-const BY_HAND: &str = include_str!("../../../../../tests/lessons/teacher/by-hand.md");
+fn by_hand() -> String {
+    teachers_file("by-hand.md")
+}
 
 impl Teacher {
     fn in_work(work: Work) -> Self {
@@ -50,7 +52,7 @@ fn savings(text: &str) -> [String; 5] {
 
 #[test]
 fn every_lesson_comes_out_as_it_went_in() {
-    let own = savings(BY_HAND);
+    let own = savings(&by_hand());
     for (file, text) in [
         Vec::from_iter(course::lessons()),
         own.each_ref().map(|text| ("by-hand", &**text)).to_vec(),
@@ -66,7 +68,7 @@ fn every_lesson_comes_out_as_it_went_in() {
 #[test]
 fn a_reworded_lesson_differs_in_those_lines_alone() {
     let ours = sweep::sample(2, course::lessons()).into_iter().map(|(_, text)| text.to_owned());
-    for text in ours.chain(savings(BY_HAND)) {
+    for text in ours.chain(savings(&by_hand())) {
         for step in 0..ids(&text).len() {
             let mut recording = Recording::open(&text).unwrap();
             assert!(!recording.has_changes());
@@ -89,7 +91,7 @@ fn a_reworded_lesson_differs_in_those_lines_alone() {
 #[test]
 fn a_step_moves_and_goes_with_all_that_is_its_own() {
     let ours = sweep::sample(2, course::lessons()).into_iter().map(|(_, text)| text.to_owned());
-    for text in ours.chain(savings(BY_HAND)).filter(|text| ids(text).len() > 1) {
+    for text in ours.chain(savings(&by_hand())).filter(|text| ids(text).len() > 1) {
         let shape = |text: &str| {
             let (lesson, found) = Lesson::read("", text);
             assert!(found.iter().all(|finding| finding.code != "E117"), "{text}");
@@ -118,8 +120,8 @@ fn a_step_moves_and_goes_with_all_that_is_its_own() {
 
 #[test]
 fn a_redone_step_keeps_its_words_its_question_and_its_draws() {
-    let mut recording = Recording::open(BY_HAND).unwrap();
-    let (_, name) = Lesson::parse("", BY_HAND).unwrap().drawn.remove(0);
+    let mut recording = Recording::open(&by_hand()).unwrap();
+    let (_, name) = Lesson::parse("", &by_hand()).unwrap().drawn.remove(0);
     redo(&mut recording, 1, &format!("docker volume create {name}-novo"));
     let text = recording.text();
     let lost = [
@@ -128,7 +130,7 @@ fn a_redone_step_keeps_its_words_its_question_and_its_draws() {
         "root@node1 $ docker volume create {nome}-copia",
         "root@node1 $ docker volume create --name {nome}-copia",
     ];
-    assert_eq!(only_in(BY_HAND, &text), lost);
+    assert_eq!(only_in(&by_hand(), &text), lost);
     assert_eq!(ticked(&recording, 1), ["answer quantos == 2", "volume {nome}-novo exists"]);
     assert_eq!(recording.outline.steps[1].remarks.len(), 2);
 
@@ -141,12 +143,12 @@ fn a_redone_step_keeps_its_words_its_question_and_its_draws() {
 
 #[test]
 fn an_inserted_step_gets_a_new_id_and_no_lab_passes_a_broken_one() {
-    let mut recording = Recording::open(BY_HAND).unwrap();
+    let mut recording = Recording::open(&by_hand()).unwrap();
     let mut teacher = Teacher::in_work(recording.insert_step(1).unwrap());
     teacher.step(&mut recording, &script("docker network create rede")).unwrap();
     let text = recording.text();
     assert_eq!(ids(&text), ["crie", "passo-1", "copie", "apague"]);
-    assert_eq!(only_in(BY_HAND, &text), ["## 2. Copie", "## 3. Apague"]);
+    assert_eq!(only_in(&by_hand(), &text), ["## 2. Copie", "## 3. Apague"]);
     proven(&text, Extent::OneDraw);
 
     recording.move_step(3, 0);
@@ -170,12 +172,12 @@ fn the_solutions_of_the_course_bring_a_lab_to_its_end() {
 
 #[test]
 fn a_file_without_solutions_or_with_an_error_says_why_it_does_not_open() {
-    let unsolved = BY_HAND.replacen("```console", "```text", 1);
+    let unsolved = by_hand().replacen("```console", "```text", 1);
     assert_eq!(Recording::open(&unsolved), Err(Unopened::NoSolutions));
-    let exam = include_str!("../../../../../tests/lessons/teacher/exam.md");
-    assert_eq!(Recording::open(exam).unwrap().text(), exam);
+    let exam = &teachers_file("exam.md");
+    assert_eq!(Recording::open(exam).unwrap().text(), *exam);
     assert_eq!(Recording::open(&exam::playable(exam)), Err(Unopened::NoSolutions));
-    let refusal = Recording::open(&BY_HAND.replace("1 machine", "muitas")).unwrap_err();
+    let refusal = Recording::open(&by_hand().replace("1 machine", "muitas")).unwrap_err();
     assert!(matches!(refusal, Unopened::Unreadable(error) if error.place.line == 4));
 }
 
@@ -203,14 +205,14 @@ fn a_file_that_is_dropped_during_a_step_is_there_beforehand_only_if_she_says_so(
 
 #[test]
 fn a_saved_lesson_becomes_one_of_find_and_mend_and_back() {
-    for text in sweep::sample(0, [include_str!("../../../../../tests/lessons/teacher/mend.md")]) {
+    for text in sweep::sample(0, [&teachers_file("mend.md")]) {
         let mut recording = Recording::open(text).unwrap();
         recording.hide_causes(true);
         let lesson = proven(&recording.text(), Extent::Whole);
         let other_way = script("docker service update --constraint-rm node.labels.disco==ssd site");
         assert!(lesson.is_mystery && super::passes(&lesson, &other_way));
         recording.hide_causes(false);
-        assert_eq!(recording.text(), text);
+        assert_eq!(recording.text(), *text);
     }
 }
 
@@ -286,7 +288,7 @@ fn random_edits_lose_no_typed_field() {
         let mut recording = teacher.start_after("");
         teacher.step(&mut recording, &script("docker volume create v")).unwrap();
         if seed % 3 > 0 {
-            recording = Recording::open(&savings(BY_HAND)[seed as usize % 5]).unwrap();
+            recording = Recording::open(&savings(&by_hand())[seed as usize % 5]).unwrap();
         }
         let mut editor =
             Editor { recording, teacher, random: Pcg32::seed_from_u64(seed), typed: Vec::new() };

@@ -1,6 +1,6 @@
 //! Recorded exercises take every right way, also a hasty one, and refuse the wrong ones.
 
-use super::{Teacher, proven, read, ticked};
+use super::{Teacher, proven, read, teachers_file, ticked};
 use author::Recipe;
 use author::proof::{self, Extent};
 use author::recorder::{Edit, Field, Offer, Recording};
@@ -28,8 +28,7 @@ fn record(mut teacher: Teacher, setup: &str, steps: &[(&str, &str)]) -> Recordin
 
 /// Records a lesson of an earlier recorder once more. The files are dropped in the second step.
 fn record_again(name: &str) -> Recording {
-    let file = format!("{}/../../../tests/lessons/teacher/{name}", env!("CARGO_MANIFEST_DIR"));
-    let mut former = Lesson::parse(name, &std::fs::read_to_string(file).unwrap()).unwrap();
+    let mut former = Lesson::parse(name, &teachers_file(name)).unwrap();
     let files = std::mem::take(&mut former.files);
     let mut teacher = Teacher::in_lesson(former.clone());
     let mut recording = teacher.start_after("");

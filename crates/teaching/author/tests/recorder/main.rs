@@ -24,6 +24,12 @@ struct Teacher {
     desk: Desk,
 }
 
+/// A file of `tests/lessons/teacher`.
+fn teachers_file(name: &str) -> String {
+    let folder = concat!(env!("CARGO_MANIFEST_DIR"), "/../../../tests/lessons/teacher/");
+    std::fs::read_to_string([folder, name].concat()).unwrap()
+}
+
 fn read(text: &str) -> Transcript {
     transcript(&Lines { first_line: 1, column: 0, text }, &mut Findings::new(""))
 }
@@ -134,8 +140,7 @@ fn a_rebalancing_wants_a_replica_on_the_node_that_came_back() {
 /// The file is what an earlier recorder made of a drain, an election and their undoing: one step.
 #[test]
 fn a_work_that_undoes_its_changes_is_cut_into_steps() {
-    let file = concat!(env!("CARGO_MANIFEST_DIR"), "/../../../tests/lessons/teacher/recorded.md");
-    let former = Lesson::parse("recorded.md", &std::fs::read_to_string(file).unwrap()).unwrap();
+    let former = Lesson::parse("recorded.md", &teachers_file("recorded.md")).unwrap();
     let mut teacher = Teacher::in_lesson(former.clone());
     teacher.play(&former.steps[0].solutions[0]);
     let recorded = author::record(&teacher.work, &former, "Manutenção").unwrap();

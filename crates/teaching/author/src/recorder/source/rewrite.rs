@@ -244,7 +244,7 @@ impl Source {
     }
 }
 
-/// Removes the stretches with these roles, each with the empty line below it, and gives their texts.
+/// Removes the stretches with these roles, each with the empty line below it, and returns them.
 fn take_out(section: &mut [Line], roles: &[Role]) -> Vec<String> {
     let mut taken = Vec::new();
     let mut follows_taken = false;
