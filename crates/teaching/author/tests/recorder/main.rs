@@ -115,6 +115,7 @@ fn a_drain_wants_the_replicas_elsewhere() {
     let lesson = proven(&recording.text(), Extent::Whole);
     assert_eq!(lesson.setup.entries.len(), 1, "a setup needs no look and no typo");
     assert!(passes(&lesson, "root@node1 $ docker node update node2 --availability=drain"));
+    assert!(passes(&lesson, &format!("root@node1 $ docker service scale site=3\n{drain}")));
     assert!(!passes(&lesson, &format!("root@node1 $ docker service rm site\n{drain}")));
 }
 

@@ -270,7 +270,9 @@ impl Comparison<'_> {
         let elsewhere = String::from_iter(vacated.iter().map(|node| format!("node != {node}, ")));
         let tasks = format!("service == {name}, {elsewhere}desired == running, current == running");
         let sentence = say!("draft.service.moved", subject, count, nodes = vacated.join(", "));
-        let claim = format!("{SOON} task[{tasks}] count == {count}");
+        // A careful student adds spare replicas first, unless the step asks for their number.
+        let sign = if service.pair.changed(".Spec.Mode", "").is_some() { "==" } else { ">=" };
+        let claim = format!("{SOON} task[{tasks}] count {sign} {count}");
         self.add_about(Topic::Vacated(vacated.to_vec()), Detail, claim, sentence);
     }
 
