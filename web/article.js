@@ -1,5 +1,8 @@
 // Shows a lesson's text while the lab is on its way, and decides when the lab takes its place.
 // `crates/teaching/author/src/paper/pages.rs` writes the articles, and web/boot.js calls this script.
+//
+// The lab does so by itself, unless the reader has scrolled or selected text, or the article is an
+// error's. Then a button opens it.
 const root = document.documentElement;
 /** @param {string} css @returns {HTMLElement | null} */
 const find = (css) => document.querySelector(css);

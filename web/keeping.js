@@ -2,6 +2,10 @@
 //
 // A browser may end a service worker or empty its cache at any time. So the page keeps asking the
 // worker for a report, and has it fetch whatever is missing.
+//
+// An older worker lets through the page of a lesson that it does not know, and would give it old
+// texts. That page shows its article until the new build is whole, and then loads again. If the new
+// build cannot be kept, the page removes the older worker, and the course needs a network.
 const root = document.documentElement;
 
 // The time between two questions: while the course is not ready, while only the extras or a newer

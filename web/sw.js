@@ -4,6 +4,10 @@
 // The cache is the only memory: a file is in it only if it is this build's, and every attempt
 // begins by looking what it lacks. A new build waits beside the old one until a person asks for it,
 // so nobody's laboratory is swapped while it is open.
+//
+// Each program is also kept unpacked if there is room, and a start gets that copy. An address that
+// ends in `?published` gets the file as the build has it. Of the lessons' pages only index.html is
+// kept, which answers for them all.
 const worker = /** @type {ServiceWorkerGlobalScope} */ (/** @type {unknown} */ (globalThis));
 const { scope } = worker.registration;
 const MINE = `enxame ${scope} `;

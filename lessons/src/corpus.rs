@@ -1,6 +1,13 @@
 //! A corpus of kept work (`tests/lessons/kept`) names our lessons' texts instead of copying them.
 //!
 //! Where a release wrote such a text into a JSON string, the corpus has `<edition FILE STAMP>`.
+//!
+//! - `works/` and `links.txt` hold lessons and free labs. A new corpus has about twenty, with
+//!   mistakes and detours: one for each form and feature.
+//! - `outcomes.json` says what each came to: passed steps, failed commands and last lines.
+//! - `storage.json`, `storage-course.json` and `storage-recording.json` hold a browser's storage in
+//!   our course, in a teacher's and in the recorder, with what the page showed.
+//! - `scorm.json` holds what a learning platform knew of a student.
 
 use crate::{lessons, ours, text};
 use locale::Tongue;

@@ -4,6 +4,9 @@
 //! those files of a release that differ from the next release's, or from today's. So a file of a
 //! release is looked for in its folder, then in those of the later releases, then among today's.
 //! `cargo xtask editions` keeps these folders.
+//!
+//! The build numbers a lesson's editions, the oldest first, and puts them whole beside the page as
+//! `NAME.1.md` or `NAME.en.1.md`. A work of form 1 means the first release's text.
 
 use crate::folder::{Folder, translated};
 use locale::Tongue;

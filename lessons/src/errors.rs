@@ -2,6 +2,9 @@
 //!
 //! An error also arrives in a table of tasks, in another program's log or pasted into the search,
 //! where it has no kind. So a page is found by Docker's own words.
+//!
+//! A page's introduction quotes the error in a `log` block, and its one step shows the same text as
+//! the output in `console`. Its `requires` names the lesson that its ending offers.
 
 /// Docker's words in small letters, and their page. A cause stands before what it leads to.
 const PAGES: &[(&str, &str)] = &[

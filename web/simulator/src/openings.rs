@@ -1,5 +1,10 @@
 //! The course's openings: what somebody new is likely to do first. `cargo xtask dist` plays them,
 //! and the functions that they run come to a browser before the others.
+//!
+//! They are everyday commands in each language, each lesson's start and first step, four draws of
+//! each night, and every command of the client. The clock is made up, so the same source gives the
+//! same parts. Commands are played again with a slow clock, because a slow processor runs other
+//! code. An edit of a lesson may change the parts, which browsers then fetch again.
 
 use super::{WORKER, hear, host};
 use api::Release;

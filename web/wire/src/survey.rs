@@ -1,4 +1,7 @@
 //! What the map needs of a lab, and its view lacks.
+//!
+//! The simulator takes it again when the view or the lesson has changed. It also does so once a
+//! simulated second, because a proxy can read new rules without a change of the view.
 
 use lab::{Lab, Mounted, ProxyRule, Swarm};
 use serde::{Deserialize, Serialize};

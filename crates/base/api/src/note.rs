@@ -2,6 +2,10 @@
 //!
 //! A note names its sentence by a key of the catalogues of the crate `locale`. The lab's state
 //! therefore holds no language, and the page or `enxame` looks the sentence up in the reader's.
+//!
+//! A note never enters a pipe or a file. Where only a string can travel, as in a task's error or a
+//! response's body, `Note::plain` gives fixed English words. A function that may fail with a note
+//! returns a `Complaint`. A command or an option that was typed needs no key.
 
 use serde::{Deserialize, Serialize};
 use std::borrow::Cow;

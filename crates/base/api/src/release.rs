@@ -1,4 +1,7 @@
 //! The releases of Docker that a lab can run.
+//!
+//! What the code says of 29 holds for 29.7 too, unless it names that one. The client hears of the
+//! release through its `Env`, and the daemon through its machine's facts.
 
 use serde::{Deserialize, Serialize};
 use std::fmt;

@@ -19,6 +19,28 @@
 //! | `complete`, `canonical`, `newer` | what the shell and the lessons ask of a command line |
 //!
 //! **Invariant:** this crate knows no lab and no store: requests out, answers in.
+//!
+//! # Where a flag or a key stands
+//!
+//! Help is compared with that of the real clients, so a flag that one of them lacks says `since` or
+//! `until`. A flag that is only stored is `noted`.
+//!
+//! - **A flag of services** stands in `service/create_flags.rs` and `update_flags.rs`. `options.rs`
+//!   and `update_spec.rs` read it into the spec. The compiler and `service/tests.rs` then name its
+//!   way to the container (the engine's `agent/spec.rs`), its key in stack files
+//!   (`stack/convert.rs`), what `inspect` shows (`format/inspect.rs`) and what `--format` knows
+//!   (`types/swarm.rs` of `template`). `stack/config.rs` of the crate `compose` prints its key.
+//!   `service/pretty.rs` shows it only if Docker does.
+//! - **A flag of containers** stands in `container/flags.rs`, is read in `container/config.rs`, and
+//!   is shown by `format/inspect_local.rs`. If `inspect` may leave its field out, `--format` must
+//!   know it from `types/engine.rs` of `template`. These files are those of 20.10. The ones that
+//!   end in `_29.rs` change their result, and then `inspect_29_7.rs` does.
+//! - **A flag of Compose** stands in `compose/words`. Unless it is `unseen` or `noted`, its name
+//!   also goes into `MODELLED` there.
+//! - **A key of Compose** has a row in `schema/mod.rs` of the crate `compose`, and one in `FLAGS`
+//!   of `compose/container.rs` if a flag of `docker create` does its work. Every key of a service
+//!   or a network also stands in `keys.rs`: in a table if it gets a note, and otherwise in
+//!   `MODELLED` or `UNSEEN`.
 
 #![allow(
     clippy::wildcard_enum_match_arm,

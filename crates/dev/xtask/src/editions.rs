@@ -2,6 +2,10 @@
 //!
 //! The files come from the release's commit, so the chore can run at any time after an edit, and a
 //! text that was never released is never kept.
+//!
+//! Only changed files are kept, each as `NAME.diff` against the next newer one unless it was mostly
+//! rewritten. If `translate` makes something else of the same files, the chore builds the release's
+//! own program, and keeps the affected translations whole. No test reads git.
 
 use std::fs;
 use std::path::PathBuf;

@@ -1,4 +1,8 @@
 //! `cargo xtask measure`: builds the published page, and lets a browser measure its map.
+//!
+//! It measures each lesson's start and the end of each step at 1366×650, 390×844 and 1920×1080. It
+//! lists texts under 11 px, whatever overlaps or is out of sight, borders and machines that have
+//! moved, and a terminal of fewer than eleven rows. `test --all` plays a sample.
 
 use std::path;
 

@@ -9,6 +9,14 @@
 //! Everything in here is a value: clone it, save it, compare it. Nothing happens but in
 //! [`Lab::step`], one event at a time, in the order of (instant, order of scheduling).
 //!
+//! One machine acts at a time (`around.rs`). What a lossy link loses is sent again as TCP does, so
+//! it comes late.
+//!
+//! The view is kept up to date piece by piece (`build_view.rs`). Whatever `machine_view` reads
+//! there, `shows` must compare, or it goes stale. A save holds only the view's revision, and what
+//! was last seen of a swarm whose managers are all down. A load makes the rest, and the fuzzer
+//! compares.
+//!
 //! **Invariant:** a machine changes only by its own methods, which [`node::World`] surrounds.
 
 mod around;

@@ -5,6 +5,10 @@
 //! the leader's view of the store at once and into the store when raft has committed it.
 //! A round of more than 200 changes becomes several proposals, one after the other.
 //!
+//! A new loop is a field of `Leader`, made in `partial` and run in `round`. Its case in
+//! `tests/docker/scheduler-cases.json` raises the count in `crates/dev/cases/tests/facts.rs`, and a
+//! new kind of step goes into `crates/dev/cases/src/loops`.
+//!
 //! **Invariant:** nothing but a round changes the view, and no two rounds overlap.
 
 use crate::allocator::Allocator;

@@ -7,6 +7,11 @@
 //! | below it | gRPC's back-off for a connection that broke, TCP's for one that stands unanswered |
 //!
 //! Calls that a manager makes to or passes on to another one share its connection.
+//!
+//! Two managers have one connection each way, which still stands after a cut. Nothing passes before
+//! TCP tries again, with pauses that double. The calls that wait in it are carried out then, long
+//! after their callers have given up. In the recordings a manager that was cut off stayed
+//! `Unreachable` for more than 25 s after its cable was back.
 
 use crate::state::{Manager, Peer, SwarmNode};
 use crate::wire::{Broken, RaftMessage, Wire};

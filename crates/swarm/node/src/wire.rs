@@ -1,4 +1,8 @@
 //! What travels between the daemons of two machines.
+//!
+//! For each message the compiler asks what it and its loss lead to (`arrive.rs`), and how long its
+//! sender waits (the lab's `step.rs`). It does not ask about `is_tls`, `is_call`, `is_datagram` and
+//! `between_managers`, so read those.
 
 use crate::Machine;
 use api::dispatch::{LogLine, ToAgent, ToDispatcher};

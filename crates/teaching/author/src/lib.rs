@@ -20,6 +20,10 @@
 //!
 //! All of them are functions from text and values to text and values: the page and the native
 //! program call the same ones.
+//!
+//! An author's findings come in three layers. `Lesson::read` refuses only what cannot be played.
+//! `advice` adds slips in spite of which the page opens a lesson, so a stricter rule never locks a
+//! stored work out. `proof` plays the lesson.
 
 pub mod advice;
 pub mod archive;

@@ -15,8 +15,26 @@
 //!
 //! What is known of an image beyond its programs stands in its [`profile`].
 //!
+//! A command is found along `PATH`, and a text with `#!` runs in the lab's shell. A server may
+//! reply long after the request came, so a proxy asks its upstream through the same network as
+//! `curl`. Redis and SQL travel as web requests with methods of their own. A daemon's push or pull
+//! is a row of web requests to the registry.
+//!
 //! **Invariant:** knows no engine, no container and no network: its files, its askers and the
 //! names it prints come in as arguments.
+//!
+//! # Adding a program
+//!
+//! - **A server** is a file in its family, a line in that family's `install`, and a variant where
+//!   the family starts a program by name, such as `web/front.rs`. An image brings it with `is` in
+//!   the engine's `images.txt`.
+//! - **An app that needs a database** is a `Software` in `web/hosted/table.rs`, the image's row,
+//!   and its facts in `profile/rows/hosted`. Its transcript tries a wrong host, password and
+//!   database.
+//! - **A command of Redis** is a variant and a row in `data/redis/command.rs`, and rows in
+//!   `tests/programs/redis.rs`. Take it out of `other-commands` in `texts.txt`, of the first
+//!   comment of `keys.rs`, and of the guide to containers. A new kind of key is also a variant of
+//!   `Typed` and of `Stored`, and goes into the tests of `WRONGTYPE` and of saving.
 
 mod address;
 mod data;

@@ -1,5 +1,8 @@
 //! The address and the title follow what the page shows, and the page follows links, Back and
 //! Forward.
+//!
+//! So a link is an ordinary anchor with the address of a `Place`, and no feature touches the
+//! history. A page in a frame replaces its address instead of adding one.
 
 use crate::platform::dom::{self, Part};
 use crate::platform::{frame, location};

@@ -1,6 +1,8 @@
 //! The page's end of the way to the simulator: the orders that are not carried out yet, and the
 //! picture that is shown meanwhile.
 //!
+//! What was typed is noted in the storage until it has become an act, so a reload loses nothing.
+//!
 //! **Invariant:** a lab gets what a person does in it once and in its order, and only after the
 //! work that was kept of it has been played.
 

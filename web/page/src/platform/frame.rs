@@ -1,4 +1,6 @@
 //! A course's page that holds this one in a frame (`web/embed.js`): it types commands here.
+//!
+//! Messages are taken only from the origin that the frame's address names.
 
 use super::dom;
 use gloo::events::EventListener;

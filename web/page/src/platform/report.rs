@@ -2,6 +2,8 @@
 //!
 //! A program that has broken down cannot be asked, and the storage may be absent, full or another
 //! tab's. So `web/boot.js` gets a copy of the open lab's work while all is well.
+//!
+//! A link made from that copy is longer than usual, because its keys are not joined.
 
 use super::location;
 use api::Release;

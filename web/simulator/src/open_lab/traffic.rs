@@ -1,4 +1,6 @@
 //! Steady traffic in the open lab: its switch, the two strips, and the way of an old customer.
+//!
+//! A work that reopens plays only the customers of its last ten minutes.
 
 use super::OpenLab;
 use super::watcher::{Annals, Watcher};

@@ -1,4 +1,8 @@
 //! Lets the history search for a way back between the learner's keys, and shows what it offers.
+//!
+//! The page orders a slice of the search only while a frame asks for one and no other answer is
+//! owed. None begins within seconds of a key, or before all parts of the program have come. A
+//! check's trial cannot be cut, so the search enters such a step only when an offer is due.
 
 use super::OpenLab;
 use super::show::Showing;

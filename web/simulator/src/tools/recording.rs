@@ -1,4 +1,8 @@
 //! Records a lesson in the open lab. The page keeps the recordings, and shows the open one.
+//!
+//! The ends of steps are places in the lab's work, and no acts. To redo or insert a step, the
+//! solutions are played into a new work, which the page opens in a slot of its own. When the
+//! storage is full, the tab's `sessionStorage` carries the recording through a reload.
 
 use super::writing::Proofs;
 use crate::host;

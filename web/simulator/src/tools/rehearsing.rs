@@ -1,4 +1,6 @@
 //! The simulator's part in "Ensaiar a stack". Each order does one piece, so the page stays alive.
+//!
+//! Each order also carries the whole form, so the simulator needs no state after a reload.
 
 use crate::open_lab::offered_link;
 use lesson::rehearse;

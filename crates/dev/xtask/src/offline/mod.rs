@@ -1,4 +1,11 @@
 //! The page's service worker (`web/sw.js`), which is told here what the page consists of.
+//!
+//! The tools, the lessons and the editions each come as a pack: a JSON object of texts in
+//! `lessons/packs`. Each file also keeps its own address. It comes from there when at most a
+//! quarter of its group is lacking, when it is no text, and when the pack is gone.
+//!
+//! A teacher's site rewrites the document and `site.json`. So these two need no fingerprint, and
+//! only have to name the build's files.
 
 mod groups;
 

@@ -1,4 +1,7 @@
 //! The structure of the crate `lesson`: which of its modules may import which.
+//!
+//! A `pub use` that keeps a released path alive may point against that order, but nothing inside
+//! the crate may import through it.
 
 use super::layers::Layers;
 

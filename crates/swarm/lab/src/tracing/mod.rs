@@ -3,6 +3,9 @@
 //! The network writes a trace as the request travels, and notes a failure where it happens. The
 //! map, its captions, the checks and the rehearsal only read it.
 //!
+//! A server passes the trace's number on with its own calls, which so join the chain. The desk
+//! tells the lab which requests a person has sent, and only those traces outlive their replies.
+//!
 //! **Invariant:** the network never reads a trace to decide anything.
 //!
 //! **Left out:** pings, bare look-ups of names, and a container's requests to itself.

@@ -1,4 +1,8 @@
 //! When a grade gives up on a work. Only simulated work counts, so all computers decide alike.
+//!
+//! The effort counts the lab's events, also in the copies that checks ask, the steps of busy
+//! shells, and the commands. A lab that is left alone, and whose steady pace would take it far
+//! beyond the limit, is given up after half a simulated hour or a fifth of the limit.
 
 use api::{SECOND_US, Timestamp};
 

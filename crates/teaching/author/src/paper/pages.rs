@@ -1,5 +1,11 @@
 //! Our course as pages for people and for search engines: the laboratory's document with an
 //! article in it. `web/article.js` decides when the lab takes the article's place.
+//!
+//! A lesson's article has the introduction, and each step's text and questions. A night's has the
+//! symptom, and an error's the introduction. That of an exam or of a lesson with a time limit has
+//! only the title and the machines. No lesson is played for it, so a name that only a running lab
+//! knows appears as `…`. The built simulator writes the articles under node, so a development page
+//! has none.
 
 use super::article::Article;
 use super::html::escaped;

@@ -1,5 +1,9 @@
 //! What a SCORM 1.2 package has beside the page: its manifest, the document that a platform opens,
 //! and the plan from which `web/scorm/scorm.js` counts the score.
+//!
+//! Only that document runs the scripts of `web/scorm`. It holds the page in a frame, and lends it a
+//! storage for each student. The page itself only reads `data-lessons` and `data-named`. In the
+//! tests `tests/page/e2e/src/moodle.js` stands in for Moodle.
 
 mod contents;
 

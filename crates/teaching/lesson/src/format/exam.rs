@@ -1,5 +1,8 @@
 //! Exams: the edition that students get, the draw that follows from who they are, and the lesson
 //! in which their work is graded.
+//!
+//! Even its teacher plays an exam as the students' edition, so that no work or link holds a
+//! solution. A grade plays the same edition, and judges the answers by the teacher's lines.
 
 use crate::checks::claim::{Kind, Line};
 use crate::checks::eval::bare;

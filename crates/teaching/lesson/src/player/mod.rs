@@ -2,6 +2,9 @@
 //!
 //! The player looks and never acts. Its `judge` gives the verdicts, its `coach` reads them and
 //! speaks, and `observe.rs` calls the two in turn.
+//!
+//! It never waits for a person either. The buttons that do so belong to the page's simulator and
+//! are in no work, so a replay and a grade go straight on.
 
 mod coach;
 mod judge;

@@ -3,6 +3,10 @@
 //! The lab itself is not in it: whoever opens a work plays it again, and comes to the same lab.
 //! All of it may come from a stranger: reading it never fails with more than an error, and what it
 //! unpacks to is bounded.
+//!
+//! An act comes after all events of its instant, live and in a replay. A work names the `Build`
+//! that began it, and one that names none counts as earlier. In its `Record` a step keeps the date
+//! of its first completion, but other answers in an exam give a new date.
 
 mod again;
 mod build;

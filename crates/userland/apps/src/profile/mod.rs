@@ -7,6 +7,11 @@
 //!
 //! A modelled program names its own row, so that a first command need not load them all.
 //!
+//! A new fact needs a source that you opened: a `File` with repository and version, a `Report`, or
+//! `Model` for what the lab's own program checks. List a variable or an option only if the lab
+//! obeys it or it cannot stop the real server, because a listed one gets no note. In the fact's
+//! transcript (`tests/docker/transcripts/public`) the server fails, and runs once it is cured.
+//!
 //! **Left out:** a user's further groups, the rights of the files inside a folder and of the
 //! folders above it, and locks between machines.
 

@@ -2,6 +2,9 @@
 //!
 //! An option that would change the result ends the tool. One that would only ask or tell more gets
 //! a note, and the tool goes on.
+//!
+//! When a tool gains an option, take its letter out of the tool's row here, and add its long name
+//! if the row has a list `long`.
 
 use super::{Ctx, Flow};
 use os::getopt::{Args, Opt};

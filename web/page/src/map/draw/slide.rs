@@ -1,4 +1,7 @@
 //! The slide that a projector shows and a teacher saves: title, map, captions and strip.
+//!
+//! A hidden one is drawn while the share menu is open, and `web/picture.js` copies it with its
+//! computed colours.
 
 use super::Drawing;
 use super::tiles::labels;

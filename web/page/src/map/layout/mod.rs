@@ -8,6 +8,9 @@
 //! | `tray`, `pipes` | what stands below and between the cards |
 //! | `route`, `packet` | the lines of a request, and its card |
 //! | `slide` | the title and the captions around a map |
+//!
+//! The grid depends only on the stage and the number of cards. Widths are reckoned for a wide font,
+//! so no browser is asked.
 
 mod card;
 mod column;

@@ -5,6 +5,11 @@
 //! slot a rolling update takes next. When an event's outcome differs from the recording, the event
 //! is played again from the desk before it, with draws that lead to the recorded outcome. A
 //! recorded choice that is not among the lab's candidates stays a difference.
+//!
+//! Ids, the order of Go's maps, who campaigns when, and when agents beat are draws too. How long
+//! the host took with containers is read from the tables of tasks, or found by trying a command on
+//! a copy of the desk until it keeps step with the recording. The agreement that `enxame replay`
+//! prints is agreement given those answers.
 
 mod chores;
 mod elections;

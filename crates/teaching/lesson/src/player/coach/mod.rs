@@ -1,5 +1,8 @@
 //! The coach: what is said to the learner, when, and for how long it stands.
 //!
+//! A command that fails or changes something is an attempt, and so are a fault and an answer. The
+//! coach says at most one thing about each.
+//!
 //! **Invariant:** the coach only reads the judge. `advisers.rs` has the order of its answers.
 
 mod advisers;

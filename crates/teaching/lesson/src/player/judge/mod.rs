@@ -1,5 +1,10 @@
 //! The judge: which step is open, which of its lines are met, and what was done in it.
 //!
+//! It judges again after an input, an ended command, a timer or a change of the view, and not
+//! otherwise. `http`, `try`, `follows` and `during` are asked of a copy of the lab, and `rehearsal`
+//! of a lab of its own, each only when the cheaper lines hold. When a step passes, its variables
+//! freeze, and the `when` lines of its questions tell which choices came true.
+//!
 //! **Invariant:** the judge knows nothing of the coach, and words no message.
 
 mod attempts;

@@ -1,4 +1,7 @@
 //! Coming back: undo, redo, the start of a step, any instant, and the branches that were left.
+//!
+//! A checkpoint holds a whole desk, so any instant is a checkpoint and a few acts. Something new
+//! that is done at an earlier instant starts a branch, and the old one stays in the list.
 
 mod help;
 
