@@ -28,7 +28,7 @@ jobs:
       # A release has a title of its own, and its page does not stand in docs/.
       - run: |
           docs="https://github.com/$ENXAME_REPOSITORY/blob/$GITHUB_REF_NAME/docs"
-          sed -E "1,2d; s|\]\(([^):]+)\)|]($docs/\1)|g" docs/release-notes.md > notes.md
+          sed -E "1,3d; s|\]\(([^):]+)\)|]($docs/\1)|g" docs/release-notes.md > notes.md
       - uses: actions/upload-artifact@v7
         with:
           name: notes

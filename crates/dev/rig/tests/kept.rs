@@ -49,7 +49,7 @@ struct Kept {
 /// What a work comes to since a correction of the model.
 #[derive(Deserialize)]
 struct Changed {
-    /// The words with which `docs/en/upgrading.md` names that correction.
+    /// The words with which `docs/en/reference/corrections.md` names that correction.
     because: String,
     outcome: Outcome,
 }
@@ -85,13 +85,13 @@ fn saving_again(works: &'static [Kept]) -> Vec<Trial> {
 /// Puts the changed outcomes in the place of those that the releases wrote.
 fn take_changes(works: &mut [Kept]) {
     let list = fs::read_to_string(root().join("tests/lessons/kept/changed.json")).unwrap();
-    let guide = fs::read_to_string(root().join("docs/en/upgrading.md")).unwrap();
+    let guide = fs::read_to_string(root().join("docs/en/reference/corrections.md")).unwrap();
     let guide = Vec::from_iter(guide.split_whitespace()).join(" ");
     let changes: BTreeMap<String, Changed> = serde_json::from_str(&list).unwrap();
     for (name, Changed { because, outcome }) in changes {
         let kept = works.iter_mut().find(|kept| kept.name == name);
         let kept = kept.unwrap_or_else(|| panic!("no corpus has {name}"));
-        assert!(!because.is_empty() && guide.contains(&because), "upgrading.md lacks {because:?}");
+        assert!(!because.is_empty() && guide.contains(&because), "the guide lacks {because:?}");
         assert_ne!(kept.outcome.plain(), outcome.plain(), "{name} has not changed");
         kept.outcome = outcome;
     }
