@@ -88,7 +88,7 @@ fn mistakes_are_explained_alike() {
 
 #[test]
 fn the_authors_guides_name_every_kind_of_error() {
-    for guide in ["pt/escrever-licoes.md", "en/writing-lessons.md"] {
+    for guide in ["pt/referencia/conferencias.md", "en/reference/checks.md"] {
         let path = format!("{}/../../../docs/{guide}", env!("CARGO_MANIFEST_DIR"));
         let text = std::fs::read_to_string(path).unwrap();
         for name in lesson::checks::errors::names() {
