@@ -1,0 +1,74 @@
+//! Each page of the manual exists in Portuguese and in English, and the English one names the text
+//! that it translates.
+
+use crate::page::{Page, files_below, read};
+use locale::Tongue;
+
+/// The English notes become the text of a release, and so carry no mark.
+const NOTES: &str = "docs/release-notes.md";
+const PORTUGUESE_NOTES: &str = "docs/pt/versoes.md";
+
+/// The pages that need a twin. Each language writes its own index, and slides are not pages.
+fn pages(language: Tongue) -> Vec<Page> {
+    let mut files = files_below(&format!("docs/{}", language.short()), ".md");
+    files.retain(|file| !file.ends_with("/README.md") && !file.contains("/slides/"));
+    files.retain(|file| file != PORTUGUESE_NOTES);
+    files.into_iter().map(|file| Page::read(file, language)).collect()
+}
+
+/// How the translation of a page begins, up to the stamp.
+fn mark(original: &Page) -> String {
+    format!("<!-- translates: {}@", original.file)
+}
+
+fn faults(portuguese: &[Page], english: &[Page]) -> Vec<String> {
+    let mut faults = Vec::new();
+    for original in portuguese {
+        let (file, mark) = (&original.file, mark(original));
+        let now = passage::stamp(&original.written().concat());
+        match english.iter().find(|page| page.text.starts_with(&mark)) {
+            None => faults.push(format!("no page of docs/en begins with {mark}{now} -->")),
+            Some(page) if !page.text[mark.len()..].starts_with(&now) => {
+                faults.push(format!("{}: compare it with {file}, then write @{now}", page.file));
+            }
+            Some(_) => {}
+        }
+    }
+    for page in english {
+        if !portuguese.iter().any(|original| page.text.starts_with(&mark(original))) {
+            faults.push(format!("{} translates no page of docs/pt", page.file));
+        }
+    }
+    faults
+}
+
+#[test]
+fn each_page_has_a_twin_of_todays_text() {
+    let faults = faults(&pages(Tongue::Portuguese), &pages(Tongue::English));
+    assert!(faults.is_empty(), "\n{}", faults.join("\n"));
+}
+
+#[test]
+fn a_lone_page_and_an_outdated_translation_are_faults() {
+    let original = |text: &str| {
+        [Page { file: "a.md".into(), text: text.into(), language: Tongue::Portuguese }]
+    };
+    let text = format!("<!-- translates: a.md@{} -->", passage::stamp("Oi"));
+    let translation = [Page { file: "b.md".into(), text, language: Tongue::English }];
+    assert_eq!(faults(&original("Oi"), &translation).len(), 0);
+    assert_eq!(faults(&original("Olá"), &translation).len(), 1);
+    assert_eq!(faults(&original("Oi"), &[]).len(), 1);
+    assert_eq!(faults(&[], &translation).len(), 1);
+}
+
+/// The signs with which a page's headings, items and rows begin.
+fn outline(file: &str) -> Vec<String> {
+    let text = read(file);
+    let signs = text.lines().filter_map(|line| line.split(' ').next());
+    signs.filter(|sign| ["##", "###", "-", "|"].contains(sign)).map(str::to_owned).collect()
+}
+
+#[test]
+fn the_release_notes_have_the_same_outline_in_both_languages() {
+    assert_eq!(outline(NOTES), outline(PORTUGUESE_NOTES), "{NOTES} and {PORTUGUESE_NOTES} differ");
+}
