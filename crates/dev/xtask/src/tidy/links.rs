@@ -10,7 +10,7 @@ use std::fs;
 use anyhow::Result;
 use locale::Tongue;
 
-use super::Finding;
+use super::{Finding, named_files};
 use crate::common::root;
 
 /// The files of the checkout, and the text of those that are pages of the docs.
@@ -44,7 +44,9 @@ fn is_page(name: &str) -> bool {
 
 fn tongue_of(name: &str) -> Tongue {
     match name.split('/').collect::<Vec<_>>()[..] {
-        ["docs" | "lessons", folder, _] => Tongue::known(folder).unwrap_or(Tongue::English),
+        ["docs", folder, _, ..] | ["lessons", folder, _] => {
+            Tongue::known(folder).unwrap_or(Tongue::English)
+        }
         ["lessons", _] => Tongue::Portuguese,
         _ => Tongue::English,
     }
@@ -59,11 +61,18 @@ impl Docs {
                 let faults = links.iter().filter_map(|link| {
                     self.dead_end(link).or_else(|| self.wrong_language(page, link, &links))
                 });
-                let faults = faults.chain(paths(line).filter_map(|path| self.dead_end(&path)));
+                let faults = faults.chain(self.dead_paths(page, line));
                 findings.extend(faults.map(|it| Finding::error(format!("{page}:{number}"), it)));
             }
         }
         findings
+    }
+
+    fn dead_paths(&self, page: &str, line: &str) -> Vec<String> {
+        if named_files::PAGES.contains(&page) {
+            return named_files::faults(line, &self.files);
+        }
+        paths(line).filter_map(|path| self.dead_end(&path)).collect()
     }
 
     fn dead_end(&self, Link { path, heading }: &Link<'_>) -> Option<String> {
@@ -163,6 +172,8 @@ mod tests {
     fn found(page: &str, line: &str) -> Vec<String> {
         let pages = [
             ("README.md", "# Enxame\n"),
+            ("CONTRIBUTING.md", "# Contributing\n"),
+            ("docs/pt/referencia/codigos.md", "# Códigos\n"),
             ("docs/dev/page.md", "# The page\n"),
             ("docs/es/README.md", "# Enxame\n"),
             ("docs/en/tour.md", "# A tour\n"),
@@ -185,6 +196,7 @@ mod tests {
             ("docs/dev/page.md", "[`a`](../pt/turma.md)", "docs/en/grading.md"),
             ("README.md", "[a](docs/pt/turma.md)\n[b](docs/en/grading.md)", "docs/en/grading.md"),
             ("docs/pt/ensaio.md", "[a](../en/grading.md)", "docs/pt/turma.md"),
+            ("docs/pt/referencia/codigos.md", "[a](../../en/grading.md)", "docs/pt/turma.md"),
             ("docs/en/tour.md", "[a](../../lessons/jobs.md)", "lessons/en/jobs.txt"),
         ] {
             let found = found(page, line);
@@ -225,6 +237,13 @@ mod tests {
             [fenced, "`[a](x.md)`", "[a](https://example.org/x.md)", "[a](../../releases)"];
         assert_eq!(others.map(count), [0; 4]);
         assert_eq!(count(&format!("{fenced}`b` [a](x.md)")), 1);
+    }
+
+    #[test]
+    fn only_a_newcomers_pages_must_write_each_path_from_the_root() {
+        assert_eq!(found("CONTRIBUTING.md", "`docs/en/tour.md`").len(), 0);
+        assert_eq!(found("CONTRIBUTING.md", "`en/tour.md`").len(), 1);
+        assert_eq!(found("docs/dev/page.md", "`en/tour.md`").len(), 0);
     }
 
     #[test]

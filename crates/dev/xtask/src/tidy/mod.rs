@@ -9,6 +9,7 @@ mod images;
 mod layers;
 mod lesson;
 mod links;
+mod named_files;
 mod page;
 mod paths;
 mod release;
