@@ -1,18 +1,17 @@
 //! Each page of the manual exists in Portuguese and in English, and the English one names the text
 //! that it translates.
 
-use crate::page::{Page, files_below, read};
+use crate::page::{Page, files_below};
 use locale::Tongue;
 
-/// The English notes become the text of a release, and so carry no mark.
+/// The one English page that stands outside `docs/en`.
 const NOTES: &str = "docs/release-notes.md";
-const PORTUGUESE_NOTES: &str = "docs/pt/versoes.md";
 
 /// The pages that need a twin. Each language writes its own index, and slides are not pages.
 fn pages(language: Tongue) -> Vec<Page> {
     let mut files = files_below(&format!("docs/{}", language.short()), ".md");
     files.retain(|file| !file.ends_with("/README.md") && !file.contains("/slides/"));
-    files.retain(|file| file != PORTUGUESE_NOTES);
+    files.extend((language == Tongue::English).then(|| NOTES.to_owned()));
     files.into_iter().map(|file| Page::read(file, language)).collect()
 }
 
@@ -59,16 +58,4 @@ fn a_lone_page_and_an_outdated_translation_are_faults() {
     assert_eq!(faults(&original("Olá"), &translation).len(), 1);
     assert_eq!(faults(&original("Oi"), &[]).len(), 1);
     assert_eq!(faults(&[], &translation).len(), 1);
-}
-
-/// The signs with which a page's headings, items and rows begin.
-fn outline(file: &str) -> Vec<String> {
-    let text = read(file);
-    let signs = text.lines().filter_map(|line| line.split(' ').next());
-    signs.filter(|sign| ["##", "###", "-", "|"].contains(sign)).map(str::to_owned).collect()
-}
-
-#[test]
-fn the_release_notes_have_the_same_outline_in_both_languages() {
-    assert_eq!(outline(NOTES), outline(PORTUGUESE_NOTES), "{NOTES} and {PORTUGUESE_NOTES} differ");
 }
