@@ -78,11 +78,12 @@ fn repeated(reader: Tongue) -> Result<Vec<(String, String)>> {
 
 /// A key of those later texts that stands in a program. The page's own program could not say its
 /// text. The findings are no such keys: the page reads a lesson's header, but has the simulator say
-/// its errors.
+/// its errors. Nor are the recorder's, since its pane opens only after the page has fetched them.
 pub fn later_key_in(program: &[u8]) -> Result<Option<&'static str>> {
     let program = String::from_utf8_lossy(program);
     let mut keys = texts(Tongue::default())?.into_iter().map(|(key, _)| key);
-    let is_later = |key: &str| locale::comes_later(key) && !key.starts_with("finding.");
+    let is_allowed = |key: &str| key.starts_with("finding.") || key.starts_with("page.record.");
+    let is_later = |key: &str| locale::comes_later(key) && !is_allowed(key);
     Ok(keys.find(|key| is_later(key) && program.contains(key)))
 }
 
