@@ -45,6 +45,12 @@ fn with_texts(script: &str) -> Result<String> {
     Ok(format!("{before}{BEGIN}{table}  }};{after}"))
 }
 
+/// Whether only the native program says a text, so that no page carries it. `tidy` holds that.
+pub fn is_native(key: &str) -> bool {
+    const OF_LIBRARIES: [&str; 2] = ["enxame.error.no-code", "enxame.site.lacks"];
+    key.starts_with("enxame.") && !OF_LIBRARIES.contains(&key)
+}
+
 /// Writes each language beside the page, with Portuguese in its gaps. The texts that are needed
 /// later stand in a file of their own.
 pub fn write(page: &Path) -> Result<()> {
@@ -52,7 +58,7 @@ pub fn write(page: &Path) -> Result<()> {
     let course = languages::course()?;
     for tongue in Tongue::ALL {
         let all = texts(*tongue)?.into_iter().chain(lacking(*tongue)?);
-        let all = all.map(|(key, text)| (key.to_owned(), text));
+        let all = all.filter(|(key, _)| !is_native(key)).map(|(key, text)| (key.to_owned(), text));
         let (mut main, mut later) = (String::new(), String::new());
         for (key, text) in all.chain(languages::entries(&course, *tongue)).chain(repeated(*tongue)?)
         {
@@ -126,7 +132,7 @@ mod tests {
     }
 
     #[test]
-    fn each_language_of_the_page_has_every_text_once() {
+    fn each_language_of_the_page_has_each_of_its_texts_once() {
         let folder = std::env::temp_dir().join(format!("enxame-texts-{}", std::process::id()));
         write(&folder).unwrap();
         for tongue in Tongue::ALL {
@@ -136,7 +142,11 @@ mod tests {
             let has = locale::format::read(&file).unwrap();
             let plural = texts(Tongue::default()).unwrap().into_iter().map(|(key, _)| key);
             for key in plural.filter(|key| !key.ends_with(".one")) {
-                assert_eq!(has.iter().filter(|(own, _)| *own == key).count(), 1, "{key}");
+                assert_eq!(
+                    has.iter().filter(|(own, _)| *own == key).count(),
+                    usize::from(!is_native(key)),
+                    "{key}"
+                );
             }
         }
         fs::remove_dir_all(&folder).unwrap();

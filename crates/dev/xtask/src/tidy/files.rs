@@ -8,6 +8,7 @@ use anyhow::Result;
 
 use super::Finding;
 use crate::common::{output, root};
+use crate::texts::is_native;
 
 /// Everything that may lie in the topmost folder.
 const TOP: [&str; 22] = [
@@ -82,6 +83,7 @@ pub(super) fn check() -> Result<Vec<Finding>> {
         }
         if name.contains("/src/") && name != WORDING.0 {
             wording(name, &text, &mut findings);
+            native_texts(name, &text, &mut findings);
         }
         if name == ".cargo/config.toml" {
             cargo_config(name, &text, &mut findings);
@@ -222,6 +224,18 @@ fn cargo_config(name: &str, text: &str, findings: &mut Vec<Finding>) {
     }
 }
 
+/// The page's catalogues lack the texts of the native program, so no other crate may say one.
+fn native_texts(name: &str, text: &str, findings: &mut Vec<Finding>) {
+    if name.starts_with("crates/runner/") {
+        return;
+    }
+    let calls = ["say", "text"].map(|name| format!("{name}!("));
+    let arguments = calls.iter().flat_map(|call| text.split(call.as_str()).skip(1));
+    for key in arguments.filter_map(|rest| rest.split('"').nth(1)).filter(|key| is_native(key)) {
+        findings.push(Finding::error(name, format!("says {key}, which the page does not have")));
+    }
+}
+
 #[cfg(test)]
 mod tests {
     use super::*;
@@ -274,6 +288,18 @@ mod tests {
             observers(name, text, &mut findings);
             assert_eq!(findings.len(), refused, "{name}: {text}");
         }
+    }
+
+    #[test]
+    fn only_the_native_program_says_its_texts() {
+        let count = |name, key| {
+            let mut findings = Vec::new();
+            native_texts(name, &format!("{}!({key:?})", "say"), &mut findings);
+            findings.len()
+        };
+        assert_eq!(count("web/page/src/a.rs", "enxame.help.grade"), 1);
+        assert_eq!(count("web/page/src/a.rs", "page.copy"), 0);
+        assert_eq!(count("crates/runner/src/a.rs", "enxame.help.grade"), 0);
     }
 
     #[test]
