@@ -98,7 +98,9 @@ impl Recording {
     /// The lesson's own lab behind its setup, with these steps still to do.
     pub(super) fn before_steps(&self, steps: Vec<lesson::Step>) -> Playthrough {
         let (lesson, _) = Lesson::read("", &self.lab_text());
-        Playthrough::new(&Lesson { steps, ..lesson }, self.seed).without_advice()
+        // A mystery judges its lines in another order.
+        let lesson = Lesson { steps, is_mystery: self.is_mystery, ..lesson };
+        Playthrough::new(&lesson, self.seed).without_advice()
     }
 
     /// Plays the first solutions of the steps before a place, as the lesson has them now. `before`

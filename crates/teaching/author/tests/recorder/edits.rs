@@ -157,8 +157,18 @@ fn an_inserted_step_gets_a_new_id_and_no_lab_passes_a_broken_one() {
 }
 
 #[test]
-fn the_solutions_of_the_course_bring_a_lab_to_its_end() {
-    for (file, text) in sweep::sample(0, course::lessons()) {
+fn a_step_is_added_to_each_lesson() {
+    add_a_step_to(course::lessons().filter(|(file, _)| !course::is_night(file)));
+}
+
+#[test]
+fn a_step_is_added_to_each_night() {
+    add_a_step_to(course::lessons().filter(|(file, _)| course::is_night(file)));
+}
+
+/// The solutions bring a lab to the end of each file. Only the whole sweep has time for that.
+fn add_a_step_to(files: impl Iterator<Item = (&'static str, &'static str)>) {
+    for (file, text) in sweep::sample(0, files) {
         let mut recording = Recording::open(text).unwrap();
         let mut teacher = Teacher::in_work(recording.insert_step(usize::MAX).expect(file));
         let machine = teacher.desk.view().machines.iter().find(|machine| machine.powered);
