@@ -172,6 +172,12 @@ fn a_lesson_is_recorded_step_by_step_while_another_is_played() {
     has_all(&text, &["setup\nroot@node1 $ docker volume", "## 1. Promova\n\nMais um!", "failing"]);
     assert!(text.contains("count == 2") && !text.contains("node2 role"), "{text}");
 
+    let typed = "docker volume create dados\ngravar passo Crie\ngravar texto Um volume.\n\
+                 gravar voltar\ngravar passo\n";
+    let ran = enxame(&folder, &["record", "--cluster", "1 machine", "-o", "rec1.md"], typed);
+    has_all(&ran.err, &["exige `dados`"]);
+    has_all(&fs::read_to_string(folder.join("rec1.md")).unwrap(), &["## 1. Crie\n\nUm volume."]);
+
     let typed = "tail -f /etc/hostname\n";
     let ran = enxame(&folder, &["record", "--cluster", "1 machine", "-o", "rec2.md"], typed);
     has_all(&ran.err, &["rec2.md:1:1: W230"]);

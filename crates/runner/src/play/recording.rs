@@ -80,7 +80,10 @@ fn end_step(session: &mut Session, heading: String) -> Result<Vec<String>> {
         session.recording.get_or_insert_with(|| Recording::from_beginning(&work, lesson));
     let known = recording.outline.steps.len();
     recording.end_step(&work, lesson)?;
-    recording.outline.steps[known].heading = heading;
+    // A reopened step has its heading already.
+    if !heading.is_empty() {
+        recording.outline.steps[known].heading = heading;
+    }
     let mut lines = listed(recording);
     lines.push(say!("enxame.record.ended"));
     Ok(lines)
@@ -109,7 +112,9 @@ fn add_text(recording: &mut Recording, paragraph: &str) -> Vec<String> {
     let outline = &mut recording.outline;
     let text = outline.steps.last_mut().map_or(&mut outline.intro, |step| &mut step.text);
     *text = format!("{text}\n\n{paragraph}").trim().to_owned();
-    vec![next_step(recording)]
+    let last = recording.overview().steps.pop().unwrap_or_default();
+    let warnings = last.unnamed.iter().map(|own| say!("page.record.unnamed", value = own.value));
+    warnings.chain([next_step(recording)]).collect()
 }
 
 /// The steps that have ended last, with one row of numbers for all their sentences.
