@@ -104,6 +104,7 @@ fn a_workers_error_is_recorded() -> Result<()> {
     press(&journey, "end")?;
     journey.wait_for_text(".take + .take :checked + span", "O worker1 é gerente")?;
     has_fields(&journey, &["Só o gerente", "", "Erre", "Liste os nós em um trabalhador.", "", ""])?;
+    journey.type_into(".take + .take .words:last-child textarea", "Promova o worker1.")?;
     prove(&journey)?;
     journey.keep_downloads()?;
     press(&journey, "download")?;

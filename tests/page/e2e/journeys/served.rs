@@ -39,7 +39,9 @@ fn a_vote_changes_the_result_and_survives_a_reload_an_undo_and_a_link() -> Resul
     // This former text has the whole voting app with its visualizer, and a link can name it.
     let lesson = ::course::text("edicoes/primeira-stack.2.md").context("no such edition")?;
     open(&journey, "?cluster=1 machine")?;
-    journey.drop_file("21-stack-votacao.md", lesson.as_bytes())?;
+    let head = json!({ "seed": 1, "text": lesson });
+    let work = json!({ "enxame": 3, "lesson": "21-stack-votacao.md", "head": head, "acts": [] });
+    journey.drop_file("votacao.json", work.to_string().as_bytes())?;
     journey.wait_for_text("[data-pane=lesson] h1", "votação")?;
     journey.see("[data-terminal-input=manager1]")?;
     run(&journey, "docker stack deploy -c docker-stack.yml vote; sleep 30; echo pronto", "pronto")?;
