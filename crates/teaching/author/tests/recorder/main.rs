@@ -1,5 +1,5 @@
 //! What the recorder makes of a teacher's work, and the steps that recipes add.
-#![expect(clippy::unwrap_used, reason = "a test's helpers may stop it")]
+#![expect(clippy::unwrap_used, clippy::expect_used, reason = "a test's helpers may stop it")]
 
 mod edits;
 mod goals;
