@@ -102,7 +102,7 @@ impl<'c> Choice<'c> {
         Some((nearest, Edition::Changed))
     }
 
-    /// The first file that has the work's very text, whoever may have put it there.
+    /// The first file whose text is identical to the work's, even if a student supplied it.
     pub(super) fn identical_file(&self) -> Option<String> {
         self.given.iter().find(|text| self.was_done_in(text)).map(|text| text.file.clone())
     }

@@ -187,7 +187,7 @@ impl Repair<'_> {
         }
     }
 
-    /// A count takes a machine that has joined anew, and refuses the removal of its node.
+    /// Nodes are counted, so a machine may rejoin as a new node, but removing it is no repair.
     fn cluster(&mut self) {
         let Some(swarm) = self.after.desk().view().swarm.clone() else { return };
         self.add_if_mended("swarm quorum == ok", say!("draft.swarm.works"));

@@ -149,7 +149,7 @@ impl Comparison<'_> {
         }
     }
 
-    /// A service that is made anew has had no update. So the end of one is a goal only if no other
+    /// A recreated service has had no update. So a completed update is a goal only if no other
     /// statement tells what it has brought. The service's statements begin at `first`.
     fn update(&mut self, service: &Service<'_>, first: usize) {
         let is_told = self.found.len() > first;
@@ -333,7 +333,7 @@ pub(crate) fn running_tasks(service: &str) -> String {
     format!("task[service == {service}, desired == running, current == running]")
 }
 
-/// The end of an update to an image, which a service that was made anew reaches too.
+/// The statement that all tasks run an image. It holds for an updated or a recreated service.
 pub(crate) fn runs_image(service: &str, subject: &str, image: &str) -> Statement {
     let claim = format!("{SOON} every {} image == {}", running_tasks(service), value(image));
     let image = image.trim_end_matches(":latest");
