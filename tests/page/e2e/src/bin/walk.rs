@@ -25,7 +25,7 @@ const SLIDES: [(&str, u64, &str); 10] = [
     ("drain-e-pause", 1, "drain"),
     ("constraints", 2, "rotulos"),
     ("rolling-update", 2, "update-com-falha"),
-    ("overlay-e-dns", 3, "rede-overlay"),
+    ("overlay-e-dns", 4, "rede-overlay"),
     ("os-dados-ficaram-para-tras", 2, "volumes"),
     ("primeira-stack", 6, "stack"),
     ("perder-o-quorum", 1, "sem-quorum"),
