@@ -5,7 +5,8 @@
 use super::OpenLab;
 use super::watcher::{Annals, Watcher};
 use api::{ServiceId, Timestamp, UpdateState};
-use lab::RequestId;
+use lab::tracing::RequestTrace;
+use lab::{Lab, RequestId};
 use lesson::playthrough::Branch;
 use lesson::story::Story;
 use lesson::{Player, Switch};
@@ -191,12 +192,8 @@ impl OpenLab {
         if is_outdated || strip.address != *address { before } else { Some(strip.clone()) }
     }
 
-    fn customer_story(&self, lab: &lab::Lab, trace: &lab::tracing::RequestTrace) -> Rc<Story> {
-        let hides_causes = self.player().is_some_and(Player::hides_causes);
-        let mut story = Story::of(lab, trace, hides_causes, Tongue::reader());
-        // The copy's number may be that of a request of the learner's.
-        story.id = RequestId(u64::MAX);
-        Rc::new(story)
+    fn customer_story(&self, lab: &Lab, trace: &RequestTrace) -> Rc<Story> {
+        story_of_copy(lab, trace, self.player().is_some_and(Player::hides_causes))
     }
 
     pub(crate) fn show_customer(&mut self, of: Try, at: Timestamp) {
@@ -223,6 +220,9 @@ impl OpenLab {
     /// A request that crosses the mesh. It enters at a machine with a task, because the lesson will
     /// ask what a machine without one does.
     pub(super) fn greeting(&self) -> Option<Customer> {
+        // An open question hides nothing here, because no question is about this request.
+        let lesson = self.player()?.lesson();
+        let hides_causes = lesson.exam.is_some() || lesson.is_mystery;
         for machine in
             self.desk().view().machines.iter().rev().filter(|own| !own.containers.is_empty())
         {
@@ -230,9 +230,18 @@ impl OpenLab {
             let address = Address { is_secure: false, host, port, path: "/".into() };
             let call = Call::play(self.desk(), &address)?;
             if call.trace.last_station().machine() != Some(machine.machine) {
-                return Some(Customer::Greeting(self.customer_story(call.desk.lab(), &call.trace)));
+                let story = story_of_copy(call.desk.lab(), &call.trace, hides_causes);
+                return Some(Customer::Greeting(story));
             }
         }
         None
     }
+}
+
+/// The story of a request that was played on a copy of the lab.
+fn story_of_copy(copy: &Lab, trace: &RequestTrace, hides_causes: bool) -> Rc<Story> {
+    let mut story = Story::of(copy, trace, hides_causes, Tongue::reader());
+    // The copy's number may be that of a request of the learner's.
+    story.id = RequestId(u64::MAX);
+    Rc::new(story)
 }
