@@ -14,7 +14,7 @@ use crate::{page, setup};
 
 /// The journeys of every run: keys, the mouse, a phone, links, kept work, a teacher's tools, and
 /// the page's safety. A journey that once failed only in `--all` joins them.
-const MAIN: [&str; 12] = [
+const MAIN: [&str; 14] = [
     "first_lesson::",
     "deployed_by_mouse",
     "a_phones_keyboard_runs",
@@ -27,6 +27,8 @@ const MAIN: [&str; 12] = [
     "a_finding_of_a_rehearsal",
     "nothing_of_a_served",
     "a_step_is_played_without_a_mouse",
+    "each_mistake_in_the_guided_tour",
+    "a_phones_first_visit",
 ];
 
 /// The most journeys of changed files that a run adds.
@@ -57,8 +59,16 @@ const NEED_MKDOCS: &str = "course::";
 
 /// Journeys that `--all` makes in Firefox too: those that need none of Chromium's own tools, and
 /// show the most of the page.
-const IN_FIREFOX: [&str; 6] =
-    ["first_lesson::", "by_hand", "one_file", "the_work_travels", "undone", "nothing_of_a_served"];
+const IN_FIREFOX: [&str; 8] = [
+    "first_lesson::",
+    "by_hand",
+    "one_file::",
+    "a_course_in_one_file",
+    "a_report_of_the_one_file",
+    "the_work_travels",
+    "undone",
+    "nothing_of_a_served",
+];
 
 /// Journeys that `--all` makes in WebKit too: a first visit with typing, the editor, kept work, a
 /// link, Back, a served page, and no network.
