@@ -16,6 +16,7 @@ mod stage;
 mod wasm;
 
 use std::cell::{Cell, OnceCell, RefCell};
+use std::env;
 use std::path::PathBuf;
 use std::process::Command;
 use std::time::{Duration, Instant};
@@ -23,9 +24,9 @@ use std::time::{Duration, Instant};
 use anyhow::{Context, Result, bail, ensure};
 use sweep::{Sweep, Tier};
 
-use crate::common::{WASM, cargo, say};
+use crate::common::{WASM, cargo, say, target_dir};
 use crate::{flags, page, publish, setup, tidy};
-use beside::Building;
+use beside::Job;
 use programs::{JOURNEYS, Program, WASM_RUNNER};
 use stage::{Done, quiet, tested};
 
@@ -55,9 +56,6 @@ const STAGES: [Stage; 14] = [
         about: "`enxame check` on the lessons",
         work: lessons::all,
     },
-    Stage { name: "lint", from: TEST, about: "clippy", work: lint },
-    // The page's code is the same natively, so this only adds what depends on a pointer's width.
-    Stage { name: "lint-wasm", from: ALL, about: "clippy for the page's target", work: lint_wasm },
     Stage { name: "scripts", from: TEST, about: "scripts beside the page", work: scripts::test },
     Stage { name: "browser", from: TEST, about: "wasm tests in Chromium", work: wasm::browser },
     Stage { name: "node", from: ALL, about: "a wasm test in node", work: wasm::node },
@@ -69,6 +67,10 @@ const STAGES: [Stage; 14] = [
     },
     Stage { name: "size", from: ALL, about: "the download's budget", work: weigh },
     Stage { name: "journeys", from: TEST, about: "the page in browsers", work: journeys::all },
+    // Clippy has run beside the stages above, so this one only waits for its rest.
+    Stage { name: "lint", from: TEST, about: "clippy", work: lint },
+    // The page's code is the same natively, so this only adds what depends on a pointer's width.
+    Stage { name: "lint-wasm", from: ALL, about: "clippy for the page's target", work: lint_wasm },
 ];
 
 /// Stages whose tests have names, among which `--only` chooses.
@@ -90,7 +92,9 @@ struct Run {
     programs: OnceCell<Vec<Program>>,
     drivers: OnceCell<Vec<Program>>,
     /// The published page, while it builds beside other stages.
-    building: Cell<Option<Building>>,
+    building: Cell<Option<Job>>,
+    /// Clippy, while it checks beside other stages.
+    linting: Cell<Option<Job>>,
     published_page: OnceCell<PathBuf>,
     local_page: OnceCell<PathBuf>,
     /// The commands that repeat the failures so far.
@@ -221,12 +225,23 @@ pub(crate) fn command(flags: flags::Test) -> Result<()> {
     let run = Run { sweep, program, only, since, ..Run::default() };
     let mut stages = chosen(&names, tier);
     stages.retain(|stage| skip.iter().all(|name| name != stage.name));
-    if stages.iter().any(|stage| stage.name == "page") {
+    let is_chosen = |name: &str| stages.iter().any(|stage| stage.name == name);
+    if is_chosen("page") {
         // If the tools are missing, the stage `page` says so.
-        run.building.set(setup::page().and_then(|_| Building::start()).ok());
+        run.building.set(start_page().ok());
+    }
+    if is_chosen("lint") && is_chosen("browser") {
+        run.linting.set(Job::start(clippy(), target_dir().join("lint.log")).ok());
     }
     run.end(&run.stages(&stages));
     Ok(())
+}
+
+fn start_page() -> Result<Job> {
+    setup::page()?;
+    let mut dist = Command::new(env::current_exe()?);
+    dist.args(["dist", "--out"]).arg(page::scratch());
+    Job::start(dist, target_dir().join("page.log"))
 }
 
 /// The named stages, or else those of a tier.
@@ -280,10 +295,19 @@ fn format(_: &Run) -> Result<Done> {
     quiet(cargo().args(["fmt", "--all", "--check", "--", "--files-with-diff"]))
 }
 
-fn lint(_: &Run) -> Result<Done> {
+fn lint(run: &Run) -> Result<Done> {
+    let Some(linting) = run.linting.take() else { return quiet(&mut clippy()) };
+    linting.finish()?;
+    Ok(Done::default())
+}
+
+fn clippy() -> Command {
     let mut clippy = cargo();
     clippy.args(["clippy", "--workspace", "--all-targets"]).args(FEATURES);
-    quiet(clippy.args(["--", "-D", "warnings"]))
+    // Cargo locks its build folder, so the other stages would wait for a shared one.
+    clippy.env("CARGO_TARGET_DIR", target_dir().join("lint"));
+    clippy.args(["--", "-D", "warnings"]);
+    clippy
 }
 
 fn lint_wasm(_: &Run) -> Result<Done> {
