@@ -6,6 +6,7 @@
 //! A translation's pictures go to a folder of its own, and its walk fails at a line of Portuguese.
 
 use anyhow::{Context, Result, ensure};
+use e2e::key::ENTER;
 use e2e::{Journey, Speed};
 use serde_json::json;
 use std::collections::BTreeSet;
@@ -17,6 +18,8 @@ use std::path::Path;
 const SCREENS: [(u32, u32, &[&str]); 3] =
     [(1920, 1080, &["all"]), (390, 844, &["map", "terminal", "lesson"]), (1366, 650, &["all"])];
 
+const OVERLAY: &str = "rede-overlay";
+
 /// Steps whose map is a picture for slides: the lesson, the step's number, the picture's name.
 const SLIDES: [(&str, u64, &str); 10] = [
     ("visita-guiada", 2, "servico-e-tarefas"),
@@ -25,7 +28,7 @@ const SLIDES: [(&str, u64, &str); 10] = [
     ("drain-e-pause", 1, "drain"),
     ("constraints", 2, "rotulos"),
     ("rolling-update", 2, "update-com-falha"),
-    ("overlay-e-dns", 4, "rede-overlay"),
+    ("overlay-e-dns", 3, OVERLAY),
     ("os-dados-ficaram-para-tras", 2, "volumes"),
     ("primeira-stack", 6, "stack"),
     ("perder-o-quorum", 1, "sem-quorum"),
@@ -114,6 +117,9 @@ fn lesson(journey: &Journey, file: &str, folder: &Path, quick: bool) -> Result<(
             pictures(journey, folder, &name)?;
         }
         for (.., slide) in SLIDES.iter().filter(|s| (s.0, s.1) == (stem, step + 1)) {
+            if *slide == OVERLAY {
+                cross_overlay(journey)?;
+            }
             fs::write(folder.join(format!("slides/{slide}.png")), journey.saved_slide("png")?)?;
         }
         journey.leave_step()?;
@@ -124,6 +130,13 @@ fn lesson(journey: &Journey, file: &str, folder: &Path, quick: bool) -> Result<(
     let errors = journey.console_errors()?;
     ensure!(errors.is_empty(), "the console says: {errors:?}");
     Ok((count, read))
+}
+
+/// The map draws a network when a request crosses it, and no step of that lesson ends with one.
+fn cross_overlay(journey: &Journey) -> Result<()> {
+    let request = "docker exec $(docker ps -qf name=api) wget -qO- precos";
+    journey.type_into("#prompt", &format!("{request}{ENTER}"))?;
+    journey.wait_for_text("[role=log] .row", "RemoteAddr")
 }
 
 fn pictures(journey: &Journey, folder: &Path, name: &str) -> Result<()> {
