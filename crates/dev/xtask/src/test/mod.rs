@@ -67,7 +67,7 @@ const STAGES: [Stage; 14] = [
     },
     Stage { name: "size", from: ALL, about: "the download's budget", work: weigh },
     Stage { name: "journeys", from: TEST, about: "the page in browsers", work: journeys::all },
-    // Clippy has run beside the stages above, so this one only waits for its rest.
+    // This stage comes late, because in a whole run clippy works beside those above.
     Stage { name: "lint", from: TEST, about: "clippy", work: lint },
     // The page's code is the same natively, so this only adds what depends on a pointer's width.
     Stage { name: "lint-wasm", from: ALL, about: "clippy for the page's target", work: lint_wasm },

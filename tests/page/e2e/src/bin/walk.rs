@@ -132,7 +132,7 @@ fn lesson(journey: &Journey, file: &str, folder: &Path, quick: bool) -> Result<(
     Ok((count, read))
 }
 
-/// The map draws a network when a request crosses it, and no step of that lesson ends with one.
+/// The map draws a network when a request crosses it, and no step of `overlay-e-dns` ends with one.
 fn cross_overlay(journey: &Journey) -> Result<()> {
     let request = "docker exec $(docker ps -qf name=api) wget -qO- precos";
     journey.type_into("#prompt", &format!("{request}{ENTER}"))?;
