@@ -131,6 +131,25 @@ impl Record {
         self.steps.iter().find(|step| step.id == id).cloned().unwrap_or_default()
     }
 
+    /// The same with the hints, solutions and wrong answers of another attempt at its lesson.
+    #[must_use]
+    pub fn with_help_of(mut self, other: &Self) -> Self {
+        for theirs in &other.steps {
+            let own = self.step(&theirs.id);
+            if theirs.hints > own.hints
+                || theirs.wrong > own.wrong
+                || theirs.solution && !own.solution
+            {
+                self.change(&theirs.id, |step| {
+                    step.hints = step.hints.max(theirs.hints);
+                    step.wrong = step.wrong.max(theirs.wrong);
+                    step.solution |= theirs.solution;
+                });
+            }
+        }
+        self
+    }
+
     /// The place of the lesson's step that ended last.
     pub(super) fn last_ended(&self, lesson: &crate::Lesson) -> Option<usize> {
         let steps = lesson.steps.iter().enumerate();
