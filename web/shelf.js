@@ -1,5 +1,5 @@
 // The browser's database, where the complete pieces of long work stand. The program asks for it by
-// this name (web/page/src/storage/shelf.rs). Every answer comes, and says when the database gave none.
+// this name (web/page/src/storage/device.rs). Every answer comes, and says when the database gave none.
 const root = document.documentElement;
 const done = (request) => new Promise((yes, no) => {
   request.onsuccess = () => yes(request.result);

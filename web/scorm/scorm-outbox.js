@@ -32,7 +32,7 @@ export class Outbox {
   get isStale() { return this.#state() !== this.#packedState; }
 
   #state() {
-    const work = works.workOf(this.#store, this.#lessons[0]?.file);
+    const work = works.workOf(this.#store, this.#lessons[0]?.file, this.#lessons[0]?.exam);
     // The page writes a step's date, the progress and the lab's clock one after the other.
     const reached = work && [works.runs(work), works.stepsOf(work), work.record];
     return JSON.stringify([works.progressOf(this.#store), reached]);
@@ -40,7 +40,7 @@ export class Outbox {
 
   /** @param {works.Lesson} lesson */
   #shortWork(lesson) {
-    const work = works.workOf(this.#store, lesson.file);
+    const work = works.workOf(this.#store, lesson.file, lesson.exam);
     return work && works.shortened(work, lesson);
   }
 

@@ -10,12 +10,15 @@
 /** @typedef {{ slot: string, head: string, now: string, record: string, acts: Act[] }} Work */
 /** @typedef {{ progress: Progress, works: Work[] }} Carried */
 /** @typedef {{ name: string, key: string }} Student */
+/** @typedef {{ standing: string, taken_up_ms: number, opened_ms: number, is_chosen: boolean }} Note */
 
 const NAME = "enxame.name";
 const KEY = "enxame.key";
 const CHUNK = 64;
 const ATTACHED = "<!-- enxame-anexos ";
 const PROGRESS = "enxame.progress";
+/** The standings of a student's own attempts (web/page/src/storage/rule/mod.rs). */
+const OWN = ["UnderWay", "Left", "Brought", "Spare"];
 
 /** @param {string} slot @param {string | number} part */
 const key = (slot, part) => `enxame.1/${slot}/${part}`;
@@ -23,8 +26,11 @@ const key = (slot, part) => `enxame.1/${slot}/${part}`;
 /** The slot to which an item of the storage belongs, if any. @param {string} item */
 export const slotOf = (item) => /^enxame\.1\/(.+)\/\w+$/.exec(item)?.[1];
 
+/** A slot without the id of a further attempt. @param {string} slot */
+const firstSlot = (slot) => slot.replace(/\.md@.*/, ".md");
+
 /** The lesson's file of a slot, which may name a language. @param {string} slot */
-export const fileOf = (slot) => slot.replace(/\.\w\w\.md$/, ".md");
+export const fileOf = (slot) => firstSlot(slot).replace(/\.\w\w\.md$/, ".md");
 
 /** @param {Store} store @returns {Progress} */
 export function progressOf(store) {
@@ -50,26 +56,53 @@ export function watchSteps(store, tell) {
   });
 }
 
-/** The works that a lesson has here, in whatever language. @param {Store} store
- * @param {string} file @returns {Work[]} */
+/** @param {Store} store @param {string} slot @returns {Note} */
+function noteOf(store, slot) {
+  const standing = /\.md@.*-/.test(slot) ? "Unsorted" : "UnderWay";
+  const unsaid = { standing, taken_up_ms: 0, opened_ms: 0, is_chosen: false };
+  return JSON.parse(store.getItem(key(slot, "note")) ?? "null") ?? unsaid;
+}
+
+/** The works that a lesson has here, in whatever language, each with the text that they share.
+ * @param {Store} store @param {string} file @returns {Work[]} */
 function worksOf(store, file) {
   const slots = Object.keys(store).flatMap((it) => /^enxame\.1\/(.+)\/head$/.exec(it)?.[1] ?? []);
-  return slots.filter((slot) => fileOf(slot) === file).map((slot) => {
+  const works = slots.filter((slot) => fileOf(slot) === file).map((slot) => {
     const part = (/** @type {string | number} */ name) => store.getItem(key(slot, name)) ?? "";
     const acts = [];
     for (let k = 0; part(k); k++) acts.push(...JSON.parse(part(k)));
     return { slot, head: part("head"), now: part("now"), record: part("record"), acts };
   });
+  const texts = works.flatMap((work) => JSON.parse(work.head).text ?? []);
+  return works.map((work) => {
+    const named = JSON.parse(work.head).edition;
+    return withText(work, { text: texts.find((text) => named && Number(edition(text)) === named) });
+  });
+}
+
+/** @param {Store} store @param {string} file */
+function attemptsOf(store, file) {
+  return worksOf(store, file).filter((work) => OWN.includes(noteOf(store, work.slot).standing));
 }
 
 /** Who began an exam, or first signed a work. @param {Work} work @returns {Student | undefined} */
 const studentOf = (work) => JSON.parse(work.record || "{}").student ?? undefined;
 
-/** A lesson's work, if it has begun. An exam begins before its first command.
- * @param {Store} store @param {string} file */
-export function workOf(store, file) {
-  const works = worksOf(store, file);
-  return works.find(runs) ?? works.find(studentOf);
+/**
+ * The attempt that counts, if one has begun: the best, and of an exam the chosen or the latest one.
+ * An exam begins before its first command.
+ * @param {Store} store @param {string} file
+ */
+export function workOf(store, file, isExam = false) {
+  /** @param {Work} work */
+  const worth = (work) => isExam ? Number(noteOf(store, work.slot).is_chosen) : stepsOf(work);
+  /** @param {Work} work */
+  const recency = (work) =>
+    Math.max(noteOf(store, work.slot).taken_up_ms, JSON.parse(work.record || "{}").last?.ms ?? 0);
+  const works = attemptsOf(store, file);
+  works.sort((one, other) => worth(other) - worth(one) || recency(other) - recency(one));
+  const counting = works.find(runs) ?? works.find(studentOf);
+  return counting && { ...counting, slot: firstSlot(counting.slot) };
 }
 
 /** The name and the id under which work has begun here. An exam was drawn from them.
@@ -77,7 +110,7 @@ export function workOf(store, file) {
 function begunAs(store, lessons) {
   let hasBegun = false;
   for (const lesson of lessons) {
-    const work = workOf(store, lesson.file);
+    const work = workOf(store, lesson.file, lesson.exam);
     if (!work) continue;
     if (lesson.exam && studentOf(work)) return studentOf(work);
     hasBegun = true;
@@ -135,25 +168,27 @@ function covers(work, other) {
 
 /**
  * Takes a work from elsewhere, and says whether it and this browser's went different ways. Then the
- * one with more steps goes on, and the other becomes the student's second work in that lesson.
+ * one with more steps goes on, and the other stays as a further attempt.
  * @param {Store} store @param {Work} work
  */
-export function takeWork(store, work) {
-  const own = workOf(store, fileOf(work.slot));
-  if (own && covers(own, work)) return false;
-  const isForked = !!own && !covers(work, own);
-  if (isForked) {
-    const second = stepsOf(own) > stepsOf(work) ? work : own;
-    put(store, { ...second, slot: `${second.slot}@${second.acts.at(-1)?.t}` });
-    if (second === work) return true;
-  }
-  for (const { slot } of worksOf(store, fileOf(work.slot))) {
+function takeWork(store, work) {
+  const file = fileOf(work.slot);
+  const attempts = attemptsOf(store, file);
+  if (workOf(store, file) && attempts.some((own) => covers(own, work))) return false;
+  // The slot that holds the lesson's text for the others may be about to go.
+  for (const { slot, head } of worksOf(store, file)) store.setItem(key(slot, "head"), head);
+  const forks = attempts.filter((own) => !covers(work, own));
+  for (const { slot } of attempts) {
     for (const item of Object.keys(store)) {
       if (item.startsWith(key(slot, ""))) store.removeItem(item);
     }
   }
-  put(store, work);
-  return isForked;
+  const [best, ...further] = [work, ...forks].sort((one, other) => stepsOf(other) - stepsOf(one));
+  const slot = firstSlot(best.slot);
+  put(store, { ...best, slot });
+  further.forEach((own, place) => put(store, { ...own, slot: `${firstSlot(own.slot)}@${place + 2}` }));
+  store.setItem(key(slot, "note"), JSON.stringify({ ...noteOf(store, slot), opened_ms: Date.now() }));
+  return forks.length > 0;
 }
 
 /** The number of a lesson's text, as `lesson::work::edition` has it. @param {string} text */
@@ -202,7 +237,7 @@ export function shortened(work, lesson) {
 /**
  * Gives a shortened work the text of the teacher's lesson again. The page does that only when it
  * opens the lesson, and a work that is handed in without it cannot be graded.
- * @param {Work} work @param {Lesson | undefined} lesson @returns {Work}
+ * @param {Work} work @param {{ text?: string } | undefined} lesson @returns {Work}
  */
 export function withText(work, lesson) {
   if (!lesson?.text || JSON.parse(work.head).text) return work;

@@ -71,22 +71,6 @@ function go(file) {
   frame.src = "index.html" + (file ? "?licao=" + encodeURIComponent(file) : "");
 }
 
-// The page opens a work from a file beside the student's own, where no step counts. One that is
-// further was brought from another computer, and takes the lesson's place.
-function adopt() {
-  const open = store.getItem(OPEN) ?? "";
-  const [slot, beside] = open.split("@");
-  const brought = beside && lessonOf(slot) ? works.workOf(store, open) : undefined;
-  const own = brought && works.workOf(store, works.fileOf(slot));
-  const isFurther = brought && (!own || works.stepsOf(brought) > works.stepsOf(own) ||
-    works.runs(brought).startsWith(works.runs(own)));
-  show("beside", !!brought && !isFurther && say("scorm.beside"));
-  if (!isFurther) return;
-  works.takeWork(store, { ...brought, slot });
-  store.setItem(OPEN, slot);
-  go(slot);
-}
-
 /** @param {boolean} hasArrived */
 function showReport(hasArrived) {
   const sentences = [];
@@ -133,7 +117,6 @@ function followOpenLesson() {
 // The report is not awaited, so that a slow network never holds up the next packing.
 async function save() {
   if (!session.counts) return;
-  adopt();
   followOpenLesson();
   if (!outbox.isStale && performance.now() < nextReportAt) return;
   try { await outbox.pack(); } finally { report(); }

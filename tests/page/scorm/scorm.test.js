@@ -127,6 +127,24 @@ test("the work that is further goes on, and one that went another way is kept to
   }
 });
 
+test("the attempt that counts travels under its lesson's name, and no stranger's work", async () => {
+  const { shortened, workOf } = await scripts;
+  const first = { ...work([1, 2], 2), head: '{"seed":1,"text":"x"}' };
+  const { store } = await packed([first]);
+  const keep = (slot, steps, note) => {
+    const { head, now, acts } = shortened({ ...work([7], steps), head: first.head }, LESSONS[0]);
+    const parts = { head, now, 0: JSON.stringify(acts), note: JSON.stringify(note) };
+    for (const [part, text] of Object.entries(parts)) store.setItem(`enxame.1/${slot}/${part}`, text);
+  };
+  const later = { standing: "UnderWay", taken_up_ms: 5, is_chosen: false };
+  keep("a.md@1-2-3", 4, { ...later, standing: "Looked" });
+  keep("a.md@2", 1, later);
+  assert.deepEqual(workOf(store, "a.md"), first);
+  assert.deepEqual(workOf(store, "a.md", true), { ...work([7], 1), head: first.head });
+  keep("a.md@2", 3, later);
+  assert.deepEqual(workOf(store, "a.md"), { ...work([7], 3), head: first.head });
+});
+
 test("a shortened work keeps its seed and its language, and joins only what may be", async () => {
   const head = '{"seed":18446744073709551557,"text":"---\\nlang: es\\n---\\n"}';
   const acts = [text("l"), text("x"), key("Backspace"), text("s"), key("Enter"), text("a")]

@@ -287,9 +287,7 @@ pub enum Offered {
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
 pub enum Form {
     /// All own labs in one file, under a name.
-    All(Student),
-    /// The same file, to make a certificate of.
-    Certificate(Student),
+    All(Student, Purpose),
     /// An address that opens it.
     Link,
     /// The lesson alone, as an address.
@@ -371,6 +369,8 @@ pub enum Export {
 pub enum Purpose {
     Download,
     Certificate,
+    /// It is downloaded, and its student then leaves this browser.
+    Leaving,
 }
 
 /// A change of the work, which the page keeps.
@@ -378,8 +378,13 @@ pub enum Purpose {
 pub enum Keep {
     /// One more act. It is told before the desk hears of it.
     Act(#[serde(with = "json")] Act),
-    /// These acts, and no others.
-    Acts(#[serde(with = "json")] Vec<Act>),
+    /// These acts, and no others. They lead to this instant and pass so many steps.
+    Acts {
+        #[serde(with = "json")]
+        acts: Vec<Act>,
+        now: u64,
+        passed: u32,
+    },
     /// The instant reached, the steps passed and the last command.
     Reached(u64, u32, String),
     /// The record as it is now.

@@ -87,6 +87,7 @@ impl Component for App {
         // `web/boot.js` has fetched the language that was chosen last.
         let language = Tongue::of(&dom::root("lang").unwrap_or_default());
         language.choose();
+        storage::Seat::sit_down();
         let kept = |name| storage::setting(name).unwrap_or_default();
         let mut state = State::default();
         state.shared.language = language;
@@ -231,6 +232,9 @@ impl App {
                     self.reveal.push(part);
                 }
                 queue.extend(self.effects.run(effect));
+            }
+            if queue.is_empty() {
+                queue.extend(self.effects.list_works(self.state.shared.screen == Screen::Home));
             }
         }
         let shared = &self.state.shared;

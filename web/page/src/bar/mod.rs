@@ -4,6 +4,7 @@ mod help;
 pub(crate) mod loading;
 mod more;
 pub(crate) mod notices;
+mod questions;
 mod share_menu;
 
 use crate::lessons::{course, own_course};

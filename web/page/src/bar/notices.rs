@@ -1,12 +1,14 @@
 //! What must be told and stays until it is dismissed: never a window over the page.
 
+use super::questions;
+use crate::lessons::title;
 use crate::platform::worker::Simulator;
 use crate::shared::{Intent, Keeping, Notice, Reopen, Screen};
 use crate::state::Action;
 use crate::storage::Slot;
 use crate::teaching::draft::Write;
 use crate::widgets::{clock, coloured, finding, icon, send};
-use crate::{files, lessons, rehearsing, teaching, timeline};
+use crate::{files, rehearsing, teaching, timeline};
 use api::Timestamp;
 use locale::{Tongue, say, text};
 use wire::files::Told;
@@ -57,8 +59,11 @@ fn button(props: &Props, label: &'static str, action: Action) -> Html {
 fn notice(props: &Props, k: usize, notice: &Notice) -> Html {
     let tongue = props.tongue;
     let kept_at = |text: &'static str, slot: &Slot| {
-        let open =
-            button(props, text!(tongue => "page.open"), Action::labs(Keeping::Open(slot.clone())));
+        let open = button(
+            props,
+            text!(tongue => "page.open"),
+            Action::labs(Keeping::OpenSlot(slot.clone())),
+        );
         html! { <><span>{ text }</span>{ open }</> }
     };
     let titles = |all: &[Slot]| Vec::from_iter(all.iter().map(|it| title(tongue, it))).join("; ");
@@ -121,7 +126,14 @@ fn notice(props: &Props, k: usize, notice: &Notice) -> Html {
                     Action::Notice(Notice::Link { address: address.clone() })) }
             </>
         },
-        Notice::Works { kept, lost, beside } => works(props, *kept, *lost, beside),
+        Notice::Works { kept, lost, are_own } => works(tongue, *kept, *lost, *are_own),
+        Notice::Whose { arrival, signer, present, may_be_another } => {
+            questions::whose(props, arrival, [signer, present], *may_be_another)
+        }
+        Notice::OtherName { student, present, then } => {
+            questions::other_name(props, student, present, then)
+        }
+        Notice::ConfirmLeaving { file, left_out } => questions::leaving(props, file, *left_out),
         Notice::Unread { slot } => html! {
             <>
                 <span data-unread="">
@@ -149,12 +161,15 @@ fn notice(props: &Props, k: usize, notice: &Notice) -> Html {
         },
         Notice::Link { address } => link(props, address),
     };
-    let (class, sign) =
-        if notice.is_put() || matches!(notice, Notice::Former { .. } | Notice::Trial(_)) {
-            ("c-ok", "ok")
-        } else {
-            ("c-warn", if matches!(notice, Notice::Link { .. }) { "share" } else { "warn" })
-        };
+    let (class, sign) = if notice.is_put()
+        || matches!(
+            notice,
+            Notice::Former { .. } | Notice::Trial(_) | Notice::Works { lost: 0, .. }
+        ) {
+        ("c-ok", "ok")
+    } else {
+        ("c-warn", if matches!(notice, Notice::Link { .. }) { "share" } else { "warn" })
+    };
     html! {
         <div class="banner" data-notice="">
             { coloured(class, sign, 16) }
@@ -221,29 +236,15 @@ fn about_files(tongue: Tongue, told: &Told) -> String {
     }
 }
 
-/// The title of the work in a slot, as the list of lessons names it.
-fn title(tongue: Tongue, slot: &Slot) -> &str {
-    match lessons::find(slot.file()) {
-        Some(lesson) => lesson.title(),
-        None if slot.file().is_empty() => text!(tongue => "page.free-lab"),
-        None => slot.file(),
-    }
-}
-
-fn works(props: &Props, kept: usize, lost: usize, beside: &[(Slot, String)]) -> Html {
-    let tongue = props.tongue;
-    let open = |(slot, title): &(Slot, String)| {
-        let open = send(&props.dispatch, Action::labs(Keeping::Open(slot.clone())));
-        html! { <button type="button" class="btn s" onclick={open}>{ title.clone() }</button> }
+fn works(tongue: Tongue, kept: usize, lost: usize, are_own: bool) -> Html {
+    let told = match are_own {
+        true => say!(tongue => "page.works-kept", count = kept),
+        false => say!(tongue => "page.works-looked", count = kept),
     };
     html! {
         <div data-works={kept.to_string()}>
-            <p>{ say!(tongue => "page.works-kept", count = kept) }</p>
+            <p>{ told }</p>
             if lost > 0 { <p>{ say!(tongue => "page.works-lost", count = lost) }</p> }
-            if !beside.is_empty() {
-                <p>{ text!(tongue => "page.works-beside") }</p>
-                { for beside.iter().map(open) }
-            }
         </div>
     }
 }

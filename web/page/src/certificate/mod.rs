@@ -6,10 +6,10 @@ mod screen;
 pub(crate) use screen::CertificateScreen;
 
 use crate::lessons::own_course;
-use crate::shared::{Effect, Intent, Screen, Shared, and, set};
+use crate::shared::{Effect, Intent, Screen, Shared, set};
 use lesson::work::Student;
 use wire::files::Read;
-use wire::{Counted, Form, Order};
+use wire::{Counted, Form, Order, Purpose};
 use yew::AttrValue;
 
 /// The certificate that is shown.
@@ -41,12 +41,13 @@ impl State {
                     "" => locale::text!(shared.language => "page.your-name"),
                     name => name,
                 };
-                let gather = Effect::Desk(Order::Share(Form::Certificate(name.into())));
+                let gather =
+                    Effect::Desk(Order::Share(Form::All(name.into(), Purpose::Certificate)));
                 vec![Effect::Ask(Intent::Screen(Screen::Certificate)), gather]
             }
             Action::Name(name) => {
-                let kept = shared.remember(Student::new(&name, &shared.student.key));
-                and(kept, Effect::Ask(Intent::Certificate))
+                let student = Student::new(&name, &shared.student.key);
+                vec![Effect::Ask(Intent::Certificate.signed_by(student))]
             }
             Action::Gathered(file) => {
                 self.proof = file.clone().into();

@@ -109,7 +109,9 @@ impl Effects {
         let action = match place {
             Place::FreeLab if storage::free_lab() == self.slot() => show(Screen::Lab),
             Place::FreeLab => Action::labs(Keeping::FreeLab),
-            Place::Lab(slot) if lessons::place(slot.clone()) == self.slot() => show(Screen::Lab),
+            Place::Lab(slot) if lessons::place(slot.clone()).lasting() == self.slot() => {
+                show(Screen::Lab)
+            }
             Place::Lab(slot) if can_open(&slot) => Action::labs(Keeping::Open(slot)),
             Place::Lab(_) => Action::Notice(Notice::NotKeptHere),
             Place::Screen(Screen::Certificate) => Action::Page(Intent::Certificate),

@@ -1,13 +1,13 @@
 //! Which lab is open: it is found in the storage or beside the page, and given to the simulator.
 
 use super::{Effects, fetch, preview};
-use crate::platform::worker::{self, Simulator};
+use crate::platform::worker::{self, Said, Simulator};
 use crate::platform::{self, frame};
 use crate::shared::{Gate, Keeping, Model, Notice, Reopen};
 use crate::state::Action;
-use crate::storage::shelf::Pieces;
 use crate::storage::starting::{self, Starting};
-use crate::storage::{self, Found, Journal, Save, Slot};
+use crate::storage::{self, Attempts, Found, Journal, Open, Pieces, Seat, Slot};
+use crate::teaching::recording::brought_lab;
 use crate::{editing, learning, lessons, terminal};
 use api::Release;
 use lesson::format::exam;
@@ -17,29 +17,6 @@ use locale::Tongue;
 use shell::DeskInput;
 use wire::steps::commands;
 use wire::{Keep, Order};
-
-/// A lab that was given to the simulator, with all that the page keeps of it.
-#[derive(Default)]
-pub(super) struct Open {
-    pub(super) slot: Slot,
-    pub(super) journal: Journal,
-    /// All that was done in it, whichever instant is shown.
-    pub(super) work: Work,
-    /// Its last command.
-    pub(super) command: String,
-}
-
-impl Open {
-    /// Whether this is a lab at all. Before the first one opens, it is not.
-    pub(super) const fn exists(&self) -> bool {
-        self.work.head.text.is_some() || self.work.head.free.is_some()
-    }
-
-    /// Another page writes into this lab: from now on this one does.
-    pub(super) fn take_back(&mut self) {
-        self.journal.begin(&self.work);
-    }
-}
 
 /// The beginning of a lab.
 struct Begin {
@@ -66,14 +43,11 @@ impl Effects {
         let brought = self.brought.take_if(|(for_slot, _)| for_slot == slot);
         let (work, foreign) = match brought {
             Some((_, work)) => (Some(work), true),
-            None => match journal.load(self.pieces.take().unwrap_or_default()) {
-                Found::Lab(kept) => {
-                    let work = kept.work(slot.file());
-                    match self.reopen {
-                        Reopen::Whole => (Some(work), false),
-                        Reopen::WithoutLast => (Some(self.without_last(work)), true),
-                    }
+            None => match journal.load(&self.pieces.take().unwrap_or_default()) {
+                Found::Lab(work) if self.reopen == Reopen::WithoutLast => {
+                    return self.without_last(Open::kept(journal, *work));
                 }
+                Found::Lab(work) => (Some(*work), false),
                 Found::Nothing => (None, false),
                 Found::Corrupt(text) => {
                     self.out.push(Action::Notice(Notice::Corrupt { text }));
@@ -85,13 +59,15 @@ impl Effects {
     }
 
     /// A work up to its last command, which then stands at its prompt. The whole is kept beside it.
-    fn without_last(&mut self, mut work: Work) -> Work {
-        self.put_beside(&work);
+    fn without_last(&mut self, mut open: Open) -> Begin {
+        let spare = open.keep_spare();
+        self.tell_of_spare(spare, &open.work);
+        let (slot, mut work) = (open.slot().clone(), open.work);
         let last = work.acts.iter().rposition(|act| act.deed.runs()).unwrap_or(0);
         work.now = work.acts.get(last).map_or(0, |act| act.at);
         work.acts.truncate(last);
         work.passed = None;
-        work
+        Begin { slot, journal: open.journal, text: None, work: Some(work), foreign: true }
     }
 
     /// Asks once for a lab's kept acts; `then` is done when they are there. `today` is the
@@ -151,7 +127,7 @@ impl Effects {
             self.fetch(slot);
             return;
         }
-        let again = Keeping::Open(slot.clone());
+        let again = Keeping::OpenSlot(slot.clone());
         if self.waits_for_pieces(slot, again, embedded) {
             return;
         }
@@ -190,8 +166,11 @@ impl Effects {
         if !lessons::known(slot.file()) && self.waits_for_check(&slot, &text, again.clone()) {
             return;
         }
-        // A lesson of the learner's own starts anew each time it is dropped: it is being written.
-        if self.anew.take().is_some_and(|anew| anew == slot) || !lessons::known(slot.file()) {
+        let is_anew = self.anew.take().is_some_and(|anew| anew == slot);
+        if !lessons::known(slot.file()) {
+            return self.open_dropped(slot, text, is_anew);
+        }
+        if is_anew {
             return self.start_anew(slot, text);
         }
         if self.waits_for_pieces(&slot, again, Some(&text)) {
@@ -206,6 +185,18 @@ impl Effects {
         }
         let text = self.text_of(&mut begin, Some(text));
         self.start(Begin { text, ..begin });
+    }
+
+    /// The same file goes on where its learner was. A changed one begins a further attempt.
+    fn open_dropped(&mut self, slot: Slot, text: String, is_anew: bool) {
+        let attempts = Attempts::of(slot.file());
+        match attempts.current_in(&exam::playable(&text)).filter(|_| !is_anew) {
+            Some(kept) => self.open(&kept),
+            None => {
+                attempts.leave_current();
+                self.start_anew(slot, text);
+            }
+        }
     }
 
     /// The beginning of the work that was brought for a slot, or that was done there.
@@ -223,7 +214,7 @@ impl Effects {
     /// with that language's names; any other keeps its own, and the simulator changes the words.
     pub(super) fn follow_language(&mut self) {
         let open = self.open_lab();
-        if let Slot::Lesson(file) = &open.slot
+        if let Slot::Lesson(file) = &open.slot().lasting()
             && lessons::known(file)
             && !open.is_used()
         {
@@ -260,9 +251,7 @@ impl Effects {
             Some(_) => Head { seed: seed(), ..Head::default() },
             None => Model::of_slot(&slot).head(seed(), Release::NEWEST),
         };
-        // A new start takes back no hint and no solution.
-        let new = || Work::new(&file, head, Vec::new(), 0, 0).with_record(journal.record());
-        let mut work = work.unwrap_or_else(new);
+        let mut work = work.unwrap_or_else(|| Work::new(&file, head, Vec::new(), 0, 0));
         // Works of form 1 have no text of our lessons.
         let untold = !fresh && work.head.text.is_none() && text.is_some();
         // A missing edition stays in the head, so that the work says so each time that it opens.
@@ -276,23 +265,35 @@ impl Effects {
         let plan = preview::plan(&slot, &mut work.head);
         if fresh && plan.header.exam.is_some() {
             let Lesson { title, limit, .. } = plan.header;
+            let slot = Slot::Lesson(file);
             let gate = Gate { slot, text: work.head.text.unwrap_or_default(), title, limit };
             self.link.forget_held();
             self.open_something();
             return self.out.push(Action::Learn(learning::Action::Gate(gate)));
         }
-        let unsaved = if fresh { Vec::new() } else { storage::unsaved(&slot) };
-        self.out.push(Action::Edit(editing::Action::Kept(unsaved)));
-        if fresh || foreign {
-            if work.acts.is_empty() {
-                work.head.build = Some(work::Build::this());
-            }
-            journal.begin(&work);
-            journal.clock(work.now, work.passed.unwrap_or(0));
-        } else if untold {
+        let untouched = work.acts.is_empty();
+        let is_new = fresh || foreign && untouched;
+        let unsaved = if is_new { Vec::new() } else { storage::unsaved(&slot) };
+        if is_new {
+            work.head.build = Some(work::Build::this());
+        } else if untold && !foreign {
             journal.keep_head(&work.head);
         }
-        let untouched = work.acts.is_empty();
+        // A new start in somebody else's work is an attempt of her own.
+        let is_own = fresh && slot != brought_lab() || journal.note().standing.is_own();
+        let mut open = if !fresh && !foreign {
+            Open::kept(journal, work)
+        } else if is_own && !file.is_empty() {
+            Open::new_attempt(Seat::present(), work)
+        } else {
+            Open::in_place(journal, work)
+        };
+        let slot = open.slot().clone();
+        storage::set_unsaved(&slot, &unsaved);
+        self.out.push(Action::Edit(editing::Action::Kept(unsaved)));
+        // A new slot begins without the inputs that wait for it, so they are noted again.
+        let (noted_at, _) = std::mem::take(&mut self.unkept);
+        storage::set_unkept(&noted_at, &[]);
         if foreign && !untouched {
             // The former mark goes first: it may be the same one.
             self.starting = None;
@@ -301,11 +302,11 @@ impl Effects {
         if !frame::is_held() {
             storage::set_last_open(&slot);
         }
-        platform::report::note_lab(&work, plan.header.release);
+        platform::report::note_lab(&open.work, plan.header.release);
         let kept = (!untouched).then(|| storage::passed(&slot));
         self.link.hold(preview::of(&file, &plan, kept));
-        let foreign = !matches!(slot, Slot::FirstFree | Slot::Lesson(_));
-        let mut orders = vec![Order::Start { work: work.clone().into(), foreign }];
+        let foreign = !open.is_attempt();
+        let mut orders = vec![Order::Start { work: open.work.clone().into(), foreign }];
         // Other lessons ask for more than Enter.
         let first = plan.steps.first().filter(|_| untouched && lessons::types_first(&file));
         if let Some((machine, text, _)) =
@@ -315,21 +316,29 @@ impl Effects {
             self.out.push(Action::Terminal(terminal::Action::Open(machine)));
         }
         self.link.release(orders);
-        let command = journal.about().command;
         // The digest of the terminals is out of date with the next act.
-        work.seen = 0;
-        self.labs.push_back(Open { slot, journal, work, command });
-        self.list_kept();
+        open.work.seen = 0;
+        self.labs.push_back(open);
+        self.outdate_list();
     }
 
-    /// Begins an exam in the draw of a student. One who begins it anew keeps the first date.
+    /// The simulator has left its lab for the next one.
+    pub(super) fn close_oldest(&mut self) {
+        let Some(mut closed) = self.labs.pop_front().filter(Open::is_attempt) else { return };
+        if closed.has_unkept_steps() {
+            closed.secure();
+        }
+        if closed.has_unkept_steps() {
+            self.download_unkept(&closed.work);
+        }
+        self.tidy(Some(closed.work.lesson));
+    }
+
+    /// Begins an exam in the draw of a student.
     pub(super) fn begin_exam(&mut self, Gate { slot, text, .. }: Gate, student: Student) {
         let journal = Journal::of(&slot);
         let seed = exam::seed_of(&Lesson::header(&text).id, student.identity());
-        let record = match journal.head().is_some_and(|head| head.seed == seed) {
-            true => journal.record(),
-            false => Record::of_exam(student, wire::browser::now()),
-        };
+        let record = Record::of_exam(student, wire::browser::now());
         let work = Work::new("", Head { seed, ..Head::default() }, Vec::new(), 0, 0);
         let (text, work) = (Some(text), Some(work.with_record(record)));
         self.start(Begin { slot, journal, text, work, foreign: true });
@@ -341,39 +350,28 @@ impl Effects {
             platform::report::note_change(&change);
         }
         let works_on = matches!(&change, Keep::Act(act) if act.deed.runs());
-        let Open { journal, work, command, .. } = &mut self.labs[0];
+        let open = &mut self.labs[0];
+        if !open.exists() {
+            return;
+        }
+        let (slot, passed) = (open.slot().clone(), open.work.passed);
         match change {
-            Keep::Act(act) => {
-                if journal.state() == Save::Full && act.deed.runs() {
-                    // There may be room again.
-                    journal.rewrite(&work.acts);
-                }
-                journal.append(act.clone());
-                work.now = work.now.max(act.at);
-                work.acts.push(act);
-            }
-            Keep::Acts(acts) => {
-                journal.rewrite(&acts);
-                work.acts = acts;
-            }
-            Keep::Reached(now, passed, last) => {
-                journal.clock(now, passed);
-                (work.now, work.passed, *command) = (now, Some(passed), last);
-            }
-            Keep::Record(record) => {
-                journal.keep_record(&record);
-                work.record = record;
-            }
+            Keep::Act(act) => open.keep_act(act),
+            Keep::Acts { acts, now, passed } => open.keep_acts(acts, now, passed),
+            Keep::Reached(now, passed, command) => open.keep_reached(now, passed, command),
+            Keep::Record(record) => open.keep_record(record),
             Keep::Beside => {
-                let whole = work.clone();
-                self.put_beside(&whole);
+                let (spare, whole) = (open.keep_spare(), open.work.clone());
+                return self.tell_of_spare(spare, &whole);
             }
+        }
+        if open.is_attempt() && (*open.slot() != slot || open.work.passed != passed) {
+            self.tidy(Some(slot.file().to_owned()));
         }
         if works_on {
             // If another tab has written into this lab, a reload would lose this tab's new act.
             self.keep_here();
         }
-        self.labs[0].describe();
     }
 
     /// Notes in the storage what a person did and the simulator has not made an act yet. It is
@@ -381,7 +379,7 @@ impl Effects {
     pub(super) fn note_unkept(&mut self) {
         let opening = self.opening.as_ref().and_then(Keeping::slot).cloned();
         let open = Some(self.open_lab()).filter(|open| open.exists());
-        let Some(slot) = opening.or(open.map(|open| open.slot.clone())) else { return };
+        let Some(slot) = opening.or(open.map(|open| open.slot().clone())) else { return };
         let now = (slot, self.link.unkept());
         if now != self.unkept {
             let (before, inputs) = std::mem::replace(&mut self.unkept, now);
@@ -392,18 +390,30 @@ impl Effects {
         }
     }
 
-    /// Ends a simulator that is stuck. A new one plays the open lab without its last command.
+    /// Ends a simulator that is stuck. A new one plays the open lab, without its last command if
+    /// that was running.
     pub(super) fn break_off(&mut self) {
+        let open = std::mem::take(self.open_lab());
+        let last = open.work.acts.iter().rfind(|act| act.deed.runs());
+        let was_running = last.is_some_and(|act| self.link.is_running(&act.deed));
+        let was_replaying = last.is_some() && self.starting.is_some() && open.journal.is_kept();
         worker::restart();
         self.link = super::Link::new(worker::send);
-        self.out.extend([Action::Stuck(false), Action::Simulator(Simulator::Coming(0))]);
-        let Open { slot, journal, mut work, .. } = std::mem::take(self.open_lab());
-        (self.labs, self.opening) = ([Open::default()].into(), None);
-        if work.acts.iter().any(|act| act.deed.runs()) {
-            work = self.without_last(work);
+        self.out.extend([Action::Stuck(false), Action::Simulator(Said::now(Simulator::Coming(0)))]);
+        (self.labs, self.opening, self.starting) = ([Open::default()].into(), None, None);
+        if was_replaying {
+            // The same replay would get stuck again, and only the student may shorten it.
+            starting::mark(open.slot());
+            return self.open(open.slot());
         }
-        let text = work.head.text.clone();
-        self.start(Begin { slot, journal, text, work: Some(work), foreign: true });
+        let text = open.work.head.text.clone();
+        let begin = if was_running {
+            self.without_last(open)
+        } else {
+            let slot = open.slot().clone();
+            Begin { slot, journal: open.journal, text: None, work: Some(open.work), foreign: false }
+        };
+        self.start(Begin { text, ..begin });
     }
 
     /// The same lab once more, from its start.
@@ -411,8 +421,9 @@ impl Effects {
         if !self.open_lab().exists() {
             return;
         }
-        let Open { slot, work, .. } = self.open_lab();
-        let (slot, file, head) = (slot.clone(), work.lesson.clone(), work.head.clone());
+        let open = self.open_lab();
+        let (slot, file, head) =
+            (open.slot().clone(), open.work.lesson.clone(), open.work.head.clone());
         if let (Some(model), None) = (Model::of_head(&head), &head.text) {
             return self.free(model, head.docker);
         }
@@ -474,9 +485,9 @@ impl Effects {
         self.fetching.as_ref().or_else(|| self.opening.as_ref()?.slot())
     }
 
-    /// The slot of the lab that is on its way, or else of the open one.
+    /// The slot by which an address names the lab that is on its way, or else the open one.
     pub(crate) fn slot(&self) -> Slot {
-        self.coming().or(self.labs.back().map(|open| &open.slot)).cloned().unwrap_or_default()
+        self.coming().or(self.labs.back().map(Open::slot)).map(Slot::lasting).unwrap_or_default()
     }
 
     /// Whether something was done in that lab, now or at an earlier visit.
@@ -491,10 +502,13 @@ impl Effects {
         self.brought.as_ref().filter(|(for_slot, _)| for_slot == slot).map(|(_, work)| &work.head)
     }
 
-    /// Begins the lesson as it is today. What was done in its former text is kept beside it.
+    /// Begins the lesson as it is today. What was done in its former text stays an attempt.
     pub(super) fn new_edition(&mut self) {
-        let work = self.open_lab().work.clone();
-        self.put_beside(&work);
+        let open = self.open_lab();
+        if open.is_used() && open.journal.is_writer() {
+            let slot = open.slot().clone();
+            self.out.push(Action::Notice(Notice::Beside { slot }));
+        }
         self.restart();
     }
 }

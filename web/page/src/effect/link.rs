@@ -7,8 +7,10 @@
 //! work that was kept of it has been played.
 
 use super::echo;
+use lesson::work::Deed;
 use locale::Tongue;
-use shell::DeskInput;
+use share::Rc;
+use shell::{DeskInput, TerminalView};
 use std::collections::VecDeque;
 use wire::{Answer, End, Frame, Keep, LessonShown, News, Order, Wait};
 
@@ -26,6 +28,8 @@ pub(super) struct Link {
     held: Option<Vec<Order>>,
     /// The oldest order that was sent has become an act already.
     acted: bool,
+    /// That act runs something.
+    has_run: bool,
     /// Whether the worker takes orders now.
     listens: bool,
     /// The simulator's last picture.
@@ -95,6 +99,7 @@ impl Link {
             unsent: VecDeque::from([Order::Language(Tongue::reader())]),
             held: Some(Vec::new()),
             acted: false,
+            has_run: false,
             listens: false,
             real: Frame::default(),
             preview: Frame::default(),
@@ -152,6 +157,16 @@ impl Link {
         self.orders().any(is_start) || self.real.playing.is_some()
     }
 
+    /// Whether the simulator is busy with this command, which is the last that became an act.
+    pub(super) fn is_running(&self, command: &Deed) -> bool {
+        let Some(order) = self.sent.front().filter(|_| !self.is_starting()) else { return false };
+        let is_busy = |(name, terminal): &(String, Rc<TerminalView>)| {
+            terminal.busy && command.terminal() == Some(name)
+        };
+        let lets_time_pass = order.is_time() || matches!(order, Order::Skip(_) | Order::NextEvent);
+        self.has_run || lets_time_pass && self.real.terminals.iter().any(is_busy)
+    }
+
     /// Whether what the simulator shows is a lab that the person has left.
     fn is_previewed(&self) -> bool {
         self.held.is_some() || self.orders().any(is_start)
@@ -186,7 +201,7 @@ impl Link {
     /// Puts the lesson that the simulator has read into the preview, if that is still its lab's.
     pub(super) fn show_early(&mut self, lesson: LessonShown) {
         if self.held.is_none() && !self.unsent.iter().any(is_start) {
-            (self.preview.lesson, self.changed) = (Some(share::Rc::new(lesson)), true);
+            (self.preview.lesson, self.changed) = (Some(Rc::new(lesson)), true);
         }
     }
 
@@ -229,6 +244,8 @@ impl Link {
         let done = if done { self.sent.pop_front() } else { None };
         let acted = news.iter().any(|news| matches!(news, News::Keep(Keep::Act(_))));
         self.acted = done.is_none() && (self.acted || acted);
+        let runs = |news: &News| matches!(news, News::Keep(Keep::Act(act)) if act.deed.runs());
+        self.has_run = done.is_none() && (self.has_run || news.iter().any(runs));
         self.silent_since = None;
         self.changed |= done.as_ref().is_some_and(|order| !order.is_routine());
         // Work that was played ends in the terminal where it was done, unless the person has begun
@@ -280,7 +297,7 @@ impl Link {
     pub(super) fn watch(&mut self, now_ms: f64) -> Option<bool> {
         self.pause = self.pause.at(now_ms);
         self.let_search();
-        // A search ends by itself, and ending the worker would cost the last command.
+        // A search ends by itself.
         let silent = self.listens && self.sent.front().is_some_and(|order| *order != Order::Search);
         self.silent_since = silent.then(|| self.silent_since.unwrap_or(now_ms));
         let stuck = self.silent_since.is_some_and(|since| now_ms - since > STUCK_MS);
@@ -292,9 +309,7 @@ impl Link {
 mod tests {
     use super::*;
     use lesson::Work;
-    use lesson::work::{Act, Deed};
-    use share::Rc;
-    use shell::TerminalView;
+    use lesson::work::Act;
     use std::cell::RefCell;
 
     thread_local! {
@@ -363,6 +378,31 @@ mod tests {
             &simulator.write(&Answer { done: false, news: vec![News::Keep(Keep::Act(act))] }),
         );
         assert_eq!(link.unkept(), []);
+    }
+
+    #[test]
+    fn a_command_runs_while_it_is_entered_or_keeps_its_terminal_busy() {
+        let enter = typed("sleep 9\n");
+        let deed = Deed::Input(enter.inputs().next().unwrap().clone());
+        let act = Act { at: 0, deed: deed.clone(), sense: None, continues: false };
+        for (order, is_act, busy, is_running) in [
+            (enter.clone(), true, false, true),
+            (enter, false, false, false),
+            (Order::Auto(16), false, true, true),
+            (Order::Auto(16), false, false, false),
+            (Order::Travel(api::Timestamp(1)), false, true, false),
+            (Order::Language(Tongue::English), false, true, false),
+        ] {
+            let mut link = link();
+            link.listens(true);
+            link.sent.clear();
+            let terminal = Rc::new(TerminalView { busy, ..TerminalView::fresh("node1", "") });
+            link.real.terminals = Rc::new(vec![("node1".into(), terminal)]);
+            link.give(order.clone());
+            let news = Vec::from_iter(is_act.then(|| News::Keep(Keep::Act(act.clone()))));
+            link.hear(&End::default().write(&Answer { done: false, news }));
+            assert_eq!(link.is_running(&deed), is_running, "{order:?}");
+        }
     }
 
     #[test]

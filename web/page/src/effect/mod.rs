@@ -6,12 +6,14 @@
 //! | `address` | what the page's address asks for, and where a link leads |
 //! | `labs`, `free_labs` | opens a lab, and keeps what is done in it |
 //! | `fetch`, `check` | brings a lesson's text, and has one from outside read |
-//! | `works` | works as files and links, and those of other tabs |
+//! | `works` | the list and the files of the kept works, and those of other tabs |
+//! | `arrivals`, `students` | works that come from outside, and who is studying |
 //! | `recording` | the lesson that is being recorded, and its lab |
 //! | `link` | the orders that the simulator has not carried out yet |
 //! | `preview`, `echo` | what the page shows until it has |
 
 mod address;
+mod arrivals;
 mod check;
 mod echo;
 mod fetch;
@@ -20,22 +22,23 @@ mod labs;
 mod link;
 mod preview;
 mod recording;
+mod students;
 mod works;
 
 use crate::files::{self, sort_out};
+use crate::platform::worker::Said;
 use crate::platform::{dom, frame, location, report, texts, worker};
-use crate::shared::{Effect, Intent, Keeping, Menu, Mode, Notice, Place, Reopen};
+use crate::shared::{Custody, Effect, Intent, Keeping, Menu, Mode, Notice, Place, Reopen};
 use crate::state::Action;
-use crate::storage::shelf::Pieces;
+use crate::storage::portfolio::Entry;
 use crate::storage::starting::Starting;
-use crate::storage::{self, Save, Slot};
+use crate::storage::{self, Attempts, Open, Pieces, Save, Slot};
 use crate::teaching::building::Build;
 use crate::teaching::draft::Write;
 use crate::teaching::recording::Record;
 use crate::teaching::{self, writer};
 use crate::{certificate, learning, lessons, rehearsing, terminal};
 use gloo::events::EventListener;
-use labs::Open;
 use lesson::LabWord;
 use lesson::Work;
 use lesson::format::bundle::in_document;
@@ -43,10 +46,12 @@ use link::Link;
 use locale::{Tongue, say, text};
 use share::Rc;
 use shell::DeskInput;
+use std::cell::RefCell;
 use std::collections::VecDeque;
 use wire::files::Told;
 use wire::recording::Told as Recorded;
 use wire::{Form, News, Order, Origin};
+use works::Listing;
 use yew::Callback;
 
 /// The setting that holds the lesson being written: its file, a line end, its text.
@@ -78,7 +83,16 @@ pub(crate) struct Effects {
     unkept: (Slot, Vec<DeskInput>),
     /// How the work was kept when the page was told last.
     told: Save,
+    /// The slots of `labs` and of the lab that is on its way, for work that ends later.
+    open_slots: std::rc::Rc<RefCell<Vec<Slot>>>,
+    listing: Listing,
+    /// The works of a file, until the student says whose they are.
+    unclaimed: Vec<Work>,
+    /// The works as they were when the student downloaded them to leave.
+    downloaded: Vec<Entry>,
     out: Vec<Action>,
+    /// Another tab may have changed the storage while this one was away.
+    _returns: EventListener,
     /// Commands from the page that holds this one.
     _around: Option<EventListener>,
     dispatch: Callback<Action>,
@@ -92,7 +106,11 @@ impl Effects {
         let course = address::course();
         let stack = address::stack();
         let (first, then) = address::asked();
-        worker::listen(dispatch.reform(Action::Heard), dispatch.reform(Action::Simulator));
+        worker::listen(
+            dispatch.reform(|bytes| Action::Heard(Said::now(bytes))),
+            dispatch.reform(|status| Action::Simulator(Said::now(status))),
+        );
+        let look_again = dispatch.reform(|()| Action::custody(Custody::LookAgain));
         let mut effects = Self {
             link: Link::new(worker::send),
             // The simulator begins in a lab without machines.
@@ -107,11 +125,18 @@ impl Effects {
             fetching: None,
             unkept: Default::default(),
             told: Save::default(),
+            open_slots: std::rc::Rc::default(),
+            listing: Listing::NeverMade,
+            unclaimed: Vec::new(),
+            downloaded: Vec::new(),
+            _returns: EventListener::new(&gloo::utils::window(), "focus", move |_| {
+                look_again.emit(())
+            }),
             out: Vec::from_iter(address::unknown_language().map(Action::Notice)),
             _around: frame::listen(dispatch.reform(Action::Quote)),
             dispatch,
         };
-        if storage::storage().is_none() {
+        if !storage::exists() {
             effects.out.push(Action::Saved(Save::Absent));
         }
         let mut actions = effects.run(Effect::Labs(first));
@@ -151,7 +176,7 @@ impl Effects {
             Effect::Keep(name, value) => _ = storage::set_setting(name, &value),
             Effect::Download { name, text } => self.out.extend(download(&name, &text)),
             Effect::Copy(text) => dom::copy(&text),
-            Effect::KeepUnsaved(texts) => storage::set_unsaved(&self.open_lab().slot, &texts),
+            Effect::KeepUnsaved(texts) => storage::set_unsaved(self.open_lab().slot(), &texts),
             Effect::Cursor(units) => dom::put_cursor_soon(writer::FIELD, units),
             Effect::Reload => dom::reload(),
             // These happen when the page is drawn.
@@ -199,6 +224,7 @@ impl Effects {
             Effect::KeepStack(text, report) => storage::set_stack([&text, &report]),
             Effect::Go(place) => self.go(place),
             Effect::Labs(order) => self.keep(order),
+            Effect::Custody(order) => self.look_after(order),
             Effect::Desk(order) => self.link.give(order),
             Effect::Listens(listens) => self.link.listens(listens),
             Effect::Hear(bytes) => {
@@ -221,6 +247,8 @@ impl Effects {
             (self.starting, self.reopen) = (None, Reopen::Whole);
         }
         self.note_unkept();
+        self.open_slots
+            .replace(self.labs.iter().map(Open::slot).chain(self.coming()).cloned().collect());
         let save = self.open_lab().journal.state();
         if std::mem::replace(&mut self.told, save) != save {
             self.out.push(Action::Saved(save));
@@ -234,12 +262,12 @@ impl Effects {
     /// Acts on what the simulator says.
     fn take(&mut self, news: News) {
         let action = match news {
-            News::Begun => return drop(self.labs.pop_front()),
+            News::Begun => return self.close_oldest(),
             News::Searching => return self.link.let_search(),
             News::Preview(lesson) => return self.link.show_early(*lesson),
             News::Checked(text, is_playable) => return self.take_check(&text, is_playable),
             News::Keep(change) => return self.keep_change(change),
-            News::All(student, work, purpose) => return self.gather(student, *work, purpose),
+            News::All(student, work, purpose) => return self.gather(student, &work, purpose),
             News::Archive(name, bytes) => return self.out.extend(download(&name, bytes)),
             News::OneFile(link) => return offer_one_file(link, self.dispatch.clone()),
             News::Fetch(addresses) => return fetch::ask_github(addresses, self.dispatch.clone()),
@@ -302,6 +330,14 @@ impl Effects {
             Keeping::FreeWith(shape, docker) => self.free_with(&shape, docker),
             Keeping::FreeLab => self.open(&storage::free_lab()),
             Keeping::Open(slot) => self.open(&lessons::place(slot)),
+            Keeping::OpenSlot(slot) => {
+                Attempts::of(slot.file()).turn_to(&slot);
+                self.open(&slot);
+            }
+            Keeping::TryLesson { slot, text } => {
+                self.anew = Some(slot.clone());
+                self.read(slot, text);
+            }
             Keeping::ReadLesson { slot, text } => self.read(slot, text),
             Keeping::Came(slot, text) => self.take_fetched(slot, text),
             Keeping::OpenWork(text) => self.open_work(&text),
@@ -315,14 +351,19 @@ impl Effects {
                     Action::Rehearse(rehearsing::Action::Text(text))
                 })
             }
-            Keeping::Restart => self.restart(),
-            Keeping::Anew(slot) => self.bring_anew(slot),
+            Keeping::Restart => {
+                self.open_lab().leave();
+                self.restart();
+            }
+            Keeping::Anew(slot) => {
+                Attempts::of(slot.file()).leave_current();
+                self.bring_anew(slot);
+            }
             Keeping::BeginExam(gate, student) => self.begin_exam(gate, student),
             Keeping::LeaveCourse => crate::lessons::own_course::leave(),
             Keeping::Reopen(slot, how) => self.reopen(&slot, how),
             Keeping::Pieces(slot, pieces) if pieces.failed => self.ask_again(slot),
             Keeping::Pieces(slot, pieces) => self.take_pieces(&slot, pieces),
-            Keeping::DeleteLab(slot) => self.delete(&slot),
             Keeping::NewEdition => self.new_edition(),
             Keeping::KeepHere => self.keep_here(),
             Keeping::TakeBack => self.open_lab().take_back(),

@@ -1,45 +1,171 @@
-//! Everything a learner did, in one file: to go on at another computer, or to hand it in. And such
-//! a file again: what it holds is kept beside what is here, and replaces nothing.
+//! The works that are kept: their list on the home, their files, and those of other tabs.
 
 use super::{Effects, download};
-use crate::shared::{Keeping, Notice};
+use crate::lessons::own_course;
+use crate::platform::frame;
+use crate::shared::{Custody, Intent, Keeping, Notice, Screen};
 use crate::state::Action;
-use crate::storage::{self, Journal, Save, Slot, Unread};
-use crate::{certificate, learning, lessons};
+use crate::storage::portfolio::{Entry, Gathered, InHand};
+use crate::storage::rule::Summary;
+use crate::storage::{self, Attempts, Journal, Open, Save, Seat, Slot, Unread};
+use crate::{certificate, home, learning, lessons};
 use gloo::timers::future::TimeoutFuture;
-use lesson::work::{self, LESSON_LINK, Student, WorkError};
-use lesson::{Lesson, Work};
-use locale::text;
+use lesson::Work;
+use lesson::work::{self, Student};
+use locale::{say, text};
 use share::Rc;
+use wasm_bindgen_futures::spawn_local;
 use wire::Purpose;
-use wire::lessons::Listed;
 
 /// Real milliseconds after which a database that did not answer is asked again.
 const AGAIN_MS: u32 = 1000;
 
-/// Keeps a work that is not open. Whether there was room.
-fn keep(slot: &Slot, work: &Work) -> bool {
-    let mut journal = Journal::of(slot);
-    journal.begin(work);
-    journal.clock(work.now, work.passed.unwrap_or(0));
-    let kept = journal.state() == Save::Kept;
-    if !kept {
-        // Half of it would only take the room of other work.
-        journal.forget();
-    }
-    kept
+/// How the home's list of works stands to the storage. It is made only while the home is shown.
+#[derive(Clone, Copy, PartialEq, Eq)]
+pub(super) enum Listing {
+    NeverMade,
+    Hidden,
+    Stale,
+    Fresh,
 }
 
 impl Effects {
-    /// Keeps a work whose own place is about to hold something else, and says where it is.
-    pub(super) fn put_beside(&mut self, work: &Work) {
-        let slot = Slot::beside(work);
-        if keep(&slot, work) {
-            self.out.push(Action::Notice(Notice::Beside { slot }));
-        } else {
-            // Without room for both, the file is what is left.
-            self.out.extend(download(text!("page.file.work").read(), work.to_text()));
+    pub(super) fn look_after(&mut self, order: Custody) {
+        match order {
+            Custody::Download(slot) => self.download_one(slot),
+            Custody::Delete(listed) => self.delete(&listed),
+            Custody::DownloadDamaged(slot) => {
+                let text = Journal::of(&slot).aside().unwrap_or_default();
+                self.out.extend(download(text!("page.file.copy").read(), text));
+            }
+            Custody::DeleteDamaged(slot) => Journal::of(&slot).forget_aside(),
+            Custody::Choose(attempt) => Seat::present().choose(&attempt),
+            Custody::AskWhose(slot) => self.ask_about_kept(slot),
+            Custody::Answer(arrival, whose) => self.take_answer(arrival, whose),
+            Custody::BringIntoCourse => self.bring_into_course(),
+            Custody::TakenIn { lesson } => self.follow_taken(lesson),
+            Custody::LookAgain => self.look_again(),
+            Custody::Sign(student, then) => self.sign(student, then),
+            Custody::Rename(student, then) => self.rename(student, *then),
+            Custody::Become(student) => self.become_student(student),
+            Custody::Switch(seat) => self.switch_to(seat.unwrap_or_else(Seat::unused)),
+            Custody::Leave => self.leave_browser(),
         }
+        self.outdate_list();
+    }
+
+    /// Tells the storage which labs this page has open, at whatever later time it asks.
+    pub(super) fn is_open(&self) -> impl Fn(&Slot) -> bool + use<> {
+        let open_slots = std::rc::Rc::clone(&self.open_slots);
+        move |slot| open_slots.borrow().contains(slot)
+    }
+
+    /// Applies the rule of attempts to a lesson's file, or else to all of them.
+    pub(super) fn tidy(&self, file: Option<String>) {
+        let (is_open, dispatch) = (self.is_open(), self.dispatch.clone());
+        spawn_local(async move {
+            match file {
+                Some(file) => Attempts::of(&file).tidy(&is_open).await,
+                None => Seat::present().tidy(&is_open).await,
+            }
+            dispatch.emit(Action::custody(Custody::LookAgain));
+        });
+    }
+
+    fn look_again(&mut self) {
+        if Seat::present().is_left() {
+            return super::students::load_home();
+        }
+        if self.coming().is_none() && self.starting.is_none() {
+            self.open_lab().settle();
+        }
+        self.out.extend(Seat::present().student().map(Action::Named));
+    }
+
+    pub(super) fn outdate_list(&mut self) {
+        if self.listing == Listing::Fresh {
+            self.listing = Listing::Stale;
+        }
+    }
+
+    pub(super) fn entries(&mut self) -> Vec<Entry> {
+        Seat::present().list(InHand::of(self.open_lab()).as_ref())
+    }
+
+    /// The actions that bring the home up to date, if it is shown and is not.
+    pub(crate) fn list_works(&mut self, is_home_shown: bool) -> Vec<Action> {
+        match (is_home_shown, self.listing) {
+            (false, Listing::NeverMade) | (true, Listing::Fresh) => return Vec::new(),
+            (false, Listing::Hidden | Listing::Stale | Listing::Fresh) => {
+                self.listing = Listing::Hidden;
+                return Vec::new();
+            }
+            (true, Listing::NeverMade) => self.tidy(None),
+            (true, Listing::Hidden) => self.tidy(Some(self.slot().file().to_owned())),
+            (true, Listing::Stale) => {}
+        }
+        self.listing = Listing::Fresh;
+        let works = self.entries();
+        let of_other_title = |entry: &&Entry| own_course::name_here(&entry.summary).is_some();
+        let kept = home::State {
+            ready: lessons::progress::Progress::of_works(&works),
+            of_other_title: works.iter().filter(of_other_title).count(),
+            works,
+            damaged: Seat::present().damaged(),
+            lessons: unlisted_lessons(),
+            others: super::students::others(),
+        };
+        let ready = learning::Action::Ready(kept.ready.clone());
+        vec![Action::Kept(Rc::new(kept)), Action::Learn(ready)]
+    }
+
+    fn download_one(&mut self, slot: Slot) {
+        let (in_hand, dispatch) = (InHand::of(self.open_lab()), self.dispatch.clone());
+        spawn_local(async move {
+            let action = match Seat::present().single(&slot, in_hand.as_ref()).await {
+                Ok(work) => download(text!("page.file.work").read(), work.to_text()),
+                Err(Unread::Damaged(text)) => download(text!("page.file.copy").read(), text),
+                Err(Unread::Now) => Some(Action::Notice(Notice::plain(say!("page.works.not-now")))),
+            };
+            action.into_iter().for_each(|action| dispatch.emit(action));
+        });
+    }
+
+    fn delete(&mut self, listed: &Summary) {
+        // Another tab may have put a better work into that slot since it was listed.
+        if !self.entries().iter().any(|entry| entry.summary == *listed) {
+            return self.out.push(Action::Notice(Notice::plain(say!("page.works.changed"))));
+        }
+        // A learning platform knows an exam's beginning only by its work.
+        if listed.is_exam && listed.note.standing.is_own() && !frame::can_be_shared() {
+            return self.out.push(Action::Notice(Notice::plain(say!("page.works.exam-stays"))));
+        }
+        let attempts = Attempts::of(listed.slot.file());
+        attempts.delete(&listed.slot);
+        let open = self.open_lab();
+        if *open.slot() == listed.slot {
+            let next = attempts.current().filter(|_| !open.is_free());
+            *open = Open::default();
+            self.out.push(Action::labs(next.map_or(Keeping::FreeLab, Keeping::OpenSlot)));
+            self.out.push(Action::Page(Intent::Screen(Screen::Home)));
+        } else if open.journal.state() == Save::Full {
+            open.secure();
+        }
+    }
+
+    /// Says where the whole of a work is kept. Without room for it, the file is what is left.
+    pub(super) fn tell_of_spare(&mut self, slot: Option<Slot>, work: &Work) {
+        match slot {
+            Some(slot) => self.out.push(Action::Notice(Notice::Beside { slot })),
+            None => self.download_unkept(work),
+        }
+    }
+
+    pub(super) fn download_unkept(&mut self, work: &Work) {
+        let student = Seat::present().student().unwrap_or_default();
+        let text = work.clone().signed(student, work.passed.unwrap_or(0)).to_text();
+        self.out.extend(download(text!("page.file.work").read(), text));
+        self.out.push(Action::Notice(Notice::plain(say!("page.works.only-in-file"))));
     }
 
     /// The browser does not give out what is kept of a lab that shall be opened. It often does a
@@ -50,40 +176,39 @@ impl Effects {
         }
         self.out.push(Action::Notice(Notice::Unread { slot: slot.clone() }));
         let dispatch = self.dispatch.clone();
-        wasm_bindgen_futures::spawn_local(async move {
+        spawn_local(async move {
             TimeoutFuture::new(AGAIN_MS).await;
             let pieces = storage::pieces(&slot).await;
             dispatch.emit(Action::labs(Keeping::Pieces(slot, pieces)));
         });
     }
 
-    /// Another page wrote into this lab. What it did there is put beside it, and then this page
-    /// keeps its own.
+    /// Another page wrote into this lab. An attempt goes on in another slot. Any other lab has an
+    /// address, so it stays, and what the other page did is put beside it.
     pub(super) fn keep_here(&mut self) {
         let open = self.open_lab();
-        if open.journal.state() != Save::Elsewhere {
+        if !open.exists() || open.journal.state() != Save::Elsewhere {
             return;
         }
+        if open.is_attempt() || !open.journal.is_kept() {
+            return open.secure();
+        }
         let (slot, own, dispatch) =
-            (open.slot.clone(), open.work.acts.clone(), self.dispatch.clone());
-        wasm_bindgen_futures::spawn_local(async move {
+            (open.slot().clone(), open.work.acts.clone(), self.dispatch.clone());
+        spawn_local(async move {
             // Where there is no room for both, or theirs cannot be read, the file is what is left.
             let as_file = |text: &str| {
                 if let Some(action) = download(text!("page.file.other-tab").read(), text) {
                     dispatch.emit(action);
                 }
             };
-            match storage::peek(&slot).await {
+            let journal = Journal::of(&slot);
+            match journal.peek().await {
                 Ok(theirs) if own.starts_with(&theirs.acts) => {}
-                Ok(theirs) => {
-                    let work = theirs.work(slot.file());
-                    let beside = Slot::beside(&work);
-                    if keep(&beside, &work) {
-                        dispatch.emit(Action::Notice(Notice::Aside { slot: beside }));
-                    } else {
-                        as_file(&work.to_text());
-                    }
-                }
+                Ok(theirs) => match journal.keep_beside(&theirs) {
+                    Some(slot) => dispatch.emit(Action::Notice(Notice::Aside { slot })),
+                    None => as_file(&theirs.to_text()),
+                },
                 Err(Unread::Damaged(text)) => as_file(&text),
                 Err(Unread::Now) => {
                     dispatch.emit(Action::Notice(Notice::Unread { slot }));
@@ -96,31 +221,30 @@ impl Effects {
         });
     }
 
-    /// Puts all own labs into a file under the learner's name. `open` is the simulator's work.
-    pub(super) fn gather(&self, student: Student, open: Work, purpose: Purpose) {
-        let slot = &self.labs[0].slot;
-        let open = slot.is_own().then_some(open);
-        let others = storage::slots().into_iter().filter(|other| other.is_own() && other != slot);
-        let (others, dispatch) = (others.collect::<Vec<_>>(), self.dispatch.clone());
-        wasm_bindgen_futures::spawn_local(async move {
-            let mut works: Vec<Work> = open.into_iter().collect();
-            let mut missing = Vec::new();
-            for slot in others {
-                let Ok(kept) = storage::peek(&slot).await else {
-                    missing.push(slot);
-                    continue;
-                };
-                let passed = kept.passed;
-                works.push(kept.work(slot.file()).signed(student.clone(), passed));
-            }
-            works.retain(|work| work.acts.iter().any(|act| act.deed.runs()));
-            let letters = student.name.chars().filter(|c| c.is_alphanumeric() || *c == ' ');
-            let name = letters.collect::<String>().trim().replace(' ', "-").to_lowercase();
-            let file = ["enxame", if name.is_empty() { "" } else { "-" }, &name, ".json"].concat();
-            let text = work::all_to_text(works);
+    /// Puts the student's works into a file under her name. `shown` is the simulator's work.
+    pub(super) fn gather(&mut self, student: Student, shown: &Work, purpose: Purpose) {
+        let mut in_hand = InHand::of(&self.labs[0]);
+        // The simulator may show an earlier instant, of which only the page has the rest.
+        if let Some(InHand { work, .. }) = &mut in_hand
+            && work.acts.len() == shown.acts.len()
+            && work.now <= shown.now
+        {
+            (work.now, work.seen, work.passed) = (shown.now, shown.seen, shown.passed);
+        }
+        if purpose == Purpose::Leaving {
+            self.downloaded = self.entries();
+        }
+        let is_left_out = |entry: &&Entry| entry.summary.is_begun && !entry.travels;
+        let left_out = self.downloaded.iter().filter(is_left_out).count();
+        let dispatch = self.dispatch.clone();
+        spawn_local(async move {
+            let Gathered { works, missing } = Seat::present().gather(&student, in_hand).await;
+            let (file, text) = (file_name(&student), work::all_to_text(works));
             let action = match purpose {
-                Purpose::Download => download(&file, &text),
                 Purpose::Certificate => Some(Action::Certify(certificate::Action::Gathered(text))),
+                Purpose::Leaving if missing.is_empty() => download(&file, text)
+                    .or(Some(Action::Notice(Notice::ConfirmLeaving { file, left_out }))),
+                Purpose::Download | Purpose::Leaving => download(&file, text),
             };
             action.into_iter().for_each(|action| dispatch.emit(action));
             if !missing.is_empty() {
@@ -128,125 +252,31 @@ impl Effects {
             }
         });
     }
+}
 
-    /// Opens a work from a link or a file, beside what is kept here of the same lesson.
-    pub(super) fn open_work(&mut self, text: &str) {
-        if text.starts_with(LESSON_LINK) {
-            self.open_linked_lesson(text);
-            return;
-        }
-        let read = if text.trim_start_matches('\u{feff}').trim_start().starts_with('{') {
-            work::all_from_text(text)
-        } else {
-            Work::from_link(text).map(|work| vec![work])
-        };
-        let read = match read {
-            Ok(works) => match <[Work; 1]>::try_from(works) {
-                Ok([work]) => Ok(work),
-                Err(works) => return self.keep_all(works),
-            },
-            Err(error) => Err(error),
-        };
-        match read {
-            Ok(work)
-                if work.head.text.is_none()
-                    && !(work.lesson.is_empty() || lessons::known(&work.lesson)) =>
-            {
-                self.out.push(Action::Notice(Notice::UnknownLesson { file: work.lesson }));
-                self.open_something();
-            }
-            Ok(work) => {
-                let slot = Slot::beside(&work);
-                // Opened before: whoever went on with it there finds that.
-                if !storage::is_kept(&slot) {
-                    self.brought = Some((slot.clone(), work));
-                }
-                self.open(&slot);
-            }
-            Err(error) => self.bad_work(&error),
-        }
-    }
+fn file_name(student: &Student) -> String {
+    let letters = student.name.chars().filter(|c| c.is_alphanumeric() || *c == ' ');
+    let name = letters.collect::<String>().trim().replace(' ', "-").to_lowercase();
+    ["enxame", if name.is_empty() { "" } else { "-" }, &name, ".json"].concat()
+}
 
-    fn bad_work(&mut self, error: &WorkError) {
-        let newer = matches!(error, WorkError::Newer(_));
-        self.out.push(Action::Notice(Notice::BadWork { newer }));
-        self.open_something();
-    }
-
-    /// The same link leads to the same lab: a learner who follows it again finds the work there.
-    fn open_linked_lesson(&mut self, link: &str) {
-        match work::lesson_from_link(link) {
-            Ok(text) => {
-                let slot = Slot::Lesson(format!("aula-{:x}.md", share::fnv(text.as_bytes())));
-                if storage::is_kept(&slot) {
-                    self.open(&slot);
-                } else {
-                    self.read(slot, text);
-                }
-            }
-            Err(error) => self.bad_work(&error),
-        }
-    }
-
-    /// Tells the page of the kept labs that the course does not list.
-    pub(super) fn list_kept(&mut self) {
+/// The attempt in which each lesson opens that no row of the course leads to, by their titles.
+fn unlisted_lessons() -> Vec<Summary> {
+    let mut all: Vec<Summary> = Vec::new();
+    for slot in Seat::present().slots() {
         // Where two lessons were merged, the successor's row opens only one of their works.
-        let is_hidden = |slot: &Slot, lesson: &Listed| {
-            matches!(slot, Slot::Lesson(_))
-                && lessons::place(Slot::Lesson(lesson.file.to_owned())) != *slot
-        };
-        let is_unlisted = |slot: &Slot| {
-            slot.is_own() && lessons::find(slot.file()).is_none_or(|it| is_hidden(slot, it))
-        };
-        let listed = |slot: Slot| {
-            let text = Journal::of(&slot).head()?.text?;
-            let title = Some(Lesson::header(&text).title).filter(|title| !title.is_empty());
-            Some((title.unwrap_or_else(|| slot.key()), slot))
-        };
-        let mut all: Vec<_> =
-            storage::slots().into_iter().filter(is_unlisted).filter_map(listed).collect();
-        all.sort();
-        self.out.push(Action::KeptLessons(Rc::new(all)));
-        self.list_free_labs();
-    }
-
-    /// Keeps the works of a file. Where there is work here already, it stays as it is.
-    fn keep_all(&mut self, works: Vec<Work>) {
-        let (mut kept, mut lost, mut beside, mut passed) = (0, 0, Vec::new(), Vec::new());
-        let mut for_open = None;
-        for work in works {
-            passed.push((work.lesson.clone(), work.passed.unwrap_or(0) as usize));
-            let (mut slot, open) = (Slot::from_key(&work.lesson), self.open_lab());
-            let is_open = open.exists() && open.slot == slot;
-            let is_used = match is_open {
-                // A file can hold two works of one lesson, and only one gets the lesson's place.
-                true => open.is_used() || for_open.is_some(),
-                false => storage::is_used(&slot),
-            };
-            if is_used {
-                slot = Slot::beside(&work);
-                let title =
-                    lessons::find(slot.file()).map_or(work.lesson.as_str(), |it| it.title());
-                beside.push((slot.clone(), title.to_owned()));
-                if storage::is_kept(&slot) {
-                    continue;
-                }
-            } else if is_open {
-                (kept, for_open) = (kept + 1, Some(work));
-                continue;
-            }
-            if keep(&slot, &work) { kept += 1 } else { lost += 1 }
+        let has_row = lessons::find(slot.file()).is_some_and(|lesson| {
+            lesson.file == slot.file()
+                || lessons::place(Slot::Lesson(lesson.file.to_owned())).file() == slot.file()
+        });
+        if has_row || slot.file().is_empty() {
+            continue;
         }
-        match for_open {
-            Some(work) => {
-                let slot = Slot::from_key(&work.lesson);
-                self.brought = Some((slot.clone(), work));
-                self.open(&slot);
-            }
-            None => self.open_something(),
+        if Attempts::of(slot.file()).current().as_ref() == Some(&slot)
+            && let Some(attempt) = Journal::of(&slot).summary()
+        {
+            all.insert(all.partition_point(|other| other.title < attempt.title), attempt);
         }
-        self.list_kept();
-        self.out.push(Action::Learn(learning::Action::Passed(passed)));
-        self.out.push(Action::Notice(Notice::Works { kept, lost, beside }));
     }
+    all
 }

@@ -1,15 +1,17 @@
 //! The course's home: what this is, where to begin, and the units with what was done in them.
 
-mod former_labs;
 mod routes;
+mod students;
+mod works;
 
 use crate::lessons::progress::Progress;
 use crate::lessons::{self, course, own_course};
 use crate::platform::texts;
-use crate::shared::{DropTarget, Intent, Keeping, Model, Place, Screen};
-use crate::storage::Slot;
+use crate::shared::{Custody, DropTarget, Intent, Keeping, Place, Screen};
+use crate::storage::portfolio::Entry;
+use crate::storage::rule::Summary;
+use crate::storage::{Seat, Slot};
 use crate::widgets::{chooser, coloured, icon, prose, send, student};
-use former_labs::former_labs;
 use lesson::format::course::Unit;
 use lesson::work::Student;
 use locale::{Tongue, say, text};
@@ -18,24 +20,20 @@ use web_sys::HtmlInputElement;
 use wire::lessons::Listed;
 use yew::prelude::*;
 
-/// The kept labs that the home lists beside the course.
+/// What the storage holds, as the home lists it.
 #[derive(Clone, Debug, Default, PartialEq)]
 pub(crate) struct State {
-    pub(crate) free_labs: Rc<Vec<FreeLab>>,
-    /// The title and the slot of each kept lesson that the course does not list.
-    pub(crate) lessons: Rc<Vec<(String, Slot)>>,
-}
-
-/// A free lab that is kept and not open.
-#[derive(Clone, Debug, PartialEq, Eq)]
-pub(crate) struct FreeLab {
-    pub(crate) slot: Slot,
-    pub(crate) model: Model,
-    pub(crate) docker: api::Release,
-    /// Its last command.
-    pub(crate) command: String,
-    /// When that was typed, in milliseconds since 1970.
-    pub(crate) changed_ms: Option<u64>,
+    pub(crate) works: Vec<Entry>,
+    /// The steps that the teacher will count for them.
+    pub(crate) ready: Progress,
+    /// So many of them were done in this course's files under another title.
+    pub(crate) of_other_title: usize,
+    /// The slots in which a damaged work was set aside.
+    pub(crate) damaged: Vec<Slot>,
+    /// An attempt at each kept lesson that the course does not list.
+    pub(crate) lessons: Vec<Summary>,
+    /// The other students of this browser.
+    pub(crate) others: Vec<(Seat, Student)>,
 }
 
 #[derive(Properties, PartialEq)]
@@ -48,7 +46,7 @@ pub(crate) struct Props {
     /// Something was done in the open lab.
     pub(crate) is_used: bool,
     pub(crate) progress: Rc<Progress>,
-    pub(crate) kept: State,
+    pub(crate) kept: Rc<State>,
     /// The nights on call that were solved without help.
     pub(crate) solved_nights: usize,
     pub(crate) student: Student,
@@ -76,6 +74,7 @@ pub(crate) fn Home(props: &Props) -> Html {
     };
     let all = || course().lessons().filter_map(lessons::find);
     let (done, count) = (all().filter(|it| props.progress.is_done(it)).count(), all().count());
+    let ready = all().filter(|lesson| props.kept.ready.is_done(lesson)).count();
     let mut units: Vec<Html> =
         (1..).zip(&course().units).filter_map(|it| unit(props, it, &sought)).collect();
     units.extend(errors(props, &sought));
@@ -85,7 +84,8 @@ pub(crate) fn Home(props: &Props) -> Html {
         !lessons::is_in_course(it) && !has_place && props.progress.passed(it) > 0
     };
     let others = lessons::list().iter().filter(is_begun).map(|it| row(props, it, true));
-    let others: Vec<Html> = others.chain(props.kept.lessons.iter().map(kept)).collect();
+    let others: Vec<Html> =
+        others.chain(props.kept.lessons.iter().map(|own| kept(props, own))).collect();
     let act = |action: Intent| send(&props.dispatch, action);
     html! {
         <main class="screen home"><div class="column">
@@ -93,11 +93,20 @@ pub(crate) fn Home(props: &Props) -> Html {
                 { Html::from_html_unchecked(include_str!("cover.svg").into()) }</figure>
             <h2 tabindex="-1">{ &course().title }</h2>
             <p class="lead">{ prose::sentence(&course().about) }</p>
+            { students::who(props) }
+            if let count @ 1.. = props.kept.of_other_title {
+                <p class="acts"><span>{ say!(tongue => "page.works.other-title", count) }</span>
+                    { works::button(props, "bring", text!("page.works.bring"),
+                        Custody::BringIntoCourse) }</p>
+            }
             { go_on(props) }
             { routes::routes(props) }
             <div class="line over">
                 <p class="grow" data-course-done={done.to_string()}>
-                    <b>{ say!(tongue => "page.home.done", done, count) }</b></p>
+                    <b>{ say!(tongue => "page.home.done", done, count) }</b>{ " " }
+                    if let count @ 1.. = done.saturating_sub(ready) {
+                        { say!(tongue => "page.home.without-work", count) }
+                    }</p>
                 <label class="field"><span class="vh">{ text!(tongue => "page.home.search") }</span>
                     <input type="search" data-search="" oninput={search}
                         placeholder={text!(tongue => "page.home.search")} /></label>
@@ -109,12 +118,10 @@ pub(crate) fn Home(props: &Props) -> Html {
                         <ol>{ for others }</ol></section>
                 }
             </div>
-            if !props.kept.free_labs.is_empty() {
-                <h3>{ text!(tongue => "page.former-labs") }</h3>
-                { former_labs(tongue, &props.kept.free_labs, &props.dispatch) }
-            }
+            { works::former_labs(props) }
             <h3>{ text!(tongue => "page.home.your-work") }</h3>
             { student::all_works(tongue, &props.student, &props.dispatch) }
+            { works::kept_works(props) }
             <div class="acts">
                 { chooser("btn", text!(tongue => "page.open-file"), false,
                     DropTarget::Any(String::new()), &props.dispatch) }
@@ -233,11 +240,19 @@ fn unit(props: &Props, (number, unit): (u32, &Unit), sought: &str) -> Option<Htm
     })
 }
 
-fn kept((title, slot): &(String, Slot)) -> Html {
+/// A lesson outside the course, with the steps of the attempt that counts.
+fn kept(props: &Props, attempt: &Summary) -> Html {
+    let slot = Slot::Lesson(attempt.slot.file().to_owned());
+    let counts = |entry: &&Entry| entry.counts && entry.summary.is_same_lesson(attempt);
+    let best = props.kept.works.iter().find(counts).map_or(attempt, |entry| &entry.summary);
+    let steps =
+        (best.passed > 0 && best.steps > 0).then(|| format!("{}/{}", best.passed, best.steps));
     html! {
         <li key={slot.key()}><a class="item" data-open-lesson={slot.key()}
             href={Place::Lab(slot.clone()).address()}>
-            { coloured("c-3", "book", 15) }<span class="grow">{ title }</span></a></li>
+            { coloured("c-3", "book", 15) }
+            <span class="grow">{ works::title(props.tongue, attempt) }</span>
+            <small class="c-3 tn">{ steps }</small></a></li>
     }
 }
 
@@ -251,6 +266,12 @@ fn row(props: &Props, lesson: &'static Listed, is_named: bool) -> Html {
         0 => ("c-3", "c-todo", ""),
         _ => ("c-warn", "c-part", text!(tongue => "page.part")),
     };
+    // A tick outlasts its work, and must not promise a grade then.
+    let lack = match props.kept.ready.passed(lesson) {
+        ready if ready >= passed => None,
+        0 => Some(say!(tongue => "page.home.no-work")),
+        ready => Some(say!(tongue => "page.home.less-work", ready, steps = lesson.steps)),
+    };
     let part = (1..lesson.steps).contains(&passed).then(|| format!("{passed}/{}", lesson.steps));
     let minutes = (lesson.minutes > 0).then(|| format!("{} min", lesson.minutes));
     let facts: Vec<String> = part.into_iter().chain(minutes).collect();
@@ -259,7 +280,9 @@ fn row(props: &Props, lesson: &'static Listed, is_named: bool) -> Html {
             aria-current={(lessons::find(&props.file) == Some(lesson)).then_some("true")}
             href={Place::lesson(lesson.file).address()}>
             { coloured(class, sign, 15) }<span class="vh">{ said }</span>
-            <span class="grow">{ lesson.title() }</span>
+            <span class="grow">{ lesson.title() }
+                if let Some(lack) = lack { <small class="c-warn" data-lack="">{ lack }</small> }
+            </span>
             if untranslated { <span class="pill">{ text!(tongue => "page.untranslated") }</span> }
             <small class="c-3 tn">{ facts.join(" · ") }</small>
         </a></li>

@@ -67,8 +67,8 @@ pub(crate) enum Action {
     Gate(Gate),
     BeginExam(Student),
     SkipStep,
-    /// Steps passed of lessons, as a file says.
-    Passed(Vec<(String, usize)>),
+    /// The kept attempts have passed these steps.
+    Ready(Progress),
 }
 
 const PROGRESS: &str = "progress";
@@ -106,11 +106,13 @@ impl State {
                 and(set(&mut self.gate, gate), Effect::Ask(Intent::Screen(Screen::Gate)))
             }
             Action::BeginExam(student) => {
-                let begin = Keeping::BeginExam(std::mem::take(&mut self.gate), student.clone());
-                and(shared.remember(student), Effect::Ask(Intent::Labs(begin)))
+                let begin = Keeping::BeginExam(self.gate.clone(), student.clone());
+                vec![Effect::Ask(Intent::Labs(begin).signed_by(student))]
             }
             Action::SkipStep => vec![Effect::Desk(Order::SkipStep), Effect::Desk(Order::TurnPage)],
-            Action::Passed(lessons) => vec![self.take_passed(lessons)],
+            Action::Ready(ready) => {
+                Vec::from_iter(self.progress.with_all(&ready).map(|further| self.advance(further)))
+            }
         }
     }
 
@@ -157,17 +159,6 @@ impl State {
     fn note_night(&mut self, shared: &Shared) -> Option<Effect> {
         self.on_call = self.on_call.with(shared.frame.lesson.as_ref()?, !self.solved.is_empty())?;
         Some(Effect::Keep(ON_CALL, self.on_call.to_text()))
-    }
-
-    fn take_passed(&mut self, lessons: Vec<(String, usize)>) -> Effect {
-        let further = |progress: Progress, (file, passed): (String, usize)| {
-            let found = lessons::find(&file);
-            found
-                .and_then(|lesson| progress.with_steps(lesson, lesson.worth(&file, passed)))
-                .unwrap_or(progress)
-        };
-        let progress = lessons.into_iter().fold((*self.progress).clone(), further);
-        self.advance(progress)
     }
 
     /// The course was taken further.

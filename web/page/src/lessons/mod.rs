@@ -1,6 +1,6 @@
 //! Which lessons there are, ours or a teacher's, and in which slot each one opens.
 //!
-//! The work in a lesson has one slot, `x.md`, whatever its language. A slot such as `x.en.md`
+//! The attempts at a lesson stand under one name, `x.md`, whatever their language. `x.en.md`
 //! comes from an address or a link that names a translation.
 
 pub(crate) mod own_course;
@@ -8,7 +8,7 @@ pub(crate) mod progress;
 
 pub(crate) use wire::lessons::{Listed, known, list};
 
-use crate::storage::{self, Slot};
+use crate::storage::{self, Attempts, Slot};
 use course::{ENTRANCE, is_error, is_night};
 use lesson::Course;
 use lesson::format::course::{Route, our_file};
@@ -58,17 +58,32 @@ pub(crate) fn is_in_course(lesson: &Listed) -> bool {
     course().unit_of(lesson.file).is_some()
 }
 
-/// Where a lesson is opened: where work in it is kept, even under a former name or that of a
+/// Where a lesson is opened: in its present attempt, even under a former name or that of a
 /// translation, or else under today's.
 pub(crate) fn place(slot: Slot) -> Slot {
     let Slot::Lesson(file) = &slot else { return slot };
-    let Some(lesson) = ours(file) else { return slot };
+    let present = |file: String| {
+        let attempts = Attempts::of(&file);
+        attempts.sort_out();
+        attempts.current()
+    };
+    let Some(lesson) = ours(file) else { return present(file.clone()).unwrap_or(slot) };
     let named = Tongue::of_file(file).1;
-    let names = |tongue: Tongue| lesson.files().map(move |file| Slot::Lesson(tongue.file(file)));
-    let own = std::iter::once(slot.clone()).chain(names(named.unwrap_or_default()));
+    let names = |tongue: Tongue| lesson.files().map(move |file| tongue.file(file));
+    let own = std::iter::once(file.clone()).chain(names(named.unwrap_or_default()));
     let translated = lesson.tongues.iter().filter(|_| named.is_none()).flat_map(|it| names(*it));
-    let mut kept = own.filter(storage::is_kept).chain(translated.filter(storage::is_used));
+    let mut kept =
+        own.filter_map(present).chain(translated.filter_map(present).filter(storage::is_used));
     kept.next().unwrap_or_else(|| Slot::Lesson(file_today(file, Tongue::default())))
+}
+
+/// The title of the work in a slot, as the list of lessons names it.
+pub(crate) fn title(tongue: Tongue, slot: &Slot) -> &str {
+    match find(slot.file()) {
+        Some(lesson) => lesson.title(),
+        None if slot.file().is_empty() => locale::text!(tongue => "page.free-lab"),
+        None => slot.file(),
+    }
 }
 
 /// The text of a lesson that came with the reader's language, or with the teacher's course.

@@ -3,13 +3,14 @@
 //! It is chosen once, when the page starts. Its lessons are kept under their course's name, so they
 //! meet neither ours nor another teacher's.
 
-use crate::platform::{dom, location};
+use crate::platform::{dom, frame, location};
 use crate::storage;
-use lesson::Course;
+use crate::storage::rule::Summary;
 use lesson::format::bundle::{Bundle, LINK, META, file_name, kept_as};
 use lesson::format::course::FILE;
 use lesson::format::skim::Skimmed;
 use lesson::work::WorkError;
+use lesson::{Course, Lesson};
 use std::sync::OnceLock;
 use wire::lessons::Listed;
 
@@ -60,6 +61,23 @@ pub(crate) fn leave() {
     storage::set_setting(&setting(), "");
     location::replace(&location::base(), &wasm_bindgen::JsValue::NULL);
     dom::reload();
+}
+
+/// The name that the open course has for the lesson of an attempt, if that was done in the same
+/// file under another title, or in the file alone. In a learning platform a new title is meant to
+/// be a new activity.
+pub(crate) fn name_here(attempt: &Summary) -> Option<&'static str> {
+    let own = get().filter(|_| frame::can_be_shared() && attempt.note.standing.is_own())?;
+    let file = Some(attempt.slot.file()).filter(|file| super::find(file).is_none())?;
+    let title = kept_as(&own.course.title, "");
+    let title = title.trim_end_matches(&kept_as("", ""));
+    let is_its_lesson = |(listed, text): &&(Listed, String)| {
+        let has_other_title =
+            listed.file.strip_prefix(title).is_some_and(|end| file.ends_with(end));
+        (has_other_title || own.kept_name(file) == Some(listed.file))
+            && Lesson::header(text).id == attempt.id
+    };
+    own.lessons.iter().find(is_its_lesson).map(|(listed, _)| listed.file)
 }
 
 impl Own {

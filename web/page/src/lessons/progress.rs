@@ -1,8 +1,12 @@
-//! How far each lesson of the course was taken, for the list of lessons. The work itself is kept
-//! elsewhere (`storage`): where this is lost, only marks in a list are.
+//! How far each lesson of the course was taken.
+//!
+//! What can be handed in follows from the kept attempts. The setting `progress` also remembers ticks
+//! whose work is gone, and a SCORM package takes its score from it.
 
 use super::own_course;
 use crate::lessons;
+use crate::storage::portfolio::Entry;
+use crate::storage::rule::Summary;
 use lesson::format::course::Route;
 use litemap::LiteMap;
 use wire::LessonShown;
@@ -25,6 +29,31 @@ impl Progress {
             Some((file.to_owned(), passed.parse().ok()?))
         };
         Self { steps: text.lines().filter_map(entry).collect(), route: None }
+    }
+
+    /// The steps that the teacher will count for these works.
+    pub(crate) fn of_works(works: &[Entry]) -> Self {
+        let mut ready = Self::default();
+        for entry in works.iter().filter(|entry| entry.counts) {
+            let Summary { slot, passed, steps, .. } = &entry.summary;
+            let Some(lesson) = lessons::find(slot.file()) else { continue };
+            let passed = match *steps {
+                0 => lesson.worth(slot.file(), *passed),
+                steps => lesson.scaled(*passed, steps),
+            };
+            ready = ready.with_steps(lesson, passed).unwrap_or(ready);
+        }
+        ready
+    }
+
+    /// The same with the steps of another progress, if that is further anywhere.
+    pub(crate) fn with_all(&self, other: &Self) -> Option<Self> {
+        let mut all = self.clone();
+        for (file, passed) in other.steps.iter() {
+            let further = lessons::find(file).and_then(|lesson| all.with_steps(lesson, *passed));
+            all = further.unwrap_or(all);
+        }
+        (all != *self).then_some(all)
     }
 
     /// One line a lesson: its file, steps passed.

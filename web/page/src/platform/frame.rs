@@ -37,3 +37,9 @@ pub(crate) fn listen(take: Callback<String>) -> Option<EventListener> {
     let _ = around.post_message(&JsValue::from_str("enxame"), to);
     Some(listener)
 }
+
+/// Whether several students can take turns at this page. A learning platform keeps them apart
+/// itself (`web/scorm/scorm-frame.js`).
+pub(crate) fn can_be_shared() -> bool {
+    dom::root("data-platform").is_none()
+}

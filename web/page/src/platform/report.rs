@@ -51,7 +51,7 @@ pub(crate) fn note_lab(work: &Work, docker: Release) {
 pub(crate) fn note_change(change: &Keep) {
     match change {
         Keep::Act(one) => note_act(one),
-        Keep::Acts(all) => note_acts(all),
+        Keep::Acts { acts, .. } => note_acts(acts),
         Keep::Reached(now, ..) => note("now", &now.to_string()),
         Keep::Record(_) | Keep::Beside => {}
     }

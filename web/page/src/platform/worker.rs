@@ -1,5 +1,6 @@
 //! The worker in which the simulator runs. `web/boot.js` starts it, before this program is there.
 
+use std::cell::Cell;
 use wasm_bindgen::prelude::*;
 use yew::Callback;
 
@@ -12,9 +13,37 @@ extern "C" {
     #[wasm_bindgen(js_namespace = simulator)]
     pub(crate) fn send(order: Vec<u8>);
 
-    /// Ends the worker, whatever it is doing, and starts another one.
-    #[wasm_bindgen(js_namespace = simulator)]
-    pub(crate) fn restart();
+    #[wasm_bindgen(js_namespace = simulator, js_name = restart)]
+    fn replace_worker();
+}
+
+thread_local! {
+    /// The number of the present worker.
+    static HIRED: Cell<u32> = const { Cell::new(0) };
+}
+
+/// Ends the worker, whatever it is doing, and starts another one.
+pub(crate) fn restart() {
+    HIRED.set(HIRED.get() + 1);
+    replace_worker();
+}
+
+/// Something that a worker has said. It may wait in Yew's queue until that worker is gone.
+#[derive(Clone, Debug)]
+pub(crate) struct Said<T> {
+    worker: u32,
+    content: T,
+}
+
+impl<T> Said<T> {
+    pub(crate) fn now(content: T) -> Self {
+        Self { worker: HIRED.get(), content }
+    }
+
+    /// The content, unless its worker has been ended since.
+    pub(crate) fn of_present_worker(self) -> Option<T> {
+        (self.worker == HIRED.get()).then_some(self.content)
+    }
 }
 
 /// Whether the simulator is there, without which nothing runs.

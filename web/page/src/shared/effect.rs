@@ -1,9 +1,8 @@
 //! What follows from an action outside the state. [`crate::effect`] carries it out.
 
-use super::{DropTarget, Intent, Model, Place};
+use super::{Custody, DropTarget, Intent, Model, Place};
 use crate::platform::dom::Part;
-use crate::storage::shelf::Pieces;
-use crate::storage::{Slot, Unsaved};
+use crate::storage::{Pieces, Slot, Unsaved};
 use api::Release;
 use author::namesake;
 use lesson::work::Student;
@@ -62,6 +61,7 @@ pub(crate) enum Effect {
     KeepStack(String, String),
     Go(Place),
     Labs(Keeping),
+    Custody(Custody),
     /// The desk gets an order.
     Desk(Order),
 }
@@ -74,7 +74,15 @@ pub(crate) enum Keeping {
     FreeWith(String, Release),
     /// The free lab that was open last.
     FreeLab,
+    /// The lab that an address means by this slot. Of a lesson that is the present attempt.
     Open(Slot),
+    /// The very work that this slot holds.
+    OpenSlot(Slot),
+    /// A lesson that is being written, from its start.
+    TryLesson {
+        slot: Slot,
+        text: String,
+    },
     ReadLesson {
         slot: Slot,
         text: String,
@@ -95,14 +103,13 @@ pub(crate) enum Keeping {
     /// A lab whose last start never ended is to be opened after all.
     Reopen(Slot, Reopen),
     Pieces(Slot, Pieces),
-    DeleteLab(Slot),
     /// The lesson as it is today, from its start.
     NewEdition,
     /// This page shall be the one that keeps the lab.
     KeepHere,
     /// The other page's work is safe: this one is kept from now on.
     TakeBack,
-    /// The simulator is stuck: the lab goes on without its last command.
+    /// The simulator is stuck: the lab goes on without the command that is running.
     BreakOff,
 }
 
@@ -112,21 +119,33 @@ impl Keeping {
         let named = matches!(self, Self::Open(_) | Self::ReadLesson { .. } | Self::OpenWork(_));
         named
             || matches!(self, Self::BeginExam(..) | Self::Anew(_))
+            || matches!(self, Self::OpenSlot(_) | Self::TryLesson { .. })
             || matches!(self, Self::Model(..) | Self::FreeWith(..) | Self::FreeLab | Self::Restart)
     }
 
-    /// The order for a file that a person has handed in or written. It never opens in the slot of
-    /// one of our lessons, which holds the work and the progress in that one.
+    /// The order for a file that a person has handed in.
     pub(crate) fn dropped(name: &str, text: String) -> Self {
-        let name = if wire::lessons::known(name) { namesake::kept_as(name) } else { name.into() };
-        Self::ReadLesson { slot: Slot::from_key(&name), text }
+        Self::ReadLesson { slot: slot_of_file(name), text }
+    }
+
+    /// The order for a lesson that its author wants to try.
+    pub(crate) fn tried(name: &str, text: String) -> Self {
+        Self::TryLesson { slot: slot_of_file(name), text }
     }
 
     /// The slot of the lab that the order opens, if it names one.
     pub(crate) fn slot(&self) -> Option<&Slot> {
-        let (Self::Open(slot) | Self::ReadLesson { slot, .. }) = self else { return None };
+        let (Self::Open(slot) | Self::OpenSlot(slot) | Self::ReadLesson { slot, .. }) = self else {
+            return None;
+        };
         Some(slot)
     }
+}
+
+/// A file from outside never opens among the attempts at one of our lessons.
+fn slot_of_file(name: &str) -> Slot {
+    let name = if wire::lessons::known(name) { namesake::kept_as(name) } else { name.into() };
+    Slot::from_key(&name)
 }
 
 /// How much of a kept lab is played again.

@@ -1,7 +1,8 @@
 //! What a feature may ask of the rest of the page. Features do not know each other: their
 //! components and reducers send an [`Intent`], and [`crate::state`] passes it to those concerned.
 
-use super::{Keeping, Menu, Mode, Screen, Speed, Tool};
+use super::{Custody, Keeping, Menu, Mode, Screen, Speed, Tool};
+use lesson::work::Student;
 use locale::Tongue;
 use shell::Browse;
 use wasm_bindgen::JsValue;
@@ -18,6 +19,7 @@ pub(crate) enum Intent {
     Language(Tongue),
     /// Something about which lab is open, or about what is kept.
     Labs(Keeping),
+    Custody(Custody),
     /// Another night on call, of this level and by this random number.
     DrawNight {
         level: u32,
@@ -58,6 +60,13 @@ pub(crate) enum Intent {
         name: &'static str,
         text: String,
     },
+}
+
+impl Intent {
+    /// This intent, once the name that a form has given is taken.
+    pub(crate) fn signed_by(self, student: Student) -> Self {
+        Self::Custody(Custody::Sign(student, self.into()))
+    }
 }
 
 /// Where files go that were dropped or chosen.

@@ -1,6 +1,7 @@
 //! What all features share: the lab as it is shown, what fills the screen, and the words in which
 //! a feature asks something of the other features ([`Intent`]) or of the world ([`Effect`]).
 
+mod custody;
 mod effect;
 mod intent;
 mod model;
@@ -8,6 +9,7 @@ mod notice;
 mod place;
 mod tools;
 
+pub(crate) use custody::{Arrival, Custody, Whose};
 pub(crate) use effect::{Effect, Gate, Keeping, Reopen, and, input, set};
 pub(crate) use intent::{DropTarget, Intent};
 pub(crate) use model::Model;
@@ -60,12 +62,6 @@ impl Shared {
         let number = self.spoken.last().map_or(0, |(number, _)| number + 1);
         self.spoken.retain(|(old, _)| old + SPOKEN > number);
         self.spoken.push((number, sentence));
-    }
-
-    /// The forms that ask for a name offer this one from now on.
-    pub(crate) fn remember(&mut self, student: Student) -> Vec<Effect> {
-        self.student = student.clone();
-        vec![Effect::Keep("name", student.name), Effect::Keep("key", student.key)]
     }
 }
 

@@ -1,6 +1,8 @@
 //! What the page tells a person in a strip under its bar.
 
+use super::{Arrival, Intent};
 use crate::storage::Slot;
+use lesson::work::Student;
 use wire::files::Told;
 
 /// Something to tell that stays until dismissed.
@@ -32,9 +34,15 @@ pub(crate) enum Notice {
     NewEdition,
     /// This page lacks the text in which the work was done, so the work goes on in today's.
     MissingEdition,
-    /// A file held several works: so many were kept, so many had no room, and these lie beside
-    /// what was here (slot and title).
-    Works { kept: usize, lost: usize, beside: Vec<(Slot, String)> },
+    /// Several works came: so many were kept, and so many had no room.
+    Works { kept: usize, lost: usize, are_own: bool },
+    /// The page cannot tell whose these works are. A student who is not known has no name, and
+    /// `may_be_another` says that the works may belong to another student than the present one.
+    Whose { arrival: Arrival, signer: Student, present: Student, may_be_another: bool },
+    /// A form has given a name that does not fit the work here, so its intent waits.
+    OtherName { student: Student, present: Student, then: Box<Intent> },
+    /// The student's work goes once she has this file, which lacks so many of the kept works.
+    ConfirmLeaving { file: String, left_out: usize },
     /// The browser does not give out what is kept in this place now; nothing of it was touched.
     Unread { slot: Slot },
     /// For that reason these places are not in the file that was written.
@@ -86,6 +94,11 @@ impl Notice {
 
     pub(crate) const fn is_of_offer(&self) -> bool {
         matches!(self, Self::Common(wire::Notice::Offer { .. }))
+    }
+
+    /// Whether it waits for the student's word on her works.
+    pub(crate) const fn is_question(&self) -> bool {
+        matches!(self, Self::Whose { .. } | Self::OtherName { .. } | Self::ConfirmLeaving { .. })
     }
 
     pub(crate) const fn is_link(&self) -> bool {

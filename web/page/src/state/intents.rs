@@ -3,8 +3,8 @@
 use super::State;
 use crate::platform::dom::Part;
 use crate::shared::{
-    DropTarget, Effect, Intent, Keeping, Menu, Mode, Notice, Screen, Speed, Tab, Tool, Tools, and,
-    set,
+    Arrival, Custody, DropTarget, Effect, Intent, Keeping, Menu, Mode, Notice, Screen, Speed, Tab,
+    Tool, Tools, and, set,
 };
 use crate::{certificate, editing, terminal, timeline};
 use shell::DeskInput;
@@ -24,6 +24,12 @@ impl State {
                 vec![Effect::BringLanguage(language), Effect::Focus]
             }
             Intent::Labs(order) => self.keep(order),
+            Intent::Custody(order) => {
+                shared.notices.retain(|notice| !(notice.is_question() && order.is_answer()));
+                // The menu with the form would cover the question about its name.
+                shared.menu.take_if(|_| matches!(order, Custody::Sign(..)));
+                vec![Effect::Custody(order)]
+            }
             Intent::DrawNight { level, random } => self.learning.draw_night(shared, level, random),
             Intent::Route(place) => vec![self.learning.take_route(place)],
             Intent::TurnPage => self.turn_page(),
@@ -47,10 +53,8 @@ impl State {
             Intent::Read(target, handed) => vec![Effect::Read(self.direct_files(target), handed)],
             Intent::Share(form) => {
                 shared.menu = None;
-                let kept =
-                    if let Form::All(it) = &form { shared.remember(it.clone()) } else { vec![] };
                 let sight = self.map.sight().filter(|_| matches!(form, Form::Link));
-                and(kept, Effect::Desk(sight.map_or(Order::Share(form), Order::ShareSight)))
+                vec![Effect::Desk(sight.map_or(Order::Share(form), Order::ShareSight))]
             }
             Intent::Copy(text) => vec![Effect::Copy(text)],
             Intent::Download { name, text } => vec![Effect::Download { name: name.into(), text }],
@@ -159,6 +163,10 @@ impl State {
             self.teaching.break_off();
             return vec![Effect::Labs(order), Effect::Focus];
         } else if order.opens_another() || matches!(order, Keeping::Reopen(..)) {
+            // The question about the open work would seem to be about the next one.
+            let is_about_lab =
+                |notice: &Notice| matches!(notice, Notice::Whose { arrival: Arrival::Kept(_), .. });
+            self.shared.notices.retain(|notice| !is_about_lab(notice));
             self.teaching.leave_lab(&order);
             self.leave_lab();
         } else if is_read || matches!(order, Keeping::TakeBack) {

@@ -7,13 +7,14 @@
 mod frame;
 mod intents;
 
-use crate::home::{self, FreeLab};
+use crate::home;
 use crate::picture::Hues;
 use crate::platform::dom::Part;
-use crate::platform::worker::Simulator;
-use crate::shared::{Effect, Intent, Keeping, Notice, Place, Shared, Tab, and, set};
+use crate::platform::worker::{Said, Simulator};
+use crate::shared::{Custody, Effect, Intent, Keeping, Notice, Place, Shared, Tab, and, set};
 use crate::storage::{Save, Slot};
 use crate::{certificate, editing, learning, map, rehearsing, teaching, terminal, timeline};
+use lesson::work::Student;
 use locale::Tongue;
 use share::Rc;
 use wire::files::Read;
@@ -28,7 +29,7 @@ pub(crate) struct State {
     pub(crate) editing: editing::State,
     pub(crate) learning: learning::State,
     pub(crate) time: timeline::State,
-    pub(crate) home: home::State,
+    pub(crate) home: Rc<home::State>,
     pub(crate) teaching: teaching::State,
     pub(crate) certificate: certificate::State,
     pub(crate) rehearsing: rehearsing::State,
@@ -83,18 +84,19 @@ pub(crate) enum Action {
     /// The lab as it is opens in a tab of its own.
     Outside,
     Redo,
-    /// The other free labs that are kept.
-    FreeLabs(Rc<Vec<FreeLab>>),
-    KeptLessons(Rc<Vec<(String, Slot)>>),
+    /// The storage holds these works.
+    Kept(Rc<home::State>),
+    /// The forms that ask for a name offer this one from now on.
+    Named(Student),
     /// One of our lessons has come. It opens behind whichever screen the person is on by now.
     Fetched(Slot, String),
     Dragging(bool),
     /// Files go into the working directory of this machine's terminal, or else of the open one.
     Put(String, Vec<Read>),
     Saved(Save),
-    Simulator(Simulator),
+    Simulator(Said<Simulator>),
     /// A message of the simulator.
-    Heard(Vec<u8>),
+    Heard(Said<Vec<u8>>),
     Stuck(bool),
     /// Work that is played again goes no further; what is left of it is put beside.
     StopHere,
@@ -106,6 +108,10 @@ pub(crate) enum Action {
 impl Action {
     pub(crate) const fn labs(order: Keeping) -> Self {
         Self::Page(Intent::Labs(order))
+    }
+
+    pub(crate) const fn custody(order: Custody) -> Self {
+        Self::Page(Intent::Custody(order))
     }
 }
 
@@ -166,8 +172,8 @@ impl State {
             }
             Action::Outside => vec![Effect::Desk(Order::Outside)],
             Action::Redo => self.go_back(Order::Redo),
-            Action::FreeLabs(labs) => set(&mut self.home.free_labs, labs),
-            Action::KeptLessons(lessons) => set(&mut self.home.lessons, lessons),
+            Action::Kept(works) => set(&mut self.home, works),
+            Action::Named(student) => set(&mut shared.student, student),
             Action::Fetched(slot, text) => {
                 let screen = shared.screen;
                 self.leave_lab();
@@ -181,11 +187,12 @@ impl State {
                 vec![Effect::Desk(Order::Put(machine, files))]
             }
             Action::Saved(save) => set(&mut self.save, save),
-            Action::Simulator(simulator) => {
+            Action::Simulator(said) => {
+                let Some(simulator) = said.of_present_worker() else { return Vec::new() };
                 let listens = simulator == Simulator::Here;
                 and(set(&mut self.simulator, simulator), Effect::Listens(listens))
             }
-            Action::Heard(bytes) => vec![Effect::Hear(bytes)],
+            Action::Heard(said) => Vec::from_iter(said.of_present_worker().map(Effect::Hear)),
             Action::Stuck(stuck) => set(&mut shared.stuck, stuck),
             Action::StopHere => vec![Effect::Desk(Order::StopHere)],
             Action::Reload => vec![Effect::Reload],
@@ -199,6 +206,7 @@ fn add_notice(notices: &mut Vec<Notice>, notice: Notice) -> Vec<Effect> {
     // With two links on the page, somebody would hand out the wrong one.
     notices.retain(|old| !(old.is_link() && notice.is_link()));
     notices.retain(|old| !(old.is_of_offer() && notice.is_of_offer()));
+    notices.retain(|old| !(old.is_question() && notice.is_question()));
     if !notices.contains(&notice) {
         notices.push(notice);
     }

@@ -15,11 +15,11 @@ pub(crate) enum Slot {
     Free(String),
     /// A free lab that came by an address, with the machines that it names, or by a work's link.
     Linked(String),
-    /// The learner's work in the lesson of this file.
+    /// The first slot for an attempt at the lesson of this file. In an address it means the lesson.
     Lesson(String),
-    /// The learner's second work in a lesson, begun because the first could not be read.
-    Second { file: String, id: String },
-    /// A work in a lesson that came from elsewhere, or had to make way.
+    /// A slot for a further attempt.
+    Further { file: String, id: String },
+    /// A work in a lesson that came from elsewhere, or that an earlier release kept apart.
     Beside { file: String, id: String },
 }
 
@@ -28,12 +28,13 @@ const FREE: &str = "@livre-";
 impl Slot {
     /// The slot of a key. The key of a lesson's own slot is its file, and a free lab has no file.
     pub(crate) fn from_key(key: &str) -> Self {
-        if let Some((stem, id)) = key.split_once(".md@") {
-            let (file, id) = ([stem, ".md"].concat(), id.to_owned());
+        if let Some(dot) = key.to_ascii_lowercase().find(".md@") {
+            let (file, id) = key.split_at(dot + ".md".len());
+            let (file, id) = (file.to_owned(), id["@".len()..].to_owned());
             return if id.contains('-') {
                 Self::Beside { file, id }
             } else {
-                Self::Second { file, id }
+                Self::Further { file, id }
             };
         }
         match (key.strip_prefix(FREE), key.strip_prefix('@')) {
@@ -50,7 +51,7 @@ impl Slot {
             Self::Free(id) => [FREE, id].concat(),
             Self::Linked(name) => ["@", name].concat(),
             Self::Lesson(file) => file.clone(),
-            Self::Second { file, id } | Self::Beside { file, id } => [file, "@", id].concat(),
+            Self::Further { file, id } | Self::Beside { file, id } => [file, "@", id].concat(),
         }
     }
 
@@ -70,7 +71,7 @@ impl Slot {
     /// The file of its lesson, as a work names it: empty for a free lab.
     pub(crate) fn file(&self) -> &str {
         match self {
-            Self::Lesson(file) | Self::Second { file, .. } | Self::Beside { file, .. } => file,
+            Self::Lesson(file) | Self::Further { file, .. } | Self::Beside { file, .. } => file,
             Self::FirstFree | Self::Free(_) | Self::Linked(_) => "",
         }
     }
@@ -81,9 +82,14 @@ impl Slot {
         matches!(self, Self::Linked(name) if !name.contains('(') && Cluster::parse(name).is_some())
     }
 
-    /// Whether its work goes into the file of all the learner's works.
-    pub(crate) const fn is_own(&self) -> bool {
-        !matches!(self, Self::Beside { .. })
+    pub(crate) const fn is_first(&self) -> bool {
+        matches!(self, Self::Lesson(_))
+    }
+
+    /// The slot by which an address names this lab. Attempts come and go, and their lesson stays.
+    pub(crate) fn lasting(&self) -> Self {
+        let Self::Further { file, .. } = self else { return self.clone() };
+        Self::Lesson(file.clone())
     }
 }
 
@@ -102,7 +108,7 @@ mod tests {
             ("@1-2-3", Slot::Linked("1-2-3".into()), ""),
             ("05-x.md", Slot::Lesson(file()), "05-x.md"),
             ("a@b.md", Slot::Lesson("a@b.md".into()), "a@b.md"),
-            ("05-x.md@novo", Slot::Second { file: file(), id: "novo".into() }, "05-x.md"),
+            ("05-x.md@novo", Slot::Further { file: file(), id: "novo".into() }, "05-x.md"),
             ("05-x.md@1-2-3", Slot::Beside { file: file(), id: "1-2-3".into() }, "05-x.md"),
         ] {
             assert_eq!(
@@ -114,11 +120,11 @@ mod tests {
     }
 
     #[test]
-    fn a_work_that_came_from_elsewhere_is_not_the_learners_own() {
-        let own = ["", "@3 managers", "05-x.md", "05-x.md@novo"].map(Slot::from_key);
-        assert!(own.iter().all(Slot::is_own));
-        let work = Work::new("05-x.md", Head::default(), Vec::new(), 1, 1);
-        assert!(!Slot::beside(&work).is_own());
+    fn a_further_attempt_is_found_under_any_name_of_a_lesson() {
+        for file in ["x.md", "AULA.MD", "a@b.md", "x.en.md"] {
+            let slot = Slot::Further { file: file.into(), id: "2".into() };
+            assert_eq!(Slot::from_key(&slot.key()), slot);
+        }
     }
 
     #[test]

@@ -1,7 +1,7 @@
 //! A mark in the storage for as long as a kept lab is starting. A page that freezes or breaks down
 //! meanwhile leaves it there, and the next visit does not walk into the same command.
 
-use super::{Slot, key, storage};
+use super::{Journal, Slot, device};
 use gloo::events::EventListener;
 use gloo::utils::{document, window};
 
@@ -17,10 +17,7 @@ impl Starting {
     /// Sets the mark. Firefox stores it only when the present task has ended, so the lab should be
     /// played in a later one.
     pub(crate) fn of(slot: &Slot) -> Self {
-        if let Some(storage) = storage() {
-            // Without room for the mark the lab starts all the same.
-            let _ = storage.set_item(&key(slot, PART), "1");
-        }
+        mark(slot);
         let own = slot.clone();
         // A page that still hears of a reload was not frozen. `web/boot.js` draws the strip.
         let leaves = EventListener::new(&window(), "pagehide", move |_| {
@@ -38,14 +35,16 @@ impl Drop for Starting {
     }
 }
 
+/// Without room for the mark the lab starts all the same.
+pub(crate) fn mark(slot: &Slot) {
+    device::set(&Journal::of(slot).key(PART), "1");
+}
+
 fn unmark(slot: &Slot) {
-    if let Some(storage) = storage() {
-        // Removing needs no room.
-        let _ = storage.remove_item(&key(slot, PART));
-    }
+    device::remove(&Journal::of(slot).key(PART));
 }
 
 /// Whether the last start of a lab never came to its end.
 pub(crate) fn never_ended(slot: &Slot) -> bool {
-    storage().is_some_and(|storage| matches!(storage.get_item(&key(slot, PART)), Ok(Some(_))))
+    Journal::of(slot).get(PART).is_some()
 }

@@ -101,7 +101,7 @@ pub(super) fn reduce(open: &mut Option<Draft>, shared: &mut Shared, write: Write
         }
         Write::Try => {
             draft.open = false;
-            vec![Effect::Ask(Intent::Labs(Keeping::dropped(&draft.file, draft.text.to_string())))]
+            vec![Effect::Ask(Intent::Labs(Keeping::tried(&draft.file, draft.text.to_string())))]
         }
         Write::Prove => {
             vec![Effect::Desk(Order::Prove(draft.file.clone(), draft.text.to_string()))]

@@ -2,57 +2,55 @@
 
 use super::mounted::{count, open, press, read, reload, run, see};
 use super::ordered::Lab;
-use super::{eventually, start_afresh};
-use crate::storage::{self, Found, Journal, Save, Slot};
+use super::{eventually, small_storage, start_afresh};
+use crate::storage::{self, Found, Journal, Open, Save, Seat, Slot};
 use lesson::work::{Act, Build, Deed, Head, Work};
 use shell::{DeskInput, Key};
 use wasm_bindgen_test::wasm_bindgen_test;
 use wire::Order;
 
 /// A work of so many acts, kept in a slot.
-async fn kept(acts: u64) -> (Slot, Journal, Work) {
+async fn kept(acts: u64) -> (Slot, Open, Work) {
     start_afresh().await;
     let acts = (0..acts).map(|at| Act { at, deed: Deed::Hint, sense: None, continues: false });
-    let work = Work::new("x.md", Head::default(), acts.collect(), 0, 0);
-    let slot = Slot::Lesson("x.md".into());
-    let mut journal = Journal::of(&slot);
-    journal.begin(&work);
-    (slot, journal, work)
+    let head = Head { text: Some(LESSON.into()), ..Head::default() };
+    let work = Work::new("x.md", head, acts.collect(), 0, 0);
+    let lab = Open::new_attempt(Seat::present(), work.clone());
+    (lab.slot().clone(), lab, work)
 }
 
 fn item(key: &str) -> Option<String> {
-    storage::storage().unwrap().get_item(key).unwrap()
+    small_storage().get_item(key).unwrap()
 }
 
 #[wasm_bindgen_test]
 async fn a_long_work_moves_to_the_database_and_comes_back_without_what_was_undone() {
-    let (slot, mut journal, work) = kept(150).await;
+    let (slot, mut lab, work) = kept(150).await;
     assert!(eventually(|| item("enxame.1/x.md/1").is_none()).await, "a whole piece has not moved");
     assert!(item("enxame.1/x.md/2").is_some());
-    assert_eq!(storage::peek(&slot).await.unwrap().acts, work.acts);
+    assert_eq!(Journal::of(&slot).peek().await.unwrap().acts, work.acts);
 
-    journal.clock(150, 2);
-    journal.rewrite(&work.acts[..70]);
-    journal.clock(70, 1);
-    let undone = storage::peek(&slot).await.unwrap();
-    assert_eq!((undone.acts.as_slice(), undone.passed), (&work.acts[..70], 1));
+    lab.keep_reached(150, 1, String::new());
+    lab.keep_acts(work.acts[..70].to_vec(), 70, 1);
+    let undone = Journal::of(&slot).peek().await.unwrap();
+    assert_eq!((undone.acts.as_slice(), undone.passed), (&work.acts[..70], Some(1)));
 }
 
 #[wasm_bindgen_test]
 async fn only_the_page_that_opened_a_lab_last_writes_into_it() {
     let (slot, mut first, work) = kept(3).await;
-    let found = Journal::of(&slot).load(storage::pieces(&slot).await);
+    let found = Journal::of(&slot).load(&storage::pieces(&slot).await);
     assert!(matches!(found, Found::Lab(_)), "{found:?}");
-    first.append(work.acts[2].clone());
-    assert_eq!(first.state(), Save::Elsewhere);
-    assert_eq!(storage::peek(&slot).await.unwrap().acts, work.acts);
+    first.keep_act(work.acts[2].clone());
+    assert_eq!(first.journal.state(), Save::Elsewhere);
+    assert_eq!(Journal::of(&slot).peek().await.unwrap().acts, work.acts);
 }
 
 #[wasm_bindgen_test]
 async fn a_damaged_work_is_set_aside_and_not_deleted() {
-    let (slot, mut journal, _) = kept(3).await;
-    storage::storage().unwrap().set_item("enxame.1/x.md/0", "[{half").unwrap();
-    assert!(matches!(journal.load(storage::pieces(&slot).await), Found::Corrupt(_)));
+    let (slot, mut lab, _) = kept(3).await;
+    small_storage().set_item("enxame.1/x.md/0", "[{half").unwrap();
+    assert!(matches!(lab.journal.load(&storage::pieces(&slot).await), Found::Corrupt(_)));
     assert!(item("enxame.1/x.md/aside").unwrap().ends_with("[{half"));
     assert!(!storage::is_kept(&slot));
 }
@@ -73,11 +71,11 @@ async fn a_line_that_was_undone_leaves_the_kept_work() {
     run("docker volume create first").await;
     run("docker volume create second").await;
     let slot = storage::last_open().unwrap();
-    let before = storage::peek(&slot).await.unwrap().acts;
+    let before = Journal::of(&slot).peek().await.unwrap().acts;
     let blocks = count(".block");
     press("[data-undo]:enabled").await;
     assert!(eventually(|| count(".block") < blocks).await, "the line is still in the terminal");
-    let after = storage::peek(&slot).await.unwrap().acts;
+    let after = Journal::of(&slot).peek().await.unwrap().acts;
     assert!(!after.is_empty() && after.len() < before.len(), "{before:?} became {after:?}");
 }
 

@@ -52,7 +52,11 @@ async fn start_afresh() {
     mounted::unmount();
     new_simulator().await;
     locale::fetch_with(texts::file);
-    crate::storage::storage().unwrap().clear().unwrap();
+    small_storage().clear().unwrap();
+}
+
+fn small_storage() -> web_sys::Storage {
+    gloo::utils::window().local_storage().unwrap().unwrap()
 }
 
 /// Waits until something holds. Whether it came to hold in time.

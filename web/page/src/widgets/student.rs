@@ -1,11 +1,11 @@
 //! The forms that ask who a student is.
 
 use super::field;
-use crate::platform::dom;
+use crate::platform::{dom, frame};
 use crate::shared::Intent;
 use lesson::work::Student;
 use locale::{Tongue, text};
-use wire::Form;
+use wire::{Form, Purpose};
 use yew::prelude::*;
 
 /// Sends the action that a form with [`StudentFields`] leads to.
@@ -13,10 +13,20 @@ pub(crate) fn on_student<A: 'static>(
     dispatch: &Callback<A>,
     action: fn(Student) -> A,
 ) -> Callback<SubmitEvent> {
-    dispatch.reform(move |event: SubmitEvent| {
-        event.prevent_default();
-        action(Student::new(&field(&event, "[name=name]"), &field(&event, "[name=key]")))
-    })
+    dispatch.reform(move |event| action(submitted(&event)))
+}
+
+fn submitted(event: &SubmitEvent) -> Student {
+    event.prevent_default();
+    Student::new(&field(event, "[name=name]"), &field(event, "[name=key]"))
+}
+
+/// A student's name, with the key that tells her from a namesake.
+pub(crate) fn name_of(student: &Student) -> String {
+    match student.name.is_empty() || student.key.is_empty() {
+        true => student.identity().to_owned(),
+        false => format!("{} ({})", student.name, student.key),
+    }
 }
 
 /// Whether a learning platform has given the name and the key (`web/scorm/scorm-frame.js`).
@@ -51,14 +61,24 @@ pub(crate) fn StudentFields(Props { tongue, student, required }: &Props) -> Html
 
 /// The form that puts all own labs into one file.
 pub(crate) fn all_works(tongue: Tongue, student: &Student, dispatch: &Callback<Intent>) -> Html {
+    let onsubmit = dispatch.reform(|event: SubmitEvent| {
+        let student = submitted(&event);
+        let leaves = event.submitter().is_some_and(|button| button.has_attribute("data-leave"));
+        let purpose = if leaves { Purpose::Leaving } else { Purpose::Download };
+        Intent::Share(Form::All(student.clone(), purpose)).signed_by(student)
+    });
     html! {
-        <form class="all" data-all-works=""
-            onsubmit={on_student(dispatch, |student| Intent::Share(Form::All(student)))}>
+        <form class="all" data-all-works="" {onsubmit}>
             <p class="c-2">{ text!(tongue => "page.all-note") }</p>
             { super::seven_days(tongue) }
             <StudentFields {tongue} student={student.clone()} />
             <div class="line"><button type="submit" class="btn s">
-                { text!(tongue => "page.all-download") }</button></div>
+                { text!(tongue => "page.all-download") }</button>
+                if frame::can_be_shared() {
+                    <button type="submit" class="btn q s" data-leave="">
+                        { text!(tongue => "page.student.leave") }</button>
+                }
+            </div>
             <details><summary>{ text!(tongue => "page.share.how-long") }</summary>
                 <p data-how-long="">{ text!(tongue => "page.how-long") }<span class="loose">
                     { text!(tongue => "page.loose") }</span></p>

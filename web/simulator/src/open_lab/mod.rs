@@ -184,7 +184,12 @@ impl OpenLab {
 
     /// Has the page keep these acts and no others.
     fn keep_all(&mut self) {
-        host::tell(News::Keep(Keep::Acts(self.acts().to_vec())));
+        let api::Timestamp(now) = self.desk().now();
+        host::tell(News::Keep(Keep::Acts {
+            acts: self.acts().to_vec(),
+            now,
+            passed: self.passed(),
+        }));
         self.stored.reached = None;
         self.keep_clock();
     }

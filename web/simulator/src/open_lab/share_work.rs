@@ -13,8 +13,7 @@ impl OpenLab {
     pub(crate) fn share(&mut self, form: Form) {
         self.finish_instant();
         match form {
-            Form::All(student) => self.hand_over(student, Purpose::Download),
-            Form::Certificate(student) => self.hand_over(student, Purpose::Certificate),
+            Form::All(student, purpose) => self.hand_over(student, purpose),
             Form::File => {
                 // An exam goes under the name with which it was begun.
                 let work = self.work();

@@ -68,7 +68,7 @@ impl Page {
     fn keep(&mut self, change: Keep) {
         match change {
             Keep::Act(act) => self.stored.acts.push(act),
-            Keep::Acts(acts) => self.stored.acts = acts,
+            Keep::Acts { acts, .. } => self.stored.acts = acts,
             Keep::Reached(now, passed, _) => {
                 self.stored.now = now;
                 self.stored.passed = Some(passed);

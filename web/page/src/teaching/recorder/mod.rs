@@ -297,7 +297,7 @@ impl Pane<'_> {
     /// What the teacher can do with her lesson.
     fn ways(&self, made: &Made) -> Vec<Html> {
         let Made { file, text, .. } = made.clone();
-        let open = Action::Page(Intent::Labs(Keeping::dropped(&file, text.clone())));
+        let open = Action::Page(Intent::Labs(Keeping::tried(&file, text.clone())));
         let save = Action::Record(Record::Download);
         let edit = Action::Write(Write::Text(file, text.into()));
         vec![

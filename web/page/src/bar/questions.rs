@@ -1,0 +1,97 @@
+//! The notices that ask whose a work is, who is studying, and whether her work may go.
+
+use super::notices::Props;
+use crate::shared::{Arrival, Custody, Intent, Whose};
+use crate::state::Action;
+use crate::widgets::send;
+use crate::widgets::student::name_of;
+use lesson::work::Student;
+use locale::say;
+use yew::prelude::*;
+
+/// A button of a question.
+struct Answer {
+    name: &'static str,
+    label: String,
+    order: Custody,
+}
+
+fn question(props: &Props, sentence: String, answers: Vec<Answer>) -> Html {
+    let button = |Answer { name, label, order }| {
+        html! {
+            <button type="button" class="btn s" data-reply={name}
+                onclick={send(&props.dispatch, Action::custody(order))}>{ label }</button>
+        }
+    };
+    html! { <><span>{ sentence }</span>{ for answers.into_iter().map(button) }</> }
+}
+
+/// Where the work here may be another student's, "mine" has to say which of the two is speaking.
+pub(super) fn whose(
+    props: &Props,
+    arrival: &Arrival,
+    [signer, present]: [&Student; 2],
+    may_be_another: bool,
+) -> Html {
+    let tongue = props.tongue;
+    let (signer, present) = (name_of(signer), name_of(present));
+    let answer =
+        |name, label, whose| Answer { name, label, order: Custody::Answer(arrival.clone(), whose) };
+    let mut answers = Vec::new();
+    if may_be_another && !signer.is_empty() && !present.is_empty() {
+        let [hers, here] =
+            [&signer, &present].map(|name| say!(tongue => "page.whose.mine-as", name));
+        answers.push(answer("mine-alone", hers, Whose::MineAlone));
+        answers.push(answer("mine", here, Whose::Mine));
+    } else {
+        answers.push(answer("mine", say!(tongue => "page.whose.mine"), Whose::Mine));
+        let alone = say!(tongue => "page.whose.mine-alone");
+        answers.extend(may_be_another.then(|| answer("mine-alone", alone, Whose::MineAlone)));
+    }
+    answers.push(answer("look", say!(tongue => "page.whose.look"), Whose::OnlyLook));
+    let sentence = match signer.as_str() {
+        "" => say!(tongue => "page.whose"),
+        name => say!(tongue => "page.whose.signed", name),
+    };
+    question(props, sentence, answers)
+}
+
+pub(super) fn other_name(
+    props: &Props,
+    student: &Student,
+    present: &Student,
+    then: &Intent,
+) -> Html {
+    let (tongue, name) = (props.tongue, name_of(student));
+    let (sentence, become_label, rename_label) = match name_of(present).as_str() {
+        "" => (
+            say!(tongue => "page.student.known", name),
+            say!(tongue => "page.student.join"),
+            say!(tongue => "page.student.namesake"),
+        ),
+        present => (
+            say!(tongue => "page.student.other-name", present, name),
+            say!(tongue => "page.student.new"),
+            say!(tongue => "page.student.corrected"),
+        ),
+    };
+    let rename = Custody::Rename(student.clone(), then.clone().into());
+    let answers = vec![
+        Answer { name: "become", label: become_label, order: Custody::Become(student.clone()) },
+        Answer { name: "rename", label: rename_label, order: rename },
+    ];
+    question(props, sentence, answers)
+}
+
+pub(super) fn leaving(props: &Props, file: &str, left_out: usize) -> Html {
+    let mut sentences = vec![say!(props.tongue => "page.student.has-file", file)];
+    if left_out > 0 {
+        sentences.push(say!(props.tongue => "page.student.left-out", count = left_out));
+    }
+    let label = say!(props.tongue => "page.student.delete");
+    question(
+        props,
+        sentences.join(" "),
+        vec![Answer { name: "leave", label, order: Custody::Leave }],
+    )
+}

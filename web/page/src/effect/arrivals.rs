@@ -1,0 +1,244 @@
+//! Works that come in a file or a link. Her own become attempts, and any other is only looked at.
+
+use super::Effects;
+use crate::lessons::{self, own_course};
+use crate::platform::frame;
+use crate::shared::{Arrival, Custody, Intent, Keeping, Notice, Screen, Whose};
+use crate::state::Action;
+use crate::storage::portfolio::{InHand, Owner, signer, with_beginner};
+use crate::storage::rule::Standing;
+use crate::storage::{self, Attempts, Journal, Open, Seat, Slot};
+use lesson::Work;
+use lesson::work::{self, LESSON_LINK, Student, WorkError};
+use locale::{Tongue, say};
+use wasm_bindgen_futures::spawn_local;
+
+/// A kept work that is to count under a lesson's file, and to leave its slot.
+pub(super) struct Move {
+    pub(super) from: Slot,
+    pub(super) file: String,
+}
+
+impl Effects {
+    /// Opens the text of a link or of a file.
+    pub(super) fn open_work(&mut self, text: &str) {
+        let opened = if text.starts_with(LESSON_LINK) {
+            work::lesson_from_link(text).map(|lesson| self.open_linked_lesson(lesson))
+        } else if text.trim_start_matches('\u{feff}').trim_start().starts_with('{') {
+            work::all_from_text(text).map(|works| self.open_file(works))
+        } else {
+            Work::from_link(text).map(|work| self.look_at(work))
+        };
+        if let Err(error) = opened {
+            let newer = matches!(error, WorkError::Newer(_));
+            self.out.push(Action::Notice(Notice::BadWork { newer }));
+            self.open_something();
+        }
+    }
+
+    /// The same link leads to the same lab: a learner who follows it again finds the work there.
+    fn open_linked_lesson(&mut self, text: String) {
+        let file = format!("aula-{:x}.md", share::fnv(text.as_bytes()));
+        match Attempts::of(&file).current() {
+            Some(slot) => self.open(&slot),
+            None => self.read(Slot::Lesson(file), text),
+        }
+    }
+
+    fn open_file(&mut self, works: Vec<Work>) {
+        let owner = Seat::present().owner_of(&works);
+        if let [work] = works.as_slice() {
+            // Only a replay tells the steps of a work that does not count them.
+            let can_take = is_attempt(work) && work.passed.is_some();
+            if !can_take || !matches!(owner, Owner::At(_)) {
+                return self.look_at(work.clone());
+            }
+        }
+        self.open_something();
+        match owner {
+            Owner::At(seat) => self.take_in(seat, works, Vec::new()),
+            Owner::Stranger => self.keep_to_look_at(works),
+            Owner::Unknown => {
+                self.ask_whose(Arrival::File, signer(&works));
+                self.unclaimed = works;
+            }
+        }
+    }
+
+    /// Opens a work beside the student's own, and asks whose it is unless she has said that.
+    fn look_at(&mut self, work: Work) {
+        if !has_text(&work) {
+            self.out.push(Action::Notice(Notice::UnknownLesson { file: work.lesson }));
+            return self.open_something();
+        }
+        let slot = Slot::beside(&work);
+        let standing = Journal::of(&slot).note().standing;
+        let is_undecided = matches!(standing, Standing::Unsorted | Standing::Unclaimed);
+        if is_undecided && is_attempt(&work) && !frame::is_held() {
+            self.ask_whose(Arrival::Kept(slot.clone()), signer(std::slice::from_ref(&work)));
+        }
+        // Whoever has opened it before and went on with it finds that.
+        if !storage::is_kept(&slot) {
+            self.brought = Some((slot.clone(), with_beginner(work)));
+        }
+        self.open(&slot);
+    }
+
+    fn ask_whose(&mut self, arrival: Arrival, signer: Option<Student>) {
+        let seat = Seat::present();
+        let (signer, present) = (signer.unwrap_or_default(), seat.student().unwrap_or_default());
+        let may_be_another = frame::can_be_shared()
+            && (seat.has_work() || !present.identity().is_empty())
+            && (arrival == Arrival::File || !signer.identity().is_empty())
+            && !author::class::is_same_student(&signer, &present);
+        self.out.push(Action::Notice(Notice::Whose { arrival, signer, present, may_be_another }));
+    }
+
+    /// A work that names nobody else needs no further question.
+    pub(super) fn ask_about_kept(&mut self, slot: Slot) {
+        match beginner(&slot).filter(|beginner| !Seat::present().may_be_named(beginner)) {
+            Some(other) => self.ask_whose(Arrival::Kept(slot), Some(other)),
+            None => self.take_answer(Arrival::Kept(slot), Whose::Mine),
+        }
+    }
+
+    pub(super) fn take_answer(&mut self, arrival: Arrival, whose: Whose) {
+        let seat_of = |signer: Option<Student>| match whose {
+            Whose::MineAlone => signer.as_ref().and_then(Seat::of).unwrap_or_else(Seat::unused),
+            Whose::Mine | Whose::OnlyLook => Seat::present(),
+        };
+        match (arrival, whose) {
+            (Arrival::File, Whose::OnlyLook) => {
+                let works = std::mem::take(&mut self.unclaimed);
+                self.keep_to_look_at(works);
+            }
+            (Arrival::File, Whose::Mine | Whose::MineAlone) => {
+                let works = std::mem::take(&mut self.unclaimed);
+                self.take_in(seat_of(signer(&works)), works, Vec::new());
+            }
+            (Arrival::Kept(slot), Whose::OnlyLook) => {
+                Journal::of(&slot).set_standing(Standing::Looked);
+            }
+            (Arrival::Kept(from), Whose::Mine | Whose::MineAlone) => {
+                // She may answer before the lab has opened.
+                if let Some((_, work)) = self.brought.clone().filter(|(slot, _)| *slot == from) {
+                    let works = vec![work];
+                    return self.take_in(seat_of(signer(&works)), works, Vec::new());
+                }
+                // A link names the translation of our lesson, whose attempts stand together.
+                let (original, _) = Tongue::of_file(from.file());
+                let has_own_text = lessons::known(from.file()) && storage::edition(&from).is_none();
+                let file = if has_own_text { original } else { from.file().to_owned() };
+                self.take_in(seat_of(beginner(&from)), Vec::new(), vec![Move { from, file }]);
+            }
+        }
+    }
+
+    fn keep_to_look_at(&self, works: Vec<Work>) {
+        let dispatch = self.dispatch.clone();
+        spawn_local(async move {
+            let count = works.len();
+            let lost = Seat::present().keep_to_look_at(works).await;
+            dispatch.emit(Action::Notice(Notice::Works {
+                kept: count - lost,
+                lost,
+                are_own: false,
+            }));
+            dispatch.emit(Action::custody(Custody::LookAgain));
+        });
+    }
+
+    pub(super) fn bring_into_course(&mut self) {
+        let mut moves = Vec::new();
+        for entry in self.entries() {
+            if let Some(file) = own_course::name_here(&entry.summary) {
+                moves.push(Move { from: entry.summary.slot, file: file.to_owned() });
+            }
+        }
+        self.take_in(Seat::present(), Vec::new(), moves);
+    }
+
+    /// Makes attempts at a seat of new works and of kept ones. The page then goes to that seat.
+    pub(super) fn take_in(&mut self, seat: Seat, works: Vec<Work>, moves: Vec<Move>) {
+        let is_here = seat == Seat::present();
+        if !is_here && !seat.reserve() {
+            return self.out.push(Action::Notice(Notice::plain(say!("page.student.no-room"))));
+        }
+        let lesson = match (works.as_slice(), moves.as_slice()) {
+            ([work], []) => Some(work.lesson.clone()),
+            ([], [only]) if only.from == *self.open_lab().slot() => Some(only.file.clone()),
+            _ => None,
+        };
+        let (is_open, dispatch) = (self.is_open(), self.dispatch.clone());
+        let in_hand = InHand::of(self.open_lab());
+        spawn_local(async move {
+            let is_open = |slot: &Slot| is_here && is_open(slot);
+            let count = works.len() + moves.len();
+            let mut lost = seat.take_in(works, &is_open).await;
+            for Move { from, file } in moves {
+                let work = Seat::present().single(&from, in_hand.as_ref()).await;
+                let Ok(mut work) = work else {
+                    return dispatch
+                        .emit(Action::Notice(Notice::plain(say!("page.works.not-now"))));
+                };
+                work.lesson = file;
+                // A free lab that was only looked at may have become hers in its own slot.
+                let stays = is_here && Slot::beside(&work) == from && work.lesson.is_empty();
+                if seat.take_in(vec![work], &is_open).await > 0 {
+                    lost += 1;
+                } else if !stays {
+                    Attempts::of(from.file()).delete(&from);
+                }
+            }
+            let told = Action::Notice(Notice::Works { kept: count - lost, lost, are_own: true });
+            if lost > 0 || lesson.is_none() {
+                dispatch.emit(told);
+            }
+            if is_here {
+                let lesson = lesson.filter(|file| lost == 0 && !file.is_empty());
+                dispatch.emit(Action::custody(Custody::TakenIn { lesson }));
+            } else if lost == 0 {
+                dispatch.emit(Action::custody(Custody::Switch(Some(seat))));
+            }
+        });
+    }
+
+    /// Goes on in the attempt that has replaced the open one, or shows what has come.
+    pub(super) fn follow_taken(&mut self, lesson: Option<String>) {
+        let ready = lessons::progress::Progress::of_works(&self.entries());
+        self.out.push(Action::Learn(crate::learning::Action::Ready(ready)));
+        self.out.extend(Seat::present().student().map(Action::Named));
+        let open = self.open_lab();
+        let is_moved = storage::exists() && open.summary().is_none() && !open.journal.is_kept();
+        let is_idle = open.is_free() && !open.is_used();
+        let file = lesson.or_else(|| open.is_attempt().then(|| open.work.lesson.clone()));
+        let next = file.and_then(|file| Attempts::of(&file).current());
+        let is_same = next.as_ref() == Some(open.slot()) && open.journal.is_writer();
+        if is_moved {
+            // Its next command would bring it back.
+            *open = Open::default();
+        }
+        let home = Action::Page(Intent::Screen(Screen::Home));
+        match next {
+            Some(slot) if !is_same => self.out.push(Action::labs(Keeping::OpenSlot(slot))),
+            None if is_moved => self.out.extend([Action::labs(Keeping::FreeLab), home]),
+            None if is_idle => self.out.push(home),
+            Some(_) | None => {}
+        }
+    }
+}
+
+fn beginner(slot: &Slot) -> Option<Student> {
+    Journal::of(slot).summary()?.record.student
+}
+
+/// Whether the page has all that it needs to play a work.
+fn has_text(work: &Work) -> bool {
+    work.head.text.is_some() || work.lesson.is_empty() || lessons::known(&work.lesson)
+}
+
+/// Whether a work could be somebody's attempt at a lesson in this browser.
+fn is_attempt(work: &Work) -> bool {
+    let is_begun = work.acts.iter().any(|act| act.deed.runs());
+    storage::exists() && is_begun && has_text(work) && !work.lesson.is_empty()
+}

@@ -1,0 +1,83 @@
+//! Who is studying: a name that a form gives, another student, and the end of a student's turn.
+//!
+//! The page is loaded anew for another student, so nothing that it holds can pass to her.
+
+use super::Effects;
+use super::arrivals::Move;
+use crate::platform::{dom, frame, location};
+use crate::shared::{Intent, Notice, Place, Screen};
+use crate::state::Action;
+use crate::storage::portfolio::Entry;
+use crate::storage::{Open, Seat};
+use lesson::work::Student;
+use locale::say;
+use wasm_bindgen::JsValue;
+
+impl Effects {
+    pub(super) fn sign(&mut self, student: Student, then: Box<Intent>) {
+        let seat = Seat::present();
+        if !frame::can_be_shared() || seat.may_be_named(&student) {
+            return self.rename(student, *then);
+        }
+        let present = seat.student().unwrap_or_default();
+        self.out.push(Action::Notice(Notice::OtherName { student, present, then }));
+    }
+
+    pub(super) fn rename(&mut self, student: Student, then: Intent) {
+        // An empty form does not make the work here anybody's.
+        if !student.identity().is_empty() {
+            Seat::present().name(&student);
+            self.out.push(Action::Named(student));
+        }
+        self.out.push(Action::Page(then));
+    }
+
+    /// What a student has done before she said who she is goes with her.
+    pub(super) fn become_student(&mut self, student: Student) {
+        let seat = Seat::of(&student).unwrap_or_else(Seat::unused);
+        if !seat.reserve() || seat.student().is_none() && !seat.name(&student) {
+            return self.out.push(Action::Notice(Notice::plain(say!("page.student.no-room"))));
+        }
+        let mut moves = Vec::new();
+        for Entry { summary, .. } in self.entries() {
+            if Seat::present().student().is_none() && summary.note.standing.is_own() {
+                moves.push(Move { file: summary.slot.file().to_owned(), from: summary.slot });
+            }
+        }
+        self.take_in(seat, Vec::new(), moves);
+    }
+
+    pub(super) fn switch_to(&mut self, seat: Seat) {
+        let open = self.open_lab();
+        if open.has_unkept_steps() || !seat.take() {
+            return self.out.push(Action::Notice(Notice::plain(say!("page.student.no-room"))));
+        }
+        load_home();
+    }
+
+    /// Deletes the student's work, unless it has grown since she downloaded it.
+    pub(super) fn leave_browser(&mut self) {
+        let entries = self.entries();
+        let is_in_file = |entry: &Entry| self.downloaded.iter().any(|then| then.is_as_far(entry));
+        if !entries.iter().filter(|entry| entry.travels).all(is_in_file) {
+            return self.out.push(Action::Notice(Notice::plain(say!("page.student.changed"))));
+        }
+        *self.open_lab() = Open::default();
+        wasm_bindgen_futures::spawn_local(async {
+            Seat::present().leave().await;
+            load_home();
+        });
+    }
+}
+
+pub(super) fn load_home() {
+    location::replace(&Place::Screen(Screen::Home).address(), &JsValue::NULL);
+    dom::reload();
+}
+
+/// The other seats that somebody may return to, each with its student as far as she is known.
+pub(super) fn others() -> Vec<(Seat, Student)> {
+    let is_kept = |seat: &Seat| seat.student().is_some() || seat.has_work();
+    let others = Seat::all().filter(|seat| *seat != Seat::present()).filter(is_kept);
+    others.map(|seat| (seat, seat.student().unwrap_or_default())).collect()
+}

@@ -1,0 +1,63 @@
+//! Orders about the works that are kept, and about whose they are.
+
+use super::Intent;
+use crate::storage::rule::Summary;
+use crate::storage::{Seat, Slot};
+use lesson::work::Student;
+
+/// An order about a student's kept works.
+#[derive(Clone, Debug, PartialEq)]
+pub(crate) enum Custody {
+    Download(Slot),
+    /// The work that the home has listed so is to go for good.
+    Delete(Box<Summary>),
+    DownloadDamaged(Slot),
+    DeleteDamaged(Slot),
+    /// This attempt of an exam is the one to hand in.
+    Choose(Box<Summary>),
+    /// The student wants to say whose the work in this slot is.
+    AskWhose(Slot),
+    Answer(Arrival, Whose),
+    /// The works that were done under another title of the course are to count in this one.
+    BringIntoCourse,
+    /// Works have become attempts. If there was only one, its lesson is to open.
+    TakenIn {
+        lesson: Option<String>,
+    },
+    /// The storage may have changed without the open lab's doing.
+    LookAgain,
+    /// A form has given a name. The intent follows, unless that may be another student's.
+    Sign(Student, Box<Intent>),
+    /// The same, when she has said that she only corrects her name.
+    Rename(Student, Box<Intent>),
+    /// This student takes over, at her own seat or at a new one.
+    Become(Student),
+    /// The student of this seat takes over, or a new one.
+    Switch(Option<Seat>),
+    /// The student has her file, so her work is to leave this browser.
+    Leave,
+}
+
+impl Custody {
+    /// Whether it answers the question that a notice asks.
+    pub(crate) const fn is_answer(&self) -> bool {
+        matches!(self, Self::Answer(..) | Self::Rename(..) | Self::Become(_) | Self::Leave)
+    }
+}
+
+/// Works of which the page cannot tell whose they are.
+#[derive(Clone, Debug, PartialEq, Eq)]
+pub(crate) enum Arrival {
+    /// Those of the file that was opened last, which are not kept yet.
+    File,
+    Kept(Slot),
+}
+
+/// What the person at the page says of such works.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub(crate) enum Whose {
+    Mine,
+    /// They are hers, and what was here before is somebody else's.
+    MineAlone,
+    OnlyLook,
+}

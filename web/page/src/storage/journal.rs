@@ -1,0 +1,496 @@
+//! One lab in the storage, as its acts. They stand in pieces, so that a key press writes a few
+//! kilobytes at most.
+//!
+//! Two pages with the same lab would write into each other's acts, so only the one that opened it
+//! last writes. The slots of a lesson share its text: one head holds it, and the others name its
+//! edition, as a link does.
+//!
+//! **Invariant:** after any write, a slot with a head holds the beginning of a work.
+
+use super::rule::{Note, Standing};
+use super::{Seat, Slot, device, json, read};
+use lesson::Work;
+use lesson::work::{self, Act, Deed, Head, Record};
+use serde::{Deserialize, Serialize};
+
+/// Acts in one piece.
+const CHUNK: usize = 64;
+
+/// How the work is kept.
+#[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
+pub(crate) enum Save {
+    /// Everything so far is in the browser's storage.
+    #[default]
+    Kept,
+    /// There is no storage.
+    Absent,
+    /// The storage is full.
+    Full,
+    /// Another page has the same lab open and keeps it.
+    Elsewhere,
+}
+
+/// The kept acts of a lab.
+#[derive(Clone, Debug, Default, PartialEq, Eq)]
+pub(crate) struct Pieces {
+    /// By their numbers; what was in neither storage is absent.
+    pub(crate) list: Vec<Option<String>>,
+    /// The database did not answer: what is absent may be there.
+    pub(crate) failed: bool,
+}
+
+/// The contents of a place in the storage.
+#[derive(Clone, Debug, PartialEq)]
+pub(crate) enum Found {
+    Nothing,
+    Lab(Box<Work>),
+    /// Something that cannot be read: all of it as text. It has been set aside.
+    Corrupt(String),
+}
+
+/// Why a lab that is kept cannot be read.
+#[derive(Clone, Debug, PartialEq, Eq)]
+pub(crate) enum Unread {
+    /// The browser does not give out all of it now.
+    Now,
+    /// Something else than a work: all of it as text.
+    Damaged(String),
+}
+
+/// What is known of a lab without reading its acts.
+#[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
+pub(crate) struct About {
+    /// Something was done in it.
+    used: bool,
+    /// Its last command.
+    pub(crate) command: String,
+    /// When that changed, in milliseconds since 1970.
+    pub(super) changed_ms: Option<i64>,
+}
+
+/// Where one lab is kept.
+#[derive(Debug, Default)]
+pub(crate) struct Journal {
+    pub(super) seat: Seat,
+    pub(super) slot: Slot,
+    /// Stands in the storage while this page is the one that writes.
+    claim: Option<String>,
+    /// Digests of the complete pieces that are written.
+    shelved: Vec<u64>,
+    state: Save,
+    /// The simulated second and the steps passed that were written last.
+    clock: Option<(u64, u32)>,
+}
+
+impl Journal {
+    /// A lab of the student who uses this page.
+    pub(crate) fn of(slot: &Slot) -> Self {
+        Self::at(Seat::present(), slot)
+    }
+
+    pub(super) fn at(seat: Seat, slot: &Slot) -> Self {
+        let state = if device::exists() { Save::Kept } else { Save::Absent };
+        Self { seat, slot: slot.clone(), state, ..Self::default() }
+    }
+
+    pub(super) fn key(&self, part: &str) -> String {
+        self.seat.key_of_part(&self.slot, part)
+    }
+
+    pub(super) fn get(&self, part: &str) -> Option<String> {
+        device::get(&self.key(part))
+    }
+
+    fn drop_part(&self, part: &str) {
+        device::remove(&self.key(part));
+    }
+
+    /// Writes a part, and says whether it is kept. Behind one that had no room nothing is written
+    /// until [`Self::save`] tries again, since a gap would spoil the work.
+    fn put(&mut self, part: &str, value: &str) -> bool {
+        if self.state != Save::Kept {
+            return false;
+        }
+        if !self.is_writer() {
+            self.state = Save::Elsewhere;
+        } else if !device::set(&self.key(part), value) {
+            self.state = Save::Full;
+        }
+        self.state == Save::Kept
+    }
+
+    /// How the work is kept now.
+    pub(crate) const fn state(&self) -> Save {
+        self.state
+    }
+
+    /// From now on this page writes, and no other.
+    pub(super) fn claim(&mut self) {
+        // All claims have one length, so one replaces another in a full storage too.
+        let claim = format!("{:07x}", device::random() >> 4);
+        self.claim = device::set(&self.key("page"), &claim).then_some(claim);
+        if self.state != Save::Absent {
+            self.state = if self.claim.is_some() { Save::Kept } else { Save::Full };
+        }
+    }
+
+    /// This page leaves the slot as it is.
+    pub(super) fn release(&mut self) {
+        self.claim = None;
+    }
+
+    /// Whether no other page has opened or removed this lab since this one opened it.
+    pub(crate) fn is_writer(&self) -> bool {
+        self.claim.is_some() && self.get("page") == self.claim
+    }
+
+    pub(crate) fn is_kept(&self) -> bool {
+        self.get("head").is_some()
+    }
+
+    pub(super) fn is_used(&self) -> bool {
+        self.is_kept() && self.may_have(Deed::is_work)
+    }
+
+    /// Whether such a deed is among the acts. Only a short work can tell that it has none.
+    pub(super) fn may_have(&self, is_sought: fn(&Deed) -> bool) -> bool {
+        let first = self.get("0");
+        if first.is_none() || self.last().is_some_and(|last| last > 0) {
+            return self.last().is_some();
+        }
+        let acts = serde_json::from_str::<Vec<Act>>(&first.unwrap_or_default()).ok();
+        acts.is_none_or(|acts| acts.iter().any(|act| is_sought(&act.deed)))
+    }
+
+    /// The beginning of the lab that is kept.
+    pub(crate) fn head(&self) -> Option<Head> {
+        let mut head = self.own_head()?;
+        if let Some(text) = borrowed(&head).and_then(|edition| self.text_beside(edition)) {
+            (head.text, head.edition) = (Some(text), None);
+        }
+        Some(head)
+    }
+
+    fn own_head(&self) -> Option<Head> {
+        read(&self.key("head"))
+    }
+
+    /// The other labs of the same lesson's file.
+    fn siblings(&self) -> Vec<Self> {
+        let mut all = self.seat.journals(self.slot.file());
+        all.retain(|other| other.slot != self.slot);
+        all
+    }
+
+    fn text_beside(&self, edition: u64) -> Option<String> {
+        let mut texts = self.siblings().into_iter().filter_map(|other| other.own_head()?.text);
+        texts.find(|text| work::edition(text) == edition)
+    }
+
+    /// This head without its text, if a sibling holds that. Older builds look for the text in a
+    /// lesson's first slot, so that one never borrows.
+    fn borrowing(&self, head: &Head) -> Option<Head> {
+        let may_borrow = head.edition.is_none() && !matches!(self.slot, Slot::Lesson(_));
+        let edition = work::edition(head.text.as_ref().filter(|_| may_borrow)?);
+        (self.text_beside(edition) == head.text).then(|| Head {
+            text: None,
+            edition: Some(edition),
+            ..head.clone()
+        })
+    }
+
+    /// Keeps another head, and all that was done as it is.
+    pub(crate) fn keep_head(&mut self, head: &Head) {
+        self.put("head", &json(self.borrowing(head).as_ref().unwrap_or(head)));
+    }
+
+    /// Gives up a text that a sibling holds too.
+    pub(super) fn share_text(&self) {
+        if let Some(head) = self.own_head().and_then(|head| self.borrowing(&head)) {
+            device::set(&self.key("head"), &json(&head));
+        }
+    }
+
+    /// The key and the whole head of a sibling that borrows a text which only this lab holds.
+    fn heir(&self) -> Option<(String, String)> {
+        let text = self.own_head()?.text?;
+        let edition = work::edition(&text);
+        if self.text_beside(edition).is_some() {
+            return None;
+        }
+        self.siblings().into_iter().find_map(|other| {
+            let head = other.own_head().filter(|head| borrowed(head) == Some(edition))?;
+            let whole = Head { text: Some(text.clone()), edition: None, ..head };
+            Some((other.key("head"), json(&whole)))
+        })
+    }
+
+    /// Lets a sibling hold the text, if one needs it. Says whether none depends on this lab now.
+    pub(super) fn hand_text_on(&self) -> bool {
+        self.heir().is_none_or(|(key, head)| device::set(&key, &head))
+    }
+
+    /// Lets a lab that goes on from this one have the editor's unsaved texts, unless it has some.
+    pub(super) fn hand_unsaved_to(&self, next: &Self) -> bool {
+        let unsaved = self.get("unsaved").filter(|_| next.get("unsaved").is_none());
+        unsaved.is_none_or(|texts| device::set(&next.key("unsaved"), &texts))
+    }
+
+    /// The record of the lab that is kept.
+    pub(super) fn record(&self) -> Record {
+        read(&self.key("record")).unwrap_or_default()
+    }
+
+    pub(super) fn keep_record(&mut self, record: &Record) {
+        if !record.is_empty() {
+            self.put("record", &json(record));
+        }
+    }
+
+    /// Earlier releases wrote no note, and kept a student's own work apart just like a stranger's.
+    pub(crate) fn note(&self) -> Note {
+        let is_apart = matches!(self.slot, Slot::Beside { .. });
+        let standing = if is_apart { Standing::Unsorted } else { Standing::UnderWay };
+        read(&self.key("note")).unwrap_or(Note::of(standing))
+    }
+
+    /// Any page may change a note. Says whether there was room.
+    pub(super) fn set_note(&self, note: Note) -> bool {
+        note == self.note() || device::set(&self.key("note"), &json(&note))
+    }
+
+    pub(crate) fn set_standing(&self, standing: Standing) -> bool {
+        self.is_kept() && self.set_note(Note { standing, ..self.note() })
+    }
+
+    pub(crate) fn about(&self) -> About {
+        let unknown = About { used: true, command: String::new(), changed_ms: None };
+        read(&self.key("about")).unwrap_or(unknown)
+    }
+
+    /// Notes what the list says of this lab, if that has changed.
+    pub(super) fn describe(&mut self, used: bool, command: &str) {
+        let old = self.about();
+        if old.used != used || old.command != command {
+            let new = About { used, command: command.into(), changed_ms: Some(device::now_ms()) };
+            self.put("about", &json(&new));
+        }
+    }
+
+    /// The acts kept, piece by piece. They count as failed only if one is missing: without a
+    /// database all of them stand in the small storage.
+    pub(crate) async fn pieces(&self) -> Pieces {
+        let mut pieces = device::read_pieces(&self.seat.shelf_of(&self.slot), &self.key("")).await;
+        let wanted = self.last().map_or(0, |last| last + 1);
+        pieces.failed &= pieces.list.iter().take(wanted).flatten().count() < wanted;
+        pieces
+    }
+
+    /// Reads the lab, and leaves it to whichever page writes it.
+    pub(crate) async fn peek(&self) -> Result<Work, Unread> {
+        self.work(&self.pieces().await)
+    }
+
+    /// The work of which the acts came as `pieces`.
+    pub(super) fn work(&self, pieces: &Pieces) -> Result<Work, Unread> {
+        if pieces.failed {
+            return Err(Unread::Now);
+        }
+        self.parse(pieces).ok_or_else(|| Unread::Damaged(self.all_text(pieces)))
+    }
+
+    fn parse(&self, pieces: &Pieces) -> Option<Work> {
+        let mut acts = Vec::new();
+        for chunk in self.counting(pieces)? {
+            acts.extend(serde_json::from_str::<Vec<Act>>(&chunk).ok()?);
+        }
+        let (now, passed) = self.reached();
+        let mut work = Work::new(self.slot.file(), self.head()?, acts, now, 0);
+        work.passed = Some(passed);
+        Some(work.with_record(self.record()))
+    }
+
+    /// The pieces that count, unless one is missing. One behind the last was undone, and an earlier
+    /// release may have named the last one without beginning it.
+    fn counting(&self, pieces: &Pieces) -> Option<Vec<String>> {
+        let count = self.last().map_or(pieces.list.len(), |last| last + 1);
+        // The lab's page may have written on while the database answered.
+        let piece = |k: usize| self.get(&k.to_string()).or_else(|| pieces.list.get(k)?.clone());
+        let chunks: Vec<String> = (0..count).map_while(piece).collect();
+        (chunks.len() + 1 >= count).then_some(chunks)
+    }
+
+    /// All that is kept of the lab, also what lies behind a piece that is missing.
+    fn all_text(&self, pieces: &Pieces) -> String {
+        let all = self.get("head").into_iter().chain(pieces.list.iter().flatten().cloned());
+        all.collect::<Vec<_>>().join("\n")
+    }
+
+    /// Reads the lab of which the acts came as `pieces`. From now on this page writes it.
+    pub(crate) fn load(&mut self, pieces: &Pieces) -> Found {
+        if !self.is_kept() {
+            return Found::Nothing;
+        }
+        self.claim();
+        let Some(work) = self.parse(pieces) else {
+            let text = self.all_text(pieces);
+            self.set_aside(&text);
+            return Found::Corrupt(text);
+        };
+        let chunks = self.counting(pieces).unwrap_or_default();
+        for (k, chunk) in chunks.iter().take(work.acts.len() / CHUNK).enumerate() {
+            self.shelve(k, chunk);
+        }
+        Found::Lab(work.into())
+    }
+
+    /// The number of the last piece.
+    fn last(&self) -> Option<usize> {
+        self.get("last")?.parse().ok()
+    }
+
+    /// A piece is complete: the database shall have it.
+    fn shelve(&mut self, k: usize, text: &str) {
+        self.shelved.truncate(k);
+        self.shelved.push(share::fnv(text.as_bytes()));
+        let key = self.key(&k.to_string());
+        if device::get(&key).is_some() {
+            device::shelve_piece(&self.seat.shelf_of(&self.slot), k, &key, text);
+        }
+    }
+
+    /// The text of the works that were damaged in this slot.
+    pub(crate) fn aside(&self) -> Option<String> {
+        self.get("aside")
+    }
+
+    pub(crate) fn forget_aside(&self) {
+        self.drop_part("aside");
+    }
+
+    /// Beside what was set aside before. Only where there is no room for both, what it replaces
+    /// goes first.
+    fn set_aside(&mut self, text: &str) {
+        let all = self.aside().into_iter().chain([text.to_owned()]).collect::<Vec<_>>().join("\n");
+        device::set(&self.key("aside"), &all);
+        self.forget();
+        device::set(&self.key("aside"), &all);
+    }
+
+    /// Removes this lab, but for what was set aside. A claim stays, by which a page that has the
+    /// lab open, even one of an older build, learns that it must write its work anew.
+    pub(crate) fn forget(&mut self) {
+        let heir_without_room = if self.hand_text_on() { None } else { self.heir() };
+        self.claim();
+        self.drop_part("head");
+        if let Some((key, head)) = heir_without_room {
+            device::set(&key, &head);
+        }
+        self.drop_chunks(0, self.last());
+        for part in ["now", "about", "last", "unsaved", "unkept", "record", "note", "replaying"] {
+            self.drop_part(part);
+        }
+        self.clock = None;
+    }
+
+    fn drop_chunks(&mut self, from: usize, last: Option<usize>) {
+        let known = last.map_or(0, |last| last + 1).max(from);
+        let more = (known..).take_while(|k| self.get(&k.to_string()).is_some());
+        (from..known).chain(more).for_each(|k| self.drop_part(&k.to_string()));
+        self.shelved.truncate(from);
+        device::cut_pieces(&self.seat.shelf_of(&self.slot), from);
+    }
+
+    /// Keeps this work in the place of what was here, whole or not at all, and says which. From now
+    /// on this page writes it.
+    pub(crate) fn begin(&mut self, work: &Work, note: Note) -> bool {
+        self.forget();
+        self.save(work);
+        if note != self.note() {
+            self.put("note", &json(&note));
+        }
+        // The head comes last, since it makes the slot count.
+        self.keep_head(&work.head);
+        if self.state == Save::Full {
+            self.forget();
+            (self.claim, self.state) = (None, Save::Full);
+        }
+        self.state == Save::Kept
+    }
+
+    /// Keeps another state of a lab that is no attempt, and gives its slot if there was room.
+    pub(crate) fn keep_beside(&self, work: &Work) -> Option<Slot> {
+        let mut beside = Self::at(self.seat, &Slot::beside(work));
+        beside.begin(work, self.note()).then_some(beside.slot)
+    }
+
+    /// Keeps the last of these acts. The others are kept already.
+    pub(super) fn append(&mut self, acts: &[Act]) {
+        let Some((k, chunk)) = acts.chunks(CHUNK).enumerate().next_back() else { return };
+        self.put_chunk(k, chunk);
+        if chunk.len() == 1 {
+            self.put("last", &k.to_string());
+        }
+    }
+
+    fn put_chunk(&mut self, k: usize, chunk: &[Act]) {
+        let text = json(chunk);
+        if self.put(&k.to_string(), &text) && chunk.len() == CHUNK {
+            self.shelve(k, &text);
+        }
+    }
+
+    /// Keeps the acts of this work and no others, with its record and how far it is.
+    pub(super) fn save(&mut self, work: &Work) {
+        if self.is_writer() {
+            self.state = Save::Kept;
+        }
+        self.rewrite(&work.acts);
+        self.keep_record(&work.record);
+        self.clock = None;
+        self.keep_clock(work);
+    }
+
+    fn rewrite(&mut self, acts: &[Act]) {
+        let is_unchanged =
+            |(chunk, digest): &(&[Act], &u64)| share::fnv(json(*chunk).as_bytes()) == **digest;
+        let unchanged = acts.chunks(CHUNK).zip(&self.shelved).take_while(is_unchanged).count();
+        let (former_last, last) = (self.last(), acts.len().saturating_sub(1) / CHUNK);
+        self.shelved.truncate(unchanged);
+        // No former piece may count behind a new one.
+        self.put("last", &unchanged.min(last).to_string());
+        for k in unchanged..=last {
+            self.put_chunk(k, acts.chunks(CHUNK).nth(k).unwrap_or_default());
+        }
+        if self.put("last", &last.to_string()) {
+            self.drop_chunks(last + 1, former_last);
+        }
+    }
+
+    /// Keeps the instant reached and the steps passed, once a simulated second and at each step.
+    pub(super) fn keep_clock(&mut self, work: &Work) {
+        let passed = work.passed.unwrap_or(0);
+        let clock = Some((work.now / api::SECOND_US, passed));
+        if clock != self.clock && self.put("now", &format!("{} {passed}", work.now)) {
+            self.clock = clock;
+        }
+    }
+
+    pub(crate) fn passed(&self) -> u32 {
+        let (_, passed) = self.reached();
+        passed
+    }
+
+    /// The instant reached and the steps passed.
+    fn reached(&self) -> (u64, u32) {
+        let text = self.get("now").unwrap_or_default();
+        let mut numbers = text.split(' ');
+        let now = numbers.next().and_then(|now| now.parse().ok()).unwrap_or(0);
+        (now, numbers.next().and_then(|passed| passed.parse().ok()).unwrap_or(0))
+    }
+}
+
+/// The edition that a head names in the place of its text.
+fn borrowed(head: &Head) -> Option<u64> {
+    head.edition.filter(|_| head.text.is_none())
+}

@@ -1,0 +1,211 @@
+//! The lab in which this page works, and what becomes of each change that the simulator reports.
+
+use super::rule::{Note, Standing, Summary, matters};
+use super::{Attempts, Journal, Save, Seat, Slot};
+use lesson::Work;
+use lesson::work::{Act, Record};
+
+/// A lab that was given to the simulator, with all that the page keeps of it.
+#[derive(Default)]
+pub(crate) struct Open {
+    pub(crate) journal: Journal,
+    /// All that was done in it, whichever instant is shown.
+    pub(crate) work: Work,
+    /// Its last command.
+    command: String,
+    /// How it stood to the student when it opened.
+    standing: Standing,
+}
+
+impl Open {
+    /// A lab that a journal has loaded.
+    pub(crate) fn kept(journal: Journal, work: Work) -> Self {
+        Self { command: journal.about().command, standing: journal.note().standing, journal, work }
+    }
+
+    /// A free lab or somebody else's work, in the place of what its slot held.
+    pub(crate) fn in_place(mut journal: Journal, work: Work) -> Self {
+        let mut standing = journal.note().standing;
+        if standing == Standing::Unsorted && !journal.is_kept() {
+            standing = Standing::Unclaimed;
+        }
+        journal.begin(&work, Note::of(standing));
+        Self { journal, work, command: String::new(), standing }
+    }
+
+    /// A further attempt at a lesson. It takes back no hint, no solution and no minute of an exam.
+    pub(crate) fn new_attempt(seat: Seat, mut work: Work) -> Self {
+        let file = work.lesson.clone();
+        let attempts = Attempts { seat, file: &file };
+        let note = attempts.before_new();
+        let mut journal = attempts.vacancy();
+        let summary = Summary::of(&journal.slot, &work, note);
+        attempts.remember_exam(&summary);
+        if work.acts.is_empty() {
+            let mut record = attempts.whole_record(&summary);
+            record.begun = record.begun.or(work.record.begun);
+            (record.student, record.last) = (work.record.student, None);
+            work.record = record;
+        }
+        journal.begin(&work, note);
+        Self { journal, work, ..Self::default() }
+    }
+
+    pub(crate) const fn slot(&self) -> &Slot {
+        &self.journal.slot
+    }
+
+    fn attempts(&self) -> Attempts<'_> {
+        Attempts { seat: self.journal.seat, file: &self.work.lesson }
+    }
+
+    /// Whether this is a lab at all. Before the first one opens, it is not.
+    pub(crate) const fn exists(&self) -> bool {
+        self.work.head.text.is_some() || self.work.head.free.is_some()
+    }
+
+    pub(crate) const fn is_free(&self) -> bool {
+        self.exists() && self.work.head.text.is_none()
+    }
+
+    /// Whether it is the student's own work in a lesson.
+    pub(crate) const fn is_attempt(&self) -> bool {
+        self.standing.is_own() && !self.work.lesson.is_empty()
+    }
+
+    /// Whether something was done in the lab.
+    pub(crate) fn is_used(&self) -> bool {
+        self.work.acts.iter().any(|act| act.deed.is_work())
+    }
+
+    /// Whether the storage holds the lab as it is.
+    fn is_stored(&self) -> bool {
+        self.journal.state() == Save::Kept && self.journal.is_writer()
+    }
+
+    /// The lab as a list of works has it. None if another page keeps all that matters of it.
+    pub(crate) fn summary(&self) -> Option<Summary> {
+        let note = match self.journal.state() {
+            _ if !self.exists() => return None,
+            Save::Kept if self.journal.is_writer() => self.journal.note(),
+            Save::Kept | Save::Elsewhere => return None,
+            Save::Full | Save::Absent => Note { taken_up_ms: i64::MAX, ..Note::of(self.standing) },
+        };
+        Some(Summary::of(self.slot(), &self.work, note))
+    }
+
+    /// Whether a full storage lacks steps that only this page has.
+    pub(crate) fn has_unkept_steps(&self) -> bool {
+        let kept = || self.attempts().own().iter().map(Journal::passed).max().unwrap_or(0);
+        self.is_attempt() && self.journal.state() == Save::Full && self.work.passed > Some(kept())
+    }
+
+    pub(crate) fn keep_act(&mut self, act: Act) {
+        let matters = matters(&act.deed);
+        self.work.now = self.work.now.max(act.at);
+        self.work.acts.push(act);
+        self.journal.append(&self.work.acts);
+        if matters {
+            self.secure();
+        }
+        self.describe();
+    }
+
+    /// Keeps these acts and no others, as after undo. The former ones stay in their slot, unless
+    /// the new ones pass as many steps on the same way.
+    pub(crate) fn keep_acts(&mut self, acts: Vec<Act>, now: u64, passed: u32) {
+        let is_same_way = acts.starts_with(&self.work.acts) || self.work.acts.starts_with(&acts);
+        if self.is_attempt() && (!is_same_way || passed != self.journal.passed()) {
+            self.leave();
+            self.journal.release();
+        }
+        (self.work.acts, self.work.now, self.work.passed) = (acts, now, Some(passed));
+        self.journal.save(&self.work);
+        self.secure();
+    }
+
+    pub(crate) fn keep_reached(&mut self, now: u64, passed: u32, command: String) {
+        let has_passed_step = passed > self.work.passed.unwrap_or(0);
+        (self.work.now, self.work.passed, self.command) = (now, Some(passed), command);
+        self.journal.keep_clock(&self.work);
+        if has_passed_step && !self.is_stored() {
+            self.secure();
+        }
+        self.describe();
+    }
+
+    pub(crate) fn keep_record(&mut self, mut record: Record) {
+        // The simulator does not hear when the work is signed.
+        let signer = self.journal.record().student.filter(|_| self.journal.is_writer());
+        record.student = record.student.or(signer);
+        self.journal.keep_record(&record);
+        self.work.record = record;
+        if !self.is_stored() && self.is_attempt() {
+            self.attempts().remember(&Summary::of(self.slot(), &self.work, Note::default()));
+        }
+    }
+
+    fn describe(&mut self) {
+        if self.exists() {
+            self.journal.describe(self.is_used(), &self.command);
+        }
+    }
+
+    /// Writes what the storage lacks. An attempt whose slot is no longer this page's gets another.
+    pub(crate) fn secure(&mut self) {
+        if !self.exists() || self.journal.state() == Save::Absent || self.journal.seat.is_left() {
+            return;
+        }
+        // Steps that had no room go into a new slot, which takes them all or none.
+        let is_ahead = self.is_attempt() && self.work.passed > Some(self.journal.passed());
+        if self.journal.is_writer() && !is_ahead {
+            if self.journal.state() == Save::Full {
+                self.journal.save(&self.work);
+            }
+        } else if self.is_attempt() {
+            let mut next = self.attempts().vacancy();
+            let note = Note { taken_up_ms: self.attempts().next_date(), ..Note::default() };
+            if next.begin(&self.work, note) {
+                self.journal.hand_unsaved_to(&next);
+            }
+            self.journal = next;
+        } else if !self.journal.is_kept() {
+            self.take_back();
+        }
+        if self.is_attempt() && self.journal.is_writer() {
+            self.attempts().take_up(&self.journal);
+        }
+    }
+
+    /// Writes a lab that is no attempt over what another page has done in its slot.
+    pub(crate) fn take_back(&mut self) {
+        self.journal.begin(&self.work, Note::of(self.standing));
+    }
+
+    /// The student gives this attempt up for another.
+    pub(crate) fn leave(&self) {
+        if self.is_attempt() && self.journal.is_writer() {
+            self.attempts().leave(self.slot());
+        }
+    }
+
+    /// Keeps the whole work of a lab that is about to lose its end, and gives its slot if there was
+    /// room.
+    pub(crate) fn keep_spare(&mut self) -> Option<Slot> {
+        if !self.is_attempt() {
+            return self.journal.keep_beside(&self.work);
+        }
+        self.secure();
+        let is_kept = self.is_stored() && self.journal.set_standing(Standing::Spare);
+        self.journal.release();
+        is_kept.then(|| self.slot().clone())
+    }
+
+    /// Moves into the lesson's first slot, if the rule has emptied that.
+    pub(crate) fn settle(&mut self) {
+        if self.is_attempt() && self.is_stored() {
+            let attempts = Attempts { seat: self.journal.seat, file: &self.work.lesson };
+            attempts.move_to_first(&mut self.journal, &self.work);
+        }
+    }
+}

@@ -1,0 +1,230 @@
+//! The rule of attempts: which of a student's works in a lesson stay, and which one counts.
+//!
+//! An attempt that continues another replaces it. Otherwise the best and the latest stay, and so
+//! does an unfinished one that she has not left herself. Nothing here touches the storage.
+
+use super::Slot;
+use lesson::Work;
+use lesson::format::skim::Skimmed;
+use lesson::work::{self, Act, Deed, Head, Record};
+use serde::{Deserialize, Serialize};
+use shell::DeskInput;
+
+/// How a kept work stands to the student at whose seat it is.
+#[derive(Clone, Copy, Debug, Default, PartialEq, Eq, Serialize, Deserialize)]
+pub(crate) enum Standing {
+    /// She works in it, in this tab or in another.
+    #[default]
+    UnderWay,
+    /// She has left it by a new start or by undo.
+    Left,
+    /// It came in a file, and she has not worked in it here.
+    Brought,
+    /// The lab went on without its end, and a notice has promised to keep it.
+    Spare,
+    /// An earlier release kept it apart, and nothing shows whose it is.
+    Unsorted,
+    /// It came from outside, and she has not said whose it is.
+    Unclaimed,
+    /// She only wanted to look at it.
+    Looked,
+}
+
+impl Standing {
+    pub(crate) const fn is_own(self) -> bool {
+        matches!(self, Self::UnderWay | Self::Left | Self::Brought | Self::Spare)
+    }
+}
+
+/// What the storage notes beside a work. `web/scorm/scorm-work.js` reads it too.
+#[derive(Clone, Copy, Debug, Default, PartialEq, Eq, Serialize, Deserialize)]
+pub(crate) struct Note {
+    pub(crate) standing: Standing,
+    /// When it became the latest attempt. Unlike the devices' clocks, this never goes back.
+    pub(super) taken_up_ms: i64,
+    /// When she last opened it from the list of her works.
+    pub(super) opened_ms: i64,
+    /// She has chosen to hand in this attempt of an exam.
+    pub(super) is_chosen: bool,
+}
+
+impl Note {
+    pub(crate) fn of(standing: Standing) -> Self {
+        Self { standing, ..Self::default() }
+    }
+
+    /// The later this is, the later is the attempt. Older builds only date the record.
+    pub(super) fn recency(self, record: &Record) -> i64 {
+        self.taken_up_ms.max(record.last.map_or(0, |date| date.ms))
+    }
+}
+
+/// What is known of a work without its acts.
+#[derive(Clone, Debug, Default, PartialEq)]
+pub(crate) struct Summary {
+    pub(crate) slot: Slot,
+    pub(crate) note: Note,
+    /// Its head, which names the edition in the place of the text.
+    pub(crate) head: Head,
+    pub(crate) record: Record,
+    /// The id, the title and the steps of its lesson. Works of form 1 do not tell them.
+    pub(crate) id: String,
+    pub(crate) title: String,
+    pub(crate) steps: usize,
+    pub(crate) is_exam: bool,
+    pub(crate) passed: usize,
+    /// Whether anything was run in it.
+    pub(crate) is_begun: bool,
+}
+
+impl Summary {
+    pub(super) fn of(slot: &Slot, work: &Work, note: Note) -> Self {
+        let mut summary = Self {
+            slot: slot.clone(),
+            note,
+            head: work.head.clone(),
+            record: work.record.clone(),
+            passed: work.passed.unwrap_or(0) as usize,
+            is_begun: work.acts.iter().any(|act| act.deed.runs()),
+            ..Self::default()
+        };
+        if let Some(text) = summary.head.text.take() {
+            let Skimmed { header, steps } = Skimmed::of(&text);
+            summary.head.edition = Some(work::edition(&text));
+            (summary.steps, summary.is_exam) = (steps.len(), header.exam.is_some());
+            (summary.id, summary.title) = (header.id, header.title);
+        }
+        summary
+    }
+
+    pub(super) fn recency(&self) -> i64 {
+        self.note.recency(&self.record)
+    }
+
+    const fn is_finished(&self) -> bool {
+        self.steps > 0 && self.passed >= self.steps
+    }
+
+    /// The thousandths of the lesson that are done, since its texts may differ in their steps.
+    fn share(&self) -> u64 {
+        self.passed as u64 * 1000 / self.steps.max(1) as u64
+    }
+
+    /// A teacher may call every week's file `aula.md`, and an exam may come under two names.
+    pub(crate) fn is_same_lesson(&self, other: &Self) -> bool {
+        (self.is_exam || self.slot.file() == other.slot.file())
+            && (&self.id, &self.title, self.is_exam) == (&other.id, &other.title, other.is_exam)
+    }
+
+    /// Whether this is the attempt by which the teacher will grade its lesson: the best one, and of
+    /// an exam the chosen or else the latest one.
+    pub(crate) fn counts_among(&self, all: &[Self]) -> bool {
+        let is_rival = |other: &&Self| {
+            other.is_begun && other.note.standing.is_own() && other.is_same_lesson(self)
+        };
+        let merit = |rival: &&Self| {
+            let worth = if rival.is_exam { rival.note.is_chosen.into() } else { rival.share() };
+            (worth, rival.recency())
+        };
+        all.iter().rev().filter(is_rival).max_by_key(merit) == Some(self)
+    }
+
+    /// Whether it goes into the file of all works. A spare one may hold a command that never ends.
+    pub(crate) fn travels_among(&self, all: &[Self]) -> bool {
+        if self.is_exam || self.note.standing == Standing::Spare {
+            return self.counts_among(all);
+        }
+        self.is_begun && self.note.standing.is_own()
+    }
+}
+
+/// A work, ready to be compared with others.
+#[derive(Clone, Debug)]
+pub(super) struct Attempt {
+    pub(super) summary: Summary,
+    pub(super) work: Work,
+    /// Its acts in whole lines, as a link has them too, up to the last one that matters.
+    lines: Vec<Act>,
+}
+
+/// Whether a student would miss a deed. A half-typed line or a window's size is no work.
+pub(super) fn matters(deed: &Deed) -> bool {
+    deed.runs()
+        || matches!(
+            deed,
+            Deed::Own(_) | Deed::Input(DeskInput::PutFile { .. } | DeskInput::Supply(_))
+        )
+}
+
+impl Attempt {
+    pub(super) fn new(slot: &Slot, work: Work, note: Note) -> Self {
+        let mut lines = work::in_lines(&work.acts);
+        lines.truncate(lines.iter().rposition(|act| matters(&act.deed)).map_or(0, |last| last + 1));
+        Self { summary: Summary::of(slot, &work, note), work, lines }
+    }
+
+    /// Whether this holds all of the other attempt. A step may end without an act, as time passes.
+    pub(super) fn continues(&self, other: &Self) -> bool {
+        let (own, theirs) = (&self.summary.head, &other.summary.head);
+        let is_same_text = own.edition.zip(theirs.edition).is_none_or(|(own, other)| own == other);
+        let is_same_lab =
+            (own.seed, own.free, own.docker) == (theirs.seed, theirs.free, theirs.docker);
+        let mut pairs = self.lines.iter().zip(&other.lines);
+        (is_same_lab && is_same_text || other.lines.is_empty())
+            && self.summary.passed >= other.summary.passed
+            && self.lines.len() >= other.lines.len()
+            && pairs.all(|(own, theirs)| own.at == theirs.at && own.deed == theirs.deed)
+    }
+
+    /// Steps that were given back count for no teacher, so such an attempt outdoes no other.
+    fn is_proved(&self) -> bool {
+        work::settled(&self.work.acts) == 0
+    }
+}
+
+/// The place of the attempt that was worked in last. Of equals it is the first.
+pub(super) fn latest(all: &[Attempt]) -> Option<usize> {
+    (0..all.len()).rev().max_by_key(|place| all[*place].summary.recency())
+}
+
+fn is_later(all: &[Attempt], one: usize, other: usize) -> bool {
+    (all[one].summary.recency(), other) > (all[other].summary.recency(), one)
+}
+
+/// Whether the attempt at a place stays among all of one student's attempts in a lesson's file.
+pub(super) fn stays(all: &[Attempt], place: usize) -> bool {
+    let own = &all[place].summary;
+    if latest(all) == Some(place) || own.note.is_chosen || own.note.standing == Standing::Spare {
+        return true;
+    }
+    if successor(all, place).is_some() {
+        return false;
+    }
+    let is_open = !own.is_finished() && own.note.standing != Standing::Left;
+    // The page does not know an exam's right answers, so any of its attempts may be the best.
+    is_open || own.is_exam || is_best(all, place)
+}
+
+/// The place of an attempt that replaces this one. Of identical ones the later stays.
+pub(super) fn successor(all: &[Attempt], place: usize) -> Option<usize> {
+    (0..all.len()).find(|other| {
+        all[*other].continues(&all[place])
+            && (is_later(all, *other, place) || !all[place].continues(&all[*other]))
+    })
+}
+
+fn is_best(all: &[Attempt], place: usize) -> bool {
+    let own = &all[place];
+    let outdoes = |other: usize| {
+        let rival = &all[other];
+        let (theirs, ours) = (rival.summary.share(), own.summary.share());
+        rival.summary.is_same_lesson(&own.summary)
+            && (rival.is_proved() || !own.is_proved())
+            && (latest(all) == Some(other) || successor(all, other).is_none())
+            && (theirs > ours || theirs == ours && is_later(all, other, place))
+    };
+    own.summary.passed > 0 && !(0..all.len()).any(outdoes)
+}
+
+#[cfg(test)]
+mod tests;

@@ -1,0 +1,111 @@
+//! A lesson of three steps, and a stand-in for the simulator that reports what is done in it.
+
+use crate::storage::{Attempts, Found, Journal, Open, Seat, device};
+use api::SECOND_US;
+use lesson::Work;
+use lesson::work::{Act, Date, Deed, Head, Sense};
+use shell::{DeskInput, Key};
+use std::pin::pin;
+use std::task::{Context, Poll, Waker};
+
+pub(super) const STEPS: u32 = 3;
+
+/// The result of work that the browser in memory never makes wait.
+pub(super) fn at_once<T>(work: impl Future<Output = T>) -> T {
+    match pin!(work).poll(&mut Context::from_waker(Waker::noop())) {
+        Poll::Ready(result) => result,
+        Poll::Pending => unreachable!("the browser in memory answers at once"),
+    }
+}
+
+fn solution(step: u32) -> String {
+    format!("docker network create -d overlay n{step}")
+}
+
+/// The text of a lesson after so many corrections of a word.
+pub(super) fn text(file: &str, corrections: u32) -> String {
+    let id = file.trim_end_matches(".md");
+    let mut text = format!("---\nid: {id}\ntitle: {id}\ncluster: 1 manager\n---\nV{corrections}\n");
+    for step in 0..STEPS {
+        text += &format!(
+            "## P{step}\nCrie.\n```check\nstep p{step}\nnetwork n{step} exists\n```\n\
+             ```solution\nroot@node1 $ {}\n```\n",
+            solution(step)
+        );
+    }
+    text
+}
+
+fn line(line: String) -> Deed {
+    Deed::Input(DeskInput::Line { machine: "node1".into(), line })
+}
+
+/// The steps that a replay of these acts passes by an instant. A command takes some time.
+pub(super) fn proved(acts: &[Act], now: u64) -> u32 {
+    let end = now.max(acts.last().map_or(0, |act| act.at));
+    let mut passed = 0;
+    for act in acts.iter().filter(|act| act.deed.runs() && act.at < end) {
+        passed += u32::from(passed < STEPS && act.deed == line(solution(passed)));
+    }
+    passed
+}
+
+pub(super) fn new_work(file: &str, text: String, seed: u64) -> Work {
+    let head = Head { seed, text: Some(text), ..Head::default() };
+    Work::new(file, head, Vec::new(), 30 * SECOND_US, 0)
+}
+
+/// The attempt in which a lesson opens, after its replay.
+pub(super) fn reopen(seat: Seat, file: &str) -> Option<Open> {
+    let mut journal = Journal::at(seat, &Attempts { seat, file }.current()?);
+    let Found::Lab(work) = journal.load(&at_once(journal.pieces())) else {
+        unreachable!("{:?} is damaged", journal.slot)
+    };
+    let mut open = Open::kept(journal, *work);
+    open.work.now = open.work.now.max(open.work.acts.last().map_or(0, |act| act.at));
+    wait(&mut open);
+    Some(open)
+}
+
+fn wait(open: &mut Open) {
+    let now = open.work.now + 2 * SECOND_US;
+    open.keep_reached(now, proved(&open.work.acts, now), String::new());
+}
+
+fn act(open: &mut Open, deed: Deed) {
+    let sense = deed.runs().then(Sense::default);
+    open.keep_act(Act { at: open.work.now, deed, sense, continues: false });
+}
+
+/// Presses keys that change nothing, so that the work grows beyond one piece.
+pub(super) fn fidget(open: &mut Open, keys: u64) {
+    for _ in 0..keys {
+        act(open, Deed::Input(DeskInput::Key { machine: "node1".into(), key: Key::Backspace }));
+    }
+}
+
+pub(super) fn run(open: &mut Open, command: &str) {
+    act(open, line(command.to_owned()));
+    let mut record = open.work.record.clone();
+    record.note_date(Date { ms: device::now_ms(), zone: 0 });
+    open.keep_record(record);
+    wait(open);
+}
+
+pub(super) fn solve(open: &mut Open, steps: u32) {
+    for _ in 0..steps {
+        run(open, &solution(open.work.passed.unwrap_or(0)));
+    }
+}
+
+/// Goes to other acts, as undo and redo do.
+pub(super) fn turn_to(open: &mut Open, acts: Vec<Act>, now: u64) {
+    let passed = proved(&acts, now);
+    open.keep_acts(acts, now, passed);
+}
+
+pub(super) fn undo(open: &mut Open) {
+    if let Some(last) = open.work.acts.iter().rposition(|act| act.deed.runs()) {
+        turn_to(open, open.work.acts[..last].to_vec(), open.work.acts[last].at);
+    }
+}

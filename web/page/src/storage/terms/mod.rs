@@ -1,0 +1,322 @@
+//! Generated terms of two students, at two devices with two tabs each, in the page's own storage.
+//!
+//! After every move, what the home shows as ready is what the teacher counts, and nobody's grade has
+//! fallen or become another's.
+
+mod lab;
+mod releases;
+mod scenes;
+
+use super::device::{BROWSER, Browser};
+use super::portfolio::{InHand, Owner};
+use super::{Attempts, Open, Save, Seat, Slot};
+use author::class::Class;
+use lab::at_once;
+use lesson::Work;
+use lesson::work::{self, Student};
+use rand::{RngExt, SeedableRng};
+use rand_pcg::Pcg32;
+
+const LESSONS: [&str; 2] = ["a.md", "b.md"];
+const MOVES: usize = 40;
+
+/// The steps of each lesson.
+type Grades = [u32; LESSONS.len()];
+
+fn student(who: usize) -> Student {
+    [Student::new("Ana Lima", "1001"), Student::new("Bruno Reis", "1002")][who].clone()
+}
+
+#[derive(Clone, Copy, Debug)]
+enum Move {
+    Solve,
+    Stray,
+    Undo,
+    Redo,
+    OpenLesson,
+    StartAnew,
+    CorrectLesson,
+    Download,
+    DropOwnFile,
+    DropClassmatesFile,
+    ChangeStudent,
+    LeaveComputer,
+    FillOrFree,
+}
+
+/// Each move with its weight.
+const DECK: [(Move, usize); 13] = [
+    (Move::Solve, 10),
+    (Move::Stray, 2),
+    (Move::Undo, 3),
+    (Move::Redo, 2),
+    (Move::OpenLesson, 3),
+    (Move::StartAnew, 3),
+    (Move::CorrectLesson, 1),
+    (Move::Download, 4),
+    (Move::DropOwnFile, 5),
+    (Move::DropClassmatesFile, 1),
+    (Move::ChangeStudent, 2),
+    (Move::LeaveComputer, 1),
+    (Move::FillOrFree, 2),
+];
+
+struct Tab {
+    who: usize,
+    seat: Seat,
+    open: Open,
+    /// The work before the last undo. It is another branch once she has typed again.
+    undone: Option<Work>,
+}
+
+#[derive(Default)]
+struct Device {
+    browser: Browser,
+    tabs: [Option<Tab>; 2],
+    /// What each student has been shown as kept on this device.
+    promised: [Grades; 2],
+}
+
+struct Term {
+    dice: Pcg32,
+    corrections: u32,
+    /// The files that each student has downloaded.
+    files: [Vec<String>; 2],
+    /// Who began each work, by its seed.
+    beginners: Vec<usize>,
+    story: Vec<String>,
+}
+
+fn hand_in(seat: Seat, student: &Student, in_hand: Option<InHand>) -> Vec<Work> {
+    let gathered = at_once(seat.gather(student, in_hand));
+    assert_eq!(gathered.missing, []);
+    gathered.works
+}
+
+/// The teacher replays each work, and takes the best of a lesson.
+fn counted(works: &[Work]) -> Grades {
+    LESSONS.map(|file| {
+        let own = works.iter().filter(|work| work.lesson == file && work.head.text.is_some());
+        own.map(|work| lab::proved(&work.acts, work.now)).max().unwrap_or(0)
+    })
+}
+
+fn shown(seat: Seat, in_hand: Option<&InHand>) -> Grades {
+    let entries = seat.list(in_hand);
+    LESSONS.map(|file| {
+        let ready = entries.iter().find(|entry| entry.counts && entry.summary.slot.file() == file);
+        ready.map_or(0, |entry| u32::try_from(entry.summary.passed).unwrap())
+    })
+}
+
+fn raise(grades: &mut Grades, to: Grades) {
+    for (grade, other) in grades.iter_mut().zip(to) {
+        *grade = other.max(*grade);
+    }
+}
+
+/// The seat of a student who says who she is, unless the storage has no room for a new one.
+fn sit_down(who: usize) -> Option<Seat> {
+    BROWSER.with_borrow_mut(|browser| browser.of_tab.clear());
+    let first = Some(Seat::sit_down()).filter(|seat| seat.may_be_named(&student(who)));
+    let first = first.filter(|seat| seat.student().is_none());
+    let seat = Seat::of(&student(who)).or(first).unwrap_or_else(Seat::unused);
+    (seat.take() && seat.name(&student(who))).then_some(seat)
+}
+
+impl Term {
+    fn below(&mut self, count: usize) -> usize {
+        self.dice.random_range(0..count)
+    }
+
+    fn begin(&mut self, who: usize, seat: Seat, file: &str) -> Open {
+        let seed = self.beginners.len() as u64;
+        self.beginners.push(who);
+        Open::new_attempt(seat, lab::new_work(file, lab::text(file, self.corrections), seed))
+    }
+
+    fn open_tab(&mut self, who: usize, seat: Seat, file: &str) -> Tab {
+        let open = lab::reopen(seat, file).unwrap_or_else(|| self.begin(who, seat, file));
+        Tab { who, seat, open, undone: None }
+    }
+
+    fn some_file(&mut self, who: usize) -> Option<Vec<Work>> {
+        let place = self.below(self.files[who].len().max(1));
+        let works = work::all_from_text(self.files[who].get(place)?).unwrap();
+        Some(works).filter(|works| !works.is_empty())
+    }
+
+    fn download(&mut self, tab: &Tab) {
+        let works = hand_in(tab.seat, &student(tab.who), InHand::of(&tab.open));
+        self.files[tab.who].push(work::all_to_text(works));
+    }
+
+    /// Makes a move in a tab, and gives the tab unless it is gone.
+    fn make(&mut self, next: Move, mut tab: Tab, promised: &mut Grades) -> Option<Tab> {
+        let (who, seat, file) = (tab.who, tab.seat, tab.open.work.lesson.clone());
+        let any_file = LESSONS[self.below(LESSONS.len())];
+        match next {
+            Move::Solve => lab::solve(&mut tab.open, 1 + u32::from(self.dice.random_ratio(1, 3))),
+            Move::Stray => {
+                lab::fidget(&mut tab.open, self.dice.random_range(55..70));
+                lab::run(&mut tab.open, "ls");
+            }
+            Move::Undo => {
+                tab.undone = Some(tab.open.work.clone());
+                lab::undo(&mut tab.open);
+            }
+            Move::Redo => {
+                if let Some(work) = tab.undone.take() {
+                    lab::turn_to(&mut tab.open, work.acts, work.now);
+                }
+            }
+            Move::OpenLesson => tab = self.open_tab(who, seat, any_file),
+            Move::StartAnew => {
+                tab.open.leave();
+                (tab.open, tab.undone) = (self.begin(who, seat, &file), None);
+            }
+            Move::CorrectLesson => {
+                self.corrections += 1;
+                (tab.open, tab.undone) = (self.begin(who, seat, &file), None);
+            }
+            Move::Download => self.download(&tab),
+            Move::DropOwnFile => {
+                let Some(works) = self.some_file(who) else { return Some(tab) };
+                assert_eq!(seat.owner_of(&works), Owner::At(seat));
+                let grades = counted(&works);
+                if at_once(seat.take_in(works, &|slot| slot == tab.open.slot())) == 0 {
+                    raise(promised, grades);
+                }
+                tab = self.open_tab(who, seat, &file);
+            }
+            Move::DropClassmatesFile => {
+                let Some(works) = self.some_file(1 - who) else { return Some(tab) };
+                assert_ne!(seat.owner_of(&works), Owner::At(seat));
+                at_once(seat.keep_to_look_at(works));
+            }
+            Move::ChangeStudent => tab = self.open_tab(1 - who, sit_down(1 - who)?, any_file),
+            Move::LeaveComputer => {
+                self.download(&tab);
+                *promised = Grades::default();
+                at_once(seat.leave());
+                return None;
+            }
+            Move::FillOrFree => {
+                let spare = self.below(1500);
+                BROWSER.with_borrow_mut(|browser| {
+                    browser.room = browser.room.is_none().then_some(browser.used() + spare);
+                });
+            }
+        }
+        let is_open = |slot: &Slot| slot == tab.open.slot();
+        at_once(Attempts { seat: tab.seat, file: &file }.tidy(&is_open));
+        tab.open.settle();
+        Some(tab)
+    }
+
+    fn take_turn(&mut self, device: &mut Device) -> Option<()> {
+        let place = self.below(device.tabs.len());
+        let tab = match device.tabs[place].take().filter(|tab| !tab.seat.is_left()) {
+            Some(tab) => tab,
+            None => {
+                let who = usize::from(self.dice.random_ratio(1, 4));
+                self.open_tab(who, sit_down(who)?, LESSONS[0])
+            }
+        };
+        let deck = Vec::from_iter(DECK.iter().flat_map(|(next, weight)| vec![*next; *weight]));
+        let next = deck[self.below(deck.len())];
+        let most_writes = [6, 40][self.below(2)];
+        let writes_left =
+            self.dice.random_ratio(1, 5).then(|| self.dice.random_range(0..most_writes));
+        self.story.push(format!("tab {place}, {:?}: {next:?}, ends at {writes_left:?}", tab.seat));
+
+        BROWSER.with_borrow_mut(|browser| browser.writes_left = writes_left);
+        let promised = &mut device.promised[tab.who];
+        let tab = self.make(next, tab, promised);
+        BROWSER.with_borrow_mut(|browser| browser.writes_left = None);
+        let tab = tab.filter(|_| writes_left.is_none())?;
+
+        let is_full = BROWSER.with_borrow(|browser| browser.room.is_some());
+        if matches!(next, Move::Solve) && (!is_full || tab.open.journal.state() == Save::Kept) {
+            raise(&mut device.promised[tab.who], counted(std::slice::from_ref(&tab.open.work)));
+        }
+        if tab.open.journal.state() != Save::Kept {
+            self.check(tab.who, tab.seat, InHand::of(&tab.open));
+        }
+        device.tabs[place] = Some(tab);
+        Some(())
+    }
+
+    /// The grades of a student, which her home and her file agree on.
+    fn check(&self, who: usize, seat: Seat, in_hand: Option<InHand>) -> Grades {
+        let home = shown(seat, in_hand.as_ref());
+        let works = hand_in(seat, &student(who), in_hand);
+        assert_eq!(home, counted(&works), "the home is not the file: {:#?}", self.story);
+        for work in works {
+            let beginner = self.beginners[usize::try_from(work.head.seed).unwrap()];
+            assert_eq!(beginner, who, "a work has become another's: {:#?}", self.story);
+            assert!(work.acts.is_sorted_by_key(|act| act.at), "{:#?}", self.story);
+        }
+        home
+    }
+
+    fn check_device(&self, device: &mut Device) {
+        for (who, promised) in device.promised.iter_mut().enumerate() {
+            let grades = Seat::of(&student(who)).map(|seat| self.check(who, seat, None));
+            let grades = grades.unwrap_or_default();
+            raise(promised, grades);
+            assert_eq!(grades, *promised, "a grade has fallen: {:#?}", self.story);
+        }
+    }
+}
+
+/// Plays a term. The browser of its last move stays in place.
+fn play(seed: u64) -> Term {
+    let mut term = Term {
+        dice: Pcg32::seed_from_u64(seed),
+        corrections: 0,
+        files: Default::default(),
+        beginners: Vec::new(),
+        story: vec![format!("term {seed}")],
+    };
+    let mut devices: [Device; 2] = Default::default();
+    // The devices' clocks disagree.
+    devices[1].browser.now_ms = [1, 3_600_001][term.below(2)];
+    for _ in 0..MOVES {
+        let place = term.below(devices.len());
+        let device = &mut devices[place];
+        term.story.push(format!("device {place}"));
+        BROWSER.set(device.browser.clone());
+        term.take_turn(device);
+        term.check_device(device);
+        device.browser = BROWSER.with_borrow(Browser::clone);
+    }
+    term
+}
+
+#[test]
+fn the_home_shows_what_is_handed_in_and_no_grade_falls_or_becomes_anothers() {
+    for seed in sweep::sample(20, 0..2000) {
+        play(seed);
+    }
+}
+
+#[test]
+fn the_real_grader_counts_what_the_home_shows() {
+    let mut steps = 0;
+    for seed in sweep::sample(3, 0..60) {
+        let term = play(seed);
+        let Some(seat) = Seat::of(&student(0)) else { continue };
+        let mut class = Class::default();
+        let file = work::all_to_text(hand_in(seat, &student(0), None));
+        class.add("ana.json", Ok(file.as_bytes()));
+        for file in LESSONS {
+            class.add(file, Ok(lab::text(file, term.corrections).as_bytes()));
+        }
+        while class.step(&|_| None, 0) {}
+        let graded: usize = class.report().totals.iter().map(|total| total.passed).sum();
+        assert_eq!(graded, shown(seat, None).iter().sum::<u32>() as usize, "{:#?}", term.story);
+        steps += graded;
+    }
+    assert!(steps > 0, "nobody has passed a step");
+}

@@ -1,0 +1,87 @@
+//! The storage of each release (`tests/lessons/kept`) under today's rule.
+
+use super::lab::at_once;
+use super::{BROWSER, Browser};
+use crate::storage::rule::{Attempt, Note};
+use crate::storage::{Journal, Seat};
+use serde::Deserialize;
+use std::fs;
+use std::path::{Path, PathBuf};
+
+#[derive(Deserialize)]
+struct Corpus {
+    kept: Stores,
+}
+
+/// A lab's name and the number of a piece.
+type PieceKey = (String, usize);
+
+#[derive(Deserialize)]
+struct Stores {
+    local: Vec<(String, String)>,
+    pieces: Vec<(PieceKey, (usize, String))>,
+}
+
+fn corpora() -> Vec<PathBuf> {
+    let folder = Path::new(env!("CARGO_MANIFEST_DIR")).join("../../tests/lessons/kept");
+    let mut files = Vec::new();
+    for release in fs::read_dir(folder).unwrap() {
+        let release = release.unwrap().path();
+        files.extend(
+            ["", "-course", "-term"].map(|kind| release.join(format!("storage{kind}.json"))),
+        );
+    }
+    files.retain(|file| file.exists());
+    files
+}
+
+fn browser_of(file: &Path) -> Browser {
+    let Corpus { kept } = serde_json::from_str(&fs::read_to_string(file).unwrap()).unwrap();
+    let mut browser = Browser::default();
+    for (key, value) in kept.local {
+        browser.small.insert(key, course::corpus::restored(&value).unwrap());
+    }
+    browser.database.extend(kept.pieces.into_iter().map(|(key, (_, text))| (key, text)));
+    browser
+}
+
+/// Each work that the home lists.
+fn listed(seat: Seat) -> Vec<Attempt> {
+    let slots = seat.list(None).into_iter().map(|entry| entry.summary.slot);
+    let read =
+        |slot| Attempt::new(&slot, at_once(Journal::of(&slot).peek()).unwrap(), Note::default());
+    slots.map(read).collect()
+}
+
+#[test]
+fn every_release_keeps_its_steps_wherever_the_sorting_is_cut_short() {
+    let (files, seat) = (corpora(), Seat::default());
+    assert!(files.len() >= 6);
+    for file in files {
+        let browser = browser_of(&file);
+        BROWSER.set(browser.clone());
+        let before = listed(seat);
+        assert!(!before.is_empty(), "{}", file.display());
+        BROWSER.with_borrow_mut(|browser| browser.writes_left = Some(u32::MAX));
+        at_once(seat.tidy(&|_| false));
+        let writes = u32::MAX - BROWSER.with_borrow(|browser| browser.writes_left.unwrap());
+        for cut in sweep::sample(4, 0..=writes) {
+            BROWSER.set(browser.clone());
+            for writes_left in [Some(cut), None] {
+                BROWSER.with_borrow_mut(|browser| browser.writes_left = writes_left);
+                at_once(seat.tidy(&|_| false));
+                let after = listed(seat);
+                for old in &before {
+                    let is_kept = after.iter().any(|new| stands_for(new, old));
+                    assert!(is_kept, "{}, write {cut}: {:?}", file.display(), old.summary.slot);
+                }
+            }
+        }
+    }
+}
+
+fn stands_for(new: &Attempt, old: &Attempt) -> bool {
+    let is_finished = |own: &Attempt| own.summary.passed >= own.summary.steps.max(1);
+    new.summary.is_same_lesson(&old.summary)
+        && (new.continues(old) || is_finished(old) && is_finished(new))
+}

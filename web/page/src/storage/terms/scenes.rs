@@ -1,0 +1,184 @@
+//! Single scenes of a term that the generated ones do not judge: room, records, exams and names.
+
+use super::lab::{self, STEPS, at_once};
+use super::{BROWSER, Browser, hand_in, shown, student};
+use crate::storage::portfolio::Owner;
+use crate::storage::{Attempts, Journal, Open, Seat, Slot};
+use lesson::Work;
+use lesson::work::{Date, Record, Student};
+
+const FILE: &str = "a.md";
+
+fn empty_browser() -> Seat {
+    BROWSER.take();
+    Seat::sit_down()
+}
+
+fn attempt(seat: Seat, file: &str, seed: u64, steps: u32) -> Open {
+    let mut open = Open::new_attempt(seat, lab::new_work(file, lab::text(file, 0), seed));
+    lab::solve(&mut open, steps);
+    open
+}
+
+fn take_in(seat: Seat, works: &[Work]) {
+    assert_eq!(at_once(seat.take_in(works.to_vec(), &|_| false)), 0);
+}
+
+/// Ana's file with one finished lesson.
+fn anas_file() -> Vec<Work> {
+    let seat = empty_browser();
+    attempt(seat, FILE, 1, STEPS);
+    hand_in(seat, &student(0), None)
+}
+
+fn copies_of_text() -> usize {
+    BROWSER
+        .with_borrow(|browser| browser.small.values().filter(|item| item.contains("Crie")).count())
+}
+
+#[test]
+fn a_file_of_58_works_that_is_dropped_ten_times_takes_the_room_of_one() {
+    let [work] = anas_file().try_into().unwrap();
+    let mut works = vec![work; 58];
+    for (number, work) in works.iter_mut().enumerate() {
+        work.lesson = format!("{number}.md");
+    }
+    let seat = empty_browser();
+    take_in(seat, &works);
+    let once = BROWSER.with_borrow(Browser::clone);
+    (1..10).for_each(|_| take_in(seat, &works));
+    let tenfold = BROWSER.with_borrow(Browser::clone);
+    assert_eq!(
+        (seat.slots().len(), tenfold.small, tenfold.database),
+        (58, once.small, once.database)
+    );
+}
+
+#[test]
+fn attempts_share_a_text_and_the_last_one_is_where_older_builds_look() {
+    let seat = empty_browser();
+    for (seed, steps, kept) in [(1, STEPS, 1), (2, 1, 2), (3, 2, 2), (4, STEPS, 1)] {
+        attempt(seat, FILE, seed, steps).leave();
+        at_once(seat.tidy(&|_| false));
+        assert_eq!((seat.slots().len(), copies_of_text()), (kept, 1));
+    }
+    let head = Journal::of(&Slot::Lesson(FILE.into())).get("head").unwrap();
+    assert!(head.starts_with(r#"{"seed":4,"text":"#), "{head}");
+}
+
+#[test]
+fn deleting_the_holder_of_a_text_in_a_full_storage_leaves_it_to_the_other_attempt() {
+    let seat = empty_browser();
+    let first = attempt(seat, FILE, 1, 1);
+    attempt(seat, FILE, 2, STEPS);
+    BROWSER.with_borrow_mut(|browser| browser.room = Some(browser.used()));
+    Attempts::of(FILE).delete(first.slot());
+    let [work] = hand_in(seat, &student(0), None).try_into().unwrap();
+    assert_eq!((work.head.seed, work.head.text), (2, Some(lab::text(FILE, 0))));
+}
+
+#[test]
+fn an_opened_solution_outlasts_its_attempt_and_finds_only_its_own_student() {
+    let has_solution = |seat: Seat, seed| {
+        attempt(seat, FILE, seed, 1);
+        hand_in(seat, &student(0), None).iter().all(|work| work.record.step("p0").solution)
+    };
+    let seat = empty_browser();
+    seat.name(&student(0));
+    let mut first = attempt(seat, FILE, 1, 1);
+    first.keep_record(serde_json::from_str(r#"{"steps":[{"id":"p0","solution":true}]}"#).unwrap());
+    Attempts::of(FILE).delete(first.slot());
+    assert!(has_solution(seat, 2));
+    for (who, expected) in [(1, false), (0, true)] {
+        at_once(Seat::present().leave());
+        let rest = format!("{:?}", BROWSER.with_borrow(Browser::clone));
+        assert!(["Ana", "Bruno", "docker"].iter().all(|word| !rest.contains(word)), "{rest}");
+        let next = Seat::sit_down();
+        next.name(&student(who));
+        assert_eq!(has_solution(next, 3), expected);
+    }
+}
+
+fn exam(seat: Seat, who: usize, begun_ms: i64) -> Open {
+    let text = lab::text(FILE, 0).replace("cluster:", "exam: student\ncluster:");
+    let record = Record::of_exam(student(who), Date { ms: begun_ms, zone: 0 });
+    Open::new_attempt(seat, lab::new_work(FILE, text, who as u64).with_record(record))
+}
+
+#[test]
+fn an_exams_time_runs_from_its_students_first_start() {
+    let begun = |open: Open| open.work.record.begun.unwrap().ms;
+    let seat = empty_browser();
+    Attempts::of(FILE).delete(exam(seat, 0, 10).slot());
+    assert_eq!([begun(exam(seat, 1, 20)), begun(exam(seat, 0, 30))], [20, 10]);
+    at_once(seat.leave());
+    assert_eq!(begun(exam(Seat::sit_down(), 0, 40)), 10);
+}
+
+#[test]
+fn an_exam_hands_in_its_latest_attempt_unless_she_chooses_another() {
+    let seat = empty_browser();
+    let handed_in = || {
+        at_once(seat.tidy(&|_| false));
+        Vec::from_iter(hand_in(seat, &student(0), None).iter().filter_map(|work| work.passed))
+    };
+    let mut first = exam(seat, 0, 10);
+    lab::solve(&mut first, STEPS);
+    first.leave();
+    let mut second = exam(seat, 0, 20);
+    assert_eq!(handed_in(), [STEPS], "an attempt without a command is none");
+    lab::run(&mut second, "ls");
+    lab::solve(&mut second, 1);
+    Attempts::of(FILE).turn_to(first.slot());
+    assert_eq!(handed_in(), [1], "looking at an attempt does not choose it");
+    seat.choose(&first.summary().unwrap());
+    assert_eq!((handed_in(), shown(seat, None)), (vec![STEPS], [STEPS, 0]));
+    lab::run(&mut exam(seat, 0, 30), "pwd");
+    assert_eq!(handed_in(), [0]);
+}
+
+#[test]
+fn the_page_asks_whose_a_file_is_only_where_it_cannot_tell() {
+    let file = anas_file();
+    assert_eq!(Seat::present().owner_of(&file), Owner::At(Seat::present()), "it was made here");
+    for (name, key, has_work, is_taken) in [
+        ("", "", false, true),
+        ("", "", true, false),
+        ("ana lima", "", true, true),
+        ("Ana", "1001", true, true),
+        ("Ana", "", true, false),
+        ("Ana Lima", "1002", true, false),
+        ("Bruno Reis", "1001", false, false),
+    ] {
+        let seat = empty_browser();
+        seat.name(&Student::new(name, key));
+        attempt(seat, "b.md", 2, has_work.into());
+        let expected = if is_taken { Owner::At(seat) } else { Owner::Unknown };
+        assert_eq!(seat.owner_of(&file), expected, "{name} {key}");
+    }
+}
+
+#[test]
+fn an_answer_holds_and_a_taken_work_says_who_began_it() {
+    let file = anas_file();
+    let seat = empty_browser();
+    seat.name(&student(1));
+    at_once(seat.keep_to_look_at(file.clone()));
+    assert_eq!((seat.owner_of(&file), shown(seat, None)), (Owner::Stranger, [0, 0]));
+
+    empty_browser().name(&student(1));
+    take_in(seat, &file);
+    assert_eq!(seat.owner_of(&file), Owner::At(seat));
+    let [copy] = hand_in(seat, &student(1), None).try_into().unwrap();
+    assert_eq!((copy.name, copy.record), (Some(student(1).name), file[0].record.clone()));
+}
+
+#[test]
+fn another_name_is_questioned_and_does_not_hide_who_did_the_work() {
+    let seat = empty_browser();
+    seat.name(&Student::new("Ana", ""));
+    attempt(seat, FILE, 1, STEPS);
+    assert!(seat.may_be_named(&student(0)) && !seat.may_be_named(&student(1)));
+    seat.name(&student(1));
+    assert_eq!(hand_in(seat, &student(1), None)[0].record.student, Some("Ana".into()));
+}
