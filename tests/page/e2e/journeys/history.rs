@@ -173,13 +173,16 @@ fn all_lessons_go_to_another_computer() -> Result<()> {
     open(&journey, "?licao=servico-e-convergencia")?;
     run(&journey, "echo outra", "outra")?;
     journey.drop_file("enxame-ana-lima.json", file.as_bytes())?;
+    journey.press("[data-reply=mine]")?;
     journey.wait_until("document.querySelector('[data-works]')?.dataset.works === '2'")?;
-    journey.click("[data-works] button")?;
-    journey.wait_for_text("[role=log] .row:not(.wrap)", "seis")?;
     open(&journey, "?licao=remover-gerente")?;
     journey.wait_for_text("[role=log] .row:not(.wrap)", "treze")?;
     open(&journey, "?licao=servico-e-convergencia")?;
     journey.wait_for_text("[role=log] .row:not(.wrap)", "outra")?;
+    journey.click("[data-lesson-menu]")?;
+    journey.press("[data-kept-works] > summary")?;
+    journey.press("[data-work='servico-e-convergencia.md@2'] .item")?;
+    journey.wait_for_text("[role=log] .row:not(.wrap)", "seis")?;
 
     // A lesson that was only opened is no work: the file's becomes the learner's own.
     journey.script("localStorage.clear()", &json!([]))?;

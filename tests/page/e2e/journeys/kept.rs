@@ -45,6 +45,26 @@ pub(crate) fn files_named(name: &str) -> Result<Vec<PathBuf>> {
     Ok(files)
 }
 
+/// A browser that holds the storage of a corpus' file, and the rest of that file.
+pub(crate) fn browser_of(file: &Path) -> Result<(Journey, Value)> {
+    let mut all: Value = serde_json::from_str(&fs::read_to_string(file)?)?;
+    let mut kept = all["kept"].take();
+    let journey = Journey::start()?;
+    for (key, value) in entries(&mut kept) {
+        *value = course::corpus::restored(value).map_err(Error::msg)?;
+        // A teacher's course is kept under the page's address, and this page has another port.
+        if let Some(address) = all["address"].as_str() {
+            *key = key.replace(address, journey.address());
+        }
+    }
+    // Nothing of the page runs there, and the storage is the same.
+    journey.goto("manifest.webmanifest")?;
+    journey.script(&waits(GIVE), &json!([kept]))?;
+    // For a file alone the browser asks for an icon that is not there.
+    journey.console_errors()?;
+    Ok((journey, all))
+}
+
 #[test]
 fn what_an_earlier_release_kept_opens_whole() -> Result<()> {
     let mut opened = 0;
@@ -53,23 +73,10 @@ fn what_an_earlier_release_kept_opens_whole() -> Result<()> {
         files.extend(files_named(name)?);
     }
     for file in files {
-        let mut all: Value = serde_json::from_str(&fs::read_to_string(&file)?)?;
-        let (Value::Object(shown), mut kept) = (all["shown"].take(), all["kept"].take()) else {
+        let (journey, mut all) = browser_of(&file)?;
+        let Value::Object(shown) = all["shown"].take() else {
             anyhow::bail!("{} shows nothing", file.display());
         };
-        let journey = Journey::start()?;
-        for (key, value) in entries(&mut kept) {
-            *value = course::corpus::restored(value).map_err(Error::msg)?;
-            // A teacher's course is kept under the page's address, and this page has another port.
-            if let Some(address) = all["address"].as_str() {
-                *key = key.replace(address, journey.address());
-            }
-        }
-        // Nothing of the page runs there, and the storage is the same.
-        journey.goto("manifest.webmanifest")?;
-        journey.script(&waits(GIVE), &json!([kept]))?;
-        // For a file alone the browser asks for an icon that is not there.
-        journey.console_errors()?;
         for (lesson, then) in shown {
             let address =
                 if lesson.is_empty() { String::new() } else { format!("?licao={lesson}") };

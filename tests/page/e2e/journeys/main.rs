@@ -45,6 +45,7 @@ mod settings;
 mod slide;
 mod snippets;
 mod something_broke;
+mod term;
 mod terminal;
 mod time;
 mod truth;

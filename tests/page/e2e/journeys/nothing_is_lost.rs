@@ -77,7 +77,7 @@ fn a_template_leaves_the_former_free_lab_in_a_list() -> Result<()> {
     journey.click("[data-lesson-menu]")?;
     journey.wait_for_text("[data-former-lab]", "echo novo")?;
     journey.click(".former summary")?;
-    journey.click("[data-delete-lab]")?;
+    journey.click("[data-custody=delete]")?;
     journey.wait_until("!document.querySelector('[data-former-lab]')")
 }
 
@@ -109,5 +109,41 @@ fn after_a_start_that_never_ended_the_last_command_can_be_left_out() -> Result<(
     journey.wait_for_text("[role=log] .row:not(.wrap)", "antes")?;
     screen_has(&journey, "TRAVA", false)?;
     ensure!(!journey.has("[data-notice]")?, "{}", journey.text(".notices")?);
+    Ok(())
+}
+
+/// Holds the worker's answers while `heldAnswers` is a list. `interrupt` lets them arrive between
+/// the click and its handling.
+const HOLDS_ANSWERS: &str = "
+    window.Worker = class extends Worker {
+      set onmessage(hear) {
+        super.onmessage = (event) =>
+          window.heldAnswers ? heldAnswers.push(() => this.hear?.(event)) : this.hear?.(event);
+        this.hear = hear;
+      }
+    };
+    window.interrupt = () => {
+      const answers = heldAnswers;
+      window.heldAnswers = null;
+      document.querySelector('[data-break-off]').click();
+      answers.forEach((deliver) => deliver());
+    };";
+
+#[test]
+fn interrupting_ignores_late_answers_and_keeps_a_command_that_has_ended() -> Result<()> {
+    let journey = Journey::start()?;
+    journey
+        .devtools("Page.addScriptToEvaluateOnNewDocument", &json!({ "source": HOLDS_ANSWERS }))?;
+    open(&journey, crate::FIRST_SERVICE)?;
+    run(&journey, "echo antes | tr a-z A-Z", "ANTES")?;
+    let types = "window.heldAnswers = []; const field = document.querySelector('#prompt'); \
+        field.value = 'ls'; field.dispatchEvent(new InputEvent('input', { bubbles: true }))";
+    journey.script(types, &json!([]))?;
+    journey.see("[data-break-off]")?;
+    journey.script("interrupt()", &json!([]))?;
+    journey.see("[data-simulator=here]:not(:has([data-break-off])) .block")?;
+    run(&journey, "echo depois | tr a-z A-Z", "DEPOIS")?;
+    screen_has(&journey, "ANTES", true)?;
+    ensure!(!journey.has(".crash, [data-notice]")?, "{}", journey.text("body")?);
     Ok(())
 }

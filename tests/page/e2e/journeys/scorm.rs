@@ -72,7 +72,7 @@ fn download_all(student: &Journey) -> Result<String> {
 }
 
 /// The spreadsheet that a teacher gets for these files.
-fn graded(teacher: &Journey, files: &[(&str, &str)]) -> Result<String> {
+pub(crate) fn graded(teacher: &Journey, files: &[(&str, &str)]) -> Result<String> {
     teacher.goto("?cluster=1 machine")?;
     teacher.see(PROMPT)?;
     teacher.teachers_tool("class")?;

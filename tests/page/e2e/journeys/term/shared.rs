@@ -1,0 +1,93 @@
+//! Two students at one computer.
+
+use super::{ANA, BRUNO, Teacher, bring, download_all, go_home, open_list, sign, study};
+use crate::{kept, offered};
+use anyhow::{Result, ensure};
+use e2e::Journey;
+use e2e::kept::waits;
+use serde_json::json;
+
+/// Presses a button that has the page load anew for another student.
+fn change_student(device: &Journey, button: &str) -> Result<()> {
+    device.script("window.isFormer = true", &json!([]))?;
+    device.press(button)?;
+    device.wait_until("!window.isFormer && document.querySelector('[data-simulator=here] .home')")
+}
+
+#[test]
+fn her_file_at_a_classmates_computer_is_hers_alone() -> Result<()> {
+    let teacher = Teacher::new()?;
+    let (school, phone) = (teacher.new_device()?, teacher.new_device()?);
+    study(&phone, 'a', 1..=3)?;
+    let file = download_all(&phone, ANA)?;
+    study(&school, 'a', 1..=1)?;
+    study(&school, 'b', 1..=1)?;
+    bring(&school, &file)?;
+    change_student(&school, "[data-reply=mine-alone]")?;
+    teacher.agrees_with(&school, ANA, [3, 0])?;
+    change_student(&school, "[data-custody=return]")?;
+
+    bring(&school, &file)?;
+    school.see("[data-lesson-finished]")?;
+    school.press("[data-reply=look]")?;
+    teacher.agrees_with(&school, BRUNO, [1, 1])?;
+    open_list(&school)?;
+    school.press("[data-custody=mine]")?;
+    school.press("[data-reply=mine]")?;
+    school.see("[data-lesson-finished]")?;
+    let sheet = teacher.sheet(&[("a.json", &file), ("b.json", &download_all(&school, BRUNO)?)])?;
+    let is_remarked = |row: &str| row.contains("b.json") && row.contains("a.json");
+    ensure!(sheet.lines().any(|row| row.contains("Bruno") && is_remarked(row)), "{sheet}");
+    Ok(())
+}
+
+#[test]
+fn the_next_student_begins_empty_and_the_first_returns_and_leaves() -> Result<()> {
+    let teacher = Teacher::new()?;
+    let school = teacher.new_device()?;
+    study(&school, 'a', 1..=3)?;
+    download_all(&school, ANA)?;
+    school.wait_for_text("[data-student]", "Ana Lima")?;
+    sign(&school, BRUNO, "[type=submit]")?;
+    school.see("[data-reply=become]")?;
+    ensure!(school.script("return !window.offered", &json!([]))? == true, "he has her work");
+    change_student(&school, "[data-custody=not-me]")?;
+    study(&school, 'b', 1..=1)?;
+    teacher.agrees_with(&school, BRUNO, [0, 1])?;
+
+    sign(&school, ANA, "[type=submit]")?;
+    change_student(&school, "[data-reply=become]")?;
+    let everything = || school.script(&waits("return shelf.everything()"), &json!([]));
+    sign(&school, ANA, "[data-leave]")?;
+    teacher.counts(&offered(&school)?, [3, 0])?;
+    ensure!(everything()?.to_string().contains("Redes A"), "it went before she confirmed");
+    change_student(&school, "[data-reply=leave]")?;
+    let rest = everything()?.to_string();
+    ensure!(!rest.contains("Redes A") && !rest.contains("Ana Lima"), "{rest}");
+    school.see("[data-course-done='0']")?;
+    change_student(&school, "[data-custody=return]")?;
+    teacher.agrees_with(&school, BRUNO, [0, 1])
+}
+
+/// `tests/page/e2e/src/bin/keep/term.rs` tells the story of each lesson.
+#[test]
+fn what_an_earlier_release_kept_apart_comes_back_into_sight() -> Result<()> {
+    let teacher = Teacher::new()?;
+    for file in kept::files_named("storage-term.json")? {
+        let (school, _) = kept::browser_of(&file)?;
+        crate::open(&school, "?licao=redes-a")?;
+        school.see("[data-lesson-finished]")?;
+        go_home(&school)?;
+        school.wait_for_text("[data-open-lesson$='d.md'] [data-lack]", "só 1 de 3")?;
+        open_list(&school)?;
+        school.wait_for_text("[data-work*='a.md@']", "não é entregue · começado por Bruno")?;
+        school.wait_for_text("[data-work*='g.md@']", "não é entregue")?;
+        let file = download_all(&school, ["Ana Lima", "ana@example.org"])?;
+        let sheet = teacher.sheet(&[("a.json", &file)])?;
+        for row in ["A;3", "B;3", "C;3", "D;1", "E;2"] {
+            ensure!(sheet.matches(&format!("Redes {row};3;")).count() == 1, "{row}: {sheet}");
+        }
+        ensure!(!sheet.contains("Redes G") && !sheet.contains("Redes A;2"), "{sheet}");
+    }
+    Ok(())
+}
