@@ -167,6 +167,7 @@ fn as_json(row: &Row) -> Value {
         "like": row.like().collect::<Vec<_>>(),
         "error": row.graded.as_ref().err(),
         "build": row.build,
+        "given_up_at": row.given_up_at(),
     })
 }
 

@@ -1,12 +1,12 @@
 //! Counts one work: an event at a time for the page, or whole on any thread for the program.
 
 use super::edition::{Edition, Other, Plan};
-use super::grade::{Graded, Remark};
-use super::limit::Limit;
+use super::grade::Remark;
 use super::people::Sender;
+use super::recount::{Outcome, Recount};
 use super::texts::Own;
 use super::{Course, Row};
-use lesson::work::{Replay, ReplayError, Work};
+use lesson::work::{ReplayError, Work};
 
 /// The count of one row, which another thread can make.
 #[derive(Debug)]
@@ -32,9 +32,9 @@ impl Task<'_> {
             Err(why) => return Row::new(file, sender, Some(&work), None, Err(why)),
         };
         loop {
-            if let Some(graded) = count.step(&work) {
-                let graded = graded.map_err(|error| error.to_string());
-                return Row::new(file, sender, Some(&work), Some(count.plan), graded);
+            if let Some(outcome) = count.step(&work) {
+                let outcome = outcome.map_err(|error| error.to_string());
+                return Row::new(file, sender, Some(&work), Some(count.plan), outcome);
             }
         }
     }
@@ -44,19 +44,19 @@ impl Task<'_> {
 #[derive(Debug)]
 pub(super) struct Count {
     pub(super) plan: Plan,
-    replay: Option<(Replay, Limit)>,
-    first: Option<Graded>,
+    recount: Option<Recount>,
+    first: Option<Outcome>,
 }
 
 impl Count {
     pub(super) const fn new(plan: Plan) -> Self {
-        Self { plan, replay: None, first: None }
+        Self { plan, recount: None, first: None }
     }
 
-    pub(super) fn step(&mut self, work: &Work) -> Option<Result<Graded, ReplayError>> {
+    pub(super) fn step(&mut self, work: &Work) -> Option<Result<Outcome, ReplayError>> {
         let played = self.play(work).transpose()?;
-        self.replay = None;
-        let (mut graded, own) = match (self.first.take(), played) {
+        self.recount = None;
+        let (mut outcome, own) = match (self.first.take(), played) {
             (Some(first), own) => (first, own.ok()),
             (None, Ok(first)) if self.plan.other.is_some() => {
                 self.first = Some(first);
@@ -65,33 +65,33 @@ impl Count {
             (None, Ok(first)) => (first, None),
             (None, Err(error)) => return Some(Err(error)),
         };
+        // A count that was given up half-way cannot be held against a whole one.
+        let own = own.filter(|own| outcome.is_partial() || !own.is_partial()).map(|own| own.graded);
+        let graded = &mut outcome.graded;
         let count = own.as_ref().map(|own| (own.passed(), own.steps.len()));
         let remark = match (&self.plan.other, &own) {
             (Some((Other::Draw, _)), _) => Some(Remark::OtherDraw(count.unwrap_or_default().0)),
             // A word that the teacher has mended since is nothing to look into.
             (_, Some(own)) if own.reach() == graded.reach() => None,
             _ if self.plan.edition == Edition::Changed => Some(Remark::OtherText(count)),
-            _ => return Some(Ok(graded)),
+            _ => return Some(Ok(outcome)),
         };
         let mut remarks = Vec::from_iter(remark);
         remarks.extend(self.plan.evades_exam().then_some(Remark::NoExam));
         remarks.extend(own.into_iter().flat_map(|own| own.remarks).filter(Remark::is_about_replay));
         remarks.extend(graded.remarks.drain(..).filter(|remark| !remark.is_about_replay()));
         graded.remarks = remarks;
-        Some(Ok(graded))
+        Some(Ok(outcome))
     }
 
-    fn play(&mut self, work: &Work) -> Result<Option<Graded>, ReplayError> {
-        let Some((replay, limit)) = &mut self.replay else {
-            let other = self.plan.other.as_ref().filter(|_| self.first.is_some());
-            let lesson = other.map_or(&self.plan.lesson, |(_, lesson)| lesson);
-            self.replay = Some((Replay::new(work, lesson)?, Limit::default()));
-            return Ok(None);
-        };
-        if limit.is_exceeded(replay.played.desk.now(), replay.effort(), replay.next_act()) {
-            return Err(ReplayError::TooLong);
+    fn play(&mut self, work: &Work) -> Result<Option<Outcome>, ReplayError> {
+        if let Some(recount) = &mut self.recount {
+            return recount.step(work);
         }
-        let more = replay.step(&mut |_, _| {})?;
-        Ok((!more).then(|| Graded::of(work, &replay.played)))
+        self.recount = Some(match &self.plan.other {
+            Some((_, own)) if self.first.is_some() => Recount::new(work, own, true)?,
+            _ => Recount::new(work, &self.plan.lesson, self.plan.counts_in_own_text())?,
+        });
+        Ok(None)
     }
 }

@@ -84,6 +84,11 @@ impl Plan {
         self.lesson.exam.is_some() && is_ordinary
     }
 
+    /// Whether the lesson that counts is the one that the student saw.
+    pub(super) const fn counts_in_own_text(&self) -> bool {
+        self.other.is_none() && !matches!(self.edition, Edition::Changed | Edition::Missing)
+    }
+
     const fn plain(lesson: Lesson, edition: Edition) -> Self {
         Self {
             lesson,

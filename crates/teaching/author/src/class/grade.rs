@@ -2,6 +2,7 @@
 //! a total that was edited in the file changes nothing.
 
 use super::Trail;
+use super::recount::End;
 use lesson::player::{Failure, Player};
 use lesson::work::{self, Date, Deed, Played, Work};
 use serde::{Deserialize, Serialize};
@@ -110,14 +111,19 @@ impl Graded {
         (self.steps.iter().filter(held).count(), self.steps.len())
     }
 
+    /// Whether the last step has neither passed nor been left behind in an exam.
+    pub(super) fn has_open_step(&self) -> bool {
+        self.steps.last().is_some_and(|step| !step.passed && step.failure.is_none())
+    }
+
     /// The seconds as `12:05`.
     #[must_use]
     pub fn time(&self) -> String {
-        format!("{}:{:02}", self.seconds / 60, self.seconds % 60)
+        minutes_and_seconds(self.seconds)
     }
 
-    /// Counts a work that was played to its end.
-    pub(crate) fn of(work: &Work, played: &Played) -> Self {
+    /// Counts a work as far as it was played.
+    pub(super) fn of(work: &Work, played: &Played, end: End) -> Self {
         let steps: Vec<StepGrade> = (0..)
             .zip(&played.player.lesson().steps)
             .map(|(index, step)| {
@@ -152,7 +158,7 @@ impl Graded {
             remarks: Vec::new(),
         };
         graded.remarks.extend(other_count(work, &played.player));
-        if work.seen != 0 && work.seen != work::seen(&played.desk) {
+        if has_other_end(work, played, end) {
             graded.remarks.push(Remark::OtherEnd);
         }
         let late = played.player.lesson().limit.and_then(|limit| graded.late(work, limit));
@@ -175,6 +181,20 @@ impl Graded {
         let stopped_in_time = work.record.last.is_some_and(|last| delay(&last) <= 0);
         (ends.contains(&None) && !stopped_in_time).then_some(Remark::NoDates)
     }
+}
+
+pub(super) fn minutes_and_seconds(seconds: u64) -> String {
+    format!("{}:{:02}", seconds / 60, seconds % 60)
+}
+
+/// Whether the terminals differ from the file's, and what was not played cannot explain that.
+fn has_other_end(work: &Work, played: &Played, end: End) -> bool {
+    let is_final = match end {
+        End::Whole => true,
+        End::Idle => played.desk.quiet() && work.acts.last().is_none_or(|act| act.deed.is_work()),
+        End::Limit(_) => false,
+    };
+    is_final && work.seen != 0 && work.seen != work::seen(&played.desk)
 }
 
 /// The remark for a work whose learner saw another number of steps end than the replay did.
@@ -207,7 +227,7 @@ mod tests {
 
     fn graded(work: &Work) -> Graded {
         let lesson = lesson_of(work, &|_| None).unwrap();
-        Graded::of(work, &replay(work, &lesson, &mut |_, _| {}).unwrap())
+        Graded::of(work, &replay(work, &lesson, &mut |_, _| {}).unwrap(), End::Whole)
     }
 
     #[test]

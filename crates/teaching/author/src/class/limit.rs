@@ -2,7 +2,8 @@
 //!
 //! The effort counts the lab's events, also in the copies that checks ask, the steps of busy
 //! shells, and the commands. A lab that is left alone, and whose steady pace would take it far
-//! beyond the limit, is given up after half a simulated hour or a fifth of the limit.
+//! beyond the limit, is given up after half a simulated hour or a fifth of the limit. Loops
+//! before the student's last act are first paid from an [`Allowance`].
 
 use api::{SECOND_US, Timestamp};
 
@@ -12,6 +13,42 @@ const MAX_EFFORT: u64 = 10_000_000;
 const STRETCH_US: u64 = 15 * 60 * SECOND_US;
 /// A stretch ends sooner if it costs this much, as that of a loop without a pause does.
 const STRETCH_EFFORT: u64 = MAX_EFFORT / 10;
+/// What all loops of a work may cost beside the limit. It covers a minute of `echo` without a
+/// pause, or five minutes of `curl`.
+const LOOP_EFFORT: u64 = 20_000_000;
+/// A simulated second without a loop costs less than this.
+const CALM_EFFORT: u64 = 1_000;
+
+/// Pays for the loops of one replay. A loop is known by its pace, because it may also run in the
+/// background or in a container, and there are many ways to end it.
+#[derive(Debug, Default)]
+pub(super) struct Allowance {
+    paid: u64,
+    second: u64,
+    /// The effort at the last payment.
+    effort: u64,
+    /// What the present second may still cost before the allowance pays.
+    calm_left: u64,
+}
+
+impl Allowance {
+    /// Pays its share of what the replay has cost since the last payment.
+    pub(super) fn pay(&mut self, Timestamp(now_us): Timestamp, effort: u64) {
+        if self.second != now_us / SECOND_US {
+            self.second = now_us / SECOND_US;
+            self.calm_left = CALM_EFFORT;
+        }
+        let cost = effort - self.effort;
+        let calm = cost.min(self.calm_left);
+        self.effort = effort;
+        self.calm_left -= calm;
+        self.paid = LOOP_EFFORT.min(self.paid + cost - calm);
+    }
+
+    pub(super) const fn paid(&self) -> u64 {
+        self.paid
+    }
+}
 
 /// Follows one replay.
 #[derive(Debug, Default)]
@@ -25,8 +62,15 @@ pub(super) struct Limit {
 }
 
 impl Limit {
-    /// Whether the replay is over the limit, or will be far over it by its next act or its end.
-    pub(super) fn is_exceeded(&mut self, now: Timestamp, effort: u64, next_act: Timestamp) -> bool {
+    /// Whether the replay is over the limit, or will be far over it at the `horizon`, up to which
+    /// it has to go on without an act.
+    pub(super) fn is_exceeded(
+        &mut self,
+        now: Timestamp,
+        effort: u64,
+        next_act: Timestamp,
+        horizon: Timestamp,
+    ) -> bool {
         if effort > MAX_EFFORT {
             return true;
         }
@@ -38,7 +82,7 @@ impl Limit {
         }
         let is_steady = is_left_alone && self.is_steady;
         *self = Self { since: now, effort_before: effort, is_steady: is_left_alone, next_act };
-        let stretches_to_come = next_act.since_us(now) / length_us.max(SECOND_US);
+        let stretches_to_come = horizon.since_us(now) / length_us.max(SECOND_US);
         is_steady && spent.saturating_mul(stretches_to_come) > 2 * MAX_EFFORT
     }
 }
@@ -55,12 +99,28 @@ mod tests {
         let mut minute = 0;
         loop {
             let (end, pace) = stretches.iter().find(|(end, _)| minute < *end)?;
-            if limit.is_exceeded(instant(minute), effort, instant(*end)) {
+            if limit.is_exceeded(instant(minute), effort, instant(*end), instant(*end)) {
                 return Some(minute);
             }
             effort += pace;
             minute += 1;
         }
+    }
+
+    /// What the allowance pays of so many seconds, each of which has ten events of this cost.
+    fn paid(seconds: u64, cost: u64) -> u64 {
+        let mut allowance = Allowance::default();
+        for event in 0..seconds * 10 {
+            allowance.pay(Timestamp(SECOND_US + event * SECOND_US / 10), (event + 1) * cost);
+        }
+        allowance.paid()
+    }
+
+    #[test]
+    fn the_allowance_pays_only_for_loops_and_only_once() {
+        assert_eq!(paid(3_600, 50), 0);
+        assert_eq!(paid(60, 25_000), 60 * (250_000 - CALM_EFFORT));
+        assert_eq!(paid(3_600, 25_000), LOOP_EFFORT);
     }
 
     #[test]

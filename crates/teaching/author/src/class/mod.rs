@@ -16,9 +16,11 @@ mod moodle;
 mod names;
 mod owners;
 mod people;
+mod recount;
 mod remarks;
 mod report;
 mod spreadsheet;
+mod tail;
 mod texts;
 mod trail;
 

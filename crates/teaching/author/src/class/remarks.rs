@@ -1,8 +1,10 @@
 //! The sentences beside a work's grade: remarks that a teacher should look into, and notes.
 
 use super::copies::Likeness;
+use super::grade::minutes_and_seconds;
+use super::recount::End;
 use super::{Edition, Row};
-use crate::Remark;
+use crate::{Graded, Remark};
 use lesson::work::Build;
 use locale::say;
 
@@ -12,6 +14,9 @@ impl Row {
             Ok(graded) => graded.remarks.iter().map(|remark| self.worded(remark)).collect(),
             Err(why) => vec![why.clone()],
         };
+        if let Some(second) = self.given_up_at() {
+            out.insert(0, self.worded_limit(second));
+        }
         if let Some(name) = &self.signed_as {
             out.insert(0, say!("class.remark.other-name", owner = self.name, name));
         }
@@ -29,6 +34,18 @@ impl Row {
             out.push(say!("class.remark.solutions", count = graded.solutions(), steps));
         }
         out
+    }
+
+    fn has_open_step(&self) -> bool {
+        self.graded.as_ref().is_ok_and(Graded::has_open_step)
+    }
+
+    fn worded_limit(&self, second: u64) -> String {
+        let time = minutes_and_seconds(second);
+        if self.has_open_step() {
+            return say!("class.remark.given-up", time);
+        }
+        say!("class.remark.given-up-after-steps", time)
     }
 
     fn files(&self, likeness: Likeness) -> Option<String> {
@@ -93,6 +110,7 @@ impl Row {
         let source = self.files(Likeness::Source).map(|files| say!("class.note.source", files));
         let twice = is_twice.then(|| say!("class.note.twice"));
         let doubted = self.doubted.as_ref().map(|file| say!("class.note.doubted-text", file));
-        [edition, doubted, source, twice].into_iter().flatten().collect()
+        let idle = (self.end == End::Idle && self.has_open_step()).then(|| say!("class.note.idle"));
+        [edition, doubted, source, twice, idle].into_iter().flatten().collect()
     }
 }

@@ -5,6 +5,7 @@ use super::edition::{Edition, Plan};
 use super::handed::base;
 use super::owners::Signature;
 use super::people::{Person, Sender};
+use super::recount::{End, Outcome};
 use crate::Graded;
 use lesson::work::Work;
 use locale::{say, text};
@@ -58,6 +59,7 @@ pub struct Row {
     pub(super) print: u64,
     /// Equal for all works of a learner: the place among the class's people.
     pub(super) person: usize,
+    pub(super) end: End,
 }
 
 /// What a learner gets one grade for: a lesson in all its versions and translations.
@@ -82,8 +84,12 @@ impl Row {
         sender: &Sender,
         work: Option<&Work>,
         plan: Option<Plan>,
-        graded: Result<Graded, String>,
+        outcome: Result<Outcome, String>,
     ) -> Self {
+        let (graded, end) = match outcome {
+            Ok(Outcome { graded, end }) => (Ok(graded), end),
+            Err(why) => (Err(why), End::default()),
+        };
         let signed = work.and_then(|work| work.name.as_deref());
         let beginner = work.and_then(|work| work.record.student.as_ref());
         let lesson = plan.as_ref().map(|plan| plan.shown.as_ref().unwrap_or(&plan.lesson));
@@ -115,6 +121,7 @@ impl Row {
             build: work.and_then(|work| work.head.build.clone()),
             source: plan.and_then(|plan| plan.source),
             graded,
+            end,
             print: work.map_or(0, |work| lesson::work::edition(&work.to_text())),
             like: Vec::new(),
             person: sender.person,
@@ -128,6 +135,16 @@ impl Row {
     #[must_use]
     pub fn passed(&self) -> usize {
         self.graded.as_ref().map_or(0, Graded::passed)
+    }
+
+    /// The simulated second in which the replay was given up, if it was. The grade then has only
+    /// the steps up to there.
+    #[must_use]
+    pub const fn given_up_at(&self) -> Option<u64> {
+        match self.end {
+            End::Limit(second) => Some(second),
+            End::Whole | End::Idle => None,
+        }
     }
 
     /// The mark in tenths, from 0 to 100; none without steps.

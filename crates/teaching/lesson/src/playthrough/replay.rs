@@ -147,6 +147,12 @@ impl Replay {
         Timestamp(self.again.due())
     }
 
+    /// Whether an act of the learner is still to come. What the page does by itself is none.
+    #[must_use]
+    pub fn has_work_left(&self) -> bool {
+        self.again.has_work_left()
+    }
+
     /// The files that nano or vi has saved with the last event or act.
     #[must_use]
     pub fn saved(&self) -> &[MachineFile] {

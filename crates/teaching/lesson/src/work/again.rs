@@ -35,6 +35,8 @@ pub struct Again {
     acts: VecDeque<Act>,
     /// Number of acts at the beginning.
     all: usize,
+    /// So many of the last acts are the page's own, such as the sizes of terminals.
+    trailing: usize,
     end: u64,
     passed: u32,
     /// Microseconds by which this replay is behind the work.
@@ -58,6 +60,7 @@ impl Again {
         Self {
             acts,
             all,
+            trailing: work.acts.iter().rev().take_while(|act| !act.deed.is_work()).count(),
             end,
             passed,
             later: 0,
@@ -93,6 +96,11 @@ impl Again {
     /// The instant of the next act, or else of the end.
     pub(crate) fn due(&self) -> u64 {
         self.acts.front().map_or(self.end, |act| act.at) + self.later
+    }
+
+    /// Whether an act of the learner is still to come.
+    pub(crate) fn has_work_left(&self) -> bool {
+        self.acts.len() > self.trailing
     }
 
     /// Whether an act came out otherwise than the work held it.

@@ -1,0 +1,87 @@
+//! Plays one work in one text, as far as a grade needs it and can afford it.
+
+use super::grade::Graded;
+use super::limit::{Allowance, Limit};
+use super::tail::{Tail, Wait};
+use api::{SECOND_US, Timestamp};
+use lesson::Lesson;
+use lesson::work::{Replay, ReplayError, Work};
+use serde::{Deserialize, Serialize};
+
+/// Where a replay has ended.
+#[derive(Clone, Copy, Debug, Default, PartialEq, Eq, Serialize, Deserialize)]
+pub(super) enum End {
+    /// At the work's own end.
+    #[default]
+    Whole,
+    /// Behind the last act, where the lab was only left open.
+    Idle,
+    /// At the limit of effort, in this simulated second.
+    Limit(u64),
+}
+
+/// What a replay has proved.
+#[derive(Debug)]
+pub(super) struct Outcome {
+    pub(super) graded: Graded,
+    pub(super) end: End,
+}
+
+impl Outcome {
+    /// Whether the part that was given up might have passed further steps.
+    pub(super) fn is_partial(&self) -> bool {
+        matches!(self.end, End::Limit(_)) && self.graded.has_open_step()
+    }
+}
+
+/// A replay with what ends it early.
+#[derive(Debug)]
+pub(super) struct Recount {
+    replay: Replay,
+    limit: Limit,
+    allowance: Allowance,
+    tail: Tail,
+}
+
+impl Recount {
+    pub(super) fn new(
+        work: &Work,
+        lesson: &Lesson,
+        is_own_text: bool,
+    ) -> Result<Self, ReplayError> {
+        Ok(Self {
+            replay: Replay::new(work, lesson)?,
+            limit: Limit::default(),
+            allowance: Allowance::default(),
+            tail: Tail::new(work, is_own_text),
+        })
+    }
+
+    /// Plays one event or one act, and gives the outcome after the last one.
+    pub(super) fn step(&mut self, work: &Work) -> Result<Option<Outcome>, ReplayError> {
+        let has_more = self.replay.step(&mut |_, _| {})?;
+        let end = if has_more { self.early_end() } else { Some(End::Whole) };
+        let Some(end) = end else { return Ok(None) };
+        let graded = Graded::of(work, &self.replay.played, end);
+        Ok(Some(Outcome { graded, end }))
+    }
+
+    fn early_end(&mut self) -> Option<End> {
+        let now @ Timestamp(now_us) = self.replay.played.desk.now();
+        let next_act = self.replay.next_act();
+        let horizon = if self.replay.has_work_left() {
+            self.allowance.pay(now, self.replay.effort());
+            next_act
+        } else {
+            match self.tail.wait(&self.replay.played) {
+                Wait::Until(end) if end < now => return Some(End::Idle),
+                Wait::Until(end) => end.min(next_act),
+                Wait::ForCalm => next_act,
+                Wait::ForStep => now,
+            }
+        };
+        let effort = self.replay.effort() - self.allowance.paid();
+        let is_exceeded = self.limit.is_exceeded(now, effort, next_act, horizon);
+        is_exceeded.then_some(End::Limit(now_us / SECOND_US))
+    }
+}
