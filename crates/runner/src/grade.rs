@@ -4,10 +4,10 @@ use crate::clock;
 use crate::teach::{Table, lesson_text};
 use anyhow::{Context, Result, ensure};
 use author::Graded;
-use author::class::{Class, Report, Row, has_ending, is_visible, may_hold_work};
+use author::class::{Class, Hurdle, Report, Row, has_ending, is_visible, may_hold_work};
 use lesson::format::encoding::{FIRST_BYTES, is_binary};
 use lesson::format::exam::plain_identity;
-use locale::{say, text};
+use locale::{Tongue, say, text};
 use rayon::prelude::*;
 use serde_json::{Value, json};
 use std::fs;
@@ -168,6 +168,7 @@ fn as_json(row: &Row) -> Value {
         "error": row.graded.as_ref().err(),
         "build": row.build,
         "given_up_at": row.given_up_at(),
+        "journal": row.journal(),
     })
 }
 
@@ -210,8 +211,14 @@ fn trail(out: &mut impl Write, row: &Row) -> Result<()> {
     if !trail.drawn.is_empty() {
         writeln!(out, "  {}", say!("files.drawn", values = trail.drawn))?;
     }
-    for (command, failed) in &trail.commands {
-        writeln!(out, "{} {command}", if *failed { '✗' } else { ' ' })?;
+    for step in row.trail_by_step(Tongue::reader()) {
+        if !step.heading.is_empty() {
+            writeln!(out, "\n{}", step.heading)?;
+        }
+        step.lines.iter().try_for_each(|line| writeln!(out, "{}", line.text))?;
+    }
+    if !trail.answers.is_empty() {
+        writeln!(out)?;
     }
     for (question, answer) in &trail.answers {
         writeln!(out, "  {question} → {answer}")?;
@@ -222,13 +229,26 @@ fn trail(out: &mut impl Write, row: &Row) -> Result<()> {
     Ok(writeln!(out)?)
 }
 
+fn hurdle(out: &mut impl Write, hurdle: &Hurdle<'_>) -> Result<()> {
+    let heading = hurdle.heading;
+    let headline = match hurdle.stopped {
+        0 => say!("enxame.grade.stumbled", count = hurdle.stumbled, heading),
+        count => say!("enxame.grade.stuck", count, heading),
+    };
+    writeln!(out, "  {headline}")?;
+    for reason in hurdle.reasons(Tongue::reader()) {
+        writeln!(out, "    {reason}")?;
+    }
+    Ok(())
+}
+
 fn summary(out: &mut impl Write, report: &Report) -> Result<()> {
     let sheets = report.sheets();
     for sheet in &sheets {
         if sheet.first.headings.is_empty() {
             continue;
         }
-        let (done, all) = (sheet.finished(), sheet.rows.len());
+        let (done, all) = (sheet.finished(), sheet.students().len());
         writeln!(
             out,
             "\n{}",
@@ -237,9 +257,7 @@ fn summary(out: &mut impl Write, report: &Report) -> Result<()> {
         if let Some(file) = &sheet.first.source {
             writeln!(out, "  {}", say!("enxame.grade.checked-with", file))?;
         }
-        for (heading, count) in sheet.stuck() {
-            writeln!(out, "  {}", say!("enxame.grade.stuck", count, heading))?;
-        }
+        sheet.hurdles().iter().try_for_each(|step| hurdle(out, step))?;
     }
     if sheets.len() > 1 {
         writeln!(out, "\n{}", say!("enxame.grade.totals"))?;
@@ -247,6 +265,7 @@ fn summary(out: &mut impl Write, report: &Report) -> Result<()> {
             writeln!(out, "{:>9}  {}", format!("{}/{}", total.passed, total.steps), total.name)?;
         }
     }
-    writeln!(out, "\n{}", say!("enxame.grade.caveat"))?;
+    writeln!(out, "\n{}", say!("enxame.grade.legend"))?;
+    writeln!(out, "{}", say!("enxame.grade.caveat"))?;
     Ok(())
 }

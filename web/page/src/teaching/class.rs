@@ -6,7 +6,7 @@ use super::Action;
 use crate::shared::{DropTarget, Intent, Screen};
 use crate::widgets::{chooser, send, yes};
 use author::Graded;
-use author::class::{Decimal, Report, Row, Sheet};
+use author::class::{Decimal, Report, Row, Sheet, TrailLine};
 use locale::{Tongue, say, text};
 use wire::{Counted, Export};
 use yew::prelude::*;
@@ -156,17 +156,30 @@ fn results(tongue: Tongue, report: &Report) -> Vec<Html> {
     out
 }
 
+/// The steps at which students stopped, and then those at which they only stumbled.
+fn hurdles(tongue: Tongue, sheet: &Sheet<'_>, out: &mut Vec<Html>) {
+    let all = sheet.students().len();
+    let mut last_title = None;
+    for hurdle in sheet.hurdles() {
+        let (title, count) = match hurdle.stopped {
+            0 => (text!(tongue => "files.stumbled"), hurdle.stumbled),
+            count => (text!(tongue => "files.stuck"), count),
+        };
+        if last_title.replace(title) != Some(title) {
+            out.push(text("h4", title));
+        }
+        out.push(text("p", &[hurdle.heading, ": ", &of(tongue, count, all)].concat()));
+        let reasons = hurdle.reasons(tongue).iter().map(|reason| text("li", reason)).collect();
+        out.push(tag("ul", &[("class", "hurdle")], reasons));
+    }
+}
+
 fn lesson(tongue: Tongue, sheet: &Sheet<'_>, out: &mut Vec<Html>) {
     let Row { title, headings, source, .. } = sheet.first;
     out.push(text("h3", title));
     out.extend(source.as_ref().map(|file| text("p", &say!(tongue => "files.source", file))));
-    let all = sheet.rows.len();
-    for (k, (heading, count)) in sheet.stuck().into_iter().enumerate() {
-        if k == 0 {
-            out.push(text("h4", text!(tongue => "files.stuck")));
-        }
-        out.push(text("p", &[heading, ": ", &of(tongue, count, all)].concat()));
-    }
+    let all = sheet.students().len();
+    hurdles(tongue, sheet, out);
     let mut head: Vec<Html> = [
         text!(tongue => "files.learner"),
         text!(tongue => "files.steps"),
@@ -244,14 +257,13 @@ fn trail(tongue: Tongue, row: &Row, Graded { trail, dates, .. }: &Graded) -> Htm
         out.push(text("p", &say!(tongue => "files.drawn", values = trail.drawn)));
     }
     out.push(with("a", &replay, text!(tongue => "files.replay")));
-    let commands = trail.commands.iter().map(|(line, failed)| match failed {
-        true => with("div", &[("class", "c-err")], &["✗ ", line].concat()),
-        false => text("div", &["  ", line].concat()),
-    });
-    out.extend([
-        text("h4", text!(tongue => "files.commands")),
-        tag("pre", &[], commands.collect()),
-    ]);
+    out.push(text("h4", text!(tongue => "files.commands")));
+    for step in row.trail_by_step(tongue) {
+        if !step.heading.is_empty() {
+            out.push(text("h5", &step.heading));
+        }
+        out.push(tag("pre", &[], step.lines.iter().map(trail_line).collect()));
+    }
     for (question, answer) in &trail.answers {
         out.push(tag("p", &[], vec![[question, " "].concat().into(), text("b", answer)]));
     }
@@ -259,6 +271,13 @@ fn trail(tongue: Tongue, row: &Row, Graded { trail, dates, .. }: &Graded) -> Htm
         out.extend([text("h4", path), text("pre", content)]);
     }
     tag("div", &[("class", "trail")], out)
+}
+
+fn trail_line(line: &TrailLine) -> Html {
+    if line.has_failed {
+        return with("div", &[("class", "c-err")], &line.text);
+    }
+    text("div", &line.text)
 }
 
 fn work(tongue: Tongue, row: &Row) -> Html {

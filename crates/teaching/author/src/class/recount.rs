@@ -5,6 +5,7 @@ use super::limit::{Allowance, Limit};
 use super::tail::{Tail, Wait};
 use api::{SECOND_US, Timestamp};
 use lesson::Lesson;
+use lesson::playthrough::StepJournal;
 use lesson::work::{Replay, ReplayError, Work};
 use serde::{Deserialize, Serialize};
 
@@ -25,6 +26,9 @@ pub(super) enum End {
 pub(super) struct Outcome {
     pub(super) graded: Graded,
     pub(super) end: End,
+    pub(super) journal: Vec<StepJournal>,
+    /// The values that were drawn for the student.
+    pub(super) drawn: Vec<String>,
 }
 
 impl Outcome {
@@ -61,9 +65,18 @@ impl Recount {
     pub(super) fn step(&mut self, work: &Work) -> Result<Option<Outcome>, ReplayError> {
         let has_more = self.replay.step(&mut |_, _| {})?;
         let end = if has_more { self.early_end() } else { Some(End::Whole) };
-        let Some(end) = end else { return Ok(None) };
-        let graded = Graded::of(work, &self.replay.played, end);
-        Ok(Some(Outcome { graded, end }))
+        Ok(end.map(|end| self.outcome(work, end)))
+    }
+
+    fn outcome(&self, work: &Work, end: End) -> Outcome {
+        let played = &self.replay.played;
+        let mut journal = self.replay.journal();
+        if matches!(end, End::Limit(_)) {
+            // The student may have met these checks in the part that was not played.
+            journal[played.player.current()].open_checks.clear();
+        }
+        let drawn = played.player.lesson().drawn.iter().map(|(_, value)| value.clone()).collect();
+        Outcome { graded: Graded::of(work, played, end), end, journal, drawn }
     }
 
     fn early_end(&mut self) -> Option<End> {

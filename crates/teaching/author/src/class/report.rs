@@ -7,6 +7,7 @@ use super::owners::Signature;
 use super::people::{Person, Sender};
 use super::recount::{End, Outcome};
 use crate::Graded;
+use lesson::playthrough::StepJournal;
 use lesson::work::Work;
 use locale::{say, text};
 use serde::{Deserialize, Serialize};
@@ -60,6 +61,9 @@ pub struct Row {
     /// Equal for all works of a learner: the place among the class's people.
     pub(super) person: usize,
     pub(super) end: End,
+    pub(super) journal: Vec<StepJournal>,
+    /// The values that were drawn for the learner.
+    pub(super) drawn: Vec<String>,
 }
 
 /// What a learner gets one grade for: a lesson in all its versions and translations.
@@ -86,9 +90,9 @@ impl Row {
         plan: Option<Plan>,
         outcome: Result<Outcome, String>,
     ) -> Self {
-        let (graded, end) = match outcome {
-            Ok(Outcome { graded, end }) => (Ok(graded), end),
-            Err(why) => (Err(why), End::default()),
+        let (graded, end, journal, drawn) = match outcome {
+            Ok(Outcome { graded, end, journal, drawn }) => (Ok(graded), end, journal, drawn),
+            Err(why) => (Err(why), End::default(), Vec::new(), Vec::new()),
         };
         let signed = work.and_then(|work| work.name.as_deref());
         let beginner = work.and_then(|work| work.record.student.as_ref());
@@ -122,6 +126,8 @@ impl Row {
             source: plan.and_then(|plan| plan.source),
             graded,
             end,
+            journal,
+            drawn,
             print: work.map_or(0, |work| lesson::work::edition(&work.to_text())),
             like: Vec::new(),
             person: sender.person,
@@ -153,6 +159,11 @@ impl Row {
         (self.passed() * 100 + steps / 2).checked_div(steps)
     }
 
+    /// Orders a learner's works in one lesson. The greatest one counts.
+    fn rank(&self) -> impl Ord {
+        (self.tenths(), self.passed(), &self.file)
+    }
+
     /// The place of the first step that was not passed.
     pub(super) fn stuck_at(&self) -> Option<usize> {
         self.graded.as_ref().ok()?.steps.iter().position(|step| !step.passed)
@@ -174,30 +185,39 @@ pub struct Sheet<'r> {
 }
 
 impl Sheet<'_> {
+    /// The best work of each student, who may have handed in several attempts.
+    #[must_use]
+    pub fn students(&self) -> Vec<&Row> {
+        let mut best: Vec<&Row> = Vec::new();
+        for row in &self.rows {
+            match best.iter_mut().find(|other| other.person == row.person) {
+                Some(other) if other.rank() <= row.rank() => *other = row,
+                Some(_) => {}
+                None => best.push(row),
+            }
+        }
+        best
+    }
+
     /// How many students passed the step with this index.
     #[must_use]
     pub fn passed(&self, step: usize) -> usize {
-        let graded = self.rows.iter().filter_map(|row| row.graded.as_ref().ok());
+        let graded = self.students().into_iter().filter_map(|row| row.graded.as_ref().ok());
         graded.filter(|it| it.steps.get(step).is_some_and(|step| step.passed)).count()
     }
 
     /// How many students passed all steps.
     #[must_use]
     pub fn finished(&self) -> usize {
-        self.rows.iter().filter(|row| !row.headings.is_empty() && row.stuck_at().is_none()).count()
+        let students = self.students();
+        students.iter().filter(|row| !row.headings.is_empty() && row.stuck_at().is_none()).count()
     }
 
     /// The steps where students stopped, with their counts, highest first.
     #[must_use]
     pub fn stuck(&self) -> Vec<(&str, usize)> {
-        let mut out: Vec<(&str, usize)> = Vec::new();
-        for (step, heading) in self.first.headings.iter().enumerate() {
-            let count = self.rows.iter().filter(|row| row.stuck_at() == Some(step)).count();
-            if count > 0 {
-                out.insert(out.partition_point(|other| other.1 >= count), (heading, count));
-            }
-        }
-        out
+        let stopping = self.hurdles().into_iter().filter(|hurdle| hurdle.stopped > 0);
+        stopping.map(|hurdle| (hurdle.heading, hurdle.stopped)).collect()
     }
 }
 
@@ -264,7 +284,7 @@ impl Report {
             let mut total = Total { name, passed: 0, steps: 0, person };
             for lesson in &lessons {
                 let works = own.rows.iter().filter(|row| row.column == lesson.first.column);
-                let best = works.max_by_key(|row| (row.tenths(), row.passed(), &row.file));
+                let best = works.max_by_key(|row| row.rank());
                 total.passed += best.map_or(0, |row| row.passed());
                 total.steps += best.unwrap_or(&lesson.first).headings.len();
             }

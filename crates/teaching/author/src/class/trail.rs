@@ -1,12 +1,17 @@
 //! What a learner did in a work, for a teacher to read: commands, answers and files.
 
+use super::Row;
 use super::report::plain;
+use lesson::playthrough::{OpenCheck, StepJournal, TypedLine};
 use lesson::work::{Deed, Played, Work};
+use locale::{Tongue, say};
 use serde::{Deserialize, Serialize};
 
 /// So many files are shown, each with so many bytes at most.
 const MOST_FILES: usize = 20;
 const MOST_BYTES: u64 = 20_000;
+/// An error is quoted with so many letters at most.
+const MOST_LETTERS: usize = 300;
 
 /// The trail of one work.
 #[derive(Clone, Debug, Default, PartialEq, Eq, Serialize, Deserialize)]
@@ -43,6 +48,81 @@ impl Trail {
             link: work.to_link(),
         }
     }
+}
+
+/// The part of a trail that belongs to one step, ready to be shown.
+#[derive(Clone, Debug, PartialEq, Eq)]
+#[non_exhaustive]
+pub struct TrailStep {
+    /// The step's heading. It is empty in a free lab.
+    pub heading: String,
+    /// The commands with their errors, and then the checks that stayed open.
+    pub lines: Vec<TrailLine>,
+}
+
+/// A line of a [`TrailStep`].
+#[derive(Clone, Debug, PartialEq, Eq)]
+#[non_exhaustive]
+pub struct TrailLine {
+    /// The text, behind a sign or an indentation.
+    pub text: String,
+    /// Whether it is a command that failed.
+    pub has_failed: bool,
+}
+
+impl Row {
+    /// What was done in each step, and then after the last one. It is empty without a grade.
+    #[must_use]
+    pub fn journal(&self) -> &[StepJournal] {
+        &self.journal
+    }
+
+    /// The learner's commands under the steps in which they were typed.
+    #[must_use]
+    pub fn trail_by_step(&self, tongue: Tongue) -> Vec<TrailStep> {
+        let mut steps = Vec::new();
+        for (step, journal) in self.journal.iter().enumerate() {
+            let heading = match self.headings.get(step) {
+                Some(heading) => heading.clone(),
+                None if self.headings.is_empty() => String::new(),
+                None => say!(tongue => "class.trail.after-steps"),
+            };
+            let mut lines = Vec::from_iter(journal.commands.iter().flat_map(command_lines));
+            for check in &journal.open_checks {
+                let text = say!(tongue => "class.trail.open-check", check = check_text(check));
+                lines.push(TrailLine { text: format!("○ {text}"), has_failed: false });
+            }
+            steps.push(TrailStep { heading, lines });
+        }
+        steps.retain(|step| !step.lines.is_empty());
+        steps
+    }
+}
+
+fn command_lines(typed: &TypedLine) -> Vec<TrailLine> {
+    let (sign, has_failed) = match typed.exit {
+        None => ('…', false),
+        Some(0) => (' ', false),
+        Some(_) => ('✗', true),
+    };
+    let text = lines(&format!("{sign} {} $ {}", typed.terminal, typed.line));
+    let mut shown = vec![TrailLine { text, has_failed }];
+    if let Some(error) = error_text(typed) {
+        shown.push(TrailLine { text: format!("    {error}"), has_failed: false });
+    }
+    shown
+}
+
+pub(super) fn error_text(typed: &TypedLine) -> Option<String> {
+    let error = plain(&typed.error.as_ref()?.replace('\n', " "));
+    Some(match error.char_indices().nth(MOST_LETTERS) {
+        Some((end, _)) => format!("{}…", &error[..end]),
+        None => error,
+    })
+}
+
+pub(super) fn check_text(check: &OpenCheck) -> String {
+    plain(&check.text).replace('`', "")
 }
 
 fn lines(text: &str) -> String {

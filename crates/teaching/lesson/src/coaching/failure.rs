@@ -5,12 +5,20 @@ use shell::Finished;
 
 /// The sentence that quotes an error which no rule knows.
 pub(crate) fn failure(last: &Finished, tongue: Tongue) -> Option<String> {
-    let note = last.notes.last().filter(|note| note.is_refusal() || last.stderr.is_empty());
-    if note == Some(&api::note!("note.word.already-so")) {
+    if telling_note(last) == Some(&api::note!("note.word.already-so")) {
         return Some(say!(tongue => "coach.already-so") + " ");
     }
-    let why = note.map(|note| note.worded(&tongue.wording())).or_else(|| refusal(last))?;
+    let why = reason(last, tongue)?;
     Some(say!(tongue => "coach.failed", why) + " ")
+}
+
+/// Why a command failed, in the lab's words or else in its own.
+pub(crate) fn reason(last: &Finished, tongue: Tongue) -> Option<String> {
+    telling_note(last).map(|note| note.worded(&tongue.wording())).or_else(|| refusal(last))
+}
+
+fn telling_note(last: &Finished) -> Option<&api::Note> {
+    last.notes.last().filter(|note| note.is_refusal() || last.stderr.is_empty())
 }
 
 /// The reason in what a failed command wrote, without what the daemon puts before it.

@@ -14,6 +14,7 @@ mod driver;
 pub(crate) mod forecast;
 mod happened;
 mod history;
+mod journal;
 pub(crate) mod replay;
 mod trail;
 mod way_back;
@@ -22,6 +23,7 @@ mod witness;
 pub use checkpoint::Branch;
 pub use happened::{Cause, Happened};
 pub use history::History;
+pub use journal::{OpenCheck, StepJournal, TypedLine};
 pub use way_back::offer::{Way, WayBack};
 pub use witness::Witness;
 

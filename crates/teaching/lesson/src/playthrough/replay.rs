@@ -1,10 +1,11 @@
 //! A learner's work, played again: at once, or an event at a time.
 
+use super::journal::{Journal, StepJournal};
 use super::{Cause, Happened, Playthrough};
 use crate::format::lesson::Lesson;
 use crate::player::Player;
 use crate::script::Next;
-use crate::work::{Act, Again, Record, Turn, Work, text_of};
+use crate::work::{Act, Again, Deed, Record, Turn, Work, text_of};
 use api::Timestamp;
 use locale::say;
 use shell::{Desk, Finished, FinishedLine, MachineFile};
@@ -89,6 +90,7 @@ pub struct Replay {
     pub played: Played,
     playthrough: Playthrough,
     again: Again,
+    journal: Journal,
     saved: Vec<MachineFile>,
 }
 
@@ -108,7 +110,8 @@ impl Replay {
             acts: Vec::new(),
             record: Record::default(),
         };
-        Ok(Self { played, playthrough, again: Again::new(work), saved: Vec::new() })
+        let journal = Journal::new(&played.player);
+        Ok(Self { played, playthrough, journal, again: Again::new(work), saved: Vec::new() })
     }
 
     /// Plays one event or one act. Whether there is more.
@@ -119,6 +122,9 @@ impl Replay {
         let turn = self.again.next(&self.played.desk, Some(&self.played.player));
         if let Turn::Do(act) = &turn {
             before(&self.played.desk, act);
+            if act.deed == Deed::Skip {
+                self.journal.before_skip(&self.played);
+            }
         }
         self.played.exchange_lab(&mut self.playthrough);
         let happened = self.playthrough.repeat(turn);
@@ -130,6 +136,7 @@ impl Replay {
             self.played.record.note(&act.deed, &self.played.player, &self.played.desk);
             self.played.acts.push(act.clone());
         }
+        self.journal.see(&happened, &self.played);
         self.saved = std::mem::take(&mut happened.saved);
         self.played.note(happened, self.played.desk.now());
         Ok(true)
@@ -151,6 +158,12 @@ impl Replay {
     #[must_use]
     pub fn has_work_left(&self) -> bool {
         self.again.has_work_left()
+    }
+
+    /// What was done in each step so far. One more entry holds what came after the last step.
+    #[must_use]
+    pub fn journal(&self) -> Vec<StepJournal> {
+        self.journal.steps(&self.played)
     }
 
     /// The files that nano or vi has saved with the last event or act.

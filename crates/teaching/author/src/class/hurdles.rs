@@ -1,0 +1,129 @@
+//! The steps at which a class had trouble, and why: the commonest open check and error of each.
+
+use super::trail::{check_text, error_text};
+use super::{Row, Sheet};
+use locale::{Tongue, say};
+use std::cmp::Reverse;
+use std::collections::BTreeMap;
+
+/// A step at which students stopped or stumbled.
+#[derive(Clone, Debug, Default)]
+#[non_exhaustive]
+pub struct Hurdle<'r> {
+    /// The step's heading.
+    pub heading: &'r str,
+    /// For so many students it is the first step that they did not pass.
+    pub stopped: usize,
+    /// So many others met an error in it, gave a wrong answer or left it open.
+    pub stumbled: usize,
+    answered_wrongly: usize,
+    checks: Tally<usize>,
+    errors: Tally<String>,
+}
+
+impl Hurdle<'_> {
+    /// The sentences below the step's heading. That heading counts those who stopped, or else
+    /// those who stumbled.
+    #[must_use]
+    pub fn reasons(&self, tongue: Tongue) -> Vec<String> {
+        let mut reasons = Vec::new();
+        if self.stopped > 0 && self.stumbled > 0 {
+            reasons.push(say!(tongue => "class.step.also-stumbled", count = self.stumbled));
+        }
+        if let Some((check, count)) = self.checks.commonest() {
+            reasons.push(say!(tongue => "class.step.open-check", count, check));
+        }
+        if let Some((error, count)) = self.errors.commonest() {
+            reasons.push(say!(tongue => "class.step.error", count, error));
+        }
+        if self.answered_wrongly > 0 {
+            reasons.push(say!(tongue => "class.step.wrong-answer", count = self.answered_wrongly));
+        }
+        reasons
+    }
+
+    fn add(&mut self, row: &Row, step: usize) {
+        let (Ok(graded), Some(journal)) = (&row.graded, row.journal.get(step)) else { return };
+        let has_wrong_answer = graded.steps.get(step).is_some_and(|own| own.wrong > 0);
+        self.answered_wrongly += usize::from(has_wrong_answer);
+        for check in &journal.open_checks {
+            self.checks.add(check.index, row.person, check_text(check));
+        }
+        let mistakes = journal.commands.iter().filter(|typed| !typed.is_expected);
+        let errors = Vec::from_iter(mistakes.filter_map(error_text));
+        if row.stuck_at() == Some(step) {
+            self.stopped += 1;
+        } else if has_wrong_answer || !errors.is_empty() || !journal.open_checks.is_empty() {
+            self.stumbled += 1;
+        }
+        for error in errors {
+            self.errors.add(pattern(&error, &row.drawn), row.person, error);
+        }
+    }
+}
+
+impl Sheet<'_> {
+    /// The steps at which students had trouble. Those that stopped the most come first.
+    #[must_use]
+    pub fn hurdles(&self) -> Vec<Hurdle<'_>> {
+        let students = self.students();
+        let mut hurdles = Vec::new();
+        for (step, heading) in self.first.headings.iter().enumerate() {
+            let mut hurdle = Hurdle { heading, ..Hurdle::default() };
+            for row in &students {
+                hurdle.add(row, step);
+            }
+            hurdles.push(hurdle);
+        }
+        hurdles.retain(|hurdle| hurdle.stopped + hurdle.stumbled > 0);
+        hurdles.sort_by_key(|hurdle| Reverse(hurdle.stopped));
+        hurdles
+    }
+}
+
+/// Counts the students who met each thing, and keeps the words in which each first met it.
+#[derive(Clone, Debug, Default)]
+struct Tally<K> {
+    met: BTreeMap<K, BTreeMap<usize, String>>,
+}
+
+impl<K: Ord> Tally<K> {
+    fn add(&mut self, thing: K, person: usize, words: String) {
+        self.met.entry(thing).or_default().entry(person).or_insert(words);
+    }
+
+    /// The usual words for what most students met, and the number of those students. The order of
+    /// the files decides no tie.
+    fn commonest(&self) -> Option<(&str, usize)> {
+        let students = self.met.values().min_by_key(|students| Reverse(students.len()))?;
+        let count = |words: &String| students.values().filter(|own| *own == words).count();
+        let words = students.values().min_by_key(|words| (Reverse(count(words)), *words))?;
+        Some((words, students.len()))
+    }
+}
+
+/// An error without what differs among students who made the same mistake: numbers, ids and the
+/// values that were drawn for them.
+fn pattern(error: &str, drawn: &[String]) -> String {
+    let drawn = Vec::from_iter(drawn.iter().flat_map(|value| pieces(value)));
+    let common =
+        pieces(error).filter(|word| !word.contains(char::is_numeric) && !drawn.contains(word));
+    Vec::from_iter(common).join(" ")
+}
+
+fn pieces(text: &str) -> impl Iterator<Item = &str> {
+    text.split(|letter: char| !letter.is_alphanumeric()).filter(|piece| !piece.is_empty())
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    #[test]
+    fn errors_are_alike_if_only_numbers_and_drawn_values_differ() {
+        let of = |error: &str, drawn: &str| pattern(error, &[drawn.to_owned()]);
+        assert_eq!(of("missing unit in \"5\"", "a"), of("missing unit in \"2.5\"", "b"));
+        assert_eq!(of("no such service: my-shop", "my-shop"), of("no such service: e", "e"));
+        assert_ne!(of("unknown flag: --delay", "a"), of("unknown flag: --name", "a"));
+    }
+}
