@@ -13,9 +13,9 @@ const MAX_EFFORT: u64 = 10_000_000;
 const STRETCH_US: u64 = 15 * 60 * SECOND_US;
 /// A stretch ends sooner if it costs this much, as that of a loop without a pause does.
 const STRETCH_EFFORT: u64 = MAX_EFFORT / 10;
-/// What all loops of a work may cost beside the limit. It covers a minute of `echo` without a
-/// pause, or five minutes of `curl`.
-const LOOP_EFFORT: u64 = 20_000_000;
+/// What all loops of a work may cost beside the limit. A loop without a pause costs about
+/// 250,000 a second with `echo`, and 110,000 with `curl`, of which this covers five minutes.
+const LOOP_EFFORT: u64 = 35_000_000;
 /// A simulated second without a loop costs less than this.
 const CALM_EFFORT: u64 = 1_000;
 
@@ -53,6 +53,8 @@ impl Allowance {
 /// Follows one replay.
 #[derive(Debug, Default)]
 pub(super) struct Limit {
+    /// What it grants beyond [`MAX_EFFORT`].
+    extra: u64,
     /// The beginning of a stretch without acts, and the effort up to there.
     since: Timestamp,
     effort_before: u64,
@@ -62,6 +64,11 @@ pub(super) struct Limit {
 }
 
 impl Limit {
+    /// The limit for a replay's whole effort, with what the allowance has paid.
+    pub(super) fn with_loops() -> Self {
+        Self { extra: LOOP_EFFORT, ..Self::default() }
+    }
+
     /// Whether the replay is over the limit, or will be far over it at the `horizon`, up to which
     /// it has to go on without an act.
     pub(super) fn is_exceeded(
@@ -71,7 +78,7 @@ impl Limit {
         next_act: Timestamp,
         horizon: Timestamp,
     ) -> bool {
-        if effort > MAX_EFFORT {
+        if effort > MAX_EFFORT + self.extra {
             return true;
         }
         let is_left_alone = next_act == self.next_act;
@@ -81,9 +88,10 @@ impl Limit {
             return false;
         }
         let is_steady = is_left_alone && self.is_steady;
-        *self = Self { since: now, effort_before: effort, is_steady: is_left_alone, next_act };
+        *self =
+            Self { since: now, effort_before: effort, is_steady: is_left_alone, next_act, ..*self };
         let stretches_to_come = horizon.since_us(now) / length_us.max(SECOND_US);
-        is_steady && spent.saturating_mul(stretches_to_come) > 2 * MAX_EFFORT
+        is_steady && spent.saturating_mul(stretches_to_come) > 2 * MAX_EFFORT + self.extra
     }
 }
 

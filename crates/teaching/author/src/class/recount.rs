@@ -43,6 +43,7 @@ impl Outcome {
 pub(super) struct Recount {
     replay: Replay,
     limit: Limit,
+    limit_with_loops: Limit,
     allowance: Allowance,
     tail: Tail,
 }
@@ -56,6 +57,7 @@ impl Recount {
         Ok(Self {
             replay: Replay::new(work, lesson)?,
             limit: Limit::default(),
+            limit_with_loops: Limit::with_loops(),
             allowance: Allowance::default(),
             tail: Tail::new(work, is_own_text),
         })
@@ -93,8 +95,12 @@ impl Recount {
                 Wait::ForStep => now,
             }
         };
-        let effort = self.replay.effort() - self.allowance.paid();
-        let is_exceeded = self.limit.is_exceeded(now, effort, next_act, horizon);
-        is_exceeded.then_some(End::Limit(now_us / SECOND_US))
+        let effort = self.replay.effort();
+        let unpaid = effort - self.allowance.paid();
+        let is_exceeded = self.limit.is_exceeded(now, unpaid, next_act, horizon);
+        // A loop may end by itself, so its pace refuses it only when no step is at stake.
+        let is_hopeless = self.limit_with_loops.is_exceeded(now, effort, next_act, horizon)
+            && self.tail.is_settled(&self.replay.played.player);
+        (is_exceeded || is_hopeless).then_some(End::Limit(now_us / SECOND_US))
     }
 }

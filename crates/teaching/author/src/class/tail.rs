@@ -37,13 +37,17 @@ impl Tail {
         Self { claimed: work.passed.map(|steps| steps as usize), is_own_text, calm_since: None }
     }
 
+    /// Whether the rest of the work is known to pass no further step.
+    pub(super) fn is_settled(&self, player: &Player) -> bool {
+        player.finished() || self.is_own_text && self.claimed == Some(player.current())
+    }
+
     pub(super) fn wait(&mut self, played: &Played) -> Wait {
         let Played { desk, player, .. } = played;
         if !player.finished() && self.claimed.is_some_and(|steps| steps > player.current()) {
             return Wait::ForStep;
         }
-        let is_settled =
-            player.finished() || self.is_own_text && self.claimed == Some(player.current());
+        let is_settled = self.is_settled(player);
         if !is_settled && !desk.quiet() {
             self.calm_since = Some(desk.now());
             return Wait::ForCalm;
