@@ -36,6 +36,18 @@ impl Journey {
         Ok(())
     }
 
+    /// Gives a course's files to the teachers' builder, and waits until it offers the package with
+    /// this label, which shows that it has read them.
+    pub fn build_course(&self, files: &[(&str, &str)], label: &str) -> Result<()> {
+        self.goto("?cluster=1 machine")?;
+        self.see("[data-simulator=here] [data-terminal-input]")?;
+        self.teachers_tool("course")?;
+        self.see(".builder")?;
+        self.drop_on("body", files)?;
+        self.keep_downloads()?;
+        self.wait_for_text("[data-build=scorm]", label)
+    }
+
     /// Lets go of files over an element: their names and texts.
     pub fn drop_on(&self, css: &str, files: &[(&str, &str)]) -> Result<()> {
         let body = "const dataTransfer = new DataTransfer(); \
@@ -50,6 +62,14 @@ impl Journey {
         let keep = "const make = URL.createObjectURL; \
         URL.createObjectURL = (blob) => { window.offered = blob; return make(blob); };";
         self.script(keep, &json!([])).map(drop)
+    }
+
+    /// The end of the address that the page offers.
+    pub fn offered_link(&self) -> Result<String> {
+        self.see("[data-link]")?;
+        let link = self.script("return document.querySelector('[data-link]').value", &json!([]))?;
+        let rest = link.as_str().and_then(|link| link.get(self.address().len()..));
+        rest.map(str::to_owned).context("no link")
     }
 
     /// Unpacks the archive that the page offers into a folder.

@@ -1,6 +1,8 @@
 //! What the page shows of kept work, for the journey that opens it and the program that keeps it.
 
 use serde_json::Value;
+use std::path::Path;
+use std::{fs, io};
 
 /// What the page shows of a lesson: its step, the commands that failed, the last lines that Docker
 /// printed. What the page itself says below an error does not count.
@@ -23,6 +25,11 @@ pub const RECORDED: &str = "
         texts: all('.recorder textarea').map((field) => field.value),
         ticked: all('.take :checked').map((box) => box.closest('.choice').title),
     };";
+
+/// The text of a file of the course in `tests/lessons/term`.
+pub fn term_file(name: &str) -> io::Result<String> {
+    fs::read_to_string(Path::new(env!("CARGO_MANIFEST_DIR")).join("../../lessons/term").join(name))
+}
 
 /// A script for whose promise the driver waits.
 #[must_use]

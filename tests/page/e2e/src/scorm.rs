@@ -78,13 +78,7 @@ pub fn make_package_of(
     label: &str,
     folder: &Path,
 ) -> Result<()> {
-    teacher.goto("?cluster=1 machine")?;
-    teacher.see("[data-simulator=here] [data-terminal-input]")?;
-    teacher.teachers_tool("course")?;
-    teacher.see(".builder")?;
-    teacher.drop_on("body", files)?;
-    teacher.keep_downloads()?;
-    teacher.wait_for_text("[data-build=scorm]", label)?;
+    teacher.build_course(files, label)?;
     teacher.click("[data-scorm] summary")?;
     let find = "return 1 + [...document.querySelectorAll('[data-build=scorm]')]\
         .findIndex((button) => button.textContent === arguments[0])";

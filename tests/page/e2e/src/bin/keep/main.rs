@@ -1,6 +1,8 @@
 //! Keeps the storage of a browser in which lessons were begun, as the page writes it: run once for
 //! a release, with its page (`ENXAME_PAGE`). Later releases must open it (`journeys/kept.rs`).
 
+mod term;
+
 use anyhow::{Context, Result, ensure};
 use e2e::kept::{RECORDED, SHOWN, entries, waits};
 use e2e::key::{CONTROL, ENTER};
@@ -72,12 +74,25 @@ const TAKE: &str = "
     const pieces = keys.map((key, k) => [key, values[k]]);
     return { local: Object.entries(localStorage), pieces };";
 
+/// Plays in the page, and gives the text of a file.
+type Maker = fn() -> Result<String>;
+
+const FILES: [(&str, Maker); 5] = [
+    ("storage.json", in_our_course),
+    ("storage-course.json", in_a_teachers_course),
+    ("storage-recording.json", in_the_recorder),
+    ("storage-term.json", term::after_a_term),
+    ("scorm.json", in_a_platform),
+];
+
 fn main() -> Result<()> {
     let folder = PathBuf::from(env::args_os().nth(1).context("usage: keep FOLDER")?);
-    fs::write(folder.join("storage.json"), in_our_course()?)?;
-    fs::write(folder.join("storage-course.json"), in_a_teachers_course()?)?;
-    fs::write(folder.join("storage-recording.json"), in_the_recorder()?)?;
-    fs::write(folder.join("scorm.json"), in_a_platform()?)?;
+    for (name, make) in FILES {
+        // A corpus is never made again, and a run that broke off goes on where it was.
+        if !folder.join(name).exists() {
+            fs::write(folder.join(name), make().context(name)?)?;
+        }
+    }
     Ok(())
 }
 
@@ -178,24 +193,21 @@ fn in_a_platform() -> Result<String> {
 
 /// The end of the address that the page makes of the course in `tests/lessons/course`.
 fn teachers_link() -> Result<String> {
-    let journey = Journey::start()?;
-    journey.goto("?cluster=1 machine")?;
-    journey.press(FIELD)?;
-    journey.teachers_tool("course")?;
-    journey.see(".builder")?;
     let folder = Path::new(env!("CARGO_MANIFEST_DIR")).join("../../lessons/course");
     let mut files = Vec::new();
     for name in ["curso.md", "leve.md", "prova.md", "nos.svg"] {
-        files.push((name, fs::read_to_string(folder.join(name))?));
+        files.push((name.to_owned(), fs::read_to_string(folder.join(name))?));
     }
-    let files = Vec::from_iter(files.iter().map(|(name, text)| (*name, text.as_str())));
-    journey.drop_on("body", &files)?;
-    journey.see("[data-add-lesson='visita-guiada.md']:disabled")?;
+    link_of_course(&files, "Prova de teste")
+}
+
+/// The end of the address that the page makes of a course's files. `last` is a lesson's title.
+fn link_of_course(files: &[(String, String)], last: &str) -> Result<String> {
+    let journey = Journey::start()?;
+    let files = Vec::from_iter(files.iter().map(|(name, text)| (name.as_str(), text.as_str())));
+    journey.build_course(&files, last)?;
     journey.press("[data-build=link]:enabled")?;
-    journey.see("[data-link]")?;
-    let link = journey.script("return document.querySelector('[data-link]').value", &json!([]))?;
-    let rest = link.as_str().and_then(|link| link.get(journey.address().len()..));
-    rest.map(str::to_owned).context("no link")
+    journey.offered_link()
 }
 
 /// Types lines in the lesson that is opening, and gives what the page shows then.
