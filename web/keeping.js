@@ -75,9 +75,12 @@ function obstacleOf(error) {
  * @param {ServiceWorkerRegistration | undefined} known
  */
 async function beginInstalling(known) {
-  if (!known?.active) return (await navigator.serviceWorker.register("./sw.js")).installing;
-  await known.update();
-  return known.installing;
+  if (known?.active) {
+    await known.update();
+    return known.installing;
+  }
+  // The HTTP cache may hold an error in the place of the script that the worker imports.
+  return (await navigator.serviceWorker.register("./sw.js", { updateViaCache: "none" })).installing;
 }
 
 /** @param {ServiceWorkerRegistration | undefined} known */

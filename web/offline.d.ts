@@ -27,7 +27,8 @@ interface Transfer {
   insist<T>(attempt: () => Promise<T>, onFailure?: (error: unknown) => void): Promise<T>;
   // The error for an answer with a bad status.
   refusal(status: number, address: string): Error;
-  // Like `fetch`, but it also fails for a bad status and when the line falls silent.
+  // Like `fetch`, but it also fails for a bad status and when the line falls silent. After a
+  // failure, the next request for that address goes past the browser's HTTP cache.
   open(address: string, cache?: RequestCache): Promise<Response>;
   // Unpacks a file while its pieces come. A file that is not packed stays as it is.
   unpack(pieces: Iterable<Bytes> | AsyncIterable<Bytes>): Promise<Bytes>;

@@ -111,8 +111,7 @@ function download(name) {
 
 /** @param {string} name @param {Promise<Response>} answer */
 async function storeOrAskAgain(name, answer) {
-  const first = await answer.catch(ignoreAbsent);
-  if (first && await store(name, first.clone())) return;
+  if (await store(name, (await answer).clone())) return;
   const fresh = await transfer.open(addressOf(name), "reload");
   if (!await store(name, fresh)) throw new transfer.Absent(`${name} is of another build`);
 }

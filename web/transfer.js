@@ -38,8 +38,28 @@
     return new Kind(`${status} ${address}`);
   }
 
+  // A browser's HTTP cache stores a host's errors and redirections too, and would repeat them. So
+  // these addresses, whose last request has failed, are asked for past that cache.
+  /** @type {Set<string>} */
+  const failed = new Set();
+
   /** @type {Transfer["open"]} */
   async function open(address, cache) {
+    const mode = failed.has(address) ? "reload" : cache;
+    try {
+      const answer = await request(address, mode);
+      failed.delete(address);
+      return answer;
+    } catch (error) {
+      failed.add(address);
+      // A caller may give up on an absent file, so only the host itself may say that.
+      if (error instanceof Absent && mode !== "reload") return open(address, "reload");
+      throw error;
+    }
+  }
+
+  /** @type {Transfer["open"]} */
+  async function request(address, cache) {
     const connection = new AbortController();
     /** @template T @param {Promise<T>} step */
     function unlessSilent(step) {

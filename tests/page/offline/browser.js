@@ -40,6 +40,12 @@ function build(changed = {}) {
   return { files, constants: { BUILD, GROUPS: groups, MARKS: { "": [PROGRAM] } } };
 }
 
+/** A redirection leads to another site's login, which a script may not read. */
+function errorAnswer(status) {
+  if (status === 302) throw new TypeError("Failed to fetch");
+  return new Response("", { status });
+}
+
 class Browser {
   /** The host's files. */
   host = {};
@@ -47,15 +53,25 @@ class Browser {
   asked = [];
   /** Whether the request of a number fails. */
   isCut = () => false;
+  /** The status of the host's error for the request of a number, if it gets one. */
+  errorOf = () => undefined;
+  /** Whether the HTTP cache stores the host's errors, and those that it has, by name. */
+  storesErrors = false;
+  storedErrors = new Map();
   /** How many files fit into all caches together. */
   room = Infinity;
   caches = new Map();
   registration = { scope: SCOPE };
   now = 0;
 
-  async fetch(request) {
+  async fetch(request, { cache } = {}) {
     const name = decodeURIComponent((request.url ?? request).slice(SCOPE.length));
+    if (["reload", "no-cache"].includes(cache)) this.storedErrors.delete(name);
+    if (this.storedErrors.has(name)) return errorAnswer(this.storedErrors.get(name));
     if (this.isCut(this.asked.push(name))) throw new TypeError("Failed to fetch");
+    const status = this.errorOf(this.asked.length);
+    if (status && this.storesErrors) this.storedErrors.set(name, status);
+    if (status) return errorAnswer(status);
     return new Response(this.host[name] ?? "", { status: name in this.host ? 200 : 404 });
   }
 
@@ -105,7 +121,7 @@ class ServiceWorker {
       registration: browser.registration,
       caches: browser.cacheStorage(),
       clients: { claim() {} },
-      fetch: (request) => browser.fetch(request),
+      fetch: (request, options) => browser.fetch(request, options),
       Date: { now: () => browser.now },
       setTimeout: (wake, ms) => setImmediate(() => { browser.now += ms; wake(); }),
       clearTimeout: clearImmediate,

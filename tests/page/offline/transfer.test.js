@@ -43,6 +43,23 @@ test("the next file is asked for shortly before the end of this one", async () =
   assert.deepEqual([asked(), taken], [["a", "b"], []]);
 });
 
+test("only the request after a failure goes past the HTTP cache", async () => {
+  const [statuses, modes] = [[200, 503, 200, 200, 404, 404], []];
+  async function fetch(_, { cache }) {
+    modes.push(cache);
+    return new Response("text", { status: statuses.shift() });
+  }
+  const globals = { AbortController, ReadableStream, Response, fetch, setTimeout, clearTimeout };
+  vm.runInNewContext(script("transfer.js"), globals);
+  const open = () => globals.transfer.open("a", "default");
+  await open();
+  await assert.rejects(open(), /503/);
+  await open();
+  await open();
+  await assert.rejects(open(), globals.transfer.Absent);
+  assert.deepEqual(modes, ["default", "default", "reload", "default", "default", "reload"]);
+});
+
 test("a connection that falls silent is given up, and the file comes whole on another", async () => {
   const { asked, taken, send, ring } = await fetchingTwo();
   await send(0, 50_000);

@@ -46,6 +46,60 @@ test("one question from the page outlasts a gap at any request", async () => {
   }
 });
 
+/** Has the host answer three requests with an error, from the one of this number on. */
+function failFrom(browser, first, status) {
+  browser.errorOf = (number) => number >= first && number < first + 3 ? status : undefined;
+}
+
+for (const [status, storesErrors] of [[503, true], [429, true], [302, true], [500, false]]) {
+  test(`one question from the page outlasts a ${status} at any request`, async () => {
+    for (let first = 1; first <= FIRST_VISIT.length; first++) {
+      const browser = Object.assign(new Browser(), { storesErrors });
+      failFrom(browser, first, status);
+      const worker = browser.deploy(FIRST);
+      await worker.takeOver();
+      assert.equal((await worker.keep("pt")).lacksExtras, false, `request ${first}`);
+      assert.equal(browser.asked.length, FIRST_VISIT.length + 3, `request ${first}`);
+      assert.ok(await worksOffline(worker, FIRST), `request ${first}`);
+    }
+  });
+}
+
+test("after a passing 404 at any request, the page's next attempt keeps the course", async () => {
+  for (let first = 1; first <= FIRST_VISIT.length; first++) {
+    const browser = Object.assign(new Browser(), { storesErrors: true });
+    failFrom(browser, first, 404);
+    const worker = browser.deploy(FIRST);
+    for (let attempt = 0; attempt < 2; attempt++) {
+      await worker.takeOver().catch(() => {});
+      await worker.keep("pt");
+      browser.now += 10_000;
+    }
+    assert.ok(await worksOffline(worker, FIRST), `request ${first}`);
+  }
+});
+
+test("the errors that an earlier visit left in the HTTP cache cost no request", async () => {
+  for (const status of [404, 503]) {
+    const browser = new Browser();
+    browser.storedErrors = new Map(FIRST_VISIT.map((name) => [name, status]));
+    const worker = browser.deploy(FIRST);
+    await worker.takeOver();
+    assert.deepEqual([(await worker.keep("pt")).lacks, browser.asked], [[], FIRST_VISIT]);
+  }
+});
+
+test("an update outlasts a stored error at any request", async () => {
+  for (let first = 1; first <= UPDATE.length; first++) {
+    const { browser } = await visited("pt");
+    Object.assign(browser, { asked: [], storesErrors: true });
+    failFrom(browser, first, 503);
+    const newer = browser.deploy(SECOND);
+    await newer.takeOver();
+    assert.ok(await worksOffline(newer, SECOND), `request ${first}`);
+  }
+});
+
 test("after a lasting gap the report is true, and a new worker fetches only the rest", async () => {
   for (let cut = 1; cut <= FIRST_VISIT.length; cut++) {
     const browser = new Browser();

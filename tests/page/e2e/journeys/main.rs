@@ -18,6 +18,7 @@ mod half_kept;
 mod help;
 mod history;
 mod home;
+mod host;
 mod hostile;
 mod kept;
 mod keys;

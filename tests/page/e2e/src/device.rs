@@ -33,6 +33,8 @@ struct Quality {
     /// Its request is counted like `requests`.
     cut: Option<Cut>,
     allows_caching: bool,
+    /// The errors that are still to be given, each with a text that its address has in it.
+    errors: Vec<(String, Vec<u8>)>,
 }
 
 /// Where a line breaks.
@@ -48,6 +50,10 @@ impl Quality {
     /// Counts a request, and gives what arrives of its answer.
     fn pass(&mut self, address: &str, answer: &[u8]) -> Vec<u8> {
         self.requests += 1;
+        if let Some(place) = self.errors.iter().position(|(piece, _)| address.contains(piece)) {
+            let (_, error) = self.errors.remove(place);
+            return error;
+        }
         let mut answer = if self.allows_caching { cacheable(answer) } else { answer.to_vec() };
         match self.cut {
             _ if self.blocked.iter().any(|piece| address.contains(piece)) => answer.clear(),
@@ -104,6 +110,20 @@ impl Journey {
     /// Makes requests fail whose address has one of these texts in it. Each call replaces the list.
     pub fn block(&self, pieces: &[&str]) {
         self.line.quality().blocked = pieces.iter().map(|piece| (*piece).to_owned()).collect();
+    }
+
+    /// Has the host answer one coming request, whose address has this text in it, with an error.
+    /// Each line of `headers` ends with CR and LF.
+    pub fn refuse_once(&self, piece: &str, status: u16, headers: &str) {
+        let error = format!(
+            "HTTP/1.1 {status} Error\r\n{headers}Content-Length: 0\r\nConnection: close\r\n\r\n"
+        );
+        self.line.quality().errors.push((piece.to_owned(), error.into_bytes()));
+    }
+
+    /// The texts given to [`Self::refuse_once`] that no request has had yet.
+    pub fn unmet_refusals(&self) -> Vec<String> {
+        self.line.quality().errors.iter().map(|(piece, _)| piece.clone()).collect()
     }
 
     /// Breaks the line at a coming request. With `None` it is whole again.

@@ -36,11 +36,12 @@ const CHANGED: usize = 5;
 
 /// Journeys that need the published page: its parts, articles, service worker, one-file edition or
 /// speed.
-const NEED_PUBLISHED: [&str; 15] = [
+const NEED_PUBLISHED: [&str; 16] = [
     "articles::",
     "errors::",
     "gaps::",
     "half_kept::",
+    "host::",
     "hostile::",
     "languages::",
     "links::",
