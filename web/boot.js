@@ -193,14 +193,14 @@ globalThis.download = (file, name) => {
   URL.revokeObjectURL(link.href);
 };
 
-// A strip above the page with one thing to do. It needs nothing of the programs.
+// A strip above the page with at most one thing to do. It needs nothing of the programs.
 globalThis.strip = (kind, text, label, act) => {
   if (document.querySelector("." + kind)) return;
   const strip = document.createElement("div");
   strip.className = "strip " + kind;
   strip.setAttribute("role", kind === "crash" ? "alert" : "status");
   strip.textContent = text + " ";
-  strip.append(button(label, act));
+  if (label) strip.append(button(label, act));
   document.body.prepend(strip);
   return strip;
 };

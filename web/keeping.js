@@ -6,6 +6,9 @@
 // An older worker lets through the page of a lesson that it does not know, and would give it old
 // texts. That page shows its article until the new build is whole, and then loads again. If the new
 // build cannot be kept, the page removes the older worker, and the course needs a network.
+//
+// A link may also name a lesson that the kept build lacks. The page then keeps that address, takes
+// a newer build without a question, and loads again.
 const root = document.documentElement;
 
 // The time between two questions: while the course is not ready, while only the extras or a newer
@@ -34,6 +37,49 @@ const search = {
   /** @type {Obstacle | undefined} */
   obstacle: undefined,
 };
+
+// A page that has loaded again for its link leaves this mark in its tab. It does not do so twice in
+// a row, because a host may seem to have a newer build each time.
+const RELOADED = `enxame.reloaded ${location.href}`;
+const mayReloadForLink = !takeReloadMark();
+
+/** The address of a link that this build cannot open. @type {string | undefined} */
+let unmetLink;
+// A student who has gone to another view no longer waits for her link.
+const isLinkAwaited = () => unmetLink === location.href;
+
+/** Removes the mark, and says whether it was there. Without a storage it may have been. */
+function takeReloadMark() {
+  try {
+    const isMarked = sessionStorage.getItem(RELOADED) !== null;
+    sessionStorage.removeItem(RELOADED);
+    return isMarked;
+  } catch {
+    return true;
+  }
+}
+
+function reloadForLink() {
+  if (!isLinkAwaited() || navigator.serviceWorker.controller === firstController) return;
+  sessionStorage.setItem(RELOADED, "");
+  location.reload();
+}
+
+function awaitBuildForLink() {
+  // A page without a worker came from the host, so it is of the newest build.
+  if (!firstController || !mayReloadForLink) return;
+  unmetLink = location.href;
+  // A student who has run a command meanwhile is asked before her lab is swapped.
+  addEventListener("keydown", ({ key }) => { if (key === "Enter") unmetLink = undefined; }, true);
+  navigator.serviceWorker.addEventListener("controllerchange", reloadForLink);
+  reloadForLink();
+}
+
+/** @param {boolean} isBuildComing */
+function showWaitForLink(isBuildComing) {
+  if (isBuildComing && isLinkAwaited()) strip("link-waits", say("script.link-waits"));
+  else document.querySelector(".link-waits")?.remove();
+}
 
 /** @param {KeepingReport | undefined} report */
 const isReady = (report) => report?.lacks.length === 0;
@@ -119,6 +165,12 @@ function offerNewerBuild(registration) {
     registration.waiting?.postMessage("use");
     return;
   }
+  if (isLinkAwaited()) {
+    // The build that waits may be last week's, so the host is heard first.
+    const isNewest = !registration.installing && (search.isDone || search.obstacle);
+    if (isNewest) registration.waiting?.postMessage("use");
+    return;
+  }
   strip("newer", say("script.newer"), say("script.use-newer"), () => reloadInNewerBuild(registration));
 }
 
@@ -149,6 +201,7 @@ async function look() {
   const report = (isReady(ofActive) ? ofWaiting : undefined) ?? ofActive ??
     { ...NOTHING, obstacle: search.obstacle };
   offlineSign.show(report);
+  showWaitForLink(Boolean(installing ?? waiting));
 
   if (!active || report.obstacle === "changed") search.isDone = false;
   if (!search.isDone) searchBuild(registration);
@@ -209,5 +262,6 @@ const offered = {
     wake();
   },
   lookAgain: () => wake(),
+  awaitBuildForLink,
 };
 Object.assign(globalThis, { keeping: offered });

@@ -13,10 +13,10 @@ declare const simulator: {
 
 // What web/article.js, web/keeping.js and web/sign.js offer to each other.
 declare const article: { isOfNewerBuild: boolean };
-declare const keeping: { begin(): void; lookAgain(): void };
+declare const keeping: { begin(): void; lookAgain(): void; awaitBuildForLink(): void };
 declare const offlineSign: { element(): HTMLElement; show(report: KeepingReport): void };
 
-declare function strip(kind: string, text: string, label: string, act: () => void): void;
+declare function strip(kind: string, text: string, label?: string, act?: () => void): void;
 declare function say(key: string): string;
 declare function download(file: Blob, name: string): void;
 

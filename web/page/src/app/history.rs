@@ -5,8 +5,8 @@
 //! history. A page in a frame replaces its address instead of adding one.
 
 use crate::platform::dom::{self, Part};
-use crate::platform::{frame, location};
-use crate::shared::Place;
+use crate::platform::{frame, location, offline};
+use crate::shared::{Notice, Place};
 use crate::state::Action;
 use gloo::events::EventListener;
 use gloo::utils::{document, window};
@@ -24,12 +24,19 @@ pub(super) struct History {
     tongue: Tongue,
     /// That place may still turn out to be another one, which then takes its entry.
     is_unsettled: bool,
+    /// This build cannot open the page's link, so the place that opens instead leaves the address.
+    keeps_link: bool,
     title: Option<String>,
     _moves: EventListener,
 }
 
 impl History {
-    pub(super) fn new(dispatch: Callback<Action>) -> Self {
+    /// `opening` has the actions that came of the page's first address.
+    pub(super) fn new(dispatch: Callback<Action>, opening: &[Action]) -> Self {
+        let keeps_link = opening.iter().any(may_need_newer_build);
+        if keeps_link {
+            offline::await_build_for_link();
+        }
         let moves = EventListener::new(&window(), "popstate", move |_| {
             let address = location::whole();
             // `web/boot.js` loads the page anew for a link that was put behind the address.
@@ -46,6 +53,7 @@ impl History {
             named: None,
             tongue: Tongue::reader(),
             is_unsettled: true,
+            keeps_link,
             title: None,
             _moves: moves,
         }
@@ -56,6 +64,10 @@ impl History {
     pub(super) fn name(&mut self, place: Place, is_coming: bool) {
         let was_unsettled = std::mem::replace(&mut self.is_unsettled, is_coming);
         let had_tongue = std::mem::replace(&mut self.tongue, Tongue::reader());
+        if std::mem::take(&mut self.keeps_link) {
+            self.named = Some(place);
+            return;
+        }
         let is_same = self.named.as_ref() == Some(&place);
         // What a link brings is kept only once its lab has opened. Until then a reload needs it.
         let needs_link = is_coming && location::asked(&[LINK, LESSON_LINK]).is_some();
@@ -79,6 +91,10 @@ impl History {
             dom::set_title(self.title.insert(title));
         }
     }
+}
+
+const fn may_need_newer_build(action: &Action) -> bool {
+    matches!(action, Action::Notice(Notice::UnknownLesson { .. } | Notice::BadWork { newer: true }))
 }
 
 /// The place that a click leads to inside the page. A click that asks for another tab, and a link

@@ -109,7 +109,7 @@ impl Component for App {
             owed_ms: 0,
             effects,
             to: Senders::new(&dispatch),
-            history: History::new(dispatch.clone()),
+            history: History::new(dispatch.clone(), &actions),
             dispatch,
             clock: Clock::default(),
             aim: true,
