@@ -292,8 +292,10 @@ impl Effects {
         storage::set_unsaved(&slot, &unsaved);
         self.out.push(Action::Edit(editing::Action::Kept(unsaved)));
         // A new slot begins without the inputs that wait for it, so they are noted again.
-        let (noted_at, _) = std::mem::take(&mut self.unkept);
-        storage::set_unkept(&noted_at, &[]);
+        let (noted_at, inputs) = std::mem::take(&mut self.unkept);
+        if !inputs.is_empty() {
+            storage::set_unkept(&noted_at, &[]);
+        }
         if foreign && !untouched {
             // The former mark goes first: it may be the same one.
             self.starting = None;

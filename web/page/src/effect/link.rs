@@ -157,6 +157,11 @@ impl Link {
         self.orders().any(is_start) || self.real.playing.is_some()
     }
 
+    /// Whether the open lab would take an order without a wait.
+    pub(super) fn is_ready(&self) -> bool {
+        self.listens && !self.stuck && self.held.is_none() && !self.is_starting()
+    }
+
     /// Whether the simulator is busy with this command, which is the last that became an act.
     pub(super) fn is_running(&self, command: &Deed) -> bool {
         let Some(order) = self.sent.front().filter(|_| !self.is_starting()) else { return false };

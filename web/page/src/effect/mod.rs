@@ -225,6 +225,10 @@ impl Effects {
             Effect::Go(place) => self.go(place),
             Effect::Labs(order) => self.keep(order),
             Effect::Custody(order) => self.look_after(order),
+            // Handing in must not wait for a lab that does not open.
+            Effect::Desk(Order::Share(Form::All(student, purpose))) if !self.link.is_ready() => {
+                self.gather(student, None, purpose);
+            }
             Effect::Desk(order) => self.link.give(order),
             Effect::Listens(listens) => self.link.listens(listens),
             Effect::Hear(bytes) => {
@@ -267,7 +271,7 @@ impl Effects {
             News::Preview(lesson) => return self.link.show_early(*lesson),
             News::Checked(text, is_playable) => return self.take_check(&text, is_playable),
             News::Keep(change) => return self.keep_change(change),
-            News::All(student, work, purpose) => return self.gather(student, &work, purpose),
+            News::All(student, work, purpose) => return self.gather(student, Some(&work), purpose),
             News::Archive(name, bytes) => return self.out.extend(download(&name, bytes)),
             News::OneFile(link) => return offer_one_file(link, self.dispatch.clone()),
             News::Fetch(addresses) => return fetch::ask_github(addresses, self.dispatch.clone()),

@@ -5,10 +5,10 @@
 use super::Effects;
 use super::arrivals::Move;
 use crate::platform::{dom, frame, location};
-use crate::shared::{Intent, Notice, Place, Screen};
+use crate::shared::{Custody, Intent, Notice, Place, Screen};
 use crate::state::Action;
 use crate::storage::portfolio::Entry;
-use crate::storage::{Open, Seat};
+use crate::storage::{self, Open, Seat};
 use lesson::work::Student;
 use locale::say;
 use wasm_bindgen::JsValue;
@@ -52,7 +52,7 @@ impl Effects {
         if open.has_unkept_steps() || !seat.take() {
             return self.out.push(Action::Notice(Notice::plain(say!("page.student.no-room"))));
         }
-        load_home();
+        self.load_home();
     }
 
     /// Deletes the student's work, unless it has grown since she downloaded it.
@@ -63,16 +63,21 @@ impl Effects {
             return self.out.push(Action::Notice(Notice::plain(say!("page.student.changed"))));
         }
         *self.open_lab() = Open::default();
-        wasm_bindgen_futures::spawn_local(async {
+        let dispatch = self.dispatch.clone();
+        wasm_bindgen_futures::spawn_local(async move {
             Seat::present().leave().await;
-            load_home();
+            dispatch.emit(Action::custody(Custody::LookAgain));
         });
     }
-}
 
-pub(super) fn load_home() {
-    location::replace(&Place::Screen(Screen::Home).address(), &JsValue::NULL);
-    dom::reload();
+    pub(super) fn load_home(&mut self) {
+        // The rehearsal's file would outlast the reload, and may hold her passwords.
+        storage::set_stack(["", ""]);
+        // The page goes on naming its screen in the address until it is gone.
+        self.out.push(Action::Page(Intent::Screen(Screen::Home)));
+        location::replace(&Place::Screen(Screen::Home).address(), &JsValue::NULL);
+        dom::reload();
+    }
 }
 
 /// The other seats that somebody may return to, each with its student as far as she is known.

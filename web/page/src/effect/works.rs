@@ -74,7 +74,7 @@ impl Effects {
 
     fn look_again(&mut self) {
         if Seat::present().is_left() {
-            return super::students::load_home();
+            return self.load_home();
         }
         if self.coming().is_none() && self.starting.is_none() {
             self.open_lab().settle();
@@ -222,10 +222,11 @@ impl Effects {
     }
 
     /// Puts the student's works into a file under her name. `shown` is the simulator's work.
-    pub(super) fn gather(&mut self, student: Student, shown: &Work, purpose: Purpose) {
+    pub(super) fn gather(&mut self, student: Student, shown: Option<&Work>, purpose: Purpose) {
         let mut in_hand = InHand::of(&self.labs[0]);
         // The simulator may show an earlier instant, of which only the page has the rest.
         if let Some(InHand { work, .. }) = &mut in_hand
+            && let Some(shown) = shown
             && work.acts.len() == shown.acts.len()
             && work.now <= shown.now
         {

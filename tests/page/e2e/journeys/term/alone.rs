@@ -16,7 +16,7 @@ fn the_guided_visit_is_finished_downloaded_and_graded_ten() -> Result<()> {
         device.leave_step()?;
     }
     let sheet = scorm::graded(&device, &[("ana.json", &download_all(&device, ANA)?)])?;
-    ensure!(sheet.contains(&format!(";{steps};{steps};")) && sheet.contains(";10,0"), "{sheet}");
+    ensure!(sheet.contains(&format!(";{steps};{steps};")) && sheet.contains("\"10,0\""), "{sheet}");
     Ok(())
 }
 
