@@ -5,13 +5,24 @@ const done = (request) => new Promise((yes, no) => {
   request.onsuccess = () => yes(request.result);
   request.onerror = () => no(request.error);
 });
+// A page that was left while it made the database holds up all others, for as long as the browser
+// keeps it for Back.
+const OPENS_MS = 3000;
 let base;
+let overdue;
 async function kept(mode, act, again = true) {
+  let isLate = false;
   try {
-    base ??= done(Object.assign(indexedDB.open("enxame", 1), {
-      onupgradeneeded: (event) => event.target.result.createObjectStore("pieces"),
-    }));
-    const task = (await base).transaction("pieces", mode, { durability: "strict" });
+    if (!base) {
+      overdue = new Promise((yes) => setTimeout(yes, OPENS_MS));
+      base = done(Object.assign(indexedDB.open("enxame", 1), {
+        onupgradeneeded: (event) => event.target.result.createObjectStore("pieces"),
+      }));
+    }
+    const opened = await Promise.race([base, overdue]);
+    isLate = !opened;
+    if (isLate) throw new Error("the database does not open");
+    const task = opened.transaction("pieces", mode, { durability: "strict" });
     const request = act(task.objectStore("pieces"));
     await new Promise((yes, no) => {
       task.oncomplete = yes;
@@ -19,6 +30,7 @@ async function kept(mode, act, again = true) {
     });
     return request.result;
   } catch (error) {
+    if (isLate) throw error;
     // Safari closes the database of a page that was in the background: another connection works.
     base = undefined;
     if (!again) throw error;

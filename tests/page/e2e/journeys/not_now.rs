@@ -92,6 +92,20 @@ fn work_that_the_database_does_not_give_out_is_still_there() -> Result<()> {
 }
 
 #[test]
+fn a_database_that_never_opens_does_not_hold_up_the_file() -> Result<()> {
+    let journey = Journey::start()?;
+    let never = json!({ "source": "indexedDB.open = () => ({})" });
+    journey.devtools("Page.addScriptToEvaluateOnNewDocument", &never)?;
+    open(&journey, "?cluster=1 machine")?;
+    run(&journey, "echo guardado", "guardado")?;
+    open(&journey, "?cluster=2 machines")?;
+    journey.keep_downloads()?;
+    let file = all(&journey)?;
+    ensure!(typed(&file).contains("guardado"), "{file}");
+    Ok(())
+}
+
+#[test]
 fn a_full_storage_is_still_read_and_leaving_is_asked_about() -> Result<()> {
     let leaves = "const event = new Event('beforeunload', { cancelable: true }); \
         return dispatchEvent(event)";
