@@ -134,7 +134,7 @@ fn interrupting_ignores_late_answers_and_keeps_a_command_that_has_ended() -> Res
     let journey = Journey::start()?;
     journey
         .devtools("Page.addScriptToEvaluateOnNewDocument", &json!({ "source": HOLDS_ANSWERS }))?;
-    open(&journey, crate::FIRST_SERVICE)?;
+    open(&journey, "?cluster=1 machine")?;
     run(&journey, "echo antes | tr a-z A-Z", "ANTES")?;
     let types = "window.heldAnswers = []; const field = document.querySelector('#prompt'); \
         field.value = 'ls'; field.dispatchEvent(new InputEvent('input', { bubbles: true }))";

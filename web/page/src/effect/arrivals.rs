@@ -1,6 +1,7 @@
 //! Works that come in a file or a link. Her own become attempts, and any other is only looked at.
 
 use super::Effects;
+use super::works::Listing;
 use crate::lessons::{self, own_course};
 use crate::platform::frame;
 use crate::shared::{Arrival, Custody, Intent, Keeping, Notice, Screen, Whose};
@@ -20,18 +21,17 @@ pub(super) struct Move {
 }
 
 impl Effects {
-    /// Opens the text of a link or of a file.
+    /// Opens the text of a link, or of a file with one work.
     pub(super) fn open_work(&mut self, text: &str) {
         let opened = if text.starts_with(LESSON_LINK) {
             work::lesson_from_link(text).map(|lesson| self.open_linked_lesson(lesson))
         } else if text.trim_start_matches('\u{feff}').trim_start().starts_with('{') {
-            work::all_from_text(text).map(|works| self.open_file(works))
+            Work::from_text(text).map(|work| self.look_at(work))
         } else {
             Work::from_link(text).map(|work| self.look_at(work))
         };
         if let Err(error) = opened {
-            let newer = matches!(error, WorkError::Newer(_));
-            self.out.push(Action::Notice(Notice::BadWork { newer }));
+            self.out.push(bad_work(&error));
             self.open_something();
         }
     }
@@ -45,16 +45,20 @@ impl Effects {
         }
     }
 
-    fn open_file(&mut self, works: Vec<Work>) {
+    /// Takes a file of works. The open lab goes on meanwhile.
+    pub(super) fn receive(&mut self, text: String) {
+        let works = match work::all_from_text(&text) {
+            Ok(works) => works,
+            Err(error) => return self.out.push(bad_work(&error)),
+        };
         let owner = Seat::present().owner_of(&works);
         if let [work] = works.as_slice() {
             // Only a replay tells the steps of a work that does not count them.
             let can_take = is_attempt(work) && work.passed.is_some();
             if !can_take || !matches!(owner, Owner::At(_)) {
-                return self.look_at(work.clone());
+                return self.out.push(Action::labs(Keeping::OpenWork(text)));
             }
         }
-        self.open_something();
         match owner {
             Owner::At(seat) => self.take_in(seat, works, Vec::new()),
             Owner::Stranger => self.keep_to_look_at(works),
@@ -208,9 +212,11 @@ impl Effects {
         let ready = lessons::progress::Progress::of_works(&self.entries());
         self.out.push(Action::Learn(crate::learning::Action::Ready(ready)));
         self.out.extend(Seat::present().student().map(Action::Named));
+        let is_home_shown = matches!(self.listing, Listing::Stale | Listing::Fresh);
         let open = self.open_lab();
         let is_moved = storage::exists() && open.summary().is_none() && !open.journal.is_kept();
         let is_idle = open.is_free() && !open.is_used();
+        let shows_home = lesson.is_none() && (is_home_shown || is_idle);
         let file = lesson.or_else(|| open.is_attempt().then(|| open.work.lesson.clone()));
         let next = file.and_then(|file| Attempts::of(&file).current());
         let is_same = next.as_ref() == Some(open.slot()) && open.journal.is_writer();
@@ -218,14 +224,18 @@ impl Effects {
             // Its next command would bring it back.
             *open = Open::default();
         }
-        let home = Action::Page(Intent::Screen(Screen::Home));
         match next {
             Some(slot) if !is_same => self.out.push(Action::labs(Keeping::OpenSlot(slot))),
-            None if is_moved => self.out.extend([Action::labs(Keeping::FreeLab), home]),
-            None if is_idle => self.out.push(home),
+            None if is_moved => self.out.push(Action::labs(Keeping::FreeLab)),
             Some(_) | None => {}
         }
+        let screen = if shows_home { Screen::Home } else { Screen::Lab };
+        self.out.push(Action::Page(Intent::Screen(screen)));
     }
+}
+
+const fn bad_work(error: &WorkError) -> Action {
+    Action::Notice(Notice::BadWork { newer: matches!(error, WorkError::Newer(_)) })
 }
 
 fn beginner(slot: &Slot) -> Option<Student> {

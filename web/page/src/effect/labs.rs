@@ -144,15 +144,7 @@ impl Effects {
 
     /// A lesson's text came: one of ours, or a file that was dropped.
     pub(super) fn read(&mut self, slot: Slot, text: String) {
-        let is = |wanted: &str| {
-            let kind = std::path::Path::new(slot.file()).extension();
-            kind.is_some_and(|kind| kind.eq_ignore_ascii_case(wanted))
-        };
-        if is("json") {
-            self.open_work(&text);
-            return;
-        }
-        if !is("md") {
+        if !author::class::has_ending(slot.file(), "md") {
             self.out.push(Action::Notice(Notice::NotMarkdown { file: slot.key() }));
             self.open_something();
             return;

@@ -32,6 +32,7 @@ pub(super) enum Listing {
 impl Effects {
     pub(super) fn look_after(&mut self, order: Custody) {
         match order {
+            Custody::Receive(text) => self.receive(text),
             Custody::Download(slot) => self.download_one(slot),
             Custody::Delete(listed) => self.delete(&listed),
             Custody::DownloadDamaged(slot) => {

@@ -6,7 +6,7 @@
 pub(crate) mod drop;
 pub(crate) mod read;
 
-use crate::shared::{DropTarget, Intent, Keeping, Notice, Screen};
+use crate::shared::{Custody, DropTarget, Intent, Keeping, Notice, Screen};
 use crate::state::Action;
 use crate::teaching::building::Build;
 use crate::teaching::recording::Record;
@@ -113,6 +113,8 @@ fn open_or_put(machine: String, files: Vec<Read>, is_recording: bool) -> Vec<Act
                 if is_recording && has_ending(&file.path, "md") && is_lesson(&text) {
                     let asked = Asked::File { name: file.path, text };
                     Action::Teach(teaching::Action::Record(Record::Ask(asked)))
+                } else if class::is_work(&text) {
+                    Action::custody(Custody::Receive(text))
                 } else {
                     Action::labs(Keeping::dropped(&file.path, text))
                 }

@@ -8,6 +8,8 @@ use lesson::work::Student;
 /// An order about a student's kept works.
 #[derive(Clone, Debug, PartialEq)]
 pub(crate) enum Custody {
+    /// The text of a file of works has come.
+    Receive(String),
     Download(Slot),
     /// The work that the home has listed so is to go for good.
     Delete(Box<Summary>),

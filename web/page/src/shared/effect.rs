@@ -89,7 +89,7 @@ pub(crate) enum Keeping {
     },
     /// The text of one of our lessons has come for a slot, or the reason why it has not.
     Came(Slot, Result<String, wire::Notice>),
-    /// A work from a link or a file.
+    /// One work from a link or a file, to be looked at.
     OpenWork(String),
     Restart,
     /// One of our lessons from its start, in a new draw.

@@ -36,7 +36,7 @@ fn work_goes_to_a_phone_and_back_and_its_file_takes_room_once() -> Result<()> {
     let mut rooms = Vec::new();
     for _ in 0..10 {
         bring(&school, &file)?;
-        school.see("[data-lesson-finished]")?;
+        school.see("[data-course-done='1']")?;
         school.press("[data-notice]:has([data-works]) > button")?;
         rooms.push(school.script(room, &json!([]))?.as_u64());
     }

@@ -52,7 +52,7 @@ impl Teacher {
 
     fn invite(&self, student: &Journey) -> Result<()> {
         // A link that differs from the page's address only behind its `#` would load twice.
-        student.goto("?lab=livre")?;
+        open(student, "?lab=livre")?;
         student.goto(&self.link)?;
         student.see("[data-simulator=here] .home")
     }
