@@ -45,6 +45,7 @@ fn files_reach_a_machine_and_a_class_is_graded() -> Result<()> {
     journey.drop_file("aula.md", &ansi)?;
     journey.wait_for_text(".class", "com o seu dá 0/1, com o do arquivo dá 1/1")?;
     journey.wait_for_text(".class", "Liste: 1 de 2")?;
+    journey.wait_for_text(".hurdle", "o que faltou para 1 aluno")?;
     let barriers = journey.barriers()?;
     ensure!(barriers.is_empty(), "{barriers:?}");
     journey.keep_downloads()?;

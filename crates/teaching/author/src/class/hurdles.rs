@@ -4,7 +4,6 @@ use super::trail::{check_text, error_text};
 use super::{Row, Sheet};
 use locale::{Tongue, say};
 use std::cmp::Reverse;
-use std::collections::BTreeMap;
 
 /// A step at which students stopped or stumbled.
 #[derive(Clone, Debug, Default)]
@@ -28,16 +27,16 @@ impl Hurdle<'_> {
     pub fn reasons(&self, tongue: Tongue) -> Vec<String> {
         let mut reasons = Vec::new();
         if self.stopped > 0 && self.stumbled > 0 {
-            reasons.push(say!(tongue => "class.step.also-stumbled", count = self.stumbled));
+            reasons.push(say!(tongue => "files.step.also-stumbled", count = self.stumbled));
         }
         if let Some((check, count)) = self.checks.commonest() {
-            reasons.push(say!(tongue => "class.step.open-check", count, check));
+            reasons.push(say!(tongue => "files.step.open-check", count, check));
         }
         if let Some((error, count)) = self.errors.commonest() {
-            reasons.push(say!(tongue => "class.step.error", count, error));
+            reasons.push(say!(tongue => "files.step.error", count, error));
         }
         if self.answered_wrongly > 0 {
-            reasons.push(say!(tongue => "class.step.wrong-answer", count = self.answered_wrongly));
+            reasons.push(say!(tongue => "files.step.wrong-answer", count = self.answered_wrongly));
         }
         reasons
     }
@@ -67,16 +66,16 @@ impl Sheet<'_> {
     #[must_use]
     pub fn hurdles(&self) -> Vec<Hurdle<'_>> {
         let students = self.students();
-        let mut hurdles = Vec::new();
+        let mut hurdles: Vec<Hurdle<'_>> = Vec::new();
         for (step, heading) in self.first.headings.iter().enumerate() {
             let mut hurdle = Hurdle { heading, ..Hurdle::default() };
             for row in &students {
                 hurdle.add(row, step);
             }
-            hurdles.push(hurdle);
+            hurdles
+                .insert(hurdles.partition_point(|other| other.stopped >= hurdle.stopped), hurdle);
         }
         hurdles.retain(|hurdle| hurdle.stopped + hurdle.stumbled > 0);
-        hurdles.sort_by_key(|hurdle| Reverse(hurdle.stopped));
         hurdles
     }
 }
@@ -84,21 +83,36 @@ impl Sheet<'_> {
 /// Counts the students who met each thing, and keeps the words in which each first met it.
 #[derive(Clone, Debug, Default)]
 struct Tally<K> {
-    met: BTreeMap<K, BTreeMap<usize, String>>,
+    meetings: Vec<Meeting<K>>,
+}
+
+#[derive(Clone, Debug)]
+struct Meeting<K> {
+    thing: K,
+    person: usize,
+    words: String,
 }
 
 impl<K: Ord> Tally<K> {
     fn add(&mut self, thing: K, person: usize, words: String) {
-        self.met.entry(thing).or_default().entry(person).or_insert(words);
+        if self.with(&thing).all(|earlier| earlier.person != person) {
+            self.meetings.push(Meeting { thing, person, words });
+        }
+    }
+
+    fn with(&self, thing: &K) -> impl Iterator<Item = &Meeting<K>> {
+        self.meetings.iter().filter(move |meeting| meeting.thing == *thing)
     }
 
     /// The usual words for what most students met, and the number of those students. The order of
     /// the files decides no tie.
     fn commonest(&self) -> Option<(&str, usize)> {
-        let students = self.met.values().min_by_key(|students| Reverse(students.len()))?;
-        let count = |words: &String| students.values().filter(|own| *own == words).count();
-        let words = students.values().min_by_key(|words| (Reverse(count(words)), *words))?;
-        Some((words, students.len()))
+        let things = self.meetings.iter().map(|meeting| &meeting.thing);
+        let thing = things.min_by_key(|thing| (Reverse(self.with(thing).count()), *thing))?;
+        let wordings = Vec::from_iter(self.with(thing).map(|meeting| meeting.words.as_str()));
+        let count = |words: &str| wordings.iter().filter(|own| **own == words).count();
+        let words = wordings.iter().min_by_key(|words| (Reverse(count(words)), **words))?;
+        Some((words, wordings.len()))
     }
 }
 

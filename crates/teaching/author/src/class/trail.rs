@@ -85,11 +85,11 @@ impl Row {
             let heading = match self.headings.get(step) {
                 Some(heading) => heading.clone(),
                 None if self.headings.is_empty() => String::new(),
-                None => say!(tongue => "class.trail.after-steps"),
+                None => say!(tongue => "files.trail.after-steps"),
             };
             let mut lines = Vec::from_iter(journal.commands.iter().flat_map(command_lines));
             for check in &journal.open_checks {
-                let text = say!(tongue => "class.trail.open-check", check = check_text(check));
+                let text = say!(tongue => "files.trail.open-check", check = check_text(check));
                 lines.push(TrailLine { text: format!("○ {text}"), has_failed: false });
             }
             steps.push(TrailStep { heading, lines });
