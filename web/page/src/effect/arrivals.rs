@@ -3,8 +3,8 @@
 use super::Effects;
 use super::works::Listing;
 use crate::lessons::{self, own_course};
-use crate::platform::frame;
-use crate::shared::{Arrival, Custody, Intent, Keeping, Notice, Screen, Whose};
+use crate::platform::{frame, location};
+use crate::shared::{Arrival, Custody, Intent, Keeping, Notice, ONLY_LOOK, Screen, Whose};
 use crate::state::Action;
 use crate::storage::portfolio::{InHand, Owner, signer, with_beginner};
 use crate::storage::rule::Standing;
@@ -78,7 +78,8 @@ impl Effects {
         let slot = Slot::beside(&work);
         let standing = Journal::of(&slot).note().standing;
         let is_undecided = matches!(standing, Standing::Unsorted | Standing::Unclaimed);
-        if is_undecided && is_attempt(&work) && !frame::is_held() {
+        let is_shown = frame::is_held() || location::whole().ends_with(ONLY_LOOK);
+        if is_undecided && is_attempt(&work) && !is_shown {
             self.ask_whose(Arrival::Kept(slot.clone()), signer(std::slice::from_ref(&work)));
         }
         // Whoever has opened it before and went on with it finds that.

@@ -5,6 +5,9 @@ use crate::storage::rule::Summary;
 use crate::storage::{Seat, Slot};
 use lesson::work::Student;
 
+/// Stands behind a work's link that is plainly not the reader's own, so that nobody is asked.
+pub(crate) const ONLY_LOOK: &str = "&olhar";
+
 /// An order about a student's kept works.
 #[derive(Clone, Debug, PartialEq)]
 pub(crate) enum Custody {

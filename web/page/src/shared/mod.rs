@@ -9,7 +9,7 @@ mod notice;
 mod place;
 mod tools;
 
-pub(crate) use custody::{Arrival, Custody, Whose};
+pub(crate) use custody::{Arrival, Custody, ONLY_LOOK, Whose};
 pub(crate) use effect::{Effect, Gate, Keeping, Reopen, and, input, set};
 pub(crate) use intent::{DropTarget, Intent};
 pub(crate) use model::Model;

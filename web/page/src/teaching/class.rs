@@ -3,7 +3,7 @@
 //! The tables are made by [`tag`]: `html!` writes several times as much code for each element.
 
 use super::Action;
-use crate::shared::{DropTarget, Intent, Screen};
+use crate::shared::{DropTarget, Intent, ONLY_LOOK, Screen};
 use crate::widgets::{chooser, send, yes};
 use author::Graded;
 use author::class::{Decimal, Report, Row, Sheet, TrailLine};
@@ -246,7 +246,8 @@ fn WorkRow(props: &Learner) -> Html {
 }
 
 fn trail(tongue: Tongue, row: &Row, Graded { trail, dates, .. }: &Graded) -> Html {
-    let replay = [("href", &*trail.link), ("target", "_blank"), ("class", "btn s")];
+    let link = [&trail.link, ONLY_LOOK].concat();
+    let replay = [("href", &*link), ("target", "_blank"), ("class", "btn s")];
     let who = [&*row.key, &row.file].into_iter().filter(|it| !it.is_empty());
     let mut out = vec![text("p", &who.collect::<Vec<_>>().join(" · "))];
     out.extend(dates.map(|(begun, last)| {
