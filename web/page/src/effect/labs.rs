@@ -361,6 +361,7 @@ impl Effects {
         }
         if open.is_attempt() && (*open.slot() != slot || open.work.passed != passed) {
             self.tidy(Some(slot.file().to_owned()));
+            self.outdate_list();
         }
         if works_on {
             // If another tab has written into this lab, a reload would lose this tab's new act.

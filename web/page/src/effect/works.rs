@@ -65,11 +65,14 @@ impl Effects {
     pub(super) fn tidy(&self, file: Option<String>) {
         let (is_open, dispatch) = (self.is_open(), self.dispatch.clone());
         spawn_local(async move {
+            let before = Seat::present().notes();
             match file {
                 Some(file) => Attempts::of(&file).tidy(&is_open).await,
                 None => Seat::present().tidy(&is_open).await,
             }
-            dispatch.emit(Action::custody(Custody::LookAgain));
+            if Seat::present().notes() != before {
+                dispatch.emit(Action::custody(Custody::LookAgain));
+            }
         });
     }
 

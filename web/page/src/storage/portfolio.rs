@@ -112,6 +112,11 @@ impl Seat {
         self.all_journals().iter().any(is_work)
     }
 
+    /// Each kept lab with its note, which is all that the rule can change.
+    pub(crate) fn notes(self) -> Vec<(Note, Slot)> {
+        self.all_journals().into_iter().map(|journal| (journal.note(), journal.slot)).collect()
+    }
+
     /// Applies the rule to every lesson.
     pub(crate) async fn tidy(self, is_open: IsOpen<'_>) {
         for file in self.files(|slot| !slot.is_first()) {
