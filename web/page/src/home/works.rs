@@ -72,7 +72,8 @@ fn work(props: &Props, entry: &Entry) -> Html {
     let download = Custody::Download(slot.clone());
     buttons.push(button(props, "download", text!("page.works.download"), download));
     let opener = html! {
-        <button type="button" class="item" data-former-lab={is_former_lab(props, entry).then_some("")}
+        <button type="button" class="item"
+            data-former-lab={is_former_lab(props, entry).then_some("")}
             onclick={send(&props.dispatch, Intent::Labs(Keeping::OpenSlot(slot.clone())))}>
             <span class="grow">{ &name }
                 <small class="c-2">{ facts(props, entry).join(" · ") }</small>

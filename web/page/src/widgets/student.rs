@@ -75,7 +75,7 @@ pub(crate) fn all_works(tongue: Tongue, student: &Student, dispatch: &Callback<I
             <div class="line"><button type="submit" class="btn s">
                 { text!(tongue => "page.all-download") }</button>
                 if frame::can_be_shared() {
-                    <button type="submit" class="btn q s" data-leave="">
+                    <button type="submit" class="btn s" data-leave="">
                         { text!(tongue => "page.student.leave") }</button>
                 }
             </div>
