@@ -1,7 +1,7 @@
 //! How far each lesson of the course was taken.
 //!
-//! What can be handed in follows from the kept attempts. The setting `progress` also remembers ticks
-//! whose work is gone, and a SCORM package takes its score from it.
+//! What can be handed in follows from the kept attempts. The setting `progress` also remembers
+//! ticks whose work is gone, and a SCORM package takes its score from it.
 
 use super::own_course;
 use crate::lessons;

@@ -180,7 +180,7 @@ impl<'f> Attempts<'f> {
         record
     }
 
-    /// Removes an attempt that the rule lets go, unless something would go with it for lack of room.
+    /// Removes an attempt that the rule lets go, unless its record or its text would go too.
     fn remove(self, mut journal: Journal) {
         let is_remembered = journal.summary().is_some_and(|summary| self.remember(&summary));
         if is_remembered && journal.hand_text_on() {

@@ -25,7 +25,8 @@ pub(crate) mod rule;
 mod seat;
 mod slot;
 pub(crate) mod starting;
-#[cfg(all(test, not(target_arch = "wasm32")))]
+#[cfg(test)]
+#[cfg(not(target_arch = "wasm32"))]
 mod terms;
 
 pub(crate) use attempts::Attempts;

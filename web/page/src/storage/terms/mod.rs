@@ -1,7 +1,7 @@
 //! Generated terms of two students, at two devices with two tabs each, in the page's own storage.
 //!
-//! After every move, what the home shows as ready is what the teacher counts, and nobody's grade has
-//! fallen or become another's.
+//! After every move, what the home shows as ready is what the teacher counts, and nobody's grade
+//! has fallen or become another's.
 
 mod lab;
 mod releases;
