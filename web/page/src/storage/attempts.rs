@@ -78,11 +78,12 @@ impl<'f> Attempts<'f> {
         self.own().iter().map(after).fold(device::now_ms(), i64::max)
     }
 
-    /// The lesson opens in this attempt from now on.
+    /// The lesson opens in this attempt from now on, unless it is a spare one, which may freeze.
     pub(crate) fn turn_to(self, slot: &Slot) {
         let journal = self.journal(slot);
-        let is_attempt = !self.file.is_empty() && journal.note().standing.is_own();
-        if is_attempt && journal.is_kept() && self.current().as_ref() != Some(slot) {
+        let standing = journal.note().standing;
+        let may_lead = !self.file.is_empty() && standing.is_own() && standing != Standing::Spare;
+        if may_lead && journal.is_kept() && self.current().as_ref() != Some(slot) {
             journal.set_note(Note { opened_ms: self.next_date(), ..journal.note() });
         }
     }
