@@ -4,7 +4,7 @@
 use crate::{offered, open, run, typed};
 use anyhow::{Result, ensure};
 use e2e::Journey;
-use e2e::key::ENTER;
+use e2e::key::{CONTROL, ENTER};
 use serde_json::json;
 use std::{env, fs, process};
 
@@ -41,7 +41,9 @@ fn choose(journey: &Journey, lesson: &str) -> Result<()> {
 fn all(journey: &Journey) -> Result<String> {
     journey.script("delete window.offered", &json!([]))?;
     journey.click("[data-menu=share]")?;
-    journey.type_into("[data-all-works] input", &format!("Ana{ENTER}"))?;
+    journey.click("[data-all-works] input")?;
+    journey.chord(&[CONTROL, 'a'])?;
+    journey.keys(&format!("Ana{ENTER}"))?;
     offered(journey)
 }
 
