@@ -82,7 +82,7 @@ impl Effects {
         if is_undecided && is_attempt(&work) && !is_shown {
             self.ask_whose(Arrival::Kept(slot.clone()), signer(std::slice::from_ref(&work)));
         }
-        // Whoever has opened it before and went on with it finds that.
+        // A work that was opened before goes on where its reader left it.
         if !storage::is_kept(&slot) {
             self.brought = Some((slot.clone(), with_beginner(work)));
         }

@@ -19,7 +19,7 @@ pub fn is_same_student(one: &Student, other: &Student) -> bool {
     }
 }
 
-/// Whether both may be one student, who has written her name once in full and once not.
+/// Whether both may be one student. A shortened name, such as Ana for Ana Lima, is enough here.
 #[must_use]
 pub fn may_be_same_student(one: &Student, other: &Student) -> bool {
     is_same_student(one, other)

@@ -7,7 +7,7 @@ use e2e::Journey;
 use e2e::kept::waits;
 use serde_json::json;
 
-/// Presses a button that has the page load anew for another student.
+/// Presses a button that changes the student, and waits for the reloaded home.
 fn change_student(device: &Journey, button: &str) -> Result<()> {
     device.script("window.isFormer = true", &json!([]))?;
     device.press(button)?;
