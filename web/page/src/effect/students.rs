@@ -16,7 +16,7 @@ use wasm_bindgen::JsValue;
 impl Effects {
     pub(super) fn sign(&mut self, student: Student, then: Box<Intent>) {
         let seat = Seat::present();
-        if !frame::can_be_shared() || seat.may_be_named(&student) {
+        if !frame::can_be_shared() || student.identity().is_empty() || seat.may_be_named(&student) {
             return self.rename(student, *then);
         }
         let present = seat.student().unwrap_or_default();
