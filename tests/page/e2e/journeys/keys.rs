@@ -3,7 +3,7 @@
 use crate::{open, run};
 use anyhow::Result;
 use e2e::Journey;
-use e2e::key::{CONTROL, ENTER, SHIFT};
+use e2e::key::{CONTROL, ENTER, SHIFT, UP};
 use serde_json::json;
 
 const VALUE: &str = "document.querySelector('[data-terminal-input]').value";
@@ -70,4 +70,31 @@ fn pasted_commands_lose_what_stands_around_them() -> Result<()> {
         journey.wait_until(&format!("{VALUE} === ''"))?;
     }
     Ok(())
+}
+
+#[test]
+fn a_recalled_command_keeps_its_lines_and_its_cursor_is_in_sight() -> Result<()> {
+    const BOX: &str = "document.querySelector('.typed')";
+    let journey = Journey::start()?;
+    journey.viewport(1366, 650)?;
+    open(&journey, "?cluster=1 machine")?;
+    let long = "palavra-longa ".repeat(12);
+    let command = format!("wc -l <<F\n{long}\nb\nc\nd\ne\nf\ng\nF");
+    run(&journey, &command.replace('\n', &ENTER.to_string()), "7")?;
+    journey.chord(&[UP])?;
+    journey.wait_until(&format!("{VALUE}.trim() === {}", json!(command)))?;
+    journey.wait_until(&format!(
+        "(field => field.scrollHeight <= field.clientHeight + 1 && \
+            field.scrollWidth <= field.clientWidth)({BOX}.lastChild)"
+    ))?;
+    journey.wait_until(&format!(
+        "{BOX}.scrollTop > 0 && {BOX}.scrollHeight - {BOX}.scrollTop <= {BOX}.clientHeight + 1"
+    ))?;
+    journey.chord(&[CONTROL, 'a'])?;
+    journey.wait_until(&format!("{BOX}.scrollTop === 0"))?;
+    journey.chord(&[ENTER])?;
+    journey.wait_until(
+        "[...document.querySelectorAll('.row')].filter(row => row.textContent === '7') \
+            .length === 2",
+    )
 }

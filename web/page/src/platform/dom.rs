@@ -5,7 +5,7 @@ use js_sys::Array;
 use wasm_bindgen::prelude::*;
 use web_sys::{
     Blob, BlobPropertyBag, ClipboardEvent, Element, HtmlAnchorElement, HtmlDocument, HtmlElement,
-    HtmlInputElement, HtmlTextAreaElement, KeyboardEvent, ResizeObserver, Url,
+    HtmlTextAreaElement, KeyboardEvent, ResizeObserver, Url,
 };
 
 /// Watches an element's size while it lives.
@@ -40,12 +40,14 @@ pub(crate) fn characters(log: &Element) -> Option<(u32, u32)> {
     // not depend on how much has been printed.
     let width = f64::from(pane.client_width()) - 58.0;
     let columns = (width * 10.0 / letter.width()).max(20.0);
-    // Below the log stand the prompt and the keys; what Tab offers comes and goes.
+    // Below the log stand the prompt and the keys; what Tab offers comes and goes. The prompt
+    // counts with its label's one row, however long the line is.
     let mut height = pane.client_height();
     let mut below = log.next_element_sibling();
     while let Some(element) = below {
         if element.class_name() != "choices" {
-            height -= element.client_height();
+            height -=
+                element.query_selector("label").ok()?.as_ref().unwrap_or(&element).client_height();
         }
         below = element.next_element_sibling();
     }
@@ -62,7 +64,7 @@ pub(crate) fn size(element: &Element) -> (u32, u32) {
 }
 
 /// Where a field's selection starts and ends, in UTF-16 units.
-pub(crate) fn selection(field: &HtmlInputElement) -> (u32, u32) {
+pub(crate) fn selection(field: &HtmlTextAreaElement) -> (u32, u32) {
     let at = |place: Result<Option<u32>, JsValue>| place.ok().flatten().unwrap_or(0);
     (at(field.selection_start()), at(field.selection_end()))
 }

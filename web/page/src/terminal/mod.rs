@@ -15,6 +15,7 @@ mod sight;
 mod typing;
 mod view;
 mod wide_table;
+mod wrapping;
 
 pub(crate) use pane::Terminals;
 

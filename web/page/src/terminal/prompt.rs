@@ -1,8 +1,8 @@
 //! The line being typed: a real text field, so that dead keys, soft keyboards and selections work.
 //! The desk owns the line; the field mirrors it.
 
-use super::Action;
 use super::edit::{self, Edit, Meaning, Press};
+use super::{Action, wrapping};
 use crate::platform::dom;
 use crate::shared::Intent;
 use gloo::events::EventListener;
@@ -10,7 +10,7 @@ use locale::{Tongue, say, text};
 use share::Rc;
 use shell::TerminalView;
 use std::cell::RefCell;
-use web_sys::{EventInit, HtmlInputElement};
+use web_sys::{EventInit, HtmlTextAreaElement};
 use yew::prelude::*;
 
 #[derive(Properties, PartialEq)]
@@ -51,7 +51,8 @@ pub(crate) fn Prompt(props: &Props) -> Html {
     let oninput = {
         let (seen, dispatch, composing) = (seen.clone(), here(props), composing.clone());
         Callback::from(move |event: InputEvent| {
-            let field: HtmlInputElement = event.target_unchecked_into();
+            let field: HtmlTextAreaElement = event.target_unchecked_into();
+            wrapping::fit(&field);
             if !*composing.borrow() {
                 let now = field.value();
                 let (line, before) = seen.borrow().clone();
@@ -66,19 +67,21 @@ pub(crate) fn Prompt(props: &Props) -> Html {
     };
     let id = if props.active { "prompt" } else { "beside" };
     let take = Action::Take(props.machine.to_string());
+    let field = html! {
+        <textarea {id} ref={field} rows="1" data-terminal-input={props.machine.clone()}
+            autocomplete="off" autocapitalize="none" autocorrect="off" spellcheck="false"
+            enterkeyhint="send" placeholder={hint} disabled={view.off}
+            onfocusin={props.dispatch.reform(move |_: FocusEvent| take.clone())}
+            onkeydown={press(props, &seen)} onpaste={paste(props)} onclick={place(props, &seen)}
+            {oninput} />
+    };
     html! {
         <div class="prompt">
             <label for={id}>
                 <span class="vh">
                     { say!(tongue => "page.command-on", machine = props.machine) }</span>{ last }
             </label>
-            <input {id} ref={field} data-terminal-input={props.machine.clone()}
-                autocomplete="off" autocapitalize="none" autocorrect="off" spellcheck="false"
-                enterkeyhint="send" placeholder={hint} disabled={view.off}
-                onfocusin={props.dispatch.reform(move |_: FocusEvent| take.clone())}
-                onkeydown={press(props, &seen)} onpaste={paste(props)}
-                onclick={place(props, &seen)}
-                {oninput} />
+            { wrapping::boxed(field) }
         </div>
     }
 }
@@ -89,7 +92,7 @@ pub(crate) fn Prompt(props: &Props) -> Html {
 fn use_composition(field: &NodeRef, composing: &std::rc::Rc<RefCell<bool>>) {
     let (field, composing) = (field.clone(), composing.clone());
     use_effect_with((), move |()| {
-        let listeners = field.cast::<HtmlInputElement>().map(|field| {
+        let listeners = field.cast::<HtmlTextAreaElement>().map(|field| {
             let (begins, ends) = (composing.clone(), composing);
             let start = EventListener::new(&field, "compositionstart", move |_| {
                 *begins.borrow_mut() = true;
@@ -121,7 +124,7 @@ fn use_mirror(
     let (field, composing, seen) = (field.clone(), composing.clone(), seen.clone());
     let (line, cursor) = (view.line.clone(), view.cursor);
     use_effect(move || {
-        let Some(field) = field.cast::<HtmlInputElement>() else { return };
+        let Some(field) = field.cast::<HtmlTextAreaElement>() else { return };
         if *composing.borrow() {
             return;
         }
@@ -135,6 +138,7 @@ fn use_mirror(
             // Fails on fields without text selection; this one has it.
             let _ = field.set_selection_range(at, at);
         }
+        wrapping::fit(&field);
     });
 }
 
@@ -150,7 +154,7 @@ fn press(props: &Props, seen: &Seen) -> Callback<KeyboardEvent> {
     let editor = props.view.edits();
     let undone = props.undone.clone();
     Callback::from(move |event: KeyboardEvent| {
-        let field: HtmlInputElement = event.target_unchecked_into();
+        let field: HtmlTextAreaElement = event.target_unchecked_into();
         let (start, end) = dom::selection(&field);
         let press = Press {
             key: event.key(),
@@ -195,7 +199,7 @@ fn paste(props: &Props) -> Callback<Event> {
 fn place(props: &Props, seen: &Seen) -> Callback<MouseEvent> {
     let (seen, dispatch) = (seen.clone(), here(props));
     Callback::from(move |event: MouseEvent| {
-        let field: HtmlInputElement = event.target_unchecked_into();
+        let field: HtmlTextAreaElement = event.target_unchecked_into();
         let (start, end) = dom::selection(&field);
         if start != end {
             return;

@@ -10,7 +10,7 @@ use gloo::utils::document;
 use share::Rc;
 use std::cell::Cell;
 use wasm_bindgen::{JsCast, JsValue};
-use web_sys::{Element, HtmlInputElement};
+use web_sys::{Element, HtmlTextAreaElement};
 use wire::Frame;
 use yew::{AppHandle, Renderer};
 
@@ -124,5 +124,5 @@ pub(super) async fn run(line: &str) -> String {
 
 fn prompt_holds(line: &str) -> bool {
     let field = document().get_element_by_id("prompt");
-    field.is_some_and(|field| field.unchecked_into::<HtmlInputElement>().value() == line)
+    field.is_some_and(|field| field.unchecked_into::<HtmlTextAreaElement>().value() == line)
 }

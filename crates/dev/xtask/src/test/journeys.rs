@@ -60,7 +60,8 @@ const NEED_MKDOCS: &str = "course::";
 
 /// Journeys that `--all` makes in Firefox too: those that need none of Chromium's own tools, and
 /// show the most of the page.
-const IN_FIREFOX: [&str; 8] = [
+const IN_FIREFOX: [&str; 9] = [
+    "a_recalled_command",
     "first_lesson::",
     "by_hand",
     "one_file::",
@@ -73,7 +74,8 @@ const IN_FIREFOX: [&str; 8] = [
 
 /// Journeys that `--all` makes in WebKit too: a first visit with typing, the editor, kept work, a
 /// link, Back, a served page, and no network.
-const IN_WEBKIT: [&str; 8] = [
+const IN_WEBKIT: [&str; 9] = [
+    "a_recalled_command",
     "first_lesson::",
     "deployed_by_mouse",
     "edits_survive",

@@ -1,0 +1,34 @@
+//! The prompt's field is as high as its text, and its cursor stays in sight.
+//!
+//! Two unseen copies of the text lie behind the field and wrap as it does. The whole one gives the
+//! field its height, and the other one ends in the cursor's row.
+
+use crate::platform::dom;
+use web_sys::HtmlTextAreaElement;
+use yew::prelude::*;
+
+/// A field in a box that scrolls once the text has too many rows.
+pub(super) fn boxed(field: Html) -> Html {
+    html! { <div class="typed"><i /><i />{ field }</div> }
+}
+
+/// Follows the field's present text and cursor.
+pub(super) fn fit(field: &HtmlTextAreaElement) -> Option<()> {
+    let frame = field.parent_element()?;
+    let (whole, head) = (frame.first_element_child()?, field.previous_element_sibling()?);
+    let text = field.value();
+    let (_, end) = dom::selection(field);
+    let before: String = text.chars().take(dom::characters_before(&text, end) as usize).collect();
+    let mut has_changed = false;
+    for (copy, text) in [(&whole, &text), (&head, &before)] {
+        if copy.get_attribute("data-text").as_ref() != Some(text) {
+            copy.set_attribute("data-text", text).ok()?;
+            has_changed = true;
+        }
+    }
+    // Measuring makes the browser lay the page out, which would delay the answer after an Enter.
+    if has_changed && !text.is_empty() {
+        frame.set_scroll_top(head.client_height() - frame.client_height());
+    }
+    Some(())
+}
