@@ -269,6 +269,19 @@ pub struct Offer {
     pub button: String,
 }
 
+/// Where an open line of the checks leads.
+#[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
+pub enum Lead {
+    /// To the question at this place among the step's.
+    Question(usize),
+    /// The line with this text comes first.
+    After(String),
+    /// No command has run in the step yet.
+    Untried,
+    /// The coach's words for the line.
+    Reason(String),
+}
+
 /// A lesson as the pane draws it.
 #[derive(Clone, Debug, Default, PartialEq, Serialize, Deserialize)]
 pub struct LessonShown {
@@ -284,6 +297,8 @@ pub struct LessonShown {
     pub page: usize,
     /// The lines of the open step that waiting will meet, and when.
     pub due: Vec<(usize, Timestamp)>,
+    /// The lines of the open step that lead somewhere.
+    pub leads: Vec<(usize, Lead)>,
     /// The player's message about the last attempt.
     pub message: Vec<Block>,
     /// The current step's way through.

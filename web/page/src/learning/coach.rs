@@ -1,11 +1,12 @@
 //! Help below the lesson: the step's ticks, the one message that counts, the way on.
 
+use super::checks::{Checks, awaits_guess};
 use super::way_back::way_back;
 use super::{Action, result};
 use crate::widgets::prose::{self, Context};
-use crate::widgets::{coloured, icon, send};
+use crate::widgets::{icon, send};
 use lesson::format::markdown::Block;
-use lesson::{CheckView, State, StepView};
+use lesson::{State, StepView};
 use locale::{Tongue, say, text};
 use share::Rc;
 use wire::LessonShown;
@@ -30,18 +31,14 @@ pub(crate) fn Coach(props: &Props) -> Html {
     let (context, tongue) = (&props.context, props.context.tongue);
     let step = props.lesson.as_ref().and_then(|lesson| lesson.step());
     let (passed, open) = (step.filter(|step| step.passed), step.filter(|step| !step.passed));
-    // A tick that is green from the start gives outcomes away.
-    let shown = |check: &&CheckView| !check.guard || check.state == State::Broken;
     let view = props.lesson.as_ref().map(|lesson| &lesson.view);
     html! {
         // It may scroll, which a keyboard can do only with the focus.
         <aside class="coach" tabindex="0" aria-label={text!(tongue => "page.check")}>
             if let Some((step, lesson)) = open.zip(props.lesson.as_ref()) {
                 { instruction(props, lesson, step) }
-                <ul class="ticks">
-                    { for step.checks.iter().filter(shown).map(|check| tick(props, step, check)) }
-                    if let Some(id) = lesson.late_guess() { { without_guess(props, id) } }
-                </ul>
+                <Checks key={lesson.page} {tongue} lesson={lesson.clone()}
+                    dispatch={&props.dispatch} />
                 { countdown(tongue, lesson, props.seconds, &props.dispatch) }
             }
             <div role="status" data-message="">
@@ -84,19 +81,6 @@ fn about_file(body: &[Block]) -> &[Block] {
     &body[body.iter().position(is_snippet).unwrap_or(0).saturating_sub(1)..]
 }
 
-fn awaits_guess(step: &StepView) -> bool {
-    step.asks.iter().any(|(ask, given)| ask.guess && given.is_none())
-}
-
-fn without_guess(props: &Props, id: &str) -> Html {
-    let pass = Action::Answer { id: id.to_owned(), value: String::new() };
-    html! {
-        <li class="on"><button type="button" class="btn s" data-without-guess=""
-            onclick={send(&props.dispatch, pass)}>
-            { text!(props.context.tongue => "page.without-guess") }</button></li>
-    }
-}
-
 fn message(props: &Props) -> Option<Html> {
     let tongue = props.context.tongue;
     if let Some(line) = &props.undone {
@@ -109,52 +93,6 @@ fn message(props: &Props) -> Option<Html> {
     let lesson = props.lesson.as_ref().filter(|it| !it.message.is_empty() && it.asked.is_none());
     let said = lesson.map(|lesson| prose::blocks(&props.context, &lesson.message));
     said.or_else(|| props.hang.as_ref().map(|why| prose::sentence(why)))
-}
-
-/// Name, icon class, icon and spoken word of a state.
-fn sign(tongue: Tongue, state: State) -> [&'static str; 4] {
-    match state {
-        State::Met => ["met", "c-ok", "c-done", text!(tongue => "page.met")],
-        State::Waiting => ["waiting", "c-warn", "c-part", text!(tongue => "page.part")],
-        State::Pending => ["pending", "c-3", "c-todo", text!(tongue => "page.waiting")],
-        State::Broken => ["broken", "c-err", "err", text!(tongue => "page.broken")],
-    }
-}
-
-fn tick(props: &Props, step: &StepView, check: &CheckView) -> Html {
-    let tongue = props.context.tongue;
-    let is_due = props.lesson.iter().flat_map(|it| &it.due).any(|(line, _)| *line == check.line);
-    // The half circle promises that waiting is enough.
-    let state = match check.state {
-        State::Pending | State::Waiting if is_due => State::Waiting,
-        State::Pending | State::Waiting => State::Pending,
-        State::Met | State::Broken => check.state,
-    };
-    let [name, class, shape, said] = sign(tongue, state);
-    let mut open = step.checks.iter().filter(|other| other.state != State::Met);
-    let before = check.later.then(|| {
-        let above = open.clone().rfind(|other| other.line < check.line);
-        above.or_else(|| open.find(|other| !other.later))
-    });
-    // The list shows the order. Only a guess is worth a word, since a learner may overlook it and
-    // do the rest, and the first line that waits says it for all.
-    let is_first = step.checks.iter().find(|it| it.later).is_some_and(|it| it.line == check.line);
-    let before = before.flatten().filter(|_| is_first && awaits_guess(step));
-    html! {
-        <li data-check-state={name}>
-            { coloured(class, shape, 15) }
-            <span>
-                <span class="vh">{ said }</span>{ prose::sentence(&check.text) }
-                if let Some(before) = before {
-                    <small>{ prose::sentence(&say!(tongue => "page.after-line", line =
-                        before.text)) }</small>
-                }
-                if check.aim && state == State::Broken {
-                    <small>{ text!(tongue => "page.aim-only") }</small>
-                }
-            </span>
-        </li>
-    }
 }
 
 /// The wait that the open step needs. Several lines may only need time to pass, and one countdown

@@ -1,5 +1,6 @@
 //! The learner in a lesson: its pane, the coach, an exam's gate, and how far the course was taken.
 
+mod checks;
 mod coach;
 mod ending;
 mod free_lab;
@@ -45,8 +46,8 @@ pub(crate) struct State {
 pub(crate) enum Action {
     /// The step's text comes into view.
     Step,
-    /// So does its heading, from below the lesson's preamble.
-    Begin,
+    /// So does a part of the lesson's pane.
+    Reveal(Part),
     /// Whether the column of a free lab is folded away.
     Fold(bool),
     /// Time hurries to an instant.
@@ -90,7 +91,7 @@ impl State {
     pub(crate) fn reduce(&mut self, shared: &mut Shared, action: Action) -> Vec<Effect> {
         match action {
             Action::Step => reveal(shared, Part::Title),
-            Action::Begin => reveal(shared, Part::Step),
+            Action::Reveal(part) => reveal(shared, part),
             Action::Fold(folded) => and(set(&mut self.folded, Some(folded)), Effect::Focus),
             Action::Skip(to) => {
                 vec![Effect::Ask(Intent::Resume), Effect::Desk(Order::Skip(to)), Effect::Focus]

@@ -4,6 +4,7 @@ use super::question::Question;
 use super::{Action, free_lab, preface, result, solution};
 use crate::lessons::progress::Progress;
 use crate::platform::article;
+use crate::platform::dom::Part;
 use crate::widgets::{coloured, icon, prose, send, text_or_lesson, yes};
 use lesson::StepView;
 use lesson::format::markdown::plain_blocks;
@@ -80,7 +81,7 @@ pub(crate) fn LessonPane(props: &Props) -> Html {
                 if let Some(step) = lesson.step().filter(|_| lesson.page == 0 && is_long) {
                     // It stays at the pane's foot while the preamble pushes the step out of sight.
                     <button type="button" class="begin" data-begin=""
-                        onclick={send(&props.dispatch, Action::Begin)}>
+                        onclick={send(&props.dispatch, Action::Reveal(Part::Step))}>
                         { icon("down", 12) }{ say!(tongue => "page.begin", step = step.heading) }
                     </button>
                 }
@@ -174,7 +175,7 @@ fn later(props: &Props, step: &StepView) -> Html {
     html! {
         <details class="step" key={step.id.clone()} data-step={step.id.clone()}
             data-step-state="later">
-            <summary>{ coloured("c-3", "c-todo", 15) }<h2>{ &step.heading }</h2></summary>
+            <summary>{ coloured("c-3", "dash", 15) }<h2>{ &step.heading }</h2></summary>
             <div class="old"><div class="prose">{ prose::blocks(&props.context, &step.body)
                 }</div></div>
         </details>
@@ -193,10 +194,9 @@ fn current(props: &Props, lesson: &LessonShown, step: &StepView) -> Html {
     }
 }
 
-/// Hints and the solution, with their buttons.
+/// The hints that were given, the solution, and the buttons below the step.
 fn help(props: &Props, lesson: &LessonShown, step: &StepView) -> Html {
     let (context, tongue) = (&props.context, props.context.tongue);
-    let opened = step.hints.len();
     let solved = props.solved.contains(&step.id);
     let act = |action: Action| send(&props.dispatch, action);
     html! {
@@ -208,12 +208,6 @@ fn help(props: &Props, lesson: &LessonShown, step: &StepView) -> Html {
                 { solution::solution(context, lesson, &props.dispatch) }
             }
             <div class="acts">
-                if opened < step.hint_count as usize {
-                    <button type="button" class="btn s" data-hint-button=""
-                        onclick={act(Action::Hint)}>
-                        { icon("hint", 14) }{ say!(tongue => "page.hint", number = opened + 1) }
-                    </button>
-                }
                 if !lesson.solution.is_empty() {
                     <button type="button" class="btn s q" aria-pressed={yes(solved)}
                         data-solution-button=""

@@ -152,6 +152,8 @@ pub(crate) enum Part {
     Title,
     Hint,
     Solution,
+    /// The question at this place in the open step.
+    Question(usize),
     /// The result of a finished step.
     Result,
     /// The heading of the step that is open.
@@ -192,6 +194,7 @@ pub(crate) fn reveal(part: Part) {
             focus(find(".recorder [role=status]").filter(|_| find(":focus:enabled").is_none()));
             (".take.now", 0.0)
         }
+        Part::Question(place) => return reveal_question(place),
         Part::Step => (".step.now", 0.0),
         Part::Hint => ("[data-hint]:last-child", 0.5),
         Part::Solution => ("[data-solution]", 0.5),
@@ -201,6 +204,13 @@ pub(crate) fn reveal(part: Part) {
             element.get_bounding_client_rect().top() - pane.get_bounding_client_rect().top();
         pane.scroll_by_with_x_and_y(0.0, below - f64::from(pane.client_height()) * share);
     }
+}
+
+fn reveal_question(place: usize) {
+    let css = format!(".now .ask:nth-of-type({})", place + 1);
+    let Ok(Some(question)) = gloo::utils::document().query_selector(&css) else { return };
+    focus(question.query_selector("input, textarea").ok().flatten());
+    reveal_end(&question);
 }
 
 /// Puts the focus into the prompt of the terminal that was clicked. The row of keys works without a

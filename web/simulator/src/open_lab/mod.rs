@@ -4,6 +4,7 @@ mod bench;
 mod course;
 mod election;
 mod handed;
+mod leads;
 mod meanings;
 mod offers;
 mod pace;

@@ -2,7 +2,7 @@
 //! still needs. None of it is kept with a work.
 
 use super::watcher::{Fleeting, Watcher};
-use super::{OpenLab, subjects};
+use super::{OpenLab, leads, subjects};
 use crate::host;
 use lesson::coaching::waiting::hang;
 use lesson::format::markdown::blocks;
@@ -94,6 +94,8 @@ impl OpenLab {
         if let Some(wait) = message.and(forecast).and_then(|own| own.advice(self.playthrough())) {
             said = format!("{said} {wait}");
         }
+        let leads =
+            step.filter(|_| open).map(|step| leads::of(player, self.desk(), step, !run.is_empty()));
         Some(Rc::new(LessonShown {
             file: self.source.file.clone(),
             foreign: self.source.is_foreign,
@@ -104,6 +106,7 @@ impl OpenLab {
             offer: self.offered_way_back().filter(|_| open),
             left_files: self.history.left_files().iter().map(|file| file.path.clone()).collect(),
             due: forecast.map(|forecast| forecast.met().to_vec()).unwrap_or_default(),
+            leads: leads.unwrap_or_default(),
             showing: self.show.is_some(),
             student: record.student.clone().filter(|_| view.is_exam).map(|it| it.name),
             deadline: record.begun.zip(view.limit).map(|(at, limit)| at.after(limit).time()),

@@ -1,0 +1,174 @@
+//! The open step's list of checks, with the button for a hint. An open line leads on.
+
+use super::Action;
+use crate::platform::dom::Part;
+use crate::widgets::{coloured, icon, prose, send, use_size, yes};
+use lesson::{CheckView, State, StepView};
+use locale::{Tongue, say, text};
+use share::Rc;
+use web_sys::Element;
+use wire::{Lead, LessonShown};
+use yew::prelude::*;
+
+#[derive(Properties, PartialEq)]
+pub(super) struct Props {
+    pub(super) tongue: Tongue,
+    pub(super) lesson: Rc<LessonShown>,
+    pub(super) dispatch: Callback<Action>,
+}
+
+/// The place of the line whose reason is shown.
+type Explained = UseStateHandle<Option<usize>>;
+
+#[component]
+pub(super) fn Checks(props: &Props) -> Html {
+    let explained: Explained = use_state_eq(|| None);
+    // The coach's next sentence takes the reason's place.
+    let forget = explained.setter();
+    use_effect_with(props.lesson.message.clone(), move |_| forget.set(None));
+    let list = use_node_ref();
+    use_size(&list, show_open_line);
+    let states =
+        props.lesson.step().map(|step| Vec::from_iter(listed(step).map(|line| line.state)));
+    use_effect_with((list.clone(), states), |(list, _)| {
+        list.cast().iter().for_each(show_open_line)
+    });
+    let Some(step) = props.lesson.step() else { return html! {} };
+    let reason = explained.and_then(|line| reason(props, line));
+    html! {
+        <>
+            <div class="ticks">
+                <ul ref={list} tabindex="0" aria-label={text!(props.tongue => "page.check")}>
+                    { for listed(step).map(|check| tick(props, step, check, &explained)) }
+                    if let Some(id) = props.lesson.late_guess() { { without_guess(props, id) } }
+                </ul>
+                if step.hint_count > 0 { { hint_button(props, step) } }
+            </div>
+            <div role="status" data-reason="">
+                if let Some(text) = reason { <p class="note prose">{ prose::sentence(&text) }</p> }
+            </div>
+        </>
+    }
+}
+
+/// A list that is short of room must not show only its met lines.
+fn show_open_line(list: &Element) {
+    let wanted = ["[aria-expanded=true]", "[data-without-guess]", "li:not([data-check-state=met])"];
+    let Some(line) = wanted.iter().find_map(|css| list.query_selector(css).ok()?) else { return };
+    let below = line.get_bounding_client_rect().bottom() - list.get_bounding_client_rect().bottom();
+    list.scroll_by_with_x_and_y(0.0, below);
+}
+
+/// The lines in the list. A guard that is green from the start would give outcomes away.
+pub(crate) fn listed(step: &StepView) -> impl Iterator<Item = &CheckView> {
+    step.checks.iter().filter(|check| !check.guard || check.state == State::Broken)
+}
+
+pub(super) fn awaits_guess(step: &StepView) -> bool {
+    step.asks.iter().any(|(ask, given)| ask.guess && given.is_none())
+}
+
+/// After the last hint the button stays, and leads to those that were given.
+fn hint_button(props: &Props, step: &StepView) -> Html {
+    let number = step.hints.len() + 1;
+    let has_more = number <= step.hint_count as usize;
+    let (label, action) = match has_more {
+        true => (say!(props.tongue => "page.hint", number), Action::Hint),
+        false => (say!(props.tongue => "page.hints"), Action::Reveal(Part::Hint)),
+    };
+    html! {
+        <button type="button" class="btn s" data-hint-button={has_more.then_some("")}
+            onclick={send(&props.dispatch, action)}>{ icon("hint", 14) }{ label }</button>
+    }
+}
+
+fn without_guess(props: &Props, id: &str) -> Html {
+    let pass = Action::Answer { id: id.to_owned(), value: String::new() };
+    html! {
+        <li><button type="button" class="btn s" data-without-guess=""
+            onclick={send(&props.dispatch, pass)}>
+            { text!(props.tongue => "page.without-guess") }</button></li>
+    }
+}
+
+fn lead(lesson: &LessonShown, line: usize) -> Option<&Lead> {
+    lesson.leads.iter().find(|(place, _)| *place == line).map(|(_, lead)| lead)
+}
+
+fn is_due(lesson: &LessonShown, line: usize) -> bool {
+    lesson.due.iter().any(|(place, _)| *place == line)
+}
+
+fn reason(props: &Props, line: usize) -> Option<String> {
+    let tongue = props.tongue;
+    match lead(&props.lesson, line)? {
+        Lead::Question(_) => None,
+        _ if is_due(&props.lesson, line) => Some(say!(tongue => "page.lead.wait")),
+        Lead::After(line) => Some(say!(tongue => "page.lead.after", line)),
+        Lead::Untried => Some(say!(tongue => "page.lead.untried")),
+        Lead::Reason(text) => Some(text.clone()),
+    }
+}
+
+/// Name, icon class, icon and spoken word of a state.
+fn sign(tongue: Tongue, state: State) -> [&'static str; 4] {
+    match state {
+        State::Met => ["met", "c-ok", "ok", text!(tongue => "page.met")],
+        State::Waiting => ["waiting", "c-warn", "clock", text!(tongue => "page.part")],
+        State::Pending => ["pending", "c-3", "dash", text!(tongue => "page.waiting")],
+        State::Broken => ["broken", "c-err", "err", text!(tongue => "page.broken")],
+    }
+}
+
+/// The list shows the order. Only a guess is worth a word, since a learner may overlook it and do
+/// the rest, and the first line that waits says it for all.
+fn awaited<'s>(step: &'s StepView, check: &CheckView) -> Option<&'s CheckView> {
+    let first = step.checks.iter().find(|other| other.later)?;
+    if first.line != check.line || !awaits_guess(step) {
+        return None;
+    }
+    let mut open = step.checks.iter().filter(|other| other.state != State::Met);
+    let above = open.clone().rfind(|other| other.line < check.line);
+    above.or_else(|| open.find(|other| !other.later))
+}
+
+fn tick(props: &Props, step: &StepView, check: &CheckView, explained: &Explained) -> Html {
+    let tongue = props.tongue;
+    // The clock promises that waiting is enough.
+    let state = match check.state {
+        State::Pending | State::Waiting if is_due(&props.lesson, check.line) => State::Waiting,
+        State::Pending | State::Waiting => State::Pending,
+        State::Met | State::Broken => check.state,
+    };
+    let [name, class, shape, said] = sign(tongue, state);
+    let after =
+        awaited(step, check).map(|first| say!(tongue => "page.after-line", line = first.text));
+    let words = html! {
+        <span>
+            <span class="vh">{ said }</span>{ prose::sentence(&check.text) }
+            if let Some(after) = after { <small>{ prose::sentence(&after) }</small> }
+            if check.aim && state == State::Broken {
+                <small>{ text!(tongue => "page.aim-only") }</small>
+            }
+        </span>
+    };
+    html! {
+        <li data-check-state={name}>
+            { coloured(class, shape, 15) }{ leading(props, check.line, explained, words) }
+        </li>
+    }
+}
+
+/// A line's words, as a button if the line leads somewhere.
+fn leading(props: &Props, line: usize, explained: &Explained, words: Html) -> Html {
+    let Some(lead) = lead(&props.lesson, line) else { return words };
+    let (onclick, expanded) = if let Lead::Question(place) = lead {
+        (send(&props.dispatch, Action::Reveal(Part::Question(*place))), None)
+    } else {
+        let (is_open, explained) = (**explained == Some(line), explained.setter());
+        (Callback::from(move |_| explained.set((!is_open).then_some(line))), Some(yes(is_open)))
+    };
+    html! {
+        <button type="button" class="leads" aria-expanded={expanded} {onclick}>{ words }</button>
+    }
+}
