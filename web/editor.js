@@ -20,6 +20,8 @@ const INDENT = "  ";
 /** Letters that follow each other within so many milliseconds are undone together. */
 const RUN_MS = 700;
 const MOMENTS = 200;
+/** The room that stays in sight behind the cursor. */
+const MARGIN_PX = 40;
 
 /** @param {string} tag @param {string} kind @param {string} [text] */
 function element(tag, kind, text = "") {
@@ -74,7 +76,31 @@ class Editor {
     // The field keeps its focus, so that a phone's keyboard stays.
     root.addEventListener("pointerdown", (event) => this.tool(event) && event.preventDefault());
     root.addEventListener("click", (event) => this.tool(event)?.());
+    for (const moved of ["input", "keyup", "click", "selectionchange", "blur"]) {
+      // The browser scrolls to the cursor first.
+      this.field.addEventListener(moved, () => requestAnimationFrame(() => this.showCursor()));
+    }
+    // A keyboard that rises makes the editor lower.
+    new ResizeObserver(() => this.showCursor()).observe(root);
     root.dataset.painted = "";
+  }
+
+  /**
+   * Where lines do not wrap, a browser follows the cursor to the right and never comes back. The
+   * indentation returns into sight as soon as the cursor allows it.
+   */
+  showCursor() {
+    const { value, selectionStart: start, selectionEnd: end } = this.field;
+    const frame = this.field.closest(".draft");
+    const line = this.paper.children[value.slice(0, start).split("\n").length - 1];
+    if (!frame || !line || start !== end || getComputedStyle(line).whiteSpace !== "pre") return;
+    if (document.activeElement !== this.field) return frame.scrollTo({ left: 0 });
+    const letters = new Range();
+    letters.selectNodeContents(line);
+    const share = (start - this.lineStart()) / (line.textContent?.length || 1);
+    const [row, seen] = [line.getBoundingClientRect(), frame.getBoundingClientRect()];
+    const cursor = row.left + letters.getBoundingClientRect().width * share;
+    frame.scrollBy(cursor + MARGIN_PX - seen.right, Math.max(0, row.bottom - seen.bottom));
   }
 
   moment() {

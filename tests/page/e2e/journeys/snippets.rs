@@ -22,8 +22,8 @@ fn a_snippet_is_whole_is_copied_and_stands_beside_the_editor_on_a_phone() -> Res
     journey.see("[data-painted] #file")?;
     journey.screenshot("editor", 1366, 768)?;
 
-    // What a phone's keyboard leaves of its screen.
     journey.viewport(390, 500)?;
+    journey.click(".instruction summary")?;
     in_view(&journey, ".instruction pre span")?;
     journey.click(".instruction [data-copy]")?;
     journey.wait_for_text(".instruction [data-copy]", "Copiado")?;

@@ -3,6 +3,7 @@
 mod clock;
 mod history;
 mod screens;
+mod small;
 mod split;
 
 use crate::bar::loading;
@@ -10,8 +11,9 @@ use crate::bar::notices::Notices;
 use crate::effect::Effects;
 use crate::files::drop;
 use crate::platform::dom::{self, Part};
-use crate::platform::frame;
-use crate::shared::{Effect, Intent, Mode, Place, Screen, Tab};
+use crate::platform::{frame, viewport};
+use crate::shared::{Effect, Intent, Place, Screen, Tab};
+use crate::state::layout::Bars;
 use crate::state::{Action, Panes, State, reduce};
 use crate::teaching::building::Building;
 use crate::widgets::{send, yes};
@@ -19,6 +21,7 @@ use crate::{
     certificate, editing, learning, map, rehearsing, storage, teaching, terminal, timeline,
 };
 use clock::Clock;
+use gloo::events::EventListener;
 use history::History;
 use lesson::work::Student;
 use locale::{Tongue, text};
@@ -45,7 +48,10 @@ pub(crate) struct App {
     aim_again: bool,
     /// The parts of the lesson to bring into view when the simulator's answer is drawn.
     reveal: Vec<Part>,
+    /// The bars of a small screen as they were drawn last.
+    bars: Option<Bars>,
     _drops: drop::Drops,
+    _viewport: Vec<EventListener>,
 }
 
 /// A callback for each feature's actions. They are made once, because a component that gets a new
@@ -103,6 +109,8 @@ impl Component for App {
         if frame::is_held() {
             actions.push(Action::Tab(Tab::Terminal));
         }
+        actions.push(Action::Viewport(viewport::small()));
+        let resizes = viewport::listen(&dispatch.reform(|()| Action::Viewport(viewport::small())));
         let drops = drop::listen(&dispatch);
         let mut app = Self {
             state,
@@ -115,13 +123,18 @@ impl Component for App {
             aim: true,
             aim_again: false,
             reveal: Vec::new(),
+            bars: None,
             _drops: drops,
+            _viewport: resizes,
         };
         app.apply(actions);
         app
     }
 
     fn update(&mut self, _ctx: &Context<Self>, action: Action) -> bool {
+        if matches!(action, Action::Viewport(small) if small == self.state.window.small) {
+            return false;
+        }
         let tick = if let Action::Tick(ms) = action {
             self.owed_ms = self.owed_ms.saturating_add(ms);
             Action::Tick(self.owed_ms)
@@ -140,6 +153,10 @@ impl Component for App {
     }
 
     fn rendered(&mut self, _ctx: &Context<Self>, first: bool) {
+        let bars = self.state.window.layout(&self.state.shared).map(|layout| layout.bars);
+        if std::mem::replace(&mut self.bars, bars) != bars && bars == Some(Bars::Folded) {
+            dom::find(".ask:focus-within").iter().for_each(dom::reveal_end);
+        }
         if std::mem::take(&mut self.aim) {
             dom::focus_prompt();
             self.aim_again = true;
@@ -148,6 +165,9 @@ impl Component for App {
             // The answer may have brought the hint, or a prompt that can take the cursor.
             if std::mem::take(&mut self.aim_again) && !dom::has_focus() {
                 dom::focus_prompt();
+            }
+            if self.bars == Some(Bars::Folded) && self.reveal.contains(&Part::Result) {
+                dom::lower_keyboard();
             }
             self.reveal.drain(..).for_each(dom::reveal);
         }
@@ -161,15 +181,18 @@ impl Component for App {
         let (state, shared) = (&self.state, &self.state.shared);
         let tongue = shared.language;
         let seconds = shared.frame.now.0 / 1_000_000;
+        let layout = state.window.layout(shared);
         html! {
             <div class="app" data-tab={shared.tab.name()} data-ready="true"
                 data-writing={state.teaching.open_draft().map(|_| "true")}
                 data-time={yes(state.time.is_shown(shared))}
                 data-simulator={loading::name(&state.simulator, shared.frame.wait)}
-                data-editor={(shared.mode == Mode::Files).then_some("")}
+                data-activity={layout.map(|layout| layout.activity.name())}
+                data-bars={layout.map(|layout| layout.bars.name())}
+                data-shows-step={state.window.shows_step.then_some("")}
                 data-folded={state.is_folded().then_some("")}
                 data-projector={shared.projector.then_some("")}
-                style={sizes(state.panes)}
+                style={sizes(state)}
                 onclick={self.click()} onkeydown={self.escape()}>
                 if shared.screen == Screen::Lab {
                     <button type="button" class="skip"
@@ -190,9 +213,12 @@ impl Component for App {
     }
 }
 
-/// The sizes that somebody gave the panes, for the style sheet.
-fn sizes(panes: Panes) -> Option<String> {
+/// The sizes that somebody gave the panes, and a small window's, for the style sheet.
+fn sizes(State { panes, window, .. }: &State) -> Option<String> {
     let mut out = String::new();
+    if let Some(small) = window.small {
+        out.push_str(&format!("--h-visible:{}px;--top-visible:{}px;", small.height, small.top));
+    }
     if panes.lesson > 0 {
         out.push_str(&format!("--w-lesson:clamp(15rem,{}px,60vw);", panes.lesson));
     }

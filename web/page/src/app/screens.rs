@@ -13,12 +13,12 @@ use crate::map::Map;
 use crate::platform::frame;
 use crate::rehearsing::rehearsal;
 use crate::shared::{Mode, Place, Screen, Tab};
-use crate::state::{Action, State};
+use crate::state::State;
 use crate::teaching::writer::writer_pane;
 use crate::teaching::{builder, class_pane, recorder_pane, teachers};
 use crate::terminal::Terminals;
 use crate::timeline::Timeline;
-use crate::widgets::{icon, prose, send, yes};
+use crate::widgets::prose;
 use lesson::format::markdown::plain_blocks;
 use locale::text;
 use yew::prelude::*;
@@ -107,11 +107,12 @@ impl App {
         let wait = frame.lesson.as_ref().map(|it| countdown(tongue, it, seconds, &to.learning));
         html! {
             <>
-                { self.tabs() }
+                { self.tabs() }{ self.folded_bars() }
                 <div class="guide">
                     { self.lesson() }
                     <Coach context={self.prose()} lesson={frame.lesson.clone()} {seconds}
                         edits={shared.mode == Mode::Files && shared.tab == Tab::Map}
+                        is_asked_for={self.state.window.shows_step}
                         hang={frame.hang.clone()} undone={frame.undone.clone()}
                         dispatch={&to.learning} />
                 </div>
@@ -179,33 +180,6 @@ impl App {
                 held={frame::is_held()} student={shared.student.clone()}
                 tools={shared.tools.clone()} lab={Place::Lab(self.effects.slot())}
                 dispatch={&self.dispatch} />
-        }
-    }
-
-    /// The panes' tabs of a narrow screen.
-    fn tabs(&self) -> Html {
-        let tongue = self.state.shared.language;
-        let tab = |tab: Tab, icon_name: &'static str, label: &'static str| {
-            html! {
-                <button type="button" role="tab" class="tab" data-open-tab={tab.name()}
-                    aria-selected={yes(self.state.shared.tab == tab)}
-                    onclick={send(&self.dispatch, Action::Tab(tab))}>
-                    { icon(icon_name, 14) }{ label }</button>
-            }
-        };
-        html! {
-            <nav class="tabs panes" aria-label={text!(tongue => "page.panes")}><div role="tablist"
-                aria-label={text!(tongue => "page.panes")}>
-                { tab(Tab::Lesson, "book", text!(tongue => "page.lesson")) }
-                { match self.state.shared.mode {
-                    Mode::Files => tab(Tab::Map, "file", text!(tongue => "page.files")),
-                    Mode::Browser => tab(Tab::Map, "web", text!(tongue => "page.browser")),
-                    Mode::Map | Mode::Raft | Mode::Table => {
-                        tab(Tab::Map, "map", text!(tongue => "page.map"))
-                    }
-                } }
-                { tab(Tab::Terminal, "enter", text!(tongue => "page.terminal")) }
-            </div></nav>
         }
     }
 }

@@ -20,6 +20,8 @@ pub(crate) struct Props {
     pub(crate) seconds: u64,
     /// The editor of files is open.
     pub(crate) edits: bool,
+    /// The student has asked for the step's text, which the editor otherwise keeps folded.
+    pub(crate) is_asked_for: bool,
     pub(crate) hang: Option<String>,
     pub(crate) undone: Option<String>,
     pub(crate) dispatch: Callback<Action>,
@@ -58,7 +60,9 @@ fn instruction(props: &Props, lesson: &LessonShown, step: &StepView) -> Html {
     let open = step.asks.iter().find(|(_, given)| given.is_none());
     let question = open.filter(|_| blocks.is_empty() || blocks.last() == step.body.last());
     html! {
-        <details class="instruction" open=true key={step.id.clone()} lang={lesson.lang.clone()}>
+        // The key forgets whether she has folded it by hand.
+        <details class="instruction" open={props.is_asked_for || !props.edits}
+            key={format!("{} {}", lesson.page, props.is_asked_for)} lang={lesson.lang.clone()}>
             <summary>{ &step.heading }</summary>
             <div class="prose" tabindex="0">
                 { prose::blocks(&Context { held, ..props.context.clone() }, blocks) }

@@ -13,6 +13,7 @@ mod result;
 mod solution;
 mod way_back;
 
+pub(crate) use checks::listed;
 pub(crate) use coach::{Coach, countdown};
 pub(crate) use gate::gate;
 pub(crate) use pane::LessonPane;

@@ -101,9 +101,39 @@ pub(crate) fn pasted(event: &web_sys::Event) -> Option<String> {
     event.clipboard_data()?.get_data("text").ok()
 }
 
-/// Puts the focus into the open prompt.
+/// The first element of the page that fits a selector.
+pub(crate) fn find(css: &str) -> Option<Element> {
+    gloo::utils::document().query_selector(css).ok()?
+}
+
+pub(super) fn matches_media(query: &str) -> bool {
+    gloo::utils::window().match_media(query).ok().flatten().is_some_and(|query| query.matches())
+}
+
+pub(super) fn is_touch() -> bool {
+    matches_media("(pointer: coarse)")
+}
+
+/// Puts the focus into the open prompt. On a touch screen that would raise a keyboard which nobody
+/// has asked for, so the log takes the focus, and `web/keys.js` passes a real keyboard's keys on.
 pub(crate) fn focus_prompt() {
-    focus(gloo::utils::document().get_element_by_id("prompt"));
+    let would_raise = is_touch() && find("[data-terminal-input]:focus").is_none();
+    focus(find(if would_raise { "#output" } else { "#prompt" }));
+}
+
+/// A phone's keyboard goes with the cursor.
+pub(crate) fn lower_keyboard() {
+    if let Some(field) = find(":focus").and_then(|field| field.dyn_into::<HtmlElement>().ok()) {
+        let _ = field.blur();
+    }
+}
+
+/// A press on a button leaves the cursor in its field, so that a phone's keyboard stays.
+pub(crate) fn keep_cursor(press: web_sys::MouseEvent) {
+    let target = press.target().and_then(|target| target.dyn_into::<Element>().ok());
+    if target.is_some_and(|target| matches!(target.closest("button"), Ok(Some(_)))) {
+        press.prevent_default();
+    }
 }
 
 /// Whether a field or a button has the focus.
@@ -123,8 +153,7 @@ pub(crate) fn reveal_tab() {
 
 /// Whether the reader has asked for less motion.
 pub(crate) fn wants_stillness() -> bool {
-    let query = gloo::utils::window().match_media("(prefers-reduced-motion: reduce)");
-    query.ok().flatten().is_some_and(|query| query.matches())
+    matches_media("(prefers-reduced-motion: reduce)")
 }
 
 /// Scrolls the map to what is chosen on it, or to the step that is shown.
@@ -176,8 +205,9 @@ pub(crate) enum Part {
 
 /// Brings a part of the page into view.
 pub(crate) fn reveal(part: Part) {
-    let find = |css| gloo::utils::document().query_selector(css).ok().flatten();
-    let pane = find(".lesson .body");
+    // At a large zoom the whole page scrolls in the pane's place.
+    let page = find("[data-bars=scrolling]").and(find(":root"));
+    let pane = page.clone().or_else(|| find(".lesson .body"));
     let (css, share) = match part {
         Part::Title => return pane.iter().for_each(|pane| pane.set_scroll_top(0)),
         Part::Screen => return focus(find(".screen h2, .class h2")),
@@ -187,7 +217,10 @@ pub(crate) fn reveal(part: Part) {
         Part::Scrolled(top) => return find(".screen").iter().for_each(|it| it.set_scroll_top(top)),
         Part::End => return focus(find("[data-lesson-finished] h2")),
         // Someone who answered the last question goes on from there; a prompt keeps its cursor.
-        Part::Result if find(":focus:not(.guide *)").is_some() => return,
+        Part::Result if find(":focus:not(.guide *)").is_some() => match page {
+            Some(_) => (".result", 0.0),
+            None => return,
+        },
         Part::Result => return focus(find("[data-continue]")),
         Part::Recorded => {
             // The button that was pressed has lost the focus while it was disabled.
@@ -200,15 +233,15 @@ pub(crate) fn reveal(part: Part) {
         Part::Solution => ("[data-solution]", 0.5),
     };
     if let Some((element, pane)) = find(css).zip(pane) {
-        let below =
-            element.get_bounding_client_rect().top() - pane.get_bounding_client_rect().top();
+        let top = pane.get_bounding_client_rect().top().max(0.0);
+        let below = element.get_bounding_client_rect().top() - top;
         pane.scroll_by_with_x_and_y(0.0, below - f64::from(pane.client_height()) * share);
     }
 }
 
 fn reveal_question(place: usize) {
     let css = format!(".now .ask:nth-of-type({})", place + 1);
-    let Ok(Some(question)) = gloo::utils::document().query_selector(&css) else { return };
+    let Some(question) = find(&css) else { return };
     focus(question.query_selector("input, textarea").ok().flatten());
     reveal_end(&question);
 }

@@ -9,6 +9,7 @@ pub(crate) mod location;
 pub(crate) mod offline;
 pub(crate) mod report;
 pub(crate) mod texts;
+pub(crate) mod viewport;
 pub(crate) mod worker;
 
 /// A number that chance alone gives.

@@ -23,6 +23,8 @@ impl State {
         if frame.preview || self.terminal.open.is_empty() || step(frame) != step(&before) {
             shared.tools.follow(frame.lesson.as_deref());
         }
+        // An answer needs the room that the step's text had above a keyboard.
+        self.window.shows_step &= frame.ended.is_none();
         // Who types in the past begins a branch of their own, and its time runs.
         self.time.paused &= frame.past || !before.past;
         let mut effects = Vec::from_iter(self.map.take_frame(shared, &before));

@@ -6,10 +6,12 @@
 
 mod frame;
 mod intents;
+pub(crate) mod layout;
 
 use crate::home;
 use crate::picture::Hues;
 use crate::platform::dom::Part;
+use crate::platform::viewport::Viewport;
 use crate::platform::worker::{Said, Simulator};
 use crate::shared::{Custody, Effect, Intent, Keeping, Notice, Place, Shared, Tab, and, set};
 use crate::storage::{Save, Slot};
@@ -35,6 +37,7 @@ pub(crate) struct State {
     pub(crate) rehearsing: rehearsing::State,
     pub(crate) dark: bool,
     pub(crate) panes: Panes,
+    pub(crate) window: layout::Window,
     pub(crate) save: Save,
     pub(crate) simulator: Simulator,
     /// A file hangs over the page.
@@ -74,6 +77,10 @@ pub(crate) enum Action {
     ToggleTheme,
     Tab(Tab),
     Panes(Panes),
+    /// The window as it is now, if it is a small one.
+    Viewport(Option<Viewport>),
+    /// Whether the step stands below the folded bars.
+    ShowStep(bool),
     /// The cursor goes back to the prompt.
     Type,
     Reveal(Part),
@@ -162,6 +169,11 @@ impl State {
                 let kept = format!("{} {}", panes.lesson, panes.terminals);
                 and(set(&mut self.panes, panes), Effect::Keep("panes", kept))
             }
+            Action::Viewport(small) => {
+                self.window.follow(small);
+                Vec::new()
+            }
+            Action::ShowStep(is_shown) => set(&mut self.window.shows_step, is_shown),
             Action::Type => vec![Effect::Focus],
             Action::Reveal(part) => vec![Effect::Reveal(part)],
             Action::Speak(language) => {

@@ -14,15 +14,13 @@ pub(super) fn keys(props: &Props) -> Html {
     let tongue = props.tongue;
     let dispatch = send_to(&props.dispatch, &props.machine, props.active);
     let button = |class: &'static str, label: Html, name: &'static str, action: Action| {
-        // The field keeps its focus, so that the soft keyboard stays.
-        let hold = Callback::from(|event: PointerEvent| event.prevent_default());
         let dispatch = dispatch.clone();
         let press = Callback::from(move |event: MouseEvent| {
             dom::settle(&event);
             dispatch.emit(action.clone());
         });
         html! {
-            <button type="button" {class} tabindex="-1" aria-label={name} onpointerdown={hold}
+            <button type="button" {class} tabindex="-1" aria-label={name}
                 onclick={press}>{ label }</button>
         }
     };

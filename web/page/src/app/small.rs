@@ -1,0 +1,82 @@
+//! The bars that only a small screen has: the panes' tabs, and the line above a keyboard.
+
+use super::App;
+use crate::learning::listed;
+use crate::platform::dom;
+use crate::shared::{Intent, Mode, Tab, Tool};
+use crate::state::layout::{Activity, Bars, Layout};
+use crate::state::{Action, State};
+use crate::widgets::{icon, send, yes};
+use lesson::StepView;
+use locale::text;
+use yew::prelude::*;
+
+impl App {
+    pub(super) fn tabs(&self) -> Html {
+        let shared = &self.state.shared;
+        let tongue = shared.language;
+        let tab = |tab: Tab, icon_name: &'static str, label: &'static str| {
+            html! {
+                <button type="button" role="tab" class="tab" data-open-tab={tab.name()}
+                    aria-selected={yes(shared.tab == tab)}
+                    onclick={send(&self.dispatch, Action::Tab(tab))}>
+                    { icon(icon_name, 14) }{ label }</button>
+            }
+        };
+        html! {
+            <nav class="tabs panes" aria-label={text!(tongue => "page.panes")}><div role="tablist"
+                aria-label={text!(tongue => "page.panes")}>
+                { tab(Tab::Lesson, "book", text!(tongue => "page.lesson")) }
+                // The editor stands without the row of views, which would lead back to the map.
+                if shared.mode == Mode::Files {
+                    <button type="button" role="tab" class="tab" aria-selected="false"
+                        onclick={send(&self.to.page, Intent::Tool(Tool::View(Mode::Map)))}>
+                        { icon("map", 14) }{ text!(tongue => "page.map") }</button>
+                }
+                { match shared.mode {
+                    Mode::Files => tab(Tab::Map, "file", text!(tongue => "page.files")),
+                    Mode::Browser => tab(Tab::Map, "web", text!(tongue => "page.browser")),
+                    Mode::Map | Mode::Raft | Mode::Table => {
+                        tab(Tab::Map, "map", text!(tongue => "page.map"))
+                    }
+                } }
+                { tab(Tab::Terminal, "enter", text!(tongue => "page.terminal")) }
+            </div></nav>
+        }
+    }
+
+    /// The one line into which the bars fold. It names the machine, and opens the step.
+    pub(super) fn folded_bars(&self) -> Option<Html> {
+        let State { shared, window, terminal, editing, .. } = &self.state;
+        let Layout { activity, bars: Bars::Folded } = window.layout(shared)? else {
+            return None;
+        };
+        let machine = match activity {
+            Activity::Typing => Some(&terminal.open),
+            Activity::Editing => editing.at.as_ref().map(|file| &file.machine),
+            Activity::Reading | Activity::Watching => None,
+        };
+        let step = shared.frame.lesson.as_ref().and_then(|lesson| lesson.step());
+        Some(html! {
+            <nav class="one-line" aria-label={text!(shared.language => "page.panes")}
+                onmousedown={dom::keep_cursor}>
+                <b>{ machine }</b>
+                if let Some(step) = step {
+                    <button type="button" class="btn q" aria-expanded={yes(window.shows_step)}
+                        data-show-step=""
+                        onclick={send(&self.dispatch, Action::ShowStep(!window.shows_step))}>
+                        { icon("down", 12) }<span class="cut-text">{ &step.heading }</span>
+                        { progress(step) }</button>
+                }
+                <button type="button" class="btn s" data-lower-keyboard=""
+                    onclick={|_| dom::lower_keyboard()}>
+                    { text!(shared.language => "page.lower-keyboard") }</button>
+            </nav>
+        })
+    }
+}
+
+fn progress(step: &StepView) -> Html {
+    let met = listed(step).filter(|check| check.state == lesson::State::Met).count();
+    html! { <span class="tn">{ met }{ "/" }{ listed(step).count() }</span> }
+}
