@@ -22,7 +22,7 @@ function type(event) {
     chord === "c" && getSelection().isCollapsed;
   // Buttons and what is drawn on the map want some of these themselves.
   const wanted = !chord && (works || key === " ") &&
-    target.closest?.("button, a, summary, input, [tabindex]:not(.log)");
+    target.closest?.("button, a, summary, input, [tabindex]:not(.log, .row)");
   if (!text && !works || wanted) return;
   // The prompt of a machine that is off takes no keys.
   if (field.disabled && chord === "z") return document.querySelector("[data-undo]").click();
@@ -74,6 +74,18 @@ addEventListener("keydown", (event) => {
   if (event.key === "F4") [...terminal?.querySelectorAll("[data-fold]") ?? []].at(-1)?.click();
   else if (event.target.closest?.(".guide")) document.querySelector("[data-open-tab=terminal]").click();
   else if (!("embed" in root.dataset)) toLesson();
+});
+
+// Ctrl+Up and Ctrl+Down walk through a terminal's commands, and end at its prompt.
+const WAYS = { ArrowUp: -1, ArrowDown: 1 };
+addEventListener("keydown", (event) => {
+  const terminal = event.target.closest?.("[data-terminal]");
+  if (!terminal || !WAYS[event.key] || !(event.ctrlKey || event.metaKey) || event.altKey) return;
+  event.preventDefault();
+  const places = [...terminal.querySelectorAll("[role=heading], [data-terminal-input]")];
+  const block = event.target.closest(".block");
+  const here = block ? places.findIndex((place) => block.contains(place)) : places.length - 1;
+  (places[here + WAYS[event.key]] ?? places[here])?.focus();
 });
 
 // Some phones' keyboards give their Enter no name: it shows as the line that it would begin.

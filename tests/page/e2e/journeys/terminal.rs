@@ -62,7 +62,7 @@ fn a_phone_shows_the_leader_in_a_table() -> Result<()> {
     journey.click("[data-open-tab=terminal]")?;
     run(&journey, "docker node ls", "Leader")?;
     for row in 1..=6 {
-        in_view(&journey, &format!(".folded tr:nth-child({row}) td:last-child"))?;
+        in_view(&journey, &format!(".folded tr:nth-child({row}) > :last-child"))?;
     }
     let head = journey.text(".folded tr")?.trim().to_owned();
     ensure!(head.starts_with("HOSTNAME") && head.contains("MANAGER STATUS"), "{head}");
@@ -100,7 +100,7 @@ fn a_laptop_shows_eleven_rows_and_the_buttons_take_none() -> Result<()> {
 
 /// The headings and words of folded tables that stand on more than one line.
 const BROKEN: &str = "const broken = []; \
-    for (const cell of document.querySelectorAll('.folded td')) { \
+    for (const cell of document.querySelectorAll('.folded .cell')) { \
         const whole = cell.parentElement.rowIndex ? /\\S+/g : /.+/g; \
         const texts = document.createTreeWalker(cell, NodeFilter.SHOW_TEXT); \
         while (texts.nextNode()) for (const word of texts.currentNode.data.matchAll(whole)) { \
@@ -111,6 +111,12 @@ const BROKEN: &str = "const broken = []; \
         } \
     } \
     return broken";
+
+/// Whether each table is copied with one line for each of its rows.
+const COPIES_ROWS: &str = "return [...document.querySelectorAll('.folded, [role=table]')] \
+    .every((table) => { getSelection().selectAllChildren(table); \
+        const lines = String(getSelection()).trim().split('\\n'); getSelection().empty(); \
+        return lines.length === table.children.length })";
 
 #[test]
 fn a_table_with_an_error_breaks_no_word() -> Result<()> {
@@ -129,6 +135,7 @@ fn a_table_with_an_error_breaks_no_word() -> Result<()> {
         journey.screenshot(&format!("table-{width}"), width, height)?;
         let broken = journey.script(BROKEN, &json!([]))?;
         ensure!(broken == json!([]), "at {width}: {broken}");
+        ensure!(journey.script(COPIES_ROWS, &json!([]))? == true, "a copy at {width} breaks rows");
     }
     Ok(())
 }

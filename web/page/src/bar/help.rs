@@ -19,6 +19,7 @@ pub(super) fn help(props: &Props) -> Html {
         ("Tab", text!(tongue => "page.help-tab")),
         ("Ctrl+C", text!(tongue => "page.help-interrupt")),
         ("↑ ↓", text!(tongue => "page.help-history")),
+        ("Ctrl+↑ ↓", text!(tongue => "page.help-commands")),
         ("Ctrl+R", text!(tongue => "page.help-search")),
         ("Ctrl+Backspace", text!(tongue => "page.help-words")),
         ("Ctrl+Z", text!(tongue => "page.help-undo")),

@@ -122,6 +122,15 @@ pub(crate) fn meaning(header: &str, first: &str, tongue: Tongue) -> Option<&'sta
 /// The headers of a line, with their places in bytes, if the line is nothing but docker's
 /// headers: at least two, all known, two or more spaces between them.
 pub(crate) fn headers(line: &str) -> Vec<(usize, usize)> {
+    places_of(line, |header| COLUMNS.iter().any(|(known, ..)| *known == header))
+}
+
+/// Like [`headers`], for the table of any program.
+pub(super) fn headings(line: &str) -> Vec<(usize, usize)> {
+    if line.is_ascii() && is_heading(line) { places_of(line, |_| true) } else { headers(line) }
+}
+
+fn places_of(line: &str, is_header: fn(&str) -> bool) -> Vec<(usize, usize)> {
     let mut places = Vec::new();
     let mut at = 0;
     for cell in line.split("  ") {
@@ -131,7 +140,7 @@ pub(crate) fn headers(line: &str) -> Vec<(usize, usize)> {
         if header.is_empty() {
             continue;
         }
-        if !COLUMNS.iter().any(|column| column.0 == header) {
+        if !is_header(header) {
             return Vec::new();
         }
         places.push((start, start + header.len()));
@@ -142,7 +151,7 @@ pub(crate) fn headers(line: &str) -> Vec<(usize, usize)> {
 /// Whether a line heads a table of any program: it has three or more columns, all in capitals.
 pub(super) fn is_heading(line: &str) -> bool {
     let cells = line.split("  ").filter(|cell| cell.bytes().any(|byte| byte.is_ascii_uppercase()));
-    cells.count() > 2 && !line.bytes().any(|byte| byte.is_ascii_lowercase())
+    !line.bytes().any(|byte| byte.is_ascii_lowercase()) && cells.count() > 2
 }
 
 #[cfg(test)]

@@ -2,11 +2,13 @@
 //! docker's tables say what their columns mean.
 
 use super::columns;
+use super::table::{Role, Table};
 use super::wide_table::WideTable;
 use crate::picture::pointed::speaks;
+use gloo::timers::callback::Timeout;
 use locale::{Tongue, say};
 use share::Rc;
-use shell::Block;
+use shell::{Block, Line};
 use yew::prelude::*;
 
 /// The rows of a command; those with the word `sign` are marked. The lesson's words in `sought`
@@ -18,28 +20,13 @@ pub(super) fn lines(
     width: u32,
     sought: &AttrValue,
 ) -> Html {
-    let heads: Vec<_> = block.lines.iter().map(|line| columns::headers(&line.text)).collect();
-    // Only a table keeps its lines whole, and is moved sideways.
-    let table = heads.iter().any(|heads| !heads.is_empty());
+    let table = block.lines.iter().any(|line| !columns::headers(&line.text).is_empty());
     let is_headed = block.lines.first().is_some_and(|line| columns::is_heading(&line.text));
-    // A table's header is its first row, or comes again while a command repaints.
-    let row = |(line, heads): (&shell::Line, &Vec<_>)| {
-        // and docker's bars, which are as wide as a table
-        let whole = table || is_headed || line.text.contains("[=") || line.text.contains("[>");
-        let class = match (line.stderr, whole) {
-            _ if sign.is_some_and(|sign| speaks(&line.text, sign)) => "row whole hl",
-            (true, _) => "row e",
-            (false, true) => "row whole",
-            (false, false) => "row",
-        };
-        match (&line.note, heads.as_slice()) {
-            (Some(note), _) => note_row(note, tongue),
-            (None, []) => text_row(class, &line.text),
-            (None, heads) => header_row(&line.text, heads, tongue),
-        }
+    let rows = html! {
+        <Rows {tongue} block={block.clone()} sign={sign.map(str::to_owned)}
+            are_whole={table || is_headed} />
     };
-    let rows = html! { <>{ for block.lines.iter().zip(&heads).map(row) }</> };
-    let wide = |line: &shell::Line| line.text.trim_end().chars().count() > width as usize;
+    let wide = |line: &Line| line.text.trim_end().chars().count() > width as usize;
     html! {
         <>
             if block.dropped > 0 {
@@ -61,43 +48,111 @@ pub(super) fn note_row(note: &api::Note, tongue: Tongue) -> Html {
 }
 
 /// The screen of a program that draws all of it.
-pub(super) fn whole_screen(screen: &[String]) -> Html {
-    html! { <>{ for screen.iter().map(|line| text_row("row whole", line)) }</> }
+pub(super) fn whole_screen(tongue: Tongue, screen: &[String]) -> Html {
+    html! { <Rows {tongue} block={as_block(screen)} sign={None::<String>} are_whole=true /> }
 }
 
-fn header_row(line: &str, headers: &[(usize, usize)], tongue: Tongue) -> Html {
-    let word = |(start, end): &(usize, usize)| line.get(*start..*end).unwrap_or_default();
-    let first = headers.first().map(word).unwrap_or_default();
-    let parts = pieces(line, headers, |header| {
-        let help = columns::meaning(header, first, tongue);
-        html! { <span class="col" tabindex="-1" title={help} data-help={help}>{ header }</span> }
+pub(super) fn as_block(screen: &[String]) -> Rc<Block> {
+    let lines = screen.iter().map(|text| Line { text: text.clone(), ..Line::default() }).collect();
+    Rc::new(Block { lines, ..Block::default() })
+}
+
+/// A longer table comes as text, and gets its many cells after [`CELLS_AFTER_MS`]. They look the
+/// same, so nobody waits for them.
+const CELLS_AT_ONCE: usize = 12;
+const CELLS_AFTER_MS: u32 = 250;
+
+#[derive(Properties, PartialEq)]
+struct RowsProps {
+    tongue: Tongue,
+    block: Rc<Block>,
+    sign: Option<String>,
+    /// Only a table keeps its lines whole, and is moved sideways.
+    are_whole: bool,
+}
+
+#[component]
+fn Rows(props: &RowsProps) -> Html {
+    let has_rested = use_state_eq(|| false);
+    let rest = has_rested.setter();
+    use_effect_with(props.are_whole, move |are_whole| {
+        let timer = are_whole.then(|| Timeout::new(CELLS_AFTER_MS, move || rest.set(true)));
+        move || drop(timer)
     });
-    html! { <div class="row whole">{ for parts }</div> }
+    let lines = &props.block.lines;
+    if props.are_whole && (*has_rested || lines.len() <= CELLS_AT_ONCE) {
+        return Table::all(lines).iter().map(|table| with_cells(props, table)).collect();
+    }
+    lines.iter().map(|line| plain_row(props, line)).collect()
 }
 
-/// A line in pieces: those at `places` drawn by `draw`, the others as they are.
-fn pieces(line: &str, places: &[(usize, usize)], draw: impl Fn(&str) -> Html) -> Vec<Html> {
-    let mut parts = Vec::new();
-    let mut from = 0;
-    for (start, end) in places {
-        parts.push(html! { { line.get(from..*start).unwrap_or_default() } });
-        parts.push(draw(line.get(*start..*end).unwrap_or_default()));
-        from = *end;
+fn class_of(props: &RowsProps, line: &Line) -> &'static str {
+    if props.sign.as_ref().is_some_and(|sign| speaks(&line.text, sign)) {
+        return "row whole hl";
     }
-    parts.push(html! { { line.get(from..).unwrap_or_default() } });
-    parts
+    if line.stderr {
+        return "row e";
+    }
+    if props.are_whole || bar_in(&line.text).is_some() { "row whole" } else { "row" }
 }
 
-pub(super) fn text_row(class: &'static str, line: &str) -> Html {
-    match ids(line).as_slice() {
-        [] => html! { <div class={class}>{ line }</div> },
-        found => {
-            let parts = pieces(line, found, |id| {
-                html! { <button type="button" class="id" tabindex="-1" data-id="">{ id }</button> }
-            });
-            html! { <div class={class}>{ for parts }</div> }
-        }
+/// The place at which one of Docker's progress bars begins.
+pub(super) fn bar_in(line: &str) -> Option<usize> {
+    line.find("[=").or_else(|| line.find("[>"))
+}
+
+fn plain_row(props: &RowsProps, line: &Line) -> Html {
+    match &line.note {
+        Some(note) => note_row(note, props.tongue),
+        None => html! { <div class={class_of(props, line)}>{ with_ids(&line.text) }</div> },
     }
+}
+
+/// A table by its roles alone: the cells keep their blanks, so it looks and copies as printed.
+fn with_cells(props: &RowsProps, table: &Table<'_>) -> Html {
+    let grid = table.grid();
+    let mut rows = Vec::new();
+    for (row, (cells, line)) in grid.iter().zip(table.lines).enumerate() {
+        let cell = |(column, text): (usize, &&str)| match table.role(row, column) {
+            Role::ColumnHeader => header(text, table, props.tongue),
+            Role::RowHeader => html! { <span role="rowheader">{ with_ids(text) }</span> },
+            Role::Cell => html! { <span role="cell">{ with_ids(text) }</span> },
+        };
+        let cells = cells.iter().enumerate().map(cell);
+        rows.push(html! { <div class={class_of(props, line)} role="row">{ for cells }</div> });
+    }
+    html! {
+        <>
+            if !rows.is_empty() { <div role="table">{ for rows }</div> }
+            { for table.lines[grid.len()..].iter().map(|line| plain_row(props, line)) }
+        </>
+    }
+}
+
+/// Another program may mean something else by one of Docker's headers.
+fn header(cell: &str, table: &Table<'_>, tongue: Tongue) -> Html {
+    if columns::headers(&table.lines[0].text).is_empty() {
+        return html! { <span role="columnheader">{ cell }</span> };
+    }
+    let help = columns::meaning(cell.trim(), table.heading(0), tongue);
+    html! {
+        <span role="columnheader" class="col" tabindex="-1" title={help} data-help={help}>
+            { cell }</span>
+    }
+}
+
+/// A text whose ids are buttons.
+pub(super) fn with_ids(text: &str) -> Html {
+    let (mut parts, mut from) = (Vec::new(), 0);
+    for (start, end) in ids(text) {
+        parts.push(html! { { &text[from..start] } });
+        parts.push(html! {
+            <button type="button" class="id" tabindex="-1" data-id="">{ &text[start..end] }</button>
+        });
+        from = end;
+    }
+    parts.push(html! { { &text[from..] } });
+    parts.into_iter().collect()
 }
 
 /// Byte ranges of swarm ids (25 or 12 characters, base 36) and container ids (12 hex digits).

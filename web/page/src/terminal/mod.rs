@@ -12,6 +12,7 @@ mod pane;
 mod paste;
 mod prompt;
 mod sight;
+mod table;
 mod typing;
 mod view;
 mod wide_table;

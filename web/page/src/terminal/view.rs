@@ -62,7 +62,7 @@ pub(crate) fn Terminal(props: &Props) -> Html {
         Some(screen) if edits => {
             editor_screen(screen, &super::send_to(&props.dispatch, &props.machine, props.active))
         }
-        Some(screen) => whole_screen(screen),
+        Some(screen) => whole_screen(tongue, screen),
         None => html! { <>{ blocks(props, whole) }{ props.way.clone() }{ ways_on(props) }</> },
     };
     html! {
@@ -209,7 +209,8 @@ fn Output(props: &OutputProps) -> Html {
         <div class="block" data-block={block.id.to_string()} data-exit={status}>
             { for above.iter().map(|line| prompt_line(line, props.hue)) }
             if typed {
-                <div class="row wrap">{ last }<span class="k">{ &block.command }</span></div>
+                <div class="row wrap" role="heading" aria-level="2" tabindex="-1">
+                    { last }<span class="k">{ &block.command }</span></div>
             }
             if !(block.lines.is_empty() && block.dropped == 0) {
                 { lines(props.tongue, block, props.sign.as_deref(), props.columns, &props.sought) }

@@ -3,7 +3,8 @@
 //! Docker's, and no word, name or heading is broken.
 
 use super::columns;
-use super::lines::{note_row, text_row};
+use super::lines::{note_row, with_ids};
+use super::table::{Role, Table, unbroken};
 use crate::picture::pointed::speaks;
 use crate::widgets::yes;
 use locale::{Tongue, text};
@@ -13,32 +14,6 @@ use yew::prelude::*;
 
 /// A terminal with fewer characters in a line has no room for all columns, even folded.
 const NARROW: usize = 72;
-
-/// A folded table has room for so many characters more than a line, since its letters are smaller.
-const GAINED: usize = 2;
-
-/// The cells of these columns stay on one line with their marks, as in `\_ web.1`.
-const MARKED: [&str; 2] = ["ID", "NAME"];
-
-/// The columns that tell most, in this order. The first of them that a table has names its rows.
-const TELLING: [&str; 16] = [
-    "HOSTNAME",
-    "NAME",
-    "NAMES",
-    "VOLUME NAME",
-    "REPOSITORY",
-    "TAG",
-    "REPLICAS",
-    "CURRENT STATE",
-    "ERROR",
-    "NODE",
-    "MANAGER STATUS",
-    "STATUS",
-    "AVAILABILITY",
-    "IMAGE",
-    "PORTS",
-    "DRIVER",
-];
 
 #[derive(Properties, PartialEq)]
 pub(super) struct Props {
@@ -58,15 +33,14 @@ pub(super) fn WideTable(props: &Props) -> Html {
     // A table that is being read stays as it is when the next step speaks of other columns.
     let sought = use_state(|| props.sought.clone());
     let chosen = use_state(|| None);
-    let tables = props.block.lines.chunk_by(|_, next| columns::headers(&next.text).is_empty());
-    let tables: Vec<Table<'_>> = tables.map(Table::read).collect();
+    let tables = Table::all(&props.block.lines);
     let must_fold = misses(props, &sought) || hides_error(props);
     let is_narrow =
         props.width < NARROW || must_fold && !tables.iter().all(|table| table.fits(props.width));
     let shows_all = chosen.unwrap_or(must_fold && !is_narrow);
     let folded = |table: &Table<'_>| match is_narrow {
-        true => table.draw(&table.fitting(props.width, &sought)),
-        false => table.draw(&Vec::from_iter(0..table.columns.len())),
+        true => draw(table, &table.fitting(props.width, &sought)),
+        false => draw(table, &Vec::from_iter(0..table.column_count())),
     };
     let label = text!(tongue => "page.all-columns");
     html! {
@@ -103,173 +77,37 @@ fn hides_error(props: &Props) -> bool {
     })
 }
 
-/// One table of a command's output. Its first line holds the headings.
-struct Table<'b> {
-    lines: &'b [Line],
-    /// The cells of each line that keeps to the columns.
-    rows: Vec<Option<Vec<String>>>,
-    columns: Vec<Column<'b>>,
-}
-
-struct Column<'b> {
-    heading: &'b str,
-    /// The characters that it takes when folded, with the gap behind it.
-    width: usize,
-    is_empty: bool,
-}
-
-impl<'b> Table<'b> {
-    fn read(lines: &'b [Line]) -> Self {
-        let head = lines.first().map_or("", |line| &line.text);
-        let (mut starts, mut columns) = (Vec::new(), Vec::new());
-        for (start, end) in columns::headers(head) {
-            let heading = head.get(start..end).unwrap_or_default();
-            starts.push(start);
-            columns.push(Column { heading, width: heading.len() + 1, is_empty: true });
-        }
-        let rows: Vec<_> = lines.iter().map(|line| cells(&line.text, &starts)).collect();
-        for row in rows.iter().skip(1).flatten() {
-            for (column, text) in columns.iter_mut().zip(row) {
-                column.is_empty &= text.is_empty();
-                for piece in unbroken(text, column.heading) {
-                    column.width = column.width.max(piece.chars().count() + 1);
-                }
-            }
-        }
-        Self { lines, rows, columns }
-    }
-
-    /// Whether all columns can be folded into a line of `width` characters.
-    fn fits(&self, width: usize) -> bool {
-        self.columns.iter().map(|column| column.width).sum::<usize>() <= width + GAINED
-    }
-
-    /// The columns for a line of `width` characters: the one that names the rows, the errors, those
-    /// that the step speaks of, and as many telling ones as fit.
-    fn fitting(&self, width: usize, sought: &str) -> Vec<usize> {
-        let columns = &self.columns;
-        let place = |heading: &&str| columns.iter().position(|column| column.heading == *heading);
-        let mut order: Vec<usize> = TELLING.iter().filter_map(place).collect();
-        // The others follow from the right, since ids stand on the left.
-        order
-            .extend((0..columns.len()).rev().filter(|at| !TELLING.contains(&columns[*at].heading)));
-        let (mut shown, mut used) = (Vec::new(), 0);
-        for needed in [true, false] {
-            for &at in &order {
-                let column = &columns[at];
-                let has_errors = column.heading == "ERROR" && !column.is_empty;
-                let is_needed = at == order[0] || has_errors || speaks(sought, column.heading);
-                let has_room = used + column.width <= width + GAINED;
-                if is_needed == needed && (needed || !column.is_empty && has_room) {
-                    shown.push(at);
-                    used += column.width;
-                }
-            }
-        }
-        shown
-    }
-
-    fn draw(&self, shown: &[usize]) -> Html {
-        let row = |(line, cells): (&Line, &Option<Vec<String>>)| {
-            let Some(cells) = cells.as_ref().filter(|_| line.note.is_none()) else {
-                let note = line.note.as_ref().map(|note| note_row(note, Tongue::reader()));
-                let line = note.unwrap_or_else(|| cell(&line.text, ""));
-                return html! { <tr><td colspan="99">{ line }</td></tr> };
-            };
-            let places = (0..cells.len()).filter(|at| shown.contains(at));
-            html! { <tr>{ for places.map(|at| html! {
-                <td>{ cell(&cells[at], self.columns[at].heading) }</td>
-            }) }</tr> }
+fn draw(table: &Table<'_>, shown: &[usize]) -> Html {
+    let row = |(number, (line, cells)): (usize, (&Line, &Option<Vec<&str>>))| {
+        let Some(cells) = cells else {
+            let note = line.note.as_ref().map(|note| note_row(note, Tongue::reader()));
+            let line = note.unwrap_or_else(|| words(&line.text, ""));
+            let colspan = shown.len().max(1).to_string();
+            return html! { <tr><td class="cell" {colspan}>{ line }</td></tr> };
         };
-        html! { <table class="folded">{ for self.lines.iter().zip(&self.rows).map(row) }</table> }
-    }
+        let cell = |at: usize| {
+            let words = words(cells[at].trim_end(), table.heading(at));
+            match table.role(number, at) {
+                Role::ColumnHeader => html! { <th class="cell" scope="col">{ words }</th> },
+                Role::RowHeader => html! { <th class="cell" scope="row">{ words }</th> },
+                Role::Cell => html! { <td class="cell">{ words }</td> },
+            }
+        };
+        html! { <tr>{ for (0..cells.len()).filter(|at| shown.contains(at)).map(cell) }</tr> }
+    };
+    let rows = table.lines.iter().zip(&table.rows).enumerate();
+    let role = (table.column_count() == 0).then_some("none");
+    html! { <table class="folded" {role}>{ for rows.map(row) }</table> }
 }
 
-/// Each piece is an element, because a browser would also break a word at its hyphens.
-fn cell(text: &str, heading: &str) -> Html {
+/// Each piece is an element, because a browser would also break a word at its hyphens. A block in
+/// a cell would be copied as a line of its own.
+fn words(text: &str, heading: &str) -> Html {
     let mut parts = Vec::new();
     for piece in unbroken(text, heading) {
-        parts.push(text_row("word", piece));
+        parts.push(html! { <span class="word">{ with_ids(piece) }</span> });
         parts.push(html! { " " });
     }
     parts.pop();
-    html! { <div class="cell">{ for parts }</div> }
-}
-
-/// The pieces of a cell between which its line may break.
-fn unbroken<'t>(text: &'t str, heading: &str) -> Vec<&'t str> {
-    if text == heading || MARKED.contains(&heading) {
-        return vec![text];
-    }
-    text.split(' ').collect()
-}
-
-/// A line cut at the characters where columns start; nothing if a cut would go through a word.
-fn cells(line: &str, starts: &[usize]) -> Option<Vec<String>> {
-    let mut rest: Vec<char> = line.chars().collect();
-    let mut cells = Vec::new();
-    for start in starts.iter().rev() {
-        let cell: String = rest.split_off((*start).min(rest.len())).into_iter().collect();
-        if !cell.is_empty() && rest.last().is_some_and(|before| *before != ' ') {
-            return None;
-        }
-        cells.insert(0, cell.trim_end().to_owned());
-    }
-    (!cells.is_empty()).then_some(cells)
-}
-
-#[cfg(test)]
-mod tests {
-    use super::*;
-
-    /// The rows as Docker prints them.
-    fn printed<const N: usize>(rows: &[[&str; N]]) -> Vec<Line> {
-        let line = |row: &[&str; N]| Line {
-            text: row.map(|cell| format!("{cell:120}")).concat(),
-            ..Line::default()
-        };
-        rows.iter().map(line).collect()
-    }
-
-    #[test]
-    fn a_narrow_table_has_its_names_and_the_columns_that_the_step_speaks_of() {
-        let lines = printed(&[
-            ["ID", "HOSTNAME", "STATUS", "AVAILABILITY", "MANAGER STATUS", "ENGINE VERSION"],
-            ["i1mze00xr0qlxqu38rjui2csr *", "node1", "Ready", "Active", "Reachable", "29.5.2"],
-        ]);
-        let table = Table::read(&lines);
-        assert_eq!(table.fitting(42, ""), [1, 4, 2, 3]);
-        assert_eq!(table.fitting(42, "A coluna ENGINE VERSION mostra"), [1, 5, 4]);
-        assert_eq!(table.fitting(5, "Copie o ID"), [1, 0]);
-    }
-
-    #[test]
-    fn names_of_any_length_stay_whole_and_only_needed_columns_leave_the_terminal() {
-        let headings = ["ID", "NAME", "IMAGE", "CURRENT STATE", "ERROR"];
-        for length in 1..90 {
-            let word = |step: usize| "loja-api/".repeat(10)[..=length * step % 89].to_owned();
-            let (id, name, image) = (word(7) + " *", format!(" \\_ {}", word(1)), word(13));
-            let error = format!("No such image: {}", word(5));
-            let lines = printed(&[headings, [&id, &name, &image, "Failed 1 second ago", &error]]);
-            let table = Table::read(&lines);
-            let longest = [id.len(), name.len(), image.len().max(5), 13, word(5).len().max(6)];
-            for (heading, text) in headings.iter().zip([&id, &name, &image, "CURRENT STATE"]) {
-                assert_eq!(unbroken(text, heading), [text]);
-            }
-            for width in 20..240 {
-                let shown = table.fitting(width, "");
-                let used: usize = shown.iter().map(|at| longest[*at] + 1).sum();
-                assert!(shown.starts_with(&[1, 4]), "{length} {width}");
-                assert!(shown.len() == 2 || used <= width + GAINED, "{length} {width}");
-                assert_eq!(table.fits(width), shown.len() == 5, "{length} {width}");
-            }
-        }
-    }
-
-    #[test]
-    fn a_row_is_cut_by_characters_and_other_lines_stay_whole() {
-        assert_eq!(cells("a…c   d e   f", &[0, 6, 12, 20]).unwrap(), ["a…c", "d e", "f", ""]);
-        assert_eq!(cells("no such service", &[0, 6]), None);
-        assert_eq!(cells("text", &[]), None);
-    }
+    parts.into_iter().collect()
 }
