@@ -244,6 +244,7 @@ impl App {
         let (mut changed, mut stirs) = (false, false);
         let shared = &self.state.shared;
         let before = (shared.picture.clone(), shared.frame.terminals.clone());
+        let spoken = shared.sentences_spoken();
         while let Some(action) = queue.pop_front() {
             let is_time = matches!(action, Action::Tick(_) | Action::Rested(_) | Action::Heard(_));
             changed |= !is_time;
@@ -264,6 +265,7 @@ impl App {
             }
         }
         let shared = &self.state.shared;
+        changed |= shared.sentences_spoken() != spoken;
         stirs |= !Rc::ptr_eq(&before.0, &shared.picture) || before.1 != shared.frame.terminals;
         if stirs || clock::is_lively(&self.state) {
             self.clock.stir(&self.dispatch);

@@ -25,7 +25,7 @@ use shell::TerminalView;
 use wire::Frame;
 
 /// So many sentences stay in the page, because several may be made before it is drawn again.
-const SPOKEN: usize = 6;
+const SPOKEN: usize = 10;
 
 /// The part of the state that every feature may read and change.
 #[derive(Clone, Debug, Default, PartialEq)]
@@ -57,9 +57,13 @@ impl Shared {
         self.frame.terminals.iter().find(|(name, _)| name == machine).map(|(_, t)| t)
     }
 
+    pub(crate) fn sentences_spoken(&self) -> usize {
+        self.spoken.last().map_or(0, |(number, _)| number + 1)
+    }
+
     /// A screen reader says a sentence once, even if it has just said the same one.
     pub(crate) fn announce(&mut self, sentence: String) {
-        let number = self.spoken.last().map_or(0, |(number, _)| number + 1);
+        let number = self.sentences_spoken();
         self.spoken.retain(|(old, _)| old + SPOKEN > number);
         self.spoken.push((number, sentence));
     }

@@ -143,6 +143,9 @@ impl State {
 
     fn follow(&mut self, action: Action) -> Vec<Effect> {
         let shared = &mut self.shared;
+        if let Action::Tick(ms) | Action::Rested(ms) = action {
+            self.terminal.pass(shared, ms);
+        }
         match action {
             Action::Page(intent) => self.intend(intent),
             Action::Terminal(action) => self.terminal.reduce(shared, action),

@@ -28,11 +28,17 @@ pub(super) fn editor_screen(screen: &[String], dispatch: &Callback<Action>) -> H
     html! { <div {onwheel}>{ for (0..).zip(screen).map(row) }</div> }
 }
 
-/// A row in pieces with their classes: the line's number, then a comment or a key of YAML.
-fn pieces(line: &str) -> impl Iterator<Item = (&'static str, &str)> {
+/// A row's number, which may be empty, and the rest from the blank behind that number on.
+pub(super) fn numbered(line: &str) -> (&str, &str) {
     let text = line.trim_start().trim_start_matches(|c: char| c.is_ascii_digit());
     let is_numbered = text.len() < line.trim_start().len() && text.starts_with(' ');
-    let (number, text) = line.split_at(if is_numbered { line.len() - text.len() } else { 0 });
+    line.split_at(if is_numbered { line.len() - text.len() } else { 0 })
+}
+
+/// A row in pieces with their classes: the line's number, then a comment or a key of YAML.
+fn pieces(line: &str) -> impl Iterator<Item = (&'static str, &str)> {
+    let (number, text) = numbered(line);
+    let is_numbered = !number.is_empty();
     let bare = |text: &str| text.replace(CARET, "").trim().to_owned();
     let key = text.find(':').filter(|end| is_numbered && !bare(&text[..*end]).contains(' '));
     let (key, rest) = text.split_at(key.unwrap_or(0));

@@ -7,11 +7,11 @@ mod keys;
 mod lines;
 mod models;
 mod offers;
-mod output;
 mod pane;
 mod paste;
 mod prompt;
 mod sight;
+mod speech;
 mod table;
 mod typing;
 mod view;
@@ -45,6 +45,7 @@ pub(crate) struct State {
     size: (u32, u32),
     /// The size each terminal was told last.
     told: LiteMap<String, (u32, u32)>,
+    speech: speech::Speech,
 }
 
 #[derive(Clone, Debug)]
@@ -127,13 +128,19 @@ impl State {
         self.split = None;
         self.open.clear();
         self.told.clear();
+        self.speech = speech::Speech::default();
     }
 
     /// Follows a new frame, which has replaced `before`.
     pub(crate) fn take_frame(&mut self, shared: &mut Shared, before: &Frame) -> Vec<Effect> {
-        output::follow(shared, &self.open, before);
         self.choose(shared, before);
+        self.speech.take_frame(shared, before);
         self.resize(shared)
+    }
+
+    /// Real time has passed, in which output may have come to rest.
+    pub(crate) fn pass(&mut self, shared: &mut Shared, ms: u32) {
+        self.speech.pass(shared, &self.open, ms);
     }
 
     fn open(&mut self, shared: &Shared, machine: String) -> Vec<Effect> {

@@ -30,6 +30,7 @@ impl State {
     /// An edit of the prompt's field. Of two hyphens a keyboard may turn only the first into a
     /// dash, which stands for both.
     pub(super) fn typed(&mut self, shared: &Shared, change: Edit) -> Vec<Effect> {
+        self.speech.hear_key(&change);
         let is = |wanted: &str| matches!(&change, Edit::Text(text) if text == wanted);
         if std::mem::replace(&mut self.dash, is("--")) && is("-") {
             // The field holds the third hyphen until its line is drawn again.

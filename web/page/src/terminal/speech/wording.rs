@@ -1,0 +1,121 @@
+//! Output in the words of a screen reader. A short answer is said whole, and a long one by its size
+//! and the lines that matter. All of it can be read in the log.
+
+use super::news;
+use crate::terminal::table::Table;
+use locale::{Tongue, say};
+use shell::Line;
+
+/// An answer with more lines or rows is a long one, and so is one with more bytes.
+const MOST_LINES: usize = 8;
+const MOST_BYTES: usize = 500;
+/// A line of a long answer is cut after so many letters.
+const LINE_LETTERS: usize = 240;
+/// A table is said with the columns that a terminal of this width would begin with.
+const TABLE_WIDTH: usize = 48;
+const MOST_CHOICES: usize = 20;
+
+/// Sentences, with a full stop where a voice would otherwise make no pause.
+pub(super) fn joined(parts: impl IntoIterator<Item = String>) -> String {
+    let mut all = String::new();
+    for part in parts.into_iter().filter(|part| !part.is_empty()) {
+        if !all.is_empty() {
+            all += if all.ends_with(char::is_alphanumeric) { ". " } else { " " };
+        }
+        all += &part;
+    }
+    all
+}
+
+pub(super) fn end(tongue: Tongue, command: &str, status: i32) -> String {
+    let line = command.lines().next().unwrap_or_default();
+    match status {
+        0 => say!(tongue => "page.finished-ok", line),
+        _ => say!(tongue => "page.finished-bad", line, status),
+    }
+}
+
+pub(super) fn choices(tongue: Tongue, choices: &[String]) -> String {
+    let names = choices[..choices.len().min(MOST_CHOICES)].join(", ");
+    say!(tongue => "page.heard.choices", count = choices.len(), names)
+}
+
+/// What has come to a screen that is drawn again and again, or else what has left it.
+pub(super) fn redrawn(tongue: Tongue, before: &[Line], now: &[Line]) -> String {
+    let come = answer(tongue, &news::missing_from(before, now));
+    let lines = answer(tongue, &news::missing_from(now, before));
+    if come.is_empty() && !lines.is_empty() {
+        say!(tongue => "page.heard.gone", lines)
+    } else {
+        come
+    }
+}
+
+/// Lines of output, with the lab's notes behind them.
+pub(super) fn answer(tongue: Tongue, lines: &[Line]) -> String {
+    let tables = Table::all(lines);
+    let mut parts = Vec::new();
+    // A loop prints its table again and again, and the last one counts.
+    let skipped = if tables.len() > 3 { tables.len() - 1 } else { 0 };
+    if skipped > 0 {
+        parts.push(say!(tongue => "page.long-answer", count = lines.len()));
+    }
+    for table in &tables[skipped..] {
+        parts.extend(rows(tongue, table));
+        parts.push(text(tongue, &table.lines[table.grid().len()..]));
+    }
+    for note in lines.iter().filter_map(|line| line.note.as_ref()) {
+        let note = note.worded(&tongue.wording());
+        if !parts.contains(&note) {
+            parts.push(note);
+        }
+    }
+    joined(parts)
+}
+
+/// Of a long table, the first row with an error matters, or else its first row.
+fn rows(tongue: Tongue, table: &Table<'_>) -> Option<String> {
+    let grid = table.grid();
+    let (headings, rows) = grid.split_first()?;
+    if rows.is_empty() {
+        let has_more = table.lines.len() > 1;
+        let headings = plain(&table.lines[0].text);
+        return Some(if has_more { headings } else { say!(tongue => "page.heard.no-rows") });
+    }
+    let mut shown = table.fitting(TABLE_WIDTH, "");
+    shown[1..].sort_unstable();
+    let told = |cells: &&[&str]| {
+        let filled = shown.iter().map(|at| plain(cells[*at])).filter(|cell| !cell.is_empty());
+        filled.collect::<Vec<_>>().join(", ")
+    };
+    let size = say!(tongue => "page.heard.table", count = rows.len(), columns = told(headings));
+    if rows.len() <= MOST_LINES {
+        return Some(joined([size, joined(rows.iter().map(told))]));
+    }
+    let errors = table.place("ERROR");
+    let failed = rows.iter().find(|row| errors.is_some_and(|at| !row[at].trim().is_empty()));
+    let line = told(failed.unwrap_or(&rows[0]));
+    Some(joined([size, say!(tongue => "page.heard.among", line)]))
+}
+
+/// Of a long text, the first error or else the first line matters, and so does the last line.
+fn text(tongue: Tongue, lines: &[Line]) -> String {
+    let filled = Vec::from_iter(lines.iter().filter(|line| !line.text.trim().is_empty()));
+    if filled.len() <= MOST_LINES {
+        let whole = joined(filled.iter().map(|line| plain(&line.text)));
+        if whole.len() <= MOST_BYTES {
+            return whole;
+        }
+    }
+    let mut worded = filled.iter().filter(|line| line.text.contains(char::is_alphanumeric));
+    let last = worded.next_back();
+    let first = worded.clone().find(|line| line.stderr).or_else(|| worded.next());
+    let cut = |line: &&Line| plain(&line.text).chars().take(LINE_LETTERS).collect();
+    let line = joined(first.into_iter().chain(last).map(cut));
+    let size = say!(tongue => "page.long-answer", count = filled.len());
+    joined([size, say!(tongue => "page.heard.among", line)])
+}
+
+fn plain(line: &str) -> String {
+    news::words(line).collect::<Vec<_>>().join(" ")
+}
