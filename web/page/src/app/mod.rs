@@ -11,7 +11,7 @@ use crate::bar::notices::Notices;
 use crate::effect::Effects;
 use crate::files::drop;
 use crate::platform::dom::{self, Part};
-use crate::platform::{frame, viewport};
+use crate::platform::{focus, frame, viewport};
 use crate::shared::{Effect, Intent, Place, Screen, Tab};
 use crate::state::layout::Bars;
 use crate::state::{Action, Panes, State, reduce};
@@ -48,6 +48,7 @@ pub(crate) struct App {
     aim_again: bool,
     /// The parts of the lesson to bring into view when the simulator's answer is drawn.
     reveal: Vec<Part>,
+    focus: focus::Keeper,
     /// The bars of a small screen as they were drawn last.
     bars: Option<Bars>,
     _drops: drop::Drops,
@@ -123,6 +124,7 @@ impl Component for App {
             aim: true,
             aim_again: false,
             reveal: Vec::new(),
+            focus: focus::Keeper::default(),
             bars: None,
             _drops: drops,
             _viewport: resizes,
@@ -132,6 +134,7 @@ impl Component for App {
     }
 
     fn update(&mut self, _ctx: &Context<Self>, action: Action) -> bool {
+        self.focus.look();
         if matches!(action, Action::Viewport(small) if small == self.state.window.small) {
             return false;
         }
@@ -170,6 +173,7 @@ impl Component for App {
                 dom::lower_keyboard();
             }
             self.reveal.drain(..).for_each(dom::reveal);
+            self.focus.rescue();
         }
         self.history.entitle(self.page_title());
         if first {

@@ -266,7 +266,7 @@ pub(crate) fn show_answer(click: &web_sys::Event) {
     }
 }
 
-fn focus(field: Option<Element>) {
+pub(super) fn focus(field: Option<Element>) {
     if let Some(field) = field.and_then(|field| field.dyn_into::<HtmlElement>().ok()) {
         // A field that is not shown cannot have it.
         let _ = field.focus();

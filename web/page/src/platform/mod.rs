@@ -3,6 +3,7 @@
 pub(crate) mod article;
 pub(crate) mod crash;
 pub(crate) mod dom;
+pub(crate) mod focus;
 pub(crate) mod frame;
 pub(crate) mod later;
 pub(crate) mod location;
