@@ -18,10 +18,10 @@ mod view;
 mod wide_table;
 mod wrapping;
 
+pub(crate) use edit::Edit;
 pub(crate) use pane::Terminals;
 
 use crate::shared::{Effect, Intent, Keeping, Shared, Tab, and, input};
-use edit::Edit;
 use litemap::LiteMap;
 use shell::DeskInput;
 use wire::{Frame, Order};

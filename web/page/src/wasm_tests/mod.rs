@@ -8,6 +8,7 @@
 //! | `requests` | step through requests in the mounted page |
 //! | `traffic` | watch updates and drains under steady traffic |
 //! | `elections` | watch the managers lose a leader and a majority |
+//! | `speech` | listen to each kind of a terminal's output |
 //! | `keeping` | try the browser's storage, and open kept work |
 //!
 //! A native build compiles and lints them, and runs none.
@@ -19,6 +20,7 @@ mod ordered;
 mod panes;
 mod requests;
 mod situations;
+mod speech;
 mod swarm;
 mod traffic;
 

@@ -19,7 +19,7 @@ pub(super) struct Lab {
     pub(super) frame: Frame,
     /// The work with the acts that the simulator wanted kept.
     pub(super) work: Work,
-    ended: Option<FinishedLine>,
+    pub(super) ended: Option<FinishedLine>,
     end: End,
     inbox: Rc<RefCell<VecDeque<Vec<u8>>>>,
 }

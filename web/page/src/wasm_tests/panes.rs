@@ -30,7 +30,9 @@ async fn the_terminal_explains_the_columns_of_a_table() {
     open("?docker=29").await;
     read("[data-release='29']", "engine 28.5").await;
     run("docker pull -q sposigor/app-flask-teste:1 && docker images").await;
-    read(".col[data-help*='descompactada']", "DISK USAGE").await;
+    read("[role=columnheader].col[data-help*='descompactada']", "DISK USAGE").await;
+    read("[role=table] [role=rowheader]", "sposigor/app-flask-teste:1").await;
+    read(".block [role=heading]", "docker images").await;
 }
 
 #[wasm_bindgen_test]

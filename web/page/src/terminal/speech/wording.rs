@@ -83,6 +83,9 @@ fn rows(tongue: Tongue, table: &Table<'_>) -> Option<String> {
         return Some(if has_more { headings } else { say!(tongue => "page.heard.no-rows") });
     }
     let mut shown = table.fitting(TABLE_WIDTH, "");
+    // The ports are wide on a screen, but quickly said.
+    let ports = table.place("PORTS").filter(|at| !shown.contains(at));
+    shown.extend(ports.filter(|at| rows.iter().any(|row| !row[*at].trim().is_empty())));
     shown[1..].sort_unstable();
     let told = |cells: &&[&str]| {
         let filled = shown.iter().map(|at| plain(cells[*at])).filter(|cell| !cell.is_empty());
