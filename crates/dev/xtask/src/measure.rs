@@ -1,8 +1,9 @@
-//! `cargo xtask measure`: builds the published page, and lets a browser measure its map.
+//! `cargo xtask measure`: builds the published page, and lets a browser measure what is in sight.
 //!
-//! It measures each lesson's start and the end of each step at 1366×650, 390×844 and 1920×1080. It
-//! lists texts under 11 px, whatever overlaps or is out of sight, borders and machines that have
-//! moved, and a terminal of fewer than eleven rows. `test --all` plays a sample.
+//! It measures the map at each lesson's start and each step's end, on two large screens and two
+//! phones. It lists texts under 11 px, whatever overlaps or is out of sight, borders and machines
+//! that have moved, and a terminal of fewer than eleven rows. In each step it also looks for the
+//! needs of `tests/page/e2e/src/measure/sight.rs`. `test --all` plays a sample.
 
 use std::path;
 

@@ -1,7 +1,7 @@
 //! On a phone: its keyboard composes each word until the blank behind it, and the row of keys does
 //! what the keyboard lacks.
 
-use crate::open;
+use crate::{in_view, open};
 use anyhow::{Result, ensure};
 use e2e::Journey;
 use serde_json::json;
@@ -111,4 +111,34 @@ fn nano_moves_saves_and_ends_by_the_row_of_keys() -> Result<()> {
     compose(&journey, "cat nota")?;
     journey.click(RUN)?;
     journey.wait_for_text("[role=log] .row:not(.wrap)", "comprar leite")
+}
+
+#[test]
+fn only_a_tap_on_a_field_raises_the_keyboard_and_a_passed_step_lowers_it() -> Result<()> {
+    let journey = crate::teach(
+        "## Um\n```console\nroot@node1 $ hostname\n```\n```ask\nid nome\nQual é o nome?\n```\n\
+         ```check\nstep um\nran \"hostname\"\nanswer nome == node1\nran \"true\"\n```\n\
+         ```solution\nroot@node1 $ hostname\n```\n",
+    )?;
+    journey.viewport(360, 640)?;
+    journey.devtools("Emulation.setTouchEmulationEnabled", &json!({ "enabled": true }))?;
+    let tap = |css| in_view(&journey, css).and_then(|()| journey.tap(css));
+    tap(".now .cmd button")?;
+    tap(RUN)?;
+    ran(&journey, 1, "hostname")?;
+    ensure!(!journey.has(":focus:read-write")?, "a tapped command has raised the keyboard");
+
+    tap(".ticks .leads")?;
+    journey.see("[data-ask=nome] input:focus")?;
+    journey.keys("node1")?;
+    enter(&journey)?;
+    tap("[data-open-tab=terminal]")?;
+    tap(FIELD)?;
+    journey.viewport(360, 352)?;
+    journey.wait_for_text(".one-line", "node1")?;
+    tap("[data-show-step]")?;
+    in_view(&journey, ".ticks li")?;
+    compose(&journey, "true")?;
+    tap(RUN)?;
+    journey.see("[data-continue]:focus")
 }

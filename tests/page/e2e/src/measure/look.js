@@ -3,84 +3,14 @@
 const SMALLEST_TEXT = 11;
 /** A cluster with more machines may scroll. */
 const MOST_MACHINES = 9;
-/** Rounding may take an edge so many pixels beyond another. */
-const SLACK = 1;
+/** A phone shows so many machines whole. */
+const MOST_ON_PHONE = 6;
+const SCROLL_BAR = 20;
 const FIGURE = ".mapwrap figure";
 const DRAWING = ".canvas > svg";
 const MACHINES = "[data-machine] > .mc:not(.mc ~ .mc)";
 const BORDERS = [".map", ".term", FIGURE, ".stagebar"];
 const SHAPES = "text, rect, circle, ellipse, line, path, polygon, polyline, use, image";
-
-const findings = [];
-const report = (kind, detail) => findings.push({ kind, detail });
-const one = (css) => document.querySelector(css);
-const all = (css, root = document) => [...root.querySelectorAll(css)];
-const box = (element) => element.getBoundingClientRect();
-
-function named(element) {
-  const text = element.textContent.trim().slice(0, 60);
-  return [element.localName, ...element.classList].join(".") + (text && ` "${text}"`);
-}
-
-function* selfAndAncestors(element) {
-  for (let at = element; at; at = at.parentElement) yield at;
-}
-
-function isVisible(element) {
-  const { width, height } = box(element);
-  const isOnlySpoken = (at) => getComputedStyle(at).clipPath === "inset(50%)";
-  return width + height > 0 && !element.closest("defs, marker, pattern, symbol, clipPath, mask") &&
-    element.checkVisibility({ opacityProperty: true, visibilityProperty: true }) &&
-    ![...selfAndAncestors(element)].some(isOnlySpoken);
-}
-
-function holds(outer, inner) {
-  return inner.left >= outer.left - SLACK && inner.right <= outer.right + SLACK &&
-    inner.top >= outer.top - SLACK && inner.bottom <= outer.bottom + SLACK;
-}
-
-function overlap(a, b) {
-  return Math.min(a.right, b.right) - Math.max(a.left, b.left) > SLACK &&
-    Math.min(a.bottom, b.bottom) - Math.max(a.top, b.top) > SLACK;
-}
-
-/** An element's box without its borders and scroll bars. */
-function innerBox(element) {
-  const { x, y } = box(element);
-  const { clientLeft, clientTop, clientWidth, clientHeight } = element;
-  return new DOMRect(x + clientLeft, y + clientTop, clientWidth, clientHeight);
-}
-
-/** The box of a text has empty room above and below its letters, which neighbours may share. */
-function letters({ x, y, width, height }) {
-  const empty = Math.min(height * 0.15, 4);
-  return new DOMRect(x, y + empty, width, height - 2 * empty);
-}
-
-const ink = (shape) => shape.matches("text") ? letters(box(shape)) : box(shape);
-
-function visibleTexts(root) {
-  const nodes = [root, ...all("*", root)].flatMap((element) => [...element.childNodes]);
-  return nodes.filter((node) =>
-    node instanceof Text && node.data.trim() && isVisible(node.parentElement));
-}
-
-/** Whether the window, the element or one of its ancestors cuts this rectangle. */
-function isClipped(rectangle, element) {
-  const cuts = (at) => at instanceof HTMLElement && getComputedStyle(at).overflow !== "visible" &&
-    getComputedStyle(at).display !== "inline" && !holds(innerBox(at), rectangle);
-  return !holds(new DOMRect(0, 0, innerWidth, innerHeight), rectangle) ||
-    [...selfAndAncestors(element)].some(cuts);
-}
-
-function isWholeIn(element, frame) {
-  return isVisible(element) && visibleTexts(element).every((text) => {
-    const range = new Range();
-    range.selectNode(text);
-    const lines = [...range.getClientRects()].map(letters);
-    return lines.every((line) => holds(box(frame), line) && !isClipped(line, text.parentElement));
-  });
-}
 
 function findSmallTexts(pane) {
   const elements = new Set(visibleTexts(pane).map((text) => text.parentElement));
@@ -126,6 +56,13 @@ function findOutside(shapes, isPhone) {
   const sheet = getComputedStyle(drawing).overflow === "visible" ? room : box(drawing);
   for (const shape of shapes) {
     if (!holds(room, ink(shape)) || !holds(sheet, ink(shape))) report("Outside", named(shape));
+  }
+}
+
+function findHiddenMachines() {
+  if (all(MACHINES).length > MOST_ON_PHONE) return;
+  for (const card of all(MACHINES)) {
+    if (isClipped(box(card), card)) report("HiddenMachine", card.parentElement.dataset.machine);
   }
 }
 
@@ -183,8 +120,7 @@ function places() {
 async function untilStill() {
   let before;
   for (let frame = 0; frame < 60; frame++) {
-    await new Promise(requestAnimationFrame);
-    await new Promise((done) => setTimeout(done));
+    await nextPicture();
     const now = JSON.stringify(places());
     if (now === before) return;
     before = now;
@@ -192,10 +128,22 @@ async function untilStill() {
   report("BorderMoved", "the page does not come to rest");
 }
 
+/** On a busy machine the page may stand still for some frames before it follows its window. */
+function isDrawnFor(isPhone) {
+  const isWatched = one(".app").dataset.activity === "watching";
+  return isWatched === isPhone && one(DRAWING) &&
+    Math.abs(box(one(DRAWING)).width - box(one(FIGURE)).width) < SCROLL_BAR;
+}
+
 async function look(isPhone, terminalRows) {
   one("[data-open-tab=map][aria-selected=false]")?.click();
   one("[data-mode=map][aria-pressed=false]")?.click();
   one("[data-picked] .shut")?.click();
+  // A phone's conclusion rises over the map's foot, and sight.js measures it by itself.
+  const conclusion = isPhone ? one(".coach .learnt") : null;
+  conclusion?.style.setProperty("display", "none");
+  one(".app")?.scrollTo(0, 0);
+  if (one(".app")) await until("a drawing for this window", () => isDrawnFor(isPhone));
   await untilStill();
   one(FIGURE).scrollTo(0, 0);
   for (const css of [...BORDERS, MACHINES]) if (!one(css)) report("Missing", css);
@@ -208,5 +156,7 @@ async function look(isPhone, terminalRows) {
   findCovers(shapes);
   findClipped(pane);
   if (terminalRows) findFewRows(terminalRows);
+  if (isPhone) findHiddenMachines();
+  conclusion?.style.removeProperty("display");
   return { findings, ...places() };
 }

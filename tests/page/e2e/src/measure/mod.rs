@@ -1,4 +1,9 @@
-//! Measures whether the map is legible, in sight and still throughout a lesson.
+//! Measures whether the map is legible, in sight and still throughout a lesson, and whether
+//! the student sees what each step needs.
+
+mod sight;
+
+pub use sight::{Keyboard, Need};
 
 use crate::{Journey, Speed};
 use anyhow::{Context, Result, ensure};
@@ -22,12 +27,13 @@ pub struct Window {
 pub const LAPTOP: Window = Window { width: 1366, height: 650, is_phone: false, terminal_rows: 11 };
 /// The window that shows the map in a tab.
 pub const PHONE: Window = Window { width: 390, height: 844, is_phone: true, terminal_rows: 0 };
+const CHEAP_PHONE: Window = Window { width: 360, height: 640, ..PHONE };
 const DESKTOP: Window = Window { width: 1920, height: 1080, is_phone: false, terminal_rows: 0 };
 
 /// The phone comes last: the next step is played in it, where the browser has least to paint.
-const WINDOWS: [Window; 3] = [LAPTOP, DESKTOP, PHONE];
+const WINDOWS: [Window; 4] = [LAPTOP, DESKTOP, PHONE, CHEAP_PHONE];
 
-/// What can be wrong. `look.js` uses the same names.
+/// What can be wrong. The scripts use the same names.
 #[derive(Clone, Copy, Debug, Deserialize, PartialEq, Eq, PartialOrd, Ord)]
 pub enum Kind {
     /// A text of the map's pane is drawn smaller than 11 px.
@@ -50,6 +56,16 @@ pub enum Kind {
     MachineMoved,
     /// The terminal has too few rows.
     FewRows,
+    /// The editor has too few lines.
+    FewLines,
+    /// One of up to six machines is not whole in sight on a phone.
+    HiddenMachine,
+    /// A passed step's conclusion is not whole in sight.
+    HiddenConclusion,
+    /// The button for a hint is not in sight.
+    HiddenHint,
+    /// At a large zoom, scrolling downwards does not reach something.
+    Unreachable,
     /// An element that is to be measured is not there.
     Missing,
     /// The lesson could not be played to its end, or the console has an error.
@@ -101,11 +117,14 @@ impl Watcher {
     pub fn look(&mut self, journey: &Journey) -> Result<Vec<Finding>> {
         let Window { width, height, is_phone, terminal_rows } = self.window;
         journey.viewport(width, height)?;
-        let script = concat!(include_str!("look.js"), "return look(...arguments)");
+        let script =
+            concat!(include_str!("boxes.js"), include_str!("look.js"), "return look(...arguments)");
         let look = journey.script(script, &json!([is_phone, terminal_rows]))?;
         let Look { mut findings, borders, machines } = serde_json::from_value(look)?;
         if machines.len() != self.machines.len() {
             self.machines.clone_from(&machines);
+            // A low phone takes the room for a second row of machines from the map's bars.
+            self.borders.take_if(|_| height == CHEAP_PHONE.height);
         }
         let first = self.borders.get_or_insert_with(|| borders.clone());
         findings.extend(moved(Kind::BorderMoved, first, &borders));
@@ -155,6 +174,8 @@ fn play(journey: &Journey, name: &str, lots: &[u64], report: &mut Report) -> Res
             journey.leave_step()?;
         }
         if step > 0 {
+            let place = format!("{name}-{step}");
+            report.findings.extend(sight::missed(journey, &sight::IN_OPEN_STEP, &place)?);
             journey.show_step(Speed::Top).with_context(|| format!("step {step}"))?;
         }
         for watcher in &mut watchers {
@@ -165,6 +186,10 @@ fn play(journey: &Journey, name: &str, lots: &[u64], report: &mut Report) -> Res
             if lots.iter().any(|lot| lot % steps + 1 == step) {
                 save_pictures(journey, &place)?;
             }
+        }
+        if step > 0 {
+            let place = format!("{name}-{step}");
+            report.findings.extend(sight::missed(journey, &sight::IN_PASSED_STEP, &place)?);
         }
         journey.activate("[data-open-tab=lesson]")?;
         report.steps = step;
