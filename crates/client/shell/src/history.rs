@@ -29,7 +29,7 @@ pub(crate) fn expand(line: &str, history: &[String]) -> Result<Option<String>, S
         if c != '!'
             || single
             || is_syntax
-            || tail.starts_with([' ', '\t', '=', '(', '"'])
+            || tail.starts_with([' ', '\t', '\n', '=', '(', '"'])
             || tail.is_empty()
         {
             out.push(c);
