@@ -1,37 +1,60 @@
 //! Tab: commands, flags, names of the lab's objects, files.
 
 use crate::desk::Desk;
+use crate::former_keys::Keys;
 use crate::host;
 use crate::words;
 use crate::world::Machine;
 
+/// The programs that run the rest of their line, each with its options that take a value.
+const RUNNERS: [(&str, [&str; 2]); 2] =
+    [("sudo", ["-u", "--user"]), ("watch", ["-n", "--interval"])];
+
+/// The word before the cursor, and what it may become.
+pub(crate) struct Completion {
+    current: String,
+    choices: Vec<String>,
+}
+
+impl Completion {
+    /// What Tab puts in the place of the word, if it adds anything.
+    pub(crate) fn text(&self) -> Option<String> {
+        let common = common_prefix(&self.choices);
+        if self.choices.len() != 1 {
+            return (common.len() > self.current.len()).then_some(common);
+        }
+        Some(if common.ends_with(['/', '=']) { common } else { common + " " })
+    }
+}
+
 impl Desk {
     /// Completes the word before the cursor; a second Tab lists the choices.
     pub(crate) fn complete(&mut self, machine: Machine, again: bool) {
-        let Some(terminal) = self.terminals.get(&machine) else { return };
-        let line: String = {
-            let cursor = terminal.editor.cursor() as usize;
-            terminal.editor.line().chars().take(cursor).collect()
+        let Some(completion) = self.completion(machine, self.keys) else { return };
+        let Some(terminal) = self.terminals.get_mut(&machine) else { return };
+        terminal.tabbed = true;
+        if let Some(text) = completion.text() {
+            let from = terminal.editor.cursor().saturating_sub(length(&completion.current));
+            terminal.editor.replace(from, &text);
+        } else if again && completion.choices.len() > 1 {
+            terminal.view.choices = completion.choices.iter().map(|c| shown(c)).collect();
+            terminal.touch();
+        }
+    }
+
+    pub(crate) fn completion(&self, machine: Machine, keys: Keys) -> Option<Completion> {
+        let editor = &self.terminals.get(&machine)?.editor;
+        let line: String = editor.line().chars().take(editor.cursor() as usize).collect();
+        let words = match keys {
+            Keys::Former => split(&line),
+            Keys::Present => innermost(&split(&in_one_line(&line))).to_vec(),
         };
-        let words = split(&line);
         let current = words.last().cloned().unwrap_or_default();
         let mut choices = self.choices(machine, &words);
         choices.retain(|choice| choice.starts_with(&current));
         choices.sort();
         choices.dedup();
-        let Some(terminal) = self.terminals.get_mut(&machine) else { return };
-        terminal.tabbed = true;
-        let common = common_prefix(&choices);
-        let single = choices.len() == 1;
-        if common.chars().count() > current.chars().count() || single {
-            let from = terminal.editor.cursor().saturating_sub(length(&current));
-            let open = common.ends_with(['/', '=']);
-            let text = if single && !open { format!("{common} ") } else { common };
-            terminal.editor.replace(from, &text);
-        } else if again && choices.len() > 1 {
-            terminal.view.choices = choices.iter().map(|c| shown(c)).collect();
-            terminal.touch();
-        }
+        Some(Completion { current, choices })
     }
 
     fn choices(&self, machine: Machine, words: &[String]) -> Vec<String> {
@@ -110,6 +133,27 @@ fn split(line: &str) -> Vec<String> {
         line.get(start..).unwrap_or("").split_whitespace().map(str::to_owned).collect();
     if line.ends_with([' ', '\t']) || words.is_empty() {
         words.push(String::new());
+    }
+    words
+}
+
+/// In a recalled text a line break ends a command, unless a backslash stands before it.
+fn in_one_line(text: &str) -> String {
+    text.replace("\\\n", " ").replace('\n', ";")
+}
+
+/// The command behind `sudo`, `watch` and their options. The last word is still being typed.
+fn innermost(mut words: &[String]) -> &[String] {
+    let mut with_value: &[&str] = &[];
+    while let [first, _, more @ ..] = words {
+        if let Some((_, options)) = RUNNERS.iter().find(|(name, _)| name == first) {
+            with_value = options;
+        } else if with_value.contains(&first.as_str()) && !more.is_empty() {
+            words = &words[1..];
+        } else if with_value.is_empty() || !first.starts_with('-') {
+            break;
+        }
+        words = &words[1..];
     }
     words
 }

@@ -6,9 +6,11 @@
 
 #![expect(clippy::wildcard_enum_match_arm, reason = "a key without a meaning here does nothing")]
 
+mod twin;
 mod undo;
 mod vi;
 
+use crate::former_keys::Keys;
 use serde::{Deserialize, Serialize};
 use sh::Key;
 
@@ -20,6 +22,7 @@ pub(crate) const SHORTCUTS: &str = "^O Write Out   ^K Cut   ^U Paste   ^X Exit";
 pub(crate) const LINE_FEED: Key = Key::Ctrl('j');
 
 /// The effect of a key in nano.
+#[derive(PartialEq, Eq)]
 pub(crate) enum Asked {
     /// Draw again.
     Draw,
@@ -39,6 +42,8 @@ pub(crate) struct Nano {
     top: u32,
     changed: bool,
     cut: Vec<String>,
+    /// The last key cut a line. Only lines that are cut in a row are pasted together.
+    is_cutting: bool,
     message: String,
     ask: Ask,
     quit_after: bool,
@@ -50,6 +55,10 @@ pub(crate) struct Nano {
     numbers: bool,
     /// The text that vi looked for last.
     sought: String,
+    memory: vi::Memory,
+    keys: Keys,
+    /// The same editor with the former keys, while it has the same text.
+    twin: Option<Box<Self>>,
 }
 
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
@@ -62,8 +71,9 @@ enum Ask {
 }
 
 impl Nano {
+    /// An editor with the former keys.
     pub(crate) fn new(program: &str, name: &str, text: &str, known: bool, aids: bool) -> Self {
-        let vi = (program != "nano").then_some(vi::Vi::Normal(None));
+        let vi = (program != "nano").then_some(vi::NORMAL);
         let mut lines: Vec<String> = text.split('\n').map(str::to_owned).collect();
         if lines.len() > 1 && lines.last().is_some_and(String::is_empty) {
             lines.pop();
@@ -79,6 +89,7 @@ impl Nano {
             top: 0,
             changed: false,
             cut: Vec::new(),
+            is_cutting: false,
             message,
             ask: Ask::Nothing,
             quit_after: false,
@@ -87,11 +98,17 @@ impl Nano {
             aids,
             numbers: aids,
             sought: String::new(),
+            memory: vi::Memory::default(),
+            keys: Keys::Former,
+            twin: None,
         }
     }
 
     /// Takes the result of writing the file.
     pub(crate) fn saved(&mut self, result: Result<(), String>) -> bool {
+        if let Some(twin) = &mut self.twin {
+            twin.saved(result.clone());
+        }
         match result {
             Ok(()) => {
                 self.changed = false;
@@ -132,7 +149,7 @@ impl Nano {
         self.clamp();
     }
 
-    pub(crate) fn key(&mut self, key: Key) -> Asked {
+    fn own_key(&mut self, key: Key) -> Asked {
         let key = if key == LINE_FEED && !self.writes() { Key::Enter } else { key };
         if let Some(vi) = self.vi.take() {
             return self.vi_key(vi, key);
@@ -184,6 +201,10 @@ impl Nano {
 
     fn edit(&mut self, key: Key) -> Asked {
         self.message.clear();
+        let was_cutting = std::mem::replace(&mut self.is_cutting, key == Key::Ctrl('k'));
+        if self.keys == Keys::Present && self.is_cutting && !was_cutting {
+            self.cut.clear();
+        }
         match key {
             Key::Ctrl('x') if self.changed => {
                 self.quit_after = true;
@@ -229,7 +250,10 @@ impl Nano {
             }
             Key::Ctrl('u') => {
                 let at = (self.row as usize).min(self.lines.len());
-                let cut = std::mem::take(&mut self.cut);
+                let cut = match self.keys {
+                    Keys::Former => std::mem::take(&mut self.cut),
+                    Keys::Present => self.cut.clone(),
+                };
                 self.row += u32::try_from(cut.len()).unwrap_or(0);
                 self.lines.splice(at..at, cut);
                 self.changed = true;
@@ -336,15 +360,18 @@ impl Nano {
         }
     }
 
+    /// Brings the cursor into sight. The twin scrolls too, since a click counts from the top.
+    fn scroll(&mut self, height: u32) {
+        self.top = self.top.min(self.row).max((self.row + 1).saturating_sub(height));
+        if let Some(twin) = &mut self.twin {
+            twin.scroll(height);
+        }
+    }
+
     /// The whole screen; [`CARET`] stands before the cursor's character.
     pub(crate) fn screen(&mut self, columns: u32, rows: u32) -> Vec<String> {
         let height = rows.saturating_sub(4).max(3);
-        if self.row < self.top {
-            self.top = self.row;
-        }
-        if self.row >= self.top + height {
-            self.top = self.row + 1 - height;
-        }
+        self.scroll(height);
         let star = if self.changed { "Modified" } else { "" };
         let name = if self.name.is_empty() { "New Buffer" } else { &self.name };
         let mut out = match &self.vi {

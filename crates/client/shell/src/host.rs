@@ -17,6 +17,7 @@ pub(crate) mod units;
 use crate::desk::{Desk, is_unattended};
 use crate::editor_program::Nano;
 use crate::finished::DeskEvent;
+use crate::former_keys::Keys;
 use crate::interpreter::interpreter;
 use crate::session::{At, Launch, Program, Watch};
 use crate::words::{self, Word, World};
@@ -366,6 +367,9 @@ impl Desk {
         let line = args.iter().find_map(|arg| arg.strip_prefix('+')?.parse().ok());
         if let Some(line) = line.filter(|_| aids) {
             nano.go_to(line);
+        }
+        if self.keys == Keys::Present {
+            nano = nano.with_present_keys();
         }
         Start::Runs(Program::Nano(Box::new(nano)))
     }

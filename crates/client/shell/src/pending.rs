@@ -31,7 +31,7 @@ enum Look {
 
 impl Terminal {
     /// The editor that has the terminal.
-    fn nano(&self) -> Option<&Nano> {
+    pub(crate) fn nano(&self) -> Option<&Nano> {
         let (session, ticket) = self.raw?;
         let child = self.sessions.get(&session)?.children.get(&ticket)?;
         let Program::Nano(nano) = &child.program else { return None };

@@ -13,6 +13,24 @@ pub(super) struct Changes {
     undone: Vec<Change>,
     /// The last key wrote a letter. A run of letters is one change.
     in_run: bool,
+    /// Counts vi's commands.
+    command: u64,
+}
+
+impl Changes {
+    /// vi's `u` takes back together all that follows, up to the next command.
+    pub(super) const fn begin_command(&mut self) {
+        self.command += 1;
+        self.in_run = false;
+    }
+
+    fn add(&mut self, change: Change) {
+        self.undone.clear();
+        if self.done.len() == MOST {
+            self.done.remove(0);
+        }
+        self.done.push(change);
+    }
 }
 
 /// Lines that were replaced, and where the cursor stood.
@@ -22,6 +40,7 @@ struct Change {
     around: (u32, u32),
     lines: Vec<String>,
     cursor: (u32, u32),
+    command: u64,
 }
 
 impl Nano {
@@ -36,12 +55,42 @@ impl Nano {
         if continues || self.between(around).lines == before.lines {
             return;
         }
-        let changes = &mut self.changes;
-        changes.undone.clear();
-        if changes.done.len() == MOST {
-            changes.done.remove(0);
+        self.changes.add(before);
+    }
+
+    /// Puts other lines in the place of all, and keeps those that differ for undo.
+    pub(super) fn set_lines(&mut self, lines: Vec<String>) {
+        if lines == self.lines {
+            return;
         }
-        changes.done.push(before);
+        let (mut old, mut new) = (&self.lines[..], &lines[..]);
+        let (mut above, mut below) = (0, 0);
+        while old.first() == new.first() {
+            (old, new) = (&old[1..], &new[1..]);
+            above += 1;
+        }
+        while old.last() == new.last() {
+            (old, new) = (&old[..old.len() - 1], &new[..new.len() - 1]);
+            below += 1;
+        }
+        self.changes.add(self.between((above, below)));
+        (self.lines, self.changed) = (lines, true);
+    }
+
+    pub(super) fn undo_command(&mut self) {
+        let command = last_command(&self.changes.done);
+        self.undo();
+        while command.is_some() && last_command(&self.changes.done) == command {
+            self.undo();
+        }
+    }
+
+    pub(super) fn redo_command(&mut self) {
+        let command = last_command(&self.changes.undone);
+        self.redo();
+        while command.is_some() && last_command(&self.changes.undone) == command {
+            self.redo();
+        }
     }
 
     pub(super) fn undo(&mut self) {
@@ -66,16 +115,20 @@ impl Nano {
 
     fn between(&self, around: (u32, u32)) -> Change {
         let lines = self.lines[around.0 as usize..(self.count() - around.1) as usize].to_vec();
-        Change { around, lines, cursor: (self.row, self.column) }
+        Change { around, lines, cursor: (self.row, self.column), command: self.changes.command }
     }
 
     /// Puts former lines back, and returns the change that reverses this.
-    fn restore(&mut self, Change { around, lines, cursor }: Change) -> Change {
-        let back = self.between(around);
+    fn restore(&mut self, Change { around, lines, cursor, command }: Change) -> Change {
+        let back = Change { command, ..self.between(around) };
         let first = around.0 as usize;
         self.lines.splice(first..first + back.lines.len(), lines);
         (self.row, self.column) = cursor;
         (self.changed, self.changes.in_run) = (true, false);
         back
     }
+}
+
+fn last_command(changes: &[Change]) -> Option<u64> {
+    changes.last().map(|change| change.command)
 }

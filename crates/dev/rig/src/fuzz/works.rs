@@ -187,6 +187,8 @@ pub fn run(seed: u64) -> Result<(), String> {
 /// Like [`run`].
 pub fn run_as(release: api::Release, seed: u64) -> Result<(), String> {
     let head = Head::free(seed, (1, 2), release);
+    // A work that names no build has the former keys, so the older releases try those.
+    let head = if release == api::Release::NEWEST { head.in_this_build() } else { head };
     let lesson = head.free_lab();
     let (desk, _) = Work::new("", head.clone(), Vec::new(), 0, 0).prepare(&lesson);
     let machine = MACHINES[0].to_owned();

@@ -2,6 +2,8 @@
 
 #![allow(clippy::unwrap_used, reason = "a test says what went wrong by failing")]
 
+mod earlier;
+mod editors;
 mod recall;
 
 use shell::world::LabConfig;

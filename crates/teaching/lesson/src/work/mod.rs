@@ -33,7 +33,9 @@ use serde::{Deserialize, Serialize};
 use shell::{Browse, Desk, DeskInput, FinishedLine, Key};
 
 /// Form of the text. A change that older pages cannot read gets the next number.
-const FORM: u32 = 5;
+const FORM: u32 = 6;
+/// The form of a work in which no act [needs the present keys](Desk::needs_present_keys).
+const FORM_BEFORE_KEYS: u32 = 5;
 /// The form of a work without [`Deed::Own`], [`Deed::Traffic`], [`Browse::Reconnect`] and
 /// [`DeskInput::Supply`], which older pages lack.
 const FORM_BEFORE_OWN: u32 = 4;
@@ -53,7 +55,7 @@ pub struct Act {
     /// What.
     #[serde(rename = "d")]
     pub deed: Deed,
-    /// The meaning of the act, if it ran something. Acts of form 1 have none.
+    /// The meaning of the act, if it needs one. Acts of form 1 have none.
     #[serde(rename = "s", default, skip_serializing_if = "Option::is_none")]
     pub sense: Option<Sense>,
     /// Whether a link may join this key to the text before it ([`Desk::continues`]).
@@ -302,7 +304,22 @@ impl Work {
         let config = lab_config(lesson, self.head.seed);
         let Head { same_random, plain_editors, .. } = self.head;
         let former = self.is_former();
-        prepare_for(lesson, LabConfig { former, same_random, plain_editors, ..config })
+        let config = LabConfig { former, same_random, plain_editors, ..config };
+        let (mut desk, endless) = prepare_for(lesson, config);
+        if self.has_former_keys() {
+            desk.use_former_keys();
+        }
+        (desk, endless)
+    }
+
+    /// A work keeps the keys with which it was begun. Another program may have left the build out
+    /// of a new work, so the acts are asked too.
+    fn has_former_keys(&self) -> bool {
+        self.head.build.as_ref().is_none_or(Build::has_former_keys) && !self.needs_present_keys()
+    }
+
+    fn needs_present_keys(&self) -> bool {
+        self.acts.iter().any(|act| act.sense.as_ref().is_some_and(Sense::needs_present_keys))
     }
 
     /// The same, to be handed in: under a name, with the number of steps that have ended. Without a
@@ -333,8 +350,10 @@ impl Work {
                     | Deed::Input(DeskInput::Browse(Browse::Reconnect) | DeskInput::Supply(_))
             )
         };
-        if self.acts.iter().any(is_new) {
+        if self.needs_present_keys() {
             self.form = FORM;
+        } else if self.acts.iter().any(is_new) {
+            self.form = FORM_BEFORE_KEYS;
         }
         self
     }
