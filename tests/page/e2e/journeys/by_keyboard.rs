@@ -3,7 +3,7 @@
 use crate::in_view;
 use anyhow::{Result, ensure};
 use e2e::Journey;
-use e2e::key::{CONTROL, ENTER, ESCAPE, F2, LEFT, SHIFT, TAB};
+use e2e::key::{CONTROL, DOWN, ENTER, ESCAPE, F2, LEFT, SHIFT, TAB};
 use serde_json::json;
 
 /// Goes back from control to control until one fits: in a terminal Tab completes, Shift+Tab leaves.
@@ -47,6 +47,21 @@ fn a_step_is_played_without_a_mouse() -> Result<()> {
     journey.see("[data-continue]:focus")?;
     journey.chord(&[ENTER])?;
     journey.wait_until("!!document.querySelector('[data-step=o-trabalhador-recusa][aria-current]')")
+}
+
+const WITH_CHOICES: &str = "## Um\n```ask\nid q\nQual?\n- a: Um\n- b: Dois\n- c: Três\n```\n\
+    ```check\nstep um\nanswer q ~ \"*\"\n```\n```solution\nroot@node1 $ echo fim\n```\n";
+
+#[test]
+fn arrows_pass_a_choice_without_making_it() -> Result<()> {
+    let journey = crate::teach(WITH_CHOICES)?;
+    journey.settle();
+    journey.chord(&[F2])?;
+    journey.see("[value=a]:focus")?;
+    journey.keys(&format!("{DOWN}{DOWN}"))?;
+    journey.see("[data-answered=false] [value=c]:focus:not(:checked)")?;
+    journey.chord(&[ENTER])?;
+    journey.see("[data-answered=true] [value=c]:checked")
 }
 
 const WITH_EDITOR: &str = "## Um\nEscreva:\n```text\nbom dia\n```\n\

@@ -5,7 +5,8 @@ use crate::platform::dom;
 use crate::widgets::{prose, send, yes};
 use lesson::Ask;
 use locale::{Tongue, say, text};
-use web_sys::{Element, HtmlInputElement};
+use wasm_bindgen::JsCast;
+use web_sys::{Element, HtmlElement, HtmlInputElement};
 use yew::prelude::*;
 
 #[derive(Properties, PartialEq)]
@@ -130,8 +131,32 @@ fn choice(
         <label class="choice">
             <input type={if ask.several { "checkbox" } else { "radio" }} name={ask.id.clone()}
                 value={value.clone()} checked={is_chosen(value)}
+                onkeydown={(!ask.several).then(|| Callback::from(walk_choices))}
                 onchange={choose.reform(move |_| after.clone())} />
             <span>{ prose::sentence(text) }</span>
         </label>
+    }
+}
+
+/// A choice counts at once, and a browser's arrows would make each one that they pass. So they only
+/// move the focus, and Space or Enter chooses.
+fn walk_choices(event: KeyboardEvent) {
+    if event.alt_key() || event.ctrl_key() || event.meta_key() {
+        return;
+    }
+    let radio: HtmlElement = event.target_unchecked_into();
+    let Some(label) = radio.parent_element() else { return };
+    let neighbour = match event.key().as_str() {
+        "ArrowDown" | "ArrowRight" => label.next_element_sibling(),
+        "ArrowUp" | "ArrowLeft" => label.previous_element_sibling(),
+        "Enter" => {
+            event.prevent_default();
+            return radio.click();
+        }
+        _ => return,
+    };
+    event.prevent_default();
+    if let Some(next) = neighbour.and_then(|label| label.query_selector("input").ok()?) {
+        let _ = next.unchecked_into::<HtmlElement>().focus();
     }
 }
