@@ -117,9 +117,12 @@ impl Pane<'_> {
             let append = change(Change::Insert(outline.steps.len()));
             buttons.push(self.button("btn s", "append", text!("page.record.append"), append));
         }
+        let discard =
+            self.button("btn s err", "discard", text!("page.delete-for-good"), ask(Asked::Discard));
         let others = self.other_lessons(vec![
             self.button("btn s", "another", text!("page.record.new"), ask(Asked::Another)),
-            self.button("btn s err", "discard", text!("page.record.discard"), ask(Asked::Discard)),
+            // Nothing brings a recording back, so deleting it takes two presses.
+            self.fold(text!("page.record.discard"), false, discard),
         ]);
         html! {
             <>
