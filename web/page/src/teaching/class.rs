@@ -117,7 +117,7 @@ fn of(tongue: Tongue, some: usize, all: usize) -> String {
 /// A table that scrolls sideways where it has no room.
 fn table(label: &str, rows: Vec<Html>) -> Html {
     let table = tag("table", &[("class", "tbl")], vec![tag("tbody", &[], rows)]);
-    tag("div", &[("role", "group"), ("aria-label", label), ("tabindex", "0")], vec![table])
+    tag("div", &[("role", "group"), ("aria-label", label), SCROLLS], vec![table])
 }
 
 fn tr(cells: Vec<Html>) -> Html {
@@ -125,6 +125,8 @@ fn tr(cells: Vec<Html>) -> Html {
 }
 
 const OF_ROW: (&str, &str) = ("scope", "row");
+/// Some browsers let the keyboard scroll a box only if it is a stop of Tab.
+const SCROLLS: (&str, &str) = ("tabindex", "0");
 
 fn results(tongue: Tongue, report: &Report) -> Vec<Html> {
     let mut out = Vec::new();
@@ -263,13 +265,13 @@ fn trail(tongue: Tongue, row: &Row, Graded { trail, dates, .. }: &Graded) -> Htm
         if !step.heading.is_empty() {
             out.push(text("h5", &step.heading));
         }
-        out.push(tag("pre", &[], step.lines.iter().map(trail_line).collect()));
+        out.push(tag("pre", &[SCROLLS], step.lines.iter().map(trail_line).collect()));
     }
     for (question, answer) in &trail.answers {
         out.push(tag("p", &[], vec![[question, " "].concat().into(), text("b", answer)]));
     }
     for (path, content) in &trail.files {
-        out.extend([text("h4", path), text("pre", content)]);
+        out.extend([text("h4", path), with("pre", &[SCROLLS], content)]);
     }
     tag("div", &[("class", "trail")], out)
 }
