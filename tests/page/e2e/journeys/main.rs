@@ -13,6 +13,7 @@ mod cursor;
 mod dropped;
 mod errors;
 mod first_lesson;
+mod forced_colours;
 mod gaps;
 mod half_kept;
 mod help;
