@@ -88,6 +88,11 @@ addEventListener("keydown", (event) => {
   (places[here + WAYS[event.key]] ?? places[here])?.focus();
 });
 
+// A column's meaning covers the rows below it, so Escape puts it away.
+addEventListener("keydown", ({ key, target }) => {
+  if (key === "Escape" && target.matches?.(".col")) target.closest(".log").focus();
+});
+
 // Some phones' keyboards give their Enter no name: it shows as the line that it would begin.
 addEventListener("beforeinput", (event) => {
   if (event.inputType !== "insertLineBreak" || !event.target.matches("[data-terminal-input]")) return;

@@ -308,12 +308,20 @@ impl App {
     /// Escape closes an open menu. Without one, it leads from the home back to the lab.
     fn escape(&self) -> Option<Callback<KeyboardEvent>> {
         let is_home = self.state.shared.screen == Screen::Home;
+        let has_menu = self.state.shared.menu.is_some();
         let leaves = is_home.then_some(Action::Page(Intent::Screen(Screen::Lab)));
         let action = self.state.shared.menu.map(|_| Action::Page(Intent::Menu(None))).or(leaves)?;
         let dispatch = self.dispatch.clone();
         Some(Callback::from(move |event: KeyboardEvent| {
-            if event.key() == "Escape" {
-                dispatch.emit(action.clone());
+            if event.key() != "Escape" {
+                return;
+            }
+            // The menu's button can be found only while the menu is open.
+            if dom::find(".hang .menu:focus-within").is_some() {
+                dom::reveal(Part::Menu);
+            }
+            dispatch.emit(action.clone());
+            if !has_menu {
                 dispatch.emit(Action::Type);
             }
         }))

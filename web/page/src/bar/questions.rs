@@ -23,7 +23,7 @@ fn question(props: &Props, sentence: String, answers: Vec<Answer>) -> Html {
                 onclick={send(&props.dispatch, Action::custody(order))}>{ label }</button>
         }
     };
-    html! { <><span>{ sentence }</span>{ for answers.into_iter().map(button) }</> }
+    html! { <><span tabindex="-1">{ sentence }</span>{ for answers.into_iter().map(button) }</> }
 }
 
 /// Where the work here may be another student's, "mine" has to say which of the two is speaking.

@@ -195,6 +195,8 @@ pub(crate) enum Part {
     Recorded,
     /// The address line of the small browser.
     Address,
+    /// The question among the notices.
+    Asked,
     /// The button of the open menu.
     Menu,
     /// The button of what the map's pane shows.
@@ -212,6 +214,7 @@ pub(crate) fn reveal(part: Part) {
         Part::Title => return pane.iter().for_each(|pane| pane.set_scroll_top(0)),
         Part::Screen => return focus(find(".screen h2, .class h2")),
         Part::Address => return focus(find("#address")),
+        Part::Asked => return focus(find(".say-what > [tabindex]")),
         Part::Menu => return focus(find(".hang > [aria-expanded=true]")),
         Part::View => return focus(find(".mapbar [aria-pressed=true]")),
         Part::Scrolled(top) => return find(".screen").iter().for_each(|it| it.set_scroll_top(top)),

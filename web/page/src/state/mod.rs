@@ -222,10 +222,12 @@ fn add_notice(notices: &mut Vec<Notice>, notice: Notice) -> Vec<Effect> {
     notices.retain(|old| !(old.is_link() && notice.is_link()));
     notices.retain(|old| !(old.is_of_offer() && notice.is_of_offer()));
     notices.retain(|old| !(old.is_question() && notice.is_question()));
+    // These answer a form at the home's foot, which the whole course parts from the notices.
+    let asks = matches!(notice, Notice::OtherName { .. } | Notice::ConfirmLeaving { .. });
     if !notices.contains(&notice) {
         notices.push(notice);
     }
-    Vec::new()
+    Vec::from_iter(asks.then_some(Effect::Reveal(Part::Asked)))
 }
 
 fn dismiss(notices: &mut Vec<Notice>, index: usize) -> Vec<Effect> {
