@@ -169,7 +169,7 @@ fn editor(props: &Props, Opened { at, folder, .. }: &Opened, saved: Option<&str>
                     } }{ " · " }<span class="mono">{ &at.path }</span>
                 </span>
                 if typed.is_some() {
-                    <button type="button" class="btn q s wide" data-discard=""
+                    <button type="button" class="btn q s" data-discard=""
                         onclick={act(Action::Discard)}>
                         { text!(tongue => "page.files.discard") }</button>
                 }
