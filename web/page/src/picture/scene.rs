@@ -150,7 +150,7 @@ mod tests {
         scene.pass(30);
         let picture = scene.picture();
         let there = picture.cards[failed].units.first().unwrap();
-        let earlier = there.task.as_ref().unwrap().failures;
+        let earlier = usize::from(there.task.as_ref().unwrap().after_failure.is_some());
         assert_eq!(earlier + usize::from(there.look == Look::Failed), 1);
         let running = |card: &Card| card.units.iter().filter(|t| t.look == Look::Running).count();
         assert_eq!(picture.cards.iter().map(running).sum::<usize>(), 1);

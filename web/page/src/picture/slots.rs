@@ -3,7 +3,7 @@
 use super::unit::lives;
 use super::versions::Version;
 use super::{Belief, Card, Look, Picture, TaskFacts, Unit, plain_image, word};
-use api::{Availability, NodeId, NodeState, Task, TaskState, Timestamp};
+use api::{Availability, NodeId, NodeState, Task, TaskId, TaskState, Timestamp};
 use lab::{MachineView, SwarmView, View};
 use litemap::LiteMap;
 use wire::tasks::{Shape, shape};
@@ -114,23 +114,19 @@ fn fronts(swarm: &SwarmView, now: Timestamp) -> Vec<(Option<NodeId>, Unit)> {
                 .filter(|old| shape(old.status.state) == Shape::Done && old.node_id != home),
         );
         let first_of_slot = boxes.len();
-        let (mut behind, mut elsewhere) = (Vec::new(), LiteMap::<NodeId, Vec<&Task>>::new());
-        for task in tasks.iter().filter(|t| t.status.state > TaskState::Running) {
-            match task.node_id.filter(|_| shape(task.status.state) == Shape::Failed) {
-                _ if front.iter().any(|shown| shown.id == task.id) => {}
-                Some(node) if home != Some(node) => elsewhere.entry(node).or_default().push(task),
-                Some(_) | None if task.node_id == home => behind.push(task.status.state),
-                Some(_) | None => {}
-            }
-        }
-        for task in front {
-            let own = task_unit(swarm, task, &std::mem::take(&mut behind));
+        for task in &front {
             // The older task keeps its row, and its successor comes below it.
-            boxes.insert(first_of_slot, (task.node_id, own));
+            boxes.insert(first_of_slot, (task.node_id, task_unit(swarm, task, tasks)));
         }
-        for (node, failed) in elsewhere.iter() {
-            let older: Vec<_> = failed.iter().skip(1).map(|task| task.status.state).collect();
-            boxes.extend(failed.first().map(|task| (Some(*node), task_unit(swarm, task, &older))));
+        // Only a newer task on the same node can stand for a failure.
+        let mut taken = Vec::new();
+        for task in tasks.iter() {
+            if front.iter().any(|shown| shown.id == task.id) {
+                taken.push(task.node_id);
+            } else if has_failed(task) && !taken.contains(&task.node_id) {
+                taken.push(task.node_id);
+                boxes.push((task.node_id, task_unit(swarm, task, tasks)));
+            }
         }
         let Some((old, new)) = succession else { continue };
         for (_, own) in boxes.iter_mut().skip(first_of_slot) {
@@ -165,16 +161,28 @@ fn age(task: &Task) -> Timestamp {
     task.meta.created_at
 }
 
+pub(crate) fn has_failed(task: &Task) -> bool {
+    shape(task.status.state) == Shape::Failed
+}
+
+/// The store forgets a slot's older tasks, so it cannot tell how many have failed in a row.
+fn failure_before(task: &Task, slot: &[&Task]) -> Option<TaskId> {
+    let mut older = slot.iter().skip_while(|own| own.id != task.id).skip(1);
+    let last =
+        older.find(|own| own.node_id == task.node_id && own.status.state > TaskState::Running)?;
+    has_failed(last).then_some(last.id)
+}
+
 /// A task as the store has it. It runs only once its machine says so.
-fn task_unit(swarm: &SwarmView, task: &Task, behind: &[TaskState]) -> Unit {
+fn task_unit(swarm: &SwarmView, task: &Task, slot: &[&Task]) -> Unit {
     let (service, state) = (&task.service_annotations.name, task.status.state);
     let stack = task.service_annotations.labels.get("com.docker.stack.namespace");
     let label = stack.and_then(|stack| service.strip_prefix(stack)?.strip_prefix('_'));
     let attached = if state <= TaskState::Running { &task.networks[..] } else { &[] };
     let addresses = super::lanes::addresses(swarm, attached);
-    let failures = behind.iter().take_while(|state| shape(**state) == Shape::Failed).count();
+    let after_failure = failure_before(task, slot);
     let look = match shape(state) {
-        _ if failures > 0 && state < TaskState::Running && task.node_id.is_some() => {
+        _ if after_failure.is_some() && state < TaskState::Running && task.node_id.is_some() => {
             Look::Restarting
         }
         Shape::Pending => Look::Pending,
@@ -201,7 +209,7 @@ fn task_unit(swarm: &SwarmView, task: &Task, behind: &[TaskState]) -> Unit {
             state,
             desired: task.desired_state,
             error: task.status.err.clone(),
-            failures,
+            after_failure,
             follows: None,
             addresses,
         }),

@@ -55,8 +55,8 @@ pub(crate) struct TaskFacts {
     pub(crate) desired: TaskState,
     /// Why it waits or has failed.
     pub(crate) error: String,
-    /// The tasks of its slot that have failed on its node, counted back to the last that has not.
-    pub(crate) failures: usize,
+    /// The task of its slot that ended last before it on its node, if that one has failed.
+    pub(crate) after_failure: Option<TaskId>,
     /// The task on the map whose place it is taking.
     pub(crate) follows: Option<TaskId>,
     pub(crate) addresses: Vec<Address>,

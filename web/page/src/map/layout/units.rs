@@ -9,7 +9,7 @@ use crate::map::standing::{belief_words, state_word};
 use crate::picture::{Card, Look, Unit, shorten};
 use lab::tracing::Party;
 use lesson::story::{Backend, Spot};
-use locale::{say, text};
+use locale::text;
 
 /// How much a tile says beside its name.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
@@ -133,11 +133,9 @@ impl<'a> Scene<'a> {
             words.extend(first.belief.map(|belief| Ink::Mark.word(belief_words(tongue, belief))));
         }
         if let ([_], Some(task)) = (units, &first.task)
-            && task.failures > 0
+            && task.after_failure.is_some()
         {
-            words.push(
-                Ink::Plain.word(&say!(tongue => "page.failures-before", count = task.failures)),
-            );
+            words.push(Ink::Plain.word(text!(tongue => "page.after-failure")));
         }
     }
 

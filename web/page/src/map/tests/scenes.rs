@@ -151,3 +151,14 @@ fn a_published_port_never_follows_a_containers_address() {
         assert_eq!(Vec::from_iter(words), ["web", address]);
     }
 }
+
+#[test]
+fn a_sound_task_does_not_wear_the_failure_of_its_successor() {
+    let mut cluster = Cluster::of(1, 1);
+    cluster.run(&format!("{CREATE} --name web --update-order start-first nginx"));
+    cluster.run("docker service update -d --image nginx:nenhuma --restart-condition none web");
+    cluster.pass(30);
+    let units = cluster.picture().cards.remove(0).units;
+    let facts = units.iter().map(|unit| (unit.look, unit.task.as_ref().unwrap().after_failure));
+    assert_eq!(Vec::from_iter(facts), [(Look::Running, None), (Look::Failed, None)]);
+}
