@@ -207,7 +207,7 @@ impl Story {
             steps,
             packets,
             missed: culprit.and_then(cause::missed),
-            totals: if round.len() > 1 { teller.totals(&round, &tally) } else { String::new() },
+            totals: if round.len() > 1 { teller.totals(&round) } else { String::new() },
             tally,
             page: if is_clicked { page::excerpt(trace, tongue) } else { String::new() },
             can_repeat: trace.asked.is_plain && !matches!(trace.caller, Station::Container(_)),

@@ -329,12 +329,24 @@ impl Teller<'_> {
         trace.calls.iter().for_each(|call| self.count(call, tally));
     }
 
-    /// `6 requests: web.1 ×2, web.2 ×2, 2 failures`
-    pub(super) fn totals(&self, round: &[&RequestTrace], tally: &[Count]) -> String {
-        let answers = |count: &Count| format!("{} ×{}", self.party(&count.party), count.answers);
-        let mut parts: Vec<String> = tally.iter().map(answers).collect();
-        let failures = round.iter().filter(|trace| trace.seen(self.now).is_failure()).count();
+    /// `6 requests: web.1 ×2, web.2 ×2, 2 failures`. Each request counts once, so the parts add up.
+    pub(super) fn totals(&self, round: &[&RequestTrace]) -> String {
+        let sound = round.iter().filter(|trace| !trace.seen(self.now).is_failure());
+        let mut ends: Vec<String> = sound.map(|trace| self.end(trace)).collect();
+        ends.sort();
+        let counted = |alike: &[String]| format!("{} ×{}", alike[0], alike.len());
+        let mut parts: Vec<String> = ends.chunk_by(String::eq).map(counted).collect();
+        let failures = round.len() - ends.len();
         parts.push(say!(self.tongue => "story.failures", count = failures));
         say!(self.tongue => "story.totals", count = round.len(), parts = parts.join(", "))
+    }
+
+    /// The container that has answered behind any proxies, or else what the client has seen.
+    fn end(&self, trace: &RequestTrace) -> String {
+        let seen = trace.seen(self.now);
+        match self.behind_proxies(trace).last_station().party() {
+            Some(party) if seen != Seen::Waiting && self.may_tell(trace) => self.party(party),
+            Some(_) | None => result(trace, seen, self.tongue),
+        }
     }
 }

@@ -83,7 +83,7 @@ impl<'a> Scene<'a> {
         }
         let mut words = vec![self.title(units, letters_in(tile.room()))];
         self.add_state(units, &mut words);
-        self.add_request(&tile, &is_here, &mut words);
+        self.add_request(&tile, detail, &is_here, &mut words);
         if detail <= Detail::Rich && is_one_family(units) {
             self.add_belongings(units[0], setting, &mut words);
         }
@@ -139,10 +139,11 @@ impl<'a> Scene<'a> {
         }
     }
 
-    /// Adds the answers that a tile has given, a proxy's choice, and the address that was called.
+    /// Adds the answers that a tile has given, the address that was called, and a proxy's choice.
     fn add_request(
         &self,
         tile: &Tile<'_>,
+        detail: Detail,
         is_here: &dyn Fn(&Party) -> bool,
         words: &mut Vec<Word>,
     ) {
@@ -153,17 +154,20 @@ impl<'a> Scene<'a> {
         if tile.units().len() > 1 {
             return;
         }
-        if let Some(relay) = story.relays().iter().find(|relay| is_here(&relay.proxy)) {
+        let relay = story.relays().iter().find(|relay| is_here(&relay.proxy));
+        // Behind its servers a proxy's address would read as theirs, so a terse tile leaves it out.
+        if let Some(Spot::Container { address, .. }) = self.shown_spot(&tile.steps)
+            && !address.is_empty()
+            && (relay.is_none() || detail <= Detail::Plain)
+        {
+            words.push(Ink::Address.word(address));
+        }
+        if let Some(relay) = relay {
             words.push(Ink::Item.word(&relay.rule));
             words.extend(turns(
                 relay.backends.iter().map(|own| self.backend(own, tile)).collect(),
                 tile.area.w,
             ));
-        }
-        if let Some(Spot::Container { address, .. }) = self.shown_spot(&tile.steps)
-            && !address.is_empty()
-        {
-            words.push(Ink::Address.word(address));
         }
     }
 

@@ -13,6 +13,7 @@ pub(super) fn check(layout: &Layout<'_>) {
     assert_apart(stage, layout.tiles.iter().map(|tile| tile.area).chain(layout.grid.cards.clone()));
     for tile in layout.all_tiles() {
         assert_apart(tile.area, tile.labels.iter().map(|label| label.area));
+        assert_no_address_follows_a_server(tile);
     }
     for placed in &layout.cards {
         let own = placed.tiles.iter().filter(|tile| !tile.units().is_empty());
@@ -75,6 +76,12 @@ fn assert_named_or_counted(units: &[Unit], tiles: &[Tile<'_>]) {
         assert!(name.is_some_and(|name| name.chars().count() >= 2), "{}", title(tile));
         assert!(tile.units().iter().all(|other| other.is_faulty() == unit.is_faulty()));
     }
+}
+
+fn assert_no_address_follows_a_server(tile: &Tile<'_>) {
+    let inks = tile.labels.iter().map(|label| label.word.ink);
+    let mut behind = inks.skip_while(|ink| !matches!(ink, Ink::Turn | Ink::ChosenTurn));
+    assert!(behind.all(|ink| ink != Ink::Address), "{:?}", tile.labels);
 }
 
 /// The number of things that a tile says it has left out.

@@ -2,7 +2,7 @@
 
 use super::legible::{self, title};
 use super::{Cluster, LAPTOP, PHONE};
-use crate::map::layout::{Kind, Layout, Scene};
+use crate::map::layout::{Ink, Kind, Layout, Scene};
 use crate::map::{Choice, State};
 use crate::picture::{Belief, Card, Look, Picture, Standing, Unit};
 use crate::shared::Shared;
@@ -161,4 +161,24 @@ fn a_sound_task_does_not_wear_the_failure_of_its_successor() {
     let units = cluster.picture().cards.remove(0).units;
     let facts = units.iter().map(|unit| (unit.look, unit.task.as_ref().unwrap().after_failure));
     assert_eq!(Vec::from_iter(facts), [(Look::Running, None), (Look::Failed, None)]);
+}
+
+#[test]
+fn a_proxy_keeps_its_address_beside_its_name_and_a_request_counts_once() {
+    let mut cluster = Cluster::of(1, 1);
+    cluster.run(
+        "echo 'server { location / { proxy_pass http://app; } }' > /tmp/cfg; \
+         docker network create rede; docker run -d --name app --network rede nginx; \
+         docker run -d --name proxy --network rede -p 80:80 \
+         -v /tmp/cfg:/etc/nginx/conf.d/default.conf nginx; sleep 3",
+    );
+    cluster.run("curl node1:81; curl node1; curl node1");
+    let (picture, story) = (cluster.picture(), cluster.story());
+    assert_eq!(story.totals, "Últimas 3 requisições: app (node1) ×2, 1 falha.");
+    let mut scene = Scene::of(&picture, Tongue::Portuguese);
+    scene.story = Some(&story);
+    let layout = scene.place(LAPTOP);
+    legible::check(&layout);
+    let proxy = layout.all_tiles().find(|tile| title(tile) == "proxy").unwrap();
+    assert_eq!(proxy.labels[2].word.ink, Ink::Address);
 }
