@@ -1,7 +1,7 @@
 //! The learner's requests: which one is shown, at which step, and the cluster that each one met.
 
 use super::State;
-use crate::picture::{Card, Hues, Picture};
+use crate::picture::{Card, Hues, Picture, ServiceRow};
 use crate::shared::{Effect, Intent, Mode, Shared, Tab, set};
 use api::{ContainerId, Timestamp};
 use lab::RequestId;
@@ -66,6 +66,19 @@ fn serving<'p>(picture: &'p Picture, family: &str) -> Vec<(Option<ContainerId>, 
     own.map(|(_, unit)| (unit.container, &unit.networks[..])).collect()
 }
 
+/// The services that publish a spot's port or bear its name, even those without a task.
+fn services_at<'p>(picture: &'p Picture, spot: &Spot) -> Vec<&'p str> {
+    let is_there = |service: &&ServiceRow| match spot {
+        Spot::Port { port, .. } => service.ports.iter().any(|(published, ..)| published == port),
+        Spot::Name { name, .. } => {
+            let stack = service.name.strip_suffix(name.trim_start_matches("tasks."));
+            stack.is_some_and(|stack| stack.is_empty() || stack.ends_with('_'))
+        }
+        Spot::Client | Spot::Internet | Spot::Balancer { .. } | Spot::Container { .. } => false,
+    };
+    picture.services.iter().filter(is_there).map(|service| service.name.as_str()).collect()
+}
+
 impl Shown {
     fn new(story: &Rc<Story>, met: Rc<Picture>, sender: Sender) -> Self {
         Self {
@@ -112,6 +125,10 @@ impl Shown {
     pub(crate) fn is_stale(&self, now: &Picture) -> bool {
         let has_changed = |family| serving(&self.met, family) != serving(now, family);
         if self.sender == Sender::Customer || self.called().into_iter().any(has_changed) {
+            return true;
+        }
+        let mut spots = self.story.steps.iter().map(|step| &step.to);
+        if spots.any(|spot| services_at(&self.met, spot) != services_at(now, spot)) {
             return true;
         }
         self.story.steps.iter().filter(|step| step.from.is_some()).any(|step| {

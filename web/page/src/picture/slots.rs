@@ -41,7 +41,8 @@ impl Picture {
             }
             match home {
                 Some(home) => self.cards[home].units.push(unit),
-                None if unit.look == Look::Pending => self.waiting.push(unit),
+                // A task whose node has left the swarm waits for no other.
+                None if node.is_none() && unit.look == Look::Pending => self.waiting.push(unit),
                 None => {}
             }
         }

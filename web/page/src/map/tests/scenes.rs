@@ -3,7 +3,7 @@
 use super::legible::{self, title};
 use super::{Cluster, LAPTOP, PHONE};
 use crate::map::layout::{Ink, Kind, Layout, Scene};
-use crate::map::{Choice, State};
+use crate::map::{Choice, Shown, State};
 use crate::picture::{Belief, Card, Look, Picture, Standing, Unit};
 use crate::shared::Shared;
 use lab::Fault;
@@ -121,15 +121,41 @@ fn two_swarms_have_two_meshes() {
     assert_eq!(Vec::from_iter(names), ["ingress (swarm 1)", "ingress (swarm 2)"]);
 }
 
-#[test]
-fn a_request_is_past_once_its_own_service_has_other_tasks() {
-    let mut cluster = Cluster::of(1, 1);
-    cluster.run(&format!("{CREATE} --name web -p 80:80 nginx; curl node1"));
+fn last_request(cluster: &Cluster) -> Shown {
     let mut shared = Shared { picture: Rc::new(cluster.picture()), ..Shared::default() };
     shared.frame.requests = Rc::new(vec![Rc::new(cluster.story())]);
     let mut state = State::default();
     state.take_requests(&shared);
-    let shown = state.request.unwrap();
+    state.request.unwrap()
+}
+
+#[test]
+fn a_refused_request_is_past_once_its_service_is_gone() {
+    for end in ["rm web", "update -d --publish-rm 80 web"] {
+        let mut cluster = Cluster::of(1, 1);
+        cluster.run(&format!("{CREATE} --name web --replicas 0 -p 80:80 nginx; ! curl node1"));
+        let shown = last_request(&cluster);
+        cluster.pass(5);
+        assert!(!shown.is_stale(&cluster.picture()));
+        cluster.run(&format!("docker service {end}; sleep 1"));
+        assert!(shown.is_stale(&cluster.picture()), "{end}");
+    }
+}
+
+#[test]
+fn a_task_of_a_node_that_has_left_waits_for_no_node() {
+    let mut cluster = Cluster::of(1, 2);
+    cluster.ask("node2", "docker swarm leave", 30).unwrap();
+    cluster.run(&format!("{CREATE} -d --name web --replicas 2 nginx; sleep 1"));
+    assert!(cluster.ask("node1", "docker service ps web", 1).unwrap().contains("Assigned"));
+    assert_eq!(cluster.picture().waiting, []);
+}
+
+#[test]
+fn a_request_is_past_once_its_own_service_has_other_tasks() {
+    let mut cluster = Cluster::of(1, 1);
+    cluster.run(&format!("{CREATE} --name web -p 80:80 nginx; curl node1"));
+    let shown = last_request(&cluster);
     cluster.run(&format!("{CREATE} --name dns -p 53:53/udp nginx"));
     assert!(!shown.is_stale(&cluster.picture()));
     assert_eq!(cluster.picture().cards[0].ports[0].label(), ":53/udp");
