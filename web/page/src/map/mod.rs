@@ -123,8 +123,7 @@ impl State {
 
     /// The stage's size in the map's own pixels.
     fn stage(&self, shared: &Shared) -> Size {
-        let (Size { width, height }, zoom) = (self.size, self.zoom(shared));
-        Size { width: width * 100 / zoom, height: height * 100 / zoom }
+        self.size.unzoomed(self.zoom(shared))
     }
 
     /// A line across the map needs the bar's explanation, and the faults' menu the head.

@@ -30,6 +30,13 @@ pub(crate) fn to_u32(count: usize) -> u32 {
     u32::try_from(count).unwrap_or(u32::MAX)
 }
 
+impl Size {
+    /// The map's own pixels in so many CSS pixels.
+    pub(crate) const fn unzoomed(self, percent: u32) -> Self {
+        Self { width: self.width * 100 / percent, height: self.height * 100 / percent }
+    }
+}
+
 impl Area {
     pub(crate) const fn right(self) -> u32 {
         self.x + self.w

@@ -38,7 +38,15 @@ pub(crate) struct Grid {
 
 /// The percent by which a stage enlarges the map. It is never below 100.
 pub(crate) fn zoom(stage: Size, machines: usize) -> u32 {
-    let needed = to_u32(machines.div_ceil(6)) * 200 + 60;
+    let cautious = zoom_for_rows(stage, machines.div_ceil(6));
+    let rows = Grid::of(stage.unzoomed(cautious), machines).rows();
+    // A wide stage may need fewer rows, which leaves room for larger letters.
+    let larger = zoom_for_rows(stage, rows).max(cautious);
+    if Grid::of(stage.unzoomed(larger), machines).rows() == rows { larger } else { cautious }
+}
+
+fn zoom_for_rows(stage: Size, rows: usize) -> u32 {
+    let needed = to_u32(rows) * 200 + 60;
     (stage.width / 10).min(stage.height * 100 / needed).clamp(100, MOST_ZOOM)
 }
 
@@ -70,6 +78,10 @@ impl Grid {
             columns: columns as usize,
             tray: Area { x: MARGIN, y, w: width - 2 * MARGIN, h: tray_height },
         }
+    }
+
+    const fn rows(&self) -> usize {
+        self.cards.len().div_ceil(self.columns)
     }
 
     /// The card whose surroundings a point lies in. A corridor belongs to the row above it.
@@ -104,4 +116,19 @@ fn best_columns(count: u32, room: Size) -> Option<(u32, Size)> {
         }
     }
     best
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    #[test]
+    fn seven_machines_in_one_row_have_the_letters_of_six() {
+        let stage = Size { width: 1440, height: 505 };
+        assert_eq!([zoom(stage, 6), zoom(stage, 7)], [144; 2]);
+        for machines in 1..=20 {
+            let own = stage.unzoomed(zoom(stage, machines));
+            assert!(Grid::of(own, machines).size.height <= own.height, "{machines}");
+        }
+    }
 }
