@@ -24,6 +24,8 @@ use yew::prelude::*;
 /// A first visit's request stays so long at a step, and longer for each letter of its caption.
 const STEP_MS: u32 = 1500;
 const LETTER_MS: u32 = 40;
+/// A phone has room for so many machines in a row.
+const PHONE_ROW: usize = 3;
 
 #[derive(Properties, PartialEq, Clone)]
 pub(crate) struct Props {
@@ -142,8 +144,8 @@ pub(crate) fn Map(props: &Props) -> Html {
     use_effect_with(size, move |size| dispatch.emit(Action::Size(*size)));
     let still = props.still(&no_view);
     let is_touring = use_tour(props);
-    let label = say!(tongue => "page.map-label", machines = props.picture.cards.len(), services =
-        props.picture.services.len());
+    let (machines, services) = (props.picture.cards.len(), props.picture.services.len());
+    let label = say!(tongue => "page.map-label", machines, services);
     let has_bar = props.mode != Mode::Files && !props.is_projected;
     let inside = match props.mode {
         Mode::Files => html! {},
@@ -157,7 +159,8 @@ pub(crate) fn Map(props: &Props) -> Html {
         <>
             <section class="map" role={props.here.then_some("main")}
                 aria-label={text!(tongue => "page.map")} data-pane="map"
-                data-tour={is_touring.then_some("")}>
+                data-tour={is_touring.then_some("")}
+                data-crowded={(machines > PHONE_ROW).then_some("")}>
                 { if props.is_projected { projector::tools(props) } else { head(props) } }
                 <div class="bench">
                     { props.bench.clone() }

@@ -19,11 +19,12 @@ const BEND: u32 = 26;
 const LEAST_WIRED_COLUMN: u32 = 130;
 
 /// The head gives way in these steps, each time that the columns would have to give up more.
-const ATTEMPTS: [(Brevity, Detail, Depth); 6] = [
+const ATTEMPTS: [(Brevity, Detail, Depth); 7] = [
     (Brevity::Whole, Detail::Plain, Depth::OthersByService),
     (Brevity::Short, Detail::Terse, Depth::OthersByService),
     (Brevity::Whole, Detail::Terse, Depth::ByService),
     (Brevity::Short, Detail::Scant, Depth::BySoundness),
+    (Brevity::Brief, Detail::Scant, Depth::BySoundness),
     (Brevity::Curt, Detail::Bare, Depth::StationsToo),
     (Brevity::Least, Detail::Bare, Depth::StationsToo),
 ];

@@ -17,14 +17,18 @@ const TRUNK: u32 = 10;
 const SCROLL_BAR: u32 = 10;
 
 const MOST_ZOOM: u32 = 150;
-const LEAST: Size = Size { width: 88, height: 100 };
+const LEAST: Size = Size { width: 88, height: 98 };
 /// A larger card is no reason for another number of rows.
 const ENOUGH: Size = Size { width: 180, height: 170 };
-/// Several rows scroll before their cards get lower than this.
+/// On a wide stage, several rows scroll before their cards get lower than this.
 const LOWEST_OF_ROWS: u32 = 132;
 const TALLEST: u32 = 360;
 /// A card on a map that scrolls.
 const SCROLLING: Size = Size { width: 150, height: 184 };
+/// A narrower stage is a phone's, or stands beside the small browser. There it counts more to see
+/// all machines than to read all about each.
+const NARROW: u32 = 700;
+const SCROLLING_IF_NARROW: Size = Size { height: 108, ..LEAST };
 
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub(crate) struct Grid {
@@ -34,6 +38,14 @@ pub(crate) struct Grid {
     pub(super) columns: usize,
     /// The room below the cards for all that has no machine.
     pub(super) tray: Area,
+}
+
+/// The measures from which a grid's places follow.
+struct Plan {
+    columns: u32,
+    card: Size,
+    width: u32,
+    tray_height: u32,
 }
 
 /// The percent by which a stage enlarges the map. It is never below 100.
@@ -52,19 +64,9 @@ fn zoom_for_rows(stage: Size, rows: usize) -> u32 {
 
 impl Grid {
     pub(crate) fn of(stage: Size, machines: usize) -> Self {
-        let (count, width) = (to_u32(machines).max(1), stage.width.max(240));
-        let tray_lines = if width < 540 || stage.height >= 330 { 2 } else { 1 };
-        let tray_height = tray_lines * (ROW + GAP);
-        let free = stage.height.saturating_sub(TOP + CORRIDOR + tray_height);
-        let (columns, card, width) = match best_columns(count, Size { width, height: free }) {
-            Some((columns, card)) => (columns, card, width),
-            None => {
-                let width = width - SCROLL_BAR;
-                let most = (width - MARGIN - TRUNK) / (SCROLLING.width + MARGIN);
-                let columns = count.div_ceil(count.div_ceil(most));
-                (columns, Size { width: card_width(count, columns, width), ..SCROLLING }, width)
-            }
-        };
+        let count = to_u32(machines).max(1);
+        let Plan { columns, card, width, tray_height } =
+            Plan::of(Size { width: stage.width.max(240), ..stage }, count);
         let place = |k: u32| Area {
             x: MARGIN + k % columns * (card.width + MARGIN),
             y: TOP + k / columns * (card.height + BETWEEN),
@@ -100,22 +102,48 @@ const fn card_width(count: u32, columns: u32, width: u32) -> u32 {
     ((width - MARGIN - trunk) / columns).saturating_sub(MARGIN)
 }
 
-/// The columns that give the best cards, if all can be in sight. Of equals, fewer rows win.
-fn best_columns(count: u32, room: Size) -> Option<(u32, Size)> {
-    let (mut best, mut best_worth) = (None, 0);
-    for rows in 1..=count {
-        let columns = count.div_ceil(rows);
-        let width = card_width(count, columns, room.width);
-        let height = (room.height.saturating_sub((rows - 1) * BETWEEN) / rows).min(TALLEST);
-        let lowest = if rows == 1 { LEAST.height } else { LOWEST_OF_ROWS };
-        // Two machines may hold a stack, which needs more width.
-        let enough = if count == 2 { 2 * ENOUGH.width } else { ENOUGH.width };
-        let worth = width.min(enough) * height.min(ENOUGH.height);
-        if width >= LEAST.width && height >= lowest && worth > best_worth {
-            (best, best_worth) = (Some((columns, Size { width, height })), worth);
+impl Plan {
+    fn of(stage: Size, count: u32) -> Self {
+        let tray_lines = if stage.width < 540 || stage.height >= 330 { 2 } else { 1 };
+        let tray_height = tray_lines * (ROW + GAP);
+        if let Some(plan) = Self::in_sight(stage, count, tray_height, LOWEST_OF_ROWS) {
+            return plan;
         }
+        if stage.width >= NARROW {
+            return Self::scrolling(stage, count, tray_height, SCROLLING);
+        }
+        Self::in_sight(stage, count, ROW + GAP, LEAST.height)
+            .unwrap_or_else(|| Self::scrolling(stage, count, tray_height, SCROLLING_IF_NARROW))
     }
-    best
+
+    /// The columns that give the best cards, if all can be in sight. Of equals, fewer rows win.
+    fn in_sight(stage: Size, count: u32, tray_height: u32, lowest_of_rows: u32) -> Option<Self> {
+        let free = stage.height.saturating_sub(TOP + CORRIDOR + tray_height);
+        let (mut best, mut best_worth) = (None, 0);
+        for rows in 1..=count {
+            let columns = count.div_ceil(rows);
+            let width = card_width(count, columns, stage.width);
+            let height = (free.saturating_sub((rows - 1) * BETWEEN) / rows).min(TALLEST);
+            let lowest = if rows == 1 { LEAST.height } else { lowest_of_rows };
+            // Two machines may hold a stack, which needs more width.
+            let enough = if count == 2 { 2 * ENOUGH.width } else { ENOUGH.width };
+            let worth = width.min(enough) * height.min(ENOUGH.height);
+            if width >= LEAST.width && height >= lowest && worth > best_worth {
+                let card = Size { width, height };
+                best = Some(Self { columns, card, width: stage.width, tray_height });
+                best_worth = worth;
+            }
+        }
+        best
+    }
+
+    fn scrolling(stage: Size, count: u32, tray_height: u32, least: Size) -> Self {
+        let width = stage.width - SCROLL_BAR;
+        let most = (width - MARGIN - TRUNK) / (least.width + MARGIN);
+        let columns = count.div_ceil(count.div_ceil(most));
+        let card = Size { width: card_width(count, columns, width), ..least };
+        Self { columns, card, width, tray_height }
+    }
 }
 
 #[cfg(test)]

@@ -20,6 +20,8 @@ pub(super) enum Brevity {
     Whole,
     /// The address and a worker's role stay only where they cost no line.
     Short,
+    /// The seat and the refusal have two lines each, and a seat stands for the role.
+    Brief,
     /// The seat and the refusal have one line each.
     Curt,
     /// Two lines, for the name and the gravest faults.
@@ -39,6 +41,7 @@ impl<'a> Scene<'a> {
         let (mut y, mut tiles) = (head.area.bottom(), vec![head]);
         let lines = match brevity {
             Brevity::Whole | Brevity::Short => 4,
+            Brevity::Brief => 2,
             Brevity::Curt => 1,
             Brevity::Least => return tiles,
         };
@@ -65,7 +68,9 @@ impl<'a> Scene<'a> {
         let whole = [&name[..], &role, &notes, &address, &labels].concat();
 
         let is_beside = name[0].width() + SPACE + role[0].width() <= empty.room();
-        let is_usual = matches!(card.standing, Standing::Worker | Standing::None);
+        let has_seat = card.standing.manages() && !self.picture.seats.is_empty();
+        let is_usual = matches!(card.standing, Standing::Worker | Standing::None)
+            || has_seat && matches!(brevity, Brevity::Brief | Brevity::Curt);
         let short = match (is_beside, is_usual) {
             (true, _) => [&name[..], &role, &notes, &labels].concat(),
             (false, true) => [&name[..], &notes, &labels].concat(),
@@ -73,7 +78,7 @@ impl<'a> Scene<'a> {
         };
         let lines = match brevity {
             Brevity::Whole | Brevity::Short => 8,
-            Brevity::Curt => 4,
+            Brevity::Brief | Brevity::Curt => 4,
             Brevity::Least => 2,
         };
         let (whole, short) = (empty.clone().with(&whole, 8), empty.with(&short, lines));
@@ -114,7 +119,7 @@ impl<'a> Scene<'a> {
         let head =
             Ink::Fault.word(&say!(self.tongue => "page.refuses", service = refusals.service));
         let words = [head.cut(tile.room()), Ink::Plain.word(reason)];
-        Some(tile.with(&words[usize::from(lines == 1)..], lines))
+        Some(tile.with(&words[usize::from(lines <= 2)..], lines))
     }
 
     /// The tabs on a card's upper edge. Those that are called stay longest, then a subject's.

@@ -44,7 +44,9 @@ impl<'a> Scene<'a> {
         for (saving, depth) in LADDER {
             for folding in foldings.iter().filter(|folding| folding.depth <= depth) {
                 let mut tiles = self.object_tiles(saving, piped, room.w);
-                tiles.extend(self.waiting_tiles(folding));
+                // A phone's single line must also hold the count and the tasks' heading.
+                let width = if saving == Saving::Everything { room.w * 3 / 10 } else { room.w };
+                tiles.extend(self.waiting_tiles(folding, width.min(WIDEST_TASK)));
                 if let Some(tiles) = in_lines(tiles, room) {
                     return tiles;
                 }
@@ -110,14 +112,13 @@ impl<'a> Scene<'a> {
         Tile::new(Kind::Shelf(shelf), width).with(&words, 1).snug()
     }
 
-    fn waiting_tiles(&self, folding: &Folding<'a>) -> Vec<Tile<'a>> {
+    fn waiting_tiles(&self, folding: &Folding<'a>, width: u32) -> Vec<Tile<'a>> {
         if folding.groups.is_empty() {
             return Vec::new();
         }
         let words = [Ink::Plain.word(text!(self.tongue => "page.waiting-node"))];
         let mut tiles = vec![Tile::new(Kind::Words, WIDEST_TASK).with(&words, 1).snug()];
-        let setting =
-            Setting { card: None, width: WIDEST_TASK, detail: Detail::Bare, is_wired: false };
+        let setting = Setting { card: None, width, detail: Detail::Bare, is_wired: false };
         tiles.extend(folding.groups.iter().map(|group| self.group_tile(group, setting).snug()));
         tiles
     }

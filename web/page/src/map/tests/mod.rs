@@ -25,6 +25,11 @@ const LAPTOP: Size = Size { width: 982, height: 246 };
 const WITH_TIMELINE: Size = Size { width: 982, height: 212 };
 const LARGE: Size = Size { width: 1000, height: 370 };
 const PHONE: Size = Size { width: 390, height: 440 };
+/// The stages of a window of 360×640 with few machines and with more, and of one at 400 %.
+const LOW_PHONE: Size = Size { width: 360, height: 244 };
+const CROWDED_PHONE: Size = Size { width: 360, height: 314 };
+const ZOOMED: Size = Size { width: 320, height: 314 };
+const SIDEWAYS: Size = Size { width: 630, height: 176 };
 /// The slide on a projector of 1280×720.
 const PROJECTOR: Size = Size { width: 876, height: 342 };
 
@@ -51,7 +56,9 @@ fn lay_out(cluster: &mut Cluster, picture: &Picture, story: Option<&Story>) {
     choices.extend(picture.lanes.iter().map(|lane| Some(Choice::of_lane(lane))));
     let projected = Slide::of(PROJECTOR, picture.cards.len());
     let any = Size { width: 320 + cluster.roll(1300), height: 150 + cluster.roll(500) };
-    for stage in [LAPTOP, WITH_TIMELINE, LARGE, projected.stage, PHONE, any] {
+    let low = if picture.cards.len() > 3 { CROWDED_PHONE } else { LOW_PHONE };
+    let phones = [PHONE, low, ZOOMED, SIDEWAYS];
+    for stage in [LAPTOP, WITH_TIMELINE, LARGE, projected.stage, any].into_iter().chain(phones) {
         let mut scene = Scene::of(picture, *cluster.pick(Tongue::ALL.as_ref()));
         (scene.story, scene.choice) = (story, cluster.pick(&choices).as_ref());
         if let Some(story) = story.filter(|_| cluster.roll(2) == 0) {
@@ -59,7 +66,7 @@ fn lay_out(cluster: &mut Cluster, picture: &Picture, story: Option<&Story>) {
             legible::check_captions(story, scene.step, projected.foot);
         }
         let layout = scene.place(stage);
-        let may_scroll = stage == PHONE || stage == any;
+        let may_scroll = phones.contains(&stage) && picture.cards.len() > 6 || stage == any;
         assert!(layout.grid.size.width <= stage.width);
         assert!(layout.grid.size.height <= stage.height || may_scroll, "{stage:?} scrolls");
         legible::check(&layout);
