@@ -311,7 +311,7 @@ pub struct LessonShown {
     pub asked: Option<String>,
     /// The machines that the current step is about, in its order.
     pub machines: Vec<String>,
-    /// The existing services and plain containers that the step being read names.
+    /// The existing services, plain containers and machines that the step being read names.
     pub subjects: Vec<String>,
     /// The part of its text that says what to do now.
     pub instruction: Vec<Block>,

@@ -26,6 +26,8 @@ const STEP_MS: u32 = 1500;
 const LETTER_MS: u32 = 40;
 /// A phone has room for so many machines in a row.
 const PHONE_ROW: usize = 3;
+/// A laptop has room for so many beside the small browser.
+const ROW_BESIDE_BROWSER: usize = 7;
 
 #[derive(Properties, PartialEq, Clone)]
 pub(crate) struct Props {
@@ -146,6 +148,7 @@ pub(crate) fn Map(props: &Props) -> Html {
     let is_touring = use_tour(props);
     let (machines, services) = (props.picture.cards.len(), props.picture.services.len());
     let label = say!(tongue => "page.map-label", machines, services);
+    let rows = if machines > ROW_BESIDE_BROWSER { 2 } else { 1 };
     let has_bar = props.mode != Mode::Files && !props.is_projected;
     let inside = match props.mode {
         Mode::Files => html! {},
@@ -162,7 +165,8 @@ pub(crate) fn Map(props: &Props) -> Html {
                 data-tour={is_touring.then_some("")}
                 data-crowded={(machines > PHONE_ROW).then_some("")}>
                 { if props.is_projected { projector::tools(props) } else { head(props) } }
-                <div class="bench">
+                <div class="bench" data-rows={rows.to_string()}
+                    style={format!("--columns:{}", machines.div_ceil(rows))}>
                     { props.bench.clone() }
                     <div class="mapwrap" ref={stage}>
                         <figure aria-label={label}>{ inside }</figure></div>

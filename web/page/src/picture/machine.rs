@@ -43,6 +43,8 @@ pub(crate) struct Card {
     pub(crate) balancer: Vec<Address>,
     /// The node's labels, as `key=value`.
     pub(crate) labels: Vec<String>,
+    /// The step is about it.
+    pub(crate) is_subject: bool,
 }
 
 /// A machine's place in the swarm.
@@ -144,6 +146,7 @@ impl Card {
             units: Vec::new(),
             ports: Vec::new(),
             balancer,
+            is_subject: false,
             labels: labels.map(|(key, value)| [key, "=", value].concat()).collect(),
         }
     }

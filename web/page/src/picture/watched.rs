@@ -14,6 +14,12 @@ impl Picture {
             for unit in picture.units_mut() {
                 unit.is_subject = lesson.subjects.contains(&unit.family);
             }
+            // A step that names no machine is about those at which one types.
+            let names_one = picture.cards.iter().any(|card| lesson.subjects.contains(&card.name));
+            let machines = if names_one { &lesson.subjects } else { &lesson.machines };
+            for card in &mut picture.cards {
+                card.is_subject = machines.contains(&card.name);
+            }
         }
         let seats = seats(&frame.view);
         if picture.raft

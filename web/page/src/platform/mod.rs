@@ -8,6 +8,7 @@ pub(crate) mod frame;
 pub(crate) mod later;
 pub(crate) mod location;
 pub(crate) mod offline;
+pub(crate) mod on_map;
 pub(crate) mod report;
 pub(crate) mod texts;
 pub(crate) mod viewport;

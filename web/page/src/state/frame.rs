@@ -54,7 +54,7 @@ fn changes_picture(before: &Frame, frame: &Frame) -> bool {
     let [called_before, called] =
         [before, frame].map(|own| own.traffic.as_ref().map(|own| (own.is_on, &own.services)));
     let [subjects_before, subjects] =
-        [before, frame].map(|own| own.lesson.as_ref().map(|lesson| &lesson.subjects));
+        [before, frame].map(|own| own.lesson.as_ref().map(|own| (&own.subjects, &own.machines)));
     !Rc::ptr_eq(&before.view, &frame.view)
         || !Rc::ptr_eq(&before.survey, &frame.survey)
         || subjects_before != subjects

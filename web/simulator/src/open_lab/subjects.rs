@@ -1,4 +1,4 @@
-//! The services and containers that a step is about.
+//! The services, containers and machines that a step is about.
 //!
 //! Only the code that a learner reads counts. A hint, a solution or the claim behind a line of
 //! the checklist would give an answer away.
@@ -20,8 +20,10 @@ pub(super) fn of(step: Option<&StepView>, lab: &Lab) -> Vec<String> {
     let services = swarms.iter().flat_map(|swarm| &swarm.store).flat_map(|store| &store.services);
     let containers = lab.view().machines.iter().flat_map(|machine| &machine.containers);
     let plain = containers.filter(|own| own.task.is_none()).map(|container| &container.name);
+    let machines = lab.view().machines.iter().map(|machine| &machine.name);
+    let services = services.map(|view| &view.service.spec.annotations.name);
     let mut subjects = Vec::new();
-    for name in services.map(|view| &view.service.spec.annotations.name).chain(plain) {
+    for name in services.chain(plain).chain(machines) {
         if !subjects.contains(name) && code.iter().any(|text| mentions(text, name)) {
             subjects.push(name.clone());
         }

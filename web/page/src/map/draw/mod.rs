@@ -18,7 +18,7 @@ use super::pane::Props;
 use super::shapes::arrow_heads;
 use super::{Action, Cutting, requests};
 use crate::picture::Picture;
-use crate::platform::dom;
+use crate::platform::{dom, on_map};
 use crate::shared::Menu;
 use dots::Dots;
 use lesson::story::Story;
@@ -36,16 +36,22 @@ struct Drawing<'a> {
 #[component]
 pub(super) fn Canvas(props: &Props) -> Html {
     let step = props.request.as_ref().and_then(|shown| shown.step);
-    use_effect_with((props.choice.clone(), step), |_| dom::reveal_chosen());
     let dots = use_mut_ref(Dots::default);
+    let (picture, story) = requests::drawn(&props.picture, props.request.as_ref());
+    let scene = scene(props, &picture, story);
+    let occasion = (props.choice.clone(), step, props.stage, props.here);
+    use_effect_with((scene.in_focus(), occasion), |(machines, _)| {
+        for machine in machines {
+            on_map::reveal_card(*machine);
+        }
+        dom::reveal_chosen();
+    });
     if props.stage.width == 0 {
         return html! {};
     }
-    let (picture, story) = requests::drawn(&props.picture, props.request.as_ref());
     let slide = props.is_projected.then(|| Slide::of(props.stage, picture.cards.len()));
     let stage = slide.map_or(props.stage, |slide| slide.stage);
-    let drawing =
-        Drawing { is_still: dom::wants_stillness(), ..Drawing::of(props, &picture, story, stage) };
+    let drawing = Drawing { props, layout: scene.place(stage), is_still: dom::wants_stillness() };
     let (size, top, content) = match &slide {
         Some(slide) => (slide.size, slide.top, drawing.slide(slide, true)),
         None => (drawing.layout.grid.size, 0, drawing.map()),
@@ -75,7 +81,8 @@ pub(super) fn slide_to_save(props: &Props) -> Option<Html> {
     let props = &Props { pointed: None, ..props.clone() };
     let (picture, story) = requests::drawn(&props.picture, props.request.as_ref());
     let slide = Slide::to_save(picture.cards.len());
-    let content = Drawing::of(props, &picture, story, slide.stage).slide(&slide, false);
+    let layout = scene(props, &picture, story).place(slide.stage);
+    let content = Drawing { props, layout, is_still: true }.slide(&slide, false);
     Some(html! {
         <div hidden=true data-to-save="">
             <svg class="g" viewBox={view_box(slide.size)}>{ content }</svg></div>
@@ -86,16 +93,16 @@ fn view_box(Size { width, height }: Size) -> String {
     format!("0 0 {width} {height}")
 }
 
-impl<'a> Drawing<'a> {
-    fn of(props: &'a Props, picture: &'a Picture, story: Option<&'a Story>, stage: Size) -> Self {
-        let mut scene = Scene::of(picture, props.tongue);
-        scene.story = story;
-        scene.step = props.request.as_ref().and_then(|shown| shown.step);
-        scene.customers = props.customers.iter().map(|caller| &*caller.story).collect();
-        scene.choice = props.choice.as_ref();
-        Self { props, layout: scene.place(stage), is_still: true }
-    }
+fn scene<'a>(props: &'a Props, picture: &'a Picture, story: Option<&'a Story>) -> Scene<'a> {
+    let mut scene = Scene::of(picture, props.tongue);
+    scene.story = story;
+    scene.step = props.request.as_ref().and_then(|shown| shown.step);
+    scene.customers = props.customers.iter().map(|caller| &*caller.story).collect();
+    scene.choice = props.choice.as_ref();
+    scene
+}
 
+impl Drawing<'_> {
     fn looks_back(&self) -> bool {
         self.props.request.as_ref().is_some_and(|shown| shown.looks_back(&self.props.picture))
     }

@@ -41,6 +41,7 @@ pub(crate) use words::{Ink, Word, letters_in, width_of};
 
 use super::choice::Choice;
 use crate::picture::{Card, Picture, shorten};
+use lab::Machine;
 use lesson::story::{Step, Story};
 use locale::Tongue;
 
@@ -103,6 +104,17 @@ impl<'a> Scene<'a> {
             grid,
             scene: self,
         }
+    }
+
+    /// The machines that a map which scrolls must bring into sight. The last one counts most.
+    pub(crate) fn in_focus(&self) -> Vec<Machine> {
+        let steps = self.steps();
+        if steps.is_empty() {
+            let subjects = self.picture.cards.iter().filter(|card| card.is_subject);
+            return subjects.map(Card::machine).collect();
+        }
+        let passed = steps.iter().take(self.step.map_or(steps.len(), |step| step + 1));
+        passed.filter_map(|step| step.to.machine()).collect()
     }
 
     /// The steps that need ports and pipes: the drawn request's, or else the customers'.

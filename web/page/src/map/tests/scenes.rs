@@ -208,3 +208,18 @@ fn a_proxy_keeps_its_address_beside_its_name_and_a_request_counts_once() {
     let proxy = layout.all_tiles().find(|tile| title(tile) == "proxy").unwrap();
     assert_eq!(proxy.labels[2].word.ink, Ink::Address);
 }
+
+#[test]
+fn a_request_takes_the_sight_from_the_machine_of_the_step() {
+    let mut cluster = Cluster::of(1, 3);
+    cluster.run(&format!("{CREATE} --name web --constraint node.hostname==node3 -p 80:80 nginx"));
+    cluster.run("curl node2");
+    let (mut picture, story) = (cluster.picture(), cluster.story());
+    picture.cards[0].is_subject = true;
+    let moments = [(None, None), (Some(&story), Some(0)), (Some(&story), None)];
+    for (card, moment) in picture.cards.iter().zip(moments) {
+        let mut scene = Scene::of(&picture, Tongue::Portuguese);
+        (scene.story, scene.step) = moment;
+        assert_eq!(scene.in_focus().pop(), Some(card.machine()));
+    }
+}
