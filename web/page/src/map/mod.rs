@@ -14,6 +14,7 @@ mod requests;
 mod same;
 mod services;
 mod shapes;
+mod speech;
 mod standing;
 mod table;
 #[cfg(test)]
@@ -55,6 +56,8 @@ pub(crate) struct State {
     awaited: Option<Sight>,
     /// The stage's size in CSS pixels.
     size: Size,
+    /// It is absent while no live lab is shown.
+    speech: Option<speech::Speech>,
 }
 
 #[derive(Clone, Debug)]
@@ -84,6 +87,9 @@ pub(crate) enum Action {
 
 impl State {
     pub(crate) fn reduce(&mut self, shared: &mut Shared, action: Action) -> Vec<Effect> {
+        if let (Action::Fault(_), Some(speech)) = (&action, &mut self.speech) {
+            speech.listen_anew();
+        }
         match action {
             Action::Choose(choice) => self.choose(shared, choice),
             // The panel closes, so that the learner looks at the replacement.
@@ -105,7 +111,7 @@ impl State {
             Action::Review => and(self.watch_at(Speed::Auto), Effect::Desk(Order::Review)),
             Action::EndReview => vec![Effect::Desk(Order::Travel(shared.frame.end)), Effect::Focus],
             Action::SlowMotion => self.watch_at(Speed::Messages),
-            Action::Show(id, step) => self.show(id, step),
+            Action::Show(id, step) => self.show(shared, id, step),
             Action::CloseRequest => and(self.close_request(), Effect::Focus),
             Action::Tour => self.tour_on(),
             Action::Await(sight) => set(&mut self.awaited, Some(sight)),

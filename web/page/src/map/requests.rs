@@ -102,6 +102,14 @@ impl Shown {
         self.step.filter(|_| self.sender == Sender::Greeter && !self.is_chosen)
     }
 
+    /// The caption of its step or of its whole way, for a screen reader.
+    pub(super) fn spoken(&self) -> String {
+        match self.step.and_then(|step| self.story.steps.get(step)) {
+            Some(step) => format!("{} {}", step.caption, step.packet),
+            None => format!("{} {}", self.story.summary, self.story.totals),
+        }
+    }
+
     /// The services that the request has called, or has tried to call.
     fn called(&self) -> Vec<&str> {
         let mut called =
@@ -170,9 +178,17 @@ impl State {
         vec![Effect::Ask(Intent::Mode(Mode::Map)), Effect::Desk(Order::Input(request))]
     }
 
-    pub(super) fn show(&mut self, id: RequestId, step: Option<usize>) -> Vec<Effect> {
+    pub(super) fn show(
+        &mut self,
+        shared: &mut Shared,
+        id: RequestId,
+        step: Option<usize>,
+    ) -> Vec<Effect> {
         let found = self.request.iter().chain(&self.requests).find(|own| own.story.id == id);
         let chosen = found.map(|own| Shown { step, is_chosen: true, ..own.clone() });
+        if let Some(chosen) = &chosen {
+            shared.announce(chosen.spoken());
+        }
         set(&mut self.request, chosen)
     }
 

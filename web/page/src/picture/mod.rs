@@ -19,6 +19,7 @@ pub(crate) use lanes::{Address, Lane, Scope};
 pub(crate) use machine::{Card, Port, Standing};
 pub(crate) use names::{shorten, squeeze};
 pub(crate) use shelves::{Shelf, ShelfKind};
+pub(crate) use slots::has_failed;
 pub(crate) use unit::{Belief, Look, TaskFacts, Tier, Unit};
 
 use api::{NodeState, Protocol, PublishMode, ServiceId, TaskId, TaskState, Timestamp};

@@ -200,6 +200,11 @@ impl Unit {
         }
     }
 
+    /// Whether it is a task that has yet to run.
+    pub(crate) fn is_coming(&self) -> bool {
+        self.task.as_ref().is_some_and(|task| task.state < TaskState::Running)
+    }
+
     pub(crate) const fn is_faulty(&self) -> bool {
         use Look::{Failed, Gone, Paused, Restarting, Unhealthy};
         self.belief.is_some()

@@ -39,6 +39,7 @@ impl State {
         // Another lab was asked for, and here it is.
         let arrives = self.terminal.open.is_empty();
         effects.extend(self.terminal.take_frame(shared, &before));
+        self.map.speak(shared, &before, arrives);
         // A screen reader hears an answer before the check that it meets.
         effects.extend(self.learning.take_frame(shared, &before));
         // Who writes a lesson goes on writing.

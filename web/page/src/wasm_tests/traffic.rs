@@ -2,6 +2,7 @@
 
 use super::mounted::{count, mount_frame, open, press, read, read_all, run, see};
 use super::ordered::Lab;
+use super::texts_of;
 use lesson::work::Head;
 use lesson::{Switch, Work};
 use wasm_bindgen_test::wasm_bindgen_test;
@@ -156,4 +157,19 @@ async fn a_step_moves_the_traffic_only_when_the_learner_turns_to_it() {
         lab.pass(1).await;
         assert_eq!(traffic(&lab).latest.address.host, "node2");
     }
+}
+
+#[wasm_bindgen_test]
+async fn the_losses_of_traffic_are_said_when_they_begin_and_when_they_end() {
+    open("?cluster=1 manager, 1 worker").await;
+    run("docker service create -q --name web -p 80:80 nginx").await;
+    press("[data-host=node2]").await;
+    read("[data-spoken]", "respondeu 200").await;
+    press("[data-act=traffic]").await;
+    see("[data-answers]").await;
+    run("docker service scale -d web=0; sleep 10; docker service scale -d web=1; sleep 15").await;
+    read("[data-spoken]", "parou de perder").await;
+    let spoken = texts_of("[data-spoken]").concat();
+    assert_eq!(spoken.matches("está perdendo").count(), 1, "{spoken}");
+    assert!(count(".loss") > 10);
 }

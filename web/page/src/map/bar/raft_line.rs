@@ -2,6 +2,7 @@
 
 use crate::map::Action;
 use crate::map::pane::Props;
+use crate::picture::Picture;
 use crate::shared::{Mode, Speed};
 use crate::widgets::{coloured, icon, send};
 use lab::{Flight, RaftSays, SwarmView, View};
@@ -20,9 +21,7 @@ pub(super) struct RaftLine {
 pub(super) fn of(props: &Props) -> Option<RaftLine> {
     let (tongue, swarm, election) =
         (props.tongue, props.view.swarm.as_ref()?, &props.picture.election);
-    let mut view = View::clone(&props.view);
-    let swarm_of = |machine| props.picture.card(machine).and_then(|card| card.swarm);
-    view.machines.retain(|own| swarm_of(own.machine) == props.picture.main_swarm);
+    let view = main_view(&props.view, &props.picture);
     let up = managers_up(&view);
     let is_asked = props.picture.raft
         || props.is_review
@@ -37,6 +36,14 @@ pub(super) fn of(props: &Props) -> Option<RaftLine> {
         quorum: quorum(tongue, &view, swarm),
         caption: caption(props, swarm, up),
     })
+}
+
+/// The view without the machines of other swarms.
+pub(in crate::map) fn main_view(view: &View, picture: &Picture) -> View {
+    let mut view = view.clone();
+    let swarm_of = |machine| picture.card(machine).and_then(|card| card.swarm);
+    view.machines.retain(|own| swarm_of(own.machine) == picture.main_swarm);
+    view
 }
 
 pub(super) fn view(props: &Props) -> Option<Html> {
@@ -85,7 +92,7 @@ fn caption(props: &Props, swarm: &SwarmView, up: u32) -> String {
 }
 
 /// How many managers are up and how many are needed; in a split network, the managers of each side.
-fn quorum(tongue: Tongue, view: &View, swarm: &SwarmView) -> String {
+pub(in crate::map) fn quorum(tongue: Tongue, view: &View, swarm: &SwarmView) -> String {
     let [up, all, needed] = [managers_up(view), swarm.members, swarm.quorum].map(|n| n.to_string());
     let groups = manager_groups(view);
     if groups.len() < 2 {

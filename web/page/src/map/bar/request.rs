@@ -207,7 +207,7 @@ fn told(tongue: Tongue, shown: &Shown, dispatch: &Callback<Action>) -> Html {
     html! {
         <div class="told">
             <ol class="stations">{ for story.steps.iter().enumerate().map(station) }</ol>
-            <p data-caption="" aria-live={if shown.is_chosen { "polite" } else { "off" }}>
+            <p data-caption="">
                 { caption }{ " " }{ totals }{ " " }
                 <code class={step.map(|_| "addresses")}>{ detail }</code>{ " " }
                 { proof.map(|proof| command(tongue, proof, dispatch)) }

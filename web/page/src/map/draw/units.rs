@@ -8,7 +8,6 @@ use crate::map::shapes::{group, rect, ring, sign};
 use crate::map::standing::whole_state;
 use crate::picture::{Card, Look, Unit};
 use crate::widgets::service_class;
-use api::TaskState;
 use wire::Picked;
 use yew::prelude::*;
 
@@ -62,13 +61,12 @@ impl Drawing<'_> {
         let outline =
             if first.belief.is_some() && first.look.serves() { QUESTION } else { outline };
         let is_dim = tile.steps.is_empty() && units.iter().all(|unit| self.is_dim(card, unit));
-        let is_coming = first.task.as_ref().is_some_and(|task| task.state < TaskState::Running);
         let class = [
             "hit",
             service_class(if is_one_family(units) { first.hue } else { 0 }),
             if look.is_some_and(Look::serves) { "filled" } else { "" },
             if first.belief.is_some() { "doubted" } else { "" },
-            if is_coming { "grows" } else { "" },
+            if first.is_coming() { "grows" } else { "" },
             if is_dim { "faded" } else { "" },
         ];
         let only = Some(first).filter(|_| units.len() == 1);

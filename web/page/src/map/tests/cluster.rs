@@ -138,9 +138,14 @@ impl Cluster {
         Story::of(lab, last, false, Tongue::Portuguese)
     }
 
-    pub(super) fn picture(&self) -> Picture {
+    pub(super) fn frame(&self) -> Frame {
         let survey = Rc::new(Survey::of(self.desk.lab()));
-        let frame = Frame { view: Rc::new(self.desk.view().clone()), survey, ..Frame::default() };
+        let view = Rc::new(self.desk.view().clone());
+        Frame { now: self.desk.now(), view, survey, ..Frame::default() }
+    }
+
+    pub(super) fn picture(&self) -> Picture {
+        let frame = self.frame();
         Picture::of_frame(&frame, &hues(&Hues::new(), &frame.survey))
     }
 

@@ -6,10 +6,12 @@
 //! | `legible` | what must hold of every layout |
 //! | `truthful` | holds a picture against what Docker's commands print |
 //! | `scenes` | single rules, each on a cluster that shows it |
+//! | `spoken` | what a screen reader hears, and what it is spared |
 
 mod cluster;
 mod legible;
 mod scenes;
+mod spoken;
 mod truthful;
 
 use super::layout::{Scene, Slide, to_u32};

@@ -1,0 +1,84 @@
+//! What the map says to a screen reader: each event once, whichever view is open.
+//!
+//! | module | speaks of |
+//! |---|---|
+//! | `managers` | the majority and the leader |
+//! | `tasks` | failures and their successors |
+//! | `requests` | where a request died, and the losses of steady traffic |
+//!
+//! **Invariant:** it says only what the picture and the stories hold, which keep an exam's secrets.
+
+mod managers;
+mod requests;
+mod tasks;
+
+use super::State;
+use crate::shared::Shared;
+use api::{SECOND_US, Timestamp};
+use managers::Managers;
+use requests::{Losses, Requests};
+use tasks::Tasks;
+use wire::{Customer, Frame};
+
+/// What has been said of the open lab.
+#[derive(Clone, Debug, PartialEq)]
+pub(super) struct Speech {
+    looked_at: Timestamp,
+    managers: Managers,
+    tasks: Tasks,
+    requests: Requests,
+    losses: Losses,
+}
+
+impl Speech {
+    /// Takes the lab as it is, without a word.
+    fn new(shared: &Shared) -> Self {
+        Self {
+            looked_at: shared.frame.now,
+            managers: Managers::new(shared),
+            tasks: Tasks::new(shared),
+            requests: Requests::default(),
+            losses: Losses::new(shared.frame.now),
+        }
+    }
+
+    /// The learner has broken something, and is to hear what follows even if it is nothing new.
+    pub(super) fn listen_anew(&mut self) {
+        self.tasks.listen_anew();
+        self.losses.listen_anew();
+    }
+}
+
+impl State {
+    /// Says what has happened since the last frame. A jump in time or to another lab is no event.
+    pub(crate) fn speak(&mut self, shared: &mut Shared, before: &Frame, is_new_lab: bool) {
+        let frame = &shared.frame;
+        let is_live = !frame.preview && frame.playing.is_none() && !frame.past;
+        let is_undone = frame.undone.is_some() && frame.undone != before.undone;
+        if is_new_lab || !is_live || is_undone || frame.now < before.now {
+            self.speech = None;
+        }
+        let mut sentences = Vec::new();
+        if let Some(Customer::Recalled { .. }) = frame.customer {
+            sentences.extend(self.request.as_ref().map(super::Shown::spoken));
+        }
+        if frame.is_review && frame.election != before.election {
+            sentences.extend(frame.election.as_ref().map(|election| election.caption.clone()));
+        }
+        if let Some(speech) = &mut self.speech {
+            speech.requests.follow(frame, before, self.request.as_ref(), &mut sentences);
+            // One look a second costs little, and gathers what happens together.
+            if frame.now.since_us(speech.looked_at) >= SECOND_US {
+                speech.looked_at = frame.now;
+                speech.managers.follow(shared, &mut sentences);
+                speech.tasks.follow(shared, &mut sentences);
+                speech.losses.follow(shared, &self.customers, &mut sentences);
+            }
+        } else if is_live {
+            self.speech = Some(Speech::new(shared));
+        }
+        if !sentences.is_empty() {
+            shared.announce(sentences.join(" "));
+        }
+    }
+}
