@@ -4,6 +4,7 @@ mod bar;
 mod choice;
 mod cut;
 mod draw;
+mod focus;
 mod layout;
 mod legend;
 mod pane;
@@ -63,6 +64,8 @@ pub(crate) struct State {
 #[derive(Clone, Debug)]
 pub(crate) enum Action {
     Choose(Option<Choice>),
+    /// The keyboard closes the panel, so the focus returns to the map and not to the prompt.
+    LeavePanel,
     /// A line across the map begins, goes on, or ends and parts the network.
     Cut(Stroke),
     Fault(Fault),
@@ -92,6 +95,7 @@ impl State {
         }
         match action {
             Action::Choose(choice) => self.choose(shared, choice),
+            Action::LeavePanel => and(set(&mut self.choice, None), Effect::Desk(Order::Why(None))),
             // The panel closes, so that the learner looks at the replacement.
             Action::Fault(kill @ Fault::KillContainer { .. }) => {
                 and(self.choose(shared, None), Effect::Desk(Order::Input(DeskInput::Fault(kill))))

@@ -2,6 +2,7 @@
 
 use super::bar::bar;
 use super::draw::{Canvas, slide_to_save};
+use super::focus::{escape, use_kept_focus};
 use super::layout::to_u32;
 use super::legend::legend;
 use super::panel::panel;
@@ -146,6 +147,7 @@ pub(crate) fn Map(props: &Props) -> Html {
     use_effect_with(size, move |size| dispatch.emit(Action::Size(*size)));
     let still = props.still(&no_view);
     let is_touring = use_tour(props);
+    use_kept_focus(props.choice.clone());
     let (machines, services) = (props.picture.cards.len(), props.picture.services.len());
     let label = say!(tongue => "page.map-label", machines, services);
     let rows = if machines > ROW_BESIDE_BROWSER { 2 } else { 1 };
@@ -161,7 +163,7 @@ pub(crate) fn Map(props: &Props) -> Html {
     html! {
         <>
             <section class="map" role={props.here.then_some("main")}
-                aria-label={text!(tongue => "page.map")} data-pane="map"
+                aria-label={text!(tongue => "page.map")} data-pane="map" onkeydown={escape(props)}
                 data-tour={is_touring.then_some("")}
                 data-crowded={(machines > PHONE_ROW).then_some("")}>
                 { if props.is_projected { projector::tools(props) } else { head(props) } }

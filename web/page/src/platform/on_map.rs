@@ -1,11 +1,62 @@
 //! Scrolling and the focus in the map's pane.
 
 use lab::Machine;
-use web_sys::Element;
+use wasm_bindgen::JsCast;
+use web_sys::{Element, HtmlElement};
 
 /// A card's ports and the client stand above it, and its networks below.
 const ABOVE_CARD: f64 = 38.0;
 const BELOW_CARD: f64 = 17.0;
+
+/// The editor is missing here, since it looks after its own focus.
+const PARTS: &str = "[data-machine], .mapwrap, .mapbar, .stagebar, .browser, .side, .slide-tools";
+const CONTROL: &str = "button:enabled, select, [tabindex]";
+
+/// A control of the map that has had the focus, and the part in which it stood.
+#[derive(Clone)]
+pub(crate) struct Foothold {
+    control: Element,
+    part: Element,
+}
+
+impl Foothold {
+    pub(crate) fn now() -> Option<Self> {
+        let control = gloo::utils::document().active_element()?;
+        Some(Self { part: control.closest(PARTS).ok()??, control })
+    }
+
+    pub(crate) fn is_in_panel(&self) -> bool {
+        self.part.has_attribute("data-picked")
+    }
+
+    /// Gives a focus that was lost back to the control, or else to the nearest one that is left.
+    pub(crate) fn regain(&self) {
+        if !is_focus_lost() {
+            return;
+        }
+        let neighbour = self.part.query_selector(CONTROL).ok().flatten();
+        let others = [neighbour, find(".canvas .head"), find(".mapbar [aria-pressed=true]")];
+        focus(&self.control);
+        for control in others.iter().flatten().take_while(|_| is_focus_lost()) {
+            focus(control);
+        }
+    }
+}
+
+fn is_focus_lost() -> bool {
+    let active = gloo::utils::document().active_element();
+    active.is_none_or(|active| matches!(active.matches("body, :disabled"), Ok(true)))
+}
+
+fn focus(element: &Element) {
+    // A shape of SVG has the same method. An element that is gone or hidden takes no focus.
+    let _ = element.unchecked_ref::<HtmlElement>().focus();
+}
+
+/// Puts the focus on the panel's title, which a screen reader then says.
+pub(crate) fn enter_panel() {
+    find(".side h3").iter().for_each(focus);
+}
 
 fn find(css: &str) -> Option<Element> {
     gloo::utils::document().query_selector(css).ok()?

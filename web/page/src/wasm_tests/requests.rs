@@ -1,8 +1,11 @@
 //! Requests in the mounted page: counted, stepped through, waited for, and kept secret.
 
 use super::mounted::{count, fill, open, press, read, read_all, run, see};
-use super::texts_of;
+use super::{eventually, texts_of};
+use gloo::utils::document;
+use wasm_bindgen::JsCast;
 use wasm_bindgen_test::wasm_bindgen_test;
+use web_sys::HtmlElement;
 
 #[wasm_bindgen_test]
 async fn a_loop_is_counted_on_the_tasks_and_a_request_can_be_stepped_through() {
@@ -83,4 +86,20 @@ async fn server_of(number: usize) -> String {
     see(&format!("[data-request] option:nth-child({number})")).await;
     read("[data-result]", "200").await;
     texts_of("[data-request] .stations li").remove(2)
+}
+
+#[wasm_bindgen_test]
+async fn the_focus_enters_the_panel_returns_and_outlives_its_button() {
+    open("").await;
+    for (pressed, then) in [
+        ("[data-task='site.1']", "[data-picked-task] h3"),
+        ("[data-picked] .shut", "[data-task='site.1']"),
+        ("[data-host=node5]", "[data-host=node5]"),
+        ("[data-act=traffic]", ".stagebar:has([data-strip]) *"),
+    ] {
+        see(pressed).await.unchecked_into::<HtmlElement>().focus().unwrap();
+        press(pressed).await;
+        let is_there = || document().active_element().unwrap().matches(then).unwrap();
+        assert!(eventually(is_there).await, "{pressed} does not lead to {then}");
+    }
 }

@@ -92,9 +92,12 @@ fn remarks(tongue: Tongue, picture: &Picture) -> Vec<(&'static str, String)> {
 }
 
 pub(super) fn close(tongue: Tongue, dispatch: &Callback<Action>, action: Action) -> Html {
+    close_button(tongue, send(dispatch, action))
+}
+
+pub(super) fn close_button(tongue: Tongue, onclick: Callback<MouseEvent>) -> Html {
     html! {
         <button type="button" class="btn q s i shut" aria-label={text!(tongue => "page.close")}
-            title={text!(tongue => "page.close")}
-            onclick={send(dispatch, action)}>{ icon("x", 12) }</button>
+            title={text!(tongue => "page.close")} {onclick}>{ icon("x", 12) }</button>
     }
 }

@@ -12,7 +12,8 @@ use yew::prelude::*;
 
 fn section(title: &str, rows: Vec<Html>) -> Html {
     html! {
-        <section tabindex="0"><h3>{ title }</h3><ul class="listed">{ for rows }</ul></section>
+        <section tabindex="0"><h3 tabindex="-1">{ title }</h3>
+            <ul class="listed">{ for rows }</ul></section>
     }
 }
 

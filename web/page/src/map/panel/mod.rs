@@ -4,8 +4,9 @@ mod lists;
 mod thing;
 mod trouble;
 
-use super::bar::close;
+use super::bar::close_button;
 use super::choice::Choice;
+use super::focus::escape;
 use super::{Action, Same, pane};
 use crate::picture::Picture;
 use crate::widgets::{clock, prose};
@@ -37,23 +38,30 @@ impl Props {
 
 pub(super) fn panel(props: &pane::Props) -> Option<Html> {
     let (tongue, choice) = (props.tongue, props.choice.clone()?);
+    // A click that comes from a key counts no press of a mouse's button.
+    let close = props.dispatch.reform(|click: MouseEvent| match click.detail() {
+        0 => Action::LeavePanel,
+        _ => Action::Choose(None),
+    });
     Some(html! {
-        <Panel {tongue} {choice} picture={props.picture.clone()} dispatch={props.dispatch.clone()}
-            hides_causes={props.tools.hides_causes} shows_all_faults={props.tools.is_all}
-            why={props.why.clone()} view={props.view.clone()} log={props.log.clone()} />
+        <aside class="side" aria-label={text!(tongue => "page.details")} data-picked=""
+            onkeydown={escape(props)}>
+            <Panel {tongue} {choice} picture={props.picture.clone()}
+                hides_causes={props.tools.hides_causes} shows_all_faults={props.tools.is_all}
+                why={props.why.clone()} view={props.view.clone()} log={props.log.clone()}
+                dispatch={props.dispatch.clone()} />
+            { close_button(tongue, close) }
+        </aside>
     })
 }
 
 #[component]
 fn Panel(props: &Props) -> Html {
     html! {
-        <aside class="side" aria-label={text!(props.tongue => "page.details")} data-picked="">
-            <div class="sections">
-                { sections(props).unwrap_or_default() }
-                if props.is_followed() { { decisions(props) } }
-            </div>
-            { close(props.tongue, &props.dispatch, Action::Choose(None)) }
-        </aside>
+        <div class="sections">
+            { sections(props).unwrap_or_default() }
+            if props.is_followed() { { decisions(props) } }
+        </div>
     }
 }
 

@@ -14,7 +14,7 @@ use locale::{Tongue, say, text};
 use yew::prelude::*;
 
 fn title(mark: Html, name: &str) -> Html {
-    html! { <div class="side-h">{ mark }<h3 class="grow">{ name }</h3></div> }
+    html! { <div class="side-h">{ mark }<h3 class="grow" tabindex="-1">{ name }</h3></div> }
 }
 
 fn fact(name: &str, value: &str) -> Html {
