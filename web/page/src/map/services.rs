@@ -13,10 +13,11 @@ use yew::prelude::*;
 /// The measures of `.legend` in the style sheet, in letters and in pixels.
 const BESIDE_WORDS: usize = 5;
 const WARNING: usize = 3;
-const MORE: usize = 6;
+const MORE: usize = 8;
 const LETTER_TENTHS: u32 = 73;
 const LINE: u32 = 32;
 const LONGEST_NAME: usize = 20;
+const MOST_PORTS: usize = 2;
 
 #[derive(Properties, PartialEq)]
 pub(super) struct Props {
@@ -40,7 +41,11 @@ pub(super) fn Services(props: &Props) -> Html {
     let (mut chips, mut lengths) = (Vec::new(), Vec::new());
     for service in &all {
         let name = shorten(&service.name, &names, LONGEST_NAME);
-        let words = format!("{name} {}", count(tongue, picture, service));
+        let mut words = vec![name, count(tongue, picture, service)];
+        // A chip in trouble needs its room to stay in sight.
+        let mut ports = ports(picture, service).into_iter().filter(|_| !service.troubled);
+        words.extend(ports.by_ref().take(MOST_PORTS));
+        let words = words.join(" ") + ports.next().map_or("", |_| "…");
         lengths
             .push(words.chars().count() + BESIDE_WORDS + usize::from(service.troubled) * WARNING);
         chips.push(chip(props, service, &words));
@@ -54,7 +59,8 @@ pub(super) fn Services(props: &Props) -> Html {
                 <li><button type="button" class={first.troubled.then_some("troubled")}
                     title={text!(tongue => "page.services")}
                     onclick={send(&props.dispatch, Action::Choose(Some(Choice::Inventory)))}>
-                    { format!("+{}", rest.len()) }</button></li>
+                    { format!("+{}", rest.len()) }
+                    if first.troubled { { warning(tongue) } }</button></li>
             }
         </ul>
     }
@@ -70,6 +76,21 @@ pub(super) fn count(tongue: Tongue, picture: &Picture, service: &ServiceRow) -> 
     words.join(" ")
 }
 
+/// A service's ports, where only their colour would tell them from another service's.
+pub(super) fn ports(picture: &Picture, service: &ServiceRow) -> Vec<String> {
+    let mut labels = Vec::new();
+    if picture.services.len() < 2 {
+        return labels;
+    }
+    let cards = picture.cards.iter().filter(|card| card.swarm == Some(service.swarm));
+    for port in cards.flat_map(|card| &card.ports).filter(|port| port.family == service.name) {
+        if !labels.contains(&port.label()) {
+            labels.push(port.label());
+        }
+    }
+    labels
+}
+
 fn chip(props: &Props, service: &ServiceRow, words: &str) -> Html {
     let this = Some(Choice::Service { swarm: service.swarm, name: service.name.clone() });
     html! {
@@ -78,13 +99,14 @@ fn chip(props: &Props, service: &ServiceRow, words: &str) -> Html {
                 aria-expanded={yes(props.choice == this)}
                 onclick={send(&props.dispatch, Action::Choose(this))}>
                 <span class={["sw ", service_class(service.hue)].concat()}></span>{ words }
-                if service.troubled {
-                    { icon("warn", 13) }
-                    <span class="vh">{ text!(props.tongue => "page.troubled") }</span>
-                }
+                if service.troubled { { warning(props.tongue) } }
             </button>
         </li>
     }
+}
+
+fn warning(tongue: Tongue) -> Html {
+    html! { <>{ icon("warn", 13) }<span class="vh">{ text!(tongue => "page.troubled") }</span></> }
 }
 
 /// How many chips of these lengths have room, with the count of the others behind them.
@@ -108,6 +130,18 @@ fn fitting(lengths: &[usize], room: Size) -> usize {
 #[cfg(test)]
 mod tests {
     use super::*;
+    use crate::picture::scene::Scene;
+
+    #[test]
+    fn each_of_several_services_names_its_ports() {
+        let mut scene = Scene::swarm(1, 2);
+        scene.service("api", 1, 81);
+        scene.service("web", 1, 80);
+        scene.pass(40);
+        let picture = scene.picture();
+        let named = picture.services.iter().map(|service| ports(&picture, service));
+        assert_eq!(Vec::from_iter(named), [[":81"], [":80"]]);
+    }
 
     #[test]
     fn the_count_of_the_others_needs_room_too() {

@@ -96,8 +96,13 @@ impl Drawing<'_> {
     ) -> Html {
         let (host, is_tcp) =
             (card.name.clone(), port.is_none_or(|own| own.protocol == Protocol::Tcp));
-        let label = is_tcp
-            .then(|| say!(self.props.tongue => "page.send-to", port = number, machine = host));
+        let mut label = match port.filter(|_| !is_tcp) {
+            Some(port) => port.label(),
+            None => say!(self.props.tongue => "page.send-to", port = number, machine = host),
+        };
+        if let Some(port) = port.filter(|port| !port.family.is_empty()) {
+            label += &format!(" ({})", port.family);
+        }
         let (onclick, onkeydown) = self.activate(match is_tcp {
             true => Action::Send(DeskInput::Request {
                 host,
@@ -115,9 +120,9 @@ impl Drawing<'_> {
             None => rect("port closed", tile.area, 4),
         };
         html! {
-            <g role="button" tabindex="0" {class} {onclick} {onkeydown} aria-label={label}
+            <g role="button" tabindex="0" {class} {onclick} {onkeydown}
                 data-port={number.to_string()} data-host={card.name.clone()}>
-                { shape }{ labels(tile) }{ ring(tile.area) }
+                <title>{ label }</title>{ shape }{ labels(tile) }{ ring(tile.area) }
             </g>
         }
     }

@@ -3,7 +3,7 @@
 use super::Props;
 use crate::map::Action;
 use crate::map::choice::Choice;
-use crate::map::services::count;
+use crate::map::services::{count, ports};
 use crate::map::standing::{shelf_word, whole_state};
 use crate::picture::{Card, Lane, Unit};
 use crate::widgets::send;
@@ -86,7 +86,7 @@ pub(super) fn inventory(props: &Props) -> Html {
             props,
             &service.name,
             Some(choice),
-            &[&count(tongue, picture, service), trouble],
+            &[&count(tongue, picture, service), &ports(picture, service).join(" "), trouble],
         ));
     }
     for lane in &picture.lanes {
