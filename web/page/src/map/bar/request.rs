@@ -14,12 +14,18 @@ use shell::browser::Address;
 use web_sys::HtmlSelectElement;
 use yew::prelude::*;
 
+/// A low phone's bar has room for so many letters below its buttons.
+const SHORT_CAPTION: usize = 170;
+
 /// The request in the bar.
 pub(super) fn sheet(props: &pane::Props, shown: &Shown) -> Html {
     let (tongue, dispatch, story) = (props.tongue, &props.dispatch, &shown.story);
     let is_stale = shown.is_stale(&props.picture);
+    let letters = story.summary.len() + story.totals.len() + story.page.len();
+    let is_long = story.proof.is_some() || letters > SHORT_CAPTION || is_stale;
     html! {
         <aside class="request" aria-label={text!(tongue => "page.request")}
+            data-long={(is_long && shown.step.is_none()).then_some("")}
             data-request={format!("{}:{}", story.asked.host, story.asked.port)}>
             <div class="steer">
                 { chooser(props, shown) }
