@@ -7,7 +7,11 @@ use web_sys::Element;
 const HAVENS: [&str; 5] =
     ["#output", ".now h2", ".lesson .body", ".panes [aria-selected=true]", ".screen h2, .class h2"];
 
-const FOCUSED: &str = ":focus:not(:disabled)";
+/// The element that has the focus, unless the focus is lost.
+pub(super) fn holder() -> Option<Element> {
+    let active = gloo::utils::document().active_element();
+    active.filter(|active| active.matches("body, :disabled") == Ok(false))
+}
 
 /// Remembers the element that had the focus last.
 #[derive(Default)]
@@ -18,10 +22,7 @@ pub(crate) struct Keeper {
 impl Keeper {
     /// Whether something has the focus.
     pub(crate) fn look(&mut self) -> bool {
-        let active = gloo::utils::document().active_element();
-        let Some(focused) = active.filter(|element| element.matches(FOCUSED) == Ok(true)) else {
-            return false;
-        };
+        let Some(focused) = holder() else { return false };
         self.last = Some(focused);
         true
     }

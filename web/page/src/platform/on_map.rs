@@ -1,5 +1,7 @@
 //! Scrolling and the focus in the map's pane.
 
+use super::dom::find;
+use super::focus::holder;
 use lab::Machine;
 use wasm_bindgen::JsCast;
 use web_sys::{Element, HtmlElement};
@@ -31,21 +33,16 @@ impl Foothold {
 
     /// Gives a focus that was lost back to the control, or else to the nearest one that is left.
     pub(crate) fn regain(&self) {
-        if !is_focus_lost() {
+        if holder().is_some() {
             return;
         }
         let neighbour = self.part.query_selector(CONTROL).ok().flatten();
         let others = [neighbour, find(".canvas .head"), find(".mapbar [aria-pressed=true]")];
         focus(&self.control);
-        for control in others.iter().flatten().take_while(|_| is_focus_lost()) {
+        for control in others.iter().flatten().take_while(|_| holder().is_none()) {
             focus(control);
         }
     }
-}
-
-fn is_focus_lost() -> bool {
-    let active = gloo::utils::document().active_element();
-    active.is_none_or(|active| matches!(active.matches("body, :disabled"), Ok(true)))
 }
 
 fn focus(element: &Element) {
@@ -56,10 +53,6 @@ fn focus(element: &Element) {
 /// Puts the focus on the panel's title, which a screen reader then says.
 pub(crate) fn enter_panel() {
     find(".side h3").iter().for_each(focus);
-}
-
-fn find(css: &str) -> Option<Element> {
-    gloo::utils::document().query_selector(css).ok()?
 }
 
 /// Scrolls the map just so far that a machine's card is in sight.
