@@ -17,7 +17,6 @@ const MORE: usize = 8;
 const LETTER_TENTHS: u32 = 73;
 const LINE: u32 = 32;
 const LONGEST_NAME: usize = 20;
-const MOST_PORTS: usize = 2;
 
 #[derive(Properties, PartialEq)]
 pub(super) struct Props {
@@ -38,19 +37,26 @@ pub(super) fn Services(props: &Props) -> Html {
     let mut all: Vec<&ServiceRow> = picture.services.iter().collect();
     all.sort_by_key(|service| (!service.troubled, !is_subject(service)));
     let names: Vec<&str> = picture.services.iter().map(|service| service.name.as_str()).collect();
-    let (mut chips, mut lengths) = (Vec::new(), Vec::new());
+    let (mut texts, mut lengths) = (Vec::new(), Vec::new());
     for service in &all {
         let name = shorten(&service.name, &names, LONGEST_NAME);
-        let mut words = vec![name, count(tongue, picture, service)];
-        // A chip in trouble needs its room to stay in sight.
-        let mut ports = ports(picture, service).into_iter().filter(|_| !service.troubled);
-        words.extend(ports.by_ref().take(MOST_PORTS));
-        let words = words.join(" ") + ports.next().map_or("", |_| "…");
+        let words = format!("{name} {}", count(tongue, picture, service));
         lengths
             .push(words.chars().count() + BESIDE_WORDS + usize::from(service.troubled) * WARNING);
-        chips.push(chip(props, service, &words));
+        texts.push(words);
     }
-    chips.truncate(fitting(&lengths, room));
+    let (kept, mut chips) = (fitting(&lengths, room), Vec::new());
+    for (k, words) in texts.iter_mut().enumerate().take(kept) {
+        // Ports push no service out of sight, since the panels list them too.
+        let ports = ports(picture, all[k]);
+        lengths[k] += ports.len();
+        if fitting(&lengths, room) == kept {
+            words.push_str(&ports);
+        } else {
+            lengths[k] -= ports.len();
+        }
+        chips.push(chip(props, all[k], words));
+    }
     let rest = &all[chips.len()..];
     html! {
         <ul class="legend" ref={list} aria-label={text!(tongue => "page.services")}>
@@ -76,19 +82,19 @@ pub(super) fn count(tongue: Tongue, picture: &Picture, service: &ServiceRow) -> 
     words.join(" ")
 }
 
-/// A service's ports, where only their colour would tell them from another service's.
-pub(super) fn ports(picture: &Picture, service: &ServiceRow) -> Vec<String> {
-    let mut labels = Vec::new();
+/// A service's ports, each behind a space, where only colour would tell them from another's.
+pub(super) fn ports(picture: &Picture, service: &ServiceRow) -> String {
     if picture.services.len() < 2 {
-        return labels;
+        return String::new();
     }
+    let mut labels = vec![String::new()];
     let cards = picture.cards.iter().filter(|card| card.swarm == Some(service.swarm));
     for port in cards.flat_map(|card| &card.ports).filter(|port| port.family == service.name) {
         if !labels.contains(&port.label()) {
             labels.push(port.label());
         }
     }
-    labels
+    labels.join(" ")
 }
 
 fn chip(props: &Props, service: &ServiceRow, words: &str) -> Html {
@@ -140,7 +146,7 @@ mod tests {
         scene.pass(40);
         let picture = scene.picture();
         let named = picture.services.iter().map(|service| ports(&picture, service));
-        assert_eq!(Vec::from_iter(named), [[":81"], [":80"]]);
+        assert_eq!(Vec::from_iter(named), [" :81", " :80"]);
     }
 
     #[test]

@@ -10,6 +10,7 @@ use crate::picture::versions::Version;
 use yew::prelude::*;
 
 const CYLINDER: &str = "m-4.5-3a4.5 2 0 109 0a4.5 2 0 10-9 0v6a4.5 2 0 009 0v-6";
+const CROSS: &str = "m-3-3l6 6m0-6l-6 6";
 const LINK: &str = "m-5 1h3v3h-3zm6-5h3v3h-3zm0 3l-3 2";
 
 impl Drawing<'_> {
@@ -24,6 +25,9 @@ impl Drawing<'_> {
                 self.button("hit chip", tile, Choice::Machine(card.name.clone()))
             }
             (Kind::Seat(own), _) => seat(*own, tile),
+            (Kind::Refusal, _) if tile.signs > 0 => {
+                group("", vec![framed("refusal"), sign(tile.sign(0), CROSS)])
+            }
             (Kind::Refusal, _) => framed("refusal"),
             (Kind::Balancer, _) => framed("balancer used"),
             (Kind::LookUp | Kind::Internet, _) => framed("look-up"),

@@ -27,7 +27,7 @@ const TALLEST: u32 = 360;
 const SCROLLING: Size = Size { width: 150, height: 184 };
 /// A narrower stage is a phone's, or stands beside the small browser. There it counts more to see
 /// all machines than to read all about each.
-const NARROW: u32 = 700;
+const NARROW: u32 = 870;
 const SCROLLING_IF_NARROW: Size = Size { height: 108, ..LEAST };
 
 #[derive(Clone, Debug, PartialEq, Eq)]

@@ -78,6 +78,7 @@ impl<'a> Scene<'a> {
         };
         let lines = match brevity {
             Brevity::Whole | Brevity::Short => 8,
+            Brevity::Brief if has_seat => 2,
             Brevity::Brief | Brevity::Curt => 4,
             Brevity::Least => 2,
         };
@@ -118,8 +119,13 @@ impl<'a> Scene<'a> {
         let tile = Tile::new(Kind::Refusal, width);
         let head =
             Ink::Fault.word(&say!(self.tongue => "page.refuses", service = refusals.service));
-        let words = [head.cut(tile.room()), Ink::Plain.word(reason)];
-        Some(tile.with(&words[usize::from(lines <= 2)..], lines))
+        if lines > 2 {
+            let words = [head.cut(tile.room()), Ink::Plain.word(reason)];
+            return Some(tile.with(&words, lines));
+        }
+        // A cross stands for the heading, or the constraint would read as a label of the node.
+        let reason = reason.trim_start_matches("node.").trim_start_matches("labels.");
+        Some(tile.signed().with(&[Ink::Plain.word(reason)], lines))
     }
 
     /// The tabs on a card's upper edge. Those that are called stay longest, then a subject's.

@@ -86,7 +86,7 @@ pub(super) fn inventory(props: &Props) -> Html {
             props,
             &service.name,
             Some(choice),
-            &[&count(tongue, picture, service), &ports(picture, service).join(" "), trouble],
+            &[&count(tongue, picture, service), ports(picture, service).trim(), trouble],
         ));
     }
     for lane in &picture.lanes {

@@ -1,7 +1,7 @@
 //! Single rules of the map, each on a cluster that shows it.
 
 use super::legible::{self, title};
-use super::{Cluster, LAPTOP, PHONE};
+use super::{CROWDED_PHONE, Cluster, LAPTOP, PHONE};
 use crate::map::layout::{Ink, Kind, Layout, Scene};
 use crate::map::{Choice, Shown, State};
 use crate::picture::{Belief, Card, Look, Picture, Standing, Unit};
@@ -222,4 +222,14 @@ fn a_request_takes_the_sight_from_the_machine_of_the_step() {
         (scene.story, scene.step) = moment;
         assert_eq!(scene.in_focus().pop(), Some(card.machine()));
     }
+}
+
+#[test]
+fn a_manager_that_is_cut_off_keeps_its_seat_on_a_low_phone() {
+    let mut cluster = Cluster::of(3, 5);
+    cluster.desk.input(DeskInput::Fault(Fault::Cut("manager1".into())));
+    cluster.pass(60);
+    let picture = cluster.picture();
+    let layout = Scene::of(&picture, Tongue::Portuguese).place(CROWDED_PHONE);
+    assert_eq!(layout.all_tiles().filter(|tile| matches!(tile.kind, Kind::Seat(_))).count(), 3);
 }
