@@ -106,7 +106,11 @@ impl App {
         let map_props = map.props(shared, to.map.clone());
         let wait = frame.lesson.as_ref().map(|it| countdown(tongue, it, seconds, &to.learning));
         html! {
-            <>
+            // A role that moved with the open pane would make the browser build that pane anew for
+            // a screen reader, which then misses the focus.
+            // Orca also follows a `select` that changes by itself, unless a plain block holds both
+            // that and its cursor. Any ARIA attribute keeps such a block in the browser's tree.
+            <main key="lab" class="all-panes"><div class="all-panes" aria-busy="false">
                 { self.tabs() }{ self.folded_bars() }
                 <div class="guide">
                     { self.lesson() }
@@ -130,7 +134,7 @@ impl App {
                     end={frame.shown_end()} past={frame.past} others={frame.others.clone()}
                     save={self.state.save} {menu} dispatch={&to.time} />
                 { splits(tongue, self.state.panes, &self.dispatch) }
-            </>
+            </div></main>
         }
     }
 
@@ -144,17 +148,16 @@ impl App {
 
     fn lesson(&self) -> Html {
         let State { shared, learning, teaching, .. } = &self.state;
-        let here = shared.tab == Tab::Lesson;
         if let Some(draft) = teaching.open_draft() {
-            return writer_pane(shared.language, draft, here, &self.to.teaching);
+            return writer_pane(shared.language, draft, &self.to.teaching);
         }
         if let Some(recorder) = teaching.open_recorder() {
-            return recorder_pane(&self.prose(), recorder, here, &self.to.teaching);
+            return recorder_pane(&self.prose(), recorder, &self.to.teaching);
         }
         html! {
             <LessonPane context={self.prose()} lesson={shared.frame.lesson.clone()}
                 solved={learning.solved.clone()} progress={learning.progress.clone()}
-                source={teaching.source()} swarm={shared.picture.swarm} {here}
+                source={teaching.source()} swarm={shared.picture.swarm}
                 folded={self.state.is_folded()} student={shared.student.clone()}
                 dispatch={&self.to.learning} />
         }

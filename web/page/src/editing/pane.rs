@@ -41,7 +41,8 @@ pub(crate) fn FilesPane(props: &Props) -> Html {
         Content::Off => Err(text!(tongue => "page.files.off")),
     };
     html! {
-        <div class="files" data-editing={yes(saved.is_ok())}>
+        // The attribute keeps Orca in the editor, as in `app/screens.rs`.
+        <div class="files" aria-busy="false" data-editing={yes(saved.is_ok())}>
             { list(props, opened) }
             { saved.map_or_else(say, |saved| editor(props, opened, saved)) }
         </div>

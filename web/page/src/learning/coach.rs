@@ -36,7 +36,7 @@ pub(crate) fn Coach(props: &Props) -> Html {
     let view = props.lesson.as_ref().map(|lesson| &lesson.view);
     html! {
         // It may scroll, which a keyboard can do only with the focus.
-        <aside class="coach" tabindex="0" aria-label={text!(tongue => "page.check")}>
+        <section class="coach" tabindex="0" aria-label={text!(tongue => "page.check")}>
             if let Some((step, lesson)) = open.zip(props.lesson.as_ref()) {
                 { instruction(props, lesson, step) }
                 <Checks key={lesson.page} {tongue} lesson={lesson.clone()}
@@ -48,7 +48,7 @@ pub(crate) fn Coach(props: &Props) -> Html {
                 if let Some(text) = message(props) { <div class="note w prose">{ text }</div> }
             </div>
             { props.lesson.as_ref().map(|lesson| way_back(context, lesson, &props.dispatch)) }
-        </aside>
+        </section>
     }
 }
 

@@ -23,8 +23,6 @@ pub(crate) struct Props {
     pub(crate) lesson: Option<Rc<LessonShown>>,
     pub(crate) solved: Vec<String>,
     pub(crate) progress: Rc<Progress>,
-    /// A narrow screen shows this pane.
-    pub(crate) here: bool,
     /// The name of the text or the recording that a teacher is working on, one click away.
     pub(crate) source: Option<locale::Text>,
     /// The lab has a swarm.
@@ -46,8 +44,7 @@ pub(crate) fn LessonPane(props: &Props) -> Html {
     let of = say!(tongue => "page.step-of", step = shown, steps = count);
     let is_long = plain_blocks(&view.intro).len() > PREAMBLE;
     html! {
-        <section class="lesson" role={props.here.then_some("main")}
-            aria-label={text!(tongue => "page.lesson")}
+        <section class="lesson" aria-label={text!(tongue => "page.lesson")}
             data-pane="lesson" data-showing={yes(lesson.showing)}
             data-lesson={lesson.file.clone()} data-current-step={view.current.to_string()}>
             <div class="ph">
@@ -108,8 +105,7 @@ fn either(props: &Props) -> Html {
 fn free(props: &Props) -> Html {
     let tongue = props.context.tongue;
     html! {
-        <section class="lesson" role={props.here.then_some("main")}
-            aria-label={text!(tongue => "page.lesson")}
+        <section class="lesson" aria-label={text!(tongue => "page.lesson")}
             data-pane="lesson">
             <div class="ph"><h2>{ text!(tongue => "page.lesson") }</h2>{ either(props) }
                 <button type="button" class="btn q s i wide folds" data-fold-lesson=""

@@ -162,7 +162,7 @@ pub(crate) fn Map(props: &Props) -> Html {
     };
     html! {
         <>
-            <section class="map" role={props.here.then_some("main")}
+            <section class="map"
                 aria-label={text!(tongue => "page.map")} data-pane="map" onkeydown={escape(props)}
                 data-tour={is_touring.then_some("")}
                 data-crowded={(machines > PHONE_ROW).then_some("")}>

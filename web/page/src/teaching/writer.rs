@@ -13,12 +13,7 @@ use yew::prelude::*;
 pub(crate) const FIELD: &str = "draft";
 
 /// The pane in which a lesson is written, in the place of the one that is read.
-pub(crate) fn writer_pane(
-    tongue: Tongue,
-    draft: &Draft,
-    here: bool,
-    dispatch: &Callback<Action>,
-) -> Html {
+pub(crate) fn writer_pane(tongue: Tongue, draft: &Draft, dispatch: &Callback<Action>) -> Html {
     let file = file_name(draft);
     let act = |write: Write| send(dispatch, Action::Write(write));
     let button = |label: &'static str, name: &'static str, write: Write| {
@@ -28,8 +23,7 @@ pub(crate) fn writer_pane(
         }
     };
     html! {
-        <section class="lesson writer" role={here.then_some("main")}
-            aria-label={text!(tongue => "page.writing")}
+        <section class="lesson writer" aria-label={text!(tongue => "page.writing")}
             data-pane="lesson">
             <div class="ph">
                 <h2 class="cut-text" title={file.clone()}>{ file }</h2>

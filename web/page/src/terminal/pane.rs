@@ -67,7 +67,7 @@ pub(crate) fn Terminals(props: &Props) -> Html {
     let models_open = props.menu == Some(Menu::Models);
     let act = |action: Action| send(&props.dispatch, action);
     html! {
-        <section ref={pane} class="term" role={props.here.then_some("main")}
+        <section ref={pane} class="term"
             aria-label={text!(tongue => "page.terminals")} data-pane="terminal">
             <div class="tabs">
                 <div role="tablist" aria-label={text!(tongue => "page.machines")}

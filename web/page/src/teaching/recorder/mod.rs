@@ -41,7 +41,6 @@ const fn change(change: Change) -> Action {
 pub(crate) fn recorder_pane(
     prose: &prose::Context,
     recorder: &Recorder,
-    here: bool,
     dispatch: &Callback<Action>,
 ) -> Html {
     let tongue = prose.tongue;
@@ -51,7 +50,7 @@ pub(crate) fn recorder_pane(
     let body =
         recorder.outline.as_ref().map_or_else(|| pane.preparation(), |own| pane.outline(own));
     html! {
-        <section class="lesson recorder" role={here.then_some("main")} aria-label={title}
+        <section class="lesson recorder" aria-label={title}
             data-pane="lesson" data-recording={(recorder.unanswered > 0).then_some("unkept")}>
             <div class="ph">
                 <h2 class="grow">{ title }</h2>
