@@ -60,7 +60,8 @@ addEventListener("keydown", (event) => {
 }, true);
 
 // F2 leads from the prompt to the thing that the lesson waits for, and back.
-const AWAITED = ["[data-continue]", "[data-answered=false] input", ".ask input", ".now h2", ".body"];
+const AWAITED =
+  ["[data-continue]", ":is([data-answered=false], [data-wrong]) :is(input, textarea)", ".now h2", ".body"];
 function toLesson() {
   document.querySelector("[data-open-tab=lesson]")?.click();
   // A narrow screen shows the pane when the page is drawn again.

@@ -17,6 +17,15 @@ fn back_to(journey: &Journey, css: &str) -> Result<()> {
     anyhow::bail!("Shift+Tab never came to {css}")
 }
 
+/// Waits until some words are said, which must then have been said so many times.
+fn hear(journey: &Journey, words: &str, times: usize) -> Result<()> {
+    const SPOKEN: &str = "document.querySelector('[data-spoken]').textContent";
+    journey.wait_until(&format!("{SPOKEN}.includes({words:?})"))?;
+    let heard = journey.script(&format!("return {SPOKEN}"), &json!([]))?.to_string();
+    ensure!(heard.matches(words).count() == times, "{heard}");
+    Ok(())
+}
+
 #[test]
 fn a_step_is_played_without_a_mouse() -> Result<()> {
     let journey = Journey::start()?;
@@ -43,9 +52,14 @@ fn a_step_is_played_without_a_mouse() -> Result<()> {
         journey.chord(&[F2])?;
         journey.see(&format!("{place}:focus"))?;
     }
+    journey.keys(&format!("5{ENTER}"))?;
+    hear(&journey, "Sua resposta: 5. Ainda não", 1)?;
+    journey.chord(&[CONTROL, 'a'])?;
     journey.keys(&format!("1{ENTER}"))?;
     journey.see("[data-continue]:focus")?;
+    hear(&journey, "Passo concluído.", 1)?;
     journey.chord(&[ENTER])?;
+    hear(&journey, "2. O trabalhador recusa. ", 1)?;
     journey.wait_until("!!document.querySelector('[data-step=o-trabalhador-recusa][aria-current]')")
 }
 
@@ -74,6 +88,8 @@ fn a_lesson_with_an_editor_is_played_and_heard_at_twice_the_size() -> Result<()>
     let journey = crate::teach(WITH_EDITOR)?;
     // 1366 by 768 at a zoom of 200 %.
     journey.viewport(683, 384)?;
+    journey.click("[data-open-tab=terminal]")?;
+    journey.see("#prompt:focus")?;
     journey.chord(&[F2])?;
     journey.see(".now h2:focus")?;
     for button in ["[data-copy]:focus", "[data-opens]:focus"] {
@@ -95,10 +111,8 @@ fn a_lesson_with_an_editor_is_played_and_heard_at_twice_the_size() -> Result<()>
     }
     journey.keys(&format!("echo fim{ENTER}"))?;
     in_view(&journey, "[data-continue]")?;
-    let heard =
-        journey.script("return document.querySelector('[data-spoken]').textContent", &json!([]))?;
-    let times = |words| heard.to_string().matches(words).count();
-    ensure!((times("bom dia"), times("feito: Ler o arquivo")) == (2, 1), "{heard}");
+    hear(&journey, "terminou. bom dia", 2)?;
+    hear(&journey, "feito: Ler o arquivo", 1)?;
     journey.chord(&[F2])?;
     journey.see("[data-continue]:focus")?;
     journey.chord(&[ENTER])?;

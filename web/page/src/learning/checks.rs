@@ -33,8 +33,12 @@ pub(super) fn Checks(props: &Props) -> Html {
     use_effect_with((list.clone(), states), |(list, _)| {
         list.cast().iter().for_each(show_open_line)
     });
-    let Some(step) = props.lesson.step() else { return html! {} };
     let reason = explained.and_then(|line| reason(props, line));
+    let (dispatch, asked_for) = (props.dispatch.clone(), reason.clone());
+    use_effect_with(*explained, move |_| {
+        asked_for.into_iter().for_each(|reason| dispatch.emit(Action::Say(reason)));
+    });
+    let Some(step) = props.lesson.step() else { return html! {} };
     html! {
         <>
             <div class="ticks">
@@ -44,7 +48,7 @@ pub(super) fn Checks(props: &Props) -> Html {
                 </ul>
                 if step.hint_count > 0 { { hint_button(props, step) } }
             </div>
-            <div role="status" data-reason="">
+            <div data-reason="">
                 if let Some(text) = reason { <p class="note prose">{ prose::sentence(&text) }</p> }
             </div>
         </>

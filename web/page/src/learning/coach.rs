@@ -43,7 +43,7 @@ pub(crate) fn Coach(props: &Props) -> Html {
                     dispatch={&props.dispatch} />
                 { countdown(tongue, lesson, props.seconds, &props.dispatch) }
             }
-            <div role="status" data-message="">
+            <div data-message="">
                 { passed.zip(view).map(|(step, view)| result::step_result(context, step, view)) }
                 if let Some(text) = message(props) { <div class="note w prose">{ text }</div> }
             </div>
@@ -86,17 +86,19 @@ fn about_file(body: &[Block]) -> &[Block] {
 }
 
 fn message(props: &Props) -> Option<Html> {
-    let tongue = props.context.tongue;
     if let Some(line) = &props.undone {
-        let line = line.lines().next();
-        return Some(prose::sentence(&line.map_or(
-            text!(tongue => "page.undone").into(),
-            |l| say!(tongue => "page.undone-line", line = l),
-        )));
+        return Some(prose::sentence(&undone(props.context.tongue, line)));
     }
     let lesson = props.lesson.as_ref().filter(|it| !it.message.is_empty() && it.asked.is_none());
     let said = lesson.map(|lesson| prose::blocks(&props.context, &lesson.message));
     said.or_else(|| props.hang.as_ref().map(|why| prose::sentence(why)))
+}
+
+pub(super) fn undone(tongue: Tongue, command: &str) -> String {
+    match command.lines().next() {
+        Some(line) => say!(tongue => "page.undone-line", line),
+        None => say!(tongue => "page.undone"),
+    }
 }
 
 /// The wait that the open step needs. Several lines may only need time to pass, and one countdown

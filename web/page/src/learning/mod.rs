@@ -11,6 +11,7 @@ mod preface;
 mod question;
 mod result;
 mod solution;
+mod speech;
 mod way_back;
 
 pub(crate) use checks::listed;
@@ -24,9 +25,7 @@ use crate::platform::dom::Part;
 use crate::shared::{Effect, Gate, Intent, Keeping, Screen, Shared, Tab, and, set};
 use crate::storage::Slot;
 use api::Timestamp;
-use lesson::CheckView;
 use lesson::work::Student;
-use locale::text;
 use on_call::OnCall;
 use share::Rc;
 use wire::{Frame, Order};
@@ -58,6 +57,8 @@ pub(crate) enum Action {
     GoBack,
     RecoverFiles,
     Hint,
+    /// A screen reader says a sentence of the lesson.
+    Say(String),
     Solution(String),
     /// The step's solution is typed before the learner's eyes, or no longer.
     ShowMe,
@@ -101,6 +102,10 @@ impl State {
             Action::GoBack => vec![Effect::Desk(Order::GoBack), Effect::Focus],
             Action::RecoverFiles => vec![Effect::Desk(Order::RecoverFiles), Effect::Focus],
             Action::Hint => and(reveal(shared, Part::Hint), Effect::Desk(Order::Hint)),
+            Action::Say(sentence) => {
+                speech::say(shared, &sentence);
+                Vec::new()
+            }
             Action::Solution(step) => self.toggle_solution(shared, step),
             Action::ShowMe => vec![Effect::Ask(Intent::Resume), Effect::Desk(Order::ShowMe)],
             Action::Answer { id, value } => answer(id, value),
@@ -126,6 +131,7 @@ impl State {
 
     /// Follows a new frame, which has replaced `before`.
     pub(crate) fn take_frame(&mut self, shared: &mut Shared, before: &Frame) -> Vec<Effect> {
+        speech::follow(shared, before);
         let mut effects = follow_step(shared, before);
         effects.extend(self.note_night(shared));
         let progress = shared.frame.lesson.as_ref().and_then(|lesson| self.progress.with(lesson));
@@ -183,33 +189,18 @@ fn answer(id: String, value: String) -> Vec<Effect> {
     std::iter::once(Effect::Desk(Order::Answer { id, value })).chain(focus).collect()
 }
 
-/// A new step begins at its title, a check that is met is read aloud, and a step that ends shows
-/// its result.
-fn follow_step(shared: &mut Shared, before: &Frame) -> Vec<Effect> {
-    let (Some(old), Some(new)) = (&before.lesson, shared.frame.lesson.clone()) else {
+/// A new step begins at its title, and a step that ends shows its result.
+fn follow_step(shared: &Shared, before: &Frame) -> Vec<Effect> {
+    let (Some(old), Some(new)) = (&before.lesson, &shared.frame.lesson) else {
         return Vec::new();
     };
     if (&old.file, old.page) != (&new.file, new.page) {
-        let end = text!(shared.language => "page.finished");
-        // A preview has no steps, and is not at its end.
-        let end = if new.view.steps.is_empty() { new.view.title.as_str() } else { end };
-        shared.announce(new.step().map_or(end, |step| &step.heading).to_owned());
         let ends = old.file == new.file && !old.view.steps.is_empty() && new.step().is_none();
         return [Part::Title]
             .into_iter()
             .chain(ends.then_some(Part::End))
             .map(Effect::Reveal)
             .collect();
-    }
-    // The result of a step that has ended speaks for its last lines.
-    if let Some((old, new)) = old.step().zip(new.step()).filter(|(_, new)| !new.passed) {
-        let is_met = |line: &CheckView| line.state == lesson::State::Met && !line.guard;
-        for (_, line) in
-            old.checks.iter().zip(&new.checks).filter(|it| !is_met(it.0) && is_met(it.1))
-        {
-            let met = text!(shared.language => "page.met");
-            shared.announce([met, &line.text.replace('`', "")].concat());
-        }
     }
     // An offer takes room from the pane, in which the help that was just asked for must stay seen.
     if old.offer.is_none() && new.offer.is_some() {

@@ -197,7 +197,7 @@ fn help(props: &Props, lesson: &LessonShown, step: &StepView) -> Html {
     let act = |action: Action| send(&props.dispatch, action);
     html! {
         <>
-            <div aria-live="polite">{ for step.hints.iter().map(|hint| html! {
+            <div>{ for step.hints.iter().map(|hint| html! {
                 <div class="note prose" data-hint="">{ prose::blocks(context, hint) }</div>
             }) }</div>
             if solved && !lesson.solution.is_empty() {

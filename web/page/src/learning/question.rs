@@ -67,7 +67,6 @@ pub(crate) fn Question(props: &Props) -> Html {
     };
     let pass = Action::Answer { id: ask.id.clone(), value: String::new() };
     let submits = ask.several && !ask.guess || ask.choices.is_empty();
-    let remark = ["remark-", &ask.id].concat();
     html! {
         <form class="ask" role="none" data-ask={ask.id.clone()} {onsubmit}
             data-answered={yes(props.given.is_some())} data-wrong={props.wrong.then_some("")}>
@@ -81,14 +80,13 @@ pub(crate) fn Question(props: &Props) -> Html {
                     if ask.choices.is_empty() && ask.is_long {
                         <textarea ref={field} class="essay" rows="7"
                             aria-label={text!(tongue => "page.your-answer")}
-                            aria-invalid={yes(props.wrong)} aria-describedby={remark.clone()} />
+                            aria-invalid={yes(props.wrong)} />
                     } else if ask.choices.is_empty() {
                         <label class="field grow"><span class="vh">
                             { text!(tongue => "page.your-answer") }</span>
                             <input ref={field} autocomplete="off" autocapitalize="off"
                                 spellcheck="false" aria-invalid={yes(props.wrong)}
-                                aria-describedby={remark.clone()}
-                                    placeholder={text!(tongue => "page.your-answer")} /></label>
+                                placeholder={text!(tongue => "page.your-answer")} /></label>
                     }
                     if submits { <button type="submit" class="btn s">
                         { text!(tongue => "page.answer") }</button> }
@@ -104,7 +102,7 @@ pub(crate) fn Question(props: &Props) -> Html {
                     { prose::sentence(&say!(tongue => "page.answered", answer =
                         ask.worded(&given))) }</p>
             }
-            <div id={remark} ref={note} role="status">
+            <div ref={note}>
                 if props.wrong || props.remark.is_some() {
                     <div class={if props.wrong { "note e prose" } else { "note prose" }}
                         data-remark="">

@@ -5,8 +5,8 @@ use crate::widgets::coloured;
 use crate::widgets::prose::{Context, sentence};
 use lesson::format::markdown::Block;
 use lesson::format::open::Opened;
-use lesson::{Comparison, LessonView, State, StepView};
-use locale::text;
+use lesson::{CheckView, Comparison, LessonView, State, StepView};
+use locale::{Tongue, say, text};
 use shell::Browse;
 use yew::prelude::*;
 
@@ -20,12 +20,7 @@ pub(super) fn step_result(context: &Context, step: &StepView, lesson: &LessonVie
         saved.iter().for_each(|site| dispatch.emit(Intent::Browse(Browse::Open(site.clone()))));
         dispatch.emit(Intent::TurnPage);
     });
-    // The students' edition of an exam does not know whether an answer is right.
-    let said = match lesson.is_exam {
-        _ if step.skipped => text!(tongue => "page.exam.skipped"),
-        true if !step.asks.is_empty() => text!(tongue => "page.exam.answered"),
-        true | false => text!(tongue => "page.step-passed"),
-    };
+    let said = verdict(tongue, step, lesson);
     html! {
         <div class="result">
             <p class="pair">{ coloured("c-ok", "c-done", 16) }<b>{ said }</b></p>
@@ -34,6 +29,40 @@ pub(super) fn step_result(context: &Context, step: &StepView, lesson: &LessonVie
                 { text!(tongue => "page.go-on") }</button>
         </div>
     }
+}
+
+/// The students' edition of an exam does not know whether an answer is right.
+fn verdict(tongue: Tongue, step: &StepView, lesson: &LessonView) -> &'static str {
+    match lesson.is_exam {
+        _ if step.skipped => text!(tongue => "page.exam.skipped"),
+        true if !step.asks.is_empty() => text!(tongue => "page.exam.answered"),
+        true | false => text!(tongue => "page.step-passed"),
+    }
+}
+
+fn aim(tongue: Tongue, line: &CheckView) -> &'static str {
+    match line.state == State::Met {
+        true => text!(tongue => "page.aim-met"),
+        false => text!(tongue => "page.aim-missed"),
+    }
+}
+
+/// The result as a screen reader says it.
+pub(super) fn spoken(tongue: Tongue, step: &StepView, lesson: &LessonView) -> String {
+    let mut lines = vec![format!("{}.", verdict(tongue, step, lesson))];
+    for Comparison { question, said, happened, .. } in &step.comparisons {
+        let [said, happened] = [said, happened].map(|text| text.trim_end_matches('.'));
+        lines.push(format!("{question} {}{happened}.", text!(tongue => "page.happened")));
+        if said == happened {
+            lines.push(say!(tongue => "page.guessed-right"));
+        } else if !said.is_empty() {
+            lines.push(format!("{}{said}.", text!(tongue => "page.you-said")));
+        }
+    }
+    lines.push(step.done.clone());
+    let aims = step.checks.iter().filter(|line| line.aim);
+    lines.extend(aims.map(|line| [aim(tongue, line), &line.text].concat()));
+    lines.join(" ")
 }
 
 /// The first page that a step offers to open.
@@ -68,10 +97,7 @@ pub(super) fn learnt(context: &Context, step: &StepView) -> Html {
             { for step.comparisons.iter().map(compared) }
             <p>{ sentence(&step.done) }</p>
             { for step.checks.iter().filter(|line| line.aim).map(|line| html! {
-                <p data-aim=""><b>{ match line.state == State::Met {
-                    true => text!(tongue => "page.aim-met"),
-                    false => text!(tongue => "page.aim-missed"),
-                } }</b>{ sentence(&line.text) }</p>
+                <p data-aim=""><b>{ aim(tongue, line) }</b>{ sentence(&line.text) }</p>
             }) }
         </div>
     }

@@ -15,7 +15,7 @@ pub(super) fn way_back(
 ) -> Html {
     let files = &lesson.left_files;
     html! {
-        <div role="status">
+        <div>
             if let Some(offer) = &lesson.offer {
                 { offered(context, offer, dispatch) }
             } else if !files.is_empty() && lesson.step().is_some() {
