@@ -84,12 +84,25 @@ pub fn about(step: &StepView, solution: &[Todo]) -> Vec<String> {
 /// The part of a step's text that says what to do now: the first command that is not among those
 /// `run`, with the words that lead to it. When all have run, it is what stands behind the last.
 pub fn instruction(body: &[Block], run: &[&str]) -> Vec<Block> {
-    let is_due = |block: &Block| commands_of(block).iter().any(|it| !run.contains(&it.1.as_str()));
-    let part = match body.iter().position(is_due) {
-        Some(at) => &body[at.saturating_sub(1)..=at],
-        None => body.rsplit(|block| !commands_of(block).is_empty()).next().unwrap_or_default(),
+    let is_due = |block: &Block| commands_of(block).iter().any(|(_, line)| !has_run(line, run));
+    let is_command = |block: &Block| !commands_of(block).is_empty();
+    let Some(due) = body.iter().position(is_due) else {
+        return body.rsplit(is_command).next().unwrap_or_default().to_vec();
     };
-    part.to_vec()
+    // She has read the step's beginning in the lesson's tab, but not what stands between commands.
+    let previous = body[..due].iter().rposition(is_command);
+    body[previous.map_or(due.saturating_sub(1), |previous| previous + 1)..=due].to_vec()
+}
+
+/// A command with a gap has run once she has filled that.
+fn has_run(line: &str, run: &[&str]) -> bool {
+    const GAP: &str = "___";
+    match line.split_once(GAP) {
+        Some((start, _)) => {
+            run.iter().any(|typed| typed.starts_with(start) && !typed.contains(GAP))
+        }
+        None => run.contains(&line),
+    }
 }
 
 /// A step's first way through, as a person reads it.
@@ -132,6 +145,19 @@ pub fn solution(step: &StepView, fill: &dyn Fn(&str) -> String) -> Vec<Todo> {
 #[cfg(test)]
 mod tests {
     use super::*;
+    use lesson::format::markdown::{blocks, plain_blocks};
+
+    #[test]
+    fn the_instruction_skips_no_words_and_repeats_no_command() {
+        let [first, second, third] =
+            ["ls", "cat ___", "pwd"].map(|line| format!("```console\nroot@a $ {line}\n```\n"));
+        let body = blocks(&format!("A\n\nB\n{first}C\n\nD\n{second}{third}E"));
+        let shown = |run: &[&str]| plain_blocks(&instruction(&body, run)).replace("root@a $ ", "");
+        assert_eq!(shown(&[]), "B\nls");
+        assert_eq!(shown(&["ls", "cat ___"]), "C\nD\ncat ___");
+        assert_eq!(shown(&["ls", "cat f"]), "pwd");
+        assert_eq!(shown(&["ls", "cat f", "pwd"]), "E");
+    }
 
     #[test]
     fn a_transcript_gives_its_commands_with_machine_and_output() {

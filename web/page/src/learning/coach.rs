@@ -3,6 +3,7 @@
 use super::checks::{Checks, awaits_guess};
 use super::way_back::way_back;
 use super::{Action, result};
+use crate::platform::dom::{self, Part};
 use crate::widgets::prose::{self, Context};
 use crate::widgets::{icon, send};
 use lesson::format::markdown::Block;
@@ -34,6 +35,9 @@ pub(crate) fn Coach(props: &Props) -> Html {
     let step = props.lesson.as_ref().and_then(|lesson| lesson.step());
     let (passed, open) = (step.filter(|step| step.passed), step.filter(|step| !step.passed));
     let view = props.lesson.as_ref().map(|lesson| &lesson.view);
+    use_effect_with(props.lesson.as_ref().map(|lesson| lesson.instruction.clone()), |_| {
+        dom::find(".instruction").iter().for_each(|text| text.set_scroll_top(0));
+    });
     html! {
         // It may scroll, which a keyboard can do only with the focus.
         <section class="coach" tabindex="0" aria-label={text!(tongue => "page.check")}>
@@ -57,8 +61,8 @@ fn instruction(props: &Props, lesson: &LessonShown, step: &StepView) -> Html {
     let blocks = if props.edits { about_file(&step.body) } else { &lesson.instruction };
     let held = awaits_guess(step);
     // Questions are no blocks of the text, and its last words may lead to one.
-    let open = step.asks.iter().find(|(_, given)| given.is_none());
-    let question = open.filter(|_| blocks.is_empty() || blocks.last() == step.body.last());
+    let open = step.asks.iter().enumerate().find(|(_, (_, given))| given.is_none());
+    let question = open.filter(|_| held || blocks.is_empty() || blocks.last() == step.body.last());
     html! {
         // The key forgets whether she has folded it by hand.
         <details class="instruction" open={props.is_asked_for || !props.edits}
@@ -66,9 +70,11 @@ fn instruction(props: &Props, lesson: &LessonShown, step: &StepView) -> Html {
             <summary>{ &step.heading }</summary>
             <div class="prose" tabindex="0">
                 { prose::blocks(&Context { held, ..props.context.clone() }, blocks) }
-                if let Some((ask, _)) = question {
+                if let Some((place, (ask, _))) = question {
                     <p>{ prose::sentence(&ask.question) }{ " " }
-                        <i>{ text!(props.context.tongue => "page.answer-in-lesson") }</i></p>
+                        <button type="button" class="link"
+                            onclick={send(&props.dispatch, Action::Reveal(Part::Question(place)))}>
+                            { text!(props.context.tongue => "page.answer-in-lesson") }</button></p>
                 }
             </div>
         </details>
