@@ -108,7 +108,18 @@ addEventListener("copy", () => {
   if (terminal) setTimeout(() => document.getElementById("prompt")?.focus());
 });
 
+// A finger cannot put the cursor exactly behind the gap of a lesson's command, so it selects the gap.
+function selectGap(field) {
+  const cursor = field.selectionStart;
+  if (cursor !== field.selectionEnd) return;
+  for (const { 0: gap, index } of field.value.matchAll(/_{3,}/g)) {
+    const end = index + gap.length;
+    if (index <= cursor && cursor <= end) field.setSelectionRange(index, end);
+  }
+}
+
 addEventListener("click", (event) => {
+  if (event.target.matches?.("[data-terminal-input]")) selectGap(event.target);
   if (event.target.closest?.("[data-to-lesson]")) toLesson();
   // A table that was folded has another height.
   const fold = event.target.closest?.("[data-fold]");
