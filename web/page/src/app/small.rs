@@ -54,7 +54,7 @@ impl App {
         let machine = match activity {
             Activity::Typing => Some(&terminal.open),
             Activity::Editing => editing.at.as_ref().map(|file| &file.machine),
-            Activity::Reading | Activity::Watching => None,
+            Activity::Reading | Activity::Browsing | Activity::Watching => None,
         };
         let step = shared.frame.lesson.as_ref().and_then(|lesson| lesson.step());
         Some(html! {

@@ -23,6 +23,7 @@ pub(crate) enum Activity {
     Reading,
     Typing,
     Editing,
+    Browsing,
     Watching,
 }
 
@@ -43,6 +44,7 @@ impl Activity {
             Self::Reading => "reading",
             Self::Typing => "typing",
             Self::Editing => "editing",
+            Self::Browsing => "browsing",
             Self::Watching => "watching",
         }
     }
@@ -91,6 +93,7 @@ impl Window {
             Tab::Lesson => Activity::Reading,
             Tab::Terminal => Activity::Typing,
             Tab::Map if shared.mode == Mode::Files => Activity::Editing,
+            Tab::Map if shared.mode == Mode::Browser => Activity::Browsing,
             Tab::Map => Activity::Watching,
         };
         // A menu with a field hangs from a bar, and would go with it.
