@@ -3,9 +3,9 @@
 //! come.
 
 use super::icon;
-use crate::platform::later;
+use crate::platform::{dom, later};
 use lesson::{Diagnostic, Place};
-use locale::{Tongue, text};
+use locale::{Tongue, say, text};
 use serde::Serialize;
 use web_sys::{Element, HtmlTextAreaElement};
 use yew::prelude::*;
@@ -109,6 +109,14 @@ pub(crate) fn TextEditor(props: &Props) -> Html {
         }
         event.prevent_default();
     });
+    // A voice passes over blanks, and in YAML their number matters. Each change of it is said.
+    let indentation = use_state_eq(|| None);
+    let note = indentation.setter();
+    let onkeyup = move |event: KeyboardEvent| {
+        let field: HtmlTextAreaElement = event.target_unchecked_into();
+        let (cursor, _) = dom::selection(&field);
+        note.set(Some(indentation_at(&field.value(), cursor)));
+    };
     let tool = |name: &'static str, label: &'static str| {
         html! {
             <button type="button" class="btn q s i" data-tool={name} aria-label={label}
@@ -133,10 +141,24 @@ pub(crate) fn TextEditor(props: &Props) -> Html {
                 <textarea id={props.id} ref={field} spellcheck={super::yes(is_prose)}
                     autocapitalize="off" autocorrect="off" autocomplete="off"
                     aria-label={props.label.clone()}
-                    aria-description={text!(tongue => "page.editor.keys")} {oninput} {onkeydown} />
+                    aria-description={text!(tongue => "page.editor.keys")}
+                    {oninput} {onkeydown} {onkeyup} />
             </div></div>
+            <div class="vh" aria-live="polite">
+                if let Some(blanks) = *indentation {
+                    <p key={blanks}>{ say!(tongue => "page.heard.indented", blanks, line = "") }</p>
+                }
+            </div>
         </div>
     }
+}
+
+/// The blanks that begin the line of a cursor, which counts UTF-16 units.
+fn indentation_at(text: &str, cursor: u32) -> usize {
+    let before = text.encode_utf16().take(cursor as usize);
+    let row = before.filter(|unit| *unit == u16::from(b'\n')).count();
+    let line = text.split('\n').nth(row).unwrap_or_default();
+    line.len() - line.trim_start_matches(' ').len()
 }
 
 /// The mark for a finding of the reader.
@@ -167,6 +189,12 @@ fn units(c: char) -> u32 {
 #[cfg(test)]
 mod tests {
     use super::*;
+
+    #[test]
+    fn the_indentation_is_that_of_the_cursors_line() {
+        let blanks = [3, 4, 7, 8].map(|cursor| indentation_at("é😀\n  a\n    ", cursor));
+        assert_eq!(blanks, [0, 2, 2, 4]);
+    }
 
     #[test]
     fn a_place_is_an_offset_of_the_field() {
