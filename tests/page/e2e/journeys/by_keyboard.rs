@@ -57,7 +57,7 @@ fn a_step_is_played_without_a_mouse() -> Result<()> {
     journey.chord(&[CONTROL, 'a'])?;
     journey.keys(&format!("1{ENTER}"))?;
     journey.see("[data-continue]:focus")?;
-    hear(&journey, "Passo concluído.", 1)?;
+    hear(&journey, "Passo concluído", 1)?;
     journey.chord(&[ENTER])?;
     hear(&journey, "2. O trabalhador recusa. ", 1)?;
     journey.wait_until("!!document.querySelector('[data-step=o-trabalhador-recusa][aria-current]')")

@@ -71,7 +71,8 @@ fn watching_editing_and_browsing_share_one_layout() -> Result<()> {
 
     run(&journey, "echo pronto", "pronto")?;
     in_view(&journey, "[data-continue]")?;
-    let said = "return document.body.textContent.split('Passo concluído').length - 1";
+    let said =
+        "return document.querySelector('main').textContent.split('Passo concluído').length - 1";
     ensure!(journey.script(said, &json!([]))? == 1, "the step's end is said more than once");
     ensure!(journey.place("[data-pane=terminal]")? == terminal, "the result moved the terminal");
     Ok(())

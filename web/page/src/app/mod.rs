@@ -268,8 +268,11 @@ impl App {
                 queue.extend(self.effects.list_works(self.state.shared.screen == Screen::Home));
             }
         }
+        if self.state.shared.sentences_spoken() != spoken {
+            self.state.shared.join_spoken(spoken);
+            changed = true;
+        }
         let shared = &self.state.shared;
-        changed |= shared.sentences_spoken() != spoken;
         stirs |= !Rc::ptr_eq(&before.0, &shared.picture) || before.1 != shared.frame.terminals;
         if stirs || clock::is_lively(&self.state) {
             self.clock.stir(&self.dispatch);

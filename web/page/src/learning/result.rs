@@ -1,6 +1,6 @@
 //! The end of a step: each guess beside its outcome, the sentence that stays, "Continuar".
 
-use crate::shared::Intent;
+use crate::shared::{Intent, joined};
 use crate::widgets::coloured;
 use crate::widgets::prose::{Context, sentence};
 use lesson::format::markdown::Block;
@@ -49,20 +49,19 @@ fn aim(tongue: Tongue, line: &CheckView) -> &'static str {
 
 /// The result as a screen reader says it.
 pub(super) fn spoken(tongue: Tongue, step: &StepView, lesson: &LessonView) -> String {
-    let mut lines = vec![format!("{}.", verdict(tongue, step, lesson))];
+    let mut lines = vec![verdict(tongue, step, lesson).to_owned()];
     for Comparison { question, said, happened, .. } in &step.comparisons {
-        let [said, happened] = [said, happened].map(|text| text.trim_end_matches('.'));
-        lines.push(format!("{question} {}{happened}.", text!(tongue => "page.happened")));
+        lines.push(format!("{question} {}{happened}", text!(tongue => "page.happened")));
         if said == happened {
             lines.push(say!(tongue => "page.guessed-right"));
         } else if !said.is_empty() {
-            lines.push(format!("{}{said}.", text!(tongue => "page.you-said")));
+            lines.push(format!("{}{said}", text!(tongue => "page.you-said")));
         }
     }
     lines.push(step.done.clone());
     let aims = step.checks.iter().filter(|line| line.aim);
     lines.extend(aims.map(|line| [aim(tongue, line), &line.text].concat()));
-    lines.join(" ")
+    joined(lines)
 }
 
 /// The first page that a step offers to open.

@@ -24,7 +24,7 @@ use share::Rc;
 use shell::TerminalView;
 use wire::Frame;
 
-/// So many sentences stay in the page, because several may be made before it is drawn again.
+/// So many paragraphs stay in the page, because several may be made before it is drawn again.
 const SPOKEN: usize = 10;
 
 /// The part of the state that every feature may read and change.
@@ -64,9 +64,29 @@ impl Shared {
     /// A screen reader says a sentence once, even if it has just said the same one.
     pub(crate) fn announce(&mut self, sentence: String) {
         let number = self.sentences_spoken();
-        self.spoken.retain(|(old, _)| old + SPOKEN > number);
         self.spoken.push((number, sentence));
     }
+
+    /// Makes one paragraph of the sentences from a running number on. Orca says paragraphs that
+    /// come together in any order.
+    pub(crate) fn join_spoken(&mut self, first: usize) {
+        let earlier = self.spoken.partition_point(|(number, _)| *number < first);
+        let paragraph = joined(self.spoken.drain(earlier..).map(|(_, sentence)| sentence));
+        self.spoken.retain(|(old, _)| old + SPOKEN > first);
+        self.spoken.push((first, paragraph));
+    }
+}
+
+/// Sentences, with a full stop where a voice would otherwise make no pause.
+pub(crate) fn joined(parts: impl IntoIterator<Item = String>) -> String {
+    let mut all = String::new();
+    for part in parts.into_iter().filter(|part| !part.is_empty()) {
+        if !all.is_empty() {
+            all += if all.ends_with(char::is_alphanumeric) { ". " } else { " " };
+        }
+        all += &part;
+    }
+    all
 }
 
 /// What fills the page below its bar.

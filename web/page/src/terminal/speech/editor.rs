@@ -1,7 +1,7 @@
 //! What nano and vi say: their messages, the line that the cursor has come to, and the letter that
 //! it has moved to.
 
-use super::wording::joined;
+use crate::shared::joined;
 use crate::terminal::editor_screen::numbered;
 use locale::{Tongue, say};
 use shell::{CARET, TerminalView};

@@ -9,7 +9,7 @@ mod wording;
 
 use super::edit::Edit;
 use super::lines::as_block;
-use crate::shared::Shared;
+use crate::shared::{Shared, joined};
 use litemap::LiteMap;
 use locale::{Tongue, say};
 use share::Rc;
@@ -120,11 +120,11 @@ impl Speech {
             // A command that has cleared the screen has lost its own line there.
             let command = if block.command.is_empty() { &line.line } else { &block.command };
             let answer = self.output(tongue, &said, block);
-            sentences.push(wording::joined([wording::end(tongue, command, status), answer]));
+            sentences.push(joined([wording::end(tongue, command, status), answer]));
         }
         let last = sentences.pop().unwrap_or_else(|| wording::end(tongue, &line.line, line.exit));
         let meaning = ended.meaning.as_deref().unwrap_or_default();
-        sentences.push(wording::joined([last, meaning.replace('`', "").replace("**", "")]));
+        sentences.push(joined([last, meaning.replace('`', "").replace("**", "")]));
         sentences
     }
 
@@ -144,7 +144,7 @@ impl Speech {
         // A command with a status was said at its end, or belongs to work that was played again.
         let running = now.blocks.last().filter(|block| block.status.is_none());
         let output = running.map(|block| self.output(tongue, before, block));
-        wording::joined([output.unwrap_or_default(), self.prompt(tongue, before, now)])
+        joined([output.unwrap_or_default(), self.prompt(tongue, before, now)])
     }
 
     /// Completions, a line that was found, or a prompt that asks for more.

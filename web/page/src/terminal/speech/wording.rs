@@ -2,6 +2,7 @@
 //! and the lines that matter. All of it can be read in the log.
 
 use super::news;
+use crate::shared::joined;
 use crate::terminal::table::Table;
 use locale::{Tongue, say};
 use shell::Line;
@@ -14,18 +15,6 @@ const LINE_LETTERS: usize = 240;
 /// A table is said with the columns that a terminal of this width would begin with.
 const TABLE_WIDTH: usize = 48;
 const MOST_CHOICES: usize = 20;
-
-/// Sentences, with a full stop where a voice would otherwise make no pause.
-pub(super) fn joined(parts: impl IntoIterator<Item = String>) -> String {
-    let mut all = String::new();
-    for part in parts.into_iter().filter(|part| !part.is_empty()) {
-        if !all.is_empty() {
-            all += if all.ends_with(char::is_alphanumeric) { ". " } else { " " };
-        }
-        all += &part;
-    }
-    all
-}
 
 pub(super) fn end(tongue: Tongue, command: &str, status: i32) -> String {
     let line = command.lines().next().unwrap_or_default();
