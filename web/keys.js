@@ -23,7 +23,8 @@ function type(event) {
   // Buttons and what is drawn on the map want some of these themselves.
   const wanted = !chord && (works || key === " ") &&
     target.closest?.("button, a, summary, input, [tabindex]:not(.log, .row)");
-  if (!text && !works || wanted) return;
+  // No command begins with a blank, and a screen reader's Space may miss its control.
+  if (!text && !works || wanted || key === " " && !field.value) return;
   // The prompt of a machine that is off takes no keys.
   if (field.disabled && chord === "z") return document.querySelector("[data-undo]").click();
   if (!field.offsetParent) {
