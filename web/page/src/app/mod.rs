@@ -172,6 +172,10 @@ impl Component for App {
             if self.bars == Some(Bars::Folded) && self.reveal.contains(&Part::Result) {
                 dom::lower_keyboard();
             }
+            // A rescued focus would scroll away from the place that Back restores.
+            if self.reveal.iter().any(|part| matches!(part, Part::Scrolled(_))) {
+                self.focus = focus::Keeper::default();
+            }
             self.reveal.drain(..).for_each(dom::reveal);
             self.focus.rescue();
         }
