@@ -17,10 +17,10 @@ fn back_to(journey: &Journey, css: &str) -> Result<()> {
     anyhow::bail!("Shift+Tab never came to {css}")
 }
 
-/// Waits until some words are said, which must then have been said so many times.
+/// Waits until some words have been said so many times, and no more often.
 fn hear(journey: &Journey, words: &str, times: usize) -> Result<()> {
     const SPOKEN: &str = "document.querySelector('[data-spoken]').textContent";
-    journey.wait_until(&format!("{SPOKEN}.includes({words:?})"))?;
+    journey.wait_until(&format!("{SPOKEN}.split({words:?}).length > {times}"))?;
     let heard = journey.script(&format!("return {SPOKEN}"), &json!([]))?.to_string();
     ensure!(heard.matches(words).count() == times, "{heard}");
     Ok(())

@@ -125,6 +125,7 @@ fn the_first_lesson_can_be_listened_to() -> Result<()> {
     journey.wait_until("'offline' in document.documentElement.dataset")?;
     let first = journey.spoken()?;
     run(&journey, "docker pull hello-wrld", "denied")?;
+    journey.wait_for_text("[data-spoken] > :last-child", "falhou")?;
     let status = journey.text("[data-spoken] > :last-child")?;
     let heard = format!("{first}\nAfter a command that fails:\n{status}\n");
     let file = Path::new(env!("CARGO_MANIFEST_DIR")).join("journeys/heard.txt");

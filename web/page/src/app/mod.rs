@@ -5,6 +5,7 @@ mod history;
 mod screens;
 mod small;
 mod split;
+mod voice;
 
 use crate::bar::loading;
 use crate::bar::notices::Notices;
@@ -27,6 +28,7 @@ use lesson::work::Student;
 use locale::{Tongue, text};
 use share::Rc;
 use std::collections::VecDeque;
+use voice::Voice;
 use wasm_bindgen::JsCast;
 use web_sys::Element;
 use yew::prelude::*;
@@ -212,10 +214,7 @@ impl Component for App {
                     past={shared.frame.has_travelled().then_some(shared.frame.now)}
                     simulator={state.simulator.clone()} dispatch={self.dispatch.clone()} />
                 { self.screen(seconds) }
-                <div class="vh" aria-live="polite" data-spoken="">
-                    { for shared.spoken.iter().map(|(number, sentence)| html! {
-                        <p key={*number}>{ sentence }</p>
-                    }) }</div>
+                <Voice spoken={shared.spoken.clone()} />
             </div>
         }
     }

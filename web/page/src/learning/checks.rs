@@ -99,7 +99,7 @@ fn lead(lesson: &LessonShown, line: usize) -> Option<&Lead> {
     lesson.leads.iter().find(|(place, _)| *place == line).map(|(_, lead)| lead)
 }
 
-fn is_due(lesson: &LessonShown, line: usize) -> bool {
+pub(super) fn is_due(lesson: &LessonShown, line: usize) -> bool {
     lesson.due.iter().any(|(place, _)| *place == line)
 }
 

@@ -3,6 +3,7 @@
 //! The panes have no live regions, because Orca says a region with marked words several times and
 //! in pieces. Their news goes into the page's one region as plain text.
 
+use super::checks::{is_due, listed};
 use super::{coach, result};
 use crate::shared::{Screen, Shared};
 use lesson::format::markdown::plain_blocks;
@@ -61,7 +62,7 @@ fn remarks(tongue: Tongue, frame: &Frame) -> Vec<String> {
     all.extend(frame.hang.clone());
     let Some(lesson) = &frame.lesson else { return all };
     let open = lesson.step().filter(|step| !step.passed);
-    all.extend(open.into_iter().flat_map(|step| verdicts(tongue, step)));
+    all.extend(open.into_iter().flat_map(|step| verdicts(tongue, lesson, step)));
     all.push(plain_blocks(&lesson.message));
     if let Some(step) = open {
         all.extend(step.hints.iter().map(|hint| plain_blocks(hint)));
@@ -77,13 +78,16 @@ fn remarks(tongue: Tongue, frame: &Frame) -> Vec<String> {
     all
 }
 
-/// The lines that are met or broken, and the answers that are not accepted.
-fn verdicts(tongue: Tongue, step: &StepView) -> Vec<String> {
+/// The lines that are met, are broken or only need time, and the answers that are not accepted.
+fn verdicts(tongue: Tongue, lesson: &LessonShown, step: &StepView) -> Vec<String> {
     let mut all = Vec::new();
-    for line in super::listed(step) {
+    for line in listed(step) {
         match line.state {
             State::Met => all.push([text!(tongue => "page.met"), &line.text].concat()),
             State::Broken => all.push([text!(tongue => "page.broken"), &line.text].concat()),
+            State::Pending | State::Waiting if is_due(lesson, line.line) => {
+                all.push(format!("{}. {}", line.text, text!(tongue => "page.lead.wait")));
+            }
             State::Pending | State::Waiting => {}
         }
     }
