@@ -43,7 +43,7 @@ fn a_step_is_played_without_a_mouse() -> Result<()> {
 
     back_to(&journey, "[role=tab][data-machine=node2]")?;
     journey.keys(&LEFT.to_string())?;
-    journey.wait_until("document.activeElement.matches('[data-terminal-input=node1]')")?;
+    journey.see("[data-machine=node1][aria-selected=true]:focus")?;
     journey.keys(&format!("docker ps{ENTER}"))?;
     journey.wait_for_text("[role=log]", "CONTAINER ID")?;
 

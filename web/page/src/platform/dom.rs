@@ -201,6 +201,8 @@ pub(crate) enum Part {
     Menu,
     /// The button of what the map's pane shows.
     View,
+    /// The tab of the open terminal.
+    Machine,
     /// The place so many pixels down a screen, where a person has left it.
     Scrolled(i32),
 }
@@ -217,6 +219,7 @@ pub(crate) fn reveal(part: Part) {
         Part::Asked => return focus(find(".say-what > [tabindex]")),
         Part::Menu => return focus(find(".hang > [aria-expanded=true]")),
         Part::View => return focus(find(".mapbar [aria-pressed=true]")),
+        Part::Machine => return focus(find(".term [aria-selected=true]")),
         Part::Scrolled(top) => return find(".screen").iter().for_each(|it| it.set_scroll_top(top)),
         Part::End => return focus(find("[data-lesson-finished] h2")),
         // Someone who answered the last question goes on from there; a prompt keeps its cursor.

@@ -21,6 +21,7 @@ mod wrapping;
 pub(crate) use edit::Edit;
 pub(crate) use pane::Terminals;
 
+use crate::platform::dom::Part;
 use crate::shared::{Effect, Intent, Keeping, Shared, Tab, and, input};
 use litemap::LiteMap;
 use shell::DeskInput;
@@ -51,6 +52,8 @@ pub(crate) struct State {
 #[derive(Clone, Debug)]
 pub(crate) enum Action {
     Open(String),
+    /// An arrow opens a terminal, and the focus stays among the tabs for the next arrow.
+    Walk(String),
     /// The field of this machine's terminal has the cursor: what is typed goes there.
     Take(String),
     /// Whether two terminals are wanted.
@@ -77,6 +80,9 @@ impl State {
     pub(crate) fn reduce(&mut self, shared: &mut Shared, action: Action) -> Vec<Effect> {
         match action {
             Action::Open(machine) => self.open(shared, machine),
+            Action::Walk(machine) => {
+                and(self.switch_to(shared, machine), Effect::Reveal(Part::Machine))
+            }
             Action::Take(machine) => self.take(shared, &machine),
             Action::Split(split) => {
                 self.split = Some(split);
@@ -144,6 +150,10 @@ impl State {
     }
 
     fn open(&mut self, shared: &Shared, machine: String) -> Vec<Effect> {
+        and(self.switch_to(shared, machine), Effect::Focus)
+    }
+
+    fn switch_to(&mut self, shared: &Shared, machine: String) -> Vec<Effect> {
         if self.is_split(shared) && machine == self.beside {
             self.beside_left = !self.beside_left;
         }
@@ -155,7 +165,7 @@ impl State {
                 self.beside = before;
             }
         }
-        and(self.resize(shared), Effect::Focus)
+        self.resize(shared)
     }
 
     /// Both terminals stay where they stand; another one is the open one.

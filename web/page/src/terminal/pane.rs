@@ -173,7 +173,7 @@ fn walk(props: &Props) -> Callback<KeyboardEvent> {
         };
         if let Some(name) = names.get(to) {
             event.prevent_default();
-            dispatch.emit(Action::Open(name.clone()));
+            dispatch.emit(Action::Walk(name.clone()));
         }
     })
 }
