@@ -94,8 +94,10 @@ impl OpenLab {
         if let Some(wait) = message.and(forecast).and_then(|own| own.advice(self.playthrough())) {
             said = format!("{said} {wait}");
         }
+        let has_tried = !run.is_empty()
+            || annals.marks.iter().any(|mark| mark.at >= begun && mark.kind == MarkKind::Failed);
         let leads =
-            step.filter(|_| open).map(|step| leads::of(player, self.desk(), step, !run.is_empty()));
+            step.filter(|_| open).map(|step| leads::of(player, self.desk(), step, has_tried));
         Some(Rc::new(LessonShown {
             file: self.source.file.clone(),
             foreign: self.source.is_foreign,
