@@ -28,6 +28,7 @@ pub(crate) use pane::Map;
 use same::Same;
 
 use crate::picture::pointed;
+use crate::platform::dom::Part;
 use crate::shared::{Effect, Intent, Menu, Mode, Shared, Speed, and, input, set};
 use api::Timestamp;
 use cut::{Cut, Cutting, Stroke};
@@ -107,7 +108,8 @@ impl State {
             }
             Action::Send(request) => self.send(shared, request),
             Action::Traffic(switch) => {
-                and(self.close_request(), Effect::Desk(Order::Traffic(switch)))
+                let effects = and(self.close_request(), Effect::Desk(Order::Traffic(switch)));
+                and(effects, Effect::Reveal(Part::Traffic))
             }
             Action::Customer(of, at) => {
                 vec![Effect::Ask(Intent::Mode(Mode::Map)), Effect::Desk(Order::Customer(of, at))]

@@ -203,6 +203,8 @@ pub(crate) enum Part {
     View,
     /// The tab of the open terminal.
     Machine,
+    /// The switch beside the traffic's strip.
+    Traffic,
     /// The place so many pixels down a screen, where a person has left it.
     Scrolled(i32),
 }
@@ -220,6 +222,7 @@ pub(crate) fn reveal(part: Part) {
         Part::Menu => return focus(find(".hang > [aria-expanded=true]")),
         Part::View => return focus(find(".mapbar [aria-pressed=true]")),
         Part::Machine => return focus(find(".term [aria-selected=true]")),
+        Part::Traffic => return focus(find(".traffic [role=switch]")),
         Part::Scrolled(top) => return find(".screen").iter().for_each(|it| it.set_scroll_top(top)),
         Part::End => return focus(find("[data-lesson-finished] h2")),
         // Someone who answered the last question goes on from there; a prompt keeps its cursor.
