@@ -123,6 +123,7 @@ fn the_first_lesson_can_be_listened_to() -> Result<()> {
     open(&journey, crate::FIRST_SERVICE)?;
     journey.wait_until("document.title.endsWith(' – Enxame')")?;
     journey.wait_until("'offline' in document.documentElement.dataset")?;
+    journey.wait_for_text("[data-spoken]", "Rode um contêiner")?;
     let first = journey.spoken()?;
     run(&journey, "docker pull hello-wrld", "denied")?;
     journey.wait_for_text("[data-spoken] > :last-child", "falhou")?;
