@@ -21,8 +21,9 @@ pub(super) fn fit(field: &HtmlTextAreaElement) -> Option<()> {
     let before: String = text.chars().take(dom::characters_before(&text, end) as usize).collect();
     let mut has_changed = false;
     for (copy, text) in [(&whole, &text), (&head, &before)] {
-        if copy.get_attribute("data-text").as_ref() != Some(text) {
-            copy.set_attribute("data-text", text).ok()?;
+        // WebKit would not follow an attribute that the style sheet shows with `attr()`.
+        if copy.text_content().as_ref() != Some(text) {
+            copy.set_text_content(Some(text));
             has_changed = true;
         }
     }
