@@ -1,6 +1,6 @@
 //! What the columns of docker's tables mean, for who points at their headers.
 //!
-//! A header and the first one of its table are all there is to go by: no row, no lesson.
+//! A table's headers are all there is to go by: no row, no lesson.
 
 use locale::{Text, Tongue, text};
 
@@ -113,8 +113,22 @@ const COLUMNS: &[(&str, &str, Text)] = &[
     ("CMD", "", text!("column.cmd")),
 ];
 
+/// Several tables begin with NAME, and another of their headers tells what is named.
+const NAMED: [(&str, Text); 2] = [
+    ("SERVICES", text!("column.name.of-stack")),
+    ("DOCKER ENDPOINT", text!("column.name.of-context")),
+];
+
+/// The meaning of a column of the table that begins with the line `head`.
+pub(super) fn meaning_in(header: &str, head: &str, tongue: Tongue) -> Option<&'static str> {
+    match NAMED.iter().find(|(other, _)| header == "NAME" && head.contains(other)) {
+        Some((_, named)) => Some(named.of(tongue)),
+        None => meaning(header, head.trim_start().split("  ").next()?, tongue),
+    }
+}
+
 /// The meaning of a column; `first` is the first header of its table.
-pub(crate) fn meaning(header: &str, first: &str, tongue: Tongue) -> Option<&'static str> {
+fn meaning(header: &str, first: &str, tongue: Tongue) -> Option<&'static str> {
     let of = |first| COLUMNS.iter().find(|column| (column.0, column.1) == (header, first));
     of(first).or_else(|| of("")).map(|(_, _, meaning)| meaning.of(tongue))
 }
@@ -208,6 +222,9 @@ mod tests {
             meaning("DRIVER", "", Tongue::English)
         );
         assert_eq!(meaning("FATAL", "", Tongue::Portuguese), None);
+        let name = |head| meaning_in("NAME", head, Tongue::English).unwrap();
+        assert!(name("NAME   SERVICES").starts_with("The stack's"));
+        assert!(name("ID   NAME   NODE").contains("replica"));
     }
 
     #[test]

@@ -134,7 +134,7 @@ fn header(cell: &str, table: &Table<'_>, tongue: Tongue) -> Html {
     if columns::headers(&table.lines[0].text).is_empty() {
         return html! { <span role="columnheader">{ cell }</span> };
     }
-    let help = columns::meaning(cell.trim(), table.heading(0), tongue);
+    let help = columns::meaning_in(cell.trim(), &table.lines[0].text, tongue);
     html! {
         <span role="columnheader" class="col" tabindex="-1" title={help} data-help={help}>
             { cell }</span>
