@@ -15,7 +15,10 @@ pub(crate) const NAMES: &[&str] = &[
     "lsb_release",
     "multipass",
     "newgrp",
+    "pulumi",
     "sysctl",
+    "terraform",
+    "tofu",
     "vagrant",
 ];
 
@@ -57,7 +60,9 @@ pub(super) fn prepare(system: &mut System<'_>, exec: &sh::Exec, args: &[&str]) -
     let (name, line) = (exec.argv[0].as_str(), exec.argv.join(" "));
     let has_letter = |letter| args.iter().any(|it| it.starts_with('-') && it.contains(letter));
     match name {
-        "vagrant" | "multipass" | "docker-machine" => machines_are_there(system, name, args),
+        "vagrant" | "multipass" | "docker-machine" | "terraform" | "tofu" | "pulumi" => {
+            machines_are_there(system, name, args)
+        }
         "gpg" if args.contains(&"--dearmor") => script(DEARMOR, args),
         "htpasswd" if args.is_empty() || has_letter('b') || has_letter('D') => {
             htpasswd(system, exec)
@@ -76,7 +81,10 @@ pub(super) fn prepare(system: &mut System<'_>, exec: &sh::Exec, args: &[&str]) -
 /// The answer to a program that makes or enters virtual machines.
 fn machines_are_there(system: &System<'_>, name: &str, args: &[&str]) -> Start {
     let machines: Vec<&str> = system.lab().machines().map(|(_, name)| name).collect();
-    let other = machines.last().copied().unwrap_or_default();
+    // A copy names its machine as in `node1:/tmp`.
+    let mut hosts = args.iter().filter_map(|word| word.split(':').next());
+    let named = hosts.find(|host| machines.contains(host));
+    let other = named.or(machines.last().copied()).unwrap_or_default();
     let instead = match args.first().copied().unwrap_or_default() {
         "ssh" | "shell" | "exec" | "env" => {
             api::note!("note.host.enter", other)
