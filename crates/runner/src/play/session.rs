@@ -104,7 +104,7 @@ impl Session {
         let (lab, tongue) = (self.desk().lab(), Tongue::reader());
         match lab.watched_requests().next_back() {
             Some(trace) => {
-                Story::of(lab, trace, self.player().hides_causes(), tongue).lines(tongue)
+                Story::of(lab, trace, self.player().hides_causes_of(trace), tongue).lines(tongue)
             }
             None => vec![say!("enxame.play.no-request")],
         }

@@ -39,12 +39,15 @@ impl OpenLab {
     /// The present lab knows how the request ended, unless a long loop has pushed it out.
     fn recall_request(&self, sight: Sight) -> Option<Customer> {
         let then = self.history.branch().desk_at(sight.at)?;
-        let hides_causes = self.player().is_some_and(Player::hides_causes);
         let story = [self.desk().lab(), then.lab()].into_iter().find_map(|lab| {
             let trace = lab.watched_requests().find(|trace| Some(trace.id) == sight.request)?;
-            Some(Story::of(lab, trace, hides_causes, Tongue::reader()))
+            Some(Story::of(lab, trace, self.hides_causes_of(trace), Tongue::reader()))
         })?;
         Some(self.recalled(Rc::new(story), then.lab(), Some(sight)))
+    }
+
+    pub(super) fn hides_causes_of(&self, trace: &RequestTrace) -> bool {
+        self.player().is_some_and(|player| player.hides_causes_of(trace))
     }
 
     pub(super) fn recalled(&self, story: Rc<Story>, met: &Lab, sight: Option<Sight>) -> Customer {
@@ -68,7 +71,7 @@ impl OpenLab {
         }
         let mut stories = Vec::new();
         for (trace, _) in &sources.traces {
-            let story = Story::of(lab, trace, sources.hides_causes, sources.tongue);
+            let story = Story::of(lab, trace, self.hides_causes_of(trace), sources.tongue);
             stories.push(shared(old.iter().find(|old| old.id == story.id), story));
         }
         self.screen.sources = sources;

@@ -192,8 +192,12 @@ impl OpenLab {
         if is_outdated || strip.address != *address { before } else { Some(strip.clone()) }
     }
 
-    fn customer_story(&self, lab: &Lab, trace: &RequestTrace) -> Rc<Story> {
-        story_of_copy(lab, trace, self.player().is_some_and(Player::hides_causes))
+    /// The story of a request that was played on a copy of the lab.
+    fn customer_story(&self, copy: &Lab, trace: &RequestTrace) -> Rc<Story> {
+        let mut story = Story::of(copy, trace, self.hides_causes_of(trace), Tongue::reader());
+        // The copy's number may be that of a request of the learner's.
+        story.id = RequestId(u64::MAX);
+        Rc::new(story)
     }
 
     pub(crate) fn show_customer(&mut self, of: Try, at: Timestamp) {
@@ -220,9 +224,7 @@ impl OpenLab {
     /// A request that crosses the mesh. It enters at a machine with a task, because the lesson will
     /// ask what a machine without one does.
     pub(super) fn greeting(&self) -> Option<Customer> {
-        // An open question hides nothing here, because no question is about this request.
-        let lesson = self.player()?.lesson();
-        let hides_causes = lesson.exam.is_some() || lesson.is_mystery;
+        self.player()?;
         for machine in
             self.desk().view().machines.iter().rev().filter(|own| !own.containers.is_empty())
         {
@@ -230,18 +232,10 @@ impl OpenLab {
             let address = Address { is_secure: false, host, port, path: "/".into() };
             let call = Call::play(self.desk(), &address)?;
             if call.trace.last_station().machine() != Some(machine.machine) {
-                let story = story_of_copy(call.desk.lab(), &call.trace, hides_causes);
+                let story = self.customer_story(call.desk.lab(), &call.trace);
                 return Some(Customer::Greeting(story));
             }
         }
         None
     }
-}
-
-/// The story of a request that was played on a copy of the lab.
-fn story_of_copy(copy: &Lab, trace: &RequestTrace, hides_causes: bool) -> Rc<Story> {
-    let mut story = Story::of(copy, trace, hides_causes, Tongue::reader());
-    // The copy's number may be that of a request of the learner's.
-    story.id = RequestId(u64::MAX);
-    Rc::new(story)
 }

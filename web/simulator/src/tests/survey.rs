@@ -58,3 +58,24 @@ fn the_subjects_are_the_names_in_a_step_that_exist_by_now() {
     page.wait(20);
     assert_eq!(page.frame.lesson.as_ref().unwrap().subjects, ["cache", "web", "proxy"]);
 }
+
+#[test]
+fn an_open_question_hides_only_the_way_of_a_failed_request() {
+    const ASKS: &str = "## A\n\n```ask\nid n\nHow many?\n```\n\n```check\nstep a\nanswer n == 1\n```\n\n\
+        ```solution\nanswer n = 1\n```";
+    for (clues, shows_envelope) in [("yes", true), ("no", false)] {
+        let header = format!("id: own\ntitle: Own\ncluster: 1 manager, 1 worker\nclues: {clues}");
+        let head =
+            Head { text: Some(format!("---\n{header}\n---\n\n{ASKS}\n")), ..Head::default() };
+        let mut page = Page::of(&Work::new("own.md", head.in_this_build(), Vec::new(), 0, 0));
+        page.enter("node1", "docker service create -p 80:80 --constraint node.role==worker nginx");
+        page.wait(30);
+        for (line, is_shown) in [("curl node1", shows_envelope), ("curl node1/lost", false)] {
+            page.enter("node1", line);
+            page.wait(1);
+            let story = &page.frame.requests[0];
+            let mut packets = (0..story.steps.len()).filter_map(|step| story.packet(step));
+            assert_eq!(packets.any(|packet| packet.envelope.is_some()), is_shown, "{clues} {line}");
+        }
+    }
+}

@@ -226,6 +226,13 @@ impl Player {
         reason::hides_causes(&self.judge)
     }
 
+    /// Like [`Self::hides_causes`], for one request. An open question hides nothing of a request
+    /// that went well.
+    #[must_use]
+    pub fn hides_causes_of(&self, trace: &lab::tracing::RequestTrace) -> bool {
+        reason::hides_causes_of(&self.judge, trace)
+    }
+
     /// Whether the coach must not say why the request of a terminal's last line has no answer.
     #[must_use]
     pub fn hides_request(&self, desk: &Desk, terminal: &str) -> bool {

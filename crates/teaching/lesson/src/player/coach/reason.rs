@@ -8,6 +8,7 @@ use crate::coaching::absent;
 use crate::coaching::explain::{self, Reason};
 use crate::player::State;
 use crate::player::judge::Judge;
+use lab::tracing::{RequestTrace, Seen};
 use locale::say;
 use shell::Desk;
 
@@ -76,6 +77,18 @@ pub(crate) fn hides_causes(judge: &Judge) -> bool {
     judge.lesson.exam.is_some()
         || judge.lesson.is_mystery
         || asks.any(|ask| !ask.guess && judge.open_line_about(&ask.id).is_some())
+}
+
+pub(crate) fn hides_causes_of(judge: &Judge, trace: &RequestTrace) -> bool {
+    let is_secret = judge.lesson.exam.is_some() || judge.lesson.is_mystery;
+    is_secret || hides_causes(judge) && !went_well(trace)
+}
+
+/// A page may be served although a call behind it has failed.
+fn went_well(trace: &RequestTrace) -> bool {
+    // The instant only tells a wait from a silence, and neither went well.
+    matches!(trace.seen(api::Timestamp::default()), Seen::Status(..400) | Seen::Accepted)
+        && trace.calls.iter().all(went_well)
 }
 
 pub(crate) fn hides_request(judge: &Judge, desk: &Desk, terminal: &str) -> bool {
