@@ -46,9 +46,8 @@ pub(crate) struct Page {
     ports: Vec<u16>,
     log: String,
     page: String,
-    /// Flask's development server logs requests and has no handler for signals (recorded:
-    /// `i_ctrlc.jsonl` t=34.7).
-    flask: bool,
+    /// Flask's development server logs requests, and of the signals it handles only Ctrl+C.
+    pub(super) flask: bool,
     part: Part,
     /// The repository and the version of an image that has a profile.
     known: Option<(String, String)>,
@@ -263,7 +262,10 @@ impl Program for Page {
     }
 
     fn signal(&self, number: i32) -> Option<Reaction> {
-        ends_in_order(number)
-            .filter(|_| !self.flask && (self.part == Part::Unknown || !self.ports.is_empty()))
+        const SIGINT: i32 = 2;
+        if self.flask && number != SIGINT {
+            return None;
+        }
+        ends_in_order(number).filter(|_| self.part == Part::Unknown || !self.ports.is_empty())
     }
 }

@@ -87,7 +87,12 @@ impl Program for StandIn {
     }
 
     fn signal(&self, number: i32) -> Option<Reaction> {
-        if let Self::Page(page) = self { page.signal(number) } else { ends_in_order(number) }
+        match self {
+            // Unlike Flask, the recorded script ignores Ctrl+C (`i_ctrlc.jsonl` t=34.7).
+            Self::Page(page) if page.flask => None,
+            Self::Page(page) => page.signal(number),
+            Self::Nginx { .. } | Self::Redis { .. } => ends_in_order(number),
+        }
     }
 
     fn command_lines(&self, argv: &[String]) -> Vec<String> {
