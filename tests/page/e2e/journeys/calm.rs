@@ -26,7 +26,7 @@ fn a_lesson_begins_with_few_controls_and_a_free_lab_with_all() -> Result<()> {
     more(&journey, "bolt")?;
     journey.see("[data-faults][aria-expanded=true]:focus + .menu")?;
     more(&journey, "plus")?;
-    journey.see("[role=tab][data-machine=node6]")?;
+    journey.see("[role=tab][data-machine=node6][aria-selected=true]")?;
 
     open(&journey, "?licao=projeto-final")?;
     let [_, top, _, bottom] = journey.place("[data-before]")?;

@@ -32,6 +32,8 @@ use yew::{AttrValue, Callback};
 pub(crate) struct State {
     /// The machine whose terminal is open. It is empty until a new lab's first frame has come.
     pub(crate) open: String,
+    /// The machine that was just asked for. Its terminal opens as soon as it is there.
+    added: Option<String>,
     /// Another one that stands beside it where there is room.
     beside: String,
     /// Whether the second terminal stands on the left.
@@ -101,7 +103,10 @@ impl State {
             Action::Add(text) => self.add(shared, text),
             Action::Interrupt => self.interrupt(shared),
             Action::Eof => input(DeskInput::Eof { machine: self.open.clone() }),
-            Action::AddMachine => add_machine(shared),
+            Action::AddMachine => {
+                let name = self.added.insert(next_name(shared)).clone();
+                input(DeskInput::AddMachine { name })
+            }
             Action::Accept(block, what) => {
                 let order = wire::Order::Accept { terminal: self.open.clone(), block, what };
                 vec![Effect::Desk(order), Effect::Focus]
@@ -141,7 +146,10 @@ impl State {
     pub(crate) fn take_frame(&mut self, shared: &mut Shared, before: &Frame) -> Vec<Effect> {
         self.choose(shared, before);
         self.speech.take_frame(shared, before);
-        self.resize(shared)
+        match self.added.take_if(|name| shared.terminal_of(name).is_some()) {
+            Some(added) => self.open(shared, added),
+            None => self.resize(shared),
+        }
     }
 
     /// Real time has passed, in which output may have come to rest.
@@ -240,7 +248,7 @@ impl State {
 }
 
 /// The next machine is called as the last one, with the next number.
-fn add_machine(shared: &Shared) -> Vec<Effect> {
+fn next_name(shared: &Shared) -> String {
     let cards = &shared.picture.cards;
     let taken = |name: &str| cards.iter().any(|c| c.name == name);
     let stem = if cards.iter().any(|c| c.name.starts_with("worker")) { "worker" } else { "node" };
@@ -248,7 +256,7 @@ fn add_machine(shared: &Shared) -> Vec<Effect> {
     while taken(&format!("{stem}{number}")) {
         number += 1;
     }
-    input(DeskInput::AddMachine { name: format!("{stem}{number}") })
+    format!("{stem}{number}")
 }
 
 /// Sends actions that are meant for the terminal of one machine, also when another one was open as
