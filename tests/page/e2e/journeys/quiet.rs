@@ -6,14 +6,19 @@ use e2e::Journey;
 use e2e::key::ENTER;
 
 #[test]
-fn a_free_lab_offers_three_things_and_a_clock_on_request() -> Result<()> {
+fn a_free_lab_leads_to_a_swarm_with_a_site_and_has_a_clock_on_request() -> Result<()> {
     let journey = Journey::start()?;
     open(&journey, "?cluster=2 machines")?;
-    for (k, printed) in (1..).zip(["Swarm initialized", "converged", "Welcome to nginx"]) {
-        journey.click(&format!("[data-suggestions] .cmd:nth-of-type({k}) button"))?;
+    for (line, printed) in [
+        ("init", "Swarm initialized"),
+        ("join", "joined a swarm"),
+        ("create", "converged"),
+        ("curl", "Welcome to nginx"),
+    ] {
+        journey.press(&format!("[data-suggestions] [data-command*={line}] button"))?;
         journey.see("#prompt:focus")?;
         journey.chord(&[ENTER])?;
-        journey.wait_for_text("[role=log]", printed)?;
+        journey.wait_for_text(".panels", printed)?;
         journey.see("[data-busy=false]")?;
     }
     ensure!(journey.text(".clock")?.is_empty() && journey.text(".time")?.is_empty());

@@ -7,7 +7,7 @@ use crate::browser::Browser;
 use crate::certificate::CertificateScreen;
 use crate::editing::FilesPane;
 use crate::home::Home;
-use crate::learning::{Coach, LessonPane, countdown, gate};
+use crate::learning::{Coach, Forming, LessonPane, countdown, gate};
 use crate::lessons;
 use crate::map::Map;
 use crate::platform::frame;
@@ -154,10 +154,11 @@ impl App {
         if let Some(recorder) = teaching.open_recorder() {
             return recorder_pane(&self.prose(), recorder, &self.to.teaching);
         }
+        let forming = Forming::of(&shared.frame.view).filter(|_| shared.frame.lesson.is_none());
         html! {
             <LessonPane context={self.prose()} lesson={shared.frame.lesson.clone()}
                 solved={learning.solved.clone()} progress={learning.progress.clone()}
-                source={teaching.source()} swarm={shared.picture.swarm}
+                source={teaching.source()} {forming}
                 folded={self.state.is_folded()} student={shared.student.clone()}
                 dispatch={&self.to.learning} />
         }

@@ -16,6 +16,7 @@ mod way_back;
 
 pub(crate) use checks::listed;
 pub(crate) use coach::{Coach, countdown};
+pub(crate) use free_lab::Forming;
 pub(crate) use gate::gate;
 pub(crate) use pane::LessonPane;
 

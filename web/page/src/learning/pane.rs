@@ -25,8 +25,7 @@ pub(crate) struct Props {
     pub(crate) progress: Rc<Progress>,
     /// The name of the text or the recording that a teacher is working on, one click away.
     pub(crate) source: Option<locale::Text>,
-    /// The lab has a swarm.
-    pub(crate) swarm: bool,
+    pub(crate) forming: Option<free_lab::Forming>,
     /// The column of a free lab is folded away.
     pub(crate) folded: bool,
     pub(crate) student: lesson::work::Student,
@@ -120,7 +119,7 @@ fn free(props: &Props) -> Html {
                 aria-label={text!(tongue => "page.free-lab")}>
                 <div class="lz">
                     <h1>{ text!(tongue => "page.free-lab") }</h1>
-                    { free_lab::suggestions(&props.context, props.swarm) }
+                    { free_lab::suggestions(&props.context, props.forming.as_ref()) }
                 </div>
                 <p class="lz c-2 small">{ text!(tongue => "page.simulated") }</p>
             </div>

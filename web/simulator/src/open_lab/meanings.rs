@@ -1,5 +1,6 @@
 //! The note under a line that says what its error means, and whether the coach speaks instead.
 
+use super::tutorial;
 use super::watcher::Watcher;
 use lesson::coaching::common;
 use lesson::coaching::waiting::INTERRUPTED;
@@ -30,7 +31,9 @@ impl Watcher {
         let is_hidden = line.exit == INTERRUPTED && player.hides_request(desk, &line.terminal);
         let is_read = (self.page >= player.current() || happened.is_repeated)
             && Tongue::of(&player.lesson().lang) == Tongue::reader();
-        let text = common::of_line(desk, line, last, Tongue::reader());
+        let in_free_lab = last.filter(|_| player.lesson().steps.is_empty());
+        let text = in_free_lab.and_then(|command| tutorial::note(desk.view(), command));
+        let text = text.or_else(|| common::of_line(desk, line, last, Tongue::reader()));
         let text = text.filter(|text| !is_hidden && self.note_speaks(said, is_read, text));
         let page = self.error_page(line, player.lesson()).map(str::to_owned);
         if text.is_some() || page.is_some() {

@@ -20,6 +20,7 @@ mod subjects;
 mod teaching;
 mod time;
 mod traffic;
+mod tutorial;
 mod watcher;
 mod way_back;
 

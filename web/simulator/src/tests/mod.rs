@@ -1,6 +1,7 @@
 //! Native tests that give the worker orders, as the page does.
 
 mod agreement;
+mod course_page;
 mod leads;
 mod orders;
 mod survey;
