@@ -74,7 +74,7 @@ fn notice(props: &Props, k: usize, notice: &Notice) -> Html {
                 <span>{ text!(tongue => "page.corrupt") }</span>
                 { button(props, text!(tongue => "page.download-aside"),
                     Action::Page(Intent::Download {
-                        name: text!("page.file.copy").read(), text: text.clone() })) }
+                        name: text!("page.file.copy").read().into(), text: text.clone() })) }
             </>
         },
         Notice::NotMarkdown { file } => span(say!(tongue => "page.not-md", file)),

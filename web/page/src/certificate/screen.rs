@@ -36,8 +36,10 @@ pub(crate) fn CertificateScreen(props: &Props) -> Html {
         Counted::Nothing => Default::default(),
     };
     let is_ready = !sheet.is_empty() && !name.is_empty();
-    let download =
-        Intent::Download { name: text!("page.file.certificate").read(), text: proof.to_string() };
+    let download = Intent::Download {
+        name: text!("page.file.certificate").read().into(),
+        text: proof.to_string(),
+    };
     let block = |block: &Block| {
         if let Block::Heading(level @ 1..=2, text) = block {
             let class = if *level == 1 { "what" } else { "who" };

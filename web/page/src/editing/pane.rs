@@ -2,7 +2,7 @@
 
 use super::{Action, State};
 use crate::platform::dom;
-use crate::shared::DropTarget;
+use crate::shared::{DropTarget, Intent};
 use crate::widgets::text_editor::{Language, Mark, TextEditor, offset};
 use crate::widgets::{chooser, coloured, icon, on_submit, send, to_come, yes};
 use lesson::Place;
@@ -51,6 +51,11 @@ pub(crate) fn FilesPane(props: &Props) -> Html {
 
 fn open(machine: &str, path: String) -> Action {
     Action::Open(Path { machine: machine.to_owned(), path }, None)
+}
+
+fn download(at: &Path, text: &str) -> Action {
+    let name = at.path.rsplit('/').next().unwrap_or_default().to_owned();
+    Action::Page(Intent::Download { name, text: text.to_owned() })
 }
 
 fn list(props: &Props, Opened { at, folder, entries, .. }: &Opened) -> Html {
@@ -173,6 +178,10 @@ fn editor(props: &Props, Opened { at, folder, .. }: &Opened, saved: Option<&str>
                     <button type="button" class="btn q s" data-discard=""
                         onclick={act(Action::Discard)}>
                         { text!(tongue => "page.files.discard") }</button>
+                } else if let Some(saved) = saved {
+                    <button type="button" class="btn q s" data-download-file=""
+                        onclick={act(download(at, saved))}>
+                        { text!(tongue => "page.works.download") }</button>
                 }
             </TextEditor>
             <Cursor {to} dispatch={dispatch.clone()} />

@@ -399,9 +399,10 @@ fn offer_one_file(link: String, dispatch: Callback<Action>) {
         let page = wire::browser::file_of_page("enxame.html").await;
         let with_course = |page: Vec<u8>| in_document(&String::from_utf8_lossy(&page), &link);
         dispatch.emit(match page.and_then(|page| with_course(page).ok_or_else(String::new)) {
-            Ok(text) => {
-                Action::Page(Intent::Download { name: text!("page.file.course").read(), text })
-            }
+            Ok(text) => Action::Page(Intent::Download {
+                name: text!("page.file.course").read().into(),
+                text,
+            }),
             Err(reason) => Action::Notice(Notice::plain(say!("page.build.no-site", reason))),
         });
     });

@@ -410,7 +410,8 @@ pub(crate) fn download(name: &str, bytes: &[u8]) -> Result<(), JsValue> {
     options.set_type(match name.rsplit('.').next() {
         Some("zip") => "application/zip",
         Some("tar") => "application/x-tar",
-        _ => "text/plain;charset=utf-8",
+        // A browser would add `.txt` to the name of a text, and a Dockerfile has no ending.
+        _ => "application/octet-stream",
     });
     let parts = Array::of1(&js_sys::Uint8Array::from(bytes));
     let blob = Blob::new_with_u8_array_sequence_and_options(&parts, &options)?;

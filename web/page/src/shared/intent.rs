@@ -57,7 +57,7 @@ pub(crate) enum Intent {
     Share(Form),
     Copy(String),
     Download {
-        name: &'static str,
+        name: String,
         text: String,
     },
 }

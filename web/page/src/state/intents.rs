@@ -57,7 +57,7 @@ impl State {
                 vec![Effect::Desk(sight.map_or(Order::Share(form), Order::ShareSight))]
             }
             Intent::Copy(text) => vec![Effect::Copy(text)],
-            Intent::Download { name, text } => vec![Effect::Download { name: name.into(), text }],
+            Intent::Download { name, text } => vec![Effect::Download { name, text }],
         }
     }
 

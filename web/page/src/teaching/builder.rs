@@ -45,7 +45,7 @@ pub(crate) fn builder(tongue: Tongue, building: &Building, dispatch: &Callback<A
         0 => say!(tongue => "page.build.ready"),
         count => say!(tongue => "page.errors", count),
     };
-    let save = Action::Page(Intent::Download { name: FILE, text: own.course.clone() });
+    let save = Action::Page(Intent::Download { name: FILE.into(), text: own.course.clone() });
     let saved = save.clone();
     let marks: Vec<_> = findings.iter().filter(|it| it.file == FILE).map(mark).collect();
     html! {
