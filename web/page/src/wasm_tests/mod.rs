@@ -3,6 +3,7 @@
 //! | module | what its tests do |
 //! |---|---|
 //! | `swarm` | give orders to the simulator's worker, and read its frames |
+//! | `hour` | play steps of the hour's lesson, wrongly and rightly |
 //! | `panes` | mount the page, and assert on the terminal, the map and the lesson |
 //! | `situations` | hold the trace of a request and its drawing against what happened |
 //! | `requests` | step through requests in the mounted page |
@@ -14,6 +15,7 @@
 //! A native build compiles and lints them, and runs none.
 
 mod elections;
+mod hour;
 mod keeping;
 mod mounted;
 mod ordered;
