@@ -2,7 +2,7 @@
 
 use super::Props;
 use crate::platform::dom;
-use crate::shared::{Intent, Mode, Screen, Tool};
+use crate::shared::{Intent, Keeping, Mode, Screen, Tool};
 use crate::state::Action;
 use crate::widgets::{icon, send, yes};
 use locale::{Tongue, text};
@@ -30,11 +30,17 @@ pub(super) fn menu(props: &Props) -> Html {
                 { view("star", "Raft", Mode::Raft) }
                 { tool("of-map wide", "bolt", text!(tongue => "page.faults"), Tool::Faults) }
                 { tool("of-map wide", "legend", text!(tongue => "page.legend"), Tool::Legend) }
+                <hr class="of-map" />
                 { tool("", "plus", text!(tongue => "page.more.add-machine"), Tool::AddMachine) }
                 { tool("", "tool", text!(tongue => "page.more.models"), Tool::Models) }
                 { tool("", "clock", text!(tongue => "page.show-time"), Tool::Clock) }
                 if !props.held {
                     { tool("wide", "screen", text!(tongue => "page.projector"), Tool::Projector) }
+                }
+                <hr />
+                if !props.file.is_empty() {
+                    { item("", "start", text!(tongue => "page.restart"),
+                        Action::labs(Keeping::Restart)) }
                 }
                 if props.undo {
                     { item("narrow", "undo", text!(tongue => "page.undo"),
