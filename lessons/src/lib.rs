@@ -13,10 +13,12 @@ mod listed;
 pub mod pages;
 pub mod project;
 mod sources;
+mod topics;
 
 pub use errors::error_page;
 pub use folder::{Folder, Sources};
 pub use listed::{Listed, TABLE, listed, table};
+pub use topics::Topics;
 
 use std::io;
 use std::sync::LazyLock;

@@ -22,8 +22,6 @@ pub struct Listed {
     pub level: u32,
     pub steps: usize,
     pub minutes: u32,
-    /// The headings of a teacher's lesson. Ours have theirs in the catalogues.
-    topics: &'static str,
     /// Files it had before: addresses and kept work name them. Each has its number of steps.
     formerly: &'static [(String, usize)],
     /// Places in [`list`] of those recommended before it.
@@ -41,7 +39,6 @@ pub fn list() -> &'static [Listed] {
         level: it.level,
         steps: it.steps,
         minutes: it.minutes,
-        topics: "",
         formerly: &it.formerly,
         before: &it.before,
     };
@@ -51,7 +48,6 @@ pub fn list() -> &'static [Listed] {
 impl Listed {
     /// A lesson of a teacher's course. Its texts stay for as long as the page.
     pub fn of(file: &str, lesson: &Skimmed) -> Self {
-        let topics: Vec<&str> = lesson.steps.iter().map(|step| step.heading.as_str()).collect();
         Self {
             file: file.to_owned().leak(),
             title: lesson.header.title.clone().leak(),
@@ -60,7 +56,6 @@ impl Listed {
             level: 1,
             steps: lesson.steps.len(),
             minutes: lesson.header.minutes,
-            topics: topics.join(" ").leak(),
             formerly: &[],
             before: &[],
         }
@@ -70,12 +65,6 @@ impl Listed {
     pub fn title(&self) -> &'static str {
         let [key, _] = locale::lesson_keys(self.file);
         locale::find(Tongue::reader(), &key).unwrap_or(self.title)
-    }
-
-    /// The headings of its steps in the reader's language, for the search.
-    pub fn topics(&self) -> &'static str {
-        let [_, key] = locale::lesson_keys(self.file);
-        locale::find(Tongue::reader(), &key).unwrap_or(self.topics)
     }
 
     /// This language if the lesson has it, and else the course's own.

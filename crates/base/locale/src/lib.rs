@@ -179,8 +179,8 @@ pub fn later_file(tongue: Tongue) -> String {
     ["texts/", tongue.short(), ".later.txt"].concat()
 }
 
-/// The keys under which a published page's catalogue has the title of a lesson and the headings of
-/// its steps, so that a student downloads them in one language.
+/// The keys under which a published page's catalogue has the title of a lesson and its topics,
+/// so that a student downloads them in one language.
 #[must_use]
 pub fn lesson_keys(file: &str) -> [String; 2] {
     ["title.", "topics."].map(|group| [group, file].concat())

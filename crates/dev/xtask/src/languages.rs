@@ -66,16 +66,17 @@ pub fn write(out: &Path) -> Result<()> {
 }
 
 /// The entries that a language's catalogue has about the lessons: their table, their commit, and
-/// the title and the headings of each.
+/// the title and the topics of each.
 pub fn entries(course: &Folder, tongue: Tongue) -> Vec<(String, String)> {
     let mut entries = vec![(course::TABLE.to_owned(), course::table(&course.listed()))];
     entries.extend(project::commit().map(|commit| (project::COMMIT_KEY.to_owned(), commit)));
     for (file, original) in course.lessons() {
         let text = course.text(&tongue.file(file)).unwrap_or(original);
         let title = course::field(text, "title").unwrap_or_default().to_owned();
-        let headings: Vec<&str> =
-            text.lines().filter_map(|line| line.strip_prefix("## ")).collect();
-        entries.extend(locale::lesson_keys(file).into_iter().zip([title, headings.join(" ")]));
+        // The search leaves the nights out, since their topics would tell their causes.
+        let topics = (!course::is_night(file)).then(|| course::Topics::of(text).to_text());
+        let texts = std::iter::once(title).chain(topics);
+        entries.extend(locale::lesson_keys(file).into_iter().zip(texts));
     }
     entries
 }

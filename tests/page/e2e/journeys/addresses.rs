@@ -31,7 +31,7 @@ fn back_forward_and_a_new_tab_lead_to_each_view() -> Result<()> {
     shows(HOME)?;
     let link = "return document.querySelector(\"a[data-open-lesson='jobs.md']\").href";
     let link = journey.script(link, &json!([]))?;
-    journey.click("[data-open-lesson='jobs.md']")?;
+    journey.pick("[data-open-lesson='jobs.md']")?;
     shows(JOBS)?;
 
     go(&journey, -1)?;
@@ -65,7 +65,7 @@ fn a_free_lab_and_a_rehearsal_outlast_a_reload() -> Result<()> {
     journey.wait_for_text("[role=log] .row", "aqui")?;
 
     journey.click("[data-lesson-menu]")?;
-    journey.click("[data-rehearsal-door]")?;
+    journey.pick("[data-rehearsal-door]")?;
     journey.type_into("#stack-file", "services: {}")?;
     journey.reload()?;
     is_at(&journey, "?stack=", "#stack-file")?;
@@ -88,7 +88,7 @@ fn a_lab_in_a_frame_adds_nothing_to_its_hosts_history() -> Result<()> {
     let before = journey.script("return history.length", &json!([]))?;
     journey.enter_frame(Some("iframe"))?;
     journey.click("[data-lesson-menu]")?;
-    journey.click("[data-open-lesson='jobs.md']")?;
+    journey.pick("[data-open-lesson='jobs.md']")?;
     is_at(&journey, "jobs.html", "[data-lesson='jobs.md']")?;
     ensure!(journey.script("return history.length", &json!([]))? == before);
     Ok(())

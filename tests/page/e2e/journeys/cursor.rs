@@ -85,12 +85,12 @@ fn after_each_arrival_the_next_key_goes_to_the_terminal_of_the_step() -> Result<
         journey.viewport(width, 900)?;
 
         open(&journey, "?licao=os-dados-ficaram-para-tras")?;
-        let machine = lesson(&journey, "Onde ficam os dados")?;
+        let machine = lesson(&journey, "onde ficam os dados")?;
         ensure!(machine == "node2", "the lesson begins on {machine}: choose another one here");
         next_key_goes_to(&journey, &machine)?;
 
         journey.click("[data-lesson-menu]")?;
-        journey.click("[data-open-lesson='secrets-e-configs.md']")?;
+        journey.pick("[data-open-lesson='secrets-e-configs.md']")?;
         let machine = lesson(&journey, "Secrets e configs")?;
         next_key_goes_to(&journey, &machine)?;
 
@@ -103,7 +103,7 @@ fn after_each_arrival_the_next_key_goes_to_the_terminal_of_the_step() -> Result<
         crate::go_on(&journey)?;
         journey.see("[data-next-lesson]")?;
         journey.click("[data-next-lesson]")?;
-        let machine = lesson(&journey, "Onde ficam os dados")?;
+        let machine = lesson(&journey, "onde ficam os dados")?;
         next_key_goes_to(&journey, &machine)?;
 
         // Anywhere in the terminal, also where nothing stands.

@@ -39,7 +39,7 @@ fn a_pasted_error_is_found_seen_and_cured() -> Result<()> {
     journey.click("[data-lesson-menu]")?;
     journey.type_into("[data-search]", "1/1: no suitable node (missing plugin on 3 nodes)")?;
     journey.wait_until("document.querySelectorAll('[data-open-lesson]').length === 1")?;
-    journey.click("[data-open-lesson='erro-no-suitable-node.md']")?;
+    journey.pick("[data-open-lesson='erro-no-suitable-node.md']")?;
     journey.see("[data-step=consertar]")?;
     journey.see(".prose a[href*=quanto-cabe-em-um-no]")?;
     journey.type_into("[data-terminal-input]", &ENTER.to_string())?;

@@ -25,7 +25,7 @@ fn a_half_kept_page_opens_offline_says_what_it_lacks_and_goes_on_by_itself() -> 
     run(&journey, "echo otra; encender node2", "otra")?;
     journey.wait_for_text("[data-meaning], .coach", "node2 ya está encendida")?;
     journey.click("[data-lesson-menu]")?;
-    journey.click("[data-open-lesson='jobs.md']")?;
+    journey.pick("[data-open-lesson='jobs.md']")?;
     journey.wait_for_text("[data-notice]", "Sin conexión")?;
     journey.press(&format!("[data-keeping=network]{SIGN}"))?;
     journey.wait_for_text(".keeping", "guardar: el editor y otras herramientas; las lecciones.")?;

@@ -7,18 +7,52 @@ use e2e::key::{CONTROL, ENTER, TAB};
 use serde_json::json;
 
 #[test]
-fn a_beginner_reaches_the_first_containers_in_two_clicks() -> Result<()> {
-    for (width, height) in [(1366, 768), (390, 844)] {
+fn the_first_screen_leads_to_the_hours_lesson_and_to_the_first_containers() -> Result<()> {
+    for (width, height) in [(1366, 650), (360, 640)] {
         let journey = Journey::start()?;
         journey.viewport(width, height)?;
         open(&journey, "")?;
-        journey.wait_until("document.querySelector('#prompt').value === 'docker node ls'")?;
-        journey.click("[data-lesson-menu]")?;
         in_view(&journey, "[data-door='conteineres.md']")?;
-        journey.click("[data-door='conteineres.md']")?;
-        journey.wait_for_text("[data-pane=lesson] h1", "Os primeiros contêineres")?;
+        in_view(&journey, "[data-door='servicos-em-uma-hora.md']")?;
+        journey.click("[data-door='servicos-em-uma-hora.md']")?;
+        journey.wait_for_text("[data-pane=lesson] h1", "em uma hora")?;
     }
     Ok(())
+}
+
+/// An error's page is the shortest lesson, and its cure is one command.
+fn finish_short_lesson(journey: &Journey) -> Result<()> {
+    journey.see("[data-step-state=current]")?;
+    crate::run(journey, "docker swarm init --advertise-addr eth0", "Swarm initialized")?;
+    crate::go_on(journey)?;
+    journey.see("[data-lesson-finished]")
+}
+
+#[test]
+fn only_a_new_start_clears_the_help_and_a_return_offers_the_next_lesson() -> Result<()> {
+    let journey = Journey::start()?;
+    journey.viewport(1366, 650)?;
+    open(&journey, "?licao=erro-could-not-choose-an-ip-address")?;
+    // The first attempt's help stands in its record, and the second one's in its note.
+    for is_helped in [true, true, false] {
+        crate::more(&journey, "start")?;
+        journey.wait_until("document.querySelector('#prompt').value === 'docker swarm init'")?;
+        journey.keys(&ENTER.to_string())?;
+        if is_helped {
+            journey.press("[data-hint-button]")?;
+            journey.see("[data-hint]")?;
+            journey.click("[data-step-start]")?;
+            journey.reload()?;
+            journey.press("[data-simulator=here] #prompt")?;
+            journey.chord(&[CONTROL, 'u'])?;
+            crate::run(&journey, "docker swarm init", "could not choose")?;
+        }
+        finish_short_lesson(&journey)?;
+        ensure!(journey.has("[data-unaided]")? != is_helped, "helped: {is_helped}");
+    }
+    journey.goto("")?;
+    journey.see(".home [data-go-on]")?;
+    journey.see("[data-open-lesson^=erro-could] [data-unaided]")
 }
 
 #[test]
@@ -31,15 +65,18 @@ fn a_route_has_its_own_next_lesson_and_shares_what_is_done() -> Result<()> {
     journey.click("[data-lesson-menu]")?;
     journey.wait_for_text(".route", "1 de 12 lições · 6h15")?;
     journey.wait_for_text(".route + .route", "1 de 58 lições")?;
-    journey.wait_for_text(".route + .route [data-door]", "Visita guiada")?;
-    journey.click(".route [data-door]")?;
+    journey.wait_for_text("[data-go-on]", "Visita guiada")?;
+    journey.click(".route")?;
+    journey.wait_for_text("[data-go-on]", "Os primeiros contêineres")?;
+    journey.reload()?;
+    journey.press("[data-go-on]")?;
     journey.wait_for_text("[data-pane=lesson] h1", "Uma stack em um servidor")?;
 
     // The route outlasts the visit, and spares the learner the lessons that it skips.
     open(&journey, "?licao=conexao-nao-segura")?;
     ensure!(!journey.has("[data-before]")?, "a skipped lesson is recommended");
     journey.click("[data-lesson-menu]")?;
-    journey.wait_for_text(".route[aria-current]", "Um site no meu servidor")
+    journey.wait_for_text(".route:has(:checked)", "Um site no meu servidor")
 }
 
 #[test]
@@ -54,7 +91,7 @@ fn a_lesson_is_found_by_keyboard_and_without_accents() -> Result<()> {
     journey.see("[data-open-lesson='visita-guiada.md']")?;
     journey.chord(&[CONTROL, 'a'])?;
     journey.keys("recuperar QUORUM")?;
-    journey.wait_until("document.querySelectorAll('[data-open-lesson]').length === 1")?;
+    journey.see("li:first-child > [data-open-lesson='perder-o-quorum.md']")?;
     journey.keys(&format!("{TAB}{ENTER}"))?;
     journey.wait_for_text("[data-pane=lesson] h1", "Perder e recuperar o quórum")
 }
@@ -78,6 +115,7 @@ fn the_last_lesson_leads_to_the_certificate() -> Result<()> {
     journey.wait_for_text("[data-outcome]", "1 de 58")?;
     ensure!(!journey.has("[data-next-lesson]")?, "the course goes on behind its end");
     in_view(&journey, "[data-certificate]")?;
+    journey.see("[data-again='projeto-do-zero.md']")?;
     journey.keep_downloads()?;
     journey.click("[data-opens=down]")?;
     ensure!(offered(&journey)?.contains("services:"), "the learner's folder lacks its stack");
@@ -120,7 +158,7 @@ fn a_night_on_call_explains_its_cause_at_the_end_and_leads_to_another() -> Resul
     open(&journey, "")?;
     journey.click("[data-lesson-menu]")?;
     journey.see("[data-draw-night]")?;
-    journey.click("[data-draw-night]")?;
+    journey.pick("[data-draw-night]")?;
     journey.wait_until(&format!("{NIGHT}?.startsWith('plantao-')"))?;
     let first = journey.script(&format!("return {NIGHT}"), &json!([]))?;
     journey.see("[data-terminal-input]")?;
@@ -134,7 +172,7 @@ fn a_night_on_call_explains_its_cause_at_the_end_and_leads_to_another() -> Resul
     journey.wait_for_text("[data-lesson-finished]", "O que aconteceu")?;
     journey.see("#address")?;
     ensure!(!journey.has("[data-next-lesson]")?, "a night leads to a lesson");
-    journey.click("[data-draw-night]")?;
+    journey.pick("[data-draw-night]")?;
     journey.wait_until(&format!("{NIGHT}?.startsWith('plantao-') && {NIGHT} !== {first}"))?;
     journey.see("[data-step-state=current]")
 }

@@ -97,7 +97,7 @@ fn what_an_earlier_release_kept_opens_whole() -> Result<()> {
         }
         if let Some(route) = all["route"].as_str() {
             journey.click("[data-lesson-menu]")?;
-            journey.wait_for_text(".route[aria-current]", route)?;
+            journey.wait_for_text(".route:has(:checked)", route)?;
         }
         if !all["recorded"].is_null() {
             the_recording_goes_on(&journey, &all["recorded"])?;

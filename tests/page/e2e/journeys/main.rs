@@ -68,7 +68,7 @@ const FIRST_SERVICE: &str = "?licao=primeiro-servico";
 fn open_overlay_lesson(journey: &Journey) -> Result<&'static str> {
     journey.click("[data-lesson-menu]")?;
     journey.wait_until("document.querySelectorAll('[data-open-lesson]').length > 20")?;
-    journey.click("[data-open-lesson=\"overlay-e-dns.md\"]")?;
+    journey.pick("[data-open-lesson=\"overlay-e-dns.md\"]")?;
     journey.wait_for_text("[data-pane=lesson] h1", "Redes overlay e DNS")?;
     let field = "[data-terminal-input=manager1]";
     journey.wait_until(&format!("!!document.querySelector('{field}')"))?;

@@ -34,7 +34,7 @@ fn moved(journey: &Journey, lesson: &str) -> Result<()> {
 
 fn choose(journey: &Journey, lesson: &str) -> Result<()> {
     journey.click("[data-lesson-menu]")?;
-    journey.click(&format!("[data-open-lesson='{lesson}.md']"))
+    journey.pick(&format!("[data-open-lesson='{lesson}.md']"))
 }
 
 /// Downloads all lessons.

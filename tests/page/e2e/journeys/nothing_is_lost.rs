@@ -54,7 +54,7 @@ fn a_template_leaves_the_former_free_lab_in_a_list() -> Result<()> {
     let journey = Journey::start()?;
     open(&journey, "")?;
     journey.click("[data-lesson-menu]")?;
-    journey.click("[data-free-lab]")?;
+    journey.pick("[data-free-lab]")?;
     journey.see("[data-suggestions]")?;
     run(&journey, "echo trabalho > meu.txt; ls", "meu.txt")?;
     template(&journey)?;

@@ -50,10 +50,10 @@ fn teacher() -> Result<Journey> {
 fn is_her_course(journey: &Journey) -> Result<()> {
     journey.wait_for_text("main h2", "Redes II")?;
     journey.see("[data-simulator=here]")?;
-    ensure!(!journey.has("[data-back], [data-restart]")?, "{}", journey.text("main")?);
+    ensure!(!journey.has("[data-restart]")?, "{}", journey.text("main")?);
     let listed = "return [...document.querySelectorAll('main [data-open-lesson]')].length";
     ensure!(journey.script(listed, &json!([]))? == 4, "{}", journey.text("main")?);
-    journey.press("[data-open-lesson$=\"leve.md\"]")?;
+    journey.pick("[data-open-lesson$=\"leve.md\"]")?;
     journey.wait_until("document.querySelector('img.figure')?.naturalWidth === 220")?;
     journey.press(".gloss + .gloss")?;
     journey.wait_for_text(".meaning", "um servidor que repassa requisições")?;
@@ -109,7 +109,7 @@ fn an_exam_from_a_link_is_sat_and_graded() -> Result<()> {
     }
     ana.press("[data-lesson-menu]")?;
     ana.see("[data-restart]")?;
-    ana.press("[data-open-lesson$=\"prova.md\"]")?;
+    ana.pick("[data-open-lesson$=\"prova.md\"]")?;
     ana.see("[data-gate]")?;
     has_no_barrier(&ana)?;
     ana.type_into("[data-gate] [name=name]", "Ana Lima")?;

@@ -17,8 +17,7 @@ fn with_file(text: &str) -> Result<Journey> {
     journey.viewport(1366, 768)?;
     open(&journey, "?cluster=1 machine")?;
     for css in ["[data-lesson-menu]", "[data-rehearsal-door]"] {
-        journey.see(css)?;
-        journey.click(css)?;
+        journey.pick(css)?;
     }
     journey.see("#stack-file")?;
     journey.drop_on("#stack-file", &[("stack.yml", text)])?;

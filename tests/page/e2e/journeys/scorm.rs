@@ -147,7 +147,7 @@ fn a_course_in_moodle_outlasts_a_gap_and_all_its_works_travel() -> Result<()> {
     school.see("[data-lesson='jobs.md']")?;
     run(&school, "docker node ls", "Leader")?;
     school.click("[data-lesson-menu]")?;
-    school.press(".units a[href*=dois]")?;
+    school.pick(".unit a[href*=dois]")?;
     school.wait_for_text(".prose em", "outra")?;
     school.block(&["scorm-probe.js"]);
     school.script("top.moodle.isOnline = false", &json!([]))?;
@@ -162,7 +162,7 @@ fn a_course_in_moodle_outlasts_a_gap_and_all_its_works_travel() -> Result<()> {
     // The teacher's lesson is not the one that opens at home.
     enter_lab(&school)?;
     school.click("[data-lesson-menu]")?;
-    school.press(".units a[href*=jobs]")?;
+    school.pick(".unit a[href*=jobs]")?;
     school.wait_for_text("[role=log]", "Leader")?;
     let kept = leave_moodle(&school)?;
     drop(school);

@@ -50,7 +50,7 @@ fn after_the_first_visit_no_server_is_needed_and_a_newer_page_is_offered() -> Re
     journey.wait_for_text("dialog[open] .note", "Cuidado com senhas")?;
     journey.click("dialog [name=close]")?;
     journey.click("[data-lesson-menu]")?;
-    journey.click("[data-open-lesson=\"overlay-e-dns.md\"]")?;
+    journey.pick("[data-open-lesson=\"overlay-e-dns.md\"]")?;
     journey.wait_for_text("[data-pane=lesson] h1", "Redes overlay e DNS")?;
     // A lesson's own address is there without a server too.
     journey.reload()?;

@@ -92,6 +92,16 @@ impl Journey {
         Ok(())
     }
 
+    /// Clicks something of the home, after opening the fold in which it may stand.
+    pub fn pick(&self, css: &str) -> Result<()> {
+        self.see(css)?;
+        let fold = format!(".tucked:not([open]):has({css}) > summary");
+        if self.has(&fold)? {
+            self.click(&fold)?;
+        }
+        self.click(css)
+    }
+
     /// Waits for an element, and clicks it.
     pub fn press(&self, css: &str) -> Result<()> {
         self.see(css)?;

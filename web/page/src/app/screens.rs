@@ -34,7 +34,7 @@ impl App {
                     solved_nights={learning.on_call.solved()} progress={learning.progress.clone()}
                     kept={self.state.home.clone()} student={shared.student.clone()}
                     lab={Place::Lab(self.effects.slot())}
-                    is_used={self.effects.has_work()} />
+                    is_used={self.effects.has_work()} is_unfolded={learning.is_course_unfolded} />
             },
             Screen::Teachers => teachers(tongue, &to.teaching),
             Screen::Rehearsal => rehearsal(tongue, &self.state.rehearsing, &to.rehearsing),

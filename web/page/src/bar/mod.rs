@@ -50,7 +50,6 @@ pub(crate) struct Props {
 #[component]
 pub(crate) fn TopBar(props: &Props) -> Html {
     let tongue = props.tongue;
-    let page = props.dispatch.reform(Action::Page);
     let lessons = course().lessons().count();
     let course_of = match own_course::get() {
         Some(_) => say!(tongue => "page.course-of.own", count = lessons),
@@ -76,6 +75,18 @@ pub(crate) fn TopBar(props: &Props) -> Html {
             if props.held { { outside(props) } }
             { self::loading::line(props) }
             <OfflineSign />
+            if props.screen != Screen::Home { { lab_controls(props) } }
+            { hanging(props, Menu::Help, "help", text!(tongue => "page.help"), help::help) }
+            { hanging(props, Menu::More, "more", text!(tongue => "page.more"), more::menu) }
+        </header>
+    }
+}
+
+/// The controls that act on the open lab.
+fn lab_controls(props: &Props) -> Html {
+    let (tongue, page) = (props.tongue, props.dispatch.reform(Action::Page));
+    html! {
+        <>
             { timeline::controls(tongue, &props.clock, props.seconds,
                 &props.dispatch.reform(Action::Time)) }
             if props.time || props.tools.has(Tool::Clock) {
@@ -101,9 +112,7 @@ pub(crate) fn TopBar(props: &Props) -> Html {
                 let page = props.dispatch.reform(Action::Page);
                 share_menu::menu(props.tongue, &props.file, &props.student, &page)
             }) }
-            { hanging(props, Menu::Help, "help", text!(tongue => "page.help"), help::help) }
-            { hanging(props, Menu::More, "more", text!(tongue => "page.more"), more::menu) }
-        </header>
+        </>
     }
 }
 

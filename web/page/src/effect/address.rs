@@ -52,16 +52,22 @@ pub(super) fn stack() -> Vec<Action> {
     [Action::Rehearse(rehearsing::Action::Open)].into_iter().chain(then).collect()
 }
 
-/// Chooses the page's course. A teacher's begins at its home, unless the address names a view.
+/// Chooses the page's course. Unless the address names a view, a teacher's course begins at its
+/// home, and so does ours after a finished lesson.
 pub(super) fn course() -> Vec<Action> {
     let damaged = own_course::choose().err().map(|_| Action::Notice(Notice::BadCourse));
-    let is_home = own_course::get().is_some()
-        && location::asked(&LABS).is_none()
-        && Place::of(&location::whole()).is_none();
+    let is_plain = location::asked(&LABS).is_none() && Place::of(&location::whole()).is_none();
+    let is_home = is_plain && (own_course::get().is_some() || is_last_lesson_finished());
     damaged
         .into_iter()
         .chain(is_home.then_some(Action::Page(Intent::Screen(Screen::Home))))
         .collect()
+}
+
+/// A lesson that came as a file has no next one to offer.
+fn is_last_lesson_finished() -> bool {
+    let last = storage::last_open().filter(|slot| lessons::known(slot.file()));
+    last.is_some_and(|slot| storage::is_finished(&lessons::place(slot)))
 }
 
 /// The order that opens the first lab, and what follows it.

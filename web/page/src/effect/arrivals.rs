@@ -210,8 +210,7 @@ impl Effects {
 
     /// Goes on in the attempt that has replaced the open one, or shows what has come.
     pub(super) fn follow_taken(&mut self, lesson: Option<String>) {
-        let ready = lessons::progress::Progress::of_works(&self.entries());
-        self.out.push(Action::Learn(crate::learning::Action::Ready(ready)));
+        self.count_works();
         self.out.extend(Seat::present().student().map(Action::Named));
         let is_home_shown = matches!(self.listing, Listing::Stale | Listing::Fresh);
         let open = self.open_lab();

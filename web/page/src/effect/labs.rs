@@ -422,15 +422,17 @@ impl Effects {
         if let (Some(model), None) = (Model::of_head(&head), &head.text) {
             return self.free(model, head.docker);
         }
-        let own = head.text.filter(|_| !lessons::known(&file));
-        match lessons::embedded(&file, Tongue::reader()).map(str::to_owned).or(own) {
+        match head.text.filter(|_| lessons::find(&file).is_none()) {
             Some(text) => self.start_anew(slot, text),
             None => self.bring_anew(slot),
         }
     }
 
-    /// Fetches a lesson and starts it from its beginning. The open lab goes on meanwhile.
+    /// Starts a lesson from its beginning. The open lab goes on while its text is fetched.
     pub(super) fn bring_anew(&mut self, slot: Slot) {
+        if let Some(text) = lessons::embedded(slot.file(), Tongue::reader()) {
+            return self.start_anew(slot, text.to_owned());
+        }
         fetch::bring(&slot, Tongue::reader(), None, &self.dispatch);
         self.fetching = Some(slot.clone());
         self.anew = Some(slot);

@@ -175,6 +175,8 @@ impl Effects {
             Effect::Language(language) => self.speak(language),
             Effect::Keep(name, value) => _ = storage::set_setting(name, &value),
             Effect::Download { name, text } => self.out.extend(download(&name, &text)),
+            Effect::KeepHelp(help) => self.open_lab().keep_help(help),
+            Effect::CountWorks => self.count_works(),
             Effect::Copy(text) => dom::copy(&text),
             Effect::KeepUnsaved(texts) => storage::set_unsaved(self.open_lab().slot(), &texts),
             Effect::Cursor(units) => dom::put_cursor_soon(writer::FIELD, units),

@@ -96,6 +96,11 @@ impl Effects {
         Seat::present().list(InHand::of(self.open_lab()).as_ref())
     }
 
+    pub(super) fn count_works(&mut self) {
+        let ready = lessons::progress::Progress::of_works(&self.entries());
+        self.out.push(Action::Learn(learning::Action::Ready(ready)));
+    }
+
     /// The actions that bring the home up to date, if it is shown and is not.
     pub(crate) fn list_works(&mut self, is_home_shown: bool) -> Vec<Action> {
         match (is_home_shown, self.listing) {

@@ -1,96 +1,132 @@
-//! The end of a lesson: what comes next, and at the end of a unit, a route or the course, what the
-//! learner can do now.
+//! The end of a lesson: what to remember, the missed guesses, the progress, and one way on.
 
 use super::pane::Props;
-use super::preface::other_routes;
-use crate::lessons::{self, course, own_course};
-use crate::shared::{Intent, Keeping, Place, Screen};
-use crate::widgets::{coloured, draw_night, prose, send, seven_days, student, to_home};
-use locale::{say, text};
+use super::result::{compared, is_missed};
+use crate::lessons::{self, Stretch, course};
+use crate::shared::{Intent, Keeping, Place};
+use crate::storage::Slot;
+use crate::widgets::{
+    coloured, draw_night, meter, prose, send, seven_days, student, to_certificate, to_home, unaided,
+};
+use locale::{Tongue, say, text};
 use wire::LessonShown;
 use wire::lessons::Listed;
 use yew::prelude::*;
 
+/// What follows a lesson.
+#[derive(Clone, Copy, PartialEq, Eq)]
+enum Next {
+    Lesson(&'static Listed),
+    Night { level: u32 },
+    EndOfRoute,
+    EndOfCourse,
+    Home,
+}
+
+impl Next {
+    fn after(props: &Props, own: &'static Listed) -> Self {
+        let route = props.progress.route_through(own).map(lessons::along);
+        let next = props.progress.after(own.file);
+        if course::is_night(own.file) {
+            Self::Night { level: own.level }
+        } else if next.is_none() && course().lessons().next_back() == Some(own.file) {
+            Self::EndOfCourse
+        } else if route.is_some_and(|route| route.last() == Some(&own)) {
+            Self::EndOfRoute
+        } else {
+            next.map_or(Self::Home, Self::Lesson)
+        }
+    }
+}
+
 /// What stands behind the last step.
 pub(super) fn ending(props: &Props, lesson: &LessonShown) -> Html {
     let (context, tongue) = (&props.context, props.context.tongue);
-    let act = |action: Intent| send(&context.dispatch, action);
     let own = lessons::find(&lesson.file);
-    let next = props.progress.after(&lesson.file).map(|it| it.file.to_owned());
-    let is_last =
-        next.is_none() && own.is_some_and(|own| course().lessons().next_back() == Some(own.file));
-    let route = own.and_then(|own| props.progress.route_through(own));
-    let ends_route = route.is_some_and(|route| lessons::along(route).last().copied() == own);
-    let title = |file: &str| lessons::find(file).map_or("", |it| it.title());
+    let next = own.map_or(Next::Home, |own| Next::after(props, own));
+    let heading = match next {
+        Next::EndOfCourse => text!(tongue => "page.end.course"),
+        Next::EndOfRoute => text!(tongue => "page.end.route"),
+        Next::Lesson(_) | Next::Night { .. } | Next::Home => text!(tongue => "page.finished"),
+    };
+    let is_unaided = !lesson.foreign && own.is_some_and(|own| props.progress.is_unaided(own));
     html! {
-        <section class="step now" data-lesson-finished=""><div class="in">
-            <h2 class="t" tabindex="-1">{ match is_last {
-                true => text!(tongue => "page.end.course"),
-                false if ends_route => text!(tongue => "page.end.route"),
-                false => text!(tongue => "page.finished"),
-            } }</h2>
+        <section class="step now ending" data-lesson-finished=""><div class="in">
+            <h2 class="t" tabindex="-1">{ coloured("c-ok", "c-done", 20) }{ heading }
+                { is_unaided.then(|| unaided(tongue)) }</h2>
             if lesson.view.is_exam {
                 <p><b>{ text!(tongue => "page.exam.hand-in") }</b></p>
                 { student::all_works(tongue, &props.student, &context.dispatch) }
-            } else {
-                { seven_days(tongue) }
             }
-            { own.and_then(|own| outcome(props, own, is_last)) }
-            <div class="acts ways">
-                if let Some(next) = next.filter(|_| !ends_route) {
-                    <a class="btn p" data-next-lesson="" href={Place::lesson(&next).address()}>
-                        { say!(tongue => "page.next-lesson", title = title(&next)) }</a>
-                }
-                if is_last || ends_route {
-                    <a class="btn p" data-certificate=""
-                        href={Place::Screen(Screen::Certificate).address()}>
-                        { text!(tongue => "page.certificate.mine") }</a>
-                }
-                if is_last && own_course::get().is_none() {
-                    <button type="button" class="btn" data-draw-night=""
-                        onclick={draw_night(&context.dispatch, 1)}>
-                        { text!(tongue => "page.night.first") }</button>
-                }
-                { for other_routes(props, &lesson.file, Some("btn")) }
-            </div>
             <div class="prose">{ prose::blocks(context, &lesson.view.closing) }</div>
-            <div class="acts">
-                // The explanation is what a night teaches, so the next one comes behind it.
-                if let Some(night) = own.filter(|own| course::is_night(own.file)) {
-                    <button type="button" class="btn p" data-draw-night=""
-                        onclick={draw_night(&context.dispatch, night.level)}>
-                        { text!(tongue => "page.night.another") }</button>
-                }
-                { to_home(tongue) }
-                <button type="button" class="btn q"
-                    onclick={act(Intent::Labs(Keeping::Restart))}>
-                    { text!(tongue => "page.restart") }</button>
-            </div>
+            { missed_guesses(tongue, lesson) }
+            { own.and_then(|own| progress(props, own, next)) }
+            { (!lesson.view.is_exam).then(|| seven_days(tongue)) }
+            <div class="acts ways">{ way_on(props, own, next) }</div>
         </div></section>
     }
 }
 
-/// How far the learner is on their route. Without a route, a lesson that closes its unit or the
-/// course tells what they can do now.
-fn outcome(props: &Props, own: &Listed, is_last: bool) -> Option<Html> {
-    let tongue = props.context.tongue;
-    let (title, outcome, files): (_, &str, Vec<&str>) = match props.progress.route_through(own) {
-        Some(route) => (&route.label, "", course().along(route)),
-        None if is_last => (&course().title, &course().outcome, course().lessons().collect()),
-        None => {
-            let unit = course().unit_of(own.file)?;
-            unit.lessons.last().filter(|last| *last == own.file)?;
-            (&unit.title, &unit.outcome, unit.lessons.iter().map(String::as_str).collect())
+fn missed_guesses(tongue: Tongue, lesson: &LessonShown) -> Html {
+    let guesses = lesson.view.steps.iter().flat_map(|step| &step.comparisons);
+    let missed: Vec<Html> =
+        guesses.filter(|guess| is_missed(guess)).map(|guess| compared(tongue, guess)).collect();
+    html! {
+        if !missed.is_empty() {
+            <div class="learnt" data-missed="">
+                <h3>{ text!(tongue => "page.end.missed") }</h3>{ for missed }</div>
         }
+    }
+}
+
+/// How far the learner is in the unit or on the route. Its last lesson also tells what she can do
+/// now, and what she could not do alone.
+fn progress(props: &Props, own: &'static Listed, next: Next) -> Option<Html> {
+    let tongue = props.context.tongue;
+    let Stretch { title, outcome, lessons } = match next == Next::EndOfCourse {
+        true => Stretch::of_course(),
+        false => props.progress.stretch(own)?,
     };
-    let done = props.progress.done_of(&lessons::all_of(&files));
+    let (done, count) = (props.progress.done_of(&lessons), lessons.len());
+    let is_end = lessons.last() == Some(&own);
+    let again = props.progress.worth_repeating(&lessons).filter(|_| is_end);
     Some(html! {
         <div class="outcome" data-outcome="">
-            <p class="pair">{ coloured("c-ok", "star", 16) }<b>{ title }</b></p>
-            <p>{ say!(tongue => "page.home.done", done, count = files.len()) }</p>
-            if !outcome.is_empty() {
+            <p><b>{ title }</b></p>
+            <p>{ say!(tongue => "page.home.done", done, count) }</p>
+            { meter(done, count) }
+            if is_end && !outcome.is_empty() {
                 <p><b>{ text!(tongue => "page.end.now") }</b>{ " " }{ prose::sentence(outcome) }</p>
             }
+            { again.map(|lesson| repetition(props, lesson)) }
         </div>
     })
+}
+
+fn repetition(props: &Props, lesson: &Listed) -> Html {
+    let anew = Intent::Labs(Keeping::Anew(Slot::Lesson(lesson.file.to_owned())));
+    html! {
+        <p>{ text!(props.context.tongue => "page.end.again") }{ " " }
+            <button type="button" class="link" data-again={lesson.file}
+                onclick={send(&props.context.dispatch, anew)}>{ lesson.title() }</button></p>
+    }
+}
+
+fn way_on(props: &Props, own: Option<&Listed>, next: Next) -> Html {
+    let (tongue, dispatch) = (props.context.tongue, &props.context.dispatch);
+    let route = own.and_then(lessons::only_route);
+    match next {
+        Next::Lesson(next) => html! {
+            <a class="btn p" data-next-lesson="" href={Place::lesson(next.file).address()}
+                onclick={route.map(|place| send(dispatch, Intent::Route(place)))}>
+                { say!(tongue => "page.next-lesson", title = next.title()) }</a>
+        },
+        Next::Night { level } => html! {
+            <button type="button" class="btn p" data-draw-night=""
+                onclick={draw_night(dispatch, level)}>
+                { text!(tongue => "page.night.another") }</button>
+        },
+        Next::EndOfRoute | Next::EndOfCourse => to_certificate(tongue, "btn p"),
+        Next::Home => to_home(tongue),
+    }
 }

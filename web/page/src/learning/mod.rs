@@ -24,7 +24,7 @@ use crate::lessons;
 use crate::lessons::progress::Progress;
 use crate::platform::dom::Part;
 use crate::shared::{Effect, Gate, Intent, Keeping, Screen, Shared, Tab, and, set};
-use crate::storage::Slot;
+use crate::storage::{Help, Slot};
 use api::Timestamp;
 use lesson::work::Student;
 use on_call::OnCall;
@@ -41,6 +41,8 @@ pub(crate) struct State {
     pub(crate) gate: Gate,
     pub(crate) progress: Rc<Progress>,
     pub(crate) on_call: OnCall,
+    /// The home lists all units. Back finds it as it was left.
+    pub(crate) is_course_unfolded: bool,
 }
 
 #[derive(Clone, Debug)]
@@ -102,7 +104,11 @@ impl State {
             Action::StepStart => vec![Effect::Desk(Order::StepStart), Effect::Focus],
             Action::GoBack => vec![Effect::Desk(Order::GoBack), Effect::Focus],
             Action::RecoverFiles => vec![Effect::Desk(Order::RecoverFiles), Effect::Focus],
-            Action::Hint => and(reveal(shared, Part::Hint), Effect::Desk(Order::Hint)),
+            Action::Hint => {
+                let mut effects = and(reveal(shared, Part::Hint), Effect::Desk(Order::Hint));
+                effects.extend(keep_help(shared, Help::HINT));
+                effects
+            }
             Action::Say(sentence) => {
                 speech::say(shared, &sentence);
                 Vec::new()
@@ -135,8 +141,17 @@ impl State {
         speech::follow(shared, before);
         let mut effects = follow_step(shared, before);
         effects.extend(self.note_night(shared));
-        let progress = shared.frame.lesson.as_ref().and_then(|lesson| self.progress.with(lesson));
-        effects.extend(progress.map(|progress| self.advance(progress)));
+        let Some(lesson) = &shared.frame.lesson else { return effects };
+        if let Some(further) = self.progress.with(lesson) {
+            effects.push(self.advance(further));
+            // Whoever has come by a link to a route's own lesson has chosen no route.
+            let route = lessons::find(&lesson.file).and_then(lessons::only_route);
+            let route = route.filter(|_| self.progress.route().is_none());
+            effects.extend(route.map(|place| self.take_route(place)));
+        }
+        if shows_ending(&shared.frame) && !shows_ending(before) {
+            effects.push(Effect::CountWorks);
+        }
         effects
     }
 
@@ -147,6 +162,7 @@ impl State {
         } else {
             self.solved.push(step);
             effects.push(Effect::Desk(Order::Solution));
+            effects.extend(keep_help(shared, Help::SOLUTION));
             effects.extend(self.note_night(shared));
         }
         effects
@@ -175,6 +191,16 @@ impl State {
         self.progress = Rc::new(progress);
         Effect::Keep(PROGRESS, self.progress.to_text())
     }
+}
+
+fn shows_ending(frame: &Frame) -> bool {
+    frame.lesson.as_ref().is_some_and(|shown| shown.page > 0 && shown.step().is_none())
+}
+
+/// A word that is typed behind the last step brings no help.
+fn keep_help(shared: &Shared, help: Help) -> Option<Effect> {
+    let view = &shared.frame.lesson.as_ref()?.view;
+    (view.current < view.steps.len()).then_some(Effect::KeepHelp(help))
 }
 
 fn reveal(shared: &mut Shared, part: Part) -> Vec<Effect> {

@@ -67,7 +67,7 @@ pub(crate) fn LessonPane(props: &Props) -> Html {
                         { preface::before(tongue, &props.progress, &lesson.file) }
                         if lesson.file == course::ENTRANCE {
                             <div class="c-2 small" data-doors={text!(tongue => "page.routes")}>
-                                { for preface::other_routes(props, &lesson.file, None) }</div>
+                                { for preface::other_routes(props) }</div>
                         }
                     }
                     if !view.intro.is_empty() && lesson.page == 0 {
@@ -90,7 +90,9 @@ pub(crate) fn LessonPane(props: &Props) -> Html {
                     { Html::VRef(text) }
                 }
                 { for view.steps.iter().skip(lesson.page + 1).map(|step| later(props, step)) }
-                <p class="lz c-2 small private">{ text!(tongue => "page.simulated") }</p>
+                if lesson.page == 0 {
+                    <p class="lz c-2 small private">{ text!(tongue => "page.simulated") }</p>
+                }
             </div>
         </section>
     }

@@ -5,7 +5,6 @@ use crate::lessons;
 use crate::lessons::progress::Progress;
 use crate::shared::{Intent, Place};
 use crate::widgets::send;
-use lesson::format::course::Route;
 use locale::{Tongue, say, text};
 use yew::prelude::*;
 
@@ -14,20 +13,22 @@ fn link(file: &str, title: &str) -> Html {
     html! { <a {href} data-open-lesson={file.to_owned()}>{ title }</a> }
 }
 
-/// Links to the routes that begin elsewhere and were not begun. Every first visit lands in one
-/// lesson, and only that one has them.
-pub(super) fn other_routes(props: &Props, file: &str, class: Option<&'static str>) -> Vec<Html> {
-    let link = |(place, route): (usize, &Route)| {
-        let first = lessons::find(&route.first).filter(|it| props.progress.passed(it) == 0)?;
-        (lessons::is_entrance(file) && lessons::find(file) != Some(first)).then(|| {
-            html! {
-                <a {class} data-door={first.file} href={Place::lesson(first.file).address()}
-                    onclick={send(&props.context.dispatch, Intent::Route(place))}>
-                    { &route.label }</a>
-            }
-        })
-    };
-    lessons::course().routes.iter().enumerate().filter_map(link).collect()
+/// A link to each other lesson with which a route begins, if that was not begun. Of routes with the
+/// same first lesson the last one stands for all, and the home has the whole choice.
+pub(super) fn other_routes(props: &Props) -> Vec<Html> {
+    let (mut firsts, mut links) = (vec![course::ENTRANCE], Vec::new());
+    for (place, route) in lessons::course().routes.iter().enumerate().rev() {
+        let Some(first) = lessons::find(&route.first) else { continue };
+        if props.progress.passed(first) > 0 || firsts.contains(&first.file) {
+            continue;
+        }
+        firsts.push(first.file);
+        links.push(html! {
+            <a data-door={first.file} href={Place::lesson(first.file).address()}
+                onclick={send(&props.context.dispatch, Intent::Route(place))}>{ &route.label }</a>
+        });
+    }
+    links
 }
 
 /// The recommended lessons before this one that are not done, in one line.

@@ -75,25 +75,32 @@ fn site(step: &StepView) -> Option<String> {
     })
 }
 
+/// Whether a guess was made, and something else happened.
+pub(super) fn is_missed(guess: &Comparison) -> bool {
+    !guess.said.is_empty() && guess.said != guess.happened
+}
+
+/// A guess beside its outcome.
+pub(super) fn compared(tongue: Tongue, guess: &Comparison) -> Html {
+    let Comparison { question, said, happened, .. } = guess;
+    html! {
+        <div class={if is_missed(guess) { "compared" } else { "compared right" }} data-compared="">
+            <p class="c-2">{ sentence(question) }</p>
+            if is_missed(guess) {
+                <p><b>{ text!(tongue => "page.you-said") }</b>{ sentence(said) }</p>
+            }
+            <p><b>{ text!(tongue => "page.happened") }</b>{ sentence(happened) }</p>
+            if said == happened { <p class="c-ok">{ text!(tongue => "page.guessed-right") }</p> }
+        </div>
+    }
+}
+
 /// The comparisons and the conclusion of a passed step.
 pub(super) fn learnt(context: &Context, step: &StepView) -> Html {
     let tongue = context.tongue;
-    let compared = |c: &Comparison| {
-        let right = c.said == c.happened;
-        let class = if right || c.said.is_empty() { "compared right" } else { "compared" };
-        html! {
-            <div {class} data-compared="">
-                <p class="c-2">{ sentence(&c.question) }</p>
-                if !c.said.is_empty() && !right
-                    { <p><b>{ text!(tongue => "page.you-said") }</b>{ sentence(&c.said) }</p> }
-                <p><b>{ text!(tongue => "page.happened") }</b>{ sentence(&c.happened) }</p>
-                if right { <p class="c-ok">{ text!(tongue => "page.guessed-right") }</p> }
-            </div>
-        }
-    };
     html! {
         <div class="learnt">
-            { for step.comparisons.iter().map(compared) }
+            { for step.comparisons.iter().map(|guess| compared(tongue, guess)) }
             <p>{ sentence(&step.done) }</p>
             { for step.checks.iter().filter(|line| line.aim).map(|line| html! {
                 <p data-aim=""><b>{ aim(tongue, line) }</b>{ sentence(&line.text) }</p>

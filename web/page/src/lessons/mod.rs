@@ -9,9 +9,9 @@ pub(crate) mod progress;
 pub(crate) use wire::lessons::{Listed, known, list};
 
 use crate::storage::{self, Attempts, Slot};
-use course::{ENTRANCE, is_error, is_night};
+use course::{ENTRANCE, Topics, is_error, is_night};
 use lesson::Course;
-use lesson::format::course::{Route, our_file};
+use lesson::format::course::{Route, Unit, our_file};
 use lesson::work::Head;
 use locale::Tongue;
 use wire::lessons::{editions, file_today, ours};
@@ -39,13 +39,49 @@ pub(crate) fn meant(file: &str) -> &str {
 }
 
 /// The lessons of these files.
-pub(crate) fn all_of(files: &[&str]) -> Vec<&'static Listed> {
+fn all_of(files: &[&str]) -> Vec<&'static Listed> {
     files.iter().filter_map(|file| find(file)).collect()
 }
 
 /// The lessons of a route of the open course.
 pub(crate) fn along(route: &Route) -> Vec<&'static Listed> {
     all_of(&course().along(route))
+}
+
+/// Whether a route has an order of its own, in which this lesson stands.
+pub(crate) fn is_listed_by(route: &Route, lesson: &Listed) -> bool {
+    !route.further.is_empty() && along(route).contains(&lesson)
+}
+
+/// The place of the route that has a lesson which no unit has.
+pub(crate) fn only_route(lesson: &Listed) -> Option<usize> {
+    let mut routes = course().routes.iter();
+    routes.position(|route| !is_in_course(lesson) && is_listed_by(route, lesson))
+}
+
+/// Lessons that are counted together: a unit, a route or the whole course.
+#[derive(PartialEq, Eq)]
+pub(crate) struct Stretch {
+    pub(crate) title: &'static str,
+    /// What a learner can do at its end. It may be empty.
+    pub(crate) outcome: &'static str,
+    pub(crate) lessons: Vec<&'static Listed>,
+}
+
+impl Stretch {
+    pub(crate) fn of_unit(unit: &'static Unit) -> Self {
+        let files: Vec<&str> = unit.lessons.iter().map(String::as_str).collect();
+        Self { title: &unit.title, outcome: &unit.outcome, lessons: all_of(&files) }
+    }
+
+    pub(crate) fn of_route(route: &'static Route) -> Self {
+        Self { title: &route.label, outcome: "", lessons: along(route) }
+    }
+
+    pub(crate) fn of_course() -> Self {
+        let files: Vec<&str> = course().lessons().collect();
+        Self { title: &course().title, outcome: &course().outcome, lessons: all_of(&files) }
+    }
 }
 
 /// The pages of errors. They lead into our course, so a teacher's course has none.
@@ -91,6 +127,15 @@ pub(crate) fn embedded(file: &str, tongue: Tongue) -> Option<&'static str> {
     let is_first = file_today(file, tongue) == Tongue::reader().file(ENTRANCE);
     let first = || is_first.then(|| our_file(ENTRANCE, Tongue::reader()))?;
     of_teacher(file).map(|(_, text)| text.as_str()).or_else(first)
+}
+
+/// What a lesson is about. Those of our lessons are empty until the later texts have come.
+pub(crate) fn topics(lesson: &Listed) -> Topics<'static> {
+    if let Some((_, text)) = of_teacher(lesson.file) {
+        return Topics::of(text);
+    }
+    let [_, key] = locale::lesson_keys(lesson.file);
+    Topics::from_text(locale::find(Tongue::reader(), &key).unwrap_or_default())
 }
 
 /// The lesson after this one. One outside our course leads to the guided visit, a night on call to

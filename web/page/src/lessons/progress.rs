@@ -3,8 +3,8 @@
 //! What can be handed in follows from the kept attempts. The setting `progress` also remembers
 //! ticks whose work is gone, and a SCORM package takes its score from it.
 
-use super::own_course;
-use crate::lessons;
+use crate::lessons::{self, Stretch};
+use crate::storage::Help;
 use crate::storage::portfolio::Entry;
 use crate::storage::rule::Summary;
 use lesson::format::course::Route;
@@ -17,6 +17,8 @@ use wire::lessons::Listed;
 pub(crate) struct Progress {
     /// Steps passed, by the lesson's file; a translation counts for its original.
     steps: LiteMap<String, usize>,
+    /// The help of the attempt that counts, for each lesson that it finishes.
+    help: LiteMap<&'static str, Help>,
     /// A place in the course's list of routes.
     route: Option<usize>,
 }
@@ -28,7 +30,7 @@ impl Progress {
             let (file, passed) = line.rsplit_once(' ')?;
             Some((file.to_owned(), passed.parse().ok()?))
         };
-        Self { steps: text.lines().filter_map(entry).collect(), route: None }
+        Self { steps: text.lines().filter_map(entry).collect(), ..Self::default() }
     }
 
     /// The steps that the teacher will count for these works.
@@ -42,13 +44,17 @@ impl Progress {
                 steps => lesson.scaled(*passed, steps),
             };
             ready = ready.with_steps(lesson, passed).unwrap_or(ready);
+            if let Some(help) = Help::of_finished(&entry.summary) {
+                let least = ready.help_in(lesson).map_or(help, |other| other.min(help));
+                ready.help.insert(lesson.file, least);
+            }
         }
         ready
     }
 
-    /// The same with the steps of another progress, if that is further anywhere.
+    /// The same with the steps and the help of the kept works, if they tell something new.
     pub(crate) fn with_all(&self, other: &Self) -> Option<Self> {
-        let mut all = self.clone();
+        let mut all = Self { help: other.help.clone(), ..self.clone() };
         for (file, passed) in other.steps.iter() {
             let further = lessons::find(file).and_then(|lesson| all.with_steps(lesson, *passed));
             all = further.unwrap_or(all);
@@ -72,6 +78,21 @@ impl Progress {
         lesson.steps > 0 && self.passed(lesson) == lesson.steps
     }
 
+    fn help_in(&self, lesson: &Listed) -> Option<Help> {
+        self.help.get(lesson.file).copied()
+    }
+
+    /// Whether a lesson was finished without a hint or a solution since its last start.
+    pub(crate) fn is_unaided(&self, lesson: &Listed) -> bool {
+        self.help_in(lesson) == Some(Help::NONE)
+    }
+
+    /// The one of these lessons that took the most help. Of equals it is the earliest.
+    pub(crate) fn worth_repeating(&self, all: &[&'static Listed]) -> Option<&'static Listed> {
+        let most = all.iter().rev().max_by_key(|lesson| self.help_in(lesson))?;
+        (self.help_in(most)? > Help::NONE).then_some(most)
+    }
+
     /// How many of these lessons are done.
     pub(crate) fn done_of(&self, all: &[&Listed]) -> usize {
         all.iter().filter(|it| self.is_done(it)).count()
@@ -87,37 +108,42 @@ impl Progress {
         lessons::course().routes.get(self.route?)
     }
 
-    /// The chosen route, if it has an order of its own in which this lesson stands.
+    /// The chosen route, if it has an order of its own in which this lesson stands. A lesson
+    /// outside the units belongs to its route, chosen or not.
     pub(crate) fn route_through(&self, lesson: &Listed) -> Option<&'static Route> {
-        self.route().filter(|it| !it.further.is_empty() && lessons::along(it).contains(&lesson))
+        let chosen = self.route().filter(|route| lessons::is_listed_by(route, lesson));
+        chosen.or_else(|| lessons::course().routes.get(lessons::only_route(lesson)?))
+    }
+
+    /// The lessons among which the learner meets this one.
+    pub(crate) fn stretch(&self, lesson: &Listed) -> Option<Stretch> {
+        match self.route_through(lesson) {
+            Some(route) => Some(Stretch::of_route(route)),
+            None => lessons::course().unit_of(lesson.file).map(Stretch::of_unit),
+        }
     }
 
     /// The lesson after this one on the learner's route, or else in the course.
     pub(crate) fn after(&self, file: &str) -> Option<&'static Listed> {
-        let (here, all) = (lessons::find(file)?, self.route().map(lessons::along));
+        let here = lessons::find(file)?;
+        let all = self.route_through(here).or(self.route()).map(lessons::along);
         let next = all.into_iter().flatten().skip_while(|it| *it != here).nth(1);
         next.or_else(|| lessons::after(file))
     }
 
     /// The first of these lessons that is not done, from the open one on. If none of them is open,
-    /// the search begins at the last one that was worked in.
-    pub(crate) fn next_of(
-        &self,
-        all: &[&'static Listed],
-        open: Option<&Listed>,
-    ) -> Option<&'static Listed> {
+    /// the search begins at the last one that was worked in. Skipped lessons come last.
+    fn next_of(&self, all: &[&'static Listed], open: Option<&Listed>) -> Option<&'static Listed> {
         let last = || all.iter().rposition(|it| self.passed(it) > 0);
         let from = all.iter().position(|it| Some(*it) == open).or_else(last).unwrap_or(0);
-        all[from..].iter().copied().find(|it| !self.is_done(it))
+        all[from..].iter().chain(all).copied().find(|it| !self.is_done(it))
     }
 
-    /// The lesson to go on with, on the learner's route or else in the course. Somebody who has
-    /// not begun our course has none, and chooses a route.
+    /// The lesson to go on with, on the learner's route or else in the course.
     pub(crate) fn next(&self, open: Option<&Listed>) -> Option<&'static Listed> {
-        let all = lessons::all_of(&lessons::course().lessons().collect::<Vec<_>>());
-        let is_begun = all.iter().any(|it| Some(*it) == open || self.passed(it) > 0);
-        let on_route = self.route().and_then(|route| self.next_of(&lessons::along(route), open));
-        on_route.or(self.next_of(&all, open).filter(|_| is_begun || own_course::get().is_some()))
+        let route = open.and_then(|lesson| self.route_through(lesson)).or(self.route());
+        let on_route = route.and_then(|route| self.next_of(&lessons::along(route), open));
+        on_route.or_else(|| self.next_of(&Stretch::of_course().lessons, open))
     }
 
     /// Lessons recommended before this one that are not done. The learner's route may skip some.
@@ -199,6 +225,31 @@ mod tests {
         let https = find("conexao-nao-segura");
         assert!(weekend.missing(https).is_empty() && !none.missing(https).is_empty());
         assert_eq!(none.clone().on_route(Some(99)).next(None), none.next(None));
+    }
+
+    #[test]
+    fn the_hours_lesson_leads_along_a_route_of_seven_hours_at_most() {
+        let hour = lessons::find("servicos-em-uma-hora.md").unwrap();
+        let done = Progress::default().with_steps(hour, hour.steps).unwrap();
+        let route = done.stretch(hour).unwrap().lessons;
+        assert_eq!([done.after(hour.file), done.next(Some(hour))], [Some(route[1]); 2]);
+        assert!(route.iter().map(|lesson| lesson.minutes).sum::<u32>() <= 7 * 60);
+    }
+
+    #[test]
+    fn the_lesson_that_took_most_help_is_worth_repeating() {
+        let unit = Stretch::of_unit(&lessons::course().units[0]).lessons;
+        let mut progress = Progress::default();
+        for (place, help, worth) in [
+            (0, Help::NONE, None),
+            (1, Help::HINT, Some(unit[1])),
+            (2, Help::SOLUTION, Some(unit[2])),
+            (3, Help::SOLUTION, Some(unit[2])),
+        ] {
+            progress.help.insert(unit[place].file, help);
+            assert_eq!(progress.worth_repeating(&unit), worth);
+        }
+        assert_eq!([0, 1, 4].map(|place| progress.is_unaided(unit[place])), [true, false, false]);
     }
 
     #[test]

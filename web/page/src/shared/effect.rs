@@ -2,7 +2,7 @@
 
 use super::{Custody, DropTarget, Intent, Model, Place};
 use crate::platform::dom::Part;
-use crate::storage::{Pieces, Slot, Unsaved};
+use crate::storage::{Help, Pieces, Slot, Unsaved};
 use api::Release;
 use author::namesake;
 use lesson::work::Student;
@@ -32,6 +32,10 @@ pub(crate) enum Effect {
     Language(Tongue),
     /// A setting shall be remembered: its name, its value.
     Keep(&'static str, String),
+    /// The open attempt has taken more help.
+    KeepHelp(Help),
+    /// The kept attempts are to be counted, for a lesson's ending.
+    CountWorks,
     Copy(String),
     Download {
         name: String,
@@ -92,7 +96,7 @@ pub(crate) enum Keeping {
     /// One work from a link or a file, to be looked at.
     OpenWork(String),
     Restart,
-    /// One of our lessons from its start, in a new draw.
+    /// A lesson of the course or a night from its start, in a new draw.
     Anew(Slot),
     BeginExam(Gate, Student),
     /// The teacher's course gives way to ours.

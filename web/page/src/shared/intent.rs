@@ -27,6 +27,8 @@ pub(crate) enum Intent {
     },
     /// The learner takes the route at this place of the course's list.
     Route(usize),
+    /// Whether the home lists all units.
+    UnfoldCourse(bool),
     /// "Continuar" below a finished step.
     TurnPage,
     /// Takes the last command back.

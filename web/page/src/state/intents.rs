@@ -32,6 +32,7 @@ impl State {
             }
             Intent::DrawNight { level, random } => self.learning.draw_night(shared, level, random),
             Intent::Route(place) => vec![self.learning.take_route(place)],
+            Intent::UnfoldCourse(is_open) => set(&mut self.learning.is_course_unfolded, is_open),
             Intent::TurnPage => self.turn_page(),
             Intent::Undo => self.go_back(Order::Undo),
             Intent::Speed(speed) => self.time.choose_speed(speed),

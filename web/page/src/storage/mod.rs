@@ -7,6 +7,7 @@
 //! |---|---|
 //! | `rule` | which attempts at a lesson stay, and which one counts; it is pure |
 //! | `attempts` | one student's attempts at one lesson, as they are stored |
+//! | `help` | how much help an attempt has taken since its start |
 //! | `open` | the lab in which this page works |
 //! | `portfolio` | all works of a student: their list, their file, and a file that comes back |
 //! | `seat` | the students who share this browser |
@@ -18,6 +19,7 @@
 pub(crate) mod attempts;
 #[cfg_attr(all(test, not(target_arch = "wasm32")), path = "terms/device.rs")]
 mod device;
+mod help;
 mod journal;
 mod open;
 pub(crate) mod portfolio;
@@ -31,6 +33,7 @@ mod terms;
 
 pub(crate) use attempts::Attempts;
 pub(crate) use device::exists;
+pub(crate) use help::Help;
 pub(crate) use journal::{Found, Journal, Pieces, Save, Unread};
 pub(crate) use open::Open;
 pub(crate) use seat::Seat;
@@ -149,6 +152,11 @@ fn json<T: Serialize + ?Sized>(value: &T) -> String {
 /// Steps passed of a lesson whose lab is kept.
 pub(crate) fn passed(slot: &Slot) -> usize {
     Journal::of(slot).passed() as usize
+}
+
+/// Whether all steps were passed in a lab that is kept.
+pub(crate) fn is_finished(slot: &Slot) -> bool {
+    Journal::of(slot).summary().is_some_and(|kept| kept.is_finished())
 }
 
 /// Whether something is kept of a lab. What it is, only [`Journal::load`] says.

@@ -1,7 +1,7 @@
 //! The lab in which this page works, and what becomes of each change that the simulator reports.
 
 use super::rule::{Note, Standing, Summary, matters};
-use super::{Attempts, Journal, Save, Seat, Slot};
+use super::{Attempts, Help, Journal, Save, Seat, Slot};
 use lesson::Work;
 use lesson::work::{Act, Record};
 
@@ -15,12 +15,15 @@ pub(crate) struct Open {
     command: String,
     /// How it stood to the student when it opened.
     standing: Standing,
+    /// The help of its [`Note`], which follows it into another slot.
+    help: Option<Help>,
 }
 
 impl Open {
     /// A lab that a journal has loaded.
     pub(crate) fn kept(journal: Journal, work: Work) -> Self {
-        Self { command: journal.about().command, standing: journal.note().standing, journal, work }
+        let Note { standing, help, .. } = journal.note();
+        Self { command: journal.about().command, standing, help, journal, work }
     }
 
     /// A free lab or somebody else's work, in the place of what its slot held.
@@ -30,14 +33,14 @@ impl Open {
             standing = Standing::Unclaimed;
         }
         journal.begin(&work, Note::of(standing));
-        Self { journal, work, command: String::new(), standing }
+        Self { journal, work, standing, ..Self::default() }
     }
 
     /// A further attempt at a lesson. It takes back no hint, no solution and no minute of an exam.
     pub(crate) fn new_attempt(seat: Seat, mut work: Work) -> Self {
         let file = work.lesson.clone();
         let attempts = Attempts { seat, file: &file };
-        let note = attempts.before_new();
+        let mut note = attempts.before_new();
         let mut journal = attempts.vacancy();
         let summary = Summary::of(&journal.slot, &work, note);
         attempts.remember_exam(&summary);
@@ -45,10 +48,11 @@ impl Open {
             let mut record = attempts.whole_record(&summary);
             record.begun = record.begun.or(work.record.begun);
             (record.student, record.last) = (work.record.student, None);
+            note.help = (Help::in_record(&record) > Help::NONE).then_some(Help::NONE);
             work.record = record;
         }
         journal.begin(&work, note);
-        Self { journal, work, ..Self::default() }
+        Self { journal, work, help: note.help, ..Self::default() }
     }
 
     pub(crate) const fn slot(&self) -> &Slot {
@@ -91,7 +95,7 @@ impl Open {
             Save::Kept | Save::Elsewhere => return None,
             Save::Full | Save::Absent => Note { taken_up_ms: i64::MAX, ..Note::of(self.standing) },
         };
-        Some(Summary::of(self.slot(), &self.work, note))
+        Some(Summary::of(self.slot(), &self.work, Note { help: self.help, ..note }))
     }
 
     /// Whether a full storage lacks steps that only this page has.
@@ -145,6 +149,14 @@ impl Open {
         }
     }
 
+    /// The student has asked for a hint or a solution.
+    pub(crate) fn keep_help(&mut self, more: Help) {
+        self.help = self.help.map(|help| help.and(more));
+        if self.journal.is_writer() {
+            self.journal.set_note(Note { help: self.help, ..self.journal.note() });
+        }
+    }
+
     fn describe(&mut self) {
         if self.exists() {
             self.journal.describe(self.is_used(), &self.command);
@@ -164,7 +176,8 @@ impl Open {
             }
         } else if self.is_attempt() {
             let mut next = self.attempts().vacancy();
-            let note = Note { taken_up_ms: self.attempts().next_date(), ..Note::default() };
+            let taken_up_ms = self.attempts().next_date();
+            let note = Note { taken_up_ms, help: self.help, ..Note::default() };
             if next.begin(&self.work, note) {
                 self.journal.hand_unsaved_to(&next);
             }

@@ -160,6 +160,24 @@ pub(crate) fn to_home(tongue: Tongue) -> Html {
     }
 }
 
+pub(crate) fn to_certificate(tongue: Tongue, class: &'static str) -> Html {
+    html! {
+        <a {class} data-certificate="" href={Place::Screen(Screen::Certificate).address()}>
+            { text!(tongue => "page.certificate.mine") }</a>
+    }
+}
+
+/// A bar for so many lessons done. The words beside it say the same.
+pub(crate) fn meter(done: usize, count: usize) -> Html {
+    let style = format!("width:{}%", done * 100 / count.max(1));
+    html! { <div class="meter" aria-hidden="true"><i {style}></i></div> }
+}
+
+/// The mark of a lesson that was finished without a hint or a solution.
+pub(crate) fn unaided(tongue: Tongue) -> Html {
+    html! { <span class="pill c-ok" data-unaided="">{ text!(tongue => "page.unaided") }</span> }
+}
+
 /// What Safari does to work that is not downloaded. `web/shelf.js` says where it holds, and the
 /// style sheet shows it there.
 pub(crate) fn seven_days(tongue: Tongue) -> Html {

@@ -131,6 +131,11 @@ impl Record {
         self.steps.iter().find(|step| step.id == id).cloned().unwrap_or_default()
     }
 
+    /// The records of the steps in which something was noted.
+    pub fn steps(&self) -> impl Iterator<Item = &StepRecord> {
+        self.steps.iter()
+    }
+
     /// The same with the hints, solutions and wrong answers of another attempt at its lesson.
     #[must_use]
     pub fn with_help_of(mut self, other: &Self) -> Self {

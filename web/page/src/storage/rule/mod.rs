@@ -3,7 +3,7 @@
 //! An attempt that continues another replaces it. Otherwise the best and the latest stay, and so
 //! does an unfinished one that she has not left herself. Nothing here touches the storage.
 
-use super::Slot;
+use super::{Help, Slot};
 use lesson::Work;
 use lesson::format::skim::Skimmed;
 use lesson::work::{self, Act, Deed, Head, Record};
@@ -46,6 +46,8 @@ pub(crate) struct Note {
     pub(super) opened_ms: i64,
     /// She has chosen to hand in this attempt of an exam.
     pub(super) is_chosen: bool,
+    /// The help since its start, if its record also holds that of earlier attempts.
+    pub(super) help: Option<Help>,
 }
 
 impl Note {
@@ -101,7 +103,7 @@ impl Summary {
         self.note.recency(&self.record)
     }
 
-    const fn is_finished(&self) -> bool {
+    pub(crate) const fn is_finished(&self) -> bool {
         self.steps > 0 && self.passed >= self.steps
     }
 

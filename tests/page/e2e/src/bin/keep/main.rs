@@ -119,7 +119,8 @@ fn in_our_course() -> Result<String> {
         shown.insert(lesson.to_owned(), work(&journey, lines)?);
     }
     journey.press("[data-lesson-menu]")?;
-    journey.press(".route [data-door]")?;
+    journey.press(".route")?;
+    journey.press("[data-go-on]")?;
     journey.wait_for_text("[data-pane=lesson] h1", "Os primeiros contêineres")?;
     let lines = ["docker run hello-word", "docker run hello-world"];
     shown.insert("conteineres&lang=pt".to_owned(), work(&journey, &lines)?);
@@ -135,11 +136,11 @@ fn in_a_teachers_course() -> Result<String> {
     let journey = Journey::start()?;
     let mut shown = Map::new();
     journey.goto(&link)?;
-    journey.press("[data-open-lesson$='leve.md']")?;
+    journey.pick("[data-open-lesson$='leve.md']")?;
     let lines = ["echo Olá > index.html", "docker config create ola index.html", "cat index.html"];
     shown.insert("redes-ii--leve".to_owned(), work(&journey, &lines)?);
     journey.press("[data-lesson-menu]")?;
-    journey.press("[data-open-lesson$='prova.md']")?;
+    journey.pick("[data-open-lesson$='prova.md']")?;
     journey.see("[data-gate]")?;
     journey.type_into("[data-gate] [name=name]", "Ana Lima")?;
     journey.type_into("[data-gate] [name=key]", &format!("ana@example.org{ENTER}"))?;

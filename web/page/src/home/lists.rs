@@ -1,0 +1,142 @@
+//! The home's lists of lessons: the current unit, the folded rest, and what a search has found.
+
+use super::{Props, search, works};
+use crate::lessons::{self, Stretch, course};
+use crate::shared::{Intent, Place};
+use crate::storage::Slot;
+use crate::storage::portfolio::Entry;
+use crate::storage::rule::Summary;
+use crate::widgets::{coloured, meter, unaided};
+use locale::{say, text};
+use web_sys::Element;
+use wire::lessons::Listed;
+use yew::prelude::*;
+
+/// The unit or the route of the next lesson, and below it all the others in a fold.
+pub(super) fn units(props: &Props, next: Option<&Listed>) -> Html {
+    let tongue = props.tongue;
+    let current = next.and_then(|lesson| props.progress.stretch(lesson));
+    let units = course().units.iter().map(Stretch::of_unit);
+    let others = units.filter(|unit| Some(unit) != current.as_ref());
+    let mut folded: Vec<Html> = others.map(|unit| stretch(props, &unit)).collect();
+    let errors: Vec<&Listed> = lessons::errors().collect();
+    folded.extend(list(text!(tongue => "page.home.errors"), None, rows(props, &errors)));
+    let ontoggle = props.dispatch.reform(|event: Event| {
+        Intent::UnfoldCourse(event.target_unchecked_into::<Element>().has_attribute("open"))
+    });
+    html! {
+        <>
+            { current.map(|current| stretch(props, &current)) }
+            { outside_course(props) }
+            if !folded.is_empty() {
+                <details class="tucked" open={props.is_unfolded} {ontoggle}>
+                    <summary>{ text!(tongue => "page.home.rest") }</summary>
+                    <div class="units">{ for folded }</div>
+                </details>
+            }
+        </>
+    }
+}
+
+/// The lessons that fit a search, if any does.
+pub(super) fn found(props: &Props, sought: &str) -> Option<Html> {
+    list(text!(props.tongue => "page.home.found"), None, rows(props, &search::lessons(sought)))
+}
+
+/// How many of some lessons are done, and how long they all take.
+pub(super) fn tally(props: &Props, all: &[&Listed]) -> String {
+    let (tongue, done) = (props.tongue, props.progress.done_of(all));
+    let mut said = say!(tongue => "page.home.unit", done, count = all.len());
+    if let minutes @ 1.. = all.iter().map(|lesson| lesson.minutes).sum::<u32>() {
+        let (hours, minutes) = (minutes / 60, format!("{:02}", minutes % 60));
+        said += &say!(tongue => "page.home.time", hours, minutes);
+    }
+    said
+}
+
+fn stretch(props: &Props, Stretch { title, lessons, .. }: &Stretch) -> Html {
+    let done = props.progress.done_of(lessons);
+    let progress = html! {
+        <>
+            <p class="c-2 small tn">{ tally(props, lessons) }</p>
+            { (done > 0).then(|| meter(done, lessons.len())) }
+        </>
+    };
+    list(title, Some(progress), rows(props, lessons)).unwrap_or_default()
+}
+
+/// Lessons outside the course are listed once somebody has worked in them.
+fn outside_course(props: &Props) -> Option<Html> {
+    let mut rows = Vec::new();
+    for lesson in lessons::list().iter().filter(|lesson| props.progress.passed(lesson) > 0) {
+        let is_apart = course::is_night(lesson.file) || course::is_error(lesson.file);
+        if !is_apart && props.progress.stretch(lesson).is_none() {
+            rows.push(row(props, lesson));
+        }
+    }
+    rows.extend(props.kept.lessons.iter().map(|attempt| kept(props, attempt)));
+    list(text!(props.tongue => "page.home.others"), None, rows)
+}
+
+fn list(heading: &str, progress: Option<Html>, rows: Vec<Html>) -> Option<Html> {
+    if rows.is_empty() {
+        return None;
+    }
+    Some(html! {
+        <section class="unit"><h3>{ heading }</h3>{ progress }<ol>{ for rows }</ol></section>
+    })
+}
+
+fn rows(props: &Props, all: &[&'static Listed]) -> Vec<Html> {
+    all.iter().map(|lesson| row(props, lesson)).collect()
+}
+
+/// A lesson outside the course, with the steps of the attempt that counts.
+fn kept(props: &Props, attempt: &Summary) -> Html {
+    let slot = Slot::Lesson(attempt.slot.file().to_owned());
+    let counts = |entry: &&Entry| entry.counts && entry.summary.is_same_lesson(attempt);
+    let best = props.kept.works.iter().find(counts).map_or(attempt, |entry| &entry.summary);
+    let steps =
+        (best.passed > 0 && best.steps > 0).then(|| format!("{}/{}", best.passed, best.steps));
+    html! {
+        <li key={slot.key()}><a class="item" data-open-lesson={slot.key()}
+            href={Place::Lab(slot.clone()).address()}>
+            { coloured("c-3", "book", 15) }
+            <span class="grow">{ works::title(props.tongue, attempt) }</span>
+            <small class="c-3 tn">{ steps }</small></a></li>
+    }
+}
+
+/// A lesson in a list.
+fn row(props: &Props, lesson: &'static Listed) -> Html {
+    let tongue = props.tongue;
+    let untranslated = lesson.nearest(tongue) != tongue && lessons::known(lesson.file);
+    let passed = props.progress.passed(lesson);
+    let (class, sign, said) = match passed {
+        _ if props.progress.is_done(lesson) => ("c-ok", "c-done", text!(tongue => "page.met")),
+        0 => ("c-3", "c-todo", ""),
+        _ => ("c-warn", "c-part", text!(tongue => "page.part")),
+    };
+    // A tick outlasts its work, and must not promise a grade then.
+    let lack = match props.kept.ready.passed(lesson) {
+        ready if ready >= passed => None,
+        0 => Some(say!(tongue => "page.home.no-work")),
+        ready => Some(say!(tongue => "page.home.less-work", ready, steps = lesson.steps)),
+    };
+    let part = (1..lesson.steps).contains(&passed).then(|| format!("{passed}/{}", lesson.steps));
+    let minutes = (lesson.minutes > 0).then(|| format!("{} min", lesson.minutes));
+    let facts: Vec<String> = part.into_iter().chain(minutes).collect();
+    html! {
+        <li key={lesson.file}><a class="item" data-open-lesson={lesson.file}
+            aria-current={(lessons::find(&props.file) == Some(lesson)).then_some("true")}
+            href={Place::lesson(lesson.file).address()}>
+            { coloured(class, sign, 15) }<span class="vh">{ said }</span>
+            <span class="grow">{ lesson.title() }
+                if let Some(lack) = lack { <small class="c-warn" data-lack="">{ lack }</small> }
+            </span>
+            { props.progress.is_unaided(lesson).then(|| unaided(tongue)) }
+            if untranslated { <span class="pill">{ text!(tongue => "page.untranslated") }</span> }
+            <small class="c-3 tn">{ facts.join(" · ") }</small>
+        </a></li>
+    }
+}

@@ -1,0 +1,114 @@
+//! What a reader looks for finds its lesson among the first three results.
+
+use super::{Entry, ranked, searched};
+use course::Topics;
+use lesson::Course;
+use locale::Tongue;
+
+/// The headings of the page "Serviço" of sposigor's course, and some commands.
+const SOUGHT: [(&str, &str); 12] = [
+    ("Serviço", "servicos-em-uma-hora"),
+    ("Routing Mesh", "malha-todo-no-responde"),
+    ("Gerente", "de-um-para-tres-gerentes"),
+    ("Criando Gerentes", "de-um-para-tres-gerentes"),
+    ("Raft na prática", "eleicao-do-lider"),
+    ("Removendo Gerentes", "remover-gerente"),
+    ("Restrição de Serviços", "constraints"),
+    ("Replicas", "replicas-e-scale"),
+    ("docker service scale", "replicas-e-scale"),
+    ("docker node demote", "remover-gerente"),
+    ("--force-new-cluster", "perder-o-quorum"),
+    ("docker swarm unlock", "trancar-o-swarm"),
+];
+
+/// The lesson that teaches each term of the glossary (model-labelled).
+const TAUGHT: &[(&str, &[&str])] = &[
+    ("conteineres", &["contêiner", "kernel", "publicar", "log"]),
+    ("imagens-e-tags", &["imagem", "tag", "registry", "camada"]),
+    ("um-dockerfile", &["Dockerfile", "variável de ambiente"]),
+    ("volumes-e-redes", &["volume", "bind mount", "endereço IP"]),
+    ("compose", &["Compose", "YAML"]),
+    ("visita-guiada", &["swarm", "nó", "serviço", "tarefa", "cluster", "orquestrador"]),
+    ("init-e-o-endereco", &["daemon"]),
+    ("workers-e-tokens", &["trabalhador", "token"]),
+    ("run-e-service", &["contêiner avulso"]),
+    ("servico-e-convergencia", &["estado desejado", "convergir", "declarativo"]),
+    (
+        "malha-todo-no-responde",
+        &["requisição", "malha de roteamento", "ingress", "balanceamento de carga"],
+    ),
+    ("auto-recuperacao", &["autorrecuperação", "alta disponibilidade"]),
+    ("replicas-e-scale", &["réplica", "escalar"]),
+    ("primeira-stack", &["stack", "deploy"]),
+    ("rolling-update", &["atualização", "rollback"]),
+    ("atualizar-sem-derrubar", &["health check"]),
+    ("a-imagem-certa", &["digest"]),
+    ("overlay-e-dns", &["overlay", "DNS", "IP virtual", "descoberta de serviços"]),
+    ("secrets-e-configs", &["secret", "config"]),
+    ("drain-e-pause", &["drenar"]),
+    ("servico-global", &["serviço global"]),
+    ("constraints", &["restrição", "rótulo"]),
+    ("quanto-cabe-em-um-no", &["reserva", "limite"]),
+    ("jobs", &["job"]),
+    ("de-um-para-tres-gerentes", &["gerente", "tolerância a falhas"]),
+    ("eleicao-do-lider", &["líder", "Raft", "consenso"]),
+    ("perder-o-quorum", &["quórum"]),
+    ("backup-e-restauracao", &["backup"]),
+    ("trancar-o-swarm", &["autolock"]),
+    ("as-portas-do-swarm", &["firewall"]),
+    ("conexao-nao-segura", &["domínio", "proxy reverso", "certificado"]),
+    ("not-found-e-bad-gateway", &["router"]),
+    ("atualizei-e-perdi-os-dados", &["dump"]),
+    ("imagem-de-producao", &["estágio"]),
+    ("antes-de-abrir-ao-publico", &["SSH", "chave SSH"]),
+    ("o-servidor-sumiu", &["cron"]),
+    ("saber-antes-do-cliente", &["sonda"]),
+    ("projeto-final", &["ensaio"]),
+    ("revisao-dos-gerentes", &["plantão"]),
+];
+
+/// The entries as the published catalogue of a language gives them.
+fn entries(tongue: Tongue) -> Vec<Entry> {
+    let mut all = Vec::new();
+    for lesson in searched() {
+        let text = course::text(&tongue.file(lesson.file)).unwrap();
+        let unit = Course::ours(tongue).unit_of(lesson.file).map_or("", |unit| &unit.title);
+        let (title, topics) = (course::field(text, "title").unwrap(), Topics::of(text).to_text());
+        all.push(Entry::new(lesson, title, unit, &Topics::from_text(&topics)));
+    }
+    all
+}
+
+/// The first three results, if the wanted lesson is not among them.
+fn miss(entries: &[Entry], tongue: Tongue, sought: &str, wanted: &str) -> Option<String> {
+    let found = ranked(entries, &Course::ours(tongue).glossary, sought);
+    let first: Vec<&str> = found.iter().take(3).map(|lesson| lesson.file).collect();
+    (!first.contains(&&*format!("{wanted}.md"))).then(|| format!("{sought}: {first:?}"))
+}
+
+#[test]
+fn a_heading_or_a_command_finds_its_lesson_and_another_subject_finds_none() {
+    let (tongue, entries) = (Tongue::Portuguese, entries(Tongue::Portuguese));
+    let misses =
+        SOUGHT.iter().filter_map(|(sought, wanted)| miss(&entries, tongue, sought, wanted));
+    assert_eq!(Vec::from_iter(misses), [""; 0]);
+    for other in ["kubernetes", "o xadrez de 1972", "?!"] {
+        assert_eq!(ranked(&entries, &[], other).len(), 0, "{other}");
+    }
+}
+
+#[test]
+fn each_term_of_the_glossary_finds_its_lesson_in_each_language() {
+    let originals = &Course::ours(Tongue::Portuguese).glossary;
+    let mut misses = Vec::new();
+    for &tongue in Tongue::ALL {
+        let entries = entries(tongue);
+        for (original, term) in originals.iter().zip(&Course::ours(tongue).glossary) {
+            let is_form = |word: &&str| original.words.iter().any(|form| form == word);
+            let row = TAUGHT.iter().find(|(_, terms)| terms.iter().any(is_form));
+            let wanted = row.map_or("no row", |(lesson, _)| lesson);
+            misses.extend(term.words.iter().find_map(|form| miss(&entries, tongue, form, wanted)));
+        }
+    }
+    assert!(originals.len() > 60 && misses.is_empty(), "{}", misses.join("\n"));
+}
