@@ -78,7 +78,7 @@ fn common_rules_answer_what_the_step_does_not() {
     let (_, said) = act(&mut lab, "node1", "docker service ps web.1");
     assert!(said.starts_with("`web.1` é uma tarefa."), "{said}");
     let (_, said) = act(&mut lab, "node1", "docker service create -d --name x -p 8080:8080 nginx");
-    assert_eq!(said, "Ainda não.", "8080:8080 is not the wrong way round");
+    assert!(!said.contains("trocadas") && said.contains("`web` publica `80:8080`"), "{said}");
 }
 
 /// Whether a rule of a lesson of Docker 29 answers the last of some lines.
@@ -438,7 +438,9 @@ fn the_page_names_the_word_that_differs_from_the_solution() {
         ```solution\nroot@node1 $ docker network create -d overlay loja\n```\n";
     let mut lab = begin("pt-BR", step);
     give(&mut lab, line("docker network create -d overlay lojas"), 70);
-    assert_eq!(shown(&lab), "Falta a rede. Você escreveu `lojas`, e o passo usa `loja`.");
+    let told = "A rede ficou com o nome `lojas`, e o passo pede `loja`. \
+        Remova com `docker network rm lojas` e crie de novo.";
+    assert_eq!(shown(&lab), told);
 }
 
 #[test]

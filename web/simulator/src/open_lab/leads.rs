@@ -67,6 +67,6 @@ fn first_cause<'s>(
 }
 
 fn reason(player: &Player, desk: &Desk, place: usize) -> Option<Lead> {
-    let (_, reason) = player.line(place, desk);
+    let reason = player.told_reason(place, desk);
     Some(reason?.text()).filter(|text| !text.is_empty()).map(Lead::Reason)
 }

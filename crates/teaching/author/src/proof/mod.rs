@@ -486,7 +486,7 @@ fn with_noise(solution: &Transcript, desk: &Desk) -> Transcript {
     Transcript { entries }
 }
 
-/// A wrong way must not pass, unless the harm it did stands there, and a rule must answer it.
+/// A wrong way must not pass, unless the harm it did stands there, and its cause must be named.
 fn wrong_ways(
     step: &Step,
     index: usize,
@@ -498,7 +498,6 @@ fn wrong_ways(
         let place = wrong.entries.first().map_or(step.place, |e| e.place);
         let run = solved.branch_with_advice(wrong, WRONG_MS);
         needed.see(&run, wrong, WRONG_MS);
-        let answers = |from| matches!(from, MessageFrom::Rule | MessageFrom::Common);
         if let Some(place) = run.endless {
             endless_line(place, found);
         } else if run.passed.is_some() && harm(step, &run, index).is_none() {
@@ -508,7 +507,7 @@ fn wrong_ways(
                 more = cause::lax(step)
             );
             found.error(place, "P205", say!("proof.wrong-way-passes"), help);
-        } else if !run.messages.iter().any(|m| answers(m.from)) {
+        } else if !run.messages.iter().any(|said| run.player.has_named_cause_since(said)) {
             let message = match run.messages.last() {
                 Some(said) => say!("proof.no-rule", message = said.text),
                 None => say!("proof.no-rule-and-no-message"),

@@ -173,7 +173,7 @@ impl<'a> Scene<'a> {
     }
 
     /// `wanted` is the text of `value`, which the caller looks up once for all objects.
-    fn holds(
+    pub(crate) fn holds(
         &self,
         fact: &Fact<'_>,
         field: &str,

@@ -116,7 +116,7 @@ impl Sent {
 
 impl Scene<'_> {
     /// Whether one of the scene's commands has sent such a request.
-    pub(super) fn has_visited(&self, visit: &Visit) -> bool {
+    pub(crate) fn has_visited(&self, visit: &Visit) -> bool {
         self.done.iter().flat_map(|done| &done.sent).any(|sent| {
             self.is_addressed(sent, visit)
                 && visit.by.as_ref().is_none_or(|by| self.is_served(sent, by))

@@ -7,6 +7,7 @@ use crate::checks::capture::fits;
 use crate::checks::claim::{Claim, Cmp, Reference, Rule, Value};
 use crate::checks::errors;
 use crate::checks::reference::fill;
+use crate::coaching::failure::other_daemon;
 use crate::coaching::slip::slip;
 use crate::coaching::waiting::{INTERRUPTED, found_no_machine, unanswered};
 use crate::format::diagnostic::{Diagnostic, Findings};
@@ -90,7 +91,10 @@ pub fn of_line(
         exit if exit == INTERRUPTED || found_no_machine(desk, &line.terminal) => {
             unanswered(desk, &line.terminal, &line.line, tongue)
         }
-        _ => last.and_then(|last| slip(last, desk.view().release, tongue)),
+        _ => last.and_then(|last| {
+            other_daemon(last, desk.view(), tongue)
+                .or_else(|| slip(last, desk.view().release, tongue))
+        }),
     };
     own.or_else(|| meaning(tongue, &line.machine, &line.screen, &desk.kinds_in(&line.screen)))
 }

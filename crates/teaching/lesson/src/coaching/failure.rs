@@ -1,7 +1,34 @@
 //! Quotes the reason for which a command failed.
 
+use crate::checks::errors;
+use api::NodeRole;
+use lab::View;
 use locale::{Tongue, say};
 use shell::Finished;
+
+/// What was accepted wrote a name or an ID, even if it ended badly.
+pub(crate) fn is_refused(command: &Finished) -> bool {
+    command.failed() && command.stdout.trim().is_empty()
+}
+
+/// Whether Docker has refused a command before it looked at what that asks for.
+pub(crate) fn is_unheard(command: &Finished) -> bool {
+    const REFUSALS: [&str; 3] =
+        ["not a swarm manager", "needs to be unlocked", "swarm does not have a leader"];
+    REFUSALS.iter().any(|refusal| command.stderr.contains(refusal))
+        || errors::is(&command.kinds, "no-daemon", None).is_some()
+}
+
+/// The sentence for a worker's refusal on a machine that is none.
+pub(crate) fn other_daemon(command: &Finished, view: &View, tongue: Tongue) -> Option<String> {
+    let machine = view.machine(&command.machine)?;
+    let is_remote = command.stderr.contains("Worker nodes can't")
+        && machine.role != Some(NodeRole::Worker)
+        && machine.raft.is_some() == machine.role.is_some()
+        && command.words.first().is_some_and(|program| program == "docker")
+        && !command.words.iter().any(|word| word == "--force-new-cluster");
+    is_remote.then(|| say!(tongue => "coach.slip.other-daemon", machine = machine.name))
+}
 
 /// The sentence that quotes an error which no rule knows.
 pub(crate) fn failure(last: &Finished, tongue: Tongue) -> Option<String> {
@@ -34,7 +61,10 @@ fn refusal(finished: &Finished) -> Option<String> {
     };
     let lines = finished.stderr.lines().filter(|line| !line.trim().is_empty());
     let mut lines = lines.filter(|line| !on_the_way(line));
-    let line = lines.clone().find(|line| line.contains("rror")).or_else(|| lines.next());
+    let line = lines
+        .clone()
+        .find(|line| line.to_ascii_lowercase().contains("error"))
+        .or_else(|| lines.next());
     let line = line?;
     let line = ["desc = ", "from daemon: ", "Error: "]
         .iter()

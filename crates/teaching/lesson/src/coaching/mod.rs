@@ -3,6 +3,7 @@
 pub(crate) mod absent;
 pub mod common;
 pub(crate) mod contrast;
+pub(crate) mod difference;
 pub mod explain;
 pub(crate) mod failure;
 pub mod file_error;

@@ -219,6 +219,19 @@ impl Player {
         self.coach.later
     }
 
+    /// Like the reason of [`Self::line`], in the sentences that a student reads.
+    #[must_use]
+    pub fn told_reason(&self, index: usize, world: &dyn World) -> Option<Reason> {
+        reason::told_of_open(&self.judge, index, world)
+    }
+
+    /// Whether a message, or one after it, tells what is wrong and not only what is still open.
+    #[must_use]
+    pub fn has_named_cause_since(&self, message: &Message) -> bool {
+        matches!(message.from, MessageFrom::Rule | MessageFrom::Common | MessageFrom::Precondition)
+            || self.coach.last_cause >= message.number
+    }
+
     /// Whether a failed request may show only what its client saw: in an exam, under `clues: no`,
     /// and until the graded questions of the open step are answered rightly.
     #[must_use]

@@ -57,6 +57,13 @@ fn wait_that_ends_without_a_route() {
 }
 
 #[test]
+fn other_daemon() {
+    let mut learner = Learner::new(PAIR, &step("a", OPEN, ""));
+    has(learner.types_on("node2", "docker service ls"), "node2 is a worker");
+    has(learner.types("DOCKER_HOST=ssh://node2 docker service ls"), "not from node1's");
+}
+
+#[test]
 fn missing_name() {
     let mut learner = with_rules("when ran \"docker *\" -> Mine.");
     has(learner.types("docker service ps"), "at the end, after the options");
@@ -103,7 +110,7 @@ fn rule_of_the_step() {
 #[test]
 fn on_the_way() {
     let mut learner = Learner::new(MANAGER, &step("a", &format!("{OPEN}\nvolume vb exists"), ""));
-    assert_eq!(learner.clone().types("docker volume create va"), "Not yet.");
+    assert_eq!(learner.clone().types("touch a"), "Not yet.");
     assert_eq!(learner.types("docker volume create vb"), "");
     assert_eq!(learner.waits(61), "Not yet.");
 }

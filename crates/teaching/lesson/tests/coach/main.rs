@@ -3,6 +3,7 @@
 #![allow(clippy::unwrap_used, reason = "what is not there is a failed test")]
 
 mod advisers;
+mod differences;
 mod namesakes;
 mod nights;
 mod warnings;

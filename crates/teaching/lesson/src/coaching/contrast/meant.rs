@@ -30,7 +30,12 @@ pub(super) fn commands(step: &Step, scene: &Scene<'_>) -> Vec<Meant> {
     let all = entries.flat_map(|entry| match &entry.action {
         Action::Command { machine, text } => simple(&scene.fill(machine), &scene.fill(text)),
         Action::Verb(
-            verb @ (Verb::PowerOff(_) | Verb::PowerOn(_) | Verb::Cut(_) | Verb::Heal(_)),
+            verb @ (Verb::PowerOff(_)
+            | Verb::PowerOn(_)
+            | Verb::Cut(_)
+            | Verb::Heal(_)
+            | Verb::Close(..)
+            | Verb::Open(..)),
         ) => simple("", &scene.fill(&verb.typed(scene.tongue).unwrap_or_default())),
         Action::Verb(_) | Action::Answer { .. } => Vec::new(),
     });

@@ -1,6 +1,7 @@
 //! Compares an attempt that led nowhere with the step's solutions. A small difference is the likely
 //! mistake, whether or not a rule foresaw it.
 
+pub(crate) mod deed;
 mod meant;
 mod pair;
 
@@ -39,9 +40,13 @@ impl Contrast {
         Self { sentence, words: words.iter().map(|word| (*word).to_owned()).collect(), weight }
     }
 
+    pub(crate) fn is_said_in(&self, message: &str) -> bool {
+        self.words.iter().all(|word| message.contains(word))
+    }
+
     /// The sentence to put behind a message that does not say the same.
     pub(crate) fn remark(&self, message: &str, from: MessageFrom) -> Option<String> {
-        let is_news = !self.words.iter().all(|word| message.contains(word));
+        let is_news = !self.is_said_in(message);
         let adds = from == MessageFrom::Common && self.weight >= Weight::Likely
             || from == MessageFrom::Rule && self.weight >= Weight::Sure;
         (from == MessageFrom::Assertion || adds && is_news).then(|| format!(" {}", self.sentence))

@@ -1,13 +1,14 @@
 //! The kinds of difference between a typed command and those of the solutions.
 
+use super::deed::name_of;
 use super::meant::{Meant, commands, difference, simple, split};
 use super::{Contrast, Weight};
 use crate::checks::eval::Scene;
 use crate::checks::sight::SHORT_ID;
+use crate::coaching::difference::readable;
 use crate::coaching::slip::{PATHS, path_of};
 use crate::format::diagnostic::distance;
 use crate::format::lesson::Step;
-use crate::format::markdown::plain_blocks;
 use locale::{Tongue, say};
 use shell::Finished;
 
@@ -23,20 +24,18 @@ pub(super) fn contrast(last: &Finished, step: &Step, scene: &Scene<'_>) -> Optio
     if last.words.first()? == "sed" {
         return None;
     }
-    let text = scene.fill(&plain_blocks(&step.body));
+    let text = readable(step, scene);
     let mut all = commands(step, scene);
-    if !last.failed() {
-        let earlier = scene.done.iter().map(|done| &done.finished);
-        let earlier =
-            Vec::from_iter(earlier.filter(|own| own.number != last.number && !own.failed()));
-        if goes_own_way(last, &earlier, &all) {
-            return None;
-        }
-        // What was done already is not what this command should have been.
-        all.retain(|meant| {
-            !earlier.iter().any(|own| own.machine == meant.machine && own.words == meant.words)
-        });
+    let earlier = scene.done.iter().map(|done| &done.finished);
+    let earlier = Vec::from_iter(earlier.filter(|own| own.number != last.number && !own.failed()));
+    if !last.failed() && goes_own_way(last, &earlier, &all) {
+        return None;
     }
+    // What was done already is not what this command should have been.
+    all.retain(|meant| {
+        let is_done = |own: &&Finished| own.machine == meant.machine && own.words == meant.words;
+        meant.words == last.words || !earlier.iter().any(is_done)
+    });
     let pair = Pair { last, all, text, free: &step.check.free, scene, tongue: scene.tongue };
     let same = |meant: &&Meant| difference(&last.words, &meant.words) == Default::default();
     let same: Vec<&Meant> = pair.all.iter().filter(same).collect();
@@ -44,10 +43,14 @@ pub(super) fn contrast(last: &Finished, step: &Step, scene: &Scene<'_>) -> Optio
     slip.or_else(|| match same.as_slice() {
         [] => [
             Pair::help,
+            Pair::late_option,
             Pair::torn,
             Pair::misspelt,
             Pair::loose,
             Pair::other_command,
+            Pair::without_group,
+            Pair::outside_container,
+            Pair::similar_elsewhere,
             Pair::other_words,
         ]
         .iter()
@@ -180,6 +183,18 @@ impl Pair<'_> {
         })
     }
 
+    /// An option of the solution that stands behind the container's program, which then gets it.
+    fn late_option(&self) -> Option<Contrast> {
+        let typed = docker::parts(&self.last.words)?;
+        let (image, program) = typed.args.split_first()?;
+        let meant = self.of_command().filter_map(|meant| docker::parts(&meant.words));
+        let mut options =
+            meant.flat_map(|meant| meant.flags).map(|flag| ["--", flag.long].concat());
+        let option = options.find(|own| program.contains(own))?;
+        let sentence = say!(self.tongue => "coach.misread.late-option", option, image);
+        Some(Contrast::new(Weight::Slip, &[&format!("`{option}`")], sentence))
+    }
+
     /// A value of the solution without its option.
     fn loose(&self) -> Option<Contrast> {
         let typed = docker::canonical(&self.last.words)?.words;
@@ -210,6 +225,36 @@ impl Pair<'_> {
             (unlike == 1 && fits && is_new && (own.last() == right.last() || typed.len() > 4))
                 .then(|| self.instead(Weight::Likely, &own.join(" "), &right.join(" ")))
         })
+    }
+
+    /// A refused command that is one of the solution's without its group: `docker ps web`.
+    fn without_group(&self) -> Option<Contrast> {
+        let typed = self.last.words.get(1..).filter(|_| self.last.failed())?;
+        let meant = self.all.iter().find(|meant| meant.words.get(2..) == Some(typed))?;
+        let word = meant.words.get(1).filter(|word| is_command(word))?;
+        let sentence = say!(self.tongue => "coach.contrast.left-out", word);
+        Some(Contrast::new(Weight::Slip, &[word], sentence))
+    }
+
+    /// A program that the solutions run only in a container, typed at the machine.
+    fn outside_container(&self) -> Option<Contrast> {
+        let typed = &self.last.words;
+        let has_inside = |meant: &Meant| {
+            matches!(name_of(&meant.words).as_str(), "docker exec" | "docker run")
+                && meant.words.ends_with(typed)
+        };
+        let program = typed.first().filter(|_| self.of_command().next().is_none())?;
+        self.all.iter().any(has_inside).then(|| {
+            let sentence = say!(self.tongue => "coach.contrast.outside", program);
+            Contrast::new(Weight::Likely, &["docker exec"], sentence)
+        })
+    }
+
+    /// The solutions' command but for one word, in another terminal. That word matters less.
+    fn similar_elsewhere(&self) -> Option<Contrast> {
+        let similar: Vec<&Meant> = self.of_command().collect();
+        let (extra, lacking) = difference(&self.last.words, &similar.first()?.words);
+        self.elsewhere(&similar).filter(|_| extra.len() + lacking.len() == 1)
     }
 
     /// The right command in another terminal than the text names.
@@ -302,12 +347,13 @@ impl Pair<'_> {
     }
 
     fn replaced(&self, typed: &str, meant: &str) -> Option<Contrast> {
-        // The text spells small numbers out.
+        // The text spells a number of replicas out. Any other may be for the student to find.
+        let scales = self.last.words.iter().any(|word| word == "scale" || word == "--replicas");
         let mut parts = meant.split([':', '=', ',']);
         if !self.last.failed() && self.may_mean_the_same(typed, meant) {
             return None;
         }
-        if parts.all(|part| self.names(part) || part.parse::<u8>().is_ok()) {
+        if parts.all(|part| self.names(part) || scales && part.parse::<u8>().is_ok()) {
             let is_asked = self.names(meant)
                 && !meant.starts_with('-')
                 && (self.last.failed() || !self.names(typed));

@@ -2,13 +2,13 @@
 //!
 //! An adviser changes nothing. Each has a test of its name in `tests/coach/advisers.rs`.
 
-use super::reason::{hides_request, spoiling_line};
+use super::reason::{hides_request, holds_by_now, spoiling_line};
 use super::situation::{Advice, Situation};
 use super::{FORGOTTEN_MS, SOON_MS};
 use crate::checks::claim::{Claim, Loss, Rule, Value};
 use crate::checks::errors;
 use crate::checks::subject::Subject;
-use crate::coaching::failure::failure;
+use crate::coaching::failure::{self, failure};
 use crate::coaching::misread::misread;
 use crate::coaching::slip::{missing, slip, unknown_flag};
 use crate::coaching::waiting::{INTERRUPTED, found_no_machine, unanswered};
@@ -27,6 +27,7 @@ const ADVISERS: &[Adviser] = &[
     gone_image,
     // A refusal is told before anything about the step.
     interrupted_wait,
+    other_daemon,
     missing_name,
     foreseen_refusal,
     slip_of_the_hand,
@@ -84,6 +85,12 @@ fn interrupted_wait(situation: &Situation<'_>) -> Option<Advice> {
         Some(fit) => Advice::Rule(MessageFrom::Rule, fit),
         None => Advice::Say(MessageFrom::Common, why),
     })
+}
+
+/// The client has spoken to another machine, of which the rules know nothing.
+fn other_daemon(situation: &Situation<'_>) -> Option<Advice> {
+    let text = failure::other_daemon(situation.refused?, situation.world.view(), situation.tongue)?;
+    Some(Advice::Say(MessageFrom::Common, text))
 }
 
 /// A name that nothing has is what went wrong, whatever the command was for.
@@ -154,10 +161,13 @@ fn on_the_way(situation: &Situation<'_>) -> Option<Advice> {
     (situation.is_forward || situation.is_expected).then(|| remind_later(situation))
 }
 
-/// Any common rule fits. In a mystery, those about the cluster alone would be clues.
+/// Any common rule fits. In a mystery, those about the cluster alone would be clues. No common
+/// rule knows a solution's command better than its lesson does.
 fn common_rule(situation: &Situation<'_>) -> Option<Advice> {
     let is_mystery = situation.judge.lesson.is_mystery;
-    let fit = situation.common_rule(|rule| !is_mystery || explains_refusal(rule))?;
+    let is_right = situation.is_of_solution && !situation.has_failed();
+    let fit = situation
+        .common_rule(|rule| if explains_refusal(rule) { !is_right } else { !is_mystery })?;
     Some(Advice::Rule(MessageFrom::Common, fit))
 }
 
@@ -231,6 +241,9 @@ fn patience(situation: &Situation<'_>) -> Option<Advice> {
 /// The first open line says what it needs.
 fn open_line(situation: &Situation<'_>) -> Option<Advice> {
     let (index, line) = situation.open_line()?;
+    if holds_by_now(line, &situation.scene()) {
+        return Some(Advice::Wait { ms: FORGOTTEN_MS });
+    }
     let text = situation.reason(index, line).text();
     // What holds already only has to go on, and then there may be more to do.
     let holds = situation.judge.lines.get(index).is_some_and(|line| line.holds_since.is_some());

@@ -2,10 +2,9 @@
 
 use super::advisers::advise;
 use super::situation::{Advice, Situation};
-use super::{Coach, FORGOTTEN_MS, Ground, SOON_MS, after};
+use super::{Coach, FORGOTTEN_MS, Frame, Ground, SOON_MS, after};
 use crate::checks::world::World;
-use crate::coaching::contrast::{Contrast, Weight};
-use crate::format::lesson::Step;
+use crate::coaching::contrast::Weight;
 use crate::player::MessageFrom;
 use crate::player::judge::{Attempt, Before, Judge};
 use api::Timestamp;
@@ -49,7 +48,9 @@ impl Coach {
         let typed = last.map_or(world.now(), |last| last.typed);
         let failed = last.is_some_and(Finished::failed);
         let old_ground = self.ground.replace(Ground::of_attempt(typed, failed));
-        self.contrast = contrast_of_attempt(judge, world, by);
+        self.noticed.take_attempt(judge, world, by);
+        // What was said of an earlier attempt may be true no longer.
+        self.frame = Frame::default();
         // A loop has many commands and is one line.
         let is_loop = same_line.as_ref().is_some_and(|own| own.command == command);
         let answer = if is_loop { None } else { self.consult(judge, world, by, before) };
@@ -60,7 +61,7 @@ impl Coach {
             self.answered = same_line.or(self.answered.take());
             return;
         };
-        self.say(judge, from, text);
+        self.say(judge, world, from, text);
         self.keep_warning(judge);
         if let Some(replaced) = same_line {
             self.messages.retain(|message| message.number != replaced.number);
@@ -87,7 +88,9 @@ impl Coach {
         // A command that brought the step forward may differ from the solution, and rightly, unless
         // an adviser finds fault with the command itself.
         if situation.is_forward && !matches!(advice, Advice::Say(..)) {
-            self.contrast.take_if(|own| own.weight < Weight::Slip || by != Attempt::Command);
+            let is_own = by == Attempt::Command && !judge.is_of_solution(world);
+            self.noticed.contrast.take_if(|own| is_own && own.weight < Weight::Slip);
+            self.noticed.deed = None;
         }
         match advice {
             Advice::Say(from, text) => Some((from, text)),
@@ -98,7 +101,7 @@ impl Coach {
                 is_news.then_some((MessageFrom::Assertion, text))
             }
             Advice::Wait { ms } => {
-                self.later = Some(after(world, ms));
+                self.later = Some(after(world, self.patience(judge, world, ms)));
                 None
             }
             Advice::Silence => None,
@@ -125,34 +128,20 @@ impl Coach {
             return;
         }
         self.later.get_or_insert(after(world, FORGOTTEN_MS));
-        if self.contrast.is_none() && judge.met() == before.met && judge.waits_for_a_look(world) {
-            self.contrast = contrast_of_command(judge, world, command);
+        if judge.met() != before.met {
+            self.noticed.deed = None;
+        } else if self.noticed.is_empty() {
+            self.noticed.take_command(judge, world, command);
+            if !judge.waits_for_a_look(world) {
+                // She may look around, unless the look is a change that lacks its option.
+                self.noticed.deed = None;
+                self.noticed.contrast.take_if(|own| own.weight < Weight::Likely);
+                return;
+            }
+            let soon = after(world, self.patience(judge, world, FORGOTTEN_MS));
+            self.later = self.later.min(Some(soon));
         }
     }
-}
-
-fn contrast_of_attempt(judge: &Judge, world: &dyn World, by: Attempt<'_>) -> Option<Contrast> {
-    if let Attempt::Answer(question) = by {
-        let given = judge.answers.get(question)?;
-        return Contrast::of_answer(question, given, judge.step()?, &judge.scene(world, 0));
-    }
-    let command = &judge.command_of(by)?.finished;
-    let contrast = contrast_of_command(judge, world, command)?;
-    let gives_away = judge.challenge && !command.failed() && contrast.weight < Weight::Slip;
-    (!gives_away).then_some(contrast)
-}
-
-fn contrast_of_command(judge: &Judge, world: &dyn World, command: &Finished) -> Option<Contrast> {
-    if judge.has_brought_back(command) {
-        return None;
-    }
-    // A drill judges what a command does, however it differs from the solution.
-    let has_drill = |step: &Step| step.check.lines.iter().any(|line| line.drill.is_some());
-    if judge.lesson.is_mystery || judge.step().is_some_and(has_drill) || judge.is_expected(world) {
-        return None;
-    }
-    Contrast::of_file(command, &judge.lesson)
-        .or_else(|| Contrast::of(command, judge.step()?, &judge.scene(world, 0)))
 }
 
 /// A command without its arguments.

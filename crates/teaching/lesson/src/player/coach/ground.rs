@@ -86,10 +86,11 @@ impl Coach {
     /// The reason of an unmet line is told as it is at this instant.
     pub(crate) fn standing(&self, judge: &Judge, world: &dyn World) -> Option<Message> {
         let (message, ground) = self.standing_with_ground()?;
-        let remark = if message.number == self.last_said() { self.remark.as_str() } else { "" };
-        let reason = ground.line.and_then(|line| reason::of_open(judge, line, world));
-        let text = reason.map_or_else(|| message.text.clone(), |why| why.text() + remark);
-
+        let text = match ground.line.and_then(|line| reason::told_of_open(judge, line, world)) {
+            Some(why) if message.number == self.last_said() => self.frame.around(&why.text()),
+            Some(why) => why.text(),
+            None => message.text.clone(),
+        };
         Some(Message { text, ..message.clone() })
     }
 

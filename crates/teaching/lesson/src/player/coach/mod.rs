@@ -7,6 +7,7 @@
 
 mod advisers;
 mod answer;
+mod cause;
 mod ground;
 pub(super) mod reason;
 mod review;
@@ -18,9 +19,9 @@ mod warnings;
 use super::judge::{Attempt, Judge};
 use super::{Message, MessageFrom};
 use crate::checks::world::World;
-use crate::coaching::contrast::Contrast;
 use answer::Answered;
 use api::Timestamp;
+use cause::{Frame, Noticed};
 use ground::Ground;
 use review::Review;
 use serde::{Deserialize, Serialize};
@@ -40,10 +41,10 @@ const RECENT: usize = 3;
 pub(super) struct Coach {
     /// An explanation held back while a `within` line still has patience, and when it speaks.
     pub(super) later: Option<Timestamp>,
-    /// How the last attempt differed from the solution, until a message has said so.
-    contrast: Option<Contrast>,
-    /// The sentence of a contrast at the end of the newest message.
-    remark: String,
+    noticed: Noticed,
+    frame: Frame,
+    /// The number of the last message in which an open line came with a cause.
+    pub(super) last_cause: u64,
     pub(super) messages: Vec<Message>,
     /// The reason for the newest message; absent once that reason is gone.
     ground: Option<Ground>,
@@ -91,7 +92,7 @@ impl Coach {
         let done = judge.step().map(|step| judge.scene(world, 0).fill(&step.check.done));
         let text = self.review.with_remark(judge.current, done.unwrap_or_default());
         if !text.is_empty() {
-            self.say(judge, MessageFrom::Done, text);
+            self.say(judge, world, MessageFrom::Done, text);
         }
         self.forget_step();
     }
@@ -100,7 +101,7 @@ impl Coach {
         self.ground = None;
         self.warnings.clear();
         self.shown.clear();
-        self.contrast = None;
+        self.noticed = Noticed::default();
         self.later = None;
     }
 
@@ -132,12 +133,12 @@ impl Coach {
             return true;
         }
         let Some((index, line)) = reason::line_to_explain(judge, world) else { return false };
-        let text = reason::of_line(judge, index, line, &judge.scene(world, 0)).text();
-        if text.is_empty() {
+        let text = reason::told(judge, index, line, &judge.scene(world, 0)).text();
+        if text.is_empty() || reason::holds_by_now(line, &judge.scene(world, 0)) {
             return false;
         }
         if !self.has_just_said(&text) {
-            self.say(judge, MessageFrom::Assertion, text);
+            self.say(judge, world, MessageFrom::Assertion, text);
         }
         self.ground = Some(Ground::of_line(index));
         self.drop_groundless(judge, world);
@@ -154,22 +155,32 @@ impl Coach {
             return false;
         };
         let text = self.take_rule(fit, judge);
-        self.say(judge, MessageFrom::Rule, text);
+        self.say(judge, world, MessageFrom::Rule, text);
         self.keep_warning(judge);
         true
     }
 
+    /// Whether a line's reason would only repeat the newest message.
     fn has_just_said(&self, text: &str) -> bool {
-        self.messages.last().is_some_and(|message| message.text == text)
+        self.noticed.is_empty()
+            && self.messages.last().is_some_and(|message| message.text == self.frame.around(text))
     }
 
-    fn say(&mut self, judge: &Judge, from: MessageFrom, mut text: String) {
-        let remark = self.contrast.as_ref().and_then(|contrast| contrast.remark(&text, from));
-        // A common message may be about a symptom, such as a wait: the next one names the word.
-        self.contrast.take_if(|_| remark.is_some() || from != MessageFrom::Common);
-        self.remark = remark.unwrap_or_default();
-        text.push_str(&self.remark);
+    fn say(&mut self, judge: &Judge, world: &dyn World, from: MessageFrom, text: String) {
+        let is_of_line = from == MessageFrom::Assertion;
+        let difference = if is_of_line { cause::her_difference(judge, world) } else { None };
+        if let Some(difference) = &difference {
+            self.noticed.yield_to(difference, &text);
+        }
+        self.frame = self.noticed.frame(&text, from);
+        if from == MessageFrom::Common && self.frame.is_empty() {
+            self.frame = Frame::of_symptom(judge, world).unwrap_or_default();
+        }
+        let text = self.frame.around(&text);
         let number = self.last_said() + 1;
+        if difference.is_some() || is_of_line && !self.frame.is_empty() {
+            self.last_cause = number;
+        }
         let step = judge.step().map(|s| s.check.id.clone()).unwrap_or_default();
         self.messages.push(Message { number, step, from, text });
     }

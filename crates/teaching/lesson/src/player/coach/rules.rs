@@ -5,6 +5,7 @@ use crate::checks::capture::Words;
 use crate::checks::claim::Rule;
 use crate::checks::eval::Scene;
 use crate::checks::reference::fill;
+use crate::checks::subject::Subject;
 use crate::checks::world::World;
 use crate::player::judge::{Attempt, Judge};
 use std::cell::Cell;
@@ -34,6 +35,10 @@ impl Coach {
             let fit = Fit { number, rule: rule.clone(), words, text };
             if !self.would_repeat(&fit, judge) {
                 return Some(fit);
+            }
+            // The rules below count on this one to have taken its error away from them.
+            if rule.when.iter().any(|claim| claim.subject() == Subject::Error) {
+                break;
             }
         }
         None

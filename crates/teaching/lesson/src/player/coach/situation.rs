@@ -2,11 +2,13 @@
 
 use super::rules::Fit;
 use super::{Coach, reason};
-use crate::checks::claim::{Line, Rule};
+use crate::checks::claim::{Claim, Line, Rule, Where};
 use crate::checks::eval::Scene;
 use crate::checks::world::World;
 use crate::coaching::common;
+use crate::coaching::difference::Made;
 use crate::coaching::explain::Reason;
+use crate::coaching::failure::{is_refused, is_unheard};
 use crate::format::lesson::Step;
 use crate::player::judge::{Attempt, Before, Judge};
 use crate::player::{MessageFrom, State};
@@ -44,8 +46,11 @@ pub(super) struct Situation<'a> {
     pub(super) is_forward: bool,
     /// The command did what the lesson expects of it.
     pub(super) is_expected: bool,
+    /// The command is a line of a solution.
+    pub(super) is_of_solution: bool,
     /// Finding the open line may take a request, so that is done at most once.
     open_line: OnceCell<Option<(usize, &'a Line)>>,
+    is_harmless: OnceCell<bool>,
 }
 
 impl<'a> Situation<'a> {
@@ -74,7 +79,9 @@ impl<'a> Situation<'a> {
             refused,
             is_forward,
             is_expected,
+            is_of_solution: command.is_some() && judge.is_of_solution(world),
             open_line: OnceCell::new(),
+            is_harmless: OnceCell::new(),
         })
     }
 
@@ -95,7 +102,7 @@ impl<'a> Situation<'a> {
     }
 
     pub(super) fn reason(&self, index: usize, line: &Line) -> Reason {
-        reason::of_line(self.judge, index, line, &self.scene())
+        reason::told(self.judge, index, line, &self.scene())
     }
 
     /// The first rule of the step that is admitted and fits.
@@ -108,13 +115,44 @@ impl<'a> Situation<'a> {
         self.first_fit(self.step.feedback.len(), common::rules(self.tongue), &admits)
     }
 
+    /// A rule's words often claim more than its condition tests. Here the lab knows better.
+    fn may_speak(&self, rule: &Rule) -> bool {
+        if let Attempt::Answer(question) = self.by {
+            let is_taken =
+                !self.is_guess() && self.is_forward && !self.judge.is_wrong(question, self.world);
+            return !(is_taken && rule.when.iter().any(|own| matches!(own, Claim::Answer { .. })));
+        }
+        let is_about_form = rule.when.iter().all(|claim| matches!(claim, Claim::Ran { .. }));
+        let is_right = || self.is_of_solution || self.is_forward && self.is_harmless();
+        let did_nothing = self.refused.is_some_and(|own| self.is_of_solution || is_unheard(own));
+        if did_nothing && takes_success_for_granted(rule) {
+            return !self.refused.is_some_and(is_unheard)
+                && self.judge.is_shown_wrong(rule, self.world);
+        }
+        !(is_about_form && is_right()) || self.judge.is_shown_wrong(rule, self.world)
+    }
+
+    /// Whether the command went well, has broken no line, and has made nothing amiss.
+    fn is_harmless(&self) -> bool {
+        *self.is_harmless.get_or_init(|| self.finds_no_harm())
+    }
+
+    fn finds_no_harm(&self) -> bool {
+        let made = Made { step: self.step, scene: &self.scene() };
+        let is_amiss = |(_, line)| made.difference(line).is_some_and(|own| own.is_hers());
+        !self.has_failed()
+            && self.judge.broken_lines().next().is_none()
+            && !self.judge.open_lines().any(is_amiss)
+    }
+
     fn first_fit(
         &self,
         first_number: usize,
         rules: &'a [Rule],
         admits: &dyn Fn(&Rule) -> bool,
     ) -> Option<Fit> {
-        let mut admitted = (first_number..).zip(rules).filter(|(_, rule)| admits(rule));
+        let mut admitted =
+            (first_number..).zip(rules).filter(|(_, rule)| admits(rule) && self.may_speak(rule));
         self.coach.first_fit(&mut admitted, self.judge, self.world, self.by)
     }
 }
@@ -127,7 +165,9 @@ fn met_while_running(judge: &Judge, command: &Finished) -> bool {
         .any(|line| line.state == State::Met && line.holds_since > Some(command.started))
 }
 
-/// What was accepted wrote a name or an ID, even if it ended badly.
-fn is_refused(command: &Finished) -> bool {
-    command.failed() && command.stdout.trim().is_empty()
+/// Whether a rule names a command, and nothing that would explain its refusal.
+fn takes_success_for_granted(rule: &Rule) -> bool {
+    let is_plain = |claim: &Claim| matches!(claim, Claim::Ran { failing: false, on, .. } if *on != Some(Where::Worker));
+    let mut of_command = rule.when.iter().filter(|claim| claim.explains_refusal()).peekable();
+    of_command.peek().is_some() && of_command.all(is_plain)
 }

@@ -65,7 +65,7 @@ impl Coach {
         }
         self.told_wait = key;
         let Some(why) = why else { return self.drop_groundless(judge, desk) };
-        self.say(judge, MessageFrom::Common, why);
+        self.say(judge, desk, MessageFrom::Common, why);
         self.ground = Some(Ground::of_terminal());
         true
     }

@@ -1,11 +1,12 @@
 //! Commands that are no mistakes: those that the lesson gave, failures that it wanted, and errands.
 
 use super::{Attempt, Judge};
-use crate::checks::claim::Claim;
-use crate::checks::eval::{Done, Scene};
+use crate::checks::capture::opened;
+use crate::checks::claim::{Claim, Rule, Value};
+use crate::checks::eval::{Done, Scene, glob};
 use crate::checks::world::World;
 use crate::format::lesson::Step;
-use crate::format::transcript::{Action, Entry, matches};
+use crate::format::transcript::{Action, Entry, Transcript, matches};
 use share::Rc;
 use shell::Finished;
 
@@ -45,6 +46,31 @@ impl Judge {
             || given(step, command, &scene).is_some_and(shows_error)
     }
 
+    /// Whether the last command is a solution's own line, in any spelling, in that line's terminal.
+    pub(crate) fn is_of_solution(&self, world: &dyn World) -> bool {
+        let Some((step, done)) = self.step().zip(self.done.last()) else { return false };
+        let mut entries = step.solutions.iter().flat_map(|way| &way.entries);
+        let (scene, command) = (self.scene(world, 0), &done.finished);
+        entries.any(|entry| {
+            is_typed_there(entry, command, &scene) || is_respelt(entry, command, &scene)
+        })
+    }
+
+    /// Whether the author has shown a rule's case to be a mistake, which the lab may not see yet:
+    /// the student follows a `wrong` block, or the rule names a command that only those have.
+    pub(crate) fn is_shown_wrong(&self, rule: &Rule, world: &dyn World) -> bool {
+        let Some(step) = self.step() else { return false };
+        let scene = self.scene(world, 0);
+        let is_followed = |way: &Transcript| {
+            let mut own = self.done.iter().filter(|done| done.finished.started >= self.began);
+            own.all(|done| way.entries.iter().any(|entry| is_typed(entry, &done.finished, &scene)))
+        };
+        let is_named =
+            |way: &Transcript| way.entries.iter().any(|entry| names(rule, entry, &scene));
+        step.wrong.iter().any(is_followed)
+            || step.wrong.iter().any(is_named) && !step.solutions.iter().any(is_named)
+    }
+
     /// Whether the step now waits for the learner to look at something. Only then can a command
     /// that merely looks be a mistake.
     pub(crate) fn waits_for_a_look(&self, world: &dyn World) -> bool {
@@ -60,10 +86,34 @@ fn is_typed(entry: &Entry, command: &Finished, scene: &Scene<'_>) -> bool {
 
 /// The entry of a step's text that has a command's line and its terminal.
 fn given<'s>(step: &'s Step, command: &Finished, scene: &Scene<'_>) -> Option<&'s Entry> {
-    step.console.entries.iter().chain(&step.hinted).find(|entry| {
-        let Action::Command { machine, .. } = &entry.action else { return false };
-        scene.fill(machine) == command.terminal && is_typed(entry, command, scene)
-    })
+    let mut entries = step.console.entries.iter().chain(&step.hinted);
+    entries.find(|entry| is_typed_there(entry, command, scene))
+}
+
+fn canonical(line: &str) -> Option<String> {
+    let words: Vec<String> = line.split_whitespace().map(str::to_owned).collect();
+    docker::canonical(&words).map(|line| line.to_string())
+}
+
+fn names(rule: &Rule, entry: &Entry, scene: &Scene<'_>) -> bool {
+    let Action::Command { text, .. } = &entry.action else { return false };
+    let [Claim::Ran { glob: Value::Text(pattern), .. }, ..] = rule.when.as_slice() else {
+        return false;
+    };
+    let (line, pattern) = (scene.fill(text), opened(&scene.fill(pattern)));
+    glob(&pattern, &line) || canonical(&line).is_some_and(|line| glob(&pattern, &line))
+}
+
+fn is_respelt(entry: &Entry, command: &Finished, scene: &Scene<'_>) -> bool {
+    let Action::Command { machine, text } = &entry.action else { return false };
+    scene.fill(machine) == command.machine
+        && command.canonical.is_some()
+        && canonical(&scene.fill(text)) == command.canonical
+}
+
+fn is_typed_there(entry: &Entry, command: &Finished, scene: &Scene<'_>) -> bool {
+    let Action::Command { machine, .. } = &entry.action else { return false };
+    scene.fill(machine) == command.terminal && is_typed(entry, command, scene)
 }
 
 /// Whether a command failed, and so meets a line of a step.

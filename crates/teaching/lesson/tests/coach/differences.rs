@@ -1,0 +1,83 @@
+//! Without any rule, the coach names how the student's work differs from the step.
+
+use crate::{Learner, MANAGER, PAIR, has, lacks};
+
+const CREATE: &str = "docker service create -d";
+const RIGHT: &str = "--name web --replicas 2 -p 81:80 nginx:1.25";
+const ASKED: &str = "Run two of `nginx:1.25` as `web`, with port 81 leading to 80.";
+const WEB: &str = "within 60s service[name == web, image == nginx:1.25, ports ~ \"*:81->80/*\"] \
+    replicas == 2/2 as \"It runs\"";
+
+fn learner(header: &str, text: &str, lines: &str, solution: &str) -> Learner {
+    let blocks =
+        format!("```check\nstep a\n{lines}\n```\n```solution\nroot@node1 $ {solution}\n```");
+    Learner::new(header, &format!("## A\n\n{text}\n\n{blocks}\n"))
+}
+
+fn of_web(header: &str, text: &str) -> Learner {
+    learner(header, text, WEB, &format!("{CREATE} {RIGHT}"))
+}
+
+/// What is said within three seconds of a line.
+fn told(learner: &Learner, line: &str) -> String {
+    let mut learner = learner.clone();
+    learner.types(line) + &learner.waits(3)
+}
+
+#[test]
+fn each_wrong_value_is_named_with_its_cure_and_the_right_ones_are_not() {
+    let learner = of_web(MANAGER, ASKED);
+    for (right, wrong, said, cure) in [
+        ("web", "shop", "got the name `shop`, and the step asks for `web`", "service rm shop"),
+        ("--replicas 2", "", "set to one replica, and the step asks for `2`", "service update"),
+        ("81:80", "82:80", "publishes `82:80`, and the step asks for `81:80`", "service update"),
+        ("-p 81:80", "", "publishes no port", "service update"),
+        (":1.25", ":1.24", "uses the image `nginx:1.24`", "service update"),
+    ] {
+        let told = told(&learner, &format!("{CREATE} {}", RIGHT.replace(right, wrong)));
+        has(told.clone(), said);
+        has(told, cure);
+    }
+    assert_eq!(told(&learner, &format!("{CREATE} -e A=b {RIGHT}")), "");
+    lacks(told(&learner, &format!("{CREATE} --name helper redis")), "`helper`");
+}
+
+#[test]
+fn no_more_is_given_away_than_the_text_says_and_nothing_in_a_night_or_an_exam() {
+    let wrong = format!("{CREATE} {}", RIGHT.replace(":1.25", ":1.24"));
+    let unaided = told(&of_web(MANAGER, "Run the site."), &wrong);
+    has(unaided.clone(), "uses the image `nginx:1.24`.");
+    lacks(unaided, "1.25");
+    for secret in ["clues: no", "exam: yes"] {
+        let mut learner = of_web(&format!("{MANAGER}\n{secret}"), ASKED);
+        lacks(learner.types(&wrong) + &learner.waits(61), "uses the image");
+        lacks(learner.types("docker service rm web") + &learner.waits(61), "You ran");
+    }
+}
+
+#[test]
+fn another_verb_is_explained_only_where_it_has_done_something() {
+    let learner = learner(PAIR, "", "shown node node2 -> List them.", "docker node ls");
+    has(told(&learner, "docker ps"), "`docker ps`, which lists only this machine's containers");
+    has(told(&learner, "docker node promote node2"), "turns a worker into a manager");
+    lacks(told(&learner, "docker node promote node9"), "turns a worker");
+}
+
+#[test]
+fn a_recorded_line_speaks_in_a_sentence() {
+    let line = "task[service == web, current == running] count >= 4 as \"Four run\"";
+    let said = told(&learner(MANAGER, "", line, "ls"), "touch a");
+    assert_eq!(said, "This item of the list is still open: \"Four run\".");
+}
+
+#[test]
+fn no_rule_speaks_of_the_form_of_a_right_line_or_of_the_deed_of_a_refused_one() {
+    let lines =
+        "volume va exists\nvolume vb exists\n```\n```feedback\nwhen ran \"docker *\" -> Mine.";
+    let mut learner = learner(PAIR, "", lines, "docker pull nginx");
+    for right in ["docker image pull nginx", "docker volume create va"] {
+        lacks(told(&learner, right), "Mine.");
+    }
+    lacks(learner.types_on("node2", "docker service rm web"), "Mine.");
+    has(told(&learner, "docker volume create vc"), "Mine.");
+}
