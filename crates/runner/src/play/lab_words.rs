@@ -2,8 +2,8 @@
 
 use super::notes::Notes;
 use super::prose::{Row, Style, rows, said};
-use super::session::{Session, solution};
-use super::way_back::left_files;
+use super::session::Session;
+use super::way_back::{left_files, typed_solution};
 use lesson::work::Deed;
 use lesson::{History, LabWord};
 use locale::{Text, say, text};
@@ -113,7 +113,7 @@ impl Obeying<'_> {
             Some(rest) => (self.note(text!("page.solution-rest")), rest),
             None => (self.note(text!("page.solution-fails")), first),
         };
-        let text = solution(way, player, self.session.desk());
+        let text = typed_solution(way, self.session.history.playthrough());
         rows.extend(text.lines().map(|line| Row::new(line, Style::Note)));
         rows
     }

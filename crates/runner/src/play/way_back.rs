@@ -2,8 +2,9 @@
 
 use super::prose::{Row, Style, said};
 use super::session::{Session, written};
+use lesson::format::transcript::Transcript;
 use lesson::playthrough::WayBack;
-use lesson::{Forecast, History};
+use lesson::{Forecast, History, Next, Playthrough, Script};
 use locale::say;
 
 /// What was told so far.
@@ -12,6 +13,7 @@ pub(super) struct Told {
     offer: Option<WayBack>,
     /// The number of the coach's last message for which the lab has looked ahead.
     message: u64,
+    is_search_awaited: bool,
 }
 
 impl Told {
@@ -29,6 +31,10 @@ impl Told {
             && let Some(advice) = Forecast::advice_at_once(session.history.playthrough())
         {
             rows.extend(said("»", &advice, width, Style::Note));
+        }
+        let is_awaited = session.history.is_search_awaited();
+        if !std::mem::replace(&mut self.is_search_awaited, is_awaited) && is_awaited {
+            rows.extend(said("·", &say!("way-back.searching"), width, Style::Note));
         }
         let offer = session.history.way_back();
         if offer != self.offer {
@@ -48,6 +54,24 @@ fn offer_rows(offer: &WayBack, width: usize) -> Vec<Row> {
         rows.extend(said(" ", &how, width, Style::Note));
     }
     rows
+}
+
+/// A solution as a copy of the lab has typed it. A printed line cannot change later, so it needs
+/// the tokens and the ids that the lines before it will make.
+pub(super) fn typed_solution(way: &Transcript, lab: &Playthrough) -> String {
+    let mut copy = Playthrough::trial(lab.desk().clone(), lab.player().clone()).without_advice();
+    let mut script = Script::new(way);
+    let mut lines = Vec::new();
+    for (place, entry) in way.entries.iter().enumerate() {
+        let mut next = script.next(copy.desk(), Some(copy.player()));
+        while script.position() <= place && next != Next::Done {
+            copy.follow(next);
+            next = script.next(copy.desk(), Some(copy.player()));
+        }
+        lines.push(copy.player().fill(&written(&entry.action), copy.desk()));
+        copy.follow(next);
+    }
+    lines.join("\n")
 }
 
 /// The files that going back has taken away, as `scp` would name them.

@@ -1,7 +1,7 @@
 //! The attempts of `tests/lessons/ways-back`, and what `enxame` prints of a way back.
 
 use crate::student::Student;
-use crate::{input, root};
+use crate::{in_terminal, input, root};
 use rayon::prelude::*;
 use runner::attempts::{Played, run_lines};
 use serde_json::{Value, json};
@@ -27,7 +27,8 @@ fn a_dead_end_passes_or_gets_a_way_back_that_works() {
 
 #[test]
 fn an_offer_leads_out_where_a_rule_was_deleted() {
-    input("ways-back/replaced-rules.jsonl").par_lines().for_each(|line| {
+    let attempts = input("ways-back/replaced-rules.jsonl");
+    sweep::sample(1, attempts.lines()).into_par_iter().for_each(|line| {
         let mut student = played(line);
         assert!(student.finish() && student.offers.len() == 1, "{line}\n{:#?}", student.diary);
     });
@@ -50,4 +51,40 @@ fn the_commands_of_a_repair_can_be_added_to_their_attempt() {
     assert_eq!([&way_back["kind"], &way_back["blocked_step"]], ["repair", "troque"]);
     assert_eq!(way_back["commands"], json!([["node2", "ligar node1"]]));
     assert_eq!(as_json(&json!([damage, way_back["commands"][0]]))["way_back"], Value::Null);
+}
+
+fn check_offer(line: &str) {
+    let attempt: Value = serde_json::from_str(line).unwrap();
+    let wanted = |key: &str| attempt["want"][key].as_str();
+    let mut student = played(line);
+    let open = student.player().step().unwrap();
+    assert!(attempt["valid"] != true || attempt["step"] != open.check.id, "{line}");
+    assert!(student.finish() && student.offers.len() == 1, "{line}\n{:#?}", student.diary);
+    let offer = &student.offers[0];
+    let (culprit, commands) = (offer.culprit.clone(), format!("{:?}", offer.repair()));
+    let holds = wanted("blames").is_none_or(|part| culprit.unwrap_or_default().contains(part))
+        && wanted("shows").is_none_or(|part| offer.text.contains(part))
+        && wanted("never_offers").is_none_or(|part| !commands.contains(part))
+        && (attempt["want"]["keeps_steps"] != true || offer.lost.is_empty());
+    assert!(holds, "{line}\n{offer:#?}");
+}
+
+#[test]
+fn a_students_detours_get_the_offers_that_a_teacher_would_make() {
+    let attempts = input("ways-back/student-offers.jsonl");
+    sweep::sample(2, attempts.lines()).into_par_iter().for_each(check_offer);
+}
+
+#[test]
+fn a_printed_solution_has_the_token_that_its_own_lines_will_make() {
+    let lesson = "---\nid: x\ntitle: X\ncluster: 2 machines\nseed: 1\n---\n\n## A\n\n\
+        ```check\nstep a\nnode node2 exists\n```\n\n\
+        ```solution\nroot@node1 $ docker swarm init --advertise-addr eth0\n\
+        root@node1 $ docker swarm join-token --rotate worker\n\
+        root@node2 $ docker swarm join --token {worker_token} node1:2377\n```\n";
+    let shown = in_terminal("token", lesson, "solucao\n");
+    let commands = shown.lines().filter(|line| line.contains("$ docker"));
+    let typed = String::from_iter(commands.map(|line| format!("@wait 7s\n{line}\n")));
+    let said = in_terminal("token", lesson, &format!("solucao\n{typed}"));
+    assert!(said.contains("This node joined a swarm as a worker."), "{said}");
 }

@@ -8,9 +8,11 @@
 mod common;
 mod detours;
 mod kept;
+mod mends;
 mod messes;
 mod right_ways;
 mod rules;
+mod sequels;
 mod student;
 
 use lesson::Lesson;
@@ -32,4 +34,15 @@ fn files() -> Vec<&'static str> {
 
 fn read(file: &str) -> Lesson {
     Lesson::parse(file, &course::text(file).map_or_else(|| input(file), str::to_owned)).unwrap()
+}
+
+/// What `enxame play` prints when these lines are typed in a lesson. The name is that of its files.
+fn in_terminal(name: &str, text: &str, lines: &str) -> String {
+    let folder = Path::new(env!("CARGO_TARGET_TMPDIR"));
+    let [lesson, typed] = ["md", "txt"].map(|end| folder.join(format!("{name}.{end}")));
+    fs::write(&lesson, text).unwrap();
+    fs::write(&typed, lines).unwrap();
+    let mut play = common::program();
+    let ended = play.arg("play").arg(lesson).stdin(fs::File::open(typed).unwrap()).output();
+    String::from_utf8(ended.unwrap().stdout).unwrap()
 }

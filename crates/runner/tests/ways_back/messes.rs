@@ -11,6 +11,7 @@ const SAMPLE: usize = 8;
 
 struct Run {
     has_ended: bool,
+    steps: usize,
     /// Whether the student asks for help right after a detour. Others go on until they are stuck.
     asks_at_once: bool,
     offers: Vec<WayBack>,
@@ -34,7 +35,7 @@ fn play(number: usize) -> Run {
     }
     let has_ended = student.finish();
     let diary = format!("run {number}, {file}:\n  {}\n", student.diary.join("\n  "));
-    Run { has_ended, asks_at_once, offers: student.offers, diary }
+    Run { has_ended, steps: lesson.steps.len(), asks_at_once, offers: student.offers, diary }
 }
 
 fn print_figures(title: &str, runs: &[&Run]) {
@@ -62,6 +63,7 @@ fn every_mess_ends_its_lesson() {
     let (asking, going_on): (Vec<_>, Vec<_>) = runs.iter().partition(|run| run.asks_at_once);
     print_figures("asking at once", &asking);
     print_figures("going on", &going_on);
+    print_figures("several steps", &Vec::from_iter(runs.iter().filter(|run| run.steps > 1)));
     let stuck = String::from_iter(runs.iter().filter(|run| !run.has_ended).map(|run| &*run.diary));
     assert!(stuck.is_empty(), "{stuck}");
 }

@@ -22,17 +22,17 @@ never file[path == /root/proibido] exists\n```\n
 ```check\nstep c\nfile[path == /root/c] exists\n```\n
 ```solution\nroot@node2 $ touch c\n```\n";
 
-fn text(header: &str) -> String {
+pub(crate) fn text(header: &str) -> String {
     format!("---\nid: x\ntitle: X\ncluster: 2 machines\n{header}---\n\n{STEPS}")
 }
 
-fn begin(text: &str) -> History {
+pub(crate) fn begin(text: &str) -> History {
     let (lesson, _) = Lesson::read("x.md", text);
     History::new(Playthrough::new(&lesson, 1))
 }
 
 /// Types lines, and lets the search come to its end after each, as an idle page does.
-fn enter(history: &mut History, lines: &[&str]) {
+pub(crate) fn enter(history: &mut History, lines: &[&str]) {
     for line in lines {
         history.play(&mut Script::command("node1", line));
         history.wait(SECOND_US);
@@ -40,19 +40,19 @@ fn enter(history: &mut History, lines: &[&str]) {
     }
 }
 
-fn after(lines: &[&str]) -> History {
+pub(crate) fn after(lines: &[&str]) -> History {
     let mut history = begin(&text(""));
     enter(&mut history, lines);
     history
 }
 
-fn asked(history: &mut History) -> Option<Way> {
+pub(crate) fn asked(history: &mut History) -> Option<Way> {
     history.ask_for_help();
     history.search_at_once();
     history.way_back().map(|offer| offer.way)
 }
 
-fn repair(lines: &[&str]) -> Option<Way> {
+pub(crate) fn repair(lines: &[&str]) -> Option<Way> {
     let typed = |line: &&str| Action::Command { machine: "node1".into(), text: (*line).into() };
     Some(Way::Repair(lines.iter().map(typed).collect()))
 }
@@ -149,7 +149,8 @@ fn the_culprit_is_found_among_any_number_of_moves() {
 
 #[test]
 fn going_back_keeps_the_branch_and_the_edited_files() {
-    let mut history = after(&["rm base", "echo meu > texto", "touch a.nota"]);
+    let mut history = after(&["mv base a.nota", "echo meu > texto"]);
+    asked(&mut history);
     assert_eq!(history.way_back().unwrap().lost, 0..1);
     let left = history.playthrough().desk().clone();
     assert!(history.go_back() && !history.go_back());
@@ -241,20 +242,14 @@ fn the_coach_says_wait_only_if_waiting_is_enough() {
 
 #[test]
 fn a_terminal_has_the_offers_the_way_back_and_the_files() {
-    let folder = std::path::Path::new(env!("CARGO_TARGET_TMPDIR"));
-    let [lesson, typed] = ["md", "txt"].map(|end| folder.join(format!("way-back.{end}")));
-    let lines = "desligar node2\ndica\nligar node2\nrm base\ntouch a.nota\nsolucao\nvoltar\n\
+    let lines = "desligar node2\ndica\nligar node2\nmv base a.nota\ndica\nsolucao\nvoltar\n\
                  recuperar\ntouch proibido\ndesfazer\ntouch x\nvoltar\nls\n";
-    std::fs::write(&lesson, text("")).unwrap();
-    std::fs::write(&typed, lines).unwrap();
-    let mut play = crate::common::program();
-    let ended = play.arg("play").arg(lesson).stdin(std::fs::File::open(typed).unwrap()).output();
-    let said = String::from_utf8(ended.unwrap().stdout).unwrap();
+    let said = crate::in_terminal("way-back", &text(""), lines);
     let said = Vec::from_iter(said.split_whitespace()).join(" ").replace('`', "");
     let mut rest = said.as_str();
     for words in [
         "este comando resolveu: root@node1 $ ligar node2",
-        "refazer o passo 1. Voltar para antes de rm base: digite voltar.",
+        "refazer o passo 1. Voltar para antes de mv base a.nota: digite voltar.",
         "Esta solução não funciona",
         "Arquivos recuperados: node1:/root/a.nota.",
         "$ ls a.nota base 1 de 3",
@@ -262,4 +257,56 @@ fn a_terminal_has_the_offers_the_way_back_and_the_files() {
         assert!(rest.contains(words), "{words}: {said}");
         (_, rest) = rest.split_once(words).unwrap();
     }
+}
+
+#[test]
+fn an_emptied_file_is_a_change_and_is_not_recovered() {
+    let lesson = text("").replace("touch base", "echo x > base").replace("cat base", "grep x base");
+    for line in ["> base", "cat > base < /dev/null", "grep y base > base", "dokcer ps > base"] {
+        let mut history = begin(&lesson);
+        enter(&mut history, &["ls", line, "ls"]);
+        asked(&mut history);
+        assert_eq!(history.way_back().unwrap().culprit.unwrap(), line);
+        assert!(history.go_back() && history.left_files().is_empty());
+    }
+}
+
+#[test]
+fn a_look_that_ends_a_step_is_not_blamed() {
+    let lesson = text("").replace("file[path ~ \"/root/*.nota\"] exists", "ran \"* base\" on any");
+    for look in ["cat base", "stat base", "sed -n 1p base", "ls base 2> /dev/null"] {
+        let mut history = begin(&lesson.replace("touch a.nota", "touch a.nota base"));
+        enter(&mut history, &[look]);
+        assert_eq!(asked(&mut history), Some(Way::Return), "{look}");
+        let offer = history.way_back().unwrap();
+        assert!(offer.culprit.is_none() && !(offer.text + &offer.button).contains(look), "{look}");
+    }
+}
+
+#[test]
+fn a_red_line_brings_the_offer_unasked() {
+    let guard = "step a\nkeep file[path == /root/base] exists\n";
+    let mut history = begin(&text("").replace("step a\n", guard));
+    enter(&mut history, &["rm base"]);
+    assert!(history.way_back().is_some() && history.objection_to_repair().is_none());
+}
+
+#[test]
+fn the_offer_replaces_advice_that_has_failed_on_a_copy() {
+    let mut history = after(&["touch a.nota", "rm base"]);
+    history.wait(30 * SECOND_US);
+    assert_eq!(history.objection_to_repair(), None);
+    asked(&mut history);
+    assert_eq!(history.objection_to_repair(), Some(history.playthrough().player().last_said()));
+}
+
+#[test]
+fn a_long_quotation_keeps_its_wrong_word() {
+    let names = String::from_iter((1..20).map(|number| format!("velho{number} ")));
+    let solution = format!("rm -f {names}sobra fim; touch a.nota");
+    let mut history = begin(&text("").replace("touch a.nota", &solution));
+    enter(&mut history, &[&format!("rm -f {names}\\\n  base fim")]);
+    asked(&mut history);
+    let said = history.way_back().unwrap().text;
+    assert!(said.contains("`rm -f velho1 … velho19 base fim`"), "{said}");
 }

@@ -108,7 +108,9 @@ impl Student {
         self.diary.push(format!("offer in step {}: {}", self.player().current() + 1, offer.text));
         if offer.repair().is_empty() {
             assert!(self.history.go_back());
-            assert_eq!(self.player().current(), offer.lost.start, "{:#?}", self.diary);
+            // Without the damage, what she has typed in the open step may pass that one too.
+            let kept = self.player().current().min(offer.lost.end);
+            assert_eq!(kept, offer.lost.start, "{:#?}", self.diary);
             self.pause();
         } else {
             self.repair(offer.repair());

@@ -56,7 +56,7 @@ impl OpenLab {
         let store = |view: &lab::View| view.swarm.as_ref().map(|swarm| swarm.store_index);
         let has_view_changed = !Rc::ptr_eq(&view, &old.view);
         let has_lesson_changed = !fleeting.is_lesson_shown
-            || explains && store(&view) != store(&old.view)
+            || store(&view) != store(&old.view) && (explains || self.is_solution_outdated())
             || has_view_changed && self.have_subjects_changed();
         // A proxy may read new rules without any change of the view.
         let is_new_second = self.desk().now().0 / SECOND_US != old.now.0 / SECOND_US;

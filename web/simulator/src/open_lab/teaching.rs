@@ -7,7 +7,7 @@ use crate::host;
 use lesson::coaching::waiting::hang;
 use lesson::format::markdown::blocks;
 use lesson::{Forecast, Message, MessageFrom, Player};
-use locale::Tongue;
+use locale::{Tongue, say};
 use share::Rc;
 use wire::{LessonShown, MarkKind, News, steps};
 
@@ -70,6 +70,15 @@ impl OpenLab {
         machines.find_map(|machine| hang(self.desk(), &machine.name, Tongue::reader()))
     }
 
+    /// Whether a token or a name of the shown solution is no longer the lab's.
+    pub(super) fn is_solution_outdated(&self) -> bool {
+        let Some((shown, player)) = self.screen.frame.lesson.as_ref().zip(self.player()) else {
+            return false;
+        };
+        let fill = |text: &str| player.fill(text, self.desk());
+        shown.step().is_some_and(|step| steps::solution(step, &fill) != shown.solution)
+    }
+
     pub(crate) fn lesson(&self) -> Option<Rc<LessonShown>> {
         let player = self.player()?;
         let Watcher { annals, fleeting, .. } = self.watcher();
@@ -93,6 +102,10 @@ impl OpenLab {
         let mut said = message.map(|message| message.text.clone()).unwrap_or_default();
         if let Some(wait) = message.and(forecast).and_then(|own| own.advice(self.playthrough())) {
             said = format!("{said} {wait}");
+        }
+        if open && self.is_search_awaited() {
+            let tongue = Tongue::of(&player.lesson().lang);
+            said = format!("{said}\n\n{}", say!(tongue => "way-back.searching"));
         }
         let has_tried = !run.is_empty()
             || annals.marks.iter().any(|mark| mark.at >= begun && mark.kind == MarkKind::Failed);

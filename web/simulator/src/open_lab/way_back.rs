@@ -26,6 +26,11 @@ impl OpenLab {
             && host::is_whole()
     }
 
+    /// Whether the learner is to be told that the search runs. It rests while a solution is typed.
+    pub(super) fn is_search_awaited(&self) -> bool {
+        self.history.is_search_awaited() && !matches!(self.show, Some(Showing::Typing(_)))
+    }
+
     /// Plays one slice of the search.
     pub(crate) fn search(&mut self) -> Option<News> {
         let start = host::milliseconds();

@@ -2,6 +2,7 @@
 
 use super::Page;
 use lesson::Work;
+use lesson::format::markdown::plain_blocks;
 use lesson::work::Head;
 use wire::{Keep, News, Order, SolutionState};
 
@@ -59,4 +60,45 @@ fn show_me_starts_no_solution_that_fails_and_the_button_leads_to_one_that_works(
     page.show_me();
     assert_eq!(page.stored.passed, Some(1));
     assert_eq!(page.stored.acts, page.worker.lab.playthrough().acts());
+}
+
+#[test]
+fn only_a_search_that_was_asked_for_says_that_it_runs() {
+    let says_so = |page: &Page| {
+        let said = plain_blocks(&page.frame.lesson.as_ref().unwrap().message);
+        said.contains("está testando")
+    };
+    for line in ["rm base", "touch x"] {
+        let mut page = Page::after(line);
+        assert!(page.frame.is_searching && !says_so(&page));
+        page.give(Order::Hint);
+        assert!(says_so(&page));
+        page.let_search();
+        assert!(!says_so(&page));
+    }
+}
+
+#[test]
+fn the_acts_that_going_back_repeats_are_stored_and_reopen_alike() {
+    let mut page = Page::after("rm base");
+    page.enter("node1", "cp base a");
+    page.let_search();
+    page.give(Order::GoBack);
+    assert_eq!(page.stored.passed, Some(1));
+    assert!(page.stored.record.step("a").ended.is_some());
+    let reopened = Page::of(&page.stored);
+    let [before, after] = [&page, &reopened].map(|own| own.worker.lab.playthrough());
+    assert_eq!((before.acts(), before.passed_at()), (after.acts(), after.passed_at()));
+}
+
+#[test]
+fn the_shown_solution_follows_a_rotated_token() {
+    let text = LESSON.replace("1 machine", "1 manager").replace("cp base", "echo {worker_token} >");
+    let head = Head { text: Some(text), ..Head::default() };
+    let mut page = Page::of(&Work::new("x.md", head.in_this_build(), Vec::new(), 0, 0));
+    page.enter("node1", "docker swarm join-token --rotate worker");
+    page.wait(2);
+    let lab = page.worker.lab.playthrough();
+    let token = lab.player().fill("{worker_token}", lab.desk());
+    assert!(format!("{:?}", page.frame.lesson.as_ref().unwrap().solution).contains(&token));
 }

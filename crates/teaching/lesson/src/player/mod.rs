@@ -267,6 +267,11 @@ impl Player {
         self.judge.broken_lines().any(|(_, line)| line.mode.never)
     }
 
+    /// Whether a red `keep` or `never` line keeps the open step from passing now.
+    pub(crate) fn has_broken_line(&self) -> bool {
+        self.judge.broken_lines().next().is_some()
+    }
+
     /// How many lines of the open step have been met at some time.
     pub(crate) fn lines_reached(&self) -> usize {
         self.judge.lines_reached()

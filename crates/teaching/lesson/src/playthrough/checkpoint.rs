@@ -5,6 +5,7 @@ use super::driver::Listener;
 use super::trail::{Move, Trail};
 use super::way_back::lookout::Lookout;
 use super::way_back::preparation::Preparation;
+use super::way_back::search::Past;
 use super::{Happened, Moment, Playthrough, Witness};
 use crate::work::Act;
 use api::Timestamp;
@@ -158,7 +159,7 @@ impl<W: Witness> Keeper<W> {
             let acts = &present.acts[nearest.acts..next.place];
             Preparation::of_state(nearest.moment.to_try(), acts, next.at)
         };
-        self.lookout.search_on(present, &mut self.trail, &before);
+        self.lookout.search_on(&mut self.trail, Past { present, before: &before });
     }
 
     fn checkpoint(&self, playthrough: &Playthrough) -> Rc<Checkpoint<W::Memory>> {

@@ -1,10 +1,11 @@
 //! A branch as its learner remembers it: whole commands, faults and answers, and not single keys.
 
-use super::{Happened, Playthrough};
+use super::{Cause, Happened, Playthrough};
 use crate::player::Player;
 use crate::work::{Act, Deed};
 use api::Timestamp;
 use lab::Fault;
+use os::files::Entry;
 use share::Rc;
 use shell::{Desk, DeskInput, Finished, LabWord};
 
@@ -12,6 +13,12 @@ use shell::{Desk, DeskInput, Finished, LabWord};
 const READERS: [&str; 24] = [
     "cat", "clear", "curl", "cut", "date", "df", "diff", "echo", "grep", "head", "history", "jq",
     "less", "ls", "nc", "ping", "pwd", "seq", "sleep", "sort", "tail", "uniq", "watch", "wc",
+];
+/// These change nothing but files, and the shell tells when they have.
+const TOOLS: [&str; 24] = [
+    "awk", "base64", "dig", "du", "find", "free", "getent", "hostname", "id", "more", "netstat",
+    "nslookup", "printenv", "printf", "ps", "sed", "ss", "stat", "tr", "tree", "uname", "wget",
+    "which", "whoami",
 ];
 /// The shell's status for a program that does not exist.
 const NOT_FOUND: i32 = 127;
@@ -33,6 +40,8 @@ pub(super) struct Move {
     /// The place of its first running act among the branch's acts.
     pub(super) place: usize,
     pub(super) at: Timestamp,
+    /// What stood at the prompt before that act.
+    pub(super) at_prompt: String,
     /// The step that was open.
     pub(super) step: usize,
     /// Whether a check line was met for the first time before the next move.
@@ -42,16 +51,32 @@ pub(super) struct Move {
     pub(super) has_failed: bool,
     is_running: bool,
     has_changed: bool,
+    /// Whether a `never` line came true before the next move.
+    precedes_harm: bool,
+    /// While a line with a redirection runs, its machine's files as they were before. The shell
+    /// empties the target itself, so no command reports that.
+    former_files: Option<Entry>,
 }
 
 impl Move {
-    /// Whether it may be more than a look.
+    /// Whether the lesson may end otherwise after it.
     pub(super) const fn matters(&self) -> bool {
-        self.is_running || self.has_changed || self.has_advanced
+        self.is_running
+            || self.has_changed
+            || self.has_advanced
+            || self.precedes_harm
+            || matches!(self.doing, Doing::Answer)
     }
 
-    fn is_typed_at(&self, name: &str) -> bool {
-        matches!(&self.doing, Doing::Line { terminal, .. } if terminal == name)
+    /// Whether it has left the lab as it was, though it may have met a check line.
+    pub(super) fn is_look(&self) -> bool {
+        let may_still_change = self.is_running && !self.line().is_some_and(line_reads);
+        !self.has_changed && !may_still_change
+    }
+
+    pub(super) fn terminal(&self) -> Option<&str> {
+        let Doing::Line { terminal, .. } = &self.doing else { return None };
+        Some(terminal)
     }
 
     pub(super) fn line(&self) -> Option<&str> {
@@ -93,16 +118,22 @@ impl Trail {
             return false;
         }
         let is_line = matches!(doing, Doing::Line { .. });
+        let redirects = matches!(&doing, Doing::Line { text, .. } if text.contains('>'));
+        let terminal = act.deed.terminal();
+        let view = terminal.and_then(|name| desk.terminal(name));
         self.moves.push(Rc::new(Move {
-            doing,
+            at_prompt: view.map(|view| view.line.clone()).unwrap_or_default(),
             place: playthrough.acts().len(),
             at: desk.now(),
             step: playthrough.player().current(),
             has_advanced: false,
             leads_on: None,
             is_running: is_line,
-            has_changed: !is_line,
+            has_changed: !is_line && doing != Doing::Answer,
             has_failed: false,
+            precedes_harm: false,
+            former_files: terminal.filter(|_| redirects).and_then(|name| files_at(name, desk)),
+            doing,
         }));
         !is_line
     }
@@ -122,31 +153,44 @@ impl Trail {
                 typed.doing =
                     Doing::Line { terminal: line.terminal.clone(), text: line.line.clone() };
             }
+            if let Some(former) = typed.former_files.take() {
+                typed.has_changed |= files_at(&line.terminal, playthrough.desk()) != Some(former);
+            }
             typed.has_failed = line.exit != 0;
             typed.leads_on = None;
             is_news |= typed.has_changed;
         }
         if happened.has_lesson_changed {
-            is_news |= self.see_lesson(playthrough.player(), !happened.passed.is_empty());
+            is_news |= self.see_lesson(playthrough.player(), happened);
         }
         is_news
     }
 
-    fn see_lesson(&mut self, player: &Player, has_passed: bool) -> bool {
+    fn see_lesson(&mut self, player: &Player, happened: &Happened) -> bool {
+        let has_passed = !happened.passed.is_empty();
         let has_advanced = has_passed || player.lines_reached() > self.lines_reached;
         let is_newly_spoilt = player.is_step_spoilt() && !self.is_step_spoilt;
         self.lines_reached = player.lines_reached();
         self.is_step_spoilt = player.is_step_spoilt();
         if let Some(last) = self.moves.last_mut().map(Rc::make_mut) {
             last.has_advanced |= has_advanced;
-            last.has_changed |= is_newly_spoilt;
+            last.precedes_harm |= is_newly_spoilt;
+            // A lesson may forbid even a look, but harm that comes later is not that look's fault.
+            let is_at_once = happened.cause == Cause::Act || !happened.commands.is_empty();
+            last.has_changed |= is_newly_spoilt && is_at_once;
         }
         has_passed || is_newly_spoilt
     }
 
     fn last_typed_at(&mut self, terminal: &str) -> Option<&mut Move> {
-        self.moves.iter_mut().rfind(|own| own.is_typed_at(terminal)).map(Rc::make_mut)
+        self.moves.iter_mut().rfind(|own| own.terminal() == Some(terminal)).map(Rc::make_mut)
     }
+}
+
+/// All files of the machine that a terminal is on. They are shared, so this copies none.
+fn files_at(terminal: &str, desk: &Desk) -> Option<Entry> {
+    let machine = desk.lab().machine(&desk.terminal(terminal)?.machine)?;
+    desk.lab().files(machine)?.get("/").ok()
 }
 
 fn doing(deed: &Deed, desk: &Desk) -> Doing {
@@ -169,14 +213,23 @@ fn doing(deed: &Deed, desk: &Desk) -> Doing {
 
 /// Whether a command leaves its line a mere look. What is done on the map is a move of its own.
 fn only_looks(command: &Finished) -> bool {
-    let is_harmless = reads(&command.words) || command.exit == NOT_FOUND;
+    let is_tool = command.words.first().is_some_and(|program| TOOLS.contains(&program.as_str()));
+    let is_harmless = is_tool || reads(&command.words) || command.exit == NOT_FOUND;
     command.from_map || is_harmless && !command.changes_state && !command.changed_files
 }
 
+/// Whether a line is a single command that is known to change nothing.
+pub(super) fn line_reads(line: &str) -> bool {
+    let words = Vec::from_iter(line.split_whitespace().map(str::to_owned));
+    !line.contains(['>', ';', '&', '|', '\n']) && reads(&words)
+}
+
 /// Whether a command with these words is known to change nothing by itself.
-pub(super) fn reads(words: &[String]) -> bool {
+fn reads(words: &[String]) -> bool {
     match words.first().map_or("", String::as_str) {
         "docker" => !docker::changes_state(words),
+        "git" | "systemctl" | "ufw" => words.get(1).is_some_and(|verb| verb == "status"),
+        "journalctl" => !words.iter().any(|word| word.starts_with("--vacuum")),
         program => READERS.contains(&program) || LabWord::of(program).is_some(),
     }
 }

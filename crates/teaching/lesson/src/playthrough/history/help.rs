@@ -2,6 +2,7 @@
 
 use super::History;
 use crate::playthrough::way_back::files::{self, LeftFile};
+use crate::playthrough::way_back::omission::Sequel;
 use crate::playthrough::{Happened, WayBack, Witness};
 use crate::script::transcript::Transcript;
 use crate::work::Deed;
@@ -36,6 +37,11 @@ impl<W: Witness> History<W> {
         self.keeper.lookout.is_urgent(&self.shown, &self.keeper.trail)
     }
 
+    /// Whether the learner has asked for help, and the search has nothing to show yet.
+    pub fn is_search_awaited(&self) -> bool {
+        self.keeper.lookout.is_asked() && self.is_searching() && self.way_back().is_none()
+    }
+
     /// Searches in one piece, as far as is needed to know what [`Self::way_back`] offers now.
     pub fn search_at_once(&mut self) {
         while self.is_search_urgent() && self.search_on() {}
@@ -46,8 +52,8 @@ impl<W: Witness> History<W> {
         self.keeper.lookout.offer(&self.shown, &self.keeper.trail)
     }
 
-    /// The number of the coach's message that objects to a command of the offered repair. It should
-    /// not be shown.
+    /// The number of the coach's message that objects to a command of the offered repair, or
+    /// advises what the search has seen fail. It should not be shown.
     pub const fn objection_to_repair(&self) -> Option<u64> {
         self.keeper.lookout.objection
     }
@@ -65,16 +71,19 @@ impl<W: Witness> History<W> {
     }
 
     /// Goes back to before the move that [`Self::way_back`] names, and says whether it names one.
-    /// Redo comes back from there.
+    /// The later acts are played again if the offer says so. Redo comes back from there.
     pub fn go_back(&mut self) -> bool {
         let offered = self.way_back().and(self.keeper.lookout.turning_point());
         let Some(culprit) = offered.cloned() else { return false };
+        let sequel = self.keeper.lookout.sequel().cloned();
         self.branch_off();
         let branch = self.branch();
         self.left_step = self.shown.player().current();
         self.go(&branch, culprit.place, culprit.at);
-        // The command stands at its prompt again, where Enter would repeat the damage.
-        if let Some(machine) = branch.acts()[culprit.place].deed.terminal().map(str::to_owned) {
+        if let Some(sequel) = sequel {
+            self.play_sequel(&sequel);
+        } else if let Some(machine) = culprit.terminal().map(str::to_owned) {
+            // The command stands at its prompt again, where Enter would repeat the damage.
             self.live().act(Deed::Input(DeskInput::Insert { machine, text: String::new() }));
         }
         self.left_files = files::edited(branch.desk(), self.shown.desk());
@@ -82,6 +91,14 @@ impl<W: Witness> History<W> {
         // That state may lie halfway through a solution, of which only the rest must be shown.
         self.ask_for_help();
         true
+    }
+
+    fn play_sequel(&mut self, sequel: &Sequel) {
+        self.repeat_acts(&sequel.acts, sequel.end);
+        // Without the damage, the acts may pass a step for the first time, which then needs a date.
+        let passed = self.left_step..self.shown.player().current();
+        self.shown.note(&Happened { passed, ..Happened::default() });
+        self.left_step = self.left_step.max(self.shown.player().current());
     }
 
     /// The files whose texts [`Self::go_back`] has taken away, and that were not edited since.

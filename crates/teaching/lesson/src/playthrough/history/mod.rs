@@ -11,7 +11,7 @@ use super::replay::{MAX_EFFORT, ReplayError};
 use super::way_back::files::LeftFile;
 use super::{Happened, Playthrough, Witness};
 use crate::script::Script;
-use crate::work::{Again, Deed, Turn, Work, settled};
+use crate::work::{Act, Again, Deed, Turn, Work, settled};
 use api::Timestamp;
 use shell::DeskInput;
 
@@ -306,8 +306,13 @@ impl<W: Witness> History<W> {
 
     fn repeat_up_to(&mut self, branch: &Branch<W::Memory>, acts: usize, at: Timestamp) {
         let done = self.shown.acts.len();
+        self.repeat_acts(branch.acts().get(done..acts).unwrap_or_default(), at);
+    }
+
+    /// Does each act at its instant, and lets time pass up to another one.
+    fn repeat_acts(&mut self, acts: &[Act], at: Timestamp) {
         let mut driver = self.repeating();
-        for act in branch.acts().iter().take(acts).skip(done) {
+        for act in acts {
             driver.pass(Timestamp(act.at));
             driver.perform(act.clone());
         }

@@ -32,6 +32,8 @@ pub(in crate::playthrough) fn edited(left: &Desk, earlier: &Desk) -> Vec<LeftFil
             }
         }
     }
+    // To recover an emptied file would only repeat the damage.
+    edited.retain(|left| !left.text.is_empty() || left.earlier.is_none());
     edited
 }
 

@@ -1,7 +1,9 @@
 //! Decides when to search for a way back, and when to offer one. A failed copy shows only that our
 //! solution fails, and the learner may be on another right way. So most findings stay unsaid.
 
+use super::cure::Cure;
 use super::offer::{Way, WayBack};
+use super::omission::Sequel;
 use super::probe::{End, Verdict, Weight};
 use super::repair::Repair;
 use super::search::{Past, Remedy, Search};
@@ -33,7 +35,7 @@ pub(in crate::playthrough) struct Lookout {
     is_raised: bool,
     /// The number of the coach's last message at the last look.
     last_said: u64,
-    /// The number of a message with which a rule has answered a command of the offered repair.
+    /// The number of a message of the coach that speaks against the offer.
     pub(in crate::playthrough) objection: Option<u64>,
 }
 
@@ -73,6 +75,11 @@ impl Lookout {
             self.is_stale = true;
             self.is_asked = true;
         }
+    }
+
+    /// Whether a request for help has had no answer yet.
+    pub(in crate::playthrough) const fn is_asked(&self) -> bool {
+        self.is_asked
     }
 
     /// Whether the last search is a recent one, after which only lab words were typed.
@@ -124,12 +131,8 @@ impl Lookout {
             && self.search.as_ref().is_none_or(|search| !search.has_passed(open))
     }
 
-    pub(in crate::playthrough) fn search_on(
-        &mut self,
-        present: &Playthrough,
-        trail: &mut Trail,
-        past: Past<'_>,
-    ) {
+    pub(in crate::playthrough) fn search_on(&mut self, trail: &mut Trail, past: Past<'_>) {
+        let present = past.present;
         if std::mem::take(&mut self.is_stale) {
             self.search = Some(Search::new(present, trail, self.rest_of_repair(trail)));
             self.searched_at = Some(present.now());
@@ -172,7 +175,7 @@ impl Lookout {
         let Some(finding) = self.finding.as_ref().filter(|_| self.is_current()) else { return };
         let open = present.player().current();
         let is_asked = std::mem::take(&mut self.is_asked);
-        self.is_raised |= match &finding.remedy {
+        let is_due = match &finding.remedy {
             Remedy::Nothing => false,
             Remedy::Fallback(_) => is_asked,
             Remedy::Found { culprit, .. } => {
@@ -181,6 +184,10 @@ impl Lookout {
                 is_asked || begins_blocked || is_learner_stuck(present.player())
             }
         };
+        if is_due && !self.is_raised && finding.overrules_coach(present.player()) {
+            self.objection = Some(present.player().last_said());
+        }
+        self.is_raised |= is_due;
     }
 
     const fn is_current(&self) -> bool {
@@ -195,6 +202,11 @@ impl Lookout {
         }
     }
 
+    /// What is played after going back.
+    pub(in crate::playthrough) fn sequel(&self) -> Option<&Sequel> {
+        self.finding.as_ref()?.cure()?.sequel.as_ref()
+    }
+
     pub(in crate::playthrough) fn offer(
         &self,
         present: &Playthrough,
@@ -203,20 +215,22 @@ impl Lookout {
         let player = present.player();
         let finding = self.finding.as_ref().filter(|_| !player.finished())?;
         let (way, blocked) = match &finding.remedy {
-            Remedy::Found { repair, .. } => {
+            Remedy::Found { cure, .. } => {
                 // The learner may just have passed that step in their own way.
                 let blocked = finding.blocked().filter(|step| *step >= player.current())?;
                 let rest = self.rest_of_repair(trail);
-                match repair {
+                if cure.repair.is_empty() {
+                    (Way::Return, Some(blocked))
+                } else if rest.is_empty() {
                     // The next search says whether it has helped.
-                    Some(_) if rest.is_empty() => return None,
-                    Some(_) => (Way::Repair(rest), Some(blocked)),
-                    None => (Way::Return, Some(blocked)),
+                    return None;
+                } else {
+                    (Way::Repair(rest), Some(blocked))
                 }
             }
             Remedy::Fallback(_) | Remedy::Nothing => (Way::Unknown, None),
         };
-        Some(WayBack::new(way, blocked, self.turning_point()?, player))
+        Some(WayBack::new(way, blocked, self.turning_point()?, finding.cure(), player))
     }
 
     /// See [`History::solution`](crate::playthrough::History::solution).
@@ -234,8 +248,21 @@ impl Lookout {
 }
 
 impl Finding {
+    const fn cure(&self) -> Option<&Cure> {
+        if let Remedy::Found { cure, .. } = &self.remedy { Some(cure) } else { None }
+    }
+
     fn repair(&self) -> &[Action] {
-        if let Remedy::Found { repair: Some(repair), .. } = &self.remedy { repair } else { &[] }
+        self.cure().map_or(&[], |cure| &cure.repair)
+    }
+
+    /// Whether the coach is telling how to meet a line, in a step where that has failed on a copy.
+    /// What it says of a red line or of a mendable object is the offer's reason, and stays.
+    fn overrules_coach(&self, player: &Player) -> bool {
+        self.blocked() == Some(player.current())
+            && self.cure().is_some_and(|cure| !cure.is_mendable && cure.pointer.is_none())
+            && player.explained_line().is_some()
+            && !player.has_broken_line()
     }
 
     fn blocked(&self) -> Option<usize> {
@@ -245,7 +272,7 @@ impl Finding {
 }
 
 fn is_learner_stuck(player: &Player) -> bool {
-    player.is_step_spoilt() || player.vain_attempts() >= VAIN_ATTEMPTS
+    player.has_broken_line() || player.vain_attempts() >= VAIN_ATTEMPTS
 }
 
 /// Whether a move's damage is told when a step begins. A move that has met a check line is a choice

@@ -3,11 +3,13 @@
 //! | module | job |
 //! |---|---|
 //! | `lookout` | decides when to search, and when to offer what was found |
-//! | `search` | tries the present, then earlier states, then repairs |
+//! | `search` | tries the present, then earlier states, then cures |
+//! | `cure` | orders the cures that are tried |
 //! | `preparation` | brings a copy of the lab to the state that is to be tried |
 //! | `probe` | plays the remaining solutions on such a copy |
 //! | `repair` | derives commands from what differs between two labs |
-//! | `offer` | words the result |
+//! | `omission` | plays the learner's later acts without the guilty one |
+//! | `offer`, `quotation` | word the result |
 //! | `files` | finds the files that going back takes away |
 //!
 //! **Invariant:** all of it runs on copies, and only in [`History::search_on`]. So it changes no
@@ -15,10 +17,13 @@
 //!
 //! [`History::search_on`]: super::History::search_on
 
+mod cure;
 pub(super) mod files;
 pub(super) mod lookout;
 pub(super) mod offer;
+pub(super) mod omission;
 pub(super) mod preparation;
 mod probe;
+mod quotation;
 mod repair;
 pub(super) mod search;

@@ -30,19 +30,36 @@ pub(in crate::playthrough) struct Preparation {
 }
 
 impl Preparation {
-    /// Repeats acts up to an instant, and lets the lab come to rest there.
+    /// Repeats acts up to an instant.
     pub(in crate::playthrough) fn of_state(copy: Playthrough, acts: &[Act], at: Timestamp) -> Self {
         let mut chores = VecDeque::new();
         for act in acts {
             chores.extend([Chore::Reach(Timestamp(act.at)), Chore::Repeat(act.clone())]);
         }
-        chores.extend([
-            Chore::Reach(at),
-            Chore::AwaitPrompts(at.after_us(PATIENCE_US)),
+        chores.push_back(Chore::Reach(at));
+        Self { copy, chores }
+    }
+
+    /// Goes on from the instant that it reaches until the prompts are free and the lab is at rest.
+    pub(super) fn and_rest(mut self, reached: Timestamp) -> Self {
+        self.chores.extend([
+            Chore::AwaitPrompts(reached.after_us(PATIENCE_US)),
             Chore::FreeTerminals,
             Chore::Calm(CALM_SECONDS),
         ]);
-        Self { copy, chores }
+        self
+    }
+
+    /// Lets a copy of a lab come to rest.
+    pub(super) fn of_rest(lab: &Playthrough) -> Self {
+        Self::of_state(lab.moment.to_try(), &[], lab.now()).and_rest(lab.now())
+    }
+
+    /// Plays the shown solution of the open step, if it has one.
+    pub(super) fn of_solution(lab: &Playthrough) -> Option<Self> {
+        let script = Script::new(lab.player().step()?.solutions.first()?);
+        let chores = [Chore::Play(script), Chore::Calm(CALM_SECONDS)].into();
+        Some(Self { copy: lab.clone(), chores })
     }
 
     /// Leaves a lab as it is, until [`Self::pause`].

@@ -4,7 +4,7 @@ use super::preparation::Preparation;
 use crate::checks::claim::Line;
 use crate::format::lesson::Step;
 use crate::playthrough::Playthrough;
-use crate::playthrough::trail::{Move, reads};
+use crate::playthrough::trail::{Move, line_reads};
 use crate::script::Script;
 use crate::script::transcript::{Action, Entry, Transcript, Verb};
 use api::Timestamp;
@@ -156,10 +156,7 @@ fn is_typed(entry: &Entry, start: &Playthrough, moves: &[Rc<Move>]) -> bool {
 /// Leaving out an entry that only looks or waits cannot help.
 fn may_change(entry: &Entry) -> bool {
     match &entry.action {
-        Action::Command { text, .. } => {
-            let words = Vec::from_iter(text.split_whitespace().map(str::to_owned));
-            text.contains(['>', ';', '&', '|', '\n']) || !reads(&words)
-        }
+        Action::Command { text, .. } => !line_reads(text),
         Action::Answer { .. } => false,
         Action::Verb(verb) => !matches!(verb, Verb::Wait { .. } | Verb::Settle | Verb::CtrlC),
     }

@@ -1,33 +1,42 @@
 //! One search for a way back: it tries the present, then earlier states until one is good, and
-//! then repairs. A state is good if the solutions end the lesson from it.
+//! then cures. A state is good if the solutions end the lesson from it.
 //!
 //! A *point* is the state before one of the moves that matter. The last point is the present.
 
+use super::cure::{Cure, Plan, Plans};
+use super::omission::Omission;
 use super::preparation::Preparation;
 use super::probe::{End, Probe, Tails, Verdict};
-use super::repair::{self, Repair};
+use super::repair::{self, Candidates, Deploy, Mend, Repair};
 use crate::playthrough::Playthrough;
 use crate::playthrough::trail::{Move, Trail};
 use share::Rc;
 use share::effort::Meter;
-use std::collections::{BTreeMap, VecDeque};
+use std::collections::BTreeMap;
 use std::ops::ControlFlow::{self, Break, Continue};
 
 /// The [`share::effort`] after which a search gives up. Our longest lesson takes a tenth of it.
 const MAX_EFFORT: u64 = 800_000;
 /// With less than this left, no further repair is tried.
 const RESERVE_EFFORT: u64 = 300_000;
+/// With less than this left, no sequel is tried either.
+const LAST_EFFORT: u64 = 150_000;
 
-/// Gives the state before a move.
-pub(in crate::playthrough) type Past<'a> = &'a dyn Fn(&Move) -> Preparation;
+/// The learner's branch.
+#[derive(Clone, Copy)]
+pub(in crate::playthrough) struct Past<'a> {
+    pub(in crate::playthrough) present: &'a Playthrough,
+    /// Leads to the instant before a move.
+    pub(in crate::playthrough) before: &'a dyn Fn(&Move) -> Preparation,
+}
 
 /// What can be done about the present.
 #[derive(Clone, Debug)]
 pub(super) enum Remedy {
     /// No damage was found, or no state was ever good.
     Nothing,
-    /// The state before this move is the last good one. A repair makes the present good too.
-    Found { culprit: Rc<Move>, repair: Option<Repair> },
+    /// The state before this move is the last good one.
+    Found { culprit: Rc<Move>, cure: Cure },
     /// The search has no answer. Nothing later than the state before this move is known as good.
     Fallback(Rc<Move>),
 }
@@ -35,13 +44,15 @@ pub(super) enum Remedy {
 #[derive(Clone, Copy)]
 enum Subject {
     Point(usize),
-    /// The first of the repairs that are left.
-    Repair,
+    /// The first of the plans that are left.
+    Plan,
 }
 
 enum Task {
     Prepare(Subject, Box<Preparation>),
     Probe(Subject, Box<Probe>),
+    ReachGoal(Box<Preparation>),
+    Omit(Box<Omission>),
 }
 
 pub(super) struct Search {
@@ -55,8 +66,9 @@ pub(super) struct Search {
     bad: usize,
     /// What the learner has not typed yet of the repair that was offered before.
     begun_repair: Repair,
-    repairs: Option<VecDeque<Repair>>,
-    is_repaired: bool,
+    /// The last good state after the solution of its step.
+    goal: Option<Playthrough>,
+    plans: Option<Plans>,
     task: Task,
     effort_left: u64,
 }
@@ -64,14 +76,14 @@ pub(super) struct Search {
 impl Search {
     pub(super) fn new(present: &Playthrough, trail: &Trail, begun_repair: Repair) -> Self {
         let points = Vec::from_iter((0..trail.moves.len()).filter(|at| trail.moves[*at].matters()));
-        let preparation = Preparation::of_state(present.moment.to_try(), &[], present.now());
+        let preparation = Preparation::of_rest(present);
         Self {
             verdict: None,
             states: BTreeMap::new(),
             bad: points.len(),
             begun_repair,
-            repairs: None,
-            is_repaired: false,
+            goal: None,
+            plans: None,
             task: Task::Prepare(Subject::Point(points.len()), preparation.into()),
             effort_left: MAX_EFFORT,
             points,
@@ -81,7 +93,8 @@ impl Search {
     /// The lab in which the next event will happen.
     pub(super) fn copy(&self) -> &Playthrough {
         match &self.task {
-            Task::Prepare(_, preparation) => &preparation.copy,
+            Task::Prepare(_, preparation) | Task::ReachGoal(preparation) => &preparation.copy,
+            Task::Omit(omission) => &omission.lab.copy,
             Task::Probe(_, probe) => probe.copy(),
         }
     }
@@ -122,7 +135,7 @@ impl Search {
                 let state = preparation.copy.clone();
                 let Subject::Point(point) = *subject else {
                     let probe = Probe::new(state, &trail.moves, Tails::Typed);
-                    self.task = Task::Probe(Subject::Repair, probe.into());
+                    self.task = Task::Probe(Subject::Plan, probe.into());
                     return false;
                 };
                 self.states.insert(point, state);
@@ -132,6 +145,25 @@ impl Search {
                 let Some(verdict) = probe.advance() else { return false };
                 self.learn(subject, verdict, trail);
             }
+            Task::ReachGoal(preparation) => {
+                if preparation.advance() {
+                    return false;
+                }
+                self.goal = Some(preparation.copy.clone());
+            }
+            Task::Omit(omission) => {
+                if omission.advance() {
+                    return false;
+                }
+                let Some((plans, sequel)) = self.plans.as_mut().zip(omission.sequel()) else {
+                    self.judge_plan(false);
+                    return true;
+                };
+                plans.cure.sequel = Some(sequel);
+                let rest = Preparation::of_rest(&omission.lab.copy);
+                self.task = Task::Prepare(Subject::Plan, rest.into());
+                return false;
+            }
         }
         true
     }
@@ -139,11 +171,7 @@ impl Search {
     fn learn(&mut self, subject: Subject, verdict: Verdict, trail: &mut Trail) {
         let is_good = verdict.end == End::Through;
         let Subject::Point(point) = subject else {
-            self.is_repaired = is_good;
-            if let Some(repairs) = self.repairs.as_mut().filter(|_| !is_good) {
-                repairs.pop_front();
-            }
-            return;
+            return self.judge_plan(is_good);
         };
         match point.checked_sub(1) {
             Some(last) => {
@@ -156,6 +184,14 @@ impl Search {
         }
     }
 
+    fn judge_plan(&mut self, has_worked: bool) {
+        match &mut self.plans {
+            Some(plans) if has_worked => plans.accept_first(),
+            Some(plans) => plans.reject_first(),
+            None => {}
+        }
+    }
+
     fn next_task(&mut self, trail: &Trail, past: Past<'_>) -> ControlFlow<Remedy, Task> {
         let Some(verdict) = &self.verdict else {
             return Continue(self.try_point(self.present(), trail, past));
@@ -165,30 +201,56 @@ impl Search {
             End::Unknown => return Break(self.before_step(verdict.step, trail)),
             End::Stuck(_) => {}
         }
-        // The start is good in any proven lesson, so it is tried only when no repair has worked.
+        // The start is good in any proven lesson, so it is tried only when no cure has worked.
         let untried = self.next_point(trail);
         if let Some(point) = untried.filter(|_| self.bad > 1) {
             return Continue(self.try_point(point, trail, past));
         }
         let Some(good) = self.bad.checked_sub(1) else { return Break(Remedy::Nothing) };
+        if let Some(task) = self.prepare_for_repairs(good, trail, past) {
+            return Continue(task);
+        }
+        let mut plans = self.plans.take().unwrap_or_else(|| self.plan(good, trail, past));
+        if self.effort_left <= RESERVE_EFFORT {
+            plans.drop_repairs();
+        }
+        let task = match (plans.first().filter(|_| self.effort_left > LAST_EFFORT), untried) {
+            (Some(plan), _) => self.try_plan(plan, &trail.moves[self.points[good]..], past),
+            (None, Some(start)) if !plans.has_cured() => self.try_point(start, trail, past),
+            (None, _) => {
+                let culprit = self.move_after(good, trail);
+                return Break(Remedy::Found { culprit, cure: plans.cure });
+            }
+        };
+        self.plans = Some(plans);
+        Continue(task)
+    }
+
+    /// The task that gives the next of the states from which repairs are derived.
+    fn prepare_for_repairs(&self, good: usize, trail: &Trail, past: Past<'_>) -> Option<Task> {
+        if !self.may_repair() {
+            return None;
+        }
+        let mut needed = (good..=self.bad).chain(self.former_deploy(good, trail));
+        if let Some(point) = needed.find(|point| !self.states.contains_key(point)) {
+            return Some(self.try_point(point, trail, past));
+        }
+        // A fault makes no object that could be mended.
         let culprit = self.move_after(good, trail);
-        if self.may_repair() {
-            if let Some(point) = (good..=self.bad).find(|point| !self.states.contains_key(point)) {
-                return Continue(self.try_point(point, trail, past));
-            }
-            if let Some(repair) = self.next_repair(good, trail) {
-                if self.is_repaired {
-                    return Break(Remedy::Found { culprit, repair: Some(repair) });
-                }
-                let present = self.states[&self.present()].clone();
-                let preparation = Preparation::of_repair(present, &repair);
-                return Continue(Task::Prepare(Subject::Repair, preparation.into()));
-            }
+        if self.goal.is_some() || culprit.line().is_none() && !culprit.has_advanced {
+            return None;
         }
-        match untried {
-            Some(start) => Continue(self.try_point(start, trail, past)),
-            None => Break(Remedy::Found { culprit, repair: None }),
-        }
+        Some(Task::ReachGoal(Preparation::of_solution(&self.states[&good])?.into()))
+    }
+
+    /// If a deploy follows a point, the point of that stack's deploy before it, or else the start.
+    fn former_deploy(&self, point: usize, trail: &Trail) -> Option<usize> {
+        let deploy = Deploy::of(&self.move_after(point, trail))?;
+        let former = (0..point).rfind(|earlier| {
+            let typed = self.move_after(*earlier, trail);
+            !typed.has_failed && Deploy::of(&typed).is_some_and(|own| own.has_stack_of(&deploy))
+        });
+        Some(former.unwrap_or(0))
     }
 
     /// A repair would give away what a mystery leaves to the learner.
@@ -217,7 +279,8 @@ impl Search {
     fn try_point(&self, point: usize, trail: &Trail, past: Past<'_>) -> Task {
         let subject = Subject::Point(point);
         let Some(state) = self.states.get(&point) else {
-            return Task::Prepare(subject, past(&self.move_after(point, trail)).into());
+            let next = self.move_after(point, trail);
+            return Task::Prepare(subject, (past.before)(&next).and_rest(next.at).into());
         };
         // To miss a good earlier state only takes the learner a little further back.
         let (moves, tails) = match self.points.get(point) {
@@ -227,25 +290,43 @@ impl Search {
         Task::Probe(subject, Probe::new(state.clone(), moves, tails).into())
     }
 
-    fn next_repair(&mut self, good: usize, trail: &Trail) -> Option<Repair> {
-        if self.repairs.is_none() {
-            let labs = repair::Labs {
-                good: &self.states[&good],
-                damaged: &self.states[&self.bad],
-                present: &self.states[&self.present()],
-                moves: &trail.moves[..self.points[good]],
-            };
-            self.repairs = Some(repair::candidates(&labs, self.begun_repair.clone()));
+    fn plan(&self, good: usize, trail: &Trail, past: Past<'_>) -> Plans {
+        let (earlier, later) = trail.moves.split_at(self.points[good]);
+        let open = past.present.player().current();
+        if !self.may_repair() {
+            return Plans::new(Candidates::default(), later, open);
         }
-        let is_affordable = self.is_repaired || self.effort_left > RESERVE_EFFORT;
-        self.repairs.as_ref()?.front().filter(|_| is_affordable).cloned()
+        let labs = repair::Labs {
+            good: &self.states[&good],
+            damaged: &self.states[&self.bad],
+            present: &self.states[&self.present()],
+            goal: self.goal.as_ref(),
+            deployed: self.former_deploy(good, trail).map(|point| &self.states[&point]),
+            culprit: &later[0],
+            moves: earlier,
+        };
+        Plans::new(repair::candidates(&labs, self.begun_repair.clone()), later, open)
+    }
+
+    /// `moves` begin with the guilty one.
+    fn try_plan(&self, plan: &Plan, moves: &[Rc<Move>], past: Past<'_>) -> Task {
+        match plan {
+            Plan::Mend(Mend { repair, .. }) | Plan::TakeBack(repair) => {
+                let present = self.states[&self.present()].clone();
+                Task::Prepare(Subject::Plan, Preparation::of_repair(present, repair).into())
+            }
+            Plan::Omit(extent) => {
+                let lab = (past.before)(&moves[0]);
+                Task::Omit(Omission::new(lab, past.present, moves, *extent).into())
+            }
+        }
     }
 
     fn give_up(&self, trail: &Trail) -> Remedy {
         let good = self.last_good(trail);
         let culprit = self.move_after(good.unwrap_or(0), trail);
         if self.verdict.is_some() && good.is_some_and(|good| good + 1 == self.bad) {
-            return Remedy::Found { culprit, repair: None };
+            return Remedy::Found { culprit, cure: Cure::default() };
         }
         Remedy::Fallback(culprit)
     }
@@ -295,7 +376,8 @@ mod tests {
         Rc::make_mut(&mut trail.moves[0]).leads_on = Some(true);
         let mut search = Search::new(&lab, &trail, Repair::new());
         search.effort_left = 3;
-        let mut steps = (0..3).map(|_| search.advance(&mut trail, &|_| unreachable!()));
+        let past = Past { present: &lab, before: &|_| unreachable!() };
+        let mut steps = (0..3).map(|_| search.advance(&mut trail, past));
         let remedy = steps.find_map(ControlFlow::break_value);
         assert!(matches!(remedy, Some(Remedy::Fallback(next)) if next.types("touch y")));
         assert!(search.verdict.is_none());

@@ -78,11 +78,11 @@ impl Comparison<'_> {
     }
 }
 
-fn by_hand(machine: &MachineView) -> impl Iterator<Item = &ContainerView> {
+pub(super) fn by_hand(machine: &MachineView) -> impl Iterator<Item = &ContainerView> {
     machine.containers.iter().filter(|container| container.task.is_none())
 }
 
-fn named<'m>(machine: &'m MachineView, name: &str) -> Option<&'m ContainerView> {
+pub(super) fn named<'m>(machine: &'m MachineView, name: &str) -> Option<&'m ContainerView> {
     by_hand(machine).find(|container| container.name == name)
 }
 

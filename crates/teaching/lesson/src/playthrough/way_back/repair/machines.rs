@@ -158,14 +158,19 @@ fn verbs(good: &MachineView, later: &MachineView) -> Vec<Verb> {
 }
 
 /// The node that a machine is in the later swarm.
-fn member<'s>(swarms: Swarms<'s>, machine: &MachineView) -> Option<&'s Node> {
+pub(super) fn member<'s>(swarms: Swarms<'s>, machine: &MachineView) -> Option<&'s Node> {
     swarms.later.node(machine.node_id?)
 }
 
-/// Takes a node off the list. A machine that has joined again stands there twice under its name.
-fn removal(swarms: Swarms<'_>, node: &Node) -> Vec<Action> {
+/// A machine that has joined again stands twice in the list under its name.
+pub(super) fn unique_name(swarms: Swarms<'_>, node: &Node) -> String {
     let namesakes = swarms.later.nodes.iter().filter(|own| hostname(own) == hostname(node));
-    let name = if namesakes.count() > 1 { node.id.to_string() } else { hostname(node).to_owned() };
+    if namesakes.count() > 1 { node.id.to_string() } else { hostname(node).to_owned() }
+}
+
+/// Takes a node off the list.
+fn removal(swarms: Swarms<'_>, node: &Node) -> Vec<Action> {
+    let name = unique_name(swarms, node);
     let mut actions = Vec::new();
     if node.spec.desired_role == NodeRole::Manager {
         actions.push(swarms.docker(&format!("node demote {name}")));

@@ -6,8 +6,13 @@
 
 mod containers;
 mod machines;
+mod mend;
 mod options;
 mod services;
+mod stack_file;
+
+pub(super) use mend::{Mend, Pointer};
+pub(super) use stack_file::Deploy;
 
 use crate::checks::claim::Kind;
 use crate::playthrough::Playthrough;
@@ -18,7 +23,6 @@ use lab::{SwarmView, View};
 use locale::Tongue;
 use share::Rc;
 use shell::Desk;
-use std::collections::VecDeque;
 
 const MAX_COMMANDS: usize = 3;
 const MAX_CANDIDATES: usize = 8;
@@ -32,6 +36,11 @@ pub(super) struct Labs<'a> {
     /// The one after the next move.
     pub(super) damaged: &'a Playthrough,
     pub(super) present: &'a Playthrough,
+    /// The good one after the solution of its step.
+    pub(super) goal: Option<&'a Playthrough>,
+    /// If the damage is a deploy, the one in which that stack was deployed before.
+    pub(super) deployed: Option<&'a Playthrough>,
+    pub(super) culprit: &'a Move,
     /// The moves that have led to the good state.
     pub(super) moves: &'a [Rc<Move>],
 }
@@ -55,32 +64,91 @@ impl Fix {
     }
 }
 
-/// The repairs that are worth a try, the likeliest first. What the damaging move has changed comes
-/// before the other differences, since those include the learner's right work.
-pub(super) fn candidates(labs: &Labs<'_>, begun: Repair) -> VecDeque<Repair> {
+/// The repairs that are worth a try, the likeliest first.
+#[derive(Default)]
+pub(super) struct Candidates {
+    /// What the learner has not typed yet of the repair that was offered before.
+    pub(super) begun: Option<Repair>,
+    pub(super) mends: Vec<Mend>,
+    /// These touch only what the damaging move has changed or left undone.
+    pub(super) narrow: Vec<Repair>,
+    /// These take back other differences too, which may be the learner's right work.
+    pub(super) wide: Vec<Repair>,
+    /// What can be said if none of them works.
+    pub(super) pointer: Option<Pointer>,
+}
+
+impl Candidates {
+    fn has_room_for(&self, repair: &Repair) -> bool {
+        let mut known = self.begun.iter().chain(&self.narrow).chain(&self.wide);
+        (1..=MAX_COMMANDS).contains(&repair.len())
+            && self.narrow.len() + self.wide.len() < MAX_CANDIDATES
+            && !known.any(|own| own == repair)
+    }
+
+    fn add_narrow(&mut self, repair: Repair) {
+        if self.has_room_for(&repair) {
+            self.narrow.push(repair);
+        }
+    }
+
+    fn add_wide(&mut self, repair: Repair) {
+        if self.has_room_for(&repair) {
+            self.wide.push(repair);
+        }
+    }
+}
+
+pub(super) fn candidates(labs: &Labs<'_>, begun: Repair) -> Candidates {
     let lines = earlier_lines(labs);
-    let all = Comparison::fixes(labs.good, labs.present.desk(), &lines);
-    let mut damage = Comparison::fixes(labs.good, labs.damaged.desk(), &lines);
+    let begun = Some(begun).filter(|rest| !rest.is_empty());
+    let mut found = Candidates { begun, ..Candidates::default() };
+    if let Some(edit) = Deploy::of(labs.culprit).and_then(|deploy| deploy.edit(labs)) {
+        found.mends = edit.mends();
+        found.pointer = Some(edit.pointer());
+    }
+    if let Some(goal) = labs.goal {
+        found.mends.extend(mend::mends(labs, goal));
+        if labs.damaged.player().current() > labs.culprit.step {
+            catch_up(labs, goal, &lines, &mut found);
+        }
+    }
+    take_back(labs, &lines, &mut found);
+    found
+}
+
+/// A step that was passed in another way may lack something that its solution leaves behind.
+fn catch_up(labs: &Labs<'_>, goal: &Playthrough, lines: &[EarlierLine], found: &mut Candidates) {
+    let lacking = Comparison::fixes(goal, labs.damaged.desk(), lines);
+    let mut fixes = Comparison::fixes(goal, labs.present.desk(), lines);
+    fixes.retain(|fix| !fix.only_moves_tasks() && lacking.contains(fix));
+    found.add_narrow(joined(&fixes, &|fix| fix.kind == Kind::Machine));
+    found.add_wide(joined(&fixes, &|_| true));
+}
+
+fn take_back(labs: &Labs<'_>, lines: &[EarlierLine], found: &mut Candidates) {
+    let all = Comparison::fixes(labs.good, labs.present.desk(), lines);
+    let mut damage = Comparison::fixes(labs.good, labs.damaged.desk(), lines);
     damage.retain(|fix| !fix.only_moves_tasks() && all.iter().any(|own| own.has_subject_of(fix)));
     let is_damage = |fix: &Fix| damage.iter().any(|own| own.has_subject_of(fix));
     let is_basic = |fix: &Fix| is_damage(fix) || matches!(fix.kind, Kind::Machine | Kind::Swarm);
 
-    let mut repairs = vec![begun, joined(&all, &is_damage), joined(&damage, &|_| true)];
-    repairs.push(joined(&all, &is_basic));
-    repairs.push(joined(&all, &|fix| !fix.only_moves_tasks()));
+    // A service may have got right options since, which a comparison with the present takes back.
+    if damage.iter().all(|fix| fix.kind == Kind::Service) {
+        found.add_narrow(joined(&damage, &|_| true));
+        found.add_wide(joined(&all, &is_damage));
+    } else {
+        found.add_narrow(joined(&all, &is_damage));
+        found.add_narrow(joined(&damage, &|_| true));
+    }
+    found.add_wide(joined(&all, &is_basic));
+    found.add_wide(joined(&all, &|fix| !fix.only_moves_tasks()));
     for other in all.iter().filter(|fix| !is_basic(fix)) {
-        repairs.push(joined(&all, &|fix| is_basic(fix) || fix == other));
+        found.add_wide(joined(&all, &|fix| is_basic(fix) || fix == other));
     }
-    repairs.extend(all.iter().filter(|fix| is_damage(fix)).map(|fix| fix.actions.clone()));
-
-    let mut distinct = VecDeque::new();
-    for repair in repairs {
-        if (1..=MAX_COMMANDS).contains(&repair.len()) && !distinct.contains(&repair) {
-            distinct.push_back(repair);
-        }
+    for fix in all.iter().filter(|fix| is_damage(fix)) {
+        found.add_wide(fix.actions.clone());
     }
-    distinct.truncate(MAX_CANDIDATES);
-    distinct
 }
 
 /// The commands of the chosen fixes. Of the alternatives for one subject, the first counts.
@@ -155,10 +223,14 @@ impl Swarms<'_> {
 }
 
 impl<'a> Comparison<'a> {
+    fn new(good: &'a Playthrough, later: &'a Desk, lines: &'a [EarlierLine]) -> Self {
+        let tongue = Tongue::of(&good.player().lesson().lang);
+        Self { good: good.desk(), later, lines, tongue, fixes: Vec::new() }
+    }
+
     /// The fixes in the order in which they can be typed.
     fn fixes(good: &'a Playthrough, later: &'a Desk, lines: &'a [EarlierLine]) -> Vec<Fix> {
-        let tongue = Tongue::of(&good.player().lesson().lang);
-        let mut comparison = Self { good: good.desk(), later, lines, tongue, fixes: Vec::new() };
+        let mut comparison = Self::new(good, later, lines);
         comparison.machines();
         comparison.memberships();
         comparison.extra_containers();

@@ -45,29 +45,55 @@ pub(super) fn creation(spec: &ServiceSpec, swarm: &SwarmView) -> String {
     words.join(" ")
 }
 
-/// The words behind `docker` that give a service its former options, if any of them differs.
-pub(super) fn update(was: &ServiceSpec, spec: &ServiceSpec, swarms: Swarms<'_>) -> Option<String> {
+/// One flag of `service update`.
+pub(super) struct Flag {
+    option: String,
+    pub(super) value: String,
+    /// Whether the service has some value for this option already.
+    pub(super) was_used: bool,
+    /// Whether it only takes such a value away.
+    pub(super) only_removes: bool,
+}
+
+/// The flags that give a service of the later swarm the options of one of the good swarm.
+pub(super) fn differences(was: &ServiceSpec, spec: &ServiceSpec, swarms: Swarms<'_>) -> Vec<Flag> {
     let mut flags = Vec::new();
     if image(was) != image(spec) {
-        flags.push(format!("--image {}", image(was)));
+        let value = image(was).to_owned();
+        flags.push(Flag { option: "image".into(), value, was_used: true, only_removes: false });
     }
     let present = settings(spec);
-    for setting in settings(was).iter().filter(|setting| !present.contains(setting)) {
-        flags.push(format!("--{} {}", setting.option, quoted(&setting.value)));
+    for setting in settings(was).into_iter().filter(|setting| !present.contains(setting)) {
+        let Setting { option, value, usual } = setting;
+        let was_used = present.iter().any(|own| own.option == option && own.value != usual);
+        flags.push(Flag { option: option.into(), only_removes: value == usual, value, was_used });
     }
     let (wanted, present) = (items(was, swarms.good), items(spec, swarms.later));
     let extra = Vec::from_iter(present.iter().filter(|item| !wanted.contains(item)));
     for item in &extra {
-        flags.push(format!("--{}-rm {}", item.option, quoted(&item.key)));
+        let option = format!("{}-rm", item.option);
+        flags.push(Flag { option, value: item.key.clone(), was_used: true, only_removes: true });
     }
-    for item in &wanted {
+    for item in wanted {
         let is_removed = extra.iter().any(|own| own.option == item.option && own.key == item.key);
-        if is_removed || !present.contains(item) {
-            flags.push(format!("--{}-add {}", item.option, quoted(&item.value)));
+        if is_removed || !present.contains(&item) {
+            let was_used = present.iter().any(|own| own.option == item.option);
+            let option = format!("{}-add", item.option);
+            flags.push(Flag { option, value: item.value, was_used, only_removes: false });
         }
     }
-    let words = format!("service update {} {}", flags.join(" "), was.annotations.name);
-    (!flags.is_empty()).then_some(words)
+    flags
+}
+
+/// The words behind `docker` that update a service, if there is any flag.
+pub(super) fn update(flags: &[Flag], service: &str) -> Option<String> {
+    if let [only] = flags
+        && only.option == "replicas"
+    {
+        return Some(format!("service scale {service}={}", only.value));
+    }
+    let written = flags.iter().map(|flag| format!("--{} {} ", flag.option, quoted(&flag.value)));
+    (!flags.is_empty()).then(|| format!("service update {}{service}", String::from_iter(written)))
 }
 
 /// The image without the digest that the client has pinned.

@@ -7,6 +7,7 @@ use crate::checks::facts::hostname;
 use crate::checks::follows::STACK_LABEL;
 use api::{Network, Service, ServiceMode, ServiceSpec, TaskState};
 use lab::SwarmView;
+use shell::Desk;
 use std::collections::BTreeSet;
 
 impl Comparison<'_> {
@@ -15,7 +16,7 @@ impl Comparison<'_> {
             let new_stack = stack(extra).filter(|stack| of_stack(swarms.good, stack).is_empty());
             if let Some(stack) = new_stack.filter(|stack| self.may_remove_stack(swarms, stack)) {
                 self.add(Kind::Stack, stack, vec![swarms.docker(&format!("stack rm {stack}"))]);
-            } else if !self.has_data(swarms, extra) {
+            } else if !has_data(self.later, swarms, extra) {
                 let removal = swarms.docker(&format!("service rm {}", name(extra)));
                 self.add(Kind::Service, name(extra), vec![removal]);
             }
@@ -28,16 +29,9 @@ impl Comparison<'_> {
         let configs = swarms.later.configs.iter().map(|config| &config.spec.annotations);
         let mut owners = secrets.chain(configs).filter_map(|own| own.labels.get(STACK_LABEL));
         !owners.any(|owner| owner == stack)
-            && !of_stack(swarms.later, stack).iter().any(|service| self.has_data(swarms, service))
-    }
-
-    fn has_data(&self, swarms: Swarms<'_>, service: &Service) -> bool {
-        let tasks = swarms.later.tasks.iter().filter(|task| task.service_id == Some(service.id));
-        let tasks = BTreeSet::from_iter(tasks.map(|task| Some(task.id)));
-        self.later.view().machines.iter().any(|machine| {
-            let mut containers = machine.containers.iter();
-            containers.any(|own| tasks.contains(&own.task) && holds_data(self.later, machine, own))
-        })
+            && !of_stack(swarms.later, stack)
+                .iter()
+                .any(|service| has_data(self.later, swarms, service))
     }
 
     pub(super) fn networks(&mut self, swarms: Swarms<'_>) {
@@ -60,7 +54,7 @@ impl Comparison<'_> {
     pub(super) fn services(&mut self, swarms: Swarms<'_>) {
         for was in all(swarms.good) {
             match (swarms.later.service(name(was)), stack(was)) {
-                (Some(view), _) if self.has_data(swarms, &view.service) => {}
+                (Some(view), _) if has_data(self.later, swarms, &view.service) => {}
                 (Some(view), _) => self.changed_service(swarms, was, &view.service),
                 (None, Some(stack)) => self.type_again(Kind::Stack, "stack deploy", stack),
                 (None, None) => {
@@ -81,13 +75,17 @@ impl Comparison<'_> {
             }
             return;
         }
+        if let Some(stack) = stack(was) {
+            return self.type_again(Kind::Stack, "stack deploy", stack);
+        }
         let with_old_mode = ServiceSpec { mode: was.spec.mode, ..(*service.spec).clone() };
         if let ServiceMode::Replicated { replicas } = was.spec.mode
             && with_old_mode == *was.spec
         {
             ways.push(format!("service scale {name}={replicas}"));
         } else {
-            ways.extend(options::update(&was.spec, &service.spec, swarms));
+            let flags = options::differences(&was.spec, &service.spec, swarms);
+            ways.extend(options::update(&flags, name));
             if service.previous_spec.as_ref() == Some(&was.spec) {
                 ways.push(format!("service rollback {name}"));
             }
@@ -95,26 +93,35 @@ impl Comparison<'_> {
         for way in ways {
             self.add(Kind::Service, name, vec![swarms.docker(&way)]);
         }
-        if was.id != service.id && stack(was).is_none() {
+        if was.id != service.id {
             let both = [format!("service rm {name}"), options::creation(&was.spec, swarms.good)];
             self.add(Kind::Service, name, both.map(|words| swarms.docker(&words)).to_vec());
         }
     }
 }
 
-fn all(swarm: &SwarmView) -> impl Iterator<Item = &Service> {
+pub(super) fn has_data(desk: &Desk, swarms: Swarms<'_>, service: &Service) -> bool {
+    let tasks = swarms.later.tasks.iter().filter(|task| task.service_id == Some(service.id));
+    let tasks = BTreeSet::from_iter(tasks.map(|task| Some(task.id)));
+    desk.view().machines.iter().any(|machine| {
+        let mut containers = machine.containers.iter();
+        containers.any(|own| tasks.contains(&own.task) && holds_data(desk, machine, own))
+    })
+}
+
+pub(super) fn all(swarm: &SwarmView) -> impl Iterator<Item = &Service> {
     swarm.services.iter().map(|view| &*view.service)
 }
 
-fn name(service: &Service) -> &str {
+pub(super) fn name(service: &Service) -> &str {
     &service.spec.annotations.name
 }
 
-fn stack(service: &Service) -> Option<&str> {
+pub(super) fn stack(service: &Service) -> Option<&str> {
     service.spec.annotations.labels.get(STACK_LABEL).map(String::as_str)
 }
 
-fn of_stack<'s>(swarm: &'s SwarmView, name: &str) -> Vec<&'s Service> {
+pub(super) fn of_stack<'s>(swarm: &'s SwarmView, name: &str) -> Vec<&'s Service> {
     all(swarm).filter(|service| stack(service) == Some(name)).collect()
 }
 

@@ -1,0 +1,241 @@
+//! Plays a learner's later acts again without the move that did the damage.
+//!
+//! What comes out are ordinary acts, with the ids and the instants of the lab in which they were
+//! played. So a reload or a grade repeats them like those of any other branch.
+
+use super::preparation::Preparation;
+use crate::playthrough::Playthrough;
+use crate::playthrough::trail::Move;
+use crate::script::PATIENCE_US;
+use crate::work::{Act, Again, Deed, Head, Owned, Sense, Turn, Work};
+use api::{SECOND_US, Timestamp};
+use share::Rc;
+use shell::DeskInput;
+use std::collections::{BTreeSet, VecDeque};
+
+/// A longer pause is cut to this, because going back has to live through it at once.
+const LONGEST_PAUSE_US: u64 = 150 * SECOND_US;
+
+/// Which of the later moves are played.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub(super) enum Extent {
+    All,
+    /// Those of the passed steps. What the learner has tried since may be further damage.
+    PassedSteps,
+    /// Like `PassedSteps`, without the further move at this place among the acts.
+    PassedStepsWithout(usize),
+}
+
+/// The acts that take the place of a guilty move and of all that followed it.
+#[derive(Clone, Debug)]
+pub(in crate::playthrough) struct Sequel {
+    pub(in crate::playthrough) acts: Vec<Act>,
+    pub(in crate::playthrough) end: Timestamp,
+    /// The step that is open at the end.
+    pub(super) step: usize,
+    pub(super) extent: Extent,
+}
+
+/// The acts from one move up to the next. Their instants count from that move.
+struct Stretch {
+    /// The terminal whose prompt was free for the move.
+    terminal: Option<String>,
+    acts: Vec<Act>,
+    length_us: u64,
+    /// The number of steps that had passed at its end.
+    passed: usize,
+}
+
+impl Stretch {
+    fn push(&mut self, deed: Deed, sense: Option<Sense>) {
+        // Without a sense, the act would be taken for one of the first release.
+        let sense = Some(sense.unwrap_or_default());
+        self.acts.push(Act { at: self.length_us, deed, sense, continues: false });
+    }
+
+    fn set_prompt(&mut self, terminal: &str, text: &str) {
+        let input = DeskInput::Insert { machine: terminal.to_owned(), text: text.to_owned() };
+        self.push(Deed::Input(input), None);
+    }
+
+    fn begun_at(mut self, Timestamp(now): Timestamp) -> Again {
+        for act in &mut self.acts {
+            act.at += now;
+        }
+        let mut work = Work::new("", Head::default(), self.acts, now + self.length_us, 0);
+        work.passed = u32::try_from(self.passed).ok();
+        Again::new(&work)
+    }
+}
+
+/// Cuts a branch into stretches, and leaves out all that belongs to an omitted move.
+struct Cutter<'a> {
+    present: &'a Playthrough,
+    /// The terminals whose last move is omitted. Their keys went to that move's program.
+    muted: BTreeSet<&'a str>,
+    was_last_key_muted: bool,
+}
+
+impl<'a> Cutter<'a> {
+    /// `moves` begin with the guilty one.
+    fn stretches(present: &'a Playthrough, moves: &[Rc<Move>], extent: Extent) -> Vec<Stretch> {
+        let mut cutter = Self { present, muted: BTreeSet::new(), was_last_key_muted: false };
+        let mut stretches: Vec<Stretch> = Vec::new();
+        for (index, own) in moves.iter().enumerate() {
+            if extent != Extent::All && own.step == present.player().current() {
+                if let Some((last, terminal)) = stretches.last_mut().zip(own.terminal()) {
+                    last.set_prompt(terminal, "");
+                }
+                break;
+            }
+            let is_omitted = index == 0 || extent == Extent::PassedStepsWithout(own.place);
+            stretches.push(cutter.stretch(own, moves.get(index + 1).map(Rc::as_ref), is_omitted));
+        }
+        stretches
+    }
+
+    fn stretch(&mut self, own: &Move, next: Option<&Move>, is_omitted: bool) -> Stretch {
+        let all = self.present.acts();
+        let mut stretch = Stretch {
+            terminal: own.terminal().map(str::to_owned),
+            acts: Vec::new(),
+            length_us: 0,
+            passed: next.map_or(self.present.player().current(), |next| next.step),
+        };
+        if let Some(terminal) = all[own.place].deed.terminal() {
+            if is_omitted {
+                self.muted.insert(terminal);
+                stretch.set_prompt(terminal, "");
+            } else {
+                self.muted.remove(terminal);
+                // An arrow or Tab would give another line where a command is missing.
+                stretch.set_prompt(terminal, &own.at_prompt);
+            }
+        }
+        let mut last = own.at;
+        let acts = &all[own.place..next.map_or(all.len(), |next| next.place)];
+        for act in acts.iter().skip(usize::from(is_omitted)) {
+            stretch.length_us += Timestamp(act.at).since_us(last).min(LONGEST_PAUSE_US);
+            last = Timestamp(act.at);
+            if self.keeps(&act.deed) {
+                stretch.push(act.deed.clone(), act.sense.clone());
+            }
+        }
+        let end = next.map_or(self.present.now(), |next| next.at);
+        stretch.length_us += end.since_us(last).min(LONGEST_PAUSE_US);
+        stretch
+    }
+
+    fn keeps(&mut self, deed: &Deed) -> bool {
+        if let Some(terminal) = keyboard(deed) {
+            self.was_last_key_muted = self.muted.contains(terminal);
+            return !self.was_last_key_muted;
+        }
+        match deed {
+            Deed::Own(Owned::Text { .. }) => !self.was_last_key_muted,
+            // The record has the hint, and here it might count against another step.
+            Deed::Hint => false,
+            Deed::Input(_) | Deed::Answer { .. } | Deed::Skip | Deed::Own(_) | Deed::Traffic(_) => {
+                true
+            }
+        }
+    }
+}
+
+/// The terminal that gets a key, be it Ctrl+C or Ctrl+D.
+fn keyboard(deed: &Deed) -> Option<&str> {
+    if let Deed::Input(DeskInput::Interrupt { machine } | DeskInput::Eof { machine }) = deed {
+        return Some(machine);
+    }
+    deed.terminal()
+}
+
+enum Stage {
+    /// The copy is on its way to the instant of the guilty move.
+    Returning,
+    /// A command that failed at once may now take its time, up to this instant.
+    AwaitingPrompt(Timestamp),
+    Playing(Box<Again>),
+}
+
+/// A copy of the lab that plays a sequel, an event at a time.
+pub(super) struct Omission {
+    pub(super) lab: Preparation,
+    stretches: VecDeque<Stretch>,
+    extent: Extent,
+    stage: Stage,
+    /// The number of the copy's acts that came before the guilty move.
+    earlier_acts: usize,
+    /// The number of steps that must have passed when the present stretch ends.
+    due_steps: usize,
+}
+
+impl Omission {
+    /// `lab` leads to the instant before the first of the moves, which is the guilty one.
+    pub(super) fn new(
+        lab: Preparation,
+        present: &Playthrough,
+        moves: &[Rc<Move>],
+        extent: Extent,
+    ) -> Self {
+        let stretches = Cutter::stretches(present, moves, extent).into();
+        Self { lab, stretches, extent, stage: Stage::Returning, earlier_acts: 0, due_steps: 0 }
+    }
+
+    /// Goes one event further, and says whether there is more to do.
+    pub(super) fn advance(&mut self) -> bool {
+        if self.lab.advance() {
+            return true;
+        }
+        let copy = &mut self.lab.copy;
+        match &mut self.stage {
+            Stage::Returning => self.earlier_acts = copy.acts().len(),
+            Stage::AwaitingPrompt(until) => {
+                let until = *until;
+                return self.begin_stretch(until);
+            }
+            Stage::Playing(again) => {
+                let turn = again.next(copy.desk(), Some(copy.player()));
+                if is_wrong_answer(&turn, copy) || copy.repeat(turn).is_some() {
+                    return true;
+                }
+            }
+        }
+        self.stage = Stage::AwaitingPrompt(copy.now().after_us(PATIENCE_US));
+        copy.player().current() >= self.due_steps
+    }
+
+    /// Says whether a stretch was left.
+    fn begin_stretch(&mut self, latest: Timestamp) -> bool {
+        let copy = &mut self.lab.copy;
+        let terminal = self.stretches.front().and_then(|next| next.terminal.as_ref());
+        if terminal.is_some_and(|name| copy.desk().busy(name)) && copy.step(latest).is_some() {
+            return true;
+        }
+        let Some(stretch) = self.stretches.pop_front() else { return false };
+        self.due_steps = stretch.passed;
+        self.stage = Stage::Playing(stretch.begun_at(copy.now()).into());
+        true
+    }
+
+    /// What was played, if it has passed the learner's steps.
+    pub(super) fn sequel(&self) -> Option<Sequel> {
+        let copy = &self.lab.copy;
+        let step = copy.player().current();
+        let acts = copy.acts()[self.earlier_acts..].to_vec();
+        (step >= self.due_steps).then_some(Sequel {
+            acts,
+            end: copy.now(),
+            step,
+            extent: self.extent,
+        })
+    }
+}
+
+/// A grade would count such an answer, though it may have been right in the learner's lab.
+fn is_wrong_answer(turn: &Turn, lab: &Playthrough) -> bool {
+    let Turn::Do(Act { deed: Deed::Answer { id, value }, .. }) = turn else { return false };
+    let mut player = lab.player().clone();
+    player.answer(id, value, lab.desk());
+    player.is_wrong(id, lab.desk())
+}
