@@ -33,7 +33,8 @@ impl Recorder {
         proofs.stop_proving();
         let is_typed = matches!(&asked, Asked::Change(change) if change.is_typed());
         let may_erase = matches!(asked, Asked::Discard | Asked::Another);
-        let is_to_prove = asked == Asked::Finish || self.affects_later_steps(&asked);
+        let opens = matches!(asked, Asked::File { .. } | Asked::Other(_));
+        let mut is_to_prove = asked == Asked::Finish || self.affects_later_steps(&asked);
         if let Err(reason) = self.carry_out(asked, lab) {
             return tell(Told::Refused(reason));
         }
@@ -42,7 +43,10 @@ impl Recorder {
             self.told.push(share::fnv(text.as_bytes()));
             tell(Told::Keep(text));
         }
-        tell(Told::Overview(self.open.as_ref().map(Recording::overview).unwrap_or_default()));
+        let overview = self.open.as_ref().map(Recording::overview).unwrap_or_default();
+        // A lesson opens at a step that does not pass, and only the proof can say why.
+        is_to_prove |= opens && overview.is_redo;
+        tell(Told::Overview(overview));
         if is_typed {
             return;
         }

@@ -9,7 +9,7 @@ use crate::draft::write::{fence, labelled};
 use crate::draft::{self, Draft, Step, paragraphs};
 use lesson::format::diagnostic::Findings;
 use lesson::{Diagnostic, Lesson, Place};
-use locale::{Text, text};
+use locale::{Text, say, text};
 
 /// The code of something that the teacher did and the lesson lacks.
 const NOT_RECORDED: &str = "W230";
@@ -131,16 +131,18 @@ const CURES: [(&[&str], Text); 4] = [
 ];
 
 /// A finding for a teacher who sees the outline and not the file: with its sentence or its line
-/// instead of that line's number, and with a cure that needs no editor.
+/// instead of that line's number, and with a cure that needs no editor. The proof's own cure
+/// follows, since it is the exact one, and the outline may have nothing to tick.
 #[must_use]
 pub fn worded(finding: &Diagnostic, text: &str) -> String {
     let Diagnostic { code, place, message, help, .. } = finding;
     let line = text.lines().take(place.line as usize).last().unwrap_or_default();
     let sentence = parsed(line).and_then(|check| check.label).filter(|label| !label.is_empty());
     let subject = sentence.unwrap_or_else(|| format!("`{}`", line.replace('`', "")));
-    let cure = CURES.iter().find(|(codes, _)| codes.contains(code));
-    format!(
-        "{subject}: {message} ({code}). {}",
-        cure.map_or(help.as_str(), |(_, cure)| cure.read())
-    )
+    let cure = match CURES.iter().find(|(codes, _)| codes.contains(code)) {
+        Some((_, cure)) if help.is_empty() => cure.read().to_owned(),
+        Some((_, cure)) => format!("{} {}", cure.read(), say!("draft.in-file", help)),
+        None => help.clone(),
+    };
+    format!("{subject}: {message} ({code}). {cure}")
 }

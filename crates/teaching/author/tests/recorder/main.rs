@@ -104,6 +104,38 @@ fn a_wanted_error_is_that_error_on_that_kind_of_machine() {
 }
 
 #[test]
+fn an_update_that_rolls_itself_back_is_no_plain_rollback() {
+    // Only the whole sweep has time for this.
+    sweep::sample(0, ["nginx:naoexiste"]).into_iter().for_each(record_bad_update);
+}
+
+fn record_bad_update(image: &str) {
+    let mut teacher = Teacher::new(1, 1);
+    let mut recording = teacher.start_after(
+        "root@node1 $ docker service create --name loja nginx:1.25\n\
+         root@node1 $ docker service update --update-failure-action rollback loja",
+    );
+    let update = format!("root@node1 $ docker service update --image {image} loja\n@settle");
+    teacher.step(&mut recording, &update).unwrap();
+    let offers = &recording.outline.steps[0].offers;
+    assert!(offers.iter().any(|offer| offer.claim == "never service loja id changed"));
+    let lesson = proven(&recording.text(), Extent::Whole);
+    assert!(passes(&lesson, &update.replace(image, "nginx:outra")));
+    assert!(!passes(&lesson, "root@node1 $ docker service rollback loja"));
+}
+
+#[test]
+fn a_finding_keeps_the_cure_of_the_proof() {
+    let mut found = Findings::new("x.md");
+    for code in ["P203", "W220"] {
+        found.warn(lesson::Place::of(1), code, code.to_owned(), "desired == running");
+    }
+    for finding in found.list() {
+        assert!(author::recorder::worded(finding, "").contains("desired == running"));
+    }
+}
+
+#[test]
 fn a_drain_wants_the_replicas_elsewhere() {
     let mut teacher = Teacher::new(1, 2);
     let mut recording = teacher.start_after(

@@ -184,6 +184,25 @@ impl Comparison<'_> {
             }
         }
         self.add(if is_means { Optional } else { Detail }, format!("{SOON} {claim}"), sentence);
+        if state == "rollback_completed" && pair.changed("image", "").is_none() {
+            self.undone_update(service);
+        }
+    }
+
+    /// A plain rollback ends in the same state as an update that was taken back. But it leads to an
+    /// older version, and no task fails on the way.
+    fn undone_update(&mut self, service: &Service<'_>) {
+        let Service { pair, name, subject, .. } = service;
+        let ends = ["rejected", "failed"];
+        let count = |desk, end| tasks_with(&pair.new, desk, "current", end).len();
+        if ends.iter().any(|end| count(self.after, end) > count(self.before, end)) {
+            let claim = ends.map(|end| self.one_more_task(service, end)).join(" or ");
+            let sentence = say!("draft.service.failed-update", subject);
+            self.add(Detail, format!("{SOON} {claim}"), sentence);
+        } else if let Some(image) = pair.new.field("image") {
+            let claim = format!("service {name} image == {}", value(&image));
+            self.add(Detail, claim, say!("draft.image", subject, image));
+        }
     }
 
     fn tasks(&mut self, service: &Service<'_>, is_reconfigured: bool) {
@@ -321,7 +340,8 @@ impl Comparison<'_> {
 
     fn identity(&mut self, service: &Service<'_>) {
         let Service { pair, name, subject, .. } = service;
-        if pair.old.is_some() && pair.changed(".Spec", "").is_some() {
+        let change = pair.changed(".Spec", "").or_else(|| pair.changed(".UpdateStatus", ""));
+        if pair.old.is_some() && change.is_some() {
             let claim = format!("never service {name} id changed");
             self.add(Optional, claim, say!("draft.service.kept", subject));
         }
