@@ -169,8 +169,9 @@ pub(crate) fn has_failed(task: &Task) -> bool {
 /// The store forgets a slot's older tasks, so it cannot tell how many have failed in a row.
 fn failure_before(task: &Task, slot: &[&Task]) -> Option<TaskId> {
     let mut older = slot.iter().skip_while(|own| own.id != task.id).skip(1);
-    let last =
-        older.find(|own| own.node_id == task.node_id && own.status.state > TaskState::Running)?;
+    // A task that ended well, on whichever node, parts this one from the failures before it.
+    let is_telling = |own: &Task| own.node_id == task.node_id || !has_failed(own);
+    let last = older.find(|own| own.status.state > TaskState::Running && is_telling(own))?;
     has_failed(last).then_some(last.id)
 }
 
