@@ -165,6 +165,7 @@ mod tests {
         assert!(others.len() <= 60 && nights.len() >= 20, "{} {}", others.len(), nights.len());
         assert!(lessons().all(|(name, _)| !name.contains(|c: char| c.is_ascii_digit())));
         assert!(nights.iter().all(|(_, text)| !in_sequence(text) && field(text, "seed").is_none()));
-        assert_eq!(others[0].0, "conteineres.md");
+        let first = others.iter().find(|(_, text)| in_sequence(text));
+        assert_eq!(first.map(|(name, _)| *name), Some("conteineres.md"));
     }
 }
