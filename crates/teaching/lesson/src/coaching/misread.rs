@@ -87,16 +87,18 @@ fn of_values(words: &[String], tongue: Tongue) -> Option<String> {
     }
     let limits = words.iter().filter_map(|word| {
         let value = word.strip_prefix("--constraint=").or(word.strip_prefix("--constraint-add="));
-        value?.split(['=', '!']).next()
+        value?.split_once(['=', '!']).map(|(key, _)| key)
     });
-    let of_node = |key: &&str| {
-        let group = key.split('.').next().unwrap_or_default();
-        OF_NODE.contains(key) || key.contains('.') && ["labels", "platform"].contains(&group)
-    };
-    limits
-        .map(str::trim)
-        .find(of_node)
-        .map(|key| say!(tongue => "coach.misread.constraint-key", key))
+    limits.map(str::trim).find_map(|key| of_constraint_key(key, tongue))
+}
+
+fn of_constraint_key(key: &str, tongue: Tongue) -> Option<String> {
+    let group = key.split_once('.').map(|(group, _)| group);
+    if OF_NODE.contains(&key) || matches!(group, Some("labels" | "platform")) {
+        return Some(say!(tongue => "coach.misread.constraint-key", key));
+    }
+    (group.is_none() && key != "node")
+        .then(|| say!(tongue => "coach.misread.constraint-label", key))
 }
 
 /// Misreadings in the image's place and behind it.

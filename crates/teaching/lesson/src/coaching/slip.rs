@@ -96,6 +96,7 @@ const GROUPS: &[(&str, &str)] = &[
     ("cluster", "node ls"),
     ("replicas", "service scale"),
     ("token", "swarm join-token"),
+    ("ca", "swarm ca"),
 ];
 
 /// Options that people look for under another name.
@@ -421,9 +422,10 @@ fn of_another(path: &str, name: &str, release: Release, tongue: Tongue) -> Optio
     let more = ["run", "network create", "stack deploy"];
     // a container's command, like `start`, is one word
     let first = (!path.contains(' ')).then_some("run");
-    // or its group was left out
+    // or its group was left out. From the end, services and nodes come before configs.
     let whole = TABLE
         .iter()
+        .rev()
         .map(|row| row.command)
         .filter(|other| other.split_once(' ').is_some_and(|(_, verb)| verb == path));
     let group = path.split(' ').next();
@@ -456,6 +458,10 @@ pub(crate) fn missing(last: &Finished, tongue: Tongue) -> Option<String> {
         let name = word.split('=').next().unwrap_or(word);
         TABLE.iter().any(|row| row.command == path && row.flag == format!("--{name}"))
     };
+    let wrong = format!("{path} {}", given.first().unwrap_or(&""));
+    if let Some(right) = PATHS.iter().find(|right| right.replace('-', " ") == wrong) {
+        return Some(say!(tongue => "coach.slip.no-such-command", wrong, right));
+    }
     if let Some(option) = given.iter().find(own) {
         return Some(say!(tongue => "coach.slip.no-hyphens", option));
     }

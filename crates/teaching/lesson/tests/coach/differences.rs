@@ -64,6 +64,43 @@ fn another_verb_is_explained_only_where_it_has_done_something() {
 }
 
 #[test]
+fn no_word_is_blamed_that_made_no_difference() {
+    for (solution, typed, false_words) in [
+        ("curl 127.0.0.1:81", "curl localhost:81", "You typed"),
+        ("docker rm site", "rm site", "`rm` is missing"),
+        ("docker swarm ca --rotate", "docker ca --rotate", "docker cp"),
+        ("docker service inspect --pretty web", "docker inspect --pretty web", "config"),
+    ] {
+        let text = format!("Run `{solution}`.");
+        let said = told(&learner(MANAGER, &text, "volume data exists", solution), typed);
+        assert!(!said.is_empty(), "{typed}");
+        lacks(said, false_words);
+    }
+}
+
+#[test]
+fn slips_that_any_lesson_may_meet_need_no_rule_of_its_own() {
+    let stack = "echo 'services: {web: {image: nginx, volumes: [\"pages:/www\"]}}' > s.yml";
+    let learner = of_web(MANAGER, ASKED);
+    for (typed, cause) in [
+        ("docker swarm join token worker", "`docker swarm join-token`"),
+        ("docker service create -d --constraint zone==south nginx", "`node.labels.zone`"),
+        ("docker run alpine cat /recipe", "inside the container"),
+        ("printf 'FROM nginx\\nCOPY /root/a /a' > Dockerfile; docker build .", "`COPY` did not"),
+        (&format!("{stack}; docker stack deploy -c s.yml shop"), "top-level `volumes:`"),
+    ] {
+        has(told(&learner, typed), cause);
+    }
+}
+
+#[test]
+fn a_value_that_was_rolled_back_is_not_said_to_be_left_out() {
+    let mut learner = learner(MANAGER, "", "service web env == \"A=b\"\nvolume data exists", "ls");
+    learner.types(&format!("{CREATE} {RIGHT}; docker service update -d --env-add A=b web"));
+    has(told(&learner, "docker service rollback -d web"), "was rolled back");
+}
+
+#[test]
 fn a_recorded_line_speaks_in_a_sentence() {
     let line = "task[service == web, current == running] count >= 4 as \"Four run\"";
     let said = told(&learner(MANAGER, "", line, "ls"), "touch a");

@@ -105,7 +105,7 @@ fn skipped(last: &Finished, step: &Step, scene: &Scene<'_>) -> Option<String> {
 /// A command without its arguments, the same in all its spellings.
 pub(crate) fn name_of(words: &[String]) -> String {
     if let Some(parts) = docker::parts(words) {
-        return format!("docker {}", docker::classic_path(&parts.command));
+        return format!("docker {}", docker::classic_path(parts.command));
     }
     match words {
         [program, group, ..] if program == "docker" => format!("docker {group}"),
@@ -145,7 +145,6 @@ fn effect(name: &str) -> Option<Text> {
         "docker service ps" | "docker stack ps" => text!("coach.contrast.does.service-ps"),
         "docker service inspect" => text!("coach.contrast.does.service-inspect"),
         "docker service create" => text!("coach.contrast.does.service-create"),
-        "docker service update" => text!("coach.contrast.does.service-update"),
         "docker service scale" => text!("coach.contrast.does.service-scale"),
         "docker service rollback" => text!("coach.contrast.does.service-rollback"),
         "docker service rm" => text!("coach.contrast.does.service-rm"),

@@ -185,7 +185,9 @@ impl Pair<'_> {
 
     /// An option of the solution that stands behind the container's program, which then gets it.
     fn late_option(&self) -> Option<Contrast> {
-        let typed = docker::parts(&self.last.words)?;
+        let takes_image = ["docker run", "docker create", "docker service create"]
+            .contains(&name_of(&self.last.words).as_str());
+        let typed = docker::parts(&self.last.words).filter(|_| takes_image)?;
         let (image, program) = typed.args.split_first()?;
         let meant = self.of_command().filter_map(|meant| docker::parts(&meant.words));
         let mut options =
@@ -229,7 +231,10 @@ impl Pair<'_> {
 
     /// A refused command that is one of the solution's without its group: `docker ps web`.
     fn without_group(&self) -> Option<Contrast> {
-        let typed = self.last.words.get(1..).filter(|_| self.last.failed())?;
+        let (program, typed) = self.last.words.split_first()?;
+        if program != "docker" || !self.last.failed() {
+            return None;
+        }
         let meant = self.all.iter().find(|meant| meant.words.get(2..) == Some(typed))?;
         let word = meant.words.get(1).filter(|word| is_command(word))?;
         let sentence = say!(self.tongue => "coach.contrast.left-out", word);
@@ -262,7 +267,8 @@ impl Pair<'_> {
         let (here, there) = (&self.last.machine, &same.first()?.machine);
         let is_local = match self.last.words.as_slice() {
             [program, group, ..] if program == "docker" => !OF_CLUSTER.contains(&group.as_str()),
-            words => !shell::is_fault(words) && words.first()? != "curl",
+            [program, ..] => program != "curl" && shell::spellings(program).is_empty(),
+            [] => false,
         };
         let is_fixed =
             same.iter().all(|meant| meant.machine == *there) && self.text.contains(there);
@@ -350,7 +356,8 @@ impl Pair<'_> {
         // The text spells a number of replicas out. Any other may be for the student to find.
         let scales = self.last.words.iter().any(|word| word == "scale" || word == "--replicas");
         let mut parts = meant.split([':', '=', ',']);
-        if !self.last.failed() && self.may_mean_the_same(typed, meant) {
+        let is_same_address = numeric(typed) == numeric(meant);
+        if is_same_address || !self.last.failed() && self.may_mean_the_same(typed, meant) {
             return None;
         }
         if parts.all(|part| self.names(part) || scales && part.parse::<u8>().is_ok()) {
@@ -378,6 +385,10 @@ impl Pair<'_> {
             )
         })
     }
+}
+
+fn numeric(address: &str) -> String {
+    address.replace("localhost", "127.0.0.1")
 }
 
 fn is_command(word: &str) -> bool {

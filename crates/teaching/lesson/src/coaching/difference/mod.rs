@@ -14,6 +14,7 @@ use crate::coaching::explain;
 use crate::coaching::failure::is_refused;
 use crate::format::lesson::Step;
 use crate::format::markdown::plain_blocks;
+use api::Timestamp;
 use locale::say;
 use shell::Finished;
 
@@ -51,6 +52,8 @@ pub(crate) struct Made<'a> {
     pub(crate) step: &'a Step,
     /// It has all commands of the step.
     pub(crate) scene: &'a Scene<'a>,
+    /// When the step began. The command that passed the step before may have ended only later.
+    pub(crate) since: Timestamp,
 }
 
 /// All that a student reads of a step without asking for help: its text and its checklist.
@@ -102,7 +105,9 @@ impl<'a> Made<'a> {
     /// The commands with which she has changed something.
     fn changes(&self) -> impl DoubleEndedIterator<Item = &'a Finished> {
         let commands = self.scene.done.iter().map(|done| &done.finished);
-        commands.filter(|command| command.changes_state && !is_refused(command))
+        commands.filter(|command| {
+            command.started >= self.since && command.changes_state && !is_refused(command)
+        })
     }
 
     /// Whether one of her commands has made an object.
@@ -162,7 +167,7 @@ impl<'a> Made<'a> {
         let last = std::slice::from_ref(self.scene.done.last()?);
         let scene = Scene { done: last, ..*self.scene };
         let tongue = scene.tongue;
-        if scene.has_visited(wanted) {
+        if wanted.end == End::Failing || scene.has_visited(wanted) {
             return None;
         }
         let with_any_page = Visit { end: End::Well, ..wanted.clone() };

@@ -5,6 +5,7 @@ use crate::checks::claim::{Claim, Cmp, Kind, Object, Select, Value};
 use crate::checks::columns::FRACTIONS;
 use crate::checks::eval::{NUMBERS, glob};
 use crate::checks::facts::{Fact, facts};
+use api::UpdateState;
 use locale::say;
 
 /// The columns that say which object is meant.
@@ -57,6 +58,22 @@ fn of_its_service(want: Want<'_>) -> Option<Want<'_>> {
         _ => return None,
     };
     Some(Want { column, ..want })
+}
+
+/// A pattern may have only one side of a pair, which would read as the whole value.
+fn is_whole(column: &str, value: &str) -> bool {
+    match column {
+        "ports" => value.contains(':'),
+        "constraint" | "env" => value.contains('='),
+        _ => true,
+    }
+}
+
+fn was_rolled_back(fact: &Fact<'_>) -> bool {
+    let update = fact.swarm_service().and_then(|view| view.service.update_status.as_ref());
+    update.is_some_and(|update| {
+        matches!(update.state, UpdateState::RollbackStarted | UpdateState::RollbackCompleted)
+    })
 }
 
 impl Made<'_> {
@@ -118,7 +135,12 @@ impl Made<'_> {
             (false, true) => Origin::Tried,
             (false, false) => Origin::Given,
         };
-        if !(is_exact && is_alone && self.is_readable(&wanted)) {
+        if origin != Origin::Given && was_rolled_back(fact) {
+            // The value that she has given may have been right.
+            let undone = say!(tongue => "coach.contrast.rolled-back", service = fact.name);
+            return Some(Difference::tried(undone));
+        }
+        if !(is_exact && is_alone && is_whole(want.column, &wanted) && self.is_readable(&wanted)) {
             return Some(Difference { sentence: state + ".", origin, cure: None });
         }
         let sentence = say!(tongue => "coach.contrast.state-and-wanted", state, wanted);

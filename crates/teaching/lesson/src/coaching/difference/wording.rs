@@ -3,6 +3,7 @@
 use crate::checks::claim::Kind;
 use crate::checks::columns::FRACTIONS;
 use crate::checks::facts::Fact;
+use crate::checks::follows::STACK_LABEL;
 use locale::{Text, Tongue, say, text};
 
 /// A longer value is a list or a program, which no sentence should repeat.
@@ -98,9 +99,9 @@ pub(super) fn state(fact: &Fact<'_>, column: &str, tongue: Tongue) -> Option<Str
 
 /// How an object gets another value in a column. Mending comes before removing.
 pub(super) fn cure(fact: &Fact<'_>, column: &str, tongue: Tongue) -> Option<String> {
-    let is_of_stack = fact.swarm_service().is_some_and(|own| {
-        own.service.spec.annotations.labels.contains_key("com.docker.stack.namespace")
-    });
+    let is_of_stack = fact
+        .swarm_service()
+        .is_some_and(|own| own.service.spec.annotations.labels.contains_key(STACK_LABEL));
     let removal = match (fact.kind, column) {
         (Kind::Service, "name" | "mode") if is_of_stack => return None,
         (Kind::Service, _) if is_of_stack => {

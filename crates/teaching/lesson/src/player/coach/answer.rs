@@ -129,7 +129,10 @@ impl Coach {
         }
         self.later.get_or_insert(after(world, FORGOTTEN_MS));
         if judge.met() != before.met {
-            self.noticed.deed = None;
+            if self.noticed.deed.take().is_some() {
+                // She has found the right command before the wrong one was explained.
+                self.later = Some(after(world, FORGOTTEN_MS));
+            }
         } else if self.noticed.is_empty() {
             self.noticed.take_command(judge, world, command);
             if !judge.waits_for_a_look(world) {

@@ -103,7 +103,7 @@ pub(super) fn difference(
     let progress = judge.lines.get(index).filter(|progress| progress.holds_since.is_none())?;
     let (_, from) = progress.started.filter(|_| !is_secret(judge) && !line.mode.never)?;
     let scene = judge.scene(world, 0);
-    let made = Made { step: judge.step()?, scene: &scene };
+    let made = Made { step: judge.step()?, scene: &scene, since: judge.began };
     let was_met = |claim: &Claim| claim.stays_met() && scene.judge(claim) == Some(true);
     let needs_tasks = line.claims.iter().any(Claim::depends_on_cluster) && !hides_causes(judge);
     made.difference(line).or_else(|| {

@@ -6,7 +6,7 @@ use crate::checks::claim::{Claim, Line, Rule, Where};
 use crate::checks::eval::Scene;
 use crate::checks::world::World;
 use crate::coaching::common;
-use crate::coaching::difference::Made;
+use crate::coaching::difference::{Difference, Made, Origin};
 use crate::coaching::explain::Reason;
 use crate::coaching::failure::{is_refused, is_unheard};
 use crate::format::lesson::Step;
@@ -120,10 +120,13 @@ impl<'a> Situation<'a> {
         if let Attempt::Answer(question) = self.by {
             let is_taken =
                 !self.is_guess() && self.is_forward && !self.judge.is_wrong(question, self.world);
-            return !(is_taken && rule.when.iter().any(|own| matches!(own, Claim::Answer { .. })));
+            return !(is_taken && rule.when.iter().all(|own| matches!(own, Claim::Answer { .. })));
         }
         let is_about_form = rule.when.iter().all(|claim| matches!(claim, Claim::Ran { .. }));
-        let is_right = || self.is_of_solution || self.is_forward && self.is_harmless();
+        let is_right = || {
+            self.is_of_solution && !self.has_difference(|own| own.origin == Origin::Made)
+                || self.is_forward && self.is_harmless()
+        };
         let did_nothing = self.refused.is_some_and(|own| self.is_of_solution || is_unheard(own));
         if did_nothing && takes_success_for_granted(rule) {
             return !self.refused.is_some_and(is_unheard)
@@ -138,11 +141,15 @@ impl<'a> Situation<'a> {
     }
 
     fn finds_no_harm(&self) -> bool {
-        let made = Made { step: self.step, scene: &self.scene() };
-        let is_amiss = |(_, line)| made.difference(line).is_some_and(|own| own.is_hers());
         !self.has_failed()
             && self.judge.broken_lines().next().is_none()
-            && !self.judge.open_lines().any(is_amiss)
+            && !self.has_difference(Difference::is_hers)
+    }
+
+    /// Whether the lab differs from an open line in such a way.
+    fn has_difference(&self, is_such: fn(&Difference) -> bool) -> bool {
+        let made = Made { step: self.step, scene: &self.scene(), since: self.judge.began };
+        self.judge.open_lines().any(|(_, line)| made.difference(line).as_ref().is_some_and(is_such))
     }
 
     fn first_fit(
@@ -167,7 +174,10 @@ fn met_while_running(judge: &Judge, command: &Finished) -> bool {
 
 /// Whether a rule names a command, and nothing that would explain its refusal.
 fn takes_success_for_granted(rule: &Rule) -> bool {
-    let is_plain = |claim: &Claim| matches!(claim, Claim::Ran { failing: false, on, .. } if *on != Some(Where::Worker));
+    let is_plain = |claim: &Claim| {
+        let Claim::Ran { failing, on, .. } = claim else { return false };
+        !failing && *on != Some(Where::Worker)
+    };
     let mut of_command = rule.when.iter().filter(|claim| claim.explains_refusal()).peekable();
     of_command.peek().is_some() && of_command.all(is_plain)
 }

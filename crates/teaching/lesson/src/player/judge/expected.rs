@@ -108,6 +108,7 @@ fn is_respelt(entry: &Entry, command: &Finished, scene: &Scene<'_>) -> bool {
     let Action::Command { machine, text } = &entry.action else { return false };
     scene.fill(machine) == command.machine
         && command.canonical.is_some()
+        && !command.words.iter().any(|word| word == "--help")
         && canonical(&scene.fill(text)) == command.canonical
 }
 

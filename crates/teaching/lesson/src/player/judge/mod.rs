@@ -88,7 +88,7 @@ pub(super) struct Judge {
     pub(super) challenge: bool,
     pub(super) current: usize,
     /// When the current step began.
-    began: Timestamp,
+    pub(super) began: Timestamp,
     pub(super) lines: Vec<Progress>,
     bindings: LiteMap<String, Binding>,
     /// When a variable last passed to an object that was made again.
