@@ -2,7 +2,7 @@
 //! are.
 
 use super::{go_on, in_view, open, run};
-use anyhow::{Result, ensure};
+use anyhow::Result;
 use e2e::Journey;
 use e2e::key::{CONTROL, ENTER, F4};
 
@@ -41,7 +41,8 @@ fn each_mistake_in_the_guided_tour_gets_a_sign() -> Result<()> {
     in_view(&journey, "[data-hint]")?;
     run(&journey, "docker node ls", "Leader")?;
     journey.see("[data-check-state=met]")?;
-    ensure!(!journey.has(".coach .note")?, "a message outlives its reason");
+    // No message outlives its reason. The search that the hint began may still say that it runs.
+    journey.wait_until("!document.querySelector('.coach .note')")?;
     answer(&journey, "trabalhadores", "4")?;
     journey.wait_for_text("[data-ask=trabalhadores] [data-remark]", "também indica um gerente")?;
     in_view(&journey, "[data-ask=trabalhadores] [aria-invalid=true]")?;

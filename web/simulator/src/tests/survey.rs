@@ -61,8 +61,8 @@ fn the_subjects_are_the_names_in_a_step_that_exist_by_now() {
 
 #[test]
 fn an_open_question_hides_only_the_way_of_a_failed_request() {
-    const ASKS: &str = "## A\n\n```ask\nid n\nHow many?\n```\n\n```check\nstep a\nanswer n == 1\n```\n\n\
-        ```solution\nanswer n = 1\n```";
+    const ASKS: &str = "## A\n\n```ask\nid n\nHow many?\n```\n\n\
+        ```check\nstep a\nanswer n == 1\n```\n\n```solution\nanswer n = 1\n```";
     for (clues, shows_envelope) in [("yes", true), ("no", false)] {
         let header = format!("id: own\ntitle: Own\ncluster: 1 manager, 1 worker\nclues: {clues}");
         let head =
