@@ -1,6 +1,7 @@
 //! The search for a way back runs only when the page has time for it, and "Mostre-me" heeds it.
 
 use super::Page;
+use author::class::Class;
 use lesson::Work;
 use lesson::format::markdown::plain_blocks;
 use lesson::work::Head;
@@ -79,7 +80,7 @@ fn only_a_search_that_was_asked_for_says_that_it_runs() {
 }
 
 #[test]
-fn the_acts_that_going_back_repeats_are_stored_and_reopen_alike() {
+fn the_acts_that_going_back_repeats_reopen_and_are_graded_alike() {
     let mut page = Page::after("rm base");
     page.enter("node1", "cp base a");
     page.let_search();
@@ -89,6 +90,11 @@ fn the_acts_that_going_back_repeats_are_stored_and_reopen_alike() {
     let reopened = Page::of(&page.stored);
     let [before, after] = [&page, &reopened].map(|own| own.worker.lab.playthrough());
     assert_eq!((before.acts(), before.passed_at()), (after.acts(), after.passed_at()));
+    let mut class = Class::default();
+    class.add("work.json", Ok(page.worker.lab.work().to_text().as_bytes()));
+    while class.step(&|_| Some(LESSON.to_owned()), 0) {}
+    let graded = class.report().rows.remove(0).graded.unwrap();
+    assert_eq!((graded.passed(), graded.remarks), (1, Vec::new()));
 }
 
 #[test]
