@@ -50,7 +50,7 @@ fn the_browser_decides_until_an_address_or_the_reader_does() -> Result<()> {
     journey.viewport(1366, 768)?;
     journey.click("[data-lesson-menu]")?;
     speak(&journey, "en")?;
-    journey.wait_for_text(".bar .lbl", "Scaling")?;
+    journey.wait_for_text(".bar .lbl", "how to scale")?;
     journey.wait_for_text(".home h2", "in practice")
 }
 
