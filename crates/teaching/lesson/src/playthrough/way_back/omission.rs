@@ -142,7 +142,7 @@ impl<'a> Cutter<'a> {
     }
 }
 
-/// The terminal that gets a key, be it Ctrl+C or Ctrl+D.
+/// The terminal in which a deed was typed. Ctrl+C and Ctrl+D count as typing.
 fn keyboard(deed: &Deed) -> Option<&str> {
     if let Deed::Input(DeskInput::Interrupt { machine } | DeskInput::Eof { machine }) = deed {
         return Some(machine);
