@@ -4,7 +4,7 @@
 
 use api::SECOND_US;
 use lab::tracing::{
-    Cause, MOST_WATCHED, Network, Occasion, Party, Place, RequestTrace, Seen, Station,
+    Cause, Detail, MOST_WATCHED, Network, Occasion, Party, Place, RequestTrace, Seen, Station,
 };
 use lab::{Fault, Lab, Machine, Origin};
 use lesson::story::Story;
@@ -294,4 +294,19 @@ fn a_name_that_nginx_cannot_resolve_has_its_cause() {
     assert!(
         matches!(trace.cause(), Some(Cause::NoCommonNetwork(party)) if party.name == "apart.1")
     );
+}
+
+#[test]
+fn a_request_to_a_task_on_the_ingress_network_dies_at_its_sender_and_says_why() {
+    let mut desk = swarm(1, 1);
+    run(&mut desk, "echo y | docker network rm ingress; sleep 5");
+    run(&mut desk, "docker network create -d overlay --ingress portaria");
+    run(&mut desk, "for n in 1 2; do docker service create -q --name s$n -p 8$n:80 nginx; done");
+    let address = "$(docker inspect -f '{{.NetworkSettings.Networks.portaria.IPAddress}}' $two)";
+    let request = format!("docker exec $(docker ps -qf name=s1) curl -s -m 1 {address}");
+    assert_eq!(run(&mut desk, &format!("two=$(docker ps -qf name=s2); {request}")).exit, 28);
+    let trace = last_trace(&desk);
+    assert_eq!(trace.detail, Some(Detail::OverIngress("portaria".to_owned())));
+    assert!(trace.legs.is_empty(), "{trace:#?}");
+    assert!(matches!(trace.cause(), Some(Cause::NoCommonNetwork(task)) if task.name == "s2.1"));
 }

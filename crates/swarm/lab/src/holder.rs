@@ -122,7 +122,7 @@ impl Lab {
 /// A container's address on a network over which it can call others, which ingress is not.
 pub(crate) fn address_on(node: &Node, container: ContainerId, network: &str) -> Option<String> {
     let mut all = node.engine().addresses_of(container).into_iter();
-    let (_, address) = all.find(|(name, _)| name == network && name != "ingress")?;
+    let (_, address) = all.find(|(name, _)| name == network && !node.engine().is_ingress(name))?;
     Some(bare(&address).to_owned())
 }
 

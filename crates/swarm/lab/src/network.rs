@@ -180,6 +180,11 @@ impl Lab {
         let masqueraded = node.config().ip.clone();
         web.http.from.clone_from(&masqueraded);
         web.http.to.clone_from(&web.address);
+        if let Some(ingress) = node.engine().ingress_towards(caller, &web.address) {
+            self.trace_unknown_address(node, caller, id, &web);
+            self.traces.add_detail(id, Some(Detail::OverIngress(ingress.to_owned())));
+            return self.send_request(id, web);
+        }
         match self.destination(node, caller, &web.address) {
             Destination::Vip(network, service) => {
                 let name = node.mesh().network_name(network);
@@ -307,6 +312,9 @@ impl Lab {
             Ok(addresses) => addresses.into_iter().next().unwrap_or_default(),
             Err(answer) => return *answer,
         };
+        if node.engine().ingress_towards(sender, &addr).is_some() {
+            return NetAnswer::NoAnswer { addr };
+        }
         match self.destination(node, sender, &addr) {
             Destination::Vip(..) | Destination::Container(..) => {
                 crate::datagram::at_container(addr)
@@ -333,7 +341,9 @@ impl Lab {
             {
                 return (NetAnswer::NoAnswer { addr }, DNS_US);
             }
-            Destination::Container(owner, _, name) => (owner, name),
+            Destination::Container(owner, _, name) => {
+                (owner, name.filter(|_| node.engine().ingress_towards(container, &addr).is_none()))
+            }
             Destination::Machine(found)
                 if self.obstacle(Origin::Machine(machine), found).is_none() =>
             {

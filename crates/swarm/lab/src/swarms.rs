@@ -18,6 +18,8 @@ pub struct Swarm {
     pub machines: Vec<Machine>,
     /// The store of its freshest living manager, or else the one that the view remembers.
     pub store: Option<Rc<SwarmView>>,
+    /// The name of its ingress network, which its machines know without a manager too.
+    pub ingress: Option<String>,
 }
 
 impl Lab {
@@ -51,7 +53,9 @@ impl Lab {
             let freshest = self.freshest(machines.iter().copied());
             store = freshest.and_then(|from| self.swarm_view(from)).map(Rc::new);
         }
-        Swarm { machines, store }
+        let mut networks = group.iter().flat_map(|node| node.engine().networks());
+        let ingress = networks.find(|network| network.ingress).map(|own| own.name.clone());
+        Swarm { machines, store, ingress }
     }
 
     /// Whether nothing parts two machines. A worker fits both halves of a split brain.

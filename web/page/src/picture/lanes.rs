@@ -75,7 +75,7 @@ impl Picture {
         called.look.is_up() && home.is_linked_to(goal) && self.lanes.iter().any(joins)
     }
 
-    /// Adds the overlays of a swarm, with `ingress` first.
+    /// Adds the overlays of a swarm, with the ingress network first.
     pub(super) fn take_overlays(&mut self, swarm: usize, store: &SwarmView) {
         let first = self.lanes.len();
         for network in store.networks.iter().filter(|network| !network.predefined) {
@@ -92,18 +92,19 @@ impl Picture {
     }
 
     /// Adds the networks that only containers tell of: bridges, and overlays without a manager.
-    pub(super) fn take_other_networks(&mut self, is_managed: impl Fn(usize) -> bool) {
+    pub(super) fn take_other_networks(&mut self, swarms: &[wire::Swarm]) {
         for card in &self.cards {
             for name in card.units.iter().flat_map(|unit| &unit.networks) {
                 let is_dockers = matches!(name.as_str(), "bridge" | "host" | "none");
                 if is_dockers || self.lanes.iter().any(|lane| lane.is(name, card)) {
                     continue;
                 }
-                let unmanaged = card.swarm.filter(|swarm| !is_managed(*swarm));
+                let swarm = card.swarm.and_then(|number| swarms.get(number));
+                let unmanaged = card.swarm.filter(|_| swarm.is_none_or(|own| own.store.is_none()));
                 self.lanes.push(Lane {
                     scope: unmanaged.map_or(Scope::Machine(card.machine()), Scope::Swarm),
                     name: name.clone(),
-                    is_ingress: name == "ingress",
+                    is_ingress: swarm.is_some_and(|own| own.ingress.as_ref() == Some(name)),
                     subnet: String::new(),
                     data_port: USUAL_DATA,
                     vips: Vec::new(),

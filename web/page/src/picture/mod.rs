@@ -168,7 +168,7 @@ impl Picture {
         picture.units_mut().for_each(|unit| unit.take_survey(survey));
         picture.keep_proxies_together();
         picture.tell_namesakes_apart();
-        picture.take_other_networks(|swarm| store_of(survey, Some(swarm)).is_some());
+        picture.take_other_networks(&survey.swarms);
         picture.take_volumes(view);
         picture.take_lacking(asked);
         picture

@@ -1,6 +1,7 @@
 //! Overlay networks on this machine, and what is gossiped about the tasks on them.
 //!
-//! A network of the swarm is on a machine while something there uses it; `ingress` is on all.
+//! A network of the swarm is on a machine while something there uses it. The ingress network is on
+//! all.
 
 use super::{Agent, EndpointRecord};
 use crate::engine::Engine;
@@ -36,7 +37,7 @@ impl Agent {
         engine.provide_network(network, self.lb_address(id), now, rng)
     }
 
-    /// `ingress` is brought, networks nobody uses any more are taken away.
+    /// Brings the ingress network, and takes away the networks that nobody uses any more.
     pub(super) fn keep_networks(&mut self, engine: &mut Engine, now: Timestamp, rng: &mut Streams) {
         if !self.informed {
             return;

@@ -4,13 +4,16 @@
 use super::container::create::Create;
 use super::container::is_plain;
 use super::network::endpoints::GATEWAYS;
-use super::network::{Network, bridge_mac, cidr, ip_text, labels, mac_of};
+use super::network::{Network, bridge_mac, cidr, labels, mac_of};
 use super::{Busy, Container, Engine, Job, TaskFile, timing};
 use api::{
     ApiError, ContainerConfig, ContainerId, ContainerState, EndpointSettings, IpamConfig,
     NetworkResource, TaskId, Timestamp,
 };
 use sim::Streams;
+
+/// The network namespace in which a node balances the connections of the routing mesh.
+const SANDBOX: &str = "ingress-sbox";
 
 impl Engine {
     /// Makes the container of a task; answered to `call` like `docker create`.
@@ -78,7 +81,7 @@ impl Engine {
     }
 
     /// `docker_gwbridge`, through which overlay containers and the mesh reach the machine; made
-    /// when the node joins a swarm. `sandbox`: the ingress sandbox stands on it.
+    /// when the node joins a swarm.
     pub(crate) fn make_gwbridge(&mut self, now: Timestamp, rng: &mut Streams) {
         if self.find_network(GATEWAYS).is_some() {
             return;
@@ -97,32 +100,62 @@ impl Engine {
         };
         let _made = self.network_create(spec, true, now, rng);
         let endpoint_id = self.new_hex(rng).to_string();
-        let bridge = self.networks.iter_mut().map(|(_, n)| n).find(|n| n.resource.name == GATEWAYS);
-        if let Some(network) = bridge
-            && let Some((first, bits)) =
-                network.resource.ipam.first().and_then(|ipam| cidr(&ipam.subnet))
-        {
-            let addr = ip_text(first + 2);
-            let endpoint = EndpointSettings {
-                network_id: network.resource.id.clone(),
-                mac_address: bridge_mac(self.facts.release, &addr, &endpoint_id),
-                endpoint_id,
-                ip_address: addr,
-                ip_prefix_len: bits,
-                ..EndpointSettings::default()
-            };
-            let row = ("gateway_ingress-sbox".to_owned(), endpoint);
-            network.sandboxes.insert("ingress-sbox".to_owned(), row);
+        self.plug_ingress_sandbox(endpoint_id);
+    }
+
+    /// Gives the ingress sandbox its place on `docker_gwbridge`, unless it has one.
+    fn plug_ingress_sandbox(&mut self, endpoint_id: String) {
+        let bridge = self.find_network(GATEWAYS);
+        let Some(bridge) = bridge.filter(|bridge| !bridge.sandboxes.contains_key(SANDBOX)) else {
+            return;
+        };
+        let network_id = bridge.resource.id.clone();
+        let subnet = bridge.resource.ipam.first().and_then(|ipam| cidr(&ipam.subnet));
+        let Some((first, bits)) = subnet else { return };
+        let Ok(address) = self.free_address(&network_id, (first, bits), first + 1, "") else {
+            return;
+        };
+        let endpoint = EndpointSettings {
+            network_id: network_id.clone(),
+            mac_address: bridge_mac(self.facts.release, &address, &endpoint_id),
+            endpoint_id,
+            ip_address: address,
+            ip_prefix_len: bits,
+            ..EndpointSettings::default()
+        };
+        if let Some(bridge) = self.networks.get_mut(&network_id) {
+            bridge.sandboxes.insert(SANDBOX.to_owned(), (format!("gateway_{SANDBOX}"), endpoint));
+        }
+    }
+
+    fn unplug_ingress_sandbox(&mut self) {
+        for (_, network) in &mut self.networks {
+            network.sandboxes.remove(SANDBOX);
         }
     }
 
     /// The ingress sandbox is gone: the node left its swarm. The bridge itself stays.
     pub fn drop_ingress_sandbox(&mut self, now: Timestamp) {
-        for (_, network) in &mut self.networks {
-            network.sandboxes.remove("ingress-sbox");
-        }
+        self.unplug_ingress_sandbox();
         self.leave_swarm_networks(now);
         self.changed();
+    }
+
+    /// Whether the network of this name is the routing mesh's, which may have any name.
+    #[must_use]
+    pub fn is_ingress(&self, name: &str) -> bool {
+        self.networks().any(|network| network.ingress && network.name == name)
+    }
+
+    /// The name of the ingress network, if a container would send to this address over it. A task
+    /// drops all that it sends there, except pings and its answers to the mesh (libnetwork
+    /// `addRedirectRules`).
+    #[must_use]
+    pub fn ingress_towards(&self, container: ContainerId, address: &str) -> Option<&str> {
+        let name = self.network_owner(container)?.ingress.as_deref()?;
+        let subnets = self.find_network(name)?.resource.ipam.iter();
+        let mut ranges = subnets.flat_map(|config| os::net::Range::read(&config.subnet));
+        ranges.any(|range| range.has(address)).then_some(name)
     }
 
     /// A network of the swarm is used on this machine from now on; `lb` is this node's
@@ -172,8 +205,7 @@ impl Engine {
                 self.network_event(now, &id, "create", None);
             }
         }
-        let key =
-            if network.spec.ingress { "ingress-sbox".to_owned() } else { format!("lb-{name}") };
+        let key = if network.spec.ingress { SANDBOX.to_owned() } else { format!("lb-{name}") };
         let wanted = lb.and_then(|lb| lb.split_once('/'));
         let has = self.networks.get(&id).and_then(|n| n.sandboxes.get(&key));
         let same = match (has, wanted) {
@@ -185,6 +217,10 @@ impl Engine {
             return Ok(());
         }
         let endpoint_id = self.new_hex(rng).to_string();
+        if network.spec.ingress {
+            // Another draw would change the ids that come after it in a kept work.
+            self.plug_ingress_sandbox(endpoint_id.chars().rev().collect());
+        }
         if let (Some(kept), Some((addr, bits))) = (self.networks.get_mut(&id), wanted) {
             let endpoint = EndpointSettings {
                 network_id: id,
@@ -208,11 +244,12 @@ impl Engine {
         if self.networks.get(id).is_some_and(|network| !network.resource.ingress) {
             self.network_event(now, id, "destroy", None);
         }
-        let gone = self.networks.remove(id).is_some();
-        if gone {
-            self.changed();
+        let Some(gone) = self.networks.remove(id) else { return false };
+        if gone.resource.ingress && !self.networks().any(|network| network.ingress) {
+            self.unplug_ingress_sandbox();
         }
-        gone
+        self.changed();
+        true
     }
 
     /// Whether a container of this machine, running or not, is meant to be on that network. That

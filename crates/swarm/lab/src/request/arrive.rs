@@ -4,7 +4,7 @@ use super::causes::{party_of, party_of_record};
 use super::{REFUSAL_US, SecondTry, Target};
 use crate::lab::Lab;
 use crate::tracing::{Balancer, Cause, Network, Place, Station};
-use crate::{Hop, HttpOutcome, Machine, Origin, RequestId};
+use crate::{Hop, HttpOutcome, Machine, Origin, RequestId, View};
 use api::{ContainerId, ContainerStatusWord, NetworkId, Protocol, ServiceId, TaskId};
 use engine::EndpointRecord;
 use node::Node;
@@ -137,8 +137,7 @@ impl Lab {
         request.balanced_to = chosen.as_ref().map(|(task, ..)| *task);
         let balancer = balancer_of(node, (network, service), request.balanced_to);
         let no_tasks = Cause::NoTasks(balancer.service.clone());
-        let overlay =
-            Network::Docker(node.mesh().network_name(network).unwrap_or("ingress").into());
+        let overlay = Network::Docker(network_name(node, &self.view, network));
         let is_published = matches!(request.target, Target::Port(..));
         let way_in = if is_published { Network::Host } else { overlay.clone() };
         self.traces.add_leg(id, request.leg(Station::Balancer(balancer), way_in, request.port));
@@ -204,6 +203,16 @@ impl Lab {
             self.wait_out(id);
         }
     }
+}
+
+/// After a restart, gossip may bring a node its rings before a manager has named their networks.
+fn network_name(node: &Node, view: &View, network: NetworkId) -> String {
+    if let Some(name) = node.mesh().network_name(network) {
+        return name.to_owned();
+    }
+    let mut stored = view.swarm.iter().flat_map(|swarm| &swarm.networks);
+    let found = stored.find(|own| own.id == network);
+    found.map_or_else(|| network.short().to_owned(), |own| own.spec.annotations.name.clone())
 }
 
 /// The task for a new connection. A customer leaves the ring's own position alone.

@@ -104,7 +104,9 @@ impl Lab {
         host: &str,
     ) -> Option<Cause> {
         let own = node.engine().addresses_of(caller);
-        let is_on = |network: &str| network != "ingress" && own.iter().any(|(on, _)| on == network);
+        let is_on = |network: &str| {
+            !node.engine().is_ingress(network) && own.iter().any(|(on, _)| on == network)
+        };
         let host = host.strip_prefix("tasks.").unwrap_or(host);
         let mut elsewhere = None;
         for other in self.nodes().chain([node]).filter(|other| other.is_powered()) {

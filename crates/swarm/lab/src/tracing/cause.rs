@@ -30,6 +30,9 @@ pub enum Detail {
     Unheard(Party),
     /// The closed port is published for UDP.
     UdpOnly,
+    /// The address is one of the ingress network, which has this name and carries only the
+    /// connections of the routing mesh.
+    OverIngress(String),
 }
 
 /// The place of a failure, at the end of a trace.

@@ -127,6 +127,10 @@ impl Allocator {
                 self.pools.remove(&network.id);
                 self.subnets.remove(&network.id);
                 self.vxlans.remove(&network.id);
+                // Every node has an address on the ingress network, with or without a task.
+                if network.spec.ingress {
+                    self.nodes.extend(store.nodes().map(|node| node.id));
+                }
                 self.freed(store);
             }
             Object::Network(network) => {

@@ -54,9 +54,9 @@ impl Sent {
         }
     }
 
-    /// A network changed that the agent has been told of.
+    /// A network changed. The agent hears of those that it knows, and of a new ingress network.
     pub(super) fn on_network(&mut self, network: &Rc<Network>, now: Timestamp) {
-        if self.networks.get(&network.id).is_some_and(|told| told != network) {
+        if self.networks.get(&network.id).map_or(network.spec.ingress, |told| told != network) {
             self.modified(now);
         }
     }

@@ -43,9 +43,16 @@ impl Node {
     /// The swarm networks that a container is on, by name.
     fn shared_networks(&self, container: ContainerId) -> Vec<(NetworkId, String)> {
         let on = self.engine.addresses_of(container);
-        let shares = |name: &String| name != "ingress" && on.iter().any(|(n, _)| n == name);
-        let all = self.mesh.networks.iter().filter(|(_, name)| shares(name));
+        let all = self.mesh.networks.iter().filter(|(_, name)| on.iter().any(|(n, _)| n == *name));
         all.map(|(id, name)| (*id, name.clone())).collect()
+    }
+
+    /// Those of them that have names, which the ingress network does not (libnetwork
+    /// `addSvcRecords`).
+    fn networks_with_names(&self, container: ContainerId) -> Vec<(NetworkId, String)> {
+        let mut networks = self.shared_networks(container);
+        networks.retain(|(_, name)| !self.engine.is_ingress(name));
+        networks
     }
 
     /// Whether a container has the engine's own resolver.
@@ -66,7 +73,7 @@ impl Node {
         if !self.on_user_network(container) {
             return Vec::new();
         }
-        let mut networks = self.shared_networks(container);
+        let mut networks = self.networks_with_names(container);
         networks.sort_by_key(|(id, name)| (self.engine.is_internal(id.as_str()), name.clone()));
         for (network, label) in networks {
             let addresses = self.swarm_name(network, &label, wanted);
@@ -119,7 +126,7 @@ impl Node {
     /// The name behind an address on the networks of a container.
     #[must_use]
     pub fn reverse(&self, container: ContainerId, addr: &str) -> Option<String> {
-        let shared = self.shared_networks(container);
+        let shared = self.networks_with_names(container);
         self.mesh.records.iter().find_map(|((_, _, network), record)| {
             let (_, label) = shared.iter().find(|(id, _)| id == network)?;
             (bare(&record.ip) == addr).then(|| format!("{}.{label}", record.task_name))

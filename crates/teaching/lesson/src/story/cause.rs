@@ -79,6 +79,9 @@ impl Teller<'_> {
             true => "ufw",
             false => text!(tongue => "story.provider"),
         };
+        if let Some(Detail::OverIngress(network)) = &trace.detail {
+            return say!(tongue => "story.cause.ingress", host, network);
+        }
         match cause {
             Cause::UnknownName => say!(tongue => "story.cause.unknown-name", host),
             Cause::UnknownAddress(address) => {
@@ -144,7 +147,9 @@ impl Teller<'_> {
                 (other.machine, "docker ps --format '{{.Names}} {{.Networks}}'".to_owned())
             }
             Cause::NotAnnounced(_) => {
-                (here, "docker network inspect -f '{{.Peers}}' ingress".to_owned())
+                let mut networks = self.view.swarm.iter().flat_map(|swarm| &swarm.networks);
+                let ingress = &networks.find(|network| network.spec.ingress)?.spec.annotations.name;
+                (here, format!("docker network inspect -f '{{{{.Peers}}}}' {ingress}"))
             }
             Cause::NoTasks(service) => (manager, format!("docker service ls -f name={service}")),
             Cause::MachineOff(silent)

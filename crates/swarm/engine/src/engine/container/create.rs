@@ -160,6 +160,7 @@ impl Engine {
                 sandbox_id: String::new(),
                 joined: None,
                 linked: Vec::new(),
+                ingress: None,
                 mounts,
                 ports: Vec::new(),
                 unreleased: false,

@@ -119,6 +119,8 @@ pub(crate) struct Container {
     pub(crate) joined: Option<super::network::shared::Namespace>,
     /// Lines of its `/etc/hosts` about the default bridge: linked containers, and the machine.
     pub(crate) linked: Vec<String>,
+    /// The name of the ingress network, if it has joined that.
+    pub(crate) ingress: Option<String>,
     pub(crate) mounts: Vec<MountPoint>,
     pub(crate) ports: Vec<BoundPort>,
     /// No daemon was there when its last run ended: its network was never released, and it shows
@@ -376,7 +378,7 @@ impl Container {
             domain => format!("{0}.{domain} {0}", self.config.hostname),
         };
         self.linked.iter().for_each(|line| hosts += line);
-        for (_, endpoint) in own.filter(|(network, _)| *network != "ingress") {
+        for (_, endpoint) in own.filter(|(network, _)| self.ingress.as_ref() != Some(*network)) {
             hosts.push_str(&format!("{}\t{name}\n", endpoint.ip_address));
         }
         let user = self.endpoints.keys().any(|name| !is_predefined(name));

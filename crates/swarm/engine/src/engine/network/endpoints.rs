@@ -194,13 +194,16 @@ impl Engine {
         }
         if let Some(container) = self.containers.get_mut(&id) {
             container.endpoints.insert(resource.name.clone(), Box::new(endpoint));
+            if resource.ingress {
+                container.ingress = Some(resource.name.clone());
+            }
         }
         self.network_event(now, &resource.id, "connect", Some(id));
         Ok(())
     }
 
     /// The lowest address nobody has, or the one wished for.
-    fn free_address(
+    pub(in crate::engine) fn free_address(
         &self,
         network: &str,
         (first, bits): (u32, u8),
@@ -306,13 +309,14 @@ impl Engine {
     }
 
     /// Whether an address would be a neighbour on a container's networks, or without a container
-    /// on the machine's bridges. `ingress` does not count, since its tasks drop what they get.
+    /// on the machine's bridges. The ingress network does not count, since its tasks drop what
+    /// they send.
     #[must_use]
     pub fn is_on_link(&self, container: Option<ContainerId>, addr: &str) -> bool {
         let endpoints = container.and_then(|id| self.network_owner(id)).map(|own| &own.endpoints);
         let networks = self.networks.values().map(|network| &network.resource);
         let attached = networks.filter(|network| match endpoints {
-            Some(endpoints) => network.name != "ingress" && endpoints.contains_key(&network.name),
+            Some(endpoints) => !network.ingress && endpoints.contains_key(&network.name),
             None => network.driver != "overlay",
         });
         attached.flat_map(|network| &network.ipam).any(|range| {

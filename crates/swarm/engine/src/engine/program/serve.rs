@@ -64,9 +64,10 @@ impl Engine {
             }
         }
         let own = match &request {
-            NetRequest::Ping { host }
-            | NetRequest::Connect { host, .. }
-            | NetRequest::Http { host, .. } => self.own_address(container, host),
+            NetRequest::Ping { host } => self.own_address(container, host),
+            NetRequest::Connect { host, .. } | NetRequest::Http { host, .. } => self
+                .own_address(container, host)
+                .filter(|address| self.ingress_towards(container, address).is_none()),
             NetRequest::Dns { .. }
             | NetRequest::Reverse { .. }
             | NetRequest::FromOutside { .. } => None,
