@@ -301,7 +301,7 @@ impl Scheduler {
             failures: self.failures_of(nodes, (first.service_id, first.spec_version), draft.now),
             nodes,
             pipeline: Pipeline::new(draft, first),
-            draws: draft.rng.stream("scheduler"),
+            rng: draft.rng,
             task: first,
             group: group.len(),
             placed: Vec::new(),

@@ -5,7 +5,8 @@
 //!
 //! Where SwarmKit leaves the order to Go's maps, draws decide. The stream `scheduler` gives
 //! one `pick(n)` whenever `n > 1` equally good nodes compete for the next place in the order,
-//! listed by host name, then id.
+//! listed by host name, then id. The stream `scheduler.branches` gives the branch of the
+//! preferences with which a pass begins, and which therefore gets an odd task.
 
 use super::filter::Pipeline;
 use super::left::Left;
@@ -13,7 +14,7 @@ use super::nodeinfo::NodeInfo;
 use super::nodeset::{NodeSet, Rank};
 use api::{ServiceId, Task};
 use litemap::LiteMap;
-use sim::Stream;
+use sim::Streams;
 use std::collections::BTreeMap;
 use std::ops::Range;
 
@@ -77,7 +78,7 @@ pub(super) struct Spread<'a> {
     pub(super) pipeline: Pipeline<'a>,
     /// Recent failures by position; may be shorter than the nodes.
     pub(super) failures: Vec<u64>,
-    pub(super) draws: &'a mut Stream,
+    pub(super) rng: &'a mut Streams,
     pub(super) task: &'a Task,
     /// How many tasks there are.
     pub(super) group: usize,
@@ -130,7 +131,10 @@ impl Spread<'_> {
             let sum = tasks + size(count - placed);
             let (share, mut rest) = (sum / branches, sum % branches);
             let before = (placed, usable.len());
-            for (label, branch) in usable.clone() {
+            let mut order = Vec::from_iter(usable.clone());
+            let first = self.rng.stream("scheduler.branches").range(0, branches);
+            order.rotate_left(usize::try_from(first).unwrap_or_default());
+            for (label, branch) in order {
                 let below = branch.tasks < share || (branch.tasks == share && rest > 0);
                 if !below {
                     continue;
@@ -178,12 +182,13 @@ impl Spread<'_> {
             by_rank.entry(run.0).or_default().push(run.1);
         }
         let mut order = Vec::new();
+        let draws = self.rng.stream("scheduler");
         for equals in by_rank.into_values() {
             let mut left = Left::all(equals.len);
             while left.count() > 0 && order.len() < count {
                 let index = match left.count() {
                     1 => left.nth(0),
-                    count => self.draws.pick(count).and_then(|index| left.nth(index)),
+                    count => draws.pick(count).and_then(|index| left.nth(index)),
                 };
                 let Some(index) = index else { break };
                 let at = |index: usize| equals.get(index);
