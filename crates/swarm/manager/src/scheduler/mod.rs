@@ -253,7 +253,8 @@ impl Scheduler {
     fn confirm_preassigned(&mut self, draft: &mut Draft<'_>, nodes: &mut NodeSet) {
         for id in self.preassigned.clone() {
             let Some(task) = draft.task(id).cloned() else { continue };
-            if task.status.state != TaskState::Pending || task.desired_state > TaskState::Complete {
+            // A task that is told to stop stays in the queue, since only its node can end it.
+            if task.status.state != TaskState::Pending {
                 self.preassigned.remove(&id);
                 continue;
             }
