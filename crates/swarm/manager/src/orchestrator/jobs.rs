@@ -26,7 +26,7 @@ use api::{
 };
 use serde::{Deserialize, Serialize};
 use share::Rc;
-use std::collections::BTreeSet;
+use std::collections::{BTreeMap, BTreeSet};
 
 /// Forgotten when leadership is lost.
 #[derive(Clone, Debug, Default, PartialEq, Serialize, Deserialize)]
@@ -160,33 +160,31 @@ fn reconcile_global(draft: &mut Draft<'_>, sup: &mut Supervisor, service: &Servi
     for task in &old {
         set_desired(draft, task.id, TaskState::Remove, Source::Jobs);
     }
-    let mut served: BTreeSet<NodeId> = BTreeSet::new();
+    let mut served: BTreeMap<NodeId, TaskId> = BTreeMap::new();
     let mut failed = Vec::new();
-    for task in &current {
-        let Some(node) = task.node_id else { continue };
-        if invalid_node(draft.node(node)) {
-            if task.status.state != TaskState::Complete {
-                set_desired(draft, task.id, TaskState::Shutdown, Source::Jobs);
-            }
-            continue;
-        }
-        if task.desired_state <= TaskState::Complete {
-            served.insert(node);
-            failed.extend(ended_badly(task).then_some(task.id));
+    for task in current.iter().filter(|task| task.desired_state <= TaskState::Complete) {
+        served.extend(task.node_id.map(|node| (node, task.id)));
+        failed.extend(ended_badly(task).then_some(task.id));
+    }
+    let (mut candidates, mut stranded) = (Vec::new(), Vec::new());
+    let placement = &service.spec.task.placement;
+    for node in draft.nodes().filter(|node| constraint::node_matches(placement, node)) {
+        let takes_tasks =
+            node.status.state == NodeState::Ready && node.spec.availability == Availability::Active;
+        match served.get(&node.id) {
+            Some(task) if invalid_node(Some(node)) => stranded.push(*task),
+            None if takes_tasks => candidates.push(node.id),
+            Some(_) | None => {}
         }
     }
-    let candidates: Vec<NodeId> = draft
-        .nodes()
-        .filter(|node| {
-            node.status.state == NodeState::Ready
-                && node.spec.availability == Availability::Active
-                && constraint::node_matches(&service.spec.task.placement, node)
-                && !served.contains(&node.id)
-        })
-        .map(|node| node.id)
-        .collect();
     for node in candidates {
         add_task(draft, service, Place::Node(node));
     }
+    // A failed task is restarted on any node, and its replacement waits there.
     restart_failed(draft, sup, service, &failed);
+    for id in stranded {
+        if draft.task(id).is_some_and(|task| task.status.state <= TaskState::Running) {
+            set_desired(draft, id, TaskState::Shutdown, Source::Jobs);
+        }
+    }
 }
