@@ -70,6 +70,7 @@ impl Loops {
         if self.enabled.enforcer {
             self.enforcer.run(draft);
         }
+        self.restart.note_stops(draft);
         if self.enabled.reaper {
             self.reaper.run(draft);
         }

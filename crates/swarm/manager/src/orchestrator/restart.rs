@@ -116,6 +116,16 @@ impl Supervisor {
         self.history.retain(|(of, _), _| *of != service);
     }
 
+    /// Ends the waits for old tasks that have stopped. It must run before the reaper deletes them,
+    /// because the deletion of a task ends no wait (SwarmKit `DelayStart`).
+    pub(crate) fn note_stops(&mut self, store: &Store) {
+        for (_, delay) in &mut self.delays {
+            delay.old.take_if(|(old, _)| {
+                store.task(*old).is_some_and(|task| task.status.state > TaskState::Running)
+            });
+        }
+    }
+
     /// Starts what has waited long enough; returns tasks that ended meanwhile and have to be
     /// restarted now.
     pub(crate) fn run(&mut self, draft: &mut Draft<'_>) -> Vec<TaskId> {
@@ -211,12 +221,11 @@ impl Delay {
         if self.until > now {
             return false;
         }
-        let Some((task, node)) = self.old else { return true };
-        let stopped = store.task(task).is_none_or(|task| task.status.state > TaskState::Running);
+        let Some((_, node)) = self.old else { return true };
         let node_gone = node.is_some_and(|node| {
             store.node(node).is_none_or(|node| node.status.state == NodeState::Down)
         });
-        stopped || node_gone || self.give_up <= now
+        node_gone || self.give_up <= now
     }
 }
 
