@@ -119,18 +119,21 @@ impl Agent {
         rng: &mut Streams,
     ) -> bool {
         self.find_container(id, engine);
-        let Some(container) = self.workers.get(&id).and_then(|worker| worker.container) else {
-            self.fatal(id, "starting container failed: No such container".to_owned(), now);
+        let Some(worker) = self.workers.get(&id) else {
+            return false;
+        };
+        let task = Rc::clone(&worker.task);
+        let state = worker.container.and_then(|container| engine.state_of(container));
+        let Some((container, (state, _))) = worker.container.zip(state) else {
+            self.fatal(id, format!("No such container: {}", task.name()), now);
             return true;
         };
-        let status = engine.state_of(container).map(|(state, _)| state.status);
-        if status != Some(ContainerStatusWord::Created) {
+        if state.status != ContainerStatusWord::Created {
             // before the daemon restarted (`ErrTaskStarted`)
             self.observed(id, TaskState::Running, "started", String::new(), now);
             return true;
         }
-        let task = self.workers.get(&id).map(|worker| Rc::clone(&worker.task));
-        if let Some(Err(why)) = task.map(|task| self.container_of(engine.release(), &task, true)) {
+        if let Err(why) = self.container_of(engine.release(), &task, true) {
             self.fatal(id, why, now);
             return true;
         }
