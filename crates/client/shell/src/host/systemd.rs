@@ -6,7 +6,7 @@
 use super::nfs::nfs_of;
 use super::system::{Change, Report, System};
 use super::units::{Unit, control};
-use super::{Start, daemon, done, failed, lacking, noted};
+use super::{Start, daemon, done, failed, lacking, noted, script};
 use crate::world;
 use api::Timestamp;
 use lab::Printed;
@@ -20,6 +20,14 @@ const OF_A_UNIT: &[&str] = &[
     "start", "stop", "restart", "try-restart", "reload-or-restart", "reload", "status", "is-active",
     "is-enabled", "is-failed", "enable", "disable",
 ];
+/// Verbs that succeed if they hold for one of several units (systemctl(1)).
+const QUESTIONS: [&str; 3] = ["is-active", "is-enabled", "is-failed"];
+/// These scripts take the verb with its options, and then the units.
+const ASK_EACH: &str = "asked=$1; shift; status=1; for unit in \"$@\"; do \
+    systemctl $asked \"$unit\"; last=$?; [ $status = 0 ] || status=$last; done; exit $status";
+const TELL_EACH: &str = "asked=$1; shift; status=0; gap=; for unit in \"$@\"; do printf \"$gap\"; \
+    systemctl $asked \"$unit\" || status=$?; case $asked in status*) gap='\\n';; esac; done; \
+    exit $status";
 /// Verbs of the real command that the lab lacks.
 #[rustfmt::skip] // likewise
 const LACKING: &[&str] = &[
@@ -42,6 +50,17 @@ pub(super) fn told(out: &str, status: i32) -> Start {
     Start::Done(Printed { out: out.to_owned(), status, ..Printed::default() })
 }
 
+/// The units that a verb concerns. Docker's units start and stop together, so one stands for all.
+fn distinct_units<'a>(verb: &str, units: &[&'a str]) -> Vec<&'a str> {
+    if verb == "status" || QUESTIONS.contains(&verb) {
+        return units.to_vec();
+    }
+    let is_dockers = |unit: &&str| matches!(unit.split('.').next(), Some("docker" | "containerd"));
+    let (dockers, mut others): (Vec<&str>, Vec<&str>) = units.iter().copied().partition(is_dockers);
+    others.extend(dockers.into_iter().min_by_key(|unit| !unit.starts_with("docker")));
+    others
+}
+
 pub(super) fn systemctl(system: &mut System<'_>, args: &[&str]) -> Start {
     let (now, quiet) = (args.contains(&"--now"), args.contains(&"-q") || args.contains(&"--quiet"));
     let is_known = |it: &str| HARMLESS.contains(&it) || matches!(it, "--now" | "-q" | "--quiet");
@@ -50,12 +69,16 @@ pub(super) fn systemctl(system: &mut System<'_>, args: &[&str]) -> Start {
     }
     let words = operands(args);
     let (verb, units) = words.split_first().unwrap_or((&"list-units", &[]));
-    // containerd comes and goes with the daemon
-    let is_docker = |unit: &&str| matches!(unit.split('.').next(), Some("docker" | "containerd"));
-    let other = units.iter().copied().find(|unit| !is_docker(unit));
-    let unit = other.or(units.iter().copied().min_by_key(|unit| !unit.starts_with("docker")));
+    let units = distinct_units(verb, units);
+    if units.len() > 1 && OF_A_UNIT.contains(verb) {
+        let options = args.iter().copied().filter(|word| word.starts_with('-'));
+        let asked = Vec::from_iter([*verb].into_iter().chain(options)).join(" ");
+        let each = if QUESTIONS.contains(verb) { ASK_EACH } else { TELL_EACH };
+        return script(each, &[&[asked.as_str()], &units[..]].concat());
+    }
+    let unit = units.first().copied();
     let mut start = match (*verb, unit) {
-        ("reboot" | "poweroff" | "halt", _) => power(system, verb, units),
+        ("reboot" | "poweroff" | "halt", _) => power(system, verb, &units),
         ("daemon-reload" | "daemon-reexec", Some(_)) => failed("Too many arguments.\n", 1),
         ("daemon-reload" | "daemon-reexec", None) => {
             system.change(Change::LoadDockerUnit);
