@@ -211,7 +211,9 @@ impl Talk {
         let why = match answer {
             NetAnswer::Http { response, .. } => return Ok(response),
             NetAnswer::UnknownName { server } => {
-                format!("dial tcp: lookup {host} on {server}:53: no such host")
+                let why = format!("dial tcp: lookup {host} on {server}:53: no such host");
+                let note = note_on_cloud(host).map(Box::new);
+                return Err(ApiError { note, ..self.unreached(verb, &self.url, why) });
             }
             NetAnswer::Refused { .. } if port.parse::<u16>().is_err() => {
                 format!("dial tcp: address {port}: invalid port")
@@ -507,4 +509,26 @@ impl Engine {
             Purpose::Search { .. } => Err(failure("Unexpected status code 404")),
         }
     }
+}
+
+/// The domains of registries that exist, and that the lab lacks.
+const CLOUDS: [&str; 11] = [
+    "amazonaws.com",
+    "azurecr.io",
+    "ecr.aws",
+    "gcr.io",
+    "gitlab.com",
+    "icr.io",
+    "jfrog.io",
+    "ocir.io",
+    "pkg.dev",
+    "registry.digitalocean.com",
+    "registry.heroku.com",
+];
+
+/// Without this note, "no such host" would send a person looking for a typo.
+fn note_on_cloud(host: &str) -> Option<api::Note> {
+    let is_in = |domain: &str| host == domain || host.ends_with(&format!(".{domain}"));
+    let instead = api::note!("note.image.cloud");
+    CLOUDS.into_iter().any(is_in).then(|| api::not_modelled_but(host, instead))
 }
