@@ -2,7 +2,9 @@
 
 use super::rules::answer::{self, Guesses, Request};
 use super::rules::data::Sharing;
-use super::{asks_socket, blind_at, finding, local_image, of_stack, peers, readers, rules};
+use super::{
+    asks_socket, blind_at, finding, local_image, local_path, of_stack, peers, readers, rules,
+};
 use crate::read::data::{
     Data, Files, Reach, has_usual_command, is_for_logs, seems_file, watches_machine,
 };
@@ -94,6 +96,7 @@ pub(crate) fn findings(setup: &Setup, baseline: &Baseline) -> Vec<Finding> {
         );
         all.extend(case.of_stand_in());
         all.extend(local_image::finding(setup, baseline, service));
+        all.extend(local_path::finding(setup, baseline, service));
     }
     all
 }

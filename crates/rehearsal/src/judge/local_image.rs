@@ -10,14 +10,8 @@ use locale::say;
 
 pub(super) fn finding(setup: &Setup, baseline: &Baseline, service: &Service) -> Option<Finding> {
     let own = &setup.services[service.at];
-    if !has_bare_name(setup, own) || service.places.is_empty() {
-        return None;
-    }
-    let mut machines = baseline.testbed.eligible(&service.spec.task.placement);
-    // A person builds where they deploy, which may be any one manager.
-    let builder = setup.managers().iter().find(|manager| machines.contains(&manager.as_str()));
-    machines.retain(|machine| builder.is_none_or(|builder| builder != machine));
-    if machines.is_empty() {
+    let machines = super::other_machines(setup, baseline, service);
+    if !has_bare_name(setup, own) || machines.is_empty() {
         return None;
     }
     let mut users = setup.services.iter().filter(|other| other.reference == own.reference);

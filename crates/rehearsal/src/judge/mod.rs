@@ -6,6 +6,7 @@ pub(crate) mod excuse;
 mod hints;
 pub(crate) mod in_trial;
 mod local_image;
+mod local_path;
 pub(crate) mod peers;
 mod readers;
 mod rules;
@@ -16,6 +17,7 @@ use crate::read::file::binds;
 use crate::read::setup::{Declared, Setup};
 use crate::report::cause::Cause;
 use crate::report::{Finding, Place};
+use crate::trials::baseline::{Baseline, Service};
 use crate::trials::testbed::Testbed;
 use rules::Ruling;
 
@@ -46,6 +48,18 @@ fn finding(service: &Declared, ruling: impl Into<Ruling>, message: String) -> Fi
 fn of_stack(setup: &Setup, cause: Cause, message: String) -> Finding {
     let main = setup.stacks.last().map(|stack| stack.given.sources[0].path.clone());
     new(String::new(), Place { file: main.unwrap_or_default(), line: 1 }, cause.into(), message)
+}
+
+/// The machines on which a service may run, without the one where the person builds and deploys.
+/// That may be any one manager.
+fn other_machines<'a>(setup: &Setup, baseline: &'a Baseline, service: &Service) -> Vec<&'a str> {
+    if service.places.is_empty() {
+        return Vec::new();
+    }
+    let mut machines = baseline.testbed.eligible(&service.spec.task.placement);
+    let own = setup.managers().iter().find(|manager| machines.contains(&manager.as_str()));
+    machines.retain(|machine| own.is_none_or(|own| own != machine));
+    machines
 }
 
 /// Whether a service's program asks its own machine about the swarm.

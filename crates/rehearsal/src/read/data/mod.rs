@@ -117,6 +117,19 @@ pub(crate) fn is_for_logs(target: &str) -> bool {
     parts(target).iter().any(|name| matches!(*name, "log" | "logs"))
 }
 
+/// The bound paths that lie beside the stack file, except those that a service calls shared.
+pub(crate) fn paths_beside(service: &Declared) -> Vec<String> {
+    let mut paths = Vec::new();
+    for mount in mounts(service) {
+        let path = service.stack.relative(mount.written);
+        let is_beside = mount.is_bound() && mount.written == mount.source && !path.starts_with('/');
+        if is_beside && !mount.statements(service).contains(&Statement::Shared) {
+            paths.push(path);
+        }
+    }
+    paths
+}
+
 /// A volume or a folder of the person's, of which each machine has its own.
 #[derive(PartialEq, Eq)]
 pub(crate) struct LocalFolder {

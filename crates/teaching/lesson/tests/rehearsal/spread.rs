@@ -48,6 +48,23 @@ fn an_image_without_an_owner_runs_only_where_it_was_built() {
 }
 
 #[test]
+fn a_path_beside_the_file_is_a_question_where_a_task_may_run_elsewhere() {
+    let on_manager =
+        "['./site:/site:ro'], deploy: {placement: {constraints: [node.role != worker]}}";
+    check(
+        Rejected,
+        "a: {image: nginx, volumes: @}",
+        &[
+            ("['./site:/usr/share/nginx/html:ro'], deploy: {mode: global}", Some(Unknown)),
+            ("['./a.txt:/a.txt:ro']", Some(Unknown)),
+            ("['./site:/site:ro'], x-enxame: {shared: ./site}", None),
+            ("['/etc/localtime:/etc/localtime:ro', 'up:/site:ro']", None),
+            (on_manager, None),
+        ],
+    );
+}
+
+#[test]
 fn a_global_service_splits_its_data_as_replicas_do() {
     for mode in ["replicas: 2", "mode: global"] {
         check(
