@@ -297,16 +297,24 @@ fn a_name_that_nginx_cannot_resolve_has_its_cause() {
 }
 
 #[test]
-fn a_request_to_a_task_on_the_ingress_network_dies_at_its_sender_and_says_why() {
-    let mut desk = swarm(1, 1);
+fn the_trace_says_why_a_request_dies_on_or_outside_the_ingress_network() {
+    let mut desk = swarm(1, 2);
     run(&mut desk, "echo y | docker network rm ingress; sleep 5");
     run(&mut desk, "docker network create -d overlay --ingress portaria");
-    run(&mut desk, "for n in 1 2; do docker service create -q --name s$n -p 8$n:80 nginx; done");
+    let create = "docker service create -q --constraint node.role==manager";
+    run(&mut desk, &format!("for n in 1 2; do {create} --name s$n -p 8$n:80 nginx; done"));
+    run(&mut desk, "one=$(docker ps -qf name=s1); two=$(docker ps -qf name=s2)");
     let address = "$(docker inspect -f '{{.NetworkSettings.Networks.portaria.IPAddress}}' $two)";
-    let request = format!("docker exec $(docker ps -qf name=s1) curl -s -m 1 {address}");
-    assert_eq!(run(&mut desk, &format!("two=$(docker ps -qf name=s2); {request}")).exit, 28);
-    let trace = last_trace(&desk);
-    assert_eq!(trace.detail, Some(Detail::OverIngress("portaria".to_owned())));
-    assert!(trace.legs.is_empty(), "{trace:#?}");
-    assert!(matches!(trace.cause(), Some(Cause::NoCommonNetwork(task)) if task.name == "s2.1"));
+    let to_task = format!("docker exec $one curl -s -m 1 {address}");
+    let ingress = || "portaria".to_owned();
+    for (line, exit, detail) in [
+        (to_task.as_str(), 28, Detail::OverIngress(ingress())),
+        ("curl -s node2:81", 7, Detail::OutsideIngress(ingress())),
+    ] {
+        assert_eq!(run(&mut desk, line).exit, exit, "{line}");
+        let trace = desk.last_request("node1").unwrap();
+        assert_eq!(trace.detail, Some(detail), "{trace:#?}");
+        let story = Story::of(desk.lab(), trace, false, Tongue::English);
+        assert!(format!("{story:?}").contains("the network portaria"), "{story:#?}");
+    }
 }

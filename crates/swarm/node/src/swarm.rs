@@ -232,6 +232,7 @@ impl Node {
             agent.handle(message, &mut self.engine, cx.now(), &mut self.rng);
         }
         self.show_tls();
+        self.follow_ingress();
         if renew {
             self.after(cx, RENEW_US, Alarm::Swarm(SwarmStep::Renew));
         }

@@ -23,6 +23,12 @@ impl Agent {
         found.addresses.first().map(String::as_str)
     }
 
+    /// The ingress networks that the agent has heard of, and on which its node has no address.
+    pub fn unjoined_ingress(&self) -> impl Iterator<Item = NetworkId> {
+        let ingress = self.networks.values().filter(|network| network.spec.ingress);
+        ingress.map(|network| network.id).filter(|id| self.lb_address(*id).is_none())
+    }
+
     /// Puts a network of the swarm on this machine.
     pub(super) fn bring_network(
         &mut self,

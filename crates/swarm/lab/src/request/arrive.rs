@@ -3,7 +3,7 @@
 use super::causes::{party_of, party_of_record};
 use super::{REFUSAL_US, SecondTry, Target};
 use crate::lab::Lab;
-use crate::tracing::{Balancer, Cause, Network, Place, Station};
+use crate::tracing::{Balancer, Cause, Detail, Network, Place, Station};
 use crate::{Hop, HttpOutcome, Machine, Origin, RequestId, View};
 use api::{ContainerId, ContainerStatusWord, NetworkId, Protocol, ServiceId, TaskId};
 use engine::EndpointRecord;
@@ -43,6 +43,9 @@ impl Lab {
         } else if self.own_ports(machine).iter().any(|(own, udp, _)| *own == port && !udp) {
             // dockerd and sshd speak no HTTP.
             self.back(id, HttpOutcome::Empty, REFUSAL_US);
+        } else if let Some(ingress) = node.mesh().unjoined_network_of(port).map(str::to_owned) {
+            self.traces.add_detail(id, Some(Detail::OutsideIngress(ingress)));
+            self.refuse(id, Cause::PortClosed);
         } else {
             let cause = self.why_port_is_closed(node, port);
             let detail = self.detail_of_closed_port(node, request, &cause);

@@ -33,6 +33,8 @@ pub enum Detail {
     /// The address is one of the ingress network, which has this name and carries only the
     /// connections of the routing mesh.
     OverIngress(String),
+    /// The closed port is published on this ingress network, which the node has not joined yet.
+    OutsideIngress(String),
 }
 
 /// The place of a failure, at the end of a trace.

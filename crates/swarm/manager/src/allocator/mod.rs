@@ -27,7 +27,7 @@ use api::{
     ServiceId, Task, TaskId, TaskState, Timestamp, VirtualIp,
 };
 use ipam::{Pool, Subnet};
-use needs::{is_dead, is_service_allocated, networks_of_node, virtual_networks};
+use needs::{is_dead, is_service_allocated, lacks_ingress, networks_of_node, virtual_networks};
 use ports::Ports;
 use serde::{Deserialize, Serialize};
 use share::Rc;
@@ -160,7 +160,7 @@ impl Allocator {
                 self.nodes.remove(&node.id);
                 self.freed(store);
             }
-            Object::Node(node) if event.is_creation() => {
+            Object::Node(node) if event.is_creation() || lacks_ingress(store, node.id) => {
                 self.nodes.insert(node.id);
             }
             Object::Node(_) | Object::Cluster(_) | Object::Secret(_) | Object::Config(_) => {}
@@ -185,7 +185,8 @@ impl Allocator {
         // a global task has its node from the start and its networks only later
         let known = event.old_task();
         let same = known.is_some_and(|t| t.node_id == task.node_id && t.networks == task.networks);
-        if !same && !task.networks.is_empty() {
+        let is_outside_mesh = task.node_id.is_some_and(|node| lacks_ingress(store, node));
+        if !same && !task.networks.is_empty() || is_outside_mesh {
             self.nodes.extend(task.node_id);
         }
     }
@@ -285,8 +286,8 @@ impl Allocator {
             network.ipam = wanted;
             network.driver_state.insert(VXLAN_OPTION.to_owned(), list.join(","));
         });
-        // what waited for this network
-        self.nodes.extend(draft.nodes().map(|node| node.id));
+        // Services may have waited for this network. A node gets its address on a new ingress
+        // network only with the next change of that node or of one of its tasks.
         self.services.extend(draft.services().map(|service| service.id));
     }
 

@@ -2,7 +2,7 @@
 
 use super::ports;
 use crate::Store;
-use api::{EndpointMode, NetworkId, Node, PublishMode, Service, Task, TaskState};
+use api::{EndpointMode, NetworkId, Node, NodeId, PublishMode, Service, Task, TaskState};
 use std::collections::BTreeSet;
 
 /// Neither runs nor is wanted to.
@@ -45,6 +45,12 @@ pub(super) fn is_service_allocated(service: &Service, wanted: &[NetworkId]) -> b
             && endpoint.virtual_ips.len() == wanted.len()
             && endpoint.virtual_ips.iter().all(|vip| wanted.contains(&vip.network))
     })
+}
+
+/// Whether a node has no address on the swarm's ingress network.
+pub(super) fn lacks_ingress(store: &Store, node: NodeId) -> bool {
+    let Some((ingress, node)) = store.ingress().zip(store.node(node)) else { return false };
+    node.attachments.iter().all(|attachment| attachment.network != ingress.id)
 }
 
 pub(super) fn networks_of_node(store: &Store, node: &Node) -> BTreeSet<NetworkId> {

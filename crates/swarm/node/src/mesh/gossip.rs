@@ -5,7 +5,7 @@ use crate::mesh::Silent;
 use crate::wire::Wire;
 use crate::{Alarm, Machine, Node, Reach, World};
 use api::Timestamp;
-use engine::EndpointRecord;
+use engine::{Agent, EndpointRecord};
 use share::Rc;
 
 /// A node that still hears other peers gives a silent one up after this time.
@@ -49,6 +49,18 @@ impl Node {
     fn update_ports(&mut self) {
         let ports = self.mesh.port_set();
         self.engine.set_ingress_ports(ports);
+    }
+
+    /// Opens or closes the mesh's ports, if the node has joined or left an ingress network.
+    pub(crate) fn follow_ingress(&mut self) {
+        let agent = self.swarm.iter().flat_map(|swarm| &swarm.agent);
+        let unjoined = Vec::from_iter(agent.flat_map(Agent::unjoined_ingress));
+        if unjoined != self.mesh.unjoined {
+            let mesh = self.mesh_mut();
+            mesh.unjoined = unjoined;
+            *mesh.changes += 1;
+            self.update_ports();
+        }
     }
 
     /// Takes in endpoint records of a peer or of this node.

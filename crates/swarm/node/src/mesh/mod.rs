@@ -63,6 +63,8 @@ pub struct Mesh {
     pub on_the_way: LiteMap<Machine, Timestamp>,
     /// Names of the swarm's networks that were assigned to this node.
     pub(crate) networks: BTreeMap<NetworkId, String>,
+    /// The ingress networks among them on which the node has no address, and so opens no port.
+    unjoined: Vec<NetworkId>,
     /// Firewall marks given so far.
     marks: u32,
     /// Grows with every change of records and rings, so that the view knows when to read them
@@ -142,12 +144,25 @@ impl Mesh {
     pub fn ports(&self) -> BTreeMap<(u16, Protocol), (NetworkId, ServiceId)> {
         let mut out = BTreeMap::new();
         for ((_, _, network), record) in self.records.iter().filter(|(_, r)| !r.disabled) {
-            let Some(service) = record.service else { continue };
+            let Some(service) = record.service.filter(|_| !self.unjoined.contains(network)) else {
+                continue;
+            };
             for port in &record.ports {
                 out.insert((port.published_port, port.protocol), (*network, service));
             }
         }
         out
+    }
+
+    /// The name of the ingress network on which a port is published, if the node has not joined it.
+    #[must_use]
+    pub fn unjoined_network_of(&self, port: u16) -> Option<&str> {
+        let mut records = self.records.values();
+        let record = records.find(|record| {
+            self.unjoined.contains(&record.network)
+                && record.ports.iter().any(|own| own.published_port == port)
+        })?;
+        self.network_name(record.network)
     }
 
     /// The ports of [`Self::ports`] alone, which the engine must keep from containers.

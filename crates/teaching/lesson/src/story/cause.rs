@@ -82,6 +82,9 @@ impl Teller<'_> {
         if let Some(Detail::OverIngress(network)) = &trace.detail {
             return say!(tongue => "story.cause.ingress", host, network);
         }
+        if let Some(Detail::OutsideIngress(network)) = &trace.detail {
+            return say!(tongue => "story.cause.outside-ingress", machine, network);
+        }
         match cause {
             Cause::UnknownName => say!(tongue => "story.cause.unknown-name", host),
             Cause::UnknownAddress(address) => {
