@@ -73,6 +73,9 @@ pub(super) fn network(
             if let Some(id) = &learned.done {
                 return created(id, Vec::new());
             }
+            if !active && spec.driver == "overlay" && release >= api::Release::V29 {
+                return Err(unavailable(texts::NO_SWARM));
+            }
             if !active {
                 return Err(create_refused(scope, in_swarm));
             }
