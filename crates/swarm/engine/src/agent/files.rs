@@ -9,7 +9,7 @@ fn task_file(reference: &api::FileReference, folder: &str, bytes: Vec<u8>) -> Ta
     let path = os::files::absolute(folder, &reference.target);
     let id = |text: &str| text.parse().unwrap_or(0);
     let owner = (id(&reference.uid), id(&reference.gid));
-    TaskFile { path, bytes, mode: reference.mode, owner }
+    TaskFile { id: reference.id.clone(), path, bytes, mode: reference.mode, owner }
 }
 
 impl Agent {

@@ -158,6 +158,8 @@ pub(crate) struct Container {
 /// A secret or config as a file of its container.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
 pub(crate) struct TaskFile {
+    /// The id of the secret or config.
+    pub(crate) id: String,
     pub(crate) path: String,
     pub(crate) bytes: Vec<u8>,
     pub(crate) mode: u32,
@@ -391,7 +393,7 @@ impl Container {
         for (path, text) in files {
             let _written = tree.write(path, text.into_bytes(), at);
         }
-        for TaskFile { path, bytes, mode, owner } in &self.secrets {
+        for TaskFile { path, bytes, mode, owner, .. } in &self.secrets {
             if let Some((dir, _)) = path.rsplit_once('/') {
                 let _made = tree.mkdir_all(dir, at);
             }

@@ -318,6 +318,17 @@ impl Engine {
                 return Err(failed("tmpfs", place, why));
             }
         }
+        for TaskFile { id: object, path, .. } in &container.secrets {
+            let source = format!("/var/lib/docker/containers/{id}/mounts/secrets/{object}");
+            let place = format!("/var/lib/docker/overlay2/{id}/merged{path}");
+            let why = match container.own_files().stat(path) {
+                Ok(there) if !there.dir => continue,
+                Ok(_) => format!("mount {source}:{path} {VIA}, flags: 0x5000: not a directory"),
+                Err(Errno::NotDir) => format!("open o_path procfd: open {place}: not a directory"),
+                Err(_) => format!("open {place}: no space left on device"),
+            };
+            return Err(failed(&source, path, why));
+        }
         let mounts = self.mounts_of(container);
         for (index, laid) in mounts.iter().enumerate() {
             let place = &laid.mount.place;
