@@ -39,15 +39,21 @@ fn start(cx: &mut Cx<'_>, parsed: &Parsed) -> Flow {
     }
     crate::logins::attach(cx, parsed, &mut spec);
     cx.no_effect(|| crate::port_clashes::of_service(&spec));
+    let query_registry = parsed.changed("image") && !parsed.bool("no-resolve-image");
+    let names_digest = spec.task.container.image.contains('@');
     let request = Request::ServiceUpdate {
         service: service.id,
         version: service.meta.version,
         spec: Box::new(spec),
         rollback: if rollback { "previous".to_owned() } else { String::new() },
-        query_registry: parsed.changed("image") && !parsed.bool("no-resolve-image"),
+        query_registry,
     };
     let response = cx.ask(request)?;
     options::warn(cx, &response);
+    if query_registry && !names_digest && cx.release() >= Release::V29 {
+        // Without the digest, kept works would end otherwise and could lose their grades.
+        cx.note(api::note!("note.docker.update-pins"));
+    }
     cx.line(name);
     options::wait(cx, parsed, name)
 }
