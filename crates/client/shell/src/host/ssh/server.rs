@@ -1,7 +1,7 @@
 //! `sshd`: its files, and the four settings in them that decide who gets in.
 
 use crate::host::system::{Change, Report, System};
-use crate::host::{Start, done, failed, lacking};
+use crate::host::{Start, done, failed, lacking, noted};
 use serde::{Deserialize, Serialize};
 
 const FILE: &str = "/etc/ssh/sshd_config";
@@ -156,9 +156,15 @@ pub(in crate::host) fn start_sshd(system: &mut System<'_>) -> Start {
     let Ok(config) = read_sshd(system) else {
         return failed(crate::host::failed_job("ssh"), 1);
     };
+    let engine = system.lab().at(system.machine()).map(|node| node.engine());
+    let is_taken = |port: &u16| engine.is_some_and(|engine| engine.is_taken_for_sshd(*port));
+    let taken = config.ports.iter().copied().find(is_taken);
     run_sshd(system, &config);
     system.report(Report::Ignored(config.ignored));
-    done("")
+    match taken {
+        Some(port) => noted(api::note!("note.port.taken", port)),
+        None => done(""),
+    }
 }
 
 /// `sshd -t` tests the files, and `sshd -T` also prints the settings that the lab has.

@@ -1,10 +1,11 @@
 //! Ports that programs of the machine hold. Docker's allocator does not know them, so the kernel
 //! refuses them.
 //!
-//! **Left out:** a program under `--network host`, sshd and gossip never find their port taken.
+//! **Left out:** sshd, gossip and a program that shares another's network start even if their port
+//! is taken. Each gets a note.
 
 use crate::engine::Engine;
-use api::Protocol;
+use api::{ContainerId, Protocol};
 use serde::{Deserialize, Serialize};
 
 const SSH: u16 = 22;
@@ -51,6 +52,22 @@ impl Engine {
     #[must_use]
     pub fn is_taken_for_manager(&self, addr: &str, port: u16) -> bool {
         self.is_allocated(addr, port, Protocol::Tcp) || self.has_server(port)
+    }
+
+    /// Whether something else than sshd holds a TCP port of the machine.
+    #[must_use]
+    pub fn is_taken_for_sshd(&self, port: u16) -> bool {
+        !self.listeners.sshd.contains(&port) && self.is_taken_on_machine(port)
+    }
+
+    /// Whether a TCP port is held in the network that a container shares with others.
+    pub(in crate::engine) fn is_taken_beside(&self, id: ContainerId, port: u16) -> bool {
+        if self.shares_host(id) { self.is_taken_on_machine(port) } else { self.listens(id, port) }
+    }
+
+    fn is_taken_on_machine(&self, port: u16) -> bool {
+        let (any, tcp) = ("0.0.0.0", Protocol::Tcp);
+        self.is_allocated(any, port, tcp) || self.is_in_use(any, port, tcp)
     }
 
     /// Whether the kernel refuses a port to a container.

@@ -62,8 +62,18 @@ impl Engine {
     fn steps_of(&mut self, key: &Key, input: Input, now: Timestamp) -> Vec<Step> {
         let Some(id) = self.container_of(key) else { return Vec::new() };
         let Some(mut process) = self.slot_of(key).and_then(Option::take) else { return Vec::new() };
+        let shares_ports =
+            self.shares_host(id) || self.container(id).is_some_and(|own| own.joined.is_some());
+        let was_running = shares_ports && !matches!(input, Input::Start);
+        let held = if was_running { process.app.ports() } else { Vec::new() };
         let mut steps = Vec::new();
         let _refused = self.change_view(id, |files| steps = process.app.resume(now, input, files));
+        if shares_ports {
+            let mut opened = process.app.ports().into_iter().filter(|port| !held.contains(port));
+            if let Some(port) = opened.find(|port| self.is_taken_beside(id, *port)) {
+                steps.insert(0, Step::Note(api::note!("note.port.taken", port)));
+            }
+        }
         if let Key::Main(_) = key {
             self.check_memory(id, &process.app, now);
         }
