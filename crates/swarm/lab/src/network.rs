@@ -30,6 +30,9 @@ enum Destination {
     Machine(Machine),
     /// It belongs to a neighbouring network, where nobody answers for it.
     Vacant,
+    /// A firewall hides its task from gossip. A real node would find it vacant, but lessons expect
+    /// silence of every firewall.
+    Hidden,
     /// Packets to it are lost.
     Nowhere,
 }
@@ -206,6 +209,15 @@ impl Lab {
                 self.answer_outside(id, machine, &mut web);
             }
             Destination::Nowhere => self.trace_unknown_address(node, caller, id, &web),
+            Destination::Hidden => {
+                self.trace_unknown_address(node, caller, id, &web);
+                // A health check has no reader, and would fill its log with the note.
+                if let (ReplyTo::Program { ticket, .. }, true) = (web.reply_to, self.traces.has(id))
+                {
+                    let note = api::note!("note.net.hidden-task");
+                    node.kernel_mut().note_to_asker(ticket, note, self.now);
+                }
+            }
             Destination::Vacant => {
                 self.trace_unknown_address(node, caller, id, &web);
                 web.target = Target::Back(HttpOutcome::Unreachable);
@@ -289,22 +301,23 @@ impl Lab {
             Owner::Host => Destination::Machine(machine),
             Owner::Unknown => match self.route(Some(machine), address) {
                 Some(found) => Destination::Machine(found),
-                None if self.is_vacant_beside(node, container, address) => Destination::Vacant,
+                None if node.engine().is_on_link(Some(container), address) => {
+                    self.unknown_neighbour(node, container, address)
+                }
                 None if self.is_vacant_on_cable(machine, address) => Destination::Vacant,
                 None => Destination::Nowhere,
             },
         }
     }
 
-    /// Whether nobody on a container's own networks has an address. A task that a firewall hides
-    /// from gossip stays silent, as lessons expect of every firewall.
-    fn is_vacant_beside(&self, node: &Node, container: ContainerId, address: &str) -> bool {
-        if !node.engine().is_on_link(Some(container), address) {
-            return false;
-        }
-        let Some((task, _)) = self.endpoint_called(node, container, address) else { return true };
+    /// An address of a container's own networks, of which its node knows no holder.
+    fn unknown_neighbour(&self, node: &Node, container: ContainerId, address: &str) -> Destination {
+        let Some((task, _)) = self.endpoint_called(node, container, address) else {
+            return Destination::Vacant;
+        };
         let (here, there) = (node.machine(), task.machine);
-        !self.drops_gossip(here, there) && !self.drops_gossip(there, here)
+        let is_hidden = self.drops_gossip(here, there) || self.drops_gossip(there, here);
+        if is_hidden { Destination::Hidden } else { Destination::Vacant }
     }
 
     fn datagram(&self, node: &mut Node, sender: ContainerId, host: &str, port: u16) -> NetAnswer {
@@ -322,7 +335,9 @@ impl Lab {
             Destination::Machine(to) => {
                 self.datagram_at(node.machine(), self.at(to).unwrap_or(node), addr, port)
             }
-            Destination::Vacant | Destination::Nowhere => NetAnswer::NoAnswer { addr },
+            Destination::Vacant | Destination::Hidden | Destination::Nowhere => {
+                NetAnswer::NoAnswer { addr }
+            }
         }
     }
 
@@ -352,7 +367,7 @@ impl Lab {
             Destination::Machine(_) | Destination::Vacant => {
                 return (NetAnswer::Unreachable { addr }, DNS_US);
             }
-            Destination::Nowhere => {
+            Destination::Hidden | Destination::Nowhere => {
                 return match self.outside_us(machine, &addr) {
                     Some(took_us) => (NetAnswer::Reached { addr, name: None, took_us }, took_us),
                     None => (NetAnswer::NoAnswer { addr }, DNS_US),

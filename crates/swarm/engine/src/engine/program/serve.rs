@@ -151,6 +151,13 @@ impl Engine {
         }
     }
 
+    /// Gives a note of the lab to the program that waits for the answer to a [`EngineEffect::Net`].
+    pub fn note_to_asker(&mut self, ticket: u64, note: api::Note, now: Timestamp) {
+        if let Some((key, _)) = self.net_tickets.get(&ticket).cloned() {
+            self.note(&key, note, now);
+        }
+    }
+
     pub(super) fn ask_docker(&mut self, key: &Key, number: u64, request: Box<Request>) {
         let call = self.note_question(key, number) | PROGRAM_CALLS;
         self.effects.push(EngineEffect::Docker { call, request });
