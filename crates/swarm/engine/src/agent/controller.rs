@@ -1,7 +1,7 @@
 //! A task's container: prepared, started, watched, stopped, removed
 //! (moby `daemon/cluster/executor/container/controller.go`).
 
-use super::worker::{Doing, RETRY_US};
+use super::worker::{Doing, RETRY_US, Worker};
 use super::{Agent, Purpose};
 use crate::engine::Engine;
 use api::{
@@ -498,12 +498,10 @@ impl Agent {
         now: Timestamp,
         rng: &mut Streams,
     ) -> bool {
-        let ready: Vec<TaskId> = self
-            .workers
-            .iter()
-            .filter(|(_, w)| w.doing == Doing::Creating { call: 0 } && !w.is_to_end())
-            .map(|(id, _)| *id)
-            .collect();
+        let has_image =
+            |worker: &Worker| worker.doing == Doing::Creating { call: 0 } && !worker.is_to_end();
+        let mut ready = self.workers.awake();
+        ready.retain(|id| self.workers.get(id).is_some_and(has_image));
         for id in &ready {
             self.create(*id, engine, now, rng);
         }

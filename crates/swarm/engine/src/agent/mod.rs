@@ -4,6 +4,7 @@
 //! |---|---|
 //! | `session` | finds a manager, registers, beats, reports statuses |
 //! | `worker` | what is assigned, and the state machine of each task |
+//! | `workers` | which tasks an event wakes |
 //! | `controller` | a task's container: pull, create, start, watch, stop, remove |
 //! | `spec` | the container that a task's spec means |
 //! | `files` | a task's container with the files of its secrets and configs |
@@ -34,6 +35,7 @@ mod spec;
 #[cfg(test)]
 mod tests;
 mod worker;
+mod workers;
 
 use crate::engine::{AGENT_CALLS, Bookmark, Engine, EngineAnswer};
 use api::dispatch::{Assignments, ToAgent, ToDispatcher};
@@ -87,7 +89,7 @@ pub struct Agent {
     local: Option<String>,
     /// The node as the leader told it last.
     object: Option<Rc<Node>>,
-    workers: LiteMap<TaskId, worker::Worker>,
+    workers: workers::Workers,
     networks: BTreeMap<NetworkId, Rc<Network>>,
     secrets: BTreeMap<SecretId, Rc<Secret>>,
     configs: BTreeMap<ConfigId, Rc<Config>>,
@@ -98,14 +100,16 @@ pub struct Agent {
     unsent: LiteMap<TaskId, TaskStatus>,
     /// The engine's revision that was looked at last with everything done that it asked for.
     looked: Option<u64>,
-    /// The engine's changes to its containers up to that look.
+    /// The engine's changes to its containers up to that look. Without it, all tasks are woken.
     #[serde(skip)]
     read: Derived<Option<Bookmark>>,
     calls: LiteMap<u64, Purpose>,
+    /// How many of them have [`Purpose::Nothing`].
+    removals: u32,
     next_call: u64,
     subscriptions: LiteMap<u64, logs::Subscription>,
     attachers: LiteMap<u64, attachments::Attacher>,
-    told: LiteMap<(TaskId, NetworkId), EndpointRecord>,
+    told: LiteMap<TaskId, Vec<EndpointRecord>>,
     messages: Vec<(String, ToDispatcher)>,
     records: Vec<EndpointRecord>,
 }
@@ -135,7 +139,7 @@ impl Agent {
             managers: managers.into_iter().map(session::Remote::new).collect(),
             local: None,
             object: None,
-            workers: LiteMap::new(),
+            workers: workers::Workers::default(),
             networks: BTreeMap::new(),
             secrets: BTreeMap::new(),
             configs: BTreeMap::new(),
@@ -145,6 +149,7 @@ impl Agent {
             looked: None,
             read: Derived(None),
             calls: LiteMap::new(),
+            removals: 0,
             next_call: 0,
             subscriptions: LiteMap::new(),
             attachers: LiteMap::new(),
@@ -197,6 +202,8 @@ impl Agent {
         }
         match msg {
             ToAgent::Session { session, node, managers, .. } => {
+                // Any task may wait for the node's address on a network.
+                *self.read = None;
                 engine.make_gwbridge(now, rng);
                 self.registered(session, node, managers, now);
             }
@@ -235,7 +242,10 @@ impl Agent {
         }
         let before = engine.revision();
         let changed = self.changed_containers(engine);
-        let awake = self.awake(changed.as_deref());
+        match &changed {
+            Some(changed) => self.workers.wake_concerned(changed, now),
+            None => self.wake_all(),
+        }
         let workers = self.workers.len();
         engine.joins_swarm();
         if engine.is_up() {
@@ -249,8 +259,7 @@ impl Agent {
                 self.answered(call, answer, engine, now);
             }
             let moved = engine.is_up()
-                && (self.create_after_pull(engine, now, rng)
-                    | self.drive(&awake, engine, now, rng));
+                && (self.create_after_pull(engine, now, rng) | self.drive(engine, now, rng));
             if quiet && !moved {
                 break;
             }
@@ -261,18 +270,29 @@ impl Agent {
             let suspects = changed.as_deref().filter(|_| self.workers.len() == workers);
             self.sweep(suspects, engine, now, rng);
             self.serve_subscriptions(engine, now, rng);
+        } else {
+            *self.read = None;
         }
-        self.tell_endpoints(&awake, changed.is_none(), engine);
+        self.tell_endpoints(engine);
+        self.workers.rest();
         self.report();
         // whatever was done just now moves the revision on, and is looked at once more
         self.looked = engine.is_up().then_some(before);
     }
 
     /// The containers that changed since the last look. Without an answer everything is looked at:
-    /// after news from the dispatcher, and while containers without a task are being removed.
+    /// after news that concerns all tasks, and while containers without a task are being removed.
     fn changed_containers(&mut self, engine: &Engine) -> Option<Vec<ContainerId>> {
         let read = self.read.replace(engine.bookmark());
-        engine.changed_since(read.filter(|_| self.looked.is_some() && !self.sweeps())?)
+        engine.changed_since(read.filter(|_| !self.sweeps())?)
+    }
+
+    /// Wakes every task, also those of which only a gossiped record is left.
+    fn wake_all(&mut self) {
+        self.workers.wake_all();
+        for task in self.told.keys() {
+            self.workers.wake(*task);
+        }
     }
 
     /// Nothing happened to the engine or to the assignments since the last poll, and no task is
@@ -294,7 +314,7 @@ impl Agent {
     /// When tasks and wishes for places have something to do by themselves.
     fn timers(&self) -> impl Iterator<Item = Timestamp> {
         let attachers = self.attachers.values().filter_map(attachments::Attacher::wakeup);
-        self.workers.values().filter_map(worker::Worker::wakeup).chain(attachers)
+        attachers.chain(self.workers.next_wakeup())
     }
 
     /// Messages for a dispatcher: (address of the manager it talks to, message).
@@ -310,7 +330,7 @@ impl Agent {
     /// Every record that holds now: what a node that joins gossip anew tells.
     #[must_use]
     pub fn endpoints(&self) -> Vec<EndpointRecord> {
-        self.told.values().cloned().collect()
+        self.told.values().flatten().cloned().collect()
     }
 
     /// The daemon or the power went: what was in memory is lost, the task list on disk stays.
@@ -318,14 +338,16 @@ impl Agent {
         self.session = session::Session { state: session::State::Idle { at: now }, backoff_us: 0 };
         self.informed = false;
         self.looked = None;
+        *self.read = None;
         self.unsent.clear();
         self.calls.clear();
+        self.removals = 0;
         self.subscriptions.clear();
         self.attachers.clear();
         self.told.clear();
         self.messages.clear();
         self.records.clear();
-        for (_, worker) in &mut self.workers {
+        for (_, worker) in self.workers.iter_mut() {
             worker.doing = worker::Doing::Idle;
             worker.container = None;
         }
@@ -343,7 +365,7 @@ impl Agent {
             // The next daemon's first poll must not take the containers that are left for strays.
             self.informed = false;
         }
-        for (_, worker) in std::mem::take(&mut self.workers) {
+        for worker in self.workers.take() {
             let Ok(container) = engine.find(&worker.task.name()) else { continue };
             if !controller::has_service_binding(&worker.task, &self.networks) {
                 let call = self.new_call(Purpose::Nothing);
@@ -358,7 +380,7 @@ impl Agent {
     /// Like [`Self::close`], for a node that stops while its daemon runs on.
     pub fn give_up_tasks(&mut self, engine: &mut Engine, now: Timestamp, rng: &mut Streams) {
         *self.read = None;
-        for (_, worker) in std::mem::take(&mut self.workers) {
+        for worker in self.workers.take() {
             let Ok(container) = engine.find(&worker.task.name()) else { continue };
             if controller::has_service_binding(&worker.task, &self.networks) {
                 let call = self.new_call(Purpose::Nothing);
@@ -382,12 +404,13 @@ impl Agent {
             };
             self.ask(Purpose::Nothing, request, engine, now, rng);
         }
-        for (_, record) in std::mem::take(&mut self.told) {
+        for record in std::mem::take(&mut self.told).into_iter().flat_map(|(_, told)| told) {
             self.records.push(EndpointRecord { removed: true, ..record });
         }
-        self.workers.clear();
+        self.workers = workers::Workers::default();
         self.attachers.clear();
         self.looked = None;
+        *self.read = None;
         engine.drop_ingress_sandbox(now);
     }
 
@@ -408,6 +431,7 @@ impl Agent {
     fn new_call(&mut self, purpose: Purpose) -> u64 {
         self.next_call += 1;
         let call = AGENT_CALLS | self.next_call;
+        self.removals += u32::from(purpose == Purpose::Nothing);
         self.calls.insert(call, purpose);
         call
     }
@@ -429,6 +453,7 @@ impl Agent {
             }
             (Some(Purpose::Nothing), EngineAnswer::Done(_)) => {
                 self.calls.remove(&call);
+                self.removals -= 1;
             }
             (Some(Purpose::Task(_) | Purpose::Nothing), EngineAnswer::Item(_)) | (None, _) => {}
         }
@@ -445,6 +470,9 @@ impl Agent {
             removed_secrets,
             removed_configs,
         } = assignments;
+        if complete || !networks.is_empty() {
+            *self.read = None;
+        }
         for network in networks {
             self.networks.insert(network.id, network);
         }
@@ -453,7 +481,7 @@ impl Agent {
             self.secrets.clear();
             self.configs.clear();
             let kept: std::collections::BTreeSet<TaskId> = tasks.iter().map(|t| t.id).collect();
-            for (id, worker) in &mut self.workers {
+            for (id, worker) in self.workers.iter_mut() {
                 worker.removed |= !kept.contains(id);
             }
         }
@@ -473,9 +501,7 @@ impl Agent {
         for task in tasks {
             match self.workers.get_mut(&task.id) {
                 Some(worker) => worker.update(task, now),
-                None => {
-                    self.workers.insert(task.id, worker::Worker::new(task, now));
-                }
+                None => self.workers.insert(worker::Worker::new(task, now)),
             }
         }
     }

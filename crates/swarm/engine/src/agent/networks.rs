@@ -6,7 +6,6 @@
 use super::{Agent, EndpointRecord};
 use crate::engine::Engine;
 use api::{ApiError, ContainerId, NetworkId, PublishMode, TaskId, Timestamp};
-use litemap::LiteMap;
 use sim::Streams;
 
 impl Agent {
@@ -75,72 +74,81 @@ impl Agent {
         }
     }
 
-    /// Compares who takes connections now with what was told, and tells the difference.
-    /// Only the `awake` tasks are compared, unless `all` that was told is in doubt.
-    pub(super) fn tell_endpoints(&mut self, awake: &[TaskId], all: bool, engine: &Engine) {
-        let mut now: LiteMap<(TaskId, NetworkId), EndpointRecord> = LiteMap::new();
-        for (id, worker) in awake.iter().filter_map(|id| Some((id, self.workers.get(id)?))) {
-            let plain = worker.task.spec.attachment;
-            let running = worker
-                .container
-                .or(plain)
-                .and_then(|container| engine.state_of(container))
-                .is_some_and(|(state, _)| state.pid != 0);
-            if !running {
+    /// Compares where the tasks that are awake take connections with what was told, and tells the
+    /// difference: first the endpoints that have gone, and then the others.
+    pub(super) fn tell_endpoints(&mut self, engine: &Engine) {
+        let mut changed = Vec::new();
+        for id in self.workers.awake() {
+            let records = self.endpoints_of(id, engine);
+            let told = self.told.get(&id).map_or(&[][..], Vec::as_slice);
+            if records == told {
                 continue;
             }
-            for attachment in &worker.task.networks {
-                let Some(network) = self.networks.get(&attachment.network) else {
-                    continue;
-                };
-                let told = self.told.contains_key(&(*id, network.id));
-                if !network.is_overlay() || !worker.bound && !told {
-                    continue;
+            for old in told {
+                if records.iter().all(|record| record.network != old.network) {
+                    self.records.push(EndpointRecord { removed: true, ..old.clone() });
                 }
-                let addr = attachment.addresses.first().map(String::as_str).unwrap_or_default();
-                let ip = addr.split('/').next().unwrap_or_default();
-                let container = worker.container.or(plain);
-                let member = container.and_then(|id| engine.member(id, network.id.as_str()));
-                // not on it yet, or no longer
-                let Some((task_name, own)) = member else { continue };
-                let of_task = own.aliases.iter().filter(|own| !attachment.aliases.contains(own));
-                let vip = worker.task.virtual_ips.iter().find(|vip| vip.network == network.id);
-                let ports = if network.spec.ingress {
-                    let mesh = |p: &&api::PortConfig| p.publish_mode == PublishMode::Ingress;
-                    worker.task.ports.iter().filter(mesh).cloned().collect()
-                } else {
-                    Vec::new()
-                };
-                let record = EndpointRecord {
-                    network: network.id,
-                    service: worker.task.service_id,
-                    service_name: worker.task.service_annotations.name.clone(),
-                    task: *id,
-                    task_name: task_name.to_owned(),
-                    vip: vip.map(|vip| vip.addr.clone()).unwrap_or_default(),
-                    ports,
-                    ip: ip.to_owned(),
-                    aliases: attachment.aliases.clone(),
-                    task_aliases: of_task.cloned().collect(),
-                    endpoint: ContainerId::parse(&own.endpoint_id).unwrap_or_default(),
-                    disabled: !worker.bound,
-                    removed: false,
-                };
-                now.insert((*id, network.id), record);
+            }
+            changed.extend(records.iter().filter(|record| !told.contains(record)).cloned());
+            if records.is_empty() {
+                self.told.remove(&id);
+            } else {
+                self.told.insert(id, records);
             }
         }
-        self.told.retain(|key, record| {
-            let gone = (all || awake.binary_search(&key.0).is_ok()) && !now.contains_key(key);
-            if gone {
-                self.records.push(EndpointRecord { removed: true, ..record.clone() });
-            }
-            !gone
-        });
-        for (key, record) in now {
-            if self.told.get(&key) != Some(&record) {
-                self.records.push(record.clone());
-                self.told.insert(key, record);
-            }
+        self.records.append(&mut changed);
+    }
+
+    /// The records of a task whose container runs, in the order of their networks' ids.
+    fn endpoints_of(&self, id: TaskId, engine: &Engine) -> Vec<EndpointRecord> {
+        let mut records = Vec::new();
+        let Some(worker) = self.workers.get(&id) else { return records };
+        let Some(container) = worker.container.or(worker.task.spec.attachment) else {
+            return records;
+        };
+        if engine.state_of(container).is_none_or(|(state, _)| state.pid == 0) {
+            return records;
         }
+        for attachment in &worker.task.networks {
+            let Some(network) = self.networks.get(&attachment.network) else {
+                continue;
+            };
+            let told =
+                self.told.get(&id).into_iter().flatten().any(|old| old.network == network.id);
+            if !network.is_overlay() || !worker.bound && !told {
+                continue;
+            }
+            let addr = attachment.addresses.first().map(String::as_str).unwrap_or_default();
+            let ip = addr.split('/').next().unwrap_or_default();
+            // not on it yet, or no longer
+            let Some((task_name, own)) = engine.member(container, network.id.as_str()) else {
+                continue;
+            };
+            let of_task = own.aliases.iter().filter(|own| !attachment.aliases.contains(own));
+            let vip = worker.task.virtual_ips.iter().find(|vip| vip.network == network.id);
+            let ports = if network.spec.ingress {
+                let mesh = |p: &&api::PortConfig| p.publish_mode == PublishMode::Ingress;
+                worker.task.ports.iter().filter(mesh).cloned().collect()
+            } else {
+                Vec::new()
+            };
+            records.push(EndpointRecord {
+                network: network.id,
+                service: worker.task.service_id,
+                service_name: worker.task.service_annotations.name.clone(),
+                task: id,
+                task_name: task_name.to_owned(),
+                vip: vip.map(|vip| vip.addr.clone()).unwrap_or_default(),
+                ports,
+                ip: ip.to_owned(),
+                aliases: attachment.aliases.clone(),
+                task_aliases: of_task.cloned().collect(),
+                endpoint: ContainerId::parse(&own.endpoint_id).unwrap_or_default(),
+                disabled: !worker.bound,
+                removed: false,
+            });
+        }
+        records.sort_by_key(|record| record.network);
+        records
     }
 }

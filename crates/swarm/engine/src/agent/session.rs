@@ -170,7 +170,7 @@ impl Agent {
         self.observe(&manager, true);
         self.session.backoff_us = 0;
         self.session.state = State::Open { manager, id, beat: now, unanswered: None };
-        for (task, worker) in &self.workers {
+        for (task, worker) in self.workers.iter() {
             self.unsent.insert(*task, worker.status.clone());
         }
     }

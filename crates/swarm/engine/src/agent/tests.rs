@@ -457,7 +457,7 @@ fn containers_of_unknown_tasks_are_removed() {
     table.assign(task('t', "nginx:latest", TaskState::Running));
     table.run_ms(2_000);
     table.tasks.clear();
-    table.agent.workers.clear();
+    table.agent.workers = super::workers::Workers::default();
     table.assign_all();
     table.run_ms(1_000);
     assert!(table.bench.engine.summaries().is_empty());

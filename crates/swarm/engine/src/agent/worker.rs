@@ -110,13 +110,6 @@ impl Worker {
         self.status.state > TaskState::Running
     }
 
-    /// Whether the task only watches its container, which is not among the changed ones.
-    fn rests(&self, changed: &[ContainerId]) -> bool {
-        matches!(self.doing, Doing::Probing | Doing::Watching)
-            && self.container.is_some_and(|container| !changed.contains(&container))
-            && !self.is_to_end()
-    }
-
     pub(super) const fn call(&self) -> Option<u64> {
         match self.doing {
             Doing::Pulling { call }
@@ -173,25 +166,13 @@ impl Agent {
         self.observed(task, state, "", err, now);
     }
 
-    /// The tasks that may have something to do or to tell, in the order of their ids.
-    pub(super) fn awake(&self, changed: Option<&[ContainerId]>) -> Vec<TaskId> {
-        let rests = |worker: &Worker| changed.is_some_and(|changed| worker.rests(changed));
-        self.workers.iter().filter(|(_, worker)| !rests(worker)).map(|(id, _)| *id).collect()
-    }
-
-    /// Moves these tasks by what can be done now; true if something moved.
-    pub(super) fn drive(
-        &mut self,
-        ids: &[TaskId],
-        engine: &mut Engine,
-        now: Timestamp,
-        rng: &mut Streams,
-    ) -> bool {
+    /// Moves the tasks that are awake by what can be done now; true if something moved.
+    pub(super) fn drive(&mut self, engine: &mut Engine, now: Timestamp, rng: &mut Streams) -> bool {
         let mut moved = false;
-        for id in ids {
+        for id in self.workers.awake() {
             // a task passes through several states at the same instant
             for _ in 0..12 {
-                if !self.step(*id, engine, now, rng) {
+                if !self.step(id, engine, now, rng) {
                     break;
                 }
                 moved = true;
@@ -275,8 +256,8 @@ impl Agent {
     }
 
     /// Whether the removal of a container without a worker is under way.
-    pub(super) fn sweeps(&self) -> bool {
-        self.calls.values().any(|purpose| *purpose == Purpose::Nothing)
+    pub(super) const fn sweeps(&self) -> bool {
+        self.removals > 0
     }
 
     /// Containers of tasks that nobody assigned to this machine go, as do workers without one.
