@@ -12,7 +12,7 @@ use api::Timestamp;
 use share::Rc;
 use shell::Desk;
 
-/// Beyond this number of checkpoints, every other one of the older half goes.
+/// Beyond this number of checkpoints, the one that saves the least effort goes.
 const MAX_CHECKPOINTS: usize = 48;
 /// The [`share::effort`] after which there is another one, so that no instant is far from one.
 const EFFORT_BETWEEN: u64 = 5_000;
@@ -173,15 +173,21 @@ impl<W: Witness> Keeper<W> {
     }
 
     fn add_checkpoint(&mut self, playthrough: &Playthrough) {
-        if self.checkpoints.len() >= MAX_CHECKPOINTS {
-            let mut number = 0;
-            self.checkpoints.retain(|_| {
-                number += 1;
-                number % 2 == 1 || number > MAX_CHECKPOINTS / 2
-            });
-        }
         self.checkpoints.push(self.checkpoint(playthrough));
+        let efforts = Vec::from_iter(self.checkpoints.iter().map(|own| own.moment.effort));
+        if let Some(place) = spare(&efforts) {
+            self.checkpoints.remove(place);
+        }
     }
+}
+
+/// If there are too many checkpoints, the place of the one whose neighbours are closest in effort.
+/// The first and the last stay, and among equals the older one goes.
+fn spare(efforts: &[u64]) -> Option<usize> {
+    if efforts.len() <= MAX_CHECKPOINTS {
+        return None;
+    }
+    (1..efforts.len() - 1).min_by_key(|place| efforts[place + 1].saturating_sub(efforts[place - 1]))
 }
 
 impl<W: Witness> Listener for Keeper<W> {
@@ -221,5 +227,30 @@ impl<W: Witness> Listener for Keeper<W> {
 
     fn visit(&mut self, desk: &Desk) {
         self.witness.visit(desk);
+    }
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    #[test]
+    fn no_instant_of_a_long_history_is_far_from_a_checkpoint() {
+        for seed in 0..20_u8 {
+            let (mut efforts, mut total) = (vec![0], 0);
+            for number in 0..2_000_u16 {
+                // A command makes a checkpoint after any effort, and a wait after the most.
+                let drawn =
+                    share::fnv(format!("{seed} {number}").as_bytes()) % (2 * EFFORT_BETWEEN);
+                total += drawn.min(EFFORT_BETWEEN);
+                efforts.push(total);
+                if let Some(place) = spare(&efforts) {
+                    efforts.remove(place);
+                }
+            }
+            assert_eq!((efforts[0], efforts[MAX_CHECKPOINTS - 1]), (0, total));
+            let longest = efforts.windows(2).map(|pair| pair[1] - pair[0]).max();
+            assert!(longest < Some(total / 20), "seed {seed}: {efforts:?}");
+        }
     }
 }
