@@ -85,6 +85,10 @@ const fn is_start(order: &Order) -> bool {
     matches!(order, Order::Start { .. })
 }
 
+const fn is_jump(order: &Order) -> bool {
+    matches!(order, Order::Travel(_))
+}
+
 const fn is_size(order: &Order) -> bool {
     matches!(order, Order::Input(DeskInput::Resize { .. }))
 }
@@ -190,6 +194,10 @@ impl Link {
         }
         self.changed |= !order.is_routine();
         self.pause = self.pause.after(&order);
+        if is_jump(&order) {
+            // Of the places over which a slider is dragged, only the newest is still wanted.
+            self.unsent.pop_back_if(|earlier| is_jump(earlier));
+        }
         match &mut self.held {
             Some(held) if order.needs_lab() => held.push(order),
             Some(_) | None => self.unsent.push_back(order),
@@ -223,9 +231,13 @@ impl Link {
         self.flush();
     }
 
-    /// Sends what may be sent. What is meant for a lab waits until the work in it has been played.
+    /// Sends what may be sent. What is meant for a lab waits until the work in it has been played,
+    /// and a jump until the one before it has ended.
     fn flush(&mut self) {
         while self.listens && !self.sent.iter().any(is_start) {
+            if self.unsent.front().is_some_and(is_jump) && self.sent.iter().any(is_jump) {
+                return;
+            }
             let mut next = Some(0);
             if self.real.playing.is_some() {
                 if let Some(start) = self.unsent.iter().position(is_start) {
@@ -424,6 +436,22 @@ mod tests {
         answer(&mut link, &mut simulator, vec![News::Frame(Box::new(lab("real")))]);
         assert_eq!(SENT.take()[2..], [start(), typed("for the second lab")]);
         assert_eq!(link.publish().unwrap().terminals[0].0, "real");
+    }
+
+    #[test]
+    fn a_dragged_slider_sends_its_newest_place_and_passes_no_key() {
+        let (mut link, mut simulator) = (link(), End::default());
+        link.listens(true);
+        link.sent.clear();
+        SENT.take();
+        let jump = |second| Order::Travel(api::Timestamp(second));
+        for order in [jump(1), jump(2), jump(3), typed("l"), jump(4), jump(5)] {
+            link.give(order);
+        }
+        while link.is_open() {
+            answer(&mut link, &mut simulator, Vec::new());
+        }
+        assert_eq!(SENT.take(), [jump(1), jump(3), typed("l"), jump(5)]);
     }
 
     #[test]
