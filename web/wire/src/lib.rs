@@ -204,6 +204,8 @@ pub enum News {
     Searching,
     Keep(Keep),
     Frame(Box<Frame>),
+    /// So many percent of a kept work are played. No frame comes until its end.
+    Played(u32),
     /// This machine's terminal is to be open.
     Terminal(String),
     /// This file is to be open in the editor.

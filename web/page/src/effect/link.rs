@@ -276,6 +276,10 @@ impl Link {
                 (self.real, self.changed) = (std::mem::take(&mut **frame), true);
                 return false;
             }
+            if let News::Played(percent) = *news {
+                self.changed |= self.real.playing.replace(percent) != Some(percent);
+                return false;
+            }
             let is_terminal = matches!(news, News::Terminal(_));
             !(is_terminal && (chosen || left))
         });
@@ -385,7 +389,11 @@ mod tests {
         answer(&mut link, &mut simulator, played(Some(40)));
         link.give(Order::Auto(16));
         assert_eq!(SENT.take()[2..], [Order::Auto(16)]);
-        assert_eq!(link.publish().unwrap().terminals[0].1.line, "ls");
+        answer(&mut link, &mut simulator, vec![News::Played(70)]);
+        let frame = link.publish().unwrap();
+        assert_eq!((frame.terminals[0].1.line.as_str(), frame.playing), ("ls", Some(70)));
+        link.give(Order::Auto(16));
+        assert_eq!(SENT.take(), [Order::Auto(16)]);
         answer(&mut link, &mut simulator, played(None));
         assert_eq!(SENT.take(), [typed("ls")]);
 

@@ -269,6 +269,7 @@ impl Effects {
     fn take(&mut self, news: News) {
         let action = match news {
             News::Begun => return self.close_oldest(),
+            News::Played(_) => unreachable!("the link keeps this for its picture"),
             News::Searching => return self.link.let_search(),
             News::Preview(lesson) => return self.link.show_early(*lesson),
             News::Checked(text, is_playable) => return self.take_check(&text, is_playable),

@@ -34,8 +34,13 @@ impl Screen {
 }
 
 impl OpenLab {
-    /// The new frame, if anything one can see has changed.
+    /// The new frame, if anything one can see has changed. A reopening has only its first frame
+    /// and its last, because those between would cost more than the replay.
     pub(super) fn publish(&mut self) -> Option<News> {
+        let playing = self.reopening.as_ref().map(|own| own.again.percent(self.desk().now()));
+        if playing.is_some() && self.screen.frame.playing.is_some() {
+            return playing.map(News::Played);
+        }
         let requests = self.stories();
         let traffic = self.traffic_shown();
         let ended = self.fleeting().ended.take();
@@ -93,7 +98,7 @@ impl OpenLab {
             is_review: present.is_some() && self.past.review_until.is_some(),
             others: self.left_branches(marks),
             flights: if *old.flights == flights { old.flights.clone() } else { Rc::new(flights) },
-            playing: self.reopening.as_ref().map(|own| own.again.percent(self.desk().now())),
+            playing,
             log: self
                 .screen
                 .why_of

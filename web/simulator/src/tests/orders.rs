@@ -112,3 +112,17 @@ fn a_command_in_the_past_begins_a_branch_and_a_new_size_does_not() {
     page.give(Order::Choose(0));
     assert_eq!(page.stored.acts, whole.acts);
 }
+
+#[test]
+fn a_reopening_sends_its_first_frame_and_its_last_and_only_its_progress_between() {
+    let head = Head::free(7, (1, 2), api::Release::NEWEST).in_this_build();
+    let work = Work::new("", head, Vec::new(), 1200 * SECOND_US, 0);
+    let mut page = Page::default();
+    let mut all = page.give(Order::Start { work: work.into(), foreign: false });
+    while page.frame.playing.is_some() {
+        all.extend(page.give(Order::Auto(16)));
+    }
+    assert_eq!(all.iter().filter(|news| matches!(news, News::Frame(_))).count(), 2);
+    assert!(all.iter().any(|news| matches!(news, News::Played(1..100))));
+    assert_eq!(page.frame.now, api::Timestamp(1200 * SECOND_US));
+}
