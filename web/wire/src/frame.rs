@@ -59,6 +59,8 @@ pub struct Frame {
     pub images: Rc<Vec<Vec<String>>>,
     /// How far history goes: later than `now` while an earlier instant is shown.
     pub end: Timestamp,
+    /// The end of the last wait that the learner has asked for, with a button or with `sleep`.
+    pub awaited: Timestamp,
     /// An earlier instant is shown.
     pub past: bool,
     /// That is because an election is seen again, and whatever the learner does ends it.

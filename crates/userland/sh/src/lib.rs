@@ -58,6 +58,7 @@ pub use step::{
 };
 pub use terminals::Terminals;
 pub use tool::files::new_mode;
+pub use tool::misc::duration_us;
 pub use tool::net::fetch::curl_failure;
 pub use tool::regex::Regex;
 pub use tty::Tty;

@@ -4,6 +4,7 @@
 use crate::platform::dom;
 use crate::shared::{Mode, Speed};
 use crate::state::{Action, State};
+use gloo::events::{EventListener, EventListenerOptions};
 use gloo::render::{AnimationFrame, request_animation_frame};
 use gloo::timers::callback::Timeout;
 use std::cell::Cell;
@@ -16,6 +17,9 @@ const QUIET_MS: f64 = 1000.0;
 
 /// The length of one rest.
 const REST_MS: u32 = 500;
+
+/// The events that only a person causes. `scroll` is none, since new output scrolls a terminal too.
+const INPUTS: [&str; 6] = ["keydown", "input", "pointerdown", "click", "wheel", "touchmove"];
 
 #[derive(Default)]
 pub(super) struct Clock {
@@ -53,14 +57,26 @@ impl Clock {
     }
 }
 
+/// Tells of each sign that somebody is there, also if its target keeps the event to itself.
+pub(super) fn listen_for_person(dispatch: &Callback<Action>) -> Vec<EventListener> {
+    let (window, options) = (gloo::utils::window(), EventListenerOptions::run_in_capture_phase());
+    let mut listeners = Vec::new();
+    for name in INPUTS {
+        let dispatch = dispatch.clone();
+        let attend = move |_: &web_sys::Event| dispatch.emit(Action::Attend);
+        listeners.push(EventListener::new_with_options(&window, name, options, attend));
+    }
+    listeners
+}
+
 /// Whether something on the page needs time to go by smoothly, though nothing may change for a
 /// while.
-pub(super) fn is_lively(State { shared, time, .. }: &State) -> bool {
+pub(super) fn is_lively(State { shared, time, absence, .. }: &State) -> bool {
     let frame = &shared.frame;
     let runs = frame.terminals.iter().any(|(_, view)| view.busy && !view.edits());
     let waits = frame.lesson.as_ref().is_some_and(|it| it.showing || !it.due.is_empty());
     let elects = shared.picture.election.as_ref().is_some_and(|election| !election.is_decided)
         && shared.picture.seats.iter().any(Seat::has_majority);
     let is_watched = time.speed != Speed::Auto || shared.mode == Mode::Raft || frame.past || elects;
-    frame.playing.is_some() || !time.paused && (runs || waits || is_watched)
+    frame.playing.is_some() || !time.paused && !absence.stands() && (runs || waits || is_watched)
 }

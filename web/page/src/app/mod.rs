@@ -55,6 +55,7 @@ pub(crate) struct App {
     bars: Option<Bars>,
     _drops: drop::Drops,
     _viewport: Vec<EventListener>,
+    _inputs: Vec<EventListener>,
 }
 
 /// A callback for each feature's actions. They are made once, because a component that gets a new
@@ -115,6 +116,7 @@ impl Component for App {
         actions.push(Action::Viewport(viewport::small()));
         let resizes = viewport::listen(&dispatch.reform(|()| Action::Viewport(viewport::small())));
         let drops = drop::listen(&dispatch);
+        let inputs = clock::listen_for_person(&dispatch);
         let mut app = Self {
             state,
             owed_ms: 0,
@@ -130,12 +132,18 @@ impl Component for App {
             bars: None,
             _drops: drops,
             _viewport: resizes,
+            _inputs: inputs,
         };
         app.apply(actions);
         app
     }
 
     fn update(&mut self, _ctx: &Context<Self>, action: Action) -> bool {
+        if matches!(action, Action::Attend) && !self.state.absence.stands() {
+            // Every key comes this way, and nothing on the page changes.
+            reduce(&mut self.state, action);
+            return false;
+        }
         self.focus.look();
         if matches!(action, Action::Viewport(small) if small == self.state.window.small) {
             return false;
@@ -212,6 +220,7 @@ impl Component for App {
                 { self.bar(seconds) }
                 <Notices {tongue} notices={shared.notices.clone()} dropping={state.dropping}
                     past={shared.frame.has_travelled().then_some(shared.frame.now)}
+                    stands={state.absence.stands() && shared.screen == Screen::Lab}
                     simulator={state.simulator.clone()} dispatch={self.dispatch.clone()} />
                 { self.screen(seconds) }
                 <Voice spoken={shared.spoken.clone()} />
@@ -252,6 +261,7 @@ impl App {
         let shared = &self.state.shared;
         let before = (shared.picture.clone(), shared.frame.terminals.clone());
         let spoken = shared.sentences_spoken();
+        let stood = self.state.absence.stands();
         while let Some(action) = queue.pop_front() {
             let is_time = matches!(action, Action::Tick(_) | Action::Rested(_) | Action::Heard(_));
             changed |= !is_time;
@@ -271,6 +281,7 @@ impl App {
                 queue.extend(self.effects.list_works(self.state.shared.screen == Screen::Home));
             }
         }
+        changed |= self.state.absence.stands() != stood;
         if self.state.shared.sentences_spoken() != spoken {
             self.state.shared.join_spoken(spoken);
             changed = true;

@@ -22,6 +22,8 @@ pub(crate) struct Props {
     pub(crate) dropping: bool,
     /// The earlier instant that the page shows.
     pub(crate) past: Option<Timestamp>,
+    /// The lab's clock stands, because nobody is there.
+    pub(crate) stands: bool,
     pub(crate) simulator: Simulator,
     pub(crate) dispatch: Callback<Action>,
 }
@@ -35,6 +37,10 @@ pub(crate) fn Notices(props: &Props) -> Html {
         <div class="notices" role="status">
             if props.dropping { <p class="banner">{ icon("book", 16) }
                 { text!(props.tongue => "page.lesson-drop") }</p> }
+            if props.stands {
+                <p class="banner stands" data-clock-stands="">{ icon("pause", 16) }
+                    { text!(tongue => "page.clock-stands") }</p>
+            }
             { super::loading::failed(props.tongue, &props.simulator, &props.dispatch) }
             if let Some(at) = props.past {
                 <div class="banner" data-past-notice="">

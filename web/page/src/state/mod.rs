@@ -31,6 +31,7 @@ pub(crate) struct State {
     pub(crate) editing: editing::State,
     pub(crate) learning: learning::State,
     pub(crate) time: timeline::State,
+    pub(crate) absence: timeline::Absence,
     pub(crate) home: Rc<home::State>,
     pub(crate) teaching: teaching::State,
     pub(crate) certificate: certificate::State,
@@ -70,6 +71,8 @@ pub(crate) enum Action {
     Tick(u32),
     /// So many have gone by while the page rested.
     Rested(u32),
+    /// Somebody has pressed a key, touched the page or scrolled.
+    Attend,
     /// The desk has changed.
     Frame(Box<Frame>),
     /// A link was followed, or Back or Forward was pressed.
@@ -145,6 +148,10 @@ impl State {
         let shared = &mut self.shared;
         if let Action::Tick(ms) | Action::Rested(ms) = action {
             self.terminal.pass(shared, ms);
+            if self.time.paused {
+                self.absence = timeline::Absence::default();
+            }
+            self.absence.pass(shared, ms);
         }
         match action {
             Action::Page(intent) => self.intend(intent),
@@ -156,6 +163,8 @@ impl State {
             Action::Teach(action) => self.teaching.reduce(shared, action),
             Action::Certify(action) => self.certificate.reduce(shared, action),
             Action::Rehearse(action) => self.rehearsing.reduce(shared, action),
+            Action::Attend => set(&mut self.absence, timeline::Absence::default()),
+            Action::Tick(_) | Action::Rested(_) if self.absence.stands() => Vec::new(),
             Action::Tick(ms) => self.time.tick(shared, ms),
             Action::Rested(ms) => self.time.rested(ms),
             Action::Frame(frame) => self.take_frame(*frame),
@@ -183,6 +192,8 @@ impl State {
                 and(set(&mut shared.language, language), Effect::Language(language))
             }
             Action::Quote(text) => {
+                // The click was in the page that holds this one.
+                self.absence = timeline::Absence::default();
                 vec![Effect::Desk(Order::Quote(text, self.terminal.open.clone()))]
             }
             Action::Outside => vec![Effect::Desk(Order::Outside)],

@@ -28,6 +28,15 @@ fn paused_time_stands_and_a_long_sleep_is_no_jump() {
 }
 
 #[test]
+fn time_stands_when_nobody_is_there_and_goes_on_with_any_input() {
+    let (mut state, effects) = after(State::default(), Action::Rested(600_000));
+    assert!(effects.is_empty() && state.absence.stands());
+    assert!(reduce(&mut state, Action::Tick(16)).is_empty());
+    reduce(&mut state, Action::Attend);
+    assert_eq!(reduce(&mut state, Action::Tick(16)), [Effect::Desk(Order::Auto(16))]);
+}
+
+#[test]
 fn choosing_a_speed_ends_a_pause() {
     let mut state = State::default();
     state.time.paused = true;

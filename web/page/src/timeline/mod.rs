@@ -1,9 +1,11 @@
 //! Simulated time: how fast it runs, the controls in the bar, and the timeline at the page's foot.
 
+mod absence;
 mod controls;
 mod pane;
 mod track;
 
+pub(crate) use absence::Absence;
 pub(crate) use controls::controls;
 pub(crate) use pane::Timeline;
 

@@ -4,6 +4,7 @@ use super::watcher::Watcher;
 use super::{OpenLab, past, requests, subjects};
 use api::{SECOND_US, Timestamp};
 use lesson::Player;
+use lesson::coaching::waiting::end_of_sleep;
 use share::Rc;
 use shell::TerminalView;
 use wire::{Because, Customer, Flights, Frame, Mark, News, Path, Picked, Survey};
@@ -94,6 +95,7 @@ impl OpenLab {
             undo: self.history.undoable().is_some(),
             redo: self.history.can_redo(),
             end: present.map_or(self.desk().now(), |branch| branch.desk().now()),
+            awaited: fleeting.skip.max(end_of_sleep(self.desk())).unwrap_or_default(),
             past: present.is_some(),
             is_review: present.is_some() && self.past.review_until.is_some(),
             others: self.left_branches(marks),

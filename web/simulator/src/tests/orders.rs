@@ -126,3 +126,25 @@ fn a_reopening_sends_its_first_frame_and_its_last_and_only_its_progress_between(
     assert!(all.iter().any(|news| matches!(news, News::Played(1..100))));
     assert_eq!(page.frame.now, api::Timestamp(1200 * SECOND_US));
 }
+
+#[test]
+fn a_frame_tells_how_long_the_learner_has_asked_to_wait() {
+    let head = Head::free(7, (0, 1), api::Release::NEWEST).in_this_build();
+    let work = Work::new("", head, Vec::new(), 0, 0);
+    for (line, seconds) in [
+        ("sleep 1h 30m; sleep 5; docker ps", 5405),
+        ("while true; do sleep 2; done", 2),
+        ("sleep infinity", 0),
+        ("ping node1", 0),
+    ] {
+        let mut page = Page::of(&work);
+        page.enter("node1", line);
+        let awaited_us = page.frame.awaited.since_us(page.frame.now);
+        assert_eq!(awaited_us.div_ceil(SECOND_US), seconds, "{line}");
+    }
+    let mut page = Page::of(&work);
+    let later = page.frame.now.after_us(60 * SECOND_US);
+    page.give(Order::Skip(later));
+    page.give(Order::Auto(16));
+    assert_eq!(page.frame.awaited, later);
+}

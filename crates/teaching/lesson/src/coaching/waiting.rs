@@ -51,6 +51,24 @@ pub fn is_followed(desk: &Desk) -> bool {
     })
 }
 
+/// When the last `sleep` of the running lines can end. One in a loop counts once, and an endless one
+/// does not count.
+#[must_use]
+pub fn end_of_sleep(desk: &Desk) -> Option<Timestamp> {
+    let running = desk.view().machines.iter().filter_map(|machine| desk.running(&machine.name));
+    running.map(|(line, since)| since.after_us(sleep_us(line))).max()
+}
+
+fn sleep_us(line: &str) -> u64 {
+    let mut total = 0_u64;
+    for words in commands(line).filter(|words| words.first().is_some_and(|name| name == "sleep")) {
+        for word in &words[1..] {
+            total = total.saturating_add(shell::sh::duration_us(word).unwrap_or_default());
+        }
+    }
+    total
+}
+
 /// Why the command in a machine's terminal hangs; nothing for a command that makes progress.
 #[must_use]
 pub fn hang(desk: &Desk, terminal: &str, tongue: Tongue) -> Option<String> {

@@ -374,8 +374,9 @@ fn history(ctx: &mut Ctx<'_>, words: &[String]) {
     ctx.print(lines.concat());
 }
 
-/// `5`, `0.5`, `1m`, several added up. Microseconds.
-pub(crate) fn duration_us(text: &str) -> Option<u64> {
+/// The microseconds of a time as `sleep` takes it, such as `5`, `0.5` or `1m`.
+#[must_use]
+pub fn duration_us(text: &str) -> Option<u64> {
     let (number, unit) = match text.find(|c: char| c.is_ascii_alphabetic()) {
         Some(at) => text.split_at(at),
         None => (text, "s"),
