@@ -22,7 +22,7 @@ struct Job {
     count: &'static str,
 }
 
-const JOBS: [Job; 7] = [
+const JOBS: [Job; 9] = [
     Job {
         name: "redis",
         unit: "keys",
@@ -99,6 +99,26 @@ const JOBS: [Job; 7] = [
             seq $N | sed "s/.*/  s&: {image: nginx, $health}/"; } > s.yml"#,
         work: "docker stack deploy -c s.yml s > /dev/null; sleep 60",
         count: "docker service ls | grep -c 1/1",
+    },
+    Job {
+        name: "replicas",
+        unit: "replicas",
+        size: 250,
+        machines: 5,
+        setup: "true",
+        work: "docker service create -d --name web --replicas $N nginx; sleep 60",
+        count: "docker service ls --format '{{.Replicas}}' | cut -d/ -f1",
+    },
+    Job {
+        name: "failing-job",
+        unit: "minutes",
+        size: 1,
+        machines: 3,
+        setup: "true",
+        // Each failure refills the other slots, and the history of a job is never cut.
+        work: "docker service create -d --name j --mode replicated-job --replicas 3 \
+            --restart-condition none alpine false; sleep ${N}m",
+        count: "[ $(docker service ps -q j | wc -l) -gt $((100 * N)) ] && echo $N",
     },
 ];
 
