@@ -186,7 +186,7 @@ impl Lab {
     }
 
     /// The process is gone: its connections break, and the other ends see it.
-    fn hang_up(&mut self, machine: Machine) {
+    pub(crate) fn hang_up(&mut self, machine: Machine) {
         for other in self.all().filter(|other| *other != machine) {
             if self.at(other).is_some_and(|node| node.agent_via() == Some(machine)) {
                 self.act(machine, |node, cx| node.hang_up(cx, other));

@@ -150,7 +150,11 @@ impl Lab {
                 node.arrives(cx, from, wire);
                 node.only_speaks(cx)
             });
-            if only_speaks == Some(false) {
+            if !self.at(to).is_some_and(Node::daemon_up) {
+                // Its raft has panicked.
+                self.hang_up(to);
+                self.after_change();
+            } else if only_speaks == Some(false) {
                 self.drain(to);
             }
         } else {

@@ -9,13 +9,14 @@
 //!
 //! **Invariant:** the store changes only here, by entries that raft handed out as committed.
 
+use crate::daemon::texts;
 use crate::state::Manager;
 use crate::wire::{Command, RaftMessage, Rpc, Wire};
 use crate::{Alarm, Machine, Node, Note, World};
 use api::dispatch::{LogLine, ToAgent};
 use api::{ApiError, ControlResponse, JoinResponse, NodeId, Timestamp, Version};
 use manager::{Leader, Members};
-use raft::{ConfChange, Payload};
+use raft::{Body, ConfChange, Payload};
 use serde::{Deserialize, Serialize};
 use share::Rc;
 use sim::Streams;
@@ -112,6 +113,15 @@ impl Node {
         let refused =
             refused.is_some_and(|(node, c)| c.blacklisted_certificates.contains_key(&node));
         if raft.id() != to || refused {
+            return false;
+        }
+        if let Body::Heartbeat { commit } = message.body
+            && commit > raft.last_index()
+            && message.term >= raft.term()
+        {
+            // The leader knows that this member once had more. systemd's restarts end the same way.
+            self.starts.fail(texts::lost_entries(commit, raft.last_index()));
+            self.kill_daemon(cx);
             return false;
         }
         let result = raft.step(from, message, &mut draw(&mut self.rng));
@@ -228,7 +238,7 @@ impl Node {
         for (rpc, Caller { machine, asked }) in orphans.callers {
             let wire = match asked {
                 Asked::Control => {
-                    let answer = Err(crate::daemon::texts::lost_leadership());
+                    let answer = Err(texts::lost_leadership());
                     Wire::ControlAnswer { rpc, answer }
                 }
                 Asked::Join => Wire::NotLeader { rpc },

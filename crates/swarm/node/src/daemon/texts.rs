@@ -73,6 +73,14 @@ pub(crate) fn expired(certificate: &Certificate, now: Timestamp) -> String {
     )
 }
 
+/// dockerd's last words when its raft lacks entries that it has acknowledged.
+pub(crate) fn lost_entries(commit: u64, last: u64) -> String {
+    format!(
+        "level=panic msg=\"tocommit({commit}) is out of range [lastIndex({last})]. Was the raft \
+         log corrupted, truncated, or lost?\" module=raft"
+    )
+}
+
 /// The control API did not answer within 20 s.
 pub(crate) fn deadline() -> ApiError {
     ApiError::rpc(Code::DeadlineExceeded, "context deadline exceeded")
