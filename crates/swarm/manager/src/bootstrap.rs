@@ -4,6 +4,7 @@
 
 use crate::store::Draft;
 use crate::{Bootstrap, Trace, ca};
+use api::dispatch::Certificate;
 use api::{
     Annotations, Cluster, ClusterId, ClusterSpec, Labels, Meta, Network, NetworkId, NetworkSpec,
     Node, NodeRole, NodeSpec, NodeStatus,
@@ -13,11 +14,19 @@ use std::collections::BTreeMap;
 /// The label of `bridge` and `host`.
 pub(crate) const PREDEFINED_LABEL: &str = "com.docker.swarm.predefined";
 
+/// What a swarm is founded with.
+#[derive(Clone, Copy)]
+pub(crate) struct Founding<'a> {
+    pub(crate) options: &'a Bootstrap,
+    /// The certificate of a manager that has lost the rest of its swarm.
+    pub(crate) kept: Option<&'a Certificate>,
+}
+
 /// Writes what is absent. A later leader finds everything there, unless someone removed the
 /// ingress network: that one is made only together with the cluster.
-pub(crate) fn bootstrap(draft: &mut Draft<'_>, options: &Bootstrap) {
+pub(crate) fn bootstrap(draft: &mut Draft<'_>, founding: Founding<'_>) {
     if draft.cluster().is_none() {
-        let cluster = first_cluster(draft, options);
+        let cluster = first_cluster(draft, founding);
         draft.create_cluster(cluster);
         let node = draft.me;
         draft.why(Trace::Bootstrapped { node });
@@ -26,14 +35,16 @@ pub(crate) fn bootstrap(draft: &mut Draft<'_>, options: &Bootstrap) {
         network(draft, "host", "host", false);
     }
     if draft.node(draft.me).is_none() {
-        let node = first_node(draft, options);
+        let node = first_node(draft, founding.options);
         draft.create_node(node);
     }
 }
 
-fn first_cluster(draft: &mut Draft<'_>, options: &Bootstrap) -> Cluster {
-    let id = ClusterId::from_random(draft.id_bytes());
-    let root = ca::new_root(draft.rng);
+fn first_cluster(draft: &mut Draft<'_>, Founding { options, kept }: Founding<'_>) -> Cluster {
+    let (id, root) = match kept {
+        Some(certificate) => (certificate.swarm, certificate.tls.trust_root),
+        None => (ClusterId::from_random(draft.id_bytes()), ca::new_root(draft.rng)),
+    };
     let mut pool = options.default_addr_pool.clone();
     if pool.is_empty() {
         pool.push("10.0.0.0/8".to_owned());

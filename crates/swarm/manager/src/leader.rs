@@ -5,13 +5,14 @@
 //! the leader's view of the store at once and into the store when raft has committed it.
 //! A round of more than 200 changes becomes several proposals, one after the other.
 //!
-//! A new loop is a field of `Leader`, made in `partial` and run in `round`. Its case in
+//! A new loop is a field of `Leader`, made in `new` and run in `round`. Its case in
 //! `tests/docker/scheduler-cases.json` raises the count in `crates/dev/cases/tests/facts.rs`, and a
 //! new kind of step goes into `crates/dev/cases/src/loops`.
 //!
 //! **Invariant:** nothing but a round changes the view, and no two rounds overlap.
 
 use crate::allocator::Allocator;
+use crate::bootstrap::Founding;
 use crate::ca::{self, Authority, Outcome};
 use crate::dispatcher::Dispatcher;
 use crate::late_image::LateImage;
@@ -21,7 +22,7 @@ use crate::rolemanager::RoleManager;
 use crate::scheduler::Scheduler;
 use crate::store::{Draft, Queued};
 use crate::{Members, RaftRequest, Store, StoreEvent, Trace, bootstrap, controlapi, resourceapi};
-use api::dispatch::{ToAgent, ToDispatcher};
+use api::dispatch::{Certificate, ToAgent, ToDispatcher};
 use api::{
     ApiError, Availability, ClusterSpec, ControlRequest, ControlResponse, JoinRequest,
     JoinResponse, NodeId, ServiceId, StoreAction, TaskId, Timestamp,
@@ -142,12 +143,37 @@ impl Leader {
         Self::partial(store, me, Some(options), Parts::ALL, now, rng)
     }
 
+    /// The first leader of a manager that has lost its log. Its empty swarm has the id and the root
+    /// that its certificate names.
+    pub fn elected_without_log(
+        store: &Store,
+        certificate: &Certificate,
+        options: &Bootstrap,
+        now: Timestamp,
+        rng: &mut Streams,
+    ) -> Self {
+        let founding = Founding { options, kept: Some(certificate) };
+        Self::new(store, certificate.node, Some(founding), Parts::ALL, now, rng)
+    }
+
     /// A leader of which only some parts run.
     #[must_use]
     pub fn partial(
         store: &Store,
         me: NodeId,
         options: Option<&Bootstrap>,
+        parts: Parts,
+        now: Timestamp,
+        rng: &mut Streams,
+    ) -> Self {
+        let founding = options.map(|options| Founding { options, kept: None });
+        Self::new(store, me, founding, parts, now, rng)
+    }
+
+    fn new(
+        store: &Store,
+        me: NodeId,
+        founding: Option<Founding<'_>>,
         parts: Parts,
         now: Timestamp,
         rng: &mut Streams,
@@ -159,8 +185,8 @@ impl Leader {
         // the dispatcher first: nodes are unknown before anything is decided about them
         let dispatcher =
             if parts.dispatcher { Dispatcher::elected(&mut draft) } else { Dispatcher::default() };
-        if let Some(options) = options {
-            bootstrap::bootstrap(&mut draft, options);
+        if let Some(founding) = founding {
+            bootstrap::bootstrap(&mut draft, founding);
         }
         let loops = Loops::elected(&mut draft, parts.loops);
         let mut leader = Self {

@@ -172,6 +172,10 @@ impl Node {
             self.transmit(cx, origin, Wire::NotLeader { rpc });
             return;
         };
+        if manager.lacks_ca_key && matches!(request, JoinRequest::IssueCertificate { .. }) {
+            // Nobody can sign, so the joiner waits for ever.
+            return;
+        }
         let members = manager.members();
         if let Some(leader) = &mut manager.leader {
             manager.callers.insert(rpc, Caller { machine: origin, asked: Asked::Join });

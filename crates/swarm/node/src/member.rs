@@ -191,7 +191,11 @@ impl Node {
         }
         if effects.became_leader {
             let bootstrap = manager.bootstrap.take();
+            let kept = swarm.certificate.as_ref().filter(|_| manager.lacks_ca_key);
             let leader = match bootstrap {
+                Some(b) if let Some(kept) = kept => {
+                    Leader::elected_without_log(&manager.store, kept, &b, now, &mut self.rng)
+                }
                 Some(b) => Leader::elected_with(&manager.store, me, &b, now, &mut self.rng),
                 None => Leader::elected(&manager.store, me, now, &mut self.rng),
             };

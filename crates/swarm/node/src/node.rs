@@ -423,10 +423,9 @@ impl Node {
         }
         self.starting = false;
         news.started = true;
-        self.read_state_files(cx);
-        let locked = self.swarm.as_ref().is_some_and(|n| n.state == LocalNodeState::Locked);
+        let has_node = self.find_node(cx);
         cx.note(Note::DaemonUp);
-        if !locked {
+        if has_node {
             self.start_node(cx);
             self.wait_for_node(cx);
         }

@@ -63,8 +63,10 @@ pub(crate) struct Unlocking {
 pub(crate) enum Stopped {
     /// `--force-new-cluster` stopped it, and was then refused.
     ByInit,
-    /// Its manager's address is taken, or belongs to another machine.
-    CannotListen,
+    /// Its manager cannot listen at its address, or its folder is damaged.
+    CannotStart,
+    /// It has lost its root certificate, and the other managers do not trust its new one.
+    Untrusted,
 }
 
 /// How a machine is coming into a swarm.
@@ -118,6 +120,8 @@ pub struct Manager {
     pub(crate) unlock_key: Option<String>,
     /// The cluster's version at the last change of that key.
     pub(crate) key_version: u64,
+    /// It has founded its swarm again after the loss of its log, and cannot sign certificates.
+    pub(crate) lacks_ca_key: bool,
 }
 
 /// A manager's connection to another member.
@@ -213,6 +217,7 @@ impl Manager {
             removed: false,
             unlock_key: None,
             key_version: 0,
+            lacks_ca_key: false,
         }
     }
 

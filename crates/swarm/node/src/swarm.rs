@@ -3,6 +3,7 @@
 //!
 //! **Left out:** external certificate authorities.
 
+mod damage;
 mod demoted;
 mod join;
 mod lock;
@@ -13,7 +14,7 @@ mod rescue;
 use crate::address::{self, Addresses};
 use crate::calls::{About, Question};
 use crate::daemon::texts::{self, unavailable};
-use crate::member::{draw, raft_config, raft_id};
+use crate::member::{draw, raft_config};
 use crate::node::News;
 use crate::state::{Entering, Manager, Stopped, SwarmNode, description, member_context};
 use crate::wire::{Broken, Raft, Rpc, Wire};
@@ -74,6 +75,10 @@ impl Node {
         let addresses = self.addresses(init)?;
         self.engine.may_enter_swarm()?;
         self.read_state_files(cx);
+        if let Err(damage) = self.meet_damage(cx) {
+            self.leave_state_on_disk(cx);
+            return Err(damage.into());
+        }
         if self.swarm.is_some() {
             return self.init_from_state(cx, call, init, addresses);
         }
@@ -98,11 +103,7 @@ impl Node {
             subnet_size: init.subnet_size,
             data_path_port,
         });
-        let id = raft_id(&mut self.rng);
-        let config = raft_config(&manager);
-        let context = member_context(node, &addr);
-        manager.raft = Some(Raft::bootstrap(id, &context, config, &mut draw(&mut self.rng)));
-        self.swarm = Some(SwarmNode {
+        let swarm = self.swarm.insert(SwarmNode {
             addr,
             listen_host,
             listen_port,
@@ -111,6 +112,7 @@ impl Node {
             entering: Some(entering),
             ..SwarmNode::new()
         });
+        swarm.found_raft(&mut self.rng);
         self.plan_renewal(cx);
         self.start_ticks(cx);
         Ok(())
@@ -397,7 +399,7 @@ impl Node {
         }
         if let Err(error) = listens {
             swarm.state = LocalNodeState::Error;
-            swarm.stopped = Some(Stopped::CannotListen);
+            swarm.stopped = Some(Stopped::CannotStart);
             swarm.error = error.message;
             return;
         }
@@ -427,8 +429,10 @@ impl Node {
             let mut draws = draw(&mut self.rng);
             manager.raft = Some(Raft::restart(config, *disk, &mut draws));
         }
+        swarm.found_raft(&mut self.rng);
         let waits = swarm.manager.as_ref().is_some_and(|p| p.raft.is_none() && !p.removed);
         let renews = swarm.renewing.is_some();
+        self.complete_state_files(cx);
         self.plan_renewal(cx);
         self.start_ticks(cx);
         if waits {

@@ -212,6 +212,10 @@ impl Node {
         if let Some(manager) = manager
             && manager.leads()
         {
+            if manager.lacks_ca_key && matches!(request, ControlRequest::UpdateCluster { .. }) {
+                let answer = Err(texts::no_ca_key());
+                return self.transmit(cx, origin, Wire::ControlAnswer { rpc, answer });
+            }
             let members = manager.members();
             manager.callers.insert(rpc, Caller { machine: origin, asked: Asked::Control });
             if let Some(leader) = &mut manager.leader {

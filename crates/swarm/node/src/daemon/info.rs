@@ -134,7 +134,8 @@ impl Node {
             node_id: swarm.certificate.as_ref().map(|c| c.node.to_string()).unwrap_or_default(),
             node_addr: host_of(&swarm.addr).to_owned(),
             local_node_state: swarm.state,
-            control_available: active || swarm.stopped == Some(Stopped::ByInit),
+            control_available: active
+                || matches!(swarm.stopped, Some(Stopped::ByInit | Stopped::Untrusted)),
             error: swarm.error.clone(),
             ..SwarmInfo::default()
         };

@@ -213,7 +213,8 @@ impl Node {
         let Some(swarm) = &self.swarm else { return Err(texts::unavailable(texts::NO_SWARM)) };
         match swarm.stopped {
             Some(Stopped::ByInit) => return Err(texts::connection_closing()),
-            Some(Stopped::CannotListen) => return Err(texts::unavailable(texts::NO_SWARM)),
+            Some(Stopped::CannotStart) => return Err(texts::unavailable(texts::NO_SWARM)),
+            Some(Stopped::Untrusted) => return Err(texts::no_leader()),
             None => {}
         }
         let refused = match (swarm.state, &swarm.manager) {

@@ -49,6 +49,18 @@ pub(crate) const BAD_KEY: &str = "swarm could not be unlocked: invalid key provi
 /// An unlock meets a swarm that is not locked.
 pub(crate) const NOT_LOCKED: &str = "swarm is not locked";
 
+/// A manager's key does not open its raft log.
+pub(crate) const UNDECRYPTABLE: &str = "manager stopped: can't initialize raft node: failed to \
+decrypt WAL: no decryption key for record encrypted with SECRETBOX_SALSA20_POLY1305";
+/// The only manager has made a new root certificate, whose swarm is not in its log.
+pub(crate) const NO_CLUSTER: &str = "manager stopped: unable to get current cluster";
+/// A node has made a new root certificate, and tries to join its old managers with it.
+pub(crate) const UNKNOWN_AUTHORITY: &str = "manager stopped: can't initialize raft node: rpc \
+error: code = Unavailable desc = connection error: desc = \"transport: authentication handshake \
+failed: tls: failed to verify certificate: x509: certificate signed by unknown authority (possibly \
+because of \\\"x509: ECDSA verification failure\\\" while trying to verify candidate authority \
+certificate \\\"swarm-ca\\\")\"";
+
 /// 503 with a text.
 pub(crate) fn unavailable(text: impl Into<api::Complaint>) -> ApiError {
     ApiError::new(503, text)
@@ -79,6 +91,13 @@ pub(crate) fn lost_entries(commit: u64, last: u64) -> String {
         "level=panic msg=\"tocommit({commit}) is out of range [lastIndex({last})]. Was the raft \
          log corrupted, truncated, or lost?\" module=raft"
     )
+}
+
+/// A swarm whose authority has no key refuses every change of its settings.
+pub(crate) fn no_ca_key() -> ApiError {
+    let text = "there must be at least one valid, reachable external CA corresponding to the \
+                current CA certificate";
+    ApiError::rpc(Code::InvalidArgument, text)
 }
 
 /// The control API did not answer within 20 s.

@@ -73,7 +73,11 @@ impl Node {
         if let Some(agent) = &mut swarm.agent {
             agent.give_up_tasks(&mut self.engine, now, &mut self.rng);
         }
-        swarm.entering = Some(Entering::new(call, now, api::Availability::Active));
+        let mut entering = Entering::new(call, now, api::Availability::Active);
+        if swarm.manager.as_ref().is_some_and(|manager| manager.lacks_ca_key) {
+            entering.failure = Some(texts::no_ca_key().within("error updating cluster settings"));
+        }
+        swarm.entering = Some(entering);
         self.run_node(cx);
         Ok(())
     }
