@@ -221,6 +221,8 @@ pub struct Engine {
     order: Vec<ContainerId>,
     images: image::store::Images,
     networks: LiteMap<String, network::Network>,
+    #[serde(skip)]
+    leases: share::Derived<network::leases::Leases>,
     volumes: LiteMap<String, volume::Volume>,
     execs: LiteMap<String, program::exec::Exec>,
     pulls: LiteMap<u64, image::pull::Pull>,
@@ -276,6 +278,7 @@ impl Engine {
             order: Vec::new(),
             images: image::store::Images::default(),
             networks: LiteMap::new(),
+            leases: share::Derived::default(),
             volumes: LiteMap::new(),
             execs: LiteMap::new(),
             pulls: LiteMap::new(),

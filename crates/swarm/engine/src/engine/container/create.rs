@@ -93,14 +93,13 @@ impl Engine {
 
     /// Nobody else may have that name.
     pub(super) fn check_free(&self, name: &str) -> Result<(), ApiError> {
-        match self.containers.values().find(|c| c.name == name) {
+        match self.containers.named(name) {
             Some(other) => Err(ApiError::new(
                 409,
                 format!(
                     "Conflict. The container name \"/{name}\" is already in use by container \
-                     \"{}\". You have to remove (or rename) that container to be able to reuse \
-                     that name.",
-                    other.id
+                     \"{other}\". You have to remove (or rename) that container to be able to \
+                     reuse that name."
                 ),
             )),
             None => Ok(()),
@@ -197,7 +196,7 @@ impl Engine {
         for retry in 0..NAME_TRIES {
             let draw = |stream: &mut sim::Stream| names::random_name(retry, stream);
             let name = rng.name(&stream, sim::Use::Shown, draw, Clone::clone);
-            if !self.containers.values().any(|c| c.name == name) {
+            if self.containers.named(&name).is_none() {
                 return Ok(name);
             }
         }

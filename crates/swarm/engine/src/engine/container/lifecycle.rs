@@ -53,13 +53,13 @@ impl Engine {
             return Ok(id);
         }
         let name = reference.strip_prefix('/').unwrap_or(reference);
-        if let Some(container) = self.containers.values().find(|c| c.name == name) {
-            return Ok(container.id);
+        if let Some(id) = self.containers.named(name) {
+            return Ok(id);
         }
-        let mut found = self
-            .containers
-            .keys()
-            .filter(|id| !reference.is_empty() && id.to_string().starts_with(reference));
+        if reference.is_empty() || !reference.bytes().all(|byte| byte.is_ascii_hexdigit()) {
+            return Err(no_such(reference));
+        }
+        let mut found = self.containers.keys().filter(|id| id.to_string().starts_with(reference));
         match (found.next(), found.next()) {
             (Some(id), None) => Ok(*id),
             (Some(_), Some(_)) => {
@@ -511,9 +511,7 @@ impl Engine {
         super::create::check_name(&format!("/{name}"))
             .and_then(|()| self.check_free(name))
             .map_err(|error| error.within("Error when allocating new name"))?;
-        if let Some(container) = self.containers.get_mut(&id) {
-            name.clone_into(&mut container.name);
-        }
+        self.containers.rename(id, name);
         self.container_event(now, id, "rename", &[("oldName", format!("/{old}"))]);
         Ok(Some(Response::Done))
     }

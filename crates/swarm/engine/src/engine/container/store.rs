@@ -3,12 +3,14 @@
 //! The agent and the lab's view look at the engine after each of its changes. With the list of
 //! changes they look at one container where they would look at hundreds.
 //!
-//! **Invariant:** no container is changed but through [`Containers`].
+//! **Invariant:** no container is changed but through [`Containers`], and no name but through
+//! [`Containers::rename`].
 
 use crate::engine::{Container, Engine};
 use api::ContainerId;
 use serde::{Deserialize, Serialize};
 use share::Derived;
+use std::cell::OnceCell;
 use std::collections::{BTreeMap, VecDeque};
 use std::ops::Deref;
 
@@ -26,6 +28,9 @@ pub(in crate::engine) struct Containers {
     all: BTreeMap<ContainerId, Container>,
     #[serde(skip)]
     journal: Derived<Journal>,
+    /// It is made when somebody first asks, since no save holds it.
+    #[serde(skip)]
+    by_name: Derived<OnceCell<BTreeMap<String, ContainerId>>>,
 }
 
 #[derive(Clone, Debug, Default)]
@@ -72,12 +77,31 @@ impl Containers {
 
     pub(in crate::engine) fn insert(&mut self, container: Container) {
         self.journal.note(container.id);
+        if let Some(by_name) = self.by_name.get_mut() {
+            by_name.insert(container.name.clone(), container.id);
+        }
         self.all.insert(container.id, container);
     }
 
     pub(in crate::engine) fn remove(&mut self, id: &ContainerId) -> Option<Container> {
         self.journal.note(*id);
-        self.all.remove(id)
+        let container = self.all.remove(id)?;
+        if let Some(by_name) = self.by_name.get_mut() {
+            by_name.remove(&container.name);
+        }
+        Some(container)
+    }
+
+    pub(in crate::engine) fn rename(&mut self, id: ContainerId, name: &str) {
+        if let Some(mut container) = self.remove(&id) {
+            name.clone_into(&mut container.name);
+            self.insert(container);
+        }
+    }
+
+    pub(in crate::engine) fn named(&self, name: &str) -> Option<ContainerId> {
+        let index = || self.all.values().map(|own| (own.name.clone(), own.id)).collect();
+        self.by_name.get_or_init(index).get(name).copied()
     }
 }
 

@@ -204,32 +204,35 @@ impl Engine {
 
     /// The lowest address nobody has, or the one wished for.
     pub(in crate::engine) fn free_address(
-        &self,
+        &mut self,
         network: &str,
         (first, bits): (u32, u8),
         gateway: u32,
         wish: &str,
     ) -> Result<String, ApiError> {
-        let used: BTreeSet<u32> =
-            self.members(network).filter_map(|(_, _, e)| ip_number(&e.ip_address)).collect();
+        self.renew_leases();
+        let mut used = self.leases.on(network).peekable();
         let boxes = self.networks.get(network).into_iter().flat_map(|n| n.sandboxes.values());
         let boxes: BTreeSet<u32> = boxes.filter_map(|(_, e)| ip_number(&e.ip_address)).collect();
         if let Some(number) = ip_number(wish) {
             if let Some(kind) = outside(wish, (first, bits)) {
                 return Err(self.error(400, kind));
             }
-            if used.contains(&number) {
+            if used.any(|held| held == number) {
                 return Err(ApiError::new(403, "Address already in use"));
             }
             return Ok(wish.to_owned());
         }
         let config = self.networks.get(network).and_then(|network| network.resource.ipam.first());
         let mut pool = config.and_then(address_pool).unwrap_or_default();
-        pool.find(|n| *n != gateway && !used.contains(n) && !boxes.contains(n))
-            .map(ip_text)
-            .ok_or_else(|| {
-                ApiError::new(403, "no available IPv4 addresses on this network's address pools")
-            })
+        // The pool and the leases both rise, so one walk along them finds the first gap.
+        let mut is_used = |number: u32| {
+            while used.next_if(|held| *held < number).is_some() {}
+            used.peek() == Some(&number)
+        };
+        pool.find(|n| *n != gateway && !is_used(*n) && !boxes.contains(n)).map(ip_text).ok_or_else(
+            || ApiError::new(403, "no available IPv4 addresses on this network's address pools"),
+        )
     }
 
     pub(in crate::engine) fn leave_networks(&mut self, id: ContainerId, now: Timestamp) {

@@ -5,6 +5,7 @@
 
 pub(super) mod attach;
 pub(super) mod endpoints;
+pub(super) mod leases;
 mod links;
 pub(super) mod listeners;
 pub(super) mod pools;

@@ -55,9 +55,13 @@ impl Engine {
         let endpoint = endpoint.unwrap_or_else(|| self.new_hex(rng).to_string());
         let name = container.name.clone();
         let own = self.bridge_address(id).map(|(own, _)| own).unwrap_or_default();
+        let wanted = wanted(container);
+        if wanted.is_empty() {
+            return Ok(());
+        }
         let mut taken = Taken::of(self.containers.values());
         let mut ports: Vec<BoundPort> = Vec::new();
-        for (private_port, protocol, binding) in wanted(container) {
+        for (private_port, protocol, binding) in wanted {
             let inside = format!("{own}:{private_port}");
             let bound =
                 self.bind_one(&mut taken, protocol, &binding, &inside).map_err(|error| {
