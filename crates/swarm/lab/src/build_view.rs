@@ -4,8 +4,9 @@
 use crate::container_view;
 use crate::lab::Lab;
 use crate::{LinkView, Machine, MachineView, RaftRole, RaftView, RingView, ServiceView, SwarmView};
-use api::{LocalNodeState, ManagerStatus, Node, Reachability, Timestamp, Version};
+use api::{LocalNodeState, ManagerStatus, Node, Reachability, Task, TaskId, Timestamp, Version};
 use engine::Bookmark;
+use manager::Store;
 use node::Manager;
 use node::wire::Raft;
 use share::Rc;
@@ -317,15 +318,36 @@ impl Lab {
             return changed;
         };
         self.last_swarm = None;
-        let Some(fresh) = self.swarm_view(from) else { return false };
-        if self.view.swarm.as_deref() == Some(&fresh) {
+        let Some(mut fresh) = self.swarm_view_without_tasks(from) else { return false };
+        let Some(Some(node)) = self.nodes.get(from.0 as usize) else { return false };
+        let Some(Manager { store, .. }) = node.manager() else { return false };
+        let old = self.view.swarm.as_mut().filter(|old| has_same_log(old, &fresh));
+        let changed = old.as_ref().and_then(|old| store.tasks_changed_since(old.store_index));
+        let Some((old, changed)) = old.zip(changed) else {
+            fresh.tasks = store.tasks().cloned().collect();
+            let is_new = self.view.swarm.as_deref() != Some(&fresh);
+            if is_new {
+                self.view.swarm = Some(Rc::new(fresh));
+            }
+            return is_new;
+        };
+        // Without a new entry the tasks are the same, and the rest tells whether anything is new.
+        if old.store_index == fresh.store_index && is_same_but_for_tasks(old, &fresh) {
             return false;
         }
-        self.view.swarm = Some(Rc::new(fresh));
+        let old = Rc::make_mut(old);
+        fresh.tasks = take(&mut old.tasks);
+        renew_tasks(&mut fresh.tasks, &changed, store);
+        *old = fresh;
         true
     }
 
     pub(crate) fn swarm_view(&self, from: Machine) -> Option<SwarmView> {
+        let tasks = self.at(from)?.manager()?.store.tasks().cloned().collect();
+        Some(SwarmView { tasks, ..self.swarm_view_without_tasks(from)? })
+    }
+
+    fn swarm_view_without_tasks(&self, from: Machine) -> Option<SwarmView> {
         let manager = self.at(from)?.manager()?;
         let raft = manager.raft.as_ref()?;
         let store = &manager.store;
@@ -338,28 +360,7 @@ impl Lab {
         let count = u32::try_from(members.list.len()).unwrap_or(u32::MAX);
         let alive = members.list.iter().filter(|m| self.member_lives(from, &m.addr)).count();
         let nodes = store.nodes().map(|n| with_status(n, &members)).collect::<Vec<_>>();
-        let (services, tasks) = match old {
-            Some(old) => (old.services.clone(), old.tasks.clone()),
-            None => {
-                let tasks: Vec<_> = store.tasks().cloned().collect();
-                let mut services: Vec<ServiceView> = store
-                    .services()
-                    .map(|s| {
-                        let counts = node::daemon::service_status(s, store.tasks_of_service(s.id));
-                        ServiceView {
-                            service: Rc::clone(s),
-                            running: counts.running_tasks,
-                            desired: counts.desired_tasks,
-                            completed: counts.completed_tasks,
-                        }
-                    })
-                    .collect();
-                services.sort_by(|a, b| {
-                    a.service.spec.annotations.name.cmp(&b.service.spec.annotations.name)
-                });
-                (services, tasks)
-            }
-        };
+        let services = old.map_or_else(|| service_views(store), |old| old.services.clone());
         Some(SwarmView {
             store_index: store.index(),
             from,
@@ -376,7 +377,7 @@ impl Lab {
             cluster: store.cluster().cloned(),
             nodes,
             services,
-            tasks,
+            tasks: Vec::new(),
             networks: store.networks().cloned().collect(),
             secrets: store.secrets().cloned().collect(),
             configs: store.configs().cloned().collect(),
@@ -393,6 +394,49 @@ impl Lab {
                     s.daemon_up() && !s.is_frozen() && s.manager().is_some_and(|p| p.raft.is_some())
                 })
         })
+    }
+}
+
+/// The services with their counts, by name.
+fn service_views(store: &Store) -> Vec<ServiceView> {
+    let mut views = Vec::new();
+    for service in store.services() {
+        let counts =
+            node::daemon::service_status(service, store.unspent_tasks_of_service(service.id));
+        views.push(ServiceView {
+            service: Rc::clone(service),
+            running: counts.running_tasks,
+            desired: counts.desired_tasks,
+            completed: counts.completed_tasks,
+        });
+    }
+    views.sort_by(|a, b| a.service.spec.annotations.name.cmp(&b.service.spec.annotations.name));
+    views
+}
+
+/// Whether two views come from one log. A restored backup or a new swarm has other entries under
+/// the same indexes.
+fn has_same_log(old: &SwarmView, fresh: &SwarmView) -> bool {
+    let swarm = |view: &SwarmView| view.cluster.as_ref().map(|cluster| cluster.id);
+    (old.from, old.term, swarm(old)) == (fresh.from, fresh.term, swarm(fresh))
+}
+
+fn is_same_but_for_tasks(old: &SwarmView, fresh: &SwarmView) -> bool {
+    (old.leader, old.members, old.alive, old.commit)
+        == (fresh.leader, fresh.members, fresh.alive, fresh.commit)
+        && old.nodes == fresh.nodes
+        && old.rings == fresh.rings
+}
+
+/// Brings the `changed` ones among a list of tasks, which is in the order of their ids, up to date.
+fn renew_tasks(tasks: &mut Vec<Rc<Task>>, changed: &[TaskId], store: &Store) {
+    for id in changed {
+        match (tasks.binary_search_by_key(id, |task| task.id), store.task(*id).cloned()) {
+            (Ok(at), Some(task)) => tasks[at] = task,
+            (Ok(at), None) => drop(tasks.remove(at)),
+            (Err(at), Some(task)) => tasks.insert(at, task),
+            (Err(_), None) => {}
+        }
     }
 }
 

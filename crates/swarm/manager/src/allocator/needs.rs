@@ -55,7 +55,7 @@ pub(super) fn lacks_ingress(store: &Store, node: NodeId) -> bool {
 
 pub(super) fn networks_of_node(store: &Store, node: &Node) -> BTreeSet<NetworkId> {
     let mut wanted: BTreeSet<NetworkId> = BTreeSet::new();
-    for task in store.tasks_of_node(node.id).filter(|task| !is_dead(task)) {
+    for task in store.unspent_tasks_of_node(node.id).filter(|task| !is_dead(task)) {
         for attachment in &task.networks {
             if !attachment.addresses.is_empty() {
                 wanted.insert(attachment.network);

@@ -163,7 +163,7 @@ impl Sent {
             complete: false,
             tasks: changed.iter().filter_map(|id| self.tasks.get(id).cloned()).collect(),
             removed_tasks: std::mem::take(&mut self.removed).into_iter().collect(),
-            networks: self.new_networks(node, store),
+            networks: self.new_networks(&changed, node, store),
             secrets,
             configs,
             removed_secrets,
@@ -171,12 +171,20 @@ impl Sent {
         }
     }
 
-    /// Networks of the tasks and of the node itself, those not yet told as they are.
-    fn new_networks(&mut self, node: Option<&Node>, store: &Store) -> Vec<Rc<Network>> {
-        let of_tasks = self.tasks.values().flat_map(|task| &task.networks);
-        let used: BTreeSet<NetworkId> = of_tasks
+    /// The networks of the changed tasks and of the node itself, unless they were told as they are.
+    fn new_networks(
+        &mut self,
+        changed: &BTreeSet<TaskId>,
+        node: Option<&Node>,
+        store: &Store,
+    ) -> Vec<Rc<Network>> {
+        self.networks.retain(|id, _| store.network(*id).is_some());
+        let tasks = changed.iter().filter_map(|id| self.tasks.get(id));
+        let used: BTreeSet<NetworkId> = tasks
+            .flat_map(|task| &task.networks)
             .chain(node.into_iter().flat_map(|node| &node.attachments))
             .map(|attachment| attachment.network)
+            .chain(self.networks.keys().copied())
             .chain(store.ingress().map(|network| network.id))
             .collect();
         let mut new = Vec::new();
@@ -186,7 +194,6 @@ impl Sent {
                 new.push(Rc::clone(network));
             }
         }
-        self.networks.retain(|id, _| used.contains(id));
         new
     }
 }

@@ -93,12 +93,12 @@ fn iteration(service: &Service) -> u64 {
 }
 
 /// Tasks of this iteration and of earlier ones.
-fn split(store: &Store, service: &Service) -> (Vec<Rc<Task>>, Vec<Rc<Task>>) {
+fn split<'a>(
+    tasks: impl Iterator<Item = &'a Rc<Task>>,
+    service: &Service,
+) -> (Vec<Rc<Task>>, Vec<Rc<Task>>) {
     let current = iteration(service);
-    store
-        .tasks_of_service(service.id)
-        .cloned()
-        .partition(|task| task.job_iteration.unwrap_or(0) == current)
+    tasks.cloned().partition(|task| task.job_iteration.unwrap_or(0) == current)
 }
 
 fn add_task(draft: &mut Draft<'_>, service: &Service, place: Place) {
@@ -126,7 +126,7 @@ fn reconcile_replicated(
     max_concurrent: u64,
     total: u64,
 ) {
-    let (current, old) = split(draft, service);
+    let (current, old) = split(draft.unspent_tasks_of_service(service.id), service);
     for task in old.iter().filter(|task| task.status.state <= TaskState::Running) {
         set_desired(draft, task.id, TaskState::Remove, Source::Jobs);
     }
@@ -156,7 +156,7 @@ fn reconcile_replicated(
 }
 
 fn reconcile_global(draft: &mut Draft<'_>, sup: &mut Supervisor, service: &Service) {
-    let (current, old) = split(draft, service);
+    let (current, old) = split(draft.tasks_of_service(service.id), service);
     for task in &old {
         set_desired(draft, task.id, TaskState::Remove, Source::Jobs);
     }

@@ -39,7 +39,7 @@ impl NodeInfo {
             available,
             host_ports: BTreeSet::new(),
         };
-        for task in store.tasks_of_node(node.id) {
+        for task in store.unspent_tasks_of_node(node.id) {
             // a preassigned task counts only once it is confirmed
             if (TaskState::Assigned..=TaskState::Running).contains(&task.status.state) {
                 info.hold(task);

@@ -4,7 +4,7 @@
 //!
 //! **Invariant:** an index says nothing that the table does not say.
 
-use api::{NodeId, ServiceId, Task, TaskId};
+use api::{NodeId, ServiceId, Task, TaskId, TaskState};
 use share::Rc;
 use std::cell::OnceCell;
 use std::collections::BTreeSet;
@@ -17,6 +17,11 @@ pub(super) fn by_slot(task: &Task) -> (Option<ServiceId>, u64, TaskId) {
 /// Where a task stands among those of its node.
 pub(super) fn by_node(task: &Task) -> Option<(NodeId, TaskId)> {
     task.node_id.map(|node| (node, task.id))
+}
+
+/// Whether a task has ended in vain and is not wanted any more, so that only history reads it.
+pub(super) fn is_spent(task: &Task) -> bool {
+    task.status.state > TaskState::Complete && task.desired_state > TaskState::Complete
 }
 
 /// An ordered set of keys.

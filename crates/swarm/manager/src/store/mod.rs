@@ -18,6 +18,7 @@
 mod draft;
 mod event;
 mod index;
+mod journal;
 mod tables;
 
 pub(crate) use draft::{Draft, Queued, id_bytes};
@@ -27,9 +28,10 @@ use api::{
     Cluster, Config, ConfigId, Network, NetworkId, Node, NodeId, Object, ObjectId, Secret,
     SecretId, Service, ServiceId, StoreAction, Task, TaskId, Timestamp, Version,
 };
-use index::{Index, by_node, by_slot};
+use index::{Index, by_node, by_slot, is_spent};
+use journal::Journal;
 use serde::{Deserialize, Serialize};
-use share::Rc;
+use share::{Derived, Rc};
 use std::collections::{BTreeMap, BTreeSet};
 
 /// A table: objects by id, in id order.
@@ -53,6 +55,13 @@ pub struct Store {
     /// Tasks by node.
     #[serde(skip)]
     by_node: Index<(NodeId, TaskId)>,
+    /// The same two without the spent tasks, of which a failing job makes ever more.
+    #[serde(skip)]
+    unspent_by_slot: Index<(Option<ServiceId>, u64, TaskId)>,
+    #[serde(skip)]
+    unspent_by_node: Index<(NodeId, TaskId)>,
+    #[serde(skip)]
+    journal: Derived<Journal>,
 }
 
 impl Store {
@@ -70,6 +79,7 @@ impl Store {
         at: Timestamp,
         actions: &[StoreAction],
     ) -> Vec<StoreEvent> {
+        self.journal.note(self.index, index, actions);
         self.index = self.index.max(index);
         self.applied_at = self.applied_at.max(at);
         actions.iter().filter_map(|action| self.change(action)).collect()
@@ -168,6 +178,25 @@ impl Store {
             .filter_map(|(.., task)| self.tasks.get(task))
     }
 
+    /// Like [`Self::tasks_of_service`], without those that have ended in vain and were given up.
+    pub fn unspent_tasks_of_service(&self, id: ServiceId) -> impl Iterator<Item = &Rc<Task>> {
+        self.unspent_by_slot
+            .get(|| self.unspent_tasks().map(|task| by_slot(task)).collect())
+            .range((Some(id), 0, TaskId::LOWEST)..)
+            .take_while(move |(service, ..)| *service == Some(id))
+            .filter_map(|(.., task)| self.tasks.get(task))
+    }
+
+    fn unspent_tasks(&self) -> impl Iterator<Item = &Rc<Task>> {
+        self.tasks().filter(|task| !is_spent(task))
+    }
+
+    /// The tasks that entries after `index` have made, changed or removed, if that is still known.
+    #[must_use]
+    pub fn tasks_changed_since(&self, index: Version) -> Option<Vec<TaskId>> {
+        self.journal.since(index).filter(|_| index <= self.index)
+    }
+
     /// Tasks of one slot of a service by id.
     pub fn tasks_of_slot(&self, id: ServiceId, slot: u64) -> impl Iterator<Item = &Rc<Task>> {
         let from = (Some(id), slot, TaskId::LOWEST);
@@ -185,6 +214,15 @@ impl Store {
     pub fn tasks_of_node(&self, id: NodeId) -> impl Iterator<Item = &Rc<Task>> {
         self.by_node
             .get(|| self.tasks().filter_map(|task| by_node(task)).collect())
+            .range((id, TaskId::LOWEST)..)
+            .take_while(move |(node, _)| *node == id)
+            .filter_map(|(_, task)| self.tasks.get(task))
+    }
+
+    /// Like [`Self::tasks_of_node`], without those that have ended in vain and were given up.
+    pub(crate) fn unspent_tasks_of_node(&self, id: NodeId) -> impl Iterator<Item = &Rc<Task>> {
+        self.unspent_by_node
+            .get(|| self.unspent_tasks().filter_map(|task| by_node(task)).collect())
             .range((id, TaskId::LOWEST)..)
             .take_while(move |(node, _)| *node == id)
             .filter_map(|(_, task)| self.tasks.get(task))

@@ -1,6 +1,6 @@
 //! Writing tables and keeping the indexes in step.
 
-use super::index::{by_node, by_slot};
+use super::index::{by_node, by_slot, is_spent};
 use super::{Store, StoreEvent, Table};
 use api::{Config, Network, Node, Object, ObjectId, Secret, Service, StoreAction, Task};
 use share::Rc;
@@ -70,6 +70,9 @@ impl Store {
     fn reindex(&mut self, old: Option<&Task>, new: Option<&Task>) {
         self.by_slot.change(old.map(by_slot), new.map(by_slot));
         self.by_node.change(old.and_then(by_node), new.and_then(by_node));
+        let [old, new] = [old, new].map(|task| task.filter(|task| !is_spent(task)));
+        self.unspent_by_slot.change(old.map(by_slot), new.map(by_slot));
+        self.unspent_by_node.change(old.and_then(by_node), new.and_then(by_node));
     }
 }
 
