@@ -3,7 +3,7 @@
 use super::program::{first_word, mark};
 use super::small::Small;
 use super::{App, Kind, Place, data, distribution, lang, packages, shell, web};
-use os::files::{FileTree, absolute};
+use os::files::{Dir, Entry, FileTree, Node, Stat, absolute};
 use serde::{Deserialize, Serialize};
 use share::Rc;
 
@@ -53,9 +53,38 @@ pub(super) enum Starter {
 
 /// The executable file of that name along `PATH`.
 pub(crate) fn which(files: &FileTree, name: &str, place: &Place) -> Option<String> {
-    let runs = |path: &String| files.stat(path).is_ok_and(|it| !it.dir && it.mode & 0o111 != 0);
-    let folders = place.var("PATH").split(':').filter(|folder| !folder.is_empty()).chain(FOLDERS);
-    folders.map(|folder| absolute(&place.cwd, &format!("{folder}/{name}"))).find(runs)
+    let runs = |path: &String| files.stat(path).is_ok_and(is_program);
+    folders(place).map(|folder| absolute(&place.cwd, &format!("{folder}/{name}"))).find(runs)
+}
+
+fn folders(place: &Place) -> impl Iterator<Item = &str> {
+    place.var("PATH").split(':').filter(|folder| !folder.is_empty()).chain(FOLDERS)
+}
+
+const fn is_program(stat: Stat) -> bool {
+    !stat.dir && stat.mode & 0o111 != 0
+}
+
+/// The folders of `PATH`, found once for a search of many names.
+pub(crate) struct Programs {
+    folders: Vec<Rc<Dir>>,
+}
+
+impl Programs {
+    pub(crate) fn of(files: &FileTree, place: &Place) -> Self {
+        let mut found = Vec::new();
+        for folder in folders(place) {
+            if let Ok(Entry { node: Node::Dir(dir), .. }) = files.get(&absolute(&place.cwd, folder))
+            {
+                found.push(dir);
+            }
+        }
+        Self { folders: found }
+    }
+
+    pub(crate) fn has(&self, name: &str) -> bool {
+        self.folders.iter().filter_map(|dir| dir.get(name)).any(|entry| is_program(entry.stat()))
+    }
 }
 
 /// The beginning of the file that a command names.

@@ -3,7 +3,7 @@
 //! What the shell does not know is looked for among the container's files, and a nested `sh` is a
 //! program like another: it runs here as a child, its questions under numbers of this one.
 
-use super::launch::{Starter, launch, which};
+use super::launch::{Programs, Starter, launch};
 use super::profile::condition::numbers;
 use super::profile::furnish::EXTRAS;
 use super::program::{Cx, Program};
@@ -220,11 +220,12 @@ impl Run {
             (_, false) => format!("\\w {sign} "),
         };
         let wget_prefers_ipv6 = place.has_ipv6 && wget_prefers_ipv6(files);
+        let programs = Programs::of(files, place);
         let lacks = |tool: &&&str| match **tool {
             own if own == name => false,
             // It is looked for among the files each time, because `apk add` may replace it.
             "wget" if wget_prefers_ipv6 => true,
-            other => !brings(files, other) && which(files, other, place).is_none(),
+            other => !brings(files, other) && !programs.has(other),
         };
         let optional = OPTIONAL.iter().chain(&EXTRAS).chain(&OF_SHADOW);
         let options = sh::Options {
