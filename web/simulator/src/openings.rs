@@ -118,10 +118,14 @@ fn enter() {
     let free_labs = [SWARM, ALONE].map(|free| (Tongue::default(), String::new(), free));
     for (tongue, file, free) in free_labs.into_iter().chain(entrances) {
         give(&Order::Language(tongue));
-        start(&file, free);
-        // Somebody reads first, and meanwhile the forecast comes to its end.
-        pass(100);
-        LOOKS.into_iter().for_each(run);
+        // The coach takes `sleep` for an attempt, and treats a look differently after one.
+        let [_sleep, only_looks @ ..] = LOOKS;
+        for lines in [&LOOKS[..], &only_looks] {
+            start(&file, free);
+            // Somebody reads first, and meanwhile the forecast comes to its end.
+            pass(100);
+            lines.iter().copied().for_each(run);
+        }
     }
 }
 
