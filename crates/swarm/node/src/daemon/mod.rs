@@ -219,7 +219,7 @@ impl Node {
         }
         let refused = match (swarm.state, &swarm.manager) {
             (LocalNodeState::Locked, _) => texts::LOCKED,
-            (LocalNodeState::Error, _) => texts::EXPIRED,
+            (LocalNodeState::Error, _) => texts::NO_SWARM,
             (_, None) => texts::WORKER,
             (_, Some(manager)) if manager.removed => texts::WORKER,
             (_, Some(manager)) if manager.raft.is_none() => texts::PREPARING,

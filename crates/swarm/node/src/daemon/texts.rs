@@ -26,9 +26,6 @@ or has trouble connecting to the cluster.";
 /// Autolock is on, and the key was not given since the daemon started (503).
 pub(crate) const LOCKED: &str = "Swarm is encrypted and needs to be unlocked before it can be \
 used. Please use \"docker swarm unlock\" to unlock it.";
-/// The certificate expired while the daemon was down (503).
-pub(crate) const EXPIRED: &str = "Swarm certificates have expired. To replace them, leave the \
-swarm and join again.";
 /// A locked node is told to leave.
 pub(crate) const LEAVE_LOCKED: &str = "Swarm is encrypted and locked. Please unlock it first or \
     use `--force` to ignore this message.";

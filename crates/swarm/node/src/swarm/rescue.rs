@@ -4,8 +4,7 @@
 //! The daemon stops its node, checks the request, and starts a new node from the disk without an
 //! unlock key. The node takes the new address, while raft's log keeps the manager's old one.
 //!
-//! **Left out:** that dockerd refuses the option on a node that did not start because its
-//! certificate has expired. The lab tolerates that, as SwarmKit does.
+//! SwarmKit would tolerate an expired certificate here, but the daemon refuses before it asks.
 
 use super::*;
 
@@ -17,7 +16,8 @@ impl Node {
         init: &SwarmInit,
     ) -> Result<(), ApiError> {
         let Some(swarm) = &mut self.swarm else { return Err(unavailable(texts::NO_SWARM)) };
-        let is_down = swarm.state == LocalNodeState::Locked || swarm.stopped.is_some();
+        let is_down = matches!(swarm.state, LocalNodeState::Locked | LocalNodeState::Error)
+            || swarm.stopped.is_some();
         let manager = swarm.manager.as_mut().filter(|manager| !is_down && !manager.removed);
         let Some(manager) = manager else { return Err(unavailable(texts::WORKER)) };
         if manager.raft.is_none() && manager.disk.is_none() {
