@@ -54,6 +54,8 @@ pub(crate) struct Allocator {
     ports: Ports,
     networks: BTreeSet<NetworkId>,
     services: BTreeSet<ServiceId>,
+    /// The services with a dynamic port that this leader has found. It allocates them once more.
+    inherited: BTreeSet<ServiceId>,
     tasks: BTreeSet<TaskId>,
     nodes: BTreeSet<NodeId>,
     /// Tasks that hold addresses.
@@ -76,6 +78,9 @@ impl Allocator {
         // user-defined ports first: a dynamic one must not sit on them
         for service in store.services() {
             this.services.insert(service.id);
+            if service.spec.endpoint.ports.iter().any(ports::is_dynamic) {
+                this.inherited.insert(service.id);
+            }
             if let Some(endpoint) = &service.endpoint {
                 this.ports.restore(&endpoint.ports);
                 for vip in &endpoint.virtual_ips {
@@ -146,11 +151,8 @@ impl Allocator {
                 self.freed(store);
             }
             Object::Service(service) => {
+                // A task that has waited for its service goes on waiting, until the next retry.
                 self.services.insert(service.id);
-                let tasks = store.tasks_of_service(service.id);
-                self.tasks.extend(
-                    tasks.filter(|task| task.status.state == TaskState::New).map(|task| task.id),
-                );
             }
             Object::Task(task) => self.on_task(event, task, store),
             Object::Node(node) if event.is_removal() => {
@@ -331,7 +333,8 @@ impl Allocator {
     fn allocate_service(&mut self, draft: &mut Draft<'_>, id: ServiceId) {
         let Some(service) = draft.service(id).cloned() else { return };
         let wanted = virtual_networks(draft, &service);
-        if is_service_allocated(&service, &wanted) {
+        let is_inherited = self.inherited.remove(&id);
+        if is_service_allocated(&service, &wanted) && !is_inherited {
             return;
         }
         let name = &service.spec.annotations.name;
@@ -374,9 +377,6 @@ impl Allocator {
             return;
         }
         draft.update_service(id, |service| service.endpoint = endpoint);
-        let tasks = draft.tasks_of_service(id);
-        self.tasks
-            .extend(tasks.filter(|task| task.status.state == TaskState::New).map(|task| task.id));
     }
 
     fn allocate_task(&mut self, draft: &mut Draft<'_>, task: &Rc<Task>) {

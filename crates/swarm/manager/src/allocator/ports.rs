@@ -21,6 +21,11 @@ fn in_mesh(port: &PortConfig) -> bool {
     port.publish_mode == PublishMode::Ingress
 }
 
+/// Whether the allocator is to choose the port's number.
+pub(super) fn is_dynamic(port: &PortConfig) -> bool {
+    in_mesh(port) && port.published_port == 0
+}
+
 impl Ports {
     /// Ports of a service as they were allocated.
     pub(crate) fn restore(&mut self, ports: &[PortConfig]) {
@@ -34,32 +39,29 @@ impl Ports {
         }
     }
 
-    /// The service's ports with every published port filled in; what it had before is given
-    /// back or kept. `None` if one is taken: then nothing changes.
+    /// The service's ports with every published port filled in, one after the other. `None` if one
+    /// is taken, even by a dynamic port before it. A dynamic number is used up also then.
     pub(crate) fn allocate(&mut self, service: &Service) -> Option<Vec<PortConfig>> {
         let had = service.endpoint.as_ref().map_or(&[][..], |endpoint| &endpoint.ports);
-        let mut trial = self.clone();
-        trial.release(had);
-        let mut ports = service.spec.endpoint.ports.clone();
-        for port in ports.iter().filter(|port| in_mesh(port) && port.published_port != 0) {
-            if !trial.used.insert((port.protocol, port.published_port)) {
+        self.release(had);
+        let mut ports = Vec::new();
+        for port in reconciled(&service.spec.endpoint.ports, had) {
+            let Some(published_port) = self.take(&port) else {
+                self.release(&ports);
+                self.restore(had);
                 return None;
-            }
+            };
+            ports.push(PortConfig { published_port, ..port });
         }
-        for port in ports.iter_mut().filter(|port| in_mesh(port) && port.published_port == 0) {
-            port.published_port = trial.keep(port, had).or_else(|| trial.dynamic(port))?;
-        }
-        *self = trial;
         Some(ports)
     }
 
-    /// A dynamic port stays with its name, protocol and target.
-    fn keep(&mut self, port: &PortConfig, had: &[PortConfig]) -> Option<u16> {
-        had.iter()
-            .filter(|old| in_mesh(old) && old.name == port.name)
-            .filter(|old| old.protocol == port.protocol && old.target_port == port.target_port)
-            .map(|old| old.published_port)
-            .find(|published| self.used.insert((port.protocol, *published)))
+    fn take(&mut self, port: &PortConfig) -> Option<u16> {
+        if is_dynamic(port) {
+            return self.dynamic(port);
+        }
+        let is_free = !in_mesh(port) || self.used.insert((port.protocol, port.published_port));
+        is_free.then_some(port.published_port)
     }
 
     fn dynamic(&mut self, port: &PortConfig) -> Option<u16> {
@@ -82,17 +84,25 @@ fn taken(ports: &[PortConfig]) -> impl Iterator<Item = (Protocol, u16)> {
         .map(|port| (port.protocol, port.published_port))
 }
 
-/// Whether the ports held are the ones asked for.
+/// The ports that are to be allocated. Only while their number stays the same, a dynamic one keeps
+/// what it held, and then stands behind the others (`reconcilePortConfigs`).
+fn reconciled(asked: &[PortConfig], held: &[PortConfig]) -> Vec<PortConfig> {
+    if asked.len() != held.len() {
+        return asked.to_vec();
+    }
+    let (dynamic, mut ports): (Vec<_>, Vec<_>) = asked.iter().cloned().partition(is_dynamic);
+    for port in dynamic {
+        let is_its_own = |old: &&PortConfig| {
+            PortConfig { published_port: 0, ..(*old).clone() } == port && !ports.contains(old)
+        };
+        let kept = held.iter().find(is_its_own).cloned();
+        ports.push(kept.unwrap_or(port));
+    }
+    ports
+}
+
+/// Whether the ports held are the ones asked for, in any order.
 pub(crate) fn satisfied(asked: &[PortConfig], held: &[PortConfig]) -> bool {
-    asked.len() == held.len()
-        && asked.iter().zip(held).all(|(ask, have)| {
-            let published = if in_mesh(ask) && ask.published_port == 0 {
-                have.published_port != 0
-            } else {
-                ask.published_port == have.published_port
-            };
-            published
-                && PortConfig { published_port: 0, ..ask.clone() }
-                    == PortConfig { published_port: 0, ..have.clone() }
-        })
+    let is_held = |port: &PortConfig| held.contains(port) && !is_dynamic(port);
+    asked.len() == held.len() && reconciled(asked, held).iter().all(is_held)
 }
