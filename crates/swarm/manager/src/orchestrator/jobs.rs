@@ -88,6 +88,23 @@ impl Jobs {
     }
 }
 
+/// A new leader shuts down the tasks of global jobs on unavailable nodes, also finished ones
+/// (SwarmKit `FixTask`).
+pub(super) fn shut_down_stranded(draft: &mut Draft<'_>) {
+    let mut stranded = Vec::new();
+    for job in draft.services().filter(|service| service.spec.mode == ServiceMode::GlobalJob) {
+        for task in draft.tasks_of_service(job.id) {
+            let node = task.node_id.and_then(|id| draft.node(id));
+            if task.desired_state <= TaskState::Complete && invalid_node(node) {
+                stranded.push(task.id);
+            }
+        }
+    }
+    for id in stranded {
+        set_desired(draft, id, TaskState::Shutdown, Source::Jobs);
+    }
+}
+
 fn iteration(service: &Service) -> u64 {
     service.job_status.as_ref().map_or(0, |status| status.job_iteration)
 }

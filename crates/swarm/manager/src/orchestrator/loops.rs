@@ -47,6 +47,7 @@ impl Loops {
         };
         if enabled.orchestrators {
             taskinit::check_tasks(draft, &mut this.restart, &mut this.replicated, &mut this.global);
+            super::jobs::shut_down_stranded(draft);
         }
         this
     }
