@@ -42,6 +42,10 @@ impl Agent {
         engine.provide_network(network, self.lb_address(id), now, rng)
     }
 
+    fn is_ingress(&self, id: NetworkId) -> bool {
+        self.networks.get(&id).is_some_and(|network| network.spec.ingress)
+    }
+
     /// Brings the ingress network, and takes away the networks that nobody uses any more.
     pub(super) fn keep_networks(&mut self, engine: &mut Engine, now: Timestamp, rng: &mut Streams) {
         if !self.informed {
@@ -54,8 +58,7 @@ impl Agent {
             .map(|attachment| attachment.network)
             .collect();
         for id in &attached {
-            let ingress = self.networks.get(id).is_some_and(|network| network.spec.ingress);
-            if ingress || engine.is_network_used(id.as_str()) {
+            if self.is_ingress(*id) || engine.is_network_used(id.as_str()) {
                 // A refusal shows when a task needs the network.
                 let _refused = self.bring_network(*id, engine, now, rng);
             }
@@ -66,9 +69,14 @@ impl Agent {
             };
             let living = self.workers.values().filter(|worker| !worker.has_ended());
             let mut wanted = living.flat_map(|worker| &worker.task.networks);
-            let ingress = self.networks.get(&network).is_some_and(|n| n.spec.ingress)
-                && attached.contains(&network);
-            if !ingress && !wanted.any(|on| on.network == network) {
+            let is_ingress = self.is_ingress(network);
+            if is_ingress && attached.contains(&network) || wanted.any(|on| on.network == network) {
+                continue;
+            }
+            // A successor may have the same name, so it never finds the old network.
+            if is_ingress && !attached.iter().any(|other| self.is_ingress(*other)) {
+                engine.drop_ingress_soon(id, now);
+            } else {
                 engine.drop_network(&id, now);
             }
         }

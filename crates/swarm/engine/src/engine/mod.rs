@@ -205,6 +205,8 @@ pub(crate) enum Job {
     RemoveLater { call: u64, id: ContainerId },
     /// An agent that has ended still stops a container.
     StopLater { call: u64, id: ContainerId },
+    /// The teardown of a swarm's network ends.
+    DropNetwork { id: String },
 }
 
 /// A machine's engine.
@@ -541,6 +543,9 @@ impl Engine {
                 let (container, signal) = (id.to_string(), String::new());
                 let request = Request::ContainerStop { container, timeout_s: None, signal };
                 self.handle(call, request, now, rng);
+            }
+            Job::DropNetwork { id } => {
+                self.drop_network(&id, now);
             }
             Job::DaemonUp => self.daemon_up(now, rng),
             Job::RemoveLater { call, id } => self.remove_when_ended(call, id, now, rng),

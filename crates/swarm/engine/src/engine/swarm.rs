@@ -14,6 +14,8 @@ use sim::Streams;
 
 /// The network namespace in which a node balances the connections of the routing mesh.
 const SANDBOX: &str = "ingress-sbox";
+/// How long a node takes to tear the ingress network down (engine 28.5.2).
+const TEARDOWN_US: u64 = 300_000;
 
 impl Engine {
     /// Makes the container of a task; answered to `call` like `docker create`.
@@ -139,6 +141,11 @@ impl Engine {
         self.unplug_ingress_sandbox();
         self.leave_swarm_networks(now);
         self.changed();
+    }
+
+    /// Begins to tear down the ingress network, which can be inspected for a moment longer.
+    pub(crate) fn drop_ingress_soon(&mut self, id: String, now: Timestamp) {
+        self.after(now, TEARDOWN_US, Job::DropNetwork { id });
     }
 
     /// Whether the network of this name is the routing mesh's, which may have any name.
