@@ -208,6 +208,8 @@ impl Agent {
                 self.registered(session, node, managers, now);
             }
             ToAgent::Heartbeat { period_ms } => self.beat_answered(period_ms, now),
+            // They belong to a session that the agent has given up, whose call was stalled.
+            ToAgent::Assignments(_) if !self.is_registered() => {}
             ToAgent::Assignments(assignments) => self.assign(assignments, now),
             ToAgent::Refused { .. } => self.session_failed(now, rng),
             ToAgent::Attached { request, result } => {

@@ -132,6 +132,14 @@ impl Table {
         }
     }
 
+    /// Lets the manager answer again, and waits until the agent has a session.
+    fn reconnect(&mut self) {
+        self.answers = true;
+        while !self.agent.is_registered() {
+            self.run_ms(10);
+        }
+    }
+
     fn tell(&mut self, message: ToAgent) {
         let Bench { engine, rng, now, .. } = &mut self.bench;
         self.agent.handle(message, engine, *now, rng);
@@ -428,8 +436,7 @@ fn a_daemon_that_is_asked_to_end_gives_up_its_tasks() {
         one.desired_state = TaskState::Shutdown;
     }
     table.tasks = tasks.into();
-    table.answers = true;
-    table.assign_all();
+    table.reconnect();
     table.run_ms(1_900);
     assert_eq!(table.status('u').state, TaskState::Shutdown);
     assert_eq!(table.status('t').state, TaskState::Running, "gossip comes first all the same");
@@ -442,8 +449,7 @@ fn a_quick_restart_shows_how_the_containers_ended() {
     let (mut table, tasks) = two_tasks();
     restart(&mut table);
     table.tasks = tasks.into();
-    table.answers = true;
-    table.assign_all();
+    table.reconnect();
     table.run_ms(100);
     assert_eq!(table.status('t').state, TaskState::Complete);
     let gone = table.status('u');
