@@ -385,8 +385,10 @@ impl Agent {
         for worker in self.workers.take() {
             let Ok(container) = engine.find(&worker.task.name()) else { continue };
             if controller::has_service_binding(&worker.task, &self.networks) {
-                let call = self.new_call(Purpose::Nothing);
-                engine.stop_later(call, container, controller::CONVERGE_US, now);
+                let stop = self.new_call(Purpose::Nothing);
+                let removal = self.new_call(Purpose::Nothing);
+                engine.stop_later(stop, container, controller::CONVERGE_US, now);
+                engine.remove_later(removal, container, controller::CONVERGE_US, now);
             } else {
                 let container = container.to_string();
                 let request =
