@@ -578,10 +578,20 @@ pub fn seen(desk: &Desk) -> u64 {
         number.add(&machine.name);
         for block in &terminal.blocks {
             number.add(&block.command);
-            block.lines.iter().for_each(|line| number.add(&line.text));
+            for line in &block.lines {
+                if !line.note.as_deref().is_some_and(is_newer_note) {
+                    number.add(&line.text);
+                }
+            }
         }
     }
     number.get()
+}
+
+/// Whether earlier releases gave the same answer without this note. If its row counted, their works
+/// would seem to end otherwise, and a teacher would read a remark about each.
+fn is_newer_note(note: &api::Note) -> bool {
+    [api::note!("note.docker.update-pins"), api::note!("note.net.hidden-task")].contains(note)
 }
 
 /// What was typed as a shell script: each command under the machine it was typed on, what it
