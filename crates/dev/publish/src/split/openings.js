@@ -10,12 +10,14 @@ const bindings = readFileSync(join(__dirname, "bindings.js"), "utf8");
 // The clock is no real one, so that the same source gives the same parts on every machine.
 let clock = 0;
 let tick;
+let hasLaterTexts;
 globalThis.host = {
   post() {},
   now: () => (clock += tick),
   // What waits for the whole program must not be taken for an opening.
   isWhole: () => false,
   file(path) {
+    if (!hasLaterTexts && path.endsWith(".later.txt")) return undefined;
     try { return readFileSync(join(page, path), "utf8"); } catch { return undefined; }
   },
   failed: console.error,
@@ -30,6 +32,10 @@ for (;;) {
   const simulator = new Function(bindings + "\nreturn wasm_bindgen;")();
   const { memory } = simulator.initSync({ module: program });
   tick = 0.25;
+  // A first answer may want a text that the line has not brought, and then runs other code too.
+  hasLaterTexts = false;
+  if (!openings.length) simulator.play_opening(0);
+  hasLaterTexts = true;
   const need = simulator.play_opening(openings.length);
   if (need === undefined) break;
   // A slow processor stops in the middle of a command and copies the lab, which runs other code.
