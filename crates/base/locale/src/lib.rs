@@ -141,12 +141,12 @@ impl Display for Text {
 }
 
 /// Whether a key belongs to "Por quê?", to the coach's rarer advice, to a lesson's errors, to the
-/// course's search, to the tools for authors or to a program outside the page. No first answer
-/// needs one of these, so a published page has them in [`later_file`], which is fetched when one is
-/// needed.
+/// course's search, to the way back, to the tools for authors or to a program outside the page. No
+/// first answer needs one of these, so a published page has them in [`later_file`], which is
+/// fetched when one is needed.
 #[must_use]
 pub fn comes_later(key: &str) -> bool {
-    const GROUPS: [&str; 22] = [
+    const GROUPS: [&str; 24] = [
         "advice",
         "class",
         "coach.argument",
@@ -154,6 +154,7 @@ pub fn comes_later(key: &str) -> bool {
         "coach.misread",
         "coach.slip",
         "coach.waiting",
+        "coach.weaker",
         "draft",
         "embed",
         "enxame",
@@ -168,6 +169,7 @@ pub fn comes_later(key: &str) -> bool {
         "scorm",
         "topics",
         "translation",
+        "way-back",
         "why",
     ];
     GROUPS.iter().any(|group| key.strip_prefix(group).is_some_and(|rest| rest.starts_with('.')))
