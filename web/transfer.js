@@ -79,17 +79,34 @@
     return new Response(body, { headers: answer.headers });
   }
 
-  /** @param {Download} file @param {Progress} progress */
-  async function* piecesOf(file, { onPercent, onNearEnd }) {
-    const reader = (await open(file.path)).body?.getReader();
-    let length = 0;
-    for (let piece = await reader?.read(); piece?.value; piece = await reader?.read()) {
-      length += piece.value.length;
-      onPercent?.(Math.min(99, Math.floor(100 * length / (file.bytes || Infinity))));
-      if (length > file.bytes - LEAD_BYTES) onNearEnd?.();
+  /** @param {ReadableStream<Bytes>} stream */
+  async function* readAll(stream) {
+    const reader = stream.getReader();
+    for (let piece = await reader.read(); !piece.done; piece = await reader.read()) {
       yield piece.value;
     }
+  }
+
+  /** @param {ReadableStream<Bytes>} stream @param {Download} file @param {Progress} progress */
+  async function watch(stream, file, { onPercent, onNearEnd }) {
+    let length = 0;
+    for await (const piece of readAll(stream)) {
+      length += piece.length;
+      onPercent?.(Math.min(99, Math.floor(100 * length / (file.bytes || Infinity))));
+      if (length > file.bytes - LEAD_BYTES) onNearEnd?.();
+    }
     onNearEnd?.();
+  }
+
+  // A fast line brings a file sooner than it is unpacked. So the progress has a reader of its own,
+  // and the next download need not wait for the processor.
+  /** @param {Download} file @param {Progress} progress */
+  async function* piecesOf(file, progress) {
+    const { body } = await open(file.path);
+    if (!body) return;
+    const [watched, pieces] = body.tee();
+    watch(watched, file, progress).catch(() => { /* The other reader gets the same error. */ });
+    yield* readAll(pieces);
   }
 
   /** @param {Bytes[]} pieces */
