@@ -146,7 +146,7 @@ fn main() -> Result<()> {
     )?;
     press(&journey, "×1")?;
     let rows = figures(&journey, ENTER_TO_TEXT, &json!(["docker node ls"]))?;
-    say("Enter to text, 9 machines, 100 tasks", &rows, "16 ms");
+    say("Enter to text, 9 machines, 100 tasks", &rows, "33 ms, two frames");
 
     press(&journey, "×10")?;
     run(&journey, "docker service update -d --force web")?;
