@@ -51,8 +51,8 @@ pub fn is_followed(desk: &Desk) -> bool {
     })
 }
 
-/// When the last `sleep` of the running lines can end. One in a loop counts once, and an endless one
-/// does not count.
+/// When the last `sleep` of the running lines can end. One in a loop counts once, and an endless
+/// one does not count.
 #[must_use]
 pub fn end_of_sleep(desk: &Desk) -> Option<Timestamp> {
     let running = desk.view().machines.iter().filter_map(|machine| desk.running(&machine.name));
