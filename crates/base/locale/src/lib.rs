@@ -141,8 +141,8 @@ impl Display for Text {
 }
 
 /// Whether a key belongs to "Por quê?", to the coach's rarer advice, to a lesson's errors, to the
-/// course's search, to the way back, to the tools for authors or to a program outside the page. No
-/// first answer needs one of these, so a published page has them in [`later_file`], which is
+/// course's search, to the way back, to the tools for authors or to a program outside the page. A
+/// first answer rarely needs one of these, so a published page has them in [`later_file`], which is
 /// fetched when one is needed.
 #[must_use]
 pub fn comes_later(key: &str) -> bool {

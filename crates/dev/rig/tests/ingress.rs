@@ -29,7 +29,7 @@ fn pick<'a>(draws: &mut Stream, all: &[&'a str]) -> &'a str {
     all[draws.next_u32() as usize % all.len()]
 }
 
-/// A transcript in which the ingress network is made anew, as `NAME`.
+/// A transcript that replaces the ingress network. `NAME` stands for the new network's name.
 fn history(seed: u64) -> String {
     let mut draws = Stream::new(seed, "ingress");
     let release = pick(&mut draws, &api::Release::ALL.map(api::Release::name));

@@ -188,7 +188,7 @@ impl Node {
         }
     }
 
-    /// Writes the folder anew, without the parts that stay `missing`.
+    /// Writes the state's files again, except those in `missing`, which somebody has removed.
     fn write_state_files(&mut self, cx: &mut dyn World, missing: &[Part]) {
         let now = cx.now();
         let state = self.swarm.clone().and_then(SwarmNode::at_rest).map(Rc::new);

@@ -73,7 +73,7 @@ impl Agent {
             if is_ingress && attached.contains(&network) || wanted.any(|on| on.network == network) {
                 continue;
             }
-            // A successor may have the same name, so it never finds the old network.
+            // A new ingress network may have the same name, so the old one then goes at once.
             if is_ingress && !attached.iter().any(|other| self.is_ingress(*other)) {
                 engine.drop_ingress_soon(id, now);
             } else {

@@ -1,8 +1,8 @@
 //! The tasks of one agent. Most of them rest, so an event costs only as much as the tasks that it
 //! wakes.
 //!
-//! **Invariant:** a task is either awake, or listed under its container and its timer. Whoever
-//! changes a task wakes it.
+//! **Invariant:** each task is in `awake`, or it rests. A resting task stands in `by_container` if
+//! it has a container, and in `timers` if it has a timer. Every change of a task wakes it first.
 
 use super::worker::Worker;
 use api::{ContainerId, TaskId, Timestamp};

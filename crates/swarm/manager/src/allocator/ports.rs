@@ -40,7 +40,7 @@ impl Ports {
     }
 
     /// The service's ports with every published port filled in, one after the other. `None` if one
-    /// is taken, even by a dynamic port before it. A dynamic number is used up also then.
+    /// is taken, even by a dynamic port before it. A failed try still uses up its numbers.
     pub(crate) fn allocate(&mut self, service: &Service) -> Option<Vec<PortConfig>> {
         let had = service.endpoint.as_ref().map_or(&[][..], |endpoint| &endpoint.ports);
         self.release(had);
@@ -84,8 +84,8 @@ fn taken(ports: &[PortConfig]) -> impl Iterator<Item = (Protocol, u16)> {
         .map(|port| (port.protocol, port.published_port))
 }
 
-/// The ports that are to be allocated. Only while their number stays the same, a dynamic one keeps
-/// what it held, and then stands behind the others (`reconcilePortConfigs`).
+/// The ports that are to be allocated. If there are as many as before, each dynamic port keeps
+/// its number and moves behind the others (`reconcilePortConfigs`).
 fn reconciled(asked: &[PortConfig], held: &[PortConfig]) -> Vec<PortConfig> {
     if asked.len() != held.len() {
         return asked.to_vec();
