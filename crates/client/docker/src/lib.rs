@@ -25,8 +25,8 @@
 //! Help is compared with that of the real clients, so a flag that one of them lacks says `since` or
 //! `until`. A flag that is only stored is `noted`.
 //!
-//! - **A flag of services** stands in `service/create_flags.rs` and `update_flags.rs`. `options.rs`
-//!   and `update_spec.rs` read it into the spec. The compiler and `service/tests.rs` then name its
+//! - **A flag of services** stands in `service/flags.rs`. `options.rs` and `update_spec.rs` read it
+//!   into the spec, if that has a field for it. The compiler and `service/tests.rs` then name its
 //!   way to the container (the engine's `agent/spec.rs`), its key in stack files
 //!   (`stack/convert.rs`), what `inspect` shows (`format/inspect.rs`) and what `--format` knows
 //!   (`types/swarm.rs` of `template`). `stack/config.rs` of the crate `compose` prints its key.

@@ -10,7 +10,7 @@ pub(crate) const COMMAND: Command = Command {
     usage: "[OPTIONS] IMAGE [COMMAND] [ARG...]",
     short: "Create a new service",
     args: Args::AtLeast(1),
-    flags: super::create_flags::FLAGS,
+    flags: super::flags::CREATE,
     interspersed: false,
     start,
     ..COMMAND_DEFAULTS

@@ -1,7 +1,7 @@
 //! `docker service`: one file a command.
 
 pub(crate) mod create;
-pub(crate) mod create_flags;
+mod flags;
 pub(crate) mod inspect;
 pub(crate) mod logs;
 pub(crate) mod ls;
@@ -17,6 +17,5 @@ pub(crate) mod tasks;
 #[cfg(test)]
 mod tests;
 pub(crate) mod update;
-pub(crate) mod update_flags;
 pub(crate) mod update_spec;
 pub(crate) mod updaters;

@@ -1,6 +1,6 @@
 //! The places that a new flag of services must reach and that the compiler does not name.
 
-use super::{create_flags, update_flags};
+use super::flags::{CREATE, UPDATE};
 use crate::format::inspect;
 use api::{
     ContainerSpec, DnsConfig, EndpointSpec, FailureAction, FileReference, GenericResource,
@@ -219,11 +219,11 @@ fn format_knows_each_field_that_inspect_shows() {
 fn update_can_change_what_create_sets() {
     // Docker has these for `create` alone.
     const FIXED: [&str; 3] = ["env-file", "mode", "name"];
-    for flag in create_flags::FLAGS.iter().filter(|flag| !FIXED.contains(&flag.long)) {
+    for flag in CREATE.iter().filter(|flag| !FIXED.contains(&flag.long)) {
         let names = [flag.long.to_owned(), format!("{}-add", flag.long)];
         assert!(
-            update_flags::FLAGS.iter().any(|other| names.iter().any(|name| name == other.long)),
-            "service update lacks --{}: declare it in update_flags.rs and read it in \
+            UPDATE.iter().any(|other| names.iter().any(|name| name == other.long)),
+            "service update lacks --{}: declare it in flags.rs and read it in \
              update_spec.rs",
             flag.long
         );

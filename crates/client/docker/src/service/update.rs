@@ -11,7 +11,7 @@ pub(crate) const COMMAND: Command = Command {
     usage: "[OPTIONS] SERVICE",
     short: "Update a service",
     args: Args::Exactly(1),
-    flags: super::update_flags::FLAGS,
+    flags: super::flags::UPDATE,
     start,
     ..COMMAND_DEFAULTS
 };
