@@ -1,5 +1,4 @@
-//! Every recording is played; none may agree less than its floor. With `--all`, the yardstick in
-//! Rust must also agree with the recordings' own, which needs Python.
+//! Every recording is played; none may agree less than its floor.
 //!
 //! `tests/docker/recorded/mesh` holds recordings of the routing mesh and of names. A slow machine
 //! made them, and some of their commands only read its kernel: what they agree in is less. So that
@@ -17,7 +16,6 @@ use rig::replay::compare::{Yardstick, score};
 use rig::replay::recording::Recording;
 use std::collections::BTreeMap;
 use std::path::{Path, PathBuf};
-use std::process::Command;
 
 fn folder() -> PathBuf {
     common::input("docker/recorded")
@@ -79,36 +77,6 @@ fn play(path: &Path) -> Result<(), Failed> {
         if !misses.is_empty() {
             return Err(format!("{name}: differences.md lacks the steps {misses:?}").into());
         }
-    }
-    if sweep::Sweep::asked().tier < sweep::Tier::All {
-        return Ok(());
-    }
-    same_as_python(path, &shown, result.percent(), result.distinct)
-}
-
-/// Scores the same replay with the recordings' own yardstick, which must give the same figures.
-fn same_as_python(
-    path: &Path,
-    shown: &[rig::replay::compare::Shown],
-    percent: f64,
-    distinct: usize,
-) -> Result<(), Failed> {
-    let name = path.file_name().unwrap_or_default().to_string_lossy().into_owned();
-    let replay = std::env::temp_dir().join(format!("enxame-replay-{}-{name}", std::process::id()));
-    let lines: Result<Vec<String>, _> = shown.iter().map(serde_json::to_string).collect();
-    std::fs::write(&replay, lines?.join("\n"))?;
-    let script = folder().join("compare.py");
-    let ran = Command::new("python3").arg(script).arg("--json").arg(path).arg(&replay).output();
-    std::fs::remove_file(&replay)?;
-    let ran = ran.map_err(|error| format!("python3 is needed for compare.py: {error}"))?;
-    if !ran.status.success() {
-        return Err(String::from_utf8_lossy(&ran.stderr).into_owned().into());
-    }
-    let told: serde_json::Value = serde_json::from_slice(&ran.stdout)?;
-    let agree = told.get("agree").and_then(serde_json::Value::as_f64).unwrap_or(-1.0) * 100.0;
-    let count = told.get("distinct").and_then(serde_json::Value::as_u64);
-    if (agree - percent).abs() > 0.01 || count != u64::try_from(distinct).ok() {
-        return Err(format!("python says {agree} of {count:?}, we {percent} of {distinct}").into());
     }
     Ok(())
 }

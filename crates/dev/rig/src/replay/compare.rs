@@ -1,8 +1,8 @@
-//! Compares replayed screens with recorded ones, by the rules of the recordings' `compare.py`.
+//! Compares replayed screens with recorded ones.
 //!
 //! Generated values become placeholders, wrapped lines are joined, and the rows of a table are
-//! sorted, each with its history. A test runs both implementations over one replay and demands the
-//! same score.
+//! sorted, each with its history. A command that is repeated on one machine within a section counts
+//! once, with the share of its repetitions that agree.
 
 use crate::replay::recording::{Recording, Step};
 use regex::{Captures, Regex};
