@@ -1,6 +1,6 @@
 //! The tests of the scripts that run without the program: `web/embed.js` in a course's page,
 //! `web/sw.js` and `web/worker.js`. The tests are `tests/page/*/*.test.js`, and need only node.
-//! TypeScript checks the scripts that `web/tsconfig*.json` name.
+//! TypeScript checks every script in `web`, except those that `web/tsconfig.json` excludes.
 
 use std::fs;
 use std::path::PathBuf;
