@@ -1,7 +1,7 @@
 //! Generated cases: the name of the ingress network changes nothing but that name.
 
 use anyhow::Result;
-use sim::Stream;
+use dice::Dice;
 
 /// The names have one length, so that tables keep their widths. They sort before and after `loja`.
 const USUAL: &str = "ingress";
@@ -25,17 +25,13 @@ const LINES: [&str; 12] = [
     "echo y | docker network rm NAME",
 ];
 
-fn pick<'a>(draws: &mut Stream, all: &[&'a str]) -> &'a str {
-    all[draws.next_u32() as usize % all.len()]
-}
-
 /// A transcript that replaces the ingress network. `NAME` stands for the new network's name.
 fn history(seed: u64) -> String {
-    let mut draws = Stream::new(seed, "ingress");
-    let release = pick(&mut draws, &api::Release::ALL.map(api::Release::name));
-    let first = pick(&mut draws, &CREATIONS);
-    let second = pick(&mut draws, &["", "--network loja"]);
-    let role = pick(&mut draws, &["manager", "worker"]);
+    let mut dice = Dice::new(seed);
+    let release = dice.pick(&api::Release::ALL.map(api::Release::name));
+    let first = dice.pick(&CREATIONS);
+    let second = dice.pick(&["", "--network loja"]);
+    let role = dice.pick(&["manager", "worker"]);
     let mut text = format!(
         "@lab managers=1 workers=1 seed={seed} docker={release}
 node1$ echo y | docker network rm ingress > /dev/null; sleep 5
@@ -48,7 +44,7 @@ node1$ B=$(docker inspect $task | grep -o '10.0.[0-9.]*/24' | sed -n 2p | cut -d
 "
     );
     for _ in 0..MOVES {
-        text += &format!("node1$ {}\n", pick(&mut draws, &LINES));
+        text += &format!("node1$ {}\n", dice.pick(&LINES));
     }
     text
 }

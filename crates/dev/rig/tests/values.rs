@@ -4,6 +4,7 @@
 #![allow(clippy::unwrap_used, reason = "a test says what went wrong by failing")]
 
 use api::{ClusterSpec, Request, ServiceMode, ServiceSpec, Timestamp};
+use dice::Dice;
 // The crate `bench` has compiled the code of a save. A test that names it reuses that code.
 use ::bench as _;
 use cases::selftest;
@@ -21,16 +22,6 @@ enum Input {
     Pass(u64),
 }
 
-/// Draws of its own, so that a change of the lab's does not change the inputs.
-struct Draws(u64);
-
-impl Draws {
-    fn below(&mut self, end: u64) -> u64 {
-        self.0 = self.0.wrapping_mul(6_364_136_223_846_793_005).wrapping_add(1_442_695_040_888_963);
-        (self.0 >> 33) % end
-    }
-}
-
 fn service(name: &str, replicas: u64) -> Request {
     let mut spec = ServiceSpec::default();
     name.clone_into(&mut spec.annotations_mut().name);
@@ -39,7 +30,7 @@ fn service(name: &str, replicas: u64) -> Request {
     Request::ServiceCreate { spec: Box::new(spec), query_registry: true }
 }
 
-fn draw(draws: &mut Draws, number: usize) -> Input {
+fn draw(draws: &mut Dice, number: usize) -> Input {
     let machine = u32::try_from(draws.below(5)).unwrap_or(0);
     let name = format!("node{}", machine + 1);
     let machine = Machine(machine);
@@ -87,7 +78,7 @@ fn reload(lab: &Lab) -> Lab {
 fn a_save_of_any_reached_state_loads_to_an_equal_one() {
     for seed in sweep::sample(2, 1..=SEEDS) {
         let mut lab = start(seed);
-        let mut draws = Draws(seed);
+        let mut draws = Dice::new(seed);
         for number in 1..=INPUTS {
             let input = draw(&mut draws, number);
             apply(&mut lab, &input);
@@ -100,7 +91,7 @@ fn a_save_of_any_reached_state_loads_to_an_equal_one() {
 fn replaying_the_inputs_reaches_an_equal_state() {
     for seed in sweep::sample(2, 1..=SEEDS) {
         let mut lab = start(seed);
-        let mut draws = Draws(seed);
+        let mut draws = Dice::new(seed);
         let mut log = Vec::new();
         for number in 1..=INPUTS {
             let input = draw(&mut draws, number);

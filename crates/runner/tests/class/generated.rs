@@ -4,6 +4,7 @@
 use crate::systems::System;
 use crate::{File, LESSON, Sitting, counted, second_version, sheet_rows};
 use author::class::{Decimal, Report};
+use dice::Dice;
 use lesson::work::{Student, Work};
 
 /// So few names give most classes some namesakes.
@@ -17,31 +18,10 @@ fn steps_of(text: &str) -> usize {
     text.matches("```check").count()
 }
 
-struct Dice {
-    state: u64,
-}
-
-impl Dice {
-    fn below(&mut self, limit: usize) -> usize {
-        self.state = share::fnv(&self.state.to_le_bytes());
-        usize::try_from(self.state >> 33).unwrap() % limit
-    }
-
-    fn pick<T: Clone>(&mut self, all: &[T]) -> T {
-        all[self.below(all.len())].clone()
-    }
-
-    fn picture(&mut self) -> Vec<u8> {
-        let mut bytes = self.pick(&[&b"\xff\xd8\xff\xe0"[..], b"\x89PNG", b""]).to_vec();
-        bytes.resize_with(2000, || self.below(256).try_into().unwrap());
-        bytes
-    }
-
-    fn shuffle<T>(&mut self, all: &mut [T]) {
-        for place in 1..all.len() {
-            all.swap(place, self.below(place + 1));
-        }
-    }
+fn picture(dice: &mut Dice) -> Vec<u8> {
+    let mut bytes = dice.pick(&[&b"\xff\xd8\xff\xe0"[..], b"\x89PNG", b""]).to_vec();
+    bytes.resize_with(2000, || dice.index(256).try_into().unwrap());
+    bytes
 }
 
 #[derive(Clone, Copy, Debug, PartialEq)]
@@ -79,7 +59,7 @@ impl Pupil {
         };
         let text = &dice.pick(&[LESSON.into(), second_version()]);
         let sitting =
-            Sitting { text, steps: 1 + dice.below(steps_of(text)), ..Sitting::new(number) };
+            Sitting { text, steps: 1 + dice.index(steps_of(text)), ..Sitting::new(number) };
         let mut work = match conduct {
             Punctual | Unreadable => sitting.by(&typed, &key),
             Late => Sitting { minutes: 17, ..sitting }.by(&typed, &key),
@@ -104,8 +84,8 @@ impl Pupil {
         let nested = (format!("{}a.zip", self.folder), archive);
         let mut files =
             dice.pick(&[vec![renamed.clone()], vec![nested.clone()], vec![renamed, nested]]);
-        for name in ["tela.png", "vídeo"].iter().take(dice.below(3)) {
-            files.push((self.folder.clone() + name, dice.picture()));
+        for name in ["tela.png", "vídeo"].iter().take(dice.index(3)) {
+            files.push((self.folder.clone() + name, picture(dice)));
         }
         files
     }
@@ -149,7 +129,7 @@ fn downloaded(files: &[File], dice: &mut Dice) -> Report {
     dice.shuffle(&mut names);
     let (mut packed, mut loose) = (files.to_vec(), Vec::new());
     for (name, text) in names.into_iter().zip([LESSON.into(), second_version()]) {
-        let place = if dice.below(2) == 0 { &mut packed } else { &mut loose };
+        let place = if dice.index(2) == 0 { &mut packed } else { &mut loose };
         place.push((name.into(), text.replace('\n', dice.pick(&["\n", "\r\n"])).into()));
     }
     dice.shuffle(&mut packed);
@@ -167,7 +147,7 @@ fn sorted_spreadsheet(report: &Report) -> Vec<String> {
 #[test]
 fn nobody_is_missing_and_no_order_of_files_changes_a_grade() {
     for seed in sweep::sample(20, 0..400) {
-        let mut dice = Dice { state: seed };
+        let mut dice = Dice::new(seed);
         let mut pupils = Vec::new();
         for number in 1..=8 {
             pupils.push(Pupil::new(&mut dice, number, &pupils));

@@ -14,11 +14,12 @@ mod support;
 
 use std::collections::{BTreeMap, BTreeSet};
 
+use dice::Dice;
 use raft::{
     Body, ConfChange, Config, Disk, Entry, Id, Index, Membership, Message, Payload, Raft, Refused,
     Role, Term,
 };
-use support::{Rng, seeds};
+use support::{draw, seeds};
 
 /// The application: a chain over everything applied, so equal digests mean equal histories.
 #[derive(Clone, Copy, Debug, Default, PartialEq, serde::Serialize, serde::Deserialize)]
@@ -58,7 +59,7 @@ struct Counts {
 }
 
 struct World {
-    rng: Rng,
+    rng: Dice,
     config: Config,
     machines: BTreeMap<Id, Machine>,
     letters: Vec<(Id, Id, Letter)>,
@@ -74,14 +75,14 @@ struct World {
 
 impl World {
     fn new(seed: u64) -> Self {
-        let mut rng = Rng(seed);
+        let mut rng = Dice::new(seed);
         let config = Config {
-            max_inflight: rng.pick(&[1, 2, 4, 256]).unwrap(),
-            max_entries: rng.pick(&[1, 2, 256]).unwrap(),
+            max_inflight: rng.pick(&[1, 2, 4, 256]),
+            max_entries: rng.pick(&[1, 2, 256]),
             keep_entries: rng.below(8),
             ..Config::default()
         };
-        let first = Node::bootstrap(1, "n1", config, &mut rng.draw());
+        let first = Node::bootstrap(1, "n1", config, &mut draw(&mut rng));
         let machine = Machine { raft: Some(first), disk: None, app: App::default() };
         let mut world = Self {
             rng,
@@ -187,7 +188,7 @@ impl World {
         let arrives = !self.cut.contains(&(from, to)) && self.raft(to).is_some();
         if arrives {
             let mut rng = self.rng.clone();
-            let result = self.raft(to).map(|raft| raft.step(from, letter, &mut rng.draw()));
+            let result = self.raft(to).map(|raft| raft.step(from, letter, &mut draw(&mut rng)));
             self.rng = rng;
             self.after(to, false);
             if result == Some(Err(Refused::SenderRemoved)) {
@@ -235,7 +236,7 @@ impl World {
     fn restart(&mut self, id: Id) {
         let Some(machine) = self.machines.get_mut(&id) else { return };
         if let Some(disk) = machine.disk.take() {
-            machine.raft = Some(Raft::restart(self.config, disk, &mut self.rng.draw()));
+            machine.raft = Some(Raft::restart(self.config, disk, &mut draw(&mut self.rng)));
             self.after(id, false);
         }
     }
@@ -246,7 +247,7 @@ impl World {
         }
         let mut rng = self.rng.clone();
         if let Some(raft) = self.raft(id) {
-            raft.tick(&mut rng.draw());
+            raft.tick(&mut draw(&mut rng));
         }
         self.rng = rng;
         let lose = self.rng.chance(5);
@@ -261,7 +262,7 @@ impl World {
             (ConfChange::Add { id, context: format!("n{id}") }, Some(id))
         } else {
             let members: Vec<Id> = self.ledger.membership.members.keys().copied().collect();
-            match self.rng.pick(&members) {
+            match self.rng.try_pick(&members) {
                 // a leader hands over first, see SwarmKit's role manager
                 Some(id) if id != leader => (ConfChange::Remove { id }, None),
                 _ => return,
@@ -272,7 +273,7 @@ impl World {
             && let Some(id) = fresh
         {
             self.next_id += 1;
-            let joiner = Node::new(id, self.config, &mut self.rng.draw());
+            let joiner = Node::new(id, self.config, &mut draw(&mut self.rng));
             let machine = Machine { raft: Some(joiner), disk: None, app: App::default() };
             self.machines.insert(id, machine);
         }
@@ -282,8 +283,8 @@ impl World {
     fn event(&mut self) {
         let alive = self.alive();
         let all: Vec<Id> = self.machines.keys().copied().collect();
-        let one = self.rng.pick(&alive).unwrap_or(1);
-        let leader = self.rng.pick(&self.leaders());
+        let one = self.rng.try_pick(&alive).unwrap_or(1);
+        let leader = self.rng.try_pick(&self.leaders());
         match self.rng.below(1_000) {
             0..=249 => self.tick(one),
             250..=719 => {
@@ -319,15 +320,15 @@ impl World {
             }
             880..=909 => {
                 let dead: Vec<Id> = all.iter().copied().filter(|id| !alive.contains(id)).collect();
-                self.rng.pick(&dead).into_iter().for_each(|id| self.restart(id));
+                self.rng.try_pick(&dead).into_iter().for_each(|id| self.restart(id));
             }
             910..=924 => {
-                let (from, to) = (self.rng.pick(&all).unwrap_or(1), self.rng.pick(&all));
+                let (from, to) = (self.rng.try_pick(&all).unwrap_or(1), self.rng.try_pick(&all));
                 self.cut.insert((from, to.unwrap_or(1)));
             }
             925..=939 => {
                 let cuts: Vec<_> = self.cut.iter().copied().collect();
-                self.rng.pick(&cuts).into_iter().for_each(|link| {
+                self.rng.try_pick(&cuts).into_iter().for_each(|link| {
                     self.cut.remove(&link);
                 });
             }

@@ -24,13 +24,14 @@ use share::Rc;
 use std::cell::RefCell;
 use std::collections::{BTreeMap, VecDeque};
 
+use dice::Dice;
 use raft::{
     Body, ConfChange, Config, Disk, Dropped, Entry, Id, Index, Membership, Message, Payload,
     ProgressState, Raft, Refused, Reject, Role, Snapshot, Term,
 };
 use raft_oracle::eraftpb;
 use raft_oracle::{GetEntriesContext, NO_LIMIT, RaftState, RawNode, StateRole, StorageError};
-use support::{Rng, seeds};
+use support::{draw, seeds};
 
 type Ours = Raft<u64, u64>;
 type Letter = Message<u64, u64>;
@@ -198,7 +199,7 @@ fn chain(app: u64, entry: &Entry<u64>) -> u64 {
 }
 
 impl Twin {
-    fn start(config: Config, disk: Disk<u64, u64>, store: Store, rng: &mut Rng) -> Self {
+    fn start(config: Config, disk: Disk<u64, u64>, store: Store, rng: &mut Dice) -> Self {
         let id = disk.id;
         let their_config = raft_oracle::Config {
             id,
@@ -212,7 +213,7 @@ impl Twin {
         };
         let logger = slog::Logger::root(slog::Discard, slog::o!());
         let theirs = RawNode::new(&their_config, store.clone(), &logger).unwrap();
-        let ours = Raft::restart(config, disk, &mut rng.draw());
+        let ours = Raft::restart(config, disk, &mut draw(rng));
         let snapshot = ours.disk().snapshot.clone();
         Self {
             id,
@@ -389,7 +390,7 @@ struct Counts {
 }
 
 struct Lockstep {
-    rng: Rng,
+    rng: Dice,
     config: Config,
     twins: BTreeMap<Id, Twin>,
     /// Disks of members without power.
@@ -402,14 +403,14 @@ struct Lockstep {
 
 impl Lockstep {
     fn new(seed: u64) -> Self {
-        let mut rng = Rng(seed);
+        let mut rng = Dice::new(seed);
         let config = Config {
-            max_inflight: rng.pick(&[1, 2, 3, 256]).unwrap(),
-            max_entries: rng.pick(&[1, u32::MAX]).unwrap(),
+            max_inflight: rng.pick(&[1, 2, 3, 256]),
+            max_entries: rng.pick(&[1, u32::MAX]),
             keep_entries: rng.below(6),
             ..Config::default()
         };
-        let size = rng.pick(&[1, 2, 3, 3, 3, 4, 5, 5, 7]).unwrap();
+        let size = rng.pick(&[1, 2, 3, 3, 3, 4, 5, 5, 7]);
         let mut membership = Membership::default();
         for id in 1..=size {
             membership.members.insert(id, format!("n{id}"));
@@ -469,7 +470,7 @@ impl Lockstep {
     fn deliver(&mut self, arrives: bool) {
         let links: Vec<_> = self.links.iter().filter(|(_, q)| !q.is_empty()).collect();
         let links: Vec<_> = links.into_iter().map(|(link, queue)| (*link, queue.len())).collect();
-        let Some((link, length)) = self.rng.pick(&links) else { return };
+        let Some((link, length)) = self.rng.try_pick(&links) else { return };
         // mostly in order
         let reorder = self.rng.chance(100);
         let place = if reorder { self.rng.below(length as u64) as usize } else { 0 };
@@ -487,7 +488,7 @@ impl Lockstep {
             arrives = false;
         }
         if arrives && let Some(twin) = self.twins.get_mut(&to) {
-            match twin.ours.step(from, ours, &mut self.rng.draw()) {
+            match twin.ours.step(from, ours, &mut draw(&mut self.rng)) {
                 Ok(()) => twin.theirs.step(theirs).unwrap(),
                 Err(Refused::SenderRemoved | Refused::SenderUnknown) => {}
             }
@@ -514,7 +515,7 @@ impl Lockstep {
     fn tick(&mut self, id: Id) {
         let Some(twin) = self.twins.get_mut(&id) else { return };
         twin.theirs.tick();
-        twin.ours.tick(&mut self.rng.draw());
+        twin.ours.tick(&mut draw(&mut self.rng));
         self.after(id, None);
     }
 
@@ -541,12 +542,12 @@ impl Lockstep {
         let kind = self.rng.below(8);
         let fresh = self.next_id;
         let change = if kind == 0 {
-            let Some(id) = self.rng.pick(&members) else { return };
+            let Some(id) = self.rng.try_pick(&members) else { return };
             ConfChange::UpdateAddr { id, context: format!("moved{fresh}") }
         } else if members.len() < 3 || (members.len() < 7 && kind < 5) {
             ConfChange::Add { id: fresh, context: format!("n{fresh}") }
         } else {
-            let Some(id) = self.rng.pick(&members) else { return };
+            let Some(id) = self.rng.try_pick(&members) else { return };
             ConfChange::Remove { id }
         };
         if twin.ours.propose_conf_change(change.clone()).is_err() {
@@ -579,14 +580,14 @@ impl Lockstep {
     fn event(&mut self) {
         self.counts.events += 1;
         let alive: Vec<Id> = self.twins.keys().copied().collect();
-        let Some(one) = self.rng.pick(&alive) else {
+        let Some(one) = self.rng.try_pick(&alive) else {
             let down: Vec<Id> = self.down.keys().copied().collect();
-            self.rng.pick(&down).into_iter().for_each(|id| self.restart(id));
+            self.rng.try_pick(&down).into_iter().for_each(|id| self.restart(id));
             return;
         };
         let leads = |id: &&Id| self.twins.get(*id).is_some_and(|twin| twin.ours.is_leader());
         let leaders: Vec<Id> = alive.iter().filter(leads).copied().collect();
-        let leader = self.rng.pick(&leaders).unwrap_or(one);
+        let leader = self.rng.try_pick(&leaders).unwrap_or(one);
         match self.rng.below(1_000) {
             0..=99 => self.tick(one),
             100..=209 => alive.into_iter().for_each(|id| self.tick(id)),
@@ -600,7 +601,7 @@ impl Lockstep {
             }
             880..=919 => {
                 let down: Vec<Id> = self.down.keys().copied().collect();
-                self.rng.pick(&down).into_iter().for_each(|id| self.restart(id));
+                self.rng.try_pick(&down).into_iter().for_each(|id| self.restart(id));
             }
             920..=944 => self.change_membership(leader),
             945..=954 => {
@@ -618,7 +619,7 @@ impl Lockstep {
                     && twin.ours.promotable()
                 {
                     twin.theirs.campaign().unwrap();
-                    twin.ours.campaign(&mut self.rng.draw());
+                    twin.ours.campaign(&mut draw(&mut self.rng));
                     self.after(one, None);
                 }
             }

@@ -2,6 +2,7 @@
 
 use super::{line_of, rewrite};
 use crate::Dialect;
+use dice::Dice;
 use serde_json::{Value, json};
 
 const DIALECTS: [Dialect; 2] = [Dialect::Stack, Dialect::Stack29];
@@ -87,43 +88,33 @@ fn lines_are_found_through_aliases_and_merges() {
     }
 }
 
-struct Dice(u64);
-
-impl Dice {
-    fn below(&mut self, limit: usize) -> usize {
-        self.0 = self.0.wrapping_mul(6_364_136_223_846_793_005).wrapping_add(1);
-        (self.0 >> 33) as usize % limit.max(1)
-    }
-
-    fn change(&mut self, value: &mut Value, top: bool) {
-        let new =
-            json!([null, 1.5, "", "no", "é, #: '", "p\nq\n", {}, [], {"k": [{"l": 1}]}, ["x"]]);
-        let (new, act) = (new[self.below(10)].clone(), self.below(8));
-        let size = super::parts(value).len();
-        let at = self.below(size);
-        match (value, act) {
-            (Value::Object(map), 0) if size > 1 => {
-                map.shift_remove(&map.keys().nth(at).unwrap().clone());
-            }
-            (Value::Object(map), 3..) if size > 0 => {
-                self.change(map.values_mut().nth(at).unwrap(), false)
-            }
-            (Value::Object(map), _) if top || act == 1 => drop(map.insert(format!("k{at}"), new)),
-            (Value::Array(list), 0 | 1) if size > 0 => drop(list.remove(at)),
-            (Value::Array(list), 2 | 3) => list.insert(self.below(size + 1), new),
-            (Value::Array(list), 5..) if size > 0 => self.change(&mut list[at], false),
-            (value, _) => *value = new,
+fn change(dice: &mut Dice, value: &mut Value, top: bool) {
+    let new = json!([null, 1.5, "", "no", "é, #: '", "p\nq\n", {}, [], {"k": [{"l": 1}]}, ["x"]]);
+    let (new, act) = (new[dice.index(10)].clone(), dice.index(8));
+    let size = super::parts(value).len();
+    let at = dice.index(size);
+    match (value, act) {
+        (Value::Object(map), 0) if size > 1 => {
+            map.shift_remove(&map.keys().nth(at).unwrap().clone());
         }
+        (Value::Object(map), 3..) if size > 0 => {
+            change(dice, map.values_mut().nth(at).unwrap(), false)
+        }
+        (Value::Object(map), _) if top || act == 1 => drop(map.insert(format!("k{at}"), new)),
+        (Value::Array(list), 0 | 1) if size > 0 => drop(list.remove(at)),
+        (Value::Array(list), 2 | 3) => list.insert(dice.index(size + 1), new),
+        (Value::Array(list), 5..) if size > 0 => change(dice, &mut list[at], false),
+        (value, _) => *value = new,
     }
 }
 
 #[test]
 fn random_changes_read_back() {
-    let mut dice = Dice(1);
+    let mut dice = Dice::new(1);
     for text in EDITS.iter().flat_map(|(before, after)| [*before, *after]).flat_map(as_saved) {
         for dialect in DIALECTS.repeat(4) {
             let mut wanted = read(&text, dialect);
-            (0..=dice.below(3)).for_each(|_| dice.change(&mut wanted, true));
+            (0..=dice.index(3)).for_each(|_| change(&mut dice, &mut wanted, true));
             match rewrite(&text, &wanted, dialect) {
                 Some(new) => assert_eq!(read(&new, dialect), wanted),
                 // The anchor may be gone, or no longer be a mapping that can be merged.
@@ -137,10 +128,10 @@ fn random_changes_read_back() {
 
 #[test]
 fn mistyped_texts_neither_panic_nor_hang() {
-    let (mut dice, typos) = (Dice(2), "[]{},:-?&*!|#'\" \n\ré".chars().collect::<Vec<_>>());
+    let (mut dice, typos) = (Dice::new(2), "[]{},:-?&*!|#'\" \n\ré".chars().collect::<Vec<_>>());
     for (before, after) in EDITS.repeat(20) {
         let mut letters: Vec<char> = before.chars().collect();
-        letters.insert(dice.below(letters.len()), typos[dice.below(typos.len())]);
+        letters.insert(dice.index(letters.len()), typos[dice.index(typos.len())]);
         let (text, wanted) = (String::from_iter(letters), read(after, Dialect::Stack));
         assert!(line_of(&text, &["a", "b"]).0 <= 2);
         let new = rewrite(&text, &wanted, Dialect::Stack);

@@ -1,21 +1,11 @@
 //! Generated cases: whenever a stand-in comes, the swarm ends as if the image had been there.
 
+use dice::Dice;
 use libtest_mimic::Trial;
 use rig::conformance::Case;
 
-struct Dice {
-    state: u64,
-}
-
-impl Dice {
-    fn pick<T: Copy>(&mut self, all: &[T]) -> T {
-        self.state = sim::digest(&self.state);
-        all[usize::from(self.state.to_le_bytes()[4]) % all.len()]
-    }
-}
-
 fn case(seed: u64) -> String {
-    let mut dice = Dice { state: seed };
+    let mut dice = Dice::new(seed);
     let (cluster, manager, nodes) = dice.pick(&[
         ("1 manager", "node1", 1_u32),
         ("1 manager, 2 workers", "node1", 3),

@@ -12,6 +12,7 @@ use crate::workspace::{Kind, Package, Workspace};
 const OURS: &[(&str, &[&str])] = &[
     ("enxame-share", &[]),
     ("enxame-sweep", &[]),
+    ("enxame-dice", &[]),
     ("enxame-server", &[]),
     ("enxame-locale", &[]),
     ("enxame-template", &[]),
@@ -202,8 +203,11 @@ const OURS: &[(&str, &[&str])] = &[
 /// Anyone may name it, as anyone may name `std`.
 const COMMON: &str = "enxame-share";
 
-/// Any tests may name it.
-const FOR_TESTS: &str = "enxame-sweep";
+/// Any tests may name these.
+const FOR_TESTS: [&str; 2] = ["enxame-sweep", DICE];
+
+/// It is not published, so it is named without a version.
+const DICE: &str = "enxame-dice";
 
 /// What is simulated: its outcome depends on inputs and seeds alone.
 const SIMULATION: &[&str] = &[
@@ -290,12 +294,12 @@ fn direct(Package { name, dependencies, .. }: &Package, findings: &mut Vec<Findi
     for dependency in dependencies {
         let other = dependency.name.as_str();
         let for_tests = dependency.kind == Some(Kind::Dev);
-        let is_free = other == name || other == COMMON || (for_tests && other == FOR_TESTS);
+        let is_free = other == name || other == COMMON || (for_tests && FOR_TESTS.contains(&other));
         if other.starts_with("enxame-") && !is_free && !allowed.contains(&other) {
             let text = format!("must not know {other}; it may know: {}", allowed.join(" "));
             findings.push(Finding::error(name, text));
         }
-        if other.starts_with("enxame-") && !dependency.req.starts_with('=') {
+        if other.starts_with("enxame-") && other != DICE && !dependency.req.starts_with('=') {
             let text = format!("must name the exact version of {other}, for `cargo package`");
             findings.push(Finding::error(name, text));
         }

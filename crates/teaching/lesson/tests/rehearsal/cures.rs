@@ -2,6 +2,7 @@
 //! does not do, and the writers are counted from the cured text alone.
 
 use crate::{cured, on};
+use dice::Dice;
 use rehearsal::Code;
 
 const SITES: &[&str] = &["nginx:1.27", "nginx:1.27-alpine", "httpd:2.4", "ana/loja"];
@@ -19,46 +20,34 @@ const ROUTE: &str = "labels:
         - traefik.http.routers.a.rule=Host(`a.example.com`)
         - traefik.http.services.a.loadbalancer.server.port=80";
 
-struct Dice(u64);
-
-impl Dice {
-    fn pick<T: Copy>(&mut self, all: &[T]) -> T {
-        self.0 = share::fnv(&self.0.to_le_bytes());
-        all[usize::from(self.0.to_le_bytes()[4]) % all.len()]
-    }
-
-    fn deploy(&mut self) -> String {
-        let lines = [
-            self.pick(&["replicas: 1 # one", "replicas: 1", "replicas: 2", "mode: global"]),
-            self.pick(&["", "placement: {constraints: [node.role == manager]}"]),
-            self.pick(&[
-                "",
-                "",
-                "update_config: {order: start-first}",
-                "update_config: {parallelism: 0, failure_action: continue}",
-            ]),
-            self.pick(&["", "", "restart_policy: {condition: on-failure}", "restart_policy: *few"]),
-        ];
-        format!("deploy:\n      {}", lines.join("\n      "))
-    }
-
-    fn file(&mut self) -> String {
-        let (site, (store, folder)) = (self.pick(SITES), self.pick(STORES));
-        let port = self.pick(&[
-            "'80:80'",
-            "'80:80'",
-            "'80:8080'",
-            "{target: 80, published: 80, mode: host}",
-        ]);
-        let check = self.pick(&[
+fn deploy(dice: &mut Dice) -> String {
+    let lines = [
+        dice.pick(&["replicas: 1 # one", "replicas: 1", "replicas: 2", "mode: global"]),
+        dice.pick(&["", "placement: {constraints: [node.role == manager]}"]),
+        dice.pick(&[
             "",
-            "healthcheck: {test: curl -f localhost, interval: 3s}",
-            "healthcheck: {test: 'curl -f localhost:81', interval: 3s}",
-        ]);
-        let (route, source) =
-            (self.pick(&["", "", ROUTE]), self.pick(&["near:", "far:", "/srv/db:", ""]));
-        format!(
-            "# A generated stack.
+            "",
+            "update_config: {order: start-first}",
+            "update_config: {parallelism: 0, failure_action: continue}",
+        ]),
+        dice.pick(&["", "", "restart_policy: {condition: on-failure}", "restart_policy: *few"]),
+    ];
+    format!("deploy:\n      {}", lines.join("\n      "))
+}
+
+fn file(dice: &mut Dice) -> String {
+    let (site, (store, folder)) = (dice.pick(SITES), dice.pick(STORES));
+    let port =
+        dice.pick(&["'80:80'", "'80:80'", "'80:8080'", "{target: 80, published: 80, mode: host}"]);
+    let check = dice.pick(&[
+        "",
+        "healthcheck: {test: curl -f localhost, interval: 3s}",
+        "healthcheck: {test: 'curl -f localhost:81', interval: 3s}",
+    ]);
+    let (route, source) =
+        (dice.pick(&["", "", ROUTE]), dice.pick(&["near:", "far:", "/srv/db:", ""]));
+    format!(
+        "# A generated stack.
 x-few: &few {{max_attempts: 2}}
 volumes:
   near: # on one machine
@@ -76,10 +65,9 @@ services:
     volumes: ['{source}{folder}']
     {}
 ",
-            self.deploy(),
-            self.deploy()
-        )
-    }
+        deploy(dice),
+        deploy(dice)
+    )
 }
 
 /// How many of the ways to two writers a file's `store` has: replicas, and overlapping updates.
@@ -98,10 +86,11 @@ fn ways_to_two_writers(text: &str) -> usize {
 #[test]
 fn no_cure_makes_anything_worse() {
     let mut proven = 0;
-    let seeds = sweep::sample(2, 0..60);
+    // Every run plays the first two seeds, so the range begins at a cheap pair.
+    let seeds = sweep::sample(2, 2..62);
     for &seed in &seeds {
-        let mut dice = Dice(seed);
-        let (text, shape) = (dice.file(), dice.pick(&[(1, 1), (1, 2), (1, 3)]));
+        let mut dice = Dice::new(seed);
+        let (text, shape) = (file(&mut dice), dice.pick(&[(1, 1), (1, 2), (1, 3)]));
         let before = cured(on(shape, &text));
         for (finding, cure) in
             before.report().findings.iter().filter_map(|it| Some((it, it.cure.as_ref()?)))
