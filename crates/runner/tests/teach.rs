@@ -592,3 +592,15 @@ fn a_printed_solution_can_be_typed() {
     let again = good(&folder, &["play", "aula.md"], printed.trim_end_matches("0 de 1 passos\n"));
     assert!(again.ends_with("1 de 1 passos\n"), "{again}");
 }
+
+#[test]
+fn a_transcripts_fault_on_an_unknown_machine_gets_a_warning() {
+    let folder = folder("missed-fault");
+    fs::write(folder.join("t.txt"), "@poweroff worker1\n@cut node2\n").unwrap();
+    let ran = enxame(&folder, &["transcript", "t.txt"], "");
+    assert_eq!((ran.status, ran.out.as_str()), (0, "@poweroff worker1\n@cut node2\n"));
+    assert_eq!(
+        ran.err,
+        "enxame: warning: t.txt: @poweroff worker1 did nothing: no machine worker1\n"
+    );
+}

@@ -1,7 +1,7 @@
 //! Cases of conformance: typed commands, with patterns for what a real Docker answers.
 //! `tests/docker/conformance/README.md` describes their form.
 
-use crate::transcript::{Answer, Player};
+use crate::transcript::{Answer, Player, without_misses};
 use anyhow::{Context, Result, bail, ensure};
 use api::Release;
 use lab::LabConfig;
@@ -103,7 +103,7 @@ impl Case {
     /// Plays the case in a free lab.
     ///
     /// # Errors
-    /// When a verb is not known or lacks its words.
+    /// When a verb is not known or lacks its words, or a fault names what the lab does not have.
     pub fn play(&self, seed: u64) -> Result<Outcome> {
         let config = LabConfig::with_names(seed, self.machines.iter().map(String::as_str));
         let config = LabConfig { release: self.release, offers_stand_ins: true, ..config };
@@ -115,7 +115,7 @@ impl Case {
             let command = match step {
                 Step::Command(command) => command,
                 Step::Verb(line) => {
-                    player.verb(line)?;
+                    without_misses(|misses| player.verb(line, misses))?;
                     continue;
                 }
             };
@@ -205,7 +205,9 @@ mod tests {
 
     #[test]
     fn a_case_that_could_pass_by_accident_is_refused() {
-        for steps in ["node1$ true", "node2$ true\n! a", "node1$ true\n~a", "@settle\n~ a"] {
+        let missed = "@cut node2\nnode1$ true\n! a";
+        for steps in ["node1$ true", "node2$ true\n! a", "node1$ true\n~a", "@settle\n~ a", missed]
+        {
             assert!(faults(steps).is_err(), "{steps}");
         }
     }

@@ -3,13 +3,15 @@
 
 pub mod releases;
 
+use std::fmt;
 use std::fs;
-use std::io::Write;
+use std::io::{self, Write};
 use std::path::PathBuf;
 
 use anyhow::{Context, Result, bail};
 use api::{Release, SECOND_US};
-use lab::{Fault, LabConfig};
+use lab::{Fault, FaultError, LabConfig};
+use lesson::format::transcript::parse_verb;
 use shell::{Desk, DeskInput, Key};
 
 /// How long a command may take before it gets Ctrl+C.
@@ -23,7 +25,11 @@ pub(crate) fn run(out: &mut impl Write, write: bool, files: &[PathBuf]) -> Resul
     for path in files {
         let name = || path.display().to_string();
         let text = fs::read_to_string(path).with_context(name)?;
-        let played = play(&text).with_context(name)?;
+        let mut misses = Vec::new();
+        let played = play_noting(&text, &mut misses).with_context(name)?;
+        for miss in misses {
+            writeln!(io::stderr(), "enxame: warning: {}: {miss}", name())?;
+        }
         if write {
             fs::write(path, played).with_context(name)?;
         } else {
@@ -53,6 +59,29 @@ pub(crate) struct Player {
     traced: u64,
 }
 
+/// A fault that did nothing, because the lab has no machine or task of that name.
+#[derive(PartialEq)]
+pub(crate) struct Miss {
+    line: String,
+    why: FaultError,
+}
+
+impl fmt::Display for Miss {
+    fn fmt(&self, out: &mut fmt::Formatter) -> fmt::Result {
+        write!(out, "{} did nothing: {}", self.line, self.why)
+    }
+}
+
+/// The outcome of a play in which no fault may miss.
+pub(crate) fn without_misses<T>(play: impl FnOnce(&mut Vec<Miss>) -> Result<T>) -> Result<T> {
+    let mut misses = Vec::new();
+    let outcome = play(&mut misses)?;
+    if let Some(miss) = misses.first() {
+        bail!("{miss}");
+    }
+    Ok(outcome)
+}
+
 /// The value of `key=VALUE` among a verb's words.
 fn value<'w>(words: &[&'w str], key: &str) -> Option<&'w str> {
     words.iter().find_map(|word| word.strip_prefix(key)?.strip_prefix('='))
@@ -62,6 +91,7 @@ fn number(words: &[&str], key: &str) -> Option<u64> {
     value(words, key)?.parse().ok()
 }
 
+/// A transcript may wait for months, where a lesson stops at an hour.
 fn duration_us(text: &str) -> Option<u64> {
     let (number, unit) = match text.strip_suffix("ms") {
         Some(n) => (n, 1_000),
@@ -160,53 +190,47 @@ impl Player {
         }
     }
 
-    pub(crate) fn verb(&mut self, line: &str) -> Result<Vec<String>> {
-        let words: Vec<&str> = line.split_whitespace().collect();
-        let name = |k: usize| words.get(k).map(|w| (*w).to_owned()).unwrap_or_default();
-        let fault = match words.first().copied().unwrap_or_default() {
-            "@wait" | "@advance" => {
-                let us = duration_us(&name(1)).context("no duration")?;
-                self.pass(us);
-                return Ok(Vec::new());
+    /// Does a line that begins with `@`, and returns what it prints.
+    pub(crate) fn verb(&mut self, line: &str, misses: &mut Vec<Miss>) -> Result<Vec<String>> {
+        match Vec::from_iter(line.split_whitespace()).as_slice() {
+            ["@wait" | "@advance", duration, ..] => {
+                self.pass(duration_us(duration).context("no duration")?);
             }
-            "@settle" => {
-                for _ in 0..600 {
-                    self.pass(SECOND_US);
-                    if self.desk.lab().quiet() {
-                        break;
-                    }
-                }
-                return Ok(Vec::new());
-            }
-            "@trace" => return Ok(self.trace(&name(1))),
-            "@keys" => {
+            ["@settle", ..] => self.settle(),
+            ["@trace", source, ..] => return Ok(self.trace(source)),
+            ["@keys", machine, ..] => {
                 let typed = line.splitn(3, ' ').nth(2).context("no keys")?;
-                return self.keys(&name(1), typed);
+                return self.keys(machine, typed);
             }
-            "@poweroff" => Fault::PowerOff(name(1)),
-            "@poweron" => Fault::PowerOn(name(1)),
-            "@freeze" => Fault::Freeze(name(1)),
-            "@thaw" => Fault::Thaw(name(1)),
-            "@cut" => Fault::Cut(name(1)),
-            "@heal" => Fault::Heal(name(1)),
-            "@slow" => Fault::Slow(name(1), duration_us(&name(2)).unwrap_or(0) / 1000),
-            "@kill" => {
-                let task = name(1);
-                let (service, slot) = task.rsplit_once('.').context("no SERVICE.SLOT")?;
-                Fault::KillContainer { service: service.into(), slot: slot.parse()? }
+            ["@empty", machine] => self.cause(Fault::Empty((*machine).to_owned()), line, misses),
+            _ => {
+                let verb = parse_verb(line.trim_start_matches('@')).context(line.to_owned())?;
+                let fault = verb.fault().with_context(|| format!("only a lesson has {line}"))?;
+                self.cause(fault, line, misses);
             }
-            "@pullfail" => Fault::PullFail(name(1)),
-            "@close" => Fault::Close(name(1), shell::port_number(&name(2)).context("no port")?),
-            "@open" => Fault::Open(name(1), shell::port_number(&name(2)).context("no port")?),
-            "@fill" => Fault::Fill(name(1)),
-            "@empty" => Fault::Empty(name(1)),
-            "@split" => Fault::Split(
-                name(1).split('|').map(|g| g.split(',').map(str::to_owned).collect()).collect(),
-            ),
-            other => bail!("no verb {other}"),
-        };
-        self.desk.input(DeskInput::Fault(fault));
+        }
         Ok(Vec::new())
+    }
+
+    fn settle(&mut self) {
+        for _ in 0..600 {
+            self.pass(SECOND_US);
+            if self.desk.lab().quiet() {
+                break;
+            }
+        }
+    }
+
+    fn cause(&mut self, fault: Fault, line: &str, misses: &mut Vec<Miss>) {
+        // A desk does not say what became of an input, so a copy of its lab is asked.
+        let tried = self.desk.lab().clone().fault(&fault);
+        if let Err(why @ (FaultError::NoSuchMachine(_) | FaultError::NoSuchTask(_))) = tried {
+            let miss = Miss { line: line.to_owned(), why };
+            if !misses.contains(&miss) {
+                misses.push(miss);
+            }
+        }
+        self.desk.input(DeskInput::Fault(fault));
     }
 
     fn keys(&mut self, machine: &str, typed: &str) -> Result<Vec<String>> {
@@ -305,12 +329,16 @@ fn key_named(name: &str) -> Option<Key> {
 /// The transcript with the lab's answers in place of its own.
 ///
 /// # Errors
-/// When a verb is not known or lacks its words.
+/// When a verb is not known or lacks its words, or a fault names what the lab does not have.
 pub fn play(text: &str) -> Result<String> {
+    without_misses(|misses| play_noting(text, misses))
+}
+
+fn play_noting(text: &str, misses: &mut Vec<Miss>) -> Result<String> {
     if releases::are_told_apart(text) {
-        return releases::play_all(text);
+        return releases::play_each(text, misses);
     }
-    play_as(Release::default(), text)
+    play_one(Release::default(), text, misses)
 }
 
 /// Like [`play`], for one release's lines, and with that release for the labs that name none.
@@ -318,6 +346,10 @@ pub fn play(text: &str) -> Result<String> {
 /// # Errors
 /// Like [`play`].
 pub fn play_as(unnamed: Release, text: &str) -> Result<String> {
+    without_misses(|misses| play_one(unnamed, text, misses))
+}
+
+fn play_one(unnamed: Release, text: &str, misses: &mut Vec<Miss>) -> Result<String> {
     let mut player: Option<Player> = None;
     let mut out: Vec<String> = Vec::new();
     // The lines of the last answer that look like comments, such as those of `resolv.conf`.
@@ -346,7 +378,7 @@ pub fn play_as(unnamed: Release, text: &str) -> Result<String> {
         } else if line.starts_with('@') {
             out.push(line.to_owned());
             let player = player.get_or_insert_with(|| Player::new(&[], unnamed));
-            out.extend(player.verb(line)?);
+            out.extend(player.verb(line, misses)?);
         } else if let Some((machine, command)) = prompt(line, &player) {
             out.push(line.to_owned());
             let mut command = command.to_owned();
@@ -379,4 +411,31 @@ fn prompt<'l>(line: &'l str, player: &Option<Player>) -> Option<(&'l str, &'l st
     let numbered = |name: &str| name.strip_prefix("node").is_some_and(|n| n.parse::<u8>().is_ok());
     let known = player.as_ref().is_some_and(|player| player.names.iter().any(|n| n == machine));
     (known || numbered(machine)).then_some((machine, command))
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    #[test]
+    fn a_mistyped_fault_is_refused() {
+        let wrong = [
+            "@poweroff worker1",
+            "@poweroff",
+            "@empty node4",
+            "@close node4 80",
+            "@split node1|node2,node4",
+            "@slow node3 zzz",
+            "@kill web.1",
+            "@poweroof node1",
+            "@ctrl-c",
+            "@wait",
+        ];
+        for line in wrong {
+            assert!(play(line).is_err(), "{line}");
+        }
+        for line in ["@poweron node1", "@empty node3", "@split node1|node2", "@slow node3 20ms"] {
+            assert!(play(line).is_ok(), "{line}");
+        }
+    }
 }

@@ -1,7 +1,7 @@
 //! One transcript for several releases of Docker. A line that only some of them have begins with
 //! their names, as in `@29,29.7 verify: Service web converged`.
 
-use super::play_as;
+use super::{Miss, play_one, without_misses};
 use anyhow::{Context, Result};
 use api::Release;
 use similar::{Algorithm, DiffTag, capture_diff_slices};
@@ -67,9 +67,13 @@ pub fn version(transcript: &str, release: Release) -> String {
 /// # Errors
 /// Like [`super::play`].
 pub fn play_all(transcript: &str) -> Result<String> {
+    without_misses(|misses| play_each(transcript, misses))
+}
+
+pub(super) fn play_each(transcript: &str, misses: &mut Vec<Miss>) -> Result<String> {
     let mut versions = Vec::new();
     for release in of(transcript)? {
-        versions.push((release, play_as(release, transcript)?));
+        versions.push((release, play_one(release, transcript, misses)?));
     }
     Ok(merged(&versions))
 }

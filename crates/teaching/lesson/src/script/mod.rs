@@ -167,7 +167,7 @@ impl Script {
                 self.wait = Some(Wait::Quiet { until: later(SETTLE_US) });
                 Next::Event
             }
-            Action::Verb(verb) => match fault(verb, self.terminal(), fill) {
+            Action::Verb(verb) => match input(verb, self.terminal(), fill) {
                 Some(input) => Next::Input(input),
                 None => Next::Event,
             },
@@ -212,7 +212,16 @@ fn waiting(wait: &Wait, desk: &Desk) -> Waiting {
     }
 }
 
-fn fault(
+impl Verb {
+    /// The fault that the verb causes, with its names as they are written.
+    #[must_use]
+    pub fn fault(&self) -> Option<Fault> {
+        let DeskInput::Fault(fault) = input(self, None, &str::to_owned)? else { return None };
+        Some(fault)
+    }
+}
+
+fn input(
     verb: &Verb,
     terminal: Option<String>,
     fill: &dyn Fn(&str) -> String,
