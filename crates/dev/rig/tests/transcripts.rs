@@ -75,6 +75,9 @@ fn main() -> anyhow::Result<()> {
     if std::env::var_os(sweep::CHANGED).is_some() {
         trials.clear();
     }
-    trials.extend(sweep::named(24, older, Trial::name));
+    // Blessing plays every release of a file in one trial.
+    if std::env::var_os("ENXAME_BLESS").is_none() {
+        trials.extend(sweep::named(24, older, Trial::name));
+    }
     libtest_mimic::run(&Arguments::from_args(), trials).exit()
 }

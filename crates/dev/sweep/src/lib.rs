@@ -85,8 +85,12 @@ impl Sweep {
     }
 
     /// So many of many cases that are alike, such as seeds.
+    ///
+    /// # Panics
+    /// When no case would be played, because the test would pass without seeing anything.
     pub fn sample<T>(self, count: usize, cases: impl IntoIterator<Item = T>) -> Vec<T> {
         let cases = listed(cases);
+        assert!(count > 0 && !cases.is_empty(), "a sample needs at least one case");
         match self.tier {
             Tier::Check => self.run_of(count.div_ceil(10), count, cases),
             Tier::Test => self.run_of(count, count, cases),

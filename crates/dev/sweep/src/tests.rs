@@ -20,6 +20,18 @@ fn the_tiers_are_nested_and_a_sample_does_not_grow_with_its_list() {
     }
 }
 
+#[test]
+#[should_panic(expected = "at least one case")]
+fn a_sample_of_none_is_refused() {
+    Sweep::default().sample(0, 0..5);
+}
+
+#[test]
+#[should_panic(expected = "at least one case")]
+fn a_sample_of_an_empty_list_is_refused() {
+    Sweep::default().sample(5, 0..0);
+}
+
 fn names(count: usize) -> Vec<String> {
     (0..count).map(|number| format!("lesson-{}/draw {}", number / 10, number % 10)).collect()
 }

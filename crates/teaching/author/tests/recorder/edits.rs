@@ -166,9 +166,9 @@ fn a_step_is_added_to_each_night() {
     add_a_step_to(course::lessons().filter(|(file, _)| course::is_night(file)));
 }
 
-/// The solutions bring a lab to the end of each file. Only the whole sweep has time for that.
+/// The solutions bring a lab to the end of each file.
 fn add_a_step_to(files: impl Iterator<Item = (&'static str, &'static str)>) {
-    for (file, text) in sweep::sample(0, files) {
+    for (file, text) in sweep::sample(1, files) {
         let mut recording = Recording::open(text).unwrap();
         let mut teacher = Teacher::in_work(recording.insert_step(usize::MAX).expect(file));
         let machine = teacher.desk.view().machines.iter().find(|machine| machine.powered);
@@ -215,15 +215,14 @@ fn a_file_that_is_dropped_during_a_step_is_there_beforehand_only_if_she_says_so(
 
 #[test]
 fn a_saved_lesson_becomes_one_of_find_and_mend_and_back() {
-    for text in sweep::sample(0, [&teachers_file("mend.md")]) {
-        let mut recording = Recording::open(text).unwrap();
-        recording.hide_causes(true);
-        let lesson = proven(&recording.text(), Extent::Whole);
-        let other_way = script("docker service update --constraint-rm node.labels.disco==ssd site");
-        assert!(lesson.is_mystery && super::passes(&lesson, &other_way));
-        recording.hide_causes(false);
-        assert_eq!(recording.text(), *text);
-    }
+    let text = teachers_file("mend.md");
+    let mut recording = Recording::open(&text).unwrap();
+    recording.hide_causes(true);
+    let lesson = proven(&recording.text(), super::affordable_extent());
+    let other_way = script("docker service update --constraint-rm node.labels.disco==ssd site");
+    assert!(lesson.is_mystery && super::passes(&lesson, &other_way));
+    recording.hide_causes(false);
+    assert_eq!(recording.text(), text);
 }
 
 /// A teacher who edits at random, and remembers each word that she has typed.

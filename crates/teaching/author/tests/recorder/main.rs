@@ -85,6 +85,11 @@ fn proven(text: &str, extent: Extent) -> Lesson {
     lesson
 }
 
+/// Only the whole sweep has time to try the tricks on a lesson whose tasks keep failing.
+fn affordable_extent() -> Extent {
+    if sweep::Sweep::asked().tier == sweep::Tier::All { Extent::Whole } else { Extent::OneDraw }
+}
+
 /// Whether a way passes a lesson's first step.
 fn passes(lesson: &Lesson, way: &str) -> bool {
     let desk = ready_desk(lesson, 1);
@@ -105,11 +110,7 @@ fn a_wanted_error_is_that_error_on_that_kind_of_machine() {
 
 #[test]
 fn an_update_that_rolls_itself_back_is_no_plain_rollback() {
-    // Only the whole sweep has time for this.
-    sweep::sample(0, ["nginx:naoexiste"]).into_iter().for_each(record_bad_update);
-}
-
-fn record_bad_update(image: &str) {
+    let image = "nginx:naoexiste";
     let mut teacher = Teacher::new(1, 1);
     let mut recording = teacher.start_after(
         "root@node1 $ docker service create --name loja nginx:1.25\n\
@@ -119,7 +120,7 @@ fn record_bad_update(image: &str) {
     teacher.step(&mut recording, &update).unwrap();
     let offers = &recording.outline.steps[0].offers;
     assert!(offers.iter().any(|offer| offer.claim == "never service loja id changed"));
-    let lesson = proven(&recording.text(), Extent::Whole);
+    let lesson = proven(&recording.text(), affordable_extent());
     assert!(passes(&lesson, &update.replace(image, "nginx:outra")));
     assert!(!passes(&lesson, "root@node1 $ docker service rollback loja"));
 }
