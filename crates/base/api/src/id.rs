@@ -181,6 +181,12 @@ fn parse_id(text: &str) -> Option<[u8; ID_LEN]> {
     bytes.iter().all(|b| b.is_ascii_digit() || b.is_ascii_lowercase()).then_some(bytes)
 }
 
+/// Whether a volume has a name as Docker draws it for one that nobody named.
+#[must_use]
+pub fn is_anonymous_volume(name: &str) -> bool {
+    parse_hex(name).is_some()
+}
+
 fn parse_hex(text: &str) -> Option<[u8; 32]> {
     if text.len() != 64 || !text.bytes().all(|b| b.is_ascii_digit() || matches!(b, b'a'..=b'f')) {
         return None;

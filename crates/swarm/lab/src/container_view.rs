@@ -72,9 +72,8 @@ fn view(c: ContainerSummary) -> ContainerView {
 
 /// The names of the volumes that somebody named.
 pub(crate) fn volumes(engine: &Engine) -> Vec<String> {
-    let drawn = |name: &str| name.len() == 64 && name.bytes().all(|b| b.is_ascii_hexdigit());
     let names = engine.volumes().map(|volume| &volume.name);
-    names.filter(|name| !drawn(name)).cloned().collect()
+    names.filter(|name| !api::is_anonymous_volume(name)).cloned().collect()
 }
 
 /// The ports of the mesh.

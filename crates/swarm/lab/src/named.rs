@@ -81,7 +81,7 @@ fn of_containers(containers: &[ContainerView]) -> Things {
 fn of_engine(m: &Node) -> Things {
     let networks = m.engine().networks().filter(|network| network.scope == "local");
     let networks = networks.map(|n| (format!("network {}", n.name), n.created, n.id.clone()));
-    let volumes = m.engine().volumes().filter(|volume| volume.name.len() == 64);
+    let volumes = m.engine().volumes().filter(|volume| api::is_anonymous_volume(&volume.name));
     let volumes = volumes.map(|v| ("volume".to_owned(), v.created, v.name.clone()));
     networks.chain(volumes).collect()
 }

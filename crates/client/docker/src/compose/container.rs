@@ -346,7 +346,7 @@ fn health(check: &Dict) -> Result<HealthConfig, String> {
 
 /// Gives a container the nameless volumes of the one that it replaces.
 pub(super) fn inherit(config: &mut ContainerConfig, old: &Member) {
-    for point in old.0.mount_points.iter().filter(|point| point.name.len() == 64) {
+    for point in old.0.mount_points.iter().filter(|point| api::is_anonymous_volume(&point.name)) {
         let host = &mut config.host;
         host.mounts.retain(|mount| {
             mount.target != point.destination

@@ -267,7 +267,8 @@ fn config(container: &ContainerInspect) -> Value {
     if let Some(check) = &config.healthcheck {
         obj = obj.put("Healthcheck", health_check(check));
     }
-    let anonymous = container.mount_points.iter().filter(|mount| mount.name.len() == 64);
+    let anonymous =
+        container.mount_points.iter().filter(|mount| api::is_anonymous_volume(&mount.name));
     let volumes: Vec<String> = anonymous.map(|mount| mount.destination.clone()).collect();
     obj = obj
         .put("Image", config.image.clone())

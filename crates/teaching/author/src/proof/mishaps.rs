@@ -21,7 +21,7 @@ pub(super) fn volume_removals(desk: &Desk) -> Vec<Entry> {
 
 /// Whether Docker has named a volume, with 64 digits.
 pub(super) fn is_anonymous(volume: &Fact<'_>) -> bool {
-    volume.name.len() == 64
+    api::is_anonymous_volume(&volume.name)
 }
 
 /// Things done to what is there now, each by itself.
