@@ -1,10 +1,13 @@
 //! `enxame`: the native program.
 
+mod output;
+
 use anyhow::{Context, Result};
 use clap::error::{ContextKind, ErrorKind};
 use clap::{CommandFactory, FromArgMatches, Parser, Subcommand};
 use course::project::{self, VERSION};
 use locale::{Tongue, say};
+use output::Output;
 use runner::attempts;
 use runner::teach::{self, Teach};
 use std::env;
@@ -149,9 +152,11 @@ fn main() -> ExitCode {
     if matches!(&cli.command, Command::Teach(teach) if teach.writes_table()) {
         cli.lang.or(asked).unwrap_or_default().choose();
     }
-    match run(cli) {
+    let mut out = Output::new();
+    match run(&mut out, cli) {
         Ok(true) => ExitCode::SUCCESS,
         Ok(false) => ExitCode::from(1),
+        Err(_) if out.is_closed() => ExitCode::from(2),
         Err(error) => {
             // the standard error of a program that cannot go on may itself be gone
             let _ = writeln!(std::io::stderr(), "enxame: {error:#}");
@@ -160,13 +165,12 @@ fn main() -> ExitCode {
     }
 }
 
-fn run(cli: Cli) -> Result<bool> {
-    let mut out = std::io::stdout().lock();
+fn run(out: &mut impl Write, cli: Cli) -> Result<bool> {
     match cli.command {
-        Command::Teach(command) => teach::run(&mut out, command),
-        Command::Attempts { json, lessons, file } => attempts::run(&mut out, json, &lessons, &file),
-        Command::Rig(command) => rig::run(&mut out, command),
-        Command::Man { command } => manual(&mut out, command.as_deref()).map(|()| true),
+        Command::Teach(command) => teach::run(out, command),
+        Command::Attempts { json, lessons, file } => attempts::run(out, json, &lessons, &file),
+        Command::Rig(command) => rig::run(out, command),
+        Command::Man { command } => manual(out, command.as_deref()).map(|()| true),
     }
 }
 

@@ -604,3 +604,12 @@ fn a_transcripts_fault_on_an_unknown_machine_gets_a_warning() {
         "enxame: warning: t.txt: @poweroff worker1 did nothing: no machine worker1\n"
     );
 }
+
+#[test]
+fn a_closed_pipe_ends_a_command_quietly() {
+    let (reader, writer) = std::io::pipe().unwrap();
+    drop(reader);
+    let ended = common::program().arg("man").stdout(writer).output().unwrap();
+    assert_eq!(String::from_utf8_lossy(&ended.stderr), "");
+    assert_eq!(ended.status.code(), Some(2));
+}
