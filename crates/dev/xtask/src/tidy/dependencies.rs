@@ -276,6 +276,9 @@ pub(super) fn check() -> Result<Vec<Finding>> {
     let mut findings = Vec::new();
     for package in &Workspace::ask()?.packages {
         direct(package, &mut findings);
+        if package.description.is_none() {
+            findings.push(Finding::error(&package.name, "needs a description in its Cargo.toml"));
+        }
     }
     let mut tree = cargo();
     tree.args(["tree", "--target", WASM, "--edges=normal", "--prefix=none"]);
@@ -334,7 +337,12 @@ mod tests {
         let dependencies = others.iter().map(named).collect();
         let mut findings = Vec::new();
         direct(
-            &Package { name: name.into(), manifest_path: "".into(), dependencies },
+            &Package {
+                name: name.into(),
+                description: None,
+                manifest_path: "".into(),
+                dependencies,
+            },
             &mut findings,
         );
         carried(&others.join(" v1.0.0\n"), &mut findings);
