@@ -63,16 +63,16 @@ jobs:
         include:
           - system: ubuntu-24.04
             targets: x86_64-unknown-linux-gnu
-            program: target/x86_64-unknown-linux-gnu/release/enxame
-            pack: tar -czf release/enxame-linux.tar.gz -C target/x86_64-unknown-linux-gnu/release enxame
+            program: target/x86_64-unknown-linux-gnu/download/enxame
+            pack: tar -czf release/enxame-linux.tar.gz -C target/x86_64-unknown-linux-gnu/download enxame
           - system: macos-26
             targets: aarch64-apple-darwin x86_64-apple-darwin
             program: ./enxame
-            pack: lipo -create -output enxame target/*-apple-darwin/release/enxame && tar -czf release/enxame-macos.tar.gz enxame
+            pack: lipo -create -output enxame target/*-apple-darwin/download/enxame && tar -czf release/enxame-macos.tar.gz enxame
           - system: windows-2025
             targets: x86_64-pc-windows-msvc
-            program: target/x86_64-pc-windows-msvc/release/enxame.exe
-            pack: 7z a release/enxame-windows.zip ./target/x86_64-pc-windows-msvc/release/enxame.exe
+            program: target/x86_64-pc-windows-msvc/download/enxame.exe
+            pack: 7z a release/enxame-windows.zip ./target/x86_64-pc-windows-msvc/download/enxame.exe
     runs-on: ${{ matrix.system }}
     timeout-minutes: 60
     defaults:
@@ -90,7 +90,7 @@ jobs:
       - run: |
           for target in ${{ matrix.targets }}; do
             rustup target add "$target"
-            cargo build --locked --release --package enxame-runner --target "$target"
+            cargo build --locked --profile download --package enxame-runner --target "$target"
           done
       - run: mkdir release
       - run: ${{ matrix.pack }}
