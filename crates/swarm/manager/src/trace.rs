@@ -322,3 +322,19 @@ impl fmt::Display for NoRestart {
         })
     }
 }
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    #[test]
+    fn a_tasks_state_is_told_with_its_error() {
+        let task = crate::testing::task(TaskId::LOWEST, None, &Rc::default());
+        let name = TaskLabel::new(&task);
+        for (err, words) in [("", "failed"), ("no space", "failed, no space")] {
+            let (state, err) = (TaskState::Failed, err.to_owned());
+            let trace = Trace::TaskStatus { task: task.id, name: name.clone(), state, err };
+            assert_eq!(trace.to_string(), format!("dispatcher {name}: {words}"));
+        }
+    }
+}

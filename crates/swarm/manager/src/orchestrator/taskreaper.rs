@@ -157,3 +157,64 @@ fn prune(
     }
     running > 1
 }
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+    use crate::testing;
+    use api::{StoreAction, Version};
+
+    /// A task's state, and the state that is wanted of it.
+    type States = (TaskState, TaskState);
+
+    const FAILED: States = (TaskState::Failed, TaskState::Shutdown);
+    const RUNS: States = (TaskState::Running, TaskState::Running);
+    const STOPS: States = (TaskState::Running, TaskState::Shutdown);
+    const WAITS: States = (TaskState::Pending, TaskState::Running);
+    const NEVER_RUNS: States = (TaskState::Pending, TaskState::Shutdown);
+    const HAS_A_NODE: States = (TaskState::Assigned, TaskState::Shutdown);
+
+    /// Prunes a slot with these tasks, the oldest first. Returns the places of those that go, and
+    /// whether the slot is to be looked at again.
+    fn pruned(history: &[States], limit: i64) -> (Vec<u64>, bool) {
+        let service = Rc::new(testing::service(ServiceId::LOWEST, 1));
+        let mut actions = Vec::new();
+        for (place, &(state, desired_state)) in (0_u8..).zip(history) {
+            let id = TaskId::from_random([place; 17]);
+            let mut task = testing::task(id, Some(&service), &Rc::default());
+            task.slot = 1;
+            task.desired_state = desired_state;
+            task.status.state = state;
+            task.status.timestamp = Timestamp(place.into());
+            actions.push(StoreAction::Create(Object::Task(Rc::new(task))));
+        }
+        let mut store = Store::new();
+        store.apply(Version(1), Timestamp(0), &actions);
+        let mut gone = BTreeMap::new();
+        let is_dirty = prune(&store, &service, (service.id, 1, None), limit, &mut gone);
+        let tasks = store.tasks().filter(|task| gone.contains_key(&task.id));
+        let mut places =
+            Vec::from_iter(tasks.map(|task| task.status.timestamp.since_us(Timestamp(0))));
+        places.sort_unstable();
+        (places, is_dirty)
+    }
+
+    #[test]
+    fn the_oldest_ended_tasks_go_until_the_limit_holds() {
+        assert_eq!(pruned(&[FAILED, FAILED, FAILED, RUNS], 2), (vec![0, 1], false));
+        assert_eq!(pruned(&[FAILED, FAILED, RUNS], 3), (vec![], false));
+        assert_eq!(pruned(&[FAILED, FAILED, RUNS], 0), (vec![0, 1], false));
+        assert_eq!(pruned(&[FAILED, FAILED, RUNS], -1), (vec![], false));
+    }
+
+    #[test]
+    fn a_task_that_no_node_has_seen_goes_once_it_is_unwanted() {
+        assert_eq!(pruned(&[WAITS, NEVER_RUNS, RUNS], 2), (vec![1], false));
+        assert_eq!(pruned(&[HAS_A_NODE, FAILED, RUNS], 2), (vec![1], false));
+    }
+
+    #[test]
+    fn a_slot_with_two_live_tasks_is_looked_at_again() {
+        assert_eq!(pruned(&[STOPS, RUNS], 1), (vec![], true));
+    }
+}

@@ -579,3 +579,22 @@ fn explain(draft: &mut Draft<'_>, task: &Task, err: String) {
         task.status.err = err;
     });
 }
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+    use crate::testing;
+
+    #[test]
+    fn a_nodes_failures_add_up_until_they_are_too_old() {
+        let service = share::Rc::new(testing::service(ServiceId::LOWEST, 1));
+        let mut task = testing::task(TaskId::LOWEST, Some(&service), &share::Rc::default());
+        task.node_id = Some(NodeId::LOWEST);
+        let mut scheduler = Scheduler::elected(&Store::new(), Timestamp(0));
+        for (at_us, remembered) in [(0, 1), (1, 2), (2, 3), (FAILURE_MEMORY_US + 1, 2)] {
+            let now = Timestamp(at_us);
+            scheduler.task_failed(&task, now);
+            assert_eq!(scheduler.failures(NodeId::LOWEST, service.id, now), remembered);
+        }
+    }
+}

@@ -171,3 +171,23 @@ pub(crate) fn has_all(available: &[GenericResource], taken: &[GenericResource]) 
         GenericResource::Named { .. } => available.contains(resource),
     })
 }
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    fn gpu(name: &str) -> GenericResource {
+        GenericResource::Named { kind: "gpu".into(), value: name.into() }
+    }
+
+    fn counted(kind: &str, value: i64) -> GenericResource {
+        GenericResource::Discrete { kind: kind.into(), value }
+    }
+
+    #[test]
+    fn a_task_takes_only_its_own_generic_resources() {
+        let mut available = vec![gpu("a"), gpu("b"), counted("ssd", 5), counted("fpga", 5)];
+        remove_all(&mut available, &[gpu("a"), counted("ssd", 2)]);
+        assert_eq!(available, [gpu("b"), counted("ssd", 3), counted("fpga", 5)]);
+    }
+}

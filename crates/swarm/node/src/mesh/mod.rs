@@ -191,3 +191,6 @@ impl Mesh {
             .map(|((owner, ..), record)| (*owner, record))
     }
 }
+
+#[cfg(test)]
+mod tests;

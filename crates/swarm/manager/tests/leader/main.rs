@@ -2,13 +2,18 @@
 
 #![allow(clippy::expect_used, clippy::panic, reason = "a test may end itself")]
 
+mod allocation;
+mod placement;
+mod restarts;
+mod sessions;
+
 use api::dispatch::{ToAgent, ToDispatcher};
 use api::{
     Availability, ControlRequest, ControlResponse, EndpointSpec, FailureAction, JoinRequest,
     JoinResponse, NetworkAttachmentConfig, NetworkSpec, NodeDescription, NodeId, NodeRole,
-    NodeSpec, NodeState, Platform, PortConfig, Resources, SECOND_US, Service, ServiceMode,
-    ServiceSpec, SessionId, Task, TaskId, TaskState, TaskStatus, Timestamp, UpdateConfig,
-    UpdateState, Version,
+    NodeSpec, NodeState, Platform, PortConfig, Resources, SECOND_US, Service, ServiceId,
+    ServiceMode, ServiceSpec, SessionId, Task, TaskId, TaskState, TaskStatus, Timestamp,
+    UpdateConfig, UpdateState, Version,
 };
 use manager::{Leader, Member, Members, RaftRequest, Store};
 use share::Rc;
@@ -246,6 +251,17 @@ impl World {
         }
     }
 
+    fn update(&mut self, id: ServiceId, change: impl FnOnce(&mut ServiceSpec)) -> Rc<Service> {
+        let stored = self.store.service(id).expect("a service").clone();
+        let mut spec = Box::new(ServiceSpec::clone(&stored.spec));
+        change(&mut spec);
+        let version = stored.meta.version;
+        self.call(ControlRequest::UpdateService { id, version, spec, rollback: false })
+            .expect("an update");
+        self.advance(SECOND_US);
+        self.store.service(id).expect("a service").clone()
+    }
+
     fn running(&self) -> usize {
         let live = |task: &&Rc<Task>| {
             task.status.state == TaskState::Running && task.desired_state == TaskState::Running
@@ -366,6 +382,20 @@ fn a_rolling_update_on_an_overlay_completes_after_the_monitor() {
     world.call(ControlRequest::RemoveService(created.id)).unwrap();
     world.advance(2 * SECOND_US);
     assert_eq!(world.store.tasks().count(), 0);
+}
+
+#[test]
+fn a_global_service_is_updated_on_every_node() {
+    let mut world = World::new();
+    let worker = world.join(world.worker_token());
+    world.register(worker);
+    let agent = world.create(ServiceSpec { mode: ServiceMode::Global, ..service("agent", 0) }).id;
+    world.advance(SECOND_US);
+    world.update(agent, |spec| spec.task_mut().container.image = "nginx:1.26".into());
+    world.advance(2 * SECOND_US);
+    let running = world.store.tasks().filter(|task| task.status.state == TaskState::Running);
+    let images = Vec::from_iter(running.map(|task| task.spec.container.image.as_str()));
+    assert_eq!(images, ["nginx:1.26"; 2]);
 }
 
 #[test]
