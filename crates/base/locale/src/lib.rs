@@ -6,26 +6,8 @@
 //! programs print is not here: it is the same in every language. The lab's notes about it are here,
 //! and `api::note!` names them.
 //!
-//! # Adding a language
-//!
-//! Portuguese is the source of every text. French, as an example, takes these steps.
-//!
-//! 1. Write its glossary, `lessons/fr/README.md`, before anything else.
-//! 2. Add its line to `tongue.rs`. That enum is public and exhaustive, so mind the rule for public
-//!    items in `docs/dev/releasing.md`. The compiler then asks for a first lesson in
-//!    `crates/teaching/author/src/draft`. In `index.html`, add the language to `data-languages`, to
-//!    the sentences for waiting and to their style.
-//! 3. Write `texts/fr.txt`. `cargo xtask texts` lists what the catalogue lacks, and copies the
-//!    `embed.` texts into `web/embed.js`.
-//! 4. Add the words that a learner types. The lab's commands are in
-//!    `crates/client/shell/src/words.rs` and `lessons/fr/names.txt`. The crate `lesson` has numbers
-//!    in `checks/eval.rs`, and the words for a hint and a solution in `format/lesson.rs`.
-//! 5. Run `enxame translate --to fr lessons/[a-z]*.md lessons/*.svg`, and fill in the keys. The
-//!    page runs once `curso`, `comum` and `visita-guiada` are translated. Any other lesson appears
-//!    in Portuguese until it is, and the test `translations` fails meanwhile.
-//! 6. Run `enxame check lessons/fr` and `cargo xtask walk --lang fr`, and look at the pictures. The
-//!    walk fails at letters and words that only Portuguese has, so first take those that French
-//!    shares out of its `is_portuguese`.
+//! Portuguese is the source of every text. No language can be added, because [`Tongue`] is public
+//! and exhaustive.
 
 pub mod format;
 

@@ -2,11 +2,9 @@
 //!
 //! [`crate::format::grammar`] reads them, and [`super::eval`] judges them.
 //!
-//! A claim has a row in `Claim::properties` of `subject.rs`. Go through every field of that row:
-//! they say what the claim costs, in which lines it may stand, how the coach treats it and whether
-//! real machines skip it. `format/grammar/reader.rs` reads the claim, and `OPENERS` has its first
-//! word. The compiler names the places that judge and explain it. The tests of `author`, `locale`
-//! and `runner` name its example, its texts and the reference to bless.
+//! A claim has a row in `Claim::properties` of `subject.rs`, which says what it costs, in which
+//! lines it may stand, how the coach treats it and whether real machines skip it. `Claim` is public
+//! and exhaustive, so a new kind of check takes one of the ways in `CONTRIBUTING.md`.
 
 use crate::checks::subject::Subject;
 use crate::place::Place;

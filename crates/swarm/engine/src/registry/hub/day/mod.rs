@@ -1,20 +1,11 @@
 //! The days of the public registries. `images.txt` alone is the first day, and each later day says
 //! what has changed. A release keeps its day for ever, so that its works replay.
 //!
-//! # Adding a day
+//! No day can be added, because each belongs to a variant of `api::Release`, which is public and
+//! exhaustive. An image that a day wrongly lacks is a correction (`docs/dev/kept-work.md`), and
+//! changes that day's figure in the test `each_day_keeps_its_answers`.
 //!
-//! An image that a released day wrongly lacked needs no new day: it is a correction
-//! (`docs/dev/kept-work.md`).
-//!
-//! 1. A day belongs to a variant of `api::Release`. That enum is public and exhaustive, so mind the
-//!    rule for public items in `docs/dev/releasing.md`.
-//! 2. Write the day's file after `september_2026.rs`, with a source for each row.
-//! 3. Name the file in `DAYS`, `everyday` and `limit` here.
-//! 4. Run `cargo test -p enxame-engine registry`, and add the new figure to
-//!    `each_day_keeps_its_answers`. If an older figure differs, an edit of `images.txt` belongs in
-//!    the new day.
-//!
-//! The file has these tables:
+//! A later day's file has these tables:
 //!
 //! - `VERSIONS` has newer versions with `latest` first, and words such as `lts`. They come from the
 //!   `Tags:` lines in `library/` of docker-library/official-images.
