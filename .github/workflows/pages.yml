@@ -1,5 +1,5 @@
-# Publishes a teacher's fork on GitHub Pages. The project's own page is published by release.yml.
-# The fork allows it once: Settings → Pages → Source: GitHub Actions.
+# Publishes main on GitHub Pages, without a release: by hand, and in a fork at every push.
+# The repository allows it once: Settings → Pages → Source: GitHub Actions.
 name: pages
 on:
   push:

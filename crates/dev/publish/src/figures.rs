@@ -1,6 +1,6 @@
 //! What only a person can judge: `figures` prints what the page costs, measured in a browser beside
-//! the budgets, and the same of a page that does nothing, as the floor; `film` makes the README's
-//! moving picture; `walk` plays all lessons. Nothing fails for being slow: that is no mistake of
+//! the budgets, and the same of a page that does nothing, as the floor; `film` makes the READMEs'
+//! moving pictures; `walk` plays all lessons. Nothing fails for being slow: that is no mistake of
 //! the page.
 
 use std::fs;

@@ -29,6 +29,28 @@ impl fmt::Display for Counts {
     }
 }
 
+impl Counts {
+    fn stand_in_the_readmes(&self) -> Result<()> {
+        let Self { hold, noted, out_of_scope } = self;
+        let sentences = [
+            ("README.md", self.to_string()),
+            (
+                "docs/pt/README.md",
+                format!("{hold} passam, {noted} recebem um aviso e {out_of_scope} "),
+            ),
+            (
+                "docs/es/README.md",
+                format!("{hold} pasan, {noted} reciben un aviso y {out_of_scope} "),
+            ),
+        ];
+        for (file, sentence) in sentences {
+            let readme = fs::read_to_string(common::input("..").join(file))?;
+            ensure!(readme.contains(&sentence), "{file} must say: {sentence}");
+        }
+        Ok(())
+    }
+}
+
 fn check(case: &Case, shows_session: bool) -> Result<(), Failed> {
     let outcome = case.play(sweep::Sweep::asked().seed as u64 + 1)?;
     if !outcome.faults.is_empty() {
@@ -67,8 +89,7 @@ fn main() -> Result<()> {
     for (suite, sample) in SUITES {
         let (trials, counts) = read_suite(suite, arguments.nocapture)?;
         if suite == "swarm" {
-            let readme = fs::read_to_string(common::input("../README.md"))?;
-            ensure!(readme.contains(&counts.to_string()), "README.md must say: {counts}");
+            counts.stand_in_the_readmes()?;
         }
         total += trials.len();
         summary.push(format!("{suite}: {counts}"));

@@ -63,7 +63,7 @@ xflags::xflags! {
         }
         /// Measures what the page costs in a browser: time, memory, frames.
         cmd figures {}
-        /// Makes the moving picture of the README, and the docs' slides.
+        /// Makes the moving pictures of the READMEs, and the docs' slides.
         cmd film {}
         /// Plays lessons in a browser, with pictures to look at.
         cmd walk {

@@ -3,7 +3,7 @@
 use crate::page::read;
 use author::advice;
 use author::proof::{Extent, Prover};
-use lesson::Severity;
+use lesson::{Diagnostic, Severity};
 
 const GUIDES: [&str; 4] = [
     "docs/en/writing-lessons.md",
@@ -12,23 +12,41 @@ const GUIDES: [&str; 4] = [
     "docs/pt/seu-curso.md",
 ];
 
+const READMES: [&str; 3] = ["README.md", "docs/pt/README.md", "docs/es/README.md"];
+
+/// The findings of every lesson that a page shows.
+fn findings(file: &str, extent: Extent) -> Vec<Diagnostic> {
+    let text = read(file);
+    let examples: Vec<&str> = text
+        .split("\n````markdown\n")
+        .skip(1)
+        .filter_map(|rest| Some(rest.split_once("\n````\n")?.0))
+        .collect();
+    assert!(!examples.is_empty(), "{file} shows no lesson");
+    let mut all = Vec::new();
+    for example in examples {
+        let (lesson, found) = advice::review(file, example, &|_| true);
+        assert!(!lesson.steps.is_empty());
+        all.extend(found);
+        all.extend(Prover::new(file, &lesson, extent).finish());
+    }
+    all
+}
+
 #[test]
 fn examples_in_the_guides_are_proven() {
     for file in GUIDES {
-        let text = read(file);
-        let examples: Vec<&str> = text
-            .split("\n````markdown\n")
-            .skip(1)
-            .filter_map(|rest| Some(rest.split_once("\n````\n")?.0))
-            .collect();
-        assert!(!examples.is_empty(), "{file} shows no lesson");
-        for example in examples {
-            let (lesson, mut found) = advice::review(file, example, &|_| true);
-            // Tricks give only warnings.
-            found.extend(Prover::new(file, &lesson, Extent::WithoutTricks).finish());
-            let errors: Vec<_> = found.iter().filter(|d| d.severity == Severity::Error).collect();
-            assert!(errors.is_empty(), "{errors:#?}");
-            assert!(!lesson.steps.is_empty());
-        }
+        // Tricks give only warnings.
+        let mut errors = findings(file, Extent::WithoutTricks);
+        errors.retain(|finding| finding.severity == Severity::Error);
+        assert!(errors.is_empty(), "{errors:#?}");
+    }
+}
+
+#[test]
+fn the_lesson_of_each_readme_gets_no_finding_as_it_is_copied() {
+    for file in READMES {
+        let found = findings(file, Extent::Whole);
+        assert!(found.is_empty(), "{found:#?}");
     }
 }

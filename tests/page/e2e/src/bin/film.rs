@@ -1,24 +1,43 @@
-//! `cargo xtask film`: the README's moving picture, as a projector shows it, and the docs' slides.
+//! `cargo xtask film`: the moving picture of each README, and the docs' slides.
 
 use anyhow::{Context, Result, ensure};
 use e2e::Journey;
 use e2e::key::{ENTER, RIGHT};
 use serde_json::json;
 use std::fs;
-use std::path::Path;
+use std::path::{Path, PathBuf};
 use std::thread::sleep;
 use std::time::Duration;
 
 const IMAGE: &str = "sposigor/app-flask-teste";
 const CREATE: &str = "docker service create -q --name web -p 5000:5000";
 
+/// A README, whose own lesson is filmed.
+struct Readme {
+    file: &'static str,
+    language: &'static str,
+    service: &'static str,
+    film: &'static str,
+}
+
+const READMES: [Readme; 3] = [
+    Readme { file: "README.md", language: "en", service: "site", film: "film.png" },
+    Readme { file: "docs/pt/README.md", language: "pt", service: "site", film: "film.pt.png" },
+    Readme { file: "docs/es/README.md", language: "es", service: "sitio", film: "film.es.png" },
+];
+
 fn main() -> Result<()> {
-    film()?;
+    READMES.iter().try_for_each(film)?;
+    request()?;
     two_tries()
 }
 
+fn root() -> PathBuf {
+    Path::new(env!("CARGO_MANIFEST_DIR")).join("../../..")
+}
+
 fn write(name: &str, bytes: &[u8]) -> Result<()> {
-    let file = Path::new(env!("CARGO_MANIFEST_DIR")).join("../../../docs/pictures").join(name);
+    let file = root().join("docs/pictures").join(name);
     fs::write(&file, bytes).with_context(|| format!("cannot write {}", file.display()))
 }
 
@@ -54,45 +73,63 @@ fn two_tries() -> Result<()> {
     write("traffic.png", &journey.saved_slide("png")?)
 }
 
-/// A request step by step, then traffic, a leader that dies, and the recovery.
-fn film() -> Result<()> {
+/// The last step of a request that enters at a machine without a task.
+fn request() -> Result<()> {
     let journey = projected()?;
     run(&journey, &format!("{CREATE} --replicas 3 --constraint node.hostname!=worker1 {IMAGE}:1"))?;
     run(&journey, "curl worker1:5000")?;
-    let mut pictures = Vec::new();
-    // Takes some pictures, with a pause before each.
-    let mut shoot = |count: u32, pause_ms: u64, shown_ms: u16| -> Result<()> {
-        for _ in 0..count {
-            sleep(Duration::from_millis(pause_ms));
-            pictures.push((journey.picture()?, shown_ms));
-        }
-        Ok(())
-    };
     for _ in 0..3 {
         journey.keys(&RIGHT.to_string())?;
-        shoot(1, 2200, 2600)?;
+        sleep(Duration::from_millis(2200));
     }
-    write("request.png", &journey.saved_slide("png")?)?;
-    journey.click("[data-act=traffic]")?;
-    journey.type_into("#prompt", "turnoff manager1")?;
-    shoot(1, 4000, 250)?;
-    shoot(4, 0, 250)?;
-    journey.type_into("#prompt", &ENTER.to_string())?;
-    shoot(2, 3000, 1100)?;
-    for scene in ["[data-review]", ".heir"] {
-        journey.see(scene)?;
-        shoot(1, 700, 1600)?;
-    }
-    journey.wait_for_text(".slide-captions", "3/3")?;
-    shoot(1, 3000, 3000)?;
+    write("request.png", &journey.saved_slide("png")?)
+}
 
-    // Where nothing moves, the first picture stands alone, and the balancer's says the most.
+fn opened_lesson(readme: &Readme) -> Result<Journey> {
+    let text = fs::read_to_string(root().join(readme.file))?;
+    let (_, rest) = text.split_once("````markdown\n").context("the README has no lesson")?;
+    let (lesson, _) = rest.split_once("````").context("the README's lesson has no end")?;
+    let journey = Journey::start()?;
+    journey.viewport(1200, 620)?;
+    journey.goto(&format!("?cluster=1 machine&lang={}", readme.language))?;
+    journey.see("[data-simulator=here]:has(.loading.off) #prompt")?;
+    journey.drop_file("site.md", lesson.as_bytes())?;
+    journey.see("[data-step-state=current]")?;
+    Ok(journey)
+}
+
+/// A student makes a mistake, reads the coach, and passes the step.
+fn film(readme: &Readme) -> Result<()> {
+    let journey = opened_lesson(readme)?;
+    let service = readme.service;
+    let mut pictures = Vec::new();
+    // The page gets a moment to end its movements.
+    let mut shoot = |shown_ms: u16| -> Result<()> {
+        sleep(Duration::from_millis(700));
+        pictures.push((journey.picture()?, shown_ms));
+        Ok(())
+    };
+    journey.type_into("#prompt", &format!("docker run -d -q --name {service} nginx"))?;
+    shoot(3000)?;
+    journey.keys(&ENTER.to_string())?;
+    journey.see(".coach .note")?;
+    shoot(4500)?;
+    let create = format!("docker service create --name {service} --replicas 3 nginx");
+    journey.type_into("#prompt", &create)?;
+    shoot(2000)?;
+    journey.keys(&ENTER.to_string())?;
+    shoot(1200)?;
+    journey.see("[data-step-state=passed]")?;
+    run(&journey, "docker service ls")?;
+    shoot(4500)?;
+
+    // Where nothing moves, the first picture stands alone, and the coach's says the most.
     pictures.rotate_left(1);
     let mut film = Film::default();
     for (picture, shown_ms) in pictures {
         film.add(&picture, shown_ms)?;
     }
-    write("film.png", &film.finish())
+    write(readme.film, &film.finish())
 }
 
 /// Pictures of one size after each other, as an animated PNG (PNG specification, third edition):
