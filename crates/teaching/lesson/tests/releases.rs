@@ -60,12 +60,30 @@ const MISTAKES: &[&str] = &[
 ];
 
 fn explained(desk: &mut Desk, line: &str) -> Option<String> {
-    desk.input(DeskInput::Line { machine: "node1".into(), line: line.into() });
-    while desk.busy("node1") {
+    explained_on(desk, "node1", line)
+}
+
+fn explained_on(desk: &mut Desk, machine: &str, line: &str) -> Option<String> {
+    desk.input(DeskInput::Line { machine: machine.into(), line: line.into() });
+    while desk.busy(machine) {
         script::step(desk);
     }
     let (line, last) = (desk.take_lines().pop().unwrap(), desk.take_finished().pop());
     of_line(desk, &line, last.as_ref(), Tongue::Portuguese)
+}
+
+#[test]
+fn only_a_machine_outside_the_swarm_is_told_to_join_one() {
+    for release in Release::ALL {
+        let mut desk = ready_desk(&Head::free(1, (1, 2), release).free_lab(), 1);
+        let is_told_to_join = |desk: &mut Desk| {
+            let said = explained_on(desk, "node2", "docker network create -d overlay loja");
+            said.is_some_and(|said| said.contains("docker swarm join"))
+        };
+        assert!(!is_told_to_join(&mut desk), "{release:?}");
+        explained_on(&mut desk, "node2", "docker swarm leave");
+        assert!(is_told_to_join(&mut desk), "{release:?}");
+    }
 }
 
 #[test]

@@ -7,7 +7,7 @@ use crate::checks::capture::fits;
 use crate::checks::claim::{Claim, Cmp, Reference, Rule, Value};
 use crate::checks::errors;
 use crate::checks::reference::fill;
-use crate::coaching::failure::other_daemon;
+use crate::coaching::failure::{other_daemon, takes_worker_for_outsider};
 use crate::coaching::slip::slip;
 use crate::coaching::waiting::{INTERRUPTED, found_no_machine, unanswered};
 use crate::format::diagnostic::{Diagnostic, Findings};
@@ -77,6 +77,10 @@ pub fn of_line(
     if block.is_some_and(|block| !block.offer.is_empty())
         || last.and_then(|last| gone_image(last, tongue)).is_some()
     {
+        return None;
+    }
+    // A rule that sees only the error would tell her to join the swarm.
+    if last.is_some_and(|last| takes_worker_for_outsider(last, desk.view())) {
         return None;
     }
     let no_container = |kind| errors::missing(kind, api::Noun::Container).is_some();

@@ -30,6 +30,12 @@ pub(crate) fn other_daemon(command: &Finished, view: &View, tongue: Tongue) -> O
     is_remote.then(|| say!(tongue => "coach.slip.other-daemon", machine = machine.name))
 }
 
+/// Docker 29 refuses a worker's overlay in the words that it has for a machine outside any swarm.
+pub(crate) fn takes_worker_for_outsider(command: &Finished, view: &View) -> bool {
+    let role = view.machine(&command.machine).and_then(|machine| machine.role);
+    role == Some(NodeRole::Worker) && command.stderr.contains("not a swarm manager. Use")
+}
+
 /// The sentence that quotes an error which no rule knows.
 pub(crate) fn failure(last: &Finished, tongue: Tongue) -> Option<String> {
     if telling_note(last) == Some(&api::note!("note.word.already-so")) {
