@@ -74,15 +74,20 @@ fn explained_on(desk: &mut Desk, machine: &str, line: &str) -> Option<String> {
 
 #[test]
 fn only_a_machine_outside_the_swarm_is_told_to_join_one() {
+    let write = "printf 'version: \"3.8\"\\nservices:\\n  web:\\n    image: nginx\\n' > a.yml";
+    let lines = ["docker network create -d overlay loja", "docker stack deploy -c a.yml loja"];
     for release in Release::ALL {
         let mut desk = ready_desk(&Head::free(1, (1, 2), release).free_lab(), 1);
-        let is_told_to_join = |desk: &mut Desk| {
-            let said = explained_on(desk, "node2", "docker network create -d overlay loja");
-            said.is_some_and(|said| said.contains("docker swarm join"))
-        };
-        assert!(!is_told_to_join(&mut desk), "{release:?}");
+        explained_on(&mut desk, "node2", write);
+        for line in lines {
+            let said = explained_on(&mut desk, "node2", line).unwrap();
+            assert!(said.contains("é um trabalhador"), "{release:?}: {said}");
+        }
         explained_on(&mut desk, "node2", "docker swarm leave");
-        assert!(is_told_to_join(&mut desk), "{release:?}");
+        for line in lines {
+            let said = explained_on(&mut desk, "node2", line).unwrap();
+            assert!(said.contains("docker swarm join"), "{release:?}: {said}");
+        }
     }
 }
 

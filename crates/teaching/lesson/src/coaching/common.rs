@@ -7,7 +7,7 @@ use crate::checks::capture::fits;
 use crate::checks::claim::{Claim, Cmp, Reference, Rule, Value};
 use crate::checks::errors;
 use crate::checks::reference::fill;
-use crate::coaching::failure::{other_daemon, takes_worker_for_outsider};
+use crate::coaching::failure::{other_daemon, told_to_join};
 use crate::coaching::slip::slip;
 use crate::coaching::waiting::{INTERRUPTED, found_no_machine, unanswered};
 use crate::format::diagnostic::{Diagnostic, Findings};
@@ -79,10 +79,6 @@ pub fn of_line(
     {
         return None;
     }
-    // A rule that sees only the error would tell her to join the swarm.
-    if last.is_some_and(|last| takes_worker_for_outsider(last, desk.view())) {
-        return None;
-    }
     let no_container = |kind| errors::missing(kind, api::Noun::Container).is_some();
     let own = match line.exit {
         // `docker rm --force` complains of a missing container, and ends well.
@@ -98,6 +94,7 @@ pub fn of_line(
         _ => last.and_then(|last| {
             other_daemon(last, desk.view(), tongue)
                 .or_else(|| slip(last, desk.view().release, tongue))
+                .or_else(|| told_to_join(last, desk.view(), tongue))
         }),
     };
     own.or_else(|| meaning(tongue, &line.machine, &line.screen, &desk.kinds_in(&line.screen)))

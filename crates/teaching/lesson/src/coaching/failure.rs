@@ -30,10 +30,12 @@ pub(crate) fn other_daemon(command: &Finished, view: &View, tongue: Tongue) -> O
     is_remote.then(|| say!(tongue => "coach.slip.other-daemon", machine = machine.name))
 }
 
-/// Docker 29 refuses a worker's overlay in the words that it has for a machine outside any swarm.
-pub(crate) fn takes_worker_for_outsider(command: &Finished, view: &View) -> bool {
-    let role = view.machine(&command.machine).and_then(|machine| machine.role);
-    role == Some(NodeRole::Worker) && command.stderr.contains("not a swarm manager. Use")
+/// The sentence for a worker that is refused in the words for a machine outside any swarm.
+/// `stack deploy` refuses so, and in Docker 29 the creation of an overlay does too.
+pub(crate) fn told_to_join(command: &Finished, view: &View, tongue: Tongue) -> Option<String> {
+    let is_worker = view.machine(&command.machine)?.role == Some(NodeRole::Worker);
+    let is_misled = is_worker && command.stderr.contains("not a swarm manager. Use");
+    is_misled.then(|| say!(tongue => "coach.slip.told-to-join"))
 }
 
 /// The sentence that quotes an error which no rule knows.

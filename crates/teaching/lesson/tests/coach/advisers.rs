@@ -85,6 +85,15 @@ fn slip_of_the_hand() {
 }
 
 #[test]
+fn told_to_join() {
+    let mut learner = Learner::new(PAIR, &step("a", OPEN, ""));
+    learner.types_on("node2", "printf 'services:\\n  web:\\n    image: nginx\\n' > a.yml");
+    has(learner.types_on("node2", "docker stack deploy -c a.yml shop"), "is a worker");
+    learner.types_on("node2", "docker swarm leave");
+    has(learner.types_on("node2", "docker stack deploy -c a.yml shop"), "not part of a swarm");
+}
+
+#[test]
 fn common_refusal() {
     let mut learner = with_rules("when service web count == 0 -> Mine.");
     has(learner.types("docker node rm n9"), "There is no node called n9");

@@ -31,6 +31,7 @@ const ADVISERS: &[Adviser] = &[
     missing_name,
     foreseen_refusal,
     slip_of_the_hand,
+    told_to_join,
     common_refusal,
     // The attempt may have been a right one.
     brought_back,
@@ -130,6 +131,12 @@ fn foreseen_refusal(situation: &Situation<'_>) -> Option<Advice> {
 /// The command has a mistake whose meaning is clear.
 fn slip_of_the_hand(situation: &Situation<'_>) -> Option<Advice> {
     let text = slip(situation.refused?, situation.judge.lesson.release, situation.tongue)?;
+    Some(Advice::Say(MessageFrom::Common, text))
+}
+
+/// Docker has told a worker to join a swarm, which the common rules would repeat.
+fn told_to_join(situation: &Situation<'_>) -> Option<Advice> {
+    let text = failure::told_to_join(situation.refused?, situation.world.view(), situation.tongue)?;
     Some(Advice::Say(MessageFrom::Common, text))
 }
 
