@@ -79,6 +79,18 @@ fn no_word_is_blamed_that_made_no_difference() {
 }
 
 #[test]
+fn a_slip_is_named_inside_a_long_loop_and_behind_one() {
+    let solution = "cp /etc/hosts copy";
+    let learner = learner(MANAGER, &format!("Run `{solution}`."), "volume data exists", solution);
+    for line in [
+        "for n in $(seq 30); do cp etc/hosts copy; done",
+        "for n in $(seq 30); do true; done; cp etc/hosts copy",
+    ] {
+        has(told(&learner, line), "You typed `etc/hosts`");
+    }
+}
+
+#[test]
 fn slips_that_any_lesson_may_meet_need_no_rule_of_its_own() {
     let stack = "echo 'services: {web: {image: nginx, volumes: [\"pages:/www\"]}}' > s.yml";
     let learner = of_web(MANAGER, ASKED);

@@ -73,6 +73,10 @@ impl Noticed {
     }
 
     pub(super) fn take_command(&mut self, judge: &Judge, world: &dyn World, command: &Finished) {
+        // A contrast reads all commands of the step, and a loop adds thousands of them.
+        if judge.is_late_turn(command) {
+            return;
+        }
         let name = deed::name_of(&command.words);
         let contrast = contrast_of(judge, world, command);
         // A mistake often shows only in the right commands that follow it.

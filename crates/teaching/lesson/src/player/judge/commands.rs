@@ -8,10 +8,24 @@ use api::{NodeRole, Timestamp};
 use share::Rc;
 use shell::Finished;
 
+/// Nobody writes a program's name this often on one line.
+const LOOP_TURNS: usize = 20;
+
 impl Judge {
     pub(crate) fn take_command(&mut self, command: &Finished, world: &dyn World) {
         let done = self.record(command, world);
         self.done.push(Rc::new(done));
+    }
+
+    /// Whether a loop has run this command's program many times already.
+    pub(crate) fn is_late_turn(&self, command: &Finished) -> bool {
+        let newest_first = self.done.iter().rev().map(|done| &done.finished);
+        let mut turns = newest_first.filter(|earlier| {
+            earlier.typed == command.typed
+                && earlier.terminal == command.terminal
+                && earlier.words.first() == command.words.first()
+        });
+        turns.nth(LOOP_TURNS).is_some()
     }
 
     fn record(&mut self, command: &Finished, world: &dyn World) -> Done {
