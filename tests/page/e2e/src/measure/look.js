@@ -5,7 +5,9 @@ const SMALLEST_TEXT = 11;
 const MOST_MACHINES = 9;
 /** A phone shows so many machines whole. */
 const MOST_ON_PHONE = 6;
-const SCROLL_BAR = 20;
+/** A map that scrolls leaves so many of its own pixels free, as `layout/grid.rs` does. */
+const SCROLL_BAR = 10;
+const ROUNDING = 2;
 const FIGURE = ".mapwrap figure";
 const DRAWING = ".canvas > svg";
 const MACHINES = "[data-machine] > .mc:not(.mc ~ .mc)";
@@ -128,11 +130,17 @@ async function untilStill() {
   report("BorderMoved", "the page does not come to rest");
 }
 
-/** On a busy machine the page may stand still for some frames before it follows its window. */
+/**
+ * On a busy machine the page may stand still for some frames before it follows its window. The
+ * width must be exact, because a changing window passes through a size that is only a little off.
+ */
 function isDrawnFor(isPhone) {
   const isWatched = one(".app").dataset.activity === "watching";
-  return isWatched === isPhone && one(DRAWING) &&
-    Math.abs(box(one(DRAWING)).width - box(one(FIGURE)).width) < SCROLL_BAR;
+  const drawing = one(DRAWING);
+  if (isWatched !== isPhone || !drawing) return false;
+  const zoom = box(drawing).width / drawing.viewBox.baseVal.width;
+  const free = (box(one(FIGURE)).width - box(drawing).width) / zoom;
+  return Math.abs(free) < ROUNDING || Math.abs(free - SCROLL_BAR) < ROUNDING;
 }
 
 async function look(isPhone, terminalRows) {
