@@ -22,7 +22,7 @@ const REPROACHES: [&str; 3] = ["Você escreveu", "Faltou", "Você rodou o comand
 const REVIEWED: &str = "tests/lessons/messages/reviewed.txt";
 
 /// After these words a message repeats her command, and does not advise it.
-const QUOTING: [&str; 4] = ["rodou ", "escreveu ", "ran ", "Ejecutaste "];
+const QUOTING: [&str; 5] = ["rodou ", "escreveu ", "Não há ", "ran ", "Ejecutaste "];
 
 /// A command that is still running after this time was accepted.
 const PATIENCE_US: u64 = 20 * api::SECOND_US;
@@ -145,7 +145,7 @@ fn advice_is_accepted(line: &str) -> Result<(), Failed> {
     }
     let pieces: Vec<&str> = said.text.split('`').collect();
     for (before, code) in pieces.chunks_exact(2).map(|pair| (pair[0], pair[1].replace('\n', " "))) {
-        let is_quoted = QUOTING.iter().any(|verb| before.ends_with(verb));
+        let is_quoted = QUOTING.iter().any(|words| before.ends_with(words));
         if is_whole_command(&code) && !is_quoted && !refused_on_purpose.contains(&code) {
             desk = accepting(&desk, &code).map_err(|why| {
                 format!("{}/{}: {}\n{code}: {why}", player.lesson().id, said.step, said.text)
