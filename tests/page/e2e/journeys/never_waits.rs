@@ -107,6 +107,16 @@ fn first_commands_need_only_the_first_parts_and_a_rare_one_waits_for_its_own() -
 }
 
 #[test]
+fn a_look_around_in_a_lesson_is_answered_before_the_later_texts_have_come() -> Result<()> {
+    let journey = Journey::start()?;
+    journey.hold(Some(".later.txt"));
+    open(&journey, "?licao=servico-e-convergencia")?;
+    run(&journey, "docker node ls", "MANAGER STATUS")?;
+    journey.hold(None);
+    Ok(())
+}
+
+#[test]
 fn a_part_that_did_not_come_is_asked_for_again_and_the_page_is_then_kept() -> Result<()> {
     let journey = Journey::start()?;
     journey.block(&[SECOND]);

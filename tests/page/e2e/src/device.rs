@@ -24,6 +24,8 @@ pub(crate) struct Line(Mutex<Quality>);
 struct Quality {
     /// Answers for addresses with one of these in them are cut off.
     blocked: Vec<String>,
+    /// Answers for addresses with this in them wait.
+    held: Option<String>,
     /// Bytes a second, and the time until an answer begins.
     slow: Option<(u32, Duration)>,
     /// When the bytes that were given to the line will have passed.
@@ -47,6 +49,10 @@ pub struct Cut {
 }
 
 impl Quality {
+    fn holds(&self, address: &str) -> bool {
+        self.held.as_ref().is_some_and(|piece| address.contains(piece))
+    }
+
     /// Counts a request, and gives what arrives of its answer.
     fn pass(&mut self, address: &str, answer: &[u8]) -> Vec<u8> {
         self.requests += 1;
@@ -83,6 +89,9 @@ impl Line {
 
     /// Sends the answer for an address.
     pub(crate) fn send(&self, address: &str, bytes: &[u8], mut to: &TcpStream) -> io::Result<()> {
+        while self.quality().holds(address) {
+            sleep(Duration::from_millis(50));
+        }
         let bytes = self.quality().pass(address, bytes);
         let latency = self.quality().slow.map(|(_, latency)| latency);
         sleep(latency.unwrap_or_default());
@@ -110,6 +119,11 @@ impl Journey {
     /// Makes requests fail whose address has one of these texts in it. Each call replaces the list.
     pub fn block(&self, pieces: &[&str]) {
         self.line.quality().blocked = pieces.iter().map(|piece| (*piece).to_owned()).collect();
+    }
+
+    /// Makes requests wait whose address has this text in it. With `None` they are answered.
+    pub fn hold(&self, piece: Option<&str>) {
+        self.line.quality().held = piece.map(str::to_owned);
     }
 
     /// Has the host answer one coming request, whose address has this text in it, with an error.

@@ -134,13 +134,14 @@ impl Coach {
                 self.later = Some(after(world, FORGOTTEN_MS));
             }
         } else if self.noticed.is_empty() {
-            self.noticed.take_command(judge, world, command);
             if !judge.waits_for_a_look(world) {
-                // She may look around, unless the look is a change that lacks its option.
-                self.noticed.deed = None;
+                // She may look around, unless the look is a change that lacks its option. Her deed
+                // is not worded, since the page would hold back her answer to fetch those texts.
+                self.noticed.take_contrast(judge, world, command);
                 self.noticed.contrast.take_if(|own| own.weight < Weight::Likely);
                 return;
             }
+            self.noticed.take_command(judge, world, command);
             let soon = after(world, self.patience(judge, world, FORGOTTEN_MS));
             self.later = self.later.min(Some(soon));
         }

@@ -73,6 +73,11 @@ impl Noticed {
     }
 
     pub(super) fn take_command(&mut self, judge: &Judge, world: &dyn World, command: &Finished) {
+        self.take_contrast(judge, world, command);
+        self.take_deed(judge, world, command);
+    }
+
+    pub(super) fn take_contrast(&mut self, judge: &Judge, world: &dyn World, command: &Finished) {
         // A contrast reads all commands of the step, and a loop adds thousands of them.
         if judge.is_late_turn(command) {
             return;
@@ -83,6 +88,12 @@ impl Noticed {
         let is_sequel = name != self.command && judge.is_of_solution(world);
         if contrast.is_some() || !is_sequel {
             (self.contrast, self.command) = (contrast, name);
+        }
+    }
+
+    fn take_deed(&mut self, judge: &Judge, world: &dyn World, command: &Finished) {
+        if judge.is_late_turn(command) {
+            return;
         }
         let step = judge.step().filter(|_| !is_secret(judge) && !judge.has_brought_back(command));
         self.deed = step.and_then(|step| deed::of_command(command, step, &judge.scene(world, 0)));
