@@ -65,18 +65,23 @@ async fn a_new_work_names_its_build_and_outlasts_a_reload() {
     assert_eq!(head.build, Some(Build::this()));
 }
 
+/// Other acts are not counted, because a terminal may be resized at any moment.
+async fn kept_commands(slot: &Slot) -> usize {
+    let work = Journal::of(slot).peek().await.unwrap();
+    work.acts.iter().filter(|act| act.deed.runs()).count()
+}
+
 #[wasm_bindgen_test]
 async fn a_line_that_was_undone_leaves_the_kept_work() {
     open("?cluster=1 machine").await;
     run("docker volume create first").await;
     run("docker volume create second").await;
     let slot = storage::last_open().unwrap();
-    let before = Journal::of(&slot).peek().await.unwrap().acts;
+    assert_eq!(kept_commands(&slot).await, 2);
     let blocks = count(".block");
     press("[data-undo]:enabled").await;
     assert!(eventually(|| count(".block") < blocks).await, "the line is still in the terminal");
-    let after = Journal::of(&slot).peek().await.unwrap().acts;
-    assert!(!after.is_empty() && after.len() < before.len(), "{before:?} became {after:?}");
+    assert_eq!(kept_commands(&slot).await, 1);
 }
 
 const LESSON: &str = "---\nid: x\ntitle: X\ncluster: 1 machine\nseed: 1\n---\n\
