@@ -202,6 +202,31 @@ fn before_the_simulator_has_come_one_can_type_and_nothing_is_lost() -> Result<()
 }
 
 #[test]
+fn a_late_simulator_returns_to_the_terminal_of_the_work_unless_one_was_chosen() -> Result<()> {
+    const LESSON: &str = "?licao=servico-e-convergencia";
+    let tab = |machine: &str| format!("[role=tab][data-machine={machine}]");
+    let journey = Journey::start()?;
+    journey.block(&["/sw.js"]);
+    open(&journey, LESSON)?;
+    journey.click(&tab("node2"))?;
+    run(&journey, "expr 40 + 2", "42")?;
+
+    for chosen in [None, Some("node3")] {
+        journey.hold(Some(FIRST));
+        journey.goto(LESSON)?;
+        journey.see("[data-terminal=node1]")?;
+        if let Some(machine) = chosen {
+            journey.click(&tab(machine))?;
+        }
+        journey.hold(None);
+        journey.see("[data-step-state=current]")?;
+        journey.settle();
+        journey.see(&format!("{}[aria-selected=true]", tab(chosen.unwrap_or("node2"))))?;
+    }
+    Ok(())
+}
+
+#[test]
 fn a_loop_without_an_end_lets_one_type_and_is_stopped_by_ctrl_c() -> Result<()> {
     let journey = Journey::start()?;
     open(&journey, "?cluster=1 machine")?;

@@ -37,7 +37,7 @@ pub(super) struct Link {
     /// The lab that is being opened or started, as it will begin.
     preview: Frame,
     changed: bool,
-    /// A person may have chosen a terminal in the preview, because the simulator was slow to come.
+    /// The lab that is being started was asked for before the simulator had come.
     early: bool,
     /// When the simulator was first found silent, and whether it has been for too long.
     silent_since: Option<f64>,
@@ -257,6 +257,7 @@ impl Link {
 
     /// Takes a message of the simulator, and gives back all its news but the picture.
     pub(super) fn hear(&mut self, bytes: &[u8]) -> Vec<News> {
+        self.early &= self.is_previewed();
         let Answer { done, mut news } = self.end.read(bytes);
         let done = if done { self.sent.pop_front() } else { None };
         let acted = news.iter().any(|news| matches!(news, News::Keep(Keep::Act(_))));
@@ -269,7 +270,7 @@ impl Link {
         // to use another one.
         let started = done.as_ref().is_some_and(is_start);
         let in_use = self.unsent.iter().any(|order| !is_size(order) && !order.is_routine());
-        let chosen = started && self.early || (started || self.real.playing.is_some()) && in_use;
+        let chosen = (started || self.real.playing.is_some()) && in_use;
         let left = self.is_previewed();
         news.retain_mut(|news| {
             if let News::Frame(frame) = news {
@@ -285,6 +286,11 @@ impl Link {
         });
         self.flush();
         news
+    }
+
+    /// Whether the news that were just heard may end a preview in which one had time to choose.
+    pub(super) const fn was_early(&self) -> bool {
+        self.early
     }
 
     /// Lets the simulator search for a way back, if it wants to and owes nobody an answer.

@@ -288,6 +288,9 @@ impl Effects {
             News::Report { shown, end } => return report::difference(&shown, &end),
             News::Rehearsed(told) => Action::Rehearse(rehearsing::Action::Heard(told)),
             News::Frame(frame) => Action::Frame(frame),
+            News::Terminal(machine) if self.link.was_early() => {
+                Action::Terminal(terminal::Action::Resume(machine))
+            }
             News::Terminal(machine) => Action::Terminal(terminal::Action::Open(machine)),
             News::File(path) => Action::Page(Intent::OpenFile(path, None)),
             News::Browser => Action::Page(Intent::Mode(Mode::Browser)),

@@ -32,6 +32,8 @@ use yew::{AttrValue, Callback};
 pub(crate) struct State {
     /// The machine whose terminal is open. It is empty until a new lab's first frame has come.
     pub(crate) open: String,
+    /// Whether a terminal has been asked for since this lab began.
+    is_chosen: bool,
     /// The machine that was just asked for. Its terminal opens as soon as it is there.
     added: Option<String>,
     /// Another one that stands beside it where there is room.
@@ -54,6 +56,9 @@ pub(crate) struct State {
 #[derive(Clone, Debug)]
 pub(crate) enum Action {
     Open(String),
+    /// The kept work ended at this machine, as a simulator says that was slow to come. Meanwhile
+    /// the person may have chosen another terminal, or moved the focus.
+    Resume(String),
     /// An arrow opens a terminal, and the focus stays among the tabs for the next arrow.
     Walk(String),
     /// The field of this machine's terminal has the cursor: what is typed goes there.
@@ -81,7 +86,8 @@ pub(crate) enum Action {
 impl State {
     pub(crate) fn reduce(&mut self, shared: &mut Shared, action: Action) -> Vec<Effect> {
         match action {
-            Action::Open(machine) => self.open(shared, machine),
+            Action::Resume(machine) if self.is_chosen || machine == self.open => Vec::new(),
+            Action::Open(machine) | Action::Resume(machine) => self.open(shared, machine),
             Action::Walk(machine) => {
                 and(self.switch_to(shared, machine), Effect::Reveal(Part::Machine))
             }
@@ -138,6 +144,7 @@ impl State {
     pub(crate) fn leave_lab(&mut self) {
         self.split = None;
         self.open.clear();
+        self.is_chosen = false;
         self.told.clear();
         self.speech = speech::Speech::default();
     }
@@ -162,6 +169,7 @@ impl State {
     }
 
     fn switch_to(&mut self, shared: &Shared, machine: String) -> Vec<Effect> {
+        self.is_chosen = true;
         if self.is_split(shared) && machine == self.beside {
             self.beside_left = !self.beside_left;
         }
@@ -181,6 +189,7 @@ impl State {
         if machine != self.beside || machine == self.open {
             return Vec::new();
         }
+        self.is_chosen = true;
         std::mem::swap(&mut self.open, &mut self.beside);
         self.beside_left = !self.beside_left;
         self.resize(shared)
