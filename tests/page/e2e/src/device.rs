@@ -121,7 +121,7 @@ impl Journey {
         self.line.quality().blocked = pieces.iter().map(|piece| (*piece).to_owned()).collect();
     }
 
-    /// Makes requests wait whose address has this text in it. With `None` they are answered.
+    /// Holds back the answers for addresses with this text in them. `None` releases them.
     pub fn hold(&self, piece: Option<&str>) {
         self.line.quality().held = piece.map(str::to_owned);
     }

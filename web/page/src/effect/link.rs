@@ -288,7 +288,7 @@ impl Link {
         news
     }
 
-    /// Whether the news that were just heard may end a preview in which one had time to choose.
+    /// Whether the last message found a lab in its preview, waiting for a slow simulator.
     pub(super) const fn was_early(&self) -> bool {
         self.early
     }

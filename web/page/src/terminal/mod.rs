@@ -56,8 +56,8 @@ pub(crate) struct State {
 #[derive(Clone, Debug)]
 pub(crate) enum Action {
     Open(String),
-    /// The kept work ended at this machine, as a simulator says that was slow to come. Meanwhile
-    /// the person may have chosen another terminal, or moved the focus.
+    /// A slow simulator names the machine where the kept work ended. The person's own choice of a
+    /// terminal wins, and the focus stays where it is unless the terminal changes.
     Resume(String),
     /// An arrow opens a terminal, and the focus stays among the tabs for the next arrow.
     Walk(String),
