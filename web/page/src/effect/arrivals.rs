@@ -179,7 +179,7 @@ impl Effects {
         spawn_local(async move {
             let is_open = |slot: &Slot| is_here && is_open(slot);
             let count = works.len() + moves.len();
-            let mut lost = seat.take_in(works, &is_open).await;
+            let mut lost = seat.store_as_attempts(works, &is_open).await;
             for Move { from, file } in moves {
                 let work = Seat::present().single(&from, in_hand.as_ref()).await;
                 let Ok(mut work) = work else {
@@ -189,7 +189,7 @@ impl Effects {
                 work.lesson = file;
                 // A free lab that was only looked at may have become hers in its own slot.
                 let stays = is_here && Slot::beside(&work) == from && work.lesson.is_empty();
-                if seat.take_in(vec![work], &is_open).await > 0 {
+                if seat.store_as_attempts(vec![work], &is_open).await > 0 {
                     lost += 1;
                 } else if !stays {
                     Attempts::of(from.file()).delete(&from);

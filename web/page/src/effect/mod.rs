@@ -341,7 +341,7 @@ impl Effects {
             Keeping::FreeLab => self.open(&storage::free_lab()),
             Keeping::Open(slot) => self.open(&lessons::place(slot)),
             Keeping::OpenSlot(slot) => {
-                Attempts::of(slot.file()).turn_to(&slot);
+                Attempts::of(slot.file()).mark_opened(&slot);
                 self.open(&slot);
             }
             Keeping::TryLesson { slot, text } => {

@@ -100,7 +100,7 @@ pub(crate) fn place(slot: Slot) -> Slot {
     let Slot::Lesson(file) = &slot else { return slot };
     let present = |file: String| {
         let attempts = Attempts::of(&file);
-        attempts.sort_out();
+        attempts.claim_unsorted();
         attempts.current()
     };
     let Some(lesson) = ours(file) else { return present(file.clone()).unwrap_or(slot) };

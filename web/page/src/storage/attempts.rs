@@ -3,6 +3,7 @@
 //! The record of an attempt outlasts it: opened help at the student's seat, and the beginning of an
 //! exam under its draw, which follows from who she is.
 
+use super::part::Part;
 use super::rule::{self, Attempt, Note, Standing, Summary};
 use super::{Journal, Seat, Slot, device, json, read};
 use author::class::is_same_student;
@@ -79,7 +80,7 @@ impl<'f> Attempts<'f> {
     }
 
     /// The lesson opens in this attempt from now on, unless it is a spare one, which may freeze.
-    pub(crate) fn turn_to(self, slot: &Slot) {
+    pub(crate) fn mark_opened(self, slot: &Slot) {
         let journal = self.journal(slot);
         let standing = journal.note().standing;
         let may_lead = !self.file.is_empty() && standing.is_own() && standing != Standing::Spare;
@@ -89,7 +90,7 @@ impl<'f> Attempts<'f> {
     }
 
     /// The student works in this attempt, which makes it the latest.
-    pub(super) fn take_up(self, journal: &Journal) {
+    pub(super) fn mark_latest(self, journal: &Journal) {
         let mut note = Note { standing: Standing::UnderWay, ..journal.note() };
         let is_rival =
             |other: &Journal| other.slot != journal.slot && other.last_visit() >= note.taken_up_ms;
@@ -128,7 +129,7 @@ impl<'f> Attempts<'f> {
     /// Makes way for a new attempt, and gives its note.
     pub(super) fn before_new(self) -> Note {
         for journal in self.own() {
-            if journal.is_used() || journal.get("unsaved").is_some() {
+            if journal.is_used() || journal.get(Part::Unsaved).is_some() {
                 journal.set_note(Note { is_chosen: false, ..journal.note() });
             } else {
                 self.remove(journal);
@@ -222,7 +223,7 @@ impl<'f> Attempts<'f> {
     }
 
     fn claims(self) -> Vec<Option<String>> {
-        self.own().iter().map(|journal| journal.get("page")).collect()
+        self.own().iter().map(|journal| journal.get(Part::Page)).collect()
     }
 
     /// The record of an attempt of hers that was begun together with a work.
@@ -234,7 +235,7 @@ impl<'f> Attempts<'f> {
     }
 
     /// Makes attempts of those works that an earlier release kept apart and that are plainly hers.
-    pub(crate) fn sort_out(self) {
+    pub(crate) fn claim_unsorted(self) {
         for journal in self.seat.journals(self.file) {
             if journal.note().standing != Standing::Unsorted {
                 continue;
@@ -253,7 +254,7 @@ impl<'f> Attempts<'f> {
     /// Removes the attempts that the rule lets go. The latest one then moves into the lesson's
     /// first slot if that is empty, because older builds open no other.
     pub(crate) async fn tidy(self, is_open: IsOpen<'_>) {
-        self.sort_out();
+        self.claim_unsorted();
         if self.file.is_empty() || self.own().iter().all(|own| own.slot.is_first()) {
             return;
         }
@@ -299,7 +300,7 @@ impl<'f> Attempts<'f> {
     }
 
     /// Takes a work of hers that came from outside, and says whether there was room.
-    pub(super) async fn take_in(self, work: Work, is_open: IsOpen<'_>) -> bool {
+    pub(super) async fn store_arrival(self, work: Work, is_open: IsOpen<'_>) -> bool {
         let mut all = self.read().await.whole;
         let mut journal =
             if self.file.is_empty() { self.journal(&Slot::beside(&work)) } else { self.vacancy() };

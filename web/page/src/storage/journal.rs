@@ -7,6 +7,7 @@
 //!
 //! **Invariant:** after any write, a slot with a head holds the beginning of a work.
 
+use super::part::Part;
 use super::rule::{Note, Standing};
 use super::{Seat, Slot, device, json, read};
 use lesson::Work;
@@ -93,21 +94,21 @@ impl Journal {
         Self { seat, slot: slot.clone(), state, ..Self::default() }
     }
 
-    pub(super) fn key(&self, part: &str) -> String {
-        self.seat.key_of_part(&self.slot, part)
+    pub(super) fn key(&self, part: Part) -> String {
+        format!("{}{part}", self.seat.key_of_lab(&self.slot))
     }
 
-    pub(super) fn get(&self, part: &str) -> Option<String> {
+    pub(super) fn get(&self, part: Part) -> Option<String> {
         device::get(&self.key(part))
     }
 
-    fn drop_part(&self, part: &str) {
+    fn drop_part(&self, part: Part) {
         device::remove(&self.key(part));
     }
 
     /// Writes a part, and says whether it is kept. Behind one that had no room nothing is written
     /// until [`Self::save`] tries again, since a gap would spoil the work.
-    fn put(&mut self, part: &str, value: &str) -> bool {
+    fn put(&mut self, part: Part, value: &str) -> bool {
         if self.state != Save::Kept {
             return false;
         }
@@ -128,7 +129,7 @@ impl Journal {
     pub(super) fn claim(&mut self) {
         // All claims have one length, so one replaces another in a full storage too.
         let claim = format!("{:07x}", device::random() >> 4);
-        self.claim = device::set(&self.key("page"), &claim).then_some(claim);
+        self.claim = device::set(&self.key(Part::Page), &claim).then_some(claim);
         if self.state != Save::Absent {
             self.state = if self.claim.is_some() { Save::Kept } else { Save::Full };
         }
@@ -141,11 +142,11 @@ impl Journal {
 
     /// Whether no other page has opened or removed this lab since this one opened it.
     pub(crate) fn is_writer(&self) -> bool {
-        self.claim.is_some() && self.get("page") == self.claim
+        self.claim.is_some() && self.get(Part::Page) == self.claim
     }
 
     pub(crate) fn is_kept(&self) -> bool {
-        self.get("head").is_some()
+        self.get(Part::Head).is_some()
     }
 
     pub(super) fn is_used(&self) -> bool {
@@ -154,7 +155,7 @@ impl Journal {
 
     /// Whether such a deed is among the acts. Only a short work can tell that it has none.
     pub(super) fn may_have(&self, is_sought: fn(&Deed) -> bool) -> bool {
-        let first = self.get("0");
+        let first = self.get(Part::Piece(0));
         if first.is_none() || self.last().is_some_and(|last| last > 0) {
             return self.last().is_some();
         }
@@ -172,7 +173,7 @@ impl Journal {
     }
 
     fn own_head(&self) -> Option<Head> {
-        read(&self.key("head"))
+        read(&self.key(Part::Head))
     }
 
     /// The other labs of the same lesson's file.
@@ -201,13 +202,13 @@ impl Journal {
 
     /// Keeps another head, and all that was done as it is.
     pub(crate) fn keep_head(&mut self, head: &Head) {
-        self.put("head", &json(self.borrowing(head).as_ref().unwrap_or(head)));
+        self.put(Part::Head, &json(self.borrowing(head).as_ref().unwrap_or(head)));
     }
 
     /// Gives up a text that a sibling holds too.
     pub(super) fn share_text(&self) {
         if let Some(head) = self.own_head().and_then(|head| self.borrowing(&head)) {
-            device::set(&self.key("head"), &json(&head));
+            device::set(&self.key(Part::Head), &json(&head));
         }
     }
 
@@ -221,7 +222,7 @@ impl Journal {
         self.siblings().into_iter().find_map(|other| {
             let head = other.own_head().filter(|head| borrowed(head) == Some(edition))?;
             let whole = Head { text: Some(text.clone()), edition: None, ..head };
-            Some((other.key("head"), json(&whole)))
+            Some((other.key(Part::Head), json(&whole)))
         })
     }
 
@@ -232,18 +233,18 @@ impl Journal {
 
     /// Lets a lab that goes on from this one have the editor's unsaved texts, unless it has some.
     pub(super) fn hand_unsaved_to(&self, next: &Self) -> bool {
-        let unsaved = self.get("unsaved").filter(|_| next.get("unsaved").is_none());
-        unsaved.is_none_or(|texts| device::set(&next.key("unsaved"), &texts))
+        let unsaved = self.get(Part::Unsaved).filter(|_| next.get(Part::Unsaved).is_none());
+        unsaved.is_none_or(|texts| device::set(&next.key(Part::Unsaved), &texts))
     }
 
     /// The record of the lab that is kept.
     pub(super) fn record(&self) -> Record {
-        read(&self.key("record")).unwrap_or_default()
+        read(&self.key(Part::Record)).unwrap_or_default()
     }
 
     pub(super) fn keep_record(&mut self, record: &Record) {
         if !record.is_empty() {
-            self.put("record", &json(record));
+            self.put(Part::Record, &json(record));
         }
     }
 
@@ -251,12 +252,12 @@ impl Journal {
     pub(crate) fn note(&self) -> Note {
         let is_apart = matches!(self.slot, Slot::Beside { .. });
         let standing = if is_apart { Standing::Unsorted } else { Standing::UnderWay };
-        read(&self.key("note")).unwrap_or(Note::of(standing))
+        read(&self.key(Part::Note)).unwrap_or(Note::of(standing))
     }
 
     /// Any page may change a note. Says whether there was room.
     pub(super) fn set_note(&self, note: Note) -> bool {
-        note == self.note() || device::set(&self.key("note"), &json(&note))
+        note == self.note() || device::set(&self.key(Part::Note), &json(&note))
     }
 
     pub(crate) fn set_standing(&self, standing: Standing) -> bool {
@@ -265,7 +266,7 @@ impl Journal {
 
     pub(crate) fn about(&self) -> About {
         let unknown = About { used: true, command: String::new(), changed_ms: None };
-        read(&self.key("about")).unwrap_or(unknown)
+        read(&self.key(Part::About)).unwrap_or(unknown)
     }
 
     /// Notes what the list says of this lab, if that has changed.
@@ -273,14 +274,15 @@ impl Journal {
         let old = self.about();
         if old.used != used || old.command != command {
             let new = About { used, command: command.into(), changed_ms: Some(device::now_ms()) };
-            self.put("about", &json(&new));
+            self.put(Part::About, &json(&new));
         }
     }
 
     /// The acts kept, piece by piece. They count as failed only if one is missing: without a
     /// database all of them stand in the small storage.
     pub(crate) async fn pieces(&self) -> Pieces {
-        let mut pieces = device::read_pieces(&self.seat.shelf_of(&self.slot), &self.key("")).await;
+        let (shelf, prefix) = (self.seat.shelf_of(&self.slot), self.seat.key_of_lab(&self.slot));
+        let mut pieces = device::read_pieces(&shelf, &prefix).await;
         let wanted = self.last().map_or(0, |last| last + 1);
         pieces.failed &= pieces.list.iter().take(wanted).flatten().count() < wanted;
         pieces
@@ -315,14 +317,14 @@ impl Journal {
     fn counting(&self, pieces: &Pieces) -> Option<Vec<String>> {
         let count = self.last().map_or(pieces.list.len(), |last| last + 1);
         // The lab's page may have written on while the database answered.
-        let piece = |k: usize| self.get(&k.to_string()).or_else(|| pieces.list.get(k)?.clone());
+        let piece = |k: usize| self.get(Part::Piece(k)).or_else(|| pieces.list.get(k)?.clone());
         let chunks: Vec<String> = (0..count).map_while(piece).collect();
         (chunks.len() + 1 >= count).then_some(chunks)
     }
 
     /// All that is kept of the lab, also what lies behind a piece that is missing.
     fn all_text(&self, pieces: &Pieces) -> String {
-        let all = self.get("head").into_iter().chain(pieces.list.iter().flatten().cloned());
+        let all = self.get(Part::Head).into_iter().chain(pieces.list.iter().flatten().cloned());
         all.collect::<Vec<_>>().join("\n")
     }
 
@@ -346,14 +348,14 @@ impl Journal {
 
     /// The number of the last piece.
     fn last(&self) -> Option<usize> {
-        self.get("last")?.parse().ok()
+        self.get(Part::Last)?.parse().ok()
     }
 
     /// A piece is complete: the database shall have it.
     fn shelve(&mut self, k: usize, text: &str) {
         self.shelved.truncate(k);
         self.shelved.push(share::fnv(text.as_bytes()));
-        let key = self.key(&k.to_string());
+        let key = self.key(Part::Piece(k));
         if device::get(&key).is_some() {
             device::shelve_piece(&self.seat.shelf_of(&self.slot), k, &key, text);
         }
@@ -361,20 +363,20 @@ impl Journal {
 
     /// The text of the works that were damaged in this slot.
     pub(crate) fn aside(&self) -> Option<String> {
-        self.get("aside")
+        self.get(Part::Aside)
     }
 
     pub(crate) fn forget_aside(&self) {
-        self.drop_part("aside");
+        self.drop_part(Part::Aside);
     }
 
     /// Beside what was set aside before. Only where there is no room for both, what it replaces
     /// goes first.
     fn set_aside(&mut self, text: &str) {
         let all = self.aside().into_iter().chain([text.to_owned()]).collect::<Vec<_>>().join("\n");
-        device::set(&self.key("aside"), &all);
+        device::set(&self.key(Part::Aside), &all);
         self.forget();
-        device::set(&self.key("aside"), &all);
+        device::set(&self.key(Part::Aside), &all);
     }
 
     /// Removes this lab, but for what was set aside. A claim stays, by which a page that has the
@@ -382,12 +384,12 @@ impl Journal {
     pub(crate) fn forget(&mut self) {
         let heir_without_room = if self.hand_text_on() { None } else { self.heir() };
         self.claim();
-        self.drop_part("head");
+        self.drop_part(Part::Head);
         if let Some((key, head)) = heir_without_room {
             device::set(&key, &head);
         }
         self.drop_chunks(0, self.last());
-        for part in ["now", "about", "last", "unsaved", "unkept", "record", "note", "replaying"] {
+        for part in Part::DETAILS {
             self.drop_part(part);
         }
         self.clock = None;
@@ -395,8 +397,8 @@ impl Journal {
 
     fn drop_chunks(&mut self, from: usize, last: Option<usize>) {
         let known = last.map_or(0, |last| last + 1).max(from);
-        let more = (known..).take_while(|k| self.get(&k.to_string()).is_some());
-        (from..known).chain(more).for_each(|k| self.drop_part(&k.to_string()));
+        let more = (known..).take_while(|k| self.get(Part::Piece(*k)).is_some());
+        (from..known).chain(more).for_each(|k| self.drop_part(Part::Piece(k)));
         self.shelved.truncate(from);
         device::cut_pieces(&self.seat.shelf_of(&self.slot), from);
     }
@@ -407,7 +409,7 @@ impl Journal {
         self.forget();
         self.save(work);
         if note != self.note() {
-            self.put("note", &json(&note));
+            self.put(Part::Note, &json(&note));
         }
         // The head comes last, since it makes the slot count.
         self.keep_head(&work.head);
@@ -429,13 +431,13 @@ impl Journal {
         let Some((k, chunk)) = acts.chunks(CHUNK).enumerate().next_back() else { return };
         self.put_chunk(k, chunk);
         if chunk.len() == 1 {
-            self.put("last", &k.to_string());
+            self.put(Part::Last, &k.to_string());
         }
     }
 
     fn put_chunk(&mut self, k: usize, chunk: &[Act]) {
         let text = json(chunk);
-        if self.put(&k.to_string(), &text) && chunk.len() == CHUNK {
+        if self.put(Part::Piece(k), &text) && chunk.len() == CHUNK {
             self.shelve(k, &text);
         }
     }
@@ -458,11 +460,11 @@ impl Journal {
         let (former_last, last) = (self.last(), acts.len().saturating_sub(1) / CHUNK);
         self.shelved.truncate(unchanged);
         // No former piece may count behind a new one.
-        self.put("last", &unchanged.min(last).to_string());
+        self.put(Part::Last, &unchanged.min(last).to_string());
         for k in unchanged..=last {
             self.put_chunk(k, acts.chunks(CHUNK).nth(k).unwrap_or_default());
         }
-        if self.put("last", &last.to_string()) {
+        if self.put(Part::Last, &last.to_string()) {
             self.drop_chunks(last + 1, former_last);
         }
     }
@@ -471,7 +473,7 @@ impl Journal {
     pub(super) fn keep_clock(&mut self, work: &Work) {
         let passed = work.passed.unwrap_or(0);
         let clock = Some((work.now / api::SECOND_US, passed));
-        if clock != self.clock && self.put("now", &format!("{} {passed}", work.now)) {
+        if clock != self.clock && self.put(Part::Now, &format!("{} {passed}", work.now)) {
             self.clock = clock;
         }
     }
@@ -483,7 +485,7 @@ impl Journal {
 
     /// The instant reached and the steps passed.
     fn reached(&self) -> (u64, u32) {
-        let text = self.get("now").unwrap_or_default();
+        let text = self.get(Part::Now).unwrap_or_default();
         let mut numbers = text.split(' ');
         let now = numbers.next().and_then(|now| now.parse().ok()).unwrap_or(0);
         (now, numbers.next().and_then(|passed| passed.parse().ok()).unwrap_or(0))

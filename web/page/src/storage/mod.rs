@@ -11,7 +11,7 @@
 //! | `open` | the lab in which this page works |
 //! | `portfolio` | all works of a student: their list, their file, and a file that comes back |
 //! | `seat` | the students who share this browser |
-//! | `journal`, `slot` | one lab's acts, and where they stand |
+//! | `journal`, `slot`, `part` | one lab's acts, and where they stand |
 //!
 //! **Invariant:** the page may end at any write. So an attempt is never overwritten by a worse one:
 //! that one gets a slot of its own, and only the rule or the student removes the other.
@@ -22,6 +22,7 @@ mod device;
 mod help;
 mod journal;
 mod open;
+mod part;
 pub(crate) mod portfolio;
 pub(crate) mod rule;
 mod seat;
@@ -39,6 +40,7 @@ pub(crate) use open::Open;
 pub(crate) use seat::Seat;
 pub(crate) use slot::Slot;
 
+use part::Part;
 use serde::Serialize;
 use serde::de::DeserializeOwned;
 use shell::DeskInput;
@@ -111,28 +113,28 @@ pub(crate) async fn pieces(slot: &Slot) -> Pieces {
 
 /// The inputs of a lab that had not become acts when it was last open.
 pub(crate) fn unkept(slot: &Slot) -> Vec<DeskInput> {
-    list(slot, "unkept")
+    list(slot, Part::Unkept)
 }
 
 pub(crate) fn set_unkept(slot: &Slot, inputs: &[DeskInput]) {
-    set_list(slot, "unkept", inputs);
+    set_list(slot, Part::Unkept, inputs);
 }
 
 /// The texts that were typed in a lab's editor and not saved.
 pub(crate) fn unsaved(slot: &Slot) -> Unsaved {
-    list(slot, "unsaved")
+    list(slot, Part::Unsaved)
 }
 
 pub(crate) fn set_unsaved(slot: &Slot, texts: &Unsaved) {
-    set_list(slot, "unsaved", texts);
+    set_list(slot, Part::Unsaved, texts);
 }
 
-fn list<T: DeserializeOwned>(slot: &Slot, part: &str) -> Vec<T> {
+fn list<T: DeserializeOwned>(slot: &Slot, part: Part) -> Vec<T> {
     read(&Journal::of(slot).key(part)).unwrap_or_default()
 }
 
 /// Notes a list beside a lab, if there is room.
-fn set_list<T: Serialize>(slot: &Slot, part: &str, list: &[T]) {
+fn set_list<T: Serialize>(slot: &Slot, part: Part, list: &[T]) {
     let key = Journal::of(slot).key(part);
     if list.is_empty() || !device::set(&key, &json(list)) {
         // An older note would undo or repeat what was done since. Removing needs no room.

@@ -186,7 +186,7 @@ impl Open {
             self.take_back();
         }
         if self.is_attempt() && self.journal.is_writer() {
-            self.attempts().take_up(&self.journal);
+            self.attempts().mark_latest(&self.journal);
         }
     }
 

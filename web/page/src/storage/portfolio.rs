@@ -2,6 +2,7 @@
 //! back. The list and the file ask the same rule, so what is shown as ready is what is handed in.
 
 use super::attempts::IsOpen;
+use super::part::Part;
 use super::rule::{Note, Standing, Summary};
 use super::{Attempts, Journal, Open, Seat, Slot, Unread, device, json};
 use author::class::{is_same_student, may_be_same_student};
@@ -130,7 +131,7 @@ impl Seat {
         all.retain(|open| open.is_begun || Journal::at(self, &open.slot).is_used());
         for journal in self.all_journals() {
             let is_replaced = in_hand.is_some_and(|open| open.replaces(&journal.slot));
-            if !is_replaced && (journal.is_used() || journal.get("unsaved").is_some()) {
+            if !is_replaced && (journal.is_used() || journal.get(Part::Unsaved).is_some()) {
                 let damaged = || Summary { slot: journal.slot.clone(), ..Summary::default() };
                 all.push(journal.summary().unwrap_or_else(damaged));
             }
@@ -150,7 +151,7 @@ impl Seat {
 
     /// The slots in which the text of a damaged work was set aside.
     pub(crate) fn damaged(self) -> Vec<Slot> {
-        self.slots_with("aside")
+        self.slots_with(Part::Aside)
     }
 
     /// The works that travel, under a student's name. Those that count stand first, because an
@@ -158,7 +159,7 @@ impl Seat {
     pub(crate) async fn gather(self, student: &Student, in_hand: Option<InHand>) -> Gathered {
         let mut gathered = Gathered::default();
         for file in self.files(|slot| matches!(slot, Slot::Beside { .. })) {
-            self.attempts(&file).sort_out();
+            self.attempts(&file).claim_unsorted();
         }
         let (mut summaries, mut works) = (Vec::new(), Vec::new());
         let is_replaced = |slot: &Slot| in_hand.as_ref().is_some_and(|open| open.replaces(slot));
@@ -239,14 +240,16 @@ impl Seat {
     }
 
     /// Makes attempts of works that are this student's, and counts those that had no room.
-    pub(crate) async fn take_in(self, works: Vec<Work>, is_open: IsOpen<'_>) -> usize {
+    pub(crate) async fn store_as_attempts(self, works: Vec<Work>, is_open: IsOpen<'_>) -> usize {
         if let Some(signer) = signer(&works).filter(|_| self.student().is_none()) {
             self.set_student(&signer);
         }
         let mut lost = 0;
         for work in works {
             let file = work.lesson.clone();
-            lost += usize::from(!self.attempts(&file).take_in(with_beginner(work), is_open).await);
+            lost += usize::from(
+                !self.attempts(&file).store_arrival(with_beginner(work), is_open).await,
+            );
             self.attempts(&file).tidy(is_open).await;
             self.wait_for_database().await;
         }
@@ -290,7 +293,7 @@ impl Seat {
             let mut record = journal.record();
             if former.is_some() && record.student.is_none() && journal.note().standing.is_own() {
                 record.student.clone_from(&former);
-                device::set(&journal.key("record"), &json(&record));
+                device::set(&journal.key(Part::Record), &json(&record));
             }
         }
         self.set_student(student)

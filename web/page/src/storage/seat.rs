@@ -3,6 +3,7 @@
 //! The first seat has the keys of a browser that nobody shares. No seat is given out twice, so a
 //! tab that was forgotten never writes into the next student's work.
 
+use super::part::Part;
 use super::{Journal, Slot, device};
 use author::class::is_same_student;
 use lesson::format::exam::plain_identity;
@@ -93,13 +94,13 @@ impl Seat {
     /// Deletes the student's labs, name and progress. Her records stay, under a digest of her name.
     pub(super) fn vacate(self) {
         let digest = self.digest().unwrap_or_default();
-        let labs = self.key(LABS);
-        for slot in self.slots_with("page") {
+        let (labs, claim) = (self.key(LABS), format!("/{}", Part::Page));
+        for slot in self.slots_with(Part::Page) {
             device::cut_pieces(&self.shelf_of(&slot), 0);
         }
         // The claims stay, so that a tab of an older build writes no half work here.
         for key in device::keys() {
-            if key.starts_with(&labs) && !key.ends_with("/page") {
+            if key.starts_with(&labs) && !key.ends_with(&claim) {
                 device::remove(&key);
             }
         }
@@ -159,8 +160,9 @@ impl Seat {
         ["enxame.", &self.prefix(), name].concat()
     }
 
-    pub(super) fn key_of_part(self, slot: &Slot, part: &str) -> String {
-        self.key(&[LABS, &slot.key(), "/", part].concat())
+    /// The beginning of the keys of a lab's parts.
+    pub(super) fn key_of_lab(self, slot: &Slot) -> String {
+        self.key(&[LABS, &slot.key(), "/"].concat())
     }
 
     /// The name of a lab in the database.
@@ -170,11 +172,11 @@ impl Seat {
 
     /// The slots of all labs that are kept, with a lesson's first slot before its others.
     pub(crate) fn slots(self) -> Vec<Slot> {
-        self.slots_with("head")
+        self.slots_with(Part::Head)
     }
 
-    pub(super) fn slots_with(self, part: &str) -> Vec<Slot> {
-        let (labs, part) = (self.key(LABS), ["/", part].concat());
+    pub(super) fn slots_with(self, part: Part) -> Vec<Slot> {
+        let (labs, part) = (self.key(LABS), format!("/{part}"));
         let mut slots = Vec::new();
         for key in device::keys() {
             if let Some(slot) = key.strip_prefix(&labs).and_then(|rest| rest.strip_suffix(&part)) {

@@ -1,11 +1,10 @@
 //! A mark in the storage for as long as a kept lab is starting. A page that freezes or breaks down
 //! meanwhile leaves it there, and the next visit does not walk into the same command.
 
+use super::part::Part;
 use super::{Journal, Slot, device};
 use gloo::events::EventListener;
 use gloo::utils::{document, window};
-
-const PART: &str = "replaying";
 
 /// The start of a lab. It has ended when this is dropped.
 pub(crate) struct Starting {
@@ -37,14 +36,14 @@ impl Drop for Starting {
 
 /// Without room for the mark the lab starts all the same.
 pub(crate) fn mark(slot: &Slot) {
-    device::set(&Journal::of(slot).key(PART), "1");
+    device::set(&Journal::of(slot).key(Part::Replaying), "1");
 }
 
 fn unmark(slot: &Slot) {
-    device::remove(&Journal::of(slot).key(PART));
+    device::remove(&Journal::of(slot).key(Part::Replaying));
 }
 
 /// Whether the last start of a lab never came to its end.
 pub(crate) fn never_ended(slot: &Slot) -> bool {
-    Journal::of(slot).get(PART).is_some()
+    Journal::of(slot).get(Part::Replaying).is_some()
 }

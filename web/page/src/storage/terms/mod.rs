@@ -184,7 +184,7 @@ impl Term {
                 let Some(works) = self.some_file(who) else { return Some(tab) };
                 assert_eq!(seat.owner_of(&works), Owner::At(seat));
                 let grades = counted(&works);
-                if at_once(seat.take_in(works, &|slot| slot == tab.open.slot())) == 0 {
+                if at_once(seat.store_as_attempts(works, &|slot| slot == tab.open.slot())) == 0 {
                     raise(promised, grades);
                 }
                 tab = self.open_tab(who, seat, &file);

@@ -2,6 +2,7 @@
 
 use super::lab::{self, STEPS, at_once};
 use super::{BROWSER, Browser, hand_in, shown, student};
+use crate::storage::part::Part;
 use crate::storage::portfolio::Owner;
 use crate::storage::{Attempts, Journal, Open, Seat, Slot};
 use lesson::Work;
@@ -21,7 +22,7 @@ fn attempt(seat: Seat, file: &str, seed: u64, steps: u32) -> Open {
 }
 
 fn take_in(seat: Seat, works: &[Work]) {
-    assert_eq!(at_once(seat.take_in(works.to_vec(), &|_| false)), 0);
+    assert_eq!(at_once(seat.store_as_attempts(works.to_vec(), &|_| false)), 0);
 }
 
 /// Ana's file with one finished lesson.
@@ -62,7 +63,7 @@ fn attempts_share_a_text_and_the_last_one_is_where_older_builds_look() {
         at_once(seat.tidy(&|_| false));
         assert_eq!((seat.slots().len(), copies_of_text()), (kept, 1));
     }
-    let head = Journal::of(&Slot::Lesson(FILE.into())).get("head").unwrap();
+    let head = Journal::of(&Slot::Lesson(FILE.into())).get(Part::Head).unwrap();
     assert!(head.starts_with(r#"{"seed":4,"text":"#), "{head}");
 }
 
@@ -129,7 +130,7 @@ fn an_exam_hands_in_its_latest_attempt_unless_she_chooses_another() {
     assert_eq!(handed_in(), [STEPS], "an attempt without a command is none");
     lab::run(&mut second, "ls");
     lab::solve(&mut second, 1);
-    Attempts::of(FILE).turn_to(first.slot());
+    Attempts::of(FILE).mark_opened(first.slot());
     assert_eq!(handed_in(), [1], "looking at an attempt does not choose it");
     seat.choose(&first.summary().unwrap());
     assert_eq!((handed_in(), shown(seat, None)), (vec![STEPS], [STEPS, 0]));
