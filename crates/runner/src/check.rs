@@ -1,10 +1,10 @@
 //! `enxame check`: reads, lints and proves lesson files, compares translations, and prints every
 //! finding with its place.
 
-use crate::course_file;
 use crate::report::{Format, Report};
 use crate::teach::{attached, is_namesake, read};
 use crate::words::{self, Translation};
+use crate::{bounded, course_file};
 use anyhow::{Context, Result, ensure};
 use author::proof::{Extent, Prover};
 use author::{advice, namesake, routes, translation};
@@ -202,16 +202,14 @@ fn translated(file: &Path, text: &str) -> Vec<Diagnostic> {
 /// A named file counts whatever it holds; in a folder only lessons, courses, common rules and
 /// their translations do.
 fn collect(path: &Path, named: bool, files: &mut Vec<(PathBuf, String)>) -> Result<()> {
-    // Former texts stay as they were released; the works that were done in them are their test.
-    if !named && path.ends_with("edicoes") {
-        return Ok(());
-    }
     if path.is_dir() {
-        let entries = fs::read_dir(path).with_context(|| path.display().to_string())?;
-        for entry in entries {
-            collect(&entry?.path(), false, files)?;
-        }
-        return Ok(());
+        let below = bounded::files_below(path).with_context(|| path.display().to_string())?;
+        // Former texts stay as they were released; the works done in them are their test.
+        let is_former = |file: &&PathBuf| {
+            file.strip_prefix(path).is_ok_and(|inside| inside.iter().any(|part| part == "edicoes"))
+        };
+        let mut current = below.iter().filter(|file| !is_former(file));
+        return current.try_for_each(|file| collect(file, false, files));
     }
     let is_words = words::original_of(path).is_some();
     if !named && !is_words && !course_file::is_markdown(path) {

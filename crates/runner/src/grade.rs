@@ -1,18 +1,25 @@
 //! `enxame grade`: reads a class's files, has [`author::class`] count them, and prints.
 
+use crate::bounded::{self, MAX_ARCHIVE_MB, MAX_TEXT_MB};
 use crate::clock;
-use crate::teach::{Table, lesson_text};
-use anyhow::{Context, Result, ensure};
+use crate::teach::{Table, lesson_text, parse_lesson, read};
+use anyhow::{Context, Result, bail, ensure};
 use author::Graded;
-use author::class::{Class, Hurdle, Report, Row, has_ending, is_visible, may_hold_work};
+use author::class::{
+    Class, Hurdle, MoodleSheet, Report, Row, has_ending, is_visible, may_hold_work,
+};
 use lesson::format::encoding::{FIRST_BYTES, is_binary};
 use lesson::format::exam::plain_identity;
-use locale::{Tongue, say, text};
+use lesson::work;
+use locale::{Tongue, say};
 use rayon::prelude::*;
 use serde_json::{Value, json};
 use std::fs;
 use std::io::{self, Read, Write};
 use std::path::{Path, PathBuf};
+
+/// A longer name pushes only its own row to the right.
+const MAX_NAME_COLUMN: usize = 48;
 
 /// Grades files, and the works and archives under folders. Whether nothing was remarked.
 ///
@@ -33,28 +40,96 @@ pub fn run_for_file(
     lessons: &Path,
     paths: &[PathBuf],
 ) -> Result<bool> {
-    let mut class = Class::default();
-    for file in files(lessons, paths)? {
-        let bytes = needed_bytes(&file, paths.contains(&file));
-        let why = if file.exists() {
-            text!("enxame.grade.unreadable").read()
-        } else {
-            text!("enxame.grade.no-file").read()
-        };
-        let add = if paths.contains(&file) { Class::add_named } else { Class::add };
-        add(&mut class, &file.display().to_string(), bytes.as_deref().map_err(|_| why));
+    Options::default().run(out, file, table, lessons, paths)
+}
+
+/// The options of `enxame grade` that the frozen [`crate::teach::Teach::Grade`] cannot take.
+#[derive(clap::Args, Debug, Default)]
+#[command(about = say!("enxame.help.grade"), long_about = None)]
+pub struct Options {
+    #[arg(long, value_name = "LESSON.md", help = say!("enxame.help.grade.current"))]
+    current: Vec<PathBuf>,
+    #[arg(long, value_name = "LESSON", requires = "moodle", help = say!("enxame.help.grade.only"))]
+    only: Option<String>,
+}
+
+impl Options {
+    pub(crate) fn run(
+        &self,
+        out: &mut impl Write,
+        file: Option<&Path>,
+        table: Table,
+        lessons: &Path,
+        paths: &[PathBuf],
+    ) -> Result<bool> {
+        let report = count(self.class(lessons, paths)?, lessons);
+        ask_for_current(&report)?;
+        print(out, file, table, &report, self.only.as_deref())
     }
-    ensure!(!class.is_empty(), say!("enxame.error.no-work-files", paths = format!("{paths:?}")));
+
+    fn class(&self, lessons: &Path, paths: &[PathBuf]) -> Result<Class> {
+        let mut class = Class::default();
+        for file in &self.current {
+            let (name, text) = (file.display().to_string(), read(file)?);
+            ensure!(parse_lesson(&name, &text)?.exam.is_none(), say!("enxame.grade.current-exam"));
+            class.add(&name, Ok(text.as_bytes()));
+            class.set_current(work::edition(&text));
+        }
+        for file in files(lessons, paths)? {
+            let is_named = paths.contains(&file);
+            let bytes = needed_bytes(&file, is_named).map_err(|error| why_unread(&error));
+            let add = if is_named { Class::add_named } else { Class::add };
+            add(&mut class, &file.display().to_string(), bytes.as_deref().map_err(String::as_str));
+        }
+        let paths = format!("{paths:?}");
+        ensure!(!class.is_empty(), say!("enxame.error.no-work-files", paths));
+        Ok(class)
+    }
+}
+
+fn why_unread(error: &io::Error) -> String {
+    if error.kind() == io::ErrorKind::FileTooLarge {
+        return error.to_string();
+    }
+    if error.kind() == io::ErrorKind::NotFound {
+        return say!("enxame.grade.no-file");
+    }
+    say!("enxame.grade.unreadable")
+}
+
+/// Standard error takes the question, because standard output may be a sheet.
+fn ask_for_current(report: &Report) -> io::Result<()> {
+    for question in report.version_questions().iter().filter(|question| question.students > 0) {
+        let (title, count) = (question.title, question.students);
+        writeln!(io::stderr(), "{}", say!("files.which-version", title, count))?;
+        for version in question.versions {
+            writeln!(io::stderr(), "  --current {}", version.file)?;
+        }
+    }
+    Ok(())
+}
+
+fn count(class: Class, lessons: &Path) -> Report {
     let course = |file: &str| lesson_text(file, lessons);
     // Works differ much in length, so each is a job of its own.
-    let report = class.report_by(|tasks| {
+    class.report_by(|tasks| {
         tasks.into_par_iter().with_max_len(1).map(|task| task.count(&course)).collect()
-    });
+    })
+}
+
+/// Prints a report, and says whether nothing was remarked. `only` names one lesson for Moodle.
+fn print(
+    out: &mut impl Write,
+    file: Option<&Path>,
+    table: Table,
+    report: &Report,
+    only: Option<&str>,
+) -> Result<bool> {
     let mut is_well = report.rows.iter().all(|row| row.remarks.is_empty());
     match table {
         Table::Json => report.rows.iter().try_for_each(|row| writeln!(out, "{}", as_json(row)))?,
         Table::Csv(decimal) => out.write_all(report.csv(decimal).as_bytes())?,
-        Table::Moodle => is_well &= moodle(out, file, &report)?,
+        Table::Moodle => is_well &= moodle(out, file, report, only)?,
         Table::Student(who) => {
             let has = |text: &str| plain_identity(text).contains(&plain_identity(&who));
             let own = report.rows.iter().filter(|row| has(&row.name) || has(&row.key));
@@ -70,7 +145,7 @@ pub fn run_for_file(
         )?,
         Table::Human => {
             works(out, &report.rows)?;
-            summary(out, &report)?;
+            summary(out, report)?;
         }
     }
     Ok(is_well)
@@ -78,24 +153,43 @@ pub fn run_for_file(
 
 /// A whole file, or only the first bytes of a picture or a video that lies beside the works.
 fn needed_bytes(path: &Path, is_named: bool) -> io::Result<Vec<u8>> {
-    let mut file = fs::File::open(path)?;
-    let mut bytes = Vec::new();
-    (&mut file).take(FIRST_BYTES as u64).read_to_end(&mut bytes)?;
-    if is_named || may_hold_work(&path.to_string_lossy()) || !is_binary(&bytes) {
-        file.read_to_end(&mut bytes)?;
+    let name = path.to_string_lossy();
+    if !is_named && !may_hold_work(&name) {
+        let mut first = Vec::new();
+        fs::File::open(path)?.take(FIRST_BYTES as u64).read_to_end(&mut first)?;
+        if is_binary(&first) {
+            return Ok(first);
+        }
     }
-    Ok(bytes)
+    bounded::read(path, if has_ending(&name, "zip") { MAX_ARCHIVE_MB } else { MAX_TEXT_MB })
+}
+
+/// The sheets of all lessons, or of the one with this title or id.
+fn moodle_sheets(report: &Report, only: Option<&str>) -> Result<Vec<MoodleSheet>> {
+    let Some(name) = only else { return Ok(report.moodle_sheets()) };
+    let [place] = report.moodle_lessons_called(name)[..] else {
+        bail!(say!("enxame.grade.no-lesson", name, lessons = report.moodle_lessons().join("; ")));
+    };
+    Ok(report.moodle_sheets_of(place))
 }
 
 /// Writes the first sheet for Moodle, and says whether it holds the whole class. The others go
 /// beside `file`, or else to standard error.
-fn moodle(out: &mut impl Write, file: Option<&Path>, report: &Report) -> Result<bool> {
+fn moodle(
+    out: &mut impl Write,
+    file: Option<&Path>,
+    report: &Report,
+    only: Option<&str>,
+) -> Result<bool> {
     let mut told = io::stderr();
     // These sheets have no place for a remark.
     for row in report.rows.iter().filter(|row| !row.remarks.is_empty()) {
         writeln!(told, "{}: {}", row.file, row.remarks.join("; "))?;
     }
-    let sheets = report.moodle_sheets();
+    let sheets = moodle_sheets(report, only)?;
+    for warning in sheets.iter().filter_map(MoodleSheet::blanks_warning) {
+        writeln!(told, "{warning} {}", say!("enxame.grade.use-only"))?;
+    }
     let Some((first, further)) = sheets.split_first() else { return Ok(true) };
     out.write_all(first.csv.as_bytes())?;
     if !further.is_empty() {
@@ -105,7 +199,7 @@ fn moodle(out: &mut impl Write, file: Option<&Path>, report: &Report) -> Result<
         writeln!(told, "{}", first.advice())?;
         for sheet in further {
             let heading = say!("enxame.grade.further-sheet", advice = sheet.advice());
-            write!(told, "\n{heading}\n{}", sheet.csv)?;
+            write!(told, "\n{heading}\n{}", sheet.csv.trim_start_matches('\u{feff}'))?;
         }
         return Ok(further.is_empty());
     };
@@ -126,22 +220,16 @@ fn files(lessons: &Path, paths: &[PathBuf]) -> Result<Vec<PathBuf>> {
     own.sort();
     let mut files = Vec::new();
     for path in paths {
-        collect(path, true, &mut files)?;
+        if !path.is_dir() {
+            files.push(path.clone());
+            continue;
+        }
+        let below = bounded::files_below(path).with_context(|| path.display().to_string())?;
+        files.extend(below.into_iter().filter(|file| is_visible(&file.to_string_lossy())));
     }
     files.sort();
     files.dedup();
     Ok([own, files].concat())
-}
-
-fn collect(path: &Path, named: bool, files: &mut Vec<PathBuf>) -> Result<()> {
-    if path.is_dir() {
-        for entry in fs::read_dir(path)? {
-            collect(&entry?.path(), false, files)?;
-        }
-    } else if named || is_visible(&path.to_string_lossy()) {
-        files.push(path.to_owned());
-    }
-    Ok(())
 }
 
 fn as_json(row: &Row) -> Value {
@@ -173,7 +261,8 @@ fn as_json(row: &Row) -> Value {
 }
 
 fn works(out: &mut impl Write, rows: &[Row]) -> Result<()> {
-    let width = rows.iter().map(|row| row.name.chars().count()).max().unwrap_or(0).max(4);
+    let width = rows.iter().map(|row| row.name.chars().count()).max().unwrap_or(0);
+    let width = width.clamp(4, MAX_NAME_COLUMN);
     writeln!(
         out,
         "{:width$}  {}",

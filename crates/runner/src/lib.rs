@@ -15,6 +15,7 @@
 //! developers come from the crate `rig`.
 
 pub mod attempts;
+mod bounded;
 pub mod check;
 mod clock;
 mod course_file;

@@ -2,7 +2,7 @@
 
 use crate::report::Format;
 use crate::words::{self, read_or_translate};
-use crate::{check, course_file, grade, play, publish, real};
+use crate::{bounded, check, course_file, grade, play, publish, real};
 use anyhow::{Context, Result, bail};
 use api::Release;
 use author::class::Decimal;
@@ -192,6 +192,14 @@ impl Teach {
 /// # Errors
 /// When a file cannot be read or written, or is not what it should be.
 pub fn run(out: &mut impl Write, command: Teach) -> Result<bool> {
+    run_with(out, command, &grade::Options::default())
+}
+
+/// Like [`run`], with the options of `grade` that [`Teach::Grade`] has no field for.
+///
+/// # Errors
+/// As [`run`].
+pub fn run_with(out: &mut impl Write, command: Teach, options: &grade::Options) -> Result<bool> {
     match command {
         Teach::Rehearse(options) => return crate::rehearse::run(out, &options),
         Teach::Init(init) => init.run(out)?,
@@ -294,8 +302,7 @@ pub fn run(out: &mut impl Write, command: Teach) -> Result<bool> {
                 _ => student.map_or(Table::Human, Table::Student),
             };
             let mut text = Vec::new();
-            let is_well =
-                grade::run_for_file(&mut text, output.as_deref(), table, &lessons, &paths)?;
+            let is_well = options.run(&mut text, output.as_deref(), table, &lessons, &paths)?;
             deliver(out, output.as_deref(), &String::from_utf8(text)?)?;
             return Ok(is_well);
         }
@@ -315,7 +322,7 @@ pub(crate) fn parse_release(name: &str) -> Result<Release, String> {
 /// The text of a file, in whatever encoding a person saved it.
 pub(crate) fn read(file: &Path) -> Result<String> {
     let name = || file.display().to_string();
-    let bytes = fs::read(file).with_context(name)?;
+    let bytes = bounded::read(file, bounded::MAX_TEXT_MB).with_context(name)?;
     lesson::format::encoding::decode(&bytes).map_err(anyhow::Error::msg).with_context(name)
 }
 
@@ -351,7 +358,8 @@ pub(crate) fn attached(file: &Path, text: &str) -> String {
         beside(&translated).or_else(|| read(&course_file::beside(file)).ok()).unwrap_or_default();
     let glossary = Course::read(COURSE_FILE, &course, &|_| true).0.glossary;
     let figure = |name: &str| {
-        fs::read(file.with_file_name(name)).ok().or_else(|| beside(name).map(String::into_bytes))
+        let bytes = bounded::read(&file.with_file_name(name), bounded::MAX_TEXT_MB);
+        bytes.ok().or_else(|| beside(name).map(String::into_bytes))
     };
     attach(text, &figure, &glossary)
 }

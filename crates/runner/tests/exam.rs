@@ -200,7 +200,7 @@ fn a_platforms_archive_gives_a_row_a_student_and_a_column_a_lesson() {
         ("prova.md", exam.clone().into()),
         ("casa.md", homework.into()),
     ]);
-    let sheet = "ID number,Nome,\"Casa, parte 1\",Prova de teste\r\n\
+    let sheet = "\u{feff}ID number,Nome,\"Casa, parte 1\",Prova de teste\r\n\
                  2026001,Aluno 1,,10.0\r\n2026002,Aluno 2,10.0,10.0\r\n";
     assert_eq!(report.moodle(), sheet);
     let row = report.rows.iter().find(|row| row.file == "turma.zip/a.json").unwrap();
@@ -221,11 +221,11 @@ fn a_real_download_gives_each_student_a_row_that_moodle_imports_or_the_teacher_f
     let head = "Nome,Manutenção: drain e nova eleição,Prova 1\r\n";
     let expected = [
         format!(
-            "Email address,{head}a4@escola.example,Aluno Quatro,10.0,\r\n\
+            "\u{feff}Email address,{head}a4@escola.example,Aluno Quatro,10.0,\r\n\
              A6@escola.example,Aluno Seis,10.0,\r\na1@escola.example,Aluno Um,,10.0\r\n"
         ),
-        format!("ID number,{head}002603,Aluno Três,10.0,\r\n"),
-        format!("ID number,{head},Aluno Cinco,,\r\n,Aluno Dois,,0.0\r\n"),
+        format!("\u{feff}ID number,{head}002603,Aluno Três,10.0,\r\n"),
+        format!("\u{feff}ID number,{head},Aluno Cinco,,\r\n,Aluno Dois,,0.0\r\n"),
     ];
     assert_eq!(Vec::from_iter(report.moodle_sheets().into_iter().map(|sheet| sheet.csv)), expected);
     let row = |name: &str| report.rows.iter().find(|row| row.name == name).unwrap();

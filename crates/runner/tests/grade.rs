@@ -102,7 +102,7 @@ fn every_folder_of_moodles_archive_gets_a_row() {
         ("figuras/rede.png", "PNG".into()),
         ("turma.zip", author::archive::pack(&packed).unwrap()),
     ];
-    let sheet = "ID number,Nome,Três\r\n,Ana,10.0\r\n,Bia,10.0\r\n,Caio,10.0\r\n,Davi,10.0\r\n\
+    let sheet = "\u{feff}ID number,Nome,Três\r\n,Ana,10.0\r\n,Bia,10.0\r\n,Caio,10.0\r\n,Davi,10.0\r\n\
                  ,Eva,\r\n,Gil,\r\n,Ivo,\r\n,Lia,\r\n";
     assert_eq!(grade("moodle", &files, &["--moodle"]), (1, sheet.into()));
     let (_, told) = grade("moodle", &files, &[]);
@@ -123,7 +123,7 @@ fn two_versions_that_were_shared_by_link_give_one_column_and_two_certificates() 
     class.add("turma.zip", Ok(&teachers("two-versions.zip")));
     while class.step(&|_| None, 0) {}
     let report = class.report();
-    let sheet = "Email address,Nome,Aula 3\r\n\
+    let sheet = "\u{feff}Email address,Nome,Aula 3\r\n\
         a2@escola.example,Aluno Dois,10.0\r\na1@escola.example,Aluno Um,10.0\r\n";
     assert_eq!(report.moodle(), sheet);
     assert!(report.rows.iter().all(|row| row.remarks.is_empty() && row.earns_certificate()));
@@ -159,7 +159,7 @@ fn two_students_with_one_id_both_appear_and_one_student_with_two_spellings_once(
             &["--moodle"],
         )
     };
-    let head = "ID number,Nome,Três\r\n";
+    let head = "\u{feff}ID number,Nome,Três\r\n";
     let both = format!("{head}26,Student A,10.0\r\n26,Student B,10.0\r\n");
     assert_eq!(sheet(["Student A", "Student B"]), (1, both));
     assert_eq!(sheet(["João", "joao Lima"]), (0, format!("{head}26,João,10.0\r\n")));

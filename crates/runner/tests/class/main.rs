@@ -4,11 +4,14 @@
 mod clones;
 #[path = "../common/mod.rs"]
 mod common;
+mod corrections;
 mod dates;
 mod generated;
 mod handed_in;
+mod identities;
 mod moodle;
 mod namesakes;
+mod oversized;
 mod owners;
 mod rules;
 mod systems;
@@ -102,6 +105,10 @@ fn counted(files: &[File]) -> Report {
     for (path, bytes) in files {
         class.add(path, Ok(bytes));
     }
+    count(class)
+}
+
+fn count(mut class: Class) -> Report {
     // The page fetches only the lessons that the class asks for, with their editions.
     let asked = Vec::from_iter(class.lessons());
     let fetched = |file: &str| {

@@ -11,6 +11,11 @@ const BY_NUMBER: &str = "ID number,Nome,Aula\r\nSP0026-1,Caio,10.0\r\n";
 const BY_USERNAME: &str = "Username,Nome,Aula\r\nd1,\"Dias, Davi\",10.0\r\n";
 const TO_FILL: &str = "ID number,Nome,Aula\r\n,Eva,10.0\r\nnão sei,Gil,10.0\r\nivo@,Ivo,10.0\r\n";
 
+/// Excel takes a file that begins with `ID` for the format SYLK, and other text for a local one.
+fn with_bom(sheet: &str) -> String {
+    format!("\u{feff}{sheet}")
+}
+
 fn mixed_class() -> Vec<File> {
     let students = [
         ("Ana", "ana@escola.example"),
@@ -32,7 +37,7 @@ fn files_of(students: &[(&str, &str)]) -> Vec<File> {
     files
 }
 
-fn on_disk(name: &str, files: Vec<File>) -> PathBuf {
+pub(crate) fn on_disk(name: &str, files: Vec<File>) -> PathBuf {
     let folder = Path::new(env!("CARGO_TARGET_TMPDIR")).join("class").join(name);
     let _ = fs::remove_dir_all(&folder);
     fs::create_dir_all(&folder).unwrap();
@@ -49,10 +54,10 @@ fn each_kind_of_key_gets_a_file() {
     let (mut first, file) = (Vec::new(), folder.join("notas.csv"));
     let paths = std::slice::from_ref(&folder);
     runner::grade::run_for_file(&mut first, Some(&file), Table::Moodle, &folder, paths).unwrap();
-    assert_eq!(String::from_utf8(first).unwrap(), BY_EMAIL);
+    assert_eq!(String::from_utf8(first).unwrap(), with_bom(BY_EMAIL));
     let further = ["notas-matricula.csv", "notas-usuario.csv", "notas-preencher.csv"]
         .map(|name| fs::read_to_string(folder.join(name)).unwrap());
-    assert_eq!(further, [BY_NUMBER, BY_USERNAME, TO_FILL]);
+    assert_eq!(further, [BY_NUMBER, BY_USERNAME, TO_FILL].map(with_bom));
 }
 
 #[test]
@@ -60,7 +65,7 @@ fn the_program_tells_of_everybody_who_is_not_in_its_output() {
     let mut program = common::program();
     program.args(["grade", "--moodle", "."]).current_dir(on_disk("output", mixed_class()));
     let ran = program.output().unwrap();
-    assert_eq!(String::from_utf8(ran.stdout).unwrap(), BY_EMAIL);
+    assert_eq!(String::from_utf8(ran.stdout).unwrap(), with_bom(BY_EMAIL));
     assert_eq!(ran.status.code(), Some(1));
     let told = String::from_utf8(ran.stderr).unwrap();
     for words in ["4 arquivos", BY_NUMBER, BY_USERNAME, TO_FILL, "Eva; Gil; Ivo"] {

@@ -93,7 +93,7 @@ fn a_version_for_practice_gives_no_grade_in_the_exam() {
         file("b.json", &finished(exam, 2, "Bia")),
     ]);
     let sheet = "ID number,Nome,Aula (prova.md),Aula (treino.md)\r\n,Ana,,10.0\r\n,Bia,10.0,\r\n";
-    assert_eq!(report.moodle(), sheet);
+    assert_eq!(report.moodle(), format!("\u{feff}{sheet}"));
 }
 
 #[test]

@@ -12,6 +12,7 @@
 //! | `foreign` | a command of a course's page | the same for this lab's names: [`Translator`] |
 //! | `paper` | a lesson | the same to read on paper: [`markdown`], [`html`]; or as [`pages`] |
 //! | [`class`] | a class's works | the steps that each work passes when replayed |
+//! | [`identity`] | two texts | whether they are versions of one lesson |
 //! | [`namesake`] | a lesson that is named like one of ours | whether it is another lesson |
 //! | [`publish`] | a course's file and its lessons | what students get of them |
 //! | [`site`], [`scorm`] | the page's files and a course | a site, or a SCORM package |
@@ -30,6 +31,7 @@ pub mod archive;
 pub mod class;
 mod draft;
 mod foreign;
+pub mod identity;
 mod import;
 pub mod intake;
 pub mod namesake;

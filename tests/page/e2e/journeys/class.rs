@@ -63,7 +63,7 @@ fn files_reach_a_machine_and_a_class_is_graded() -> Result<()> {
     let folder = Path::new(env!("CARGO_TARGET_TMPDIR")).join("moodle-sheets");
     journey.unpack_offered(&folder)?;
     let sheet = fs::read_to_string(folder.join("notas-moodle-matricula.csv"))?;
-    ensure!(sheet == "ID number,Nome,Três nós\r\n26,Davi,10.0\r\n", "{sheet}");
+    ensure!(sheet == "\u{feff}ID number,Nome,Três nós\r\n26,Davi,10.0\r\n", "{sheet}");
 
     journey.click("[data-class=close]")?;
     journey.see("#prompt:focus")?;

@@ -5,10 +5,12 @@ use super::edition::Edition;
 use super::handed::base;
 use super::texts::{Origin, Own, comparable};
 use crate::draft::id::is_taken;
+use crate::identity::Identity;
 use crate::namesake::{editions, is_namesake};
 use lesson::Lesson;
 use lesson::format::attached;
 use lesson::work::{self, Work, tongue_of};
+use locale::Tongue;
 
 /// The file of our lesson that has the id of a text, in that text's language.
 pub(super) fn our_file(text: &str) -> Option<String> {
@@ -24,6 +26,15 @@ fn is_edition(text: &str, file: &str, course: Course<'_>) -> bool {
     }
     let text = comparable(text);
     editions(file, course).any(|edition| comparable(&edition) == text)
+}
+
+/// A teacher's folder of lessons answers as a course too, and its file of this name may be another
+/// lesson than the work's.
+fn is_other_lesson(file: &str, today: &str, carried: &Own, course: Course<'_>) -> bool {
+    let (original, _) = Tongue::of_file(file);
+    !is_taken(&original)
+        && !Identity::of(today).resembles(&carried.identity)
+        && !is_edition(&carried.text, file, course)
 }
 
 /// The name by which the course knows a work's lesson, or else the work's own name for it.
@@ -62,6 +73,7 @@ impl<'c> Choice<'c> {
             (None, _) => None,
             (Some(today), Some(own)) if own.text == today => carried.clone(),
             (Some(_), Some(own)) if is_namesake(&file, &own.text, course) => None,
+            (Some(today), Some(own)) if is_other_lesson(&file, &today, own, course) => None,
             (Some(today), _) => Own::read(&file, today),
         };
         Self { work, given, course, file, carried, today }
@@ -70,12 +82,10 @@ impl<'c> Choice<'c> {
     /// The text that counts, and how the work's stands to it. None if no text of that lesson is at
     /// hand.
     pub(super) fn counted(&self) -> Option<(&Own, Edition)> {
-        let versions = self.versions();
+        let versions = self.believed_versions();
         let surest = versions.iter().map(|text| text.origin).min()?;
-        // Otherwise a student could hand in an eased text together with the work.
-        let believed = surest.max(Origin::WholeClass);
         // Of equal texts `max_by_key` takes the last, and the one that was given first must count.
-        let versions = versions.into_iter().filter(|text| text.origin <= believed).rev();
+        let versions = versions.into_iter().rev();
         let identical = versions.clone().filter(|text| self.was_done_in(text));
         let fittest = |text: &&Own| (text.origin == surest, self.fits(text));
         if let Some(text) = identical.max_by_key(fittest) {
@@ -98,8 +108,34 @@ impl<'c> Choice<'c> {
                 false => (text, Edition::Changed),
             });
         }
-        let nearest = versions.max_by_key(|text| (text.likeness(carried), fittest(text)))?;
+        let nearest =
+            versions.max_by_key(|text| (text.is_current, text.likeness(carried), fittest(text)))?;
         Some((nearest, Edition::Changed))
+    }
+
+    /// The teacher's different texts of the lesson that counts, without those of an exam.
+    pub(super) fn versions_of(&self, counted: &Own) -> Vec<&Own> {
+        let mut versions: Vec<&Own> = Vec::new();
+        for text in self.believed_versions() {
+            if text.is_exam() || !text.identity.is_same(&counted.identity) {
+                continue;
+            }
+            match versions.iter_mut().find(|known| known.plays_as(text)) {
+                Some(known) if text.is_current => *known = text,
+                Some(_) => {}
+                None => versions.push(text),
+            }
+        }
+        versions
+    }
+
+    /// Without those that a student may have handed in with the work, unless there are no others.
+    fn believed_versions(&self) -> Vec<&Own> {
+        let mut versions = self.versions();
+        let surest = versions.iter().map(|text| text.origin).min();
+        let believed = surest.max(Some(Origin::WholeClass));
+        versions.retain(|text| Some(text.origin) <= believed);
+        versions
     }
 
     /// The first file whose text is identical to the work's, even if a student supplied it.
@@ -130,8 +166,14 @@ impl<'c> Choice<'c> {
     }
 
     fn is_same_lesson(&self, text: &Own) -> bool {
-        self.fits(text) > 0
-            && (self.today.is_none() || !is_namesake(&self.file, &text.text, self.course))
+        if self.fits(text) == 0 {
+            return false;
+        }
+        let (original, _) = Tongue::of_file(&self.file);
+        if self.today.is_some() && is_taken(&original) {
+            return !is_namesake(&self.file, &text.text, self.course);
+        }
+        self.carried.as_ref().is_none_or(|carried| carried.identity.resembles(&text.identity))
     }
 
     fn was_done_in(&self, text: &Own) -> bool {

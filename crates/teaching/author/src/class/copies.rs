@@ -77,11 +77,27 @@ impl<'c> Compared<'c> {
         if !is_same_lesson || self.work.head.seed != other.work.head.seed {
             return false;
         }
+        if !self.row.column.is_exam && !self.has_timing_of(other) {
+            return false;
+        }
         // Honest students share a seed in a lesson with `seed:`, and in an exam if they are
         // namesakes. Only the date tells their works from copies.
         let may_share = !self.row.differs || self.is_drawn_by_name() && other.is_drawn_by_name();
         let begun = self.work.record.begun;
         !may_share || begun.is_some() && begun == other.work.record.begun
+    }
+
+    /// A teacher's link to her lab gives the whole class her seed, and perhaps her date. A copy also
+    /// keeps the instant of its first command, or the pauses between all of them.
+    fn has_timing_of(&self, other: &Self) -> bool {
+        let first = first_command_at(self.work);
+        let has_first = first.is_some() && first == first_command_at(other.work);
+        let has_pauses = self.log.len() > 1 && self.pauses().eq(other.pauses());
+        self.work.record.begun == other.work.record.begun && (has_first || has_pauses)
+    }
+
+    fn pauses(&self) -> impl Iterator<Item = u64> {
+        self.log.windows(2).map(|pair| pair[1].at - pair[0].at)
     }
 
     fn is_drawn_by_name(&self) -> bool {
@@ -95,6 +111,11 @@ impl<'c> Compared<'c> {
         learner.resembles(&Name::new(&self.row.begun_by))
             && beginner.closeness(&learner) > beginner.closeness(&Name::new(&other.row.name))
     }
+}
+
+/// The instant of a work's first command, which a copy keeps.
+pub(super) fn first_command_at(work: &Work) -> Option<u64> {
+    work.acts.iter().find(|act| act.deed.runs()).map(|act| act.at)
 }
 
 /// Notes in each row the files of other learners whose work is like its own.

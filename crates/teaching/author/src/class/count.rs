@@ -1,11 +1,12 @@
 //! Counts one work: an event at a time for the page, or whole on any thread for the program.
 
 use super::edition::{Edition, Other, Plan};
-use super::grade::Remark;
+use super::grade::{Graded, Remark};
 use super::people::Sender;
 use super::recount::{Outcome, Recount};
 use super::texts::Own;
 use super::{Course, Row};
+use lesson::Lesson;
 use lesson::work::{ReplayError, Work};
 
 /// The count of one row, which another thread can make.
@@ -40,58 +41,109 @@ impl Task<'_> {
     }
 }
 
-/// One work on its way: played in the text that counts, then in its own if that is another.
+/// One work on its way. It is played in the text that counts, then in its own if that is another,
+/// and then in each rival version unless it has passed every step.
 #[derive(Debug)]
 pub(super) struct Count {
     pub(super) plan: Plan,
     recount: Option<Recount>,
-    first: Option<Outcome>,
+    counted: Option<Outcome>,
+    /// The later replays in their order. One that has failed gives nothing.
+    later: Vec<Option<Outcome>>,
 }
 
 impl Count {
     pub(super) const fn new(plan: Plan) -> Self {
-        Self { plan, recount: None, first: None }
+        Self { plan, recount: None, counted: None, later: Vec::new() }
     }
 
     pub(super) fn step(&mut self, work: &Work) -> Option<Result<Outcome, ReplayError>> {
         let played = self.play(work).transpose()?;
         self.recount = None;
-        let (mut outcome, own) = match (self.first.take(), played) {
-            (Some(first), own) => (first, own.ok()),
-            (None, Ok(first)) if self.plan.other.is_some() => {
-                self.first = Some(first);
-                return None;
-            }
-            (None, Ok(first)) => (first, None),
-            (None, Err(error)) => return Some(Err(error)),
+        match played {
+            _ if self.counted.is_some() => self.later.push(played.ok()),
+            Ok(outcome) => self.counted = Some(outcome),
+            Err(error) => return Some(Err(error)),
+        }
+        if self.next_replay().is_some() {
+            return None;
+        }
+        let outcome = self.counted.take()?;
+        let mut later = std::mem::take(&mut self.later).into_iter();
+        let own = self.plan.other.as_ref().and_then(|_| later.next()?);
+        let outcome = self.compare_with_own(outcome, own);
+        Some(Ok(self.compare_with_rivals(outcome, later)))
+    }
+
+    /// The lesson of the next replay, and whether the student saw that text.
+    fn next_replay(&self) -> Option<(&Lesson, bool)> {
+        let Some(counted) = &self.counted else {
+            return Some((&self.plan.lesson, self.plan.counts_in_own_text()));
         };
-        // A count that was given up half-way cannot be held against a whole one.
-        let own = own.filter(|own| outcome.is_partial() || !own.is_partial()).map(|own| own.graded);
-        let graded = &mut outcome.graded;
-        let count = own.as_ref().map(|own| (own.passed(), own.steps.len()));
-        let remark = match (&self.plan.other, &own) {
-            (Some((Other::Draw, _)), _) => Some(Remark::OtherDraw(count.unwrap_or_default().0)),
-            // A word that the teacher has mended since is nothing to look into.
-            (_, Some(own)) if own.reach() == graded.reach() => None,
-            _ if self.plan.edition == Edition::Changed => Some(Remark::OtherText(count)),
-            _ => return Some(Ok(outcome)),
-        };
-        let mut remarks = Vec::from_iter(remark);
-        remarks.extend(self.plan.evades_exam().then_some(Remark::NoExam));
-        remarks.extend(own.into_iter().flat_map(|own| own.remarks).filter(Remark::is_about_replay));
-        remarks.extend(graded.remarks.drain(..).filter(|remark| !remark.is_about_replay()));
-        graded.remarks = remarks;
-        Some(Ok(outcome))
+        let own = self.plan.other.iter().map(|(_, lesson)| (lesson, true));
+        let can_gain = counted.graded.passed() < counted.graded.steps.len();
+        let rivals = self.plan.rivals.iter().filter(|_| can_gain);
+        own.chain(rivals.map(|rival| (&rival.lesson, false))).nth(self.later.len())
     }
 
     fn play(&mut self, work: &Work) -> Result<Option<Outcome>, ReplayError> {
         if let Some(recount) = &mut self.recount {
             return recount.step(work);
         }
-        self.recount = Some(match &self.plan.other {
-            Some((_, own)) if self.first.is_some() => Recount::new(work, own, true)?,
-            _ => Recount::new(work, &self.plan.lesson, self.plan.counts_in_own_text())?,
-        });
+        if let Some((lesson, is_own_text)) = self.next_replay() {
+            self.recount = Some(Recount::new(work, lesson, is_own_text)?);
+        }
         Ok(None)
     }
+
+    fn compare_with_own(&self, mut outcome: Outcome, own: Option<Outcome>) -> Outcome {
+        // A count that was given up half-way cannot be held against a whole one.
+        let own = own.filter(|own| outcome.is_partial() || !own.is_partial()).map(|own| own.graded);
+        let graded = &mut outcome.graded;
+        let count = own.as_ref().map(|own| (own.passed(), own.steps.len()));
+        let is_exam = self.plan.lesson.exam.is_some();
+        let remark = match (&self.plan.other, &own) {
+            (Some((Other::Draw, _)), _) => Some(Remark::OtherDraw(count.unwrap_or_default().0)),
+            // A word that the teacher has mended since is nothing to look into.
+            (_, Some(own)) if own.reach() == graded.reach() => None,
+            (_, Some(own)) if !is_exam && graded.tenths() > own.tenths() => {
+                outcome.comparison.own = count;
+                None
+            }
+            _ if self.plan.edition == Edition::Changed => Some(Remark::OtherText(count)),
+            _ => return outcome,
+        };
+        let mut remarks = Vec::from_iter(remark);
+        remarks.extend(self.plan.evades_exam().then_some(Remark::NoExam));
+        merge_remarks(graded, remarks, own);
+        outcome
+    }
+
+    fn compare_with_rivals(
+        &mut self,
+        mut outcome: Outcome,
+        in_rivals: impl Iterator<Item = Option<Outcome>>,
+    ) -> Outcome {
+        for (place, rival) in in_rivals.enumerate() {
+            let is_better = |rival: &Outcome| rival.graded.tenths() > outcome.graded.tenths();
+            let Some(mut rival) = rival.filter(is_better) else { continue };
+            if !self.plan.rivals[place].is_current {
+                let possible = &mut outcome.comparison.possible_tenths;
+                *possible = rival.graded.tenths().max(*possible);
+                continue;
+            }
+            self.plan.count_in_rival(place);
+            rival.comparison.own = Some((outcome.graded.passed(), outcome.graded.steps.len()));
+            merge_remarks(&mut rival.graded, Vec::new(), Some(outcome.graded));
+            return rival;
+        }
+        outcome
+    }
+}
+
+/// Only the work's own text can tell whether a replay shows what the student saw.
+fn merge_remarks(graded: &mut Graded, mut remarks: Vec<Remark>, own: Option<Graded>) {
+    remarks.extend(own.into_iter().flat_map(|own| own.remarks).filter(Remark::is_about_replay));
+    remarks.extend(graded.remarks.drain(..).filter(|remark| !remark.is_about_replay()));
+    graded.remarks = remarks;
 }

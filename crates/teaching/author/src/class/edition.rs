@@ -7,6 +7,8 @@ use super::names::{Closeness, Name};
 use super::owners::Signature;
 use super::people::Sender;
 use super::texts::{Origin, Own};
+use super::versions::Version;
+use crate::identity::Identity;
 use crate::namesake::{editions, is_namesake};
 use lesson::Lesson;
 use lesson::format::exam;
@@ -55,6 +57,20 @@ pub(super) struct Plan {
     pub(super) is_apart: bool,
     /// A file that has the work's text, and does not count because a student may have brought it.
     pub(super) doubted: Option<String>,
+    /// None for a free lab and for our lessons, whose ids alone tell them apart.
+    pub(super) identity: Option<Identity>,
+    /// The teacher's versions of the lesson, if she has several.
+    pub(super) versions: Vec<Version>,
+    /// The versions in which the work is played too: the current one, or else all others.
+    pub(super) rivals: Vec<Rival>,
+}
+
+/// Another of the teacher's versions, which may give a better grade.
+#[derive(Debug)]
+pub(super) struct Rival {
+    pub(super) lesson: Lesson,
+    pub(super) file: String,
+    pub(super) is_current: bool,
 }
 
 /// The seed that the sender's exam should have. A student may have begun the exam with a name and
@@ -98,6 +114,9 @@ impl Plan {
             source: None,
             is_apart: false,
             doubted: None,
+            identity: None,
+            versions: Vec::new(),
+            rivals: Vec::new(),
         }
     }
 
@@ -139,7 +158,40 @@ impl Plan {
         } else if plan.lesson.exam.is_none() {
             plan.shown = in_readers_language(file, course);
         }
+        plan.identify(teachers);
+        if plan.identity.is_some() && plan.lesson.exam.is_none() {
+            plan.add_rivals(file, teachers, &choice.versions_of(teachers));
+        }
         Ok(plan)
+    }
+
+    fn identify(&mut self, text: &Own) {
+        let is_ours = our_file(&text.text).is_some() && !self.is_apart;
+        self.identity = (!is_ours).then(|| text.identity.clone());
+    }
+
+    fn add_rivals(&mut self, file: &str, counted: &Own, versions: &[&Own]) {
+        if versions.len() < 2 {
+            return;
+        }
+        self.versions = Version::of_all(versions);
+        let is_named = versions.iter().any(|text| text.is_current);
+        for text in versions {
+            if text.plays_as(counted) || is_named && !text.is_current {
+                continue;
+            }
+            if let Ok(lesson) = Lesson::parse(file, &text.text) {
+                let (file, is_current) = (text.file.clone(), text.is_current);
+                self.rivals.push(Rival { lesson, file, is_current });
+            }
+        }
+    }
+
+    /// The work counts in the current version, whose place among the rivals is `place`.
+    pub(super) fn count_in_rival(&mut self, place: usize) {
+        let Rival { lesson, file, .. } = self.rivals.swap_remove(place);
+        (self.lesson, self.shown) = (lesson, None);
+        (self.source, self.edition) = (Some(file), Edition::Changed);
     }
 
     fn unchecked(lesson: Lesson, text: Option<&Own>, course: Course<'_>) -> Result<Self, String> {
@@ -149,6 +201,7 @@ impl Plan {
         let mut plan = Self::plain(lesson, Edition::Unchecked);
         if let Some(text) = text {
             plan.set_apart(text, course);
+            plan.identify(text);
         }
         Ok(plan)
     }

@@ -87,6 +87,11 @@ impl Graded {
         self.steps.iter().filter(|step| step.passed).count()
     }
 
+    /// The mark in tenths, from 0 to 100; none without steps.
+    pub(super) fn tenths(&self) -> Option<usize> {
+        (self.passed() * 100 + self.steps.len() / 2).checked_div(self.steps.len())
+    }
+
     /// Hints opened in all steps.
     #[must_use]
     pub fn hints(&self) -> u32 {

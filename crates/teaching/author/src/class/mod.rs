@@ -4,6 +4,7 @@
 mod archives;
 mod certificate;
 mod choice;
+mod columns;
 mod copies;
 mod count;
 mod edition;
@@ -24,6 +25,7 @@ mod spreadsheet;
 mod tail;
 mod texts;
 mod trail;
+mod versions;
 
 pub use count::Task;
 pub use edition::Edition;
@@ -34,6 +36,7 @@ pub use moodle::MoodleSheet;
 pub use report::{Report, Row, Sheet, Total};
 pub use spreadsheet::Decimal;
 pub use trail::{Trail, TrailLine, TrailStep};
+pub use versions::{Version, VersionQuestion};
 
 use count::Count;
 use edition::Plan;
@@ -56,6 +59,8 @@ pub struct Class {
     given: Vec<Own>,
     /// Those of them that may count, once the count has begun.
     texts: Vec<Own>,
+    /// The editions that the teacher has named as current, the latest last.
+    current: Vec<u64>,
     /// The files of the teacher's course, in its order.
     order: Vec<String>,
     /// Each work with its file, or why the file has none.
@@ -107,6 +112,13 @@ impl Class {
         if self.works.len() == known && !has_ending(file, "md") && !has_ending(file, "zip") {
             self.add_works(file, bytes.map_err(str::to_owned).and_then(decode));
         }
+    }
+
+    /// Names the current version of a lesson among the added files, by [`work::edition`] of its
+    /// text. A work then counts in this version wherever that is better than in its own.
+    pub fn set_current(&mut self, edition: u64) {
+        self.current.push(edition);
+        self.roll = Roll::default();
     }
 
     fn add_lesson(&mut self, archives: u8, mut lesson: Own) {
@@ -165,7 +177,7 @@ impl Class {
         for ((file, work), sender) in self.works.iter().zip(&self.roll.senders) {
             works.extend(work.is_ok().then_some(Handed { file, sender }));
         }
-        self.texts = texts::ranked(&self.given, &works);
+        self.texts = texts::ranked(&self.given, &self.current, &works);
     }
 
     fn refuse(&mut self, file: &str, why: String) {
@@ -252,6 +264,7 @@ impl Class {
     pub fn report(mut self) -> Report {
         let none = Work::default();
         let works: Vec<&Work> = self.works.iter().map(|w| w.1.as_ref().unwrap_or(&none)).collect();
+        columns::separate(&mut self.rows);
         copies::mark(&works, &mut self.rows);
         Report::new(self.rows, self.roll.people, &self.order)
     }

@@ -20,8 +20,11 @@ pub struct MoodleSheet {
     kind: Option<KeyKind>,
     /// The names of its students.
     pub students: Vec<String>,
-    /// A row a student and a column a lesson, with commas and decimal points.
+    /// A row a student and a column a lesson, with commas and decimal points. It begins with a
+    /// byte order mark, without which Excel takes `ID…` for another format. Moodle drops the mark.
     pub csv: String,
+    /// The names of the students who lack a grade in some lesson.
+    with_blanks: Vec<String>,
 }
 
 impl MoodleSheet {
@@ -48,6 +51,13 @@ impl MoodleSheet {
         };
         say!("class.moodle.import", count = self.students.len(), field)
     }
+
+    /// A warning if the sheet has blanks, because importing one erases the grade that Moodle has.
+    #[must_use]
+    pub fn blanks_warning(&self) -> Option<String> {
+        let names = self.with_blanks.join("; ");
+        (!names.is_empty()).then(|| say!("class.moodle.blanks", names))
+    }
 }
 
 impl Report {
@@ -55,13 +65,41 @@ impl Report {
     #[must_use]
     pub fn moodle(&self) -> String {
         let first = self.moodle_sheets().into_iter().next();
-        first.unwrap_or_else(|| self.moodle_sheet(None, &[])).csv
+        first.unwrap_or_else(|| self.moodle_sheet(None, &[], &self.lessons)).csv
     }
 
     /// The sheet for the commonest kind of key comes first, and the one to fill in comes last.
     #[must_use]
     pub fn moodle_sheets(&self) -> Vec<MoodleSheet> {
-        let mut left: Vec<usize> = (0..self.people.len()).collect();
+        self.split_by_key((0..self.people.len()).collect(), &self.lessons)
+    }
+
+    /// The headings of the lessons that have a column, in the order of the columns.
+    #[must_use]
+    pub fn moodle_lessons(&self) -> Vec<String> {
+        self.lessons.iter().map(|lesson| self.heading(lesson)).collect()
+    }
+
+    /// Like [`Self::moodle_sheets`], for the lesson at a place of [`Self::moodle_lessons`]. Only
+    /// the students with a grade in it are listed, so these sheets erase no grade.
+    #[must_use]
+    pub fn moodle_sheets_of(&self, place: usize) -> Vec<MoodleSheet> {
+        let Some(lesson) = self.lessons.get(place) else { return Vec::new() };
+        let is_graded = |person: &usize| self.best_mark(*person, lesson).is_some();
+        let graded = (0..self.people.len()).filter(is_graded).collect();
+        self.split_by_key(graded, std::slice::from_ref(lesson))
+    }
+
+    /// The places in [`Self::moodle_lessons`] of the lessons with this heading, or else this id.
+    #[must_use]
+    pub fn moodle_lessons_called(&self, name: &str) -> Vec<usize> {
+        if let Some(place) = self.moodle_lessons().iter().position(|heading| heading == name) {
+            return vec![place];
+        }
+        (0..self.lessons.len()).filter(|place| self.lessons[*place].id == name).collect()
+    }
+
+    fn split_by_key(&self, mut left: Vec<usize>, lessons: &[Column]) -> Vec<MoodleSheet> {
         left.sort_by_cached_key(|person| self.people[*person].name.to_lowercase());
         let mut kinds = KeyKind::ALL;
         kinds.sort_by_cached_key(|kind| Reverse(self.having(*kind, &left).len()));
@@ -69,9 +107,9 @@ impl Report {
         for kind in kinds {
             let people = self.having(kind, &left);
             left.retain(|person| !people.contains(person));
-            sheets.push(self.moodle_sheet(Some(kind), &people));
+            sheets.push(self.moodle_sheet(Some(kind), &people, lessons));
         }
-        sheets.push(self.moodle_sheet(None, &left));
+        sheets.push(self.moodle_sheet(None, &left, lessons));
         sheets.retain(|sheet| !sheet.students.is_empty());
         sheets
     }
@@ -90,7 +128,12 @@ impl Report {
         (own.next().is_none() && !is_shared).then_some(key)
     }
 
-    fn moodle_sheet(&self, kind: Option<KeyKind>, people: &[usize]) -> MoodleSheet {
+    fn moodle_sheet(
+        &self,
+        kind: Option<KeyKind>,
+        people: &[usize],
+        lessons: &[Column],
+    ) -> MoodleSheet {
         // These are Moodle's own names for the fields, which it shows when the columns are matched.
         let field = match kind {
             Some(KeyKind::Email) => "Email address",
@@ -98,8 +141,9 @@ impl Report {
             Some(KeyKind::Number) | None => "ID number",
         };
         let mut head = vec![cell(field), cell(text!("class.moodle-name").read())];
-        head.extend(self.lessons.iter().map(|lesson| cell(&self.heading(lesson))));
-        let mut sheet = MoodleSheet { kind, students: Vec::new(), csv: head.join(",") + "\r\n" };
+        head.extend(lessons.iter().map(|lesson| cell(&self.heading(lesson))));
+        let csv = format!("\u{feff}{}\r\n", head.join(","));
+        let mut sheet = MoodleSheet { kind, students: Vec::new(), csv, with_blanks: Vec::new() };
         for &place in people {
             let person = &self.people[place];
             let (key, name) = match kind.and_then(|kind| self.sure_key(person, kind)) {
@@ -107,7 +151,11 @@ impl Report {
                 None => (person.keys.join(" "), self.unmistakable_name(person)),
             };
             let mut cells = vec![cell(&key), cell(&name)];
-            cells.extend(self.lessons.iter().map(|lesson| self.best_mark(place, lesson)));
+            let marks = Vec::from_iter(lessons.iter().map(|lesson| self.best_mark(place, lesson)));
+            if marks.contains(&None) {
+                sheet.with_blanks.push(name.clone());
+            }
+            cells.extend(marks.into_iter().map(Option::unwrap_or_default));
             sheet.csv.push_str(&(cells.join(",") + "\r\n"));
             sheet.students.push(name);
         }
@@ -138,9 +186,9 @@ impl Report {
     }
 
     /// A lesson that was not begun has no mark.
-    fn best_mark(&self, person: usize, lesson: &Column) -> String {
+    fn best_mark(&self, person: usize, lesson: &Column) -> Option<String> {
         let works = self.rows.iter().filter(|row| row.person == person && row.column == *lesson);
         let best = works.filter_map(Row::tenths).max();
-        best.map(|tenths| Decimal::Point.mark(tenths)).unwrap_or_default()
+        best.map(|tenths| Decimal::Point.mark(tenths))
     }
 }

@@ -1,5 +1,6 @@
 //! Compares two ways to write a person's name.
 
+use super::report::{MAX_NAME, cut};
 use lesson::format::diagnostic::distance;
 use lesson::format::exam::plain_identity;
 
@@ -33,9 +34,14 @@ pub(super) struct Name {
 
 impl Name {
     pub(super) fn new(text: &str) -> Self {
+        let text = cut(text, MAX_NAME);
         let parts = text.split(|sign: char| sign.is_whitespace() || ",.-_@".contains(sign));
         let mut words: Vec<String> = parts.map(plain_word).collect();
         words.retain(|word| !word.is_empty() && !PARTICLES.contains(&word.as_str()));
+        // A name without letters, such as an emoji, still matches itself.
+        if words.is_empty() && !text.is_ascii() {
+            words.push(text.trim().to_owned());
+        }
         Self { words }
     }
 

@@ -1,9 +1,10 @@
 //! Who handed in each work. A student types the name in a file, and Moodle names its folder, so the
 //! folder is believed first.
 
+use super::copies::first_command_at;
 use super::handed::{self, name_in};
 use super::names::{Closeness, Name};
-use super::report::plain;
+use super::report::{MAX_NAME, cut, plain_name};
 use lesson::work::Work;
 
 /// Moodle names a folder after a group when groups hand in, and "Participant" in blind marking.
@@ -72,14 +73,15 @@ impl<'c> Entry<'c> {
     /// The name under which the work is listed.
     pub(super) fn name(&self) -> String {
         let typed = self.typed_name().filter(|_| self.signature == Signature::Own);
-        plain(typed.or(self.owner()).unwrap_or_else(|| name_in(self.file)))
+        plain_name(typed.or(self.owner()).unwrap_or_else(|| name_in(self.file)))
     }
 
     /// The key in the work, unless it is a classmate's.
     pub(super) fn key(&self) -> Option<&'c str> {
         match self.signature {
             Signature::Own | Signature::Strange => {
-                self.work?.key.as_deref().map(str::trim).filter(|key| !key.is_empty())
+                let key = cut(self.work?.key.as_deref()?.trim(), MAX_NAME);
+                (!key.is_empty()).then_some(key)
             }
             Signature::Classmates | Signature::Copied => None,
         }
@@ -89,11 +91,17 @@ impl<'c> Entry<'c> {
         self.key().zip(other.key()).is_some_and(|(own, theirs)| own.eq_ignore_ascii_case(theirs))
     }
 
-    /// Whether both works were begun in the same lab at the same instant.
+    /// Whether both works were begun in the same lab at the same instant. A teacher's link gives a
+    /// whole class one seed and one date, so the first command must not differ either.
     pub(super) fn shares_start_with(&self, other: &Self) -> bool {
         let (Some(own), Some(theirs)) = (self.work, other.work) else { return false };
         match own.record.begun {
-            Some(begun) => theirs.record.begun == Some(begun) && own.head.seed == theirs.head.seed,
+            Some(begun) => {
+                let firsts = first_command_at(own).zip(first_command_at(theirs));
+                theirs.record.begun == Some(begun)
+                    && own.head.seed == theirs.head.seed
+                    && firsts.is_none_or(|(one, other)| one == other)
+            }
             None => own == theirs,
         }
     }

@@ -3,7 +3,7 @@
 use super::keys::KeyKind;
 use super::names::{Closeness, Name};
 use super::owners::{self, Entry, Signature};
-use super::report::plain;
+use super::report::{plain_label, plain_name};
 use lesson::work::Work;
 use serde::{Deserialize, Serialize};
 
@@ -25,6 +25,8 @@ pub(super) struct Sender {
     pub(super) name: String,
     pub(super) key: String,
     pub(super) signature: Signature,
+    /// The person's keys, if only the name shows that they are one person's.
+    pub(super) joined_keys: Vec<String>,
 }
 
 /// The people of a class.
@@ -45,6 +47,7 @@ impl Roll {
             piles = joined(piles, &is_one);
         }
         let ambiguous = names_of_several(&piles);
+        piles.iter_mut().for_each(|pile| pile.keyed_parts = usize::from(pile.has_key()));
         piles = joined(piles, &|one, other| {
             one.shares_name(other) && !ambiguous.iter().any(|name| one.is_called(name))
         });
@@ -52,6 +55,9 @@ impl Roll {
         let mut roll = Self { people: Vec::new(), senders: vec![Sender::default(); works.len()] };
         for pile in piles {
             let person = pile.person();
+            let has_loose_file = pile.entries().any(|entry| entry.owner().is_none());
+            let is_joined = pile.keyed_parts > 1 && person.keys.len() > 1 && has_loose_file;
+            let joined_keys = if is_joined { person.keys.clone() } else { Vec::new() };
             for (place, entry) in pile.members {
                 let key = entry.key().or(person.keys.first().map(String::as_str));
                 roll.senders[place] = Sender {
@@ -59,6 +65,7 @@ impl Roll {
                     name: entry.name(),
                     key: key.unwrap_or_default().to_owned(),
                     signature: entry.signature,
+                    joined_keys: joined_keys.clone(),
                 };
             }
             roll.people.push(person);
@@ -76,19 +83,22 @@ struct Pile<'e> {
     names: Vec<Name>,
     /// What the path tells, if the entry is a file that holds no work.
     guessed: Option<Name>,
+    /// So many of the piles that were joined by name had a key.
+    keyed_parts: usize,
 }
 
 impl<'e> Pile<'e> {
     fn new((place, entry): (usize, &'e Entry<'e>)) -> Self {
         let names = Vec::from_iter(entry.owner().or(entry.typed_name()).map(Name::new));
         let guessed = entry.work.is_none().then(|| Name::new(&entry.name()));
-        Self { first: entry, members: vec![(place, entry)], names, guessed }
+        Self { first: entry, members: vec![(place, entry)], names, guessed, keyed_parts: 0 }
     }
 
     fn take(&mut self, other: Self) {
         self.members.extend(other.members);
         self.names.extend(other.names);
         self.names.dedup();
+        self.keyed_parts += other.keyed_parts;
     }
 
     fn entries(&self) -> impl Iterator<Item = &'e Entry<'e>> {
@@ -169,13 +179,7 @@ impl<'e> Pile<'e> {
 
     /// Whether something tells two namesakes apart.
     fn is_apart_from(&self, other: &Self) -> bool {
-        if self.any_pair(other, lie_side_by_side) {
-            return true;
-        }
-        if self.owner().is_some() && other.owner().is_some() {
-            return self.any_pair(other, have_rival_keys);
-        }
-        self.has_key() && other.has_key()
+        self.any_pair(other, lie_side_by_side) || self.any_pair(other, have_rival_keys)
     }
 
     fn person(&self) -> Person {
@@ -186,8 +190,8 @@ impl<'e> Pile<'e> {
             }
         }
         let name = self.owner().or(self.entries().find_map(Entry::typed_name));
-        let name = name.map_or_else(|| self.first.name(), plain);
-        Person { name, keys, file: plain(self.first.file) }
+        let name = name.map_or_else(|| self.first.name(), plain_name);
+        Person { name, keys, file: plain_label(self.first.file) }
     }
 }
 

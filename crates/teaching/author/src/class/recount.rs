@@ -3,6 +3,7 @@
 use super::grade::Graded;
 use super::limit::{Allowance, Limit};
 use super::tail::{Tail, Wait};
+use super::versions::Comparison;
 use api::{SECOND_US, Timestamp};
 use lesson::Lesson;
 use lesson::playthrough::StepJournal;
@@ -22,13 +23,14 @@ pub(super) enum End {
 }
 
 /// What a replay has proved.
-#[derive(Debug)]
+#[derive(Debug, Default)]
 pub(super) struct Outcome {
     pub(super) graded: Graded,
     pub(super) end: End,
     pub(super) journal: Vec<StepJournal>,
     /// The values that were drawn for the student.
     pub(super) drawn: Vec<String>,
+    pub(super) comparison: Comparison,
 }
 
 impl Outcome {
@@ -78,7 +80,8 @@ impl Recount {
             journal[played.player.current()].open_checks.clear();
         }
         let drawn = played.player.lesson().drawn.iter().map(|(_, value)| value.clone()).collect();
-        Outcome { graded: Graded::of(work, played, end), end, journal, drawn }
+        let graded = Graded::of(work, played, end);
+        Outcome { graded, end, journal, drawn, comparison: Comparison::default() }
     }
 
     fn early_end(&mut self) -> Option<End> {

@@ -3,10 +3,14 @@
 use super::copies::Likeness;
 use super::grade::minutes_and_seconds;
 use super::recount::End;
+use super::report::{plain, plain_label};
 use super::{Edition, Row};
 use crate::{Graded, Remark};
 use lesson::work::Build;
 use locale::say;
+
+/// A remark names so many files, and counts the others.
+const MAX_FILES: usize = 3;
 
 impl Row {
     pub(super) fn worded_remarks(&self) -> Vec<String> {
@@ -22,7 +26,10 @@ impl Row {
         }
         out.extend(self.files(Likeness::Log).map(|files| say!("class.remark.copy", files)));
         out.extend(self.files(Likeness::Draw).map(|files| say!("class.remark.same-draw", files)));
-        let key = super::report::plain(&self.key);
+        if !self.joined_keys.is_empty() {
+            out.push(say!("class.remark.joined-keys", keys = plain(&self.joined_keys.join(", "))));
+        }
+        let key = plain(&self.key);
         out.extend(
             self.files(Likeness::Key).map(|files| say!("class.remark.same-key", key, files)),
         );
@@ -53,7 +60,14 @@ impl Row {
         let mut files: Vec<&str> = like.map(|(_, file)| file.as_str()).collect();
         files.sort_unstable();
         files.dedup();
-        (!files.is_empty()).then(|| files.join(", "))
+        let named = Vec::from_iter(files.iter().take(MAX_FILES).map(|file| plain_label(file)));
+        match files.len() {
+            0 => None,
+            1..=MAX_FILES => Some(named.join(", ")),
+            all => {
+                Some(say!("class.more-files", files = named.join(", "), count = all - MAX_FILES))
+            }
+        }
     }
 
     fn worded(&self, remark: &Remark) -> String {
@@ -87,7 +101,7 @@ impl Row {
             None => say!("class.remark.earlier-build", remark, here),
             Some(build) if *build == here => remark,
             Some(build) => {
-                let build = super::report::plain(&build.to_string());
+                let build = plain_label(&build.to_string());
                 say!("class.remark.other-build", remark, build, here)
             }
         }
@@ -100,6 +114,7 @@ impl Row {
             Some(Edition::Former) => Some(say!("class.note.former-edition")),
             Some(Edition::Missing) => Some(say!("work.missing-edition")),
             Some(Edition::Unchecked) => Some(say!("class.note.unchecked-text")),
+            Some(Edition::Changed) if self.comparison.own.is_some() => None,
             Some(Edition::Changed)
                 if graded.is_some_and(|it| !it.remarks.iter().any(is_remarked)) =>
             {
@@ -111,6 +126,9 @@ impl Row {
         let twice = is_twice.then(|| say!("class.note.twice"));
         let doubted = self.doubted.as_ref().map(|file| say!("class.note.doubted-text", file));
         let idle = (self.end == End::Idle && self.has_open_step()).then(|| say!("class.note.idle"));
-        [edition, doubted, source, twice, idle].into_iter().flatten().collect()
+        let id = plain_label(&self.column.id);
+        let shared_id = self.shares_id.then(|| say!("class.note.shared-id", id));
+        let notes = [edition, self.version_note(), shared_id, doubted, source, twice, idle];
+        notes.into_iter().flatten().collect()
     }
 }

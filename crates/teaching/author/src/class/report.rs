@@ -6,7 +6,10 @@ use super::handed::base;
 use super::owners::Signature;
 use super::people::{Person, Sender};
 use super::recount::{End, Outcome};
+use super::versions::Comparison;
 use crate::Graded;
+use crate::identity::Identity;
+use lesson::Lesson;
 use lesson::playthrough::StepJournal;
 use lesson::work::Work;
 use locale::{say, text};
@@ -51,7 +54,15 @@ pub struct Row {
     pub(super) is_classmates: bool,
     /// Who first signed the work, or began the exam.
     pub(super) begun_by: String,
+    /// Only the name shows that the works under these keys are one student's.
+    pub(super) joined_keys: Vec<String>,
     pub(super) column: Column,
+    pub(super) identity: Option<Identity>,
+    /// Whether a different lesson among the class's works has the same id.
+    pub(super) shares_id: bool,
+    pub(super) comparison: Comparison,
+    /// Whether the work counts in its own version although the teacher has named another.
+    pub(super) is_in_former_version: bool,
     /// A file that has the work's text, and does not count because a student may have brought it.
     pub(super) doubted: Option<String>,
     /// The author's estimate of the lesson's length, in minutes.
@@ -74,12 +85,50 @@ pub(super) struct Column {
     /// Whether one of our lessons has this id too, and is another lesson.
     pub(super) is_apart: bool,
     /// A version for practice has hints and solutions, so it cannot stand for the exam.
-    is_exam: bool,
+    pub(super) is_exam: bool,
+    /// Tells different lessons of teachers with this id apart.
+    pub(super) number: usize,
 }
+
+/// The maximum number of characters that is shown of a name or a key.
+pub(super) const MAX_NAME: usize = 100;
+/// The same for a title, a heading or a file's path in a remark.
+pub(super) const MAX_LABEL: usize = 300;
 
 /// Makes a stranger's text safe to print on a teacher's terminal.
 pub(super) fn plain(text: &str) -> String {
-    text.chars().filter(|letter| !letter.is_control()).collect()
+    text.chars().filter(|letter| !letter.is_control() && !changes_direction(*letter)).collect()
+}
+
+/// Such a character would reverse the rest of the line in which a name stands.
+const fn changes_direction(letter: char) -> bool {
+    matches!(letter, '\u{61c}' | '\u{200e}' | '\u{200f}' | '\u{202a}'..='\u{202e}' | '\u{2066}'..='\u{2069}')
+}
+
+/// The first characters of a text, at most `max`.
+pub(super) fn cut(text: &str, max: usize) -> &str {
+    text.char_indices().nth(max).map_or(text, |(end, _)| &text[..end])
+}
+
+pub(super) fn plain_name(name: &str) -> String {
+    plain(cut(name, MAX_NAME))
+}
+
+pub(super) fn plain_label(label: &str) -> String {
+    plain(cut(label, MAX_LABEL))
+}
+
+/// Words the open checks as the translation does under whose headings they are shown. A sentence
+/// with a placeholder stays, since only the replay could fill it.
+fn translate_checks(journal: &mut [StepJournal], shown: &Lesson) {
+    for (entry, step) in journal.iter_mut().zip(&shown.steps) {
+        for check in &mut entry.open_checks {
+            let label = step.check.lines.get(check.index).and_then(|line| line.label.as_ref());
+            if let Some(label) = label.filter(|label| !label.is_empty() && !label.contains('{')) {
+                check.text.clone_from(label);
+            }
+        }
+    }
 }
 
 impl Row {
@@ -90,10 +139,14 @@ impl Row {
         plan: Option<Plan>,
         outcome: Result<Outcome, String>,
     ) -> Self {
-        let (graded, end, journal, drawn) = match outcome {
-            Ok(Outcome { graded, end, journal, drawn }) => (Ok(graded), end, journal, drawn),
-            Err(why) => (Err(why), End::default(), Vec::new(), Vec::new()),
-        };
+        let error = outcome.as_ref().err().cloned();
+        let Outcome { graded, end, mut journal, drawn, mut comparison } =
+            outcome.unwrap_or_default();
+        let graded = error.map_or(Ok(graded), Err);
+        if let Some(plan) = &plan {
+            comparison.versions.clone_from(&plan.versions);
+            plan.shown.iter().for_each(|shown| translate_checks(&mut journal, shown));
+        }
         let signed = work.and_then(|work| work.name.as_deref());
         let beginner = work.and_then(|work| work.record.student.as_ref());
         let lesson = plan.as_ref().map(|plan| plan.shown.as_ref().unwrap_or(&plan.lesson));
@@ -104,21 +157,32 @@ impl Row {
         };
         let steps = lesson.iter().flat_map(|lesson| &lesson.steps);
         Self {
-            file: file.to_owned(),
+            file: plain(file),
             name: sender.name.clone(),
             key: sender.key.clone(),
             differs: lesson.is_some_and(|it| it.seed.is_none() || !it.draws.is_empty()),
-            signed_as: signed.filter(|_| sender.signature != Signature::Own).map(plain),
+            signed_as: signed.filter(|_| sender.signature != Signature::Own).map(plain_name),
             is_classmates: matches!(sender.signature, Signature::Classmates | Signature::Copied),
-            begun_by: plain(beginner.map(|student| &*student.name).or(signed).unwrap_or_default()),
+            joined_keys: sender.joined_keys.clone(),
+            begun_by: plain_name(
+                beginner.map(|student| &*student.name).or(signed).unwrap_or_default(),
+            ),
             lesson: work.map(|work| work.lesson.clone()),
-            title: plain(title),
-            headings: steps.map(|step| plain(&step.heading).replace('`', "")).collect(),
+            title: plain_label(title),
+            headings: steps.map(|step| plain_label(&step.heading).replace('`', "")).collect(),
             column: Column {
                 id: lesson.map(|lesson| lesson.id.clone()).unwrap_or_default(),
                 is_apart: plan.as_ref().is_some_and(|plan| plan.is_apart),
                 is_exam: lesson.is_some_and(|lesson| lesson.exam.is_some()),
+                number: 0,
             },
+            identity: plan.as_ref().and_then(|plan| plan.identity.clone()),
+            shares_id: false,
+            is_in_former_version: plan
+                .iter()
+                .flat_map(|plan| &plan.rivals)
+                .any(|rival| rival.is_current),
+            comparison,
             doubted: plan.as_ref().and_then(|plan| plan.doubted.as_deref()).map(plain),
             minutes: lesson.map_or(0, |lesson| lesson.minutes),
             edition: plan.as_ref().map(|plan| plan.edition),
@@ -155,8 +219,7 @@ impl Row {
 
     /// The mark in tenths, from 0 to 100; none without steps.
     pub(super) fn tenths(&self) -> Option<usize> {
-        let steps = self.graded.as_ref().ok()?.steps.len();
-        (self.passed() * 100 + steps / 2).checked_div(steps)
+        self.graded.as_ref().ok()?.tenths()
     }
 
     /// Orders a learner's works in one lesson. The greatest one counts.
@@ -261,10 +324,12 @@ pub(super) fn group(rows: &[Row], together: fn(&Row, &Row) -> bool) -> Vec<Sheet
 impl Report {
     pub(super) fn new(mut rows: Vec<Row>, people: Vec<Person>, order: &[String]) -> Self {
         let keys: Vec<_> = rows.iter().map(|row| (row.person, row.column.clone())).collect();
-        for row in &mut rows {
+        let waiting = Vec::from_iter(rows.iter().map(|row| row.waits_for_current(&rows)));
+        for (row, is_waiting) in rows.iter_mut().zip(waiting) {
             let same = keys.iter().filter(|key| key.0 == row.person && key.1 == row.column);
             let is_twice = !row.headings.is_empty() && same.count() > 1;
             (row.remarks, row.notes) = (row.worded_remarks(), row.worded_notes(is_twice));
+            row.notes.extend(is_waiting.then(|| say!("class.note.name-current")));
             let mark =
                 |tenths: usize| say!("class.mark", whole = tenths / 10, tenths = tenths % 10);
             row.mark = row.tenths().map(mark).unwrap_or_default();

@@ -3,6 +3,7 @@
 use super::handed::{self, base};
 use super::names::Name;
 use super::people::Sender;
+use crate::identity::Identity;
 use lesson::Lesson;
 use lesson::format::attached;
 use lesson::format::exam::{self, Exam};
@@ -31,7 +32,10 @@ pub(super) struct Own {
     pub(super) text: String,
     pub(super) id: String,
     pub(super) title: String,
+    pub(super) identity: Identity,
     pub(super) origin: Origin,
+    /// The teacher has named it as the current version of its lesson.
+    pub(super) is_current: bool,
     pub(super) is_packed: bool,
     exam: Option<Exam>,
     /// What students get of the text, as [`comparable`] writes it.
@@ -51,9 +55,26 @@ impl Own {
         if id.is_empty() && steps.is_empty() {
             return None;
         }
-        let played = comparable(&exam::playable(&text));
-        let origin = Origin::Teacher;
-        Some(Self { file: file.into(), text, id, title, origin, is_packed: false, exam, played })
+        Some(Self {
+            file: file.into(),
+            played: comparable(&exam::playable(&text)),
+            identity: Identity::of(&text),
+            origin: Origin::Teacher,
+            is_current: false,
+            is_packed: false,
+            text,
+            id,
+            title,
+            exam,
+        })
+    }
+
+    pub(super) fn edition(&self) -> u64 {
+        work::edition(&self.text)
+    }
+
+    pub(super) const fn is_exam(&self) -> bool {
+        self.exam.is_some()
     }
 
     /// The students' edition of an exam lacks the right answers.
@@ -88,13 +109,18 @@ impl Own {
     }
 
     /// Whether this is the same file once more, in which the teacher has changed only the rules.
-    /// Files of one name in two folders are two versions, such as those of two classes.
+    /// Files of one name in two folders are two versions, such as those of two classes. So are a
+    /// lesson and its corrected checks, unless it is an exam.
     fn corrects(&self, other: &Self) -> bool {
+        let replaces_packed =
+            other.is_packed && !self.is_packed && base(&self.file) == base(&other.file);
         let is_given_again = self.file == other.file
             || self.file == base(&other.file)
-            || other.file == base(&self.file)
-            || other.is_packed && !self.is_packed && base(&self.file) == base(&other.file);
-        is_given_again && without_rules(&self.text) == without_rules(&other.text)
+            || other.file == base(&self.file);
+        let are_checks_rules = replaces_packed || self.is_exam() || other.is_exam();
+        (is_given_again || replaces_packed)
+            && without_rules(&self.text, are_checks_rules)
+                == without_rules(&other.text, are_checks_rules)
     }
 
     fn origin_among(&self, works: &[Handed<'_>]) -> Origin {
@@ -117,12 +143,12 @@ impl Own {
 }
 
 /// The lines that set a student's task, without those that judge it.
-fn without_rules(text: &str) -> Vec<String> {
+fn without_rules(text: &str, are_checks_rules: bool) -> Vec<String> {
     let mut task = Vec::new();
     for (_, at, line) in lines(&comparable(text)) {
         let is_rule = match at {
             At::Front => line.starts_with("limit:") || line.starts_with("exam:"),
-            At::Block(kind) => kind == "check",
+            At::Block(kind) => are_checks_rules && kind == "check",
             At::Text | At::Fence(_) => false,
         };
         if !is_rule {
@@ -152,19 +178,29 @@ fn only_sender<'c>(works: &[Handed<'c>]) -> Option<&'c Sender> {
     works.iter().all(|work| work.sender.person == first.person).then_some(first)
 }
 
-/// The texts that may count, each with its origin. The teacher's own come first.
-pub(super) fn ranked(given: &[Own], works: &[Handed<'_>]) -> Vec<Own> {
+/// The texts that may count, each with its origin. The teacher's own come first. `current` holds
+/// the editions that she has named, the latest last.
+pub(super) fn ranked(given: &[Own], current: &[u64], works: &[Handed<'_>]) -> Vec<Own> {
     let mut texts: Vec<Own> = Vec::new();
     for text in given {
-        let origin = text.origin_among(works);
+        let is_current = latest_named(text, given, current) == Some(text.edition());
+        let origin = if is_current { Origin::Teacher } else { text.origin_among(works) };
         let place = texts.partition_point(|other| other.origin <= origin);
-        texts.insert(place, Own { origin, ..text.clone() });
+        texts.insert(place, Own { origin, is_current, ..text.clone() });
     }
-    let mut current: Vec<Own> = Vec::new();
+    let mut kept: Vec<Own> = Vec::new();
     for text in texts {
-        if !current.iter().any(|earlier| earlier.corrects(&text)) {
-            current.push(text);
+        if text.is_current || !kept.iter().any(|earlier| earlier.corrects(&text)) {
+            kept.push(text);
         }
     }
-    current
+    kept
+}
+
+/// The edition that was named last among the versions of a text's lesson. An exam has none.
+fn latest_named(text: &Own, given: &[Own], current: &[u64]) -> Option<u64> {
+    let is_version = |other: &&Own| !other.is_exam() && other.identity.is_same(&text.identity);
+    let versions = given.iter().filter(is_version);
+    let mut latest_first = current.iter().rev().copied();
+    latest_first.find(|edition| versions.clone().any(|version| version.edition() == *edition))
 }

@@ -72,6 +72,7 @@ impl Recording {
             takes: takes.collect(),
             source: Some(text.to_owned()),
             is_mystery: lesson.is_mystery,
+            handed_out_as: None,
             cursor: Cursor { is_lost: true, ..Cursor::default() },
             ..Self::from_beginning(&work, &lesson)
         })

@@ -85,6 +85,9 @@ pub struct Recording {
     /// The lesson has `clues: no`.
     #[serde(default)]
     is_mystery: bool,
+    /// The id with which the lesson was first handed out. Until then the id follows the title.
+    #[serde(default)]
+    handed_out_as: Option<String>,
 }
 
 /// What was done in a step.
@@ -201,6 +204,7 @@ impl Recording {
             cursor: Cursor::default(),
             aside: Vec::new(),
             is_mystery: false,
+            handed_out_as: None,
         }
     }
 
@@ -294,8 +298,16 @@ impl Recording {
         if let Some(text) = &self.source {
             return Lesson::header(text).id;
         }
+        if let Some(id) = &self.handed_out_as {
+            return id.clone();
+        }
         let id = crate::draft::id::own_id(&self.outline.title);
         if id.is_empty() { write::id(text!("draft.title").read()) } else { id }
+    }
+
+    /// Keeps the present id whatever the title becomes, so that students' work stays this lesson's.
+    pub fn keep_id(&mut self) {
+        self.handed_out_as = Some(self.id());
     }
 
     fn add_files(&mut self, tape: &Tape) {
