@@ -102,8 +102,8 @@ fn every_folder_of_moodles_archive_gets_a_row() {
         ("figuras/rede.png", "PNG".into()),
         ("turma.zip", author::archive::pack(&packed).unwrap()),
     ];
-    let sheet = "\u{feff}ID number,Nome,Três\r\n,Ana,10.0\r\n,Bia,10.0\r\n,Caio,10.0\r\n,Davi,10.0\r\n\
-                 ,Eva,\r\n,Gil,\r\n,Ivo,\r\n,Lia,\r\n";
+    let sheet = "\u{feff}ID number,Nome,Três\r\n,Ana,10.0\r\n,Bia,10.0\r\n,Caio,10.0\r\n\
+                 ,Davi,10.0\r\n,Eva,\r\n,Gil,\r\n,Ivo,\r\n,Lia,\r\n";
     assert_eq!(grade("moodle", &files, &["--moodle"]), (1, sheet.into()));
     let (_, told) = grade("moodle", &files, &[]);
     for words in ["só relatorio.docx", "arquivo cortado", "a pasta está vazia"] {

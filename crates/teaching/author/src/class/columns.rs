@@ -3,7 +3,8 @@
 use super::Row;
 use crate::identity::Identity;
 
-/// The versions of one lesson. A lesson may change bit by bit, so each resembles at least one other.
+/// The versions of one lesson. A lesson may change bit by bit, so each resembles at least one
+/// other.
 type Family<'r> = Vec<&'r Identity>;
 
 /// Numbers the lessons that share an id. The order of the rows changes no number.

@@ -87,8 +87,8 @@ impl<'c> Compared<'c> {
         !may_share || begun.is_some() && begun == other.work.record.begun
     }
 
-    /// A teacher's link to her lab gives the whole class her seed, and perhaps her date. A copy also
-    /// keeps the instant of its first command, or the pauses between all of them.
+    /// A teacher's link to her lab gives the whole class her seed, and perhaps her date. A copy
+    /// also keeps the instant of its first command, or the pauses between all of them.
     fn has_timing_of(&self, other: &Self) -> bool {
         let first = first_command_at(self.work);
         let has_first = first.is_some() && first == first_command_at(other.work);

@@ -102,7 +102,8 @@ pub(super) fn plain(text: &str) -> String {
 
 /// Such a character would reverse the rest of the line in which a name stands.
 const fn changes_direction(letter: char) -> bool {
-    matches!(letter, '\u{61c}' | '\u{200e}' | '\u{200f}' | '\u{202a}'..='\u{202e}' | '\u{2066}'..='\u{2069}')
+    let is_mark = matches!(letter, '\u{61c}' | '\u{200e}' | '\u{200f}');
+    is_mark || matches!(letter, '\u{202a}'..='\u{202e}' | '\u{2066}'..='\u{2069}')
 }
 
 /// The first characters of a text, at most `max`.
