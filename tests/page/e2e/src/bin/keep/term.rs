@@ -11,6 +11,9 @@
 //! | E | She does two steps at home, and drops that file twice. |
 //! | F | Only Bruno's file has it, finished. |
 //! | G | She only opens the link to a stranger's finished work. |
+//! | H | She finishes it behind the link to her teacher's untouched lab. |
+//!
+//! Then Bruno takes a seat of his own and does a step of B, and she returns.
 
 use crate::{FIELD, link_of_course, taken, type_line};
 use anyhow::{Context, Result};
@@ -33,9 +36,16 @@ pub(crate) fn after_a_term() -> Result<String> {
     finish_in_second_tab(&school)?;
     begin_new_edition(&school)?;
     start_anew(&school)?;
-    drop_works(&school, &brunos_file(&course)?)?;
-    school.goto(&strangers_link(&course)?)?;
+    school.drop_on("body", &[("enxame.json", &brunos_file(&course)?)])?;
+    school.press("[data-reply=look]")?;
+    school.see("[data-works]")?;
+    school.goto(&lab_link(&course, 'g', 3)?)?;
     school.see("[data-lesson-finished]")?;
+    school.goto("manifest.webmanifest")?;
+    school.goto(&lab_link(&course, 'h', 0)?)?;
+    school.see("[data-simulator=here] [data-step-state=current]")?;
+    solve(&school, 'h', 1..=3)?;
+    lend_to_bruno(&school)?;
     open(&school, 'a')?;
     taken(&school, &Map::new(), None)
 }
@@ -87,11 +97,26 @@ fn brunos_file(course: &str) -> Result<String> {
     all_works(&bruno, BRUNO)
 }
 
-fn strangers_link(course: &str) -> Result<String> {
+fn lend_to_bruno(school: &Journey) -> Result<()> {
+    change_student(school, "not-me")?;
+    study(school, 'b', 1..=1)?;
+    all_works(school, BRUNO)?;
+    change_student(school, "return")
+}
+
+fn change_student(school: &Journey, button: &str) -> Result<()> {
+    enter_course(school, "")?;
+    school.script("window.isFormer = true", &json!([]))?;
+    school.press(&format!("[data-custody={button}]"))?;
+    school.wait_until("!window.isFormer && document.querySelector('[data-simulator=here] .home')")
+}
+
+/// The link to somebody else's lab, with so many steps of a lesson done.
+fn lab_link(course: &str, lesson: char, steps: u8) -> Result<String> {
     let stranger = browser_in(course)?;
-    study(&stranger, 'g', 1..=3)?;
+    study(&stranger, lesson, 1..=steps)?;
     stranger.press("[data-menu=share]")?;
-    stranger.press(".pop .item:nth-of-type(1)")?;
+    stranger.press("[data-share=link]")?;
     stranger.offered_link()
 }
 
@@ -100,7 +125,7 @@ fn course_link(opening_of_c: &str) -> Result<String> {
     let mut course = term_file("curso.md")?;
     let (first, second) = (term_file("redes-a.md")?, term_file("redes-b.md")?);
     let mut files = vec![(file_of('a'), first.clone()), (file_of('b'), second)];
-    for lesson in 'c'..='g' {
+    for lesson in 'c'..='h' {
         let title = format!("Redes {}", lesson.to_ascii_uppercase());
         let mut text = first.replace("redes-a", &format!("redes-{lesson}"));
         for step in 1..=3 {
@@ -113,7 +138,7 @@ fn course_link(opening_of_c: &str) -> Result<String> {
         files.push((file_of(lesson), text.replace("Redes A", &title)));
     }
     files.push(("curso.md".to_owned(), course));
-    link_of_course(&files, "Redes G")
+    link_of_course(&files, "Redes H")
 }
 
 fn file_of(lesson: char) -> String {
@@ -140,6 +165,10 @@ fn open(journey: &Journey, lesson: char) -> Result<()> {
 /// Opens a lesson, and does these of its steps.
 fn study(journey: &Journey, lesson: char, steps: RangeInclusive<u8>) -> Result<()> {
     open(journey, lesson)?;
+    solve(journey, lesson, steps)
+}
+
+fn solve(journey: &Journey, lesson: char, steps: RangeInclusive<u8>) -> Result<()> {
     for step in steps {
         type_line(journey, &format!("docker network create -d overlay {lesson}{step}"))?;
         journey.see("[data-continue], [data-lesson-finished]")?;
