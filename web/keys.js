@@ -16,7 +16,7 @@ function type(event) {
     document.execCommand("copy");
     return;
   }
-  if (!field || event.defaultPrevented || target.closest?.(FIELD)) return;
+  if (!field || event.defaultPrevented || target.closest?.(FIELD + ", dialog")) return;
   const text = chord ? chord === "v" : (own || !event.altKey) && (key.length === 1 || key === "Dead");
   const works = key === "Enter" || key === "Backspace" || chord === "z" ||
     chord === "c" && getSelection().isCollapsed;

@@ -84,6 +84,8 @@ impl Worker {
 
             Order::Count { files, new_class } => news.extend(tools.class.count(files, new_class)),
             Order::Export(export) => news.extend(tools.class.export(&export)),
+            Order::SetCurrent(edition) => tools.class.set_current(edition),
+            Order::HandOut(text) => news.push(writing::hand_out(&text)),
             Order::Certify(files) => tools.class.certify(files),
             Order::Build(own, way) => building::build(&own, way),
             Order::Draft(origin) => news.push(writing::draft(origin, &lab.source)),

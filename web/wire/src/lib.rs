@@ -105,6 +105,10 @@ pub enum Order {
     Certify(Vec<Read>),
     /// The class that is shown is wanted as a file.
     Export(Export),
+    /// The version with this edition is the current one among the texts of that class.
+    SetCurrent(u64),
+    /// A lesson's text is to be checked, and prepared for a class.
+    HandOut(String),
     /// A teacher's course is to be checked, and perhaps to be handed out.
     Build(Bundle, Option<Way>),
     Outside,
@@ -161,6 +165,8 @@ impl Order {
                 | Self::Count { .. }
                 | Self::Certify(_)
                 | Self::Export(_)
+                | Self::SetCurrent(_)
+                | Self::HandOut(_)
                 | Self::Build(..)
                 | Self::Rehearse(_)
                 | Self::Check(..)
@@ -225,6 +231,7 @@ pub enum News {
     Download(String, String),
     /// Like `Download`, for bytes.
     Archive(String, Vec<u8>),
+    HandOut(HandOut),
     Built(Built),
     /// The page is offered as one document with the course of this link.
     OneFile(String),
@@ -292,8 +299,6 @@ pub enum Form {
     All(Student, Purpose),
     /// An address that opens it.
     Link,
-    /// The lesson alone, as an address.
-    Lesson,
     /// A file that opens it when dropped on the page.
     File,
     /// A shell script with what each command printed.
@@ -310,6 +315,19 @@ pub enum Counted {
     /// So many of so many.
     Running(usize, usize),
     Done(Rc<Report>),
+}
+
+/// A lesson that is ready for a class.
+#[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
+pub struct HandOut {
+    pub id: String,
+    pub title: String,
+    /// The teacher's text.
+    pub text: String,
+    /// The same, but of an exam the edition without answers.
+    pub for_students: String,
+    /// The end of an address that opens it.
+    pub link: String,
 }
 
 /// A way to hand a course out.
@@ -362,6 +380,8 @@ pub enum Export {
     /// With another decimal sign than that of the language, if one is given.
     Works(Option<author::class::Decimal>),
     Moodle,
+    /// Only the lesson at this place of [`Report::moodle_lessons`].
+    MoodleOf(usize),
     /// With today's date, as it is to be read.
     Certificates(String),
 }

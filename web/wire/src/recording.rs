@@ -27,6 +27,8 @@ pub enum Asked {
     Finish,
     /// The lesson is wanted as a file, without a proof.
     Download,
+    /// The lesson is to be handed to a class, and keeps its id from now on.
+    HandOut,
     Discard,
 }
 
@@ -86,8 +88,6 @@ pub enum Told {
 pub struct Made {
     pub file: String,
     pub text: String,
-    /// The end of an address that opens the lesson.
-    pub link: String,
     pub findings: Vec<Finding>,
     /// How many of them are errors.
     pub errors: usize,

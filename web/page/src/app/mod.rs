@@ -17,6 +17,7 @@ use crate::shared::{Effect, Intent, Place, Screen, Tab};
 use crate::state::layout::Bars;
 use crate::state::{Action, Panes, State, reduce};
 use crate::teaching::building::Building;
+use crate::teaching::hand_out::HandOutDialog;
 use crate::widgets::{send, yes};
 use crate::{
     certificate, editing, learning, map, rehearsing, storage, teaching, terminal, timeline,
@@ -223,6 +224,9 @@ impl Component for App {
                     stands={state.absence.stands() && shared.screen == Screen::Lab}
                     simulator={state.simulator.clone()} dispatch={self.dispatch.clone()} />
                 { self.screen(seconds) }
+                if let Some(dialog) = state.teaching.dialog.clone() {
+                    <HandOutDialog {tongue} {dialog} dispatch={&self.to.teaching} />
+                }
                 <Voice spoken={shared.spoken.clone()} />
             </div>
         }

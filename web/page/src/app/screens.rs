@@ -183,7 +183,7 @@ impl App {
                 wait={shared.frame.wait} stuck={shared.stuck} playing={shared.frame.playing}
                 held={frame::is_held()} student={shared.student.clone()}
                 tools={shared.tools.clone()} lab={Place::Lab(self.effects.slot())}
-                dispatch={&self.dispatch} />
+                shareable={self.state.shareable()} dispatch={&self.dispatch} />
         }
     }
 }

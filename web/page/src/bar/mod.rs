@@ -1,5 +1,6 @@
 //! The bar: the way to the course, simulated time, undo, and three menus.
 
+mod hand_in;
 mod help;
 pub(crate) mod loading;
 mod more;
@@ -10,7 +11,7 @@ mod share_menu;
 use crate::lessons::{course, own_course};
 use crate::platform::offline;
 use crate::platform::worker::Simulator;
-use crate::shared::{Intent, Menu, Place, Screen, Tool, Tools};
+use crate::shared::{Intent, Menu, Place, Screen, Shareable, Tool, Tools};
 use crate::state::Action;
 use crate::timeline;
 use crate::widgets::{icon, send, yes};
@@ -43,6 +44,7 @@ pub(crate) struct Props {
     /// Another page shows this one in a frame.
     pub(crate) held: bool,
     pub(crate) student: Student,
+    pub(crate) shareable: Shareable,
     pub(crate) dispatch: Callback<Action>,
 }
 
@@ -108,10 +110,8 @@ fn lab_controls(props: &Props) -> Html {
             <button type="button" class="btn i q wide" aria-label={text!(tongue => "page.redo")}
                 title={text!(tongue => "page.redo")} data-redo="" disabled={!props.redo}
                 onclick={send(&props.dispatch, Action::Redo)}>{ icon("redo", 16) }</button>
-            { hanging(props, Menu::Share, "share", text!(tongue => "page.share"), |props| {
-                let page = props.dispatch.reform(Action::Page);
-                share_menu::menu(props.tongue, &props.file, &props.student, &page)
-            }) }
+            { hanging(props, Menu::Share, "share", text!(tongue => "page.share"),
+                share_menu::menu) }
         </>
     }
 }

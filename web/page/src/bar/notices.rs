@@ -1,6 +1,6 @@
 //! What must be told and stays until it is dismissed: never a window over the page.
 
-use super::questions;
+use super::{hand_in, questions};
 use crate::lessons::title;
 use crate::platform::worker::Simulator;
 use crate::shared::{Intent, Keeping, Notice, Reopen, Screen};
@@ -62,6 +62,14 @@ fn button(props: &Props, label: &'static str, action: Action) -> Html {
     }
 }
 
+fn replay_button(props: &Props, order: &Keeping) -> Html {
+    html! {
+        <button type="button" class="btn s p" data-reply="replay"
+            onclick={send(&props.dispatch, Action::labs(order.clone()))}>
+            { text!(props.tongue => "page.replay-commands") }</button>
+    }
+}
+
 fn notice(props: &Props, k: usize, notice: &Notice) -> Html {
     let tongue = props.tongue;
     let kept_at = |text: &'static str, slot: &Slot| {
@@ -92,11 +100,27 @@ fn notice(props: &Props, k: usize, notice: &Notice) -> Html {
         Notice::NotKeptHere => span(text!(tongue => "page.not-kept-here").to_owned()),
         Notice::UnknownLesson { file } => span(say!(tongue => "page.unknown-lesson", file)),
         Notice::MissingEdition => span(text!(tongue => "page.missing-edition").to_owned()),
-        Notice::NewEdition => html! {
+        Notice::NewEdition { replay } => html! {
             <>
                 <span>{ text!(tongue => "page.new-edition") }</span>
                 { button(props, text!(tongue => "page.begin-new-edition"),
                     Action::labs(Keeping::NewEdition)) }
+                { replay.as_ref().map(|order| replay_button(props, order)) }
+            </>
+        },
+        Notice::OtherVersion { former, replay } => html! {
+            <>
+                <span>{ say!(tongue => "page.other-version",
+                    passed = former.passed, steps = former.steps) }</span>
+                { replay_button(props, replay) }
+            </>
+        },
+        Notice::HandIn(hand_in) => hand_in::notice(props, hand_in),
+        Notice::WebView { address } => html! {
+            <>
+                <span data-web-view="">{ text!(tongue => "page.web-view") }</span>
+                { button(props, text!(tongue => "page.web-view.copy"),
+                    Action::Page(Intent::Copy(address.clone()))) }
             </>
         },
         Notice::Elsewhere { address, reason } => {
@@ -139,7 +163,9 @@ fn notice(props: &Props, k: usize, notice: &Notice) -> Html {
         Notice::OtherName { student, present, then } => {
             questions::other_name(props, student, present, then)
         }
-        Notice::ConfirmLeaving { file, left_out } => questions::leaving(props, file, *left_out),
+        Notice::ConfirmLeaving { file, left_out } => {
+            questions::leaving(props, file.as_deref(), *left_out)
+        }
         Notice::Unread { slot } => html! {
             <>
                 <span data-unread="">
@@ -168,6 +194,7 @@ fn notice(props: &Props, k: usize, notice: &Notice) -> Html {
         Notice::Link { address } => link(props, address),
     };
     let (class, sign) = if notice.is_put()
+        || matches!(notice, Notice::HandIn(hand_in) if hand_in.is_complete())
         || matches!(
             notice,
             Notice::Former { .. } | Notice::Trial(_) | Notice::Works { lost: 0, .. }

@@ -6,7 +6,7 @@ use crate::state::Action;
 use crate::widgets::send;
 use crate::widgets::student::name_of;
 use lesson::work::Student;
-use locale::say;
+use locale::{say, text};
 use yew::prelude::*;
 
 /// A button of a question.
@@ -76,19 +76,25 @@ pub(super) fn other_name(
         ),
     };
     let rename = Custody::Rename(student.clone(), then.clone().into());
+    let take_over = Custody::Become(student.clone(), then.clone().into());
     let answers = vec![
-        Answer { name: "become", label: become_label, order: Custody::Become(student.clone()) },
+        Answer { name: "become", label: become_label, order: take_over },
         Answer { name: "rename", label: rename_label, order: rename },
     ];
     question(props, sentence, answers)
 }
 
-pub(super) fn leaving(props: &Props, file: &str, left_out: usize) -> Html {
-    let mut sentences = vec![say!(props.tongue => "page.student.has-file", file)];
+pub(super) fn leaving(props: &Props, file: Option<&str>, left_out: usize) -> Html {
+    let (sentence, label) = match file {
+        Some(file) => {
+            (say!(props.tongue => "page.student.has-file", file), text!("page.student.delete"))
+        }
+        None => (say!(props.tongue => "page.student.no-file"), text!("page.student.leave-anyway")),
+    };
+    let (mut sentences, label) = (vec![sentence], label.of(props.tongue).to_owned());
     if left_out > 0 {
         sentences.push(say!(props.tongue => "page.student.left-out", count = left_out));
     }
-    let label = say!(props.tongue => "page.student.delete");
     question(
         props,
         sentences.join(" "),

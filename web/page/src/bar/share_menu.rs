@@ -1,45 +1,49 @@
-//! The ways to take work along: links, files, and the map as a picture.
+//! The ways to pass on what the screen shows: the lesson to a class, the lab, the map, all work.
 
-use crate::lessons;
-use crate::shared::Intent;
+use super::Props;
+use crate::shared::{Intent, Shareable};
+use crate::state::Action;
 use crate::widgets::send;
 use crate::widgets::student::all_works;
-use lesson::work::Student;
-use locale::{Tongue, text};
+use locale::text;
 use wire::Form;
 use yew::prelude::*;
 
-/// The menu of a lab whose lesson has this file. `web/picture.js` makes the map's picture.
-pub(super) fn menu(
-    tongue: Tongue,
-    file: &str,
-    student: &Student,
-    dispatch: &Callback<Intent>,
-) -> Html {
-    let item = |form: Form, label: &'static str| {
+/// The menu. `web/picture.js` makes the map's picture.
+pub(super) fn menu(props: &Props) -> Html {
+    let (tongue, dispatch) = (props.tongue, &props.dispatch.reform(Action::Page));
+    let item = |name: &'static str, intent: Intent, label: &'static str| {
         html! {
-            <button type="button" class="item" data-share-as={label}
-                onclick={send(dispatch, Intent::Share(form))}>{ label }</button>
+            <button type="button" class="item" data-share={name}
+                onclick={send(dispatch, intent)}>{ label }</button>
         }
     };
     let picture = |kind: &'static str, label: &'static str| {
         html! { <button type="button" class="item" data-picture={kind}>{ label }</button> }
     };
+    let Shareable { lesson, lab, map } = props.shareable;
     html! {
         <div class="pop menu share">
-            <h2>{ text!(tongue => "page.share.lab") }</h2>
-            { item(Form::Link, text!(tongue => "page.share-link")) }
-            if !lessons::known(file) && !file.is_empty()
-                { { item(Form::Lesson, text!(tongue => "page.share-lesson")) } }
-            { item(Form::File, text!(tongue => "page.share-file")) }
-            <p class="c-2">{ text!(tongue => "page.share-note") }</p>
-            <hr />
-            { item(Form::Script, text!(tongue => "page.share-script")) }
-            { picture("svg", text!(tongue => "page.share-svg")) }
-            { picture("png", text!(tongue => "page.share-png")) }
-            <hr />
+            if lesson {
+                { item("hand-out", Intent::HandOut, text!(tongue => "page.hand-out")) }
+                <hr />
+            }
+            if lab {
+                <h2>{ text!(tongue => "page.share.lab") }</h2>
+                { item("link", Intent::Share(Form::Link), text!(tongue => "page.share-link")) }
+                { item("file", Intent::Share(Form::File), text!(tongue => "page.share-file")) }
+                <p class="c-2">{ text!(tongue => "page.share-note") }</p>
+                <hr />
+            }
+            if map {
+                { item("script", Intent::Share(Form::Script),
+                    text!(tongue => "page.share-script")) }
+                { picture("svg", text!(tongue => "page.share-svg")) }
+                { picture("png", text!(tongue => "page.share-png")) }
+                <hr />
+            }
             <h2>{ text!(tongue => "page.home.your-work") }</h2>
-            { all_works(tongue, student, dispatch) }
+            { all_works(tongue, &props.student, dispatch) }
         </div>
     }
 }

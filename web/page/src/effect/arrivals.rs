@@ -1,4 +1,5 @@
-//! Works that come in a file or a link. Her own become attempts, and any other is only looked at.
+//! Lessons and works that come in a file or a link. A student's own works become attempts, and any
+//! other is only looked at.
 
 use super::Effects;
 use super::works::Listing;
@@ -6,19 +7,17 @@ use crate::lessons::{self, own_course};
 use crate::platform::{frame, location};
 use crate::shared::{Arrival, Custody, Intent, Keeping, Notice, ONLY_LOOK, Screen, Whose};
 use crate::state::Action;
+use crate::storage::arrivals::{Move, in_version, is_untouched_lesson};
 use crate::storage::portfolio::{InHand, Owner, signer, with_beginner};
-use crate::storage::rule::Standing;
+use crate::storage::rule::{Standing, Summary};
 use crate::storage::{self, Attempts, Journal, Open, Seat, Slot};
-use lesson::Work;
+use author::identity::Identity;
 use lesson::work::{self, LESSON_LINK, Student, WorkError};
+use lesson::{Lesson, Work};
 use locale::{Tongue, say};
 use wasm_bindgen_futures::spawn_local;
-
-/// A kept work that is to count under a lesson's file, and to leave its slot.
-pub(super) struct Move {
-    pub(super) from: Slot,
-    pub(super) file: String,
-}
+use wire::recording::LAB_FILE;
+use wire::{Form, Purpose};
 
 impl Effects {
     /// Opens the text of a link, or of a file with one work.
@@ -26,9 +25,9 @@ impl Effects {
         let opened = if text.starts_with(LESSON_LINK) {
             work::lesson_from_link(text).map(|lesson| self.open_linked_lesson(lesson))
         } else if text.trim_start_matches('\u{feff}').trim_start().starts_with('{') {
-            Work::from_text(text).map(|work| self.look_at(work))
+            Work::from_text(text).map(|work| self.open_arrival(work))
         } else {
-            Work::from_link(text).map(|work| self.look_at(work))
+            Work::from_link(text).map(|work| self.open_arrival(work))
         };
         if let Err(error) = opened {
             self.out.push(bad_work(&error));
@@ -36,13 +35,50 @@ impl Effects {
         }
     }
 
-    /// The same link leads to the same lab: a learner who follows it again finds the work there.
     fn open_linked_lesson(&mut self, text: String) {
-        let file = format!("aula-{:x}.md", share::fnv(text.as_bytes()));
-        match Attempts::of(&file).current() {
-            Some(slot) => self.open(&slot),
-            None => self.read(Slot::Lesson(file), text),
+        self.read(Slot::Lesson(Identity::of(&text).storage_name()), text);
+    }
+
+    /// A lab in which nobody has typed stands for its lesson, so each student gets her own attempt.
+    fn open_arrival(&mut self, work: Work) {
+        let is_lesson = is_untouched_lesson(&work) && has_text(&work) && work.lesson != LAB_FILE;
+        if !is_lesson || location::whole().ends_with(ONLY_LOOK) {
+            return self.look_at(work);
         }
+        Seat::present().claim_work_behind(&work);
+        let is_ours = |text: &String| lessons::known(&format!("{}.md", Lesson::header(text).id));
+        match work.head.text.filter(|text| !lessons::known(&work.lesson) || !is_ours(text)) {
+            Some(text) => self.carry_out(Keeping::dropped(&work.lesson, text)),
+            None => self.open(&lessons::place(Slot::Lesson(attempts_file(&work.lesson)))),
+        }
+    }
+
+    /// Reads a former attempt, and then begins a new one with its commands.
+    pub(super) fn replay(&mut self, from: Slot, file: String, text: String) {
+        let (in_hand, dispatch) = (InHand::of(self.open_lab()), self.dispatch.clone());
+        spawn_local(async move {
+            dispatch.emit(match Seat::present().single(&from, in_hand.as_ref()).await {
+                Ok(work) => {
+                    Action::labs(Keeping::BeginReplay(in_version(work, &file, text).into()))
+                }
+                Err(_) => Action::Notice(Notice::plain(say!("page.works.not-now"))),
+            });
+        });
+    }
+
+    /// Lets a work count that the student's file has left out, and gives her the file again.
+    pub(super) fn include(&mut self, work: &Summary, student: Student) {
+        self.awaits_file = Some(student);
+        if !work.note.standing.is_own() {
+            return self.ask_about_kept(work.slot.clone());
+        }
+        Seat::present().choose(work);
+        self.give_awaited_file();
+    }
+
+    fn give_awaited_file(&mut self) {
+        let form = self.awaits_file.take().map(|student| Form::All(student, Purpose::Download));
+        self.out.extend(form.map(|form| Action::Page(Intent::Share(form))));
     }
 
     /// Takes a file of works. The open lab goes on meanwhile.
@@ -76,8 +112,7 @@ impl Effects {
             return self.open_something();
         }
         let slot = Slot::beside(&work);
-        let standing = Journal::of(&slot).note().standing;
-        let is_undecided = matches!(standing, Standing::Unsorted | Standing::Unclaimed);
+        let is_undecided = Journal::of(&slot).note().standing.is_undecided();
         let is_shown = frame::is_held() || location::whole().ends_with(ONLY_LOOK);
         if is_undecided && is_attempt(&work) && !is_shown {
             self.ask_whose(Arrival::Kept(slot.clone()), signer(std::slice::from_ref(&work)));
@@ -122,6 +157,7 @@ impl Effects {
                 self.take_in(seat_of(signer(&works)), works, Vec::new());
             }
             (Arrival::Kept(slot), Whose::OnlyLook) => {
+                self.awaits_file = None;
                 Journal::of(&slot).set_standing(Standing::Looked);
             }
             (Arrival::Kept(from), Whose::Mine | Whose::MineAlone) => {
@@ -164,8 +200,14 @@ impl Effects {
     }
 
     /// Makes attempts at a seat of new works and of kept ones. The page then goes to that seat.
-    pub(super) fn take_in(&mut self, seat: Seat, works: Vec<Work>, moves: Vec<Move>) {
+    pub(super) fn take_in(&mut self, seat: Seat, mut works: Vec<Work>, mut moves: Vec<Move>) {
         let is_here = seat == Seat::present();
+        if is_here {
+            works.iter_mut().for_each(name_as_in_open_course);
+            for Move { file, .. } in &mut moves {
+                *file = own_course::kept_name(file).to_owned();
+            }
+        }
         if !is_here && !seat.reserve() {
             return self.out.push(Action::Notice(Notice::plain(say!("page.student.no-room"))));
         }
@@ -179,21 +221,12 @@ impl Effects {
         spawn_local(async move {
             let is_open = |slot: &Slot| is_here && is_open(slot);
             let count = works.len() + moves.len();
-            let mut lost = seat.store_as_attempts(works, &is_open).await;
-            for Move { from, file } in moves {
-                let work = Seat::present().single(&from, in_hand.as_ref()).await;
-                let Ok(mut work) = work else {
-                    return dispatch
-                        .emit(Action::Notice(Notice::plain(say!("page.works.not-now"))));
-                };
-                work.lesson = file;
-                // A free lab that was only looked at may have become hers in its own slot.
-                let stays = is_here && Slot::beside(&work) == from && work.lesson.is_empty();
-                if seat.store_as_attempts(vec![work], &is_open).await > 0 {
-                    lost += 1;
-                } else if !stays {
-                    Attempts::of(from.file()).delete(&from);
-                }
+            let without_room = seat.store_as_attempts(works, &is_open).await;
+            let unmoved = Seat::present().move_to(seat, moves, in_hand.as_ref(), &is_open).await;
+            let lost = without_room + unmoved.without_room;
+            if unmoved.unreadable > 0 {
+                dispatch.emit(Action::Notice(Notice::plain(say!("page.works.not-now"))));
+                return dispatch.emit(Action::custody(Custody::LookAgain));
             }
             let told = Action::Notice(Notice::Works { kept: count - lost, lost, are_own: true });
             if lost > 0 || lesson.is_none() {
@@ -231,7 +264,26 @@ impl Effects {
         }
         let screen = if shows_home { Screen::Home } else { Screen::Lab };
         self.out.push(Action::Page(Intent::Screen(screen)));
+        self.give_awaited_file();
     }
+}
+
+/// A link names the translation of our lesson, whose attempts stand under the original's name. An
+/// attempt begins in the reader's language, so only a link to another one keeps its name.
+fn attempts_file(file: &str) -> String {
+    match Tongue::of_file(file) {
+        (original, Some(tongue)) if tongue == Tongue::reader() => original,
+        _ => file.to_owned(),
+    }
+}
+
+/// Another device may keep a lesson of the open course under another name.
+fn name_as_in_open_course(work: &mut Work) {
+    let is_loose = Slot::Lesson(work.lesson.clone()).is_loose();
+    let listed = work.head.text.as_ref().filter(|_| is_loose).and_then(|text| {
+        own_course::kept_name_of(&Identity::of(text), Lesson::header(text).exam.is_some())
+    });
+    work.lesson = listed.unwrap_or_else(|| own_course::kept_name(&work.lesson)).to_owned();
 }
 
 const fn bad_work(error: &WorkError) -> Action {

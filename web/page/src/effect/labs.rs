@@ -1,17 +1,18 @@
 //! Which lab is open: it is found in the storage or beside the page, and given to the simulator.
 
+use super::entrance::offer_of_replay;
 use super::{Effects, fetch, preview};
 use crate::platform::worker::{self, Said, Simulator};
 use crate::platform::{self, frame};
-use crate::shared::{Gate, Keeping, Model, Notice, Reopen};
+use crate::shared::{Keeping, Model, Notice, Reopen};
 use crate::state::Action;
 use crate::storage::starting::{self, Starting};
-use crate::storage::{self, Attempts, Found, Journal, Open, Pieces, Seat, Slot};
+use crate::storage::{self, Found, Journal, Open, Pieces, Seat, Slot};
 use crate::teaching::recording::brought_lab;
-use crate::{editing, learning, lessons, terminal};
+use crate::{editing, lessons, terminal};
 use api::Release;
 use lesson::format::exam;
-use lesson::work::{self, Head, Record, Student};
+use lesson::work::{self, Head};
 use lesson::{Lesson, Work};
 use locale::Tongue;
 use shell::DeskInput;
@@ -19,15 +20,15 @@ use wire::steps::commands;
 use wire::{Keep, Order};
 
 /// The beginning of a lab.
-struct Begin {
-    slot: Slot,
-    journal: Journal,
+pub(super) struct Begin {
+    pub(super) slot: Slot,
+    pub(super) journal: Journal,
     /// The lesson's text; absent in a free lab.
-    text: Option<String>,
+    pub(super) text: Option<String>,
     /// The work in the lab; absent if the lab is new.
-    work: Option<Work>,
+    pub(super) work: Option<Work>,
     /// Whether the work is not yet kept here as it is.
-    foreign: bool,
+    pub(super) foreign: bool,
 }
 
 impl Effects {
@@ -154,15 +155,11 @@ impl Effects {
             self.link.give(Order::Import(slot.key(), text));
             return;
         }
-        let again = Keeping::ReadLesson { slot: slot.clone(), text: text.clone() };
-        if !lessons::known(slot.file()) && self.waits_for_check(&slot, &text, again.clone()) {
-            return;
-        }
-        let is_anew = self.anew.take().is_some_and(|anew| anew == slot);
         if !lessons::known(slot.file()) {
-            return self.open_dropped(slot, text, is_anew);
+            return self.open_teachers_lesson(slot, text);
         }
-        if is_anew {
+        let again = Keeping::ReadLesson { slot: slot.clone(), text: text.clone() };
+        if self.anew.take().is_some_and(|anew| anew == slot) {
             return self.start_anew(slot, text);
         }
         if self.waits_for_pieces(&slot, again, Some(&text)) {
@@ -177,18 +174,6 @@ impl Effects {
         }
         let text = self.text_of(&mut begin, Some(text));
         self.start(Begin { text, ..begin });
-    }
-
-    /// The same file goes on where its learner was. A changed one begins a further attempt.
-    fn open_dropped(&mut self, slot: Slot, text: String, is_anew: bool) {
-        let attempts = Attempts::of(slot.file());
-        match attempts.current_in(&exam::playable(&text)).filter(|_| !is_anew) {
-            Some(kept) => self.open(&kept),
-            None => {
-                attempts.leave_current();
-                self.start_anew(slot, text);
-            }
-        }
     }
 
     /// The beginning of the work that was brought for a slot, or that was done there.
@@ -228,13 +213,18 @@ impl Effects {
         };
         let is_other = |today: &String| work::edition(today) != work::edition(&own);
         if today.as_ref().is_some_and(is_other) {
-            self.out.push(Action::Notice(Notice::NewEdition));
+            let (from, file) = (begin.slot.clone(), begin.slot.file().to_owned());
+            let can_replay = begin.journal.note().standing.is_own()
+                && begin.work.iter().flat_map(|work| &work.acts).any(|act| act.deed.runs());
+            let today = today.filter(|text| can_replay && Lesson::header(text).exam.is_none());
+            let replay = today.map(|text| Keeping::Replay { from, file, text });
+            self.out.push(Action::Notice(Notice::NewEdition { replay }));
         }
         Some(own)
     }
 
     /// Has the simulator start a lab, and play what was done in it.
-    fn start(&mut self, begin: Begin) {
+    pub(super) fn start(&mut self, begin: Begin) {
         let Begin { slot, mut journal, text, work, foreign } = begin;
         let file = slot.file().to_owned();
         let fresh = work.is_none();
@@ -256,12 +246,7 @@ impl Effects {
         work.lesson.clone_from(&file);
         let plan = preview::plan(&slot, &mut work.head);
         if fresh && plan.header.exam.is_some() {
-            let Lesson { title, limit, .. } = plan.header;
-            let slot = Slot::Lesson(file);
-            let gate = Gate { slot, text: work.head.text.unwrap_or_default(), title, limit };
-            self.link.forget_held();
-            self.open_something();
-            return self.out.push(Action::Learn(learning::Action::Gate(gate)));
+            return self.show_gate(file, work.head.text.unwrap_or_default(), None);
         }
         let untouched = work.acts.is_empty();
         let is_new = fresh || foreign && untouched;
@@ -310,6 +295,7 @@ impl Effects {
             self.out.push(Action::Terminal(terminal::Action::Open(machine)));
         }
         self.link.release(orders);
+        self.out.extend(offer_of_replay(&open).map(Action::Notice));
         // The digest of the terminals is out of date with the next act.
         open.work.seen = 0;
         self.labs.push_back(open);
@@ -326,16 +312,6 @@ impl Effects {
             self.download_unkept(&closed.work);
         }
         self.tidy(Some(closed.work.lesson));
-    }
-
-    /// Begins an exam in the draw of a student.
-    pub(super) fn begin_exam(&mut self, Gate { slot, text, .. }: Gate, student: Student) {
-        let journal = Journal::of(&slot);
-        let seed = exam::seed_of(&Lesson::header(&text).id, student.identity());
-        let record = Record::of_exam(student, wire::browser::now());
-        let work = Work::new("", Head { seed, ..Head::default() }, Vec::new(), 0, 0);
-        let (text, work) = (Some(text), Some(work.with_record(record)));
-        self.start(Begin { slot, journal, text, work, foreign: true });
     }
 
     /// Keeps a change of the work in the lab that the simulator is in.
@@ -438,7 +414,7 @@ impl Effects {
         self.anew = Some(slot);
     }
 
-    fn start_anew(&mut self, slot: Slot, text: String) {
+    pub(super) fn start_anew(&mut self, slot: Slot, text: String) {
         let journal = Journal::of(&slot);
         self.start(Begin { slot, journal, text: Some(text), work: None, foreign: false });
     }

@@ -5,9 +5,11 @@
 //! |---|---|
 //! | `address` | what the page's address asks for, and where a link leads |
 //! | `labs`, `free_labs` | opens a lab, and keeps what is done in it |
+//! | `entrance` | a teacher's lesson, its new version, and an exam's gate |
 //! | `fetch`, `check` | brings a lesson's text, and has one from outside read |
 //! | `works` | the list and the files of the kept works, and those of other tabs |
 //! | `arrivals`, `students` | works that come from outside, and who is studying |
+//! | `hand_out` | the link and the file for a class |
 //! | `recording` | the lesson that is being recorded, and its lab |
 //! | `link` | the orders that the simulator has not carried out yet |
 //! | `preview`, `echo` | what the page shows until it has |
@@ -16,8 +18,10 @@ mod address;
 mod arrivals;
 mod check;
 mod echo;
+mod entrance;
 mod fetch;
 mod free_labs;
+mod hand_out;
 mod labs;
 mod link;
 mod preview;
@@ -27,7 +31,7 @@ mod works;
 
 use crate::files::{self, sort_out};
 use crate::platform::worker::Said;
-use crate::platform::{dom, frame, location, report, texts, worker};
+use crate::platform::{dom, frame, location, report, texts, web_view, worker};
 use crate::shared::{Custody, Effect, Intent, Keeping, Menu, Mode, Notice, Place, Reopen};
 use crate::state::Action;
 use crate::storage::portfolio::Entry;
@@ -42,6 +46,7 @@ use gloo::events::EventListener;
 use lesson::LabWord;
 use lesson::Work;
 use lesson::format::bundle::in_document;
+use lesson::work::Student;
 use link::Link;
 use locale::{Tongue, say, text};
 use share::Rc;
@@ -90,9 +95,11 @@ pub(crate) struct Effects {
     unclaimed: Vec<Work>,
     /// The works as they were when the student downloaded them to leave.
     downloaded: Vec<Entry>,
+    /// This student gets her file again as soon as a work that it lacked has become hers.
+    awaits_file: Option<Student>,
     out: Vec<Action>,
-    /// Another tab may have changed the storage while this one was away.
-    _returns: EventListener,
+    /// Another tab, or a later page of this one, may have changed the storage meanwhile.
+    _returns: [EventListener; 2],
     /// Commands from the page that holds this one.
     _around: Option<EventListener>,
     dispatch: Callback<Action>,
@@ -103,6 +110,7 @@ impl Effects {
     /// lesson.
     pub(crate) fn new(dispatch: Callback<Action>) -> (Self, Vec<Action>) {
         // The page listens to the origin that the address names, so the address is read first.
+        let address = location::whole();
         let course = address::course();
         let stack = address::stack();
         let (first, then) = address::asked();
@@ -110,7 +118,6 @@ impl Effects {
             dispatch.reform(|bytes| Action::Heard(Said::now(bytes))),
             dispatch.reform(|status| Action::Simulator(Said::now(status))),
         );
-        let look_again = dispatch.reform(|()| Action::custody(Custody::LookAgain));
         let mut effects = Self {
             link: Link::new(worker::send),
             // The simulator begins in a lab without machines.
@@ -129,8 +136,10 @@ impl Effects {
             listing: Listing::NeverMade,
             unclaimed: Vec::new(),
             downloaded: Vec::new(),
-            _returns: EventListener::new(&gloo::utils::window(), "focus", move |_| {
-                look_again.emit(())
+            awaits_file: None,
+            _returns: ["focus", "pageshow"].map(|event| {
+                let look_again = dispatch.reform(|()| Action::custody(Custody::LookAgain));
+                EventListener::new(&gloo::utils::window(), event, move |_| look_again.emit(()))
             }),
             out: Vec::from_iter(address::unknown_language().map(Action::Notice)),
             _around: frame::listen(dispatch.reform(Action::Quote)),
@@ -139,12 +148,19 @@ impl Effects {
         if !storage::exists() {
             effects.out.push(Action::Saved(Save::Absent));
         }
+        // Nobody hands in a file from a platform or from a course's frame.
+        if web_view::is_open() && frame::can_be_shared() && !frame::is_held() {
+            effects.out.push(Action::Notice(Notice::WebView { address }));
+        }
         let mut actions = effects.run(Effect::Labs(first));
         let names_screen = matches!(then, Some(Action::Go(Place::Screen(_))));
         if course.is_empty() && stack.is_empty() && !names_screen {
             actions.extend(effects.return_to_recorder());
         }
         actions.extend(course.into_iter().chain(then).chain(stack));
+        if let Some([file, text]) = storage::take_waiting_exam() {
+            actions.push(Action::labs(Keeping::dropped(&file, text)));
+        }
         (effects, actions)
     }
 
@@ -222,7 +238,11 @@ impl Effects {
             Effect::LeaveRecorder => recording::leave_recorder(),
             Effect::OpenRecording(then) => self.open_recording(then),
             Effect::KeepRecordedLab => self.keep_recorded_lab(),
-            Effect::OfferLink(end) => self.take(News::Link(end)),
+            Effect::HandOutOpenLesson => self.hand_out_open_lesson(),
+            Effect::CountWithHandedOut { mut files, new_class } => {
+                files.extend(hand_out::files_to_grade());
+                self.link.give(Order::Count { files, new_class });
+            }
             Effect::KeepStack(text, report) => storage::set_stack([&text, &report]),
             Effect::Go(place) => self.go(place),
             Effect::Labs(order) => self.keep(order),
@@ -278,6 +298,7 @@ impl Effects {
             News::Archive(name, bytes) => return self.out.extend(download(&name, bytes)),
             News::OneFile(link) => return offer_one_file(link, self.dispatch.clone()),
             News::Fetch(addresses) => return fetch::ask_github(addresses, self.dispatch.clone()),
+            News::HandOut(hand_out) => return self.take_hand_out(hand_out),
             News::Built(built) => Action::Teach(teaching::Action::Build(Build::Heard(built))),
             News::Download(name, text) => return self.out.extend(download(&name, &text)),
             News::Outside(end) => return dom::open_tab(&(location::base() + &end)),
@@ -340,10 +361,7 @@ impl Effects {
             Keeping::FreeWith(shape, docker) => self.free_with(&shape, docker),
             Keeping::FreeLab => self.open(&storage::free_lab()),
             Keeping::Open(slot) => self.open(&lessons::place(slot)),
-            Keeping::OpenSlot(slot) => {
-                Attempts::of(slot.file()).mark_opened(&slot);
-                self.open(&slot);
-            }
+            Keeping::OpenSlot(slot) => self.resume(&slot),
             Keeping::TryLesson { slot, text } => {
                 self.anew = Some(slot.clone());
                 self.read(slot, text);
@@ -375,6 +393,8 @@ impl Effects {
             Keeping::Pieces(slot, pieces) if pieces.failed => self.ask_again(slot),
             Keeping::Pieces(slot, pieces) => self.take_pieces(&slot, pieces),
             Keeping::NewEdition => self.new_edition(),
+            Keeping::Replay { from, file, text } => self.replay(from, file, text),
+            Keeping::BeginReplay(work) => self.begin_replay(*work),
             Keeping::KeepHere => self.keep_here(),
             Keeping::TakeBack => self.open_lab().take_back(),
             Keeping::BreakOff => self.break_off(),

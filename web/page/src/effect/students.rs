@@ -3,10 +3,10 @@
 //! The page is loaded anew for another student, so nothing that it holds can pass to her.
 
 use super::Effects;
-use super::arrivals::Move;
 use crate::platform::{dom, frame, location};
-use crate::shared::{Custody, Intent, Notice, Place, Screen};
+use crate::shared::{Custody, Intent, Keeping, Notice, Place, Screen};
 use crate::state::Action;
+use crate::storage::arrivals::Move;
 use crate::storage::portfolio::Entry;
 use crate::storage::{self, Open, Seat};
 use lesson::work::Student;
@@ -32,11 +32,15 @@ impl Effects {
         self.out.push(Action::Page(then));
     }
 
-    /// What a student has done before she said who she is goes with her.
-    pub(super) fn become_student(&mut self, student: Student) {
+    /// What a student has done before she said who she is goes with her, and so does the exam that
+    /// she was about to begin.
+    pub(super) fn become_student(&mut self, student: Student, then: &Intent) {
         let seat = Seat::of(&student).unwrap_or_else(Seat::unused);
         if !seat.reserve() || seat.student().is_none() && !seat.name(&student) {
             return self.out.push(Action::Notice(Notice::plain(say!("page.student.no-room"))));
+        }
+        if let Intent::Labs(Keeping::BeginExam(gate, _)) = then {
+            storage::set_waiting_exam(gate.slot.file(), &gate.text);
         }
         let mut moves = Vec::new();
         for Entry { summary, .. } in self.entries() {

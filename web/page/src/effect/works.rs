@@ -3,7 +3,7 @@
 use super::{Effects, download};
 use crate::lessons::own_course;
 use crate::platform::frame;
-use crate::shared::{Custody, Intent, Keeping, Notice, Screen};
+use crate::shared::{Custody, HandIn, Intent, Keeping, Notice, Screen};
 use crate::state::Action;
 use crate::storage::portfolio::{Entry, Gathered, InHand};
 use crate::storage::rule::Summary;
@@ -19,6 +19,9 @@ use wire::Purpose;
 
 /// Real milliseconds after which a database that did not answer is asked again.
 const AGAIN_MS: u32 = 1000;
+
+/// File systems take names of 255 bytes, and a browser drops a download with a longer one.
+const MAX_NAME_BYTES: usize = 80;
 
 /// How the home's list of works stands to the storage. It is made only while the home is shown.
 #[derive(Clone, Copy, PartialEq, Eq)]
@@ -41,6 +44,7 @@ impl Effects {
             }
             Custody::DeleteDamaged(slot) => Journal::of(&slot).forget_aside(),
             Custody::Choose(attempt) => Seat::present().choose(&attempt),
+            Custody::Include(work, student) => self.include(&work, student),
             Custody::AskWhose(slot) => self.ask_about_kept(slot),
             Custody::Answer(arrival, whose) => self.take_answer(arrival, whose),
             Custody::BringIntoCourse => self.bring_into_course(),
@@ -48,7 +52,7 @@ impl Effects {
             Custody::LookAgain => self.look_again(),
             Custody::Sign(student, then) => self.sign(student, then),
             Custody::Rename(student, then) => self.rename(student, *then),
-            Custody::Become(student) => self.become_student(student),
+            Custody::Become(student, then) => self.become_student(student, &then),
             Custody::Switch(seat) => self.switch_to(seat.unwrap_or_else(Seat::unused)),
             Custody::Leave => self.leave_browser(),
         }
@@ -77,7 +81,7 @@ impl Effects {
     }
 
     fn look_again(&mut self) {
-        if Seat::present().is_left() {
+        if Seat::present().is_given_up() {
             return self.load_home();
         }
         if self.coming().is_none() && self.starting.is_none() {
@@ -248,15 +252,21 @@ impl Effects {
         let left_out = self.downloaded.iter().filter(is_left_out).count();
         let dispatch = self.dispatch.clone();
         spawn_local(async move {
-            let Gathered { works, missing } = Seat::present().gather(&student, in_hand).await;
-            let (file, text) = (file_name(&student), work::all_to_text(works));
-            let action = match purpose {
-                Purpose::Certificate => Some(Action::Certify(certificate::Action::Gathered(text))),
-                Purpose::Leaving if missing.is_empty() => download(&file, text)
-                    .or(Some(Action::Notice(Notice::ConfirmLeaving { file, left_out }))),
-                Purpose::Download | Purpose::Leaving => download(&file, text),
-            };
-            action.into_iter().for_each(|action| dispatch.emit(action));
+            let Gathered { works, missing, contents } =
+                Seat::present().gather(&student, in_hand).await;
+            let file = (!works.is_empty()).then(|| file_name(&student));
+            let text = work::all_to_text(works);
+            if purpose == Purpose::Certificate {
+                dispatch.emit(Action::Certify(certificate::Action::Gathered(text)));
+            } else if let Some(refused) = file.as_ref().and_then(|file| download(file, text)) {
+                dispatch.emit(refused);
+            } else {
+                let hand_in = HandIn { file: file.clone(), contents, student };
+                dispatch.emit(Action::Notice(Notice::HandIn(hand_in.into())));
+                if purpose == Purpose::Leaving && missing.is_empty() {
+                    dispatch.emit(Action::Notice(Notice::ConfirmLeaving { file, left_out }));
+                }
+            }
             if !missing.is_empty() {
                 dispatch.emit(Action::Notice(Notice::Missing { slots: missing }));
             }
@@ -267,26 +277,26 @@ impl Effects {
 fn file_name(student: &Student) -> String {
     let letters = student.name.chars().filter(|c| c.is_alphanumeric() || *c == ' ');
     let name = letters.collect::<String>().trim().replace(' ', "-").to_lowercase();
-    ["enxame", if name.is_empty() { "" } else { "-" }, &name, ".json"].concat()
+    let name = &name[..name.floor_char_boundary(MAX_NAME_BYTES)];
+    ["enxame", if name.is_empty() { "" } else { "-" }, name, ".json"].concat()
 }
 
-/// The attempt in which each lesson opens that no row of the course leads to, by their titles.
+/// The latest attempt at each lesson that no row of the course leads to, by their titles.
 fn unlisted_lessons() -> Vec<Summary> {
     let mut all: Vec<Summary> = Vec::new();
-    for slot in Seat::present().slots() {
-        // Where two lessons were merged, the successor's row opens only one of their works.
-        let has_row = lessons::find(slot.file()).is_some_and(|lesson| {
-            lesson.file == slot.file()
-                || lessons::place(Slot::Lesson(lesson.file.to_owned())).file() == slot.file()
-        });
-        if has_row || slot.file().is_empty() {
-            continue;
-        }
-        if Attempts::of(slot.file()).current().as_ref() == Some(&slot)
-            && let Some(attempt) = Journal::of(&slot).summary()
-        {
+    for attempt in Seat::present().latest_attempts(|slot| !slot.file().is_empty() && !has_row(slot))
+    {
+        if all.iter().all(|later| !later.is_same_lesson(&attempt)) {
             all.insert(all.partition_point(|other| other.title < attempt.title), attempt);
         }
     }
     all
+}
+
+/// Where two lessons were merged, the successor's row opens only one of their works.
+fn has_row(slot: &Slot) -> bool {
+    lessons::find(slot.file()).is_some_and(|lesson| {
+        lesson.file == slot.file()
+            || lessons::place(Slot::Lesson(lesson.file.to_owned())).file() == slot.file()
+    })
 }

@@ -3,6 +3,7 @@
 use super::pane::Props;
 use super::result::{compared, is_missed};
 use crate::lessons::{self, Stretch, course};
+use crate::platform::frame;
 use crate::shared::{Intent, Keeping, Place};
 use crate::storage::Slot;
 use crate::widgets::{
@@ -50,18 +51,20 @@ pub(super) fn ending(props: &Props, lesson: &LessonShown) -> Html {
         Next::Lesson(_) | Next::Night { .. } | Next::Home => text!(tongue => "page.finished"),
     };
     let is_unaided = !lesson.foreign && own.is_some_and(|own| props.progress.is_unaided(own));
+    // A lesson that came by itself has no next one, and its teacher waits for the file.
+    let is_for_teacher = lesson.view.is_exam || own.is_none() && frame::can_be_shared();
     html! {
         <section class="step now ending" data-lesson-finished=""><div class="in">
             <h2 class="t" tabindex="-1">{ coloured("c-ok", "c-done", 20) }{ heading }
                 { is_unaided.then(|| unaided(tongue)) }</h2>
-            if lesson.view.is_exam {
+            if is_for_teacher {
                 <p><b>{ text!(tongue => "page.exam.hand-in") }</b></p>
                 { student::all_works(tongue, &props.student, &context.dispatch) }
             }
             <div class="prose">{ prose::blocks(context, &lesson.view.closing) }</div>
             { missed_guesses(tongue, lesson) }
             { own.and_then(|own| progress(props, own, next)) }
-            { (!lesson.view.is_exam).then(|| seven_days(tongue)) }
+            { (!is_for_teacher).then(|| seven_days(tongue)) }
             <div class="acts ways">{ way_on(props, own, next) }</div>
         </div></section>
     }

@@ -218,7 +218,7 @@ pub(crate) fn reveal(part: Part) {
         Part::Title => return pane.iter().for_each(|pane| pane.set_scroll_top(0)),
         Part::Screen => return focus(find(".screen h2, .class h2")),
         Part::Address => return focus(find("#address")),
-        Part::Asked => return focus(find(".say-what > [tabindex]")),
+        Part::Asked => return focus(find(".banner:last-child .say-what > [tabindex]")),
         Part::Menu => return focus(find(".hang > [aria-expanded=true]")),
         Part::View => return focus(find(".mapbar [aria-pressed=true]")),
         Part::Machine => return focus(find(".term [aria-selected=true]")),

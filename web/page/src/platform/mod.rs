@@ -12,6 +12,7 @@ pub(crate) mod on_map;
 pub(crate) mod report;
 pub(crate) mod texts;
 pub(crate) mod viewport;
+pub(crate) mod web_view;
 pub(crate) mod worker;
 
 /// A number that chance alone gives.

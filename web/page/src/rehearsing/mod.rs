@@ -53,6 +53,8 @@ pub(crate) enum Action {
     Cure(String),
     Replay(usize),
     Link,
+    /// The file, its variables and its report leave the tab, which a browser can restore.
+    Clear,
     Heard(Told),
     Page(Intent),
 }
@@ -85,6 +87,9 @@ impl State {
             Action::Fetch(address) => {
                 shared.notices.clear();
                 return vec![Effect::Labs(Keeping::FetchStack(address))];
+            }
+            Action::Clear => {
+                (form.text, form.variables, *needs) = Default::default();
             }
             Action::Shape(shape) => form.shape = shape,
             Action::Variable(name, value) => {

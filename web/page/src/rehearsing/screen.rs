@@ -51,6 +51,9 @@ pub(crate) fn rehearsal(tongue: Tongue, state: &State, dispatch: &Callback<Actio
                     <button type="button" class="btn" data-stack-link="" disabled={is_disabled}
                         onclick={click(Action::Link)}>
                         { text!(tongue => "page.rehearsal.link") }</button>
+                    <button type="button" class="btn" data-clear-stack=""
+                        disabled={state.form.text.is_empty()} onclick={click(Action::Clear)}>
+                        { text!(tongue => "page.rehearsal.clear") }</button>
                     if let Some((done, all)) = progress {
                         <button type="button" class="btn" data-stop=""
                             onclick={click(Action::Stop)}>

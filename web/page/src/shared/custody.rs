@@ -20,6 +20,8 @@ pub(crate) enum Custody {
     DeleteDamaged(Slot),
     /// This attempt of an exam is the one to hand in.
     Choose(Box<Summary>),
+    /// Her file has left this work out. It is to count, and she is to get the file again.
+    Include(Box<Summary>, Student),
     /// The student wants to say whose the work in this slot is.
     AskWhose(Slot),
     Answer(Arrival, Whose),
@@ -35,8 +37,8 @@ pub(crate) enum Custody {
     Sign(Student, Box<Intent>),
     /// The same, when she has said that she only corrects her name.
     Rename(Student, Box<Intent>),
-    /// This student takes over, at her own seat or at a new one.
-    Become(Student),
+    /// This student takes over, at her own seat or at a new one. The intent was her form's.
+    Become(Student, Box<Intent>),
     /// The student of this seat takes over, or a new one.
     Switch(Option<Seat>),
     /// The student has her file, so her work is to leave this browser.
@@ -46,7 +48,14 @@ pub(crate) enum Custody {
 impl Custody {
     /// Whether it answers the question that a notice asks.
     pub(crate) const fn is_answer(&self) -> bool {
-        matches!(self, Self::Answer(..) | Self::Rename(..) | Self::Become(_) | Self::Leave)
+        matches!(
+            self,
+            Self::Answer(..)
+                | Self::Rename(..)
+                | Self::Become(..)
+                | Self::Leave
+                | Self::Include(..)
+        )
     }
 }
 

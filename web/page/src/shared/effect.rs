@@ -5,10 +5,12 @@ use crate::platform::dom::Part;
 use crate::storage::{Help, Pieces, Slot, Unsaved};
 use api::Release;
 use author::namesake;
+use lesson::Work;
 use lesson::work::Student;
 use locale::Tongue;
 use shell::DeskInput;
 use wasm_bindgen::JsValue;
+use wire::files::Read;
 use wire::{Order, Origin};
 
 /// Something to be done outside the state.
@@ -59,8 +61,13 @@ pub(crate) enum Effect {
     LeaveRecorder,
     /// The kept draft is about to be replaced by this text.
     KeepFormerDraft(String),
-    /// A notice offers the address that ends so.
-    OfferLink(String),
+    /// The lesson of the open lab is to be handed to a class.
+    HandOutOpenLesson,
+    /// A new class is to be counted, with the lessons that were handed out here.
+    CountWithHandedOut {
+        files: Vec<Read>,
+        new_class: bool,
+    },
     /// The file and the report of the rehearsal are to outlast a reload of this tab.
     KeepStack(String, String),
     Go(Place),
@@ -109,6 +116,14 @@ pub(crate) enum Keeping {
     Pieces(Slot, Pieces),
     /// The lesson as it is today, from its start.
     NewEdition,
+    /// The commands of the attempt at `from` are to be played in this text, as a new attempt.
+    Replay {
+        from: Slot,
+        file: String,
+        text: String,
+    },
+    /// That new attempt, once the former one has been read.
+    BeginReplay(Box<Work>),
     /// This page shall be the one that keeps the lab.
     KeepHere,
     /// The other page's work is safe: this one is kept from now on.
@@ -122,7 +137,7 @@ impl Keeping {
     pub(crate) const fn opens_another(&self) -> bool {
         let named = matches!(self, Self::Open(_) | Self::ReadLesson { .. } | Self::OpenWork(_));
         named
-            || matches!(self, Self::BeginExam(..) | Self::Anew(_))
+            || matches!(self, Self::BeginExam(..) | Self::Anew(_) | Self::BeginReplay(_))
             || matches!(self, Self::OpenSlot(_) | Self::TryLesson { .. })
             || matches!(self, Self::Model(..) | Self::FreeWith(..) | Self::FreeLab | Self::Restart)
     }
@@ -147,7 +162,7 @@ impl Keeping {
 }
 
 /// A file from outside never opens among the attempts at one of our lessons.
-fn slot_of_file(name: &str) -> Slot {
+pub(crate) fn slot_of_file(name: &str) -> Slot {
     let name = if wire::lessons::known(name) { namesake::kept_as(name) } else { name.into() };
     Slot::from_key(&name)
 }
@@ -159,7 +174,7 @@ pub(crate) enum Reopen {
     WithoutLast,
 }
 
-/// An exam that has not begun.
+/// An exam that asks who its student is.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
 pub(crate) struct Gate {
     pub(crate) slot: Slot,
@@ -167,6 +182,8 @@ pub(crate) struct Gate {
     pub(crate) title: String,
     /// Its minutes.
     pub(crate) limit: Option<u32>,
+    /// The attempt that somebody has begun in this browser, and her name.
+    pub(crate) begun: Option<(Slot, Student)>,
 }
 
 /// A change without an effect.

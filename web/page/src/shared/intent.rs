@@ -56,6 +56,8 @@ pub(crate) enum Intent {
     Certificate,
     /// The browser's files and folders are to be read.
     Read(DropTarget, Vec<JsValue>),
+    /// The lesson on the screen is to be handed to a class.
+    HandOut,
     Share(Form),
     Copy(String),
     Download {

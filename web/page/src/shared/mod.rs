@@ -10,10 +10,10 @@ mod place;
 mod tools;
 
 pub(crate) use custody::{Arrival, Custody, ONLY_LOOK, Whose};
-pub(crate) use effect::{Effect, Gate, Keeping, Reopen, and, input, set};
+pub(crate) use effect::{Effect, Gate, Keeping, Reopen, and, input, set, slot_of_file};
 pub(crate) use intent::{DropTarget, Intent};
 pub(crate) use model::Model;
-pub(crate) use notice::Notice;
+pub(crate) use notice::{HandIn, Notice};
 pub(crate) use place::Place;
 pub(crate) use tools::{Tool, Tools};
 
@@ -101,6 +101,16 @@ pub(crate) enum Screen {
     Rehearsal,
     Builder,
     Gate,
+}
+
+/// What the menu Share can act on.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub(crate) struct Shareable {
+    /// The screen shows a lesson that a class could get.
+    pub(crate) lesson: bool,
+    /// It shows a lab as its student sees it.
+    pub(crate) lab: bool,
+    pub(crate) map: bool,
 }
 
 /// Panes of a narrow screen.

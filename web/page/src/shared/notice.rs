@@ -1,7 +1,9 @@
 //! What the page tells a person in a strip under its bar.
 
-use super::{Arrival, Intent};
+use super::{Arrival, Intent, Keeping};
 use crate::storage::Slot;
+use crate::storage::portfolio::Contents;
+use crate::storage::rule::Summary;
 use lesson::work::Student;
 use wire::files::Told;
 
@@ -31,7 +33,14 @@ pub(crate) enum Notice {
     /// A work, or what was open last, belongs to a lesson that this page does not have.
     UnknownLesson { file: String },
     /// The lesson has been rewritten since this work was begun; the work goes on in its text.
-    NewEdition,
+    /// `replay` is the order that plays its commands in the new one. An exam has none.
+    NewEdition { replay: Option<Keeping> },
+    /// The student has worked in another version of the lesson that has just begun.
+    OtherVersion { former: Box<Summary>, replay: Keeping },
+    /// The student has asked for the file of all her works.
+    HandIn(Box<HandIn>),
+    /// The page is open inside an app, and came from this address.
+    WebView { address: String },
     /// This page lacks the text in which the work was done, so the work goes on in today's.
     MissingEdition,
     /// Several works came: so many were kept, and so many had no room.
@@ -42,7 +51,8 @@ pub(crate) enum Notice {
     /// A form has given a name that does not fit the work here, so its intent waits.
     OtherName { student: Student, present: Student, then: Box<Intent> },
     /// The student's work goes once she has this file, which lacks so many of the kept works.
-    ConfirmLeaving { file: String, left_out: usize },
+    /// Without any work of hers there is no file.
+    ConfirmLeaving { file: Option<String>, left_out: usize },
     /// The browser does not give out what is kept in this place now; nothing of it was touched.
     Unread { slot: Slot },
     /// For that reason these places are not in the file that was written.
@@ -63,6 +73,22 @@ pub(crate) enum Notice {
     UnknownLanguage { tag: String },
     /// The address names a lab that only another browser keeps.
     NotKeptHere,
+}
+
+/// The file of all works, as its student is told of it.
+#[derive(Clone, Debug, PartialEq)]
+pub(crate) struct HandIn {
+    /// Its name. An empty file is not saved.
+    pub(crate) file: Option<String>,
+    pub(crate) contents: Contents,
+    pub(crate) student: Student,
+}
+
+impl HandIn {
+    /// Whether it holds a lesson, and leaves nothing out.
+    pub(crate) const fn is_complete(&self) -> bool {
+        !self.contents.lessons.is_empty() && self.contents.left_out.is_empty()
+    }
 }
 
 impl From<wire::Notice> for Notice {
@@ -99,6 +125,11 @@ impl Notice {
     /// Whether it waits for the student's word on her works.
     pub(crate) const fn is_question(&self) -> bool {
         matches!(self, Self::Whose { .. } | Self::OtherName { .. } | Self::ConfirmLeaving { .. })
+    }
+
+    /// Whether it speaks of the open lab as it is now, and would mislead beside another.
+    pub(crate) const fn is_about_open_lab(&self) -> bool {
+        matches!(self, Self::NewEdition { .. } | Self::OtherVersion { .. } | Self::HandIn(_))
     }
 
     pub(crate) const fn is_link(&self) -> bool {

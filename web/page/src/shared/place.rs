@@ -47,7 +47,9 @@ impl Place {
                 let page = course::pages::name(file, Tongue::reader());
                 match has_page(file) {
                     true => [location::folder_and_name(&base).0, &page].concat(),
-                    false => query("?licao=", file.trim_end_matches(".md")),
+                    false => {
+                        query("?licao=", own_course::name_in_course(file).trim_end_matches(".md"))
+                    }
                 }
             }
             // Whoever gets this address gets the same machines.

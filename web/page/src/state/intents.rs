@@ -25,7 +25,11 @@ impl State {
             }
             Intent::Labs(order) => self.keep(order),
             Intent::Custody(order) => {
-                shared.notices.retain(|notice| !(notice.is_question() && order.is_answer()));
+                if order.is_answer() {
+                    shared
+                        .notices
+                        .retain(|old| !old.is_question() && !matches!(old, Notice::HandIn(_)));
+                }
                 // The menu with the form would cover the question about its name.
                 shared.menu.take_if(|_| matches!(order, Custody::Sign(..)));
                 vec![Effect::Custody(order)]
@@ -52,6 +56,7 @@ impl State {
             Intent::ShowDraft(is_shown) => self.teaching.show_source(shared, is_shown),
             Intent::Certificate => self.certificate.reduce(shared, certificate::Action::Open),
             Intent::Read(target, handed) => vec![Effect::Read(self.direct_files(target), handed)],
+            Intent::HandOut => self.hand_out(),
             Intent::Share(form) => {
                 shared.menu = None;
                 let sight = self.map.sight().filter(|_| matches!(form, Form::Link));
@@ -167,11 +172,15 @@ impl State {
             // The question about the open work would seem to be about the next one.
             let is_about_lab =
                 |notice: &Notice| matches!(notice, Notice::Whose { arrival: Arrival::Kept(_), .. });
-            self.shared.notices.retain(|notice| !is_about_lab(notice));
+            self.shared
+                .notices
+                .retain(|notice| !is_about_lab(notice) && !notice.is_about_open_lab());
             self.teaching.leave_lab(&order);
             self.leave_lab();
         } else if is_read || matches!(order, Keeping::TakeBack) {
             self.shared.notices.retain(|notice| !matches!(notice, Notice::Unread { .. }));
+        } else if matches!(order, Keeping::NewEdition | Keeping::Replay { .. }) {
+            self.shared.notices.retain(|notice| !notice.is_about_open_lab());
         } else if matches!(order, Keeping::FetchLesson(_)) {
             self.shared.notices.retain(|notice| !matches!(notice, Notice::AskLesson { .. }));
         }

@@ -7,6 +7,7 @@
 mod frame;
 mod intents;
 pub(crate) mod layout;
+mod sharing;
 
 use crate::home;
 use crate::picture::Hues;
@@ -233,8 +234,10 @@ fn add_notice(notices: &mut Vec<Notice>, notice: Notice) -> Vec<Effect> {
     notices.retain(|old| !(old.is_link() && notice.is_link()));
     notices.retain(|old| !(old.is_of_offer() && notice.is_of_offer()));
     notices.retain(|old| !(old.is_question() && notice.is_question()));
+    notices.retain(|old| !matches!((old, &notice), (Notice::HandIn(_), Notice::HandIn(_))));
     // These answer a form at the home's foot, which the whole course parts from the notices.
-    let asks = matches!(notice, Notice::OtherName { .. } | Notice::ConfirmLeaving { .. });
+    let asks = matches!(notice, Notice::OtherName { .. } | Notice::ConfirmLeaving { .. })
+        || matches!(&notice, Notice::HandIn(hand_in) if !hand_in.is_complete());
     if !notices.contains(&notice) {
         notices.push(notice);
     }

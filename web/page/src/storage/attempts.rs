@@ -63,14 +63,7 @@ impl<'f> Attempts<'f> {
 
     /// The attempt in which the lesson opens.
     pub(crate) fn current(self) -> Option<Slot> {
-        last_visited(self.own())
-    }
-
-    /// The same among those that were done in this text.
-    pub(crate) fn current_in(self, text: &str) -> Option<Slot> {
-        let mut all = self.own();
-        all.retain(|journal| journal.head().is_some_and(|head| head.text.as_deref() == Some(text)));
-        last_visited(all)
+        self.own().into_iter().rev().max_by_key(Journal::last_visit).map(|journal| journal.slot)
     }
 
     /// A date behind those of all attempts, whatever another device's clock has said.
@@ -142,7 +135,7 @@ impl<'f> Attempts<'f> {
     fn record_key(self, seat: Seat, of: &Summary) -> String {
         match of.is_exam {
             true => format!("enxame.exam/{}/{}", self.file, of.head.seed),
-            false => seat.key(&["record/", self.file, "/", &of.id].concat()),
+            false => seat.key(&["record/", self.file, "/", of.identity.id()].concat()),
         }
     }
 
@@ -255,6 +248,7 @@ impl<'f> Attempts<'f> {
     /// first slot if that is empty, because older builds open no other.
     pub(crate) async fn tidy(self, is_open: IsOpen<'_>) {
         self.claim_unsorted();
+        self.claim_work_behind_links().await;
         if self.file.is_empty() || self.own().iter().all(|own| own.slot.is_first()) {
             return;
         }
@@ -362,10 +356,6 @@ impl<'f> Attempts<'f> {
         }
         true
     }
-}
-
-fn last_visited(all: Vec<Journal>) -> Option<Slot> {
-    all.into_iter().rev().max_by_key(Journal::last_visit).map(|journal| journal.slot)
 }
 
 /// The later of two records with the help of both, from the earlier beginning and without a name.

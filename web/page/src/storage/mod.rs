@@ -7,6 +7,8 @@
 //! |---|---|
 //! | `rule` | which attempts at a lesson stay, and which one counts; it is pure |
 //! | `attempts` | one student's attempts at one lesson, as they are stored |
+//! | `arrivals` | which attempt a lesson from outside opens, and whose a work from outside is |
+//! | `handed_out` | the lessons that a teacher has handed out here |
 //! | `help` | how much help an attempt has taken since its start |
 //! | `open` | the lab in which this page works |
 //! | `portfolio` | all works of a student: their list, their file, and a file that comes back |
@@ -16,9 +18,11 @@
 //! **Invariant:** the page may end at any write. So an attempt is never overwritten by a worse one:
 //! that one gets a slot of its own, and only the rule or the student removes the other.
 
+pub(crate) mod arrivals;
 pub(crate) mod attempts;
 #[cfg_attr(all(test, not(target_arch = "wasm32")), path = "terms/device.rs")]
 mod device;
+pub(crate) mod handed_out;
 mod help;
 mod journal;
 mod open;
@@ -93,7 +97,7 @@ pub(crate) fn rescued_setting(name: &str) -> Option<String> {
 
 const STACK: [&str; 2] = ["enxame.stack", "enxame.stack-report"];
 
-/// The rehearsal's file and report. They may hold passwords, so they last only as long as the tab.
+/// The rehearsal's file and report. They may hold passwords, so they stay in the tab's own storage.
 pub(crate) fn stack() -> [String; 2] {
     STACK.map(|key| device::get_of_tab(key).unwrap_or_default())
 }
@@ -102,6 +106,19 @@ pub(crate) fn set_stack(texts: [&str; 2]) {
     for (key, text) in STACK.into_iter().zip(texts) {
         device::set_of_tab(key, Some(text));
     }
+}
+
+const WAITING_EXAM: &str = "enxame.waiting-exam";
+
+/// Lets an exam's file and text outlast the reload that brings the next student.
+pub(crate) fn set_waiting_exam(file: &str, text: &str) {
+    device::set_of_tab(WAITING_EXAM, Some(&json(&[file, text])));
+}
+
+pub(crate) fn take_waiting_exam() -> Option<[String; 2]> {
+    let kept = device::get_of_tab(WAITING_EXAM)?;
+    device::set_of_tab(WAITING_EXAM, None);
+    serde_json::from_str(&kept).ok()
 }
 
 /// The acts kept of a lab, from wherever they are. From now on no other page writes it.

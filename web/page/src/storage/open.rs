@@ -22,6 +22,7 @@ pub(crate) struct Open {
 impl Open {
     /// A lab that a journal has loaded.
     pub(crate) fn kept(journal: Journal, work: Work) -> Self {
+        journal.claim_if_begun_here(&work);
         let Note { standing, help, .. } = journal.note();
         Self { command: journal.about().command, standing, help, journal, work }
     }

@@ -8,6 +8,7 @@ use super::{Attempts, Journal, Open, Seat, Slot, Unread, device, json};
 use author::class::{is_same_student, may_be_same_student};
 use lesson::Work;
 use lesson::work::Student;
+use wire::recording::LAB_FILE;
 
 /// A kept work as the home lists it.
 #[derive(Clone, Debug, PartialEq)]
@@ -39,6 +40,35 @@ pub(crate) struct Gathered {
     pub(crate) works: Vec<Work>,
     /// The works that could not be read.
     pub(crate) missing: Vec<Slot>,
+    pub(crate) contents: Contents,
+}
+
+/// What the file of all works holds and lacks, as the student is told.
+#[derive(Clone, Debug, Default, PartialEq)]
+pub(crate) struct Contents {
+    /// The attempt that counts in each lesson.
+    pub(crate) lessons: Vec<Summary>,
+    pub(crate) free_labs: usize,
+    /// Work in lessons that is kept here and does not go into the file.
+    pub(crate) left_out: Vec<Summary>,
+}
+
+impl Contents {
+    fn of(entries: Vec<Entry>, missing: &[Slot]) -> Self {
+        let mut contents = Self::default();
+        for Entry { summary, counts, travels, .. } in entries {
+            let file = summary.slot.file();
+            if !summary.is_begun || missing.contains(&summary.slot) || file == LAB_FILE {
+                continue;
+            }
+            match (file.is_empty(), travels) {
+                (true, _) => contents.free_labs += usize::from(travels),
+                (false, true) => contents.lessons.extend(counts.then_some(summary)),
+                (false, false) => contents.left_out.push(summary),
+            }
+        }
+        contents
+    }
 }
 
 /// The open lab's work, which the page has even where the storage lacks it.
@@ -160,7 +190,9 @@ impl Seat {
         let mut gathered = Gathered::default();
         for file in self.files(|slot| matches!(slot, Slot::Beside { .. })) {
             self.attempts(&file).claim_unsorted();
+            self.attempts(&file).claim_work_behind_links().await;
         }
+        let entries = self.list(in_hand.as_ref());
         let (mut summaries, mut works) = (Vec::new(), Vec::new());
         let is_replaced = |slot: &Slot| in_hand.as_ref().is_some_and(|open| open.replaces(slot));
         for file in self.files(|_| true) {
@@ -187,6 +219,7 @@ impl Seat {
                 .push(work);
         }
         gathered.works.append(&mut further);
+        gathered.contents = Contents::of(entries, &gathered.missing);
         gathered
     }
 

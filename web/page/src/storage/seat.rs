@@ -110,6 +110,11 @@ impl Seat {
         }
     }
 
+    /// Whether this tab has gone on to another student. Back may restore a page from before that.
+    pub(crate) fn is_given_up(self) -> bool {
+        self.is_left() || Self::read(device::get_of_tab(TAKEN)).is_some_and(|seat| seat != self)
+    }
+
     pub(crate) fn is_left(self) -> bool {
         device::get(&self.key(LEFT)).is_some()
     }

@@ -24,6 +24,8 @@ pub(crate) enum Slot {
 }
 
 const FREE: &str = "@livre-";
+/// `lesson::format::bundle::kept_as` puts this between a course's title and a lesson's file.
+const COURSE_SEPARATOR: &str = "--";
 
 impl Slot {
     /// The slot of a key. The key of a lesson's own slot is its file, and a free lab has no file.
@@ -61,6 +63,19 @@ impl Slot {
         let done = || serde_json::to_string(&(work.head.free, &work.acts)).unwrap_or_default();
         let seen = if work.seen == 0 { share::fnv(done().as_bytes()) } else { work.seen };
         Self::from_key(&format!("{}@{:x}-{:x}-{seen:x}", work.lesson, work.head.seed, work.now))
+    }
+
+    /// The instant that a lesson's work had reached when [`Self::beside`] gave it this slot.
+    pub(super) fn arrived_at(&self) -> Option<u64> {
+        let Self::Beside { id, .. } = self else { return None };
+        let [_seed, now, _seen] = id.split('-').collect::<Vec<_>>().try_into().ok()?;
+        u64::from_str_radix(now, 16).ok()
+    }
+
+    /// Whether its lesson came by itself, as a link or a file, and belongs to no course.
+    pub(crate) fn is_loose(&self) -> bool {
+        let file = self.file();
+        !file.is_empty() && !wire::lessons::known(file) && !file.contains(COURSE_SEPARATOR)
     }
 
     /// Where this lab begins once more while its work cannot be read.

@@ -10,6 +10,7 @@ use gloo::utils::{document, window};
 pub(crate) struct Starting {
     slot: Slot,
     _leaves: EventListener,
+    _hides: EventListener,
 }
 
 impl Starting {
@@ -20,11 +21,20 @@ impl Starting {
         let own = slot.clone();
         // A page that still hears of a reload was not frozen. `web/boot.js` draws the strip.
         let leaves = EventListener::new(&window(), "pagehide", move |_| {
-            if document().query_selector(".crash").is_ok_and(|strip| strip.is_none()) {
-                unmark(&own);
-            }
+            unmark_unless_crashed(&own);
         });
-        Self { slot: slot.clone(), _leaves: leaves }
+        let own = slot.clone();
+        // A phone closes a hidden page without `pagehide`, and that is no fault of the lab.
+        let hides = EventListener::new(&document(), "visibilitychange", move |_| {
+            if document().hidden() { unmark_unless_crashed(&own) } else { mark(&own) }
+        });
+        Self { slot: slot.clone(), _leaves: leaves, _hides: hides }
+    }
+}
+
+fn unmark_unless_crashed(slot: &Slot) {
+    if document().query_selector(".crash").is_ok_and(|strip| strip.is_none()) {
+        unmark(slot);
     }
 }
 

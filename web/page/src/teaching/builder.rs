@@ -2,6 +2,7 @@
 
 use super::Action;
 use super::building::{Build, Building};
+use super::hand_out;
 use crate::platform::location;
 use crate::shared::{DropTarget, Intent, Place, Screen};
 use crate::widgets::text_editor::{Language, TextEditor, mark};
@@ -13,9 +14,6 @@ use wire::Way;
 use wire::lessons::list;
 use yew::prelude::*;
 
-/// Learning platforms and e-mail pass on links of this length; chats often do not.
-const LONG: usize = 2000;
-
 /// The screen.
 pub(crate) fn builder(tongue: Tongue, building: &Building, dispatch: &Callback<Action>) -> Html {
     let Building { own, findings, link, is_busy, .. } = building;
@@ -26,7 +24,7 @@ pub(crate) fn builder(tongue: Tongue, building: &Building, dispatch: &Callback<A
         }
     };
     let errors = findings.iter().filter(|it| it.severity == Severity::Error).count();
-    let hand_out = |name, label, way| {
+    let way = |name, label, way| {
         button(name, label, Action::Build(Build::HandOut(way)), errors > 0 || *is_busy)
     };
     let ours = list().iter().filter(|it| it.in_sequence).map(|lesson| {
@@ -68,27 +66,17 @@ pub(crate) fn builder(tongue: Tongue, building: &Building, dispatch: &Callback<A
             <p role="status" data-errors={errors.to_string()}>{ status }</p>
             <ul class="findings">{ for findings.iter().map(finding) }</ul>
             <div class="acts">
-                { hand_out("link", text!(tongue => "page.build.link"), Way::Link) }
-                { hand_out("file", text!(tongue => "page.build.file"), Way::File) }
-                { hand_out("folder", text!(tongue => "page.build.folder"), Way::Folder) }
+                { way("link", text!(tongue => "page.build.link"), Way::Link) }
+                { way("file", text!(tongue => "page.build.file"), Way::File) }
+                { way("folder", text!(tongue => "page.build.folder"), Way::Folder) }
             </div>
             <details data-scorm=""><summary>{ text!(tongue => "page.build.scorm") }</summary>
                 <div class="acts">{ for packages }</div></details>
             if let Some(address) = link.as_ref().map(|end| location::base() + end) {
-                <div class="acts">
-                    <label class="field grow">
-                        <span>{ text!(tongue => "page.build.its-link") }</span>
-                        <input readonly=true value={address.clone()} data-link="" /></label>
-                    { button("copy", text!(tongue => "page.copy"),
-                        Action::Page(Intent::Copy(address.clone())),
-                        false) }
-                    <a class="btn" href={address.clone()} target="_blank">
-                        { text!(tongue => "page.build.look") }</a>
-                </div>
+                { hand_out::link(tongue, text!(tongue => "page.build.its-link"), &address,
+                    dispatch) }
                 if address.starts_with("file:") {
                     <p class="c-err">{ text!(tongue => "page.build.from-disk") }</p>
-                } else if address.len() > LONG {
-                    <p class="c-2">{ say!(tongue => "page.link-long", count = address.len()) }</p>
                 }
             }
             <div class="acts">

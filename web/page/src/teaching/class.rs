@@ -6,7 +6,7 @@ use super::Action;
 use crate::shared::{DropTarget, Intent, ONLY_LOOK, Screen};
 use crate::widgets::{chooser, send, yes};
 use author::Graded;
-use author::class::{Decimal, Report, Row, Sheet, TrailLine};
+use author::class::{Decimal, Report, Row, Sheet, TrailLine, VersionQuestion};
 use locale::{Tongue, say, text};
 use wire::{Counted, Export};
 use yew::prelude::*;
@@ -71,7 +71,7 @@ fn Class(props: &Props) -> Html {
                 [report.totals.len(), report.rows.len(), remarked].map(|n| n.to_string());
             (
                 say!(tongue => "files.counted", learners = a, works = b, doubtful = c),
-                results(tongue, report),
+                [choices(tongue, report, dispatch), results(tongue, report)].concat(),
             )
         }
         Counted::Nothing | Counted::Done(_) => {
@@ -127,6 +127,42 @@ fn tr(cells: Vec<Html>) -> Html {
 const OF_ROW: (&str, &str) = ("scope", "row");
 /// Some browsers let the keyboard scroll a box only if it is a stop of Tab.
 const SCROLLS: (&str, &str) = ("tabindex", "0");
+
+/// The questions about versions, and the buttons for Moodle's sheet of each lesson.
+fn choices(tongue: Tongue, report: &Report, dispatch: &Callback<Action>) -> Vec<Html> {
+    let questions = report.version_questions();
+    let mut out = Vec::from_iter(questions.iter().map(|asked| versions(tongue, asked, dispatch)));
+    let lessons = report.moodle_lessons().into_iter().enumerate().map(|(place, title)| {
+        html! {
+            <button type="button" class="btn s" data-class="moodle-lesson"
+                onclick={send(dispatch, Action::Export(Export::MoodleOf(place)))}>{ title }</button>
+        }
+    });
+    out.push(html! {
+        <details data-moodle-lessons="">
+            <summary>{ text!(tongue => "files.moodle.one-lesson") }</summary>
+            <div class="acts">{ for lessons }</div></details>
+    });
+    out
+}
+
+fn versions(tongue: Tongue, asked: &VersionQuestion<'_>, dispatch: &Callback<Action>) -> Html {
+    let sentence = match asked.students {
+        0 => say!(tongue => "files.current-version", title = asked.title),
+        count => say!(tongue => "files.which-version", title = asked.title, count),
+    };
+    let buttons = asked.versions.iter().map(|version| {
+        html! {
+            <button type="button" class="btn" aria-pressed={yes(version.is_current)}
+                onclick={send(dispatch, Action::SetCurrent(version.edition))}>
+                { &version.file }</button>
+        }
+    });
+    html! {
+        <div class="versions" data-open={yes(asked.students > 0)}>
+            <p>{ sentence }</p><div class="acts">{ for buttons }</div></div>
+    }
+}
 
 fn results(tongue: Tongue, report: &Report) -> Vec<Html> {
     let mut out = Vec::new();

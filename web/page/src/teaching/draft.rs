@@ -4,6 +4,7 @@
 
 use crate::shared::{Effect, Intent, Keeping, Screen, Shared, Tab, and};
 use crate::widgets::text_editor::offset;
+use author::identity::with_id_of_title;
 use lesson::{Diagnostic, Lesson, Place};
 use share::Rc;
 use wire::{Order, Origin, Proof, Recipe};
@@ -21,6 +22,13 @@ pub(crate) struct Draft {
     pub(crate) proof: Proof,
     /// The browser has no room for it.
     pub(crate) lost: bool,
+}
+
+impl Draft {
+    /// The text as it leaves the editor. A new lesson's id follows its title until then.
+    pub(super) fn with_final_id(&self) -> String {
+        with_id_of_title(&self.text).unwrap_or_else(|| self.text.to_string())
+    }
 }
 
 /// The changes of a draft.
@@ -52,6 +60,7 @@ pub(crate) enum Write {
     Go(Place),
     Copy,
     Download,
+    HandOut,
     /// Away with the editor. The text stays kept.
     Close,
 }
@@ -71,6 +80,13 @@ pub(super) fn reduce(open: &mut Option<Draft>, shared: &mut Shared, write: Write
         return vec![former, look];
     }
     let Some(draft) = open else { return Vec::new() };
+    if matches!(write, Write::Copy | Write::Download | Write::HandOut)
+        && let Some(text) = with_id_of_title(&draft.text)
+    {
+        let mut effects = reduce(open, shared, Write::Typed(text));
+        effects.extend(reduce(open, shared, write));
+        return effects;
+    }
     match write {
         Write::Typed(text) => {
             draft.text = text.into();
@@ -116,6 +132,7 @@ pub(super) fn reduce(open: &mut Option<Draft>, shared: &mut Shared, write: Write
         Write::Download => {
             vec![Effect::Download { name: file_name(draft), text: draft.text.to_string() }]
         }
+        Write::HandOut => vec![Effect::Desk(Order::HandOut(draft.text.to_string()))],
         Write::Close => {
             *open = None;
             Vec::new()
@@ -126,7 +143,7 @@ pub(super) fn reduce(open: &mut Option<Draft>, shared: &mut Shared, write: Write
 
 /// A lesson's file is named after its `id`. The browser replaces signs that no name may have.
 pub(super) fn file_name(draft: &Draft) -> String {
-    let lesson = Lesson::header(&draft.text);
+    let lesson = Lesson::header(&draft.with_final_id());
     if lesson.id.is_empty() { draft.file.clone() } else { [&lesson.id, ".md"].concat() }
 }
 

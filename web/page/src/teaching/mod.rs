@@ -5,6 +5,7 @@ mod builder;
 pub(crate) mod building;
 mod class;
 pub(crate) mod draft;
+pub(crate) mod hand_out;
 mod recorder;
 pub(crate) mod recording;
 mod teachers;
@@ -15,9 +16,10 @@ pub(crate) use class::class_pane;
 pub(crate) use recorder::recorder_pane;
 pub(crate) use teachers::teachers;
 
-use crate::shared::{Effect, Intent, Keeping, Shared, set};
+use crate::shared::{Effect, Intent, Keeping, Shared, set, slot_of_file};
 use building::{Build, Building};
 use draft::{Draft, Write};
+use hand_out::Dialog;
 use locale::{Text, text};
 use recording::{Record, Recorder};
 use wire::files::Read;
@@ -31,6 +33,7 @@ pub(crate) struct State {
     pub(crate) recorder: Option<Recorder>,
     pub(crate) building: Building,
     pub(crate) counted: Counted,
+    pub(crate) dialog: Option<Dialog>,
 }
 
 #[derive(Clone, Debug)]
@@ -49,7 +52,11 @@ pub(crate) enum Action {
         new_class: bool,
     },
     Counted(Counted),
+    /// The version with this edition is the current one of its lesson.
+    SetCurrent(u64),
     Export(Export),
+    /// The dialog that hands a lesson out opens or closes.
+    Dialog(Option<Dialog>),
     Page(Intent),
 }
 
@@ -63,12 +70,10 @@ impl State {
                 effects
             }
             Action::RecordDraft => {
-                let Some(Draft { file, text, .. }) = self.draft.take() else { return Vec::new() };
+                let Some(draft) = self.draft.take() else { return Vec::new() };
                 self.recorder = Some(Recorder::default());
-                vec![Effect::OpenRecording(Some(Asked::File {
-                    name: file,
-                    text: text.to_string(),
-                }))]
+                let text = draft.with_final_id();
+                vec![Effect::OpenRecording(Some(Asked::File { name: draft.file, text }))]
             }
             Action::Record(record) => {
                 if matches!(record, Record::Open) {
@@ -83,13 +88,34 @@ impl State {
                 if !files.is_empty() && (new_class || is_first || self.counted == Counted::Nothing)
                 {
                     files.extend(self.building.files());
+                    return vec![Effect::CountWithHandedOut { files, new_class }];
                 }
                 vec![Effect::Desk(Order::Count { files, new_class })]
             }
             Action::Counted(counted) => set(&mut self.counted, counted),
+            Action::SetCurrent(edition) => vec![Effect::Desk(Order::SetCurrent(edition))],
+            Action::Dialog(dialog) => set(&mut self.dialog, dialog),
             Action::Export(export) => vec![Effect::Desk(Order::Export(export))],
             Action::Page(intent) => vec![Effect::Ask(intent)],
         }
+    }
+
+    /// Hands out the draft or the recording, if the screen shows it or the teacher is trying it.
+    pub(crate) fn hand_out(&mut self, shared: &mut Shared) -> Option<Vec<Effect>> {
+        let open = shared.frame.lesson.as_ref().map(|lesson| lesson.file.as_str());
+        let is_tried = |file: &str| Some(slot_of_file(file).file()) == open;
+        let action = match (&self.draft, &self.recorder) {
+            (Some(draft), _) if draft.open || is_tried(&draft.file) => {
+                Action::Write(Write::HandOut)
+            }
+            (_, Some(recorder))
+                if recorder.is_shown || recorder.made.iter().any(|made| is_tried(&made.file)) =>
+            {
+                Action::Record(Record::Ask(Asked::HandOut))
+            }
+            _ => return None,
+        };
+        Some(self.reduce(shared, action))
     }
 
     /// The draft, if its text stands in the lesson's place.

@@ -46,10 +46,6 @@ pub(crate) enum Record {
     Heard(Told),
     /// Whether the browser has kept the recording.
     Kept(bool),
-    /// The finished lesson is wanted as a file.
-    Download,
-    /// The finished lesson is wanted as a link.
-    Share,
     /// The pane closes. The recording stays kept.
     Close,
 }
@@ -75,28 +71,29 @@ pub(super) fn reduce(
         (Record::Ask(asked), Some(recorder)) => return recorder.ask(asked),
         (Record::Heard(told), Some(recorder)) => return recorder.hear(told),
         (Record::Kept(is_kept), Some(recorder)) => recorder.is_unkept = !is_kept,
-        (Record::Download, Some(Recorder { made: Some(made), .. })) => {
-            return vec![Effect::Download { name: made.file.clone(), text: made.text.clone() }];
-        }
-        (Record::Share, Some(Recorder { made: Some(made), .. })) => {
-            return vec![Effect::OfferLink(made.link.clone())];
-        }
         (Record::Close, open) => {
             *open = None;
             return vec![Effect::LeaveRecorder];
         }
-        (_, None) | (Record::Download | Record::Share, Some(_)) => {}
+        (_, None) => {}
     }
     Vec::new()
 }
 
 impl Recorder {
+    /// Whether some step checks something, so that there is a lesson.
+    pub(crate) fn has_steps(&self) -> bool {
+        let mut steps = self.outline.iter().flat_map(|outline| &outline.steps);
+        steps.any(|step| step.ticked().count() > 0)
+    }
+
     fn ask(&mut self, asked: Asked) -> Vec<Effect> {
-        self.is_shown = true;
+        // She may hand the lesson out while she tries it.
+        self.is_shown |= asked != Asked::HandOut;
         self.refusal = None;
         self.is_proving = false;
         self.current = None;
-        if !matches!(asked, Asked::Open(_) | Asked::Download) {
+        if !matches!(asked, Asked::Open(_) | Asked::Download | Asked::HandOut) {
             self.made = None;
         }
         let is_typed = matches!(&asked, Asked::Change(change) if change.is_typed());

@@ -51,6 +51,7 @@ pub(crate) fn writer_pane(tongue: Tongue, draft: &Draft, dispatch: &Callback<Act
                     data-write="prove"
                     onclick={act(Write::Prove)}>{ icon("ok", 12) }
                         { text!(tongue => "page.prove") }</button>
+                { button(text!(tongue => "page.hand-out"), "hand-out", Write::HandOut) }
                 { button(text!(tongue => "page.copy"), "copy", Write::Copy) }
                 { button(text!(tongue => "page.save-lesson"), "download", Write::Download) }
             </TextEditor>

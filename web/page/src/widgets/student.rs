@@ -8,6 +8,9 @@ use locale::{Tongue, text};
 use wire::{Form, Purpose};
 use yew::prelude::*;
 
+/// The grading shows no more characters of a name or a key.
+const MAX_LENGTH: &str = "100";
+
 /// Sends the action that a form with [`StudentFields`] leads to.
 pub(crate) fn on_student<A: 'static>(
     dispatch: &Callback<A>,
@@ -51,9 +54,10 @@ pub(crate) fn StudentFields(Props { tongue, student, required }: &Props) -> Html
         <>
             <label class="field grow"><span>{ text!(*tongue => "page.your-name") }</span>
                 <input name="name" autocomplete="name" required={*required} {readonly}
+                    maxlength={MAX_LENGTH}
                     pattern={required.then_some(".*\\S.*")} value={student.name.clone()} /></label>
             <label class="field grow"><span>{ text!(*tongue => "page.your-key") }</span>
-                <input name="key" autocapitalize="off" {readonly}
+                <input name="key" autocapitalize="off" {readonly} maxlength={MAX_LENGTH}
                     value={student.key.clone()} /></label>
         </>
     }

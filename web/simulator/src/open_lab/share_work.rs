@@ -31,10 +31,6 @@ impl OpenLab {
                 let end = self.link(self.work().with_record(work::Record::default()));
                 self.out.push(News::Report { shown: self.last_command().unwrap_or_default(), end });
             }
-            Form::Lesson => {
-                let text = self.source.head.text.clone().unwrap_or_default();
-                self.out.push(News::Link(work::lesson_to_link(&text)));
-            }
         }
     }
 

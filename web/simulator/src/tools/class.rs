@@ -2,7 +2,7 @@
 
 use crate::host;
 use author::archive;
-use author::class::{Class, Decimal, Report, has_ending};
+use author::class::{Class, Decimal, MoodleSheet, Report, has_ending};
 use gloo_timers::future::TimeoutFuture;
 use locale::{say, text};
 use share::Rc;
@@ -19,6 +19,8 @@ const PIECE_MS: f64 = 40.0;
 #[derive(Default)]
 pub(crate) struct Folder {
     files: Vec<Rc<Read>>,
+    /// The editions that the teacher has named as current.
+    current: Vec<u64>,
     /// Tells the count that is under way to end.
     outdated: Rc<Cell<bool>>,
     /// Likewise for the count of a certificate.
@@ -33,8 +35,21 @@ impl Folder {
         let is_nothing = !new_class && files.is_empty();
         if new_class {
             self.files.clear();
+            self.current.clear();
         }
         self.add(files);
+        self.count_again();
+        is_nothing.then_some(News::Notice(Notice::Files(Told::Nothing)))
+    }
+
+    pub(crate) fn set_current(&mut self, edition: u64) {
+        self.current.push(edition);
+        self.count_again();
+    }
+
+    fn count_again(&mut self) {
+        let mut class = Class::default();
+        self.current.iter().for_each(|edition| class.set_current(*edition));
         std::mem::take(&mut self.outdated).set(true);
         let last = self.report.clone();
         let news = move |counted| {
@@ -43,8 +58,7 @@ impl Folder {
             }
             News::Counted(counted)
         };
-        spawn_local(count(self.files.clone(), self.outdated.clone(), Box::new(news)));
-        is_nothing.then_some(News::Notice(Notice::Files(Told::Nothing)))
+        spawn_local(count(class, self.files.clone(), self.outdated.clone(), Box::new(news)));
     }
 
     /// Offers a file about the class that was counted.
@@ -57,7 +71,8 @@ impl Folder {
             Export::Certificates(today) => {
                 (say!("page.file.certificates"), report.certificates(today).unwrap_or_default())
             }
-            Export::Moodle => return offer_grades(&report),
+            Export::Moodle => return offer_grades(report.moodle_sheets()),
+            Export::MoodleOf(place) => return offer_grades(report.moodle_sheets_of(*place)),
         };
         vec![News::Download(name, text)]
     }
@@ -66,7 +81,12 @@ impl Folder {
     pub(crate) fn certify(&mut self, files: Vec<Read>) {
         std::mem::take(&mut self.uncertified).set(true);
         let files = files.into_iter().map(Rc::new).collect();
-        spawn_local(count(files, self.uncertified.clone(), Box::new(News::Certified)));
+        spawn_local(count(
+            Class::default(),
+            files,
+            self.uncertified.clone(),
+            Box::new(News::Certified),
+        ));
     }
 
     fn add(&mut self, files: Vec<Read>) {
@@ -92,14 +112,15 @@ impl Folder {
 }
 
 /// Several sheets go into one archive, so that one click is one download.
-fn offer_grades(report: &Report) -> Vec<News> {
+fn offer_grades(sheets: Vec<MoodleSheet>) -> Vec<News> {
     let name = text!("page.file.grades").read();
-    let sheets = report.moodle_sheets();
+    let mut told = Vec::from_iter(sheets.iter().filter_map(MoodleSheet::blanks_warning));
     if let [only] = sheets.as_slice() {
-        let advice = News::Notice(Notice::Plain(only.advice()));
+        told.push(only.advice());
+        let advice = News::Notice(Notice::Plain(told.join(" ")));
         return vec![News::Download(name.to_owned(), only.csv.clone()), advice];
     }
-    let mut told = vec![say!("class.moodle.several", count = sheets.len())];
+    told.push(say!("class.moodle.several", count = sheets.len()));
     let mut files = Vec::new();
     for sheet in sheets {
         let file = sheet.file_beside(name);
@@ -115,14 +136,18 @@ fn offer_grades(report: &Report) -> Vec<News> {
     }
 }
 
-async fn count(files: Vec<Rc<Read>>, outdated: Rc<Cell<bool>>, news: Box<dyn Fn(Counted) -> News>) {
+async fn count(
+    mut class: Class,
+    files: Vec<Rc<Read>>,
+    outdated: Rc<Cell<bool>>,
+    news: Box<dyn Fn(Counted) -> News>,
+) {
     let show = |counted| {
         if !outdated.get() {
             host::tell(news(counted));
         }
     };
     show(Counted::Running(0, files.len()));
-    let mut class = Class::default();
     let mut start = host::milliseconds();
     for file in files {
         let add = if file.in_folder() { Class::add } else { Class::add_named };

@@ -4,7 +4,7 @@
 //! solutions are played into a new work, which the page opens in a slot of its own. When the
 //! storage is full, the tab's `sessionStorage` carries the recording through a reload.
 
-use super::writing::Proofs;
+use super::writing::{self, Proofs};
 use crate::host;
 use crate::open_lab::OpenLab;
 use author::recorder::{Recording, Unsolved, worded};
@@ -90,7 +90,15 @@ impl Recorder {
             (Asked::Download, Some(recording)) => {
                 host::tell(News::Download(file_name(recording), recording.text()));
             }
-            (Asked::Finish | Asked::Other(_), _) | (Asked::Change(_) | Asked::Download, None) => {}
+            (Asked::HandOut, Some(recording)) => {
+                let news = writing::hand_out(&recording.text());
+                if matches!(news, News::HandOut(_)) {
+                    recording.keep_id();
+                }
+                host::tell(news);
+            }
+            (Asked::Finish | Asked::Other(_), _)
+            | (Asked::Change(_) | Asked::Download | Asked::HandOut, None) => {}
         }
         Ok(())
     }
@@ -184,7 +192,6 @@ fn made(recording: &Recording, text: &str, findings: &[Diagnostic]) -> Made {
     Made {
         file: file_name(recording),
         text: text.to_owned(),
-        link: lesson::work::lesson_to_link(text),
         findings: placed.collect(),
         errors: findings.iter().filter(|finding| finding.severity == Severity::Error).count(),
     }

@@ -2,14 +2,16 @@
 
 use crate::host;
 use crate::open_lab::{Source, playable};
+use author::identity::{ID_OF_TITLE, with_id_of_title};
 use author::proof::Prover;
 use author::{advice, namesake};
 use gloo_timers::future::TimeoutFuture;
-use lesson::Diagnostic;
+use lesson::format::exam;
+use lesson::{Diagnostic, Lesson, work};
 use locale::text;
 use share::Rc;
 use std::cell::Cell;
-use wire::{News, Notice, Origin, Proof, Recipe, lessons};
+use wire::{HandOut, News, Notice, Origin, Proof, Recipe, lessons};
 
 /// Brings a text to write on.
 pub(crate) fn draft(origin: Origin, open: &Source) -> News {
@@ -20,7 +22,9 @@ pub(crate) fn draft(origin: Origin, open: &Source) -> News {
     };
     let (file, text) = found.unwrap_or_else(|| {
         let id = text!("page.file.my-lesson").read();
+        let follows = format!("id: {ID_OF_TITLE}  # {}\n", text!("draft.id-follows-title"));
         let text = author::skeleton(id, text!("page.my-lesson").read());
+        let text = text.replacen(&format!("id: {id}\n"), &follows, 1);
         ([id, ".md"].concat(), text)
     });
     News::Draft(file, text)
@@ -46,6 +50,19 @@ pub(crate) fn check(file: String, text: String) -> Vec<News> {
         Ok(_) => vec![News::Checked(text, true)],
         Err(notice) => vec![News::Notice(notice), News::Checked(text, false)],
     }
+}
+
+/// A lesson's link and file for a class, or else its errors.
+pub(crate) fn hand_out(text: &str) -> News {
+    let text = with_id_of_title(text).unwrap_or_else(|| text.to_owned());
+    let Lesson { id, title, .. } =
+        match playable(&format!("{}.md", Lesson::header(&text).id), &text) {
+            Ok(lesson) => lesson,
+            Err(errors) => return News::Notice(errors),
+        };
+    let for_students = exam::playable(&text);
+    let link = work::lesson_to_link(&for_students);
+    News::HandOut(HandOut { id, title, text, for_students, link })
 }
 
 /// The proofs and imports that run between orders.

@@ -14,7 +14,7 @@ use crate::{page, setup};
 
 /// The journeys of every run: keys, the mouse, a phone, links, kept work, a teacher's tools, and
 /// the page's safety. A journey that once failed only in `--all` joins them.
-const MAIN: [&str; 14] = [
+const MAIN: [&str; 15] = [
     "first_lesson::",
     "deployed_by_mouse",
     "a_phones_keyboard_runs",
@@ -24,6 +24,7 @@ const MAIN: [&str; 14] = [
     "a_lesson_is_written_and_proven",
     "a_workers_error_is_recorded",
     "a_class_is_graded",
+    "from_an_untouched_file",
     "a_finding_of_a_rehearsal",
     "nothing_of_a_served",
     "a_step_is_played_without_a_mouse",
@@ -36,9 +37,10 @@ const CHANGED: usize = 5;
 
 /// Journeys that need the published page: its parts, articles, service worker, one-file edition or
 /// speed.
-const NEED_PUBLISHED: [&str; 16] = [
+const NEED_PUBLISHED: [&str; 17] = [
     "articles::",
     "errors::",
+    "from_the_published_builder",
     "gaps::",
     "half_kept::",
     "host::",

@@ -4,6 +4,7 @@
 //! does an unfinished one that she has not left herself. Nothing here touches the storage.
 
 use super::{Help, Slot};
+use author::identity::Identity;
 use lesson::Work;
 use lesson::format::skim::Skimmed;
 use lesson::work::{self, Act, Deed, Head, Record};
@@ -33,6 +34,11 @@ pub(crate) enum Standing {
 impl Standing {
     pub(crate) const fn is_own(self) -> bool {
         matches!(self, Self::UnderWay | Self::Left | Self::Brought | Self::Spare)
+    }
+
+    /// Whether she has yet to say whose the work is.
+    pub(crate) const fn is_undecided(self) -> bool {
+        matches!(self, Self::Unsorted | Self::Unclaimed)
     }
 }
 
@@ -69,8 +75,8 @@ pub(crate) struct Summary {
     /// Its head, which names the edition in the place of the text.
     pub(crate) head: Head,
     pub(crate) record: Record,
-    /// The id, the title and the steps of its lesson. Works of form 1 do not tell them.
-    pub(crate) id: String,
+    /// The identity, the title and the steps of its lesson. Works of form 1 do not tell them.
+    pub(crate) identity: Identity,
     pub(crate) title: String,
     pub(crate) steps: usize,
     pub(crate) is_exam: bool,
@@ -91,16 +97,23 @@ impl Summary {
             ..Self::default()
         };
         if let Some(text) = summary.head.text.take() {
-            let Skimmed { header, steps } = Skimmed::of(&text);
+            let skimmed = Skimmed::of(&text);
+            summary.identity = Identity::of_skimmed(&text, &skimmed);
+            let Skimmed { header, steps } = skimmed;
             summary.head.edition = Some(work::edition(&text));
             (summary.steps, summary.is_exam) = (steps.len(), header.exam.is_some());
-            (summary.id, summary.title) = (header.id, header.title);
+            summary.title = header.title;
         }
         summary
     }
 
     pub(super) fn recency(&self) -> i64 {
         self.note.recency(&self.record)
+    }
+
+    /// When she last worked in it or opened it.
+    pub(super) fn last_visit(&self) -> i64 {
+        self.recency().max(self.note.opened_ms)
     }
 
     pub(crate) const fn is_finished(&self) -> bool {
@@ -112,10 +125,23 @@ impl Summary {
         self.passed as u64 * 1000 / self.steps.max(1) as u64
     }
 
-    /// A teacher may call every week's file `aula.md`, and an exam may come under two names.
+    /// Whether it was done in some version of this lesson. An exam and its version for practice
+    /// are two lessons.
+    pub(crate) fn is_at(&self, lesson: &Identity, is_exam: bool) -> bool {
+        self.is_exam == is_exam && self.identity.is_same(lesson)
+    }
+
+    /// A teacher may call every week's file `aula.md`, and one lesson may come under two names.
+    /// Two courses keep their lessons apart until the student joins them.
     pub(crate) fn is_same_lesson(&self, other: &Self) -> bool {
-        (self.is_exam || self.slot.file() == other.slot.file())
-            && (&self.id, &self.title, self.is_exam) == (&other.id, &other.title, other.is_exam)
+        let are_loose = self.slot.is_loose() && other.slot.is_loose();
+        (self.is_exam || are_loose || self.slot.file() == other.slot.file())
+            && self.is_at(&other.identity, other.is_exam)
+    }
+
+    /// Whether the student can have it put into her file. A spare one may hold an endless command.
+    pub(crate) fn can_be_handed_in(&self) -> bool {
+        self.is_exam || self.note.standing != Standing::Spare
     }
 
     /// Whether this is the attempt by which the teacher will grade its lesson: the best one, and of
@@ -220,7 +246,9 @@ fn is_best(all: &[Attempt], place: usize) -> bool {
     let outdoes = |other: usize| {
         let rival = &all[other];
         let (theirs, ours) = (rival.summary.share(), own.summary.share());
+        // With another title the teacher may mean another lesson, and deleting cannot be undone.
         rival.summary.is_same_lesson(&own.summary)
+            && rival.summary.title == own.summary.title
             && (rival.is_proved() || !own.is_proved())
             && (latest(all) == Some(other) || successor(all, other).is_none())
             && (theirs > ours || theirs == ours && is_later(all, other, place))

@@ -1,6 +1,6 @@
 //! A lesson of three steps, and a stand-in for the simulator that reports what is done in it.
 
-use crate::storage::{Attempts, Found, Journal, Open, Seat, device};
+use crate::storage::{Found, Journal, Open, Seat, Slot, device};
 use api::SECOND_US;
 use lesson::Work;
 use lesson::work::{Act, Date, Deed, Head, Sense};
@@ -28,7 +28,7 @@ pub(super) fn text(file: &str, corrections: u32) -> String {
     let mut text = format!("---\nid: {id}\ntitle: {id}\ncluster: 1 manager\n---\nV{corrections}\n");
     for step in 0..STEPS {
         text += &format!(
-            "## P{step}\nCrie.\n```check\nstep p{step}\nnetwork n{step} exists\n```\n\
+            "## {id}: P{step}\nCrie.\n```check\nstep p{step}\nnetwork n{step} exists\n```\n\
              ```solution\nroot@node1 $ {}\n```\n",
             solution(step)
         );
@@ -55,19 +55,27 @@ pub(super) fn new_work(file: &str, text: String, seed: u64) -> Work {
     Work::new(file, head, Vec::new(), 30 * SECOND_US, 0)
 }
 
-/// The attempt in which a lesson opens, after its replay.
-pub(super) fn reopen(seat: Seat, file: &str) -> Option<Open> {
-    let mut journal = Journal::at(seat, &Attempts { seat, file }.current()?);
+/// The work of another device, in which the first step was done.
+pub(super) fn with_first_step(mut work: Work) -> Work {
+    let sense = Some(Sense::default());
+    work.acts.push(Act { at: work.now, deed: line(solution(0)), sense, continues: false });
+    (work.now, work.passed) = (work.now + 2 * SECOND_US, Some(1));
+    work
+}
+
+/// A kept work after its replay.
+pub(super) fn open(seat: Seat, slot: &Slot) -> Open {
+    let mut journal = Journal::at(seat, slot);
     let Found::Lab(work) = journal.load(&at_once(journal.pieces())) else {
         unreachable!("{:?} is damaged", journal.slot)
     };
     let mut open = Open::kept(journal, *work);
     open.work.now = open.work.now.max(open.work.acts.last().map_or(0, |act| act.at));
     wait(&mut open);
-    Some(open)
+    open
 }
 
-fn wait(open: &mut Open) {
+pub(super) fn wait(open: &mut Open) {
     let now = open.work.now + 2 * SECOND_US;
     open.keep_reached(now, proved(&open.work.acts, now), String::new());
 }

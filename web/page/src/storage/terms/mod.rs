@@ -1,4 +1,5 @@
-//! Generated terms of two students, at two devices with two tabs each, in the page's own storage.
+//! Generated terms of a teacher and two students, at two devices with two tabs each, in the page's
+//! own storage.
 //!
 //! After every move, what the home shows as ready is what the teacher counts, and nobody's grade
 //! has fallen or become another's.
@@ -6,18 +7,19 @@
 mod lab;
 mod releases;
 mod scenes;
+mod teacher;
 
 use super::device::{BROWSER, Browser};
 use super::portfolio::{InHand, Owner};
 use super::{Attempts, Open, Save, Seat, Slot};
 use author::class::Class;
 use lab::at_once;
-use lesson::Work;
 use lesson::work::{self, Student};
+use lesson::{Lesson, Work};
 use rand::{RngExt, SeedableRng};
 use rand_pcg::Pcg32;
+use teacher::{LESSONS, Teacher, Way};
 
-const LESSONS: [&str; 2] = ["a.md", "b.md"];
 const MOVES: usize = 40;
 
 /// The steps of each lesson.
@@ -36,6 +38,9 @@ enum Move {
     OpenLesson,
     StartAnew,
     CorrectLesson,
+    FollowLink,
+    WorkBehindOldLink,
+    ClaimBegunLab,
     Download,
     DropOwnFile,
     DropClassmatesFile,
@@ -45,14 +50,17 @@ enum Move {
 }
 
 /// Each move with its weight.
-const DECK: [(Move, usize); 13] = [
+const DECK: [(Move, usize); 16] = [
     (Move::Solve, 10),
     (Move::Stray, 2),
     (Move::Undo, 3),
     (Move::Redo, 2),
     (Move::OpenLesson, 3),
     (Move::StartAnew, 3),
-    (Move::CorrectLesson, 1),
+    (Move::CorrectLesson, 2),
+    (Move::FollowLink, 3),
+    (Move::WorkBehindOldLink, 1),
+    (Move::ClaimBegunLab, 1),
     (Move::Download, 4),
     (Move::DropOwnFile, 5),
     (Move::DropClassmatesFile, 1),
@@ -79,7 +87,7 @@ struct Device {
 
 struct Term {
     dice: Pcg32,
-    corrections: u32,
+    teacher: Teacher,
     /// The files that each student has downloaded.
     files: [Vec<String>; 2],
     /// Who began each work, by its seed.
@@ -93,18 +101,25 @@ fn hand_in(seat: Seat, student: &Student, in_hand: Option<InHand>) -> Vec<Work> 
     gathered.works
 }
 
+fn title(work: &Work) -> String {
+    Lesson::header(work.head.text.as_deref().unwrap_or_default()).title
+}
+
 /// The teacher replays each work, and takes the best of a lesson.
 fn counted(works: &[Work]) -> Grades {
-    LESSONS.map(|file| {
-        let own = works.iter().filter(|work| work.lesson == file && work.head.text.is_some());
+    LESSONS.map(|lesson| {
+        let own = works.iter().filter(|work| title(work) == lesson);
         own.map(|work| lab::proved(&work.acts, work.now)).max().unwrap_or(0)
     })
 }
 
 fn shown(seat: Seat, in_hand: Option<&InHand>) -> Grades {
     let entries = seat.list(in_hand);
-    LESSONS.map(|file| {
-        let ready = entries.iter().find(|entry| entry.counts && entry.summary.slot.file() == file);
+    LESSONS.map(|lesson| {
+        let mut counting =
+            entries.iter().filter(|entry| entry.counts && entry.summary.title == lesson);
+        let ready = counting.next();
+        assert!(counting.next().is_none(), "the home lists a lesson twice");
         ready.map_or(0, |entry| u32::try_from(entry.summary.passed).unwrap())
     })
 }
@@ -124,20 +139,35 @@ fn sit_down(who: usize) -> Option<Seat> {
     (seat.take() && seat.name(&student(who))).then_some(seat)
 }
 
+/// Whether the page lives through this move, with room for all that it writes.
+fn is_undisturbed() -> bool {
+    BROWSER.with_borrow(|browser| browser.room.is_none() && browser.writes_left.is_none())
+}
+
 impl Term {
     fn below(&mut self, count: usize) -> usize {
         self.dice.random_range(0..count)
     }
 
-    fn begin(&mut self, who: usize, seat: Seat, file: &str) -> Open {
-        let seed = self.beginners.len() as u64;
+    fn seed_for(&mut self, who: usize) -> u64 {
         self.beginners.push(who);
-        Open::new_attempt(seat, lab::new_work(file, lab::text(file, self.corrections), seed))
+        self.beginners.len() as u64 - 1
     }
 
-    fn open_tab(&mut self, who: usize, seat: Seat, file: &str) -> Tab {
-        let open = lab::reopen(seat, file).unwrap_or_else(|| self.begin(who, seat, file));
+    /// The teacher's present text arrives in one of her ways.
+    fn receive(&mut self, who: usize, seat: Seat, lesson: &str) -> Tab {
+        let (way, seed) = (Way::ALL[self.below(Way::ALL.len())], self.seed_for(who));
+        let open = self.teacher.hand_out(lesson, way, seat, seed);
+        assert_eq!(open.work.head.text, Some(self.teacher.text(lesson)), "{:#?}", self.story);
         Tab { who, seat, open, undone: None }
+    }
+
+    /// Opens a lesson from the home, or else as it was handed out.
+    fn open_tab(&mut self, who: usize, seat: Seat, lesson: &str) -> Tab {
+        match seat.latest_attempts(|_| true).iter().find(|attempt| attempt.title == lesson) {
+            Some(latest) => Tab { who, seat, open: lab::open(seat, &latest.slot), undone: None },
+            None => self.receive(who, seat, lesson),
+        }
     }
 
     fn some_file(&mut self, who: usize) -> Option<Vec<Work>> {
@@ -154,7 +184,8 @@ impl Term {
     /// Makes a move in a tab, and gives the tab unless it is gone.
     fn make(&mut self, next: Move, mut tab: Tab, promised: &mut Grades) -> Option<Tab> {
         let (who, seat, file) = (tab.who, tab.seat, tab.open.work.lesson.clone());
-        let any_file = LESSONS[self.below(LESSONS.len())];
+        let lesson = title(&tab.open.work);
+        let any_lesson = LESSONS[self.below(LESSONS.len())];
         match next {
             Move::Solve => lab::solve(&mut tab.open, 1 + u32::from(self.dice.random_ratio(1, 3))),
             Move::Stray => {
@@ -170,14 +201,37 @@ impl Term {
                     lab::turn_to(&mut tab.open, work.acts, work.now);
                 }
             }
-            Move::OpenLesson => tab = self.open_tab(who, seat, any_file),
+            Move::OpenLesson => tab = self.open_tab(who, seat, any_lesson),
             Move::StartAnew => {
                 tab.open.leave();
-                (tab.open, tab.undone) = (self.begin(who, seat, &file), None);
+                let text = tab.open.work.head.text.clone()?;
+                let work = lab::new_work(&file, text, self.seed_for(who));
+                (tab.open, tab.undone) = (Open::new_attempt(seat, work), None);
             }
             Move::CorrectLesson => {
-                self.corrections += 1;
-                (tab.open, tab.undone) = (self.begin(who, seat, &file), None);
+                self.teacher.corrections += 1;
+                tab = self.receive(who, seat, &lesson);
+                if self.dice.random() {
+                    tab.open = teacher::replayed(seat, &tab.open).unwrap_or(tab.open);
+                }
+            }
+            Move::FollowLink => tab = self.receive(who, seat, any_lesson),
+            Move::WorkBehindOldLink => {
+                let seed = self.seed_for(who);
+                let mut open = self.teacher.open_as_earlier_release(any_lesson, seat, seed);
+                lab::solve(&mut open, 2);
+                if is_undisturbed() {
+                    raise(promised, counted(&[open.work]));
+                }
+                at_once(seat.tidy(&|slot| slot == tab.open.slot()));
+            }
+            Move::ClaimBegunLab => {
+                let seed = self.seed_for(who);
+                self.teacher.share_begun_lab(any_lesson, seat, seed);
+                if is_undisturbed() {
+                    raise(promised, LESSONS.map(|own| u32::from(own == any_lesson)));
+                }
+                tab = self.open_tab(who, seat, any_lesson);
             }
             Move::Download => self.download(&tab),
             Move::DropOwnFile => {
@@ -187,14 +241,14 @@ impl Term {
                 if at_once(seat.store_as_attempts(works, &|slot| slot == tab.open.slot())) == 0 {
                     raise(promised, grades);
                 }
-                tab = self.open_tab(who, seat, &file);
+                tab = self.open_tab(who, seat, &lesson);
             }
             Move::DropClassmatesFile => {
                 let Some(works) = self.some_file(1 - who) else { return Some(tab) };
                 assert_ne!(seat.owner_of(&works), Owner::At(seat));
                 at_once(seat.keep_to_look_at(works));
             }
-            Move::ChangeStudent => tab = self.open_tab(1 - who, sit_down(1 - who)?, any_file),
+            Move::ChangeStudent => tab = self.open_tab(1 - who, sit_down(1 - who)?, any_lesson),
             Move::LeaveComputer => {
                 self.download(&tab);
                 *promised = Grades::default();
@@ -209,7 +263,7 @@ impl Term {
             }
         }
         let is_open = |slot: &Slot| slot == tab.open.slot();
-        at_once(Attempts { seat: tab.seat, file: &file }.tidy(&is_open));
+        at_once(Attempts { seat: tab.seat, file: &tab.open.work.lesson }.tidy(&is_open));
         tab.open.settle();
         Some(tab)
     }
@@ -274,7 +328,7 @@ impl Term {
 fn play(seed: u64) -> Term {
     let mut term = Term {
         dice: Pcg32::seed_from_u64(seed),
-        corrections: 0,
+        teacher: Teacher { reuses_id: seed.is_multiple_of(2), corrections: 0 },
         files: Default::default(),
         beginners: Vec::new(),
         story: vec![format!("term {seed}")],
@@ -310,8 +364,8 @@ fn the_real_grader_counts_what_the_home_shows() {
         let mut class = Class::default();
         let file = work::all_to_text(hand_in(seat, &student(0), None));
         class.add("ana.json", Ok(file.as_bytes()));
-        for file in LESSONS {
-            class.add(file, Ok(lab::text(file, term.corrections).as_bytes()));
+        for lesson in LESSONS {
+            class.add(&format!("{lesson}.md"), Ok(term.teacher.text(lesson).as_bytes()));
         }
         while class.step(&|_| None, 0) {}
         let graded: usize = class.report().totals.iter().map(|total| total.passed).sum();

@@ -2,7 +2,7 @@
 
 use super::lab::at_once;
 use super::{BROWSER, Browser};
-use crate::storage::rule::{Attempt, Note};
+use crate::storage::rule::{Attempt, Note, Summary};
 use crate::storage::{Journal, Seat};
 use serde::Deserialize;
 use std::fs;
@@ -78,6 +78,19 @@ fn every_release_keeps_its_steps_wherever_the_sorting_is_cut_short() {
             }
         }
     }
+}
+
+/// `tests/page/e2e/src/bin/keep/term.rs` tells the story of each lesson.
+#[test]
+fn work_behind_an_untouched_labs_link_is_handed_in_and_a_strangers_is_not() {
+    let file = corpora().into_iter().find(|file| file.ends_with("b652779b/storage-term.json"));
+    BROWSER.set(browser_of(&file.unwrap()));
+    let contents = at_once(Seat::default().gather(&"Ana Lima".into(), None)).contents;
+    let steps = |works: &[Summary]| {
+        Vec::from_iter(works.iter().map(|work| format!("{} {}", work.title, work.passed)))
+    };
+    assert!(steps(&contents.lessons).contains(&"Redes H 3".to_owned()));
+    assert_eq!(steps(&contents.left_out), ["Redes A 2", "Redes F 3", "Redes G 3"]);
 }
 
 fn stands_for(new: &Attempt, old: &Attempt) -> bool {

@@ -2,6 +2,7 @@
 
 use super::lab::{self, STEPS, at_once};
 use super::{BROWSER, Browser, hand_in, shown, student};
+use crate::storage::arrivals::{Move, Unmoved};
 use crate::storage::part::Part;
 use crate::storage::portfolio::Owner;
 use crate::storage::{Attempts, Journal, Open, Seat, Slot};
@@ -182,4 +183,28 @@ fn another_name_is_questioned_and_does_not_hide_who_did_the_work() {
     assert!(seat.may_be_named(&student(0)) && !seat.may_be_named(&student(1)));
     seat.name(&student(1));
     assert_eq!(hand_in(seat, &student(1), None)[0].record.student, Some("Ana".into()));
+}
+
+#[test]
+fn an_unreadable_lab_holds_up_no_other_move() {
+    let seat = empty_browser();
+    let [broken, whole] = [FILE, "b.md"].map(|file| attempt(seat, file, 1, STEPS).slot().clone());
+    let piece = Journal::of(&broken).key(Part::Piece(0));
+    BROWSER.with_borrow_mut(|browser| browser.small.insert(piece, "?".into()));
+    let moves = [&broken, &whole].map(|from| Move { from: from.clone(), file: from.file().into() });
+    let other = Seat::unused();
+    let unmoved = at_once(seat.move_to(other, moves.into(), None, &|_| false));
+    assert_eq!(unmoved, Unmoved { unreadable: 1, without_room: 0 });
+    assert_eq!((seat.slots(), shown(other, None)), (vec![broken], [0, STEPS]));
+}
+
+#[test]
+fn a_course_finds_the_lesson_that_was_begun_by_its_link_and_no_other() {
+    let seat = empty_browser();
+    attempt(seat, FILE, 1, 1);
+    let in_course = "redes--aula.md";
+    let corrected = &lab::text(FILE, 1);
+    let namesake = lab::text("b.md", 0).replace("id: b", "id: a");
+    assert_eq!(seat.loose_name_of(in_course, corrected).as_deref(), Some(FILE));
+    assert_eq!(seat.loose_name_of(in_course, &namesake), None);
 }

@@ -272,9 +272,9 @@ impl Pane<'_> {
 
     fn actions(&self) -> Html {
         let Recorder { outline, overview, made, is_unkept, is_proving, .. } = self.recorder;
-        let Some(outline) = outline else {
+        if outline.is_none() {
             return self.button("btn p", "start", text!("page.record.start"), ask(Asked::Start));
-        };
+        }
         let mut buttons = made.as_ref().map(|made| self.ways(made)).unwrap_or_default();
         if overview.next.is_some() {
             let class = if made.is_some() { "btn" } else { "btn p" };
@@ -285,8 +285,7 @@ impl Pane<'_> {
                 change(Change::EndStep),
             ));
         }
-        let has_ticks = outline.steps.iter().any(|step| step.ticked().count() > 0);
-        if made.is_none() && !is_proving && has_ticks {
+        if made.is_none() && !is_proving && self.recorder.has_steps() {
             buttons.push(self.button("btn", "prove", text!("page.prove"), ask(Asked::Finish)));
         }
         if made.is_none() && *is_unkept {
@@ -300,12 +299,10 @@ impl Pane<'_> {
     fn ways(&self, made: &Made) -> Vec<Html> {
         let Made { file, text, .. } = made.clone();
         let open = Action::Page(Intent::Labs(Keeping::tried(&file, text.clone())));
-        let save = Action::Record(Record::Download);
         let edit = Action::Write(Write::Text(file, text.into()));
         vec![
             self.button("btn p", "try", text!("page.record.try"), open),
-            self.button("btn", "link", text!("page.share-link"), Action::Record(Record::Share)),
-            self.button("btn", "download", text!("page.save-lesson"), save),
+            self.button("btn", "hand-out", text!("page.hand-out"), ask(Asked::HandOut)),
             self.button("btn", "edit", text!("page.record.edit"), edit),
         ]
     }

@@ -1,0 +1,94 @@
+//! How a student enters a teacher's lesson: in her attempt, in a new version, or by an exam's gate.
+
+use super::Effects;
+use super::labs::Begin;
+use crate::learning;
+use crate::lessons::{self, own_course};
+use crate::platform::frame;
+use crate::shared::{Gate, Keeping, Notice};
+use crate::state::Action;
+use crate::storage::arrivals::Entrance;
+use crate::storage::{Attempts, Journal, Open, Seat, Slot};
+use author::class::is_same_student;
+use author::identity::Identity;
+use lesson::format::exam;
+use lesson::format::skim::Skimmed;
+use lesson::work::{Head, Record, Student};
+use lesson::{Lesson, Work};
+
+impl Effects {
+    /// A text in which the student has worked goes on where she was, and a changed one begins a
+    /// further attempt at the same lesson. An author's trial always begins anew.
+    pub(super) fn open_teachers_lesson(&mut self, slot: Slot, text: String) {
+        let is_exam = Lesson::header(&text).exam.is_some();
+        let is_trial = self.anew.as_ref() == Some(&slot);
+        let listed = own_course::kept_name_of(&Identity::of(&text), is_exam);
+        let entrance = match is_trial {
+            true => Entrance::Begin(slot.file().to_owned()),
+            false => Seat::present().entrance(listed.unwrap_or(slot.file()), &text),
+        };
+        let file = match entrance {
+            Entrance::Begin(file) => file,
+            Entrance::Resume(kept) if is_exam && frame::can_be_shared() => {
+                let beginner = Journal::of(&kept).summary().and_then(|own| own.record.student);
+                let (file, begun) =
+                    (kept.file().to_owned(), Some((kept, beginner.unwrap_or_default())));
+                return self.show_gate(file, exam::playable(&text), begun);
+            }
+            Entrance::Resume(kept) => return self.resume(&kept),
+        };
+        let again = Keeping::ReadLesson { slot: slot.clone(), text: text.clone() };
+        if self.waits_for_check(&slot, &text, again) {
+            return;
+        }
+        if self.anew.take().is_some() {
+            Attempts::of(&file).leave_current();
+        }
+        self.start_anew(Slot::Lesson(file), text);
+    }
+
+    /// Opens an attempt, in which its lesson also opens from now on.
+    pub(super) fn resume(&mut self, slot: &Slot) {
+        Attempts::of(slot.file()).mark_opened(slot);
+        self.open(slot);
+    }
+
+    /// Asks who is there, before an exam begins or goes on.
+    pub(super) fn show_gate(&mut self, file: String, text: String, begun: Option<(Slot, Student)>) {
+        let Lesson { title, limit, .. } = Skimmed::of(&text).header;
+        let gate = Gate { slot: Slot::Lesson(file), text, title, limit, begun };
+        self.link.forget_held();
+        self.open_something();
+        self.out.push(Action::Learn(learning::Action::Gate(gate)));
+    }
+
+    pub(super) fn begin_replay(&mut self, work: Work) {
+        let slot = Slot::Lesson(work.lesson.clone());
+        let (journal, text) = (Journal::of(&slot), work.head.text.clone());
+        self.start(Begin { slot, journal, text, work: Some(work), foreign: true });
+    }
+
+    /// Begins an exam in the draw of a student, unless she has begun it already.
+    pub(super) fn begin_exam(&mut self, Gate { slot, text, begun, .. }: Gate, student: Student) {
+        if let Some((kept, _)) = begun.filter(|(_, beginner)| is_same_student(beginner, &student)) {
+            return self.resume(&kept);
+        }
+        let journal = Journal::of(&slot);
+        let seed = exam::seed_of(&Lesson::header(&text).id, student.identity());
+        let record = Record::of_exam(student, wire::browser::now());
+        let work = Work::new("", Head { seed, ..Head::default() }, Vec::new(), 0, 0);
+        let (text, work) = (Some(text), Some(work.with_record(record)));
+        self.start(Begin { slot, journal, text, work, foreign: true });
+    }
+}
+
+/// A teacher's lesson that begins while the student has work in another version offers a replay.
+pub(super) fn offer_of_replay(open: &Open) -> Option<Notice> {
+    if !open.is_attempt() || lessons::known(&open.work.lesson) {
+        return None;
+    }
+    let former = Seat::present().in_other_version(&open.summary()?)?;
+    let (file, text) = (open.work.lesson.clone(), open.work.head.text.clone()?);
+    let replay = Keeping::Replay { from: former.slot.clone(), file, text };
+    Some(Notice::OtherVersion { former: former.into(), replay })
+}
