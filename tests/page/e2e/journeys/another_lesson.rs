@@ -47,7 +47,7 @@ fn a_lesson_of_ones_own_travels_in_a_link() -> Result<()> {
     journey.drop_file("aula.md", OWN.as_bytes())?;
     journey.wait_for_text("[data-pane=lesson] h1", "A aula da Ana")?;
     journey.click("[data-menu=share]")?;
-    journey.click(".pop .item:nth-of-type(2)")?;
+    journey.click("[data-share=hand-out]")?;
     journey.wait_until("!!document.querySelector('[data-link]')")?;
     let link = journey.script("return document.querySelector('[data-link]').value", &json!([]))?;
     let rest = link.as_str().and_then(|link| link.strip_prefix(journey.address()));

@@ -67,10 +67,10 @@ fn the_work_travels_by_link_and_by_file() -> Result<()> {
     // The menu gains a line when the page is ready to work offline, which would move its items.
     journey.wait_until("'offline' in document.documentElement.dataset")?;
     journey.click("[data-menu=share]")?;
-    journey.click(".pop .item:nth-of-type(2)")?;
+    journey.click("[data-share=file]")?;
     let file = crate::offered(&journey)?;
     journey.click("[data-menu=share]")?;
-    journey.click(".pop .item:nth-of-type(1)")?;
+    journey.click("[data-share=link]")?;
     journey.wait_until("!!document.querySelector('[data-link]')")?;
     let link = journey.script("return document.querySelector('[data-link]').value", &json!([]))?;
     let link = link.as_str().unwrap_or_default();

@@ -130,7 +130,8 @@ fn a_link_opens_in_its_edition_and_a_work_without_its_edition_says_so() -> Resul
         ensure!(!journey.text("body")?.contains(MISSING), "{name}lacks its edition");
     }
     let head = json!({ "seed": 1, "edition": 1 });
-    let work = json!({ "enxame": 3, "lesson": "jobs.md", "head": head, "acts": [] });
+    let act = json!({ "t": 0, "d": { "i": { "Line": { "machine": "node1", "line": "pwd" } } } });
+    let work = json!({ "enxame": 3, "lesson": "jobs.md", "head": head, "acts": [act] });
     journey.drop_on("body", &[("a.json", &work.to_string())])?;
     journey.wait_for_text("[data-notice]", MISSING)?;
     journey.wait_for_text("[data-pane=lesson] h1", "Jobs")?;

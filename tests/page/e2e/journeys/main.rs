@@ -16,6 +16,7 @@ mod first_lesson;
 mod forced_colours;
 mod gaps;
 mod half_kept;
+mod handing_out;
 mod help;
 mod history;
 mod home;
@@ -121,7 +122,7 @@ fn speak(journey: &Journey, tag: &str) -> Result<()> {
 /// Makes a link of the work, and opens it in a browser that keeps nothing.
 fn by_link(journey: &Journey) -> Result<()> {
     journey.click("[data-menu=share]")?;
-    journey.click(".pop .item:nth-of-type(1)")?;
+    journey.click("[data-share=link]")?;
     journey.see("[data-link]")?;
     let link = journey.script("return document.querySelector('[data-link]').value", &json!([]))?;
     let rest =

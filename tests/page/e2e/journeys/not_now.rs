@@ -135,7 +135,7 @@ fn a_file_is_opened_with_a_button() -> Result<()> {
     journey.keep_downloads()?;
     journey.click("[data-menu=share]")?;
     journey.wait_for_text("[data-how-long]", "7 dias")?;
-    journey.click(".pop .item:nth-of-type(2)")?;
+    journey.click("[data-share=file]")?;
     let file = env::temp_dir().join(format!("enxame-{}.json", process::id()));
     fs::write(&file, offered(&journey)?)?;
 

@@ -30,7 +30,7 @@ fn an_editor_has_its_own_undo_and_a_link_holds_what_came_after_it() -> Result<()
     journey.wait_until("document.querySelectorAll('.block[data-exit=\"0\"]').length === 2")?;
     run(&journey, "docker service ls", "replicated")?;
     journey.click("[data-menu=share]")?;
-    journey.click(".pop .item:nth-of-type(1)")?;
+    journey.click("[data-share=link]")?;
     journey.see("[data-link]")?;
     let link = journey.script("return document.querySelector('[data-link]').value", &json!([]))?;
     let link = link.as_str().and_then(|link| link.get(journey.address().len()..));

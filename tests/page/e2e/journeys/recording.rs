@@ -107,10 +107,10 @@ fn a_workers_error_is_recorded() -> Result<()> {
     journey.type_into(".take + .take .words:last-child textarea", "Promova o worker1.")?;
     prove(&journey)?;
     journey.keep_downloads()?;
-    press(&journey, "download")?;
+    press(&journey, "hand-out")?;
+    journey.press("[data-hand-out=file]")?;
     let text = offered(&journey)?;
     ensure!(text.contains("id: so-o-gerente") && text.contains("Liste os nós"), "{text}");
-    press(&journey, "link")?;
     journey.wait_until("document.querySelector('[data-link]')?.value.includes('#l1.')")
 }
 
@@ -220,10 +220,12 @@ fn a_saved_lesson_is_changed_and_the_recording_before_it_stays() -> Result<()> {
     press(&journey, "restore")?;
     journey.see(".found .c-ok")?;
     journey.keep_downloads()?;
-    press(&journey, "download")?;
+    press(&journey, "hand-out")?;
+    journey.press("[data-hand-out=file]")?;
     let text = offered(&journey)?;
     let lost = Vec::from_iter(by_hand.lines().filter(|line| !text.contains(line)));
     ensure!(lost == ["## 2. Copie", "## 3. Apague"] && text.contains("create extra"), "{text}");
+    journey.click("dialog [data-close]")?;
 
     journey.press("details:has([data-record=resume]) > summary")?;
     press(&journey, "resume")?;

@@ -78,13 +78,18 @@ fn what_an_earlier_release_kept_apart_comes_back_into_sight() -> Result<()> {
         crate::open(&school, "?licao=redes-a")?;
         school.see("[data-lesson-finished]")?;
         go_home(&school)?;
-        school.wait_for_text("[data-open-lesson$='d.md'] [data-lack]", "só 1 de 3")?;
+        // Only the first of these releases lost the finished attempt at a new start.
+        let has_lost = file.to_string_lossy().contains("a8b023b5");
+        if has_lost {
+            school.wait_for_text("[data-open-lesson$='d.md'] [data-lack]", "só 1 de 3")?;
+        }
         open_list(&school)?;
         school.wait_for_text("[data-work*='a.md@']", "não é entregue · começado por Bruno")?;
         school.wait_for_text("[data-work*='g.md@']", "não é entregue")?;
         let file = download_all(&school, ["Ana Lima", "ana@example.org"])?;
         let sheet = teacher.sheet(&[("a.json", &file)])?;
-        for row in ["A;3", "B;3", "C;3", "D;1", "E;2"] {
+        let further: &[&str] = if has_lost { &["D;1"] } else { &["D;3", "H;3"] };
+        for row in ["A;3", "B;3", "C;3", "E;2"].iter().chain(further) {
             ensure!(sheet.matches(&format!("Redes {row};3;")).count() == 1, "{row}: {sheet}");
         }
         ensure!(!sheet.contains("Redes G") && !sheet.contains("Redes A;2"), "{sheet}");
