@@ -1,4 +1,4 @@
-//! The ways to pass on what the screen shows: the lesson to a class, the lab, the map, all work.
+//! The ways to pass on what the screen shows: the lesson to a class, all work, the lab, the map.
 
 use super::Props;
 use crate::shared::{Intent, Shareable};
@@ -28,22 +28,23 @@ pub(super) fn menu(props: &Props) -> Html {
                 { item("hand-out", Intent::HandOut, text!(tongue => "page.hand-out")) }
                 <hr />
             }
+            // It stands above the lab's file, which a student on a phone would hand in instead.
+            <h2>{ text!(tongue => "page.home.your-work") }</h2>
+            { all_works(tongue, &props.student, dispatch) }
             if lab {
+                <hr />
                 <h2>{ text!(tongue => "page.share.lab") }</h2>
                 { item("link", Intent::Share(Form::Link), text!(tongue => "page.share-link")) }
                 { item("file", Intent::Share(Form::File), text!(tongue => "page.share-file")) }
                 <p class="c-2">{ text!(tongue => "page.share-note") }</p>
-                <hr />
             }
             if map {
+                <hr />
                 { item("script", Intent::Share(Form::Script),
                     text!(tongue => "page.share-script")) }
                 { picture("svg", text!(tongue => "page.share-svg")) }
                 { picture("png", text!(tongue => "page.share-png")) }
-                <hr />
             }
-            <h2>{ text!(tongue => "page.home.your-work") }</h2>
-            { all_works(tongue, &props.student, dispatch) }
         </div>
     }
 }

@@ -58,9 +58,11 @@ fn Class(props: &Props) -> Html {
                 let label = text!(tongue => "files.csv-with-point");
                 acts.push(button("csv-with-point", label, sheet(Some(Decimal::Point))));
             }
-            let label = text!(tongue => "files.moodle");
-            acts.push(button("moodle", label, Action::Export(Export::Moodle)));
-            if report.rows.iter().any(Row::earns_certificate) {
+            if is_settled(report) {
+                let label = text!(tongue => "files.moodle");
+                acts.push(button("moodle", label, Action::Export(Export::Moodle)));
+            }
+            if is_settled(report) && report.rows.iter().any(Row::earns_certificate) {
                 let export =
                     Action::Export(Export::Certificates(crate::platform::dom::today(tongue)));
                 acts.push(button("certificates", text!(tongue => "files.certificates"), export));
@@ -128,10 +130,19 @@ const OF_ROW: (&str, &str) = ("scope", "row");
 /// Some browsers let the keyboard scroll a box only if it is a stop of Tab.
 const SCROLLS: (&str, &str) = ("tabindex", "0");
 
+/// Final grades are offered only when no open question about a version could change them.
+fn is_settled(report: &Report) -> bool {
+    report.version_questions().iter().all(|asked| asked.students == 0)
+}
+
 /// The questions about versions, and the buttons for Moodle's sheet of each lesson.
 fn choices(tongue: Tongue, report: &Report, dispatch: &Callback<Action>) -> Vec<Html> {
     let questions = report.version_questions();
     let mut out = Vec::from_iter(questions.iter().map(|asked| versions(tongue, asked, dispatch)));
+    if !is_settled(report) {
+        out.push(text("p", text!(tongue => "files.answer-first")));
+        return out;
+    }
     let lessons = report.moodle_lessons().into_iter().enumerate().map(|(place, title)| {
         html! {
             <button type="button" class="btn s" data-class="moodle-lesson"

@@ -64,8 +64,10 @@ fn a_corrected_check_helps_those_whom_it_stopped() -> Result<()> {
     ensure!(sheet.contains("Lima;Redes A;3;3;") && sheet.contains("Reis;Redes A;1;3;"), "{sheet}");
     teacher.wait_for_text(".versions[data-open=true]", "A nota de 1 aluno depende disso")?;
     teacher.wait_for_text(".versions button", "versão 2")?;
+    ensure!(!teacher.has("[data-class^=moodle]")?, "Moodle would get a grade that may change");
     teacher.press(".versions button")?;
-    teacher.wait_for_text(".class", "em que dá 1/3: vale a sua, em que dá 2/3")?;
+    teacher.wait_for_text(".class", "em que dá 1/3: vale a versão atual, em que dá 2/3")?;
+    teacher.see("[data-class=moodle]")?;
     teacher.wait_for_text(".class [role=status]", "Para conferir: 0")
 }
 
