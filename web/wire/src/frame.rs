@@ -55,6 +55,8 @@ pub struct Frame {
     /// The managers' last election, while it is recent.
     pub election: Option<Election>,
     pub refusals: Option<Refusals>,
+    /// The latest changes of the swarm, the oldest first.
+    pub narration: Rc<Vec<Narration>>,
     /// The tags of each machine's images, while there is no swarm.
     pub images: Rc<Vec<Vec<String>>>,
     /// How far history goes: later than `now` while an earlier instant is shown.
@@ -131,7 +133,24 @@ pub enum Customer {
     Recalled { story: Rc<Story>, view: Rc<View>, survey: Rc<Survey>, sight: Option<crate::Sight> },
 }
 
-/// Why the machines refuse a task that waits for a node.
+/// A change of the swarm in a sentence, with its cause unless the lesson hides that.
+#[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
+pub struct Narration {
+    /// When it became news.
+    pub since: Timestamp,
+    pub text: String,
+    /// The thing whose decisions explain it further.
+    pub subject: Option<Picked>,
+    /// Otherwise only a screen reader gets it, since the map shows it in another way.
+    pub is_drawn: bool,
+}
+
+impl Narration {
+    /// A sentence may still grow for so long, as the scheduler places its tasks.
+    pub const SETTLES_US: u64 = api::SECOND_US;
+}
+
+/// Why the machines refuse a task.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
 pub struct Refusals {
     /// The name of the task's service.

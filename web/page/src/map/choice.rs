@@ -31,6 +31,18 @@ impl Choice {
         Self::Network { scope: lane.scope, name: lane.name.clone() }
     }
 
+    /// The choice of a thing that the simulator names, if the map has it.
+    pub(super) fn of(picked: &Picked, picture: &Picture) -> Option<Self> {
+        let choice = match picked {
+            Picked::Machine(name) => Self::Machine(name.clone()),
+            Picked::Service(name) => {
+                Self::Service { swarm: picture.main_swarm?, name: name.clone() }
+            }
+            Picked::Task(id) => Self::Task(*id),
+        };
+        choice.exists(picture).then_some(choice)
+    }
+
     /// What a click on a tile chooses.
     pub(crate) fn of_units(card: Option<&Card>, units: &[&Unit]) -> Self {
         if let [Unit { task: Some(task), .. }] = units {

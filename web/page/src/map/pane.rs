@@ -19,7 +19,7 @@ use lab::{Fault, View};
 use lesson::story::Story;
 use locale::{Tongue, say, text};
 use share::Rc;
-use wire::{Because, Flights, Log, Picked, Traffic};
+use wire::{Because, Flights, Log, Narration, Picked, Traffic};
 use yew::prelude::*;
 
 /// A first visit's request stays so long at a step, and longer for each letter of its caption.
@@ -54,6 +54,7 @@ pub(crate) struct Props {
     /// It is empty while no slide is drawn.
     pub(crate) title: String,
     pub(crate) why: Rc<Vec<Because>>,
+    pub(crate) narration: Rc<Vec<Narration>>,
     pub(crate) pointed: Option<Picked>,
     pub(crate) cut: Option<Cutting>,
     pub(crate) flights: Rc<Flights>,
@@ -90,6 +91,7 @@ impl super::State {
             is_projected: self.is_projected(shared),
             title: if has_slide { projector::title(frame) } else { String::new() },
             why: frame.why.clone(),
+            narration: frame.narration.clone(),
             pointed: self.pointed.clone(),
             cut: self.cut,
             flights: frame.flights.clone(),
@@ -105,8 +107,8 @@ impl super::State {
 impl Props {
     /// The properties without those that change with every heartbeat.
     fn still(&self, no_view: &Same<View>) -> Self {
-        let (why, bench, log) = Default::default();
-        Self { view: no_view.clone(), why, bench, log, ..self.clone() }
+        let (why, narration, bench, log) = Default::default();
+        Self { view: no_view.clone(), why, narration, bench, log, ..self.clone() }
     }
 }
 

@@ -14,7 +14,7 @@ pub(super) fn standing_word(tongue: Tongue, card: &Card) -> &'static str {
         Standing::Removed => text!(tongue => "page.removed"),
         Standing::Worker => text!(tongue => "page.worker"),
         Standing::Manager => text!(tongue => "page.manager"),
-        Standing::Leader => text!(tongue => "page.leader"),
+        Standing::Leader => text!(tongue => "page.leading-manager"),
     }
 }
 
@@ -26,6 +26,7 @@ pub(super) fn notes(tongue: Tongue, picture: &Picture, card: &Card) -> Vec<Word>
     add(card.powered && card.frozen, Ink::Fault, text!(tongue => "page.frozen"));
     add(!card.plugged, Ink::Fault, text!(tongue => "page.cut"));
     add(card.powered && !card.daemon, Ink::Fault, text!(tongue => "page.no-daemon"));
+    add(card.is_still_listed, Ink::Mark, text!(tongue => "page.still-listed"));
     add(card.status == Some(NodeState::Down), Ink::Fault, "Down");
     add(card.status == Some(NodeState::Disconnected), Ink::Fault, "Disconnected");
     add(card.status == Some(NodeState::Unknown), Ink::Fault, "Unknown");

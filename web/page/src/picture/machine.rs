@@ -35,6 +35,8 @@ pub(crate) struct Card {
     /// The node's state as the managers believe it.
     pub(crate) status: Option<NodeState>,
     pub(crate) is_unreachable: bool,
+    /// It has left its swarm, and `docker node ls` still lists it.
+    pub(crate) is_still_listed: bool,
     pub(crate) node: Option<NodeId>,
     pub(crate) units: Vec<Unit>,
     /// The ports that answer on it, ascending.
@@ -142,6 +144,7 @@ impl Card {
             availability: node.map(|node| node.spec.availability),
             status: node.map(|node| node.status.state),
             is_unreachable: seat.is_some_and(|seat| seat.reachability == Reachability::Unreachable),
+            is_still_listed: false,
             node: machine.node_id,
             units: Vec::new(),
             ports: Vec::new(),
@@ -203,6 +206,13 @@ impl Card {
         let both_move = self.powered && other.powered && !self.frozen && !other.frozen;
         both_move && (self.number == other.number || is_cabled)
     }
+}
+
+/// Whether a store still has the node of a machine that is in no swarm.
+pub(super) fn is_still_listed(machine: &MachineView, store: &SwarmView) -> bool {
+    let mut descriptions = store.nodes.iter().filter_map(|node| node.description.as_ref());
+    machine.swarm == LocalNodeState::Inactive
+        && descriptions.any(|own| own.hostname == machine.name)
 }
 
 /// The parts of a split network become sides 1, 2….

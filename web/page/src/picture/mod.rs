@@ -19,7 +19,6 @@ pub(crate) use lanes::{Address, Lane, Scope};
 pub(crate) use machine::{Card, Port, Standing};
 pub(crate) use names::{shorten, squeeze};
 pub(crate) use shelves::{Shelf, ShelfKind};
-pub(crate) use slots::has_failed;
 pub(crate) use unit::{Belief, Look, TaskFacts, Tier, Unit};
 
 use api::{NodeState, Protocol, PublishMode, ServiceId, TaskId, TaskState, Timestamp};
@@ -162,6 +161,8 @@ impl Picture {
             picture.take_files(store);
         }
         for (card, machine) in picture.cards.iter_mut().zip(&view.machines) {
+            let mut stores = survey.swarms.iter().flat_map(|swarm| &swarm.store);
+            card.is_still_listed = stores.any(|store| machine::is_still_listed(machine, store));
             card.take_containers(machine);
             card.take_ports(machine, store_of(survey, card.swarm), hues);
         }

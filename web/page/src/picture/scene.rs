@@ -140,18 +140,22 @@ mod tests {
     }
 
     #[test]
-    fn a_failure_stands_where_it_happened() {
+    fn a_failure_stands_where_it_happened_until_its_replacement_runs() {
         let mut scene = Scene::swarm(1, 2);
         scene.service("web", 1, 0);
         scene.pass(30);
         let cards = scene.picture().cards;
         let failed = cards.iter().position(|card| !card.units.is_empty()).unwrap();
         scene.fault(&Fault::KillContainer { service: "web".into(), slot: 1 });
-        scene.pass(30);
+        scene.pass(3);
         let picture = scene.picture();
         let there = picture.cards[failed].units.first().unwrap();
         let earlier = usize::from(there.task.as_ref().unwrap().after_failure.is_some());
         assert_eq!(earlier + usize::from(there.look == Look::Failed), 1);
+        scene.pass(30);
+        let picture = scene.picture();
+        let tasks = Vec::from_iter(picture.placed().map(|(_, unit)| unit.task.as_ref().unwrap()));
+        assert_eq!(Vec::from_iter(tasks.iter().map(|task| task.after_failure)), [None]);
         let running = |card: &Card| card.units.iter().filter(|t| t.look == Look::Running).count();
         assert_eq!(picture.cards.iter().map(running).sum::<usize>(), 1);
     }

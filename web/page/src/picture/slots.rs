@@ -91,7 +91,8 @@ type SlotKey<'a> = (&'a str, u64, Option<NodeId>);
 
 /// The boxes to draw, slot by slot: every task that still is to run, with the ended ones of its
 /// node behind it; a slot with none shows the newest ended one. A failure stands where it
-/// happened, and so does a task that has just been replaced on another node.
+/// happened until its replacement has settled, and so does a task that has just been replaced on
+/// another node.
 fn fronts(swarm: &SwarmView, now: Timestamp) -> Vec<(Option<NodeId>, Unit)> {
     let mut slots: LiteMap<SlotKey<'_>, Vec<&Task>> = LiteMap::new();
     // A task without a service only attaches a container of `docker run` to a network.
@@ -117,16 +118,16 @@ fn fronts(swarm: &SwarmView, now: Timestamp) -> Vec<(Option<NodeId>, Unit)> {
         let first_of_slot = boxes.len();
         for task in &front {
             // The older task keeps its row, and its successor comes below it.
-            boxes.insert(first_of_slot, (task.node_id, task_unit(swarm, task, tasks)));
+            boxes.insert(first_of_slot, (task.node_id, task_unit(swarm, task, tasks, now)));
         }
         // Only a newer task on the same node can stand for a failure.
         let mut taken = Vec::new();
-        for task in tasks.iter() {
+        for task in tasks.iter().take_while(|task| !has_settled(task, now)) {
             if front.iter().any(|shown| shown.id == task.id) {
                 taken.push(task.node_id);
             } else if has_failed(task) && !taken.contains(&task.node_id) {
                 taken.push(task.node_id);
-                boxes.push((task.node_id, task_unit(swarm, task, tasks)));
+                boxes.push((task.node_id, task_unit(swarm, task, tasks, now)));
             }
         }
         let Some((old, new)) = succession else { continue };
@@ -158,31 +159,39 @@ fn succession<'a>(
     (is_under_way && new.desired_state <= TaskState::Running).then_some((old, new))
 }
 
+/// Whether a task has run for long enough that the failures before it are history.
+fn has_settled(task: &Task, now: Timestamp) -> bool {
+    match task.status.state {
+        TaskState::Running => now.since_us(task.status.timestamp) >= TIED_US,
+        state => state == TaskState::Shutdown,
+    }
+}
+
 fn age(task: &Task) -> Timestamp {
     task.meta.created_at
 }
 
-pub(crate) fn has_failed(task: &Task) -> bool {
+fn has_failed(task: &Task) -> bool {
     shape(task.status.state) == Shape::Failed
 }
 
 /// The store forgets a slot's older tasks, so it cannot tell how many have failed in a row.
 fn failure_before(task: &Task, slot: &[&Task]) -> Option<TaskId> {
     let mut older = slot.iter().skip_while(|own| own.id != task.id).skip(1);
-    // A task that ended well, on whichever node, parts this one from the failures before it.
+    // A task that runs or ended well, on whichever node, parts this one from older failures.
     let is_telling = |own: &Task| own.node_id == task.node_id || !has_failed(own);
-    let last = older.find(|own| own.status.state > TaskState::Running && is_telling(own))?;
+    let last = older.find(|own| own.status.state >= TaskState::Running && is_telling(own))?;
     has_failed(last).then_some(last.id)
 }
 
 /// A task as the store has it. It runs only once its machine says so.
-fn task_unit(swarm: &SwarmView, task: &Task, slot: &[&Task]) -> Unit {
+fn task_unit(swarm: &SwarmView, task: &Task, slot: &[&Task], now: Timestamp) -> Unit {
     let (service, state) = (&task.service_annotations.name, task.status.state);
     let stack = task.service_annotations.labels.get("com.docker.stack.namespace");
     let label = stack.and_then(|stack| service.strip_prefix(stack)?.strip_prefix('_'));
     let attached = if state <= TaskState::Running { &task.networks[..] } else { &[] };
     let addresses = super::lanes::addresses(swarm, attached);
-    let after_failure = failure_before(task, slot);
+    let after_failure = failure_before(task, slot).filter(|_| !has_settled(task, now));
     let look = match shape(state) {
         _ if after_failure.is_some() && state < TaskState::Running && task.node_id.is_some() => {
             Look::Restarting

@@ -48,8 +48,8 @@ struct Election {
 #[derive(Clone, Debug, Default)]
 pub(super) struct Chronicle {
     /// See [`stamp`].
-    stamp: u64,
-    seats: Vec<Seat>,
+    pub(super) stamp: u64,
+    pub(super) seats: Vec<Seat>,
     election: Option<Election>,
 }
 
@@ -64,7 +64,7 @@ fn stamp(lab: &Lab) -> u64 {
     hash.finish() ^ lab.machine_changes()
 }
 
-fn leader(seats: &[Seat]) -> Option<Machine> {
+pub(super) fn leader(seats: &[Seat]) -> Option<Machine> {
     let leaders = seats.iter().filter(|seat| seat.role == RaftRole::Leader && seat.has_majority());
     leaders.max_by_key(|seat| seat.term).map(|seat| seat.machine)
 }
@@ -156,8 +156,17 @@ impl Chronicle {
                     && self.seats.iter().all(|seat| seat.role != RaftRole::Candidate)
             }
         };
-        (!is_over).then(|| wire::Election {
-            caption: caption(latest, lab.view()),
+        let caption = match latest {
+            // The votes of that time would contradict the count of today's managers.
+            Event::Wins { winner, .. }
+                if self.seats.iter().all(|own| own.members < winner.members) =>
+            {
+                say!("story.change.elected", names = name(lab.view(), winner.machine))
+            }
+            event => caption(event, lab.view()),
+        };
+        (!is_over).then_some(wire::Election {
+            caption,
             former_leader,
             is_decided: won_at.is_some(),
         })

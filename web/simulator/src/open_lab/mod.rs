@@ -6,6 +6,7 @@ mod election;
 mod handed;
 mod leads;
 mod meanings;
+pub(crate) mod narrator;
 mod offers;
 mod pace;
 mod past;

@@ -66,10 +66,12 @@ impl OpenLab {
             || has_view_changed && self.have_subjects_changed();
         // A proxy may read new rules without any change of the view.
         let is_new_second = self.desk().now().0 / SECOND_US != old.now.0 / SECOND_US;
-        let survey = match has_view_changed || has_lesson_changed || is_new_second {
-            true => shared(Some(&old.survey), self.survey(self.desk().lab())),
-            false => old.survey.clone(),
-        };
+        let lesson = if has_lesson_changed { self.lesson() } else { old.lesson.clone() };
+        let (mut survey, mut narration) = (old.survey.clone(), old.narration.clone());
+        if has_view_changed || has_lesson_changed || is_new_second {
+            survey = shared(Some(&survey), self.survey(self.desk().lab()));
+            narration = shared(Some(&narration), self.narration(lesson.as_deref()));
+        }
         let why = match &self.screen.why_of {
             None => Rc::new(Vec::new()),
             Some(_) if Rc::ptr_eq(&view, &old.view) && !old.why.is_empty() => old.why.clone(),
@@ -89,7 +91,7 @@ impl OpenLab {
             hang: self.hang(),
             undone: fleeting.undone.clone(),
             is_searching: self.wants_to_search(),
-            lesson: if has_lesson_changed { self.lesson() } else { old.lesson.clone() },
+            lesson,
             marks: if old.marks == *marks { old.marks.clone() } else { marks.clone() },
             meanings: meanings.clone(),
             undo: self.history.undoable().is_some(),
@@ -124,7 +126,8 @@ impl OpenLab {
             traffic,
             customer,
             election: annals.chronicle.shown(self.desk().lab()),
-            refusals: self.refusals(),
+            refusals: self.refusals(&narration),
+            narration,
             view,
             survey,
             preview: false,
@@ -132,6 +135,7 @@ impl OpenLab {
         };
         let same = Rc::ptr_eq(&frame.view, &old.view)
             && Rc::ptr_eq(&frame.survey, &old.survey)
+            && Rc::ptr_eq(&frame.narration, &old.narration)
             && Rc::ptr_eq(&frame.terminals, &old.terminals)
             && Rc::ptr_eq(&frame.marks, &old.marks)
             && Rc::ptr_eq(&frame.meanings, &old.meanings)

@@ -4,6 +4,7 @@
 //! things are forgotten, and the rest stays.
 
 use super::election::Chronicle;
+use super::narrator::Narrator;
 use super::pace::Pace;
 use super::traffic::Traffic;
 use crate::host;
@@ -40,6 +41,7 @@ pub(super) struct Annals {
     pub(super) marks: Rc<Vec<Mark>>,
     pub(super) traffic: Traffic,
     pub(super) chronicle: Chronicle,
+    pub(super) narrator: Narrator,
     /// The number of the coach's message that a note in the terminal stands for.
     pub(super) noted: Option<u64>,
     pub(super) error: Option<Rc<FileError>>,
@@ -106,6 +108,7 @@ impl Witness for Watcher {
         self.follow_traffic_blocks(playthrough.player());
         self.mark_commands(&happened.commands);
         self.watch_managers(desk, happened.is_repeated);
+        self.annals.narrator.look(desk.lab(), &self.annals.chronicle);
         self.note_file_errors(desk, &happened.commands);
         self.see_lines(playthrough, happened);
         self.words.extend(&happened.words);

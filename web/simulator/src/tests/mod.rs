@@ -3,6 +3,7 @@
 mod agreement;
 mod course_page;
 mod leads;
+mod narration;
 mod orders;
 mod survey;
 mod way_back;

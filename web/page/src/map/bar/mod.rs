@@ -5,7 +5,7 @@ pub(super) mod request;
 pub(super) mod strip;
 
 use super::pane::Props;
-use super::{Action, Stroke};
+use super::{Action, Choice, Stroke};
 use crate::picture::{Belief, Picture};
 use crate::shared::Mode;
 use crate::widgets::{icon, send};
@@ -17,7 +17,9 @@ use yew::prelude::*;
 pub(super) fn bar(props: &Props, still: Props) -> Html {
     let caption = caption(props);
     let has_room = caption.is_none();
-    let hint = (has_room && props.traffic.is_none() && props.mode == Mode::Map).then(|| {
+    let caption = caption
+        .or_else(|| Some(html! { <div class="caption narrated">{ narration(props)? }</div> }));
+    let hint = (props.traffic.is_none() && props.mode == Mode::Map).then(|| {
         html! { <p class="caption c-3">{ text!(props.tongue => "page.map-hint") }</p> }
     });
     html! {
@@ -55,7 +57,29 @@ fn caption(props: &Props) -> Option<Html> {
         lines.push(html! { <p data-about={kind}>{ sentence }</p> });
     }
     lines.extend(request.map(|greeting| html! { <p>{ &greeting.story.summary }</p> }));
-    (!lines.is_empty()).then(|| html! { <div class="caption" tabindex="0">{ for lines }</div> })
+    if lines.is_empty() {
+        return None;
+    }
+    lines.extend(narration(props));
+    Some(html! { <div class="caption" tabindex="0">{ for lines }</div> })
+}
+
+/// The latest changes. A click opens «Por quê?» of the last one whose subject still exists.
+fn narration(props: &Props) -> Option<Html> {
+    let (mut sentences, mut choice) = (Vec::new(), None);
+    for narration in props.narration.iter().filter(|narration| narration.is_drawn) {
+        sentences.push(narration.text.as_str());
+        let subject = narration.subject.as_ref();
+        choice = subject.and_then(|subject| Choice::of(subject, &props.picture)).or(choice);
+    }
+    (!sentences.is_empty()).then(|| {
+        html! {
+            <button type="button" class="narration" data-narration="" disabled={choice.is_none()}
+                title={text!(props.tongue => "page.narration")}
+                onclick={send(&props.dispatch, Action::Choose(choice.clone()))}>
+                { sentences.join(" ") }</button>
+        }
+    })
 }
 
 /// What the bar says of Raft and of the managers' beliefs, as plain sentences.

@@ -39,7 +39,7 @@ pub(super) fn of(props: &Props) -> Option<RaftLine> {
 }
 
 /// The view without the machines of other swarms.
-pub(in crate::map) fn main_view(view: &View, picture: &Picture) -> View {
+fn main_view(view: &View, picture: &Picture) -> View {
     let mut view = view.clone();
     let swarm_of = |machine| picture.card(machine).and_then(|card| card.swarm);
     view.machines.retain(|own| swarm_of(own.machine) == picture.main_swarm);
@@ -92,7 +92,7 @@ fn caption(props: &Props, swarm: &SwarmView, up: u32) -> String {
 }
 
 /// How many managers are up and how many are needed; in a split network, the managers of each side.
-pub(in crate::map) fn quorum(tongue: Tongue, view: &View, swarm: &SwarmView) -> String {
+fn quorum(tongue: Tongue, view: &View, swarm: &SwarmView) -> String {
     let [up, all, needed] = [managers_up(view), swarm.members, swarm.quorum].map(|n| n.to_string());
     let groups = manager_groups(view);
     if groups.len() < 2 {

@@ -1,31 +1,22 @@
 //! What the map says to a screen reader: each event once, whichever view is open.
 //!
-//! | module | speaks of |
-//! |---|---|
-//! | `managers` | the majority and the leader |
-//! | `tasks` | failures and their successors |
-//! | `requests` | where a request died, and the losses of steady traffic |
-//!
-//! **Invariant:** it says only what the picture and the stories hold, which keep an exam's secrets.
+//! **Invariant:** it says only what the narration and the stories hold, which keep an exam's
+//! secrets.
 
-mod managers;
 mod requests;
-mod tasks;
 
 use super::State;
 use crate::shared::Shared;
 use api::{SECOND_US, Timestamp};
-use managers::Managers;
 use requests::{Losses, Requests};
-use tasks::Tasks;
-use wire::{Customer, Frame};
+use wire::{Customer, Frame, Narration};
 
 /// What has been said of the open lab.
 #[derive(Clone, Debug, PartialEq)]
 pub(super) struct Speech {
     looked_at: Timestamp,
-    managers: Managers,
-    tasks: Tasks,
+    /// No narration up to this instant is news.
+    told_until: Timestamp,
     requests: Requests,
     losses: Losses,
 }
@@ -35,16 +26,24 @@ impl Speech {
     fn new(shared: &Shared) -> Self {
         Self {
             looked_at: shared.frame.now,
-            managers: Managers::new(shared),
-            tasks: Tasks::new(shared),
+            told_until: shared.frame.now,
             requests: Requests::default(),
             losses: Losses::new(shared.frame.now),
         }
     }
 
+    fn follow_narration(&mut self, frame: &Frame, sentences: &mut Vec<String>) {
+        let settled = frame.now.before_us(Narration::SETTLES_US);
+        for narration in frame.narration.iter() {
+            if self.told_until < narration.since && narration.since <= settled {
+                sentences.push(narration.text.clone());
+            }
+        }
+        self.told_until = settled;
+    }
+
     /// The learner has broken something, and is to hear what follows even if it is nothing new.
-    pub(super) fn listen_anew(&mut self) {
-        self.tasks.listen_anew();
+    pub(super) const fn listen_anew(&mut self) {
         self.losses.listen_anew();
     }
 }
@@ -70,8 +69,7 @@ impl State {
             // One look a second costs little, and gathers what happens together.
             if frame.now.since_us(speech.looked_at) >= SECOND_US {
                 speech.looked_at = frame.now;
-                speech.managers.follow(shared, &mut sentences);
-                speech.tasks.follow(shared, &mut sentences);
+                speech.follow_narration(frame, &mut sentences);
                 speech.losses.follow(shared, &self.customers, &mut sentences);
             }
         } else if is_live {

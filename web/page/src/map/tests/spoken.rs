@@ -6,6 +6,7 @@ use crate::shared::Shared;
 use lesson::story::Story;
 use share::Rc;
 use shell::DeskInput;
+use wire::Narration;
 
 struct Listener {
     cluster: Cluster,
@@ -13,12 +14,19 @@ struct Listener {
     shared: Shared,
     hides_causes: bool,
     playing: Option<u32>,
+    narration: Vec<Narration>,
 }
 
 impl Listener {
     fn of(managers: u32, machines: u32) -> Self {
-        let (state, shared, hides_causes, playing) = Default::default();
-        Self { cluster: Cluster::of(managers, machines), state, shared, hides_causes, playing }
+        let (state, shared, hides_causes, playing, narration) = Default::default();
+        let cluster = Cluster::of(managers, machines);
+        Self { cluster, state, shared, hides_causes, playing, narration }
+    }
+
+    fn narrate(&mut self, text: &str) {
+        let (since, text) = (self.cluster.desk.now(), text.to_owned());
+        self.narration.push(Narration { since, text, subject: None, is_drawn: true });
     }
 
     fn take_frame(&mut self) {
@@ -27,6 +35,7 @@ impl Listener {
         let traces = lab.watched_requests().rev().take(12);
         let stories = traces.map(|trace| Story::of(lab, trace, self.hides_causes, shared.language));
         shared.frame.requests = Rc::new(stories.map(Rc::new).collect());
+        shared.frame.narration = Rc::new(self.narration.clone());
         (shared.frame.playing, shared.picture) = (self.playing, Rc::new(self.cluster.picture()));
         self.state.take_frame(shared, &before);
         self.state.speak(shared, &before, false);
@@ -51,55 +60,19 @@ impl Listener {
 }
 
 #[test]
-fn the_leader_and_the_majority_are_said_once() {
-    let mut listener = Listener::of(3, 3);
-    listener.hears("desligar manager1", 60, &["agora é o líder"]);
-    listener.hears("desligar manager2", 60, &["1 de 3 gerentes no ar, precisa de 2; sem maioria"]);
-    listener.hears("ligar manager2", 60, &["voltaram a ter maioria", "agora é o líder"]);
-}
-
-#[test]
-fn changes_that_go_well_are_silent() {
-    let mut listener = Listener::of(1, 3);
-    for line in [
-        "docker service create --name web --replicas 3 -p 80:80 nginx; curl node2",
-        "docker service update --force web",
-        "docker node update --availability drain node3",
-        "docker node promote node2 node3; docker service scale web=1",
-        "docker service rm web",
-    ] {
-        listener.hears(line, 40, &[]);
-    }
-}
-
-#[test]
-fn a_failure_and_its_successor_are_said_but_not_replayed_or_undone() {
-    const KILL: &str = "docker kill $(docker ps -q)";
+fn a_narration_is_heard_once_but_not_replayed_or_undone() {
     let mut listener = Listener::of(1, 1);
-    listener.cluster.run("docker service create --name web nginx");
-    listener.hears(KILL, 20, &["web.1 (node1) falhou", "substituta está rodando: web.1 (node1)"]);
+    listener.hears("true", 2, &[]);
+    listener.narrate("primeira");
+    listener.hears("true", 20, &["primeira"]);
     listener.playing = Some(50);
-    listener.hears(KILL, 20, &[]);
+    listener.narrate("repetida");
+    listener.hears("true", 20, &[]);
     listener.playing = None;
     let earlier = listener.cluster.clone();
-    listener.hears("docker service rm web", 20, &[]);
+    listener.hears("true", 20, &[]);
     listener.cluster = earlier;
     listener.hears("true", 30, &[]);
-}
-
-#[test]
-fn a_hundred_tasks_make_two_sentences() {
-    let mut listener = Listener::of(1, 2);
-    listener.cluster.run("docker service create -q --name web --replicas 100 nginx");
-    listener.hears("desligar node2", 60, &["perdeu 50 tarefas", "50 tarefas substitutas"]);
-}
-
-#[test]
-fn a_crash_loop_falls_silent_until_it_is_mended() {
-    let mut listener = Listener::of(1, 2);
-    let line = "docker service create -d --name web nginx:nenhuma";
-    listener.hears(line, 300, &["2 tarefas falharam", "falhou", "web continuam falhando"]);
-    listener.hears("docker service update -d --image nginx web", 150, &["substituta"]);
 }
 
 #[test]

@@ -1,0 +1,238 @@
+//! The latest changes of the swarm, as typed facts. Similar ones are gathered into one.
+
+use api::{Availability, Node, NodeRole, SECOND_US, Task, TaskId, Timestamp, UpdateState};
+use lab::Refusal;
+use share::Rc;
+
+/// Changes that are no further apart are gathered, and are told together.
+const GATHERED_US: u64 = 30 * SECOND_US;
+const MAX_KEPT: usize = 12;
+const MAX_TOLD: usize = 3;
+/// A task that has ended so many times in one change is in a crash loop.
+const LOOP_ROUNDS: u32 = 3;
+
+/// What has happened. Where tasks have changed too, it is their cause.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub(crate) enum Event {
+    SwarmCreated,
+    Joined(NodeRole),
+    Left,
+    NodeRemoved,
+    Down,
+    Ready,
+    Availability(Availability),
+    Role(NodeRole),
+    /// A node no longer meets the constraints of a task that it has.
+    Unfit,
+    Managers {
+        members: u32,
+        quorum: u32,
+    },
+    MajorityLost {
+        up: usize,
+        members: usize,
+    },
+    MajorityBack,
+    Elected,
+    Replicas(u64),
+    Global,
+    Job,
+    Update(UpdateState),
+    ServiceRemoved,
+    Failed,
+    Completed,
+    /// A task that was waiting has found a node.
+    Freed,
+    Outage,
+    Restored,
+}
+
+impl Event {
+    pub(super) const fn is_of_nodes(self) -> bool {
+        matches!(
+            self,
+            Self::SwarmCreated
+                | Self::Joined(_)
+                | Self::Left
+                | Self::NodeRemoved
+                | Self::Down
+                | Self::Ready
+                | Self::Availability(_)
+                | Self::Role(_)
+                | Self::Unfit
+                | Self::Elected
+        )
+    }
+
+    /// The map's line about Raft shows these.
+    pub(super) const fn is_of_an_election(self) -> bool {
+        matches!(self, Self::MajorityLost { .. } | Self::MajorityBack | Self::Elected)
+    }
+
+    /// Whether it may happen in the middle of another change without ending that one.
+    const fn is_incidental(self) -> bool {
+        matches!(self, Self::Failed | Self::Completed | Self::Freed | Self::Outage | Self::Restored)
+    }
+}
+
+/// Why the scheduler has preferred a node.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub(crate) enum Reason {
+    OnlySuitable,
+    FewestTasks,
+    FewestOfService,
+    /// So many nodes had equally few tasks.
+    Tie(usize),
+}
+
+#[derive(Clone, Debug)]
+pub(crate) enum Fate {
+    /// The scheduler has not looked at it yet.
+    Undecided,
+    Waiting,
+    Placed(Rc<Node>, Option<Reason>),
+    /// It is an old task, and no other takes its place.
+    Stopped,
+}
+
+#[derive(Clone, Debug)]
+pub(crate) struct Move {
+    pub(crate) task: Rc<Task>,
+    pub(crate) fate: Fate,
+}
+
+#[derive(Clone, Debug)]
+pub(crate) struct Change {
+    pub(crate) event: Event,
+    /// The nodes or the services to which it has happened.
+    pub(crate) names: Vec<String>,
+    pub(crate) moves: Vec<Move>,
+    /// The task that ended last, for [`Event::Failed`] and [`Event::Completed`].
+    pub(crate) ended: Option<Rc<Task>>,
+    /// The different reasons for which nodes refuse its waiting tasks.
+    pub(super) refusals: Vec<Refusal>,
+    /// When it began, or last had news that a screen reader should hear.
+    pub(crate) since: Timestamp,
+    touched: Timestamp,
+    /// How often the task that has ended most often was replaced again.
+    repeats: u32,
+}
+
+impl Change {
+    pub(crate) const fn is_loop(&self) -> bool {
+        self.repeats + 1 >= LOOP_ROUNDS
+    }
+
+    pub(super) fn is_about(&self, name: &str) -> bool {
+        self.names.iter().any(|own| own == name)
+    }
+
+    /// Adds a task. It replaces an earlier one of its slot, so a crash loop takes no more room.
+    pub(super) fn add(&mut self, new: Move) {
+        let may_repeat = matches!(self.event, Event::Failed | Event::Completed);
+        let is_earlier = |own: &Move| may_repeat && shares_slot(&own.task, &new.task);
+        let Some(place) = self.moves.iter().position(is_earlier) else {
+            return self.moves.push(new);
+        };
+        self.moves[place] = new;
+        if place == 0 {
+            self.repeats += 1;
+            if self.repeats + 1 == LOOP_ROUNDS {
+                self.since = self.touched;
+            }
+        }
+    }
+}
+
+/// A global service has one slot on each node.
+pub(super) fn shares_slot(one: &Task, other: &Task) -> bool {
+    (one.slot, one.service_id) == (other.slot, other.service_id)
+        && (one.slot != 0 || one.node_id == other.node_id)
+}
+
+#[derive(Clone, Default)]
+pub(super) struct Journal {
+    pub(super) now: Timestamp,
+    /// The oldest first.
+    changes: Rc<Vec<Change>>,
+}
+
+impl Journal {
+    pub(super) fn changes(&self) -> &[Change] {
+        &self.changes
+    }
+
+    /// The change that has this event of a node or a service. It is a recent one if possible.
+    pub(super) fn add(&mut self, event: Event, name: &str) -> &mut Change {
+        let (now, recent) = (self.now, self.recent(event, name));
+        let changes = Rc::make_mut(&mut self.changes);
+        if recent.is_none() {
+            changes.drain(..(changes.len() + 1).saturating_sub(MAX_KEPT));
+            changes.push(Change {
+                event,
+                names: Vec::new(),
+                moves: Vec::new(),
+                ended: None,
+                refusals: Vec::new(),
+                since: now,
+                touched: now,
+                repeats: 0,
+            });
+        }
+        let place = recent.unwrap_or(changes.len() - 1);
+        let change = &mut changes[place];
+        change.touched = now;
+        if !change.is_about(name) {
+            change.names.push(name.to_owned());
+        }
+        change
+    }
+
+    fn recent(&self, event: Event, name: &str) -> Option<usize> {
+        for (place, change) in self.changes.iter().enumerate().rev() {
+            let is_recent = self.now.since_us(change.touched) <= GATHERED_US;
+            // A screen reader has heard the change already, and would miss another name in it.
+            let is_unheard = self.now.since_us(change.since) < wire::Narration::SETTLES_US;
+            if change.event == event && is_recent && (is_unheard || change.is_about(name)) {
+                return Some(place);
+            }
+            if change.is_about(name) && !change.event.is_incidental() {
+                return None;
+            }
+        }
+        None
+    }
+
+    /// Takes back what was said of a name, since it is no longer so.
+    pub(super) fn retract(&mut self, event: Event, name: &str) {
+        let changes = Rc::make_mut(&mut self.changes);
+        for change in changes.iter_mut().filter(|change| change.event == event) {
+            change.names.retain(|own| own != name);
+        }
+        changes.retain(|change| !change.names.is_empty());
+    }
+
+    /// Whether a service's tasks keep ending now.
+    pub(super) fn has_loop(&self, service: &str) -> bool {
+        let is_loop =
+            |event| self.recent(event, service).is_some_and(|place| self.changes[place].is_loop());
+        is_loop(Event::Failed) || is_loop(Event::Completed)
+    }
+
+    /// The change that has a task, and the task's place among its moves.
+    pub(super) fn find(&mut self, task: TaskId) -> Option<(&mut Change, usize)> {
+        for change in Rc::make_mut(&mut self.changes).iter_mut().rev() {
+            if let Some(place) = change.moves.iter().position(|own| own.task.id == task) {
+                return Some((change, place));
+            }
+        }
+        None
+    }
+}
+
+/// The changes that belong with the newest one.
+pub(super) fn latest(changes: &[Change]) -> impl Iterator<Item = &Change> {
+    let newest = changes.last().map(|change| change.since).unwrap_or_default();
+    let last = &changes[changes.len().saturating_sub(MAX_TOLD)..];
+    last.iter().filter(move |change| change.touched.after_us(GATHERED_US) >= newest)
+}

@@ -1,0 +1,151 @@
+//! Tells each change of the swarm with its cause, for the map's caption and for screen readers.
+//!
+//! | module | job |
+//! |---|---|
+//! | `journal` | the latest changes as typed facts; similar ones become one |
+//! | `store` | finds the changes of nodes and services between two states of the store |
+//! | `tasks` | finds the tasks that were made, placed or stopped, and why |
+//! | `wording` | a change as a sentence |
+//!
+//! It reads the committed store and not the leader's decisions, because a leader that has lost its
+//! majority goes on deciding things that never happen.
+
+pub(crate) mod journal;
+mod store;
+mod tasks;
+mod wording;
+
+use super::OpenLab;
+use super::election::{Chronicle, leader};
+use api::ServiceId;
+use journal::{Change, Event, Journal};
+use lab::{Lab, Machine, Note, SwarmView, TraceEvent};
+use lesson::Player;
+use share::Rc;
+use wire::managers::Seat;
+use wire::{LessonShown, Narration, Picked};
+
+#[derive(Clone, Default)]
+pub(super) struct Narrator {
+    journal: Journal,
+    store: Option<Rc<SwarmView>>,
+    /// The next line of the lab's trace. It is absent until the lab's setup has been passed over.
+    position: Option<u64>,
+    /// The services that have had a running task, and whether they still have one.
+    serving: Vec<(ServiceId, bool)>,
+    /// The stamp of the seats that were seen last.
+    seats_stamp: u64,
+    /// The number of managers when they last had a majority; absent while it is lost.
+    majority_of: Option<usize>,
+    leader: Option<Machine>,
+}
+
+impl Narrator {
+    /// Notes what has changed since the last look. It is called after every event of the lab.
+    pub(super) fn look(&mut self, lab: &Lab, chronicle: &Chronicle) {
+        self.journal.now = lab.now();
+        let position = self.position.replace(lab.trace().position());
+        self.look_at_store(lab);
+        self.look_at_managers(lab, chronicle);
+        match position {
+            Some(position) => self.look_for_departures(lab, position),
+            None => self.journal = Journal::default(),
+        }
+    }
+
+    fn look_at_store(&mut self, lab: &Lab) {
+        let now = &lab.view().swarm;
+        if self.store.as_ref().zip(now.as_ref()).is_some_and(|(old, new)| Rc::ptr_eq(old, new)) {
+            return;
+        }
+        let before = std::mem::replace(&mut self.store, now.clone());
+        let Some(now) = now else { return };
+        let Some(before) = before.filter(|before| store::continues(before, now)) else {
+            self.serving.clear();
+            return self.compare_serving(now, false);
+        };
+        self.compare_nodes(&before, now);
+        if before.store_index != now.store_index {
+            self.compare_services(&before, now);
+            tasks::compare(&mut self.journal, lab, &before, now);
+            self.compare_serving(now, true);
+        }
+    }
+
+    fn look_at_managers(&mut self, lab: &Lab, chronicle: &Chronicle) {
+        let Some(store) = &lab.view().swarm else { return };
+        if std::mem::replace(&mut self.seats_stamp, chronicle.stamp) == chronicle.stamp {
+            return;
+        }
+        let machine = |machine: Machine| lab.view().machines.get(machine.0 as usize);
+        let is_member =
+            |seat: &&Seat| machine(seat.machine).and_then(|own| store.node(own.node_id?)).is_some();
+        let seats: Vec<Seat> = chronicle.seats.iter().filter(is_member).copied().collect();
+        let members = store.members as usize;
+        if !seats.iter().any(Seat::has_majority) {
+            // A manager that joins is a member a moment before it runs.
+            if self.majority_of.take_if(|before| members <= *before).is_some() {
+                let up = seats.iter().map(|seat| seat.reached).max().unwrap_or(0);
+                self.journal.add(Event::MajorityLost { up, members }, "");
+            }
+            return;
+        }
+        let had_leader = self.leader.is_some();
+        if self.majority_of.replace(members).is_none() && had_leader {
+            self.journal.add(Event::MajorityBack, "");
+        }
+        let Some(elected) = leader(&seats).and_then(machine) else { return };
+        if self.leader.replace(elected.machine) != Some(elected.machine) && had_leader {
+            self.journal.add(Event::Elected, &elected.name);
+        }
+    }
+
+    /// The store does not learn that a node has left, so this is read from the machine's own note.
+    fn look_for_departures(&mut self, lab: &Lab, position: u64) {
+        if position == lab.trace().position() {
+            return;
+        }
+        for (_, line) in lab.trace().since(position) {
+            if !matches!(line.what, TraceEvent::Node(Note::Left)) {
+                continue;
+            }
+            let machine = line.machine.and_then(|own| lab.view().machines.get(own.0 as usize));
+            if let Some(machine) = machine {
+                self.journal.add(Event::Left, &machine.name);
+            }
+        }
+    }
+}
+
+impl OpenLab {
+    pub(crate) fn changes(&self) -> &[Change] {
+        self.annals().narrator.journal.changes()
+    }
+
+    /// The latest changes in words, the oldest first.
+    pub(super) fn narration(&self, lesson: Option<&LessonShown>) -> Vec<Narration> {
+        let asks = lesson.and_then(LessonShown::step).map_or(&[][..], |step| &step.asks);
+        let has_open_guess = asks.iter().any(|(ask, given)| ask.guess && given.is_none());
+        let hides_causes = has_open_guess || self.player().is_some_and(Player::hides_causes);
+        let mut narration = Vec::new();
+        for change in journal::latest(self.changes()) {
+            let Some(text) = wording::sentence(change, hides_causes) else { continue };
+            narration.push(Narration {
+                since: change.since,
+                text,
+                subject: subject(change),
+                is_drawn: !hides_causes && !change.event.is_of_an_election(),
+            });
+        }
+        narration
+    }
+}
+
+/// The thing whose decisions explain a change further.
+fn subject(change: &Change) -> Option<Picked> {
+    if let Some(moved) = change.moves.first() {
+        return Some(Picked::Service(moved.task.service_annotations.name.clone()));
+    }
+    let name = change.names.last()?.clone();
+    Some(if change.event.is_of_nodes() { Picked::Machine(name) } else { Picked::Service(name) })
+}

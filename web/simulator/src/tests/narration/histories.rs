@@ -1,0 +1,190 @@
+//! In seeded histories, the narrator's facts agree with `docker service ps` and `docker node ls`.
+
+use super::{IDLE_STEP, Page, lab};
+use crate::open_lab::narrator::journal::{Change, Event, Fate, Reason};
+use api::{Availability, NodeRole};
+
+const WORKERS: [&str; 3] = ["node2", "node3", "node4"];
+const ACTS: usize = 14;
+/// Longer than a node takes to be found Down, and than changes are gathered.
+const SETTLE_S: u64 = 70;
+
+/// A row of `docker service ps`.
+#[derive(Debug)]
+struct TaskRow {
+    id: String,
+    name: String,
+    node: String,
+    is_wanted: bool,
+    state: String,
+}
+
+/// A row of `docker node ls`.
+#[derive(Debug)]
+struct NodeRow {
+    name: String,
+    status: String,
+    availability: String,
+    is_manager: bool,
+}
+
+#[derive(Debug, Default)]
+struct Listing {
+    tasks: Vec<TaskRow>,
+    nodes: Vec<NodeRow>,
+}
+
+impl Listing {
+    fn of(page: &mut Page) -> Self {
+        page.enter(
+            "node1",
+            "clear; docker node ls --format \
+             'N|{{.Hostname}}|{{.Status}}|{{.Availability}}|{{.ManagerStatus}}'; \
+             docker service ps --format \
+             'T|{{.ID}}|{{.Name}}|{{.Node}}|{{.DesiredState}}|{{.CurrentState}}' web api agente",
+        );
+        page.wait(1);
+        let mut listing = Self::default();
+        for line in page.worker.lab.desk().screen("node1").lines() {
+            match Vec::from_iter(line.split('|').map(|cell| cell.trim().to_owned())).as_slice() {
+                [kind, name, status, availability, manager] if kind == "N" => {
+                    listing.nodes.push(NodeRow {
+                        name: name.clone(),
+                        status: status.clone(),
+                        availability: availability.clone(),
+                        is_manager: !manager.is_empty(),
+                    });
+                }
+                [kind, id, name, node, desired, state] if kind == "T" => {
+                    listing.tasks.push(TaskRow {
+                        id: id.clone(),
+                        name: name.clone(),
+                        node: node.clone(),
+                        is_wanted: desired == "Running" || desired == "Ready",
+                        state: state.split(' ').next().unwrap().to_owned(),
+                    });
+                }
+                _ => {}
+            }
+        }
+        listing
+    }
+
+    fn task(&self, id: api::TaskId) -> Option<&TaskRow> {
+        self.tasks.iter().find(|row| row.id == id.short())
+    }
+
+    fn node(&self, name: &str) -> &NodeRow {
+        self.nodes.iter().find(|row| row.name == name).unwrap()
+    }
+
+    fn wanted_of(&self, service: &str) -> impl Iterator<Item = &TaskRow> {
+        self.tasks.iter().filter(move |row| row.is_wanted && row.name.starts_with(service))
+    }
+}
+
+fn draw_line(seed: u64, act: usize) -> String {
+    let mut drawn = share::fnv(format!("{seed} {act} line").as_bytes()) >> 24;
+    let mut below = |bound: u64| {
+        let value = drawn % bound;
+        drawn /= bound;
+        usize::try_from(value).unwrap()
+    };
+    let (node, service) = (WORKERS[below(3)], ["web", "api"][below(2)]);
+    match below(12) {
+        0 | 1 => format!("docker service scale -d {service}={}", below(6)),
+        2 => format!("docker node update --availability drain {node}"),
+        3 => format!("docker node update --availability pause {node}"),
+        4 | 5 => format!("ligar {node}; docker node update --availability active {node}"),
+        6 => format!("desligar {node}"),
+        7 => "docker kill $(docker ps -q | head -n 1)".to_owned(),
+        8 => format!("docker service update -d --force {service}"),
+        9 => format!("docker service update -d --constraint-add node.labels.a==1 {service}"),
+        10 => format!("docker node update --label-add a=1 {node}"),
+        _ => format!("docker node update --label-rm a {node}"),
+    }
+}
+
+fn check_event(change: &Change, name: &str, before: &Listing, now: &Listing) -> bool {
+    match change.event {
+        Event::Down => now.node(name).status == "Down" && before.node(name).status == "Ready",
+        Event::Ready => now.node(name).status == "Ready" && before.node(name).status == "Down",
+        Event::Availability(Availability::Drain) => now.node(name).availability == "Drain",
+        Event::Availability(Availability::Pause) => now.node(name).availability == "Pause",
+        Event::Availability(Availability::Active) => now.node(name).availability == "Active",
+        Event::Role(role) => now.node(name).is_manager == (role == NodeRole::Manager),
+        Event::Replicas(replicas) => now.wanted_of(name).count() as u64 == replicas,
+        Event::Failed => {
+            let ended = change.ended.as_ref().and_then(|task| now.task(task.id));
+            ended.is_some_and(|row| row.state == "Failed")
+        }
+        Event::Outage => now.wanted_of(name).all(|row| row.state != "Running"),
+        Event::Restored => now.wanted_of(name).any(|row| row.state == "Running"),
+        Event::Unfit => before.tasks.iter().any(|row| {
+            row.is_wanted
+                && row.node == name
+                && now.tasks.iter().all(|own| own.id != row.id || !own.is_wanted)
+        }),
+        Event::Freed => before.wanted_of(name).any(|row| row.state == "Pending"),
+        Event::Global | Event::Update(_) => now.wanted_of(name).all(|row| row.state != "Failed"),
+        other => panic!("no command here leads to {other:?}"),
+    }
+}
+
+fn check_moves(change: &Change, now: &Listing) {
+    for moved in &change.moves {
+        let row = now.task(moved.task.id);
+        let agrees = match &moved.fate {
+            Fate::Placed(node, reason) => {
+                let name = &node.description.as_ref().unwrap().hostname;
+                let is_tie = matches!(reason, Some(Reason::Tie(tied)) if *tied > now.nodes.len());
+                row.is_some_and(|row| row.node == *name) && !is_tie
+            }
+            Fate::Waiting => row.is_some_and(|row| row.state == "Pending"),
+            Fate::Stopped => row.is_none_or(|row| !row.is_wanted),
+            Fate::Undecided => false,
+        };
+        assert!(agrees, "{:?}: {moved:?} is listed as {row:?}", change.event);
+    }
+}
+
+fn play(seed: u64) -> usize {
+    let mut page = lab("cluster: 1 manager, 3 workers", IDLE_STEP, seed);
+    let mut line = "docker service create -d --name web --replicas 3 nginx; \
+        docker service create -d --name api nginx; \
+        docker service create -d --name agente --mode global nginx"
+        .to_owned();
+    let (mut before, mut checked) = (Listing::of(&mut page), 0);
+    for act in 0..ACTS {
+        let start = page.worker.lab.desk().now();
+        page.enter("node1", &line);
+        page.wait(SETTLE_S);
+        let now = Listing::of(&mut page);
+        let changes = page.worker.lab.changes().iter().filter(|change| change.since >= start);
+        let changes = Vec::from_iter(changes);
+        for change in &changes {
+            for name in &change.names {
+                let agrees = check_event(change, name, &before, &now);
+                assert!(agrees, "seed {seed}, {line}: {:?} of {name}\n{now:#?}", change.event);
+            }
+            check_moves(change, &now);
+            checked += change.moves.len();
+        }
+        for row in now.tasks.iter().filter(|row| row.is_wanted) {
+            let has_stayed =
+                before.tasks.iter().any(|old| (&old.id, &old.node) == (&row.id, &row.node));
+            let mut moves = changes.iter().flat_map(|change| &change.moves);
+            let is_told = moves.any(|moved| moved.task.id.short() == row.id);
+            assert!(has_stayed || is_told, "seed {seed}, {line}: nothing tells of {row:?}");
+        }
+        (before, line) = (now, draw_line(seed, act));
+    }
+    checked
+}
+
+#[test]
+fn every_sentence_agrees_with_docker_and_every_moved_task_has_one() {
+    let seeds = sweep::sample(3, 0..60);
+    let checked: usize = seeds.into_iter().map(play).sum();
+    assert!(checked > 30, "only {checked} tasks moved");
+}
