@@ -33,7 +33,7 @@ impl Page {
         panic!("the command does not end");
     }
 
-    fn run_on(&mut self, machine: &str, line: &str) -> FinishedLine {
+    pub(super) fn run_on(&mut self, machine: &str, line: &str) -> FinishedLine {
         let news = self.enter(machine, line);
         self.await_end(news)
     }

@@ -2,6 +2,7 @@
 
 mod agreement;
 mod course_page;
+mod hour;
 mod leads;
 mod narration;
 mod orders;
