@@ -3,11 +3,10 @@
 //! A file is a raw stream, as `xz --format=raw` writes it. A packed program's name ends in `.wasm`
 //! all the same, because some hosts refuse an ending that they do not know.
 
+use std::fmt::Write as _;
 use std::io::{Read, Write};
 
 use anyhow::{Result, ensure};
-use base64::Engine;
-use base64::engine::general_purpose::STANDARD;
 use lzma_rust2::{Lzma2Options, Lzma2Reader, Lzma2Writer};
 use xtask::page::Program;
 
@@ -43,10 +42,14 @@ pub(crate) struct Starter {
 impl Starter {
     pub(crate) fn of(Program { script, wasm, .. }: &Program) -> Result<Self> {
         ensure!(script.contains("let wasm_bindgen"), "wasm-bindgen's script has another form");
-        let module = STANDARD.encode(wasm);
+        // Base64 is shorter, but hides the repetitions from the host's gzip.
+        let mut module = String::new();
+        for byte in wasm {
+            write!(module, "{byte:02x}")?;
+        }
         let text = format!(
             "const startUnpacker = async () => {{\n{script}\n\
-             const bytes = Uint8Array.from(atob(\"{module}\"), (letter) => letter.charCodeAt(0));\n\
+             const bytes = Uint8Array.from(\"{module}\".match(/../g), (hex) => parseInt(hex, 16));\n\
              await wasm_bindgen({{ module_or_path: bytes }});\n\
              return wasm_bindgen.Unpacker;\n}};"
         );

@@ -55,11 +55,16 @@ fn finish(out: &Path, names: &[&String], worker: &str) -> Result<()> {
 
 /// Writes the worker of the page in `out`, with packs that only the host compresses.
 pub fn write(out: &Path) -> Result<()> {
-    write_compressed(out, |plain| Ok(plain.to_vec()))
+    write_compressed(out, |plain| Ok(plain.to_vec()), str::to_owned)
 }
 
-/// Like [`write()`], with packs in a form that the page's `web/transfer.js` can unpack.
-pub fn write_compressed(out: &Path, compress: fn(&[u8]) -> Result<Vec<u8>>) -> Result<()> {
+/// Like [`write()`], with packs in a form that the page's `web/transfer.js` can unpack, and
+/// with a shortened script.
+pub fn write_compressed(
+    out: &Path,
+    compress: fn(&[u8]) -> Result<Vec<u8>>,
+    shorten: fn(&str) -> String,
+) -> Result<()> {
     if out.join(PACKS).exists() {
         fs::remove_dir_all(out.join(PACKS))?;
     }
@@ -75,7 +80,7 @@ pub fn write_compressed(out: &Path, compress: fn(&[u8]) -> Result<Vec<u8>>) -> R
     }
     let worker = worker(&fs::read_to_string(out.join("index.html"))?, &files, &groups)?;
     let packs = groups.iter().filter_map(|group| group.pack.as_ref());
-    finish(out, &Vec::from_iter(files.keys().chain(packs)), &worker)
+    finish(out, &Vec::from_iter(files.keys().chain(packs)), &shorten(&worker))
 }
 
 /// A group's texts as one JSON object. A browser fetches its other files one by one.
