@@ -153,8 +153,7 @@ fn an_exam_in_two_shifts_asks_who_is_there() -> Result<()> {
 fn back_does_not_restore_the_lab_of_a_student_who_has_left() -> Result<()> {
     let school = teacher_in("?cluster=1 machine")?;
     run(&school, "echo segredo-$((40 + 2))", "segredo-42")?;
-    let first =
-        school.script("window.isFirst = true; return navigation.currentEntry.key", &json!([]))?;
+    let first = school.script("window.isFirst = true; return history.length", &json!([]))?;
     open(&school, "?cluster=2 machines")?;
     school.press("[data-menu=share]")?;
     school.press(".pop [data-leave]")?;
@@ -162,7 +161,8 @@ fn back_does_not_restore_the_lab_of_a_student_who_has_left() -> Result<()> {
     school.press("[data-reply=leave]")?;
     school.wait_until("!window.isSecond && document.querySelector('.home')")?;
     // The driver would repeat a script during which the page changes.
-    let back = "window.isThird = true; setTimeout(() => navigation.traverseTo(arguments[0]), 300)";
+    let back = "window.isThird = true;
+        setTimeout(() => history.go(arguments[0] - history.length), 300)";
     school.script(back, &json!([first]))?;
     school.wait_until(
         "!window.isThird && !window.isFirst && document.querySelector('[data-ready]')",
