@@ -28,6 +28,7 @@ mod languages;
 mod links;
 mod looked_at;
 mod measured;
+mod narration;
 mod never_waits;
 mod not_now;
 mod nothing_is_lost;

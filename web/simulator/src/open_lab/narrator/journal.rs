@@ -38,6 +38,8 @@ pub(crate) enum Event {
     Global,
     Job,
     Update(UpdateState),
+    /// A service has lost constraints, and nothing else of its tasks has changed.
+    Unconstrained,
     ServiceRemoved,
     Failed,
     Completed,

@@ -2,7 +2,7 @@
 
 use super::Narrator;
 use super::journal::Event;
-use api::{Node, NodeState, Service, Task, TaskState};
+use api::{Node, NodeState, Service, Task, TaskSpec, TaskState};
 use lab::SwarmView;
 
 /// Whether a store is a later state of another. The view may turn to another swarm, or to a backup.
@@ -23,6 +23,16 @@ pub(super) fn update_state(service: &Service) -> Option<api::UpdateState> {
 /// A task that is being stopped takes no more requests, though `docker service ls` counts it.
 fn serves(task: &Task) -> bool {
     (task.status.state, task.desired_state) == (TaskState::Running, TaskState::Running)
+}
+
+fn has_only_lost_constraints(old: &TaskSpec, new: &TaskSpec) -> bool {
+    let kept = &new.placement.constraints;
+    if kept.len() >= old.placement.constraints.len() {
+        return false;
+    }
+    let mut without = old.clone();
+    without.placement.constraints.retain(|constraint| kept.contains(constraint));
+    without == *new
 }
 
 fn node_events(old: &Node, node: &Node) -> [Option<Event>; 3] {
@@ -71,6 +81,9 @@ impl Narrator {
                 self.journal.add(Event::ServiceRemoved, name);
                 continue;
             };
+            if has_only_lost_constraints(&old.service.spec.task, &new.service.spec.task) {
+                self.journal.add(Event::Unconstrained, name);
+            }
             let state = update_state(&new.service);
             if let Some(state) = state.filter(|_| state != update_state(&old.service)) {
                 self.journal.add(Event::Update(state), name);

@@ -220,7 +220,7 @@ fn reason(lab: &Lab, store: &SwarmView, task: &Task, chosen: NodeId) -> Option<R
     if *least < own {
         return None;
     }
-    let has_fewest = others.iter().all(|other| own.all <= other.all);
+    let has_fewest = others.iter().all(|other| own.all < other.all || own == *other);
     match others.iter().filter(|other| **other == own).count() {
         0 if others.iter().all(|other| own.all < other.all) => Some(Reason::FewestTasks),
         0 => (own.of_service < least.of_service).then_some(Reason::FewestOfService),

@@ -107,6 +107,7 @@ fn event(change: &Change) -> String {
         Event::Update(UpdateState::Paused | UpdateState::RollbackPaused) => {
             text!("story.change.update-paused")
         }
+        Event::Unconstrained => text!("story.change.unconstrained"),
         Event::ServiceRemoved => text!("story.change.service-removed"),
         Event::Freed => text!("story.change.freed"),
         Event::Outage => text!("story.change.outage"),

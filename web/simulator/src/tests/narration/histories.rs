@@ -1,7 +1,7 @@
 //! In seeded histories, the narrator's facts agree with `docker service ps` and `docker node ls`.
 
 use super::{IDLE_STEP, Page, lab};
-use crate::open_lab::narrator::journal::{Change, Event, Fate, Reason};
+use crate::open_lab::narrator::journal::{Change, Event, Fate, Move, Reason};
 use api::{Availability, NodeRole};
 
 const WORKERS: [&str; 3] = ["node2", "node3", "node4"];
@@ -135,10 +135,9 @@ fn check_moves(change: &Change, now: &Listing) {
     for moved in &change.moves {
         let row = now.task(moved.task.id);
         let agrees = match &moved.fate {
-            Fate::Placed(node, reason) => {
+            Fate::Placed(node, _) => {
                 let name = &node.description.as_ref().unwrap().hostname;
-                let is_tie = matches!(reason, Some(Reason::Tie(tied)) if *tied > now.nodes.len());
-                row.is_some_and(|row| row.node == *name) && !is_tie
+                row.is_some_and(|row| row.node == *name)
             }
             Fate::Waiting => row.is_some_and(|row| row.state == "Pending"),
             Fate::Stopped => row.is_none_or(|row| !row.is_wanted),
@@ -146,6 +145,32 @@ fn check_moves(change: &Change, now: &Listing) {
         };
         assert!(agrees, "{:?}: {moved:?} is listed as {row:?}", change.event);
     }
+}
+
+/// Counts the tasks on the nodes that could have taken the only task that has moved.
+fn check_reason(moved: &Move, now: &Listing) {
+    let Fate::Placed(_, Some(reason)) = moved.fate else { return };
+    if !moved.task.spec.placement.constraints.is_empty() {
+        return;
+    }
+    let placed = now.task(moved.task.id).unwrap();
+    let count = |node: &str, service: &str| {
+        now.wanted_of(service).filter(|row| row.node == node && row.id != placed.id).count()
+    };
+    let others = Vec::from_iter(now.nodes.iter().filter(|node| {
+        node.status == "Ready" && node.availability == "Active" && node.name != placed.node
+    }));
+    let has_more =
+        |node: &&NodeRow, service| count(&node.name, service) > count(&placed.node, service);
+    let agrees = match reason {
+        Reason::OnlySuitable => others.is_empty(),
+        Reason::FewestTasks => others.iter().all(|node| has_more(node, "")),
+        Reason::FewestOfService => {
+            others.iter().all(|node| has_more(node, &moved.task.service_annotations.name))
+        }
+        Reason::Tie(tied) => others.iter().filter(|node| !has_more(node, "")).count() + 1 == tied,
+    };
+    assert!(agrees, "{reason:?} for {placed:?} in {now:#?}");
 }
 
 fn play(seed: u64) -> usize {
@@ -170,11 +195,14 @@ fn play(seed: u64) -> usize {
             check_moves(change, &now);
             checked += change.moves.len();
         }
+        let moves = Vec::from_iter(changes.iter().flat_map(|change| &change.moves));
+        if let [only] = moves[..] {
+            check_reason(only, &now);
+        }
         for row in now.tasks.iter().filter(|row| row.is_wanted) {
             let has_stayed =
                 before.tasks.iter().any(|old| (&old.id, &old.node) == (&row.id, &row.node));
-            let mut moves = changes.iter().flat_map(|change| &change.moves);
-            let is_told = moves.any(|moved| moved.task.id.short() == row.id);
+            let is_told = moves.iter().any(|moved| moved.task.id.short() == row.id);
             assert!(has_stayed || is_told, "seed {seed}, {line}: nothing tells of {row:?}");
         }
         (before, line) = (now, draw_line(seed, act));

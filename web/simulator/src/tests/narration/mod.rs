@@ -31,9 +31,11 @@ impl Page {
             self.wait(1);
             let news = self.frame.narration.iter().filter(|own| own.since >= start);
             for together in Vec::from_iter(news).chunk_by(|one, other| one.since == other.since) {
-                let texts = together.iter().map(|own| own.text.clone()).collect();
+                let texts = Vec::from_iter(together.iter().map(|own| own.text.clone()));
                 match told.iter_mut().find(|(since, _)| *since == together[0].since) {
-                    Some((_, earlier)) => *earlier = texts,
+                    Some((_, earlier)) => {
+                        drop(earlier.splice(..texts.len().min(earlier.len()), texts))
+                    }
                     None => told.push((together[0].since, texts)),
                 }
             }
@@ -85,6 +87,8 @@ fn an_impossible_constraint_is_named_and_marks_the_nodes_that_it_excludes() {
     let refusals = page.frame.refusals.as_ref().unwrap();
     assert_eq!(refusals.reasons.len(), 2);
     assert!(refusals.reasons.iter().all(|(own, _)| own.0 != 2), "{refusals:?}");
+    let line = "docker service update -d --constraint-rm node.labels.disco==ssd web";
+    page.tells(line, 20, &["foi retirada. As tarefas que já rodam ficam onde estão"]);
 }
 
 #[test]
