@@ -33,9 +33,13 @@ pub(crate) fn Browser(props: &Props) -> Html {
     }
     let machine = props.machine.clone();
     let onsubmit = on_submit(&props.dispatch, move |typed| {
-        let port = typed.trim().trim_start_matches(':').parse::<u16>();
-        Intent::Browse(Browse::Open(port.map_or(typed, |port| format!("{machine}:{port}"))))
+        let rest = typed.trim().trim_start_matches(':');
+        let address = port_of(rest).map(|_| [&machine, ":", rest].concat());
+        Intent::Browse(Browse::Open(address.unwrap_or(typed)))
     });
+    // "Open port" offers the last page's port on the machine that is chosen now.
+    let port = page.address.split(':').skip(1).find_map(port_of);
+    let offer = port.map(|port| [&props.machine, ":", port].concat());
     let button = |name: &'static str, label: &'static str, browse: Browse, can: bool| {
         html! {
             <button type="button" class="btn q s i" aria-label={label} title={label}
@@ -84,7 +88,8 @@ pub(crate) fn Browser(props: &Props) -> Html {
                 <label class="field grow"><span class="vh">
                     { text!(tongue => "page.address") }</span>
                     <input id="address" ref={field} required=true inputmode="url" autocomplete="off"
-                        autocapitalize="off" spellcheck="false" placeholder={example} /></label>
+                        autocapitalize="off" spellcheck="false" placeholder={example}
+                        data-offer={offer} /></label>
                 <span class="tn small" role="status" data-page-status="">
                     { if page.loading { "…".to_owned() } else { status } }</span>
                 <button type="submit" class="btn s">{ text!(tongue => "page.browser.go") }</button>
@@ -98,6 +103,11 @@ pub(crate) fn Browser(props: &Props) -> Html {
             }
         </section>
     }
+}
+
+/// The port with which a text begins, alone or before a path.
+fn port_of(text: &str) -> Option<&str> {
+    text.split('/').next().filter(|port| port.parse::<u16>().is_ok())
 }
 
 fn why(tongue: Tongue, failure: Failure, machine: &str) -> String {

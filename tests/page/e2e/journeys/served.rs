@@ -120,3 +120,26 @@ fn nothing_of_a_served_page_runs_and_no_request_leaves_the_tab() -> Result<()> {
     ensure!(heard == Err(ErrorKind::WouldBlock), "a request left the tab: {heard:?}");
     Ok(())
 }
+
+#[test]
+fn open_port_asks_the_machine_that_is_chosen_now() -> Result<()> {
+    let journey = Journey::start()?;
+    journey.viewport(1366, 768)?;
+    crate::open(&journey, "?licao=visita-guiada")?;
+    let create = "docker service create -q -p 8081:80 nginx; sleep 5; echo fim";
+    crate::run(&journey, create, "fim")?;
+    for (machine, typed) in
+        [("node2", "8081"), ("node5", "8081"), ("node3", ""), ("node4", "8081/")]
+    {
+        journey.click(&format!(".term [data-machine={machine}]"))?;
+        journey.click("[data-open-browser]")?;
+        journey.see("#address:focus")?;
+        journey.keys(&format!("{typed}{ENTER}"))?;
+        journey.see(":root:not([data-unanswered]) .browser[aria-busy=false]")?;
+        journey.wait_until(&format!(
+            "/^(http:..)?{machine}:8081.?$/.test(document.querySelector('#address').value)"
+        ))?;
+        journey.wait_for_text("[data-page-status]", "200")?;
+    }
+    Ok(())
+}

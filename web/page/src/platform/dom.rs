@@ -5,7 +5,7 @@ use js_sys::Array;
 use wasm_bindgen::prelude::*;
 use web_sys::{
     Blob, BlobPropertyBag, ClipboardEvent, Element, HtmlAnchorElement, HtmlDocument, HtmlElement,
-    HtmlTextAreaElement, KeyboardEvent, ResizeObserver, Url,
+    HtmlInputElement, HtmlTextAreaElement, KeyboardEvent, ResizeObserver, Url,
 };
 
 /// Watches an element's size while it lives.
@@ -217,7 +217,7 @@ pub(crate) fn reveal(part: Part) {
     let (css, share) = match part {
         Part::Title => return pane.iter().for_each(|pane| pane.set_scroll_top(0)),
         Part::Screen => return focus(find(".screen h2, .class h2")),
-        Part::Address => return focus(find("#address")),
+        Part::Address => return offer_address(),
         Part::Asked => return focus(find(".banner:last-child .say-what > [tabindex]")),
         Part::Menu => return focus(find(".hang > [aria-expanded=true]")),
         Part::View => return focus(find(".mapbar [aria-pressed=true]")),
@@ -273,6 +273,15 @@ pub(crate) fn show_answer(click: &web_sys::Event) {
         let top = |element: &Element| element.get_bounding_client_rect().top();
         log.scroll_by_with_x_and_y(0.0, top(&block) - top(&log));
     }
+}
+
+/// Fills the small browser's address line with its `data-offer`, which typing then replaces.
+fn offer_address() {
+    let Some(field) = find("#address") else { return };
+    let input: &HtmlInputElement = field.unchecked_ref();
+    input.set_value(&field.get_attribute("data-offer").unwrap_or_default());
+    input.select();
+    focus(Some(field));
 }
 
 pub(super) fn focus(field: Option<Element>) {
