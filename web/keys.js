@@ -126,3 +126,19 @@ addEventListener("click", (event) => {
   const fold = event.target.closest?.("[data-fold]");
   if (fold) setTimeout(() => fold.scrollIntoView({ block: "nearest" }));
 });
+
+// A folded table leaves out columns and blanks, so its whole rows are copied as they were printed.
+document.addEventListener("copy", (event) => {
+  const selection = getSelection();
+  const rows = [...document.querySelectorAll("[data-printed]")];
+  let rest = String(selection), text = "";
+  for (const row of rows.filter((row) => selection.containsNode(row, true))) {
+    const drawn = row.innerText.trimEnd(), at = rest.indexOf(drawn);
+    if (at < 0 || !drawn.includes("\t")) continue;
+    text += rest.slice(0, at) + row.dataset.printed;
+    rest = rest.slice(at + drawn.length).replace(/^\t+/, "");
+  }
+  if (!text) return;
+  event.clipboardData.setData("text/plain", text + rest);
+  event.preventDefault();
+});

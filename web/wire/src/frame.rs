@@ -202,7 +202,7 @@ pub struct Log {
     pub notes: Vec<api::Note>,
 }
 
-/// The meaning of the error under a command.
+/// What the lab adds to a command's output: the meaning of its error, and marks on its rows.
 #[derive(Clone, Debug, PartialEq, Serialize, Deserialize)]
 pub struct Meaning {
     pub terminal: String,
@@ -213,6 +213,8 @@ pub struct Meaning {
     pub text: Option<String>,
     /// The file of the error's page.
     pub page: Option<String>,
+    /// The rows that have met a check, without the blanks at their ends.
+    pub met: Vec<String>,
 }
 
 /// The thing that waits for the simulator.

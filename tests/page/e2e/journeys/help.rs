@@ -90,7 +90,7 @@ fn each_mistake_in_the_guided_tour_gets_a_sign() -> Result<()> {
     journey.wait_for_text(".folded td", "(137)")?;
     in_view(&journey, ".folded tr:last-child td:last-child")?;
     journey.chord(&[F4])?;
-    journey.see(".block:not(:has(~ .block)) [data-fold][aria-pressed=false]")?;
+    journey.see(".block:not(:has(~ .block)) [data-fold][aria-pressed=true]")?;
     go_on(&journey)?;
     journey.see("[aria-current=step][data-step=libere-a-tomada]")
 }

@@ -1,6 +1,6 @@
 //! The terminal follows its output, leaves a reader alone, and keeps its tables on a phone.
 
-use crate::{in_view, more, open, run};
+use crate::{in_view, more, open, run, teach};
 use anyhow::{Result, ensure};
 use e2e::Journey;
 use e2e::key::{CONTROL, ENTER};
@@ -71,11 +71,13 @@ fn a_phone_shows_the_leader_in_a_table() -> Result<()> {
     journey.wait_for_text(".row.whole", "ENGINE VERSION")
 }
 
-/// The number of rows that are whole in sight.
+/// The number of rows that are whole in sight. A table's heading may cover one.
 const ROWS: &str = "const log = document.querySelector('.log'); \
     const { top } = log.getBoundingClientRect(); \
-    return [...log.querySelectorAll('.row')].map((row) => row.getBoundingClientRect()) \
-        .filter((row) => row.top >= top && row.bottom <= top + log.clientHeight + 1).length";
+    return [...log.querySelectorAll('.row')].filter((row) => { \
+        const box = row.getBoundingClientRect(); \
+        return box.top >= top && box.bottom <= top + log.clientHeight + 1 && \
+            row.contains(document.elementFromPoint(box.left + 40, box.top + 1)) }).length";
 
 #[test]
 fn a_laptop_shows_eleven_rows_and_the_buttons_take_none() -> Result<()> {
@@ -85,6 +87,7 @@ fn a_laptop_shows_eleven_rows_and_the_buttons_take_none() -> Result<()> {
     run(&journey, "docker service create -q --name web --replicas 14 nginx; echo fim", "fim")?;
     journey.see("[data-busy=false]")?;
     run(&journey, "docker service ps --no-trunc web", "web.14")?;
+    journey.press("[data-to-end]:not([hidden])")?;
     for timeline in [false, true] {
         journey.see(&format!("[data-time={timeline}]"))?;
         in_view(&journey, "[data-fold]")?;
@@ -131,11 +134,85 @@ fn a_table_with_an_error_breaks_no_word() -> Result<()> {
         for option in ["", "--no-trunc"] {
             run(&journey, &format!("docker service ps {option} loja-de-doces"), "non-zero")?;
         }
-        in_view(&journey, ".block:not(:has(~ .block)) .folded tr:last-child td:last-child")?;
+        in_view(&journey, ".block:not(:has(~ .block)) .folded tr:nth-child(3) td:last-child")?;
         journey.screenshot(&format!("table-{width}"), width, height)?;
         let broken = journey.script(BROKEN, &json!([]))?;
         ensure!(broken == json!([]), "at {width}: {broken}");
         ensure!(journey.script(COPIES_ROWS, &json!([]))? == true, "a copy at {width} breaks rows");
     }
+    Ok(())
+}
+
+const FIRST_ROW: &str = ".block:not(:has(~ .block)) .head + * > :first-child";
+
+#[test]
+fn a_tall_table_shows_its_first_rows_until_the_reader_leaves_them() -> Result<()> {
+    let journey = Journey::start()?;
+    journey.viewport(1366, 768)?;
+    open(&journey, "?cluster=1 manager")?;
+    run(&journey, "docker service create -q --name web --replicas 30 nginx; echo fim", "fim")?;
+    journey.see("[data-busy=false]")?;
+    run(&journey, "docker service ps web", "web.30")?;
+    for (width, height) in [(1366, 768), (1366, 650), (360, 640)] {
+        journey.viewport(width, height)?;
+        journey.activate("[data-open-tab=terminal]")?;
+        in_view(&journey, FIRST_ROW)?;
+    }
+    in_view(&journey, "[data-fold]")?;
+    journey.click("[data-to-end]")?;
+    journey.see("[data-to-end][hidden]")?;
+    journey.viewport(360, 600)?;
+    in_view(&journey, ".folded tr:last-child > :first-child")?;
+    run(&journey, "docker service ps web; echo depois", "depois")?;
+    in_view(&journey, ".folded tr:last-child > [colspan]")
+}
+
+#[test]
+fn the_row_that_meets_a_check_is_marked_and_in_sight() -> Result<()> {
+    let journey = teach(
+        "## Um\nLeia a coluna DESIRED STATE:\n```check\nstep um\n\
+         shown task[service == web, slot == 15]\nshown \"*Swarm: active*\"\nran \"pwd\"\n\
+         done Leu.\n```\n\
+         ```solution\nroot@node1 $ pwd\n```\n",
+    )?;
+    run(&journey, "docker service create -q --name web --replicas 30 nginx; echo fim", "fim")?;
+    journey.see("[data-busy=false]")?;
+    run(&journey, "docker service ps web", "web.30")?;
+    let marked = "return [...document.querySelectorAll('.log .met')].map((it) => it.textContent)";
+    for (width, height) in [(1366, 650), (360, 640)] {
+        journey.viewport(width, height)?;
+        journey.activate("[data-open-tab=terminal]")?;
+        in_view(&journey, ".log .met .named")?;
+        journey.screenshot(&format!("met-{width}"), width, height)?;
+        let rows: Vec<String> = serde_json::from_value(journey.script(marked, &json!([]))?)?;
+        ensure!(rows.len() == 1 && rows[0].contains("web.15"), "{rows:?}");
+        ensure!(journey.text(".log .met .named")?.trim() == "Running");
+    }
+    run(&journey, "docker info", "Swarm: active")?;
+    in_view(&journey, ".log .row.met")?;
+    ensure!(journey.text(".log .row.met")?.trim() == "Swarm: active");
+    Ok(())
+}
+
+/// The text that Ctrl+C would take of the first table.
+const COPY: &str = "const table = document.querySelector('.folded, .log [role=table]'); \
+    getSelection().selectAllChildren(table); \
+    const clipboardData = new DataTransfer(); \
+    table.dispatchEvent(new ClipboardEvent('copy', { clipboardData, bubbles: true })); \
+    return (clipboardData.getData('text/plain') || String(getSelection())).trim()";
+
+#[test]
+fn a_folded_table_is_copied_as_docker_prints_it() -> Result<()> {
+    let journey = Journey::start()?;
+    journey.viewport(1920, 1080)?;
+    open(&journey, "?licao=visita-guiada")?;
+    run(&journey, "clear; docker node ls", "Leader")?;
+    ensure!(!journey.has(".folded")?);
+    let printed = journey.script(COPY, &json!([]))?;
+    journey.viewport(360, 640)?;
+    journey.click("[data-open-tab=terminal]")?;
+    in_view(&journey, ".folded")?;
+    let copied = journey.script(COPY, &json!([]))?;
+    ensure!(copied == printed, "{copied}\n{printed}");
     Ok(())
 }

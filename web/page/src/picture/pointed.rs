@@ -62,6 +62,7 @@ pub(crate) fn block_of<'s>(view: &TerminalView, signs: &'s [String]) -> Option<(
 }
 
 /// Whether a row has that word; a task's container is called as the task, with more behind it.
+/// A colon does not end a word here, or the service `nginx` would be found in `nginx:latest`.
 pub(crate) fn speaks(line: &str, sign: &str) -> bool {
     line.match_indices(sign).any(|(at, _)| {
         let before = line.get(..at).and_then(|t| t.chars().next_back());
@@ -71,10 +72,32 @@ pub(crate) fn speaks(line: &str, sign: &str) -> bool {
     })
 }
 
+/// Whether prose names a column, with any punctuation around it. STATUS is not named by
+/// MANAGER STATUS, nor NAME by NAMES.
+pub(crate) fn names_column(prose: &str, heading: &str) -> bool {
+    prose.match_indices(heading).any(|(at, _)| {
+        let (before, after) = (&prose.as_bytes()[..at], prose.as_bytes().get(at + heading.len()));
+        let goes_on = |byte: &u8| byte.is_ascii_alphanumeric() || *byte == b'_';
+        !before.last().is_some_and(goes_on)
+            && !before.ends_with(b"MANAGER ")
+            && !after.is_some_and(goes_on)
+    })
+}
+
 #[cfg(test)]
 mod tests {
     use super::*;
     use crate::picture::scene::Scene;
+
+    #[test]
+    fn prose_names_a_column_whatever_the_punctuation() {
+        for prose in ["na coluna STATUS:", "STATUS, e", "(STATUS)", "“STATUS”?", "em STATUS."] {
+            assert!(names_column(prose, "STATUS"), "{prose}");
+        }
+        for prose in ["MANAGER STATUS", "EXIT_STATUS", "STATUSES", "o status"] {
+            assert!(!names_column(prose, "STATUS"), "{prose}");
+        }
+    }
 
     #[test]
     fn rows_and_the_map_speak_of_the_same_things() {

@@ -275,6 +275,26 @@ pub(crate) fn show_answer(click: &web_sys::Event) {
     }
 }
 
+/// Scrolls a log so that its last answer shows the first row that has met a check, and its table
+/// from the heading on if both fit. Gives the new `scrollTop`. Any other answer is left alone.
+pub(crate) fn rest_at_answer(log: &Element) -> Option<i32> {
+    /// The button that leads to the end covers so many pixels of the log's foot.
+    const FOOT: f64 = 44.0;
+    let block = log.query_selector(".block:not(:has(~ .block))").ok()??;
+    let first = block.query_selector(".tabular .head, .met").ok()??;
+    // A heading that sticks to the log's edge would not tell where its table begins.
+    log.set_scroll_top(-log.scroll_height());
+    let place = |css| Some(block.query_selector(css).ok()??.get_bounding_client_rect());
+    let mut top = first.get_bounding_client_rect().top();
+    if let Some(met) = place(".met") {
+        let below_heading = met.top() - place(".head").map_or(0.0, |head| head.height());
+        let is_too_low = met.bottom() - top > f64::from(log.client_height()) - FOOT;
+        top = if is_too_low { below_heading } else { top.min(below_heading) };
+    }
+    log.scroll_by_with_x_and_y(0.0, top - log.get_bounding_client_rect().top());
+    Some(log.scroll_top())
+}
+
 /// Fills the small browser's address line with its `data-offer`, which typing then replaces.
 fn offer_address() {
     let Some(field) = find("#address") else { return };

@@ -2,7 +2,7 @@
 //! docker's tables say what their columns mean.
 
 use super::columns;
-use super::table::{Role, Table};
+use super::table::{Focus, Role, Table};
 use super::wide_table::WideTable;
 use crate::picture::pointed::speaks;
 use gloo::timers::callback::Timeout;
@@ -11,19 +11,18 @@ use share::Rc;
 use shell::{Block, Line};
 use yew::prelude::*;
 
-/// The rows of a command; those with the word `sign` are marked. The lesson's words in `sought`
-/// may name columns of a table.
+/// The rows of a command; those with the word `sign` are marked, as is the `focus`.
 pub(super) fn lines(
     tongue: Tongue,
     block: &Rc<Block>,
     sign: Option<&str>,
     width: u32,
-    sought: &AttrValue,
+    focus: &Focus,
 ) -> Html {
     let table = block.lines.iter().any(|line| !columns::headers(&line.text).is_empty());
     let is_headed = block.lines.first().is_some_and(|line| columns::is_heading(&line.text));
     let rows = html! {
-        <Rows {tongue} block={block.clone()} sign={sign.map(str::to_owned)}
+        <Rows {tongue} block={block.clone()} sign={sign.map(str::to_owned)} focus={focus.clone()}
             are_whole={table || is_headed} />
     };
     let wide = |line: &Line| line.text.trim_end().chars().count() > width as usize;
@@ -34,7 +33,8 @@ pub(super) fn lines(
                     { say!(tongue => "page.lines-dropped", count = block.dropped) }</div>
             }
             if table && block.lines.iter().any(wide) {
-                <WideTable {tongue} block={block.clone()} {rows} width={width as usize} {sought} />
+                <WideTable {tongue} block={block.clone()} {rows} width={width as usize}
+                    focus={focus.clone()} />
             } else {
                 { rows }
             }
@@ -49,7 +49,8 @@ pub(super) fn note_row(note: &api::Note, tongue: Tongue) -> Html {
 
 /// The screen of a program that draws all of it.
 pub(super) fn whole_screen(tongue: Tongue, screen: &[String]) -> Html {
-    html! { <Rows {tongue} block={as_block(screen)} sign={None::<String>} are_whole=true /> }
+    let (block, focus) = (as_block(screen), Focus::default());
+    html! { <Rows {tongue} {block} sign={None::<String>} {focus} are_whole=true /> }
 }
 
 pub(super) fn as_block(screen: &[String]) -> Rc<Block> {
@@ -67,6 +68,7 @@ struct RowsProps {
     tongue: Tongue,
     block: Rc<Block>,
     sign: Option<String>,
+    focus: Focus,
     /// Only a table keeps its lines whole, and is moved sideways.
     are_whole: bool,
 }
@@ -87,6 +89,12 @@ fn Rows(props: &RowsProps) -> Html {
 }
 
 fn class_of(props: &RowsProps, line: &Line) -> &'static str {
+    if props.focus.has_met(line) {
+        return if props.are_whole { "row whole met" } else { "row met" };
+    }
+    if props.are_whole && !columns::headings(&line.text).is_empty() {
+        return "row whole head";
+    }
     if props.sign.as_ref().is_some_and(|sign| speaks(&line.text, sign)) {
         return "row whole hl";
     }
@@ -116,7 +124,14 @@ fn with_cells(props: &RowsProps, table: &Table<'_>) -> Html {
         let cell = |(column, text): (usize, &&str)| match table.role(row, column) {
             Role::ColumnHeader => header(text, table, props.tongue),
             Role::RowHeader => html! { <span role="rowheader">{ with_ids(text) }</span> },
-            Role::Cell => html! { <span role="cell">{ with_ids(text) }</span> },
+            Role::Cell => {
+                let is_named =
+                    props.focus.has_met(line) && props.focus.names(table.heading(column));
+                html! {
+                    <span role="cell" class={if is_named { "named" } else { "" }}>
+                        { with_ids(text) }</span>
+                }
+            }
         };
         let cells = cells.iter().enumerate().map(cell);
         rows.push(html! { <div class={class_of(props, line)} role="row">{ for cells }</div> });

@@ -1,4 +1,5 @@
-//! The end of a terminal's log stays in sight, unless its reader goes up.
+//! A terminal's log rests at its end, unless its reader moves it. Where that would hide the first
+//! rows of a table, or a row that has met a check, it rests there instead.
 //!
 //! The style sheet lays the log out from its end: `scrollTop` is 0 there, and negative above. So
 //! the browser itself holds the end in sight when rows come and go or the pane changes its size. A
@@ -6,31 +7,54 @@
 //! reader's moves.
 
 use crate::platform::dom;
+use crate::widgets::use_size;
 use gloo::events::EventListener;
 use shell::TerminalView;
 use wasm_bindgen::JsCast;
 use web_sys::Element;
 use yew::prelude::*;
 
-/// A reader who is within so many pixels of the end is at the end.
+/// A reader who is within so many pixels of a place is at that place.
 const NEAR: i32 = 24;
 
-/// Follows the reader of a log; a new command brings the end back. Gives whether the reader is away
-/// from the end, by scrolling or by the browser's search, and the click that leads back.
+/// Where the reader of a log is.
+pub(super) struct Sight {
+    /// Above the resting place, by scrolling or by the browser's search.
+    pub(super) is_away: bool,
+    pub(super) is_end_hidden: bool,
+    pub(super) to_end: Callback<MouseEvent>,
+}
+
+#[derive(Default)]
+struct Rest {
+    scroll_top: i32,
+    /// The reader has scrolled elsewhere, so the log is no longer ours to move.
+    is_left: bool,
+}
+
+/// Follows the reader of a log with that `content`; a new command brings the resting place back.
 #[hook]
-pub(super) fn use_end_in_sight(
+pub(super) fn use_sight(
     log: &NodeRef,
+    content: &NodeRef,
     machine: &AttrValue,
     view: &TerminalView,
-) -> (bool, Callback<MouseEvent>) {
+) -> Sight {
     let (is_up, searches) = (use_state_eq(|| false), use_state_eq(|| false));
+    let is_short_of_end = use_state_eq(|| false);
+    let rest = use_mut_ref(Rest::default);
     let is_away = *is_up || *searches;
     use_effect_with((), {
         let (log, is_up, searches) = (log.clone(), is_up.setter(), searches.setter());
+        let (rest, is_short_of_end) = (rest.clone(), is_short_of_end.setter());
         move |()| {
             let scrolls = log.cast::<Element>().map(|log| {
                 EventListener::new(&log.clone(), "scroll", move |_| {
-                    is_up.set(log.scroll_top() < -NEAR);
+                    let top = log.scroll_top();
+                    let below_rest = top - rest.borrow().scroll_top;
+                    rest.borrow_mut().is_left = below_rest.abs() > NEAR;
+                    is_up.set(below_rest < -NEAR);
+                    is_short_of_end.set(top < -NEAR);
                 })
             });
             let keys = EventListener::new(&gloo::utils::document(), "keydown", move |event| {
@@ -49,12 +73,29 @@ pub(super) fn use_end_in_sight(
             searches.set(false);
         })
     };
+    let settle = {
+        let (log, rest) = (log.clone(), rest.clone());
+        move |_: &Element| {
+            if let Some(log) = log.cast::<Element>().filter(|_| !rest.borrow().is_left) {
+                rest.borrow_mut().scroll_top = dom::rest_at_answer(&log).unwrap_or(0);
+            }
+        }
+    };
+    // A log that is laid out from its end loses its upper rows when either size changes.
+    use_size(log, settle.clone());
+    use_size(content, settle.clone());
     use_place_kept(log, view.revision, is_away);
     use_effect_with((machine.clone(), view.blocks.last().map(|block| block.id)), {
-        let to_end = to_end.clone();
-        move |_| to_end.emit(())
+        let (log, to_end) = (log.clone(), to_end.clone());
+        move |_| {
+            rest.take();
+            to_end.emit(());
+            // A repeated command may leave both sizes as they were.
+            log.cast::<Element>().iter().for_each(settle);
+        }
     });
-    (is_away, to_end.reform(|_| dom::focus_prompt()))
+    let to_end = to_end.reform(|_| dom::focus_prompt());
+    Sight { is_away, is_end_hidden: is_away || *is_short_of_end, to_end }
 }
 
 /// Rows that come below a reader who has gone up do not move the rows that are being read.

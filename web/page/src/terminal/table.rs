@@ -2,8 +2,9 @@
 //! most.
 
 use super::columns;
-use crate::picture::pointed::speaks;
+use crate::picture::pointed::names_column;
 use shell::Line;
+use yew::AttrValue;
 
 /// A folded table has room for so many characters more than a line, since its letters are smaller.
 const GAINED: usize = 2;
@@ -12,7 +13,7 @@ const GAINED: usize = 2;
 const MARKED: [&str; 2] = ["ID", "NAME"];
 
 /// The columns that tell most, in this order.
-const TELLING: [&str; 16] = [
+const TELLING: [&str; 17] = [
     "HOSTNAME",
     "NAME",
     "NAMES",
@@ -26,6 +27,7 @@ const TELLING: [&str; 16] = [
     "MANAGER STATUS",
     "STATUS",
     "AVAILABILITY",
+    "DESIRED STATE",
     "IMAGE",
     "PORTS",
     "DRIVER",
@@ -33,6 +35,28 @@ const TELLING: [&str; 16] = [
 
 /// So many of those can name a table's rows. Without any of them, its first column does.
 const NAMING: usize = 5;
+
+/// So many of them are worth wrapped cells. The others give way first.
+const WORTH_WRAPPING: usize = 13;
+
+/// What a step is about in one command's output.
+#[derive(Clone, Default, PartialEq)]
+pub(super) struct Focus {
+    /// The words of the step, which may name columns.
+    pub(super) words: AttrValue,
+    /// The rows that have met one of its checks.
+    pub(super) met: Vec<String>,
+}
+
+impl Focus {
+    pub(super) fn names(&self, heading: &str) -> bool {
+        names_column(&self.words, heading)
+    }
+
+    pub(super) fn has_met(&self, line: &Line) -> bool {
+        self.met.iter().any(|row| row == line.text.trim_end())
+    }
+}
 
 /// One table of a command's output. Its first line holds the headings.
 pub(super) struct Table<'b> {
@@ -56,6 +80,8 @@ struct Column<'b> {
     heading: &'b str,
     /// The characters that it takes when folded, with the gap behind it.
     width: usize,
+    /// The same if no cell wraps.
+    full_width: usize,
     is_empty: bool,
 }
 
@@ -71,13 +97,15 @@ impl<'b> Table<'b> {
         for (start, end) in columns::headings(head) {
             let heading = head.get(start..end).unwrap_or_default();
             starts.push(start);
-            columns.push(Column { heading, width: heading.len() + 1, is_empty: true });
+            let width = heading.len() + 1;
+            columns.push(Column { heading, width, full_width: width, is_empty: true });
         }
         let rows: Vec<_> = lines.iter().map(|line| cells(&line.text, &starts)).collect();
         for row in rows.iter().skip(1).flatten() {
             for (column, text) in columns.iter_mut().zip(row) {
                 let text = text.trim_end();
                 column.is_empty &= text.is_empty();
+                column.full_width = column.full_width.max(text.chars().count() + 1);
                 for piece in unbroken(text, column.heading) {
                     column.width = column.width.max(piece.chars().count() + 1);
                 }
@@ -113,34 +141,54 @@ impl<'b> Table<'b> {
         self.rows.iter().map_while(Option::as_deref).collect()
     }
 
-    /// Whether all columns can be folded into a line of `width` characters.
-    pub(super) fn fits(&self, width: usize) -> bool {
-        self.columns.iter().map(|column| column.width).sum::<usize>() <= width + GAINED
+    /// Whether these columns can be folded into a line of `width` characters.
+    pub(super) fn fits(&self, shown: &[usize], width: usize) -> bool {
+        shown.iter().map(|at| self.columns[*at].width).sum::<usize>() <= width + GAINED
     }
 
     /// The columns for a line of `width` characters: the one that names the rows, the errors, those
     /// that the step speaks of, and as many telling ones as fit.
-    pub(super) fn fitting(&self, width: usize, sought: &str) -> Vec<usize> {
+    pub(super) fn fitting(&self, width: usize, focus: &Focus) -> Vec<usize> {
         let columns = &self.columns;
         let mut order: Vec<usize> = TELLING.iter().filter_map(|name| self.place(name)).collect();
         // The others follow from the right, since ids stand on the left.
         order
             .extend((0..columns.len()).rev().filter(|at| !TELLING.contains(&columns[*at].heading)));
-        let (mut shown, mut used) = (Vec::new(), 0);
+        let (mut shown, mut folded, mut full) = (Vec::new(), 0, 0);
         for needed in [true, false] {
             for &at in &order {
                 let column = &columns[at];
-                let has_errors = column.heading == "ERROR" && !column.is_empty;
-                let is_needed = at == order[0] || has_errors || speaks(sought, column.heading);
-                let has_room = used + column.width <= width + GAINED;
-                if is_needed == needed && (needed || !column.is_empty && has_room) {
+                let is_needed = at == order[0]
+                    || column.heading == "ERROR" && self.has_text_in(at, focus)
+                    || focus.names(column.heading);
+                let taken = match TELLING[..WORTH_WRAPPING].contains(&column.heading) {
+                    true => folded + column.width,
+                    false => full + column.full_width,
+                };
+                if is_needed == needed && (needed || !column.is_empty && taken <= width + GAINED) {
                     shown.push(at);
-                    used += column.width;
+                    folded += column.width;
+                    full += column.full_width;
                 }
             }
         }
         shown
     }
+
+    /// Whether a column says something in a row that has met a check, or in any row if none has.
+    fn has_text_in(&self, column: usize, focus: &Focus) -> bool {
+        self.lines.iter().zip(&self.rows).skip(1).any(|(line, cells)| {
+            cells.as_ref().is_some_and(|cells| !cells[column].trim_end().is_empty())
+                && (focus.met.is_empty() || focus.has_met(line))
+        })
+    }
+}
+
+/// Whether an output has one table, and nothing below it.
+pub(super) fn ends_in_table(lines: &[Line]) -> bool {
+    let tables = Table::all(lines);
+    tables.iter().filter(|table| table.column_count() > 0).count() == 1
+        && tables.last().is_some_and(|table| matches!(table.rows.last(), Some(Some(_))))
 }
 
 /// The pieces of a cell between which its line may break.
@@ -182,6 +230,40 @@ mod tests {
         rows.iter().map(line).collect()
     }
 
+    fn about(words: &'static str) -> Focus {
+        Focus { words: words.into(), met: Vec::new() }
+    }
+
+    fn tasks() -> Vec<Line> {
+        let (image, error) = ("sposigor/app-flask-teste:1", "\"task: non-zero exit (137)\"");
+        let (name, old) = ("mystifying_rubin.1", " \\_ mystifying_rubin.1");
+        printed(&[
+            ["ID", "NAME", "IMAGE", "NODE", "DESIRED STATE", "CURRENT STATE", "ERROR", "PORTS"],
+            ["wt8718qqnb9j", name, image, "node4", "Running", "Running 12 seconds ago", "", ""],
+            ["xsezf6z3wgsa", old, image, "node3", "Shutdown", "Failed 2 minutes ago", error, ""],
+        ])
+    }
+
+    #[test]
+    fn ids_images_and_empty_columns_give_way_before_a_cell_wraps() {
+        let lines = tasks();
+        let table = Table::read(&lines);
+        // Unwrapped, the name, the error, the two states and the node take 94 characters.
+        assert_eq!(table.fitting(100, &about("")), [1, 6, 5, 3, 4]);
+        assert_eq!(table.fitting(140, &about("")), [1, 6, 5, 3, 4, 2, 0]);
+    }
+
+    #[test]
+    fn the_error_of_another_row_gives_way_to_the_columns_of_the_step() {
+        let lines = tasks();
+        let table = Table::read(&lines);
+        let mut focus = about("nas colunas NODE e CURRENT STATE:");
+        for (row, wanted) in [(1, &[1, 5, 3][..]), (2, &[1, 5, 6, 3])] {
+            focus.met = vec![lines[row].text.trim_end().to_owned()];
+            assert_eq!(table.fitting(38, &focus), wanted);
+        }
+    }
+
     #[test]
     fn a_narrow_table_has_its_names_and_the_columns_that_the_step_speaks_of() {
         let lines = printed(&[
@@ -189,9 +271,9 @@ mod tests {
             ["i1mze00xr0qlxqu38rjui2csr *", "node1", "Ready", "Active", "Reachable", "29.5.2"],
         ]);
         let table = Table::read(&lines);
-        assert_eq!(table.fitting(42, ""), [1, 4, 2, 3]);
-        assert_eq!(table.fitting(42, "A coluna ENGINE VERSION mostra"), [1, 5, 4]);
-        assert_eq!(table.fitting(5, "Copie o ID"), [1, 0]);
+        assert_eq!(table.fitting(42, &about("")), [1, 4, 2, 3]);
+        assert_eq!(table.fitting(42, &about("A coluna ENGINE VERSION mostra")), [1, 5, 4]);
+        assert_eq!(table.fitting(5, &about("Copie o ID")), [1, 0]);
     }
 
     #[test]
@@ -208,11 +290,14 @@ mod tests {
                 assert_eq!(unbroken(text, heading), [text]);
             }
             for width in 20..240 {
-                let shown = table.fitting(width, "");
+                let shown = table.fitting(width, &about(""));
                 let used: usize = shown.iter().map(|at| longest[*at] + 1).sum();
                 assert!(shown.starts_with(&[1, 4]), "{length} {width}");
                 assert!(shown.len() == 2 || used <= width + GAINED, "{length} {width}");
-                assert_eq!(table.fits(width), shown.len() == 5, "{length} {width}");
+                let all = longest.iter().sum::<usize>() + 5;
+                assert_eq!(table.fits(&[0, 1, 2, 3, 4], width), all <= width + GAINED);
+                // "Failed 1 second ago" and "No such image: " are this much wider unwrapped.
+                assert!(shown.len() == 5 || all + 6 + 15 > width + GAINED, "{length} {width}");
             }
         }
     }

@@ -4,7 +4,8 @@ use super::Action;
 use super::editor_screen::editor_screen;
 use super::lines::{lines, whole_screen};
 use super::prompt::Prompt;
-use super::sight::use_end_in_sight;
+use super::sight::{Sight, use_sight};
+use super::table::{Focus, ends_in_table};
 use crate::picture::pointed::block_of;
 use crate::platform::dom;
 use crate::shared::Intent;
@@ -45,14 +46,14 @@ pub(crate) struct Props {
 pub(crate) fn Terminal(props: &Props) -> Html {
     let tongue = props.tongue;
     let view = &props.view;
-    let log = use_node_ref();
+    let (log, content) = (use_node_ref(), use_node_ref());
     let dispatch = props.dispatch.clone();
     use_size(&log, move |log| {
         if let Some((columns, rows)) = dom::characters(log) {
             dispatch.emit(Action::Size(columns, rows));
         }
     });
-    let (whole, to_end) = use_end_in_sight(&log, &props.machine, view);
+    let Sight { is_away, is_end_hidden, to_end } = use_sight(&log, &content, &props.machine, view);
     // More than fits: the log takes all the room there is, and its height need not follow from what
     // is in it, which takes long to lay out.
     let full = view.rows > 0 && fitting(view, view.rows as usize) < view.blocks.len();
@@ -63,7 +64,7 @@ pub(crate) fn Terminal(props: &Props) -> Html {
             editor_screen(screen, &super::send_to(&props.dispatch, &props.machine, props.active))
         }
         Some(screen) => whole_screen(tongue, screen),
-        None => html! { <>{ blocks(props, whole) }{ props.way.clone() }{ ways_on(props) }</> },
+        None => html! { <>{ blocks(props, is_away) }{ props.way.clone() }{ ways_on(props) }</> },
     };
     html! {
         <div class={if edits { "tty edits" } else { "tty" }} data-terminal={props.machine.clone()}
@@ -74,9 +75,9 @@ pub(crate) fn Terminal(props: &Props) -> Html {
                 onmouseover={props.dispatch.reform(|event| point(row(&event)))}
                 onmouseleave={send(&props.dispatch, point(String::new()))}>
                 // The log is laid out from its end, so its first child is the lowest.
-                <button type="button" class="way to-end" data-to-end="" hidden={!whole}
+                <button type="button" class="way to-end" data-to-end="" hidden={!is_end_hidden}
                     aria-label={text!(tongue => "page.to-end")} onclick={to_end} />
-                <div class="rows">
+                <div class="rows" ref={content}>
                     <span class="probe" aria-hidden="true">{ "0000000000" }</span>
                     if view.dropped > 0 {
                         <div class="row d">{ text!(tongue => "page.commands-dropped") }</div>
@@ -172,13 +173,13 @@ struct OutputProps {
     tongue: Tongue,
     block: Rc<Block>,
     hue: u8,
-    /// The meaning of the command's error.
+    /// The meaning of the command's error, and the rows that have met a check.
     meaning: Option<wire::Meaning>,
     /// Rows with this word are marked.
     sign: Option<AttrValue>,
     /// The terminal's width in characters.
     columns: u32,
-    /// It counts only when the block changes, so it is not compared.
+    /// It counts only when the block is first drawn, so it is not compared.
     sought: AttrValue,
     dispatch: Callback<Action>,
 }
@@ -205,15 +206,21 @@ fn Output(props: &OutputProps) -> Html {
     };
     let status = block.status.map(|s| s.to_string());
     let typed = !block.prompt.is_empty() || !block.command.is_empty();
+    // A table that is being read stays as it is when the next step speaks of other columns.
+    let words = use_state(|| props.sought.clone());
+    let met = meaning.map(|it| it.met.clone()).unwrap_or_default();
+    let focus = Focus { words: (*words).clone(), met };
+    let is_tabular = status.is_some() && ends_in_table(&block.lines);
     html! {
-        <div class="block" data-block={block.id.to_string()} data-exit={status}>
+        <div class={if is_tabular { "block tabular" } else { "block" }}
+            data-block={block.id.to_string()} data-exit={status}>
             { for above.iter().map(|line| prompt_line(line, props.hue)) }
             if typed {
                 <div class="row wrap" role="heading" aria-level="2" tabindex="-1">
                     { last }<span class="k">{ &block.command }</span></div>
             }
             if !(block.lines.is_empty() && block.dropped == 0) {
-                { lines(props.tongue, block, props.sign.as_deref(), props.columns, &props.sought) }
+                { lines(props.tongue, block, props.sign.as_deref(), props.columns, &focus) }
             }
             { for block.notes_below().iter().map(|it| super::lines::note_row(it, props.tongue)) }
             { super::offers::offers(props.tongue, block, &props.dispatch) }

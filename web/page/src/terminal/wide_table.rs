@@ -1,11 +1,10 @@
-//! A table of docker's that is wider than the terminal. A wide terminal can fold its cells so that
-//! all columns are in view, and a narrow one begins with the columns that matter. The text stays
-//! Docker's, and no word, name or heading is broken.
+//! A table of docker's that is wider than the terminal. Where the edge would cut what matters, it
+//! begins with the columns that matter, and a button shows them all. The text stays Docker's, no
+//! word or name is broken, and `web/keys.js` copies a row as it was printed.
 
 use super::columns;
 use super::lines::{note_row, with_ids};
-use super::table::{Role, Table, unbroken};
-use crate::picture::pointed::speaks;
+use super::table::{Focus, Role, Table, unbroken};
 use crate::widgets::yes;
 use locale::{Tongue, text};
 use share::Rc;
@@ -23,45 +22,41 @@ pub(super) struct Props {
     pub(super) rows: Html,
     /// The terminal's width in characters.
     pub(super) width: usize,
-    /// The words of the step, which may name columns.
-    pub(super) sought: AttrValue,
+    pub(super) focus: Focus,
 }
 
 #[component]
 pub(super) fn WideTable(props: &Props) -> Html {
     let tongue = props.tongue;
-    // A table that is being read stays as it is when the next step speaks of other columns.
-    let sought = use_state(|| props.sought.clone());
-    let chosen = use_state(|| None);
+    let chosen = use_state_eq(|| false);
+    let shows_all = *chosen;
     let tables = Table::all(&props.block.lines);
-    let must_fold = misses(props, &sought) || hides_error(props);
-    let is_narrow =
-        props.width < NARROW || must_fold && !tables.iter().all(|table| table.fits(props.width));
-    let shows_all = chosen.unwrap_or(must_fold && !is_narrow);
-    let folded = |table: &Table<'_>| match is_narrow {
-        true => draw(table, &table.fitting(props.width, &sought)),
-        false => draw(table, &Vec::from_iter(0..table.column_count())),
+    let all = |table: &Table<'_>| Vec::from_iter(0..table.column_count());
+    let is_narrow = props.width < NARROW;
+    let must_choose = is_narrow || misses(props) || hides_error(props);
+    let can_fold_all = !is_narrow && tables.iter().all(|it| it.fits(&all(it), props.width));
+    let is_folded = if shows_all { can_fold_all || !must_choose } else { must_choose };
+    let folded = |table: &Table<'_>| {
+        let shown = if shows_all { all(table) } else { table.fitting(props.width, &props.focus) };
+        draw(props, table, &shown)
     };
     let label = text!(tongue => "page.all-columns");
     html! {
         <>
-            { match (is_narrow, shows_all) {
-                (true, false) | (false, true) => tables.iter().map(folded).collect(),
-                (true, true) | (false, false) => props.rows.clone(),
-            } }
+            { if is_folded { tables.iter().map(folded).collect() } else { props.rows.clone() } }
             // The style sheet writes the label, which keeps it out of copied text.
             <button type="button" class="fold" aria-pressed={yes(shows_all)}
                 aria-label={label} title={label} data-fold=""
-                onclick={Callback::from(move |_| chosen.set(Some(!shows_all)))} />
+                onclick={Callback::from(move |_| chosen.set(!shows_all))} />
         </>
     }
 }
 
 /// Whether a column that the step speaks of would be out of sight.
-fn misses(props: &Props, sought: &str) -> bool {
+fn misses(props: &Props) -> bool {
     props.block.lines.iter().any(|line| {
         let mut beyond = columns::headers(&line.text).into_iter().filter(|it| it.1 > props.width);
-        beyond.any(|(start, end)| line.text.get(start..end).is_some_and(|it| speaks(sought, it)))
+        beyond.any(|(start, end)| line.text.get(start..end).is_some_and(|it| props.focus.names(it)))
     })
 }
 
@@ -77,27 +72,37 @@ fn hides_error(props: &Props) -> bool {
     })
 }
 
-fn draw(table: &Table<'_>, shown: &[usize]) -> Html {
+fn draw(props: &Props, table: &Table<'_>, shown: &[usize]) -> Html {
     let row = |(number, (line, cells)): (usize, (&Line, &Option<Vec<&str>>))| {
+        let class = match number {
+            0 if cells.is_some() => "head",
+            _ if props.focus.has_met(line) => "met",
+            _ => "",
+        };
         let Some(cells) = cells else {
             let note = line.note.as_ref().map(|note| note_row(note, Tongue::reader()));
             let line = note.unwrap_or_else(|| words(&line.text, ""));
             let colspan = shown.len().max(1).to_string();
-            return html! { <tr><td class="cell" {colspan}>{ line }</td></tr> };
+            return html! { <tr {class}><td class="cell" {colspan}>{ line }</td></tr> };
         };
         let cell = |at: usize| {
             let words = words(cells[at].trim_end(), table.heading(at));
+            let class = if props.focus.names(table.heading(at)) { "cell named" } else { "cell" };
             match table.role(number, at) {
-                Role::ColumnHeader => html! { <th class="cell" scope="col">{ words }</th> },
-                Role::RowHeader => html! { <th class="cell" scope="row">{ words }</th> },
-                Role::Cell => html! { <td class="cell">{ words }</td> },
+                Role::ColumnHeader => html! { <th {class} scope="col">{ words }</th> },
+                Role::RowHeader => html! { <th {class} scope="row">{ words }</th> },
+                Role::Cell => html! { <td {class}>{ words }</td> },
             }
         };
-        html! { <tr>{ for (0..cells.len()).filter(|at| shown.contains(at)).map(cell) }</tr> }
+        html! {
+            <tr {class} data-printed={line.text.clone()}>
+                { for (0..cells.len()).filter(|at| shown.contains(at)).map(cell) }</tr>
+        }
     };
     let rows = table.lines.iter().zip(&table.rows).enumerate();
     let role = (table.column_count() == 0).then_some("none");
-    html! { <table class="folded" {role}>{ for rows.map(row) }</table> }
+    let class = if table.fits(shown, props.width) { "folded" } else { "folded tight" };
+    html! { <table {class} {role}>{ for rows.map(row) }</table> }
 }
 
 /// Each piece is an element, because a browser would also break a word at its hyphens. A block in

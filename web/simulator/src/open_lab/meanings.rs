@@ -10,8 +10,14 @@ use share::Rc;
 use shell::FinishedLine;
 use wire::Meaning;
 
+/// A link to an error's page, or a marked row, would solve an exam or a night on call.
+const fn is_secret(lesson: &Lesson) -> bool {
+    lesson.is_mystery || lesson.exam.is_some()
+}
+
 impl Watcher {
-    /// Remembers what the error of a line means, if it is a known one.
+    /// Remembers what the error of a line means, if it is a known one, and which of its rows have
+    /// met a check.
     pub(super) fn explain(
         &mut self,
         line: &FinishedLine,
@@ -36,18 +42,18 @@ impl Watcher {
         let text = text.or_else(|| common::of_line(desk, line, last, Tongue::reader()));
         let text = text.filter(|text| !is_hidden && self.note_speaks(said, is_read, text));
         let page = self.error_page(line, player.lesson()).map(str::to_owned);
-        if text.is_some() || page.is_some() {
+        let met = if is_secret(player.lesson()) { &[] } else { player.evidence_of(line) }.to_vec();
+        if text.is_some() || page.is_some() || !met.is_empty() {
             let (terminal, line) = (line.terminal.clone(), line.line.clone());
-            let meaning = Meaning { terminal, block, line, text: text.clone(), page };
+            let meaning = Meaning { terminal, block, line, text: text.clone(), page, met };
             Rc::make_mut(&mut self.meanings).push(meaning);
         }
         text
     }
 
-    /// The page about an error that a line has printed. It would solve an exam or a night on call.
+    /// The page about an error that a line has printed.
     fn error_page(&self, line: &FinishedLine, lesson: &Lesson) -> Option<&'static str> {
-        let is_secret = lesson.is_mystery || lesson.exam.is_some();
-        course::error_page(&line.screen).filter(|page| !is_secret && *page != self.file)
+        course::error_page(&line.screen).filter(|page| !is_secret(lesson) && *page != self.file)
     }
 
     /// The coach's newest message, if it was said since this was asked last.

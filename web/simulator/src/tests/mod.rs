@@ -5,6 +5,7 @@ mod course_page;
 mod hour;
 mod leads;
 mod narration;
+mod marked_rows;
 mod orders;
 mod survey;
 mod way_back;

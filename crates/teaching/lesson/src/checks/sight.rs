@@ -3,7 +3,7 @@
 //! An object counts if it fitted the selector when the command ended. So the player asks then, and
 //! keeps the answer with the command.
 
-use crate::checks::claim::{Kind, Object, Value};
+use crate::checks::claim::{Kind, Object, Sight, Value};
 use crate::checks::deed::{is_deed, repeats_itself};
 use crate::checks::eval::{Scene, glob};
 use crate::checks::facts::Fact;
@@ -134,6 +134,32 @@ impl Scene<'_> {
         let objects = self.select(object).unwrap_or_default();
         let mut printed = objects.iter().flat_map(|fact| printed_of(command, fact));
         printed.any(|text| glob(&wanted, &text.trim().to_lowercase()))
+    }
+
+    /// The lines in which a command that has just ended showed what a claim asks for.
+    pub(crate) fn lines_showing<'c>(&self, command: &'c Finished, sight: &Sight) -> Vec<&'c str> {
+        let (mut texts, mut lines) = (Vec::new(), Vec::new());
+        let wanted = match sight {
+            Sight::Text(value) => {
+                texts.push(command.screen.as_str());
+                self.value(value).filter(|wanted| may_show(command, wanted))
+            }
+            Sight::Object(object, detail) => {
+                for fact in &self.select(object).unwrap_or_default() {
+                    texts.extend(printed_of(command, fact));
+                }
+                // No line of an `inspect` stands out unless the claim asks for a text.
+                texts.retain(|text| detail.is_some() || !text.contains('\n'));
+                detail.as_ref().map_or(Some("*".to_owned()), |detail| self.value(detail))
+            }
+        };
+        let Some(wanted) = wanted.map(|wanted| wanted.to_lowercase()) else { return lines };
+        for line in texts.iter().flat_map(|text| text.lines()) {
+            if glob(&wanted, &line.trim().to_lowercase()) {
+                lines.push(line.trim_end());
+            }
+        }
+        lines
     }
 }
 

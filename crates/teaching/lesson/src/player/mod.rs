@@ -162,6 +162,12 @@ impl Player {
         (state, reason::of_open(&self.judge, index, world))
     }
 
+    /// The rows of output with which a line that has just ended met the step's `shown` checks.
+    #[must_use]
+    pub fn evidence_of(&self, line: &shell::FinishedLine) -> &[String] {
+        self.judge.evidence_of(line)
+    }
+
     /// The lines of the current step that keep it from passing.
     pub fn open_lines(&self) -> Vec<usize> {
         self.judge.open_lines().map(|(index, _)| index).collect()

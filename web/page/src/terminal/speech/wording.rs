@@ -3,7 +3,7 @@
 
 use super::news;
 use crate::shared::joined;
-use crate::terminal::table::Table;
+use crate::terminal::table::{Focus, Table};
 use locale::{Tongue, say};
 use shell::Line;
 
@@ -71,7 +71,7 @@ fn rows(tongue: Tongue, table: &Table<'_>) -> Option<String> {
         let headings = plain(&table.lines[0].text);
         return Some(if has_more { headings } else { say!(tongue => "page.heard.no-rows") });
     }
-    let mut shown = table.fitting(TABLE_WIDTH, "");
+    let mut shown = table.fitting(TABLE_WIDTH, &Focus::default());
     // The ports are wide on a screen, but quickly said.
     let ports = table.place("PORTS").filter(|at| !shown.contains(at));
     shown.extend(ports.filter(|at| rows.iter().any(|row| !row[*at].trim().is_empty())));

@@ -5,16 +5,56 @@ use crate::checks::claim::{Claim, Sight};
 use crate::checks::eval::Done;
 use crate::checks::world::World;
 use api::{NodeRole, Timestamp};
+use serde::{Deserialize, Serialize};
 use share::Rc;
-use shell::Finished;
+use shell::{Finished, FinishedLine};
 
 /// Nobody writes a program's name this often on one line.
 const LOOP_TURNS: usize = 20;
 
+/// The output with which a typed line has met `shown` claims. No verdict depends on it.
+#[derive(Clone, Debug, Default, PartialEq, Serialize, Deserialize)]
+pub(super) struct Evidence {
+    typed: Timestamp,
+    line: String,
+    rows: Vec<String>,
+}
+
+impl Evidence {
+    fn is_of(&self, typed: Timestamp, line: &str) -> bool {
+        self.typed == typed && self.line == line
+    }
+}
+
 impl Judge {
     pub(crate) fn take_command(&mut self, command: &Finished, world: &dyn World) {
         let done = self.record(command, world);
+        self.keep_evidence(&done, world);
         self.done.push(Rc::new(done));
+    }
+
+    fn keep_evidence(&mut self, done: &Done, world: &dyn World) {
+        let (command, mut rows) = (&done.finished, Vec::new());
+        let lines = self.step().into_iter().flat_map(|step| &step.check.lines);
+        for claim in lines.filter(|line| !line.mode.never).flat_map(|line| &line.claims) {
+            if let Claim::Shown(sight) = claim
+                && (matches!(sight, Sight::Text(_)) || done.sights.contains(sight))
+            {
+                rows.extend(self.scene(world, 0).lines_showing(command, sight));
+            }
+        }
+        if rows.is_empty() {
+            return;
+        }
+        if !self.evidence.is_of(command.typed, &command.line) {
+            let (typed, line) = (command.typed, command.line.clone());
+            self.evidence = Evidence { typed, line, rows: Vec::new() };
+        }
+        self.evidence.rows.extend(rows.into_iter().map(str::to_owned));
+    }
+
+    pub(crate) fn evidence_of(&self, line: &FinishedLine) -> &[String] {
+        if self.evidence.is_of(line.started, &line.line) { &self.evidence.rows } else { &[] }
     }
 
     /// Whether a loop has run this command's program many times already.

@@ -94,6 +94,9 @@ pub(super) struct Judge {
     /// When a variable last passed to an object that was made again.
     found_again: Option<Timestamp>,
     done: Vec<Rc<Done>>,
+    /// It outlives its step, which the same command may have ended.
+    #[serde(default)]
+    evidence: commands::Evidence,
     /// Absent until the first look at the world.
     requests: Option<Requests>,
     pub(super) answers: BTreeMap<String, String>,
@@ -136,6 +139,7 @@ impl Judge {
             bindings: LiteMap::new(),
             found_again: None,
             done: Vec::new(),
+            evidence: commands::Evidence::default(),
             requests: None,
             answers: BTreeMap::new(),
             attempts: 0,
