@@ -3,7 +3,9 @@
 //! It measures the map at each lesson's start and each step's end, on two large screens and two
 //! phones. It lists texts under 11 px, whatever overlaps or is out of sight, borders and machines
 //! that have moved, and a terminal of fewer than eleven rows. In each step it also looks for the
-//! needs of `tests/page/e2e/src/measure/sight.rs`. `test --all` plays a sample.
+//! needs of `tests/page/e2e/src/measure/sight.rs`. Then it plays the lesson again at 1366×650 and
+//! at 360×640, and after each command hit-tests the row and the columns that the step is about, and
+//! the next thing to do. `test --all` plays a sample.
 
 use std::path;
 

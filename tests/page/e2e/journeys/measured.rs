@@ -91,3 +91,29 @@ fn what_a_step_needs_is_in_sight_and_is_missed_when_it_is_not() -> Result<()> {
     }
     Ok(())
 }
+
+#[test]
+fn a_hidden_row_column_or_due_command_is_found() -> Result<()> {
+    let journey = crate::teach(
+        "## Um\nLeia a coluna ENGINE VERSION:\n```check\nstep um\n\
+         shown node[hostname == node3]\nran \"pwd\"\ndone Leu.\n```\n\
+         ```solution\nroot@node1 $ pwd\n```\n",
+    )?;
+    crate::run(&journey, "docker node ls", "Leader")?;
+    journey.script("document.querySelector('.now .prose p').dataset.due = ''", &json!([]))?;
+    let restyle = "const sheet = new CSSStyleSheet(); sheet.replaceSync(arguments[0]); \
+        document.adoptedStyleSheets = [sheet]";
+    for (need, fault, kind) in [
+        (Need::Due, "[data-due] { translate: 0 100vh }", Kind::HiddenDue),
+        (Need::Row, ".met { translate: 0 100vh }", Kind::HiddenRow),
+        (Need::Row, ".named { translate: 100vw }", Kind::HiddenColumn),
+    ] {
+        for (style, wanted) in [(fault, Some(kind)), ("", None)] {
+            journey.script(restyle, &json!([style]))?;
+            let findings = need.look(&journey)?;
+            let found = findings.first().map(|finding| finding.kind);
+            ensure!(found == wanted, "{need:?} with `{style}`: {findings:?}");
+        }
+    }
+    Ok(())
+}

@@ -1,6 +1,7 @@
 //! Measures whether the map is legible, in sight and still throughout a lesson, and whether
 //! the student sees what each step needs.
 
+mod follow;
 mod sight;
 
 pub use sight::{Keyboard, Need};
@@ -64,6 +65,12 @@ pub enum Kind {
     HiddenConclusion,
     /// The button for a hint is not in sight.
     HiddenHint,
+    /// The row that has met a check, or else a table's first row, is not in sight.
+    HiddenRow,
+    /// A column that the step names is not in sight.
+    HiddenColumn,
+    /// The command or the question that is due is not in sight.
+    HiddenDue,
     /// At a large zoom, scrolling downwards does not reach something.
     Unreachable,
     /// An element that is to be measured is not there.
@@ -157,7 +164,11 @@ pub struct Report {
 /// chooses a step whose pictures go to `target/measure`.
 pub fn lesson(journey: &Journey, name: &str, lots: &[u64]) -> Report {
     let mut report = Report::default();
-    if let Err(error) = play(journey, name, lots, &mut report) {
+    let played = play(journey, name, lots, &mut report).and_then(|()| {
+        follow::lesson(name, LAPTOP, &mut report.findings)?;
+        follow::lesson(name, CHEAP_PHONE, &mut report.findings)
+    });
+    if let Err(error) = played {
         let detail = format!("{error:#}");
         report.findings.push(Finding { kind: Kind::Unplayed, detail, place: name.to_owned() });
     }

@@ -1,6 +1,6 @@
 //! Measures whether what a student needs is in sight, each thing by itself.
 
-use super::Finding;
+use super::{Finding, follow};
 use crate::Journey;
 use anyhow::Result;
 use serde_json::json;
@@ -30,6 +30,10 @@ pub enum Need {
     AnswerSideways(Keyboard),
     /// Eight lines of the step's file, at 360×640.
     Editor(Keyboard),
+    /// The last answer's row and columns that the step is about, at 360×640.
+    Row,
+    /// The command or the question that is due, at 1366×650.
+    Due,
     /// All of each tab by scrolling downwards, at 320×256.
     Everything,
 }
@@ -51,8 +55,8 @@ pub(super) const IN_PASSED_STEP: [Need; 8] = [
 impl Need {
     const fn window(self) -> (u32, u32) {
         match self {
-            Self::Hint => (1366, 650),
-            Self::Conclusion | Self::Answer(_) | Self::Editor(_) => (360, 640),
+            Self::Hint | Self::Due => (1366, 650),
+            Self::Conclusion | Self::Row | Self::Answer(_) | Self::Editor(_) => (360, 640),
             Self::AnswerSideways(_) => (640, 360),
             Self::Everything => (320, 256),
         }
@@ -64,6 +68,8 @@ impl Need {
         journey.viewport(width, height)?;
         let (keyboard, enter, measure) = match self {
             Self::Hint => return run(journey, "findHint()"),
+            Self::Row => return follow::run(journey, "turnToTerminal().then(findAnswer)"),
+            Self::Due => return follow::run(journey, "findInOpenStep()"),
             Self::Conclusion => return run(journey, "inEachTab(findConclusion)"),
             Self::Everything => return run(journey, "inEachTab(findUnreachable)"),
             Self::Answer(keyboard) => (keyboard, "enterPrompt()", "findRows(7)"),
