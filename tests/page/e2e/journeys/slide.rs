@@ -95,7 +95,8 @@ fn a_phones_first_visit_shows_its_request_and_then_rests() -> Result<()> {
     let journey = Journey::start()?;
     journey.viewport(390, 844)?;
     open(&journey, "")?;
-    journey.see("[data-tab=lesson] .envelope")?;
+    journey.wait_for_text("[data-tab=lesson] [data-caption]", "3/4")?;
+    ensure!(!journey.has(".packet")?, "the tour shows addresses before the lesson has begun");
     for part in [".lesson h1", "[data-caption]", ".canvas [data-machine=node5]"] {
         in_view(&journey, part)?;
     }

@@ -30,8 +30,7 @@ async fn a_first_visit_explains_one_request_that_is_no_act() {
     open("").await;
     see(".canvas:has([data-flow]) .client.good").await;
     read("[data-tour] [data-caption]", "2/4 O balanceador").await;
-    see(".packet .struck").await;
-    assert_eq!(count("[data-request], [data-strip], [data-check-state=met]"), 0);
+    assert_eq!(count(".packet, [data-request], [data-strip], [data-check-state=met]"), 0);
     run("docker node ls").await;
     read_all("[data-flow]", &[]).await;
 }
