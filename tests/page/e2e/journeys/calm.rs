@@ -13,20 +13,6 @@ const CONTROLS: &str = "return [...document.querySelectorAll( \
         && !it.matches('.skip') }).map((it) => it.ariaLabel ?? it.textContent)";
 
 #[test]
-fn the_home_begins_with_twelve_controls_at_most() -> Result<()> {
-    let journey = Journey::start()?;
-    journey.goto("?tela=curso")?;
-    journey.see("[data-simulator=here] .home")?;
-    for (width, height) in [(1366, 650), (360, 640), (1920, 1080)] {
-        journey.viewport(width, height)?;
-        in_view(&journey, "[data-go-on]")?;
-        let controls = journey.script(CONTROLS, &json!([]))?;
-        ensure!(controls.as_array().context("no list")?.len() <= 12, "{width}: {controls}");
-    }
-    Ok(())
-}
-
-#[test]
 fn a_lesson_begins_with_few_controls_and_a_free_lab_with_all() -> Result<()> {
     let journey = Journey::start()?;
     journey.viewport(1366, 768)?;

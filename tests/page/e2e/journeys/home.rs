@@ -14,10 +14,29 @@ fn the_first_screen_leads_to_the_hours_lesson_and_to_the_first_containers() -> R
         open(&journey, "")?;
         in_view(&journey, "[data-door='conteineres.md']")?;
         in_view(&journey, "[data-door='servicos-em-uma-hora.md']")?;
+        journey.wait_for_text("[data-door='servicos-em-uma-hora.md']", "em uma hora")?;
         journey.click("[data-door='servicos-em-uma-hora.md']")?;
         journey.wait_for_text("[data-pane=lesson] h1", "em uma hora")?;
     }
     Ok(())
+}
+
+#[test]
+fn the_home_names_the_hours_lesson_and_has_no_filler() -> Result<()> {
+    const DOOR: &str = ".home [data-door='servicos-em-uma-hora.md']";
+    let journey = Journey::start()?;
+    journey.viewport(1920, 1080)?;
+    journey.goto("?tela=curso")?;
+    journey.see("[data-simulator=here] .home")?;
+    in_view(&journey, ".unit li:nth-child(5)")?;
+    for (width, height) in [(1366, 650), (360, 640)] {
+        journey.viewport(width, height)?;
+        in_view(&journey, "[data-go-on]")?;
+        in_view(&journey, DOOR)?;
+    }
+    journey.wait_for_text(DOOR, "em uma hora")?;
+    journey.click(DOOR)?;
+    journey.wait_for_text("[data-pane=lesson] h1", "em uma hora")
 }
 
 /// An error's page is the shortest lesson, and its cure is one command.

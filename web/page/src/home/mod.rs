@@ -137,7 +137,7 @@ fn introduction(props: &Props, next: Option<&Listed>) -> Html {
                     { works::button(props, "bring", text!("page.works.bring"),
                         Custody::BringIntoCourse) }</p>
             }
-            <div class="acts">{ button }</div>
+            <div class="acts">{ button }{ for routes::shortcuts(props, next) }</div>
         </div>
     }
 }

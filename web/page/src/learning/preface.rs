@@ -23,9 +23,11 @@ pub(super) fn other_routes(props: &Props) -> Vec<Html> {
             continue;
         }
         firsts.push(first.file);
+        // A lesson outside the units is listed nowhere else, so it goes by its own title.
+        let label = if lessons::only_route(first).is_some() { first.title() } else { &route.label };
         links.push(html! {
             <a data-door={first.file} href={Place::lesson(first.file).address()}
-                onclick={send(&props.context.dispatch, Intent::Route(place))}>{ &route.label }</a>
+                onclick={send(&props.context.dispatch, Intent::Route(place))}>{ label }</a>
         });
     }
     links
