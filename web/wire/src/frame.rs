@@ -305,6 +305,15 @@ pub enum Lead {
     Reason(String),
 }
 
+/// The command or the question of a step's text that is due.
+#[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, Deserialize)]
+pub enum DuePart {
+    /// The command at `place` in the console block that stands at `block` in the text.
+    Command { block: usize, place: usize },
+    /// The question at this place in the step.
+    Question(usize),
+}
+
 /// A lesson as the pane draws it.
 #[derive(Clone, Debug, Default, PartialEq, Serialize, Deserialize)]
 pub struct LessonShown {
@@ -338,6 +347,7 @@ pub struct LessonShown {
     pub subjects: Vec<String>,
     /// The part of its text that says what to do now.
     pub instruction: Vec<Block>,
+    pub due_part: Option<DuePart>,
     /// Whether the solution is being typed before the learner's eyes.
     pub showing: bool,
     /// The name of the student for whom an exam was drawn.

@@ -1,9 +1,10 @@
 //! The parts of a [`LessonShown`] that follow from a step's text.
 
-use crate::{LessonShown, Todo};
+use crate::{DuePart, LessonShown, Todo};
+use api::Timestamp;
 use lesson::format::markdown::Block;
 use lesson::format::transcript::{self, Entry, Verb};
-use lesson::{Lesson, StepView};
+use lesson::{Ask, Lesson, State, StepView};
 use locale::Tongue;
 
 /// A lesson as it begins, before it has a lab.
@@ -15,9 +16,19 @@ pub fn beginning(file: &str, lesson: &Lesson) -> LessonShown {
     let step = view.steps.first();
     let solution = step.map(|it| solution(it, &str::to_owned)).unwrap_or_default();
     let machines = step.map(|it| about(it, &solution)).unwrap_or_default();
-    let instruction = step.map(|it| instruction(&it.body, &[])).unwrap_or_default();
+    let due_part = step.and_then(|it| due_part(it, &[]));
+    let instruction = step.map(|it| instruction(it, due_part)).unwrap_or_default();
     let (file, lang) = (file.to_owned(), lesson.lang.clone());
-    LessonShown { file, lang, machines, instruction, solution, view, ..LessonShown::default() }
+    LessonShown {
+        file,
+        lang,
+        machines,
+        instruction,
+        due_part,
+        solution,
+        view,
+        ..LessonShown::default()
+    }
 }
 
 /// Machine, command (continuations behind line ends), output of each command in a transcript.
@@ -81,28 +92,138 @@ pub fn about(step: &StepView, solution: &[Todo]) -> Vec<String> {
     machines
 }
 
-/// The part of a step's text that says what to do now: the first command that is not among those
-/// `run`, with the words that lead to it. When all have run, it is what stands behind the last.
-pub fn instruction(body: &[Block], run: &[&str]) -> Vec<Block> {
-    let is_due = |block: &Block| commands_of(block).iter().any(|(_, line)| !has_run(line, run));
-    let is_command = |block: &Block| !commands_of(block).is_empty();
-    let Some(due) = body.iter().position(is_due) else {
-        return body.rsplit(is_command).next().unwrap_or_default().to_vec();
-    };
-    // She has read the step's beginning in the lesson's tab, but not what stands between commands.
-    let previous = body[..due].iter().rposition(is_command);
-    body[previous.map_or(due.saturating_sub(1), |previous| previous + 1)..=due].to_vec()
+/// A line that the learner has run.
+#[derive(Clone, Debug)]
+pub struct Typed {
+    pub at: Timestamp,
+    pub machine: String,
+    pub line: String,
+    pub has_failed: bool,
 }
 
-/// A command with a gap has run once she has filled that.
-fn has_run(line: &str, run: &[&str]) -> bool {
-    const GAP: &str = "___";
-    match line.split_once(GAP) {
-        Some((start, _)) => {
-            run.iter().any(|typed| typed.starts_with(start) && !typed.contains(GAP))
-        }
-        None => run.contains(&line),
+/// A command of a step's text that has not run yet.
+struct Awaited {
+    block: usize,
+    place: usize,
+    machine: String,
+    line: String,
+}
+
+impl Awaited {
+    /// A command with a gap has run once the learner has filled that.
+    fn is(&self, typed: &Typed) -> bool {
+        const GAP: &str = "___";
+        let is_same_line = match self.line.split_once(GAP) {
+            Some((start, _)) => typed.line.starts_with(start) && !typed.line.contains(GAP),
+            None => self.line.split_whitespace().eq(typed.line.split_whitespace()),
+        };
+        is_same_line && self.machine == typed.machine
     }
+
+    /// Whether a line has done this command's job with other options or on another machine.
+    fn is_like(&self, typed: &Typed) -> bool {
+        !typed.has_failed && command_name(&self.line) == command_name(&typed.line)
+    }
+}
+
+/// The words of a line without its options and arguments, such as `docker service ps`.
+fn command_name(line: &str) -> Vec<&str> {
+    const GROUPS: &str = "docker compose config container image network node secret service stack \
+        swarm system volume";
+    let mut words: Vec<&str> = line.split_whitespace().collect();
+    let is_group = |word: &str| GROUPS.split(' ').any(|group| group == word);
+    words.truncate(words.iter().take_while(|word| is_group(word)).count() + 1);
+    words
+}
+
+fn awaited_in(body: &[Block]) -> Vec<Awaited> {
+    let mut all = Vec::new();
+    for (block, content) in body.iter().enumerate() {
+        for (place, (machine, line)) in commands_of(content).into_iter().enumerate() {
+            all.push(Awaited { block, place, machine, line });
+        }
+    }
+    all
+}
+
+/// The first command of a step's text that has not run. Each typed line stands for one command.
+///
+/// A command counts when it is typed as written and in its turn, even if it fails, since lessons
+/// ask for errors. Any other way counts only if the checklist shows that it has worked.
+fn due_command(step: &StepView, typed: &[Typed]) -> Option<Awaited> {
+    let mut left = awaited_in(&step.body);
+    let mut in_turn = 0;
+    for line in typed {
+        in_turn += usize::from(left.get(in_turn).is_some_and(|command| command.is(line)));
+    }
+    let met = step.checks.iter().filter(|it| it.state == State::Met && !it.guard && !it.aim);
+    let answered = step.asks.iter().filter(|(ask, given)| is_answered(step, ask, given.as_ref()));
+    if met.count() <= in_turn + answered.count() {
+        return left.into_iter().nth(in_turn);
+    }
+    for line in typed {
+        let exact = left.iter().position(|command| command.is(line));
+        if let Some(place) = exact.or(left.first()?.is_like(line).then_some(0)) {
+            left.remove(place);
+        }
+    }
+    left.into_iter().next()
+}
+
+fn is_answered(step: &StepView, ask: &Ask, given: Option<&String>) -> bool {
+    given.is_some() && !step.wrong.contains(&ask.id)
+}
+
+/// The command that ends a step's text, if it failed when it last ran.
+fn failed_last_command(step: &StepView, typed: &[Typed]) -> Option<Awaited> {
+    let last = awaited_in(&step.body).pop().filter(|last| last.block + 1 == step.body.len())?;
+    typed.iter().rfind(|line| last.is(line))?.has_failed.then_some(last)
+}
+
+/// The first command or question of an open step that is still to do, after the `typed` lines.
+pub fn due_part(step: &StepView, typed: &[Typed]) -> Option<DuePart> {
+    if step.passed {
+        return None;
+    }
+    let command = due_command(step, typed);
+    let question = step.asks.iter().position(|(ask, given)| {
+        let comes_first = command.as_ref().is_none_or(|command| ask.after <= command.block);
+        comes_first && !is_answered(step, ask, given.as_ref())
+    });
+    if let Some(place) = question {
+        return Some(DuePart::Question(place));
+    }
+    let Awaited { block, place, .. } = command.or_else(|| failed_last_command(step, typed))?;
+    Some(DuePart::Command { block, place })
+}
+
+/// The words that lead to the due part, and then the due command, if it is one. When nothing is
+/// due, it is the text behind the last command.
+pub fn instruction(step: &StepView, due: Option<DuePart>) -> Vec<Block> {
+    let end = match due {
+        Some(DuePart::Command { block, .. }) => block,
+        Some(DuePart::Question(place)) => step.asks[place].0.after.min(step.body.len()),
+        None => step.body.len(),
+    };
+    // The learner has read the step's beginning in the lesson's tab, but not the text between its
+    // commands.
+    let previous = step.body[..end].iter().rposition(|block| !commands_of(block).is_empty());
+    let beginning = if due.is_some() { end.saturating_sub(1) } else { 0 };
+    let mut blocks = step.body[previous.map_or(beginning, |previous| previous + 1)..end].to_vec();
+    if let Some(DuePart::Command { block, place }) = due {
+        blocks.push(only_command(&step.body[block], place));
+    }
+    blocks
+}
+
+/// A console block without its other commands.
+fn only_command(block: &Block, place: usize) -> Block {
+    let mut block = block.clone();
+    if let Block::Fence { text, .. } = &mut block {
+        let (machine, line, output) = commands(text).swap_remove(place);
+        *text = format!("root@{machine} $ {}\n{output}", line.replace('\n', "\n> "));
+    }
+    block
 }
 
 /// A step's first way through, as a person reads it.
@@ -145,18 +266,74 @@ pub fn solution(step: &StepView, fill: &dyn Fn(&str) -> String) -> Vec<Todo> {
 #[cfg(test)]
 mod tests {
     use super::*;
+    use lesson::CheckView;
     use lesson::format::markdown::{blocks, plain_blocks};
+
+    fn step(text: &str) -> StepView {
+        StepView { body: blocks(text), ..StepView::default() }
+    }
+
+    fn console(lines: &[&str]) -> String {
+        format!("```console\nroot@{}\n```\n", lines.join("\nroot@"))
+    }
+
+    /// The instruction after lines such as `a $ ls`. One that ends in `!` has failed.
+    fn shown(step: &StepView, lines: &[&str]) -> String {
+        let typed = |text: &&str| {
+            let (machine, line) = text.trim_end_matches('!').split_once(" $ ").unwrap();
+            let (machine, line) = (machine.to_owned(), line.to_owned());
+            Typed { at: Timestamp(0), machine, line, has_failed: text.ends_with('!') }
+        };
+        let due = due_part(step, &lines.iter().map(typed).collect::<Vec<_>>());
+        plain_blocks(&instruction(step, due)).replace("root@", "").trim_end().to_owned()
+    }
 
     #[test]
     fn the_instruction_skips_no_words_and_repeats_no_command() {
-        let [first, second, third] =
-            ["ls", "cat ___", "pwd"].map(|line| format!("```console\nroot@a $ {line}\n```\n"));
-        let body = blocks(&format!("A\n\nB\n{first}C\n\nD\n{second}{third}E"));
-        let shown = |run: &[&str]| plain_blocks(&instruction(&body, run)).replace("root@a $ ", "");
-        assert_eq!(shown(&[]), "B\nls");
-        assert_eq!(shown(&["ls", "cat ___"]), "C\nD\ncat ___");
-        assert_eq!(shown(&["ls", "cat f"]), "pwd");
-        assert_eq!(shown(&["ls", "cat f", "pwd"]), "E");
+        let [first, second, third] = ["a $ ls", "a $ cat ___", "a $ pwd"].map(|it| console(&[it]));
+        let step = step(&format!("A\n\nB\n{first}C\n\nD\n{second}{third}E"));
+        assert_eq!(shown(&step, &[]), "B\na $ ls");
+        assert_eq!(shown(&step, &["a $ ls", "a $ cat ___"]), "C\nD\na $ cat ___");
+        assert_eq!(shown(&step, &["a $ ls", "a $ cat f"]), "a $ pwd");
+        assert_eq!(shown(&step, &["a $ ls", "a $ cat f", "a $ pwd"]), "E");
+    }
+
+    #[test]
+    fn a_command_counts_once_on_its_machine_and_in_its_turn() {
+        let step = step(&console(&["a $ ls", "b $ ls", "b $ rm f", "b $ ls"]));
+        assert_eq!(shown(&step, &["b $ ls"]), "a $ ls");
+        assert_eq!(shown(&step, &["a $ ls", "a $ ls"]), "b $ ls");
+        assert_eq!(shown(&step, &["a $ ls", "b $ ls", "b $ ls"]), "b $ rm f");
+        assert_eq!(shown(&step, &["a $ ls", "b $ ls", "b $ rm  f!"]), "b $ ls");
+    }
+
+    #[test]
+    fn the_last_command_is_due_until_it_works() {
+        let step = step(&console(&["a $ ls", "a $ pwd"]));
+        assert_eq!(shown(&step, &["a $ ls", "a $ pwd!"]), "a $ pwd");
+        assert_eq!(shown(&step, &["a $ ls", "a $ pwd!", "a $ pwd"]), "");
+    }
+
+    #[test]
+    fn other_words_count_only_when_the_checklist_agrees() {
+        let mut step = step(&console(&["a $ docker node rm n --force", "a $ docker node ls"]));
+        let first = "a $ docker node rm n --force";
+        assert_eq!(shown(&step, &["b $ docker node rm -f n"]), first);
+        step.checks.push(CheckView { state: State::Met, ..CheckView::default() });
+        assert_eq!(shown(&step, &["b $ docker node rm -f n"]), "a $ docker node ls");
+        assert_eq!(shown(&step, &["a $ docker node rm n!", "a $ docker node ps"]), first);
+    }
+
+    #[test]
+    fn a_question_is_due_where_it_stands_until_its_answer_is_accepted() {
+        let mut step = step(&format!("A\n{}B\n{}", console(&["a $ ls"]), console(&["a $ pwd"])));
+        step.asks.push((Ask { id: "q".into(), after: 3, ..Ask::default() }, None));
+        assert_eq!(shown(&step, &[]), "A\na $ ls");
+        assert_eq!(shown(&step, &["a $ ls"]), "B");
+        step.asks[0].1 = Some("x".into());
+        assert_eq!(shown(&step, &["a $ ls"]), "B\na $ pwd");
+        step.wrong.push("q".into());
+        assert_eq!(shown(&step, &["a $ ls"]), "B");
     }
 
     #[test]

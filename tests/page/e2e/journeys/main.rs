@@ -11,6 +11,7 @@ mod class;
 mod course;
 mod cursor;
 mod dropped;
+mod due;
 mod errors;
 mod first_lesson;
 mod forced_colours;

@@ -77,3 +77,27 @@ fn a_command_waits_for_the_guess_and_the_step_for_the_learner() -> Result<()> {
     journey.reload()?;
     journey.see("[data-lesson-finished]")
 }
+
+#[test]
+fn the_ending_asks_a_missed_guess_again_and_keeps_the_first_answer() -> Result<()> {
+    let journey = teach(STEPS.split("## Dois").next().unwrap_or_default())?;
+    journey.click("[data-ask=p] [value=b]")?;
+    journey.see("[data-ask=p][data-answered=true]")?;
+    run(&journey, "desligar node4", "")?;
+    go_on(&journey)?;
+    journey.wait_for_text("[data-missed] legend", "Quem está ligado?")?;
+    ensure!(!journey.text("[data-missed]")?.contains("Aconteceu"), "the outcome is given away");
+    ensure!(!journey.has("[data-missed] :checked")?, "the old guess is ticked");
+    for (ticks, remark) in [(&["b"][..], "Aconteceu: O node3"), (&["b", "a"], "Você acertou")] {
+        for value in ticks {
+            journey.pick(&format!("[data-missed] [value={value}]"))?;
+        }
+        journey.pick("[data-missed] [type=submit]")?;
+        journey.wait_for_text("[data-missed] [data-remark]", remark)?;
+    }
+
+    journey.reload()?;
+    journey.see("[data-missed] [data-ask=p][data-answered=false]")?;
+    journey.pick("[data-steps-done] summary")?;
+    journey.wait_for_text(".old [data-compared]", "Você disse: O node4")
+}

@@ -23,7 +23,6 @@ fn a_snippet_is_whole_is_copied_and_stands_beside_the_editor_on_a_phone() -> Res
     journey.screenshot("editor", 1366, 768)?;
 
     journey.viewport(390, 500)?;
-    journey.click(".instruction summary")?;
     in_view(&journey, ".instruction pre span")?;
     journey.click(".instruction [data-copy]")?;
     journey.wait_for_text(".instruction [data-copy]", "Copiado")?;
@@ -33,4 +32,23 @@ fn a_snippet_is_whole_is_copied_and_stands_beside_the_editor_on_a_phone() -> Res
     journey.wait_until(&format!("file.value === {}", json!(SNIPPET)))?;
     journey.screenshot("phone-editor", 390, 500)?;
     in_view(&journey, ".draft")
+}
+
+#[test]
+fn the_lines_to_copy_stay_in_sight_above_a_phones_keyboard() -> Result<()> {
+    let journey = teach(&format!(
+        "## Um\n{}\n```yaml\nservices:\n  site:\n    image: nginx\n    ports: []\n```\n\
+         ```open\nnode1:/root/a.yml\n```\n```check\nstep um\nran \"echo pronto\"\n```\n\
+         ```solution\nroot@node1 $ echo pronto\n```\n",
+        "Uma frase comprida. ".repeat(20)
+    ))?;
+    journey.click("[data-opens=file]")?;
+    journey.see("[data-painted] #file")?;
+    journey.viewport(360, 640)?;
+    journey.see("[data-activity=editing]")?;
+    journey.click("#file")?;
+    journey.viewport(360, 352)?;
+    journey.see("[data-bars=folded]")?;
+    in_view(&journey, ".instruction pre span:first-child")?;
+    in_view(&journey, ".instruction pre span:last-child")
 }

@@ -38,7 +38,7 @@ fn time_lingers_runs_with_a_watcher_and_can_be_skipped() -> Result<()> {
 
     ensure!(!journey.has("[data-skip-time]")?, "waiting is offered where it does not help");
     run(&journey, "desligar node4", "")?;
-    journey.wait_until("document.querySelector('[data-due]')?.dataset.due > 150")?;
+    journey.wait_until("document.querySelector('.due small')?.dataset.secondsLeft > 150")?;
     journey.click(".term [data-skip-time]")?;
     journey.see("[data-continue]")
 }

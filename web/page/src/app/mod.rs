@@ -187,7 +187,11 @@ impl Component for App {
             if self.reveal.iter().any(|part| matches!(part, Part::Scrolled(_))) {
                 self.focus = focus::Keeper::default();
             }
+            let begins_step = self.reveal.contains(&Part::Title);
             self.reveal.drain(..).for_each(dom::reveal);
+            if begins_step {
+                learning::follow_due();
+            }
             self.focus.rescue();
         }
         self.history.entitle(self.page_title());

@@ -120,6 +120,8 @@ impl App {
                         hang={frame.hang.clone()} undone={frame.undone.clone()}
                         dispatch={&to.learning} />
                 </div>
+                // An absent row keeps its place, or Yew would rebuild the lesson and lose its focus.
+                { self.glance().unwrap_or_default() }
                 <Map bench={self.bench()} speed={self.state.time.speed} ..map_props />
                 <Terminals {tongue} picture={shared.picture.clone()} release={frame.view.release}
                     terminals={frame.terminals.clone()} meanings={frame.meanings.clone()}
@@ -159,6 +161,7 @@ impl App {
             <LessonPane context={self.prose()} lesson={shared.frame.lesson.clone()}
                 solved={learning.solved.clone()} progress={learning.progress.clone()}
                 source={teaching.source()} {forming}
+                second_guesses={learning.second_guesses.clone()}
                 folded={self.state.is_folded()} student={shared.student.clone()}
                 dispatch={&self.to.learning} />
         }

@@ -1,7 +1,9 @@
-//! The bars that only a small screen has: the panes' tabs, and the line above a keyboard.
+//! The bars that only a small screen has: the panes' tabs, the row of machines above the terminal,
+//! and the line above a keyboard.
 
 use super::App;
 use crate::learning::listed;
+use crate::map;
 use crate::platform::dom;
 use crate::shared::{Intent, Mode, Tab, Tool};
 use crate::state::layout::{Activity, Bars, Layout};
@@ -43,6 +45,22 @@ impl App {
                 { tab(Tab::Terminal, "enter", text!(tongue => "page.terminal")) }
             </div></nav>
         }
+    }
+
+    /// The map in one row, so that a command's effect is seen from the terminal.
+    pub(super) fn glance(&self) -> Option<Html> {
+        let State { shared, window, .. } = &self.state;
+        let Layout { activity: Activity::Typing, bars: Bars::Whole } = window.layout(shared)?
+        else {
+            return None;
+        };
+        Some(html! {
+            <button type="button" class="glance" data-glance=""
+                onclick={send(&self.to.page, Intent::Tool(Tool::View(Mode::Map)))}>
+                <span class="vh">{ text!(shared.language => "page.map") }</span>
+                { map::machines_in_a_row(shared.language, &shared.picture) }
+            </button>
+        })
     }
 
     /// The one line into which the bars fold. It names the machine, and opens the step.

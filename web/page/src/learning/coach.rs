@@ -2,15 +2,15 @@
 
 use super::checks::{Checks, awaits_guess};
 use super::way_back::way_back;
-use super::{Action, result};
-use crate::platform::dom::{self, Part};
+use super::{Action, due, result};
+use crate::platform::dom::Part;
 use crate::widgets::prose::{self, Context};
-use crate::widgets::{icon, send};
+use crate::widgets::{icon, send, use_size};
 use lesson::format::markdown::Block;
 use lesson::{State, StepView};
 use locale::{Tongue, say, text};
 use share::Rc;
-use wire::LessonShown;
+use wire::{DuePart, LessonShown};
 use yew::prelude::*;
 
 #[derive(Properties, PartialEq)]
@@ -35,12 +35,15 @@ pub(crate) fn Coach(props: &Props) -> Html {
     let step = props.lesson.as_ref().and_then(|lesson| lesson.step());
     let (passed, open) = (step.filter(|step| step.passed), step.filter(|step| !step.passed));
     let view = props.lesson.as_ref().map(|lesson| &lesson.view);
-    use_effect_with(props.lesson.as_ref().map(|lesson| lesson.instruction.clone()), |_| {
-        dom::find(".instruction").iter().for_each(|text| text.set_scroll_top(0));
+    let coach = use_node_ref();
+    use_size(&coach, |_| due::follow_in_instruction());
+    // A message takes its room from the instruction.
+    use_effect_with((props.lesson.clone(), props.edits, props.is_asked_for), |_| {
+        due::follow_in_instruction();
     });
     html! {
         // It may scroll, which a keyboard can do only with the focus.
-        <section class="coach" tabindex="0" aria-label={text!(tongue => "page.check")}>
+        <section class="coach" tabindex="0" aria-label={text!(tongue => "page.check")} ref={coach}>
             if let Some((step, lesson)) = open.zip(props.lesson.as_ref()) {
                 { instruction(props, lesson, step) }
                 <Checks key={lesson.page} {tongue} lesson={lesson.clone()}
@@ -58,37 +61,40 @@ pub(crate) fn Coach(props: &Props) -> Html {
 
 /// What the step asks for now. Only a phone shows it, where the lesson is in another tab.
 fn instruction(props: &Props, lesson: &LessonShown, step: &StepView) -> Html {
-    let blocks = if props.edits { about_file(&step.body) } else { &lesson.instruction };
-    let held = awaits_guess(step);
-    // Questions are no blocks of the text, and its last words may lead to one.
-    let open = step.asks.iter().enumerate().find(|(_, (_, given))| given.is_none());
-    let question = open.filter(|_| held || blocks.is_empty() || blocks.last() == step.body.last());
+    let context = &props.context;
+    let snippet = step.body.iter().position(is_snippet).filter(|_| props.edits);
+    let content = match props.edits {
+        // The editor needs the text from the words that lead to the first snippet on.
+        true => {
+            let context = Context { held: awaits_guess(step), ..context.clone() };
+            prose::blocks(&context, &step.body[snippet.unwrap_or(0).saturating_sub(1)..])
+        }
+        false => lesson.instruction.iter().map(|it| prose::block(context, it, Some(0))).collect(),
+    };
+    let is_open = props.is_asked_for || !props.edits || snippet.is_some();
     html! {
         // The key forgets whether she has folded it by hand.
-        <details class="instruction" open={props.is_asked_for || !props.edits}
+        <details class="instruction" open={is_open} data-snippet={snippet.map(|_| "")}
             key={format!("{} {}", lesson.page, props.is_asked_for)} lang={lesson.lang.clone()}>
             <summary>{ &step.heading }</summary>
-            <div class="prose" tabindex="0">
-                { prose::blocks(&Context { held, ..props.context.clone() }, blocks) }
-                if let Some((place, (ask, _))) = question {
-                    <p>{ prose::sentence(&ask.question) }{ " " }
-                        <button type="button" class="link"
-                            onclick={send(&props.dispatch, Action::Reveal(Part::Question(place)))}>
-                            { text!(props.context.tongue => "page.answer-in-lesson") }</button></p>
-                }
-            </div>
+            <div class="prose" tabindex="0">{ content }{ due_question(props, lesson, step) }</div>
         </details>
     }
 }
 
-/// The part of a step's text that an editor needs beside it: from the words that lead to its first
-/// snippet on, or else all of it.
-fn about_file(body: &[Block]) -> &[Block] {
-    let is_snippet = |block: &Block| {
-        let Block::Fence { info, .. } = block else { return false };
-        info != "console" && info != "open"
-    };
-    &body[body.iter().position(is_snippet).unwrap_or(0).saturating_sub(1)..]
+fn due_question(props: &Props, lesson: &LessonShown, step: &StepView) -> Option<Html> {
+    let DuePart::Question(place) = lesson.due_part? else { return None };
+    let (ask, _) = step.asks.get(place)?;
+    Some(html! {
+        <p data-due="">{ prose::sentence(&ask.question) }{ " " }
+            <button type="button" class="link"
+                onclick={send(&props.dispatch, Action::Reveal(Part::Question(place)))}>
+                { text!(props.context.tongue => "page.answer-in-lesson") }</button></p>
+    })
+}
+
+fn is_snippet(block: &Block) -> bool {
+    matches!(block, Block::Fence { info, .. } if info != "console" && info != "open")
 }
 
 fn message(props: &Props) -> Option<Html> {
@@ -122,7 +128,7 @@ pub(crate) fn countdown(
     let left = (at.0 / 1_000_000).saturating_sub(seconds).max(1).to_string();
     html! {
         <div class="due">
-            <small class="tn" data-due={left.clone()}>
+            <small class="tn" data-seconds-left={left.clone()}>
                 { say!(tongue => "page.seconds-left", seconds = left) }</small>
             <button type="button" class="btn s" data-skip-time=""
                 onclick={send(dispatch, Action::Skip(at))}>

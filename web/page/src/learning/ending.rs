@@ -1,7 +1,8 @@
 //! The end of a lesson: what to remember, the missed guesses, the progress, and one way on.
 
 use super::pane::Props;
-use super::result::{compared, is_missed};
+use super::question::Question;
+use super::result::is_missed;
 use crate::lessons::{self, Stretch, course};
 use crate::platform::frame;
 use crate::shared::{Intent, Keeping, Place};
@@ -9,7 +10,8 @@ use crate::storage::Slot;
 use crate::widgets::{
     coloured, draw_night, meter, prose, send, seven_days, student, to_certificate, to_home, unaided,
 };
-use locale::{Tongue, say, text};
+use lesson::{Ask, Comparison, StepView};
+use locale::{say, text};
 use wire::LessonShown;
 use wire::lessons::Listed;
 use yew::prelude::*;
@@ -61,8 +63,9 @@ pub(super) fn ending(props: &Props, lesson: &LessonShown) -> Html {
                 <p><b>{ text!(tongue => "page.exam.hand-in") }</b></p>
                 { student::all_works(tongue, &props.student, &context.dispatch) }
             }
+            // The closing text would give the answers away.
+            { missed_guesses(props, lesson) }
             <div class="prose">{ prose::blocks(context, &lesson.view.closing) }</div>
-            { missed_guesses(tongue, lesson) }
             { own.and_then(|own| progress(props, own, next)) }
             { (!is_for_teacher).then(|| seven_days(tongue)) }
             <div class="acts ways">{ way_on(props, own, next) }</div>
@@ -70,16 +73,42 @@ pub(super) fn ending(props: &Props, lesson: &LessonShown) -> Html {
     }
 }
 
-fn missed_guesses(tongue: Tongue, lesson: &LessonShown) -> Html {
-    let guesses = lesson.view.steps.iter().flat_map(|step| &step.comparisons);
-    let missed: Vec<Html> =
-        guesses.filter(|guess| is_missed(guess)).map(|guess| compared(tongue, guess)).collect();
+/// Asks the missed guesses again.
+fn missed_guesses(props: &Props, lesson: &LessonShown) -> Html {
+    let tongue = props.context.tongue;
+    let mut missed = Vec::new();
+    for step in &lesson.view.steps {
+        let guesses = step.comparisons.iter().filter(|guess| is_missed(guess));
+        missed.extend(guesses.filter_map(|guess| asked_again(props, step, guess)));
+    }
     html! {
         if !missed.is_empty() {
-            <div class="learnt" data-missed="">
-                <h3>{ text!(tongue => "page.end.missed") }</h3>{ for missed }</div>
+            <div class="learnt" data-missed="" aria-live="polite">
+                <h3>{ text!(tongue => "page.end.missed") }</h3>
+                <p>{ text!(tongue => "page.end.ask-again") }</p>{ for missed }</div>
         }
     }
+}
+
+/// A guess under its step's heading. The outcome is shown once it has a new answer.
+fn asked_again(props: &Props, step: &StepView, guess: &Comparison) -> Option<Html> {
+    let tongue = props.context.tongue;
+    let (ask, _) = step.asks.iter().find(|(ask, first)| {
+        ask.question == guess.question && first.as_ref().is_some_and(|first| !first.is_empty())
+    })?;
+    let given = props.second_guesses.iter().rfind(|(id, _)| *id == ask.id).map(|it| it.1.clone());
+    let wrong = given.as_ref().is_some_and(|given| ask.worded(given) != guess.happened);
+    let remark = given.as_ref().map(|_| match wrong {
+        true => prose::sentence(&[" ", text!(tongue => "page.happened"), &guess.happened].concat()),
+        false => prose::sentence(&[text!(tongue => "page.guessed-right"), &step.done].join(" ")),
+    });
+    Some(html! {
+        <div class="compared">
+            <p class="c-2 small">{ &step.heading }</p>
+            <Question {tongue} ask={Ask { guess: false, ..ask.clone() }} {given} {wrong} {remark}
+                over=false late=false is_due=false dispatch={props.dispatch.clone()} />
+        </div>
+    })
 }
 
 /// How far the learner is in the unit or on the route. Its last lesson also tells what she can do

@@ -2,6 +2,7 @@
 
 mod checks;
 mod coach;
+mod due;
 mod ending;
 mod free_lab;
 mod gate;
@@ -16,6 +17,7 @@ mod way_back;
 
 pub(crate) use checks::listed;
 pub(crate) use coach::{Coach, countdown};
+pub(crate) use due::follow as follow_due;
 pub(crate) use free_lab::Forming;
 pub(crate) use gate::gate;
 pub(crate) use pane::LessonPane;
@@ -35,6 +37,9 @@ use wire::{Frame, Order};
 pub(crate) struct State {
     /// Steps whose solution is open.
     pub(crate) solved: Vec<String>,
+    /// The ids of the missed guesses that were answered again at a lesson's end, each with its
+    /// answer. They are no part of the work.
+    pub(crate) second_guesses: Vec<(String, String)>,
     /// Whether a person folded the column of a free lab away, or opened it.
     pub(crate) folded: Option<bool>,
     /// The exam that waits for its student's name.
@@ -115,6 +120,10 @@ impl State {
             }
             Action::Solution(step) => self.toggle_solution(shared, step),
             Action::ShowMe => vec![Effect::Ask(Intent::Resume), Effect::Desk(Order::ShowMe)],
+            Action::Answer { id, value } if shows_ending(&shared.frame) => {
+                self.second_guesses.push((id, value));
+                Vec::new()
+            }
             Action::Answer { id, value } => answer(id, value),
             Action::Gate(gate) => {
                 and(set(&mut self.gate, gate), Effect::Ask(Intent::Screen(Screen::Gate)))
@@ -139,6 +148,9 @@ impl State {
     /// Follows a new frame, which has replaced `before`.
     pub(crate) fn take_frame(&mut self, shared: &mut Shared, before: &Frame) -> Vec<Effect> {
         speech::follow(shared, before);
+        if lesson_page(before) != lesson_page(&shared.frame) {
+            self.second_guesses.clear();
+        }
         let mut effects = follow_step(shared, before);
         effects.extend(self.note_night(shared));
         let Some(lesson) = &shared.frame.lesson else { return effects };
@@ -191,6 +203,10 @@ impl State {
         self.progress = Rc::new(progress);
         Effect::Keep(PROGRESS, self.progress.to_text())
     }
+}
+
+fn lesson_page(frame: &Frame) -> Option<(&str, usize)> {
+    frame.lesson.as_ref().map(|shown| (shown.file.as_str(), shown.page))
 }
 
 fn shows_ending(frame: &Frame) -> bool {

@@ -1,17 +1,18 @@
 //! The lesson: text, hints, questions.
 
+use super::due::{self, Behind};
 use super::question::Question;
 use super::{Action, free_lab, preface, result, solution};
 use crate::lessons::progress::Progress;
 use crate::platform::article;
-use crate::platform::dom::Part;
-use crate::widgets::{coloured, icon, prose, send, text_or_lesson, yes};
+use crate::platform::dom::{self, Part};
+use crate::widgets::{coloured, icon, prose, send, text_or_lesson, use_size, yes};
 use lesson::StepView;
 use lesson::format::markdown::plain_blocks;
 use locale::{say, text};
 use prose::Context;
 use share::Rc;
-use wire::LessonShown;
+use wire::{DuePart, LessonShown};
 use yew::prelude::*;
 
 /// A preamble of more letters pushes the first command out of a laptop's screen.
@@ -22,6 +23,7 @@ pub(crate) struct Props {
     pub(crate) context: Context,
     pub(crate) lesson: Option<Rc<LessonShown>>,
     pub(crate) solved: Vec<String>,
+    pub(crate) second_guesses: Vec<(String, String)>,
     pub(crate) progress: Rc<Progress>,
     /// The name of the text or the recording that a teacher is working on, one click away.
     pub(crate) source: Option<locale::Text>,
@@ -32,18 +34,41 @@ pub(crate) struct Props {
     pub(crate) dispatch: Callback<Action>,
 }
 
+/// Follows the due part when it changes, and when the pane's size does. The callback is for the
+/// learner's own scrolling.
+#[hook]
+fn use_due(pane: &NodeRef, lesson: Option<&LessonShown>) -> (Option<Behind>, Callback<Event>) {
+    let behind = use_state_eq(|| None);
+    let [on_resize, on_change, on_scroll] = [(); 3].map(|()| behind.setter());
+    use_size(pane, move |_| {
+        // A keyboard that rises must leave its field in sight.
+        if dom::find(".lesson :focus:read-write").is_none() {
+            due::follow();
+        }
+        on_resize.set(due::behind());
+    });
+    use_effect_with(lesson.map(|it| (it.file.clone(), it.page, it.due_part)), move |_| {
+        due::follow();
+        on_change.set(due::behind());
+    });
+    (*behind, Callback::from(move |_| on_scroll.set(due::behind())))
+}
+
 /// The pane.
 #[component]
 pub(crate) fn LessonPane(props: &Props) -> Html {
     let tongue = props.context.tongue;
-    let Some(lesson) = &props.lesson else { return free(props) };
+    let pane = use_node_ref();
+    let (behind, onscroll) = use_due(&pane, props.lesson.as_deref());
+    let Some(lesson) = &props.lesson else { return free(props, pane) };
+    let pointer = (behind == Some(Behind::Words)).then(|| due::pointer(lesson)).flatten();
     let view = &lesson.view;
     let count = view.steps.len();
     let shown = (lesson.page + 1).min(count);
     let of = say!(tongue => "page.step-of", step = shown, steps = count);
     let is_long = plain_blocks(&view.intro).len() > PREAMBLE;
     html! {
-        <section class="lesson" aria-label={text!(tongue => "page.lesson")}
+        <section class="lesson" aria-label={text!(tongue => "page.lesson")} ref={pane}
             data-pane="lesson" data-showing={yes(lesson.showing)}
             data-lesson={lesson.file.clone()} data-current-step={view.current.to_string()}>
             <div class="ph">
@@ -54,7 +79,8 @@ pub(crate) fn LessonPane(props: &Props) -> Html {
                     { for (0..count).map(|k| progress(k, view.current)) }
                 </span>
             </div>
-            <div class="body" tabindex="0" role="region" aria-label={view.title.clone()}
+            { pointer.unwrap_or_default() }
+            <div class="body" tabindex="0" role="region" aria-label={view.title.clone()} {onscroll}
                 lang={lesson.lang.clone()}>
                 <div class={if lesson.page == 0 { "lz" } else { "lz begun" }}>
                     <h1>{ &view.title }</h1>
@@ -77,6 +103,7 @@ pub(crate) fn LessonPane(props: &Props) -> Html {
                 if let Some(step) = lesson.step().filter(|_| lesson.page == 0 && is_long) {
                     // It stays at the pane's foot while the preamble pushes the step out of sight.
                     <button type="button" class="begin" data-begin=""
+                        data-due={(behind == Some(Behind::Preamble)).then_some("")}
                         onclick={send(&props.dispatch, Action::Reveal(Part::Step))}>
                         { icon("down", 12) }{ say!(tongue => "page.begin", step = step.heading) }
                     </button>
@@ -103,10 +130,10 @@ fn either(props: &Props) -> Html {
     text_or_lesson(props.context.tongue, source, false, &props.context.dispatch)
 }
 
-fn free(props: &Props) -> Html {
+fn free(props: &Props, pane: NodeRef) -> Html {
     let tongue = props.context.tongue;
     html! {
-        <section class="lesson" aria-label={text!(tongue => "page.lesson")}
+        <section class="lesson" aria-label={text!(tongue => "page.lesson")} ref={pane}
             data-pane="lesson">
             <div class="ph"><h2>{ text!(tongue => "page.lesson") }</h2>{ either(props) }
                 <button type="button" class="btn q s i wide folds" data-fold-lesson=""
@@ -236,21 +263,27 @@ fn help(props: &Props, lesson: &LessonShown, step: &StepView) -> Html {
 /// wait for it.
 fn told(props: &Props, lesson: &LessonShown, step: &StepView) -> Html {
     let text = |context: &Context, from: usize, to: usize| {
-        let blocks = step.body.get(from..to).unwrap_or_default();
-        html! {
-            if !blocks.is_empty() { <div class="prose">{ prose::blocks(context, blocks) }</div> }
+        let mut blocks = Vec::new();
+        for (at, block) in step.body.iter().enumerate().take(to).skip(from) {
+            let due = match lesson.due_part {
+                Some(DuePart::Command { block, place }) if block == at => Some(place),
+                Some(DuePart::Command { .. } | DuePart::Question(_)) | None => None,
+            };
+            blocks.push(prose::block(context, block, due));
         }
+        html! { if !blocks.is_empty() { <div class="prose">{ for blocks }</div> } }
     };
     let mut context = props.context.clone();
     let mut at = 0;
     let mut parts = Vec::new();
-    for (ask, given) in &step.asks {
+    for (place, (ask, given)) in step.asks.iter().enumerate() {
         let to = ask.after.clamp(at, step.body.len().max(at));
         parts.push(text(&context, at, to));
         parts.push(html! {
             <Question key={ask.id.clone()} tongue={props.context.tongue} ask={ask.clone()}
                 given={given.clone()} over={step.passed} wrong={step.wrong.contains(&ask.id)}
                 late={lesson.late_guess().is_some()}
+                is_due={lesson.due_part == Some(DuePart::Question(place))}
                 remark={(lesson.asked.as_ref() == Some(&ask.id))
                     .then(|| prose::blocks(&props.context, &lesson.message))}
                 dispatch={props.dispatch.clone()} />

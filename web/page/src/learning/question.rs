@@ -21,6 +21,8 @@ pub(crate) struct Props {
     pub(crate) wrong: bool,
     /// The outcome was seen before a guess was made.
     pub(crate) late: bool,
+    /// It is the next thing to do in its step.
+    pub(crate) is_due: bool,
     /// What the coach says of the answer.
     pub(crate) remark: Option<Html>,
     pub(crate) dispatch: Callback<Action>,
@@ -69,6 +71,7 @@ pub(crate) fn Question(props: &Props) -> Html {
     let submits = ask.several && !ask.guess || ask.choices.is_empty();
     html! {
         <form class="ask" role="none" data-ask={ask.id.clone()} {onsubmit}
+            data-due={props.is_due.then_some("")}
             data-answered={yes(props.given.is_some())} data-wrong={props.wrong.then_some("")}>
             <fieldset disabled={props.over}>
                 <legend>{ prose::sentence(&ask.question) }</legend>

@@ -81,7 +81,7 @@ pub(super) fn is_missed(guess: &Comparison) -> bool {
 }
 
 /// A guess beside its outcome.
-pub(super) fn compared(tongue: Tongue, guess: &Comparison) -> Html {
+fn compared(tongue: Tongue, guess: &Comparison) -> Html {
     let Comparison { question, said, happened, .. } = guess;
     html! {
         <div class={if is_missed(guess) { "compared" } else { "compared right" }} data-compared="">

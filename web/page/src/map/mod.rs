@@ -12,6 +12,7 @@ mod panel;
 mod projector;
 mod raft;
 mod requests;
+mod row;
 mod same;
 mod services;
 mod shapes;
@@ -25,6 +26,7 @@ mod version;
 use choice::Choice;
 pub(crate) use layout::Size;
 pub(crate) use pane::Map;
+pub(crate) use row::machines_in_a_row;
 use same::Same;
 
 use crate::picture::pointed;

@@ -26,10 +26,11 @@ pub(crate) struct Context {
 
 /// Blocks of text.
 pub(crate) fn blocks(context: &Context, blocks: &[Block]) -> Html {
-    html! { <>{ for blocks.iter().map(|b| block(context, b)) }</> }
+    html! { <>{ for blocks.iter().map(|b| block(context, b, None)) }</> }
 }
 
-fn block(context: &Context, block: &Block) -> Html {
+/// A block of text. In a console block, the command at the place `due` is marked as due.
+pub(crate) fn block(context: &Context, block: &Block, due: Option<usize>) -> Html {
     match block {
         Block::Heading(_, inner) => html! { <h3>{ inlines(inner) }</h3> },
         Block::Paragraph(inner) => html! { <p>{ inlines(inner) }</p> },
@@ -43,7 +44,7 @@ fn block(context: &Context, block: &Block) -> Html {
             }
         }
         Block::Quote(inner) => html! { <blockquote>{ blocks(context, inner) }</blockquote> },
-        Block::Fence { info, text, .. } if info == "console" => console(context, text),
+        Block::Fence { info, text, .. } if info == "console" => console(context, text, due),
         Block::Fence { info, text, .. } if info == "open" => {
             text.lines().filter_map(Opened::of).map(|it| opener(context, it)).collect()
         }
@@ -276,17 +277,21 @@ pub(crate) fn error_page(tongue: Tongue, file: &str) -> Option<Html> {
 }
 
 /// A transcript: its commands can be taken to the prompt, the lines under them are shown.
-fn console(context: &Context, text: &str) -> Html {
-    html! { <>{ for commands(text).into_iter().map(|(machine, line, output)| html! {
-        <>
-            { command(context, &machine, &line) }
-            if !output.is_empty() { { listing(&output) } }
-        </>
-    }) }</> }
+fn console(context: &Context, text: &str, due: Option<usize>) -> Html {
+    let mut parts = Vec::new();
+    for (place, (machine, line, output)) in commands(text).iter().enumerate() {
+        parts.push(marked_command(context, machine, line, due == Some(place)));
+        parts.push(if output.is_empty() { Html::default() } else { listing(output) });
+    }
+    html! { <>{ for parts }</> }
 }
 
 /// A command with the button that brings it to the prompt of its machine.
 pub(crate) fn command(context: &Context, machine: &str, line: &str) -> Html {
+    marked_command(context, machine, line, false)
+}
+
+fn marked_command(context: &Context, machine: &str, line: &str, is_due: bool) -> Html {
     let place = context.machines.iter().position(|m| m == machine);
     let hue = place.map_or(6, |k| u8::try_from(k % 6).unwrap_or(0) + 1);
     let insert = Intent::Insert { machine: machine.to_owned(), text: line.to_owned() };
@@ -302,7 +307,8 @@ pub(crate) fn command(context: &Context, machine: &str, line: &str) -> Html {
         }
     });
     html! {
-        <div class="cmd" data-command={line.to_owned()} data-machine={machine.to_owned()}>
+        <div class="cmd" data-command={line.to_owned()} data-machine={machine.to_owned()}
+            data-due={is_due.then_some("")}>
             <code {onclick}>
                 <span class="on">{ machine_icon(hue, 13) }{ machine }
                     if context.held

@@ -93,9 +93,10 @@ impl OpenLab {
         let message = view.message.as_ref().filter(is_due);
         let asked = fleeting.asked.clone().filter(|it| Some(it.1) == message.map(|m| m.number));
         let begun = self.playthrough().passed_at().last().copied().unwrap_or_default();
-        let run = annals.marks.iter().filter(|it| it.at >= begun && it.kind == MarkKind::Command);
-        let run: Vec<&str> = run.map(|mark| mark.label.as_str()).collect();
+        // The line that passed the last step may have ended only in this one.
+        let earlier = annals.typed.iter().take_while(|line| line.at < begun).count();
         let step = view.steps.get(page);
+        let due_part = step.and_then(|step| steps::due_part(step, &annals.typed[earlier..]));
         let fill = |text: &str| player.fill(text, self.desk());
         let solution = step.map(|s| steps::solution(s, &fill)).unwrap_or_default();
         let forecast = fleeting.forecast.as_ref().filter(|_| open);
@@ -107,8 +108,8 @@ impl OpenLab {
             let tongue = Tongue::of(&player.lesson().lang);
             said = format!("{said}\n\n{}", say!(tongue => "way-back.searching"));
         }
-        let has_tried = !run.is_empty()
-            || annals.marks.iter().any(|mark| mark.at >= begun && mark.kind == MarkKind::Failed);
+        let commands = [MarkKind::Command, MarkKind::Failed];
+        let has_tried = annals.marks.iter().any(|it| it.at >= begun && commands.contains(&it.kind));
         let leads =
             step.filter(|_| open).map(|step| leads::of(player, self.desk(), step, has_tried));
         Some(Rc::new(LessonShown {
@@ -128,7 +129,8 @@ impl OpenLab {
             asked: asked.map(|(id, _)| id),
             machines: step.map(|step| steps::about(step, &solution)).unwrap_or_default(),
             subjects: subjects::of(step, self.desk().lab()),
-            instruction: step.map(|it| steps::instruction(&it.body, &run)).unwrap_or_default(),
+            instruction: step.map(|it| steps::instruction(it, due_part)).unwrap_or_default(),
+            due_part,
             solution,
             view,
         }))

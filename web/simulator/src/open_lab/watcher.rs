@@ -17,6 +17,7 @@ use lesson::{Forecast, Happened, LabWord, Playthrough};
 use rehearsal::strip::EventKind;
 use share::Rc;
 use shell::{Desk, DeskInput};
+use wire::steps::Typed;
 use wire::{Ended, Keep, Mark, MarkKind, Meaning, News};
 
 #[derive(Default)]
@@ -39,6 +40,8 @@ pub(super) struct Watcher {
 #[derive(Clone, Default)]
 pub(super) struct Annals {
     pub(super) marks: Rc<Vec<Mark>>,
+    /// The lines that have ended since the last step was passed.
+    pub(super) typed: Rc<Vec<Typed>>,
     pub(super) traffic: Traffic,
     pub(super) chronicle: Chronicle,
     pub(super) narrator: Narrator,
@@ -114,6 +117,7 @@ impl Witness for Watcher {
         self.words.extend(&happened.words);
         self.fleeting.is_lesson_shown &= !happened.has_lesson_changed;
         if !happened.passed.is_empty() {
+            self.annals.typed = Rc::default();
             self.forget_forecast();
         }
         if happened.is_repeated {
@@ -154,6 +158,12 @@ impl Watcher {
             let kind = if line.exit == 0 { MarkKind::Command } else { MarkKind::Failed };
             let meaning = self.explain(line, playthrough, happened);
             self.add_mark(Mark { at: line.started, kind, label: line.line.clone() });
+            Rc::make_mut(&mut self.annals.typed).push(Typed {
+                at: line.started,
+                machine: line.machine.clone(),
+                line: line.line.clone(),
+                has_failed: line.exit != 0,
+            });
             if !happened.is_repeated {
                 self.fleeting.ended = Some(Ended { line: line.clone(), meaning });
             }
