@@ -148,6 +148,12 @@ pub struct Narration {
 impl Narration {
     /// A sentence may still grow for so long, as the scheduler places its tasks.
     pub const SETTLES_US: u64 = api::SECOND_US;
+
+    /// The sentences that are drawn, as one text.
+    pub fn caption(all: &[Self]) -> String {
+        let drawn = all.iter().filter(|narration| narration.is_drawn);
+        Vec::from_iter(drawn.map(|narration| narration.text.as_str())).join(" ")
+    }
 }
 
 /// Why the machines refuse a task.

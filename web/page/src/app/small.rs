@@ -11,6 +11,7 @@ use crate::state::{Action, State};
 use crate::widgets::{icon, send, yes};
 use lesson::StepView;
 use locale::text;
+use wire::Narration;
 use yew::prelude::*;
 
 impl App {
@@ -59,6 +60,7 @@ impl App {
                 onclick={send(&self.to.page, Intent::Tool(Tool::View(Mode::Map)))}>
                 <span class="vh">{ text!(shared.language => "page.map") }</span>
                 { map::machines_in_a_row(shared.language, &shared.picture) }
+                <span class="latest">{ Narration::caption(&shared.frame.narration) }</span>
             </button>
         })
     }

@@ -387,7 +387,7 @@ impl Effects {
                 Attempts::of(slot.file()).leave_current();
                 self.bring_anew(slot);
             }
-            Keeping::BeginExam(gate, student) => self.begin_exam(gate, student),
+            Keeping::BeginExam(gate, student) => self.begin_exam(*gate, student),
             Keeping::LeaveCourse => crate::lessons::own_course::leave(),
             Keeping::Reopen(slot, how) => self.reopen(&slot, how),
             Keeping::Pieces(slot, pieces) if pieces.failed => self.ask_again(slot),

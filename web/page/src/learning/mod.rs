@@ -129,7 +129,7 @@ impl State {
                 and(set(&mut self.gate, gate), Effect::Ask(Intent::Screen(Screen::Gate)))
             }
             Action::BeginExam(student) => {
-                let begin = Keeping::BeginExam(self.gate.clone(), student.clone());
+                let begin = Keeping::BeginExam(self.gate.clone().into(), student.clone());
                 vec![Effect::Ask(Intent::Labs(begin).signed_by(student))]
             }
             Action::SkipStep => vec![Effect::Desk(Order::SkipStep), Effect::Desk(Order::TurnPage)],

@@ -161,10 +161,9 @@ fn succession<'a>(
 
 /// Whether a task has run for long enough that the failures before it are history.
 fn has_settled(task: &Task, now: Timestamp) -> bool {
-    match task.status.state {
-        TaskState::Running => now.since_us(task.status.timestamp) >= TIED_US,
-        state => state == TaskState::Shutdown,
-    }
+    let state = task.status.state;
+    state == TaskState::Shutdown
+        || state == TaskState::Running && now.since_us(task.status.timestamp) >= TIED_US
 }
 
 fn age(task: &Task) -> Timestamp {

@@ -105,7 +105,7 @@ pub(crate) enum Keeping {
     Restart,
     /// A lesson of the course or a night from its start, in a new draw.
     Anew(Slot),
-    BeginExam(Gate, Student),
+    BeginExam(Box<Gate>, Student),
     /// The teacher's course gives way to ours.
     LeaveCourse,
     FetchLesson(String),

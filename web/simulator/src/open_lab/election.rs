@@ -156,14 +156,13 @@ impl Chronicle {
                     && self.seats.iter().all(|seat| seat.role != RaftRole::Candidate)
             }
         };
-        let caption = match latest {
-            // The votes of that time would contradict the count of today's managers.
-            Event::Wins { winner, .. }
-                if self.seats.iter().all(|own| own.members < winner.members) =>
-            {
-                say!("story.change.elected", names = name(lab.view(), winner.machine))
-            }
-            event => caption(event, lab.view()),
+        // The votes of that time would contradict the count of today's managers.
+        let caption = if let Event::Wins { winner, .. } = latest
+            && self.seats.iter().all(|own| own.members < winner.members)
+        {
+            say!("story.change.elected", names = name(lab.view(), winner.machine))
+        } else {
+            caption(latest, lab.view())
         };
         (!is_over).then_some(wire::Election {
             caption,

@@ -11,6 +11,7 @@ use crate::shared::Mode;
 use crate::widgets::{icon, send};
 use locale::{Tongue, text};
 use strip::Strips;
+use wire::Narration;
 use yew::prelude::*;
 
 /// The strips get the `still` properties, so that a heartbeat does not draw them again.
@@ -66,18 +67,15 @@ fn caption(props: &Props) -> Option<Html> {
 
 /// The latest changes. A click opens «Por quê?» of the last one whose subject still exists.
 fn narration(props: &Props) -> Option<Html> {
-    let (mut sentences, mut choice) = (Vec::new(), None);
-    for narration in props.narration.iter().filter(|narration| narration.is_drawn) {
-        sentences.push(narration.text.as_str());
-        let subject = narration.subject.as_ref();
-        choice = subject.and_then(|subject| Choice::of(subject, &props.picture)).or(choice);
-    }
-    (!sentences.is_empty()).then(|| {
+    let text = Narration::caption(&props.narration);
+    let mut subjects = props.narration.iter().rev().filter_map(|own| own.subject.as_ref());
+    let choice = subjects.find_map(|subject| Choice::of(subject, &props.picture));
+    (!text.is_empty()).then(|| {
         html! {
             <button type="button" class="narration" data-narration="" disabled={choice.is_none()}
                 title={text!(props.tongue => "page.narration")}
                 onclick={send(&props.dispatch, Action::Choose(choice.clone()))}>
-                { sentences.join(" ") }</button>
+                { text }</button>
         }
     })
 }

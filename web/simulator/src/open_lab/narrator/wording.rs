@@ -175,9 +175,10 @@ fn destinations(change: &Change, hides_causes: bool) -> String {
 fn refusals(refusals: &[Refusal]) -> String {
     let mut reasons = Vec::new();
     for refusal in refusals {
-        reasons.push(match refusal {
-            Refusal::Constraint(constraint) => say!("story.change.constraint", constraint),
-            other => refusals::words(other.clone()),
+        reasons.push(if let Refusal::Constraint(constraint) = refusal {
+            say!("story.change.constraint", constraint)
+        } else {
+            refusals::words(refusal.clone())
         });
     }
     say!("story.change.no-node", reasons = reasons.join(", "))

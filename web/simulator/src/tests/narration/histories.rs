@@ -105,6 +105,7 @@ fn draw_line(seed: u64, act: usize) -> String {
     }
 }
 
+#[expect(clippy::wildcard_enum_match_arm, reason = "any other event fails the test")]
 fn check_event(change: &Change, name: &str, before: &Listing, now: &Listing) -> bool {
     match change.event {
         Event::Down => now.node(name).status == "Down" && before.node(name).status == "Ready",
