@@ -36,15 +36,6 @@ impl Journey {
 
     /// Lets the page solve the open step. Afterwards the clock runs as usual.
     pub fn show_step(&self, speed: Speed) -> Result<()> {
-        self.begin_showing(speed)?;
-        if self.script(AWAIT, &json!([PASSED]))? == false {
-            self.see(PASSED)?;
-        }
-        self.activate(".speed button")
-    }
-
-    /// Lets the page begin to solve the open step.
-    pub(crate) fn begin_showing(&self, speed: Speed) -> Result<()> {
         // "Show me" makes no guess, and pictures are to show one.
         self.activate(".ask:has([data-pass-over]) [type=radio]")?;
         self.activate("[data-solution-button]")?;
@@ -53,7 +44,11 @@ impl Journey {
         self.activate(match speed {
             Speed::Tenfold => ".speed button:nth-last-of-type(2)",
             Speed::Top => ".speed button:last-of-type",
-        })
+        })?;
+        if self.script(AWAIT, &json!([PASSED]))? == false {
+            self.see(PASSED)?;
+        }
+        self.activate(".speed button")
     }
 
     /// Goes on from a step that is solved.

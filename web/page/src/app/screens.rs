@@ -120,7 +120,7 @@ impl App {
                         hang={frame.hang.clone()} undone={frame.undone.clone()}
                         dispatch={&to.learning} />
                 </div>
-                // An absent row keeps its place, or Yew would rebuild the lesson and lose its focus.
+                // An absent row keeps its place, or Yew would rebuild the lesson with its focus.
                 { self.glance().unwrap_or_default() }
                 <Map bench={self.bench()} speed={self.state.time.speed} ..map_props />
                 <Terminals {tongue} picture={shared.picture.clone()} release={frame.view.release}

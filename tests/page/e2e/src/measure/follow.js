@@ -82,10 +82,9 @@ function findDue() {
 }
 
 /** What was last looked at, with each machine's answer. It lasts from one call to the next. */
-const followed = window.followed ??= { machine: "", due: "", answers: new Map() };
+const followed = window.followed ??= { machine: "", answers: new Map() };
 
 const openMachine = () => one(".term [aria-selected=true]")?.dataset.machine;
-const dueWords = () => all(DUE).map(words).join();
 
 async function untilAnswered() {
   await nextPicture();
@@ -101,7 +100,22 @@ async function turnToTerminal() {
 async function findInOpenStep() {
   await turnToTerminal();
   findDue();
-  Object.assign(followed, { machine: openMachine(), due: dueWords() });
+  followed.machine = openMachine();
+}
+
+/** Makes a guess and starts "Show me". The pane stays where a student who needs no help has it. */
+async function beginShowing() {
+  one(".ask:has([data-pass-over]) [type=radio]")?.click();
+  await untilAnswered();
+  const pane = one(".lesson .body");
+  const place = pane.scrollTop;
+  one("[data-solution-button]")?.click();
+  await see("[data-show-me], [data-continue]");
+  await untilAnswered();
+  pane.scrollTop = place;
+  one("[data-show-me]")?.click();
+  // At the top speed several commands would fall between two pictures.
+  one(".speed button:nth-last-of-type(2)").click();
 }
 
 async function turnTo(machine) {
@@ -133,13 +147,12 @@ async function followCommand(passed) {
   one("[data-pause][aria-pressed=true]")?.click();
   await pauseWhen(() => one(passed) || isNew() || openMachine() !== followed.machine);
   await turnToTerminal();
-  // The opened solution may have moved the pane, which only something new brings back.
-  if (followed.due !== dueWords()) findDue();
+  findDue();
   // The solution turns to the next command's machine as soon as a command has ended.
   for (const machine of [followed.machine, openMachine()]) {
     await turnTo(machine);
     if (isNew()) await findAnswer();
     followed.answers.set(machine, ended());
   }
-  Object.assign(followed, { machine: openMachine(), due: dueWords() });
+  followed.machine = openMachine();
 }

@@ -3,8 +3,8 @@
 //! does, because a resize would move what is being measured.
 
 use super::{Finding, Window};
+use crate::Journey;
 use crate::shown::PASSED;
-use crate::{Journey, Speed};
 use anyhow::{Context, Result, ensure};
 use serde_json::json;
 use std::time::{Duration, Instant};
@@ -30,8 +30,7 @@ pub(super) fn lesson(name: &str, window: Window, findings: &mut Vec<Finding>) ->
 
 fn follow_step(journey: &Journey) -> Result<Vec<Finding>> {
     let mut findings = run(journey, "findInOpenStep()")?;
-    // At the top speed several commands would fall between two pictures.
-    journey.begin_showing(Speed::Tenfold)?;
+    findings.extend(run(journey, "beginShowing()")?);
     let (call, begun) = (format!("followCommand({})", json!(PASSED)), Instant::now());
     loop {
         // The last command may end while the one before it is being looked at.
