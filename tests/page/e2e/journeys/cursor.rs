@@ -95,7 +95,10 @@ fn after_each_arrival_the_next_key_goes_to_the_terminal_of_the_step() -> Result<
         next_key_goes_to(&journey, &machine)?;
 
         let head = json!({ "seed": 1, "text": SHORT });
-        let work = json!({ "enxame": 3, "lesson": "overlay-e-dns.md", "head": head, "acts": [] });
+        // Without an act it would open as a lesson of its own, which has no next one.
+        let acts =
+            json!([{ "t": 0, "d": { "i": { "Line": { "machine": "node2", "line": "pwd" } } } }]);
+        let work = json!({ "enxame": 3, "lesson": "overlay-e-dns.md", "head": head, "acts": acts });
         journey.drop_file("curta.json", work.to_string().as_bytes())?;
         let machine = lesson(&journey, "Curta")?;
         next_key_goes_to(&journey, &machine)?;
