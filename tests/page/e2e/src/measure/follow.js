@@ -35,7 +35,7 @@ const words = (element) => element.textContent.trim();
 /** The step's words are read from its text, and not from what the terminal makes of them. */
 function stepNames(heading) {
   const step = one(".step.now") ?? one(".lesson");
-  const prose = all(".prose :is(p, li)", step).map(words).join(" ");
+  const prose = all(".prose :is(p, li):not([data-hint] *)", step).map(words).join(" ");
   return new RegExp(`(?<!\\w|MANAGER )${RegExp.escape(heading)}(?!\\w)`).test(prose);
 }
 
