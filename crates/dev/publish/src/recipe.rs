@@ -69,7 +69,7 @@ impl Recipe for Published {
         let file = target_dir().join("shrunk.wasm");
         fs::write(&file, &program.wasm)?;
         shrink(&self.tools, &file, mark)?;
-        program.wasm = imports::numbered(fs::read(&file)?, &mut program.script)?;
+        program.wasm = imports::numbered(&fs::read(&file)?, &mut program.script)?;
         if mark.get("data-packed") == "true" {
             program.wasm = xz::pack(&program.wasm)?;
         }

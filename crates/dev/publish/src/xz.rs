@@ -22,6 +22,8 @@ pub(crate) fn pack(plain: &[u8]) -> Result<Vec<u8>> {
     options.lzma_options.dict_size = DICTIONARY_BYTES;
     // Neither WebAssembly nor text is aligned.
     options.lzma_options.pb = 0;
+    // An opcode says much about the next byte, so a literal gets all the context of LZMA2.
+    options.lzma_options.lc = 4;
     let mut writer = Lzma2Writer::new(Vec::new(), options);
     writer.write_all(plain)?;
     Ok(writer.finish()?)

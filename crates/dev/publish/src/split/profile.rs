@@ -19,7 +19,7 @@ use xtask::common::output;
 /// Bytes of code that the starts of other lessons may add to the first opening in the first part.
 const SPARE: usize = 50_000;
 /// Bytes of code in a part that first commands need. A command waits for all of its part.
-const SMALL: usize = 200_000;
+const SMALL: usize = 320_000;
 /// Bytes of code in each other part. A larger part packs better.
 const LARGE: usize = 500_000;
 
