@@ -289,6 +289,11 @@ impl Cx<'_> {
         message.note.into_iter().for_each(|note| self.step(Step::Note(*note)));
     }
 
+    /// Gives a note of the lab.
+    pub(crate) fn note(&mut self, note: api::Note) {
+        self.step(Step::Note(note));
+    }
+
     /// Logs a warning as the client does: in short form on a terminal, with the time elsewhere.
     pub(crate) fn warning(&mut self, text: &str) {
         if self.env.stderr_tty {

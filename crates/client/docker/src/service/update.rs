@@ -39,9 +39,8 @@ fn start(cx: &mut Cx<'_>, parsed: &Parsed) -> Flow {
     }
     crate::logins::attach(cx, parsed, &mut spec);
     cx.no_effect(|| crate::port_clashes::of_service(&spec));
-    // The real client 29.5 keeps only the tag. Without the digest, stored work would end
-    // differently and could lose its grade.
     let query_registry = parsed.changed("image") && !parsed.bool("no-resolve-image");
+    let names_digest = spec.task.container.image.contains('@');
     let request = Request::ServiceUpdate {
         service: service.id,
         version: service.meta.version,
@@ -51,6 +50,10 @@ fn start(cx: &mut Cx<'_>, parsed: &Parsed) -> Flow {
     };
     let response = cx.ask(request)?;
     options::warn(cx, &response);
+    if query_registry && !names_digest && cx.release() >= Release::V29 {
+        // Without the digest, kept works would end otherwise and could lose their grades.
+        cx.note(api::note!("note.docker.update-pins"));
+    }
     cx.line(name);
     options::wait(cx, parsed, name)
 }
