@@ -87,11 +87,12 @@ mod tests {
         for (file, text) in course::lessons() {
             let lesson = Lesson::parse(file, text).unwrap();
             if lesson.draws.is_empty() {
-                let begin = |it: LessonShown| {
-                    (it.machines.first().cloned(), steps::first_command_in(&it.instruction))
-                };
                 let preview = shown(file, &Skimmed::of(text), None);
-                assert_eq!(begin(preview), begin(steps::beginning(file, &lesson)), "{file}");
+                let whole = steps::beginning(file, &lesson);
+                assert_eq!(preview.machines.first(), whole.machines.first(), "{file}");
+                // The whole lesson's instruction may be a guess that comes before the command.
+                let command = whole.step().and_then(|step| steps::first_command_in(&step.body));
+                assert_eq!(steps::first_command_in(&preview.instruction), command, "{file}");
             }
         }
     }
