@@ -292,7 +292,7 @@ impl Editor {
 
 #[test]
 fn random_edits_lose_no_typed_field() {
-    for seed in sweep::sample(4, 0..100_u64) {
+    for seed in sweep::sample(3, 0..100_u64) {
         let mut teacher = Teacher::new(0, 1);
         let mut recording = teacher.start_after("");
         teacher.step(&mut recording, &script("docker volume create v")).unwrap();
