@@ -6,6 +6,8 @@ use share::Rc;
 
 /// Changes that are no further apart are gathered, and are told together.
 const GATHERED_US: u64 = 30 * SECOND_US;
+/// One command may make several changes in this time.
+const TOGETHER_US: u64 = 3 * SECOND_US;
 const MAX_KEPT: usize = 12;
 const MAX_TOLD: usize = 3;
 /// A task that has ended so many times in one change is in a crash loop.
@@ -69,6 +71,15 @@ impl Event {
     /// The map's line about Raft shows these.
     pub(super) const fn is_of_an_election(self) -> bool {
         matches!(self, Self::MajorityLost { .. } | Self::MajorityBack | Self::Elected)
+    }
+
+    /// Whether the change before it may be needed to understand it.
+    const fn may_follow_another(self) -> bool {
+        let begins_update =
+            matches!(self, Self::Update(UpdateState::Updating | UpdateState::RollbackStarted));
+        self.is_incidental()
+            || self.is_of_an_election()
+            || matches!(self, Self::Managers { .. } | Self::Update(_)) && !begins_update
     }
 
     /// Whether it may happen in the middle of another change without ending that one.
@@ -232,9 +243,11 @@ impl Journal {
     }
 }
 
-/// The changes that belong with the newest one.
+/// The newest change that began by itself, with what came together with it and what has followed.
 pub(super) fn latest(changes: &[Change]) -> impl Iterator<Item = &Change> {
-    let newest = changes.last().map(|change| change.since).unwrap_or_default();
     let last = &changes[changes.len().saturating_sub(MAX_TOLD)..];
-    last.iter().filter(move |change| change.touched.after_us(GATHERED_US) >= newest)
+    let newest = last.last().map(|change| change.since.before_us(GATHERED_US));
+    let origin = last.iter().rfind(|change| !change.event.may_follow_another());
+    let origin = origin.map(|change| change.since.before_us(TOGETHER_US));
+    last.iter().filter(move |change| Some(change.touched) >= newest.max(origin))
 }

@@ -45,7 +45,7 @@ fn shortened(error: &str) -> String {
 
 fn listed(names: &[String]) -> String {
     match names.split_at_checked(MAX_NAMED) {
-        Some((first, rest)) if !rest.is_empty() => {
+        Some((first, rest)) if rest.len() > 1 => {
             say!("story.change.more", names = first.join(", "), more = rest.len())
         }
         Some(_) | None => names.join(", "),

@@ -75,6 +75,15 @@ fn a_drain_is_told_with_the_new_node_and_the_outage() {
 }
 
 #[test]
+fn a_new_change_replaces_the_sentences_before_it() {
+    let mut page = cluster(1, 3);
+    let placed = "4 tarefas novas vão para node1, node2, node3, node4";
+    page.tells(&format!("{CREATE} --mode global nginx"), 10, &[placed]);
+    page.tells("docker node update --availability pause node2", 2, &["node2 (pause)"]);
+    assert_eq!(page.frame.narration.len(), 1);
+}
+
+#[test]
 fn an_impossible_constraint_is_named_and_marks_the_nodes_that_it_excludes() {
     let mut page = cluster(1, 2);
     let waits = "web.1 fica em Pending: nenhum nó serve (a restrição pede node.labels.disco==ssd)";
