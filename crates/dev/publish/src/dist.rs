@@ -62,7 +62,7 @@ fn build(out: &Path, address: Option<&str>) -> Result<()> {
     fs::write(out.join(".nojekyll"), "")?;
     articles::write(out, &simulator.context("index.html names no simulator")?, address)?;
     one_file::write(out)?;
-    offline::write_compressed(out, xz::pack, crate::slim::lines)
+    offline::write_shortened(out, xz::pack, crate::slim::lines)
 }
 
 /// A browser keeps only a page that has `data-published` (`web/keeping.js`).

@@ -55,12 +55,16 @@ fn finish(out: &Path, names: &[&String], worker: &str) -> Result<()> {
 
 /// Writes the worker of the page in `out`, with packs that only the host compresses.
 pub fn write(out: &Path) -> Result<()> {
-    write_compressed(out, |plain| Ok(plain.to_vec()), str::to_owned)
+    write_compressed(out, |plain| Ok(plain.to_vec()))
 }
 
-/// Like [`write()`], with packs in a form that the page's `web/transfer.js` can unpack, and
-/// with a shortened script.
-pub fn write_compressed(
+/// Like [`write()`], with packs in a form that the page's `web/transfer.js` can unpack.
+pub fn write_compressed(out: &Path, compress: fn(&[u8]) -> Result<Vec<u8>>) -> Result<()> {
+    write_shortened(out, compress, str::to_owned)
+}
+
+/// Like [`write_compressed`], with the worker's script shortened too.
+pub fn write_shortened(
     out: &Path,
     compress: fn(&[u8]) -> Result<Vec<u8>>,
     shorten: fn(&str) -> String,
