@@ -10,7 +10,7 @@ use share::Rc;
 use shell::FinishedLine;
 use wire::Meaning;
 
-/// A link to an error's page, or a marked row, would solve an exam or a night on call.
+/// A link to an error's page, or a marked row, would solve an exam or an incident exercise.
 const fn is_secret(lesson: &Lesson) -> bool {
     lesson.is_mystery || lesson.exam.is_some()
 }
