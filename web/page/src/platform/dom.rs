@@ -118,7 +118,7 @@ pub(super) fn is_touch() -> bool {
 /// has asked for, so the log takes the focus, and `web/keys.js` passes a real keyboard's keys on.
 pub(crate) fn focus_prompt() {
     let would_raise = is_touch() && find("[data-terminal-input]:focus").is_none();
-    focus(find(if would_raise { "#output" } else { "#prompt" }));
+    focus(find(if would_raise { "#terminal-log" } else { "#prompt" }));
 }
 
 /// A phone's keyboard goes with the cursor.

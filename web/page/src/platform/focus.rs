@@ -4,8 +4,13 @@ use super::dom;
 use web_sys::Element;
 
 /// The places that take the focus where the prompt cannot, the best first.
-const HAVENS: [&str; 5] =
-    ["#output", ".now h2", ".lesson .body", ".panes [aria-selected=true]", ".screen h2, .class h2"];
+const HAVENS: [&str; 5] = [
+    "#terminal-log",
+    ".now h2",
+    ".lesson .body",
+    ".panes [aria-selected=true]",
+    ".screen h2, .class h2",
+];
 
 /// The element that has the focus, unless the focus is lost.
 pub(super) fn holder() -> Option<Element> {

@@ -69,7 +69,8 @@ pub(crate) fn Terminal(props: &Props) -> Html {
     html! {
         <div class={if edits { "tty edits" } else { "tty" }} data-terminal={props.machine.clone()}
             data-busy={yes(view.busy)} onclick={add_id(props)} onmousedown={dom::keep_cursor}>
-            <div class={if full { "log full" } else { "log" }} id={props.active.then_some("output")}
+            <div class={if full { "log full" } else { "log" }}
+                id={props.active.then_some("terminal-log")}
                 ref={log} role="log" aria-live="off" tabindex="0"
                 aria-label={say!(tongue => "page.output-of", machine = props.machine)}
                 onmouseover={props.dispatch.reform(|event| point(row(&event)))}
