@@ -51,7 +51,8 @@ impl Starter {
         }
         let text = format!(
             "const startUnpacker = async () => {{\n{script}\n\
-             const bytes = Uint8Array.from(\"{module}\".match(/../g), (hex) => parseInt(hex, 16));\n\
+             const bytes = Uint8Array.from(\"{module}\".match(/../g), \
+             (hex) => parseInt(hex, 16));\n\
              await wasm_bindgen({{ module_or_path: bytes }});\n\
              return wasm_bindgen.Unpacker;\n}};"
         );
