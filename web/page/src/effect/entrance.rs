@@ -18,7 +18,7 @@ use lesson::{Lesson, Work};
 
 impl Effects {
     /// A text in which the student has worked goes on where she was, and a changed one begins a
-    /// further attempt at the same lesson. An author's trial always begins anew.
+    /// further attempt at the same lesson. An author's trial always starts over.
     pub(super) fn open_teachers_lesson(&mut self, slot: Slot, text: String) {
         let is_exam = Lesson::header(&text).exam.is_some();
         let is_trial = self.anew.as_ref() == Some(&slot);
