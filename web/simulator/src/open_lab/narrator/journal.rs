@@ -17,6 +17,8 @@ const LOOP_ROUNDS: u32 = 3;
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub(crate) enum Event {
     SwarmCreated,
+    /// No manager was running, and one has now read the swarm's state from its disk.
+    Loaded,
     Joined(NodeRole),
     Left,
     NodeRemoved,

@@ -60,6 +60,9 @@ impl Narrator {
         }
         let before = std::mem::replace(&mut self.store, now.clone());
         let Some(now) = now else { return };
+        if before.is_none() && now.nodes.iter().any(|node| node.description.is_some()) {
+            self.journal.add(Event::Loaded, "");
+        }
         let Some(before) = before.filter(|before| store::continues(before, now)) else {
             self.serving.clear();
             return self.compare_serving(now, false);
@@ -84,7 +87,9 @@ impl Narrator {
         let members = store.members as usize;
         if !seats.iter().any(Seat::has_majority) {
             // A manager that joins is a member a moment before it runs.
-            if self.majority_of.take_if(|before| members <= *before).is_some() {
+            let is_lost = self.majority_of.take_if(|before| members <= *before).is_some();
+            // A sole manager whose daemon runs has lost no vote. It is leaving, or it is locked.
+            if is_lost && !(members == 1 && lab.answers(store.from)) {
                 let up = seats.iter().map(|seat| seat.reached).max().unwrap_or(0);
                 self.journal.add(Event::MajorityLost { up, members }, "");
             }
@@ -146,6 +151,6 @@ fn subject(change: &Change) -> Option<Picked> {
     if let Some(moved) = change.moves.first() {
         return Some(Picked::Service(moved.task.service_annotations.name.clone()));
     }
-    let name = change.names.last()?.clone();
+    let name = change.names.last().filter(|name| !name.is_empty())?.clone();
     Some(if change.event.is_of_nodes() { Picked::Machine(name) } else { Picked::Service(name) })
 }

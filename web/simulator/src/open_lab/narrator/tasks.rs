@@ -158,6 +158,11 @@ fn forget_wait(journal: &mut Journal, task: &Task) {
 }
 
 fn note_refusal(journal: &mut Journal, lab: &Lab, task: &Task) {
+    // A global service's task is made for a joining node a moment before that node is ready.
+    let own = lab.view().swarm.as_ref().zip(task.node_id).and_then(|(swarm, id)| swarm.node(id));
+    if own.is_some_and(|node| node.status.state == api::NodeState::Unknown) {
+        return;
+    }
     let now = journal.now;
     let Some((change, place)) = journal.find(task.id) else { return };
     change.moves[place].fate = Fate::Waiting;

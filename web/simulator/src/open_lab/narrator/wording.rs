@@ -3,7 +3,7 @@
 use super::journal::{Change, Event, Fate, Move, Reason};
 use super::store::hostname;
 use crate::open_lab::refusals;
-use api::{Availability, NodeRole, Task, TaskState, UpdateState};
+use api::{Availability, NodeRole, Task, TaskSpec, TaskState, UpdateState};
 use lab::Refusal;
 use locale::{Text, Tongue, say, text};
 
@@ -48,7 +48,12 @@ fn listed(names: &[String]) -> String {
         Some((first, rest)) if rest.len() > 1 => {
             say!("story.change.more", names = first.join(", "), more = rest.len())
         }
-        Some(_) | None => names.join(", "),
+        Some(_) | None => match names {
+            [first @ .., _, last] => {
+                say!("story.change.and", names = names[..=first.len()].join(", "), last)
+            }
+            [] | [_] => names.concat(),
+        },
     }
 }
 
@@ -84,6 +89,7 @@ fn event(change: &Change) -> String {
         Event::Failed => return ended(text!("story.change.failed"), change),
         Event::Completed => return ended(text!("story.change.completed"), change),
         Event::SwarmCreated => text!("story.change.swarm-created"),
+        Event::Loaded => text!("story.change.loaded"),
         Event::Joined(NodeRole::Manager) => text!("story.change.manager-joined"),
         Event::Joined(NodeRole::Worker) => text!("story.change.worker-joined"),
         Event::Left => text!("story.change.left"),
@@ -100,7 +106,7 @@ fn event(change: &Change) -> String {
         Event::Elected => text!("story.change.elected"),
         Event::Global => text!("story.change.global"),
         Event::Job => text!("story.change.job"),
-        Event::Update(UpdateState::Updating) => text!("story.change.update"),
+        Event::Update(UpdateState::Updating) => return update(change),
         Event::Update(UpdateState::RollbackStarted) => text!("story.change.rollback"),
         Event::Update(UpdateState::Completed) => text!("story.change.updated"),
         Event::Update(UpdateState::RollbackCompleted) => text!("story.change.rolled-back"),
@@ -114,6 +120,26 @@ fn event(change: &Change) -> String {
         Event::Restored => text!("story.change.restored"),
     };
     about(text, &change.names, &"")
+}
+
+/// An update of one service names its new image or its new constraint.
+fn update(change: &Change) -> String {
+    let names = &change.names;
+    if let ([_], Some(old), Some(new)) = (&names[..], &change.ended, change.moves.last()) {
+        let (old, new) = (&old.spec, &new.task.spec);
+        if image_of(old) != image_of(new) {
+            return about(text!("story.change.new-image"), names, &image_of(new));
+        }
+        let mut constraints = new.placement.constraints.iter();
+        if let Some(added) = constraints.find(|own| !old.placement.constraints.contains(own)) {
+            return about(text!("story.change.new-constraint"), names, added);
+        }
+    }
+    about(text!("story.change.update"), names, &"")
+}
+
+fn image_of(spec: &TaskSpec) -> &str {
+    spec.container.image.split('@').next().unwrap_or_default()
 }
 
 /// A replacement has the name of the task that has ended.

@@ -5,9 +5,10 @@ use crate::open_lab::narrator::journal::{Change, Event, Fate, Move, Reason};
 use api::{Availability, NodeRole};
 
 const WORKERS: [&str; 3] = ["node2", "node3", "node4"];
+const JOIN: &str = "docker swarm join --token $(docker swarm join-token -q worker) node1:2377";
 const ACTS: usize = 14;
 /// Longer than a node takes to be found Down, and than changes are gathered.
-const SETTLE_S: u64 = 70;
+const SETTLE_S: u64 = 80;
 
 /// A row of `docker service ps`.
 #[derive(Debug)]
@@ -22,6 +23,7 @@ struct TaskRow {
 /// A row of `docker node ls`.
 #[derive(Debug)]
 struct NodeRow {
+    id: String,
     name: String,
     status: String,
     availability: String,
@@ -39,7 +41,7 @@ impl Listing {
         page.enter(
             "node1",
             "clear; docker node ls --format \
-             'N|{{.Hostname}}|{{.Status}}|{{.Availability}}|{{.ManagerStatus}}'; \
+             'N|{{.ID}}|{{.Hostname}}|{{.Status}}|{{.Availability}}|{{.ManagerStatus}}'; \
              docker service ps --format \
              'T|{{.ID}}|{{.Name}}|{{.Node}}|{{.DesiredState}}|{{.CurrentState}}' web api agente",
         );
@@ -47,8 +49,9 @@ impl Listing {
         let mut listing = Self::default();
         for line in page.worker.lab.desk().screen("node1").lines() {
             match Vec::from_iter(line.split('|').map(|cell| cell.trim().to_owned())).as_slice() {
-                [kind, name, status, availability, manager] if kind == "N" => {
+                [kind, id, name, status, availability, manager] if kind == "N" => {
                     listing.nodes.push(NodeRow {
+                        id: id.clone(),
                         name: name.clone(),
                         status: status.clone(),
                         availability: availability.clone(),
@@ -91,7 +94,7 @@ fn draw_line(seed: u64, act: usize) -> String {
         usize::try_from(value).unwrap()
     };
     let (node, service) = (WORKERS[below(3)], ["web", "api"][below(2)]);
-    match below(12) {
+    match below(16) {
         0 | 1 => format!("docker service scale -d {service}={}", below(6)),
         2 => format!("docker node update --availability drain {node}"),
         3 => format!("docker node update --availability pause {node}"),
@@ -101,13 +104,33 @@ fn draw_line(seed: u64, act: usize) -> String {
         8 => format!("docker service update -d --force {service}"),
         9 => format!("docker service update -d --constraint-add node.labels.a==1 {service}"),
         10 => format!("docker node update --label-add a=1 {node}"),
-        _ => format!("docker node update --label-rm a {node}"),
+        11 => format!("docker node update --label-rm a {node}"),
+        12 => format!("docker service rollback -d {service}"),
+        // The other machines are switched off at times, which would cost a manager the quorum.
+        13 => "docker node promote node5".to_owned(),
+        14 => "docker node demote node5".to_owned(),
+        _ => format!(
+            "docker node demote node5; sleep 10; ssh node5 docker swarm leave; sleep 30; \
+             docker node rm node5; ssh node5 {JOIN}"
+        ),
     }
 }
 
 #[expect(clippy::wildcard_enum_match_arm, reason = "any other event fails the test")]
 fn check_event(change: &Change, name: &str, before: &Listing, now: &Listing) -> bool {
     match change.event {
+        // A machine that leaves is Down, removed and back in the list within one line.
+        Event::Left | Event::Down | Event::NodeRemoved if name == "node5" => {
+            before.node(name).id != now.node(name).id
+        }
+        Event::Joined(role) => {
+            let is_new = before.node(name).id != now.node(name).id;
+            is_new && now.node(name).is_manager == (role == NodeRole::Manager)
+        }
+        Event::Managers { members, .. } => {
+            now.nodes.iter().filter(|node| node.is_manager).count() == members as usize
+        }
+        Event::Unconstrained => now.wanted_of(name).count() == before.wanted_of(name).count(),
         Event::Down => now.node(name).status == "Down" && before.node(name).status == "Ready",
         Event::Ready => now.node(name).status == "Ready" && before.node(name).status == "Down",
         Event::Availability(Availability::Drain) => now.node(name).availability == "Drain",
@@ -175,7 +198,7 @@ fn check_reason(moved: &Move, now: &Listing) {
 }
 
 fn play(seed: u64) -> usize {
-    let mut page = lab("cluster: 1 manager, 3 workers", IDLE_STEP, seed);
+    let mut page = lab("cluster: 1 manager, 4 workers", IDLE_STEP, seed);
     let mut line = "docker service create -d --name web --replicas 3 nginx; \
         docker service create -d --name api nginx; \
         docker service create -d --name agente --mode global nginx"

@@ -77,7 +77,7 @@ fn a_drain_is_told_with_the_new_node_and_the_outage() {
 #[test]
 fn a_new_change_replaces_the_sentences_before_it() {
     let mut page = cluster(1, 3);
-    let placed = "4 tarefas novas vão para node1, node2, node3, node4";
+    let placed = "4 tarefas novas vão para node1, node2, node3 e node4";
     page.tells(&format!("{CREATE} --mode global nginx"), 10, &[placed]);
     page.tells("docker node update --availability pause node2", 2, &["node2 (pause)"]);
     assert_eq!(page.frame.narration.len(), 1);
@@ -98,6 +98,30 @@ fn an_impossible_constraint_is_named_and_marks_the_nodes_that_it_excludes() {
     assert!(refusals.reasons.iter().all(|(own, _)| own.0 != 2), "{refusals:?}");
     let line = "docker service update -d --constraint-rm node.labels.disco==ssd web";
     page.tells(line, 20, &["foi retirada. As tarefas que já rodam ficam onde estão"]);
+}
+
+#[test]
+fn an_update_names_its_new_image_or_constraint() {
+    let mut page = cluster(1, 1);
+    page.tells(&format!("{CREATE} --constraint node.role==manager nginx"), 40, &["web.1"]);
+    for (flags, words) in [
+        ("--image httpd", "agora pede a imagem httpd:latest, então"),
+        ("--constraint-add node.role!=manager", "ganhou a restrição node.role!=manager, então"),
+    ] {
+        let told = page.told_on("node1", &format!("docker service update -d {flags} web"), 60);
+        assert!(told[0].contains(words), "{told:?}");
+    }
+}
+
+#[test]
+fn a_restore_is_told_and_a_new_swarm_is_not_taken_for_one() {
+    let mut page = lab("cluster: 1 machine", IDLE_STEP, 1);
+    page.tells("docker swarm init --advertise-addr eth0", 40, &["criou o swarm"]);
+    page.tells("cp -r /var/lib/docker/swarm backup; docker swarm leave -f", 40, &["saiu do swarm"]);
+    let restore = "systemctl stop docker.socket docker; cp -r backup/* /var/lib/docker/swarm/; \
+        systemctl start docker; docker swarm init --force-new-cluster --advertise-addr eth0";
+    let told = page.told_on("node1", restore, 40).concat();
+    assert!(told.contains("leu do disco") && !told.contains("criou"), "{told}");
 }
 
 #[test]
