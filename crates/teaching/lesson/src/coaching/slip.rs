@@ -283,7 +283,11 @@ fn nearest(first: &str, second: &str, release: Release) -> Option<&'static str> 
         None => slips(path, first),
     };
     let close = |path: &&str| cost(path) < 100;
-    let near = paths().filter(close).min_by_key(|path| (cost(path), !path.contains(' ')));
+    // Swapped letters are likelier than a wrong one: `sp` means `ps`, and not `cp`.
+    let lacks_letter = |path: &str| !first.chars().all(|letter| path.contains(letter));
+    let near = paths()
+        .filter(close)
+        .min_by_key(|path| (cost(path), !path.contains(' '), lacks_letter(path)));
     // or the verb of one group only, without it or behind another one
     let word = if group { verb } else { first };
     let of_swarm = |group: &str| ["node", "service", "stack", "swarm"].contains(&group);
@@ -519,6 +523,7 @@ mod tests {
             ("node leave", "`docker swarm leave`"),
             ("swarm token worker", "`docker swarm join-token`"),
             ("node delete node5", "`docker node rm`"),
+            ("sp", "`docker ps`"),
             ("servcie ls", "`docker service ls`"),
         ] {
             assert!(right(typed).contains(meant), "{typed}: {}", right(typed));
