@@ -17,6 +17,9 @@ function type(event) {
     return;
   }
   if (!field || event.defaultPrevented || target.closest?.(FIELD + ", dialog")) return;
+  // Speech input types what it mishears, so a person can switch this off (WCAG 2.1.4).
+  const isOff = field.closest("[data-type-anywhere=false]");
+  if (isOff && !chord && !target.closest?.("[data-terminal]")) return;
   const text = chord ? chord === "v" : (own || !event.altKey) && (key.length === 1 || key === "Dead");
   const works = key === "Enter" || key === "Backspace" || chord === "z" ||
     chord === "c" && getSelection().isCollapsed;
@@ -90,9 +93,18 @@ addEventListener("keydown", (event) => {
   (places[here + WAYS[event.key]] ?? places[here])?.focus();
 });
 
-// A column's meaning covers the rows below it, so Escape puts it away.
+// The arrows walk through a table's headers. A column's meaning covers the rows below it, so Escape
+// puts it away.
 addEventListener("keydown", ({ key, target }) => {
-  if (key === "Escape" && target.matches?.(".col")) target.closest(".log").focus();
+  if (!target.matches?.(".col")) return;
+  if (key === "Escape") target.closest(".log").focus();
+  if (key === "ArrowLeft") target.previousElementSibling?.focus();
+  if (key === "ArrowRight") target.nextElementSibling?.focus();
+});
+
+// A window with room for all panes scrolls when a tablet's keyboard makes it low.
+addEventListener("resize", () => {
+  document.querySelector(".app:not([data-bars]) .prompt:focus-within")?.scrollIntoView({ block: "nearest" });
 });
 
 // Some phones' keyboards give their Enter no name: it shows as the line that it would begin.

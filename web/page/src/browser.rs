@@ -89,7 +89,7 @@ pub(crate) fn Browser(props: &Props) -> Html {
                     { text!(tongue => "page.address") }</span>
                     <input id="address" ref={field} required=true inputmode="url" autocomplete="off"
                         autocapitalize="off" spellcheck="false" placeholder={example}
-                        data-offer={offer} /></label>
+                        autocorrect="off" data-offer={offer} /></label>
                 <span class="tn small" role="status" data-page-status="">
                     { if page.loading { "…".to_owned() } else { status } }</span>
                 <button type="submit" class="btn s">{ text!(tongue => "page.browser.go") }</button>

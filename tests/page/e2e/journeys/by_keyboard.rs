@@ -3,7 +3,7 @@
 use crate::in_view;
 use anyhow::{Result, ensure};
 use e2e::Journey;
-use e2e::key::{CONTROL, DOWN, ENTER, ESCAPE, F2, LEFT, SHIFT, TAB};
+use e2e::key::{CONTROL, DOWN, ENTER, ESCAPE, F2, LEFT, RIGHT, SHIFT, TAB, UP};
 use serde_json::json;
 
 /// Goes back from control to control until one fits: in a terminal Tab completes, Shift+Tab leaves.
@@ -19,9 +19,7 @@ fn back_to(journey: &Journey, css: &str) -> Result<()> {
 
 /// Waits until some words have been said so many times, and no more often.
 fn hear(journey: &Journey, words: &str, times: usize) -> Result<()> {
-    const SPOKEN: &str = "document.querySelector('[data-spoken]').textContent";
-    journey.wait_until(&format!("{SPOKEN}.split({words:?}).length > {times}"))?;
-    let heard = journey.script(&format!("return {SPOKEN}"), &json!([]))?.to_string();
+    let heard = journey.hear(words, times)?;
     ensure!(heard.matches(words).count() == times, "{heard}");
     Ok(())
 }
@@ -30,6 +28,7 @@ fn hear(journey: &Journey, words: &str, times: usize) -> Result<()> {
 fn a_step_is_played_without_a_mouse() -> Result<()> {
     let journey = Journey::start()?;
     journey.viewport(1366, 768)?;
+    journey.listen()?;
     crate::open(&journey, crate::FIRST_SERVICE)?;
     // the page's first control leads to the terminal, where the lesson's first command stands
     back_to(&journey, ".skip")?;
@@ -75,7 +74,95 @@ fn arrows_pass_a_choice_without_making_it() -> Result<()> {
     journey.keys(&format!("{DOWN}{DOWN}"))?;
     journey.see("[data-answered=false] [value=c]:focus:not(:checked)")?;
     journey.chord(&[ENTER])?;
-    journey.see("[data-answered=true] [value=c]:checked")
+    // WCAG 3.2.2: the choice that ends the step keeps the focus.
+    journey.see("[data-continue]")?;
+    journey.settle();
+    journey.see("[data-answered=true] [value=c]:checked:focus")?;
+    journey.chord(&[ENTER])?;
+    journey.see("[data-continue]:focus")
+}
+
+#[test]
+fn a_right_answer_leads_to_the_next_open_question_and_a_wrong_one_stays() -> Result<()> {
+    let journey = Journey::start()?;
+    journey.viewport(1366, 768)?;
+    crate::open(&journey, "?licao=visita-guiada")?;
+    crate::run(&journey, "docker node ls", "Leader")?;
+    journey.chord(&[F2])?;
+    journey.see(".ask:nth-of-type(1) input:focus")?;
+    journey.keys(&format!("node3{ENTER}"))?;
+    journey.see("[data-wrong] input:focus")?;
+    journey.chord(&[CONTROL, 'a'])?;
+    journey.keys(&format!("node1{ENTER}"))?;
+    journey.see(".ask:nth-of-type(2) input:focus")?;
+    journey.keys(&format!("2{ENTER}"))?;
+    journey.see("[data-continue]:focus")
+}
+
+#[test]
+fn a_wrapped_recalled_command_and_a_dead_terminal_are_said_once() -> Result<()> {
+    let journey = Journey::start()?;
+    journey.viewport(1366, 768)?;
+    journey.listen()?;
+    crate::open(&journey, "?cluster=1 manager, 1 worker")?;
+    let long = format!("true {}fim-da-linha", "palavra ".repeat(22));
+    journey.type_into("#prompt", &format!("{long}{ENTER}"))?;
+    let end = journey.hear("terminou", 1)?;
+    ensure!(end.len() < 60, "the command is repeated: {end}");
+    crate::run(&journey, "echo curto", "curto")?;
+    hear(&journey, "echo curto", 1)?;
+    journey.chord(&[UP])?;
+    journey.chord(&[UP])?;
+    hear(&journey, &long, 1)?;
+    journey.chord(&[CONTROL, 'u'])?;
+    journey.keys(&format!("desligar node1{ENTER}"))?;
+    hear(&journey, "node1 está desligado", 1)?;
+    hear(&journey, "echo curto", 1)?;
+    journey.wait_until("!document.querySelector('[data-spoken]').textContent")
+}
+
+#[test]
+fn the_keyboard_reaches_a_columns_meaning_and_output_is_marked_as_english() -> Result<()> {
+    let journey = Journey::start()?;
+    journey.viewport(1920, 1080)?;
+    crate::open(&journey, "?cluster=1 manager")?;
+    crate::run(&journey, "docker node ls; docker nada", "Leader")?;
+    back_to(&journey, ".col")?;
+    journey.chord(&[RIGHT])?;
+    ensure!(journey.text(".col[data-help]:focus")?.trim() == "HOSTNAME");
+    journey.see(".log [role=cell]:lang(en)")?;
+    journey.see(".log .row.e:lang(en)")?;
+    journey.see(".log [data-meaning]:lang(pt)")
+}
+
+#[test]
+fn keys_outside_a_field_can_be_kept_from_the_terminal() -> Result<()> {
+    let journey = Journey::start()?;
+    crate::open(&journey, "?cluster=1 machine")?;
+    for wanted in ["", "x"] {
+        journey.click("[data-menu=help]")?;
+        journey.click("[name=type-anywhere]")?;
+        journey.reload()?;
+        journey.see("[data-simulator=here] #prompt:focus")?;
+        journey.type_into("[data-menu=help]", "x")?;
+        let value = journey.script("return document.querySelector('#prompt').value", &json!([]))?;
+        ensure!(value == wanted, "the prompt has {value}");
+    }
+    Ok(())
+}
+
+#[test]
+fn clicks_alone_resize_the_panes() -> Result<()> {
+    let journey = Journey::start()?;
+    journey.viewport(1366, 768)?;
+    crate::open(&journey, crate::FIRST_SERVICE)?;
+    let [left, top, ..] = journey.place(".term")?;
+    journey.click("[data-menu=more]")?;
+    journey.click("[data-resize] :last-child")?;
+    journey.click("[data-resize] + [data-resize] :last-child")?;
+    let [new_left, new_top, ..] = journey.place(".term")?;
+    ensure!(new_left > left + 40 && new_top < top - 40, "{left}, {top} to {new_left}, {new_top}");
+    Ok(())
 }
 
 const WITH_EDITOR: &str = "## Um\nEscreva:\n```text\nbom dia\n```\n\
@@ -86,6 +173,7 @@ const WITH_EDITOR: &str = "## Um\nEscreva:\n```text\nbom dia\n```\n\
 #[test]
 fn a_lesson_with_an_editor_is_played_and_heard_at_twice_the_size() -> Result<()> {
     let journey = crate::teach(WITH_EDITOR)?;
+    journey.listen()?;
     // 1366 by 768 at a zoom of 200 %.
     journey.viewport(683, 384)?;
     journey.click("[data-open-tab=terminal]")?;

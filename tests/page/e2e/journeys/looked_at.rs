@@ -120,15 +120,17 @@ fn no_screen_has_a_barrier() -> Result<()> {
 fn the_first_lesson_can_be_listened_to() -> Result<()> {
     let journey = Journey::start()?;
     journey.viewport(1366, 768)?;
+    journey.listen()?;
     open(&journey, crate::FIRST_SERVICE)?;
     journey.wait_until("document.title.endsWith(' – Enxame')")?;
     journey.wait_until("'offline' in document.documentElement.dataset")?;
-    journey.wait_for_text("[data-spoken]", "Rode um contêiner")?;
+    let opening = journey.hear("Rode um contêiner", 1)?;
+    journey.wait_until("!document.querySelector('[data-spoken]').textContent")?;
     let first = journey.spoken()?;
     run(&journey, "docker pull hello-wrld", "denied")?;
-    journey.wait_for_text("[data-spoken] > :last-child", "falhou")?;
-    let status = journey.text("[data-spoken] > :last-child")?;
-    let heard = format!("{first}\nAfter a command that fails:\n{status}\n");
+    let status = journey.hear("falhou", 1)?;
+    let heard =
+        format!("{first}\nAt the opening:\n{opening}\n\nAfter a command that fails:\n{status}\n");
     let file = Path::new(env!("CARGO_MANIFEST_DIR")).join("journeys/heard.txt");
     if std::env::var_os("ENXAME_BLESS").is_some() {
         fs::write(&file, &heard)?;

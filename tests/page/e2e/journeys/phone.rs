@@ -21,9 +21,7 @@ fn at_terminal() -> Result<Journey> {
 
 /// Types as such a keyboard does: the word stands there and is still being made.
 fn compose(journey: &Journey, text: &str) -> Result<()> {
-    let end = text.chars().count();
-    let word = json!({ "text": text, "selectionStart": end, "selectionEnd": end });
-    journey.devtools("Input.imeSetComposition", &word)?;
+    journey.compose(text)?;
     journey
         .wait_until(&format!("document.querySelector('{FIELD}').value.endsWith({})", json!(text)))
 }
@@ -113,6 +111,73 @@ fn nano_moves_saves_and_ends_by_the_row_of_keys() -> Result<()> {
     journey.wait_for_text("[role=log] .row:not(.wrap)", "comprar leite")
 }
 
+/// Types a line without keys, and runs it by the row.
+fn commit_line(journey: &Journey, line: &str) -> Result<()> {
+    journey.commit(line)?;
+    journey.click(RUN)
+}
+
+#[test]
+fn the_row_and_a_tapped_id_write_where_the_fields_cursor_is() -> Result<()> {
+    let journey = at_terminal()?;
+    let holds = |text: &str| {
+        journey.wait_until(&format!("document.querySelector('{FIELD}').value === {}", json!(text)))
+    };
+    let select = "document.activeElement.setSelectionRange(...arguments)";
+    // A keyboard's clipboard types its text.
+    let line = "docker swarm init --advertise-addr eth0 >/dev/null; docker node ls -q";
+    commit_line(&journey, &format!("$ {line}"))?;
+    ran(&journey, 1, line)?;
+    let id = journey.text("[data-id]")?;
+
+    journey.commit("echo ___ end")?;
+    journey.script(select, &json!([5, 8]))?;
+    journey.click("[data-id]")?;
+    holds(&format!("echo {id} end"))?;
+    journey.script(select, &json!([4, 4]))?;
+    journey.click(".chips [aria-label='-']")?;
+    holds(&format!("echo- {id} end"))?;
+    journey.click(".chips [aria-label='Ctrl+C']")?;
+
+    journey.commit("echo ")?;
+    journey.compose("node")?;
+    journey.click("[data-id]")?;
+    commit_line(&journey, "node")?;
+    ran(&journey, 2, &format!("echo node{id}"))
+}
+
+#[test]
+fn editors_hear_each_composed_letter_once() -> Result<()> {
+    let journey = at_terminal()?;
+    commit_line(&journey, "printf 'old\\ntwo\\n' > n.txt; nano n.txt")?;
+    journey.wait_for_text("[role=log]", "GNU nano")?;
+    journey.commit("newXY")?;
+    // Some keyboards delete in the field without any key.
+    journey.script("document.execCommand('delete')", &json!([]))?;
+    journey.click(".chips [aria-label=apagar]")?;
+    // SwiftKey composes a word again after its letters.
+    [" ", "o", "k"].into_iter().try_for_each(|letter| journey.commit(letter))?;
+    journey.compose("ok")?;
+    journey.commit("ok")?;
+    journey.compose("´")?;
+    journey.commit("é")?;
+    journey.click(".chips [aria-label^='^X']")?;
+    journey.compose("y")?;
+    journey.wait_for_text("[role=log]", "File Name to Write")?;
+    journey.commit("y")?;
+    commit_line(&journey, " ")?;
+    journey.see("[data-busy=false]")?;
+
+    commit_line(&journey, "vi n.txt")?;
+    journey.wait_for_text("[role=log]", "new okéold")?;
+    journey.compose("dd")?;
+    journey.wait_until("!document.querySelector('[role=log]').textContent.includes('okéold')")?;
+    journey.commit("dd")?;
+    commit_line(&journey, ":wq")?;
+    commit_line(&journey, "echo $(ls) $(cat n.txt)")?;
+    journey.wait_for_text("[role=log]", "n.txt two")
+}
+
 #[test]
 fn only_a_tap_on_a_field_raises_the_keyboard_and_a_passed_step_lowers_it() -> Result<()> {
     let journey = crate::teach(
@@ -123,6 +188,7 @@ fn only_a_tap_on_a_field_raises_the_keyboard_and_a_passed_step_lowers_it() -> Re
     journey.viewport(360, 640)?;
     journey.devtools("Emulation.setTouchEmulationEnabled", &json!({ "enabled": true }))?;
     let tap = |css| in_view(&journey, css).and_then(|()| journey.tap(css));
+    tap("[data-open-tab=lesson]")?;
     tap(".now .cmd button")?;
     tap(RUN)?;
     ran(&journey, 1, "hostname")?;

@@ -71,6 +71,23 @@ fn a_phone_shows_the_leader_in_a_table() -> Result<()> {
     journey.wait_for_text(".row.whole", "ENGINE VERSION")
 }
 
+#[test]
+fn a_phone_copies_the_join_line_and_shows_a_drain_and_a_compose_service() -> Result<()> {
+    let journey = Journey::start()?;
+    journey.viewport(360, 640)?;
+    open(&journey, "?cluster=1 manager, 1 worker")?;
+    journey.click("[data-open-tab=terminal]")?;
+    run(&journey, "docker swarm join-token worker", "SWMTKN")?;
+    journey.click("[data-copy-line]")?;
+    journey.click("#prompt")?;
+    journey.chord(&[CONTROL, 'v'])?;
+    journey.wait_until("/^docker swarm join .*:2377$/.test(document.activeElement.value)")?;
+    run(&journey, "clear; docker node update --availability drain node2; docker node ls", "Drain")?;
+    let file = "echo 'services: {web: {image: nginx}}' > compose.yml";
+    run(&journey, &format!("{file}; docker compose up -d; clear; docker compose ps"), "STATUS")?;
+    journey.see(".folded")
+}
+
 /// The number of rows that are whole in sight. A table's heading may cover one.
 const ROWS: &str = "const log = document.querySelector('.log'); \
     const { top } = log.getBoundingClientRect(); \

@@ -15,10 +15,12 @@ mod http;
 mod journey;
 pub mod kept;
 pub mod key;
+mod listening;
 mod marionette;
 pub mod measure;
 pub mod scorm;
 mod shown;
+mod soft_keyboard;
 mod webdriver;
 mod webkit;
 

@@ -4,7 +4,6 @@ mod clock;
 mod history;
 mod screens;
 mod small;
-mod split;
 mod voice;
 
 use crate::bar::loading;
@@ -15,7 +14,7 @@ use crate::platform::dom::{self, Part};
 use crate::platform::{focus, frame, viewport};
 use crate::shared::{Effect, Intent, Place, Screen, Tab};
 use crate::state::layout::Bars;
-use crate::state::{Action, Panes, State, reduce};
+use crate::state::{Action, Panes, State, TYPE_ANYWHERE, reduce};
 use crate::teaching::building::Building;
 use crate::teaching::hand_out::HandOutDialog;
 use crate::widgets::{send, yes};
@@ -104,6 +103,7 @@ impl Component for App {
         state.shared.language = language;
         state.shared.student = Student::new(&kept("name"), &kept("key"));
         state.dark = dom::root("data-theme").as_deref() == Some("dark");
+        state.types_anywhere = kept(TYPE_ANYWHERE) != "false";
         state.panes = kept_panes().unwrap_or_default();
         state.time.wanted = (kept("time") == "true").then_some(true);
         state.teaching.building = Building::from_text(&kept(Building::SETTING));
@@ -115,7 +115,9 @@ impl Component for App {
             actions.push(Action::Tab(Tab::Terminal));
         }
         actions.push(Action::Viewport(viewport::small()));
-        let resizes = viewport::listen(&dispatch.reform(|()| Action::Viewport(viewport::small())));
+        let mut resizes =
+            viewport::listen(&dispatch.reform(|()| Action::Viewport(viewport::small())));
+        resizes.extend(viewport::listen_for_cursor(&dispatch.reform(Action::TypesIn)));
         let drops = drop::listen(&dispatch);
         let inputs = clock::listen_for_person(&dispatch);
         let mut app = Self {
@@ -147,6 +149,9 @@ impl Component for App {
         }
         self.focus.look();
         if matches!(action, Action::Viewport(small) if small == self.state.window.small) {
+            return false;
+        }
+        if matches!(action, Action::TypesIn(tab) if tab == self.state.shared.tab) {
             return false;
         }
         let tick = if let Action::Tick(ms) = action {
@@ -215,6 +220,7 @@ impl Component for App {
                 data-shows-step={state.window.shows_step.then_some("")}
                 data-folded={state.is_folded().then_some("")}
                 data-projector={shared.projector.then_some("")}
+                data-type-anywhere={yes(state.types_anywhere)}
                 style={sizes(state)}
                 onclick={self.click()} onkeydown={self.escape()}>
                 if shared.screen == Screen::Lab {

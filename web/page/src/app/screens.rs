@@ -1,8 +1,8 @@
 //! What the page is made of: each feature's component, with its part of the state.
 
 use super::App;
-use super::split::splits;
 use crate::bar::TopBar;
+use crate::bar::split::splits;
 use crate::browser::Browser;
 use crate::certificate::CertificateScreen;
 use crate::editing::FilesPane;
@@ -186,6 +186,7 @@ impl App {
                 wait={shared.frame.wait} stuck={shared.stuck} playing={shared.frame.playing}
                 held={frame::is_held()} student={shared.student.clone()}
                 tools={shared.tools.clone()} lab={Place::Lab(self.effects.slot())}
+                types_anywhere={self.state.types_anywhere}
                 shareable={self.state.shareable()} dispatch={&self.dispatch} />
         }
     }

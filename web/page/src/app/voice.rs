@@ -1,11 +1,17 @@
-//! The page's live region, from which a screen reader says what the features announce.
+//! The page's live regions, from which a screen reader says what the features announce.
+//!
+//! VoiceOver reads a whole region whenever it changes, so no region ever holds two paragraphs.
 
+use crate::shared::SPOKEN;
 use gloo::timers::callback::Timeout;
 use yew::prelude::*;
 
 /// A paragraph comes so long after the drawing that it tells of. Orca drops events in a flood, such
 /// as that of a new step with another terminal.
 const DELAY_MS: u32 = 300;
+
+/// It stays until every screen reader has fetched it, and then nobody meets it while browsing.
+const STAY_MS: u32 = 2000;
 
 #[derive(Properties, PartialEq)]
 pub(super) struct Props {
@@ -15,17 +21,22 @@ pub(super) struct Props {
 
 #[component]
 pub(super) fn Voice(props: &Props) -> Html {
-    let due = use_state(Vec::<(usize, String)>::new);
-    let release = due.setter();
-    use_effect_with(props.spoken.clone(), |spoken| {
-        let spoken = spoken.clone();
-        Timeout::new(DELAY_MS, move || release.set(spoken)).forget();
+    // The paragraphs with a number from `first` to before `end` are in the page.
+    let (first, end) = (use_state_eq(|| 0), use_state_eq(|| 0));
+    let count = props.spoken.last().map_or(0, |(number, _)| number + 1);
+    let moves = [(end.setter(), DELAY_MS), (first.setter(), DELAY_MS + STAY_MS)];
+    use_effect_with(count, move |_| {
+        for (bound, ms) in moves {
+            Timeout::new(ms, move || bound.set(count)).forget();
+        }
     });
-    html! {
-        <div class="vh" aria-live="polite" data-spoken="">
-            { for due.iter().map(|(number, paragraph)| html! {
-                <p key={*number}>{ paragraph }</p>
-            }) }
-        </div>
-    }
+    let due = || props.spoken.iter().filter(|(number, _)| (*first..*end).contains(number));
+    let region = |place| {
+        let said = due().find(|(number, _)| number % SPOKEN == place);
+        html! {
+            <div aria-live="polite">
+                { for said.map(|(number, text)| html! { <p key={*number}>{ text }</p> }) }</div>
+        }
+    };
+    html! { <div class="vh" data-spoken="">{ for (0..SPOKEN).map(region) }</div> }
 }

@@ -1,6 +1,7 @@
 //! The help: what the page is, and its keys.
 
 use super::Props;
+use crate::state::Action;
 use locale::text;
 use yew::prelude::*;
 
@@ -29,6 +30,10 @@ pub(super) fn help(props: &Props) -> Html {
             <p>{ text!(tongue => "page.help-about") }</p>
             <h2>{ text!(tongue => "page.help-title") }</h2>
             <dl>{ for keys.map(row) }</dl>
+            <label class="item">
+                <input type="checkbox" name="type-anywhere" checked={props.types_anywhere}
+                    onchange={props.dispatch.reform(|_| Action::ToggleTypeAnywhere)} />
+                { text!(tongue => "page.type-anywhere") }</label>
             <p>{ text!(tongue => "page.help-words-lab") }</p>
         </div>
     }

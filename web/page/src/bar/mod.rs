@@ -7,6 +7,7 @@ mod more;
 pub(crate) mod notices;
 mod questions;
 mod share_menu;
+pub(crate) mod split;
 
 use crate::lessons::{course, own_course};
 use crate::platform::offline;
@@ -35,6 +36,7 @@ pub(crate) struct Props {
     pub(crate) lab: Place,
     pub(crate) tools: Tools,
     pub(crate) projector: bool,
+    pub(crate) types_anywhere: bool,
     pub(crate) undo: bool,
     pub(crate) redo: bool,
     pub(crate) simulator: Simulator,

@@ -1,9 +1,10 @@
 //! The one menu for what a lesson does not show: its tools, the language and the theme.
 
 use super::Props;
+use super::split::steppers;
 use crate::platform::dom;
 use crate::shared::{Intent, Keeping, Mode, Screen, Tool};
-use crate::state::Action;
+use crate::state::{Action, Border};
 use crate::widgets::{icon, send, yes};
 use locale::{Tongue, text};
 use wire::Form;
@@ -51,6 +52,9 @@ pub(super) fn menu(props: &Props) -> Html {
                 }
                 { item("", "warn", text!(tongue => "page.report"),
                     Action::Page(Intent::Share(Form::Report))) }
+                <hr class="wide" />
+                { steppers(tongue, Border::Lesson, &props.dispatch) }
+                { steppers(tongue, Border::Terminals, &props.dispatch) }
                 <hr />
             }
             { item("", "theme", text!(tongue => "page.theme"), Action::ToggleTheme) }

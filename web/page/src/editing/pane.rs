@@ -112,6 +112,7 @@ fn list(props: &Props, Opened { at, folder, entries, .. }: &Opened) -> Html {
                 <label class="field grow"><span class="vh">
                     { text!(tongue => "page.files.new") }</span>
                     <input required=true autocomplete="off" autocapitalize="off" spellcheck="false"
+                        autocorrect="off"
                         placeholder={text!(tongue => "page.files.new")} /></label>
                 <button type="submit" class="btn s">{ text!(tongue => "page.create") }</button>
             </form>

@@ -28,10 +28,11 @@ use crate::platform::dom::Part;
 use crate::shared::{Effect, Gate, Intent, Keeping, Screen, Shared, Tab, and, set};
 use crate::storage::{Help, Slot};
 use api::Timestamp;
+use lesson::Ask;
 use lesson::work::Student;
 use on_call::OnCall;
 use share::Rc;
-use wire::{Frame, Order};
+use wire::{Frame, LessonShown, Order};
 
 #[derive(Clone, Debug, Default, PartialEq)]
 pub(crate) struct State {
@@ -250,5 +251,14 @@ fn follow_step(shared: &Shared, before: &Frame) -> Vec<Effect> {
         return vec![Effect::Reveal(Part::Hint), Effect::Reveal(Part::Solution)];
     }
     let ends = old.view.current == old.page && new.view.current > new.page;
-    ends.then_some(Effect::Reveal(Part::Result)).into_iter().collect()
+    let part = if ends { Some(Part::Result) } else { next_question(old, new) };
+    Vec::from_iter(part.map(Effect::Reveal))
+}
+
+/// What follows once a question has got its right answer.
+fn next_question(old: &LessonShown, new: &LessonShown) -> Option<Part> {
+    let (before, step) = (old.step()?, new.step()?);
+    let is_open = |(ask, given): &(Ask, Option<_>)| given.is_none() || step.wrong.contains(&ask.id);
+    step.asks.iter().find(|it| !is_open(it) && !before.asks.contains(it))?;
+    Some(Part::AfterAnswer(step.asks.iter().position(is_open)))
 }

@@ -69,36 +69,39 @@ pub(crate) fn Question(props: &Props) -> Html {
     };
     let pass = Action::Answer { id: ask.id.clone(), value: String::new() };
     let submits = ask.several && !ask.guess || ask.choices.is_empty();
+    let controls = html! {
+        <div class={classes!("line", ask.is_long.then_some("long"))}>
+            if ask.choices.is_empty() && ask.is_long {
+                <textarea ref={field} class="essay" rows="7"
+                    aria-label={text!(tongue => "page.your-answer")}
+                    aria-invalid={yes(props.wrong)} />
+            } else if ask.choices.is_empty() {
+                <label class="field grow"><span class="vh">
+                    { text!(tongue => "page.your-answer") }</span>
+                    <input ref={field} autocomplete="off" autocapitalize="off" autocorrect="off"
+                        spellcheck="false" aria-invalid={yes(props.wrong)}
+                        placeholder={text!(tongue => "page.your-answer")} /></label>
+            }
+            if submits { <button type="submit" class="btn s">
+                { text!(tongue => "page.answer") }</button> }
+            if ask.guess && props.given.is_none() {
+                <button type="button" class="btn s q" data-pass-over=""
+                    onclick={send(&props.dispatch, pass)}>
+                    { text!(tongue => "page.pass-over") }</button>
+            }
+        </div>
+    };
     html! {
         <form class="ask" role="none" data-ask={ask.id.clone()} {onsubmit}
             data-due={props.is_due.then_some("")}
             data-answered={yes(props.given.is_some())} data-wrong={props.wrong.then_some("")}>
-            <fieldset disabled={props.over}>
+            <fieldset>
                 <legend>{ prose::sentence(&ask.question) }</legend>
                 if props.late && ask.guess && props.given.is_none() {
                     <p class="c-2 small">{ text!(tongue => "page.late-guess") }</p>
                 }
-                { for ask.choices.iter().map(|c| choice(ask, c, &chosen, &choose)) }
-                <div class={classes!("line", ask.is_long.then_some("long"))}>
-                    if ask.choices.is_empty() && ask.is_long {
-                        <textarea ref={field} class="essay" rows="7"
-                            aria-label={text!(tongue => "page.your-answer")}
-                            aria-invalid={yes(props.wrong)} />
-                    } else if ask.choices.is_empty() {
-                        <label class="field grow"><span class="vh">
-                            { text!(tongue => "page.your-answer") }</span>
-                            <input ref={field} autocomplete="off" autocapitalize="off"
-                                spellcheck="false" aria-invalid={yes(props.wrong)}
-                                placeholder={text!(tongue => "page.your-answer")} /></label>
-                    }
-                    if submits { <button type="submit" class="btn s">
-                        { text!(tongue => "page.answer") }</button> }
-                    if ask.guess && props.given.is_none() {
-                        <button type="button" class="btn s q" data-pass-over=""
-                            onclick={send(&props.dispatch, pass)}>
-                            { text!(tongue => "page.pass-over") }</button>
-                    }
-                </div>
+                { for ask.choices.iter().map(|c| choice(props, c, &chosen, &choose)) }
+                if !props.over { { controls } }
             </fieldset>
             if submits && !given.is_empty() {
                 <p class="c-2 small" data-answer={given.clone()}>
@@ -118,7 +121,7 @@ pub(crate) fn Question(props: &Props) -> Html {
 }
 
 fn choice(
-    ask: &Ask,
+    Props { ask, over, .. }: &Props,
     (value, text): &(String, String),
     chosen: &str,
     choose: &Callback<String>,
@@ -132,6 +135,9 @@ fn choice(
         <label class="choice">
             <input type={if ask.several { "checkbox" } else { "radio" }} name={ask.id.clone()}
                 value={value.clone()} checked={is_chosen(value)}
+                // The choice that has ended the step keeps the focus.
+                disabled={*over && !is_chosen(value)} aria-disabled={over.then_some("true")}
+                onclick={over.then(|| Callback::from(|click: MouseEvent| click.prevent_default()))}
                 onkeydown={(!ask.several).then(|| Callback::from(walk_choices))}
                 onchange={choose.reform(move |_| after.clone())} />
             <span>{ prose::sentence(text) }</span>
@@ -140,7 +146,7 @@ fn choice(
 }
 
 /// A choice counts at once, and a browser's arrows would make each one that they pass. So they only
-/// move the focus, and Space or Enter chooses.
+/// move the focus, and Space or Enter chooses. A second Enter leads to the step's result.
 fn walk_choices(event: KeyboardEvent) {
     if event.alt_key() || event.ctrl_key() || event.meta_key() {
         return;
@@ -152,7 +158,10 @@ fn walk_choices(event: KeyboardEvent) {
         "ArrowUp" | "ArrowLeft" => label.previous_element_sibling(),
         "Enter" => {
             event.prevent_default();
-            return radio.click();
+            return match dom::find(".choice :checked:focus").and(dom::find("[data-continue]")) {
+                Some(onward) => _ = onward.unchecked_into::<HtmlElement>().focus(),
+                None => radio.click(),
+            };
         }
         _ => return,
     };

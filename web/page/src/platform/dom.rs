@@ -183,6 +183,8 @@ pub(crate) enum Part {
     Solution,
     /// The question at this place in the open step.
     Question(usize),
+    /// What follows a right answer: the question at this place, or else the prompt.
+    AfterAnswer(Option<usize>),
     /// The result of a finished step.
     Result,
     /// The heading of the step that is open.
@@ -225,8 +227,9 @@ pub(crate) fn reveal(part: Part) {
         Part::Traffic => return focus(find(".traffic [role=switch]")),
         Part::Scrolled(top) => return find(".screen").iter().for_each(|it| it.set_scroll_top(top)),
         Part::End => return focus(find("[data-lesson-finished] h2")),
-        // Someone who answered the last question goes on from there; a prompt keeps its cursor.
-        Part::Result if find(":focus:not(.guide *)").is_some() => match page {
+        // Someone who answered the last question goes on from there. A prompt keeps its cursor, and
+        // so does a choice, since choosing must not move the focus (WCAG 3.2.2).
+        Part::Result if find(":focus:not(.guide *), .choice :focus").is_some() => match page {
             Some(_) => (".result", 0.0),
             None => return,
         },
@@ -236,7 +239,9 @@ pub(crate) fn reveal(part: Part) {
             focus(find(".recorder [role=status]").filter(|_| find(":focus:enabled").is_none()));
             (".take.now", 0.0)
         }
-        Part::Question(place) => return reveal_question(place),
+        Part::AfterAnswer(_) if find(".ask .line :focus").is_none() => return,
+        Part::AfterAnswer(None) => return focus_prompt(),
+        Part::Question(place) | Part::AfterAnswer(Some(place)) => return reveal_question(place),
         Part::Step => (".step.now", 0.0),
         Part::Hint => ("[data-hint]:last-child", 0.5),
         Part::Solution => ("[data-solution]", 0.5),
@@ -316,17 +321,6 @@ fn field_at(event: &web_sys::Event) -> Option<Element> {
     let target: Element = event.target()?.dyn_into().ok()?;
     let terminal = target.closest("[data-terminal]").ok()??;
     terminal.query_selector("[data-terminal-input]").ok()?
-}
-
-/// The word that a phone's keyboard still composes in that prompt counts as typed: whatever key
-/// comes next acts on what is visible.
-pub(crate) fn settle(event: &web_sys::Event) {
-    if let Some(field) = field_at(event)
-        && let Ok(end) = web_sys::Event::new("compositionend")
-    {
-        // Says whether someone stopped it; nobody does.
-        let _ = field.dispatch_event(&end);
-    }
 }
 
 fn text_area(id: &str) -> Option<HtmlTextAreaElement> {

@@ -79,7 +79,8 @@ fn answers(tongue: Tongue, state: &State, act: &Callback<Action>) -> Html {
             .reform(move |event: InputEvent| Action::Variable(own.clone(), field(&event).value()));
         html! {
             <label class="field"><span>{ name }</span>
-                <input autocomplete="off" autocapitalize="off" placeholder={made_up.clone()}
+                <input autocomplete="off" autocapitalize="off" autocorrect="off"
+                    placeholder={made_up.clone()}
                     value={given.map(|it| it.1.clone()).unwrap_or_default()} {oninput} />
             </label>
         }

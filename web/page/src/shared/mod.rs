@@ -24,8 +24,8 @@ use share::Rc;
 use shell::TerminalView;
 use wire::Frame;
 
-/// So many paragraphs stay in the page, because several may be made before it is drawn again.
-const SPOKEN: usize = 10;
+/// So many paragraphs are remembered, because several may be made before the page is drawn again.
+pub(crate) const SPOKEN: usize = 10;
 
 /// The part of the state that every feature may read and change.
 #[derive(Clone, Debug, Default, PartialEq)]
@@ -123,6 +123,11 @@ pub(crate) enum Tab {
 }
 
 impl Tab {
+    /// The pane with this name in `data-pane`.
+    pub(crate) fn named(name: &str) -> Option<Self> {
+        [Self::Lesson, Self::Map, Self::Terminal].into_iter().find(|tab| tab.name() == name)
+    }
+
     /// Its name in `data-tab`, which the style sheet reads.
     pub(crate) const fn name(self) -> &'static str {
         match self {

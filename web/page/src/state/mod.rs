@@ -38,6 +38,8 @@ pub(crate) struct State {
     pub(crate) certificate: certificate::State,
     pub(crate) rehearsing: rehearsing::State,
     pub(crate) dark: bool,
+    /// A key that is pressed outside any field goes to the terminal.
+    pub(crate) types_anywhere: bool,
     pub(crate) panes: Panes,
     pub(crate) window: layout::Window,
     pub(crate) save: Save,
@@ -55,6 +57,16 @@ pub(crate) struct Panes {
     /// Height of the terminals.
     pub(crate) terminals: u32,
 }
+
+/// A border between the panes.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub(crate) enum Border {
+    Lesson,
+    Terminals,
+}
+
+/// The setting that keeps [`State::types_anywhere`].
+pub(crate) const TYPE_ANYWHERE: &str = "type-anywhere";
 
 /// Something that happened.
 #[derive(Clone, Debug)]
@@ -79,8 +91,13 @@ pub(crate) enum Action {
     /// A link was followed, or Back or Forward was pressed.
     Go(Place),
     ToggleTheme,
+    ToggleTypeAnywhere,
     Tab(Tab),
-    Panes(Panes),
+    /// A text field of this pane has got the cursor. A keyboard may now make the window so low that
+    /// it shows only one pane.
+    TypesIn(Tab),
+    /// A border between the panes moves to this distance from the window's edge, or with 0 back.
+    Border(Border, u32),
     /// The window as it is now, if it is a small one.
     Viewport(Option<Viewport>),
     /// Whether the step stands below the folded bars.
@@ -178,9 +195,18 @@ impl State {
                 (shared.tab, shared.menu) = (tab, None);
                 if tab == Tab::Terminal { vec![Effect::Focus] } else { Vec::new() }
             }
-            Action::Panes(panes) => {
-                let kept = format!("{} {}", panes.lesson, panes.terminals);
-                and(set(&mut self.panes, panes), Effect::Keep("panes", kept))
+            Action::ToggleTypeAnywhere => {
+                self.types_anywhere = !self.types_anywhere;
+                vec![Effect::Keep(TYPE_ANYWHERE, self.types_anywhere.to_string())]
+            }
+            Action::TypesIn(tab) => set(&mut shared.tab, tab),
+            Action::Border(border, size) => {
+                match border {
+                    Border::Lesson => self.panes.lesson = size,
+                    Border::Terminals => self.panes.terminals = size,
+                }
+                let kept = format!("{} {}", self.panes.lesson, self.panes.terminals);
+                vec![Effect::Keep("panes", kept)]
             }
             Action::Viewport(small) => {
                 self.window.follow(small);

@@ -262,6 +262,11 @@ fn lesson(tongue: Tongue, sheet: &Sheet<'_>, out: &mut Vec<Html>) {
         rows.push(tr(foot));
     }
     out.push(table(title, rows));
+    if !headings.is_empty() {
+        // The tips on the steps' numbers need a pointer.
+        let names = tag("ol", &[], headings.iter().map(|heading| text("li", heading)).collect());
+        out.push(tag("details", &[], vec![text("summary", text!(tongue => "files.steps")), names]));
+    }
 }
 
 #[derive(Properties, PartialEq)]

@@ -79,6 +79,7 @@ const COLUMNS: &[(&str, &str, Text)] = &[
     ("CONTAINER", "", text!("column.container")),
     ("IMAGE", "CONTAINER ID", text!("column.image.in-container-id")),
     ("COMMAND", "", text!("column.command")),
+    ("SERVICE", "", text!("column.service")),
     ("STATE", "", text!("column.state")),
     ("PORTS", "CONTAINER ID", text!("column.ports.in-container-id")),
     ("NAMES", "", text!("column.names")),

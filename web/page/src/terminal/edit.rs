@@ -1,8 +1,4 @@
-//! From what a browser's text field did to keys of the lab's line editor.
-//!
-//! The field mirrors the line that the desk keeps. Whatever changes it (a soft keyboard, a dead
-//! key, a drop, the field's own menu) is read as the smallest edit and passed on as keys, so the
-//! desk stays the only owner of the line.
+//! What a key means at the prompt, and the edits that the lab gets.
 
 use shell::Key;
 
@@ -13,56 +9,8 @@ pub(crate) enum Edit {
     Key(Key, u32),
     /// Text at the cursor.
     Text(String),
-}
-
-/// The edit that turns `old` (cursor after so many characters) into `new`.
-pub(crate) fn difference(old: &str, cursor: u32, new: &str) -> Vec<Edit> {
-    let (old, new): (Vec<char>, Vec<char>) = (old.chars().collect(), new.chars().collect());
-    if old == new {
-        return Vec::new();
-    }
-    let cursor = (cursor as usize).min(old.len());
-    // Behind the cursor first: typing in the middle of "aaa" is an edit there, not at the end.
-    let keep = old.len() - cursor;
-    let mut end = common(old.iter().rev(), new.iter().rev()).min(keep);
-    let limit = old.len().min(new.len()) - end;
-    let start = common(old.iter(), new.iter()).min(limit);
-    let limit = old.len().min(new.len()) - start;
-    end = common(old.iter().rev(), new.iter().rev()).min(limit);
-    let (gone_to, come_to) = (old.len() - end, new.len() - end);
-
-    let mut edits = Vec::new();
-    // Backspace deletes before the cursor, so it goes to the end of what goes.
-    match gone_to.cmp(&cursor) {
-        std::cmp::Ordering::Less => edits.push(Edit::Key(Key::Left, count(cursor - gone_to))),
-        std::cmp::Ordering::Greater => edits.push(Edit::Key(Key::Right, count(gone_to - cursor))),
-        std::cmp::Ordering::Equal => {}
-    }
-    if gone_to > start {
-        edits.push(Edit::Key(Key::Backspace, count(gone_to - start)));
-    }
-    let text: String = new.get(start..come_to).unwrap_or_default().iter().collect();
-    if !text.is_empty() {
-        edits.push(Edit::Text(straight(&text)));
-    }
-    edits
-}
-
-/// The keys that bring the cursor from one place to another.
-pub(crate) fn walk(from: u32, to: u32) -> Option<Edit> {
-    match to.cmp(&from) {
-        std::cmp::Ordering::Less => Some(Edit::Key(Key::Left, from - to)),
-        std::cmp::Ordering::Greater => Some(Edit::Key(Key::Right, to - from)),
-        std::cmp::Ordering::Equal => None,
-    }
-}
-
-fn common<'a>(a: impl Iterator<Item = &'a char>, b: impl Iterator<Item = &'a char>) -> usize {
-    a.zip(b).take_while(|(a, b)| a == b).count()
-}
-
-fn count(n: usize) -> u32 {
-    u32::try_from(n).unwrap_or(u32::MAX)
+    /// Text in place of the whole line.
+    Line(String),
 }
 
 /// Soft keyboards, text processors and chats turn two hyphens into a dash and quotes into curly
@@ -105,6 +53,10 @@ pub(crate) struct Press {
     pub(crate) composing: bool,
     /// Something on the page or in the field is selected.
     pub(crate) selected: bool,
+    /// The field has text before the cursor or in its selection, and may change it by itself.
+    pub(crate) can_edit_left: bool,
+    /// The same behind the cursor.
+    pub(crate) can_edit_right: bool,
     /// The line holds nothing.
     pub(crate) empty: bool,
     /// The line is the one that undo has just put back, and was not edited.
@@ -132,7 +84,7 @@ pub(crate) enum Meaning {
 
 /// Reads a press. Ctrl+W, Ctrl+T and Ctrl+N stay the browser's.
 pub(crate) fn meaning(press: &Press) -> Meaning {
-    if press.composing || press.alt_graph || press.meta {
+    if press.composing || press.alt_graph || press.meta || is_for_field(press) {
         return Meaning::Browser;
     }
     match (press.ctrl, press.alt) {
@@ -143,14 +95,23 @@ pub(crate) fn meaning(press: &Press) -> Meaning {
     }
 }
 
+/// The field moves and deletes wherever it can. Elsewhere the lab may have text that the field
+/// lacks: a password, or a recalled line that has not come yet.
+fn is_for_field(press: &Press) -> bool {
+    match press.key.as_str() {
+        "ArrowLeft" | "Backspace" => press.can_edit_left && !press.alt,
+        "ArrowRight" | "Delete" => press.can_edit_right && !press.alt,
+        _ => false,
+    }
+}
+
 fn plain(press: &Press) -> Meaning {
     // Shift and an arrow selects, which is the field's business.
     let moves = |key| if press.shift { Meaning::Browser } else { Meaning::Key(key) };
     match press.key.as_str() {
         "Enter" => Meaning::Key(Key::Enter),
-        // A selection is deleted by the field, and read as a difference.
-        "Backspace" if !press.selected => Meaning::Key(Key::Backspace),
-        "Delete" if !press.selected => Meaning::Key(Key::Delete),
+        "Backspace" => Meaning::Key(Key::Backspace),
+        "Delete" => Meaning::Key(Key::Delete),
         "ArrowLeft" => moves(Key::Left),
         "ArrowRight" => moves(Key::Right),
         "ArrowUp" => moves(Key::Up),
@@ -204,6 +165,9 @@ fn with_alt(press: &Press) -> Meaning {
         "d" => Meaning::Key(Key::Alt('d')),
         "f" => Meaning::Key(Key::Alt('f')),
         "Backspace" => Meaning::Key(Key::AltBackspace),
+        // A Mac moves by words with these, which the field cannot do in a container's shell.
+        "ArrowLeft" if press.raw && !press.editor => Meaning::Key(Key::CtrlLeft),
+        "ArrowRight" if press.raw && !press.editor => Meaning::Key(Key::CtrlRight),
         _ => Meaning::Browser,
     }
 }
@@ -212,52 +176,8 @@ fn with_alt(press: &Press) -> Meaning {
 mod tests {
     use super::*;
 
-    /// Applies edits as the line editor would.
-    fn apply(old: &str, cursor: u32, edits: &[Edit]) -> String {
-        let mut line: Vec<char> = old.chars().collect();
-        let mut at = cursor as usize;
-        for edit in edits {
-            match edit {
-                Edit::Key(Key::Left, n) => at -= *n as usize,
-                Edit::Key(Key::Right, n) => at += *n as usize,
-                Edit::Key(Key::Backspace, n) => {
-                    line.drain(at - *n as usize..at);
-                    at -= *n as usize;
-                }
-                Edit::Key(other, _) => panic!("unexpected {other:?}"),
-                Edit::Text(text) => {
-                    for c in text.chars() {
-                        line.insert(at, c);
-                        at += 1;
-                    }
-                }
-            }
-        }
-        line.into_iter().collect()
-    }
-
-    #[test]
-    fn every_difference_leads_from_the_old_line_to_the_new_one() {
-        let lines = ["", "a", "aa", "aaa", "docker ps", "docker ps -a", "doker ps", "ção", "çã"];
-        for old in lines {
-            for new in lines {
-                for cursor in 0..=u32::try_from(old.chars().count()).unwrap() {
-                    let edits = difference(old, cursor, new);
-                    assert_eq!(apply(old, cursor, &edits), new, "{old:?}@{cursor} -> {new:?}");
-                }
-            }
-        }
-    }
-
-    #[test]
-    fn typing_at_the_cursor_is_only_text() {
-        assert_eq!(difference("aaa", 1, "aaaa"), vec![Edit::Text("a".into())]);
-        assert_eq!(difference("docker ", 7, "docker p"), vec![Edit::Text("p".into())]);
-    }
-
     #[test]
     fn a_dash_made_by_the_keyboard_is_two_hyphens_again() {
-        assert_eq!(difference("ls ", 3, "ls \u{2014}"), vec![Edit::Text("--".into())]);
         assert_eq!(straight("docker\u{2011}compose \u{2212}f"), "docker-compose -f");
         assert_eq!(straight("ls \u{2014}-all \u{201c}a-b\u{201d}"), "ls --all \"a-b\"");
     }

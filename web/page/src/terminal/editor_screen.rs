@@ -25,7 +25,7 @@ pub(super) fn editor_screen(screen: &[String], dispatch: &Callback<Action>) -> H
         let lines = (event.delta_y().abs() / NOTCH).ceil().min(5.0) as u32;
         Action::Edits(vec![Edit::Key(key, lines)])
     });
-    html! { <div {onwheel}>{ for (0..).zip(screen).map(row) }</div> }
+    html! { <div {onwheel} lang="en">{ for (0..).zip(screen).map(row) }</div> }
 }
 
 /// A row's number, which may be empty, and the rest from the blank behind that number on.

@@ -1,24 +1,20 @@
 //! The row of keys for touch: those that a phone's keyboard lacks, and one that runs the command.
 
+use super::Action;
 use super::edit::Edit;
+use super::field::Field;
 use super::view::Props;
-use super::{Action, send_to};
-use crate::platform::dom;
 use crate::widgets::icon;
 use locale::text;
 use shell::Key;
 use yew::prelude::*;
 
 /// The row under a terminal; an editor that fills the screen has keys of its own.
-pub(super) fn keys(props: &Props) -> Html {
+pub(super) fn keys(props: &Props, field: &Field) -> Html {
     let tongue = props.tongue;
-    let dispatch = send_to(&props.dispatch, &props.machine, props.active);
     let button = |class: &'static str, label: Html, name: &'static str, action: Action| {
-        let dispatch = dispatch.clone();
-        let press = Callback::from(move |event: MouseEvent| {
-            dom::settle(&event);
-            dispatch.emit(action.clone());
-        });
+        let field = field.clone();
+        let press = Callback::from(move |_: MouseEvent| field.press(action.clone()));
         html! {
             <button type="button" {class} tabindex="-1" aria-label={name}
                 onclick={press}>{ label }</button>
@@ -28,12 +24,16 @@ pub(super) fn keys(props: &Props) -> Html {
         button("", html! { { label } }, name, Action::Edits(vec![Edit::Key(key, 1)]))
     };
     let text = |text: &'static str| {
-        button("", html! { { text } }, text, Action::Edits(vec![Edit::Text(text.to_owned())]))
+        let field = field.clone();
+        html! {
+            <button type="button" tabindex="-1" aria-label={text}
+                onclick={move |_| field.insert(text)}>{ text }</button>
+        }
     };
     let edits = props.view.edits();
     let run = Action::Edits(vec![Edit::Key(Key::Enter, 1)]);
     html! {
-        <div class={if edits { "chips many" } else { "chips" }} role="group"
+        <div class={if props.view.raw { "chips many" } else { "chips" }} role="group"
             aria-label={text!(tongue => "page.keys")}>
             if edits {
                 { key("Esc", "Esc", Key::Escape) }
@@ -52,6 +52,8 @@ pub(super) fn keys(props: &Props) -> Html {
                 { button("", html! { "Ctrl+C" }, "Ctrl+C", Action::Interrupt) }
                 { text("-") }{ text("|") }{ text("/") }
             }
+            // Some keyboards send no Backspace for text that the field does not hold.
+            if props.view.raw { { key("⌫", text!(tongue => "page.key-delete"), Key::Backspace) } }
             { button("go", icon("enter", 16), text!(tongue => "page.key-run"), run) }
         </div>
     }

@@ -5,8 +5,9 @@ use super::columns;
 use super::table::{Focus, Role, Table};
 use super::wide_table::WideTable;
 use crate::picture::pointed::speaks;
+use crate::platform::dom;
 use gloo::timers::callback::Timeout;
-use locale::{Tongue, say};
+use locale::{Tongue, say, text};
 use share::Rc;
 use shell::{Block, Line};
 use yew::prelude::*;
@@ -44,7 +45,10 @@ pub(super) fn lines(
 
 /// A note of the lab, in the reader's language.
 pub(super) fn note_row(note: &api::Note, tongue: Tongue) -> Html {
-    html! { <div class="row wrap means" data-note="">{ note.worded(&tongue.wording()) }</div> }
+    html! {
+        <div class="row wrap means" data-note="" lang={tongue.tag()}>
+            { note.worded(&tongue.wording()) }</div>
+    }
 }
 
 /// The screen of a program that draws all of it.
@@ -112,8 +116,22 @@ pub(super) fn bar_in(line: &str) -> Option<usize> {
 fn plain_row(props: &RowsProps, line: &Line) -> Html {
     match &line.note {
         Some(note) => note_row(note, props.tongue),
-        None => html! { <div class={class_of(props, line)}>{ with_ids(&line.text) }</div> },
+        None => html! {
+            <>
+                <div class={class_of(props, line)} lang="en">{ with_ids(&line.text) }</div>
+                { copy_button(props.tongue, line.text.trim()) }
+            </>
+        },
     }
+}
+
+/// The line that joins a swarm goes to another terminal, and a finger can hardly select it.
+fn copy_button(tongue: Tongue, line: &str) -> Option<Html> {
+    let line = line.starts_with("docker swarm join --token ").then(|| line.to_owned())?;
+    Some(html! {
+        <button type="button" class="way" data-copy-line=""
+            aria-label={text!(tongue => "page.copy-line")} onclick={move |_| dom::copy(&line)} />
+    })
 }
 
 /// A table by its roles alone: the cells keep their blanks, so it looks and copies as printed.
@@ -122,7 +140,7 @@ fn with_cells(props: &RowsProps, table: &Table<'_>) -> Html {
     let mut rows = Vec::new();
     for (row, (cells, line)) in grid.iter().zip(table.lines).enumerate() {
         let cell = |(column, text): (usize, &&str)| match table.role(row, column) {
-            Role::ColumnHeader => header(text, table, props.tongue),
+            Role::ColumnHeader => header(text, column, table, props.tongue),
             Role::RowHeader => html! { <span role="rowheader">{ with_ids(text) }</span> },
             Role::Cell => {
                 let is_named =
@@ -138,20 +156,22 @@ fn with_cells(props: &RowsProps, table: &Table<'_>) -> Html {
     }
     html! {
         <>
-            if !rows.is_empty() { <div role="table">{ for rows }</div> }
+            if !rows.is_empty() { <div role="table" lang="en">{ for rows }</div> }
             { for table.lines[grid.len()..].iter().map(|line| plain_row(props, line)) }
         </>
     }
 }
 
 /// Another program may mean something else by one of Docker's headers.
-fn header(cell: &str, table: &Table<'_>, tongue: Tongue) -> Html {
+fn header(cell: &str, column: usize, table: &Table<'_>, tongue: Tongue) -> Html {
     if columns::headers(&table.lines[0].text).is_empty() {
         return html! { <span role="columnheader">{ cell }</span> };
     }
     let help = columns::meaning_in(cell.trim(), &table.lines[0].text, tongue);
+    // Tab stops once at a table, and `web/keys.js` lets the arrows walk through its headers.
+    let tabindex = if column == 0 { "0" } else { "-1" };
     html! {
-        <span role="columnheader" class="col" tabindex="-1" title={help} data-help={help}>
+        <span role="columnheader" class="col" {tabindex} title={help} data-help={help}>
             { cell }</span>
     }
 }

@@ -3,6 +3,7 @@
 mod columns;
 mod edit;
 mod editor_screen;
+mod field;
 mod keys;
 mod lines;
 mod models;
@@ -13,6 +14,7 @@ mod prompt;
 mod sight;
 mod speech;
 mod table;
+mod tracker;
 mod typing;
 mod view;
 mod wide_table;
@@ -44,8 +46,6 @@ pub(crate) struct State {
     pub(crate) wide: bool,
     /// Whether a person asked for two terminals, or for one.
     pub(crate) split: Option<bool>,
-    /// The last thing typed was a dash, which became two hyphens.
-    dash: bool,
     /// Size of the terminal, characters.
     size: (u32, u32),
     /// The size each terminal was told last.
@@ -70,9 +70,10 @@ pub(crate) enum Action {
     Size(u32, u32),
     /// Edits in the open terminal.
     Edits(Vec<Edit>),
-    Paste(String),
-    /// Text to add at the open prompt's cursor.
-    Add(String),
+    /// The line that the lab has put into the field takes several rows there.
+    Wrapped,
+    /// The cursor goes to the open prompt.
+    Focus,
     Interrupt,
     Eof,
     AddMachine,
@@ -104,9 +105,12 @@ impl State {
                 self.size = (columns, rows);
                 self.resize(shared)
             }
-            Action::Edits(edits) => edits.into_iter().flat_map(|e| self.typed(shared, e)).collect(),
-            Action::Paste(text) => self.add(shared, self.pasted(shared, &text)),
-            Action::Add(text) => self.add(shared, text),
+            Action::Edits(edits) => self.typed(shared, edits),
+            Action::Wrapped => {
+                self.speech.hear_wrapped();
+                Vec::new()
+            }
+            Action::Focus => vec![Effect::Focus],
             Action::Interrupt => self.interrupt(shared),
             Action::Eof => input(DeskInput::Eof { machine: self.open.clone() }),
             Action::AddMachine => {

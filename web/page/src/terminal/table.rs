@@ -160,6 +160,7 @@ impl<'b> Table<'b> {
                 let column = &columns[at];
                 let is_needed = at == order[0]
                     || column.heading == "ERROR" && self.has_text_in(at, focus)
+                    || self.has_inactive_node(at)
                     || focus.names(column.heading);
                 let taken = match TELLING[..WORTH_WRAPPING].contains(&column.heading) {
                     true => folded + column.width,
@@ -173,6 +174,12 @@ impl<'b> Table<'b> {
             }
         }
         shown
+    }
+
+    /// A drained node's status is `Ready`, which alone would hide why it has no task.
+    fn has_inactive_node(&self, column: usize) -> bool {
+        let mut cells = self.rows.iter().skip(1).flatten().map(|cells| cells[column].trim_end());
+        self.heading(column) == "AVAILABILITY" && cells.any(|cell| cell != "Active")
     }
 
     /// Whether a column says something in a row that has met a check, or in any row if none has.

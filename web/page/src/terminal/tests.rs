@@ -37,7 +37,7 @@ fn what_is_typed_while_the_history_is_searched_is_looked_for() {
 #[test]
 fn a_paste_loses_its_prompt_only_where_a_command_begins() {
     let pasted = |view| {
-        let first = effects(view, Action::Paste("$ ls \u{2014}a\r\n".into())).remove(0);
+        let first = effects(view, Action::Edits(vec![Edit::Text("$ ls --a\n".into())])).remove(0);
         let Effect::Desk(Order::Input(DeskInput::Text { text, .. })) = first else {
             panic!("{first:?}")
         };

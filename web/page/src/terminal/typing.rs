@@ -1,48 +1,38 @@
 //! What is typed or pasted into the open terminal.
 
-use super::edit::{Edit, straight};
+use super::edit::Edit;
 use super::{State, paste};
 use crate::lessons;
-use crate::shared::{Effect, Shared, and, input};
+use crate::shared::{Effect, Shared, input};
 use share::Rc;
 use shell::{DeskInput, Key, TerminalView};
 use wire::Order;
 use wire::steps::first_command_in;
 
 impl State {
-    pub(super) fn add(&self, shared: &Shared, text: String) -> Vec<Effect> {
-        and(self.edit(shared, Edit::Text(text)), Effect::Focus)
+    pub(super) fn typed(&mut self, shared: &Shared, mut edits: Vec<Edit>) -> Vec<Effect> {
+        if let [Edit::Text(text)] = &mut edits[..] {
+            // A phone's clipboard types its text, so any text may be a paste.
+            let command = paste::commands(text);
+            if self.is_offered(shared) && command.starts_with(|c: char| c.is_ascii_alphabetic()) {
+                edits = vec![Edit::Key(Key::Ctrl('u'), 1), Edit::Text(command)];
+            } else if self.begins_command(shared) {
+                *text = command;
+            }
+        }
+        let mut effects = Vec::new();
+        for edit in edits {
+            self.speech.hear_key(&edit);
+            effects.extend(self.edit(shared, edit));
+        }
+        effects
     }
 
-    /// A paste as it is meant. What a program or a here-document reads may look like a prompt.
-    pub(super) fn pasted(&self, shared: &Shared, text: &str) -> String {
-        let text = text.replace("\r\n", "\n");
-        let begins = |view: &Rc<TerminalView>| {
+    /// What a program or a here-document reads may look like a prompt, and must keep that.
+    fn begins_command(&self, shared: &Shared) -> bool {
+        shared.terminal_of(&self.open).is_some_and(|view| {
             !view.raw && view.line.is_empty() && view.prompt.last().is_none_or(|mark| mark != "> ")
-        };
-        if shared.terminal_of(&self.open).is_some_and(begins) {
-            paste::commands(&text)
-        } else {
-            straight(&text)
-        }
-    }
-
-    /// An edit of the prompt's field. Of two hyphens a keyboard may turn only the first into a
-    /// dash, which stands for both.
-    pub(super) fn typed(&mut self, shared: &Shared, change: Edit) -> Vec<Effect> {
-        self.speech.hear_key(&change);
-        let is = |wanted: &str| matches!(&change, Edit::Text(text) if text == wanted);
-        if std::mem::replace(&mut self.dash, is("--")) && is("-") {
-            // The field holds the third hyphen until its line is drawn again.
-            return [change, Edit::Key(Key::Backspace, 1)]
-                .into_iter()
-                .flat_map(|e| self.edit(shared, e))
-                .collect();
-        }
-        let is_letter = |c: char| c.is_ascii_alphabetic();
-        let is_word = matches!(&change, Edit::Text(text) if text.starts_with(is_letter));
-        let clear = (is_word && self.is_offered(shared)).then_some(Edit::Key(Key::Ctrl('u'), 1));
-        clear.into_iter().chain([change]).flat_map(|change| self.edit(shared, change)).collect()
+        })
     }
 
     /// Whether the lesson's first command waits untouched at the prompt. A beginner often types
@@ -76,6 +66,7 @@ impl State {
                 text.chars().map(|c| Effect::Desk(Order::Input(press(c)))).collect()
             }
             Edit::Text(text) => input(DeskInput::Text { machine, text }),
+            Edit::Line(text) => input(DeskInput::Insert { machine, text }),
         }
     }
 }

@@ -2,8 +2,9 @@
 
 use super::Action;
 use super::editor_screen::editor_screen;
+use super::field::{Field, use_field};
 use super::lines::{lines, whole_screen};
-use super::prompt::Prompt;
+use super::prompt::prompt;
 use super::sight::{Sight, use_sight};
 use super::table::{Focus, ends_in_table};
 use crate::picture::pointed::block_of;
@@ -47,6 +48,7 @@ pub(crate) fn Terminal(props: &Props) -> Html {
     let tongue = props.tongue;
     let view = &props.view;
     let (log, content) = (use_node_ref(), use_node_ref());
+    let field = use_field(props);
     let dispatch = props.dispatch.clone();
     use_size(&log, move |log| {
         if let Some((columns, rows)) = dom::characters(log) {
@@ -68,7 +70,8 @@ pub(crate) fn Terminal(props: &Props) -> Html {
     };
     html! {
         <div class={if edits { "tty edits" } else { "tty" }} data-terminal={props.machine.clone()}
-            data-busy={yes(view.busy)} onclick={add_id(props)} onmousedown={dom::keep_cursor}>
+            data-busy={yes(view.busy)} onclick={add_id(field.clone(), props.dispatch.clone())}
+            onmousedown={dom::keep_cursor}>
             <div class={if full { "log full" } else { "log" }}
                 id={props.active.then_some("terminal-log")}
                 ref={log} role="log" aria-live="off" tabindex="0"
@@ -87,15 +90,13 @@ pub(crate) fn Terminal(props: &Props) -> Html {
                     if view.screen.is_none() { { above(props) } }
                 </div>
             </div>
-            <Prompt {tongue} machine={props.machine.clone()} view={view.clone()}
-                active={props.active} undone={props.undone.clone()}
-                dispatch={props.dispatch.clone()} />
+            { prompt(props, &field) }
             if !view.choices.is_empty() {
                 <ul class="choices" aria-label="Tab">
                     { for view.choices.iter().map(|c| html! { <li>{ c }</li> }) }
                 </ul>
             }
-            { super::keys::keys(props) }
+            { super::keys::keys(props, &field) }
         </div>
     }
 }
@@ -217,7 +218,7 @@ fn Output(props: &OutputProps) -> Html {
             data-block={block.id.to_string()} data-exit={status}>
             { for above.iter().map(|line| prompt_line(line, props.hue)) }
             if typed {
-                <div class="row wrap" role="heading" aria-level="2" tabindex="-1">
+                <div class="row wrap" role="heading" aria-level="2" tabindex="-1" lang="en">
                     { last }<span class="k">{ &block.command }</span></div>
             }
             if !(block.lines.is_empty() && block.dropped == 0) {
@@ -254,14 +255,14 @@ fn prompt_line(line: &str, hue: u8) -> Html {
 
 /// One listener for all ids of a terminal; a click elsewhere in it, also below the last line, goes
 /// to its prompt.
-fn add_id(props: &Props) -> Callback<MouseEvent> {
-    let dispatch = super::send_to(&props.dispatch, &props.machine, props.active);
+fn add_id(field: Field, dispatch: Callback<Action>) -> Callback<MouseEvent> {
     Callback::from(move |event: MouseEvent| {
         let target = event.target().and_then(|t| t.dyn_into::<HtmlElement>().ok());
         if let Some(element) = target
             && element.has_attribute("data-id")
         {
-            dispatch.emit(Action::Add(element.text_content().unwrap_or_default()));
+            field.insert(&element.text_content().unwrap_or_default());
+            dispatch.emit(Action::Focus);
         } else if !dom::page_selection() {
             dom::focus_terminal(&event);
         }

@@ -102,7 +102,7 @@ fn draw(props: &Props, table: &Table<'_>, shown: &[usize]) -> Html {
     let rows = table.lines.iter().zip(&table.rows).enumerate();
     let role = (table.column_count() == 0).then_some("none");
     let class = if table.fits(shown, props.width) { "folded" } else { "folded tight" };
-    html! { <table {class} {role}>{ for rows.map(row) }</table> }
+    html! { <table {class} {role} lang="en">{ for rows.map(row) }</table> }
 }
 
 /// Each piece is an element, because a browser would also break a word at its hyphens. A block in

@@ -23,7 +23,11 @@ pub(super) fn fit(field: &HtmlTextAreaElement) -> Option<()> {
     for (copy, text) in [(&whole, &text), (&head, &before)] {
         // WebKit would not follow an attribute that the style sheet shows with `attr()`.
         if copy.text_content().as_ref() != Some(text) {
-            copy.set_text_content(Some(text));
+            // Removing a node would make Chromium undo letter by letter.
+            match copy.first_child() {
+                Some(node) => node.set_node_value(Some(text)),
+                None => copy.set_text_content(Some(text)),
+            }
             has_changed = true;
         }
     }
@@ -32,4 +36,10 @@ pub(super) fn fit(field: &HtmlTextAreaElement) -> Option<()> {
         frame.set_scroll_top(head.client_height() - frame.client_height());
     }
     Some(())
+}
+
+/// Whether the text takes more than one row. The label before it always takes one.
+pub(super) fn wraps(field: &HtmlTextAreaElement) -> bool {
+    let label = field.parent_element().and_then(|frame| frame.previous_element_sibling());
+    label.is_some_and(|label| field.client_height() > label.client_height() + 4)
 }

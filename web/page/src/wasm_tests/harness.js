@@ -56,6 +56,17 @@ export function textsOf(selector) {
   return [...document.querySelectorAll(selector)].map((element) => element.textContent ?? "");
 }
 
+/** Keeps each announcement in a list, since the page soon removes it. */
+export function recordSpoken() {
+  const list = Object.assign(document.createElement("div"), { id: "heard" });
+  const regions = document.querySelector("[data-spoken]");
+  regions?.after(list);
+  const observer = new MutationObserver((changes) => {
+    for (const { addedNodes } of changes) list.append(...[...addedNodes].map((it) => it.cloneNode(true)));
+  });
+  if (regions) observer.observe(regions, { childList: true, subtree: true });
+}
+
 /** Unlike `click()`, this also reaches a shape of the map. @param {Element} element */
 export function click(element) {
   element.dispatchEvent(new MouseEvent("click", { bubbles: true, cancelable: true }));

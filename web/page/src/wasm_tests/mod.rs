@@ -43,6 +43,8 @@ extern "C" {
     async fn comes_anew(patience_ms: f64) -> JsValue;
     #[wasm_bindgen(js_name = textsOf)]
     fn texts_of(selector: &str) -> Vec<String>;
+    #[wasm_bindgen(js_name = recordSpoken)]
+    fn record_spoken();
     fn click(element: &Element);
     fn enter(field: &Element, line: &str);
 }

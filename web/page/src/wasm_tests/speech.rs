@@ -123,6 +123,10 @@ async fn a_stream_gives_its_changes_and_no_flood() {
 
     once(&ana.enter("docker service ls", 2).await, "*:80->80/tcp");
 
+    let begun =
+        ana.enter("docker service create --name db --replicas 5 redis:7", 30).await.concat();
+    assert!(!begun.contains("/5: 2/5:") && !begun.contains("redis:7:"), "{begun}");
+
     let first = ana.enter("watch docker service ps web", 30).await;
     once(&first, "web.1");
     ana.lab.types("manager2", "docker service scale -d web=2\n").await;

@@ -162,14 +162,15 @@ async fn a_step_moves_the_traffic_only_when_the_learner_turns_to_it() {
 #[wasm_bindgen_test]
 async fn the_losses_of_traffic_are_said_when_they_begin_and_when_they_end() {
     open("?cluster=1 manager, 1 worker").await;
+    super::record_spoken();
     run("docker service create -q --name web -p 80:80 nginx").await;
     press("[data-host=node2]").await;
-    read("[data-spoken]", "respondeu 200").await;
+    read("#heard", "respondeu 200").await;
     press("[data-act=traffic]").await;
     see("[data-answers]").await;
     run("docker service scale -d web=0; sleep 10; docker service scale -d web=1; sleep 15").await;
-    read("[data-spoken]", "parou de perder").await;
-    let spoken = texts_of("[data-spoken]").concat();
+    read("#heard", "parou de perder").await;
+    let spoken = texts_of("#heard").concat();
     assert_eq!(spoken.matches("está perdendo").count(), 1, "{spoken}");
     assert!(count(".loss") > 10);
 }

@@ -54,11 +54,11 @@ pub(crate) fn StudentFields(Props { tongue, student, required }: &Props) -> Html
         <>
             <label class="field grow"><span>{ text!(*tongue => "page.your-name") }</span>
                 <input name="name" autocomplete="name" required={*required} {readonly}
-                    maxlength={MAX_LENGTH}
+                    autocorrect="off" maxlength={MAX_LENGTH}
                     pattern={required.then_some(".*\\S.*")} value={student.name.clone()} /></label>
             <label class="field grow"><span>{ text!(*tongue => "page.your-key") }</span>
-                <input name="key" autocapitalize="off" {readonly} maxlength={MAX_LENGTH}
-                    value={student.key.clone()} /></label>
+                <input name="key" autocapitalize="off" autocorrect="off" {readonly}
+                    maxlength={MAX_LENGTH} value={student.key.clone()} /></label>
         </>
     }
 }

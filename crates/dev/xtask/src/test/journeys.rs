@@ -14,10 +14,11 @@ use crate::{page, setup};
 
 /// The journeys of every run: keys, the mouse, a phone, links, kept work, a teacher's tools, and
 /// the page's safety. A journey that once failed only in `--all` joins them.
-const MAIN: [&str; 15] = [
+const MAIN: [&str; 16] = [
     "first_lesson::",
     "deployed_by_mouse",
     "a_phones_keyboard_runs",
+    "when_the_simulator_is_late",
     "back_forward",
     "edits_survive",
     "a_link_opens_in_its_edition",
@@ -37,7 +38,8 @@ const CHANGED: usize = 5;
 
 /// Journeys that need the published page: its parts, articles, service worker, one-file edition or
 /// speed.
-const NEED_PUBLISHED: [&str; 17] = [
+const NEED_PUBLISHED: [&str; 18] = [
+    "a_keyboard_over_a_scorm",
     "articles::",
     "errors::",
     "from_the_published_builder",
@@ -62,7 +64,8 @@ const NEED_MKDOCS: &str = "course::";
 
 /// Journeys that `--all` makes in Firefox too: those that need none of Chromium's own tools, and
 /// show the most of the page.
-const IN_FIREFOX: [&str; 9] = [
+const IN_FIREFOX: [&str; 10] = [
+    "random_edits",
     "a_recalled_command",
     "first_lesson::",
     "by_hand",
@@ -76,7 +79,8 @@ const IN_FIREFOX: [&str; 9] = [
 
 /// Journeys that `--all` makes in WebKit too: a first visit with typing, the editor, kept work, a
 /// link, Back, a served page, and no network.
-const IN_WEBKIT: [&str; 9] = [
+const IN_WEBKIT: [&str; 10] = [
+    "random_edits",
     "a_recalled_command",
     "first_lesson::",
     "deployed_by_mouse",

@@ -52,6 +52,8 @@ enum LastKey {
     /// It asked for a line of the history. Her screen reader reads that in the prompt's field, but
     /// a container's shell prints it.
     Recalled,
+    /// The recalled line wraps. NVDA reads only the cursor's row of it.
+    RecalledRows,
     Completed,
 }
 
@@ -59,11 +61,17 @@ impl Speech {
     pub(super) fn hear_key(&mut self, edit: &Edit) {
         (self.last_key, self.pause_ms) = match edit {
             Edit::Key(Key::Tab, _) => (LastKey::Completed, 0),
-            Edit::Key(Key::Up | Key::Down, _) => (LastKey::Recalled, 0),
+            Edit::Key(Key::Up | Key::Down | Key::Ctrl('p'), _) => (LastKey::Recalled, 0),
             Edit::Key(Key::Enter, _) => (LastKey::Wrote, 0),
-            Edit::Key(..) | Edit::Text(_) => (LastKey::Wrote, TYPING_MS),
+            Edit::Key(..) | Edit::Text(_) | Edit::Line(_) => (LastKey::Wrote, TYPING_MS),
         };
         (self.quiet_ms, self.unsaid_ms) = (0, Some(0));
+    }
+
+    pub(super) fn hear_wrapped(&mut self) {
+        if self.last_key == LastKey::Recalled {
+            self.last_key = LastKey::RecalledRows;
+        }
     }
 
     /// Follows a new frame, which has replaced `before`.
@@ -81,6 +89,9 @@ impl Speech {
         self.quiet_ms = self.quiet_ms.saturating_add(ms);
         let Some(view) = shared.terminal_of(open).cloned() else { return };
         if !Rc::ptr_eq(&view, &self.seen) {
+            if view.off && (!self.seen.off || self.seen.machine != view.machine) {
+                shared.announce(say!(shared.language => "page.machine-off", machine = open));
+            }
             self.seen = view.clone();
             self.quiet_ms = 0;
             self.unsaid_ms.get_or_insert(0);
@@ -156,7 +167,7 @@ impl Speech {
         if now.searches() && now.prompt != before.prompt {
             return now.prompt.last().cloned().unwrap_or_default() + &now.line;
         }
-        if completes {
+        if completes || self.last_key == LastKey::RecalledRows {
             return now.line.clone();
         }
         if now.prompt != before.prompt && now.prompt.last().is_some_and(|mark| mark == "> ") {

@@ -65,7 +65,7 @@ fn gist(line: &str) -> Vec<&str> {
     kept
 }
 
-fn is_number(word: &str) -> bool {
+pub(super) fn is_number(word: &str) -> bool {
     word.bytes().all(|byte| byte.is_ascii_digit() || byte == b'.') && !word.is_empty()
 }
 

@@ -14,14 +14,21 @@ const MOST_BYTES: usize = 500;
 const LINE_LETTERS: usize = 240;
 /// A table is said with the columns that a terminal of this width would begin with.
 const TABLE_WIDTH: usize = 48;
+/// The student has just typed the command, so its beginning is enough to name it.
+const MAX_COMMAND_LETTERS: usize = 40;
 const MOST_CHOICES: usize = 20;
 
 pub(super) fn end(tongue: Tongue, command: &str, status: i32) -> String {
-    let line = command.lines().next().unwrap_or_default();
+    let line = shortened(command.lines().next().unwrap_or_default());
     match status {
         0 => say!(tongue => "page.finished-ok", line),
         _ => say!(tongue => "page.finished-bad", line, status),
     }
+}
+
+fn shortened(line: &str) -> String {
+    let Some((end, _)) = line.char_indices().nth(MAX_COMMAND_LETTERS) else { return line.into() };
+    [&line[..line[..end].rfind(' ').unwrap_or(end)], "…"].concat()
 }
 
 pub(super) fn choices(tongue: Tongue, choices: &[String]) -> String {
@@ -92,7 +99,7 @@ fn rows(tongue: Tongue, table: &Table<'_>) -> Option<String> {
 
 /// Of a long text, the first error or else the first line matters, and so does the last line.
 fn text(tongue: Tongue, lines: &[Line]) -> String {
-    let filled = Vec::from_iter(lines.iter().filter(|line| !line.text.trim().is_empty()));
+    let filled = Vec::from_iter(lines.iter().filter(|line| !is_blank(&line.text)));
     if filled.len() <= MOST_LINES {
         let whole = joined(filled.iter().map(|line| plain(&line.text)));
         if whole.len() <= MOST_BYTES {
@@ -106,6 +113,13 @@ fn text(tongue: Tongue, lines: &[Line]) -> String {
     let line = joined(first.into_iter().chain(last).map(cut));
     let size = say!(tongue => "page.long-answer", count = filled.len());
     joined([size, say!(tongue => "page.heard.among", line)])
+}
+
+/// Docker prints a progress row such as "3/5:" before its task has a state.
+fn is_blank(line: &str) -> bool {
+    let slot = line.trim().strip_suffix(':').and_then(|slot| slot.split_once('/'));
+    let is_slot = slot.is_some_and(|(slot, all)| news::is_number(slot) && news::is_number(all));
+    is_slot || line.trim().is_empty()
 }
 
 fn plain(line: &str) -> String {

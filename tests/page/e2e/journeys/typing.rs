@@ -1,0 +1,179 @@
+//! The prompt edits as a plain `textarea` does, which is the oracle of these tests.
+
+use crate::open;
+use anyhow::{Result, ensure};
+use e2e::key::{BACKSPACE, CONTROL, DELETE, END, ENTER, HOME, LEFT, RIGHT, SHIFT};
+use e2e::{Browser, Journey};
+use rand::seq::IndexedRandom;
+use rand::{RngExt, SeedableRng};
+use rand_pcg::Pcg32;
+use serde_json::json;
+
+const EDITS_PER_LINE: usize = 14;
+const WORDS: [&str; 8] = ["a", "aa", "ps", " ", " x ", "-", "--", "ção"];
+const MOVES: [&[char]; 12] = [
+    &[LEFT],
+    &[RIGHT],
+    &[HOME],
+    &[END],
+    &[CONTROL, LEFT],
+    &[CONTROL, RIGHT],
+    &[CONTROL, HOME],
+    &[CONTROL, END],
+    &[SHIFT, LEFT],
+    &[SHIFT, RIGHT],
+    &[SHIFT, HOME],
+    &[CONTROL, SHIFT, LEFT],
+];
+const CHANGES: [&[char]; 6] = [
+    &[BACKSPACE],
+    &[DELETE],
+    &[CONTROL, BACKSPACE],
+    &[CONTROL, DELETE],
+    &[CONTROL, 'x'],
+    &[CONTROL, 'v'],
+];
+
+const ADD_ORACLE: &str = "const oracle = document.createElement('textarea'); \
+    oracle.id = 'oracle'; oracle.style = 'position: fixed; top: 0; width: 90vw; z-index: 99'; \
+    document.body.append(oracle)";
+
+/// Chromium begins a new step of undo whenever any node leaves the page, which chance may cause.
+const END_UNDO_GROUP: &str = "document.body.appendChild(new Text()).remove()";
+
+/// The simulator hears each order late, and the test no longer waits for its answers.
+const DELAY: &str = "const send = simulator.send; \
+    simulator.send = (order) => setTimeout(send, 400, order.slice()); \
+    document.documentElement.removeAttribute('data-unanswered'); \
+    document.documentElement.toggleAttribute = () => false";
+
+#[derive(Debug)]
+enum Edit {
+    Type(&'static str),
+    Chord(&'static [char]),
+    /// A finger drags the cursor or the handles of a selection.
+    Select(usize, usize),
+    /// A phone's keyboard composes a word, letter by letter.
+    Compose(&'static str),
+    /// It puts a suggestion in the place of these characters.
+    Replace(usize, usize, &'static str),
+}
+
+impl Edit {
+    fn draw(random: &mut Pcg32, length: usize, can_undo: bool) -> Self {
+        let end = random.random_range(0..=length);
+        let (start, word) = (random.random_range(0..=end), WORDS.choose(random).unwrap());
+        let has_keyboard = Browser::wanted() == Browser::Chromium;
+        match random.random_range(0..12) {
+            0..=2 => Self::Chord(MOVES.choose(random).unwrap()),
+            3..=5 => Self::Chord(CHANGES.choose(random).unwrap()),
+            6 => Self::Select(end, end),
+            7 => Self::Select(start, end),
+            8 if has_keyboard => Self::Compose(word),
+            9 if has_keyboard => Self::Replace(start, end, word),
+            10 | 11 if can_undo => Self::Chord(&[CONTROL, 'z']),
+            _ => Self::Type(word),
+        }
+    }
+
+    fn apply(&self, journey: &Journey) -> Result<()> {
+        journey.script(END_UNDO_GROUP, &json!([]))?;
+        match *self {
+            Self::Type(text) => journey.keys(text),
+            Self::Chord(keys) => journey.chord(keys),
+            Self::Select(start, end) => {
+                let select = "document.activeElement.setSelectionRange(...arguments)";
+                journey.script(select, &json!([start, end])).map(drop)
+            }
+            Self::Compose(word) => {
+                for length in 1..=word.chars().count() {
+                    journey.compose(&String::from_iter(word.chars().take(length)))?;
+                }
+                journey.commit(word)
+            }
+            Self::Replace(start, end, text) => {
+                let word = json!({ "text": text, "selectionStart": 0, "selectionEnd": 0,
+                    "replacementStart": start, "replacementEnd": end });
+                journey.devtools("Input.imeSetComposition", &word)?;
+                journey.commit(text)
+            }
+        }
+    }
+}
+
+fn value(journey: &Journey) -> Result<String> {
+    Ok(serde_json::from_value(journey.script("return document.activeElement.value", &json!([]))?)?)
+}
+
+/// Gives a field and the clipboard the same texts before each line.
+fn begin(journey: &Journey, field: &str) -> Result<()> {
+    journey.click(field)?;
+    journey.keys("echo one twoCut")?;
+    Edit::Select(12, 15).apply(journey)?;
+    journey.chord(&[CONTROL, 'x'])
+}
+
+/// Draws and makes edits in the oracle. Each comes with the text that it has left.
+fn ask_oracle(journey: &Journey, seed: u64) -> Result<Vec<(Edit, String)>> {
+    let mut random = Pcg32::seed_from_u64(seed);
+    journey.script(ADD_ORACLE, &json!([]))?;
+    begin(journey, "#oracle")?;
+    let (mut edits, mut text, mut has_changed) = (Vec::new(), value(journey)?, false);
+    for _ in 0..EDITS_PER_LINE {
+        // On an empty prompt Ctrl+Z undoes a command.
+        let edit = Edit::draw(&mut random, text.chars().count(), has_changed && !text.is_empty());
+        edit.apply(journey)?;
+        let before = std::mem::replace(&mut text, value(journey)?);
+        has_changed =
+            text != before && matches!(edit, Edit::Chord(keys) if CHANGES.contains(&keys));
+        edits.push((edit, text.clone()));
+    }
+    journey.script("document.querySelector('#oracle').remove()", &json!([]))?;
+    Ok(edits)
+}
+
+fn compare(journey: &Journey, seed: u64, lines_run: usize) -> Result<()> {
+    let edits = ask_oracle(journey, seed)?;
+    begin(journey, "#prompt")?;
+    let mut text = String::new();
+    for (done, (edit, wanted)) in edits.iter().enumerate() {
+        edit.apply(journey)?;
+        text = value(journey)?;
+        ensure!(
+            text == *wanted,
+            "seed {seed}: the prompt has {text:?} after {:?}",
+            &edits[..=done]
+        );
+    }
+    journey.chord(&[ENTER])?;
+    let lines = "[...document.querySelectorAll('.block .k:last-child')]";
+    journey.wait_until(&format!("{lines}.length > {lines_run}"))?;
+    // The simulator's own block replaces the page's guess.
+    journey.wait_until("!!document.querySelector('[data-busy=false]')")?;
+    let run = journey.script(&format!("return {lines}.at(-1).textContent"), &json!([]))?;
+    ensure!(run == text, "seed {seed}: Enter ran {run} after {edits:?}");
+    Ok(())
+}
+
+fn compare_lines(is_late: bool) -> Result<()> {
+    let journey = Journey::start()?;
+    open(&journey, "?cluster=1 machine")?;
+    if is_late {
+        journey.script(DELAY, &json!([]))?;
+    }
+    let first = if is_late { 100 } else { 0 };
+    for (lines_run, seed) in sweep::sample(3, first..first + 12).into_iter().enumerate() {
+        compare(&journey, seed, lines_run)?;
+    }
+    Ok(())
+}
+
+#[test]
+fn random_edits_give_the_text_of_a_textarea_and_enter_runs_it() -> Result<()> {
+    compare_lines(false)
+}
+
+#[test]
+fn random_edits_give_the_same_text_when_the_simulator_is_late() -> Result<()> {
+    compare_lines(true)
+}
