@@ -41,7 +41,8 @@ fn a_tapped_prompt_stays_in_sight_in_every_window() -> Result<()> {
             for height in [above_keyboard, height] {
                 journey.viewport(width, height)?;
                 journey.settle();
-                in_view(&journey, "#prompt:focus").with_context(|| format!("{width}×{height}"))?;
+                in_view(&journey, ".prompt:has(#prompt:focus)")
+                    .with_context(|| format!("{width}×{height}"))?;
             }
         }
     }
@@ -61,6 +62,8 @@ fn a_keyboard_over_a_scorm_frame_leaves_the_prompt_in_sight() -> Result<()> {
     let journey = Journey::start_on(&folder)?;
     enter(&journey, &new_student("ana"))?;
     journey.viewport(390, 844)?;
+    journey.activate("[data-open-tab=terminal]")?;
+    journey.click("#prompt")?;
     for (height, bars) in [(844, "whole"), (400, "folded"), (844, "whole")] {
         journey.enter_frame(None)?;
         journey.script(COVER, &json!([height]))?;

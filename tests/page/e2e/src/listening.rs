@@ -6,7 +6,8 @@ use serde_json::json;
 
 const LISTEN: &str = "window.heard = []; new MutationObserver((changes) => { \
     const regions = changes.map(({ target }) => target.closest?.('[aria-live=polite]')); \
-    for (const region of new Set(regions)) if (region?.textContent) heard.push(region.textContent); \
+    for (const region of new Set(regions)) \
+    if (region?.textContent) heard.push(region.textContent); \
     }).observe(document, { childList: true, subtree: true })";
 
 impl Journey {

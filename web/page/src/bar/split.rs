@@ -52,7 +52,9 @@ pub(crate) fn steppers(tongue: Tongue, border: Border, dispatch: &Callback<Actio
     let button = |sign: &'static str, label: String, steps: i32| {
         html! {
             <button type="button" class="btn" aria-label={label}
-                onclick={send_some(dispatch, move |_: MouseEvent| border.by(steps))}>{ sign }</button>
+                onclick={send_some(dispatch, move |_: MouseEvent| border.by(steps))}>
+                { sign }
+            </button>
         }
     };
     html! {

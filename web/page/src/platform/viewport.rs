@@ -2,7 +2,6 @@
 //! an iPhone's covers it, and the visual viewport tells of both.
 
 use super::dom;
-use crate::shared::Tab;
 use gloo::events::EventListener;
 use gloo::timers::callback::Timeout;
 use std::cell::Cell;
@@ -102,21 +101,21 @@ fn above_outer_keyboard() -> Option<(f64, f64)> {
     Some((top.clamp(0.0, own_height - height), height))
 }
 
-/// Calls with the pane whose text field has got the cursor, or is tapped while it has it.
-pub(crate) fn listen_for_cursor(entered: &Callback<Tab>) -> [EventListener; 2] {
+/// Calls with the name of the pane whose text field has got the cursor, or is tapped while it has it.
+pub(crate) fn listen_for_cursor(entered: &Callback<String>) -> [EventListener; 2] {
     ["focusin", "click"].map(|name| {
         let entered = entered.clone();
         EventListener::new(&gloo::utils::window(), name, move |event| {
-            if let Some(tab) = event.target().and_then(|target| pane_of(target.dyn_ref()?)) {
-                entered.emit(tab);
+            if let Some(pane) = event.target().and_then(|target| pane_of(target.dyn_ref()?)) {
+                entered.emit(pane);
             }
         })
     })
 }
 
-fn pane_of(field: &Element) -> Option<Tab> {
+fn pane_of(field: &Element) -> Option<String> {
     let pane = field.closest("[data-pane]").ok()?.filter(|_| field.matches(FIELD) == Ok(true))?;
-    Tab::named(&pane.get_attribute("data-pane")?)
+    pane.get_attribute("data-pane")
 }
 
 /// Calls whenever [`small`] may have changed.
