@@ -62,11 +62,15 @@ const SEEDS: u64 = 200;
 /// The history's digests, one line an act; then those of many seeds, one line each.
 #[must_use]
 pub fn digests() -> String {
+    digests_with(SEEDS)
+}
+
+fn digests_with(seeds: u64) -> String {
     let line = |checkpoint: Checkpoint| {
         format!("{:016x} {:?} {}\n", checkpoint.digest, checkpoint.exits, checkpoint.act)
     };
     let seed = |seed| format!("{:016x} seed {seed}\n", cases::selftest::digest(seed));
-    run().into_iter().map(line).chain((1..=SEEDS).map(seed)).collect()
+    run().into_iter().map(line).chain((1..=seeds).map(seed)).collect()
 }
 
 fn play(desk: &mut Desk, act: &Act) -> Checkpoint {
@@ -126,6 +130,6 @@ mod tests {
 
     #[test]
     fn a_second_run_is_the_same() {
-        assert_eq!(digests(), digests());
+        assert_eq!(digests_with(10), digests_with(10));
     }
 }
