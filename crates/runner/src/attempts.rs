@@ -43,6 +43,29 @@ struct Attempt {
     /// Words that a message must hold, where the file's author wants them kept.
     #[serde(default)]
     says: String,
+    /// The name of a cause or a cure that a message must have, or the beginning of such names.
+    expects: Option<String>,
+    /// Whether the step must pass.
+    passes: Option<bool>,
+}
+
+impl Attempt {
+    /// What the coach or the judge has failed to do.
+    fn missing(&self, played: &Played) -> Option<String> {
+        if self.passes.is_some_and(|passes| passes != played.has_passed) {
+            return Some(format!("passes: {}", !played.has_passed));
+        }
+        if let Some(wanted) = &self.expects {
+            let fits =
+                |name: &String| name == wanted || wanted.ends_with('.') && name.starts_with(wanted);
+            if !played.diagnoses.iter().flatten().any(fits) {
+                return Some(wanted.clone());
+            }
+        }
+        let is_said = played.messages.iter().any(|message| message.contains(&plain(&self.says)));
+        let needs_words = !self.says.is_empty() || self.passes != Some(true);
+        (needs_words && !is_said).then(|| self.says.clone())
+    }
 }
 
 /// Lessons brought to the beginning of a step, by lesson and step.
@@ -77,21 +100,21 @@ pub fn run_lines<'t>(
             serde_json::from_str(line).with_context(|| format!("{}:{number}", file.display()))?;
         let played = start(&mut begun, lessons, &attempt)
             .and_then(|start| Played::of(start.clone(), &attempt.acts, &mut |_| {}));
-        let (error, passed, messages, history) = match played {
-            Ok(Played { has_passed, messages, history }) => {
-                (Value::Null, has_passed, messages, Some(history))
+        let missing = played.as_ref().map_or(Some(String::new()), |played| attempt.missing(played));
+        let (error, passed, messages, diagnoses, history) = match played {
+            Ok(Played { has_passed, messages, diagnoses, history }) => {
+                (Value::Null, has_passed, messages, diagnoses, Some(history))
             }
-            Err(error) => (format!("{error:#}").into(), false, Vec::new(), None),
+            Err(error) => (format!("{error:#}").into(), false, Vec::new(), Vec::new(), None),
         };
-        let good = messages.iter().any(|message| message.contains(&plain(&attempt.says)));
         all += 1;
-        answered += u32::from(good);
-        let Attempt { n, lesson, step, cause, says, .. } = &attempt;
+        answered += u32::from(missing.is_none());
+        let Attempt { n, lesson, step, cause, .. } = &attempt;
         if as_json {
             let n = if n.is_null() { json!(number) } else { n.clone() };
             let line = json!({
                 "n": n, "lesson": lesson, "step": step, "passed": passed, "messages": messages,
-                "error": error,
+                "diagnoses": diagnoses, "error": error,
                 "passed_steps": history.as_ref().map(passed_steps).unwrap_or_default(),
                 "way_back": history.and_then(way_back),
             });
@@ -106,7 +129,7 @@ pub fn run_lines<'t>(
         writeln!(out, "   {}", say!("enxame.attempts.messages", messages))?;
         if let Value::String(error) = error {
             writeln!(out, "   {}", say!("enxame.attempts.error", error))?;
-        } else if !good {
+        } else if let Some(says) = missing {
             writeln!(out, "   {}", say!("enxame.attempts.missing", says))?;
         }
     }
@@ -123,6 +146,8 @@ pub struct Played {
     pub has_passed: bool,
     /// What the coach has said, without its marks.
     pub messages: Vec<String>,
+    /// For each message, the names of its cause and its cure.
+    pub diagnoses: Vec<Vec<String>>,
     /// The lab from the beginning of that step on.
     pub history: History,
 }
@@ -144,8 +169,13 @@ impl Played {
     ) -> Result<Self> {
         let step = start.player().current();
         let mut history = History::new(start);
-        let messages = attempts(&mut history, acts, watch)?;
-        Ok(Self { has_passed: history.playthrough().player().current() > step, messages, history })
+        let said = history.playthrough().player().last_said();
+        attempts(&mut history, acts, watch)?;
+        let player = history.playthrough().player();
+        let new = player.said_after(said);
+        let messages = new.iter().map(|message| plain(&message.text)).collect();
+        let diagnoses = new.iter().map(|message| player.diagnosis_of(message).to_vec()).collect();
+        Ok(Self { has_passed: player.current() > step, messages, diagnoses, history })
     }
 }
 
@@ -258,13 +288,12 @@ fn find(folders: [&Path; 2], id: &str) -> Result<Lesson> {
     bail!(say!("enxame.error.no-lesson-with-id", one, other, id))
 }
 
-/// Does what a learner did; what was said meanwhile, without its marks.
+/// Does what a learner did, and waits for what the coach has held back.
 fn attempts(
     history: &mut History,
     acts: &[(String, String)],
     watch: &mut dyn FnMut(&mut History),
-) -> Result<Vec<String>> {
-    let said = history.playthrough().player().messages().len();
+) -> Result<()> {
     let old_token =
         history.playthrough().player().fill("{worker_token}", history.playthrough().desk());
     for (k, (place, text)) in acts.iter().enumerate() {
@@ -300,8 +329,7 @@ fn attempts(
     while let Some(at) = history.playthrough().player().explains_at()
         && history.step(at).is_some()
     {}
-    let messages = history.playthrough().player().messages().get(said..).unwrap_or(&[]);
-    Ok(messages.iter().map(|message| plain(&message.text)).collect())
+    Ok(())
 }
 
 fn interrupt(history: &mut History, machine: &str) {

@@ -1,7 +1,6 @@
 //! What learners do wrong, as `tests/lessons/attempts` holds it, is answered with its cause.
 //!
 //! One test plays a file's attempts at one step, because reaching the step costs more than they do.
-//! Its name has today's name of the lesson and that of the file, so an edit of either plays it.
 
 #![allow(clippy::unwrap_used, reason = "a test says what went wrong by failing")]
 
@@ -21,7 +20,8 @@ fn main() {
     let mut files: Vec<_> = folder.map(|entry| entry.unwrap().path()).collect();
     files.sort();
     assert!(!files.is_empty());
-    let trials = sweep::named(40, files.iter().flat_map(|file| trials(file)), Trial::name);
+    files.push(root().join("tests/lessons/without-rules/attempts.jsonl"));
+    let trials = sweep::each(files.iter().flat_map(|file| trials(file)));
     libtest_mimic::run(&Arguments::from_args(), trials).exit();
 }
 

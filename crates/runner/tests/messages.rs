@@ -6,7 +6,7 @@
 use author::proof::play;
 use docker::MessageKind;
 use lesson::format::transcript::Action;
-use lesson::{Lesson, Message, MessageFrom, Player, Playthrough, ready_desk};
+use lesson::{Lesson, Player, Playthrough, ready_desk};
 use libtest_mimic::{Arguments, Failed, Trial};
 use runner::attempts::Played;
 use serde_json::Value;
@@ -14,9 +14,6 @@ use share::Rc;
 use shell::{Desk, DeskInput, Finished};
 use std::fs;
 use std::path::{Path, PathBuf};
-
-/// Words by which the coach itself finds fault with a command.
-const REPROACHES: [&str; 3] = ["Você escreveu", "Faltou", "Você rodou o comando no"];
 
 /// The messages that a way which passes may hear.
 const REVIEWED: &str = "tests/lessons/messages/reviewed.txt";
@@ -54,24 +51,17 @@ fn played(line: &str) -> Played {
 }
 
 /// Those messages of a step that are about a mistake, a line for each.
-fn reproaches(messages: &[Message], step: &str) -> String {
+fn reproaches(player: &Player, step: &str) -> String {
     let reviewed = fs::read_to_string(root().join(REVIEWED)).unwrap();
+    let names_a_cause = |said| player.diagnosis_of(said).iter().any(|name| name != "line");
     let mut found = String::new();
-    for said in messages.iter().filter(|said| said.step == step && may_be_reproach(said)) {
+    for said in player.messages().iter().filter(|said| said.step == step && names_a_cause(said)) {
         let line = format!("{step}: {}\n", said.text.replace('\n', " "));
         if !reviewed.lines().any(|row| !row.is_empty() && line.starts_with(row)) {
             found += &line;
         }
     }
     found
-}
-
-fn may_be_reproach(said: &Message) -> bool {
-    match said.from {
-        MessageFrom::Precondition | MessageFrom::Rule | MessageFrom::Common => true,
-        MessageFrom::Assertion => REPROACHES.iter().any(|words| said.text.contains(words)),
-        MessageFrom::Done => false,
-    }
 }
 
 fn solutions_hear_of_no_mistake(file: &str, text: &str) -> Result<(), Failed> {
@@ -82,7 +72,7 @@ fn solutions_hear_of_no_mistake(file: &str, text: &str) -> Result<(), Failed> {
     for step in &lesson.steps {
         let ways = step.solutions.iter().map(|way| play(&desk, &player, way, step.patience_ms()));
         let mut runs = Vec::from_iter(ways);
-        said.extend(runs.iter().map(|run| reproaches(&run.messages, &step.check.id)));
+        said.extend(runs.iter().map(|run| reproaches(&run.player, &step.check.id)));
         let first = runs.swap_remove(0);
         (desk, player) = (first.desk, first.player);
     }
@@ -92,8 +82,7 @@ fn solutions_hear_of_no_mistake(file: &str, text: &str) -> Result<(), Failed> {
 fn right_attempt_hears_of_no_mistake(line: &str) -> Result<(), Failed> {
     let attempt: Value = serde_json::from_str(line)?;
     let history = played(line).history;
-    let said =
-        reproaches(history.playthrough().player().messages(), attempt["step"].as_str().unwrap());
+    let said = reproaches(history.playthrough().player(), attempt["step"].as_str().unwrap());
     if said.is_empty() { Ok(()) } else { Err(said.into()) }
 }
 

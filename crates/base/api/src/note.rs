@@ -110,6 +110,12 @@ impl Note {
     }
 
     /// The value of a placeholder.
+    /// The key of its text in the catalogues.
+    #[must_use]
+    pub fn key(&self) -> &str {
+        &self.key
+    }
+
     pub(crate) fn value(&self, name: &str) -> Option<&Words> {
         self.values.iter().find(|(own, _)| own == name).map(|(_, value)| value)
     }

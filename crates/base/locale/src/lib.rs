@@ -128,10 +128,11 @@ impl Display for Text {
 /// fetched when one is needed.
 #[must_use]
 pub fn comes_later(key: &str) -> bool {
-    const GROUPS: [&str; 24] = [
+    const GROUPS: [&str; 25] = [
         "advice",
         "class",
         "coach.argument",
+        "coach.compare",
         "coach.contrast",
         "coach.misread",
         "coach.slip",

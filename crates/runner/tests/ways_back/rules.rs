@@ -234,7 +234,7 @@ fn a_search_changes_nothing_and_neither_idling_nor_looking_starts_one() {
 #[test]
 fn the_coach_says_wait_only_if_waiting_is_enough() {
     for (line, is_enough) in [("echo x > b", true), ("echo y > b", false)] {
-        let history = after(&["touch a.nota", &format!("(sleep 20; {line}) &"), "touch x"]);
+        let history = after(&["touch a.nota", &format!("(sleep 20; {line}) &"), "false"]);
         let advice = Forecast::advice_at_once(history.playthrough());
         assert_eq!(advice.is_some(), is_enough, "{line}");
     }

@@ -45,6 +45,11 @@ fn act(lab: &mut (Desk, Player), place: &str, text: &str) -> (MessageFrom, Strin
     last.map_or((MessageFrom::Done, String::new()), |message| (message.from, message.text.clone()))
 }
 
+/// Like [`act`], for a student who then does nothing until she counts as stuck.
+fn act_and_wait(lab: &mut (Desk, Player), place: &str, text: &str) -> String {
+    act(lab, place, text).1 + &act(lab, "", "@wait 16s").1
+}
+
 /// Plays a transcript, and then waits up to a second for the step to pass.
 fn play((desk, player): &mut (Desk, Player), transcript: &Transcript) {
     let (mut script, before, mut until) = (Script::new(transcript), player.current(), None);
@@ -71,14 +76,16 @@ fn common_rules_answer_what_the_step_does_not() {
     let mut lab = begin("pt-BR", &step("web", ""));
     let (from, said) = act(&mut lab, "node4", "docker service create -p 80:8080 nginx");
     assert!(from == MessageFrom::Common && said.starts_with("O node4 é trabalhador"), "{said}");
-    let (_, said) = act(&mut lab, "node1", "docker run -d nginx");
+    let said = act_and_wait(&mut lab, "node1", "docker run -d nginx");
     assert!(said.contains("só no node1") && said.contains("docker service create"), "{said}");
-    let (_, said) = act(&mut lab, "node1", "docker service create -d --name web -p 80:8080 nginx");
+    let said =
+        act_and_wait(&mut lab, "node1", "docker service create -d --name web -p 80:8080 nginx");
     assert!(said.contains("As portas estão trocadas"), "{said}");
     let (_, said) = act(&mut lab, "node1", "docker service ps web.1");
     assert!(said.starts_with("`web.1` é uma tarefa."), "{said}");
-    let (_, said) = act(&mut lab, "node1", "docker service create -d --name x -p 8080:8080 nginx");
-    assert!(!said.contains("trocadas") && said.contains("`web` publica `80:8080`"), "{said}");
+    let said =
+        act_and_wait(&mut lab, "node1", "docker service create -d --name x -p 8080:8080 nginx");
+    assert!(!said.contains("trocadas") && said.starts_with("Ainda não."), "{said}");
 }
 
 /// Whether a rule of a lesson of Docker 29 answers the last of some lines.
@@ -393,7 +400,7 @@ fn the_neighbouring_thing_is_told_from_the_wanted_one() {
         ("node node4 availability == drain\n", "", "@poweroff node4", "Desligar é uma falha"),
         ("machine node4 power == off\n", "node4", "docker swarm leave", "diferente de falhar"),
     ] {
-        let (_, told) = act(&mut begin("pt-BR", &step("web", wanted)), machine, done);
+        let told = act_and_wait(&mut begin("pt-BR", &step("web", wanted)), machine, done);
         assert!(told.contains(said), "{told}");
     }
 }
@@ -444,22 +451,21 @@ fn the_page_names_the_word_that_differs_from_the_solution() {
 }
 
 #[test]
-fn a_slip_is_named_behind_a_rule_that_did_not_foresee_it() {
+fn a_slip_is_named_only_in_a_command_with_an_error() {
     let step = "## Um\nRode no node2.\n```check\nstep um\nservice x exists\n```\n\
-        ```feedback\nwhen ran \"*\" on any\n  Não.\n```\n\
         ```solution\nroot@node2 $ cp /etc/hosts copia\n```\n";
     for (machine, typed, remark) in [
-        ("node2", "cp etc/hosts copia", " Você escreveu `etc/hosts`, e o passo usa `/etc/hosts`."),
-        ("node2", "cp copia /etc/hosts", " Escreva `/etc/hosts` antes de `copia`."),
-        ("node1", "cp /etc/hosts copia", " Você rodou o comando no node1, e o passo pede o node2."),
+        ("node2", "cp etc/hosts copia", "Você escreveu `etc/hosts`, e o passo usa `/etc/hosts`."),
+        ("node2", "cp copia /etc/hosts", "Escreva `/etc/hosts` antes de `copia`."),
+        ("node1", "cp /etc/hosts copia", ""),
         ("node2", "cp /etc/hosts outra", ""),
         (
             "node2",
             "/etc/hosts cp copia",
-            " Você escreveu `/etc/hosts cp copia`, e o passo usa `cp /etc/hosts copia`.",
+            "Você escreveu `/etc/hosts cp copia`, e o passo usa `cp /etc/hosts copia`.",
         ),
     ] {
-        assert_eq!(act(&mut begin("pt-BR", step), machine, typed).1, format!("Não.{remark}"));
+        assert_eq!(act(&mut begin("pt-BR", step), machine, typed).1, remark);
     }
 }
 
@@ -469,10 +475,10 @@ fn a_lesson_without_clues_says_only_what_its_author_wrote() {
         ```solution\nroot@node1 $ docker service create -d --name web -p 8080:80 nginx\n```\n";
     let told = |header: &str| {
         let mut lab = begin(header, steps);
-        act(&mut lab, "node1", "docker service create --name web -p 8081:80 nginx").1
+        act_and_wait(&mut lab, "node1", "docker service create --name web -p 8081:80 nginx")
     };
     assert_eq!(told("pt-BR\nclues: no"), "O site caiu.");
-    assert!(told("pt-BR").contains("8080"), "{}", told("pt-BR"));
+    assert!(told("pt-BR").contains("8081:80"), "{}", told("pt-BR"));
 }
 
 #[test]

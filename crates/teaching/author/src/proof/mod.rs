@@ -19,7 +19,7 @@ pub use run::{Run, play};
 pub(crate) use tricks::traces::is_made_by_hand;
 
 use haste::Unsettled;
-use lesson::checks::claim::Claim;
+use lesson::checks::claim::{Claim, Rule};
 use lesson::format::ask::Ask;
 use lesson::format::diagnostic::{Diagnostic, Findings, Place, Severity};
 use lesson::format::transcript::{Action, Entry, Transcript};
@@ -332,7 +332,11 @@ fn solution<'s>(
         let early = failed.and_then(|ended| early::cause(step, &solved, ended));
         let (place, why, help) = early.unwrap_or_else(|| cause::of(step, way, (desk, player), run));
         let message = say!("proof.solution-fails", step = step.check.id, why);
-        let foreseen = run.messages.iter().any(|said| said.from == MessageFrom::Rule);
+        // The coach's rules about a command's form stay silent on a solution's own lines.
+        let scene = run.player.scene(&run.desk, 0);
+        let applies = |rule: &Rule| rule.when.iter().all(|claim| scene.judge(claim) == Some(true));
+        let foreseen = run.messages.iter().any(|said| said.from == MessageFrom::Rule)
+            || step.feedback.iter().any(applies);
         match way.entries.first().filter(|_| foreseen && step.solutions.len() > 1) {
             Some(first) => {
                 let help = say!("proof.solution-fails.foreseen", line = place.line, help);
@@ -486,7 +490,7 @@ fn with_noise(solution: &Transcript, desk: &Desk) -> Transcript {
     Transcript { entries }
 }
 
-/// A wrong way must not pass, unless the harm it did stands there, and its cause must be named.
+/// A wrong way must not pass, unless the harm it did stands there, and it must be answered.
 fn wrong_ways(
     step: &Step,
     index: usize,
@@ -507,7 +511,7 @@ fn wrong_ways(
                 more = cause::lax(step)
             );
             found.error(place, "P205", say!("proof.wrong-way-passes"), help);
-        } else if !run.messages.iter().any(|said| run.player.has_named_cause_since(said)) {
+        } else if !is_answered(wrong, &run) {
             let message = match run.messages.last() {
                 Some(said) => say!("proof.no-rule", message = said.text),
                 None => say!("proof.no-rule-and-no-message"),
@@ -517,6 +521,14 @@ fn wrong_ways(
             found.error(place, "P205", message, help);
         }
     }
+}
+
+/// A command may be answered by the open line, since a difference from the solution is no evidence
+/// of its cause. Only a rule can say why an answer is wrong.
+fn is_answered(wrong: &Transcript, run: &Run) -> bool {
+    let has_deed = wrong.entries.iter().any(|entry| !matches!(entry.action, Action::Answer { .. }));
+    let reads_line = !run.messages.is_empty() || run.player.explains_at().is_some();
+    has_deed && reads_line || run.messages.iter().any(|said| run.player.has_named_cause_since(said))
 }
 
 /// The sentence for a lesson whose `setup` does not end, here and on the page.

@@ -3,6 +3,8 @@
 
 mod blind;
 mod cheats;
+#[cfg(test)]
+mod coach_tests;
 mod detours;
 mod line;
 mod named;

@@ -74,9 +74,7 @@ pub fn of_line(
     }
     // The terminal shows a note already.
     let block = desk.terminal(&line.terminal).and_then(|terminal| terminal.blocks.last());
-    if block.is_some_and(|block| !block.offer.is_empty())
-        || last.and_then(|last| gone_image(last, tongue)).is_some()
-    {
+    if block.is_some_and(|block| !block.offer.is_empty()) || last.and_then(gone_image).is_some() {
         return None;
     }
     let no_container = |kind| errors::missing(kind, api::Noun::Container).is_some();
@@ -89,22 +87,22 @@ pub fn of_line(
         }
         0 => return just_elected(last?, tongue),
         exit if exit == INTERRUPTED || found_no_machine(desk, &line.terminal) => {
-            unanswered(desk, &line.terminal, &line.line, tongue)
+            unanswered(desk, &line.terminal, &line.line)
         }
         _ => last.and_then(|last| {
-            other_daemon(last, desk.view(), tongue)
-                .or_else(|| slip(last, desk.view().release, tongue))
-                .or_else(|| told_to_join(last, desk.view(), tongue))
+            other_daemon(last, desk.view())
+                .or_else(|| slip(last, desk.view().release))
+                .or_else(|| told_to_join(last, desk.view()))
         }),
     };
+    let own = own.map(|phrase| phrase.worded(&tongue.wording()));
     own.or_else(|| meaning(tongue, &line.machine, &line.screen, &desk.kinds_in(&line.screen)))
 }
 
 /// The lab's note about an image that is gone. The rules would take its refusal for a misspelling,
 /// or advise a stand-in.
-pub(crate) fn gone_image(command: &Finished, tongue: Tongue) -> Option<String> {
-    let note = command.notes.iter().find(|note| note.is_gone_image())?;
-    Some(note.worded(&tongue.wording()))
+pub(crate) fn gone_image(command: &Finished) -> Option<api::Note> {
+    command.notes.iter().find(|note| note.is_gone_image()).cloned()
 }
 
 /// Why `docker node ls` calls nodes Unknown: a new leader has not heard from them yet.

@@ -9,6 +9,7 @@ use crate::checks::columns::capital;
 use crate::checks::eval::Scene;
 use crate::checks::facts::{Fact, task_name};
 use crate::checks::reference::fill;
+use crate::coaching::options;
 use api::TaskState;
 use locale::{Tongue, say};
 use serde::{Deserialize, Serialize};
@@ -63,7 +64,8 @@ pub(crate) fn reason(line: &Line, scene: &Scene<'_>) -> Reason {
         // What the first of several claims wants is only one of the right values.
         author.is_empty() || !(repeats || own || line.claims.len() > 1)
     };
-    let fact = line.claims.first().filter(adds).map(|c| unmet(c, scene)).unwrap_or_default();
+    let fact = line.claims.first().filter(adds).map(|c| unmet(c, scene));
+    let fact = leftovers(line, scene).or(fact).unwrap_or_default();
     Reason { author, fact }
 }
 
@@ -266,6 +268,30 @@ fn sentence(claim: &Claim, tongue: Tongue, look: Look<'_>) -> String {
     }
 }
 
+/// A number of bytes, nanoseconds or billionths of a processor, as a command has it.
+fn in_units(field: &str, value: String) -> String {
+    let Some(number) = value.parse::<i64>().ok().filter(|_| field.starts_with('.')) else {
+        return value;
+    };
+    match field.rsplit('.').next().unwrap_or_default() {
+        "MemoryBytes" => options::bytes(number),
+        "NanoCPUs" => options::billionths(number),
+        "Delay" | "Interval" | "Monitor" | "StartPeriod" | "StopGracePeriod" | "Timeout" => {
+            options::billionths(number) + "s"
+        }
+        _ => value,
+    }
+}
+
+/// The objects that a line wants to be gone.
+fn leftovers(line: &Line, scene: &Scene<'_>) -> Option<String> {
+    let [Claim::Count(object, Cmp::Eq, 0)] = &line.claims[..] else { return None };
+    let found = scene.select(object).filter(|found| (1..=3).contains(&found.len()))?;
+    let names = Vec::from_iter(found.iter().map(|fact| fact.name.as_str())).join("`, `");
+    let is_listed = matches!(object.select, Select::Name(_)) && object.kind != Kind::File;
+    (is_listed && !line.mode.never).then(|| say!(scene.tongue => "coach.unmet.left", names))
+}
+
 fn unmet(claim: &Claim, scene: &Scene<'_>) -> String {
     let tongue = scene.tongue;
     match claim {
@@ -284,8 +310,10 @@ fn unmet(claim: &Claim, scene: &Scene<'_>) -> String {
             {
                 return String::new();
             }
-            let mut shown: Vec<String> = list.iter().filter_map(|f| f.field(field)).collect();
-            // JSON, whole files, bytes and nanoseconds tell a learner nothing.
+            let wanted = in_units(field, wanted);
+            let shown = list.iter().filter_map(|f| f.field(field));
+            let mut shown: Vec<String> = shown.map(|now| in_units(field, now)).collect();
+            // JSON, whole files and numbers of an unknown unit tell a student nothing.
             let raw = |now: &String| {
                 now.contains(['{', '\n']) || now.parse().is_ok_and(|n: u64| n > 999_999)
             };

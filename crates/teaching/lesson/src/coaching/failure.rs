@@ -1,9 +1,9 @@
 //! Quotes the reason for which a command failed.
 
 use crate::checks::errors;
-use api::NodeRole;
+use api::{NodeRole, Note, Words, note};
 use lab::View;
-use locale::{Tongue, say};
+use locale::Tongue;
 use shell::Finished;
 
 /// What was accepted wrote a name or an ID, even if it ended badly.
@@ -20,31 +20,34 @@ pub(crate) fn is_unheard(command: &Finished) -> bool {
 }
 
 /// The sentence for a worker's refusal on a machine that is none.
-pub(crate) fn other_daemon(command: &Finished, view: &View, tongue: Tongue) -> Option<String> {
+pub(crate) fn other_daemon(command: &Finished, view: &View) -> Option<Note> {
     let machine = view.machine(&command.machine)?;
     let is_remote = command.stderr.contains("Worker nodes can't")
         && machine.role != Some(NodeRole::Worker)
         && machine.raft.is_some() == machine.role.is_some()
         && command.words.first().is_some_and(|program| program == "docker")
         && !command.words.iter().any(|word| word == "--force-new-cluster");
-    is_remote.then(|| say!(tongue => "coach.slip.other-daemon", machine = machine.name))
+    is_remote.then(|| note!("coach.slip.other-daemon", machine = &machine.name))
 }
 
 /// The sentence for a worker that is refused in the words for a machine outside any swarm.
 /// `stack deploy` refuses so, and in Docker 29 the creation of an overlay does too.
-pub(crate) fn told_to_join(command: &Finished, view: &View, tongue: Tongue) -> Option<String> {
+pub(crate) fn told_to_join(command: &Finished, view: &View) -> Option<Note> {
     let is_worker = view.machine(&command.machine)?.role == Some(NodeRole::Worker);
     let is_misled = is_worker && command.stderr.contains("not a swarm manager. Use");
-    is_misled.then(|| say!(tongue => "coach.slip.told-to-join"))
+    is_misled.then(|| note!("coach.slip.told-to-join"))
 }
 
 /// The sentence that quotes an error which no rule knows.
-pub(crate) fn failure(last: &Finished, tongue: Tongue) -> Option<String> {
-    if telling_note(last) == Some(&api::note!("note.word.already-so")) {
-        return Some(say!(tongue => "coach.already-so") + " ");
-    }
-    let why = reason(last, tongue)?;
-    Some(say!(tongue => "coach.failed", why) + " ")
+pub(crate) fn failure(last: &Finished) -> Option<Note> {
+    let why = match telling_note(last) {
+        Some(note) if *note == note!("note.word.already-so") => {
+            return Some(note!("coach.already-so"));
+        }
+        Some(note) => Words::Phrase(note.clone()),
+        None => Words::Typed(refusal(last)?),
+    };
+    Some(note!("coach.failed", why))
 }
 
 /// Why a command failed, in the lab's words or else in its own.

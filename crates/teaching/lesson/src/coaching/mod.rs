@@ -1,13 +1,12 @@
-//! What the coach can say to a learner. The player decides when to say it.
+//! Explains errors, waits and check lines, with or without a lesson. The player's coach decides
+//! what a student hears, and when.
 
-pub(crate) mod absent;
 pub mod common;
-pub(crate) mod contrast;
-pub(crate) mod difference;
 pub mod explain;
 pub(crate) mod failure;
 pub mod file_error;
 pub(crate) mod misread;
+pub(crate) mod options;
 pub mod slip;
 pub(crate) mod source;
 pub mod waiting;

@@ -5,9 +5,8 @@
 
 use crate::checks::errors;
 use crate::format::diagnostic::distance;
-use api::{Noun, Release};
+use api::{Note, Noun, Release, note};
 use docker::{Args, Coverage, MessageKind};
-use locale::{Tongue, say, text};
 use shell::Finished;
 use std::sync::LazyLock;
 
@@ -142,7 +141,7 @@ const VALUES: &[(&str, &str)] = &[
 const NOT_FOUND: i32 = 127;
 
 /// The slip in a command's words, if they tell one.
-pub(crate) fn slip(last: &Finished, release: Release, tongue: Tongue) -> Option<String> {
+pub(crate) fn slip(last: &Finished, release: Release) -> Option<Note> {
     let mut words: Vec<&str> = last.words.iter().map(String::as_str).collect();
     if words.first() == Some(&"sudo") {
         words.remove(0);
@@ -151,9 +150,9 @@ pub(crate) fn slip(last: &Finished, release: Release, tongue: Tongue) -> Option<
     if wants_more(last) && last.line.contains("$(") {
         let machine = &last.machine;
         if last.line.contains("$(docker ps") {
-            return Some(say!(tongue => "coach.slip.container-elsewhere", machine));
+            return Some(note!("coach.slip.container-elsewhere", machine));
         }
-        return Some(say!(tongue => "coach.slip.empty-substitution", machine));
+        return Some(note!("coach.slip.empty-substitution", machine));
     }
     // the word behind `$(…)` stands in its place
     let absent = last.kinds.iter().find_map(|kind| errors::missing(kind, Noun::Container));
@@ -161,29 +160,29 @@ pub(crate) fn slip(last: &Finished, release: Release, tongue: Tongue) -> Option<
         .is_some_and(|name| last.line.contains("$(") && last.line.contains(&format!(") {name}")));
     if shifted {
         let machine = &last.machine;
-        return Some(say!(tongue => "coach.slip.empty-substitution-of-container", machine));
+        return Some(note!("coach.slip.empty-substitution-of-container", machine));
     }
     if docker::only_newer(&last.words, release).is_some() {
         // The line is no slip, and the terminal's note says which Docker knows it.
         None
     } else if *program == "docker" {
-        refused(rest, &last.kinds, release, tongue)
+        refused(rest, &last.kinds, release)
     } else {
-        no_docker(program, rest, last.exit, tongue)
+        no_docker(program, rest, last.exit)
     }
 }
 
 /// A line that does not begin with `docker`, though it means to.
-fn no_docker(program: &str, rest: &[&str], exit: i32, tongue: Tongue) -> Option<String> {
+fn no_docker(program: &str, rest: &[&str], exit: i32) -> Option<Note> {
     if matches!(program, "$" | "#" | ">") || program.starts_with("root@") {
-        return Some(say!(tongue => "coach.slip.prompt", word = program));
+        return Some(note!("coach.slip.prompt", word = program));
     }
     let begins = |path: &str| path.split(' ').next() == Some(program);
     let all: Vec<&str> = std::iter::once(program).chain(rest.iter().copied()).collect();
     if PATHS.iter().any(|path| begins(path) && path.contains(' '))
         && let Some(path) = path_of(&all)
     {
-        return Some(say!(tongue => "coach.slip.no-docker", command = path));
+        return Some(note!("coach.slip.no-docker", command = path));
     }
     if exit != NOT_FOUND {
         return None;
@@ -191,38 +190,32 @@ fn no_docker(program: &str, rest: &[&str], exit: i32, tongue: Tongue) -> Option<
     if let Some(group) = program.strip_prefix("docker-")
         && PATHS.iter().any(|path| path.split(' ').next() == Some(group))
     {
-        return Some(say!(tongue => "coach.slip.hyphen-after-docker", group));
+        return Some(note!("coach.slip.hyphen-after-docker", group));
     }
     let near = program.eq_ignore_ascii_case("docker") || distance(program, "docker") <= 2;
-    near.then(|| say!(tongue => "coach.slip.misspelt-docker", word = program))
+    near.then(|| note!("coach.slip.misspelt-docker", word = program))
 }
 
 /// A line that Docker's parser refuses.
-fn refused(
-    words: &[&str],
-    kinds: &[MessageKind],
-    release: Release,
-    tongue: Tongue,
-) -> Option<String> {
+fn refused(words: &[&str], kinds: &[MessageKind], release: Release) -> Option<Note> {
     if let Some(word) = words.iter().find(|word| word.starts_with(['–', '—'])) {
-        return Some(say!(tongue => "coach.slip.long-dash", word));
+        return Some(note!("coach.slip.long-dash", word));
     }
     if let Some(word) = words.iter().find(|word| word.contains(['“', '”', '‘', '’'])) {
-        return Some(say!(tongue => "coach.slip.curly-quotes", word));
+        return Some(note!("coach.slip.curly-quotes", word));
     }
     if let Some(sign) = words.iter().find(|word| ["=", "==", "!="].contains(word)) {
-        return Some(say!(tongue => "coach.slip.spaces-around-sign", sign));
+        return Some(note!("coach.slip.spaces-around-sign", sign));
     }
     if let Some(word) = words.first().filter(|word| shell::is_fault(&[(**word).to_owned()])) {
-        return Some(say!(tongue => "coach.slip.lab-word", word));
+        return Some(note!("coach.slip.lab-word", word));
     }
     if let Some(word) = words.first().filter(|word| PROGRAMS.contains(word)) {
-        return Some(say!(tongue => "coach.slip.linux-command", word));
+        return Some(note!("coach.slip.linux-command", word));
     }
     match path_of(words) {
-        Some(path) => glued(path, kinds, release, tongue)
-            .or_else(|| flag(path, words, kinds, release, tongue)),
-        None => path(words, release, tongue),
+        Some(path) => glued(path, kinds, release).or_else(|| flag(path, words, kinds, release)),
+        None => path(words, release),
     }
 }
 
@@ -238,26 +231,26 @@ pub fn path_of(words: &[&str]) -> Option<&'static str> {
 }
 
 /// Words that are no command.
-fn path(words: &[&str], release: Release, tongue: Tongue) -> Option<String> {
+fn path(words: &[&str], release: Release) -> Option<Note> {
     let typed: Vec<&str> = words.iter().copied().take_while(|w| !w.starts_with('-')).collect();
     let (first, second) = (*typed.first()?, typed.get(1).copied().unwrap_or_default());
     let group = PATHS.iter().any(|path| path.split(' ').next() == Some(first));
     let alone = second.is_empty() || !group && !PATHS.iter().any(|path| path.ends_with(second));
     let wrong = if alone { first.to_owned() } else { format!("{first} {second}") };
     if let Some(right) = path_of(&[second, first]).filter(|path| path.contains(' ')) {
-        return Some(swapped(right, tongue));
+        return Some(swapped(right));
     }
     if first == "service"
         && ["start", "stop", "restart", "pause", "kill", "up", "down"].contains(&second)
     {
-        return Some(say!(tongue => "coach.slip.no-service-verb", verb = second));
+        return Some(note!("coach.slip.no-service-verb", verb = second));
     }
     let right = nearest(first, second, release)?;
-    Some(say!(tongue => "coach.slip.no-such-command", wrong, right))
+    Some(note!("coach.slip.no-such-command", wrong, right))
 }
 
-pub(crate) fn swapped(right: &str, tongue: Tongue) -> String {
-    say!(tongue => "coach.slip.swapped-words", right)
+pub(crate) fn swapped(right: &str) -> Note {
+    note!("coach.slip.swapped-words", right)
 }
 
 /// The command that was most likely meant.
@@ -306,7 +299,7 @@ pub(crate) fn unknown_flag(kinds: &[MessageKind]) -> Option<&str> {
 }
 
 /// An option with its value right behind it.
-fn glued(path: &str, kinds: &[MessageKind], release: Release, tongue: Tongue) -> Option<String> {
+fn glued(path: &str, kinds: &[MessageKind], release: Release) -> Option<Note> {
     let wrong = format!("--{}", unknown_flag(kinds)?);
     let own = rows(release).filter(|row| row.command == path && !row.flag.is_empty());
     let cuts = own.filter_map(|row| Some((&row.flag, wrong.strip_prefix(&row.flag)?)));
@@ -315,17 +308,11 @@ fn glued(path: &str, kinds: &[MessageKind], release: Release, tongue: Tongue) ->
     let is_value = value.contains(|c: char| c.is_ascii_digit() || c == '.')
         || VALUES.iter().any(|row| row.0 == value);
     (is_value && !value.starts_with('-'))
-        .then(|| say!(tongue => "coach.slip.glued-value", option = flag, value))
+        .then(|| note!("coach.slip.glued-value", option = flag, value))
 }
 
 /// An option that the command does not know.
-fn flag(
-    path: &str,
-    words: &[&str],
-    kinds: &[MessageKind],
-    release: Release,
-    tongue: Tongue,
-) -> Option<String> {
+fn flag(path: &str, words: &[&str], kinds: &[MessageKind], release: Release) -> Option<Note> {
     let own = || rows(release).filter(|row| row.command == path && !row.flag.is_empty());
     let long = unknown_flag(kinds).map(|name| format!("--{name}"));
     let short = kinds.iter().find_map(|kind| {
@@ -389,30 +376,30 @@ fn flag(
             };
             let near = own().min_by_key(|row| cost(&row.flag))?;
             if cost(&near.flag) > 2 {
-                return of_another(path, &name, release, tongue);
+                return of_another(path, &name, release);
             }
             format!("`{}`", near.flag)
         }
     };
     if !wrong.starts_with("--") && wrong.len() > 2 {
-        return Some(say!(tongue => "coach.slip.one-hyphen", right, wrong));
+        return Some(note!("coach.slip.one-hyphen", right, wrong));
     }
     if let Some(value @ ("drain" | "pause" | "active")) = wrong.strip_prefix("--")
         && right.contains("--availability")
     {
-        return Some(say!(tongue => "coach.slip.availability", command = path, wrong, value));
+        return Some(note!("coach.slip.availability", command = path, wrong, value));
     }
     Some(if right.contains(',') {
-        say!(tongue => "coach.slip.similar-options", command = path, wrong, right)
+        note!("coach.slip.similar-options", command = path, wrong, right)
     } else {
-        say!(tongue => "coach.slip.similar-option", command = path, wrong, right)
+        note!("coach.slip.similar-option", command = path, wrong, right)
     })
 }
 
 /// An option that belongs to another command.
-fn of_another(path: &str, name: &str, release: Release, tongue: Tongue) -> Option<String> {
+fn of_another(path: &str, name: &str, release: Release) -> Option<Note> {
     if name == "--image" {
-        return Some(say!(tongue => "coach.slip.image-option", command = path));
+        return Some(note!("coach.slip.image-option", command = path));
     }
     let has = |other: &&str| rows(release).any(|row| row.command == *other && row.flag == name);
     let others = [
@@ -436,7 +423,7 @@ fn of_another(path: &str, name: &str, release: Release, tongue: Tongue) -> Optio
     let beside = PATHS.iter().copied().filter(|other| other.split(' ').next() == group);
     let all = whole.chain(first).chain(others).chain(more).chain(beside.rev());
     let other = all.filter(|other| *other != path).find(has)?;
-    Some(say!(tongue => "coach.slip.option-of-another", command = path, option = name, other))
+    Some(note!("coach.slip.option-of-another", command = path, option = name, other))
 }
 
 fn wants_more(last: &Finished) -> bool {
@@ -446,7 +433,7 @@ fn wants_more(last: &Finished) -> bool {
 }
 
 /// An argument that a command cannot do without.
-pub(crate) fn missing(last: &Finished, tongue: Tongue) -> Option<String> {
+pub(crate) fn missing(last: &Finished) -> Option<Note> {
     // what `$(…)` should have given is missing for a reason of its own
     if !wants_more(last) || last.line.contains("$(") {
         return None;
@@ -464,10 +451,10 @@ pub(crate) fn missing(last: &Finished, tongue: Tongue) -> Option<String> {
     };
     let wrong = format!("{path} {}", given.first().unwrap_or(&""));
     if let Some(right) = PATHS.iter().find(|right| right.replace('-', " ") == wrong) {
-        return Some(say!(tongue => "coach.slip.no-such-command", wrong, right));
+        return Some(note!("coach.slip.no-such-command", wrong, right));
     }
     if let Some(option) = given.iter().find(own) {
-        return Some(say!(tongue => "coach.slip.no-hyphens", option));
+        return Some(note!("coach.slip.no-hyphens", option));
     }
     if given.iter().any(|word| word.starts_with(['–', '—', '=']) || *word == "!=") {
         return None;
@@ -476,33 +463,33 @@ pub(crate) fn missing(last: &Finished, tongue: Tongue) -> Option<String> {
     let values = || VALUES.iter().filter(|(_, flag)| has(flag));
     let loose = given.iter().find_map(|word| values().find(|(value, _)| value == word));
     if let Some((value, flag)) = loose {
-        return Some(say!(tongue => "coach.slip.value-without-option", value, option = flag));
+        return Some(note!("coach.slip.value-without-option", value, option = flag));
     }
     if path == "node update"
         && given.len() > 1
         && given.iter().all(|word| word.ends_with(|c: char| c.is_ascii_digit()) && word.len() > 4)
     {
-        return Some(say!(tongue => "coach.slip.several-nodes"));
+        return Some(note!("coach.slip.several-nodes"));
     }
     if given.len() > names.clone().count() {
         let given = given.join(" ");
-        return Some(say!(tongue => "coach.slip.too-many-arguments", command = path, given));
+        return Some(note!("coach.slip.too-many-arguments", command = path, given));
     }
     let wanted = names.nth(given.len())?;
     let argument = match wanted {
-        "NODE" | "self|NODE" => text!("coach.argument.node"),
-        "SERVICE" => text!("coach.argument.service"),
-        "IMAGE" => text!("coach.argument.image"),
-        "CONTAINER" => text!("coach.argument.container"),
-        "NETWORK" => text!("coach.argument.network"),
-        "STACK" => text!("coach.argument.stack"),
-        "SECRET" => text!("coach.argument.secret"),
-        "CONFIG" => text!("coach.argument.config"),
-        "VOLUME" => text!("coach.argument.volume"),
-        "COMMAND" => text!("coach.argument.command"),
+        "NODE" | "self|NODE" => note!("coach.argument.node"),
+        "SERVICE" => note!("coach.argument.service"),
+        "IMAGE" => note!("coach.argument.image"),
+        "CONTAINER" => note!("coach.argument.container"),
+        "NETWORK" => note!("coach.argument.network"),
+        "STACK" => note!("coach.argument.stack"),
+        "SECRET" => note!("coach.argument.secret"),
+        "CONFIG" => note!("coach.argument.config"),
+        "VOLUME" => note!("coach.argument.volume"),
+        "COMMAND" => note!("coach.argument.command"),
         _ => return None,
     };
-    Some(say!(tongue => "coach.argument.missing", argument = argument.of(tongue)))
+    Some(note!("coach.argument.missing", argument))
 }
 
 #[cfg(test)]
@@ -511,7 +498,8 @@ mod tests {
 
     fn right(line: &str) -> String {
         let words: Vec<&str> = line.split(' ').collect();
-        path(&words, Release::V29, Tongue::English).unwrap_or_default()
+        let slip = path(&words, Release::V29);
+        slip.map(|slip| slip.worded(&locale::Tongue::English.wording())).unwrap_or_default()
     }
 
     #[test]

@@ -1,8 +1,8 @@
 //! Why a terminal is busy: a person follows its output, or its command waits in vain.
 
-use api::{NodeRole, Task, TaskState, Timestamp};
+use api::{NodeRole, Note, Task, TaskState, Timestamp, Words, note};
 use lab::MachineView;
-use locale::{Tongue, say};
+use locale::Tongue;
 use shell::Desk;
 
 /// A command that waits for so long gets an explanation.
@@ -72,31 +72,28 @@ fn sleep_us(line: &str) -> u64 {
 /// Why the command in a machine's terminal hangs; nothing for a command that makes progress.
 #[must_use]
 pub fn hang(desk: &Desk, terminal: &str, tongue: Tongue) -> Option<String> {
+    Some(with_way_out(why_it_hangs(desk, terminal)?.into()).worded(&tongue.wording()))
+}
+
+pub(crate) fn why_it_hangs(desk: &Desk, terminal: &str) -> Option<Note> {
     let (line, since) = desk.running(terminal)?;
     if desk.now().since_us(since) < HANGS_US {
         return None;
     }
-    let why = unanswered(desk, terminal, line, tongue)
-        .or_else(|| stuck_service(desk, line, since, tongue))?;
-    Some(with_way_out(&why, tongue))
+    unanswered(desk, terminal, line).or_else(|| stuck_service(desk, line, since))
 }
 
 /// An explanation for a command that still runs.
-pub(crate) fn with_way_out(why: &str, tongue: Tongue) -> String {
-    say!(tongue => "coach.waiting.way-out", why)
+pub(crate) fn with_way_out(why: Words) -> Note {
+    note!("coach.waiting.way-out", why)
 }
 
 /// Why nobody answers the last line of a terminal.
-pub(crate) fn unanswered(
-    desk: &Desk,
-    terminal: &str,
-    line: &str,
-    tongue: Tongue,
-) -> Option<String> {
+pub(crate) fn unanswered(desk: &Desk, terminal: &str, line: &str) -> Option<Note> {
     let own = desk.view().machine(&desk.terminal(terminal)?.machine)?;
     match stopped_request(desk, terminal).or_else(|| silent_machine(desk, own, line)) {
-        Some(silent) => Some(say!(tongue => "coach.waiting.silent-machine", machine = silent.name)),
-        None => no_leader(desk, own, line, tongue),
+        Some(silent) => Some(note!("coach.waiting.silent-machine", machine = &silent.name)),
+        None => no_leader(desk, own, line),
     }
 }
 
@@ -132,7 +129,7 @@ fn silent_machine<'a>(desk: &'a Desk, own: &MachineView, line: &str) -> Option<&
     Some(desk.view().machines.iter().find(|m| !hears(own, m) && called(m))?)
 }
 
-fn no_leader(desk: &Desk, own: &MachineView, line: &str, tongue: Tongue) -> Option<String> {
+fn no_leader(desk: &Desk, own: &MachineView, line: &str) -> Option<Note> {
     let view = desk.view();
     let swarm = view.swarm.as_deref().filter(|_| own.role == Some(NodeRole::Manager))?;
     let heard = view.machines.iter().filter(|m| m.raft.is_some() && m.daemon && hears(own, m));
@@ -150,14 +147,14 @@ fn no_leader(desk: &Desk, own: &MachineView, line: &str, tongue: Tongue) -> Opti
         return None;
     }
     Some(if up < needed as usize {
-        say!(tongue => "coach.waiting.no-quorum", up, all, needed)
+        note!("coach.waiting.no-quorum", up, all, needed)
     } else {
-        say!(tongue => "coach.waiting.election")
+        note!("coach.waiting.election")
     })
 }
 
 /// The client waits for a service that the line changed, and a task of that service cannot run.
-fn stuck_service(desk: &Desk, line: &str, since: Timestamp, tongue: Tongue) -> Option<String> {
+fn stuck_service(desk: &Desk, line: &str, since: Timestamp) -> Option<Note> {
     let swarm = desk.view().swarm.as_deref()?;
     let named = |name: &str| line.split([' ', '=']).any(|word| word == name);
     let mut changed = swarm.services.iter().filter(|view| {
@@ -170,7 +167,7 @@ fn stuck_service(desk: &Desk, line: &str, since: Timestamp, tongue: Tongue) -> O
         let updates = view.service.update_status.is_some();
         let tasks = swarm.tasks.iter().filter(own);
         let mut tasks = tasks.filter(|task| !updates || task.status.state < TaskState::Running);
-        tasks.find_map(|task| trouble(task, since, desk.now(), tongue))
+        tasks.find_map(|task| trouble(task, since, desk.now()))
     })?;
     let converges = |words: &[&str]| {
         matches!(words, ["docker", "service", "create" | "update" | "scale" | "rollback", ..])
@@ -179,19 +176,19 @@ fn stuck_service(desk: &Desk, line: &str, since: Timestamp, tongue: Tongue) -> O
     any_command(line, converges).then_some(why)
 }
 
-fn trouble(task: &Task, since: Timestamp, now: Timestamp, tongue: Tongue) -> Option<String> {
+fn trouble(task: &Task, since: Timestamp, now: Timestamp) -> Option<Note> {
     let (name, error, state) =
         (&task.service_annotations.name, &task.status.err, task.status.state);
     let wanted = task.desired_state <= TaskState::Running;
     let new = task.meta.created_at >= since;
     if state == TaskState::Pending && wanted && !error.is_empty() {
-        Some(say!(tongue => "coach.waiting.no-node", service = name, error))
+        Some(note!("coach.waiting.no-node", service = name, error))
     } else if wanted && lacks_address(task, now) {
-        Some(say!(tongue => "coach.waiting.no-address", service = name))
+        Some(note!("coach.waiting.no-address", service = name))
     } else if new && matches!(state, TaskState::Failed | TaskState::Rejected) {
-        Some(say!(tongue => "coach.waiting.task-failed", service = name, error))
+        Some(note!("coach.waiting.task-failed", service = name, error))
     } else if new && state == TaskState::Complete && task.job_iteration.is_none() {
-        Some(say!(tongue => "coach.waiting.task-ends", service = name))
+        Some(note!("coach.waiting.task-ends", service = name))
     } else {
         None
     }

@@ -222,13 +222,20 @@ impl Player {
     /// When an explanation will be given that patience holds back.
     #[must_use]
     pub const fn explains_at(&self) -> Option<Timestamp> {
-        self.coach.later
+        self.coach.timer.next()
     }
 
     /// Like the reason of [`Self::line`], in the sentences that a student reads.
     #[must_use]
     pub fn told_reason(&self, index: usize, world: &dyn World) -> Option<Reason> {
-        reason::told_of_open(&self.judge, index, world)
+        self.coach.reason_on_request(&self.judge, index, world)
+    }
+
+    /// The names of the cause and the cure in a message, which are the same in every language and
+    /// wording: `slip.no-docker`, `rule 2`, `line`. A message that was forgotten has none.
+    #[must_use]
+    pub fn diagnosis_of(&self, message: &Message) -> &[String] {
+        self.coach.names_in(message.number)
     }
 
     /// Whether a message, or one after it, tells what is wrong and not only what is still open.

@@ -18,9 +18,8 @@ impl Player {
         let second = world.now().0 / 1_000_000;
         let due = std::mem::replace(&mut self.watched, second) != second || !idle;
         let waits = due && self.tell_waits(world);
-        let explains = !self.finished() && self.coach.owes_explanation(world.now());
-        if idle && !explains && !self.judge.must_look(world, due) {
-            return waits;
+        if idle && !self.judge.must_look(world, due) {
+            return self.coach.explain_late(&self.judge, world) || waits;
         }
         let mut changed = self.take_faults(world) || waits || !finished.is_empty();
         self.take_commands(world, finished);
@@ -78,6 +77,7 @@ impl Player {
             if self.judge.is_attempt(world) || self.is_wrong_look(command, world) {
                 self.attempt(world, Attempt::Command, &before);
             } else {
+                self.judge.plan_looks(world.now());
                 self.coach.note_looking(&self.judge, world, command, &before);
             }
         }
@@ -91,7 +91,8 @@ impl Player {
 
     fn attempt(&mut self, world: &dyn World, by: Attempt<'_>, before: &Before) {
         self.judge.begin_attempt(world.now());
-        self.coach.later = None;
+        self.judge.plan_looks(world.now());
+        self.coach.begin_attempt();
         self.judge_lines(world);
         self.coach.answer(&self.judge, world, by, before);
         self.judge.end_attempt(by, before, world);
@@ -116,7 +117,7 @@ impl Player {
         let has_failed_unseen = self.judge.judge_lines(world);
         if has_failed_unseen {
             // All looks well at this instant, so the learner would not know what is missing.
-            self.coach.later = Some(world.now());
+            self.coach.timer.set(world.now(), 0);
         }
     }
 
@@ -147,7 +148,7 @@ impl Player {
         }
         player.take_commands(&desk, &finished);
         let said = player.said_after(self.last_said()).last()?;
-        let misread = finished.last().and_then(|last| misread(last, self.judge.tongue()));
+        let misread = finished.last().and_then(misread);
         (said.from == MessageFrom::Rule || misread.is_some()).then(|| said.text.clone())
     }
 }

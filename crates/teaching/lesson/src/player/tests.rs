@@ -55,7 +55,7 @@ fn attempts_are_in_vain_until_a_line_is_met_for_the_first_time() {
 fn only_a_message_about_the_step_explains_a_line() {
     let (mut desk, mut player) = begin();
     for (line, explained) in [
-        ("touch x", Some(0)),
+        ("false", Some(0)),
         ("touch a", None),
         ("touch c", None),
         ("docker nodes ls", None),

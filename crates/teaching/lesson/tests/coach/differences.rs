@@ -24,15 +24,25 @@ fn told(learner: &Learner, line: &str) -> String {
     learner.types(line) + &learner.waits(3)
 }
 
+fn told_when_stuck(learner: &Learner, line: &str) -> String {
+    let mut learner = learner.clone();
+    learner.types(line) + &learner.waits(16)
+}
+
 #[test]
 fn each_wrong_value_is_named_with_its_cure_and_the_right_ones_are_not() {
     let learner = of_web(MANAGER, ASKED);
     for (right, wrong, said, cure) in [
-        ("web", "shop", "got the name `shop`, and the step asks for `web`", "service rm shop"),
-        ("--replicas 2", "", "set to one replica, and the step asks for `2`", "service update"),
-        ("81:80", "82:80", "publishes `82:80`, and the step asks for `81:80`", "service update"),
-        ("-p 81:80", "", "publishes no port", "service update"),
-        (":1.25", ":1.24", "uses the image `nginx:1.24`", "service update"),
+        ("web", "shop", "got the name `shop`, and the step needs `web`", "service rm shop"),
+        ("--replicas 2", "", "`--replicas 1`, and the step needs `--replicas 2`", "service update"),
+        (
+            "81:80",
+            "82:80",
+            "`--publish 82:80`, and the step needs `--publish 81:80`",
+            "service update",
+        ),
+        ("-p 81:80", "", "lacks `81:80`", "service update"),
+        (":1.25", ":1.24", "has `nginx:1.24`", "service update"),
     ] {
         let told = told(&learner, &format!("{CREATE} {}", RIGHT.replace(right, wrong)));
         has(told.clone(), said);
@@ -46,21 +56,19 @@ fn each_wrong_value_is_named_with_its_cure_and_the_right_ones_are_not() {
 fn no_more_is_given_away_than_the_text_says_and_nothing_in_a_night_or_an_exam() {
     let wrong = format!("{CREATE} {}", RIGHT.replace(":1.25", ":1.24"));
     let unaided = told(&of_web(MANAGER, "Run the site."), &wrong);
-    has(unaided.clone(), "uses the image `nginx:1.24`.");
+    has(unaided.clone(), "has `nginx:1.24`");
     lacks(unaided, "1.25");
     for secret in ["clues: no", "exam: yes"] {
         let mut learner = of_web(&format!("{MANAGER}\n{secret}"), ASKED);
-        lacks(learner.types(&wrong) + &learner.waits(61), "uses the image");
-        lacks(learner.types("docker service rm web") + &learner.waits(61), "You ran");
+        lacks(learner.types(&wrong) + &learner.waits(61), "has `nginx");
     }
 }
 
 #[test]
-fn another_verb_is_explained_only_where_it_has_done_something() {
+fn another_command_is_no_evidence_and_only_the_open_line_speaks() {
     let learner = learner(PAIR, "", "shown node node2 -> List them.", "docker node ls");
-    has(told(&learner, "docker ps"), "`docker ps`, which lists only this machine's containers");
-    has(told(&learner, "docker node promote node2"), "turns a worker into a manager");
-    lacks(told(&learner, "docker node promote node9"), "turns a worker");
+    assert_eq!(told(&learner, "docker node promote node2"), "");
+    assert_eq!(told_when_stuck(&learner, "docker node promote node2"), "List them.");
 }
 
 #[test]
@@ -115,7 +123,7 @@ fn a_value_that_was_rolled_back_is_not_said_to_be_left_out() {
 #[test]
 fn a_recorded_line_speaks_in_a_sentence() {
     let line = "task[service == web, current == running] count >= 4 as \"Four run\"";
-    let said = told(&learner(MANAGER, "", line, "ls"), "touch a");
+    let said = told_when_stuck(&learner(MANAGER, "", line, "ls"), "touch a");
     assert_eq!(said, "This item of the list is still open: \"Four run\".");
 }
 

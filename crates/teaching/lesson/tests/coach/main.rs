@@ -2,7 +2,7 @@
 
 #![allow(clippy::unwrap_used, reason = "what is not there is a failed test")]
 
-mod advisers;
+mod detectors;
 mod differences;
 mod namesakes;
 mod nights;
@@ -52,6 +52,12 @@ impl Learner {
         // Lines of one instant would count as one line.
         self.lab.wait(1000);
         self.hears(|lab| lab.play(&mut Script::command(machine, line)))
+    }
+
+    /// Checks that an accepted line hears nothing, and gives what a stuck student hears.
+    fn gets_stuck_after(&mut self, line: &str) -> String {
+        assert_eq!(self.types(line), "");
+        self.waits(16)
     }
 
     /// Gives only what is said after Ctrl+C.

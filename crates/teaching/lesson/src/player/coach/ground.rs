@@ -86,9 +86,13 @@ impl Coach {
     /// The reason of an unmet line is told as it is at this instant.
     pub(crate) fn standing(&self, judge: &Judge, world: &dyn World) -> Option<Message> {
         let (message, ground) = self.standing_with_ground()?;
-        let text = match ground.line.and_then(|line| reason::told_of_open(judge, line, world)) {
-            Some(why) if message.number == self.last_said() => self.frame.around(&why.text()),
-            Some(why) => why.text(),
+        let is_open = |line: &usize| reason::of_open(judge, *line, world).is_some();
+        let own = self.newest.as_ref().filter(|_| message.number == self.last_said());
+        let text = match ground.line.filter(is_open) {
+            Some(line) => match own.filter(|own| own.line == Some(line)) {
+                Some(own) => own.worded(judge, world),
+                None => reason::told(judge, line, world).text(),
+            },
             None => message.text.clone(),
         };
         Some(Message { text, ..message.clone() })

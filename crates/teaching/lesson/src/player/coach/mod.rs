@@ -3,49 +3,67 @@
 //! A command that fails or changes something is an attempt, and so are a fault and an answer. The
 //! coach says at most one thing about each.
 //!
-//! **Invariant:** the coach only reads the judge. `advisers.rs` has the order of its answers.
+//! | stage | module |
+//! |---|---|
+//! | detectors find typed causes, and the first that may be told counts | `detectors`, `late` |
+//! | they ask the rules, the solution's lines, and the specs | `rules`, `command`, `comparison` |
+//! | one filter hides what the lesson's mode hides, and wording comes last | `diagnosis` |
+//!
+//! **Invariant:** the coach only reads the judge, and speaks on evidence: an error, a check that
+//! fails, or a rule of the step.
 
-mod advisers;
+mod absent;
 mod answer;
-mod cause;
+mod command;
+mod comparison;
+mod detectors;
+mod diagnosis;
 mod ground;
+mod late;
 pub(super) mod reason;
 mod review;
 mod rules;
 mod situation;
+mod symptoms;
 mod terminals;
+mod timer;
 mod warnings;
 
-use super::judge::{Attempt, Judge};
+use super::judge::Judge;
 use super::{Message, MessageFrom};
 use crate::checks::world::World;
 use answer::Answered;
-use api::Timestamp;
-use cause::{Frame, Noticed};
+use comparison::Origin;
+use diagnosis::{Diagnosis, Kind, Part};
 use ground::Ground;
 use review::Review;
 use serde::{Deserialize, Serialize};
+use share::{Derived, Rc};
 use std::collections::BTreeMap;
+use timer::Timer;
 use warnings::Warning;
 
-/// A learner who did one thing of a step, and nothing for so long, is told what else the step
-/// needs.
-const FORGOTTEN_MS: u64 = 60_000;
-/// The effects of a change come within this time.
-const SOON_MS: u64 = 15_000;
 /// Messages that must lie between a message and its repetition.
 const RECENT: usize = 3;
 
 /// What was said, and what is still to be said.
 #[derive(Clone, Debug, Default, PartialEq, Serialize, Deserialize)]
 pub(super) struct Coach {
-    /// An explanation held back while a `within` line still has patience, and when it speaks.
-    pub(super) later: Option<Timestamp>,
-    noticed: Noticed,
-    frame: Frame,
+    pub(super) timer: Timer,
+    /// What is said of the last accepted command if the student gets stuck.
+    deferred: Option<Diagnosis>,
+    /// The last comparison's result, for a student who asks why its line is open.
+    finding: Option<Diagnosis>,
+    /// The lab as the step began. Without it there is no comparison.
+    #[serde(skip)]
+    origin: Derived<Option<Rc<Origin>>>,
     /// The number of the last message in which an open line came with a cause.
     pub(super) last_cause: u64,
     pub(super) messages: Vec<Message>,
+    /// The names of each message's parts, by its number.
+    names: Vec<(u64, Vec<String>)>,
+    /// The diagnosis of the newest message.
+    newest: Option<Diagnosis>,
     /// The reason for the newest message; absent once that reason is gone.
     ground: Option<Ground>,
     /// The warnings of this step whose damage lasts, the newest last.
@@ -70,12 +88,19 @@ impl Coach {
 
     pub(crate) fn forget_messages(&mut self) {
         self.messages.drain(..self.messages.len().saturating_sub(RECENT));
+        self.names.drain(..self.names.len().saturating_sub(RECENT));
+    }
+
+    pub(crate) fn names_in(&self, message: u64) -> &[String] {
+        let names = self.names.iter().rfind(|(number, _)| *number == message);
+        names.map_or(&[], |(_, names)| names)
     }
 
     pub(crate) fn open_hint(&mut self, judge: &Judge) -> u32 {
         let Some((id, count)) = judge.step().map(|s| (s.check.id.clone(), s.hints.len())) else {
             return 0;
         };
+        self.timer.hurry();
         let count = u32::try_from(count).unwrap_or(u32::MAX);
         let opened = self.hints.entry(id).or_default();
         *opened = (*opened + 1).min(count);
@@ -92,7 +117,7 @@ impl Coach {
         let done = judge.step().map(|step| judge.scene(world, 0).fill(&step.check.done));
         let text = self.review.with_remark(judge.current, done.unwrap_or_default());
         if !text.is_empty() {
-            self.say(judge, world, MessageFrom::Done, text);
+            self.add_message(judge, MessageFrom::Done, text);
         }
         self.forget_step();
     }
@@ -101,92 +126,59 @@ impl Coach {
         self.ground = None;
         self.warnings.clear();
         self.shown.clear();
-        self.noticed = Noticed::default();
-        self.later = None;
+        self.begin_attempt();
+    }
+
+    /// What was found of an earlier attempt may be true no longer.
+    pub(crate) fn begin_attempt(&mut self) {
+        (self.deferred, self.finding) = (None, None);
+        self.timer.clear();
     }
 
     /// Follows a look of the judge, and says whether a message went.
     pub(crate) fn after_look(&mut self, judge: &Judge, world: &dyn World) -> bool {
+        if !self.is_silent && !self.origin.as_ref().is_some_and(|origin| origin.is_of(judge)) {
+            self.origin = Derived(Origin::now(judge, world).map(Rc::new));
+        }
         let mended = self.drop_mended_warnings(judge, world);
         let dropped = self.drop_groundless(judge, world) || mended;
         if dropped {
             // One thing was mended, and the learner may not know the next one.
-            self.later.get_or_insert(after(world, FORGOTTEN_MS));
+            self.timer.remind(world.now());
         }
         dropped
     }
 
-    pub(crate) fn owes_explanation(&self, now: Timestamp) -> bool {
-        self.later.is_some_and(|at| at <= now)
-    }
-
-    /// Patience is over: the explanation that was held back is given.
-    pub(crate) fn explain_late(&mut self, judge: &Judge, world: &dyn World) -> bool {
-        if !self.owes_explanation(world.now()) {
+    /// Words a diagnosis and says it. One about a line is not said twice in a row, unless it
+    /// answers a failure. Whether a message came.
+    fn say(&mut self, judge: &Judge, world: &dyn World, found: Diagnosis, repeats: bool) -> bool {
+        let text = found.worded(judge, world);
+        if let Some(line) = found.line {
+            self.ground = Some(Ground::of_line(line));
+        }
+        let is_old = found.line.is_some() && self.messages.last().is_some_and(|it| it.text == text);
+        if text.is_empty() || is_old && !repeats {
             return false;
         }
-        self.later = None;
-        if self.is_silent {
-            return false;
+        for part in found.parts() {
+            if let Part::Rule(fit) = part {
+                self.take_rule(fit, judge);
+            }
         }
-        if self.late_rule(judge, world) {
-            return true;
-        }
-        let Some((index, line)) = reason::line_to_explain(judge, world) else { return false };
-        let text = reason::told(judge, index, line, &judge.scene(world, 0)).text();
-        if text.is_empty() || reason::holds_by_now(line, &judge.scene(world, 0)) {
-            return false;
-        }
-        if !self.has_just_said(&text) {
-            self.say(judge, world, MessageFrom::Assertion, text);
-        }
-        self.ground = Some(Ground::of_line(index));
-        self.drop_groundless(judge, world);
-        self.keep_warning(judge);
-        true
-    }
-
-    /// Says a rule about the cluster that came true only after the attempt. Whether there is one.
-    fn late_rule(&mut self, judge: &Judge, world: &dyn World) -> bool {
-        let Some(step) = judge.step().filter(|_| judge.attempts > 0) else { return false };
-        let is_new = |number| self.shown.iter().all(|(shown, _)| *shown != number);
-        let mut new = step.feedback.iter().enumerate().filter(|(number, _)| is_new(*number));
-        let Some(fit) = self.first_fit(&mut new, judge, world, Attempt::Fault) else {
-            return false;
-        };
-        let text = self.take_rule(fit, judge);
-        self.say(judge, world, MessageFrom::Rule, text);
-        self.keep_warning(judge);
-        true
-    }
-
-    /// Whether a line's reason would only repeat the newest message.
-    fn has_just_said(&self, text: &str) -> bool {
-        self.noticed.is_empty()
-            && self.messages.last().is_some_and(|message| message.text == self.frame.around(text))
-    }
-
-    fn say(&mut self, judge: &Judge, world: &dyn World, from: MessageFrom, text: String) {
-        let is_of_line = from == MessageFrom::Assertion;
-        let difference = if is_of_line { cause::her_difference(judge, world) } else { None };
-        if let Some(difference) = &difference {
-            self.noticed.yield_to(difference, &text);
-        }
-        self.frame = self.noticed.frame(&text, from);
-        if from == MessageFrom::Common && self.frame.is_empty() {
-            self.frame = Frame::of_symptom(judge, world).unwrap_or_default();
-        }
-        let text = self.frame.around(&text);
-        let number = self.last_said() + 1;
-        if difference.is_some() || is_of_line && !self.frame.is_empty() {
+        let number = self.add_message(judge, found.kind.source(), text);
+        if found.kind != Kind::Plain {
             self.last_cause = number;
         }
+        self.names.push((number, found.parts().map(|part| part.name(judge)).collect()));
+        self.newest = Some(found);
+        true
+    }
+
+    fn add_message(&mut self, judge: &Judge, from: MessageFrom, text: String) -> u64 {
+        let number = self.last_said() + 1;
         let step = judge.step().map(|s| s.check.id.clone()).unwrap_or_default();
         self.messages.push(Message { number, step, from, text });
+        self.newest = None;
+        number
     }
-}
-
-/// The instant that lies so many milliseconds ahead.
-fn after(world: &dyn World, ms: u64) -> Timestamp {
-    Timestamp(world.now().0 + ms * 1000)
 }

@@ -1,11 +1,10 @@
 //! Why a line is unmet, as far as the lesson lets the coach tell.
 
+use super::absent;
 use crate::checks::claim::{Claim, Line};
 use crate::checks::eval::Scene;
 use crate::checks::trial::grounds;
 use crate::checks::world::World;
-use crate::coaching::absent;
-use crate::coaching::difference::{Difference, Made, Origin};
 use crate::coaching::explain::{self, Reason};
 use crate::player::State;
 use crate::player::judge::Judge;
@@ -18,13 +17,7 @@ pub(super) fn line_to_explain<'j>(
     judge: &'j Judge,
     world: &dyn World,
 ) -> Option<(usize, &'j Line)> {
-    // An object that she has made wrongly matters more than what is still to do.
-    let is_amiss = |(index, line): &(usize, &Line)| {
-        line.claims.iter().all(|claim| claim.object().is_some())
-            && difference(judge, *index, line, world).is_some_and(|own| own.origin == Origin::Made)
-    };
-    let amiss = || judge.open_lines().find(is_amiss);
-    spoiling_line(judge).or_else(amiss).or_else(|| judge.open_line(world))
+    spoiling_line(judge).or_else(|| judge.open_line(world))
 }
 
 /// Whether a slow line is open only because it rests since it was last judged.
@@ -54,7 +47,7 @@ pub(crate) fn of_open(judge: &Judge, index: usize, world: &dyn World) -> Option<
 /// Like [`of_open`], in the words that a student reads.
 pub(crate) fn told_of_open(judge: &Judge, index: usize, world: &dyn World) -> Option<Reason> {
     let (line, scene) = open(judge, index, world)?;
-    Some(told(judge, index, line, &scene))
+    Some(in_sentences(judge, index, line, &scene))
 }
 
 fn open<'j>(judge: &'j Judge, index: usize, world: &'j dyn World) -> Option<(&'j Line, Scene<'j>)> {
@@ -64,26 +57,26 @@ fn open<'j>(judge: &'j Judge, index: usize, world: &'j dyn World) -> Option<(&'j
     Some((line, judge.scene(world, from)))
 }
 
-/// Why a line is unmet, in sentences: what the student has made of it, and what it asks for.
-pub(super) fn told(judge: &Judge, index: usize, line: &Line, scene: &Scene<'_>) -> Reason {
+/// Like [`told_of_open`], for any line of the current step.
+pub(super) fn told(judge: &Judge, index: usize, world: &dyn World) -> Reason {
+    let line = judge.step().and_then(|step| step.check.lines.get(index));
+    let started = judge.lines.get(index).and_then(|progress| progress.started);
+    let scene = judge.scene(world, started.map_or(0, |(_, from)| from));
+    line.map(|line| in_sentences(judge, index, line, &scene)).unwrap_or_default()
+}
+
+/// What a line asks for, and what it sees.
+fn in_sentences(judge: &Judge, index: usize, line: &Line, scene: &Scene<'_>) -> Reason {
     if is_secret(judge) || line.mode.never || line.drill.is_some() {
         return of_line(judge, index, line, scene);
     }
     let worded = if line.message.is_empty() { &worded_by_label(line, scene) } else { line };
-    let Reason { author: asked, mut fact } = of_line(judge, index, worded, scene);
-    let Some(difference) = difference(judge, index, line, scene.world) else {
-        // The fact about a port only repeats that the line is open.
-        if !asked.is_empty() && !line.is_trial() && matches!(line.claims[..], [Claim::Http { .. }])
-        {
-            fact.clear();
-        }
-        return Reason { author: asked, fact };
-    };
-    let author = match (difference.origin, difference.cure) {
-        (Origin::Given, _) if !asked.is_empty() => asked,
-        (_, cure) => [difference.sentence, cure.unwrap_or(asked)].join(" ").trim_end().to_owned(),
-    };
-    Reason { author, fact: String::new() }
+    let Reason { author, mut fact } = of_line(judge, index, worded, scene);
+    // The fact about a port only repeats that the line is open.
+    if !author.is_empty() && !line.is_trial() && matches!(line.claims[..], [Claim::Http { .. }]) {
+        fact.clear();
+    }
+    Reason { author, fact }
 }
 
 /// A line without a message of its own, such as a recorded one, points to its item in the list.
@@ -91,28 +84,6 @@ fn worded_by_label(line: &Line, scene: &Scene<'_>) -> Line {
     let label = line.label.as_ref().filter(|label| !label.is_empty() && !line.judges_answer());
     let message = label.map(|label| say!(scene.tongue => "coach.unmet.item", label));
     Line { message: message.unwrap_or_default(), ..line.clone() }
-}
-
-/// How the lab differs from an open line. Nights and exams keep that back.
-pub(super) fn difference(
-    judge: &Judge,
-    index: usize,
-    line: &Line,
-    world: &dyn World,
-) -> Option<Difference> {
-    let progress = judge.lines.get(index).filter(|progress| progress.holds_since.is_none())?;
-    let (_, from) = progress.started.filter(|_| !is_secret(judge) && !line.mode.never)?;
-    let scene = judge.scene(world, 0);
-    let made = Made { step: judge.step()?, scene: &scene, since: judge.began };
-    let was_met = |claim: &Claim| claim.stays_met() && scene.judge(claim) == Some(true);
-    let needs_tasks = line.claims.iter().any(Claim::depends_on_cluster) && !hides_causes(judge);
-    made.difference(line).or_else(|| {
-        let sentence = match from > 0 && !line.is_trial() && line.claims.iter().any(was_met) {
-            true => say!(scene.tongue => "coach.contrast.too-early"),
-            false => made.failing_task().filter(|_| needs_tasks)?,
-        };
-        Some(Difference::tried(sentence))
-    })
 }
 
 pub(super) fn is_secret(judge: &Judge) -> bool {

@@ -2,34 +2,61 @@
 
 use super::{Coach, RECENT};
 use crate::checks::capture::Words;
-use crate::checks::claim::Rule;
+use crate::checks::claim::{Claim, Rule, Value};
 use crate::checks::eval::Scene;
 use crate::checks::reference::fill;
 use crate::checks::subject::Subject;
 use crate::checks::world::World;
 use crate::player::judge::{Attempt, Judge};
+use serde::{Deserialize, Serialize};
 use std::cell::Cell;
 
 /// A rule that holds, with its message.
+#[derive(Clone, Debug, PartialEq, Serialize, Deserialize)]
 pub(super) struct Fit {
     /// The rules of the step are counted first, and then the common ones.
     number: usize,
-    rule: Rule,
+    pub(super) rule: Rule,
     words: Words,
     pub(super) text: String,
 }
 
+impl Fit {
+    /// A step's rule is named by its place. The common ones are many, and go by their pattern.
+    pub(super) fn name(&self, judge: &Judge) -> String {
+        if self.number < judge.step().map_or(0, |step| step.feedback.len()) {
+            return format!("rule {}", self.number + 1);
+        }
+        format!("common {}", self.rule.when.iter().find_map(pattern).unwrap_or("state"))
+    }
+}
+
+fn pattern(claim: &Claim) -> Option<&str> {
+    let (Claim::ErrorIs(text, _)
+    | Claim::Error(_, Value::Text(text))
+    | Claim::Output { value: Value::Text(text), .. }
+    | Claim::Ran { glob: Value::Text(text), .. }) = claim
+    else {
+        return None;
+    };
+    Some(text)
+}
+
 impl Coach {
-    /// The first of these numbered rules that holds and was not shown in the last two attempts.
+    /// The first of these numbered rules that holds, may speak, and was not shown in the last two
+    /// attempts.
     pub(super) fn first_fit(
         &self,
         rules: &mut dyn Iterator<Item = (usize, &Rule)>,
         judge: &Judge,
         world: &dyn World,
         by: Attempt<'_>,
+        may_speak: &dyn Fn(&Rule) -> bool,
     ) -> Option<Fit> {
         for (number, rule) in rules {
-            let Some(words) = judge.holds(rule, world, by) else { continue };
+            let Some(words) = judge.holds(rule, world, by).filter(|_| may_speak(rule)) else {
+                continue;
+            };
             let scene = Scene { words: &words, ..judge.scene(world, 0) };
             let Some(text) = filled(rule, &scene) else { continue };
             let fit = Fit { number, rule: rule.clone(), words, text };
@@ -51,11 +78,10 @@ impl Coach {
             && self.messages.iter().rev().take(RECENT).any(|message| message.text == fit.text)
     }
 
-    /// Makes a rule the reason for the next message, and gives its text.
-    pub(super) fn take_rule(&mut self, fit: Fit, judge: &Judge) -> String {
+    /// Makes a rule the reason for the next message.
+    pub(super) fn take_rule(&mut self, fit: &Fit, judge: &Judge) {
         self.shown.push((fit.number, judge.attempts));
-        self.ground.get_or_insert_default().take_rule(&fit.rule, fit.words);
-        fit.text
+        self.ground.get_or_insert_default().take_rule(&fit.rule, fit.words.clone());
     }
 }
 

@@ -1,32 +1,31 @@
-//! What the advisers know of an attempt, and what they can advise.
+//! What the detectors know of an attempt, and what they can advise.
 
+use super::comparison::Evidence;
+use super::diagnosis::Diagnosis;
 use super::rules::Fit;
 use super::{Coach, reason};
 use crate::checks::claim::{Claim, Line, Rule, Where};
 use crate::checks::eval::Scene;
 use crate::checks::world::World;
 use crate::coaching::common;
-use crate::coaching::difference::{Difference, Made, Origin};
-use crate::coaching::explain::Reason;
 use crate::coaching::failure::{is_refused, is_unheard};
 use crate::format::lesson::Step;
+use crate::player::State;
 use crate::player::judge::{Attempt, Before, Judge};
-use crate::player::{MessageFrom, State};
 use locale::Tongue;
 use shell::Finished;
 use std::cell::OnceCell;
 
 /// What the coach is to do about an attempt.
 pub(super) enum Advice {
-    /// Say this about the attempt.
-    Say(MessageFrom, String),
-    /// Say a rule's message, which stands while the rule holds.
-    Rule(MessageFrom, Fit),
-    /// Say why a line is unmet, which stands until the line holds.
-    Explain { line: usize, text: String },
-    /// Explain the open line only after this time.
-    Wait { ms: u64 },
-    /// Say nothing, and ask no further adviser.
+    Say(Diagnosis),
+    /// Say nothing until a look finds a cause, or until so much time has passed. A student who is
+    /// stuck by then hears `then`.
+    Wait {
+        ms: u64,
+        then: Option<Diagnosis>,
+    },
+    /// Say nothing, and ask no further detector.
     Silence,
 }
 
@@ -36,7 +35,7 @@ pub(super) struct Situation<'a> {
     pub(super) judge: &'a Judge,
     pub(super) world: &'a dyn World,
     pub(super) step: &'a Step,
-    pub(super) tongue: Tongue,
+    tongue: Tongue,
     pub(super) by: Attempt<'a>,
     /// Absent for an answer and for a fault.
     pub(super) command: Option<&'a Finished>,
@@ -50,7 +49,7 @@ pub(super) struct Situation<'a> {
     pub(super) is_of_solution: bool,
     /// Finding the open line may take a request, so that is done at most once.
     open_line: OnceCell<Option<(usize, &'a Line)>>,
-    is_harmless: OnceCell<bool>,
+    contradiction: OnceCell<Option<Diagnosis>>,
 }
 
 impl<'a> Situation<'a> {
@@ -81,7 +80,7 @@ impl<'a> Situation<'a> {
             is_expected,
             is_of_solution: command.is_some() && judge.is_of_solution(world),
             open_line: OnceCell::new(),
-            is_harmless: OnceCell::new(),
+            contradiction: OnceCell::new(),
         })
     }
 
@@ -101,8 +100,13 @@ impl<'a> Situation<'a> {
         *self.open_line.get_or_init(|| reason::line_to_explain(self.judge, self.world))
     }
 
-    pub(super) fn reason(&self, index: usize, line: &Line) -> Reason {
-        reason::told(self.judge, index, line, &self.scene())
+    /// Something that she has made and that contradicts a check.
+    pub(super) fn contradiction(&self) -> Option<&Diagnosis> {
+        let find = || {
+            let (diagnosis, evidence) = self.coach.find(self.judge, self.world)?;
+            (evidence == Evidence::Sure).then_some(diagnosis)
+        };
+        self.contradiction.get_or_init(find).as_ref()
     }
 
     /// The first rule of the step that is admitted and fits.
@@ -124,8 +128,9 @@ impl<'a> Situation<'a> {
         }
         let is_about_form = rule.when.iter().all(|claim| matches!(claim, Claim::Ran { .. }));
         let is_right = || {
-            self.is_of_solution && !self.has_difference(|own| own.origin == Origin::Made)
-                || self.is_forward && self.is_harmless()
+            let is_harmless = !self.has_failed() && self.judge.broken_lines().next().is_none();
+            (self.is_of_solution || self.is_forward && is_harmless)
+                && self.contradiction().is_none()
         };
         let did_nothing = self.refused.is_some_and(|own| self.is_of_solution || is_unheard(own));
         if did_nothing && takes_success_for_granted(rule) {
@@ -135,32 +140,15 @@ impl<'a> Situation<'a> {
         !(is_about_form && is_right()) || self.judge.is_shown_wrong(rule, self.world)
     }
 
-    /// Whether the command went well, has broken no line, and has made nothing amiss.
-    fn is_harmless(&self) -> bool {
-        *self.is_harmless.get_or_init(|| self.finds_no_harm())
-    }
-
-    fn finds_no_harm(&self) -> bool {
-        !self.has_failed()
-            && self.judge.broken_lines().next().is_none()
-            && !self.has_difference(Difference::is_hers)
-    }
-
-    /// Whether the lab differs from an open line in such a way.
-    fn has_difference(&self, is_such: fn(&Difference) -> bool) -> bool {
-        let made = Made { step: self.step, scene: &self.scene(), since: self.judge.began };
-        self.judge.open_lines().any(|(_, line)| made.difference(line).as_ref().is_some_and(is_such))
-    }
-
     fn first_fit(
         &self,
         first_number: usize,
         rules: &'a [Rule],
         admits: &dyn Fn(&Rule) -> bool,
     ) -> Option<Fit> {
-        let mut admitted =
-            (first_number..).zip(rules).filter(|(_, rule)| admits(rule) && self.may_speak(rule));
-        self.coach.first_fit(&mut admitted, self.judge, self.world, self.by)
+        let mut admitted = (first_number..).zip(rules).filter(|(_, rule)| admits(rule));
+        let may_speak = |rule: &Rule| self.may_speak(rule);
+        self.coach.first_fit(&mut admitted, self.judge, self.world, self.by, &may_speak)
     }
 }
 

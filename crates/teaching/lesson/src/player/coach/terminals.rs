@@ -1,12 +1,13 @@
 //! Finds terminals that wait without the learner knowing why. No command ends there, so no attempt
 //! comes that feedback could answer.
 
+use super::diagnosis::{Diagnosis, Kind};
 use super::reason::hides_request;
-use super::{Coach, Ground, MessageFrom};
-use crate::coaching::waiting::{hang, with_way_out};
+use super::{Coach, Ground};
+use crate::coaching::waiting::{why_it_hangs, with_way_out};
 use crate::player::judge::Judge;
+use api::{Note, Words, note};
 use lab::MachineView;
-use locale::say;
 use shell::Desk;
 
 /// An application has held a terminal for so long that one looks for the prompt.
@@ -16,7 +17,7 @@ const HELD_US: u64 = 10_000_000;
 pub(crate) struct Wait {
     /// Tells this wait from a later one.
     key: String,
-    why: String,
+    why: Note,
 }
 
 impl Coach {
@@ -28,30 +29,29 @@ impl Coach {
         desk: &Desk,
         after_interrupt: &dyn Fn(&str) -> Option<String>,
     ) -> Option<Wait> {
-        let tongue = judge.tongue();
         desk.view().machines.iter().find_map(|machine| {
             let name = &machine.name;
             if let Some(text) = desk.unfinished(name).filter(|text| open_quote(text)) {
                 let text = text.lines().next().unwrap_or_default();
-                let why = say!(tongue => "coach.waiting.open-quote", machine = name);
+                let why = note!("coach.waiting.open-quote", machine = name);
                 return Some(Wait { key: format!("{name} {text}"), why });
             }
             if let Some(text) = desk.unfinished(name).filter(|text| lacks_semicolon(text)) {
-                let why = say!(tongue => "coach.waiting.open-loop", machine = name);
+                let why = note!("coach.waiting.open-loop", machine = name);
                 return Some(Wait { key: format!("{name} {text}"), why });
             }
             let (line, since) = desk.running(name)?;
-            let may_tell = |_: &String| !judge.is_exam() && !hides_request(judge, desk, name);
-            if let Some(why) = hang(desk, name, tongue).filter(may_tell) {
+            let may_tell = |_: &Note| !judge.is_exam() && !hides_request(judge, desk, name);
+            if let Some(why) = why_it_hangs(desk, name).filter(may_tell) {
                 let key = format!("{name} {}", since.0);
                 let new = self.told_wait.as_ref() != Some(&key);
                 let own = new.then(|| after_interrupt(name)).flatten();
-                let why = own.map_or(why, |own| with_way_out(&own, tongue));
+                let why = with_way_out(own.map_or(Words::Phrase(why), Words::Typed));
                 return Some(Wait { key, why });
             }
             let held = desk.now().since_us(since) >= HELD_US && alone(machine) && holds(line);
             held.then(|| {
-                let why = say!(tongue => "coach.waiting.attached", machine = name);
+                let why = note!("coach.waiting.attached", machine = name);
                 Wait { key: format!("{name} {}", since.0), why }
             })
         })
@@ -65,7 +65,7 @@ impl Coach {
         }
         self.told_wait = key;
         let Some(why) = why else { return self.drop_groundless(judge, desk) };
-        self.say(judge, desk, MessageFrom::Common, why);
+        self.say(judge, desk, Diagnosis::phrase(Kind::Error, why), true);
         self.ground = Some(Ground::of_terminal());
         true
     }

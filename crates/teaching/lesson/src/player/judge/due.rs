@@ -5,6 +5,9 @@ use crate::checks::world::World;
 use api::{Timestamp, Version};
 use serde::{Deserialize, Serialize};
 
+/// So long after a deed the judge looks again, beside the ends of the open `within` lines.
+const LATER_LOOKS_MS: [u64; 3] = [2_000, 15_000, 60_000];
+
 /// The state of a world's view at a look.
 #[derive(Clone, Copy, Debug, PartialEq, Serialize, Deserialize)]
 pub(super) struct Seen {
@@ -55,6 +58,14 @@ impl Judge {
     pub(crate) fn must_look(&self, world: &dyn World, is_new_second: bool) -> bool {
         !self.seen.is_some_and(|seen| seen.suffices(world, is_new_second))
             || self.time_matters(world, is_new_second)
+            || self.later_looks.iter().any(|at| *at <= world.now())
+    }
+
+    /// Plans the looks that follow a command, an answer or a fault.
+    pub(crate) fn plan_looks(&mut self, now: Timestamp) {
+        let withins = self.open_lines().filter_map(|(_, line)| line.mode.within_ms);
+        let delays = LATER_LOOKS_MS.into_iter().chain(withins);
+        self.later_looks = delays.map(|ms| now.after_us(ms * 1000)).collect();
     }
 
     /// Time alone can change a line: one is held for `stable`, `within` runs out, or a rest ends.
@@ -74,6 +85,7 @@ impl Judge {
         let ends = lines.filter_map(|(line, progress)| {
             progress.stable_at(line).or_else(|| progress.rests?.owed_look())
         });
+        let ends = ends.chain(self.later_looks.iter().copied());
         ends.filter(|at| *at > now).fold(next_second, Timestamp::min)
     }
 }

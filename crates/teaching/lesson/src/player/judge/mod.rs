@@ -109,6 +109,9 @@ pub(super) struct Judge {
     roles: Vec<(Timestamp, Roles)>,
     /// The view that was last looked at.
     seen: Option<Seen>,
+    /// The instants at which it looks again after a deed, since some effects show in no view.
+    #[serde(default)]
+    later_looks: Vec<Timestamp>,
     /// Inputs of the desk looked at, for the faults among them.
     read: Option<usize>,
     /// The objects at the step's beginning, or after the last attempt.
@@ -148,6 +151,7 @@ impl Judge {
             happened: BTreeMap::new(),
             roles: Vec::new(),
             seen: None,
+            later_looks: Vec::new(),
             read: None,
             had: None,
             faults: 0,
@@ -242,6 +246,7 @@ impl Judge {
 
     pub(crate) fn begin_look(&mut self, world: &dyn World) -> Verdicts {
         self.seen = Some(Seen::of(world));
+        self.later_looks.retain(|at| *at > world.now());
         Verdicts { step: self.current, lines: self.lines.clone(), bindings: self.bindings.clone() }
     }
 
@@ -336,6 +341,7 @@ impl Judge {
         self.began = world.now();
         self.lines = self.fresh_lines();
         self.done.clear();
+        self.later_looks.clear();
         self.faults = 0;
         self.attempts = 0;
         self.last_attempt = None;

@@ -14,15 +14,6 @@ pub(super) struct Meant {
     pub(super) words: Vec<String>,
     /// The files behind `<` and `>`.
     pub(super) files: Vec<String>,
-    /// Its output goes into a pipe.
-    pub(super) piped: bool,
-}
-
-impl Meant {
-    /// Whether the shell leaves the words as they are written.
-    pub(super) fn is_literal(&self) -> bool {
-        !self.words.iter().any(|word| word.contains(['$', '*', '{']))
-    }
 }
 
 pub(super) fn commands(step: &Step, scene: &Scene<'_>) -> Vec<Meant> {
@@ -61,12 +52,7 @@ pub(super) fn simple(machine: &str, line: &str) -> Vec<Meant> {
                 redirected |= "<>".contains(sign);
                 if "|;&".contains(sign) {
                     let (words, files) = (std::mem::take(&mut words), std::mem::take(&mut files));
-                    all.push(Meant {
-                        machine: machine.to_owned(),
-                        words,
-                        files,
-                        piped: sign == '|',
-                    });
+                    all.push(Meant { machine: machine.to_owned(), words, files });
                     redirected = false;
                 }
             }

@@ -45,7 +45,7 @@ impl Absence {
 }
 
 /// A fact for each absent machine whose tasks an unmet line counts or misses.
-pub(crate) fn machines(line: &Line, scene: &Scene<'_>) -> BTreeSet<String> {
+pub(super) fn machines(line: &Line, scene: &Scene<'_>) -> BTreeSet<String> {
     let mut facts = BTreeSet::new();
     let view = scene.world.view();
     let Some(swarm) = view.swarm.as_deref().filter(|_| !line.mode.never) else { return facts };

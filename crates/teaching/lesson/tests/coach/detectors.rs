@@ -1,4 +1,4 @@
-//! Each adviser speaks in its own case, and is silent in a case beside it.
+//! Each detector speaks in its own case, and is silent in a case beside it.
 
 use crate::{Learner, MANAGER, PAIR, has, lacks, step};
 
@@ -85,6 +85,25 @@ fn slip_of_the_hand() {
 }
 
 #[test]
+fn typo() {
+    let body = step("a", OPEN, "").replace("$ ls", "$ cp /etc/hosts copy") + QUESTION;
+    let mut learner = Learner::new(MANAGER, &body);
+    has(learner.types("cp /etc/hots copy"), "You typed `/etc/hots`");
+    has(learner.types("node1"), "If `node1` is your answer");
+    lacks(learner.gets_stuck_after("cp /etc/hosts cpy"), "You typed");
+}
+
+#[test]
+fn own_change() {
+    let solution = "$ docker service create -d --name web -p 81:80 nginx";
+    let body = step("a", "service web ports ~ \"*:81->80/*\"", "").replace("$ ls", solution);
+    let mut learner = Learner::new(MANAGER, &body);
+    lacks(learner.types("curl node1:81"), "--publish");
+    learner.types("docker service create -d --name web -p 82:80 nginx");
+    has(learner.types("curl node1:81"), "`--publish 82:80`");
+}
+
+#[test]
 fn told_to_join() {
     let mut learner = Learner::new(PAIR, &step("a", OPEN, ""));
     learner.types_on("node2", "printf 'services:\\n  web:\\n    image: nginx\\n' > a.yml");
@@ -112,14 +131,14 @@ fn brought_back() {
 #[test]
 fn rule_of_the_step() {
     let mut learner = with_rules("when volume vb exists -> Mine.");
-    assert_eq!(learner.types("docker volume create va"), "Not yet.");
+    assert_eq!(learner.gets_stuck_after("docker volume create va"), "Not yet.");
     assert_eq!(learner.types("docker volume create vb"), "Mine.");
 }
 
 #[test]
 fn on_the_way() {
     let mut learner = Learner::new(MANAGER, &step("a", &format!("{OPEN}\nvolume vb exists"), ""));
-    assert_eq!(learner.clone().types("touch a"), "Not yet.");
+    assert_eq!(learner.clone().gets_stuck_after("touch a"), "Not yet.");
     assert_eq!(learner.types("docker volume create vb"), "");
     assert_eq!(learner.waits(61), "Not yet.");
 }
@@ -136,7 +155,7 @@ fn common_rule() {
 fn wrong_machine() {
     let mut learner = Learner::new(PAIR, &step("a", "ran \"touch a\" on node2 -> Not yet.", ""));
     has(learner.types("touch a"), "you ran it on node1");
-    assert_eq!(learner.types("touch b"), "Not yet.");
+    assert_eq!(learner.gets_stuck_after("touch b"), "Not yet.");
 }
 
 #[test]
@@ -175,8 +194,8 @@ fn patience() {
 #[test]
 fn open_line() {
     let mut learner = with_rules("");
-    assert_eq!(learner.types("touch a"), "Not yet.");
-    assert_eq!(learner.types("touch b"), "");
+    assert_eq!(learner.gets_stuck_after("touch a"), "Not yet.");
+    assert_eq!(learner.gets_stuck_after("touch b"), "");
     assert_eq!(learner.sees(), "Not yet.");
     let mut holding = Learner::new(MANAGER, &step("a", "stable 9s node node1 exists -> No.", ""));
     assert_eq!(holding.types("touch a"), "");

@@ -1,0 +1,260 @@
+//! Tests the coach with attempts whose right answer is known without it. A mistake is a solution
+//! with one planted change, which the coach must name. A right way must hear no reproach.
+//!
+//! `ENXAME_TIER=all cargo test -p enxame-author coach_tests -- --nocapture` prints the totals.
+
+use super::super::{Run, Solved, play, typed, with_noise};
+use super::line::{commands, docker_words, rewritten};
+use super::variants::{self, Change};
+use super::{Ground, command, failures, with_commands};
+use docker::{GivenFlag, LineParts};
+use lesson::format::transcript::{Entry, Transcript};
+use lesson::{Lesson, MessageFrom, Playthrough};
+use std::collections::{BTreeMap, BTreeSet};
+
+/// Flags that students take for each other.
+const SIBLINGS: [(&str, &str); 9] = [
+    ("--env ", "--label "),
+    ("-e ", "--label "),
+    ("--env-add", "--label-add"),
+    ("--limit-", "--reserve-"),
+    ("--reserve-", "--limit-"),
+    ("--update-", "--rollback-"),
+    ("--replicas ", "--replicas-max-per-node "),
+    ("--constraint ", "--label "),
+    ("--secret ", "--config "),
+];
+
+/// Flags of `service create`, each with the flag of `service update` that sets the same.
+const LATER: [(&str, &str); 5] = [
+    ("replicas", "replicas"),
+    ("publish", "publish-add"),
+    ("env", "env-add"),
+    ("network", "network-add"),
+    ("constraint", "constraint-add"),
+];
+
+/// A student who has waited so long is stuck.
+const STUCK_MS: u64 = 61_000;
+
+#[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
+enum Outcome {
+    /// A right way hears no more than the solution does.
+    Unreproached,
+    /// A rule of the step takes the first half of a right way for a mistake.
+    ReproachedByRule,
+    Reproached,
+    /// A message quotes the planted change, or what it has replaced.
+    PlantedCause,
+    /// A rule of the step speaks in its author's words, which a test cannot judge.
+    AuthorsRule,
+    /// Only the open check, or the error of the command or of a task, is shown.
+    NoCause,
+    OtherCause,
+}
+
+/// The descriptions of the attempts that ended in each way.
+type Tally = BTreeMap<Outcome, Vec<String>>;
+
+struct Mistake {
+    /// The words of which a message must quote one.
+    words: Vec<String>,
+    entries: Vec<Entry>,
+}
+
+/// The causes and cures that a run has heard in its step, apart from its open checks.
+fn diagnoses(run: &Run, step: &str) -> BTreeSet<String> {
+    let own = run.messages.iter().filter(|message| message.step == step);
+    let names = own.flat_map(|message| run.player.diagnosis_of(message));
+    names.filter(|name| *name != "line").cloned().collect()
+}
+
+fn described(ground: &Ground<'_>, way: &[Entry], run: &Run) -> String {
+    let solution = ground.solution();
+    let changed = way.iter().filter(|entry| solution.iter().all(|own| own.action != entry.action));
+    let lines = Vec::from_iter(changed.filter_map(command));
+    let messages = Vec::from_iter(run.messages.iter().map(|message| &message.text));
+    format!("{}/{}: {lines:?} {messages:?}", ground.player.lesson().id, ground.step.check.id)
+}
+
+/// The two commands that do the work of one `service create` or `service update`.
+fn split_in_two(line: &str) -> Option<[String; 2]> {
+    let [simple] = <[_; 1]>::try_from(commands(line)).ok()?;
+    let mut first = docker::parts(&simple.words)?;
+    let later = |flag: &GivenFlag| match first.command {
+        "service create" => LATER.iter().find(|(own, _)| *own == flag.long).map(|pair| pair.1),
+        "service update" if first.flags.len() > 1 && flag.long != "detach" => Some(flag.long),
+        _ => None,
+    };
+    let (at, long) =
+        (0..first.flags.len()).rev().find_map(|at| Some(at).zip(later(&first.flags[at])))?;
+    let moved = GivenFlag { long, short: None, was_short: false, ..first.flags.remove(at) };
+    let service = match first.command {
+        "service create" => first.flags.iter().find(|flag| flag.long == "name")?.value.clone()?,
+        _ => first.args.first()?.clone(),
+    };
+    let mut flags = Vec::from_iter(first.flags.iter().filter(|it| it.long == "detach").cloned());
+    flags.push(moved);
+    let second = LineParts { command: "service update", flags, args: vec![service] };
+    Some([first, second].map(|parts| docker_words(&parts).join(" ")))
+}
+
+/// Other spellings, extra looks, two neighbouring commands in the other order, and split commands.
+fn right_ways(ground: &Ground<'_>) -> Vec<Vec<Entry>> {
+    let solution = ground.solution();
+    let mut ways = Vec::from_iter(ground.spellings().into_iter().map(|(_, way)| way));
+    ways.push(with_noise(ground.solved.way, ground.desk).entries);
+    for (at, entry) in solution.iter().enumerate() {
+        let Some((machine, line)) = command(entry) else { continue };
+        if solution.get(at + 1).and_then(command).is_some_and(|(other, _)| other != machine) {
+            let mut way = solution.clone();
+            way.swap(at, at + 1);
+            ways.push(way);
+        }
+        if let Some(lines) = split_in_two(line) {
+            let mut way = solution.clone();
+            way.splice(at..=at, lines.map(|line| typed(machine, &line)));
+            ways.push(way);
+        }
+    }
+    ways
+}
+
+fn mistakes(ground: &Ground<'_>) -> Vec<Mistake> {
+    let mut all = Vec::new();
+    for variant in variants::of(ground.step, ground.desk, ground.player, ground.solved) {
+        let words = match variant.change {
+            Change::Value { old, new } | Change::Terminal { old, new } => vec![old, new],
+            Change::Dropped(word) => spellings_of(word, &variant.entry),
+            Change::Anew { .. } | Change::ByCommand { .. } => continue,
+        };
+        all.push(Mistake { words, entries: variant.entries });
+    }
+    let solution = ground.solution();
+    for (own, sibling) in SIBLINGS {
+        let swap = |simple: &super::line::Simple| {
+            let line = simple.words.join(" ");
+            let is_service = line.starts_with("docker service ");
+            is_service.then(|| vec![line.replacen(&format!(" {own}"), &format!(" {sibling}"), 1)])
+        };
+        let entries =
+            with_commands(&solution, &|_, line| match line.contains(&format!(" {own}")) {
+                true => rewritten(line, &swap),
+                false => line.to_owned(),
+            });
+        if entries != solution {
+            let words = [own, sibling].map(|flag| flag.trim().to_owned()).to_vec();
+            all.push(Mistake { words, entries });
+        }
+    }
+    all
+}
+
+/// A dropped flag may be named by its long form or by its value.
+fn spellings_of(dropped: String, entry: &Entry) -> Vec<String> {
+    let mut words = Vec::new();
+    for simple in command(entry).map(|(_, line)| commands(line)).unwrap_or_default() {
+        let flags = docker::parts(&simple.words).map(|parts| parts.flags).unwrap_or_default();
+        for flag in flags.into_iter().filter(|flag| super::line::flag_name(flag) == dropped) {
+            words.push(format!("--{}", flag.long));
+            words.extend(flag.value.map(|value| value.trim_matches(['"', '\'']).to_owned()));
+        }
+    }
+    words.push(dropped);
+    words
+}
+
+fn judge_right_way(ground: &Ground<'_>, way: &[Entry], tally: &mut Tally) {
+    let (transcript, step) = (Transcript { entries: way.to_vec() }, &ground.step.check.id);
+    let run = ground.solved.branch_with_advice(&transcript, ground.short_patience());
+    let failed = |run: &Run| failures(run).into_iter().filter(|has_failed| *has_failed).count();
+    if run.passed.is_none() || failed(&run) > failed(&ground.solved.run) {
+        return;
+    }
+    let new = &diagnoses(&run, step) - &diagnoses(&ground.solved.run, step);
+    let outcome = if new.is_empty() {
+        Outcome::Unreproached
+    } else if new.iter().all(|name| name.starts_with("rule ")) {
+        Outcome::ReproachedByRule
+    } else {
+        Outcome::Reproached
+    };
+    tally.entry(outcome).or_default().push(described(ground, way, &run));
+}
+
+fn judge_mistake(ground: &Ground<'_>, mistake: &Mistake, tally: &mut Tally) {
+    let transcript = Transcript { entries: mistake.entries.clone() };
+    let run = ground.solved.branch_with_advice(&transcript, STUCK_MS);
+    let rest_ms = ground.short_patience().saturating_sub(STUCK_MS);
+    if run.passed.is_some()
+        || play(&run.desk, &run.player, &Transcript::default(), rest_ms).passed.is_some()
+    {
+        return;
+    }
+    let words = Vec::from_iter(mistake.words.iter().map(|word| run.player.fill(word, &run.desk)));
+    let quotes = |text: &str| words.iter().any(|word| text.contains(word.as_str()));
+    let step = &ground.step.check.id;
+    let new = &diagnoses(&run, step) - &diagnoses(&ground.solved.run, step);
+    let names_difference = |name: &String| {
+        name.starts_with("compare.") && name != "compare.line-of-file" || name == "contrast.instead"
+    };
+    let outcome = if run.messages.iter().any(|message| quotes(&message.text)) {
+        Outcome::PlantedCause
+    } else if run.messages.iter().any(|message| message.from == MessageFrom::Rule) {
+        Outcome::AuthorsRule
+    } else if new.iter().any(names_difference) {
+        Outcome::OtherCause
+    } else {
+        Outcome::NoCause
+    };
+    let description = described(ground, &mistake.entries, &run);
+    tally.entry(outcome).or_default().push(format!("{words:?} {description}"));
+}
+
+fn judge_lesson(lesson: &Lesson, tally: &mut Tally) {
+    let (mut desk, mut player) = Playthrough::new(lesson, 1).into_parts();
+    while let Some(step) = player.step() {
+        let solved = Solved::new(&desk, &player, &step.solutions[0], step.patience_ms());
+        assert!(solved.run.passed.is_some(), "{}/{}", lesson.id, step.check.id);
+        let ground = Ground { step, desk: &desk, player: &player, solved: &solved, others: &[] };
+        right_ways(&ground).iter().for_each(|way| judge_right_way(&ground, way, tally));
+        mistakes(&ground).iter().for_each(|mistake| judge_mistake(&ground, mistake, tally));
+        Run { desk, player, .. } = solved.run;
+    }
+}
+
+fn judge_course(keeps_rules: bool) {
+    let mut tally = Tally::new();
+    let lessons = course::lessons().filter(|(file, _)| !course::is_night(file));
+    for (file, text) in sweep::named(1, lessons, |(file, _)| file) {
+        let mut lesson = Lesson::parse(file, text).unwrap();
+        if !keeps_rules {
+            lesson.steps.iter_mut().for_each(|step| step.feedback.clear());
+        }
+        if lesson.exam.is_none() {
+            judge_lesson(&lesson, &mut tally);
+        }
+    }
+    for (outcome, attempts) in &tally {
+        println!("rules kept: {keeps_rules}, {outcome:?}: {}", attempts.len());
+        if !matches!(outcome, Outcome::Unreproached | Outcome::PlantedCause) {
+            attempts.iter().for_each(|attempt| println!("  {attempt}"));
+        }
+    }
+    let count = |outcome| tally.get(&outcome).map_or(0, Vec::len);
+    assert!(count(Outcome::Unreproached) > 0);
+    assert_eq!(count(Outcome::Reproached), 0);
+    assert!(count(Outcome::ReproachedByRule) * 100 <= count(Outcome::Unreproached));
+    assert!(count(Outcome::OtherCause) * 50 <= count(Outcome::PlantedCause));
+    assert!(count(Outcome::NoCause) * 3 <= count(Outcome::PlantedCause));
+}
+
+#[test]
+fn planted_mistakes_are_named_and_right_ways_are_not_reproached() {
+    judge_course(true);
+}
+
+#[test]
+fn the_coach_does_the_same_without_the_lessons_rules() {
+    judge_course(false);
+}

@@ -1,0 +1,231 @@
+//! Weighs a mismatch against the step's checks. One that no failing check is about may belong to
+//! another right way, and is dropped.
+
+use super::mismatch::{Mismatch, What};
+use super::specs::Object;
+use crate::checks::claim::{Claim, Cmp, Kind, Line, Select, Value, Visit};
+use crate::checks::columns::FRACTIONS;
+use crate::checks::eval::Scene;
+use crate::checks::facts::{Fact, facts, files_at};
+use crate::player::judge::Judge;
+use shell::Desk;
+
+#[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
+pub(in crate::player::coach) enum Evidence {
+    /// A check about the same object fails.
+    Likely,
+    /// A check fails on this very setting.
+    Sure,
+}
+
+/// The columns that say which object is meant.
+const NAMES: [&str; 5] = ["name", "hostname", "path", "repository", "tag"];
+
+/// Parts of the columns and of the paths that read an option. Any other has its own name.
+const COLUMNS: [(&str, &[&str]); 24] = [
+    ("replicas", &["replicas", "running"]),
+    ("publish", &["ports"]),
+    ("constraint", &["constraint", "fits"]),
+    ("volume", &["volume", "mount"]),
+    ("label-add", &["label"]),
+    ("command", &["command", "args"]),
+    ("placement-pref", &["preferences"]),
+    ("replicas-max-per-node", &["maxreplicas"]),
+    ("limit-memory", &["limits.memory"]),
+    ("limit-cpu", &["limits.nanocpus"]),
+    ("reserve-memory", &["reservations.memory"]),
+    ("reserve-cpu", &["reservations.nanocpus"]),
+    ("update-parallelism", &["updateconfig.parallelism"]),
+    ("update-delay", &["updateconfig.delay"]),
+    ("update-failure-action", &["updateconfig.failureaction"]),
+    ("update-order", &["updateconfig.order"]),
+    ("rollback-order", &["rollbackconfig.order"]),
+    ("restart-condition", &["restartpolicy.condition"]),
+    ("restart-max-attempts", &["restartpolicy.maxattempts"]),
+    ("health-cmd", &["healthcheck.test"]),
+    ("health-interval", &["healthcheck.interval"]),
+    ("endpoint-mode", &["endpointspec.mode"]),
+    ("name", &NAMES),
+    ("machine", &["node"]),
+];
+
+/// One thing that a claim wants of an object.
+struct Want<'c> {
+    column: &'c str,
+    cmp: Cmp,
+    value: &'c Value,
+}
+
+/// What a claim says about a mismatch.
+#[derive(Clone, Copy, PartialEq, Eq)]
+enum Verdict {
+    /// It is about the same object.
+    Related,
+    Accepts,
+    Rejects,
+}
+
+/// The failing line that a mismatch explains, and how surely.
+pub(super) fn of(
+    mismatch: &Mismatch<'_>,
+    is_complete: bool,
+    judge: &Judge,
+    desk: &Desk,
+) -> Option<(usize, Evidence)> {
+    let scene = judge.scene(desk, 0);
+    let subject =
+        if matches!(mismatch.what, What::Object(_)) { mismatch.wanted } else { mismatch.own };
+    let weigher = Weigher { mismatch, fact: fact_of(subject, desk)?, scene: &scene };
+    let (mut likely, mut is_accepted) = (None, false);
+    for (index, line) in judge.step()?.check.lines.iter().enumerate() {
+        let verdicts =
+            Vec::from_iter(line.claims.iter().filter_map(|claim| weigher.verdict(claim)));
+        is_accepted |= verdicts.contains(&Verdict::Accepts);
+        if !is_failing(index, line, judge, &scene) || verdicts.contains(&Verdict::Accepts) {
+            continue;
+        }
+        if verdicts.contains(&Verdict::Rejects) {
+            return Some((index, Evidence::Sure));
+        }
+        // A request or a trial may fail for any reason, such as work that is still to do.
+        let asks_cluster = |claim: &Claim| claim.object().is_none() && claim.depends_on_cluster();
+        let is_tried = is_complete && !judge.waits_for_others(index, line);
+        let is_general =
+            line.is_trial() || line.claims.iter().any(|it| asks_cluster(it) && !it.stays_met());
+        if !verdicts.is_empty() || is_general && is_tried {
+            likely.get_or_insert((index, Evidence::Likely));
+        }
+    }
+    likely.filter(|_| !is_accepted)
+}
+
+fn is_failing(index: usize, line: &Line, judge: &Judge, scene: &Scene<'_>) -> bool {
+    let progress = &judge.lines[index];
+    let holds = |claim: &Claim| claim.object().is_some() && scene.judge(claim) == Some(true);
+    judge.open_lines().any(|(open, _)| open == index)
+        && !line.mode.never
+        && progress.holds_since.is_none()
+        && (progress.started.is_some() || !line.then)
+        && (line.is_trial() || !line.claims.iter().any(holds))
+}
+
+fn fact_of<'a>(object: &Object, desk: &'a Desk) -> Option<Fact<'a>> {
+    let all = match object.kind == Kind::File {
+        true => files_at(desk, &object.name),
+        false => facts(object.kind, desk)?,
+    };
+    let is_there = |fact: &Fact<'_>| fact.field("node").unwrap_or_default() == object.machine;
+    all.into_iter().find(|fact| fact.name == object.name && is_there(fact))
+}
+
+struct Weigher<'a> {
+    mismatch: &'a Mismatch<'a>,
+    /// The present object that the solution would have otherwise.
+    fact: Fact<'a>,
+    scene: &'a Scene<'a>,
+}
+
+impl Weigher<'_> {
+    fn verdict(&self, claim: &Claim) -> Option<Verdict> {
+        if let Claim::Http { port, .. } | Claim::Visited(Visit { port, .. }) = claim {
+            return self.is_about_port(*port).then_some(Verdict::Rejects);
+        }
+        let (kind, wants) = wants_of(claim)?;
+        let wanted = self.mismatch.wanted;
+        let is_same_machine = (kind, wanted.kind) == (Kind::Node, Kind::Machine);
+        let names_other = |want: &Want<'_>| {
+            NAMES[..3].contains(&want.column)
+                && want.cmp == Cmp::Eq
+                && self.scene.value(want.value).is_some_and(|name| name != wanted.name)
+                && !self.holds(want)
+        };
+        if kind != wanted.kind && !is_same_machine || wants.iter().any(names_other) {
+            return None;
+        }
+        let option = match self.mismatch.what {
+            What::Kind if claim.kind() == Some(Kind::Container) || kind == Kind::Service => {
+                return is_positive(claim).then_some(Verdict::Rejects);
+            }
+            What::Kind => return None,
+            What::Name => "name",
+            What::Machine => "machine",
+            What::Object(setting)
+            | What::Missing(setting)
+            | What::Setting { wanted: setting, .. } => setting.option,
+        };
+        let mut reading = wants.iter().filter(|want| reads(want.column, option)).peekable();
+        if reading.peek().is_none() || !is_positive(claim) || is_same_machine {
+            return Some(Verdict::Related);
+        }
+        Some(if reading.all(|want| self.holds(want)) { Verdict::Accepts } else { Verdict::Rejects })
+    }
+
+    /// Whether the solution publishes a port that her object does not publish in the same way.
+    fn is_about_port(&self, port: u16) -> bool {
+        let (What::Missing(wanted) | What::Setting { wanted, .. }) = self.mismatch.what else {
+            return false;
+        };
+        wanted.option == "publish" && wanted.value.starts_with(&format!("{port}:"))
+    }
+
+    fn holds(&self, Want { column, cmp, value }: &Want<'_>) -> bool {
+        let wanted = self.scene.value(value);
+        if !FRACTIONS.contains(column) {
+            return self.scene.holds(&self.fact, column, *cmp, value, wanted.as_deref());
+        }
+        // With the right number asked for, the tasks only have to start.
+        let asked =
+            |fraction: &str| fraction.rsplit('/').next()?.trim_matches('*').parse::<u64>().ok();
+        let own = self.fact.field(column).and_then(|own| asked(&own));
+        match (cmp, own.zip(wanted.and_then(|wanted| asked(&wanted)))) {
+            (Cmp::Eq | Cmp::Glob, Some((own, wanted))) => own == wanted,
+            (Cmp::Ge, Some((own, wanted))) => own >= wanted,
+            _ => true,
+        }
+    }
+}
+
+fn reads(column: &str, option: &str) -> bool {
+    let column = column.to_ascii_lowercase();
+    match COLUMNS.iter().find(|(own, _)| *own == option) {
+        Some(("name" | "machine", columns)) => columns.contains(&column.as_str()),
+        Some((_, parts)) => parts.iter().any(|part| column.contains(part)),
+        None => column.contains(option),
+    }
+}
+
+/// Whether a claim wants an object to be there, and not to be gone.
+const fn is_positive(claim: &Claim) -> bool {
+    matches!(
+        claim,
+        Claim::Let { .. }
+            | Claim::Exists(_)
+            | Claim::Field { .. }
+            | Claim::Count(_, Cmp::Eq | Cmp::Ge, 1..)
+    )
+}
+
+/// The kind of a claim's object, and all that it wants of it. Nobody makes a task, so a claim about
+/// tasks wants their service's name, image and networks.
+fn wants_of(claim: &Claim) -> Option<(Kind, Vec<Want<'_>>)> {
+    let object = claim.object()?;
+    let mut wants = match &object.select {
+        Select::All => Vec::new(),
+        Select::Name(value) => vec![Want { column: "name", cmp: Cmp::Eq, value }],
+        Select::Where(all) => {
+            all.iter().map(|(column, cmp, value)| Want { column, cmp: *cmp, value }).collect()
+        }
+    };
+    if let Claim::Field { field, cmp, value, .. } = claim {
+        wants.push(Want { column: field, cmp: *cmp, value });
+    }
+    if object.kind != Kind::Task {
+        return Some((object.kind, wants));
+    }
+    let of_service = [("service", "name"), ("networks", "network"), ("image", "image")];
+    wants.retain_mut(|want| {
+        let found = of_service.iter().find(|(of_task, _)| *of_task == want.column);
+        found.map(|(_, column)| want.column = column).is_some()
+    });
+    Some((Kind::Service, wants))
+}

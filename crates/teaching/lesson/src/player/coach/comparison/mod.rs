@@ -1,0 +1,132 @@
+//! Compares the specs that the student has changed with those that the solutions change.
+//!
+//! | module | job |
+//! |---|---|
+//! | `specs` | reads a lab as objects with settings |
+//! | `mismatch` | finds where her objects differ from a solution's |
+//! | `evidence` | keeps a mismatch only if a failing check is about it |
+//! | `phrase` | says it, and gives away no more than the step's text |
+//!
+//! The solutions are played once for each step, on a copy, and only after she has left them.
+
+mod evidence;
+mod mismatch;
+mod phrase;
+mod specs;
+
+pub(super) use evidence::Evidence;
+pub(super) use phrase::StepText;
+
+use super::diagnosis::Diagnosis;
+use super::reason::is_secret;
+use crate::checks::world::World;
+use crate::format::transcript::{Action, Transcript, Verb};
+use crate::player::judge::Judge;
+use crate::script::{Next, Script, step};
+use api::Service;
+use share::Rc;
+use shell::{Desk, DeskInput, Finished};
+use specs::Object;
+use std::cell::OnceCell;
+
+/// The lab and the judge as a step began.
+#[derive(Debug)]
+pub(super) struct Origin {
+    desk: Desk,
+    judge: Judge,
+    /// For each solution, the objects before it and after each of its entries.
+    solved: OnceCell<Vec<Vec<Vec<Object>>>>,
+}
+
+impl Origin {
+    pub(super) fn now(judge: &Judge, world: &dyn World) -> Option<Self> {
+        let desk = world.desk().filter(|_| !is_secret(judge) && !judge.finished())?;
+        Some(Self { desk: desk.clone(), judge: judge.clone(), solved: OnceCell::new() })
+    }
+
+    pub(super) fn is_of(&self, judge: &Judge) -> bool {
+        (self.judge.current, self.judge.began) == (judge.current, judge.began)
+            && Rc::ptr_eq(&self.judge.lesson, &judge.lesson)
+    }
+
+    /// A service as it was when the step began.
+    pub(super) fn service(&self, service: &Service) -> Option<&Service> {
+        let mut all = self.desk.view().swarm.as_ref()?.services.iter();
+        all.find(|view| view.service.id == service.id).map(|view| &*view.service)
+    }
+
+    /// Whether every change of hers in this step is a solution's own line.
+    pub(super) fn is_followed(&self, judge: &Judge, desk: &Desk) -> bool {
+        let scene = judge.scene(desk, 0);
+        let solutions = judge.step().into_iter().flat_map(|step| &step.solutions);
+        let entries = Vec::from_iter(solutions.flat_map(|way| &way.entries));
+        let is_given = |command: &Finished| {
+            entries.iter().any(|entry| {
+                matches!(&entry.action, Action::Command { machine, text }
+                    if scene.fill(machine) == command.terminal && scene.fill(text) == command.line)
+            })
+        };
+        let mut inputs = desk.log().inputs.iter().skip(self.desk.log().inputs.len());
+        let is_by_mouse =
+            |it: &DeskInput| matches!(it, DeskInput::SaveFile { .. } | DeskInput::Fault(_));
+        let commands = scene.done.iter().map(|done| &done.finished);
+        let mut changes = commands.filter(|own| {
+            own.started >= judge.began
+                && (own.changes_state || own.changed_files || shell::is_fault(&own.words))
+        });
+        changes.all(is_given) && !inputs.any(|logged| is_by_mouse(&logged.input))
+    }
+
+    /// The mismatch that explains an open line best, beside the solution that is nearest to her.
+    pub(super) fn compare(&self, judge: &Judge, desk: &Desk) -> Option<(Diagnosis, Evidence)> {
+        let step = judge.step().filter(|_| !self.is_followed(judge, desk))?;
+        let present = specs::objects(desk);
+        let play_all = || step.solutions.iter().map(|way| self.play(way)).collect();
+        let all = self.solved.get_or_init(play_all).iter();
+        let found = all.map(|states| mismatch::all(&present, states));
+        let found = found.min_by_key(|found| found.mismatches.len())?;
+        let text = StepText::of(step, &judge.scene(desk, 0));
+        let mut likely = None;
+        for mismatch in &found.mismatches {
+            let weighed = evidence::of(mismatch, found.is_complete, judge, desk);
+            let Some((line, evidence)) = weighed else { continue };
+            let Some(diagnosis) = text.diagnosis(mismatch, line, evidence) else { continue };
+            if evidence == Evidence::Sure {
+                return Some((diagnosis, evidence));
+            }
+            likely.get_or_insert((diagnosis, evidence));
+        }
+        likely
+    }
+
+    /// Plays a solution up to its last change. No check is judged, since trials cost most.
+    fn play(&self, solution: &Transcript) -> Vec<Vec<Object>> {
+        let (mut desk, mut judge, mut way) =
+            (self.desk.clone(), self.judge.clone(), solution.clone());
+        let is_idle = |action: &Action| {
+            matches!(action, Action::Answer { .. } | Action::Verb(Verb::Wait { .. } | Verb::Settle))
+        };
+        while way.entries.pop_if(|entry| is_idle(&entry.action)).is_some() {}
+        // The command that has passed the step before may still be running.
+        for machine in self.desk.view().machines.iter().filter(|own| self.desk.busy(&own.name)) {
+            desk.input(DeskInput::Interrupt { machine: machine.name.clone() });
+        }
+        let (mut script, mut states) = (Script::new(&way), vec![specs::objects(&desk)]);
+        loop {
+            let begun = script.position();
+            let next = script.next_filled(&desk, &|text| judge.scene(&desk, 0).fill(text));
+            if begun > 0 && (script.position() > begun || next == Next::Done) {
+                states.push(specs::objects(&desk));
+            }
+            match next {
+                Next::Input(input) => desk.input(input),
+                Next::Answer { id, value } => judge.take_answer(&id, &value),
+                Next::Event => step(&mut desk),
+                Next::Done => return states,
+            }
+            if !desk.take_finished().is_empty() || desk.lab().quiet() {
+                judge.bind(&desk);
+            }
+        }
+    }
+}

@@ -1,0 +1,106 @@
+//! Looks at a step again some time after an accepted command, and ranks what explains it.
+
+use super::comparison::Evidence;
+use super::diagnosis::{Diagnosis, Kind};
+use super::timer::Stage;
+use super::{Coach, reason, symptoms};
+use crate::checks::world::World;
+use crate::coaching::explain::Reason;
+use crate::player::judge::{Attempt, Judge};
+use shell::Desk;
+
+impl Coach {
+    /// Says what has become due. Whether the standing message may have changed.
+    pub(crate) fn explain_late(&mut self, judge: &Judge, world: &dyn World) -> bool {
+        let Some(stage) = self.timer.take(world.now()) else { return false };
+        if self.is_silent || judge.finished() {
+            return false;
+        }
+        // Her next command may be the other half of a right way.
+        let is_busy = |desk: &Desk| desk.view().machines.iter().any(|own| desk.busy(&own.name));
+        if stage < Stage::Due && world.desk().is_some_and(is_busy) {
+            return false;
+        }
+        let finding = self.find(judge, world).filter(|(it, _)| it.kind.may_be_told(judge));
+        self.finding = finding.as_ref().map(|(diagnosis, _)| diagnosis.clone());
+        let Some(diagnosis) = self.rank(judge, world, stage, finding) else { return false };
+        self.timer.clear();
+        self.deferred = None;
+        self.say(judge, world, diagnosis, false);
+        self.drop_groundless(judge, world);
+        self.keep_warning(judge);
+        true
+    }
+
+    /// The best explanation of an open line that lies in the lab.
+    pub(super) fn find(&self, judge: &Judge, world: &dyn World) -> Option<(Diagnosis, Evidence)> {
+        let (origin, desk) = self.origin.as_deref().zip(world.desk())?;
+        let rolled_back = symptoms::rolled_back(origin, judge, desk);
+        let compared = rolled_back.or_else(|| origin.compare(judge, desk));
+        if compared.as_ref().is_some_and(|(_, evidence)| *evidence == Evidence::Sure) {
+            return compared;
+        }
+        let symptom = symptoms::first(origin, judge, desk);
+        // A task's error is told at once, and her own setting is what she can change.
+        match (compared, symptom) {
+            (Some((setting, _)), Some((_, evidence))) => Some((setting, evidence)),
+            (compared, symptom) => compared.or(symptom),
+        }
+    }
+
+    fn rank(
+        &self,
+        judge: &Judge,
+        world: &dyn World,
+        stage: Stage,
+        finding: Option<(Diagnosis, Evidence)>,
+    ) -> Option<Diagnosis> {
+        let is_quiet = world.desk().is_some_and(|desk| desk.lab().quiet());
+        let may_guess = stage == Stage::Due || stage == Stage::Stuck && is_quiet;
+        let (sure, likely) = match finding {
+            Some((diagnosis, Evidence::Sure)) => (Some(diagnosis), None),
+            Some((diagnosis, Evidence::Likely)) => (None, may_guess.then_some(diagnosis)),
+            None => (None, None),
+        };
+        let deferred = self.deferred.clone().filter(|_| stage >= Stage::Stuck);
+        let (rule, effect) = match deferred {
+            Some(effect) if effect.kind == Kind::Finding => (None, Some(effect)),
+            rule => (rule, None),
+        };
+        let cause = sure.or(rule).or(likely).or(effect);
+        if cause.is_none() && stage < Stage::Due {
+            return None;
+        }
+        self.late_rule(judge, world).or(cause).or_else(|| open_line(judge, world))
+    }
+
+    /// A rule of the step about the cluster that came true only after the attempt.
+    fn late_rule(&self, judge: &Judge, world: &dyn World) -> Option<Diagnosis> {
+        let step = judge.step().filter(|_| judge.attempts > 0 && Kind::Rule.may_be_told(judge))?;
+        let is_new = |number| self.shown.iter().all(|(shown, _)| *shown != number);
+        let mut new = step.feedback.iter().enumerate().filter(|(number, _)| is_new(*number));
+        let fit = self.first_fit(&mut new, judge, world, Attempt::Fault, &|_| true)?;
+        Some(Diagnosis::rule(Kind::Rule, fit))
+    }
+
+    /// Why a line is open, for a student who has clicked it.
+    pub(crate) fn reason_on_request(
+        &self,
+        judge: &Judge,
+        line: usize,
+        world: &dyn World,
+    ) -> Option<Reason> {
+        let reason = reason::told_of_open(judge, line, world)?;
+        Some(match self.finding.as_ref().filter(|finding| finding.line == Some(line)) {
+            Some(finding) => Reason { author: finding.worded(judge, world), fact: String::new() },
+            None => reason,
+        })
+    }
+}
+
+fn open_line(judge: &Judge, world: &dyn World) -> Option<Diagnosis> {
+    let (index, line) = reason::line_to_explain(judge, world)?;
+    let is_mute = reason::told(judge, index, world).text().is_empty();
+    (!is_mute && !reason::holds_by_now(line, &judge.scene(world, 0)))
+        .then(|| Diagnosis::open_line(index))
+}

@@ -1,0 +1,154 @@
+//! What the lab shows about an open line, beside a setting that differs from the solution's.
+
+use super::command::{name_of, quoted};
+use super::comparison::{Evidence, Origin};
+use super::diagnosis::Diagnosis;
+use super::reason::{hides_causes, line_to_explain};
+use crate::checks::claim::{Claim, End, Kind, Line, Server, Visit, Where};
+use crate::checks::eval::Scene;
+use crate::format::transcript::Action;
+use crate::player::judge::Judge;
+use api::{Note, Task, TaskState, Timestamp, UpdateState, note};
+use shell::Desk;
+
+/// The first symptom of the line that the coach would explain.
+pub(super) fn first(origin: &Origin, judge: &Judge, desk: &Desk) -> Option<(Diagnosis, Evidence)> {
+    let (index, line) = line_to_explain(judge, desk).filter(|(_, line)| !line.mode.never)?;
+    let progress = judge.lines.get(index).filter(|progress| progress.holds_since.is_none())?;
+    let (scene, (_, from)) = (judge.scene(desk, 0), progress.started?);
+    let was_met = |claim: &Claim| claim.stays_met() && scene.judge(claim) == Some(true);
+    let is_early = from > 0 && !line.is_trial() && line.claims.iter().any(was_met);
+    let needs_tasks = line.claims.iter().any(Claim::depends_on_cluster) && !hides_causes(judge);
+    // A lesson may lead into a failure on purpose.
+    let strongest = if origin.is_followed(judge, desk) { Evidence::Likely } else { Evidence::Sure };
+    let (phrase, evidence) = if let Some(phrase) = beside_file(line, judge, &scene) {
+        (phrase, strongest)
+    } else if let Some(phrase) = other_visit(line, &scene) {
+        (phrase, strongest)
+    } else if is_early && desk.lab().quiet() {
+        (note!("coach.contrast.too-early"), Evidence::Likely)
+    } else if !needs_tasks {
+        return None;
+    } else if let Some(phrase) = failing_probe(origin, desk) {
+        // A right health check also fails while its program starts.
+        (phrase, Evidence::Likely)
+    } else {
+        let (phrase, evidence) = failing_task(origin, desk)?;
+        (phrase, evidence.min(strongest))
+    };
+    Some((Diagnosis::finding(phrase, index), evidence))
+}
+
+/// The value that she has given may have been right, and a rollback has taken it away.
+pub(super) fn rolled_back(
+    origin: &Origin,
+    judge: &Judge,
+    desk: &Desk,
+) -> Option<(Diagnosis, Evidence)> {
+    let (index, line) = line_to_explain(judge, desk)?;
+    let wants_setting = |claim: &Claim| matches!(claim.kind(), Some(Kind::Service | Kind::Task));
+    if !line.claims.iter().any(wants_setting) || solution_has(judge, "rollback") {
+        return None;
+    }
+    let mut services = desk.view().swarm.as_ref()?.services.iter().map(|view| &view.service);
+    let service = services.find(|service| {
+        let Some(update) = &service.update_status else { return false };
+        let earlier = origin.service(service).and_then(|it| it.update_status.as_ref());
+        matches!(update.state, UpdateState::RollbackStarted | UpdateState::RollbackCompleted)
+            && earlier.is_none_or(|earlier| earlier.started_at != update.started_at)
+    })?;
+    let phrase = note!("coach.contrast.rolled-back", service = &service.spec.annotations.name);
+    Some((Diagnosis::finding(phrase, index), Evidence::Sure))
+}
+
+fn solution_has(judge: &Judge, words: &str) -> bool {
+    let mut entries =
+        judge.step().into_iter().flat_map(|it| &it.solutions).flat_map(|it| &it.entries);
+    entries.any(|it| matches!(&it.action, Action::Command { text, .. } if text.contains(words)))
+}
+
+/// The error of a task that keeps a service which she has changed from running.
+fn failing_task(origin: &Origin, desk: &Desk) -> Option<(Note, Evidence)> {
+    let swarm = desk.view().swarm.as_ref()?;
+    let short = swarm.services.iter().filter(|view| view.running < view.desired);
+    for service in short.map(|view| &view.service) {
+        if origin.service(service).is_some_and(|earlier| earlier.spec == service.spec) {
+            continue;
+        }
+        let failed = swarm.tasks.iter().filter(|task| {
+            task.service_id == Some(service.id)
+                && task.spec == service.spec.task
+                && !task.status.err.is_empty()
+        });
+        if let Some(task) = failed.max_by_key(|task| task.status.timestamp) {
+            let (service, error) =
+                (&service.spec.annotations.name, task.status.err.replace('`', "'"));
+            // A task may wait only until an old one has freed its port.
+            let is_waiting = task.status.state == TaskState::Pending && !desk.lab().quiet();
+            let evidence = if is_waiting { Evidence::Likely } else { Evidence::Sure };
+            return Some((note!("coach.contrast.task-error", service, error), evidence));
+        }
+    }
+    None
+}
+
+/// The last error of a health check that she has changed, if no task has passed that check.
+fn failing_probe(origin: &Origin, desk: &Desk) -> Option<Note> {
+    let swarm = desk.view().swarm.as_ref()?;
+    let mut failures = Vec::new();
+    for task in swarm.tasks.iter().filter(|task| task.spec.container.healthcheck.is_some()) {
+        let service = &swarm.service(&task.service_annotations.name)?.service;
+        let is_old = origin.service(service).is_some_and(|earlier| earlier.spec == service.spec);
+        if is_old || task.spec != service.spec.task {
+            continue;
+        }
+        if task.status.state == TaskState::Running {
+            return None;
+        }
+        failures.extend(last_probe(task, desk).map(|(at, error)| (at, error, service)));
+    }
+    let (_, error, service) = failures.into_iter().max_by_key(|(at, ..)| *at)?;
+    Some(note!("coach.contrast.probe-error", service = &service.spec.annotations.name, error))
+}
+
+/// When a task's last probe ended, and what it printed, if it failed.
+fn last_probe(task: &Task, desk: &Desk) -> Option<(Timestamp, String)> {
+    let machine = desk.view().machines.iter().find(|own| own.node_id == task.node_id)?;
+    let container = machine.containers.iter().find(|own| own.task == Some(task.id))?;
+    let health = desk.lab().at(machine.machine)?.engine().summary(container.id)?.state.health?;
+    let (_, ended, code, output) = health.log.last().filter(|(_, _, code, _)| *code != 0)?;
+    let printed = output.lines().rfind(|line| !line.trim().is_empty());
+    Some((*ended, printed.map_or_else(|| format!("exit {code}"), |line| line.replace('`', "'"))))
+}
+
+/// A line asks for a stack's file, and she has changed the stack's service by a command.
+fn beside_file(line: &Line, judge: &Judge, scene: &Scene<'_>) -> Option<Note> {
+    let claim = line.claims.first()?;
+    let is_of_file = matches!(claim, Claim::Follows { .. }) || claim.kind() == Some(Kind::File);
+    let last = scene.done.iter().map(|done| &done.finished).rfind(|own| own.changes_state)?;
+    let is_patch =
+        matches!(&*name_of(&last.words), "docker service update" | "docker service scale");
+    let is_of_stack = last.words.iter().any(|word| word.contains('_'));
+    (is_of_file && is_patch && is_of_stack && !last.failed() && solution_has(judge, "stack deploy"))
+        .then(|| note!("coach.contrast.beside-file", command = quoted(&last.words)))
+}
+
+/// She has sent a request that is the wanted one but for its machine or its page.
+fn other_visit(line: &Line, scene: &Scene<'_>) -> Option<Note> {
+    let [Claim::Visited(wanted)] = line.claims.as_slice() else { return None };
+    let scene = Scene { done: std::slice::from_ref(scene.done.last()?), ..*scene };
+    if wanted.end == End::Failing || scene.has_visited(wanted) {
+        return None;
+    }
+    let with_any_page = Visit { end: End::Well, ..wanted.clone() };
+    if matches!(wanted.end, End::With(..)) && scene.has_visited(&with_any_page) {
+        return Some(note!("coach.contrast.other-page"));
+    }
+    let anywhere = Visit { at: Where::Any, by: None, ..wanted.clone() };
+    let by_anyone = Visit { by: None, ..wanted.clone() };
+    if wanted.by == Some(Server::Other) && scene.has_visited(&by_anyone) {
+        return Some(note!("coach.contrast.own-task"));
+    }
+    let is_elsewhere = scene.has_visited(&anywhere) && !scene.has_visited(&by_anyone);
+    is_elsewhere.then(|| note!("coach.contrast.other-entry"))
+}
