@@ -117,11 +117,7 @@ impl Component for App {
         actions.push(Action::Viewport(viewport::small()));
         let mut resizes =
             viewport::listen(&dispatch.reform(|()| Action::Viewport(viewport::small())));
-        let types_in =
-            dispatch.filter_reform(|pane: String| Tab::named(&pane).map(Action::TypesIn));
-        resizes.extend(viewport::listen_for_cursor(&Callback::from(move |pane| {
-            types_in.emit(pane);
-        })));
+        resizes.extend(viewport::listen_for_cursor(&dispatch.reform(Action::TypesIn), Tab::named));
         let drops = drop::listen(&dispatch);
         let inputs = clock::listen_for_person(&dispatch);
         let mut app = Self {

@@ -101,12 +101,15 @@ fn above_outer_keyboard() -> Option<(f64, f64)> {
     Some((top.clamp(0.0, own_height - height), height))
 }
 
-/// Calls with the name of the pane whose text field has got the cursor, or is tapped while it has it.
-pub(crate) fn listen_for_cursor(entered: &Callback<String>) -> [EventListener; 2] {
+/// Calls with the pane whose text field has got the cursor, or is tapped while it has it.
+pub(crate) fn listen_for_cursor<Pane: 'static>(
+    entered: &Callback<Pane>,
+    named: fn(&str) -> Option<Pane>,
+) -> [EventListener; 2] {
     ["focusin", "click"].map(|name| {
         let entered = entered.clone();
         EventListener::new(&gloo::utils::window(), name, move |event| {
-            if let Some(pane) = event.target().and_then(|target| pane_of(target.dyn_ref()?)) {
+            if let Some(pane) = event.target().and_then(|it| named(&pane_of(it.dyn_ref()?)?)) {
                 entered.emit(pane);
             }
         })
