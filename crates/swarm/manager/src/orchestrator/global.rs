@@ -11,8 +11,10 @@
 //! event of its service or node, as in SwarmKit.
 
 use super::{
-    Place, create_task, invalid_node, is_global, is_task_dirty, new_task, restart::Supervisor,
-    set_desired, set_service_tasks_remove, updatable_tasks, update::Updater,
+    Place, create_task, invalid_node, is_global, is_task_dirty, new_task,
+    restart::Supervisor,
+    set_desired, set_service_tasks_remove, updatable_tasks,
+    update::{SlotOrder, Updater},
 };
 use crate::scheduler::constraint;
 use crate::store::{Draft, StoreEvent};
@@ -167,7 +169,7 @@ fn reconcile(
         shutdown(draft, &tasks);
     }
     if !slots.is_empty() {
-        updater.update(draft, sup, service, slots);
+        updater.update(draft, sup, service, slots, SlotOrder::Drawn);
     }
 }
 

@@ -6,7 +6,7 @@ use super::{
 };
 use crate::Store;
 use crate::store::{Draft, StoreEvent};
-use api::{Service, ServiceId, Timestamp};
+use api::{Service, ServiceId, TaskState, Timestamp};
 use serde::{Deserialize, Serialize};
 use share::Rc;
 
@@ -79,7 +79,9 @@ impl Loops {
             return;
         }
         for id in self.restart.run(draft) {
-            let service = draft.task(id).and_then(|task| task.service_id);
+            // A job's task is now meant to complete, so only the job's reconciler restarts it.
+            let task = draft.task(id).filter(|task| task.desired_state <= TaskState::Running);
+            let service = task.and_then(|task| task.service_id);
             if let Some(service) = service.and_then(|id| draft.service(id)).cloned() {
                 self.restart.restart(draft, &service, id);
             }

@@ -13,8 +13,10 @@
 //! **Invariant:** never picks a node. A new task leaves here without one.
 
 use super::{
-    Place, create_task, invalid_node, is_replicated, new_task, restart::Supervisor, set_desired,
-    set_service_tasks_remove, updatable_tasks, update::Updater,
+    Place, create_task, invalid_node, is_replicated, new_task,
+    restart::Supervisor,
+    set_desired, set_service_tasks_remove, updatable_tasks,
+    update::{SlotOrder, Updater},
 };
 use crate::store::{Draft, StoreEvent};
 use crate::{Source, Store, Trace};
@@ -142,7 +144,7 @@ fn reconcile(
     let have = u64::try_from(live.len()).unwrap_or(u64::MAX);
     let name = service.spec.annotations.name.clone();
     if want > have {
-        updater.update(draft, sup, service, live.values().cloned().collect());
+        updater.update(draft, sup, service, live.values().cloned().collect(), SlotOrder::Drawn);
         draft.why(Trace::TooFewSlots { service: service.id, name, have, want });
         for number in (1..).filter(|slot| !live.contains_key(slot)).take_while_count(want - have) {
             dead.remove(&number);
@@ -155,14 +157,15 @@ fn reconcile(
         let mut kept = victims_last(live);
         let keep = usize::try_from(want).unwrap_or(usize::MAX).min(kept.len());
         let removed = kept.split_off(keep);
-        updater.update(draft, sup, service, kept.into_iter().map(|(slot, _)| slot).collect());
+        let kept = kept.into_iter().map(|(slot, _)| slot).collect();
+        updater.update(draft, sup, service, kept, SlotOrder::Kept);
         delete_dead(draft, dead);
         for (slot, copies) in removed {
             remove_slot(draft, service, &slot, copies);
         }
     } else {
         delete_dead(draft, dead);
-        updater.update(draft, sup, service, live.into_values().collect());
+        updater.update(draft, sup, service, live.into_values().collect(), SlotOrder::Drawn);
     }
 }
 

@@ -9,7 +9,7 @@
 //!
 //! One [`Update`] per service with `parallelism` workers; a worker is a phase of one slot.
 //! Slots are taken in random order, one draw of the stream `updater` each, among the slots
-//! left in order of their number.
+//! left in order of their number. After a scale-down they keep the orchestrator's order.
 //!
 //! As in SwarmKit, a worker waits without end for a new task that was told to stop before a
 //! node took it. Other than there, it goes on once that task is deleted.
@@ -35,6 +35,15 @@ const TOLD: usize = 16;
 /// The members of a slot when the update began.
 type Slot = Vec<Rc<Task>>;
 
+/// The order in which an update takes its slots.
+#[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, Deserialize)]
+pub(crate) enum SlotOrder {
+    /// SwarmKit reads them from a map.
+    Drawn,
+    /// A scale-down has sorted them, and removes the other slots.
+    Kept,
+}
+
 /// All updates under way.
 #[derive(Clone, Debug, Default, PartialEq, Serialize, Deserialize)]
 pub(crate) struct Updater {
@@ -51,6 +60,10 @@ struct Update {
     config: UpdateConfig,
     rolling_back: bool,
     waiting: Vec<Slot>,
+    order: SlotOrder,
+    /// Its status is not committed yet. The status makes the orchestrator count the slots again,
+    /// and a replacement without a node would be the first one that a scale-down removes.
+    awaits_status: bool,
     workers: Vec<Worker>,
     parallelism: u64,
     dirty_slots: u32,
@@ -85,17 +98,18 @@ impl Updater {
         sup: &mut Supervisor,
         service: &Rc<Service>,
         slots: Vec<Slot>,
+        order: SlotOrder,
     ) {
         if self.updates.get(&service.id).is_some_and(|u| same_spec(u, &service.spec)) {
             return;
         }
         self.updates.remove(&service.id);
-        let Some(mut update) = begin(draft, service, slots) else { return };
+        let Some(mut update) = begin(draft, service, slots, order) else { return };
         if !update.rolling_back && update.config.failure_action == FailureAction::Rollback {
             let started = draft.service(service.id).unwrap_or(service);
             self.attempted.insert(service.id, Rc::clone(started));
         }
-        if !update.run(draft, sup) {
+        if update.awaits_status || !update.run(draft, sup) {
             self.updates.insert(service.id, update);
         }
     }
@@ -145,7 +159,7 @@ impl Updater {
     pub(crate) fn run(&mut self, draft: &mut Draft<'_>, sup: &mut Supervisor) {
         let updates = std::mem::take(&mut self.updates).into_iter();
         let left = updates.filter_map(|(id, mut update)| {
-            let ended = update.run(draft, sup);
+            let ended = !std::mem::take(&mut update.awaits_status) && update.run(draft, sup);
             (!ended).then_some((id, update))
         });
         self.updates = left.collect();
@@ -161,7 +175,12 @@ fn same_spec(update: &Update, spec: &ServiceSpec) -> bool {
 }
 
 /// Decides whether there is anything to do, and says that an update is in progress.
-fn begin(draft: &mut Draft<'_>, service: &Rc<Service>, slots: Vec<Slot>) -> Option<Update> {
+fn begin(
+    draft: &mut Draft<'_>,
+    service: &Rc<Service>,
+    slots: Vec<Slot>,
+    order: SlotOrder,
+) -> Option<Update> {
     let state = service.update_status.as_ref().map(|status| status.state);
     if matches!(state, Some(UpdateState::Paused | UpdateState::RollbackPaused)) {
         return None;
@@ -195,6 +214,8 @@ fn begin(draft: &mut Draft<'_>, service: &Rc<Service>, slots: Vec<Slot>) -> Opti
         config,
         rolling_back,
         waiting,
+        order,
+        awaits_status: state.is_none() && order == SlotOrder::Kept,
         workers: Vec::new(),
         parallelism,
         dirty_slots,
@@ -262,14 +283,16 @@ impl Update {
 
     /// The slots that wait, for the trace.
     fn told(&self) -> Vec<u64> {
-        let few = self.waiting.len() <= TOLD && !is_global(&self.service);
+        let is_drawn = self.order == SlotOrder::Drawn;
+        let few = is_drawn && self.waiting.len() <= TOLD && !is_global(&self.service);
         let waiting = self.waiting.iter().filter(|_| few);
         waiting.filter_map(|slot| slot.first()).map(|task| task.slot).collect()
     }
 
     fn take_slot(&mut self, draft: &mut Draft<'_>) -> Slot {
         let left = u32::try_from(self.waiting.len()).unwrap_or(u32::MAX);
-        let drawn = if left > 1 { draft.rng.stream("updater").pick(left) } else { Some(0) };
+        let is_drawn = left > 1 && self.order == SlotOrder::Drawn;
+        let drawn = if is_drawn { draft.rng.stream("updater").pick(left) } else { Some(0) };
         let index = drawn.and_then(|index| usize::try_from(index).ok()).unwrap_or(0);
         if index < self.waiting.len() { self.waiting.remove(index) } else { Vec::new() }
     }
@@ -349,6 +372,11 @@ impl Update {
                 }
                 if state.is_some() {
                     self.updated.insert(task, Some(draft.now));
+                }
+                if state > Some(TaskState::Running) && !self.waiting.is_empty() {
+                    // The event of this failure comes only after the commit, and by then the free
+                    // worker would have taken another slot.
+                    self.ended.insert(task);
                 }
                 if state == Some(TaskState::Running)
                     && let Some(slot) = stop_after

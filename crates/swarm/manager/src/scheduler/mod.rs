@@ -304,13 +304,16 @@ impl Scheduler {
             pipeline: Pipeline::new(draft, first),
             rng: draft.rng,
             task: first,
-            group: group.len(),
+            group,
             placed: Vec::new(),
             ties: Vec::new(),
         };
         found.place();
         let reason = found.pipeline.explain();
         let (placed, ties) = (found.placed, found.ties);
+        if !can_trade_places(group) {
+            return Choice { places: placed, ties, reason };
+        }
         Choice { places: draw_places(draft.rng.stream("scheduler.slots"), placed), ties, reason }
     }
 
@@ -353,7 +356,7 @@ impl Scheduler {
             tell(draft, nodes, first, &choice.ties);
         }
         let few = choice.places.len() < group.len() && !choice.places.is_empty();
-        let placed = few.then(|| {
+        let placed = (few && can_trade_places(group)).then(|| {
             let draws = draft.rng.stream("scheduler.placed");
             draw_placed(draws, group.len(), choice.places.len())
         });
@@ -435,6 +438,12 @@ fn draw_placed(draws: &mut Stream, tasks: usize, places: usize) -> Vec<bool> {
         }
     }
     placed
+}
+
+/// A task that is told to stop does not count on its node, so its place is not another's.
+fn can_trade_places(group: &[Rc<Task>]) -> bool {
+    let is_stopped = |task: &Rc<Task>| task.desired_state > TaskState::Complete;
+    group.iter().all(is_stopped) || !group.iter().any(is_stopped)
 }
 
 /// Draws for each task one of the places left, unless those are all the same.

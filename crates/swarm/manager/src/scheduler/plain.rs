@@ -74,6 +74,11 @@ impl Scheduler {
         }
         let mut placed = deal_plain(nodes, &mut pipeline, &order, group, less);
         choice.reason = pipeline.explain();
+        let stopped = group.iter().filter(|task| task.desired_state > TaskState::Complete).count();
+        if stopped > 0 && stopped < group.len() {
+            choice.places = placed;
+            return choice;
+        }
         placed.sort_unstable();
         while !placed.is_empty() {
             let count = u32::try_from(placed.len()).expect("few");
@@ -101,7 +106,7 @@ fn deal_plain(
     let mut at = 0;
     while placed.len() < group.len() && !order.is_empty() {
         let here = order[at % order.len()];
-        nodes.add(here, &group[0]);
+        nodes.add(here, &group[placed.len()]);
         placed.push(here);
         if placed.len() == group.len() {
             break;

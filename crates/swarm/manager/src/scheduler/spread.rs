@@ -14,6 +14,7 @@ use super::nodeinfo::NodeInfo;
 use super::nodeset::{NodeSet, Rank};
 use api::{ServiceId, Task};
 use litemap::LiteMap;
+use share::Rc;
 use sim::Streams;
 use std::collections::BTreeMap;
 use std::ops::Range;
@@ -80,8 +81,8 @@ pub(super) struct Spread<'a> {
     pub(super) failures: Vec<u64>,
     pub(super) rng: &'a mut Streams,
     pub(super) task: &'a Task,
-    /// How many tasks there are.
-    pub(super) group: usize,
+    /// All of its tasks. One that is told to stop is placed too, but does not count on its node.
+    pub(super) group: &'a [Rc<Task>],
     /// Where tasks went, in order.
     pub(super) placed: Vec<usize>,
     /// Draws between equals.
@@ -91,7 +92,7 @@ pub(super) struct Spread<'a> {
 impl Spread<'_> {
     /// Places as many of the group's tasks as there is room for.
     pub(super) fn place(&mut self) {
-        let count = self.group;
+        let count = self.group.len();
         if self.task.spec.placement.preferences.is_empty() {
             let order = self.ordered(0..self.nodes.len(), count);
             // SwarmKit looks at those that pass once more
@@ -119,7 +120,7 @@ impl Spread<'_> {
     fn on_subtree(&mut self, tree: &Tree, count: usize) -> usize {
         if tree.next.is_empty() {
             // branches fuller than their share leave the others more than there is
-            let count = count.min(self.group - self.placed.len());
+            let count = count.min(self.group.len() - self.placed.len());
             let order = self.ordered(tree.nodes.iter().copied(), count);
             return self.deal(&order, count);
         }
@@ -216,7 +217,7 @@ impl Spread<'_> {
         let mut placed = 0;
         while placed < count && len > 0 {
             let Some(here) = order.get(at % len).copied() else { break };
-            self.nodes.add(here, self.task);
+            self.nodes.add(here, self.group.get(self.placed.len()).map_or(self.task, Rc::as_ref));
             self.placed.push(here);
             placed += 1;
             if placed == count {
