@@ -59,16 +59,21 @@ pub(crate) struct Player {
     traced: u64,
 }
 
-/// A fault that did nothing, because the lab has no machine or task of that name.
+/// A line that did not do what it says.
 #[derive(PartialEq)]
-pub(crate) struct Miss {
-    line: String,
-    why: FaultError,
+pub(crate) enum Miss {
+    /// The lab has no machine or task of that name.
+    Target { line: String, why: FaultError },
+    /// A word of `@lab` has no meaning.
+    Setting(String),
 }
 
 impl fmt::Display for Miss {
     fn fmt(&self, out: &mut fmt::Formatter) -> fmt::Result {
-        write!(out, "{} did nothing: {}", self.line, self.why)
+        match self {
+            Self::Target { line, why } => write!(out, "{line} did nothing: {why}"),
+            Self::Setting(word) => write!(out, "@lab does not understand {word}"),
+        }
     }
 }
 
@@ -89,6 +94,16 @@ fn value<'w>(words: &[&'w str], key: &str) -> Option<&'w str> {
 
 fn number(words: &[&str], key: &str) -> Option<u64> {
     value(words, key)?.parse().ok()
+}
+
+fn is_setting(word: &str) -> bool {
+    match word.split_once('=') {
+        Some(("managers" | "workers" | "machines" | "seed" | "addresses", value)) => {
+            value.parse::<u64>().is_ok()
+        }
+        Some((key, _)) => matches!(key, "names" | "docker"),
+        None => word == "free",
+    }
 }
 
 /// A transcript may wait for months, where a lesson stops at an hour.
@@ -225,7 +240,7 @@ impl Player {
         // A desk does not say what became of an input, so a copy of its lab is asked.
         let tried = self.desk.lab().clone().fault(&fault);
         if let Err(why @ (FaultError::NoSuchMachine(_) | FaultError::NoSuchTask(_))) = tried {
-            let miss = Miss { line: line.to_owned(), why };
+            let miss = Miss::Target { line: line.to_owned(), why };
             if !misses.contains(&miss) {
                 misses.push(miss);
             }
@@ -374,6 +389,8 @@ fn play_one(unnamed: Release, text: &str, misses: &mut Vec<Miss>) -> Result<Stri
             let release = value(&words, "docker").map_or(Some(unnamed), Release::named);
             let release =
                 release.with_context(|| format!("{line}: docker is 20.10, 29 or 29.7"))?;
+            let unknown = words.iter().filter(|word| !is_setting(word));
+            misses.extend(unknown.map(|word| Miss::Setting((*word).to_owned())));
             player = Some(Player::new(&words, release));
         } else if line.starts_with('@') {
             out.push(line.to_owned());
@@ -387,6 +404,10 @@ fn play_one(unnamed: Release, text: &str, misses: &mut Vec<Miss>) -> Result<Stri
                 command += &format!("\n{}", more.get(2..).unwrap_or(""));
             }
             let player = player.get_or_insert_with(|| Player::new(&[], unnamed));
+            if !player.names.iter().any(|name| name == machine) {
+                let why = FaultError::NoSuchMachine(machine.to_owned());
+                misses.push(Miss::Target { line: line.to_owned(), why });
+            }
             let answer = player.run(machine, &command);
             let (screen, exit) = (answer.shown(), answer.exit);
             let answer = screen.lines().map(|l| l.trim_end().to_owned());
@@ -430,6 +451,9 @@ mod tests {
             "@poweroof node1",
             "@ctrl-c",
             "@wait",
+            "@lab manager=3",
+            "@lab managers=three",
+            "node9$ hostname",
         ];
         for line in wrong {
             assert!(play(line).is_err(), "{line}");
