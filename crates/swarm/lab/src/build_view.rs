@@ -111,7 +111,11 @@ impl Lab {
             shares = true;
         }
         if shares {
+            #[cfg(feature = "watched")]
+            let before = self.view.swarm.clone();
             changed |= self.refresh_swarm();
+            #[cfg(feature = "watched")]
+            crate::invariants::watch(before.as_deref(), self.view.swarm.as_deref());
         }
         if changed {
             self.view.revision += 1;

@@ -33,6 +33,7 @@ mod firewall;
 pub mod flight;
 mod github;
 mod holder;
+pub mod invariants;
 mod lab;
 mod named;
 mod network;
