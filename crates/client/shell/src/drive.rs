@@ -249,7 +249,7 @@ impl Desk {
                         self.set_timer(us, Timer::Shell(at, sh::Answer::Net(answer)));
                     }
                     Way::Request(id) => {
-                        // A bare connection travels as a GET, whose answer its tool never sees.
+                        // A bare connection has no answer to show.
                         if let Some(occasion) = self.occasion(at).filter(|_| !connect) {
                             self.lab.watch_request(id, occasion);
                         }

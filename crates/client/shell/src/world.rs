@@ -108,7 +108,7 @@ pub(crate) fn ask_net(lab: &mut Lab, from: Machine, request: &NetRequest) -> Way
             Way::After(500, NetAnswer::Addresses { addrs: vec![addr], server: SERVER.into() })
         }
         NetRequest::Connect { host, port, .. } => {
-            Way::Request(lab.request(Origin::Machine(from), host, *port, "/"))
+            Way::Request(lab.probe_port(Origin::Machine(from), host, *port))
         }
         NetRequest::Dns { name } => match resolve(lab, from, name) {
             Some(machine) => {

@@ -362,6 +362,15 @@ impl Lab {
         id
     }
 
+    /// Only opens a connection, as `nc -z` does. The program behind the port sees no request.
+    pub fn probe_port(&mut self, from: Origin, host: &str, port: u16) -> RequestId {
+        let id = self.request(from, host, port, "/");
+        if let Some(request) = self.requests.get_mut(&id) {
+            request.connect_only = true;
+        }
+        id
+    }
+
     /// Replies to web requests since the last call.
     pub fn take_replies(&mut self) -> Vec<(RequestId, HttpReply)> {
         std::mem::take(&mut self.replies)

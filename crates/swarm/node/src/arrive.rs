@@ -183,10 +183,17 @@ impl Node {
             leader.handle_join(rpc.0, request, store, &members, now, &mut self.rng);
             return;
         }
+        let is_listening = manager.raft.is_some();
+        let is_new_node = matches!(request, JoinRequest::IssueCertificate { .. });
         match manager.leader_addr().map(str::to_owned) {
             Some(leader) if !proxied => {
                 let request = Box::new(request);
                 self.send_to(cx, &leader, Wire::Join { rpc, origin, proxied: true, request });
+            }
+            // SwarmKit `raft.go`, `LeaderConn`.
+            Some(_) | None if is_listening && is_new_node => {
+                let answer = Err(crate::daemon::texts::no_leader());
+                self.transmit(cx, origin, Wire::JoinAnswer { rpc, answer, managers: Vec::new() });
             }
             Some(_) | None => self.transmit(cx, origin, Wire::NotLeader { rpc }),
         }

@@ -524,6 +524,9 @@ impl Node {
 
     /// Whether this node and another one hear each other's gossip.
     pub(crate) fn hears(&self, cx: &dyn World, peer: Machine) -> bool {
-        self.gossips() && cx.reach(peer) == Reach::Daemon && !cx.drops_gossip(peer)
+        self.gossips()
+            && cx.reach(peer) == Reach::Daemon
+            && !cx.drops_gossip(peer)
+            && !self.has_moved_manager(cx, peer)
     }
 }

@@ -62,8 +62,13 @@ pub(crate) fn number_in(files: &FileTree, path: &str) -> Option<u64> {
 /// Whether a request may touch the state's folder, or a folder that holds it.
 fn concerns(ask: &FileAsk) -> bool {
     let named = |path: &str| {
-        let path = path.trim_end_matches('/');
-        path.contains("/docker") || (path.len() > 1 && FOLDER.starts_with(path))
+        let is_inside = |path: &str, folder: &str| {
+            path.strip_prefix(folder).is_some_and(|rest| rest.is_empty() || rest.starts_with('/'))
+        };
+        // A word may be a pattern, or have an option or `..` before the path.
+        let path = path.split(['*', '?']).next().unwrap_or(path).trim_end_matches('/');
+        let path = path.find("/var/").map_or(path, |at| &path[at..]);
+        is_inside(path, FOLDER) || (path.len() > 1 && FOLDER.starts_with(path))
     };
     match ask {
         FileAsk::Read(path)

@@ -252,6 +252,9 @@ impl Agent {
             self.exited(id, 137, now);
             return true;
         };
+        if state.status == ContainerStatusWord::Paused && state.health.is_some() {
+            return false;
+        }
         if state.status != ContainerStatusWord::Running {
             let code = state.exit_code;
             self.note_container(id, engine);
@@ -259,8 +262,10 @@ impl Agent {
             return true;
         }
         match state.health.as_ref().map(|health| health.status.as_str()) {
-            Some("starting") => false,
-            Some("unhealthy") => self.stop_unhealthy(id, engine, now, rng),
+            Some(_) if container.is_some_and(|own| engine.has_failed_probes(own)) => {
+                self.stop_unhealthy(id, engine, now, rng)
+            }
+            Some("starting" | "unhealthy") => false,
             // it ran, though the program may have ended already and only waits to be put away
             _ => {
                 self.note_container(id, engine);
@@ -295,7 +300,7 @@ impl Agent {
         match state.status {
             ContainerStatusWord::Running | ContainerStatusWord::Paused => {
                 worker.bound = true;
-                let sick = state.health.as_ref().is_some_and(|h| h.status == "unhealthy");
+                let sick = worker.container.is_some_and(|own| engine.has_failed_probes(own));
                 if sick && !worker.unhealthy {
                     return self.stop_unhealthy(id, engine, now, rng);
                 }

@@ -36,6 +36,9 @@ impl Lab {
                 if matches!(response.status, 502 | 503) {
                     self.trace_lack_of_choice(node, container, id);
                 }
+                if let Some(trace) = self.traces.get_mut(id) {
+                    trace.failure.take_if(|failure| failure.cause == Cause::Paused);
+                }
                 let done = HttpOutcome::Ok {
                     status: response.status,
                     body: response.body.clone(),

@@ -23,6 +23,19 @@ impl Node {
         self.swarm_id().map(|swarm| cx.members(swarm)).unwrap_or_default()
     }
 
+    /// Whether this node or a peer is a manager that was restored on another machine. Nobody
+    /// finds it, because gossip is joined at the old address (moby `getRemoteAddressList`).
+    pub(crate) fn has_moved_manager(&self, cx: &dyn World, peer: Machine) -> bool {
+        let Some(swarm) = &self.swarm else { return false };
+        let pair = [(self.machine, self.node_id()), (peer, cx.neighbour(peer).map(|it| it.node))];
+        swarm.managers.iter().any(|(id, addr)| {
+            let Some((machine, _)) = pair.iter().find(|(_, own)| *own == Some(*id)) else {
+                return false;
+            };
+            cx.look_up(crate::host_of(addr)).is_some_and(|(owner, _)| owner != *machine)
+        })
+    }
+
     /// Spreads the agent's changed endpoints: to this node's tables at once, to the others by
     /// gossip.
     pub(crate) fn gossip(&mut self, cx: &mut dyn World, records: Vec<EndpointRecord>) {

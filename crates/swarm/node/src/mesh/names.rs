@@ -169,12 +169,12 @@ impl Node {
         found.or_else(|| self.engine.container_at(address).map(|(id, _)| id))
     }
 
-    /// The container in which a task runs.
+    /// The container in which a task runs. A paused one still accepts connections.
     #[must_use]
     pub fn running(&self, task: TaskId) -> Option<ContainerId> {
-        let (ours, running) = (is_of(task), ContainerStatusWord::Running);
-        let all = self.engine.summaries().into_iter();
-        all.into_iter().find(|c| c.state.status == running && ours(c)).map(|c| c.id)
+        let alive = [ContainerStatusWord::Running, ContainerStatusWord::Paused];
+        let mut own = self.engine.summaries().into_iter().filter(is_of(task));
+        own.find(|container| alive.contains(&container.state.status)).map(|container| container.id)
     }
 
     /// Takes a turn of a service's ring on a network, as IPVS does. Returns the task with its

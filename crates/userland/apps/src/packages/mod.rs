@@ -256,7 +256,8 @@ pub fn on_machine(
     }
     let (mut there, mut lacking) = (String::new(), Vec::new());
     for name in line.rest.iter().take(MOST_WORDS).map(|word| job::bare(word)) {
-        let brings = Package::find(name, Some(Family::Apt)).map(|package| package.brings());
+        let package = Package::find(name, Some(Family::Apt)).filter(|it| !it.is_bundle());
+        let brings = package.map(|package| package.brings());
         let is_there = |word: &String| word.ends_with("says,0") || has(word);
         match brings {
             _ if is_docker(name) || has(name) => there += &format!("{name}\n"),

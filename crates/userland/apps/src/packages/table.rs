@@ -95,6 +95,11 @@ impl Package {
         field(self.row, 1).split_whitespace().map(|it| it.replace('=', &self.name)).collect()
     }
 
+    /// Whether it only stands for other packages, as `build-essential` does.
+    pub(super) fn is_bundle(&self) -> bool {
+        self.brings().is_empty() && !field(self.row, 3).trim().is_empty()
+    }
+
     /// Writes its files. False if the lab lacks its programs.
     pub(super) fn unpack(&self, tree: &mut FileTree) -> bool {
         let (version, brings) = (self.version(), self.brings());

@@ -70,6 +70,14 @@ impl Engine {
         }
     }
 
+    /// Whether probes have made a container unhealthy. A pause sets that status too, but without
+    /// the event for which a task's controller waits (moby `controller.go`, `checkHealth`).
+    pub(crate) fn has_failed_probes(&self, id: ContainerId) -> bool {
+        let Some(container) = self.containers.get(&id) else { return false };
+        let mut checked = container.config.healthcheck.iter().zip(&container.state.health);
+        checked.any(|(config, health)| i64::from(health.failing_streak) >= retries(config))
+    }
+
     pub(in crate::engine) fn probe(
         &mut self,
         id: ContainerId,
@@ -157,10 +165,9 @@ impl Engine {
             let in_start_period = health.status == "starting"
                 && began.since_us(started)
                     < u64::try_from(config.start_period_ns / 1_000).unwrap_or(0);
-            let retries = if config.retries > 0 { config.retries } else { RETRIES };
             if !in_start_period {
                 health.failing_streak += 1;
-                if i64::from(health.failing_streak) >= retries {
+                if i64::from(health.failing_streak) >= retries(&config) {
                     "unhealthy".clone_into(&mut health.status);
                 }
             }
@@ -171,4 +178,8 @@ impl Engine {
         }
         self.plan_probe(id, now);
     }
+}
+
+const fn retries(config: &api::HealthConfig) -> i64 {
+    if config.retries > 0 { config.retries } else { RETRIES }
 }

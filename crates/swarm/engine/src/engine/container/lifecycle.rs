@@ -349,6 +349,7 @@ impl Engine {
                 self.make_up_wakes(id, Timestamp(now.0 + us));
                 self.plan_probe(id, now);
                 self.container_event(now, id, "unpause", &[]);
+                self.serve_backlog(id, now, rng);
             }
             (ContainerStatusWord::Paused, true) => {
                 return Err(conflict(crate::engine::wording::already_paused(

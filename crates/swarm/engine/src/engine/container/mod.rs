@@ -66,6 +66,8 @@ pub(crate) struct Process {
     pub(crate) wake: u64,
     /// A wake-up that came while the container was paused.
     pub(crate) missed_wake: bool,
+    /// Requests that the kernel has accepted during that time, each with its ticket and port.
+    pub(crate) backlog: Vec<(u64, u16, os::HttpRequest)>,
     /// The folder of the machine that it has locked.
     pub(crate) lock: Option<String>,
 }

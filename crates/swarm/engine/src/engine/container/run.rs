@@ -182,7 +182,14 @@ impl Engine {
         let pid = self.new_pid();
         if let Some(container) = self.containers.get_mut(&id) {
             container.busy = Busy::No;
-            container.process = Some(Process { app, pid, wake: 0, missed_wake: false, lock: None });
+            container.process = Some(Process {
+                app,
+                pid,
+                wake: 0,
+                missed_wake: false,
+                backlog: Vec::new(),
+                lock: None,
+            });
             container.state = ContainerState {
                 status: ContainerStatusWord::Running,
                 pid,

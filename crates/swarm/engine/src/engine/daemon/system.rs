@@ -98,7 +98,7 @@ pub(in crate::engine) fn machine_files(release: Release, hostname: &str) -> File
     }
     for (path, text) in [
         ("/etc/passwd", "root:x:0:0:root:/root:/bin/bash\n"),
-        ("/etc/group", "root:x:0:\ndocker:x:999:\n"),
+        ("/etc/group", &format!("{}docker:x:999:\n", crate::registry::DEBIAN_GROUPS)),
         ("/etc/hosts", "127.0.0.1\tlocalhost\n::1\tlocalhost ip6-localhost ip6-loopback\n"),
         ("/etc/hostname", &format!("{hostname}\n")),
         ("/etc/os-release", RELEASE),

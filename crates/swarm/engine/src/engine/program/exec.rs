@@ -186,8 +186,14 @@ impl Engine {
             Ok(app) => {
                 let pid = self.new_pid();
                 if let Some(exec) = self.execs.get_mut(name) {
-                    exec.process =
-                        Some(Process { app, pid, wake: 0, missed_wake: false, lock: None });
+                    exec.process = Some(Process {
+                        app,
+                        pid,
+                        wake: 0,
+                        missed_wake: false,
+                        backlog: Vec::new(),
+                        lock: None,
+                    });
                 }
                 let key = Key::Exec(name.to_owned());
                 self.resume(&key, Input::Start, now, rng);

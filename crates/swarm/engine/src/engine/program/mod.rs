@@ -313,11 +313,7 @@ impl Engine {
 
     /// Timers that ran out while the container was paused ring when it goes on.
     pub(super) fn make_up_wakes(&mut self, id: ContainerId, at: Timestamp) {
-        let execs = self.execs.iter().filter(|(_, exec)| exec.container == id);
-        let keys: Vec<Key> = std::iter::once(Key::Main(id))
-            .chain(execs.map(|(name, _)| Key::Exec(name.clone())))
-            .collect();
-        for key in keys {
+        for key in self.programs_of(id) {
             if let Some(process) = self.process_mut(&key)
                 && std::mem::take(&mut process.missed_wake)
             {
@@ -325,6 +321,12 @@ impl Engine {
                 self.schedule(at, Job::Wake { key, wake });
             }
         }
+    }
+
+    /// A container's main program and its execs.
+    fn programs_of(&self, id: ContainerId) -> Vec<Key> {
+        let execs = self.execs.iter().filter(|(_, exec)| exec.container == id);
+        [Key::Main(id)].into_iter().chain(execs.map(|(name, _)| Key::Exec(name.clone()))).collect()
     }
 
     /// Bytes for an attached program.

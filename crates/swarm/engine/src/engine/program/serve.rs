@@ -7,6 +7,9 @@ use apps::routing::Routing;
 use os::net::{HttpOutcome, HttpRequest, LOOPBACK_V6, NetAnswer, NetRequest};
 use sim::Streams;
 
+/// The connections that a paused server keeps waiting: the `listen` backlog of nginx and Node.js.
+const MAX_BACKLOG: usize = 511;
+
 const LOOPBACK: &str = "127.0.0.1";
 
 /// How many hosts a container remembers. A proxy meets new addresses for as long as it runs.
@@ -193,9 +196,30 @@ impl Engine {
         let Some((key, found)) = key.zip(server.and_then(|id| self.containers.get_mut(&id))) else {
             return self.reply(&Key::Main(container), ticket, HttpOutcome::Refused, now);
         };
-        if found.state.status != ContainerStatusWord::Paused && !hangs {
+        if found.state.status == ContainerStatusWord::Paused {
+            if let Some(process) = self.process_mut(&key) {
+                process.backlog.push((ticket, port, request));
+                process.backlog.truncate(MAX_BACKLOG);
+            }
+        } else if !hangs {
             found.requests_served += 1;
             self.resume(&key, Input::Request(ticket, port, request), now, rng);
+        }
+    }
+
+    /// Serves the requests that came while a container was paused.
+    pub(in crate::engine) fn serve_backlog(
+        &mut self,
+        id: ContainerId,
+        now: Timestamp,
+        rng: &mut Streams,
+    ) {
+        for key in self.programs_of(id) {
+            let backlog =
+                self.process_mut(&key).map(|process| std::mem::take(&mut process.backlog));
+            for (ticket, port, request) in backlog.unwrap_or_default() {
+                self.serve_http(ticket, id, port, request, now, rng);
+            }
         }
     }
 

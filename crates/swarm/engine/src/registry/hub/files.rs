@@ -5,6 +5,15 @@ use api::Timestamp;
 use apps::program::{put, write};
 use os::files::FileTree;
 
+/// The groups of every Debian and Ubuntu (`group.master` of the package base-passwd).
+pub(crate) const DEBIAN_GROUPS: &str = "\
+    root:x:0:\ndaemon:x:1:\nbin:x:2:\nsys:x:3:\nadm:x:4:\ntty:x:5:\ndisk:x:6:\nlp:x:7:\nmail:x:8:\n\
+    news:x:9:\nuucp:x:10:\nman:x:12:\nproxy:x:13:\nkmem:x:15:\ndialout:x:20:\nfax:x:21:\n\
+    voice:x:22:\ncdrom:x:24:\nfloppy:x:25:\ntape:x:26:\nsudo:x:27:\naudio:x:29:\ndip:x:30:\n\
+    www-data:x:33:\nbackup:x:34:\noperator:x:37:\nlist:x:38:\nirc:x:39:\nsrc:x:40:\n\
+    shadow:x:42:\nutmp:x:43:\nvideo:x:44:\nsasl:x:45:\nplugdev:x:46:\nstaff:x:50:\n\
+    games:x:60:\nusers:x:100:\nnogroup:x:65534:\n";
+
 #[rustfmt::skip]
 const TOOLS: &[&str] = &[
     "ash", "cat", "cp", "cut", "date", "echo", "env", "false", "grep", "head", "hostname", "id",
@@ -84,6 +93,7 @@ pub(super) fn base(id: &str, version: &str) -> FileTree {
     write(&mut tree, "/etc/passwd", &users);
     let groups = "root:x:0:\ndaemon:x:1:\nwww-data:x:33:\nusers:x:100:\nnogroup:x:65534:\n";
     let own = if id == "busybox" { "wheel:x:10:\naudio:x:29:\nstaff:x:50:\n" } else { "" };
+    let groups = if matches!(id, "debian" | "ubuntu") { DEBIAN_GROUPS } else { groups };
     write(&mut tree, "/etc/group", &[groups, own].concat());
     write(&mut tree, "/etc/hosts", "127.0.0.1\tlocalhost\n");
     write(&mut tree, "/etc/resolv.conf", "nameserver 192.168.0.1\n");

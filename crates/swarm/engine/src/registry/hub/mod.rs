@@ -20,6 +20,8 @@ mod tag;
 #[cfg(test)]
 mod tests;
 
+pub(crate) use files::DEBIAN_GROUPS;
+
 pub(super) use day::{Gone, Lacks, limit};
 pub(super) use recorded::{moved_on, recorded};
 pub(super) use stand_in::StandIns;

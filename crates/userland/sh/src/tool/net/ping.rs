@@ -100,7 +100,10 @@ impl Ping {
     fn send(&mut self, ctx: &mut Ctx<'_>) -> Flow {
         self.sent += 1;
         self.last = ctx.now;
-        let host = self.found.as_ref().map_or(&self.host, |(addr, _)| addr).clone();
+        // BusyBox resolves every host with the function that also reads a port.
+        let port = self.host.rsplit_once(':').filter(|(_, port)| port.parse::<u16>().is_ok());
+        let named = port.filter(|_| ctx.env.busybox).map_or(self.host.as_str(), |(host, _)| host);
+        let host = self.found.as_ref().map_or(named, |(addr, _)| addr).to_owned();
         let ask = Ask::Net(NetRequest::Ping { host });
         let us = if self.headed { self.interval_us } else { self.wait_us.max(5_000_000) };
         Flow::Within { ask, us: if self.count == Some(self.sent) { self.wait_us } else { us } }
