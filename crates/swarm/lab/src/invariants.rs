@@ -2,8 +2,8 @@
 //!
 //! | subject | invariant |
 //! |---|---|
-//! | a task | its observed and desired states never go back; it has a node once it is assigned, and keeps it |
-//! | placement | a task's node meets its constraints, its reservations and its maximum of replicas |
+//! | a task | its states never go back; it has a node once it is assigned, and keeps it |
+//! | placement | the node meets the constraints, the reservations and the maximum of replicas |
 //! | restarts | a slot gets no more replacements than its policy allows |
 //! | history | a slot keeps a bounded number of ended tasks |
 //! | updates | one commit stops no more running tasks than the update's parallelism |

@@ -88,7 +88,7 @@ fn of_values(words: &[String]) -> Option<Note> {
         let value = word.strip_prefix("--constraint=").or(word.strip_prefix("--constraint-add="));
         value?.split_once(['=', '!']).map(|(key, _)| key)
     });
-    limits.map(str::trim).find_map(|key| of_constraint_key(key))
+    limits.map(str::trim).find_map(of_constraint_key)
 }
 
 fn of_constraint_key(key: &str) -> Option<Note> {
