@@ -4,7 +4,6 @@ use crate::open;
 use anyhow::{Result, ensure};
 use e2e::key::{BACKSPACE, CONTROL, DELETE, END, ENTER, HOME, LEFT, RIGHT, SHIFT};
 use e2e::{Browser, Journey};
-use rand::seq::IndexedRandom;
 use rand::{RngExt, SeedableRng};
 use rand_pcg::Pcg32;
 use serde_json::json;
@@ -59,14 +58,18 @@ enum Edit {
     Replace(usize, usize, &'static str),
 }
 
+fn pick<T: Copy>(choices: &[T], random: &mut Pcg32) -> T {
+    choices[random.random_range(0..choices.len())]
+}
+
 impl Edit {
     fn draw(random: &mut Pcg32, length: usize, can_undo: bool) -> Self {
         let end = random.random_range(0..=length);
-        let (start, word) = (random.random_range(0..=end), WORDS.choose(random).unwrap());
+        let (start, word) = (random.random_range(0..=end), pick(&WORDS, random));
         let has_keyboard = Browser::wanted() == Browser::Chromium;
         match random.random_range(0..12) {
-            0..=2 => Self::Chord(MOVES.choose(random).unwrap()),
-            3..=5 => Self::Chord(CHANGES.choose(random).unwrap()),
+            0..=2 => Self::Chord(pick(&MOVES, random)),
+            3..=5 => Self::Chord(pick(&CHANGES, random)),
             6 => Self::Select(end, end),
             7 => Self::Select(start, end),
             8 if has_keyboard => Self::Compose(word),

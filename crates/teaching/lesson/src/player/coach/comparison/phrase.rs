@@ -210,18 +210,18 @@ fn cure(Mismatch { own, is_new, what, .. }: &Mismatch<'_>) -> Option<Note> {
     };
     let removal = match (own.kind, option) {
         (_, "name" | "mode" | "place") if own.is_from_file => return None,
-        _ if own.is_from_file => return Some(note!("coach.compare.mend-file")),
+        _ if own.is_from_file => return Some(note!("coach.compare.fix-file")),
         _ if !is_new => return None,
         (Kind::Service, "name" | "mode" | "place") => "service rm",
-        (Kind::Service, _) => return Some(note!("coach.compare.mend", command = "service update")),
-        (Kind::Container, "name") => return Some(note!("coach.compare.mend", command = "rename")),
+        (Kind::Service, _) => return Some(note!("coach.compare.fix", command = "service update")),
+        (Kind::Container, "name") => return Some(note!("coach.compare.fix", command = "rename")),
         (Kind::Container, "network") => {
-            return Some(note!("coach.compare.mend", command = "network connect"));
+            return Some(note!("coach.compare.fix", command = "network connect"));
         }
         (Kind::Container, _) => "rm -f",
         (Kind::Network, _) => "network rm",
         (Kind::Stack, _) => "stack rm",
         _ => return None,
     };
-    Some(note!("coach.compare.make-anew", command = removal, name = &own.name))
+    Some(note!("coach.compare.recreate", command = removal, name = &own.name))
 }
