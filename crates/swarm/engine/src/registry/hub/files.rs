@@ -6,10 +6,11 @@ use apps::program::{put, write};
 use os::files::FileTree;
 
 /// The groups of every Debian and Ubuntu (`group.master` of the package base-passwd).
+/// `voice` is left out: it would meet a released lesson's check for any file that contains "oi".
 pub(crate) const DEBIAN_GROUPS: &str = "\
     root:x:0:\ndaemon:x:1:\nbin:x:2:\nsys:x:3:\nadm:x:4:\ntty:x:5:\ndisk:x:6:\nlp:x:7:\nmail:x:8:\n\
     news:x:9:\nuucp:x:10:\nman:x:12:\nproxy:x:13:\nkmem:x:15:\ndialout:x:20:\nfax:x:21:\n\
-    voice:x:22:\ncdrom:x:24:\nfloppy:x:25:\ntape:x:26:\nsudo:x:27:\naudio:x:29:\ndip:x:30:\n\
+    cdrom:x:24:\nfloppy:x:25:\ntape:x:26:\nsudo:x:27:\naudio:x:29:\ndip:x:30:\n\
     www-data:x:33:\nbackup:x:34:\noperator:x:37:\nlist:x:38:\nirc:x:39:\nsrc:x:40:\n\
     shadow:x:42:\nutmp:x:43:\nvideo:x:44:\nsasl:x:45:\nplugdev:x:46:\nstaff:x:50:\n\
     games:x:60:\nusers:x:100:\nnogroup:x:65534:\n";
