@@ -62,7 +62,12 @@ export function recordSpoken() {
   const regions = document.querySelector("[data-spoken]");
   regions?.after(list);
   const observer = new MutationObserver((changes) => {
-    for (const { addedNodes } of changes) list.append(...[...addedNodes].map((it) => it.cloneNode(true)));
+    // An element and the text inside it are reported separately, and are one announcement.
+    const added = [...new Set(changes.flatMap((change) => [...change.addedNodes]))];
+    for (const node of added) {
+      const isInner = added.some((other) => other !== node && other.contains(node));
+      if (!isInner) list.append(node.cloneNode(true));
+    }
   });
   if (regions) observer.observe(regions, { childList: true, subtree: true });
 }
