@@ -73,7 +73,7 @@ fn each_mistake_in_the_guided_tour_gets_a_sign() -> Result<()> {
 
     journey.click("[data-ask=p1] [value=nao]")?;
     run(&journey, "curl -s node5", "")?;
-    told(&journey, "5000")?;
+    told(&journey, "a porta padrão do curl")?;
     run(&journey, "curl -s node5:5000", "Hello")?;
     journey.wait_for_text(".result", "Aconteceu: Responde")?;
     go_on(&journey)?;
