@@ -444,7 +444,7 @@ fn a_threshold_decides_what_fails_and_the_marks_stand_at_their_lines() {
     };
     assert_eq!(run("").status, 0, "a new code fails no script that names no level");
     let failed = run("--fail-on serious --accept gives-up:db");
-    assert!(failed.status == 1 && failed.out.starts_with("Mend this"), "{}", failed.out);
+    assert!(failed.status == 1 && failed.out.starts_with("Fix this"), "{}", failed.out);
     assert!(failed.out.lines().last().unwrap().starts_with("Not tested: "));
     assert!(failed.err.contains("gives-up:db"), "{}", failed.err);
     assert_eq!(run("--fail-on serious --accept gives-up:web --strict").status, 0);
