@@ -1,5 +1,6 @@
 //! `enxame`: the native program.
 
+mod help;
 mod output;
 
 use anyhow::{Context, Result};
@@ -146,6 +147,9 @@ fn main() -> ExitCode {
     let cli = match described().try_get_matches().and_then(|given| Cli::of(&given)) {
         Ok(cli) => cli,
         Err(error) => {
+            if let Some(status) = help::print(&error) {
+                return status;
+            }
             let Some(message) = lacking(&error) else { error.exit() };
             let _ = writeln!(std::io::stderr(), "enxame: {message}");
             return ExitCode::from(2);

@@ -7,13 +7,9 @@ use locale::Tongue;
 /// The options of every command, which the page explains once.
 const COMMON_OPTIONS: [&str; 2] = ["--lang <TAG>", "-h, --help"];
 
-/// The words that clap writes in English only.
-const IN_PORTUGUESE: [(&str, &str); 4] = [
-    ("| Arguments |", "| Argumentos |"),
-    ("| Options |", "| Opções |"),
-    ("[default:", "[padrão:"),
-    ("[possible values:", "[valores:"),
-];
+/// Words that clap writes into a help, and common ones of any English sentence.
+const ENGLISH: &str =
+    "Usage Arguments Options Commands Print default possible Possible values see The the and with";
 
 /// The short help, in which each option takes one line.
 fn help(command: Option<&str>, language: Tongue) -> String {
@@ -37,7 +33,7 @@ fn commands() -> Vec<String> {
 
 /// A paragraph of a help as Markdown.
 fn markdown(paragraph: &str) -> String {
-    if let Some(usage) = paragraph.strip_prefix("Usage: ") {
+    if let Some(usage) = paragraph.strip_prefix("Usage: ").or(paragraph.strip_prefix("Uso: ")) {
         return format!("\n`{usage}`\n");
     }
     if paragraph.lines().all(|line| line.starts_with('`')) {
@@ -61,11 +57,6 @@ fn markdown(paragraph: &str) -> String {
 fn section(command: &str, language: Tongue) -> String {
     let mut section = format!("\n## {command}\n");
     section.extend(help(Some(command), language).trim_end().split("\n\n").map(markdown));
-    if language == Tongue::Portuguese {
-        for (english, portuguese) in IN_PORTUGUESE {
-            section = section.replace(english, portuguese);
-        }
-    }
     section
 }
 
@@ -78,5 +69,33 @@ fn the_commands_and_options_are_those_of_the_help() {
         let examples = page.rows().filter_map(|row| row.key.strip_prefix("`enxame "));
         let listed = examples.filter_map(|example| example.split([' ', '`']).next()).collect();
         page.assert_lists(&listed, &commands.iter().map(String::as_str).collect());
+    }
+}
+
+#[test]
+fn no_help_in_another_language_has_an_english_line() {
+    let mut calls = ["", "-h", "--help", "help", "help help"].map(str::to_owned).to_vec();
+    for command in commands() {
+        calls.extend([format!("{command} -h"), format!("help {command}")]);
+    }
+    let printed = |call: &str, language: &str| {
+        let arguments = call.split_whitespace();
+        let output = program().env("ENXAME_LANG", language).args(arguments).output().unwrap();
+        assert_eq!(output.status.code(), Some(if call.is_empty() { 2 } else { 0 }), "{call}");
+        String::from_utf8(if call.is_empty() { output.stderr } else { output.stdout }).unwrap()
+    };
+    for call in &calls {
+        let english = printed(call, "en");
+        let entries: Vec<_> = english.lines().filter_map(entry).collect();
+        for language in ["pt", "es"] {
+            let help = printed(call, language);
+            assert!(help.contains("Uso: enxame"), "{call}: {help}");
+            for line in help.lines() {
+                let mut words = line.split([' ', '[', ']', '(', ')', ':']);
+                let has_english = words.any(|word| ENGLISH.split(' ').any(|it| it == word));
+                let is_untranslated = entry(line).is_some_and(|it| entries.contains(&it));
+                assert!(!has_english && !is_untranslated, "{language}, `{call}`: {line}");
+            }
+        }
     }
 }
