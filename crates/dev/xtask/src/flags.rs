@@ -7,96 +7,96 @@
 use std::path::PathBuf;
 
 xflags::xflags! {
-    /// The project's chores.
+    /// Development tasks for Enxame.
     cmd xtask {
-        /// Lists the chores and their flags.
+        /// Lists the commands and their flags.
         cmd help {}
-        /// Builds the page, and shows it on this machine.
+        /// Builds the page and serves it locally.
         cmd serve {
-            /// Builds it again at every change.
+            /// Rebuilds on every change.
             optional --dev
-            /// Shows it to the other machines of the network, as small as it is published.
+            /// Serves the published build to the local network.
             optional --lan
             optional --port port: u16
-            /// Opens no browser.
+            /// Does not open a browser.
             optional --no-open
         }
-        /// Tests what the uncommitted changes touch, or else the last commit.
+        /// Tests what the uncommitted changes affect, or else the last commit.
         cmd check {
-            /// Takes all changes since this commit instead.
+            /// Uses all changes since this commit instead.
             optional --since commit: String
         }
-        /// Runs what CI runs: the tests of `cargo test`, lints, wasm tests and the main journeys.
+        /// Runs what CI runs: `cargo test`, lints, wasm tests and the main end-to-end tests.
         cmd test {
             /// Runs only these stages.
             repeated stage: String
-            /// Leaves this stage out.
+            /// Skips this stage.
             repeated --skip stage: String
-            /// Plays the sweeps whole, and all journeys in the published page and three browsers.
+            /// Runs every case, and all end-to-end tests on the published build.
             optional --all
-            /// Plays another sample of each sweep than the usual one, which is 0.
+            /// Selects another sample of each large suite. The default is 0.
             optional --seed seed: usize
-            /// Takes the files that have changed since this commit, as `check` does.
+            /// Uses the files changed since this commit, as `check` does.
             optional --since commit: String
-            /// Runs only this program of the stage `native`, such as rig/transcripts.
+            /// Runs only this test binary of the `native` stage, such as rig/transcripts.
             optional --program program: String
-            /// Runs only the tests, lessons or journeys with this text in their names.
+            /// Runs only the tests or lessons whose names contain this text.
             optional --only text: String
         }
-        /// Writes the page as a folder for any web server.
+        /// Builds the page as a static site for any web server.
         cmd dist {
-            /// The folder, instead of dist/.
+            /// The output directory. The default is dist/.
             optional --out folder: PathBuf
-            /// Where the folder will be served, for search engines and the previews of links.
+            /// The site's public URL, for search engines and link previews.
             optional --address url: String
-            /// Writes one document that works from a disk.
+            /// Writes a single HTML file that works without a server.
             optional --single-file
-            /// The one language of that document.
+            /// Includes only this language in that file.
             optional --lang tag: String
-            /// Makes that document of a page that is built already.
+            /// Makes that file from an existing build.
             optional --from page: PathBuf
         }
-        /// Weighs what a student downloads, against the budget.
+        /// Checks the download size against its budget.
         cmd size {
-            /// Weighs a page that is built already.
+            /// Checks an existing build.
             optional --from page: PathBuf
         }
-        /// Measures what the page costs in a browser: time, memory, frames.
+        /// Measures the page's load time, memory and frame rate in a browser.
         cmd figures {}
-        /// Makes the moving pictures of the READMEs, and the docs' slides.
+        /// Regenerates the README animations and the slides in the docs.
         cmd film {}
-        /// Plays lessons in a browser, with pictures to look at.
+        /// Runs lessons in a browser and saves screenshots.
         cmd walk {
             repeated lesson: String
-            /// Plays at one size of the window only.
+            /// Uses only one window size.
             optional --quick
             optional --lang tag: String
         }
-        /// Lists the texts that each language lacks, and copies those of web/embed.js into it.
+        /// Lists missing translations, and updates the messages in web/embed.js.
         cmd texts {}
-        /// Adds the translated lessons to a page that Trunk builds.
+        /// Adds the translated lessons to a Trunk build.
         cmd translations {}
-        /// Keeps in lessons/edicoes what the released lessons were made of.
+        /// Archives the released versions of the lessons in lessons/edicoes.
         cmd editions {
-            /// First lists the lessons of a new release, by the hash of its commit.
+            /// First registers a new release, by its commit hash.
             optional --add commit: String
         }
-        /// Holds dependencies and files against the project's rules.
+        /// Checks dependencies, files and links against the project's rules.
         cmd tidy {}
         /// Rewrites the expected output of tests/docker/transcripts.
         cmd bless {
-            /// Only the transcripts with this text in their names.
+            /// Only transcripts whose names contain this text.
             optional text: String
         }
-        /// Measures the simulation.
+        /// Benchmarks the simulation.
         cmd bench {
             repeated name: String
-            /// Measures in wasm, under node.
+            /// Runs in wasm, under Node.
             optional --wasm
-            /// Measures natively and in wasm, and rewrites docs/dev/figures.md.
+            /// Runs natively and in wasm, and updates docs/dev/figures.md.
             optional --write
         }
-        /// Installs the tools. No other chore installs a package of the system.
+        /// Installs the tools. No other command installs system packages.
         cmd setup {
             /// One of: ci page wasm small-std wasm-opt browser webkit mkdocs.
             repeated part: String

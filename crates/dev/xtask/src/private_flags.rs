@@ -8,25 +8,25 @@ use std::path::PathBuf;
 
 xflags::xflags! {
     cmd xtask {
-        /// Fails if a public Rust item of the last release is broken.
+        /// Fails on breaking changes to the public Rust API since the last release.
         cmd public-items {
             /// Only these packages, such as enxame-share.
             repeated package: String
             /// Compares with this commit instead.
             optional --since commit: String
         }
-        /// Measures the map and the panes at each step of each lesson, in three windows.
+        /// Checks the layout of the map and panes at each lesson step, in several window sizes.
         cmd measure {
             repeated lesson: String
-            /// Plays one lesson in so many.
+            /// Runs only every Nth lesson.
             optional --every count: usize
-            /// First leaves so many lessons out, for a process that shares the work.
+            /// Skips this many lessons first, to split the work between processes.
             optional --skip count: usize
-            /// Saves pictures of so many steps in target/measure.
+            /// Saves screenshots of this many steps in target/measure.
             optional --pictures count: usize
-            /// Draws other steps for the pictures.
+            /// Selects other steps for the screenshots.
             optional --seed seed: usize
-            /// Measures a page that is built already.
+            /// Checks an existing build.
             optional --from page: PathBuf
         }
     }
