@@ -7,6 +7,10 @@ on:
 permissions:
   contents: read
 jobs:
-  test:
+  gate:
     if: github.event_name == 'pull_request' || !github.event.repository.fork
+    uses: ./.github/workflows/gate.yml
+  test:
+    needs: gate
+    if: needs.gate.outputs.run == 'true'
     uses: ./.github/workflows/test.yml

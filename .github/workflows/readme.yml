@@ -10,7 +10,11 @@ env:
   # The address that the build links to (lessons/src/project.rs).
   ENXAME_REPOSITORY: ${{ github.repository }}
 jobs:
+  gate:
+    uses: ./.github/workflows/gate.yml
   serve:
+    needs: gate
+    if: needs.gate.outputs.run == 'true'
     strategy:
       fail-fast: false
       matrix:
@@ -24,6 +28,8 @@ jobs:
       - run: .ci/serve
         shell: bash
   test:
+    needs: gate
+    if: needs.gate.outputs.run == 'true'
     strategy:
       fail-fast: false
       matrix:

@@ -13,7 +13,11 @@ env:
   # The address that the build links to (lessons/src/project.rs).
   ENXAME_REPOSITORY: ${{ github.repository }}
 jobs:
+  gate:
+    uses: ./.github/workflows/gate.yml
   build:
+    needs: gate
+    if: needs.gate.outputs.run == 'true'
     runs-on: ubuntu-24.04
     timeout-minutes: 60
     steps:
