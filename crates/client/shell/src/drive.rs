@@ -490,10 +490,25 @@ impl Desk {
             }
             Timer::Files(at, ask, waited_us) => self.ask_files(at, ask, waited_us),
             Timer::Shell(at, answer) => {
+                self.report_silent_servers();
                 let input = sh::Input::Answer(at.ticket, answer);
                 self.actions.push_back(Action::Shell(at.terminal, at.session, input));
             }
             Timer::Program(at) => self.actions.push_back(Action::Program(at, In::Timer)),
+        }
+    }
+
+    /// Tells each tool whose time limit is over that it was connected, which changes curl's error.
+    fn report_silent_servers(&mut self) {
+        let timed_out = |(id, asker): (&world::RequestId, &Asker)| match asker {
+            Asker::Tool { at, .. } => self.lab.timed_out_after_connecting(*id).then_some(*at),
+            Asker::Map { .. } | Asker::Browser { .. } => None,
+        };
+        for at in Vec::from_iter(self.requests.iter().filter_map(timed_out)) {
+            self.abandon_requests_of(at);
+            let connected = NetAnswer::Reached { addr: String::new(), name: None, took_us: 0 };
+            let input = sh::Input::Answer(at.ticket, sh::Answer::Net(connected));
+            self.actions.push_back(Action::Shell(at.terminal, at.session, input));
         }
     }
 

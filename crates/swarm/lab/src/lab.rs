@@ -371,6 +371,13 @@ impl Lab {
         id
     }
 
+    /// Whether a request's time limit is over while a server that accepted it stays silent.
+    #[must_use]
+    pub fn timed_out_after_connecting(&self, id: RequestId) -> bool {
+        let Some(request) = self.requests.get(&id) else { return false };
+        request.is_connected && request.gives_up_at().is_some_and(|at| at <= self.now)
+    }
+
     /// Replies to web requests since the last call.
     pub fn take_replies(&mut self) -> Vec<(RequestId, HttpReply)> {
         std::mem::take(&mut self.replies)

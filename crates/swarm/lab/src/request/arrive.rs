@@ -202,7 +202,10 @@ impl Lab {
         }
         self.act(machine, |node, _| node.serve_http(id.0, container, port, http, now));
         self.drain(machine);
-        if self.requests.get(&id).is_some_and(|open| !matches!(open.target, Target::Back(_))) {
+        if let Some(open) = self.requests.get_mut(&id)
+            && !matches!(open.target, Target::Back(_))
+        {
+            open.is_connected = true;
             self.wait_out(id);
         }
     }

@@ -68,6 +68,8 @@ pub(crate) struct WebRequest {
     pub(crate) http: HttpRequest,
     /// Only whether something listens is asked.
     pub(crate) connect_only: bool,
+    /// A server has accepted the connection.
+    pub(crate) is_connected: bool,
     pub(crate) path: Vec<Hop>,
     pub(crate) since: Timestamp,
     pub(crate) target: Target,
@@ -101,6 +103,7 @@ impl WebRequest {
             address: String::new(),
             port,
             connect_only: http.is_none(),
+            is_connected: false,
             http: http.unwrap_or_default(),
             path: vec![Hop::From(from)],
             since,
@@ -135,8 +138,11 @@ impl WebRequest {
             && http.headers.get("Host") == plain.headers.get("Host");
         let (host, path) = (host.clone(), plain.path);
         let asked = Asked { scheme: self.scheme(), host, port: *port, path, is_plain };
-        let gives_up_at = http.patience_us.map(|us| Timestamp(self.since.0.saturating_add(us)));
-        RequestTrace::new(id, caller, asked, gives_up_at)
+        RequestTrace::new(id, caller, asked, self.gives_up_at())
+    }
+
+    pub(crate) fn gives_up_at(&self) -> Option<Timestamp> {
+        self.http.patience_us.map(|us| Timestamp(self.since.0.saturating_add(us)))
     }
 
     /// A leg with the addresses that the request has now.

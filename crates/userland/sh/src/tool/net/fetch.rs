@@ -120,10 +120,11 @@ impl Fetch {
                 ctx.complain(format!("curl: Failed to open {file}"));
                 Flow::Exit(26)
             }
+            Event::Answer(Answer::Net(NetAnswer::Reached { .. })) => self.timed_out(ctx, true),
             Event::Answer(Answer::Net(answer)) => self.answered(ctx, answer),
             Event::Answer(Answer::Timer) => match self.sample() {
                 Some(response) => self.page(ctx, "185.199.108.133", response),
-                None => self.timed_out(ctx),
+                None => self.timed_out(ctx, false),
             },
             Event::Answer(Answer::File(FileAnswer::Failed(error))) => {
                 let name = self.output.clone().unwrap_or_default();
@@ -271,14 +272,19 @@ impl Fetch {
         }
     }
 
-    fn timed_out(&mut self, ctx: &mut Ctx<'_>) -> Flow {
+    fn timed_out(&mut self, ctx: &mut Ctx<'_>, is_connected: bool) -> Flow {
         let ms = ctx.now.since_us(self.started) / 1000 + 1;
         if self.wget {
             ctx.complain("wget: download timed out");
             self.status = 1;
         } else {
             self.meter(ctx, 0);
-            self.error(ctx, 28, &format!("Connection timed out after {ms} milliseconds"));
+            let text = if is_connected {
+                format!("Operation timed out after {ms} milliseconds with 0 bytes received")
+            } else {
+                format!("Connection timed out after {ms} milliseconds")
+            };
+            self.error(ctx, 28, &text);
         }
         self.written(ctx, 0, 0);
         self.next(ctx)
