@@ -132,6 +132,10 @@ fn reach_sshd(system: &System<'_>, login: &Login<'_>) -> Result<Machine, Refusal
     let routed = || system.lab().route(Some(on), &system.lab().translated(Some(on), host));
     let is_own = matches!(host, "localhost" | "127.0.0.1");
     let Some(to) = (if is_own { Some(on) } else { routed() }) else {
+        if known::is_alias(system, host) {
+            let note = api::not_modelled(format!("Host {host} (~/.ssh/config)"));
+            return Err(Refusal { note: Some(note), ..Refusal::at_once(String::new()) });
+        }
         let text = format!("ssh: Could not resolve hostname {host}: Name or service not known\n");
         return Err(Refusal::at_once(text));
     };

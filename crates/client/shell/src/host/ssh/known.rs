@@ -25,6 +25,16 @@ pub(super) fn trusts_strangers(option: &str) -> bool {
     matches!(words[..], ["stricthostkeychecking", "no" | "off" | "accept-new"])
 }
 
+/// Whether `~/.ssh/config` has a `Host` section of this name.
+pub(super) fn is_alias(system: &System<'_>, host: &str) -> bool {
+    let config = system.text_of(system.machine(), CONFIG).unwrap_or_default();
+    config.lines().any(|line| {
+        let mut words = line.split_whitespace();
+        words.next().is_some_and(|key| key.eq_ignore_ascii_case("host"))
+            && words.any(|name| name == host)
+    })
+}
+
 impl Login<'_> {
     /// The server's name in the file. It is the one that was typed, so an address is another host.
     fn known_as(&self) -> String {
