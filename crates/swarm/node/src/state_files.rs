@@ -251,3 +251,20 @@ fn texts(node: &SwarmNode, number: u64) -> Vec<(Part, String)> {
     }
     texts
 }
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    #[test]
+    fn only_paths_in_or_above_the_state_folder_concern_it() {
+        let reads = |path: &str| concerns(&FileAsk::Read(path.to_owned()));
+        for path in ["/var/lib/docker/swarm/state.json", "/var/lib/docker/", "/var/lib/docker/s*"] {
+            assert!(reads(path), "{path}");
+        }
+        for path in ["/root/docker-compose.yml", "/etc/docker/daemon.json", "/var/lib/docker/image"]
+        {
+            assert!(!reads(path), "{path}");
+        }
+    }
+}
