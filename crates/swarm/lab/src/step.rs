@@ -191,6 +191,7 @@ impl Lab {
     fn introduce(&mut self, machine: Machine) {
         let Some(swarm) = self.at(machine).and_then(Node::swarm_id) else { return };
         for other in self.members(swarm).filter(|other| *other != machine).collect::<Vec<_>>() {
+            self.act(other, |node, _| node.neighbour_joins(machine));
             for (from, to) in [(machine, other), (other, machine)] {
                 if self.at(from).is_some_and(Node::has_endpoints) {
                     self.act(from, |node, cx| node.tell_all(cx, to));

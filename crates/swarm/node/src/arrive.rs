@@ -40,8 +40,11 @@ impl Node {
                 self.dispatch_arrives(cx, from, (agent, addr), proxied, *message);
             }
             Wire::Agent { agent, node, message } if agent == self.machine => {
+                // An agent that leaves takes no task, or the leave would wait for it for ever.
+                let is_leaving = self.swarm.as_ref().is_some_and(|swarm| swarm.leaving.is_some());
+                let is_refused = is_leaving && matches!(*message, ToAgent::Assignments(_));
                 // The machine may have left the swarm and joined as another node meanwhile.
-                if self.node_id() == Some(node) {
+                if self.node_id() == Some(node) && !is_refused {
                     self.remember_networks(&message);
                     self.agent_hears(cx, *message);
                 }

@@ -46,6 +46,15 @@ impl Node {
         }
     }
 
+    /// Takes this node's tasks out of all rings. An agent that starts anew has forgotten them.
+    pub(crate) fn withdraw_endpoints(&mut self, cx: &mut dyn World) {
+        let own = self.mesh.own(self.machine).into_iter().filter(|own| own.service.is_some());
+        let removed = Vec::from_iter(own.map(|own| EndpointRecord { removed: true, ..own }));
+        if !removed.is_empty() {
+            self.gossip(cx, removed);
+        }
+    }
+
     fn spread(&mut self, cx: &mut dyn World, to: Machine, wire: Wire) {
         if self.hears(cx, to) {
             let last = self.mesh.on_the_way.get(&to).copied().unwrap_or_default();
@@ -73,6 +82,13 @@ impl Node {
             mesh.unjoined = unjoined;
             *mesh.changes += 1;
             self.update_ports();
+        }
+    }
+
+    /// Stops ignoring a machine that has left while it was silent, and has joined as another node.
+    pub fn neighbour_joins(&mut self, peer: Machine) {
+        if self.mesh.silent.contains_key(&peer) {
+            self.neighbour_leaves(peer);
         }
     }
 

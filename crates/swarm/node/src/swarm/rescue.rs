@@ -78,6 +78,7 @@ impl Node {
             entering.failure = Some(texts::no_ca_key().within("error updating cluster settings"));
         }
         swarm.entering = Some(entering);
+        self.withdraw_endpoints(cx);
         self.run_node(cx);
         Ok(())
     }
