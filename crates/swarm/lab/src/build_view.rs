@@ -115,7 +115,10 @@ impl Lab {
             let before = self.view.swarm.clone();
             changed |= self.refresh_swarm();
             #[cfg(feature = "watched")]
-            crate::invariants::watch(before.as_deref(), self.view.swarm.as_deref());
+            {
+                crate::invariants::watch(before.as_deref(), self.view.swarm.as_deref());
+                crate::invariants::watch_raft(self);
+            }
         }
         if changed {
             self.view.revision += 1;

@@ -6,8 +6,9 @@
 //! | placement | the node meets the constraints, the reservations and the maximum of replicas |
 //! | restarts | a slot gets no more replacements than its policy allows |
 //! | history | a slot keeps a bounded number of ended tasks |
-//! | updates | one commit stops no more running tasks than the update's parallelism |
+//! | updates | no more slots than the parallelism begin in one commit, or within one delay |
 //! | ports, addresses | none belongs to two owners |
+//! | Raft | members agree on the leader of a term and on the committed entries |
 //!
 //! The rules are written again from SwarmKit's `design/` and share no code with the manager.
 //! `enxame fuzz` checks them, and so does every lab that is built with the feature `watched`.
@@ -74,7 +75,7 @@ impl Change<'_> {
         if occupies_node(task) && task.node_id.is_none() {
             return Err("is assigned to no node".to_owned());
         }
-        let Some(old) = self.old else { return self.check_slot() };
+        let Some(old) = self.old else { return self.check_slot().and(self.check_update_delay()) };
         if task.status.state < old.status.state {
             return Err(format!("{:?} after {:?}", task.status.state, old.status.state));
         }
@@ -140,7 +141,9 @@ impl Change<'_> {
         let is_peer = |it: &&Rc<Task>| it.service_id == task.service_id && it.slot == task.slot;
         let earlier = Vec::from_iter(self.before.tasks.iter().filter(is_peer));
         // A change of the service or of the cluster may change either limit.
-        let changed = service.meta.updated_at.max(cluster.meta.updated_at);
+        // A new leader, which changes the nodes, counts the restarts again and may count fewer.
+        let nodes = self.after.nodes.iter().map(|node| node.meta.updated_at);
+        let changed = nodes.fold(service.meta.updated_at.max(cluster.meta.updated_at), Ord::max);
         let recent = Vec::from_iter(earlier.iter().filter(|it| it.meta.created_at > changed));
         let policy = task.spec.restart.as_ref();
         let attempts = policy.and_then(|policy| policy.max_attempts).filter(|max| *max > 0);
@@ -156,6 +159,40 @@ impl Change<'_> {
         let ended = earlier.iter().filter(|it| it.status.state > TaskState::Running);
         let kept = ended.filter(|it| Some(it.meta.updated_at) < pruned).count() as u64;
         if kept > bound { Err(format!("its slot keeps {kept} ended tasks")) } else { Ok(()) }
+    }
+
+    /// Checks that an update waits between two slots. Only an undisturbed update is judged, because
+    /// a failure or a changed node also replaces tasks, and a new leader forgets the delay.
+    fn check_update_delay(&self) -> Result<(), String> {
+        let Some(service) = service_in(self.after, self.task.service_id) else { return Ok(()) };
+        let status = service.update_status.as_ref().filter(|it| it.state == UpdateState::Updating);
+        let Some((started, config)) =
+            status.and_then(|status| status.started_at).zip(service.spec.update.as_ref())
+        else {
+            return Ok(());
+        };
+        let own = self.after.tasks.iter().filter(|it| it.service_id == Some(service.id));
+        let has_failed = |it: &Rc<Task>| {
+            it.status.state > TaskState::Running && it.status.state != TaskState::Shutdown
+        };
+        let is_disturbed = self.after.nodes.iter().any(|node| node.meta.updated_at >= started)
+            || own.clone().any(has_failed);
+        let is_replicated = matches!(service.spec.mode, ServiceMode::Replicated { .. });
+        if is_disturbed || !is_replicated || config.parallelism == 0 {
+            return Ok(());
+        }
+        let delay_us = u64::try_from(config.delay_ns / 1_000).unwrap_or(0);
+        let is_recent_replacement = |new: &&Rc<Task>| {
+            let replaces = |old: &Rc<Task>| old.slot == new.slot && old.spec != new.spec;
+            new.meta.created_at >= started
+                && self.task.meta.created_at.since_us(new.meta.created_at) < delay_us
+                && own.clone().any(replaces)
+        };
+        let count = own.clone().filter(is_recent_replacement).count() as u64;
+        if count > config.parallelism {
+            return Err(format!("{count} slots are updated within one delay"));
+        }
+        Ok(())
     }
 
     /// The service whose update has just stopped this task, which nothing else had reason to stop.
@@ -248,5 +285,25 @@ pub(crate) fn watch(before: Option<&SwarmView>, after: Option<&SwarmView>) {
         && before.cluster.as_ref().map(|it| it.id) == after.cluster.as_ref().map(|it| it.id);
     if is_same_history && before.store_index < after.store_index {
         assert_eq!(check(before, after), Ok(()), "an invariant of the swarm is broken");
+    }
+}
+
+/// Panics if two members of one Raft group disagree about its history. `--force-new-cluster` forks
+/// the history on purpose, so only managers that know the same members are compared.
+#[cfg(feature = "watched")]
+pub(crate) fn watch_raft(lab: &crate::Lab) {
+    let rafts = Vec::from_iter(lab.nodes().filter_map(|node| node.manager()?.raft.as_ref()));
+    for (index, one) in rafts.iter().enumerate() {
+        let is_peer = |other: &&&node::wire::Raft| {
+            other.id() != one.id() && other.membership() == one.membership()
+        };
+        for other in rafts[..index].iter().filter(is_peer) {
+            let both_lead = one.is_leader() && other.is_leader() && one.term() == other.term();
+            assert!(!both_lead, "two managers lead in term {}", one.term());
+            let committed = one.commit_index().min(other.commit_index());
+            let terms = [one, other].map(|raft| raft.disk().log.term(committed));
+            // The term is 0 where a snapshot has replaced the entry.
+            assert!(terms.contains(&0) || terms[0] == terms[1], "entry {committed} differs");
+        }
     }
 }
