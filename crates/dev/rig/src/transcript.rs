@@ -98,7 +98,7 @@ fn number(words: &[&str], key: &str) -> Option<u64> {
 
 fn is_setting(word: &str) -> bool {
     match word.split_once('=') {
-        Some(("managers" | "workers" | "machines" | "seed" | "addresses", value)) => {
+        Some(("managers" | "workers" | "machines" | "seed" | "addresses" | "fuzz", value)) => {
             value.parse::<u64>().is_ok()
         }
         Some((key, _)) => matches!(key, "names" | "docker"),
@@ -108,6 +108,9 @@ fn is_setting(word: &str) -> bool {
 
 /// A transcript may wait for months, where a lesson stops at an hour.
 fn duration_us(text: &str) -> Option<u64> {
+    if let Some(us) = text.strip_suffix("us") {
+        return us.parse().ok();
+    }
     let (number, unit) = match text.strip_suffix("ms") {
         Some(n) => (n, 1_000),
         None => match text.split_at_checked(text.len().checked_sub(1)?)? {
@@ -122,6 +125,11 @@ fn duration_us(text: &str) -> Option<u64> {
 
 impl Player {
     fn new(words: &[&str], release: Release) -> Self {
+        if let Some(seed) = number(words, "fuzz") {
+            let desk = crate::fuzz::first_desk(release, seed);
+            let names = desk.view().machines.iter().map(|it| it.name.clone()).collect();
+            return Self { traced: desk.lab().trace().position(), desk, names };
+        }
         let managers = number(words, "managers").unwrap_or(0);
         let workers = number(words, "workers").unwrap_or(0);
         let machines = number(words, "machines").unwrap_or(3).max(managers + workers);
@@ -174,6 +182,8 @@ impl Player {
     }
 
     pub(crate) fn run(&mut self, machine: &str, line: &str) -> Answer {
+        // Commands that `@type` began may have ended meanwhile.
+        self.desk.take_lines();
         let before = self.last_block(machine);
         let input = DeskInput::Line { machine: machine.to_owned(), line: line.to_owned() };
         self.desk.input(input);
@@ -217,8 +227,18 @@ impl Player {
                 let typed = line.splitn(3, ' ').nth(2).context("no keys")?;
                 return self.keys(machine, typed);
             }
-            ["@empty", machine] => self.cause(Fault::Empty((*machine).to_owned()), line, misses),
-            _ => {
+            ["@type", machine, ..] => {
+                let typed = line.splitn(3, ' ').nth(2).context("no command")?.to_owned();
+                self.desk.input(DeskInput::Line { machine: (*machine).to_owned(), line: typed });
+            }
+            ["@ctrl-c", machine] => {
+                self.desk.input(DeskInput::Interrupt { machine: (*machine).to_owned() });
+            }
+            words => {
+                if let Some(fault) = fault_outside_lessons(words) {
+                    self.cause(fault, line, misses);
+                    return Ok(Vec::new());
+                }
                 let verb = parse_verb(line.trim_start_matches('@')).context(line.to_owned())?;
                 let fault = verb.fault().with_context(|| format!("only a lesson has {line}"))?;
                 self.cause(fault, line, misses);
@@ -293,6 +313,20 @@ impl Player {
         self.traced = trace.position();
         lines
     }
+}
+
+fn fault_outside_lessons(words: &[&str]) -> Option<Fault> {
+    Some(match *words {
+        ["@empty", machine] => Fault::Empty(machine.to_owned()),
+        ["@daemon", "stop", machine] => Fault::DaemonStop(machine.to_owned()),
+        ["@daemon", "start", machine] => Fault::DaemonStart(machine.to_owned()),
+        ["@daemon", "kill", machine] => Fault::DaemonKill(machine.to_owned()),
+        ["@registry", "off"] => Fault::RegistryOff,
+        ["@registry", "on"] => Fault::RegistryOn,
+        ["@pullwork", image] => Fault::PullWork(image.to_owned()),
+        ["@unsplit"] => Fault::Unsplit,
+        _ => return None,
+    })
 }
 
 /// The keys of a text such as `ls -<Tab><Ctrl-C>`.
@@ -439,6 +473,18 @@ mod tests {
     use super::*;
 
     #[test]
+    fn the_transcript_of_a_seed_leads_to_the_same_lab() {
+        for seed in 1..=2 {
+            let (story, desk) = crate::fuzz::story_and_desk(seed);
+            let mut player = Player::new(&Vec::from_iter(story[0].split(' ')), Release::NEWEST);
+            for line in story[1..].iter().filter(|line| !is_comment(line)) {
+                player.verb(line, &mut Vec::new()).unwrap();
+            }
+            assert_eq!(player.desk.lab().digest(), desk.lab().digest(), "seed {seed}");
+        }
+    }
+
+    #[test]
     fn a_mistyped_fault_is_refused() {
         let wrong = [
             "@poweroff worker1",
@@ -451,6 +497,7 @@ mod tests {
             "@poweroof node1",
             "@ctrl-c",
             "@wait",
+            "@daemon kill node4",
             "@lab manager=3",
             "@lab managers=three",
             "node9$ hostname",

@@ -7,6 +7,9 @@ use shell::DeskInput;
 impl World {
     /// Does one thing. What cannot happen now is none.
     pub(super) fn act(&mut self) -> Result<(), String> {
+        if let Some((machine, line)) = self.topic_command() {
+            return self.line(&machine, &line);
+        }
         if self.draws.below(9) < 4 {
             let fault = self.any_fault();
             return self.fault(fault);
@@ -25,7 +28,7 @@ impl World {
     }
 
     /// Any machine, the leader more often than others.
-    fn machine(&mut self) -> String {
+    pub(super) fn machine(&mut self) -> String {
         let swarm = self.desk.view().swarm.clone();
         let leader = swarm.and_then(|s| s.leader).filter(|_| self.draws.below(3) == 0);
         let number = leader.map_or_else(|| self.draws.below(MACHINES), |m| u64::from(m.0));
@@ -64,7 +67,7 @@ impl World {
     }
 
     /// A service that was made, or nearly.
-    fn service(&mut self) -> String {
+    pub(super) fn service(&mut self) -> String {
         let made = self.made.max(1);
         format!("s{}", 1 + self.draws.below(made))
     }
@@ -110,6 +113,9 @@ impl World {
     pub(super) fn create(&mut self, wait: &str) -> String {
         self.made += 1;
         let name = format!("s{}", self.made);
+        if let Some(options) = self.topic_options(&name) {
+            return format!("docker service create -d --name {name} {options}");
+        }
         let replicas = 1 + self.draws.below(5);
         match self.draws.below(6) {
             0 => format!("docker service create{wait} --name {name} --mode global nginx:1.25"),
@@ -132,7 +138,7 @@ impl World {
     }
 }
 
-/// A fault as the transcripts' verb (those that have none: their own name).
+/// A fault as the transcripts' verb.
 pub(super) fn verb(fault: &Fault) -> String {
     match fault {
         Fault::PowerOff(name) => format!("@poweroff {name}"),
@@ -142,6 +148,10 @@ pub(super) fn verb(fault: &Fault) -> String {
         Fault::Cut(name) => format!("@cut {name}"),
         Fault::Heal(name) => format!("@heal {name}"),
         Fault::Slow(name, ms) => format!("@slow {name} {ms}ms"),
+        // A transcript cannot write an empty group, and a group of all machines does the same.
+        Fault::Split(groups) if groups.iter().all(Vec::is_empty) => {
+            format!("@split {}", Vec::from_iter(super::names()).join(","))
+        }
         Fault::Split(groups) => {
             let groups: Vec<String> = groups.iter().map(|group| group.join(",")).collect();
             format!("@split {}", groups.join("|"))
@@ -151,13 +161,13 @@ pub(super) fn verb(fault: &Fault) -> String {
         Fault::Close(name, port) => format!("@close {name} {port}"),
         Fault::Open(name, port) => format!("@open {name} {port}"),
         Fault::Fill(name) => format!("@fill {name}"),
-        Fault::Unsplit
-        | Fault::DaemonStop(_)
-        | Fault::DaemonStart(_)
-        | Fault::DaemonKill(_)
-        | Fault::PullWork(_)
-        | Fault::RegistryOff
-        | Fault::RegistryOn
-        | Fault::Empty(_) => format!("@{fault:?}"),
+        Fault::Empty(name) => format!("@empty {name}"),
+        Fault::Unsplit => "@unsplit".to_owned(),
+        Fault::DaemonStop(name) => format!("@daemon stop {name}"),
+        Fault::DaemonStart(name) => format!("@daemon start {name}"),
+        Fault::DaemonKill(name) => format!("@daemon kill {name}"),
+        Fault::PullWork(image) => format!("@pullwork {image}"),
+        Fault::RegistryOff => "@registry off".to_owned(),
+        Fault::RegistryOn => "@registry on".to_owned(),
     }
 }

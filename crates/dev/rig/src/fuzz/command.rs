@@ -273,11 +273,7 @@ fn fuzzes(
 ) -> Result<bool> {
     let seeds: Vec<u64> = seeds.collect();
     let count = seeds.len();
-    let play = |seed: &u64| {
-        // An assertion of the model that fails is a failure of its seed.
-        let result = std::panic::catch_unwind(|| fuzz::run_as(docker, *seed, trace));
-        result.unwrap_or_else(|_| Err("the model broke down".into()))
-    };
+    let play = |seed: &u64| fuzz::run_as(docker, *seed, trace);
     let threads = rayon::ThreadPoolBuilder::new().num_threads(jobs).build()?;
     let results: Vec<_> = threads.install(|| seeds.par_iter().map(play).collect());
     let mut sum = fuzz::Tally::default();

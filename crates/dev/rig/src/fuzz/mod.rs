@@ -4,6 +4,7 @@
 //! | module | what it is |
 //! |---|---|
 //! | `act` | one random fault or typed command |
+//! | `topics`, `recovery` | the further commands that a seed draws, and the repairs that they need |
 //! | [`clock`] | how long something takes |
 //! | `command` | the subcommands `enxame fuzz…`, which use all processors |
 //! | [`compose`] | files for `docker stack deploy`, good, damaged and hostile |
@@ -15,7 +16,7 @@
 //! | `watch` | what must hold at every instant |
 //! | `settled` | what must hold once everything is whole again |
 //!
-//! Raft's own promises are [`cases::audit`]'s. A failure is told as a transcript of what was done.
+//! Raft's own promises are [`cases::audit`]'s. A failure prints a transcript that replays it.
 
 mod act;
 pub mod clock;
@@ -25,7 +26,11 @@ pub mod dockerfile;
 pub mod lessons;
 pub mod lines;
 pub mod readers;
+mod recovery;
+#[cfg(test)]
+mod regressions;
 mod settled;
+mod topics;
 mod value;
 mod watch;
 pub mod words;
@@ -36,8 +41,10 @@ use cases::audit::Audit;
 use cases::selftest;
 use lab::Fault;
 use shell::{Desk, DeskInput};
-use std::collections::BTreeMap;
+use std::collections::{BTreeMap, BTreeSet};
 use std::fmt;
+use std::panic::AssertUnwindSafe;
+use topics::Topic;
 use watch::Watch;
 
 const MACHINES: u64 = 5;
@@ -45,6 +52,8 @@ const MACHINES: u64 = 5;
 const HEALED_S: u64 = 300;
 /// How long what is asked of a whole swarm may take.
 const PROBE_S: u64 = 60;
+/// More events at one instant are a loop that never ends.
+const MAX_EVENTS_AT_ONCE: u64 = 10_000;
 /// Every so many acts the desk is saved and loaded; every so many seeds are played again.
 const SAVED_EVERY: u64 = 5;
 const REPLAYED_EVERY: u64 = 4;
@@ -112,15 +121,33 @@ pub fn run(seed: u64, trace: bool) -> Result<Tally, String> {
 /// # Errors
 /// Like [`run`].
 pub fn run_as(release: Release, seed: u64, trace: bool) -> Result<Tally, String> {
-    let mut world = World::new(release, seed);
+    run_world(World::new(release, seed, Topic::of_seed(seed)), seed, trace)
+}
+
+/// The lab in which a seed begins: `@lab fuzz=SEED` in a transcript.
+pub(crate) fn first_desk(release: Release, seed: u64) -> Desk {
+    World::new(release, seed, Vec::new()).desk
+}
+
+#[cfg(test)]
+pub(crate) fn story_and_desk(seed: u64) -> (Vec<String>, Desk) {
+    let mut world = World::new(Release::NEWEST, seed, Topic::of_seed(seed));
+    assert_eq!(world.play(None), Ok(()));
+    world.tell("# the end".to_owned());
+    (world.story, world.desk)
+}
+
+fn run_world(mut world: World, seed: u64, trace: bool) -> Result<Tally, String> {
     let start = seed.is_multiple_of(REPLAYED_EVERY).then(|| world.desk.clone());
-    world.play(start.as_ref()).map_err(|wrong| {
-        let at = world.desk.now().0 / 1_000;
-        let mut story = format!("{wrong} (at {at} ms)\n  {}", world.story.join("\n  "));
+    // An assertion of the model fails its seed, and needs a transcript like any other failure.
+    let played = std::panic::catch_unwind(AssertUnwindSafe(|| world.play(start.as_ref())));
+    played.unwrap_or_else(|_| Err("the model panicked".to_owned())).map_err(|wrong| {
+        world.tell("# the failure".to_owned());
+        let mut story = format!("{wrong}\n{}", world.story.join("\n"));
         if trace {
             for (at, line) in world.desk.lab().trace().since(0) {
                 let machine = line.machine.map_or_else(String::new, |m| format!("node{}", m.0 + 1));
-                story.push_str(&format!("\n  {at} {machine} {}", line.what));
+                story.push_str(&format!("\n# {at} {machine} {}", line.what));
             }
         }
         story
@@ -142,10 +169,15 @@ struct World {
     made: u64,
     /// Lines typed at each machine since its prompt was last free.
     typed: BTreeMap<String, Vec<String>>,
+    topics: Vec<Topic>,
+    /// The services whose tasks may fail until somebody repairs them.
+    broken: BTreeSet<String>,
+    /// `--force-new-cluster` was typed, so two managers may have different histories.
+    may_be_forked: bool,
 }
 
 impl World {
-    fn new(release: Release, seed: u64) -> Self {
+    fn new(release: Release, seed: u64, topics: Vec<Topic>) -> Self {
         let mut draws = Draws(seed);
         let managers = [1, 3, 3, 3, 5, 5][usize::try_from(draws.below(6)).unwrap_or(0)];
         let mut spec = ClusterSpec::default();
@@ -155,8 +187,10 @@ impl World {
             spec.snapshot_interval = 5 + draws.below(30);
             spec.log_entries_for_slow_followers = draws.below(8);
         }
-        let shape = format!("managers={managers} workers={}", MACHINES - managers);
-        let mut story = vec![format!("@lab {shape} docker={}", release.name())];
+        let mut story = vec![
+            format!("@lab fuzz={seed} docker={}", release.name()),
+            format!("# {managers} managers; topics: {topics:?}"),
+        ];
         if small {
             let (every, keep) = (spec.snapshot_interval, spec.log_entries_for_slow_followers);
             story.push(format!("# a snapshot every {every} entries, {keep} kept behind it"));
@@ -174,11 +208,18 @@ impl World {
             told,
             made: 0,
             typed: BTreeMap::new(),
+            topics,
+            broken: BTreeSet::new(),
+            may_be_forked: false,
         }
     }
 
     fn play(&mut self, start: Option<&Desk>) -> Result<(), String> {
         self.pass(3 * SECOND_US)?;
+        for line in self.topic_setup() {
+            self.line("node1", line)?;
+            self.pass(SECOND_US)?;
+        }
         for _ in 0..self.draws.below(4) {
             let line = self.create(" -d");
             self.line("node1", &line)?;
@@ -203,6 +244,7 @@ impl World {
         }
         self.heal()?;
         self.story.push("# healed".into());
+        self.recover()?;
         let healed = self.desk.now().0;
         if let Err(wrong) = self.until(HEALED_S, Self::well) {
             if !self.rescue()? {
@@ -276,7 +318,13 @@ impl World {
     /// Lets time pass, looking after each event.
     fn pass(&mut self, us: u64) -> Result<(), String> {
         let until = Timestamp(self.desk.now().0 + us);
+        let (mut instant, mut events) = (self.desk.now(), 0);
         while self.desk.step(until) {
+            events = if self.desk.now() == instant { events + 1 } else { 0 };
+            instant = self.desk.now();
+            if events > MAX_EVENTS_AT_ONCE {
+                return Err("the clock does not advance".to_owned());
+            }
             self.tally.events += 1;
             self.look()?;
         }
@@ -287,6 +335,10 @@ impl World {
         // the view is kept up piece by piece; now and then it is compared with one made anew
         if self.tally.events.is_multiple_of(16) && !self.desk.lab().view_is_current() {
             return Err("the view is not what the world looks like".to_owned());
+        }
+        if self.may_be_forked {
+            self.watch.forget_history();
+            return Ok(());
         }
         self.audit.look(self.desk.lab())?;
         self.watch.look(self.desk.view())
@@ -311,7 +363,7 @@ impl World {
     fn tell(&mut self, line: String) {
         let now = self.desk.now().0;
         if now > self.told {
-            self.story.push(format!("@wait {}ms", (now - self.told) / 1_000));
+            self.story.push(format!("@wait {}us", now - self.told));
         }
         self.told = now;
         self.story.push(line);
@@ -325,7 +377,7 @@ impl World {
     }
 
     fn line(&mut self, machine: &str, line: &str) -> Result<(), String> {
-        self.tell(format!("{machine}$ {line}"));
+        self.tell(format!("@type {machine} {line}"));
         self.tally.commands += 1;
         // what is typed at a machine that stands still waits for its thaw
         let frozen = self.desk.view().machines.iter().any(|m| m.name == machine && m.frozen);

@@ -1,8 +1,9 @@
 //! What must hold of a swarm once nothing is broken any more.
 
+use super::topics::CONSTRAINTS;
 use api::{
     Availability, ContainerStatusWord, LocalNodeState, Node, NodeRole, NodeState, Reachability,
-    ServiceMode, Task, TaskId, TaskState, UpdateState,
+    ServiceMode, Task, TaskId, TaskSpec, TaskState, UpdateState,
 };
 use lab::{RaftRole, ServiceView, SwarmView, View};
 use share::Rc;
@@ -44,6 +45,19 @@ pub(super) fn cut_off(desk: &Desk) -> Vec<String> {
 /// All nodes are there, all managers agree, all services run as declared.
 /// The error says what is not so.
 pub(super) fn settled(desk: &Desk) -> Result<(), String> {
+    members(desk)?;
+    let view = desk.view();
+    let swarm = view.swarm.as_ref().ok_or("no swarm is left")?;
+    for service in &swarm.services {
+        runs(service, swarm)?;
+    }
+    rings(view, swarm)?;
+    tasks(swarm)?;
+    containers(view, swarm)
+}
+
+/// All nodes are there, and all managers agree.
+pub(super) fn members(desk: &Desk) -> Result<(), String> {
     let view = desk.view();
     let swarm = view.swarm.as_ref().ok_or("no swarm is left")?;
     if !desk.lab().connections_stand() {
@@ -53,13 +67,7 @@ pub(super) fn settled(desk: &Desk) -> Result<(), String> {
         return Err(format!("{} does not answer yet", machine.name));
     }
     agree(view, swarm)?;
-    nodes(view, swarm)?;
-    for service in &swarm.services {
-        runs(service, swarm)?;
-    }
-    rings(view, swarm)?;
-    tasks(swarm)?;
-    containers(view, swarm)
+    nodes(view, swarm)
 }
 
 /// All prompts are back, but those of clients that rightly wait for a service: for tasks that
@@ -70,7 +78,7 @@ pub(super) fn idle(desk: &Desk, typed: &BTreeMap<String, Vec<String>>) -> Result
     let swarm = view.swarm.as_ref().ok_or("no swarm is left")?;
     for machine in view.machines.iter().filter(|m| desk.busy(&m.name)) {
         let held = |s: &ServiceView| {
-            is_global(s) || starves(s, swarm) || waits_in_vain(s, swarm) || unsaid(s, swarm)
+            !is_replicated(s) || starves(s, swarm) || waits_in_vain(s, swarm) || unsaid(s, swarm)
         };
         let waits = |line: &String| {
             let mut words = line.split([' ', '=']);
@@ -83,6 +91,10 @@ pub(super) fn idle(desk: &Desk, typed: &BTreeMap<String, Vec<String>>) -> Result
         }
     }
     Ok(())
+}
+
+fn is_replicated(service: &ServiceView) -> bool {
+    matches!(service.service.spec.mode, ServiceMode::Replicated { .. })
 }
 
 fn is_global(service: &ServiceView) -> bool {
@@ -226,21 +238,27 @@ fn runs(service: &ServiceView, swarm: &SwarmView) -> Result<(), String> {
         let node = t.node_id.and_then(|id| swarm.node(id));
         is_global(service) && node.is_some_and(|n| n.spec.availability == Availability::Pause)
     };
+    // SwarmKit's `IsTaskDirty` keeps a task whose node meets the new constraints.
+    let is_current = |t: &Task| {
+        TaskSpec { placement: spec.task.placement.clone(), ..(*t.spec).clone() } == *spec.task
+    };
     if !given_up
         && !unsaid(service, swarm)
         && !goes_on
-        && let Some(task) = running.iter().find(|t| t.spec != spec.task && !left_alone(t))
+        && let Some(task) = running.iter().find(|t| !is_current(t) && !left_alone(t))
     {
         return Err(format!("{} runs an old spec, its update is {state:?}", task.name()));
     }
     match spec.mode {
         ServiceMode::Replicated { replicas } => {
             let slots: BTreeSet<u64> = wanted.iter().map(|t| t.slot).collect();
-            if slots.len() != wanted.len() {
+            // An update that starts the new task first keeps the old one until the new one runs.
+            let is_halfway = goes_on || given_up || unsaid(service, swarm);
+            if slots.len() != wanted.len() && !is_halfway {
                 return Err(format!("{name} has two tasks in a slot"));
             }
-            if count(wanted.len()) != replicas {
-                return Err(format!("{name} has {} slots of {replicas}", wanted.len()));
+            if count(slots.len()) != replicas {
+                return Err(format!("{name} has {} slots of {replicas}", slots.len()));
             }
             if let Some(task) = wanted.iter().find(|t| t.status.state != TaskState::Running) {
                 waits_rightly(task, swarm)?;
@@ -250,7 +268,7 @@ fn runs(service: &ServiceView, swarm: &SwarmView) -> Result<(), String> {
             for node in &swarm.nodes {
                 let here = running.iter().filter(|t| t.node_id == Some(node.id)).count();
                 let right = match node.spec.availability {
-                    Availability::Active => here == 1,
+                    Availability::Active => here == usize::from(accepts(&spec.task, node)),
                     Availability::Pause => here <= 1,
                     Availability::Drain => here == 0,
                 };
@@ -259,7 +277,15 @@ fn runs(service: &ServiceView, swarm: &SwarmView) -> Result<(), String> {
                 }
             }
         }
-        ServiceMode::ReplicatedJob { .. } | ServiceMode::GlobalJob => {}
+        ServiceMode::ReplicatedJob { total_completions, .. } => {
+            let iteration = service.service.job_status.as_ref().map(|job| job.job_iteration);
+            let current = all.iter().filter(|t| t.job_iteration == iteration);
+            let done = count(current.filter(|t| t.status.state == TaskState::Complete).count());
+            if done != total_completions && !all.iter().any(|t| is_unplaceable(t, swarm)) {
+                return Err(format!("{name} has {done} completions of {total_completions}"));
+            }
+        }
+        ServiceMode::GlobalJob => {}
     }
     Ok(())
 }
@@ -286,6 +312,16 @@ fn waits_rightly(task: &Task, swarm: &SwarmView) -> Result<(), String> {
     Ok(())
 }
 
+fn is_unplaceable(task: &Task, swarm: &SwarmView) -> bool {
+    task.status.state == TaskState::Pending && waits_rightly(task, swarm).is_ok()
+}
+
+fn accepts(spec: &TaskSpec, node: &Node) -> bool {
+    let mut own =
+        CONSTRAINTS.iter().filter(|it| spec.placement.constraints.contains(&it.text.into()));
+    own.all(|constraint| (constraint.accepts)(node))
+}
+
 fn has_room(node: &Node, task: &Task, swarm: &SwarmView) -> bool {
     let taken: i64 = swarm
         .tasks
@@ -295,7 +331,14 @@ fn has_room(node: &Node, task: &Task, swarm: &SwarmView) -> bool {
         .map(|t| t.spec.reservations.nano_cpus)
         .sum();
     let all = node.description.as_ref().map_or(0, |d| d.resources.nano_cpus);
+    let is_peer = |t: &&Rc<Task>| {
+        (t.node_id, t.service_id) == (Some(node.id), task.service_id)
+            && t.desired_state <= TaskState::Complete
+    };
+    let max = task.spec.placement.max_replicas;
     node.spec.availability == Availability::Active
+        && accepts(&task.spec, node)
+        && (max == 0 || count(swarm.tasks.iter().filter(is_peer).count()) < max)
         && taken + task.spec.reservations.nano_cpus <= all
 }
 

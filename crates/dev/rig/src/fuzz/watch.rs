@@ -20,6 +20,11 @@ impl Watch {
         u64::try_from(self.tasks.len()).unwrap_or(u64::MAX)
     }
 
+    /// The next store may be that of another history.
+    pub(super) fn forget_history(&mut self) {
+        self.seen = None;
+    }
+
     pub(super) fn look(&mut self, view: &View) -> Result<(), String> {
         let Some(swarm) = &view.swarm else { return Ok(()) };
         if let Some(seen) = &self.seen {
