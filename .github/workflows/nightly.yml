@@ -1,4 +1,4 @@
-# Plays every sweep whole, where ci.yml plays a share of each.
+# Runs every sweep in full, where ci.yml runs a sample of each, and the fuzzers of file formats.
 name: nightly
 on:
   schedule:
@@ -7,7 +7,27 @@ on:
 permissions:
   contents: read
 jobs:
+  gate:
+    uses: ./.github/workflows/gate.yml
   test:
+    needs: gate
+    if: needs.gate.outputs.run == 'true'
     uses: ./.github/workflows/test.yml
     with:
       arguments: --all
+  fuzz:
+    needs: gate
+    if: needs.gate.outputs.run == 'true'
+    runs-on: ubuntu-24.04
+    timeout-minutes: 90
+    env:
+      # Each night tries new seeds. A failure prints its seed.
+      FROM: ${{ github.run_number }}00000
+    steps:
+      - uses: actions/checkout@v6
+        with:
+          persist-credentials: false
+      - run: cargo install --locked --path crates/runner
+      - run: enxame fuzz-compose --from "$FROM" --seeds 10000
+      - run: enxame fuzz-dockerfile --from "$FROM" --seeds 10000
+      - run: enxame fuzz-lessons --from "$FROM" --count 10000
