@@ -180,7 +180,7 @@ fn a_mended_check_holds_in_a_translation_and_a_changed_sentence_is_named() {
 #[test]
 fn a_first_lesson_is_proven_in_each_language() {
     let folder = folder("new");
-    for (tag, proven) in [("en", "proven"), ("es", "validado")] {
+    for (tag, proven) in [("en", "validated"), ("es", "validado")] {
         enxame(&folder, &format!("new {tag} --lang {tag}"));
         assert!(fs::read_to_string(folder.join(format!("{tag}.md"))).unwrap().contains("lang: e"));
         let found = enxame(&folder, &format!("check --lang={tag} {tag}.md"));

@@ -25,7 +25,8 @@ struct Counts {
 impl fmt::Display for Counts {
     fn fmt(&self, out: &mut fmt::Formatter) -> fmt::Result {
         let Self { hold, noted, out_of_scope } = self;
-        write!(out, "{hold} hold, {noted} get a note, and {out_of_scope} are out of scope")
+        write!(out, "{hold} pass, {noted} report an unsupported feature, ")?;
+        write!(out, "and {out_of_scope} are out of scope")
     }
 }
 

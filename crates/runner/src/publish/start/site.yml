@@ -1,4 +1,4 @@
-# Proves the lessons at each change, and publishes the default branch on GitHub Pages.
+# Validates the lessons at each change, and publishes the default branch on GitHub Pages.
 name: site
 on: [push, pull_request, workflow_dispatch]
 permissions: {}
