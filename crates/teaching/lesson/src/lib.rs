@@ -49,8 +49,7 @@
 //! | `script` | turns a transcript into inputs and waits |
 //! | [`checks`] | what a check can claim, and whether that is true of a world |
 //! | [`format`](mod@format) | reads a lesson's file into a [`Lesson`], or says what is wrong |
-//! | [`coaching`] | what to say about a slip, an error, a wait or a line that is not met |
-//! | [`player`] | follows a lesson beside a desk: which step, what is met, when to speak |
+//! | [`player`] | follows a lesson beside a desk: which step, what is met, what to say |
 //! | [`work`] | what a learner did, as a file or a link |
 //! | [`playthrough`] | moves a desk and its player on, back, and through a kept work |
 //! | [`rehearse`] | begins a rehearsal, and makes works of its trials |
@@ -58,7 +57,6 @@
 //! **Invariant:** the player only looks. A playthrough alone changes the learner's desk.
 
 pub mod checks;
-pub mod coaching;
 pub mod format;
 mod place;
 pub mod player;
@@ -69,7 +67,6 @@ pub mod story;
 pub mod work;
 
 pub use checks::columns::closed_ports;
-pub use coaching::why::{fault_done, no_node, why};
 pub use format::ask::Ask;
 pub use format::cluster::Cluster;
 pub use format::course::Course;
@@ -77,6 +74,8 @@ pub use format::diagnostic::{Diagnostic, Place, Severity};
 pub use format::lesson::{Lesson, Step};
 pub use format::show::Show;
 pub use format::traffic::Switch;
+pub use player::coach::explanations as coaching;
+pub use player::coach::explanations::why::{fault_done, no_node, why};
 pub use player::script::{Next, Script, lab_config, ready_desk};
 pub use player::view::{CheckView, Comparison, LessonView, StepView};
 pub use player::{Message, MessageFrom, Player, State};

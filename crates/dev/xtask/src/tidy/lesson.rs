@@ -14,7 +14,6 @@ pub(super) const LAYERS: Layers = Layers {
         &["script"],
         &["checks"],
         &["format"],
-        &["coaching"],
         &["player"],
         &["work"],
         &["playthrough"],

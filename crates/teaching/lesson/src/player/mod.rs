@@ -6,21 +6,21 @@
 //! It never waits for a person either. The buttons that do so belong to the page's simulator and
 //! are in no work, so a replay and a grade go straight on.
 
-mod coach;
+pub(crate) mod coach;
 mod judge;
 mod observe;
 pub mod script;
 mod unpassed;
 pub mod view;
 
-pub use crate::coaching::source::MessageFrom;
+pub use crate::player::coach::explanations::source::MessageFrom;
 pub use unpassed::Failure;
 
 use crate::checks::claim::Line;
 use crate::checks::eval::Scene;
 use crate::checks::world::World;
-use crate::coaching::explain::Reason;
 use crate::format::lesson::{Lesson, Step};
+use crate::player::coach::explanations::explain::Reason;
 use api::Timestamp;
 use coach::{Coach, reason};
 use judge::Judge;

@@ -3,8 +3,8 @@
 use super::judge::{Attempt, Before};
 use super::{MessageFrom, Player};
 use crate::checks::world::World;
-use crate::coaching::common;
-use crate::coaching::misread::misread;
+use crate::player::coach::explanations::common;
+use crate::player::coach::explanations::misread::misread;
 use api::Timestamp;
 use shell::{Desk, DeskInput, Finished};
 

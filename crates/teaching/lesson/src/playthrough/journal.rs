@@ -2,8 +2,8 @@
 
 use super::Happened;
 use super::replay::Played;
-use crate::coaching::failure;
 use crate::player::Player;
+use crate::player::coach::explanations::failure;
 use crate::script::transcript::Action;
 use api::Timestamp;
 use locale::Tongue;

@@ -11,14 +11,14 @@ use super::timer::{AT_ONCE_MS, FORGOTTEN_MS, STUCK_MS};
 use crate::checks::claim::{Claim, Loss, Rule, Value};
 use crate::checks::errors;
 use crate::checks::subject::Subject;
-use crate::coaching::failure::{self, failure};
-use crate::coaching::file_error::FileError;
-use crate::coaching::misread::misread;
-use crate::coaching::slip::{missing, slip, unknown_flag};
-use crate::coaching::waiting::{INTERRUPTED, found_no_machine, unanswered};
-use crate::coaching::{common, explain};
 use crate::format::lesson::Step;
 use crate::player::State;
+use crate::player::coach::explanations::failure::{self, failure};
+use crate::player::coach::explanations::file_error::FileError;
+use crate::player::coach::explanations::misread::misread;
+use crate::player::coach::explanations::slip::{missing, slip, unknown_flag};
+use crate::player::coach::explanations::waiting::{INTERRUPTED, found_no_machine, unanswered};
+use crate::player::coach::explanations::{common, explain};
 use crate::player::judge::Attempt;
 use api::{Note, note};
 
@@ -246,7 +246,11 @@ fn wrong_answer(situation: &Situation<'_>) -> Option<Advice> {
     let form = command::form_of_answer(question, situation.judge, situation.world);
     let has_words = !reason::told(situation.judge, index, situation.world).author.is_empty();
     let plain = Diagnosis { line: None, ..Diagnosis::open_line(index) };
-    phrase(Kind::Form, form.filter(|_| is_wrong)).or(has_words.then_some(Advice::Say(plain)))
+    let is_typed = situation.step.asks.iter().any(|it| it.id == question && it.choices.is_empty());
+    let misread = (is_wrong && is_typed).then(|| note!("coach.wrong-answer"));
+    phrase(Kind::Form, form.filter(|_| is_wrong))
+        .or(has_words.then_some(Advice::Say(plain)))
+        .or_else(|| phrase(Kind::Plain, misread))
 }
 
 /// The command's own error is quoted, with its line in a file or what the step still needs.

@@ -7,6 +7,7 @@
 //! |---|---|
 //! | detectors find typed causes, and the first that may be told counts | `detectors`, `late` |
 //! | they ask the rules, the solution's lines, and the specs | `rules`, `command`, `comparison` |
+//! | errors, waits and check lines are explained, also without a lesson | `explanations` |
 //! | one filter hides what the lesson's mode hides, and wording comes last | `diagnosis` |
 //!
 //! **Invariant:** the coach only reads the judge, and speaks on evidence: an error, a check that
@@ -18,6 +19,7 @@ mod command;
 mod comparison;
 mod detectors;
 mod diagnosis;
+pub mod explanations;
 mod ground;
 mod late;
 pub(super) mod reason;

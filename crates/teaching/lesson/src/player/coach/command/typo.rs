@@ -3,9 +3,9 @@
 use super::meant::{Meant, commands, difference, simple, split};
 use super::name::name_of;
 use crate::checks::eval::Scene;
-use crate::coaching::slip::{PATHS, path_of};
 use crate::format::diagnostic::distance;
 use crate::player::coach::comparison::StepText;
+use crate::player::coach::explanations::slip::{PATHS, path_of};
 use crate::player::judge::Judge;
 use api::{Note, note};
 use shell::Finished;

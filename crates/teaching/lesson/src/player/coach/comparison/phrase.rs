@@ -5,10 +5,10 @@ use super::mismatch::{Mismatch, What};
 use super::specs::{Object, Setting};
 use crate::checks::claim::Kind;
 use crate::checks::eval::{NUMBERS, Scene};
-use crate::coaching::explain;
 use crate::format::lesson::Step;
 use crate::format::markdown::plain_blocks;
 use crate::player::coach::diagnosis::{Diagnosis, Part};
+use crate::player::coach::explanations::explain;
 use api::{Note, note};
 
 /// A longer value is a list or a program, which no sentence should repeat.

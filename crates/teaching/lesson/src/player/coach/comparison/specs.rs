@@ -3,7 +3,7 @@
 use crate::checks::claim::Kind;
 use crate::checks::facts::{Fact, facts, hostname};
 use crate::checks::follows::STACK_LABEL;
-use crate::coaching::options::{self, billionths};
+use crate::player::coach::explanations::options::{self, billionths};
 use api::{EndpointMode, RestartCondition, Service, ServiceMode, UpdateOrder};
 use lab::SwarmView;
 use shell::Desk;

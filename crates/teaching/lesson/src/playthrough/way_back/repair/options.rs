@@ -1,7 +1,7 @@
 //! Writes the commands that make or change a service.
 
 use super::{Swarms, quoted};
-use crate::coaching::options::{Item, Setting, image, items, settings};
+use crate::player::coach::explanations::options::{Item, Setting, image, items, settings};
 use api::{ServiceMode, ServiceSpec};
 use lab::SwarmView;
 

@@ -9,7 +9,7 @@ use crate::checks::columns::capital;
 use crate::checks::eval::Scene;
 use crate::checks::facts::{Fact, task_name};
 use crate::checks::reference::fill;
-use crate::coaching::options;
+use crate::player::coach::explanations::options;
 use api::TaskState;
 use locale::{Tongue, say};
 use serde::{Deserialize, Serialize};
