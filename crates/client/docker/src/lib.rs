@@ -118,5 +118,6 @@ pub use service::tasks::ports as task_ports;
 pub use stack::convert::check as check_stack;
 pub use stdin::reads_lines;
 pub use template::parse_duration;
+pub use values::{parse_bytes, parse_cpus};
 pub use wording::swarm::BadPort;
 pub use wording::usage::Unreached;

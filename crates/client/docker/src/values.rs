@@ -4,7 +4,7 @@ use crate::flags::Kind;
 use crate::message::Message;
 use crate::wording::usage;
 use api::Release;
-use compose::syntax::parse_bytes;
+pub use compose::syntax::parse_bytes;
 use template::scaled;
 pub(crate) use template::{parse_duration, quote, quote_char};
 
@@ -59,7 +59,10 @@ pub(crate) fn parse_swap(text: &str) -> Result<i64, String> {
 }
 
 /// `--cpus`, `--limit-cpu`: billionths of a CPU (docker/cli `opts.ParseCPUs`).
-pub(crate) fn parse_cpus(text: &str) -> Result<i64, String> {
+///
+/// # Errors
+/// The client's message for a text that is no such number.
+pub fn parse_cpus(text: &str) -> Result<i64, String> {
     let failed = || format!("failed to parse {text} as a rational number");
     let (negative, body) = match text.strip_prefix('-') {
         Some(body) => (true, body),

@@ -31,7 +31,9 @@ const STATES: &[&str] = &[
 ];
 
 /// Columns that have one of a few values.
-pub(crate) const VALUES: [(Kind, &str, &[&str]); 19] = [
+pub(crate) const VALUES: [(Kind, &str, &[&str]); 21] = [
+    (Kind::Network, "encrypted", &["yes", "no"]),
+    (Kind::Network, "attachable", &["yes", "no"]),
     (Kind::Machine, "firewall", &["on", "off"]),
     (Kind::Image, "built", &["yes", "no"]),
     (Kind::Service, "exposed", &["yes", "no"]),

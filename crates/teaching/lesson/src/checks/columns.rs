@@ -19,8 +19,9 @@ pub(crate) const COMMON: [&str; 2] = ["id", "name"];
 pub(crate) const FRACTIONS: [&str; 2] = ["replicas", "running"];
 
 /// Columns whose name goes on behind a dot, with the kinds that have them.
-const OPEN: [(Kind, &str); 5] = [
+const OPEN: [(Kind, &str); 6] = [
     (Kind::Node, "label."),
+    (Kind::Service, "target."),
     (Kind::Service, "data."),
     (Kind::Container, "data."),
     (Kind::Image, "file."),
@@ -28,7 +29,11 @@ const OPEN: [(Kind, &str); 5] = [
 ];
 
 /// Columns that only the lab can fill, and no driver of real machines.
-const ONLY_IN_LAB: [&str; 18] = [
+const ONLY_IN_LAB: [&str; 22] = [
+    "subnet",
+    "encrypted",
+    "attachable",
+    "target.",
     "fits",
     "mount",
     "restart",
@@ -52,8 +57,12 @@ const ONLY_IN_LAB: [&str; 18] = [
 /// Whether a kind has a column, or one whose name begins so.
 #[must_use]
 pub fn has(kind: Kind, column: &str) -> bool {
-    let is_open = |row: &(Kind, &str)| row.0 == kind && column.starts_with(row.1);
-    names(kind).any(|name| name == column) || OPEN.iter().any(is_open)
+    names(kind).any(|name| name == column) || prefixes(kind).any(|it| column.starts_with(it))
+}
+
+/// The beginnings of a kind's columns whose name goes on behind a dot.
+pub fn prefixes(kind: Kind) -> impl Iterator<Item = &'static str> {
+    OPEN.iter().filter(move |(own, _)| *own == kind).map(|(_, prefix)| *prefix)
 }
 
 /// Whether real machines cannot be asked for a column.
@@ -176,12 +185,26 @@ columns!(CONTAINER, container((machine, container, lab): (&MachineView, &Contain
     },
 });
 
-columns!(NETWORK, network((id, driver, machine): (&str, &str, Option<&MachineView>)) {
+/// A network of the swarm, or a machine's local one.
+#[derive(Clone, Copy)]
+pub(crate) struct Network<'a> {
+    pub(crate) driver: &'a str,
+    pub(crate) machine: Option<&'a MachineView>,
+    pub(crate) ipam: &'a [api::IpamConfig],
+    pub(crate) options: &'a api::Labels,
+    pub(crate) is_attachable: bool,
+}
+
+columns!(NETWORK, network((id, network): (&str, Network<'_>)) {
     "network-id" => Some(short(id)),
     // The swarm's store leaves the default driver out.
-    "driver" => Some(if driver.is_empty() { "overlay" } else { driver }.into()),
-    "scope" => Some(if machine.is_some() { "local" } else { "swarm" }.into()),
-    "node" => Some(machine?.name.clone()),
+    "driver" => Some(if network.driver.is_empty() { "overlay" } else { network.driver }.into()),
+    "scope" => Some(if network.machine.is_some() { "local" } else { "swarm" }.into()),
+    "node" => Some(network.machine?.name.clone()),
+    "subnet" => Some(Vec::from_iter(network.ipam.iter().map(|it| it.subnet.as_str())).join(",")),
+    // The overlay driver only asks whether the option is there, so `encrypted=false` encrypts.
+    "encrypted" => Some(yes(network.options.contains_key("encrypted"))),
+    "attachable" => Some(yes(network.is_attachable)),
 });
 
 columns!(SECRET, secret((secret, view): (&api::Secret, &View)) {
@@ -291,6 +314,15 @@ pub(crate) fn open_to(lab: &Lab, to: &MachineView, port: &str) -> Option<String>
     let senders = others.chain([(None, "outside")]);
     let let_in = senders.filter(|(from, _)| lab.is_open(*from, to.machine, port, protocol));
     Some(let_in.map(|(_, name)| name).collect::<Vec<_>>().join(","))
+}
+
+/// The column `target.NAME`: the path at which a service's tasks find a config or a secret.
+pub(crate) fn target(service: &api::Service, name: &str) -> Option<String> {
+    let container = &service.spec.task.container;
+    let configs = container.configs.iter().map(|file| ("/", file));
+    let secrets = container.secrets.iter().map(|file| ("/run/secrets", file));
+    let (folder, file) = configs.chain(secrets).find(|(_, file)| file.name == name)?;
+    Some(os::absolute(folder, &file.target))
 }
 
 pub(crate) fn text(bytes: &[u8]) -> String {

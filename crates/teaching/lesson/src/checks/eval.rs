@@ -12,6 +12,7 @@ use crate::checks::notes::{noted, noted_error};
 use crate::checks::reference::fill;
 use crate::checks::sight::may_show;
 use crate::checks::trial::{Tried, printed_by, rehearsed};
+use crate::checks::typed_value;
 use crate::checks::visit::Sent;
 use crate::checks::world::{Page, Reply, World, data_behind};
 use docker::MessageKind;
@@ -201,12 +202,16 @@ impl<'a> Scene<'a> {
         if field == "tag" && actual == NO_TAG && wanted != NO_TAG {
             return false;
         }
-        // `docker inspect` prints a duration as a number of nanoseconds.
         if field.starts_with('.')
             && actual.parse::<i64>().is_ok()
-            && let Ok(nanoseconds) = docker::parse_duration(&wanted)
+            && let Some(number) = typed_value::number_at(field, &wanted)
         {
-            wanted = nanoseconds.to_string().into();
+            wanted = number.to_string().into();
+        }
+        // Recorded lessons count the containers that a student has started by the typed image.
+        let is_exact = field == "image" && fact.is_container_of_task();
+        if !is_exact && typed_value::is_same(field, &actual, cmp, &wanted) {
+            return cmp == Cmp::Eq;
         }
         let fits = |form| compare(form, cmp, &wanted);
         if cmp == Cmp::Ne { forms.all(fits) } else { forms.any(fits) }

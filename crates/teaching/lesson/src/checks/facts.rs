@@ -4,6 +4,7 @@
 //! has committed; containers and images are the machines'; `machine` is the lab's own truth.
 
 use crate::checks::claim::Kind;
+use crate::checks::columns::Network;
 use crate::checks::world::{Row, Source, World};
 use crate::checks::{columns, data};
 use api::{Task, Timestamp};
@@ -42,8 +43,7 @@ enum Thing<'a> {
     Service(&'a ServiceView),
     Task(&'a Task),
     Container(&'a MachineView, &'a ContainerView),
-    /// The driver, and the machine of a local network.
-    Network(&'a str, Option<&'a MachineView>),
+    Network(Network<'a>),
     Stack(u32),
     Secret(&'a api::Secret),
     Config(&'a api::Config),
@@ -197,7 +197,13 @@ fn networks<'a>(desk: &'a Desk, make: Make<'_, 'a>) -> Vec<Fact<'a>> {
     let mut all = swarm.and_then(|swarm| of_swarm(Kind::Network, swarm, make)).unwrap_or_default();
     for (machine, node) in machines(desk.view()).zip(desk.lab().nodes()) {
         for network in node.engine().networks().filter(|network| network.scope == "local") {
-            let thing = Thing::Network(&network.driver, Some(machine));
+            let thing = Thing::Network(Network {
+                driver: &network.driver,
+                machine: Some(machine),
+                ipam: &network.ipam,
+                options: &network.options,
+                is_attachable: network.attachable,
+            });
             all.push(make(network.id.clone(), &network.name, network.created, 0, thing));
         }
     }
@@ -234,13 +240,14 @@ fn of_swarm<'a>(kind: Kind, swarm: &'a SwarmView, make: Make<'_, 'a>) -> Option<
             .filter(|n| !n.predefined)
             .map(|n| {
                 let name = &n.spec.annotations.name;
-                make(
-                    n.id.to_string(),
-                    name,
-                    n.meta.created_at,
-                    0,
-                    Thing::Network(&n.spec.driver, None),
-                )
+                let network = Network {
+                    driver: &n.spec.driver,
+                    machine: None,
+                    ipam: &n.ipam,
+                    options: &n.spec.driver_options,
+                    is_attachable: n.spec.attachable,
+                };
+                make(n.id.to_string(), name, n.meta.created_at, 0, Thing::Network(network))
             })
             .collect(),
         Kind::Secret => swarm
@@ -317,6 +324,10 @@ impl Fact<'_> {
         }
     }
 
+    pub(crate) const fn is_container_of_task(&self) -> bool {
+        matches!(self.thing, Thing::Container(_, container) if container.task.is_some())
+    }
+
     /// The object as `docker inspect` would print it.
     fn inspected(&self) -> Option<Inspected<'_>> {
         let networks = self.view.swarm.as_deref().map_or([].as_slice(), |s| s.networks.as_slice());
@@ -345,6 +356,7 @@ impl Fact<'_> {
             (Kind::Container, "status") => "state",
             (Kind::Task, "current-state") => "current",
             (Kind::Image, "name") => "repository",
+            (Kind::Network, "subnet") => field,
             (_, "secret" | "config" | "network" | "networks" | "volume" | "mount" | "env") => field,
             (Kind::Machine, _) if field.starts_with("open-to.") => field,
             _ => return None,
@@ -381,7 +393,7 @@ impl Fact<'_> {
             Thing::Container(machine, container) => {
                 columns::container((machine, container, self.lab?), field)
             }
-            Thing::Network(driver, machine) => columns::network((&self.id, driver, machine), field),
+            Thing::Network(network) => columns::network((&self.id, network), field),
             Thing::Stack(services) => columns::stack(services, field),
             Thing::Secret(secret) => columns::secret((secret, self.view), field),
             Thing::Config(config) => columns::config((config, self.view), field),
@@ -413,6 +425,7 @@ impl Fact<'_> {
                 let own = tasks.filter_map(|task| Some(task.status.container.as_ref()?.id));
                 data::held(lab, &|id| own.clone().any(|it| it == id), rest, None)
             }
+            (Thing::Service(view), "target") => columns::target(&view.service, rest),
             (Thing::Image(_, data, _), "file") => {
                 Some(columns::text(&data.files.read(&os::absolute("/", rest)).ok()?))
             }

@@ -19,5 +19,6 @@ pub(crate) mod safety;
 pub(crate) mod sight;
 pub mod subject;
 pub(crate) mod trial;
+mod typed_value;
 pub(crate) mod visit;
 pub mod world;

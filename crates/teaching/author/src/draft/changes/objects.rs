@@ -57,8 +57,26 @@ impl Comparison<'_> {
             None => self.add(Main, format!("{name} exists"), say!("draft.exists", subject)),
         }
         if let Some(text) = fact.field("content").as_deref().and_then(short_line) {
-            let claim = format!("{name} content == {}", value(text));
+            let claim = format!("{name} content ~ {}", around(text));
             self.add(Detail, claim, say!("draft.holds", subject, text));
+        }
+        if !is_known && fact.kind == Kind::Network {
+            self.network_options(fact, &name, subject);
+        }
+    }
+
+    fn network_options(&mut self, network: &Fact<'_>, name: &str, subject: &str) {
+        for (column, option) in [("attachable", "--attachable"), ("encrypted", "--opt encrypted")] {
+            if network.field(column).as_deref() == Some("yes") {
+                let claim = format!("{name} {column} == yes");
+                self.add(Detail, claim, say!("draft.option", subject, option));
+            }
+        }
+        // Docker chooses a subnet for a network that has none.
+        if let Some(subnet) = network.field("subnet").filter(|it| self.names.is_typed(it)) {
+            let (claim, option) =
+                (format!("{name} subnet == {subnet}"), format!("--subnet {subnet}"));
+            self.add(Detail, claim, say!("draft.option", subject, option));
         }
     }
 

@@ -25,7 +25,7 @@ const STOPPED: [&str; 4] = ["Rejected", "Failed", "Pending", "Complete"];
 pub(crate) const REPLICAS: &str = ".Spec.Mode.Replicated.Replicas";
 
 /// The constraints that admit the same nodes.
-const SAME_ROLE: [[&str; 2]; 2] =
+pub(crate) const SAME_ROLE: [[&str; 2]; 2] =
     [["node.role==worker", "node.role!=manager"], ["node.role==manager", "node.role!=worker"]];
 
 /// A service that is being compared.
@@ -140,12 +140,26 @@ impl Comparison<'_> {
                 let thing = words.fill(Tongue::reader(), &[("name", &member)]);
                 let claim = format!("service {name} {column} == {}", value(member));
                 self.add(*weight, claim, say!("draft.uses", subject, thing));
+                self.target(service, member, &thing);
             }
             for member in only_in(&was, &now) {
                 let thing = words.fill(Tongue::reader(), &[("name", &member)]);
                 let claim = format!("service {name} {column} != {}", value(member));
                 self.add(*weight, claim, say!("draft.uses-no-more", subject, thing));
             }
+        }
+    }
+
+    /// Where a config or a secret is mounted, unless that is Docker's default.
+    fn target(&mut self, service: &Service<'_>, file: &str, thing: &str) {
+        let Service { pair, name, subject, weight } = service;
+        let column = format!("target.{file}");
+        let is_chosen = |path: &String| {
+            ["/", "/run/secrets/"].iter().all(|it| path.strip_prefix(it) != Some(file))
+        };
+        if let Some(path) = pair.new.field(&column).filter(is_chosen) {
+            let claim = format!("service {name} {column} == {}", value(&path));
+            self.add(*weight, claim, say!("draft.service.target", subject, thing, path));
         }
     }
 
@@ -360,7 +374,7 @@ pub(crate) fn runs_image(service: &str, subject: &str, image: &str) -> Statement
     Statement::new(Detail, claim, say!("draft.service.runs-image", subject, image))
 }
 
-fn has_constraint(service: &str, rule: &str) -> String {
+pub(crate) fn has_constraint(service: &str, rule: &str) -> String {
     let rule = rule.replace(' ', "");
     let same = SAME_ROLE.iter().find(|rules| rules.contains(&rule.as_str()));
     let rules = same.map_or_else(|| vec![rule.as_str()], |rules| rules.to_vec());
