@@ -293,3 +293,69 @@ fn an_exam_in_the_terminal_refuses_a_slip_takes_a_correction_and_gives_no_advice
     assert!(!is_taken && said.contains("o trabalho de «Ana»"), "{said}");
     assert!(played(&["--name", "ana", "--save", save], "").0);
 }
+
+const HOMEWORK: &str = "---\nid: dever\ntitle: Dever\ncluster: 1 manager\nexam: homework\n---
+## Crie
+Crie o serviço `web`. <!-- secret comment -->
+
+```check
+step crie
+service web exists -> Falta o `web`.
+```
+
+```hint
+Use `docker service create`.
+```
+
+```feedback
+when ran \"docker run *\" -> Isso não é um serviço.
+```
+
+```wrong
+root@node1 $ docker run -d --name secret-wrong nginx
+```
+
+```solution
+root@node1 $ docker service create -d --name web --env secret=1 nginx
+```
+
+## Remova
+Agora remova-o.
+
+```check
+step remova
+service web count == 0
+```
+
+<details><summary>Dica</summary>
+
+Veja `docker service --help`.
+
+</details>
+<details markdown><summary>Solução</summary>
+
+The secret explanation.
+
+```console
+root@node1 $ docker service rm web # secret
+```
+
+</details>
+";
+
+#[test]
+fn homework_loses_only_its_solutions_and_is_graded_by_the_teachers_text() {
+    let handed_out = exam::playable(HOMEWORK);
+    assert!(!handed_out.contains("secret"), "{handed_out}");
+    assert_eq!(exam::playable(&handed_out), handed_out);
+    let lesson = Lesson::parse("", &handed_out).unwrap();
+    let parts = |step: &lesson::Step| [step.solutions.len(), step.hints.len(), step.feedback.len()];
+    assert_eq!(Vec::from_iter(lesson.steps.iter().map(parts)), [[0, 1, 1], [0, 1, 0]]);
+
+    let mut student = lesson::Playthrough::new(&lesson, 1);
+    student.play(&mut lesson::Script::command("node1", "docker run -d nginx"));
+    assert_eq!(student.player().said_after(0)[0].text, "Isso não é um serviço.");
+
+    let row = rows(HOMEWORK, &[sits(HOMEWORK, 1, 5)]).remove(0);
+    assert_eq!((&*row.mark, &row.remarks[..]), ("10,0", &[][..]));
+}

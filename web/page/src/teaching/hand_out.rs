@@ -23,7 +23,7 @@ pub(crate) struct Dialog {
 pub(crate) struct Files {
     pub(crate) id: String,
     pub(crate) for_students: String,
-    /// The teacher's text of an exam, with its answers, if the page has it.
+    /// The teacher's text of an exam or a homework, with its solutions, if the page has it.
     pub(crate) own: Option<String>,
     pub(crate) is_exam: bool,
     /// The number under which this browser keeps the text for grading, if it does.
@@ -99,7 +99,7 @@ pub(super) fn link(
 }
 
 fn files(tongue: Tongue, files: &Files, dispatch: &Callback<Action>) -> Html {
-    let name = match files.is_exam {
+    let name = match files.is_exam || files.own.is_some() {
         true => say!(tongue => "page.hand-out.students-file", id = files.id),
         false => format!("{}.md", files.id),
     };

@@ -5,6 +5,7 @@ use lesson::checks::subject::Subject;
 use lesson::format::diagnostic::{Diagnostic, Findings, Place, Severity};
 use lesson::format::draw::Draw;
 use lesson::format::exam::{Exam, playable};
+use lesson::format::homework;
 use locale::say;
 
 /// With so many different draws, two of forty students get the same in one class of sixty.
@@ -12,9 +13,20 @@ const ENOUGH: u64 = 50_000;
 
 pub(super) fn look(file: &str, text: &str, lesson: &Lesson) -> Vec<Diagnostic> {
     let mut found = Findings::new(file);
-    if lesson.exam != Some(Exam::Full) {
+    if lesson.exam == Some(Exam::Full) {
+        look_at_exam(lesson, &mut found);
+    } else if !homework::is_full(text) {
         return Vec::new();
     }
+    let (_, of_students) = Lesson::read(file, &playable(text));
+    if let Some(error) = of_students.iter().find(|it| it.severity == Severity::Error) {
+        let message = say!("advice.exam.unreadable", message = error.message);
+        found.error(Place::of(1), "E128", message, say!("advice.exam.unreadable.help"));
+    }
+    found.finish()
+}
+
+fn look_at_exam(lesson: &Lesson, found: &mut Findings) {
     let count = lesson.draws.iter().map(Draw::count).fold(1, u64::saturating_mul);
     if count < ENOUGH {
         let place = lesson.draws.first().map_or(Place::of(1), |draw| draw.place);
@@ -27,10 +39,4 @@ pub(super) fn look(file: &str, text: &str, lesson: &Lesson) -> Vec<Diagnostic> {
             found.warn(line.place, "W412", say!("advice.exam.names-command"), help);
         }
     }
-    let (_, of_students) = Lesson::read(file, &playable(text));
-    if let Some(error) = of_students.iter().find(|it| it.severity == Severity::Error) {
-        let message = say!("advice.exam.unreadable", message = error.message);
-        found.error(Place::of(1), "E128", message, say!("advice.exam.unreadable.help"));
-    }
-    found.finish()
 }

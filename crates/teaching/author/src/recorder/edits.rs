@@ -3,7 +3,6 @@
 use super::cursor::Cursor;
 use super::source::Source;
 use super::{OutlineStep, Recording, Take};
-use lesson::format::exam::Exam;
 use lesson::work::Head;
 use lesson::{Diagnostic, Lesson, Severity, Work};
 use locale::{say, text};
@@ -57,7 +56,9 @@ impl Recording {
         match found.into_iter().find(|finding| finding.severity == Severity::Error) {
             Some(error) if error.code == NO_SOLUTION => return Err(Unopened::NoSolutions),
             Some(error) => return Err(Unopened::Unreadable(Box::new(error))),
-            None if lesson.exam == Some(Exam::Student) => return Err(Unopened::NoSolutions),
+            None if lesson.steps.iter().any(|step| step.solutions.is_empty()) => {
+                return Err(Unopened::NoSolutions);
+            }
             None => {}
         }
         // The proof also begins with the draw of this seed.

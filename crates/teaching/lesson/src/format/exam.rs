@@ -9,6 +9,7 @@ use crate::checks::eval::bare;
 use crate::format::attached;
 use crate::format::diagnostic::Findings;
 use crate::format::draw::mixed;
+use crate::format::homework;
 use crate::format::lesson::{Lesson, Step};
 use crate::format::saved::as_meant;
 use crate::format::token::{Token, tokens};
@@ -25,11 +26,12 @@ pub enum Exam {
     Student,
 }
 
-/// The text that a learner plays and hands in: of an exam the students' edition, else the text.
+/// The text that a learner plays and hands in: the students' edition, if the lesson has one.
 #[must_use]
 pub fn playable(text: &str) -> String {
     match Lesson::header(text).exam {
         Some(Exam::Full) => for_students(text),
+        None if homework::is_full(text) => homework::for_students(text),
         Some(Exam::Student) | None => text.to_owned(),
     }
 }
@@ -74,9 +76,14 @@ fn for_students(text: &str) -> String {
 pub(super) struct Hidden {
     comment: bool,
     details: u32,
+    shows_details: bool,
 }
 
 impl Hidden {
+    pub(super) fn only_comments() -> Self {
+        Self { shows_details: true, ..Self::default() }
+    }
+
     pub(super) const fn is_open(&self) -> bool {
         self.comment || self.details > 0
     }
@@ -93,7 +100,8 @@ impl Hidden {
             } else {
                 let closes = || starts("</details>").filter(|_| self.details > 0);
                 let closed = closes().inspect(|_| self.details -= 1);
-                let opened = || starts("<details").inspect(|_| self.details += 1);
+                let opens = starts("<details").filter(|_| !self.shows_details);
+                let opened = || opens.inspect(|_| self.details += 1);
                 closed.or_else(opened).or_else(|| starts("<!--").inspect(|_| self.comment = true))
             };
             if length.is_none() && !self.is_open() {

@@ -4,11 +4,13 @@ use crate::format::cluster::Cluster;
 use crate::format::diagnostic::{Findings, Place, meant_or_all, nearest};
 use crate::format::draw::Draw;
 use crate::format::exam::Exam;
+use crate::format::homework;
 use crate::format::lesson::Lesson;
+use crate::format::saved::as_meant;
 use crate::format::show::Show;
 use api::Release;
 use locale::say;
-use passage::lines::is_rule;
+use passage::lines::{At, is_rule, lines};
 
 /// Keys that note-taking programs and site generators add.
 const FOREIGN: [&str; 9] = [
@@ -76,7 +78,10 @@ pub(crate) fn front_matter(text: &str, lesson: &mut Lesson, found: &mut Findings
             say!("finding.header.open.help"),
         );
     } else {
-        let help = say!("finding.header.missing.help");
+        let help = match super::saved::without_outer_fence(text) {
+            Some(_) => say!("finding.header.missing.fence"),
+            None => say!("finding.header.missing.help"),
+        };
         found.error(Place::of(1), "E001", say!("finding.header.missing"), help);
     }
     None
@@ -121,6 +126,16 @@ fn set_draws(draws: &[(Place, String, String)], lesson: &mut Lesson, found: &mut
             Err((message, help)) => found.error(*place, "E127", message, help),
         }
     }
+}
+
+/// The value of the header's `exam`. [`Lesson`] has no field for the values of a homework.
+pub(super) fn exam_value(text: &str) -> String {
+    let text = as_meant(text);
+    let header = lines(&text).into_iter().filter(|(_, at, _)| *at == At::Front);
+    let mut keys = header.filter_map(|(.., line)| line.split_once(':'));
+    let (_, value) =
+        keys.rfind(|(key, _)| key.trim().eq_ignore_ascii_case("exam")).unwrap_or_default();
+    unquoted(value.split(" #").next().unwrap_or_default()).to_owned()
 }
 
 fn unquoted(value: &str) -> &str {
@@ -198,7 +213,7 @@ fn set_key(key: &str, value: &str, place: Place, lesson: &mut Lesson, found: &mu
         "exam" => match value {
             "yes" | "sim" | "true" => lesson.exam = Some(Exam::Full),
             "student" => lesson.exam = Some(Exam::Student),
-            "no" | "não" | "false" => lesson.exam = None,
+            "no" | "não" | "false" | homework::FULL | homework::STUDENT => lesson.exam = None,
             _ => found.error(place, "E004", say!("finding.header.bad-exam"), ""),
         },
         "clues" => match value {

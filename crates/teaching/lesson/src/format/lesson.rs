@@ -9,6 +9,7 @@ use crate::format::draw::{self, Draw, Drawn};
 use crate::format::exam::{self, Exam};
 use crate::format::grammar::{Lines, check_block, feedback_block};
 use crate::format::header::front_matter;
+use crate::format::homework;
 use crate::format::markdown::{Block, blocks_within, sections};
 use crate::format::names;
 use crate::format::open::Opened;
@@ -279,6 +280,7 @@ impl Lesson {
         let (mut early, mut clicked) = (Vec::new(), Vec::new());
         let (mut scoped, mut for_all) = (Vec::new(), Vec::new());
         let mut first_traffic = None;
+        let has_solutions = lesson.exam != Some(Exam::Student) && !homework::is_for_students(text);
         for (index, section) in sections.into_iter().enumerate() {
             let mut step = Step {
                 heading: section.heading,
@@ -300,7 +302,7 @@ impl Lesson {
             } else {
                 step.hinted.append(&mut clicked);
                 step.traffic = step.traffic.or(first_traffic.take());
-                finish(step, &mut lesson, &mut found);
+                finish(step, has_solutions, &mut lesson, &mut found);
             }
         }
         // A step that could not be read may be the one that a `step` line names.
@@ -359,6 +361,24 @@ pub(crate) fn feedback_of(text: &str, found: &mut Findings) -> Vec<Rule> {
     rules
 }
 
+/// What the summary of a `<details>` calls its content.
+pub(super) struct Summary {
+    pub(super) names_solution: bool,
+    pub(super) names_hint: bool,
+}
+
+impl Summary {
+    pub(super) fn of(summary: &str) -> Self {
+        let summary = summary.to_lowercase();
+        let has =
+            |names: &[&str]| summary.split([' ', ':', '<', '>']).any(|it| names.contains(&it));
+        Self {
+            names_solution: has(&["solução", "solucao", "solution", "solución"]),
+            names_hint: has(&["dica", "hint", "pista"]),
+        }
+    }
+}
+
 /// Sorts one block of a section into its step.
 fn take(
     block: Block,
@@ -389,9 +409,7 @@ fn take(
         }
         Block::Fence { info, text, at } => fence(info, text, at, step, lesson, source, found),
         Block::Details { summary, body, at } => {
-            let name = summary.to_lowercase();
-            let named = |names: &[&str]| name.split([' ', ':']).any(|word| names.contains(&word));
-            let solves = named(&["solução", "solucao", "solution", "solución"]);
+            let Summary { names_solution: solves, names_hint } = Summary::of(&summary);
             let has_solution = body.iter().any(|block| is_fence(block, &["solution"]));
             let mut shown = Vec::new();
             for inner in body {
@@ -406,7 +424,7 @@ fn take(
                     shown.push(inner);
                 }
             }
-            if named(&["dica", "hint", "pista"]) {
+            if names_hint {
                 step.hints.push(shown);
             } else if !solves && !has_solution {
                 step.body.push(Block::Details { summary, body: shown, at });
@@ -534,7 +552,7 @@ fn file(text: &str) -> Option<(String, String, String)> {
 }
 
 /// Files a step.
-fn finish(mut step: Step, lesson: &mut Lesson, found: &mut Findings) {
+fn finish(mut step: Step, has_solutions: bool, lesson: &mut Lesson, found: &mut Findings) {
     if step.check.id.is_empty() {
         if step.heading.is_empty() && step.body.is_empty() {
             return;
@@ -543,7 +561,7 @@ fn finish(mut step: Step, lesson: &mut Lesson, found: &mut Findings) {
         found.error(step.place, "E115", message, say!("finding.step.no-check.help"));
         return;
     }
-    if step.solutions.is_empty() && lesson.exam != Some(Exam::Student) {
+    if step.solutions.is_empty() && has_solutions {
         // Students see an exam's `console` blocks.
         if step.console.entries.is_empty() || lesson.exam.is_some() {
             let message = say!("finding.step.no-solution", step = step.check.id);

@@ -11,6 +11,7 @@ pub mod encoding;
 pub mod exam;
 pub mod grammar;
 pub mod header;
+pub mod homework;
 pub(crate) mod language;
 pub mod lesson;
 pub(crate) mod link;
