@@ -11,12 +11,12 @@ use author::{advice, namesake, routes, translation};
 use lesson::coaching::common;
 use lesson::format::course::{self, Course};
 use lesson::format::exam::Exam;
-use lesson::format::saved;
-use lesson::{Diagnostic, Place, Severity};
+use lesson::format::{homework, saved};
+use lesson::{Diagnostic, Lesson, Place, Severity};
 use locale::say;
 use rayon::prelude::*;
 use std::fs;
-use std::io::Write;
+use std::io::{self, IsTerminal, Write};
 use std::path::{Path, PathBuf};
 
 /// Checks files, and every `.md` with an `id` under folders. Whether no error was found.
@@ -106,11 +106,11 @@ fn checked(file: &Path, text: &str, extent: Extent) -> (Vec<Diagnostic>, String)
     } else {
         let text = &attached(file, text);
         let (lesson, mut found) = advice::review(&name, text, &|id| is_beside(file, id));
-        if lesson.exam == Some(Exam::Student) {
+        if lesson.exam == Some(Exam::Student) || homework::is_for_students(text) {
             return (found, say!("enxame.check.students"));
         }
         if advice::is_playable(&found) {
-            let proven = Prover::new(&name, &lesson, extent).finish();
+            let proven = prove(&name, &lesson, extent);
             found = advice::with_proof(&found, &proven);
         }
         found.extend(advice::unattached(&name, text));
@@ -123,6 +123,27 @@ fn checked(file: &Path, text: &str, extent: Extent) -> (Vec<Diagnostic>, String)
     };
     found.extend(translated(file, text));
     (found, done)
+}
+
+/// Validates a lesson, and shows on a terminal how far that is.
+fn prove(name: &str, lesson: &Lesson, extent: Extent) -> Vec<Diagnostic> {
+    const CLEAR_LINE: &str = "\r\x1b[K";
+    let mut prover = Prover::new(name, lesson, extent);
+    let mut terminal = io::stderr();
+    if !terminal.is_terminal() {
+        return prover.finish();
+    }
+    let steps = lesson.steps.len();
+    for step in 1.. {
+        let progress = say!("enxame.check.progress", id = lesson.id, step = steps.min(step), steps);
+        // A progress line that cannot be written changes no result.
+        let _ = write!(terminal, "{CLEAR_LINE}{progress}");
+        if !prover.step() {
+            break;
+        }
+    }
+    let _ = write!(terminal, "{CLEAR_LINE}");
+    prover.finish()
 }
 
 /// The line and the value of a lesson's `id`.

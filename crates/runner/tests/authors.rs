@@ -225,3 +225,80 @@ fn lessons_are_read_as_they_were_meant() {
         }
     }
 }
+
+/// The text after an author has taken the check line that each warning offers.
+fn with_offered_checks(text: &str, found: &[lesson::Diagnostic]) -> String {
+    let offer = regex::Regex::new("(a linha|a condição por) «(.*?)»").unwrap();
+    let mut lines: Vec<String> = text.lines().map(str::to_owned).collect();
+    for finding in found {
+        let (_, [how, offered]) = offer.captures(&finding.help).unwrap().extract();
+        let at = finding.place.line as usize - 1;
+        if how == "a linha" {
+            let head = lines[..at].iter_mut().rfind(|line| line.starts_with("step ")).unwrap();
+            *head = format!("{head}\n{offered}");
+        } else {
+            offered.clone_into(&mut lines[at]);
+        }
+    }
+    lines.join("\n") + "\n"
+}
+
+#[test]
+fn the_offered_checks_correct_the_verdicts_that_a_teachers_lessons_got_wrong() {
+    let attempts = text("../without-rules/wrong-verdicts.jsonl");
+    let folder = Path::new(env!("CARGO_TARGET_TMPDIR")).join("offered-checks");
+    fs::create_dir_all(&folder).unwrap();
+    for (file, steps) in [("by-hand", 2), ("recorded", 5), ("by-model", 4)] {
+        let file = format!("teacher-{file}.md");
+        let written = text(&format!("../without-rules/{file}"));
+        let mut lesson = Lesson::parse("", &written).unwrap();
+        lesson.steps.truncate(steps);
+        let found = author::proof::try_tricks("", &lesson, 1);
+        fs::write(folder.join(file), with_offered_checks(&written, &found)).unwrap();
+    }
+    let is_right = |lessons: &Path, line: &str| {
+        let line = [(1, line)].into_iter();
+        runner::attempts::run_lines(&mut Vec::new(), false, lessons, Path::new(""), line).unwrap()
+    };
+    for line in attempts.lines() {
+        assert!(!is_right(&input("../without-rules"), line), "{line}");
+        assert!(is_right(&folder, line), "{line}");
+    }
+}
+
+fn tricks_of(task: &str, check: &str, solution: &str) -> Vec<lesson::Diagnostic> {
+    let text = format!(
+        "---\nid: x\ncluster: 1 manager, 2 workers\n---\n## A\n{task}\n```check\nstep a\n{check}\n```\n\
+         ```solution\nroot@node1 $ {solution}\n```\n"
+    );
+    author::proof::try_tricks("", &Lesson::parse("", &text).unwrap(), 1)
+}
+
+#[test]
+fn a_global_service_in_place_of_three_replicas_is_found() {
+    let (task, check) = ("Suba três réplicas.", "within 20s service site replicas == 3/3");
+    let create = "docker service create --name site --replicas 3 nginx";
+    let found = tricks_of(task, &format!("{check}\nfree site, nginx"), create);
+    assert_eq!(codes(&found), ["W220"]);
+    assert!(found[0].message.contains("--mode=global"), "{found:?}");
+    assert!(found[0].help.contains("«service site mode == replicated»"), "{found:?}");
+    assert_eq!(tricks_of(task, &format!("{check}\nservice site mode == replicated"), create), []);
+}
+
+#[test]
+fn a_minimum_in_the_text_needs_a_check_that_accepts_more() {
+    let task = "Suba pelo menos 4 réplicas.";
+    let create = "docker service create --name site --replicas 4 nginx";
+    let found = tricks_of(task, "within 20s service site replicas == 4/4", create);
+    assert_eq!(codes(&found), ["W221"]);
+    let offered = found[0].help.split(['«', '»']).nth(1).unwrap();
+    assert_eq!(tricks_of(task, offered, create), []);
+    assert_eq!(codes(&tricks_of(task, &offered.replace(">= 4", ">= 3"), create)), ["W220"]);
+}
+
+#[test]
+fn a_label_on_the_wrong_node_is_stopped_by_a_line_about_the_right_one() {
+    let label = "docker node update --label-add zona=sul node3";
+    let found = tricks_of("Rotule o node3.", "node[label.zona == sul] exists", label);
+    assert!(found[0].help.contains("«node node3 "), "{found:?}");
+}

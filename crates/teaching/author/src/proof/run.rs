@@ -42,6 +42,12 @@ pub(super) struct Seen {
 }
 
 impl Run {
+    /// The same way after so much more time for the step to pass.
+    pub(super) fn waited(self, patience_ms: u64) -> Self {
+        let later = play(&self.desk, &self.player, &Transcript::default(), patience_ms);
+        Self { seen: self.seen, endless: self.endless, ..later }
+    }
+
     /// The step was passed, and only then came an entry that changed something.
     pub(crate) fn is_early(&self) -> bool {
         let begun = |entry: &usize| self.seen.begun.get(*entry);

@@ -6,6 +6,7 @@ mod cheats;
 #[cfg(test)]
 mod coach_tests;
 mod detours;
+mod equivalents;
 mod line;
 mod named;
 mod spellings;
@@ -23,6 +24,7 @@ use shell::Desk;
 
 /// A derived way gets so much more time than the solution needed.
 const MORE_MS: u64 = 15_000;
+const MORE_AT_REST_MS: u64 = 3_000;
 
 /// A step at its beginning, with its first solution and the others.
 pub(super) struct Ground<'a> {
@@ -41,6 +43,7 @@ impl Ground<'_> {
         self.change_values(found);
         self.take_detours(found);
         self.respell(found);
+        self.try_equivalents(found);
     }
 
     fn solution(&self) -> Vec<Entry> {
@@ -54,14 +57,30 @@ impl Ground<'_> {
     /// The patience for a way that should not pass. Most never do, so they are not waited for to
     /// the last.
     fn short_patience(&self) -> u64 {
+        self.step.patience_ms().min(self.needed_ms() + MORE_MS)
+    }
+
+    /// The time from the solution's last entry until the step passed.
+    fn needed_ms(&self) -> u64 {
         let last = self.solved.run.seen.begun.last().copied().unwrap_or(self.desk.now());
-        let needed_ms = self.solved.run.desk.now().since_us(last) / 1000;
-        self.step.patience_ms().min(needed_ms + MORE_MS)
+        self.solved.run.desk.now().since_us(last) / 1000
     }
 
     /// Plays a way that should not pass.
     fn passes(&self, from: &Solved<'_>, entries: Vec<Entry>) -> Option<Run> {
-        let run = from.branch(&Transcript { entries }, self.short_patience());
+        self.passes_in_time(from.branch(&Transcript { entries }, 0))
+    }
+
+    /// Waits for a played way to pass. A lab at rest gets little more time than the solution needed.
+    fn passes_in_time(&self, mut run: Run) -> Option<Run> {
+        let patience_ms = self.short_patience();
+        let at_rest_ms = patience_ms.min(self.needed_ms() + MORE_AT_REST_MS);
+        if run.passed.is_none() {
+            run = run.waited(at_rest_ms);
+        }
+        if run.passed.is_none() && !run.desk.lab().quiet() {
+            run = run.waited(patience_ms - at_rest_ms);
+        }
         let is_clean = super::harm(self.step, &run, self.player.current()).is_none();
         (run.passed.is_some() && is_clean).then_some(run)
     }

@@ -3,36 +3,13 @@
 //!
 //! `ENXAME_TIER=all cargo test -p enxame-author coach_tests -- --nocapture` prints the totals.
 
-use super::super::{Run, Solved, play, typed, with_noise};
-use super::line::{commands, docker_words, rewritten};
+use super::super::{Run, Solved, play, with_noise};
+use super::line::commands;
 use super::variants::{self, Change};
-use super::{Ground, command, failures, with_commands};
-use docker::{GivenFlag, LineParts};
+use super::{Ground, command, failures};
 use lesson::format::transcript::{Entry, Transcript};
 use lesson::{Lesson, MessageFrom, Playthrough};
 use std::collections::{BTreeMap, BTreeSet};
-
-/// Flags that students take for each other.
-const SIBLINGS: [(&str, &str); 9] = [
-    ("--env ", "--label "),
-    ("-e ", "--label "),
-    ("--env-add", "--label-add"),
-    ("--limit-", "--reserve-"),
-    ("--reserve-", "--limit-"),
-    ("--update-", "--rollback-"),
-    ("--replicas ", "--replicas-max-per-node "),
-    ("--constraint ", "--label "),
-    ("--secret ", "--config "),
-];
-
-/// Flags of `service create`, each with the flag of `service update` that sets the same.
-const LATER: [(&str, &str); 5] = [
-    ("replicas", "replicas"),
-    ("publish", "publish-add"),
-    ("env", "env-add"),
-    ("network", "network-add"),
-    ("constraint", "constraint-add"),
-];
 
 /// Steps in which a right way still hears a message that the solution does not. The first takes a
 /// node's id for another node. The others explain a task's error that the step causes on purpose.
@@ -82,43 +59,12 @@ fn described(ground: &Ground<'_>, way: &[Entry], run: &Run) -> String {
     format!("{}/{}: {lines:?} {messages:?}", ground.player.lesson().id, ground.step.check.id)
 }
 
-/// The two commands that do the work of one `service create` or `service update`.
-fn split_in_two(line: &str) -> Option<[String; 2]> {
-    let [simple] = <[_; 1]>::try_from(commands(line)).ok()?;
-    let mut first = docker::parts(&simple.words)?;
-    let later = |flag: &GivenFlag| match first.command {
-        "service create" => LATER.iter().find(|(own, _)| *own == flag.long).map(|pair| pair.1),
-        "service update" if first.flags.len() > 1 && flag.long != "detach" => Some(flag.long),
-        _ => None,
-    };
-    let (at, long) =
-        (0..first.flags.len()).rev().find_map(|at| Some(at).zip(later(&first.flags[at])))?;
-    let moved = GivenFlag { long, short: None, was_short: false, ..first.flags.remove(at) };
-    let service = match first.command {
-        "service create" => first.flags.iter().find(|flag| flag.long == "name")?.value.clone()?,
-        _ => first.args.first()?.clone(),
-    };
-    let mut flags = Vec::from_iter(first.flags.iter().filter(|it| it.long == "detach").cloned());
-    flags.push(moved);
-    let second = LineParts { command: "service update", flags, args: vec![service] };
-    Some([first, second].map(|parts| docker_words(&parts).join(" ")))
-}
-
-/// Other spellings, extra looks, two neighbouring commands in the other order, and split commands.
+/// Other spellings, extra looks, and other means.
 fn right_ways(ground: &Ground<'_>) -> Vec<Vec<Entry>> {
-    let solution = ground.solution();
     let mut ways = Vec::from_iter(ground.spellings().into_iter().map(|(_, way)| way));
     ways.push(with_noise(ground.solved.way, ground.desk).entries);
-    for (at, entry) in solution.iter().enumerate() {
-        let Some((machine, line)) = command(entry) else { continue };
-        if solution.get(at + 1).and_then(command).is_some_and(|(other, _)| other != machine) {
-            let mut way = solution.clone();
-            way.swap(at, at + 1);
-            ways.push(way);
-        }
-        if let Some(lines) = split_in_two(line) {
-            let mut way = solution.clone();
-            way.splice(at..=at, lines.map(|line| typed(machine, &line)));
+    for (_, way) in ground.equivalents().into_iter().chain(ground.rearranged()) {
+        if !ways.contains(&way) {
             ways.push(way);
         }
     }
@@ -129,28 +75,15 @@ fn mistakes(ground: &Ground<'_>) -> Vec<Mistake> {
     let mut all = Vec::new();
     for variant in variants::of(ground.step, ground.desk, ground.player, ground.solved) {
         let words = match variant.change {
-            Change::Value { old, new } | Change::Terminal { old, new } => vec![old, new],
+            Change::Value { old, new }
+            | Change::Terminal { old, new }
+            | Change::Sibling { old, new } => vec![old, new],
+            Change::Global { .. } => vec!["global".to_owned(), "replicated".to_owned()],
+            Change::IdleProbe(word) => vec![word, "true".to_owned()],
             Change::Dropped(word) => spellings_of(word, &variant.entry),
-            Change::Anew { .. } | Change::ByCommand { .. } => continue,
+            Change::Anew { .. } | Change::ByCommand { .. } | Change::Touched(_) => continue,
         };
         all.push(Mistake { words, entries: variant.entries });
-    }
-    let solution = ground.solution();
-    for (own, sibling) in SIBLINGS {
-        let swap = |simple: &super::line::Simple| {
-            let line = simple.words.join(" ");
-            let is_service = line.starts_with("docker service ");
-            is_service.then(|| vec![line.replacen(&format!(" {own}"), &format!(" {sibling}"), 1)])
-        };
-        let entries =
-            with_commands(&solution, &|_, line| match line.contains(&format!(" {own}")) {
-                true => rewritten(line, &swap),
-                false => line.to_owned(),
-            });
-        if entries != solution {
-            let words = [own, sibling].map(|flag| flag.trim().to_owned()).to_vec();
-            all.push(Mistake { words, entries });
-        }
     }
     all
 }

@@ -1,9 +1,30 @@
 //! Tells whether a step's text names a value of its solution. Only such a value is asked for.
 
-use super::line::{commands, has_value, split_document};
+use super::line::{commands, has_value, split_document, values};
 use lesson::Step;
 use lesson::checks::eval::NUMBERS;
 use lesson::format::markdown::{Block, Inline, plain_blocks};
+
+/// How the three languages say that a number is a minimum, before it and after it.
+const AT_LEAST: [&str; 6] =
+    ["pelo menos", "no mínimo", "ao menos", "at least", "al menos", "como mínimo"];
+const OR_MORE: [&str; 3] = ["ou mais", "or more", "o más"];
+
+/// How they say that the object which is named next must not be changed.
+const HANDS_OFF: [&str; 12] = [
+    "sem mexer",
+    "sem alterar",
+    "sem mudar",
+    "não mexa",
+    "não altere",
+    "não mude",
+    "without changing",
+    "without touching",
+    "do not change",
+    "don't change",
+    "sin cambiar",
+    "sin tocar",
+];
 
 /// What a learner reads of a step.
 pub(super) struct Text {
@@ -29,6 +50,27 @@ impl Text {
     /// Whether the text has a word anywhere.
     pub(super) fn has(&self, word: &str) -> bool {
         has_value(&self.whole, word)
+    }
+
+    /// Whether the text asks for at least this number.
+    pub(super) fn is_minimum(&self, number: &str) -> bool {
+        let prose = self.prose.to_lowercase().replace('\n', " ");
+        let spelt = number.parse::<usize>().ok().and_then(|number| NUMBERS.get(number).copied());
+        spelt.unwrap_or_default().iter().chain([&number]).any(|number| {
+            AT_LEAST.iter().any(|words| has_value(&prose, &format!("{words} {number}")))
+                || OR_MORE.iter().any(|words| has_value(&prose, &format!("{number} {words}")))
+        })
+    }
+
+    /// Whether the text forbids changing the object of this name.
+    pub(super) fn protects(&self, name: &str) -> bool {
+        let (prose, name) = (self.prose.to_lowercase().replace('\n', " "), name.to_lowercase());
+        let mut clauses = HANDS_OFF.iter().flat_map(|words| prose.split(words).skip(1));
+        // The name follows within a few words: "sem mexer no serviço teste".
+        clauses.any(|clause| {
+            let clause = clause.split([',', '.', ':']).next().unwrap_or_default();
+            values(clause).take(3).any(|word| word == name)
+        })
     }
 
     /// Whether the text names a value of a line. A file and a sentence have many common words, so

@@ -35,7 +35,7 @@ const COLUMNS: [(Kind, &[&str]); 10] = [
     ),
     (Kind::Secret, &["content"]),
     (Kind::Config, &["content"]),
-    (Kind::Network, &["driver"]),
+    (Kind::Network, &["driver", "attachable", "encrypted", "subnet"]),
     (Kind::Volume, &[]),
     (Kind::Image, &[]),
     (Kind::Machine, &["power", "cable", "swarm", "role", "docker", "closed", "firewall", "open"]),
@@ -44,6 +44,8 @@ const COLUMNS: [(Kind, &[&str]); 10] = [
 
 /// The labs at the end of two ways.
 pub(super) struct Ends<'a> {
+    /// The lab in which both began.
+    pub(super) start: &'a Desk,
     pub(super) right: &'a Desk,
     pub(super) wrong: &'a Desk,
     /// The line of the solution that the variant has changed.
@@ -62,7 +64,13 @@ impl Ends<'_> {
     }
 
     fn of_kind(&self, kind: Kind, columns: &[&str]) -> Option<String> {
-        let [right, wrong] = [self.right, self.wrong].map(|desk| self.made_by_hand(kind, desk));
+        let [start, mut right, wrong] =
+            [self.start, self.right, self.wrong].map(|desk| self.made_by_hand(kind, desk));
+        // What the solution has changed says more than what only the variant has.
+        right.sort_by_cached_key(|fact| {
+            let is_same = |old: &Fact<'_>| columns.iter().all(|it| old.field(it) == fact.field(it));
+            twin_of(fact, &start).is_some_and(is_same)
+        });
         for fact in &right {
             let Some(twin) = twin_of(fact, &wrong) else {
                 return Some(format!("{} exists", selector(fact)));
@@ -141,6 +149,8 @@ impl Ends<'_> {
             ("code", _) => {
                 format!("~ {}", around(first_new('\n').filter(|row| has_value(row, self.word))?))
             }
+            // Docker chooses another subnet for a network that is made again.
+            ("subnet", _) if !has_value(self.line, wanted) => return None,
             ("ports", Some(port)) => {
                 format!("~ {}", around(port.trim_start_matches(['*', '0', '.'])))
             }
@@ -199,10 +209,9 @@ fn in_json(path: &str, wanted: &Value, got: &Value, line: &str) -> Option<Compar
             in_json(&format!("{path}.{key}"), &wanted[key], &got[key], line)
         }
         Value::Array(_) => {
-            let (mut own, mut others) = (Vec::new(), Vec::new());
+            let (mut own, others) = (Vec::new(), got.to_string());
             leaves(wanted, &mut own);
-            leaves(got, &mut others);
-            match own.iter().find(|leaf| !others.contains(leaf)) {
+            match own.iter().find(|leaf| !others.contains(leaf.as_str())) {
                 Some(leaf) => holds(format!("~ {}", around(leaf))),
                 None => holds(format!("== {}", value(&wanted.to_string()))),
             }

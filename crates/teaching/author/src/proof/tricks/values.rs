@@ -1,7 +1,7 @@
 //! What a careless learner does: one value that the text names is different. No such way should
 //! pass.
 
-use super::super::{Run, Solved, harm, play};
+use super::super::{Run, Solved};
 use super::stopper::Ends;
 use super::variants::{self, Change, Variant};
 use super::{Ground, command, failures};
@@ -21,7 +21,10 @@ impl Ground<'_> {
                 let Some(line) = stopper.flatten() else { continue };
                 words.insert(word.to_owned());
                 if stoppers.insert(line.clone()) {
-                    let attempt = worded(&variant.change);
+                    let mut attempt = worded(&variant.change);
+                    if let Some(command) = changed_command(solved, &variant) {
+                        attempt = say!("proof.value.as-in", attempt, command);
+                    }
                     let message = say!("proof.cheat", step = self.step.check.id, attempt);
                     found.warn(
                         variant.entry.place,
@@ -42,33 +45,53 @@ impl Ground<'_> {
             Change::ByCommand { stack, machine, path } => {
                 Some(format!("stack {stack} follows {machine}:{path}"))
             }
-            Change::Value { .. } | Change::Terminal { .. } | Change::Dropped(_) => {
+            Change::Touched(name) => {
+                let message = say!("proof.value.touched.message", name);
+                Some(format!("never service {name} .Spec changed -> {message}"))
+            }
+            Change::Value { .. }
+            | Change::Terminal { .. }
+            | Change::Dropped(_)
+            | Change::Sibling { .. }
+            | Change::Global { .. }
+            | Change::IdleProbe(_) => {
                 let (_, line) = command(&variant.entry)?;
                 let word = variant.change.word();
                 let has_trial = self.step.check.lines.iter().any(Line::is_trial);
-                Ends { right: &solved.run.desk, wrong: &run.desk, line, word, has_trial }.stopper()
+                let (start, right, wrong) = (self.desk, &solved.run.desk, &run.desk);
+                Ends { start, right, wrong, line, word, has_trial }.stopper()
             }
         }
     }
 
     /// Plays a variant. One that gets an error is noticed by the learner, and is not waited for.
     fn passes_unnoticed(&self, solved: &Solved<'_>, variant: &Variant) -> Option<Run> {
-        let mut run = solved.branch(&Transcript { entries: variant.entries.clone() }, 0);
+        let run = solved.branch(&Transcript { entries: variant.entries.clone() }, 0);
         let count = |run: &Run| failures(run).iter().filter(|has_failed| **has_failed).count();
         if count(&run) > count(&solved.run) {
             return None;
         }
-        if run.passed.is_none() {
-            run = play(&run.desk, &run.player, &Transcript::default(), self.short_patience());
-        }
-        let is_clean = harm(self.step, &run, self.player.current()).is_none();
-        (run.passed.is_some() && is_clean).then_some(run)
+        self.passes_in_time(run)
     }
+}
+
+/// The command with the change, if one line shows it.
+fn changed_command<'v>(solved: &Solved<'_>, variant: &'v Variant) -> Option<&'v str> {
+    let own = Vec::from_iter(solved.way.entries.iter().filter_map(command).map(|(_, line)| line));
+    let mut lines = variant.entries.iter().filter_map(command).map(|(_, line)| line);
+    let line = lines.find(|line| !own.contains(line))?;
+    let is_whole = !matches!(variant.change, Change::Anew { .. } | Change::ByCommand { .. });
+    (is_whole && !line.contains('\n')).then_some(line)
 }
 
 fn worded(change: &Change) -> String {
     match change {
-        Change::Value { old, new } => say!("proof.value.other", old, new),
+        Change::Value { old, new } | Change::Sibling { old, new } => {
+            say!("proof.value.other", old, new)
+        }
+        Change::Global { replicas } => say!("proof.value.global", replicas),
+        Change::IdleProbe(_) => say!("proof.value.idle-probe"),
+        Change::Touched(name) => say!("proof.value.touched", name),
         Change::Terminal { old, new } => say!("proof.value.terminal", old, new),
         Change::Dropped(word) => say!("proof.value.dropped", word),
         Change::Anew { name, .. } => say!("proof.value.anew", name),

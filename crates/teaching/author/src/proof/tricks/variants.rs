@@ -1,5 +1,7 @@
 //! Derives from a solution the ways in which one thing is different that the step's text names.
 
+mod mixups;
+
 use super::super::{Solved, typed, unseen};
 use super::line::{
     commands, docker_words, flag_name, has_value, split_document, values, with_value,
@@ -37,6 +39,14 @@ pub(super) enum Change {
     Terminal { old: String, new: String },
     /// A flag, or a key of a file, is left out.
     Dropped(String),
+    /// A flag is taken for a similar one.
+    Sibling { old: String, new: String },
+    /// The service is global, and has one task for each node in place of its replicas.
+    Global { replicas: String },
+    /// The health check is `true`, and lacks this word of the solution's.
+    IdleProbe(String),
+    /// A service is updated, although the text says to leave it alone.
+    Touched(String),
     /// A service or a stack is removed and made anew. The service is one that then has a new id.
     Anew { name: String, service: String },
     /// The stack is changed, and its file is not.
@@ -47,8 +57,12 @@ impl Change {
     /// The word with which an author allows the change in a `free` line.
     pub(super) fn word(&self) -> &str {
         match self {
-            Self::Value { old, .. } | Self::Terminal { old, .. } => old,
-            Self::Dropped(word) | Self::Anew { name: word, .. } => word,
+            Self::Value { old, .. } | Self::Terminal { old, .. } | Self::Sibling { old, .. } => old,
+            Self::Dropped(word)
+            | Self::IdleProbe(word)
+            | Self::Touched(word)
+            | Self::Global { replicas: word }
+            | Self::Anew { name: word, .. } => word,
             Self::ByCommand { path, .. } => file_name(path),
         }
     }
@@ -82,8 +96,10 @@ pub(in crate::proof) fn of(
     let text = Text::of(step, &|text| solved.run.player.fill(text, desk));
     let solution = solved.way.entries.iter().map(unseen).collect();
     let mut deriver = Deriver { desk, player, solved, solution, text, found: Vec::new() };
-    for entry in solved.run.seen.changes.iter().filter_map(|at| solved.way.entries.get(*at)) {
-        deriver.derive(entry);
+    let changes = solved.run.seen.changes.iter().filter_map(|at| solved.way.entries.get(*at));
+    changes.clone().for_each(|entry| deriver.derive(entry));
+    if !player.lesson().is_mystery {
+        changes.for_each(|entry| deriver.mix_up(entry));
     }
     let mut changes = BTreeSet::new();
     let is_free = |change: &Change| step.check.free.iter().any(|word| word == change.word());
@@ -168,7 +184,9 @@ impl Deriver<'_> {
                 && !fixed.contains(value)
                 && self.text.names(value, line)
             {
-                let other = self.other_machine(value).or_else(|| other_number(value));
+                // One more than a minimum is no mistake.
+                let step = if self.text.is_minimum(value) { -1 } else { 1 };
+                let other = self.other_machine(value).or_else(|| other_number(value, step));
                 self.replace_value(entry, value, &other.unwrap_or_else(|| misspelt(value)));
             }
         }
@@ -369,11 +387,11 @@ fn other_tag(tag: &str) -> Option<String> {
     Some(format!("{stem}{other}{}", &tag[end..]))
 }
 
-/// The next number, with the same unit.
-fn other_number(value: &str) -> Option<String> {
+/// The number that is so much larger, with the same unit.
+pub(super) fn other_number(value: &str, step: i64) -> Option<String> {
     let unit = value.trim_start_matches(|sign: char| sign.is_ascii_digit());
     let number: u32 = value.strip_suffix(unit)?.parse().ok()?;
-    unit.chars().all(char::is_alphabetic).then(|| format!("{}{unit}", u64::from(number) + 1))
+    unit.chars().all(char::is_alphabetic).then(|| format!("{}{unit}", i64::from(number) + step))
 }
 
 /// A word with another last letter.
