@@ -115,7 +115,15 @@ class Editor {
       redo: () => this.travel(this.undone, this.done),
       indent: () => this.indent(true),
       outdent: () => this.indent(false),
+      complete: () => this.complete(button),
     }[button?.getAttribute("data-tool") ?? ""];
+  }
+
+  /** Types the rest of a completion's word. @param {Element | null} button */
+  complete(button) {
+    const { selectionStart: start, selectionEnd: end } = this.field;
+    this.field.setRangeText(button?.getAttribute("data-rest") ?? "", start, end, "end");
+    this.announce();
   }
 
   /** Notes the field's text for undo, if it is new, and draws it. @param {boolean} byLetter */
@@ -207,7 +215,10 @@ class Editor {
     const chord = (event.ctrlKey || event.metaKey) && !event.altKey ? event.key.toLowerCase() : "";
     const leaves = this.leaves;
     if (event.key !== "Shift") this.leaves = event.key === "Escape";
-    if (event.key === "Tab" && !leaves && !chord) this.indent(!event.shiftKey);
+    const isOwnTab = event.key === "Tab" && !leaves && !chord;
+    const completion = this.root.querySelector("[data-rest]");
+    if (isOwnTab && completion && !event.shiftKey) this.complete(completion);
+    else if (isOwnTab) this.indent(!event.shiftKey);
     else if (chord === "z" && !event.shiftKey) this.travel(this.done, this.undone);
     else if (chord === "z" || chord === "y") this.travel(this.undone, this.done);
     else return;

@@ -1,11 +1,12 @@
 //! A lesson being written: its text, what is found in it, and where it can come from or go.
 
 use super::Action;
+use super::completion::completions;
 use super::draft::{Draft, Write, file_name};
 use crate::widgets::text_editor::{Language, TextEditor, mark};
 use crate::widgets::{coloured, icon, send, text_or_lesson};
 use lesson::{Diagnostic, Severity};
-use locale::{Tongue, say, text};
+use locale::{Text, Tongue, say, text};
 use wire::{Origin, Proof, Recipe};
 use yew::prelude::*;
 
@@ -28,7 +29,6 @@ pub(crate) fn writer_pane(tongue: Tongue, draft: &Draft, dispatch: &Callback<Act
             <div class="ph">
                 <h2 class="cut-text" title={file.clone()}>{ file }</h2>
                 <span class="grow"></span>
-                { guide_link(tongue) }
                 { text_or_lesson(tongue, text!("page.as-text"), true,
                     &dispatch.reform(Action::Page)) }
                 <button type="button" class="btn q s i"
@@ -41,6 +41,7 @@ pub(crate) fn writer_pane(tongue: Tongue, draft: &Draft, dispatch: &Callback<Act
                 text={draft.text.clone()} language={Language::Markdown}
                 marks={draft.findings.iter().map(mark).collect::<Vec<_>>()}
                 ontyped={dispatch.reform(|text| Action::Write(Write::Typed(text)))}
+                complete={Callback::from(|before: String| completions(&before))}
                 onsave={dispatch.reform(|()| Action::Write(Write::Prove))}
                 onrun={dispatch.reform(|()| Action::Write(Write::Try))}>
                 <button type="button" class="btn s p" title={text!(tongue => "page.try-title")}
@@ -68,16 +69,20 @@ pub(crate) fn writer_pane(tongue: Tongue, draft: &Draft, dispatch: &Callback<Act
                     Write::From(Origin::Model)) }
                 { button(text!(tongue => "page.from-former"), "from-former",
                     Write::From(Origin::Former)) }
+                { manual_link(tongue, text!("page.guide"), text!("page.guide.writing-path")) }
+                { manual_link(tongue, text!("page.reference"), text!("page.reference.path")) }
             </div>
         </section>
     }
 }
 
-/// The way to the guide's first page, in a build that knows where its project lives.
-pub(super) fn guide_link(tongue: Tongue) -> Html {
-    let path = ["blob/main/", text!(tongue => "page.guide.path")].concat();
-    let Some(href) = course::project::link(&path) else { return html! {} };
-    html! { <a class="btn q s" {href} target="_blank">{ text!(tongue => "page.guide") }</a> }
+/// A link to a page of the manual. A build that does not know its address names the file instead.
+pub(super) fn manual_link(tongue: Tongue, label: Text, path: Text) -> Html {
+    let (label, path) = (label.of(tongue), path.of(tongue));
+    match course::project::link(&["blob/main/", path].concat()) {
+        Some(href) => html! { <a class="btn q s" {href} target="_blank">{ label }</a> },
+        None => html! { <span class="c-2 cut-text">{ label }{ ": " }<code>{ path }</code></span> },
+    }
 }
 
 /// The list of ready steps. It has buttons, since the arrow keys of a `select` would add each step
@@ -115,7 +120,14 @@ fn found(tongue: Tongue, draft: &Draft, dispatch: &Callback<Action>) -> Html {
             data-proof={match draft.proof {
                 Proof::None => "none", Proof::Running(..) => "running", Proof::Done => "done",
             }}>
-            <p role="status">{ verdict(tongue, draft.proof, errors) }</p>
+            <p role="status">
+                if draft.proof == Proof::Done && errors == 0 && !draft.findings.is_empty() {
+                    { coloured("c-warn", "warn", 14) }
+                    { say!(tongue => "page.warnings", count = draft.findings.len()) }
+                } else {
+                    { verdict(tongue, draft.proof, errors) }
+                }
+            </p>
             if draft.lost { <p class="c-err">{ text!(tongue => "page.draft-lost") }</p> }
             <ul>{ for draft.findings.iter().map(|d| finding(d, dispatch)) }</ul>
         </div>

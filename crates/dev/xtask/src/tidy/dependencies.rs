@@ -179,6 +179,7 @@ const OURS: &[(&str, &[&str])] = &[
             "enxame-author",
             "enxame-locale",
             "enxame-lesson",
+            "enxame-passage",
             "enxame-shell",
             "enxame-lab",
             "enxame-api",

@@ -5,7 +5,7 @@ mod step;
 use super::Action;
 use super::draft::Write;
 use super::recording::{Record, Recorder};
-use super::writer::{guide_link, verdict};
+use super::writer::{manual_link, verdict};
 use crate::shared::{DropTarget, Intent, Keeping, Model};
 use crate::widgets::{chooser, icon, prose, send};
 use api::Release;
@@ -54,7 +54,9 @@ pub(crate) fn recorder_pane(
             data-pane="lesson" data-recording={(recorder.unanswered > 0).then_some("unkept")}>
             <div class="ph">
                 <h2 class="grow">{ title }</h2>
-                { guide_link(tongue) }
+                if course::project::repository().is_some() {
+                    { manual_link(tongue, text!("page.guide"), text!("page.guide.path")) }
+                }
                 <button type="button" class="btn q s i" aria-label={close} title={close}
                     onclick={send(dispatch, Action::Record(Record::Close))}>
                     { icon("x", 12) }</button>
