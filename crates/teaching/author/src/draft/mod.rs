@@ -33,6 +33,8 @@ pub(crate) const NEVER: &str = "ran \"(nunca)\"";
 pub(crate) struct Draft {
     pub(crate) id: String,
     pub(crate) title: String,
+    /// The lesson's language, if it is not the reader's.
+    pub(crate) tongue: Option<Tongue>,
     /// As `cluster:` has it.
     pub(crate) cluster: String,
     pub(crate) release: Release,
@@ -64,6 +66,8 @@ pub(crate) struct Step {
     pub(crate) solution: Vec<Entry>,
     /// Markdown that is read when it is done.
     pub(crate) after: String,
+    /// The language of its labels, if it is not the reader's.
+    pub(crate) tongue: Option<Tongue>,
 }
 
 impl Draft {
@@ -75,7 +79,8 @@ impl Draft {
     /// The lesson's file.
     pub(crate) fn text(&self) -> String {
         let Self { id, title, cluster, release, seed, minutes, .. } = self;
-        let (title, lang) = (title.replace('\n', " "), text!("draft.lang"));
+        let title = title.replace('\n', " ");
+        let lang = self.tongue.map_or(text!("draft.lang").read(), Tongue::tag);
         let clues = if self.is_mystery { "clues: no\n" } else { "" };
         let header = format!(
             "---\nid: {id}\ntitle: {title}\nlang: {lang}\ncluster: {cluster}\ndocker: {release}\n\
@@ -136,11 +141,12 @@ impl Step {
 
     /// The first line that binds a service says that there is one; later ones only bind it.
     fn check(&self, bound: &mut BTreeSet<String>) -> String {
+        let exists = text!(self.tongue.unwrap_or_else(Tongue::reader) => "draft.service-exists");
         let mut lines = vec![format!("step {}", self.id)];
         lines.extend(self.checks.iter().map(|line| {
             let service = line.starts_with("let ") && line.contains(" = service[");
             match line.strip_suffix("as \"\"").filter(|_| service && bound.insert(line.clone())) {
-                Some(line) => format!("{line}as \"{}\"", text!("draft.service-exists")),
+                Some(line) => format!("{line}as \"{exists}\""),
                 None => line.clone(),
             }
         }));

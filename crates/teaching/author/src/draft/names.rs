@@ -338,6 +338,13 @@ impl Names {
             Thing::Task(service, slot) => {
                 format!("{{{}.id}}", self.var("tarefa", &format!("{service}/{slot}")))
             }
+            // From inside of another container, only the task's full name reaches it.
+            Thing::TaskContainer(service, slot @ 1.., machine)
+                if *machine != out.machine && out.text.contains(" exec ") =>
+            {
+                let task = self.var("tarefa", &format!("{service}/{slot}"));
+                format!("{}.{slot}.{{{task}.id}}", self.name_in_command(service))
+            }
             Thing::TaskContainer(service, slot, machine) => {
                 let name = self.name_in_command(service);
                 if *slot > 0 && *machine == out.machine {

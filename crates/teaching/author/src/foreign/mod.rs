@@ -70,6 +70,8 @@ pub struct Translator {
     manager_next: bool,
     /// The page has commands of its own to join and to leave.
     joins: bool,
+    /// The prose says that the next command fails, so nothing may prepare or correct it.
+    expects_failure: bool,
 }
 
 impl Translator {
@@ -77,7 +79,7 @@ impl Translator {
     /// those before it prepare what the page takes for granted. `open` is the machine for a command
     /// that names none.
     pub fn translate(&mut self, quoted: &Quoted, open: &str, desk: &Desk) -> Vec<Typed> {
-        self.shown.extend(quoted.above.lines().map(str::to_owned));
+        self.show(&quoted.above);
         let mut quoted = quoted.clone();
         if let Some((host, run)) = words::remote(&quoted.run).filter(|(_, run)| !run.is_empty()) {
             (quoted.machine, quoted.run) = (host, run);
@@ -92,7 +94,7 @@ impl Translator {
             Some(_) | None => {
                 let head = &words::named(head);
                 self.note(head);
-                let text = self.with_objects(head, quoted.fails(), &mut machine, desk);
+                let text = self.with_objects(head, self.is_refused(&quoted), &mut machine, desk);
                 let text = self.with_hosts(&text, &machine, desk) + body;
                 lines.extend(self.missing_nodes(&text, &quoted.shows, desk));
                 lines.extend(self.compose(&quoted, &machine, desk));
@@ -100,8 +102,28 @@ impl Translator {
             }
         };
         self.read(&quoted.shows, &machine, desk);
+        self.expects_failure = false;
         lines.push((machine, text));
         lines
+    }
+
+    /// The same translator, for a next command that is meant to fail.
+    pub(crate) fn expecting_failure(&self) -> Self {
+        Self { expects_failure: true, ..self.clone() }
+    }
+
+    fn is_refused(&self, quoted: &Quoted) -> bool {
+        self.expects_failure || quoted.fails()
+    }
+
+    /// Learns the rows of an output whose command does not run here.
+    pub(crate) fn show(&mut self, output: &str) {
+        self.shown.extend(output.lines().map(str::to_owned));
+    }
+
+    /// The author's host names that are known so far.
+    pub(crate) fn hosts(&self) -> impl Iterator<Item = &String> {
+        self.hosts.keys()
     }
 
     /// The command has ended with `screen`: an id that both outputs print alone is one object.
@@ -124,7 +146,7 @@ impl Translator {
     }
 
     fn read(&mut self, shows: &str, machine: &str, desk: &Desk) {
-        self.shown.extend(shows.lines().map(str::to_owned));
+        self.show(shows);
         let theirs = shows.split_whitespace().find_map(|word| word.strip_suffix(":2377"));
         if let Some((theirs, ours)) = theirs.zip(desk.view().machine(machine)) {
             self.addresses.entry(theirs.to_owned()).or_insert_with(|| ours.ip.clone());
@@ -133,17 +155,9 @@ impl Translator {
 
     /// The machine of the prompt; without one, a manager for what only managers do.
     fn place(&mut self, quoted: &Quoted, open: &str, desk: &Desk) -> String {
-        let manages = matches!(
-            quoted.run.split(['|', '&']).find_map(docker),
-            Some(
-                ("service" | "node" | "stack" | "secret" | "config", _)
-                    | ("swarm", "join-token" | "update" | "init")
-                    | ("network", "create")
-            )
-        );
+        let manages = words::needs_manager(&quoted.run) && !self.is_refused(quoted);
         let host = quoted.machine.to_ascii_lowercase();
-        let foreign =
-            manages && !host.is_empty() && !quoted.fails() && desk.view().machine(&host).is_none();
+        let foreign = manages && !host.is_empty() && desk.view().machine(&host).is_none();
         // a new host that does a manager's work is a manager
         if let Some(manager) = manager(desk).filter(|_| foreign && !host.contains("work")) {
             self.hosts.entry(host).or_insert_with(|| manager.name.clone());
@@ -152,12 +166,12 @@ impl Translator {
             return machine;
         }
         let able = desk.view().machine(open).is_none_or(|m| m.role == Some(NodeRole::Manager));
-        let other = manager(desk).filter(|_| manages && !able && !quoted.fails());
+        let other = manager(desk).filter(|_| manages && !able);
         other.map_or(open, |machine| &machine.name).to_owned()
     }
 
     /// Our machine for a host of the author: the one of its name, of its number, or a free one.
-    fn host(&mut self, name: &str, desk: &Desk) -> Option<String> {
+    pub(crate) fn host(&mut self, name: &str, desk: &Desk) -> Option<String> {
         let name = name.to_ascii_lowercase();
         if name.is_empty() || words::is_id(&name) {
             return None;

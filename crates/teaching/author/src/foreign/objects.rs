@@ -1,7 +1,7 @@
 //! Finds our object for an id, a drawn name or a placeholder in a command of the page.
 
 use super::Translator;
-use super::words::{docker, is_drawn, is_id, is_placeholder, operands};
+use super::words::{docker, is_drawn, is_id, is_placeholder, operands, replace};
 use lesson::checks::claim::Kind;
 use lesson::checks::facts::{Fact, facts};
 use shell::Desk;
@@ -50,12 +50,18 @@ impl Translator {
                     "node" => self.node(word, fails, &all, desk),
                     _ => self.object(word, fails, &all, machine),
                 };
-                if let Some((ours, (before, after))) = ours.zip(rest.rsplit_once(word)) {
+                // The program of an `exec` may name the container again.
+                let parts =
+                    if verb == "exec" { rest.split_once(word) } else { rest.rsplit_once(word) };
+                if let Some((ours, (before, after))) = ours.zip(parts) {
                     out.extend([before, &ours]);
                     rest = after;
                 }
             }
-            out.push_str(rest);
+            match verb {
+                "exec" => out.push_str(&with_tasks(rest, &all)),
+                _ => out.push_str(rest),
+            }
         }
         out
     }
@@ -150,6 +156,15 @@ impl Translator {
             (like, free, runs, own, here, fact.order())
         })
     }
+}
+
+/// A text with our containers for the author's task names, such as `web.2.ID` in a `ping`.
+fn with_tasks(text: &str, containers: &[Fact<'_>]) -> String {
+    replace(text, &mut |_, word| {
+        let (task, _) = word.rsplit_once('.').filter(|(_, id)| is_id(id))?;
+        let same = |fact: &&Fact<'_>| fact.name.rsplit_once('.').is_some_and(|it| it.0 == task);
+        containers.iter().filter(same).max_by_key(|fact| fact.order()).map(|it| it.name.clone())
+    })
 }
 
 /// Whether two words are equal, or one is the beginning of the other's id.

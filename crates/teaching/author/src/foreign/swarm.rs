@@ -40,6 +40,9 @@ impl Translator {
         let Some(here) = desk.view().machine(machine).filter(|_| !asks) else {
             return quoted.run.clone();
         };
+        if self.expects_failure {
+            return self.own_addresses(&quoted.run, &here.ip);
+        }
         if here.swarm != LocalNodeState::Inactive && !quoted.run.contains("--force-new-cluster") {
             let all = desk.view().machines.iter().rev();
             let members = all.filter(|m| m.powered && m.swarm != LocalNodeState::Inactive);
@@ -82,7 +85,7 @@ impl Translator {
         let known = cluster.zip(manager(desk)).filter(|_| quoted.run.contains("--token"));
         let Some((cluster, leader)) = known else { return quoted.run.clone() };
         self.joins = true;
-        if !quoted.fails() {
+        if !self.is_refused(quoted) {
             before.extend(make_room(quoted, machine, &leader.name, desk));
         }
         let ip = view.machine(machine).map_or("", |m| &m.ip);
@@ -91,7 +94,7 @@ impl Translator {
         let mut out: Vec<&str> = Vec::new();
         for word in split(&text) {
             let last = out.last().copied().unwrap_or_default();
-            if last == "--token" && !quoted.fails() {
+            if last == "--token" && !self.is_refused(quoted) {
                 let manages = self.is_for_managers(word, &quoted.shows);
                 out.push(if manages { &cluster.manager_token } else { &cluster.worker_token });
             } else if !out.contains(&"join") || last.starts_with('-') || word.starts_with('-') {

@@ -26,6 +26,18 @@ pub(crate) fn docker(command: &str) -> Option<(&str, &str)> {
     Some(if NOUNS.contains(&first) { (first, words.next().unwrap_or("")) } else { ("", first) })
 }
 
+/// Whether only a manager can run a command, or becomes one by it.
+pub(crate) fn needs_manager(command: &str) -> bool {
+    matches!(
+        command.split(['|', '&']).find_map(docker),
+        Some(
+            ("service" | "node" | "stack" | "secret" | "config", _)
+                | ("swarm", "join-token" | "update" | "init")
+                | ("network", "create")
+        )
+    )
+}
+
 /// The words behind `verb` that name objects: no options, and not the program of an `exec`.
 pub(super) fn operands<'c>(command: &'c str, verb: &str) -> Vec<&'c str> {
     const SWITCHES: &[&str] = &[
@@ -157,7 +169,7 @@ pub fn opens_shell(command: &str) -> bool {
 }
 
 /// The file of a `docker stack deploy`.
-pub(super) fn compose_file(command: &str) -> Option<&str> {
+pub(crate) fn compose_file(command: &str) -> Option<&str> {
     docker(command).filter(|(noun, _)| *noun == "stack")?;
     let mut words =
         command.split([' ', '=', '\n']).skip_while(|w| !["-c", "--compose-file"].contains(w));

@@ -2,16 +2,21 @@
 //! page shows.
 
 use super::Maker;
+use super::checks::longest_word;
 use crate::draft::shape;
 use crate::draft::stage::{INTERRUPTED, Shown, Stage, command, wait};
 use crate::foreign::words::{self, docker};
-use crate::foreign::{Quoted, Translator};
+use crate::foreign::{Quoted, Translator, Typed};
 use lesson::format::transcript::Entry;
 use locale::say;
 
 /// A way to type a command, with its result.
 pub(super) struct Attempt {
     pub(super) entries: Vec<Entry>,
+    /// The lines as the lesson has them. The last one is the command itself.
+    pub(super) lines: Vec<Typed>,
+    /// The machine on which the command was typed.
+    pub(super) machine: String,
     pub(super) shown: Shown,
     pub(super) stage: Stage,
     pub(super) translator: Translator,
@@ -25,15 +30,14 @@ pub(super) struct Attempt {
 
 impl Maker {
     /// The way to type a command that comes nearest to the page, or why there is none.
-    pub(super) fn best(&mut self, quoted: &Quoted) -> Result<Attempt, String> {
+    pub(super) fn best(&mut self, quoted: &Quoted, places: &[String]) -> Result<Attempt, String> {
         self.names.typed(&quoted.run);
         let first = quoted.run.lines().next().unwrap_or_default();
         let mut best: Option<Attempt> = None;
-        let places = self.places(quoted);
         let now = places.iter().map(|machine| (machine, 0));
         let later = places.iter().take(1).flat_map(|machine| [(machine, 15), (machine, 45)]);
         for (machine, pause) in now.chain(later) {
-            let tried = self.attempt(quoted, machine, pause);
+            let tried = self.attempt(quoted, machine, pause, self.translator.clone());
             // only a command that reads can do better on another machine or after a wait
             let done = tried.shown.changes() && !quoted.fails();
             let enough = tried.works && (tried.like == 100 || done)
@@ -54,17 +58,40 @@ impl Maker {
         {
             // before 17.10 Docker did not wait for a service that never converges
             let run = quoted.run.replacen(verb, &format!("{verb} --detach"), 1);
-            return self.best(&Quoted { run, ..quoted.clone() });
+            return self.best(&Quoted { run, ..quoted.clone() }, places);
         }
-        if !best.stage.has_prompts() {
+        let pings = service.is_none() && quoted.run.contains("ping ");
+        if pings && best.shown.exit == INTERRUPTED && !quoted.run.contains("ping -c") {
+            // Only a ping that ends tells by its status whether it was answered.
+            let run = quoted.run.replacen("ping ", "ping -c 4 ", 1);
+            return self.best(&Quoted { run, ..quoted.clone() }, places);
+        }
+        if !best.stage.has_prompts() || !best.works && best.shown.exit == INTERRUPTED {
             return Err(say!("import.no-prompt", command = first));
         }
         if best.works { Ok(best) } else { Err(refusal(first, &best.shown)) }
     }
 
-    fn attempt(&mut self, quoted: &Quoted, open: &str, pause: u64) -> Attempt {
-        let (mut stage, mut translator) = (self.stage.clone(), self.translator.clone());
-        let mut entries = Vec::new();
+    /// The command without corrections, if it then fails as it would on a real machine.
+    pub(super) fn failure(&mut self, quoted: &Quoted, machine: &str) -> Option<Attempt> {
+        self.names.typed(&quoted.run);
+        let translator = Translator::expecting_failure(&self.translator);
+        let attempt = self.attempt(quoted, machine, 0, translator);
+        let is_real = unknown(&attempt.shown).is_none()
+            && attempt.shown.finished.iter().all(|finished| finished.notes.is_empty());
+        let fails = !matches!(attempt.shown.exit, 0 | INTERRUPTED) && attempt.stage.has_prompts();
+        (is_real && fails).then_some(attempt)
+    }
+
+    fn attempt(
+        &mut self,
+        quoted: &Quoted,
+        open: &str,
+        pause: u64,
+        mut translator: Translator,
+    ) -> Attempt {
+        let mut stage = self.stage.clone();
+        let (mut entries, mut lines, mut last_machine) = (Vec::new(), Vec::new(), String::new());
         if pause > 0 {
             entries.push(wait(pause * 1_000_000));
             stage.play(&wait(pause * 1_000_000));
@@ -72,38 +99,29 @@ impl Maker {
         self.names.learn(stage.desk());
         let (mut shown, mut changes) = (Shown::default(), false);
         for (machine, text) in translator.translate(quoted, open, stage.desk()) {
+            last_machine.clone_from(&machine);
             let (machine, text) = self.names.plain(&machine, &text);
             stage.begin(&self.names.lets(&format!("{machine} {text}")));
             let entry = command(&machine, &text);
             shown = stage.play(&entry);
             changes |= shown.changes();
             entries.push(entry);
+            lines.push((machine, text));
         }
         translator.ended(quoted, &shown.screen);
         let told = !quoted.shows.trim().is_empty();
         let like = if told { shape::likeness(&quoted.shows, &shown.screen) } else { 100 };
-        let ends = matches!(shown.exit, 0 | INTERRUPTED) || quoted.fails() && like >= 50;
+        let ends = has_worked(&shown) || quoted.fails() && like >= 50;
         let works = ends && unknown(&shown).is_none();
-        Attempt { entries, shown, stage, translator, like, changes, works }
+        let machine = last_machine;
+        Attempt { entries, lines, machine, shown, stage, translator, like, changes, works }
     }
 
-    /// Machines on which a command may be meant, the likeliest first.
-    fn places(&self, quoted: &Quoted) -> Vec<String> {
-        let named = self.machines.iter().filter_map(|m| Some((self.context.rfind(m.as_str())?, m)));
-        let named = named.max().map(|(_, machine)| machine);
-        let worker = self.context.rfind("trabalhador") > self.context.rfind("gerente");
-        let (first, other) = (self.machines.first(), self.machines.get(self.managers.max(1)));
-        let usual = match docker(&quoted.run) {
-            _ if !quoted.machine.is_empty() => [first, None, None],
-            Some(("swarm", "init")) => [first, None, None],
-            // files and variables stay where the page's other commands find them
-            None => [first, named, None],
-            Some(_) if worker => [named, other, first],
-            Some(_) => [named, first, other],
-        };
-        let mut out: Vec<String> = usual.into_iter().flatten().cloned().collect();
-        out.dedup();
-        out
+    /// Returns to the container's shell that the page has left open at the present seat.
+    pub(super) fn enter_seat(&mut self) {
+        if let Some(shell) = self.seat.as_ref().and_then(|seat| self.shells.get(seat)) {
+            self.inside = Some(shell.clone());
+        }
     }
 
     /// Follows the page into a container's shell or onto another machine, and out again. A step
@@ -114,6 +132,7 @@ impl Maker {
         let all = words::split(&quoted.run);
         match all.as_slice() {
             ["exit" | "logout"] => {
+                self.shells.retain(|_, shell| Some(&*shell) != self.inside.as_ref());
                 if self.inside.take().is_none() {
                     self.host.clear();
                 }
@@ -137,6 +156,7 @@ impl Maker {
             if matches!(docker(&kept), Some((_, "exec"))) {
                 let run = kept.rsplit_once(' ')?.0.to_owned();
                 self.inside = Some(Quoted { run, ..quoted });
+                self.shells.extend(self.seat.clone().zip(self.inside.clone()));
                 return None;
             }
             let run = format!("docker exec <{}>", self.draft.steps.len());
@@ -158,6 +178,16 @@ impl Maker {
         }
         Some(quoted)
     }
+}
+
+/// Whether a line has succeeded, or has printed something until it was interrupted. The status of
+/// a line alone does not tell: `docker … | head` hides a failure.
+fn has_worked(shown: &Shown) -> bool {
+    let is_good = |command: &shell::Finished| match command.exit {
+        INTERRUPTED => longest_word(&command.screen).is_some(),
+        status => status == 0,
+    };
+    matches!(shown.exit, 0 | INTERRUPTED) && shown.main_command().is_none_or(is_good)
 }
 
 /// The program that the shell did not find, wherever it stands in the line.

@@ -1,35 +1,39 @@
 //! From a page of a course to a lesson: each command with its output becomes a step that the
-//! lab has played. What the lab does not do as the page says stays to be read, and is named.
+//! lab has played. Whatever is added, dropped, rewritten or guessed is listed to the author.
 
 mod attempt;
+mod checks;
+mod commands;
+mod files;
 mod page;
+mod places;
+mod prose;
 mod release;
 mod script;
 mod terminal;
 
-use crate::draft::changes;
+use crate::draft::changes::{self, Weight};
 use crate::draft::id::own_id;
 use crate::draft::names::Names;
-use crate::draft::ran;
-use crate::draft::shape;
 use crate::draft::stage::Stage;
 use crate::draft::write::{self, fence};
 use crate::draft::{Draft, Step, proven};
-use crate::foreign::{Quoted, Translator, words};
+use crate::foreign::{Quoted, Translator};
 use api::Release;
 use lesson::format::diagnostic::{Diagnostic, Place, Severity};
-use lesson::format::transcript::{Action, Entry, matches};
+use lesson::format::transcript::{Action, Entry};
 use lesson::{Cluster, Lesson};
-use locale::say;
+use locale::{Tongue, say};
 use script::Item;
-use shell::{Desk, DeskInput};
+use shell::Desk;
+use std::collections::BTreeMap;
 
 /// A lesson, and what of its page is not in it.
 #[derive(Clone, Debug, Default, PartialEq)]
 pub struct Imported {
     /// The lesson's file.
     pub text: String,
-    /// The parts that could not be converted, with their places in the page.
+    /// The parts that were left out, changed or guessed, with their places in the page.
     pub left: Vec<Diagnostic>,
     /// The number of steps. Without any the text is no lesson, and `left` says so.
     pub steps: usize,
@@ -52,7 +56,6 @@ pub fn import(
 /// The same in pieces, so that a page can do other things in between.
 pub struct Importer {
     maker: Maker,
-    items: std::vec::IntoIter<Item>,
 }
 
 impl Importer {
@@ -64,14 +67,12 @@ impl Importer {
         cluster: Option<&Cluster>,
         release: Option<Release>,
     ) -> Self {
-        let release = release.unwrap_or_else(|| release::of_page(text));
-        let (maker, items) = begin(file, text, cluster, release);
-        Self { maker, items: items.into_iter() }
+        Self { maker: begin(file, text, cluster, release) }
     }
 
     /// Takes the page's next part; `false` when there is none.
     pub fn step(&mut self) -> bool {
-        let Some(item) = self.items.next() else { return false };
+        let Some(item) = self.maker.rest.next() else { return false };
         self.maker.take(item);
         true
     }
@@ -83,15 +84,20 @@ impl Importer {
     }
 }
 
-fn begin(
-    file: &str,
-    text: &str,
-    cluster: Option<&Cluster>,
-    release: Release,
-) -> (Maker, Vec<Item>) {
+fn begin(file: &str, text: &str, cluster: Option<&Cluster>, release: Option<Release>) -> Maker {
     let (title, items) = script::items(&page::read(text));
-    let cluster =
-        cluster.and_then(write::cluster).unwrap_or_else(|| guess(text, &items).to_owned());
+    let tongue = prose::language(&script::prose(items.iter())).unwrap_or_else(Tongue::reader);
+    let mut guesses = vec![format!("lang: {}", tongue.tag())];
+    let cluster = cluster.and_then(write::cluster).unwrap_or_else(|| {
+        let cluster = guess(text, &items);
+        guesses.push(format!("cluster: {cluster}"));
+        cluster.to_owned()
+    });
+    let release = release.unwrap_or_else(|| {
+        let release = release::of_page(text);
+        guesses.push(format!("docker: {release}"));
+        release
+    });
     let stem = file.rsplit(['/', '\\']).next().unwrap_or_default();
     let stem = stem.split('.').next().unwrap_or_default();
     let title = if title.is_empty() { stem.to_owned() } else { title };
@@ -99,6 +105,7 @@ fn begin(
     let draft = Draft {
         id: if id.is_empty() { "licao".into() } else { id },
         title,
+        tongue: Some(tongue),
         cluster,
         release,
         seed: 2026,
@@ -109,6 +116,7 @@ fn begin(
     let mut maker = Maker {
         file: file.to_owned(),
         stage: Stage::new(&base, draft.seed),
+        last_machine: base.cluster.machines.first().cloned().unwrap_or_default(),
         machines: base.cluster.machines,
         managers: base.cluster.managers as usize,
         draft,
@@ -123,27 +131,32 @@ fn begin(
         open: None,
         host: String::new(),
         moved: false,
+        rest: items.into_iter(),
+        tongue,
+        guesses,
+        seat: None,
+        shells: BTreeMap::new(),
+        clipboard: None,
+        has_failed: false,
     };
     maker.names.learn(maker.stage.desk());
-    (maker, items)
+    maker
 }
 
 /// The machines that a page speaks of.
 fn guess(text: &str, items: &[Item]) -> &'static str {
-    let blocks = items
-        .iter()
-        .filter_map(|item| if let Item::Commands(commands) = item { Some(commands) } else { None });
     // a page that uses a swarm before it makes one begins with one
-    let first = blocks.flatten().map(|(_, quoted)| quoted).find(|quoted| {
+    let first = items.iter().flat_map(Item::commands).find(|quoted| {
         let nouns = ["swarm", "service", "node", "stack", "secret", "config"];
         !quoted.fails() && nouns.iter().any(|noun| quoted.run.contains(&format!("docker {noun} ")))
     });
     let begins = first.is_some_and(|quoted| {
         quoted.run.contains("swarm init") && !quoted.run.contains("--force-new-cluster")
     });
+    let has_managers = ["manager1", "3 manager", "3 gerentes"].iter().any(|it| text.contains(it));
     if begins {
         "5 machines"
-    } else if text.contains("manager1") && !text.contains("node1") {
+    } else if has_managers && !text.contains("node1") {
         "3 managers, 2 workers"
     } else {
         "1 manager, 4 workers"
@@ -174,6 +187,22 @@ struct Maker {
     host: String,
     /// The page has left the home folder.
     moved: bool,
+    /// The items that are still to come.
+    rest: std::vec::IntoIter<Item>,
+    /// The page's language.
+    tongue: Tongue,
+    /// The lines of the header that the author did not choose.
+    guesses: Vec<String>,
+    /// The machine to which the prose has sent the reader, who stays there.
+    seat: Option<String>,
+    /// The machine of the last command.
+    last_machine: String,
+    /// For each seat, the container's shell that the page has left open there.
+    shells: BTreeMap<String, Quoted>,
+    /// A block that the reader is to paste into the next editor or `cat >`.
+    clipboard: Option<String>,
+    /// The last command has failed.
+    has_failed: bool,
 }
 
 /// The commands of a step that is being made.
@@ -187,10 +216,13 @@ struct Open {
 
 impl Maker {
     fn take(&mut self, item: Item) {
+        if let Some(text) = item.prose() {
+            self.context.extend([text, "\n\n"]);
+            self.translator.show(text);
+        }
         match item {
             Item::Prose(line, text) => {
                 self.pictures(line, &text);
-                self.context.push_str(&text);
                 let text = self.names.prose(&text);
                 self.add(&text);
             }
@@ -205,14 +237,19 @@ impl Maker {
             Item::Heading(text) => {
                 self.part();
                 self.context.clear();
-                self.inside = None;
+                (self.inside, self.seat) = (None, None);
+                self.shells.clear();
                 self.heading = Some(text);
             }
             Item::Shown { line, language, title, text } => {
                 self.add(&fence(&language, &text));
+                self.translator.show(&text);
                 self.file(line, &language, &title, &text);
             }
             Item::Commands(commands) => self.commands(&commands),
+            Item::InNote(line) => {
+                self.leave(line, "I304", say!("import.in-note"), say!("import.kept-as-text"));
+            }
         }
     }
 
@@ -245,6 +282,14 @@ impl Maker {
         });
     }
 
+    fn changed(&mut self, line: u32, message: String) {
+        self.leave(line, "I307", message, say!("import.other-output.help"));
+    }
+
+    fn guessed(&mut self, line: u32, message: String) {
+        self.leave(line, "I308", message, say!("import.guess.help"));
+    }
+
     /// Pictures from elsewhere are links in a lesson.
     fn pictures(&mut self, line: u32, text: &str) {
         let mut line = line;
@@ -265,119 +310,6 @@ impl Maker {
         }
     }
 
-    /// A block is a file if its title, its first comment or the prose before it names one.
-    fn file(&mut self, line: u32, language: &str, title: &str, text: &str) {
-        let sign = |c: char| !(c.is_alphanumeric() || matches!(c, '.' | '-' | '_' | '/'));
-        let comment = text.lines().next().and_then(|line| line.strip_prefix('#'));
-        let prose = self.context.trim_end().rsplit("\n\n").next().unwrap_or_default();
-        let name = [title, comment.unwrap_or_default(), prose].into_iter().find_map(|text| {
-            let words = text.rsplit(sign).map(|word| word.trim_end_matches('.'));
-            words.filter(|word| !word.starts_with("//")).find(|word| script::is_file(word))
-        });
-        if let Some(name) = name.map(str::to_owned) {
-            self.context.clear();
-            self.lay(line, &name, text);
-        } else if language != "text" && !text.contains("services:") {
-            let message = say!("import.unnamed-file", language);
-            let help = say!("import.unnamed-file.help");
-            self.leave(line, "I302", message, help);
-        }
-    }
-
-    /// A file lies on the first machine from the start; a later edition of it is a step.
-    fn lay(&mut self, line: u32, name: &str, text: &str) {
-        let name = name.trim_start_matches("./");
-        let path = if name.starts_with('/') { name.to_owned() } else { format!("/root/{name}") };
-        self.names.typed(text);
-        if self.moved || self.draft.files.iter().any(|(_, other, _)| *other == path) {
-            self.commands(&[(
-                line,
-                Quoted { run: words::writing(name, text), ..Quoted::default() },
-            )]);
-        } else if let Some(machine) = self.machines.first().cloned() {
-            let content = format!("{}\n", text.trim_end_matches('\n'));
-            self.stage.playthrough.act(lesson::work::Deed::Input(DeskInput::PutFile {
-                machine: machine.clone(),
-                path: path.clone(),
-                content: content.clone().into_bytes(),
-            }));
-            self.draft.files.push((machine, path, content));
-        }
-    }
-
-    /// The commands of one block. A step ends with each command that changes something, so that no
-    /// command undoes what its own step checks. A command that the lab refuses stays as text.
-    fn commands(&mut self, commands: &[(u32, Quoted)]) {
-        for (line, quoted) in commands {
-            let Some(meant) = self.unnested(quoted) else {
-                // The prose speaks of the line that opens a container's shell.
-                if quoted.run.starts_with("docker ") {
-                    self.add(&fence("text", &quoted.run));
-                }
-                continue;
-            };
-            let tried = match script::edited(&meant.run) {
-                Some(path) => Err(say!("import.editor", path)),
-                None => self.best(&meant),
-            };
-            match tried {
-                Ok(best) => {
-                    let changes = best.changes;
-                    self.keep(*line, &meant, best);
-                    if changes {
-                        self.step(true);
-                    }
-                }
-                Err(why) => {
-                    self.step(false);
-                    self.add(&fence("text", &format!("{}\n{}", quoted.run, quoted.shows)));
-                    match meant.run.strip_prefix("cat ").filter(|name| script::is_file(name)) {
-                        Some(name) if !meant.shows.is_empty() => {
-                            self.lay(*line, name, &meant.shows)
-                        }
-                        Some(_) | None => {
-                            self.leave(*line, "I304", why, say!("import.kept-as-text"))
-                        }
-                    }
-                }
-            }
-        }
-        self.step(false);
-        self.context.clear();
-    }
-
-    /// Adds a command that works to the open step.
-    fn keep(&mut self, line: u32, quoted: &Quoted, best: attempt::Attempt) {
-        let (start, _) = std::mem::replace(&mut self.stage, best.stage).playthrough.into_parts();
-        let open =
-            self.open.get_or_insert(Open { line, start, solution: Vec::new(), ran: Vec::new() });
-        self.translator = best.translator;
-        self.moved |= best.shown.finished.iter().any(|f| f.text().starts_with("cd "));
-        self.names.learn(self.stage.desk());
-        let screen = &best.shown.screen;
-        for (theirs, ours) in shape::counterparts(&quoted.shows, screen) {
-            if words::is_id(&theirs) || words::is_drawn(&theirs) && words::is_drawn(&ours) {
-                self.names.alias(&theirs, &ours);
-            }
-        }
-        open.solution.extend(best.entries);
-        let Some(entry) = open.solution.last_mut() else { return };
-        let ran = ran::statement(entry, &best.shown, self.stage.desk()).map(|ran| ran.claim);
-        if let Some(line) = ran.filter(|_| !quoted.run.starts_with("export ")) {
-            open.ran.retain(|other| *other != line);
-            open.ran.push(line);
-        }
-        let shared = shape::common(&quoted.shows, screen);
-        let says = shared.iter().any(|line| !matches!(line.as_str(), "..." | "[..]"));
-        if best.like >= 50 && says && matches(&shared, screen) {
-            entry.expected = shared;
-        } else if best.like < 50 && !begin_alike(&quoted.shows, screen) {
-            let [typed, says] = [&quoted.run, screen].map(|text| text.lines().next().unwrap_or(""));
-            let message = say!("import.other-output", command = typed, output = says);
-            self.leave(line, "I303", message, say!("import.other-output.help"));
-        }
-    }
-
     /// Ends the open step. One that only sets variables has nothing to check, and stays open.
     fn step(&mut self, changes: bool) {
         let open = self.open.take_if(|open| !open.ran.is_empty());
@@ -387,7 +319,11 @@ impl Maker {
             let settled = Stage::settled(self.stage.desk());
             self.names.learn(&settled);
             // what earlier commands still bring about is not this step's work
-            lines = changes::lines(&Stage::settled(&start), &settled, &mut self.names);
+            let found = changes::between(&Stage::settled(&start), &settled, &mut self.names);
+            // A written file is only a detail, but `ran "cat"` would pass with any text.
+            let weight = found.iter().map(|change| change.weight).min().min(Some(Weight::Detail));
+            let weightiest = found.into_iter().filter(|change| Some(change.weight) == weight);
+            lines = weightiest.map(|change| change.claim).collect();
         }
         if lines.is_empty() {
             lines.clone_from(&ran);
@@ -411,7 +347,7 @@ impl Maker {
             .map(|entry| Entry { expected: Vec::new(), ..entry.clone() })
             .collect();
         let console = fence("console", &write::transcript(&commands));
-        let name = name_of(&commands);
+        let name = name_of(&commands).unwrap_or_else(|| say!(self.tongue => "import.unnamed-step"));
         let same = |step: &&Step| {
             step.id == write::id(&name) || step.id.starts_with(&format!("{}-", write::id(&name)))
         };
@@ -422,7 +358,16 @@ impl Maker {
         };
         let heading = self.heading.take().unwrap_or_else(|| format!("`{name}`"));
         let text = format!("{text}{console}");
-        self.draft.steps.push(Step { heading, id, text, checks, solution, ..Step::default() });
+        let tongue = Some(self.tongue);
+        self.draft.steps.push(Step {
+            heading,
+            id,
+            text,
+            checks,
+            solution,
+            tongue,
+            ..Step::default()
+        });
         self.origins.push((line, [lets, ran].concat()));
     }
 
@@ -435,18 +380,23 @@ impl Maker {
         if let Some(last) = self.draft.steps.last_mut() {
             self.draft.closing = std::mem::take(&mut last.after);
         }
-        // each round mends or removes a step
+        // each round fixes or removes a step
         for _ in 0..4 * self.draft.steps.len() {
             let (lesson, found) = self.draft.errors();
             let Some(first) = found.first() else { break };
             let at = lesson.steps.iter().rposition(|step| step.place.line <= first.place.line);
             let Some(at) = at.filter(|at| *at < self.draft.steps.len()) else { break };
-            self.mend(at, first);
+            self.fix(at, first);
+        }
+        let steps = self.draft.steps.len();
+        if steps > 0 {
+            let message = say!("import.header", lines = self.guesses.join("; "));
+            self.leave(1, "I308", message, say!("import.header.help"));
         }
         self.left.sort_by_key(|finding| (finding.place, finding.code));
-        let steps = self.draft.steps.len();
+        self.left.dedup();
         if steps == 0 {
-            let help = match self.left.iter().any(|finding| finding.code >= "I304") {
+            let help = match self.left.iter().any(|one| matches!(one.code, "I304" | "I305")) {
                 true => say!("import.no-step.all-fail"),
                 false => say!("import.no-step.no-command"),
             };
@@ -459,7 +409,7 @@ impl Maker {
     }
 
     /// First a step asks only that its command was typed; then it is no step any more.
-    fn mend(&mut self, at: usize, why: &Diagnostic) {
+    fn fix(&mut self, at: usize, why: &Diagnostic) {
         // the step before passed while its command still ran, so that command counted for this one
         if let Some(before) = at.checked_sub(1).filter(|_| why.code == "P201")
             && let Some(ran) = self.origins.get(before).and_then(|(_, typed)| typed.last())
@@ -492,18 +442,12 @@ impl Maker {
     }
 }
 
-/// Whether two outputs are the same table or message, whatever their rows.
-fn begin_alike(a: &str, b: &str) -> bool {
-    let [a, b] = [a, b].map(|text| text.split_whitespace().next().unwrap_or_default());
-    a == b || words::is_id(a) && words::is_id(b)
-}
-
 /// A name for a step's commands: the first words of the last one.
-fn name_of(commands: &[Entry]) -> String {
+fn name_of(commands: &[Entry]) -> Option<String> {
     let last = commands.last().map(|entry| &entry.action);
-    let Some(Action::Command { text, .. }) = last else { return say!("import.unnamed-step") };
+    let Some(Action::Command { text, .. }) = last else { return None };
     let plain = |word: &&str| word.chars().all(|c| c.is_ascii_lowercase() || c == '-');
     let words = text.split_whitespace().take(3).take_while(plain);
     let words: Vec<&str> = words.take_while(|word| !word.starts_with('-')).collect();
-    if words.is_empty() { say!("import.unnamed-step") } else { words.join(" ") }
+    (!words.is_empty()).then(|| words.join(" "))
 }

@@ -1,5 +1,6 @@
 //! Which Docker a page of a course was written with.
 
+use super::script::is_compose;
 use api::Release;
 use lesson::checks::eval::glob;
 
@@ -27,7 +28,10 @@ pub(super) fn of_page(text: &str) -> Release {
         NEWER.iter().any(|sign| glob(sign, line.trim_end()))
             || version(line).is_some_and(|major| major >= FIRST_NEWER)
     };
-    if text.lines().any(is_newer) { Release::NEWEST } else { Release::V20_10 }
+    // 20.10 deploys no Compose file without a version.
+    let lacks_version =
+        is_compose(text) && text.contains("stack deploy") && !text.contains("version:");
+    if lacks_version || text.lines().any(is_newer) { Release::NEWEST } else { Release::V20_10 }
 }
 
 /// The major version in a line of `docker -v` or `docker info`, or in a row of `docker node ls`.

@@ -4,7 +4,7 @@
 use super::page::{Piece, What};
 use super::terminal;
 use crate::foreign::Quoted;
-use crate::foreign::words::{split, writing};
+use crate::foreign::words::split;
 use lesson::checks::eval::bare;
 
 /// One thing after the other.
@@ -15,6 +15,8 @@ pub(super) enum Item {
     /// A note about the last commands, beside them.
     Aside(u32, String),
     Heading(String),
+    /// The line of a note with commands. They are only read.
+    InNote(u32),
     /// Commands typed one after the other, each with its line.
     Commands(Vec<(u32, Quoted)>),
     /// A text only to be read, with its language.
@@ -25,6 +27,22 @@ pub(super) enum Item {
         title: String,
         text: String,
     },
+}
+
+impl Item {
+    pub(super) fn prose(&self) -> Option<&str> {
+        if let Self::Prose(_, text) | Self::Aside(_, text) = self { Some(text) } else { None }
+    }
+
+    pub(super) fn commands(&self) -> impl Iterator<Item = &Quoted> {
+        let commands = if let Self::Commands(commands) = self { commands.as_slice() } else { &[] };
+        commands.iter().map(|(_, quoted)| quoted)
+    }
+}
+
+/// The prose of these items as one text.
+pub(super) fn prose<'a>(items: impl Iterator<Item = &'a Item>) -> String {
+    Vec::from_iter(items.filter_map(Item::prose)).join("\n\n")
 }
 
 /// Languages in which a page shows a terminal.
@@ -90,6 +108,9 @@ impl Reader {
                 What::Note(folded, title, body) => {
                     let text = note(*folded, title, body);
                     self.items.push(Item::Prose(piece.line, text));
+                    if items(body).1.iter().any(|item| item.commands().next().is_some()) {
+                        self.items.push(Item::InNote(piece.line));
+                    }
                 }
             }
         }
@@ -129,13 +150,17 @@ impl Reader {
     fn fence(&mut self, line: u32, language: &str, text: &str) {
         let follows = std::mem::take(&mut self.output_follows);
         let title = std::mem::take(&mut self.caption);
-        let compose = text.lines().any(|line| line.trim() == "services:");
+        let compose = is_compose(text);
         // Play with Docker: `.term2` is the terminal of node2
         let term = language.strip_prefix("term").filter(|n| n.parse::<u8>().is_ok());
         let terminal = language.is_empty() || term.is_some() || TERMINAL.contains(&language);
         let mut commands =
             terminal::commands(text, term.is_some() || ["bash", "sh", "shell"].contains(&language));
-        let file = is_file(&title) || compose && !text.contains("cat ") && !text.contains("<<");
+        let is_pasted = text.starts_with("#!")
+            && self.last_command().is_some_and(|last| edited(&last.run).is_some());
+        let file = is_pasted
+            || is_file(&title)
+            || compose && !text.contains("cat ") && !text.contains("<<");
         if terminal && !follows && !file && !commands.is_empty() {
             for (at, quoted) in &mut commands {
                 *at += line;
@@ -155,8 +180,8 @@ impl Reader {
             text.clone_into(&mut self.compose);
         }
         if let Some(last) = self.last_command().filter(|last| last.shows.is_empty()) {
-            if let Some(path) = edited(&last.run) {
-                last.run = writing(path, text);
+            if edited(&last.run).is_some() {
+                text.clone_into(&mut last.shows);
                 return;
             }
             if follows
@@ -180,17 +205,26 @@ impl Reader {
     /// The command above, if only prose stands between.
     fn last_command(&mut self) -> Option<&mut Quoted> {
         let mut items = self.items.iter_mut().rev();
-        let last = items.find(|item| !matches!(item, Item::Prose(..) | Item::Aside(..)))?;
+        let last = items.find(|item| item.prose().is_none() && !matches!(item, Item::InNote(_)))?;
         let Item::Commands(commands) = last else { return None };
         commands.last_mut().map(|(_, quoted)| quoted)
     }
 }
 
-/// The file that a command opens in an editor.
+/// The file that a command opens in an editor, or fills from the keyboard with `cat >`.
 pub(super) fn edited(command: &str) -> Option<&str> {
-    let words = split(command.trim_start_matches("sudo "));
+    let command = command.trim_start_matches("sudo ");
+    if let Some(path) = command.strip_prefix("cat").and_then(|it| it.trim().strip_prefix('>')) {
+        let path = path.trim_start_matches('>').trim();
+        return (!path.contains([' ', '<'])).then_some(path);
+    }
+    let words = split(command);
     let [editor, .., path] = words.as_slice() else { return None };
     ["vi", "vim", "nano", "code", "gedit", "emacs"].contains(editor).then_some(*path)
+}
+
+pub(super) fn is_compose(text: &str) -> bool {
+    text.lines().any(|line| line.trim() == "services:")
 }
 
 /// Whether a word is the name of a file that a page may show.

@@ -22,7 +22,7 @@ mod edits;
 mod entries;
 mod finish;
 mod goals;
-mod offers;
+pub(crate) mod offers;
 mod outline;
 mod overview;
 mod recovery;

@@ -121,7 +121,7 @@ fn of_deploy(command: &Finished, desk: &Desk) -> Option<Statement> {
 }
 
 /// `ran … failing` holds after a typo too, so a wanted error is also known by its first sentence.
-fn of_error(command: &Finished) -> Option<Statement> {
+pub(crate) fn of_error(command: &Finished) -> Option<Statement> {
     let mut error = command.stderr.lines().find(|line| !line.trim().is_empty())?;
     for preamble in PREAMBLES {
         error = error.split_once(preamble).map_or(error, |(_, rest)| rest);

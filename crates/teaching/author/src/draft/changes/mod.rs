@@ -103,12 +103,6 @@ pub(crate) fn between(before: &Desk, after: &Desk, names: &mut Names) -> Vec<Sta
     comparison.found
 }
 
-/// The check lines for the main changes from one desk to another.
-pub(crate) fn lines(before: &Desk, after: &Desk, names: &mut Names) -> Vec<String> {
-    let all = between(before, after, names).into_iter();
-    all.filter(|change| change.weight == Weight::Main).map(|change| change.claim).collect()
-}
-
 impl<'a> Comparison<'a> {
     fn add(&mut self, weight: Weight, claim: String, sentence: String) {
         if self.found.iter().all(|known| known.claim != claim) {

@@ -1,0 +1,199 @@
+//! Makes steps of a block's commands, and tells the author where they differ from the page.
+
+use super::attempt::Attempt;
+use super::prose::{Cues, Target};
+use super::{Maker, Open, script};
+use crate::draft::shape;
+use crate::draft::write::fence;
+use crate::foreign::Quoted;
+use crate::foreign::words::{self, docker};
+use lesson::format::transcript::matches;
+use locale::say;
+
+impl Maker {
+    /// The commands of one block.
+    pub(super) fn commands(&mut self, commands: &[(u32, Quoted)]) {
+        let mut cues = self.cues();
+        let last_fails = std::mem::take(&mut cues.fails);
+        if cues.target.is_some() {
+            self.seat = self.machines_of(cues.target.as_ref(), false).into_iter().next();
+            self.enter_seat();
+        }
+        for (number, (line, quoted)) in (1..).zip(commands) {
+            cues.fails = number == commands.len() && (last_fails || self.is_corrected(quoted));
+            self.command(*line, quoted, &cues);
+        }
+        if matches!(cues.target, Some(Target::Each(_))) {
+            self.seat = None;
+        }
+        self.step(false);
+        self.context.clear();
+    }
+
+    /// Whether the page repeats a `swarm init` with the address that it lacked.
+    fn is_corrected(&self, quoted: &Quoted) -> bool {
+        let is_bare = words::split(&quoted.run).ends_with(&["swarm", "init"]);
+        let mut later = self.later_commands().filter(|next| docker(&next.run).is_some());
+        is_bare && later.next().is_some_and(|next| next.run.contains("init --advertise-addr"))
+    }
+
+    /// A step ends with each command that changes something, so that no command undoes what its
+    /// own step checks. A command that the lab refuses stays as text.
+    pub(super) fn command(&mut self, line: u32, quoted: &Quoted, cues: &Cues) {
+        let meant = match self.pasted(quoted).map(|pasted| self.unnested(&pasted)) {
+            Ok(Some(meant)) => meant,
+            Ok(None) => {
+                // The prose speaks of the line that opens a container's shell.
+                if quoted.run.starts_with("docker ") {
+                    self.add(&fence("text", &quoted.run));
+                }
+                return self.changed(line, say!("import.shell", command = brief(&quoted.run)));
+            }
+            Err(why) => return self.keep_as_text(line, quoted, why),
+        };
+        let told = self.told_machines(&meant, cues);
+        let mut changes = false;
+        for turn in 0..told.len().max(1) {
+            let best = match self.chosen(line, &meant, told.get(turn), cues.fails) {
+                Ok(best) => best,
+                Err(why) => {
+                    self.step(changes);
+                    return self.keep_as_text(line, quoted, why);
+                }
+            };
+            if turn == 0 {
+                self.report_lines(line, quoted, &best);
+                self.report_machines(line, &meant, &best, &told, cues);
+            }
+            changes |= best.changes;
+            let each = Some(Target::Hosts(Vec::new())).filter(|_| told.len() > 1);
+            let target = each.as_ref().or(cues.target.as_ref()).filter(|_| !told.is_empty());
+            self.keep(line, &meant, best, target);
+        }
+        if changes {
+            self.step(true);
+        }
+    }
+
+    /// The failure that the prose speaks of, or else the best way to make the command work.
+    fn chosen(
+        &mut self,
+        line: u32,
+        quoted: &Quoted,
+        told: Option<&String>,
+        fails: bool,
+    ) -> Result<Attempt, String> {
+        let usual = self.usual_machines(quoted);
+        if !fails || !quoted.shows.trim().is_empty() {
+            return self.best(quoted, &Vec::from_iter(told.into_iter().chain(&usual).cloned()));
+        }
+        let command = brief(&quoted.run);
+        let machine = told.or(self.machines.first()).cloned().unwrap_or_default();
+        if let Some(failure) = self.failure(quoted, &machine) {
+            let error = failure.shown.screen.lines().next().unwrap_or_default();
+            self.guessed(line, say!("import.meant-to-fail", command, error));
+            return Ok(failure);
+        }
+        let best = self.chosen(line, quoted, told, false)?;
+        self.guessed(line, say!("import.does-not-fail", command));
+        Ok(best)
+    }
+
+    fn keep_as_text(&mut self, line: u32, quoted: &Quoted, why: String) {
+        self.step(false);
+        self.translator.show(&quoted.shows);
+        self.add(&fence("text", &format!("{}\n{}", quoted.run, quoted.shows)));
+        let file = quoted.run.strip_prefix("cat ").filter(|name| script::is_file(name));
+        match file.filter(|_| !quoted.shows.is_empty()) {
+            Some(name) => {
+                self.guessed(line, say!("import.file", name));
+                self.lay(line, name, &quoted.shows);
+            }
+            None => self.leave(line, "I304", why, say!("import.kept-as-text")),
+        }
+    }
+
+    /// Lists the lines that the page does not have.
+    fn report_lines(&mut self, line: u32, quoted: &Quoted, attempt: &Attempt) {
+        let Some(((_, typed), added)) = attempt.lines.split_last() else { return };
+        let (command, typed) = (brief(&quoted.run), brief(typed));
+        for (machine, text) in added {
+            self.changed(line, say!("import.added", command, added = brief(text), machine));
+        }
+        if typed != command {
+            self.changed(line, say!("import.rewritten", command, typed));
+        }
+    }
+
+    /// Lists the machines, unless the page has named this one or the command before ran on it.
+    fn report_machines(
+        &mut self,
+        line: u32,
+        quoted: &Quoted,
+        attempt: &Attempt,
+        told: &[String],
+        cues: &Cues,
+    ) {
+        let machine = &attempt.machine;
+        let is_known = match &cues.target {
+            _ if !quoted.machine.is_empty() => {
+                let is_new = !self.translator.hosts().any(|host| *host == quoted.machine);
+                quoted.machine == *machine || !is_new && *machine == self.last_machine
+            }
+            Some(Target::Hosts(hosts)) => hosts == told && told.first() == Some(machine),
+            Some(_) | None => told.len() <= 1 && *machine == self.last_machine,
+        };
+        if !is_known {
+            let machines = if told.len() > 1 { told.join(", ") } else { machine.clone() };
+            self.guessed(line, say!("import.machine", command = brief(&quoted.run), machines));
+        }
+    }
+
+    /// Adds a command that works to the open step.
+    fn keep(&mut self, line: u32, quoted: &Quoted, best: Attempt, target: Option<&Target>) {
+        let mut ran = self.ran_lines(&best, target);
+        ran.retain(|_| !quoted.run.starts_with("export "));
+        let (start, _) = std::mem::replace(&mut self.stage, best.stage).playthrough.into_parts();
+        let open =
+            self.open.get_or_insert(Open { line, start, solution: Vec::new(), ran: Vec::new() });
+        open.ran.retain(|other| !ran.contains(other));
+        open.ran.extend(ran);
+        self.translator = best.translator;
+        self.moved |= best.shown.finished.iter().any(|f| f.text().starts_with("cd "));
+        self.has_failed = best.shown.exit != 0;
+        // After a join, a page returns to the manager without saying so.
+        let is_visit = matches!(docker(&quoted.run), Some(("swarm", "join" | "leave")));
+        self.seat.take_if(|seat| is_visit || *seat != best.machine);
+        self.last_machine = best.machine;
+        self.names.learn(self.stage.desk());
+        let screen = &best.shown.screen;
+        for (theirs, ours) in shape::counterparts(&quoted.shows, screen) {
+            if words::is_id(&theirs) || words::is_drawn(&theirs) && words::is_drawn(&ours) {
+                self.names.alias(&theirs, &ours);
+            }
+        }
+        open.solution.extend(best.entries);
+        let Some(entry) = open.solution.last_mut() else { return };
+        let shared = shape::common(&quoted.shows, screen);
+        let says = shared.iter().any(|line| !matches!(line.as_str(), "..." | "[..]"));
+        if best.like >= 50 && says && matches(&shared, screen) {
+            entry.expected = shared;
+        } else if best.like < 50 && !begin_alike(&quoted.shows, screen) {
+            let [typed, says] = [&quoted.run, screen].map(|text| text.lines().next().unwrap_or(""));
+            let message = say!("import.other-output", command = typed, output = says);
+            self.leave(line, "I303", message, say!("import.other-output.help"));
+        }
+    }
+}
+
+/// A command on one line, without the text of its here-document.
+fn brief(command: &str) -> String {
+    let line = if command.contains("<<") { command.lines().next() } else { None };
+    words::split(line.unwrap_or(command)).join(" ")
+}
+
+/// Whether two outputs are the same table or message, whatever their rows.
+fn begin_alike(a: &str, b: &str) -> bool {
+    let [a, b] = [a, b].map(|text| text.split_whitespace().next().unwrap_or_default());
+    a == b || words::is_id(a) && words::is_id(b)
+}
