@@ -2,6 +2,7 @@
 #![allow(clippy::expect_used, reason = "a test that cannot go on should stop")]
 
 mod common;
+mod meaning;
 
 use std::fs;
 use std::io::Write;
@@ -251,7 +252,9 @@ fn every_form_of_a_page_gives_steps() {
         ],
     );
     has_all(&said, &["/etc/hosts no editor", "não conhece o comando `cowsay`"]);
-    assert_eq!(said.matches(" I30").count(), 2, "{said}");
+    has_all(&said, &["`docker service ps p97` virou `docker service ps web`"]);
+    let adapted = said.matches(" I307").count() + said.matches(" I308").count();
+    assert_eq!(said.matches(" I30").count() - adapted, 2, "{said}");
 }
 
 #[test]
