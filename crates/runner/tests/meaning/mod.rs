@@ -99,6 +99,44 @@ fn no_step_asks_for_a_failure_that_the_page_did_not_mean() {
 }
 
 #[test]
+fn an_image_that_the_lab_lacks_is_listed_and_its_failure_is_not_required() {
+    let (lesson, said) = page("missing-image");
+    has_all(&said, &["I303", "não consegue iniciar as tarefas de shop: No such image"]);
+    has_all(&lesson, &["ran \"docker service ps *\""]);
+    assert!(!lesson.contains("rejected"), "{lesson}");
+}
+
+#[test]
+fn a_node_is_known_by_its_role_or_domain_and_a_compose_file_stays_on_the_manager() {
+    let (lesson, _) = page("roles");
+    let expected = [
+        "node1 $ docker node update --availability drain node1",
+        "node1 $ docker node update --label-add zone=south node3",
+        "node1 $ cat > shop.yml <<'FIM'",
+        "node1 $ docker stack deploy -c shop.yml fair",
+    ];
+    assert_eq!(solution(&lesson), expected);
+}
+
+#[test]
+fn a_command_that_works_only_until_the_leader_steps_down_is_no_step() {
+    // The pause lets node2 join Raft before it leaves.
+    let page = "# A\n\n```\nnode1$ docker node promote node2 && sleep 20\n\
+                node2$ docker swarm leave --force\nnode1$ docker service ls\n```\n";
+    let (lesson, said) = imported("meaning-quorum", page);
+    assert_eq!(solution(&lesson).last(), Some(&"node2 $ docker swarm leave --force"));
+    has_all(&said, &["I304 `docker service ls`"]);
+}
+
+#[test]
+fn a_required_error_has_no_drawn_name_in_it() {
+    let create = "```\ndocker service create -p 80:80 nginx\n```\n";
+    let page = format!("# A\n\n{create}\nThe same command will fail now:\n\n{create}");
+    let (lesson, _) = imported("meaning-drawn", &page);
+    has_all(&lesson, &["is already in use by service '{svc.name}'"]);
+}
+
+#[test]
 fn a_lesson_has_the_language_of_its_page() {
     let folder = folder("meaning-languages");
     for (name, reader, tag) in

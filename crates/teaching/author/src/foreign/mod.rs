@@ -172,6 +172,8 @@ impl Translator {
 
     /// Our machine for a host of the author: the one of its name, of its number, or a free one.
     pub(crate) fn host(&mut self, name: &str, desk: &Desk) -> Option<String> {
+        // `node01.example.org` is the host `node01`.
+        let name = name.split('.').next().filter(|_| !is_address(name)).unwrap_or(name);
         let name = name.to_ascii_lowercase();
         if name.is_empty() || words::is_id(&name) {
             return None;

@@ -1,10 +1,13 @@
 //! Finds our object for an id, a drawn name or a placeholder in a command of the page.
 
-use super::Translator;
 use super::words::{docker, is_drawn, is_id, is_placeholder, operands, replace};
+use super::{Translator, manager};
 use lesson::checks::claim::Kind;
 use lesson::checks::facts::{Fact, facts};
 use shell::Desk;
+
+/// Words by which a placeholder such as `<manager-id>` asks for a manager.
+const MANAGERS: [&str; 3] = ["manager", "master", "gerente"];
 
 /// The kinds that the operands of a command may be of.
 fn kinds(noun: &str, verb: &str) -> &'static [Kind] {
@@ -80,6 +83,10 @@ impl Translator {
         }
         if word == "self" || fails {
             return self.hosts.get(&word.to_ascii_lowercase()).cloned();
+        }
+        let small = word.to_ascii_lowercase();
+        if is_placeholder(word) && MANAGERS.iter().any(|role| small.contains(role)) {
+            return manager(desk).map(|machine| machine.name.clone());
         }
         if is_id(word) || is_placeholder(word) {
             return all.iter().max_by_key(|node| node.order()).map(|node| node.name.clone());

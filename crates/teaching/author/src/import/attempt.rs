@@ -90,6 +90,8 @@ impl Maker {
         pause: u64,
         mut translator: Translator,
     ) -> Attempt {
+        // A leader answers for some seconds after losing its quorum, but no student is that fast.
+        let pause = if self.lacks_quorum { pause.max(45) } else { pause };
         let mut stage = self.stage.clone();
         let (mut entries, mut lines, mut last_machine) = (Vec::new(), Vec::new(), String::new());
         if pause > 0 {
@@ -103,7 +105,10 @@ impl Maker {
             let (machine, text) = self.names.plain(&machine, &text);
             stage.begin(&self.names.lets(&format!("{machine} {text}")));
             let entry = command(&machine, &text);
+            let typed = stage.desk().now();
             shown = stage.play(&entry);
+            // The step before may have passed while its command still ran.
+            shown.finished.retain(|finished| finished.typed >= typed);
             changes |= shown.changes();
             entries.push(entry);
             lines.push((machine, text));

@@ -3,16 +3,40 @@
 use super::Maker;
 use super::attempt::Attempt;
 use super::prose::{Group, Target};
+use crate::draft::changes::{self, SOON, Weight};
 use crate::draft::ran;
-use crate::draft::stage::INTERRUPTED;
+use crate::draft::stage::{INTERRUPTED, Stage};
 use crate::draft::write::{around, labelled, quoted};
 use crate::recorder::offers::of_error;
+use lesson::checks::claim::Kind;
+use lesson::checks::facts::facts;
 use locale::say;
-use shell::Finished;
+use shell::{Desk, Finished};
 
 impl Maker {
+    /// The lines for what a step has changed since `start`.
+    pub(super) fn change_lines(&mut self, line: u32, start: &Desk) -> Vec<String> {
+        // What earlier commands still bring about is not this step's work.
+        let (before, after) = (Stage::settled(start), Stage::settled(self.stage.desk()));
+        self.names.learn(&after);
+        let swarms = facts(Kind::Swarm, &after).unwrap_or_default();
+        self.lacks_quorum = swarms.iter().any(|it| it.field("quorum").as_deref() == Some("lost"));
+        let mut found = changes::between(&before, &after, &mut self.names);
+        let known = rejections(&before);
+        if let Some(error) = rejections(&after).iter().find(|error| !known.contains(error)) {
+            // The author's tasks probably ran, so the step must not wait for these to fail.
+            found.retain(|change| !change.claim.starts_with(SOON));
+            let message = say!("import.rejected", error);
+            self.leave(line, "I303", message, say!("import.other-output.help"));
+        }
+        // A written file is only a detail, but `ran "cat"` would pass with any text.
+        let weight = found.iter().map(|change| change.weight).min().min(Some(Weight::Detail));
+        found.retain(|change| Some(change.weight) == weight);
+        found.into_iter().map(|change| change.claim).collect()
+    }
+
     /// The lines that pass once the attempt's command has ended as it did here.
-    pub(super) fn ran_lines(&self, attempt: &Attempt, target: Option<&Target>) -> Vec<String> {
+    pub(super) fn ran_lines(&mut self, attempt: &Attempt, target: Option<&Target>) -> Vec<String> {
         let Some(finished) = attempt.shown.main_command() else { return Vec::new() };
         let Some((machine, text)) = attempt.lines.last() else { return Vec::new() };
         let Some((command, usual)) = ran::pattern(finished) else { return Vec::new() };
@@ -36,8 +60,20 @@ impl Maker {
             Some(_) | None => on(ran::place(machine, finished, self.stage.desk()).0),
         };
         let error = of_error(finished).filter(|_| finished.failed());
-        error.map(|error| error.claim).into_iter().chain([claim]).collect()
+        // The error may quote a drawn name, which differs from student to student.
+        error.map(|error| self.names.prose(&error.claim)).into_iter().chain([claim]).collect()
     }
+}
+
+/// Each service whose tasks the nodes reject, with the error. Mostly the lab lacks its image.
+fn rejections(desk: &Desk) -> Vec<String> {
+    let mut tasks = facts(Kind::Task, desk).unwrap_or_default();
+    tasks.retain(|task| task.field("current").as_deref() == Some("rejected"));
+    // The tasks of a removed service stay for a while.
+    let services = facts(Kind::Service, desk).unwrap_or_default();
+    tasks.retain(|task| services.iter().any(|it| task.field("service").as_ref() == Some(&it.name)));
+    let errors = tasks.iter().filter_map(|task| task.field("service").zip(task.field("error")));
+    errors.map(|(service, error)| format!("{service}: {error}")).collect()
 }
 
 fn is_for_managers(finished: &Finished) -> bool {
@@ -61,7 +97,8 @@ fn narrow_pattern(finished: &Finished, typed: &str) -> Option<String> {
     let operand = operand.and_then(|word| word.rsplit(':').next()).unwrap_or_default();
     let operand = operand.trim_matches('/');
     let stem = operand.rsplit_once('.').map_or("", |(stem, _)| stem);
-    let lasting = [operand, stem].into_iter().find(|part| typed.contains(part));
+    let name = operand.rsplit('/').next().unwrap_or_default();
+    let lasting = [operand, name, stem].into_iter().find(|part| typed.contains(part));
     match lasting.filter(|part| !part.is_empty() && !part.contains(['{', '\n'])) {
         Some(part) => Some(format!("{start}*{part}*")),
         None => Some(format!("{start}*")),

@@ -12,7 +12,6 @@ mod release;
 mod script;
 mod terminal;
 
-use crate::draft::changes::{self, Weight};
 use crate::draft::id::own_id;
 use crate::draft::names::Names;
 use crate::draft::stage::Stage;
@@ -138,6 +137,7 @@ fn begin(file: &str, text: &str, cluster: Option<&Cluster>, release: Option<Rele
         shells: BTreeMap::new(),
         clipboard: None,
         has_failed: false,
+        lacks_quorum: false,
     };
     maker.names.learn(maker.stage.desk());
     maker
@@ -203,6 +203,8 @@ struct Maker {
     clipboard: Option<String>,
     /// The last command has failed.
     has_failed: bool,
+    /// The last change costs the swarm its quorum.
+    lacks_quorum: bool,
 }
 
 /// The commands of a step that is being made.
@@ -314,17 +316,7 @@ impl Maker {
     fn step(&mut self, changes: bool) {
         let open = self.open.take_if(|open| !open.ran.is_empty());
         let Some(Open { line, start, solution, ran }) = open else { return };
-        let mut lines = Vec::new();
-        if changes {
-            let settled = Stage::settled(self.stage.desk());
-            self.names.learn(&settled);
-            // what earlier commands still bring about is not this step's work
-            let found = changes::between(&Stage::settled(&start), &settled, &mut self.names);
-            // A written file is only a detail, but `ran "cat"` would pass with any text.
-            let weight = found.iter().map(|change| change.weight).min().min(Some(Weight::Detail));
-            let weightiest = found.into_iter().filter(|change| Some(change.weight) == weight);
-            lines = weightiest.map(|change| change.claim).collect();
-        }
+        let mut lines = if changes { self.change_lines(line, &start) } else { Vec::new() };
         if lines.is_empty() {
             lines.clone_from(&ran);
         }

@@ -30,7 +30,8 @@ impl Maker {
 
     /// The machines on which the prose has a command typed. None if it does not say.
     pub(super) fn told_machines(&mut self, quoted: &Quoted, cues: &Cues) -> Vec<String> {
-        if !quoted.machine.is_empty() {
+        // The prose around a Compose file says where its tasks run, not where it is written.
+        if !quoted.machine.is_empty() || script::is_compose(&quoted.run) {
             return Vec::new();
         }
         let joins = docker(&quoted.run) == Some(("swarm", "join"));
@@ -65,9 +66,11 @@ impl Maker {
     pub(super) fn usual_machines(&self, quoted: &Quoted) -> Vec<String> {
         let (first, worker) = (self.machines.first(), self.machines.get(self.managers.max(1)));
         let usual = match docker(&quoted.run) {
-            _ if !quoted.machine.is_empty() => [first, None, None],
+            _ if !quoted.machine.is_empty() || script::is_compose(&quoted.run) => {
+                [first, None, None]
+            }
             Some(("swarm", "init")) => [first, None, None],
-            // Files and variables stay where the page's other commands find them.
+            // Files and variables do not move to a worker that the page never went to.
             None => [self.seat.as_ref(), first, None],
             Some(_) => [self.seat.as_ref(), first, worker],
         };
