@@ -477,6 +477,10 @@ impl SwarmNode {
     /// The node as its disk keeps it, without what it had in memory.
     pub(crate) fn at_rest(mut self) -> Option<Self> {
         self.certificate.as_ref()?;
+        // A manager that is leaving has dropped its log, so it cannot come back as that member.
+        if self.leaving.is_some() && self.manager.is_some() {
+            return None;
+        }
         self.has_session = false;
         self.stops_at = None;
         self.error.clear();

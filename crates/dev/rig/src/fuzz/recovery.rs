@@ -5,6 +5,7 @@ use super::{HEALED_S, PROBE_S, World, names, settled};
 use api::{LocalNodeState, NodeRole, NodeState, SECOND_US, ServiceMode};
 use cases::audit::Audit;
 use lab::{MachineView, RaftRole};
+use share::Rc;
 
 /// Options that undo every way in which a topic breaks a service.
 const REPAIR: &str = "--force --image nginx:1.25 --no-healthcheck --restart-max-attempts 0 \
@@ -64,13 +65,16 @@ impl World {
     /// Follows Docker's guide to disaster recovery, and joins the machines that are outside.
     fn reunite(&mut self) -> Result<(), String> {
         let machines = self.desk.view().machines.clone();
-        let leads = |it: &&share::Rc<MachineView>| {
+        let leads = |it: &&Rc<MachineView>| {
             it.raft.as_ref().is_some_and(|raft| raft.role == RaftRole::Leader)
         };
         let leader = machines.iter().find(leads).map(|it| it.name.clone());
-        let starts_over = leader.is_none() || self.may_be_forked;
-        let has_state = machines.iter().find(|it| it.raft.is_some()).map(|it| it.name.clone());
-        let survivor = leader.or(has_state);
+        // A manager that leaves may take the quorum with it.
+        let loses_manager = machines.iter().any(|it| it.raft.is_some() && !self.is_member(it));
+        let starts_over = leader.is_none() || self.may_be_forked || loses_manager;
+        // A manager that has just joined may have no state to recover from.
+        let has_state = |it: &&Rc<MachineView>| it.raft.as_ref().is_some_and(|it| it.applied > 0);
+        let survivor = leader.or_else(|| Some(machines.iter().find(has_state)?.name.clone()));
         self.may_be_forked = true;
         let manager = survivor.clone().unwrap_or_else(|| "node1".to_owned());
         let is_outside = |it: &MachineView| starts_over || !self.is_member(it);

@@ -191,7 +191,8 @@ impl Agent {
         }
         let (state, doing, desired) =
             (worker.status.state, worker.doing, worker.task.desired_state);
-        if worker.is_to_end() {
+        // After `--force-new-cluster`, another manager may want a task that is already stopping.
+        if worker.is_to_end() || matches!(doing, Doing::Converging { .. }) {
             return self.end_step(id, engine, now, rng);
         }
         match doing {

@@ -7,6 +7,7 @@ use crate::{Alarm, Machine, Node, Reach, World};
 use api::Timestamp;
 use engine::{Agent, EndpointRecord};
 use share::Rc;
+use std::collections::BTreeSet;
 
 /// A node that still hears other peers gives a silent one up after this time.
 const GIVE_UP_US: u64 = 5_000_000;
@@ -153,6 +154,14 @@ impl Node {
         }
         let now = cx.now();
         let peers = self.gossip_peers(cx);
+        // A node that was out of reach has not heard these peers leave.
+        let owners = BTreeSet::from_iter(self.mesh.records.keys().map(|(owner, ..)| *owner));
+        for owner in owners {
+            let is_known = peers.contains(&owner) || self.mesh.silent.contains_key(&owner);
+            if owner != self.machine && !is_known {
+                self.neighbour_leaves(owner);
+            }
+        }
         let alone = peers.iter().all(|peer| cx.reach(*peer) != Reach::Daemon);
         for peer in peers {
             let reach = if cx.drops_gossip(peer) { Reach::Nothing } else { cx.reach(peer) };
