@@ -19,6 +19,8 @@ pub(super) struct Answered {
     typed: Timestamp,
     /// `docker rm`, `curl`.
     command: String,
+    /// A request may fail on purpose, but a refused command is a mistake.
+    is_refused: bool,
     /// The message's.
     number: u64,
 }
@@ -48,7 +50,10 @@ impl Coach {
         let old_ground = self.ground.replace(Ground::of_attempt(typed, failed));
         // A loop has many commands and is one line.
         let is_loop = same_line.as_ref().is_some_and(|own| own.command == command);
-        let found = if is_loop { None } else { self.consult(judge, world, by, before) };
+        // After a refusal, the next failure in the same line is mostly its consequence.
+        let is_consequence = failed && same_line.as_ref().is_some_and(|own| own.is_refused);
+        let found =
+            if is_loop || is_consequence { None } else { self.consult(judge, world, by, before) };
         if !found.is_some_and(|found| self.say(judge, world, found, failed)) {
             self.restore_ground(old_ground, same_line.is_some());
             self.answered = same_line.or(self.answered.take());
@@ -62,6 +67,7 @@ impl Coach {
             terminal: last.terminal.clone(),
             typed,
             command,
+            is_refused: failed && judge.command_of(by).is_some_and(|done| done.sent.is_empty()),
             number: self.last_said(),
         });
     }

@@ -22,8 +22,9 @@ pub(in crate::player::coach) enum Evidence {
 const NAMES: [&str; 5] = ["name", "hostname", "path", "repository", "tag"];
 
 /// Parts of the columns and of the paths that read an option. Any other has its own name.
-const COLUMNS: [(&str, &[&str]); 24] = [
+const COLUMNS: [(&str, &[&str]); 25] = [
     ("replicas", &["replicas", "running"]),
+    ("mode", &["mode", "replicas", "running"]),
     ("publish", &["ports"]),
     ("constraint", &["constraint", "fits"]),
     ("volume", &["volume", "mount"]),
