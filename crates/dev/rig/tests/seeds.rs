@@ -16,13 +16,14 @@ fn assert_healed(release: Release, seeds: Vec<u64>) {
 
 #[test]
 fn after_random_faults_all_is_healed() {
-    assert_healed(Release::NEWEST, sweep::sample(14, 1..=1_000));
+    assert_healed(Release::NEWEST, sweep::sample(13, 1..=1_000));
 }
 
 #[test]
 fn the_seeds_with_topics_that_failed_pass() {
-    // A peer left unheard; a manager lost power while it left; a stopping task was wanted again.
-    assert_healed(Release::NEWEST, vec![1_981, 1_267, 1_663]);
+    // A peer left unheard; a manager lost power while it left; a stopping task was wanted again;
+    // gossip reached a node that had left.
+    assert_healed(Release::NEWEST, vec![1_981, 1_267, 1_663, 4_815]);
 }
 
 #[test]

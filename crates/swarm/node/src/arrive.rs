@@ -73,6 +73,9 @@ impl Node {
             Wire::Logs { rpc, lines, end } => self.logs_arrive(cx, rpc, lines, end),
             Wire::StillThere { rpc, origin } => self.stream_probed(cx, rpc, origin),
             Wire::Here { rpc } => self.stream_lives(cx, rpc),
+            // It was sent before one of the two left the swarm.
+            Wire::Gossip { .. } | Wire::GossipAll { .. }
+                if !self.gossip_peers(cx).contains(&from) => {}
             Wire::Gossip { records } => self.learn(from, &records),
             Wire::GossipAll { records } => self.learn_all(from, &records),
             Wire::GossipAsk => self.tell_all(cx, from),

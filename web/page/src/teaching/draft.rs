@@ -5,7 +5,6 @@
 use crate::shared::{Effect, Intent, Keeping, Screen, Shared, Tab, and};
 use crate::widgets::text_editor::offset;
 use author::identity::with_id_of_title;
-use lesson::format::saved::without_outer_fence;
 use lesson::{Diagnostic, Lesson, Place};
 use share::Rc;
 use wire::{Order, Origin, Proof, Recipe};
@@ -74,7 +73,6 @@ pub(super) fn reduce(open: &mut Option<Draft>, shared: &mut Shared, write: Write
     if let Write::Text(file, text) = write {
         shared.tab = Tab::Lesson;
         shared.screen = Screen::Lab;
-        let text = without_outer_fence(&text).map_or(text, AttrValue::from);
         let former = Effect::KeepFormerDraft(text.to_string());
         let draft = Draft { file, text, open: true, ..Draft::default() };
         let look = Effect::Look(draft.file.clone(), draft.text.to_string());
@@ -91,7 +89,7 @@ pub(super) fn reduce(open: &mut Option<Draft>, shared: &mut Shared, write: Write
     }
     match write {
         Write::Typed(text) => {
-            draft.text = without_outer_fence(&text).unwrap_or(text).into();
+            draft.text = text.into();
             draft.proof = Proof::None;
             vec![Effect::Look(draft.file.clone(), draft.text.to_string())]
         }
@@ -162,21 +160,6 @@ mod tests {
             code: "E000",
             message: String::new(),
             help: String::new(),
-        }
-    }
-
-    #[test]
-    fn a_pasted_lesson_loses_its_outer_fence_and_nothing_else() {
-        let lesson = "---\nid: x\ncluster: 1 manager\n---\n## A\n```check\nstep a\n```\n";
-        let pasted = |text: String| {
-            let (mut draft, mut shared) = (Some(Draft::default()), Shared::default());
-            reduce(&mut draft, &mut shared, Write::Typed(text));
-            draft.unwrap().text.to_string()
-        };
-        assert_eq!(pasted(format!("```markdown\n{lesson}```\n")), lesson);
-        assert_eq!(pasted(format!("Aqui está:\n\n````\n{lesson}````\nBoa aula!")), lesson);
-        for unchanged in [lesson.to_owned(), format!("```markdown\n{lesson}")] {
-            assert_eq!(pasted(unchanged.clone()), unchanged);
         }
     }
 

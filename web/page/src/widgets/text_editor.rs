@@ -51,14 +51,6 @@ pub(crate) struct Mark {
     pub(crate) text: Option<String>,
 }
 
-/// A word that the text before the cursor may be the start of.
-#[derive(Clone, Copy, PartialEq, Eq)]
-pub(crate) struct Completion {
-    pub(crate) word: &'static str,
-    /// The part that is still to be typed.
-    pub(crate) rest: &'static str,
-}
-
 #[derive(Properties, PartialEq)]
 pub(crate) struct Props {
     pub(crate) tongue: Tongue,
@@ -74,9 +66,6 @@ pub(crate) struct Props {
     /// Ctrl+Enter.
     #[prop_or_default]
     pub(crate) onrun: Callback<()>,
-    /// Gives the completions for the text before the cursor.
-    #[prop_or_default]
-    pub(crate) complete: Option<Callback<String, Vec<Completion>>>,
     /// The buttons before the editor's own.
     pub(crate) children: Html,
 }
@@ -105,28 +94,13 @@ pub(crate) fn TextEditor(props: &Props) -> Html {
             root.cast::<Element>().iter().for_each(later::paint);
         });
     }
-    let completions = use_state_eq(Vec::new);
-    let (complete, offer) = (props.complete.clone(), completions.setter());
-    let withdraw = Callback::from({
-        let offer = offer.clone();
-        move |()| offer.set(Vec::new())
-    });
     let oninput = props.ontyped.reform(move |event: InputEvent| {
-        let field: HtmlTextAreaElement = event.target_unchecked_into();
-        let text = field.value();
-        if let Some(complete) = &complete {
-            offer.set(complete.emit(before_cursor(&text, dom::selection(&field).0)));
-        }
+        let text = event.target_unchecked_into::<HtmlTextAreaElement>().value();
         typed.borrow_mut().push(text.clone());
         text
     });
     let (save, run) = (props.onsave.clone(), props.onrun.clone());
-    let onclick = withdraw.reform(|_: MouseEvent| ());
     let onkeydown = Callback::from(move |event: KeyboardEvent| {
-        // A key that types offers new completions, and any other may have moved the cursor.
-        if event.key().len() > 1 && !["Shift", "Tab"].contains(&event.key().as_str()) {
-            withdraw.emit(());
-        }
         let chord = (event.ctrl_key() || event.meta_key()).then(|| event.key().to_lowercase());
         match chord.as_deref() {
             Some("s") => save.emit(()),
@@ -168,10 +142,8 @@ pub(crate) fn TextEditor(props: &Props) -> Html {
                     autocapitalize="off" autocorrect="off" autocomplete="off"
                     aria-label={props.label.clone()}
                     aria-description={text!(tongue => "page.editor.keys")}
-                    {oninput} {onkeydown} {onkeyup} {onclick} />
+                    {oninput} {onkeydown} {onkeyup} />
             </div></div>
-            <div class="acts completions" aria-live="polite">
-                { for completions.iter().map(completion_button) }</div>
             <div class="vh" aria-live="polite">
                 if let Some(blanks) = *indentation {
                     <p key={blanks}>{ say!(tongue => "page.heard.indented", blanks, line = "") }</p>
@@ -179,18 +151,6 @@ pub(crate) fn TextEditor(props: &Props) -> Html {
             </div>
         </div>
     }
-}
-
-/// `web/editor.js` inserts the rest of the word, for a click or for Tab.
-fn completion_button(Completion { word, rest }: &Completion) -> Html {
-    html! {
-        <button type="button" class="btn q s mono" data-tool="complete" data-rest={*rest}
-            tabindex="-1">{ *word }</button>
-    }
-}
-
-fn before_cursor(text: &str, cursor: u32) -> String {
-    String::from_utf16_lossy(&Vec::from_iter(text.encode_utf16().take(cursor as usize)))
 }
 
 /// The blanks that begin the line of a cursor, which counts UTF-16 units.

@@ -257,7 +257,8 @@ fn runs(service: &ServiceView, swarm: &SwarmView) -> Result<(), String> {
             if slots.len() != wanted.len() && !is_halfway {
                 return Err(format!("{name} has two tasks in a slot"));
             }
-            if count(slots.len()) != replicas {
+            // It also has yet to reach the slots whose tasks may not restart.
+            if count(slots.len()) > replicas || count(slots.len()) < replicas && !is_halfway {
                 return Err(format!("{name} has {} slots of {replicas}", slots.len()));
             }
             if let Some(task) = wanted.iter().find(|t| t.status.state != TaskState::Running) {

@@ -179,7 +179,6 @@ const OURS: &[(&str, &[&str])] = &[
             "enxame-author",
             "enxame-locale",
             "enxame-lesson",
-            "enxame-passage",
             "enxame-shell",
             "enxame-lab",
             "enxame-api",

@@ -20,7 +20,7 @@ const FOUND_US: u64 = 2_500_000;
 
 impl Node {
     /// The other machines of this node's swarm.
-    fn gossip_peers(&self, cx: &dyn World) -> Vec<Machine> {
+    pub(crate) fn gossip_peers(&self, cx: &dyn World) -> Vec<Machine> {
         self.swarm_id().map(|swarm| cx.members(swarm)).unwrap_or_default()
     }
 

@@ -74,19 +74,6 @@ pub fn as_meant(text: &str) -> String {
     out
 }
 
-/// The lesson inside a code block, which is how a language model answers. The block's fences are
-/// often no longer than the lesson's own, so it ends at the text's last fence.
-#[must_use]
-pub fn without_outer_fence(text: &str) -> Option<String> {
-    let is_fence = |line: &&str| line.starts_with("```");
-    let all = Vec::from_iter(text.lines());
-    let (first, last) = (all.iter().position(is_fence)?, all.iter().rposition(is_fence)?);
-    let inner = all.get(first + 1..last)?.join("\n") + "\n";
-    let has_header = |text: &str| text.trim_start().starts_with("---");
-    let is_closed = all.iter().copied().filter(is_fence).count() % 2 == 0;
-    (!has_header(text) && has_header(&inner) && is_closed && is_lesson(&inner)).then_some(inner)
-}
-
 /// Joins accents to their letters. Drops the backslashes of an export that escaped every sign.
 fn letters(text: &str) -> String {
     let escaped = text.trim_start().starts_with("\\-");
