@@ -52,6 +52,52 @@ function row(text, pieces, mark) {
   return line;
 }
 
+/**
+ * The lesson inside a code block, which is how a language model answers. The block's fences are
+ * often no longer than the lesson's own, so it ends at the text's last fence.
+ * @param {string} text
+ */
+function insideOuterFence(text) {
+  const lines = text.split("\n");
+  const fences = lines.flatMap((line, k) => line.startsWith("```") ? [k] : []);
+  const inner = lines.slice(fences[0] + 1, fences.at(-1)).join("\n") + "\n";
+  const hasHeader = /^\s*---\s*\n(?:.*\n)*?cluster:/;
+  const isWrapped = fences.length > 0 && fences.length % 2 === 0 && hasHeader.test(inner);
+  return isWrapped && !text.trimStart().startsWith("---") ? inner : undefined;
+}
+
+/** What stands before a condition's first word. */
+const BEFORE_CONDITION = /(?:^|\b(?:then|keep|never|every|shown|or|and|when|(?:within|stable) \S+)| =) *$/;
+
+/** The name of the block that is open at the end of a text, if one is. @param {string} text */
+function openBlock(text) {
+  let open;
+  for (const [, ticks, name] of text.matchAll(/^ *(`{3,})(\w*)/gm)) {
+    if (!open) open = { ticks, name };
+    else if (!name && ticks.length >= open.ticks.length) open = undefined;
+  }
+  return open?.name;
+}
+
+/**
+ * The words that may follow the start of a lesson's line.
+ * @param {Record<string, string[]>} lists @param {string} above @param {string} start @param {string} typed
+ */
+function wordsAfter({ blocks = [], openers = [], ...columns }, above, start, typed) {
+  const block = openBlock(above);
+  if (block === undefined) return start === "```" ? blocks : [];
+  const isCondition = block === "check" || (block === "feedback" && start.startsWith("when "));
+  const isProse = /^(?:step|done) |->/.test(start) || start.split('"').length % 2 === 0;
+  if (!isCondition || isProse) return [];
+  const selector = start.match(/\b(\w+)\[(?:[^\]]*, *)?$|\b(swarm) $/);
+  const object = start.match(/\b(\w+)(?:\[[^\]]*\]| [^\s=~<>]+) $/);
+  const [chosen, named] = [selector?.[1] ?? selector?.[2] ?? "", object?.[1] ?? ""];
+  if (Object.hasOwn(columns, chosen)) return columns[chosen];
+  if (Object.hasOwn(columns, named) && named !== "swarm") return [...columns[named], "exists", "count"];
+  // Tab must still indent an empty line.
+  return typed && BEFORE_CONDITION.test(start) ? [...Object.keys(columns), ...openers] : [];
+}
+
 class Editor {
   /** What each row of the paper was drawn from. @type {string[]} */
   drawn = [];
@@ -68,7 +114,15 @@ class Editor {
     this.root = root;
     this.paper = /** @type {HTMLElement} */ (root.querySelector(".paper"));
     this.field = /** @type {HTMLTextAreaElement} */ (root.querySelector("textarea"));
+    this.completions = /** @type {HTMLElement} */ (root.querySelector(".completions"));
     this.now = this.moment();
+    this.field.addEventListener("input", (event) => {
+      if (!root.dataset.words) return;
+      // Undo announces its text too, and must be able to bring the fence back.
+      if (event.isTrusted) this.unwrap();
+      this.offer();
+    });
+    this.field.addEventListener("click", () => this.completions.replaceChildren());
     this.field.addEventListener("keydown", (event) => this.key(event));
     this.field.addEventListener("beforeinput", (event) => this.before(event));
     this.field.addEventListener("input", (event) =>
@@ -117,6 +171,30 @@ class Editor {
       outdent: () => this.indent(false),
       complete: () => this.complete(button),
     }[button?.getAttribute("data-tool") ?? ""];
+  }
+
+  /** Takes a pasted lesson out of its code block, as a step of its own for undo. */
+  unwrap() {
+    const lesson = insideOuterFence(this.field.value);
+    if (lesson === undefined) return;
+    this.changed(false);
+    this.field.value = lesson;
+  }
+
+  /** Shows a button for each word that the text before the cursor may be the start of. */
+  offer() {
+    const rows = (this.root.dataset.words ?? "").split("\n").map((row) => row.split(" "));
+    const lists = Object.fromEntries(rows.map(([name, ...words]) => [name, words]));
+    const { value, selectionStart: cursor } = this.field;
+    const line = value.slice(this.lineStart(), cursor);
+    const typed = line.slice(-40).match(/[\w.-]*$/)?.[0] ?? "";
+    const start = line.slice(0, line.length - typed.length);
+    const words = wordsAfter(lists, value.slice(0, this.lineStart()), start.slice(0, 2000), typed);
+    this.completions.replaceChildren(...words.filter((word) => word.startsWith(typed) && word !== typed).map((word) => {
+      const button = Object.assign(element("button", "btn q s mono", word), { type: "button", tabIndex: -1 });
+      Object.assign(button.dataset, { tool: "complete", rest: word.slice(typed.length) });
+      return button;
+    }));
   }
 
   /** Types the rest of a completion's word. @param {Element | null} button */
@@ -216,7 +294,9 @@ class Editor {
     const leaves = this.leaves;
     if (event.key !== "Shift") this.leaves = event.key === "Escape";
     const isOwnTab = event.key === "Tab" && !leaves && !chord;
-    const completion = this.root.querySelector("[data-rest]");
+    const completion = this.completions.firstElementChild;
+    // A key that types offers new completions, and any other may move the cursor.
+    if (event.key !== "Shift") this.completions.replaceChildren();
     if (isOwnTab && completion && !event.shiftKey) this.complete(completion);
     else if (isOwnTab) this.indent(!event.shiftKey);
     else if (chord === "z" && !event.shiftKey) this.travel(this.done, this.undone);

@@ -4,7 +4,7 @@
 use crate::open;
 use anyhow::{Result, ensure};
 use e2e::Journey;
-use e2e::key::{CONTROL, ENTER};
+use e2e::key::{CONTROL, ENTER, TAB};
 use serde_json::json;
 use std::fs;
 use std::path::Path;
@@ -59,6 +59,47 @@ fn a_lesson_is_written_and_proven_in_the_page() -> Result<()> {
     journey.click(".recipes button:nth-child(9)")?;
     journey.wait_for_text("[data-notice]", "cluster: 3 managers, 2 workers as node")?;
     journey.wait_until("document.querySelector('.found').dataset.errors === '0'")
+}
+
+#[test]
+fn the_editor_unwraps_a_pasted_lesson_and_completes_its_words() -> Result<()> {
+    let journey = Journey::start()?;
+    journey.viewport(1366, 650)?;
+    open(&journey, "?cluster=1 machine")?;
+    write(&journey)?;
+    let lesson = "---\nid: x\ncluster: 1 manager\n---\n## A\n```solution\n```\n";
+    journey.click(TEXT)?;
+    journey.chord(&[CONTROL, 'a'])?;
+    journey.commit(&format!("```markdown\n{lesson}```"))?;
+    journey.wait_until("document.querySelector('textarea').value.startsWith('---')")?;
+
+    journey.keys("```ch")?;
+    journey.see("[data-rest=eck]")?;
+    journey.keys(&format!("{TAB}{ENTER}serv"))?;
+    journey.see("[data-rest=ice]")?;
+    journey.keys(&format!("{TAB} web r"))?;
+    journey.see("[data-rest=unning]")?;
+    journey.screenshot("completions", 1366, 650)?;
+    journey.click("[data-rest=unning]")?;
+    let typed = journey.script("return document.querySelector('textarea').value", &json!([]))?;
+    ensure!(typed == format!("{lesson}```check\nservice web running"), "{typed}");
+
+    let offered =
+        "return [...document.querySelectorAll('[data-rest]')].map((it) => it.textContent)";
+    for (line, words) in [
+        ("within 60s ser", json!(["service"])),
+        ("task[service == web, des", json!(["desired", "desired-state"])),
+        ("every task[service == web] ro", json!(["role"])),
+        ("node node2 lab", json!(["label."])),
+        ("swarm qu", json!(["quorum"])),
+        ("service web mode == re", json!([])),
+        ("service web exists as \"O ser", json!([])),
+        ("done O ser", json!([])),
+    ] {
+        journey.commit(&format!("\n{line}"))?;
+        ensure!(journey.script(offered, &json!([]))? == words, "{line}");
+    }
+    Ok(())
 }
 
 /// Two mistakes: a name that does not exist, and a variable that nothing binds.

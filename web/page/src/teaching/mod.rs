@@ -4,7 +4,6 @@
 mod builder;
 pub(crate) mod building;
 mod class;
-mod completion;
 pub(crate) mod draft;
 pub(crate) mod hand_out;
 mod recorder;

@@ -1,10 +1,13 @@
 //! A lesson being written: its text, what is found in it, and where it can come from or go.
 
 use super::Action;
-use super::completion::completions;
 use super::draft::{Draft, Write, file_name};
 use crate::widgets::text_editor::{Language, TextEditor, mark};
 use crate::widgets::{coloured, icon, send, text_or_lesson};
+use lesson::checks::claim::Kind;
+use lesson::checks::columns;
+use lesson::format::FENCES;
+use lesson::format::grammar::OPENERS;
 use lesson::{Diagnostic, Severity};
 use locale::{Text, Tongue, say, text};
 use wire::{Origin, Proof, Recipe};
@@ -41,7 +44,7 @@ pub(crate) fn writer_pane(tongue: Tongue, draft: &Draft, dispatch: &Callback<Act
                 text={draft.text.clone()} language={Language::Markdown}
                 marks={draft.findings.iter().map(mark).collect::<Vec<_>>()}
                 ontyped={dispatch.reform(|text| Action::Write(Write::Typed(text)))}
-                complete={Callback::from(|before: String| completions(&before))}
+                words={vocabulary()}
                 onsave={dispatch.reform(|()| Action::Write(Write::Prove))}
                 onrun={dispatch.reform(|()| Action::Write(Write::Try))}>
                 <button type="button" class="btn s p" title={text!(tongue => "page.try-title")}
@@ -74,6 +77,18 @@ pub(crate) fn writer_pane(tongue: Tongue, draft: &Draft, dispatch: &Callback<Act
             </div>
         </section>
     }
+}
+
+/// The parser's tables, for completion: blocks, openers, and each subject with its columns.
+fn vocabulary() -> String {
+    let mut lists = ["blocks ", &FENCES.join(" "), "\nopeners ", &OPENERS.join(" ")].concat();
+    for (subject, kind) in Kind::ALL {
+        lists.extend(["\n", subject]);
+        for column in columns::names(kind).chain(columns::prefixes(kind)) {
+            lists.extend([" ", column]);
+        }
+    }
+    lists
 }
 
 /// A link to a page of the manual. A build that does not know its address names the file instead.

@@ -66,6 +66,9 @@ pub(crate) struct Props {
     /// Ctrl+Enter.
     #[prop_or_default]
     pub(crate) onrun: Callback<()>,
+    /// The words that `web/editor.js` completes: a line for each list, which begins with its name.
+    #[prop_or_default]
+    pub(crate) words: AttrValue,
     /// The buttons before the editor's own.
     pub(crate) children: Html,
 }
@@ -126,7 +129,7 @@ pub(crate) fn TextEditor(props: &Props) -> Html {
     let is_prose = props.language == Language::Markdown;
     html! {
         <div class="editor" ref={root} data-language={props.language.name()}
-            data-marks={serde_json::to_string(&props.marks).ok()}>
+            data-words={props.words.clone()} data-marks={serde_json::to_string(&props.marks).ok()}>
             <div class="acts tools">
                 { props.children.clone() }
                 <span class="own">
@@ -144,6 +147,7 @@ pub(crate) fn TextEditor(props: &Props) -> Html {
                     aria-description={text!(tongue => "page.editor.keys")}
                     {oninput} {onkeydown} {onkeyup} />
             </div></div>
+            <div class="acts completions" aria-live="polite"></div>
             <div class="vh" aria-live="polite">
                 if let Some(blanks) = *indentation {
                     <p key={blanks}>{ say!(tongue => "page.heard.indented", blanks, line = "") }</p>

@@ -78,9 +78,9 @@ pub(crate) fn front_matter(text: &str, lesson: &mut Lesson, found: &mut Findings
             say!("finding.header.open.help"),
         );
     } else {
-        let help = match super::saved::without_outer_fence(text) {
-            Some(_) => say!("finding.header.missing.fence"),
-            None => say!("finding.header.missing.help"),
+        let help = match text.trim_start().starts_with("```") {
+            true => say!("finding.header.missing.fence"),
+            false => say!("finding.header.missing.help"),
         };
         found.error(Place::of(1), "E001", say!("finding.header.missing"), help);
     }

@@ -26,3 +26,5 @@ pub mod skim;
 pub mod token;
 pub mod traffic;
 pub mod transcript;
+
+pub use passage::lines::FENCES;
