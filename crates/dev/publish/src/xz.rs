@@ -3,7 +3,6 @@
 //! A file is a raw stream, as `xz --format=raw` writes it. A packed program's name ends in `.wasm`
 //! all the same, because some hosts refuse an ending that they do not know.
 
-use std::fmt::Write as _;
 use std::io::{Read, Write};
 
 use anyhow::{Result, ensure};
@@ -15,6 +14,9 @@ const DICTIONARY_BYTES: u32 = 4 << 20;
 
 /// The line of `web/transfer.js` in whose place the unpacker comes.
 const WITHOUT_UNPACKER: &str = "const startUnpacker = undefined;";
+
+/// The 64 signs from this one on include no digit, quote or `<`.
+const FIRST_SIGN: u8 = b'?';
 
 /// A file as a browser fetches it.
 pub(crate) fn pack(plain: &[u8]) -> Result<Vec<u8>> {
@@ -44,15 +46,11 @@ pub(crate) struct Starter {
 impl Starter {
     pub(crate) fn of(Program { script, wasm, .. }: &Program) -> Result<Self> {
         ensure!(script.contains("let wasm_bindgen"), "wasm-bindgen's script has another form");
-        // Base64 is shorter, but hides the repetitions from the host's gzip.
-        let mut module = String::new();
-        for byte in wasm {
-            write!(module, "{byte:02x}")?;
-        }
+        let module = literal(wasm);
         let text = format!(
             "const startUnpacker = async () => {{\n{script}\n\
-             const bytes = Uint8Array.from(\"{module}\".match(/../g), \
-             (hex) => parseInt(hex, 16));\n\
+             const bytes = Uint8Array.from(\"{module}\".match(/\\d?\\D/g), (code) => \
+             64 * code.slice(0, -1) + code.charCodeAt(code.length - 1) - {FIRST_SIGN});\n\
              await wasm_bindgen({{ module_or_path: bytes }});\n\
              return wasm_bindgen.Unpacker;\n}};"
         );
@@ -63,6 +61,19 @@ impl Starter {
     pub(crate) fn put_into(&self, script: &str) -> String {
         script.replacen(WITHOUT_UNPACKER, &self.text, 1)
     }
+}
+
+/// Bytes as the text of a script's string: a sign for the low six bits, behind a digit for the
+/// others unless they are zero. Base64 is shorter, but hides the repetitions from the host's gzip.
+fn literal(bytes: &[u8]) -> String {
+    let mut text = String::new();
+    for byte in bytes {
+        if *byte >= 64 {
+            text.push(char::from(b'0' + byte / 64));
+        }
+        text.push(char::from(FIRST_SIGN + byte % 64));
+    }
+    text.replace('\\', "\\\\")
 }
 
 #[cfg(test)]
@@ -76,6 +87,11 @@ mod tests {
             assert!(!b"\0{".contains(&packed[0]), "{packed:?}");
             assert_eq!(unpack(&packed).unwrap(), plain);
         }
+    }
+
+    #[test]
+    fn a_byte_is_one_sign_or_a_digit_and_a_sign() {
+        assert_eq!(literal(&[0, 29, 63, 64, 255]), r"?\\~1?3~");
     }
 
     #[test]

@@ -60,10 +60,15 @@ pub fn write(page: &Path) -> Result<()> {
         let all = texts(*tongue)?.into_iter().chain(lacking(*tongue)?);
         let all = all.filter(|(key, _)| !is_native(key)).map(|(key, text)| (key.to_owned(), text));
         let (mut main, mut later) = (String::new(), String::new());
-        for (key, text) in all.chain(languages::entries(&course, *tongue)).chain(repeated(*tongue)?)
-        {
+        let others = repeated(*tongue)?;
+        for (key, text) in all.chain(languages::entries(&course, *tongue)) {
             let file = if locale::comes_later(&key) { &mut later } else { &mut main };
             file.push_str(&locale::format::line(&key, &text));
+            // A note compresses best beside its translations.
+            let is_translation = |other: &str| other.split_once('.').is_some_and(|it| it.1 == key);
+            for (other, text) in others.iter().filter(|(other, _)| is_translation(other)) {
+                file.push_str(&locale::format::line(other, text));
+            }
         }
         fs::write(page.join(FOLDER).join(format!("{}.txt", tongue.short())), main)?;
         fs::write(page.join(locale::later_file(*tongue)), later)?;
