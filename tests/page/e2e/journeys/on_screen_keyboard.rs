@@ -61,7 +61,10 @@ fn a_keyboard_over_a_scorm_frame_leaves_the_prompt_in_sight() -> Result<()> {
     make_package(&folder)?;
     let journey = Journey::start_on(&folder)?;
     enter(&journey, &new_student("ana"))?;
+    journey.enter_frame(None)?;
     journey.viewport(390, 844)?;
+    journey.script(COVER, &json!([844]))?;
+    enter_lab(&journey)?;
     journey.activate("[data-open-tab=terminal]")?;
     journey.click("#prompt")?;
     for (height, bars) in [(844, "whole"), (400, "folded"), (844, "whole")] {
