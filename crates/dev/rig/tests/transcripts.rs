@@ -38,7 +38,7 @@ fn bless(path: &Path) -> Result<(), Failed> {
     Ok(())
 }
 
-/// The first line that differs. A blank line between blocks is only layout.
+/// The first line that differs, after its command. A blank line between blocks is only layout.
 fn difference(want: &str, got: &str) -> Option<String> {
     let lines = |text: &str| -> Vec<String> {
         text.lines().filter(|line| !line.trim().is_empty()).map(str::to_owned).collect()
@@ -46,8 +46,8 @@ fn difference(want: &str, got: &str) -> Option<String> {
     let (want, got) = (lines(want), lines(got));
     let at = want.iter().zip(&got).take_while(|(a, b)| a == b).count();
     let show = |list: &[String]| list.get(at).cloned().unwrap_or_default();
-    (want != got)
-        .then(|| format!("line {at} (blank ones aside):\n- {}\n+ {}", show(&want), show(&got)))
+    let command = want[..at].iter().rfind(|line| line.contains("$ ")).map_or("", String::as_str);
+    (want != got).then(|| format!("{command}\nexpected: {}\n  actual: {}", show(&want), show(&got)))
 }
 
 fn trial(name: String, path: &Path, release: Release) -> Trial {
