@@ -50,8 +50,9 @@ impl Coach {
         let old_ground = self.ground.replace(Ground::of_attempt(typed, failed));
         // A loop has many commands and is one line.
         let is_loop = same_line.as_ref().is_some_and(|own| own.command == command);
-        // After a refusal, the next failure in the same line is mostly its consequence.
-        let is_consequence = failed && same_line.as_ref().is_some_and(|own| own.is_refused);
+        // In a pipeline, a failure after a refusal only follows from the missing input.
+        let is_consequence = last.is_some_and(|last| last.failed() && last.line.contains('|'))
+            && same_line.as_ref().is_some_and(|own| own.is_refused);
         let found =
             if is_loop || is_consequence { None } else { self.consult(judge, world, by, before) };
         if !found.is_some_and(|found| self.say(judge, world, found, failed)) {
