@@ -45,6 +45,7 @@ fn a_class_is_counted_in_the_teachers_text() {
     let text = skeleton("aula", "Três");
     let easy = text
         .replace("service site image ~ \"nginx*\"", "swarm exists")
+        .replace("service site mode == replicated", "swarm exists")
         .replace("within 60s service site replicas == 3/3", "ran \"docker ps\"");
     let ana = work("aula-1f.md", &text, &[CREATE]).signed("Ana", 1).to_text();
     let idle = work("aula.md", &text, &["ls", "pwd", "ls"]).to_text();
