@@ -21,21 +21,25 @@ pub(super) fn lesson(name: &str, window: Window, findings: &mut Vec<Finding>) ->
             journey.leave_step()?;
         }
         let place = format!("{name}-{step}-{}", window.width);
-        for finding in follow_step(&journey).with_context(|| place.clone())? {
+        for finding in follow_step(&journey, window, &place).with_context(|| place.clone())? {
             findings.push(Finding { place: place.clone(), ..finding });
         }
     }
     Ok(())
 }
 
-fn follow_step(journey: &Journey) -> Result<Vec<Finding>> {
+fn follow_step(journey: &Journey, window: Window, place: &str) -> Result<Vec<Finding>> {
     let mut findings = run(journey, "findInOpenStep()")?;
     findings.extend(run(journey, "beginShowing()")?);
     let (call, begun) = (format!("followCommand({})", json!(PASSED)), Instant::now());
     loop {
         // The last command may end while the one before it is being looked at.
         let is_last = journey.has(PASSED)?;
-        findings.extend(run(journey, &call)?);
+        let found = run(journey, &call)?;
+        if !found.is_empty() {
+            journey.screenshot(place, window.width, window.height)?;
+        }
+        findings.extend(found);
         if is_last {
             break;
         }
