@@ -8,6 +8,10 @@ use web_sys::{
     HtmlInputElement, HtmlTextAreaElement, KeyboardEvent, ResizeObserver, Url,
 };
 
+/// The selector of the open terminal's log. The runner of wasm tests reads its results from
+/// `#output`, so the log has another id there.
+pub(crate) const OPEN_LOG: &str = if cfg!(test) { "#terminal-log" } else { "#output" };
+
 /// Watches an element's size while it lives.
 pub(crate) struct Resize {
     observer: ResizeObserver,
@@ -118,7 +122,7 @@ pub(super) fn is_touch() -> bool {
 /// has asked for, so the log takes the focus, and `web/keys.js` passes a real keyboard's keys on.
 pub(crate) fn focus_prompt() {
     let would_raise = is_touch() && find("[data-terminal-input]:focus").is_none();
-    focus(find(if would_raise { "#terminal-log" } else { "#prompt" }));
+    focus(find(if would_raise { OPEN_LOG } else { "#prompt" }));
 }
 
 /// A phone's keyboard goes with the cursor.

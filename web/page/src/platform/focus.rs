@@ -5,7 +5,7 @@ use web_sys::Element;
 
 /// The places that take the focus where the prompt cannot, the best first.
 const HAVENS: [&str; 5] = [
-    "#terminal-log",
+    dom::OPEN_LOG,
     ".now h2",
     ".lesson .body",
     ".panes [aria-selected=true]",

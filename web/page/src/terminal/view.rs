@@ -73,7 +73,7 @@ pub(crate) fn Terminal(props: &Props) -> Html {
             data-busy={yes(view.busy)} onclick={add_id(field.clone(), props.dispatch.clone())}
             onmousedown={dom::keep_cursor}>
             <div class={if full { "log full" } else { "log" }}
-                id={props.active.then_some("terminal-log")}
+                id={props.active.then_some(dom::OPEN_LOG.trim_start_matches('#'))}
                 ref={log} role="log" aria-live="off" tabindex="0"
                 aria-label={say!(tongue => "page.output-of", machine = props.machine)}
                 onmouseover={props.dispatch.reform(|event| point(row(&event)))}
