@@ -112,6 +112,7 @@ impl Witness for Watcher {
         self.mark_commands(&happened.commands);
         self.watch_managers(desk, happened.is_repeated);
         self.annals.narrator.look(desk.lab(), &self.annals.chronicle);
+        self.annals.narrator.follow_steps(playthrough.player(), desk.now());
         self.note_file_errors(desk, &happened.commands);
         self.see_lines(playthrough, happened);
         self.words.extend(&happened.words);

@@ -17,7 +17,7 @@ mod wording;
 
 use super::OpenLab;
 use super::election::{Chronicle, leader};
-use api::ServiceId;
+use api::{ServiceId, Timestamp};
 use journal::{Change, Event, Journal};
 use lab::{Lab, Machine, Note, SwarmView, TraceEvent};
 use lesson::Player;
@@ -38,9 +38,15 @@ pub(super) struct Narrator {
     /// The number of managers when they last had a majority; absent while it is lost.
     majority_of: Option<usize>,
     leader: Option<Machine>,
+    /// When each step of the lesson became the current one.
+    step_starts: Vec<Timestamp>,
 }
 
 impl Narrator {
+    pub(super) fn follow_steps(&mut self, player: &Player, now: Timestamp) {
+        self.step_starts.resize(player.current() + 1, now);
+    }
+
     /// Notes what has changed since the last look. It is called after every event of the lab.
     pub(super) fn look(&mut self, lab: &Lab, chronicle: &Chronicle) {
         self.journal.now = lab.now();
@@ -132,14 +138,18 @@ impl OpenLab {
         let asks = lesson.and_then(LessonShown::step).map_or(&[][..], |step| &step.asks);
         let has_open_guess = asks.iter().any(|(ask, given)| ask.guess && given.is_none());
         let hides_causes = has_open_guess || self.player().is_some_and(Player::hides_causes);
+        // A question hides the caption. An earlier step's must not return as if it were the answer.
+        let starts = &self.annals().narrator.step_starts;
+        let drawn_from = lesson.filter(|_| !asks.is_empty()).and_then(|own| starts.get(own.page));
         let mut narration = Vec::new();
         for change in journal::latest(self.changes()) {
             let Some(text) = wording::sentence(change, hides_causes) else { continue };
+            let is_outdated = drawn_from.is_some_and(|start| change.since <= *start);
             narration.push(Narration {
                 since: change.since,
                 text,
                 subject: subject(change),
-                is_drawn: !hides_causes && !change.event.is_of_an_election(),
+                is_drawn: !hides_causes && !is_outdated && !change.event.is_of_an_election(),
             });
         }
         narration

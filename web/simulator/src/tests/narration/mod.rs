@@ -5,6 +5,7 @@ mod histories;
 use super::Page;
 use lesson::Work;
 use lesson::work::Head;
+use wire::{Narration, Order};
 
 const CREATE: &str = "docker service create -d --name web";
 const IDLE_STEP: &str = "```check\nstep a\nvolume nunca exists\n```\n";
@@ -180,4 +181,21 @@ fn an_exam_and_an_open_question_get_no_cause_and_no_caption() {
         assert_eq!(told.contains("No such image") || told.contains("único"), !hides, "{told}");
         assert!(page.frame.narration.iter().all(|own| own.is_drawn != hides), "{header}{step}");
     }
+}
+
+#[test]
+fn an_answer_does_not_bring_back_the_caption_of_an_earlier_step() {
+    let steps = "```check\nstep a\nservice web replicas == 1/1\n```\n\n\
+        ```solution\n@wait 1s\n```\n\n## B\n\n\
+        ```ask\nid onde\nOnde?\n- aqui: Aqui\n  when volume a exists\n\
+        - ali: Ali\n  when volume b exists\n```\n\n```check\nstep b\nvolume nunca exists\n```\n";
+    let mut page = lab("cluster: 1 manager", steps, 1);
+    let caption = |page: &Page| Narration::caption(&page.frame.narration);
+    page.told_on("node1", &format!("{CREATE} nginx"), 40);
+    assert!(caption(&page).contains("web.1"), "{}", caption(&page));
+    page.give(Order::TurnPage);
+    page.give(Order::Answer { id: "onde".to_owned(), value: "aqui".to_owned() });
+    assert_eq!(caption(&page), "");
+    page.told_on("node1", "docker service scale -d web=2", 5);
+    assert!(caption(&page).contains("web.2"), "{}", caption(&page));
 }
