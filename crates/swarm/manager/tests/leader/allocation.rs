@@ -2,8 +2,8 @@
 
 use super::{World, service};
 use api::{
-    ControlRequest, ControlResponse, NetworkAttachmentConfig, NetworkId, NetworkSpec, NodeId,
-    PortConfig, SECOND_US, Service, ServiceMode, ServiceSpec,
+    ControlRequest, ControlResponse, IpamConfig, NetworkAttachmentConfig, NetworkId, NetworkSpec,
+    NodeId, PortConfig, SECOND_US, Service, ServiceMode, ServiceSpec,
 };
 
 fn create_overlay(world: &mut World, name: &str, ingress: bool) -> NetworkId {
@@ -87,4 +87,25 @@ fn a_node_stays_in_an_overlay_until_its_last_task_has_stopped() {
     world.register(node);
     world.advance(SECOND_US);
     assert!(!networks_of(&world, node).contains(&front));
+}
+
+#[test]
+fn the_addresses_of_stopped_tasks_are_used_again() {
+    let mut world = World::new();
+    // Of six addresses, the gateway, the node and the service take one each.
+    let ipam = vec![IpamConfig { subnet: "10.9.0.0/29".into(), ..IpamConfig::default() }];
+    let mut network = NetworkSpec { driver: "overlay".into(), ipam, ..NetworkSpec::default() };
+    network.annotations.name = "small".into();
+    let Ok(ControlResponse::Network(network)) =
+        world.call(ControlRequest::CreateNetwork(Box::new(network)))
+    else {
+        panic!("no network");
+    };
+    let mut spec = service("web", 0);
+    attach(&mut spec, network.id);
+    let id = world.create(spec).id;
+    for replicas in [2, 0, 2, 0, 2] {
+        world.update(id, |spec| spec.mode = ServiceMode::Replicated { replicas });
+        assert_eq!(world.running() as u64, replicas);
+    }
 }

@@ -121,6 +121,11 @@ impl World {
     }
 
     fn register(&mut self, node: NodeId) {
+        let usual = Resources { nano_cpus: 2_000_000_000, memory_bytes: 1 << 31, generic: vec![] };
+        self.register_with(node, usual);
+    }
+
+    fn register_with(&mut self, node: NodeId, resources: Resources) {
         let agent = Agent {
             session: None,
             next_heartbeat: u64::MAX,
@@ -132,11 +137,7 @@ impl World {
         let description = NodeDescription {
             hostname: format!("node-{}", node.short()),
             platform: Platform { architecture: "x86_64".into(), os: "linux".into() },
-            resources: Resources {
-                nano_cpus: 2_000_000_000,
-                memory_bytes: 1 << 31,
-                generic: vec![],
-            },
+            resources,
             engine_version: "20.10.24".into(),
             plugins: vec![("Network".into(), "overlay".into())],
             ..NodeDescription::default()

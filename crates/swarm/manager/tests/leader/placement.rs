@@ -1,7 +1,7 @@
 //! Which nodes the scheduler refuses, and how it says so.
 
 use super::{World, service};
-use api::{Availability, NodeId, Placement, SECOND_US, TaskState};
+use api::{Availability, NodeId, Placement, Resources, SECOND_US, TaskState};
 use manager::testing;
 
 #[test]
@@ -44,6 +44,28 @@ fn a_constraint_on_the_address_takes_an_address_or_a_network() {
         node.status.addr = address.into();
         let matches = testing::node_matches(&constrained(constraint), &node);
         assert_eq!(matches, is_met, "{address}: {constraint}");
+    }
+}
+
+#[test]
+fn a_node_that_shrinks_keeps_only_the_tasks_whose_reservations_fit_together() {
+    // The node comes back with 2 GiB and two processors, which is room for one of the two tasks.
+    for (memory_bytes, nano_cpus) in [(3 << 29, 0), (0, 1_500_000_000)] {
+        let mut world = World::new();
+        let me = world.members.list[0].node;
+        world.register_with(
+            me,
+            Resources { nano_cpus: 1 << 33, memory_bytes: 1 << 33, generic: vec![] },
+        );
+        let mut spec = service("web", 2);
+        spec.task_mut().reservations = Resources { nano_cpus, memory_bytes, generic: vec![] };
+        world.create(spec);
+        world.advance(SECOND_US);
+        assert_eq!(world.running(), 2);
+        world.register(me);
+        world.advance(SECOND_US);
+        let rejected = world.store.tasks().filter(|task| task.status.state == TaskState::Rejected);
+        assert_eq!(rejected.count(), 1);
     }
 }
 
