@@ -268,8 +268,8 @@ fn the_offered_checks_correct_the_verdicts_that_a_teachers_lessons_got_wrong() {
 
 fn tricks_of(task: &str, check: &str, solution: &str) -> Vec<lesson::Diagnostic> {
     let text = format!(
-        "---\nid: x\ncluster: 1 manager, 2 workers\n---\n## A\n{task}\n```check\nstep a\n{check}\n```\n\
-         ```solution\nroot@node1 $ {solution}\n```\n"
+        "---\nid: x\ncluster: 1 manager, 2 workers\n---\n## A\n{task}\n\
+         ```check\nstep a\n{check}\n```\n```solution\nroot@node1 $ {solution}\n```\n"
     );
     author::proof::try_tricks("", &Lesson::parse("", &text).unwrap(), 1)
 }

@@ -4,7 +4,7 @@
 //! | module | what it is |
 //! |---|---|
 //! | `act` | one random fault or typed command |
-//! | `topics`, `recovery` | the further commands that a seed draws, and the repairs that they need |
+//! | `topics`, `recovery` | the further commands that a seed draws, and their repairs |
 //! | [`clock`] | how long something takes |
 //! | `command` | the subcommands `enxame fuzz…`, which use all processors |
 //! | [`compose`] | files for `docker stack deploy`, good, damaged and hostile |

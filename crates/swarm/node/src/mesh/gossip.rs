@@ -47,7 +47,7 @@ impl Node {
         }
     }
 
-    /// Takes this node's tasks out of all rings. An agent that starts anew has forgotten them.
+    /// Takes this node's tasks out of all rings. A restarted agent has forgotten them.
     pub(crate) fn withdraw_endpoints(&mut self, cx: &mut dyn World) {
         let own = self.mesh.own(self.machine).into_iter().filter(|own| own.service.is_some());
         let removed = Vec::from_iter(own.map(|own| EndpointRecord { removed: true, ..own }));

@@ -71,7 +71,7 @@ impl Ground<'_> {
         self.passes_in_time(from.branch(&Transcript { entries }, 0))
     }
 
-    /// Waits for a played way to pass. A lab at rest gets little more time than the solution needed.
+    /// Waits for a played way to pass. A lab at rest gets little more time than the solution took.
     fn passes_in_time(&self, mut run: Run) -> Option<Run> {
         let patience_ms = self.short_patience();
         let at_rest_ms = patience_ms.min(self.needed_ms() + MORE_AT_REST_MS);

@@ -1,6 +1,6 @@
 //! Homework: a lesson whose students' edition has the hints and the feedback, but no solutions.
 //!
-//! The setting is a value of `exam`, because an older release refuses a value that it does not know.
+//! The setting is a value of `exam`, because an older release refuses an unknown value.
 //! It would only warn of an unknown key, and then show the solutions.
 
 use crate::format::attached;
