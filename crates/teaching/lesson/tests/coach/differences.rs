@@ -53,6 +53,17 @@ fn each_wrong_value_is_named_with_its_cure_and_the_right_ones_are_not() {
 }
 
 #[test]
+fn a_command_that_docker_would_refuse_is_not_advised() {
+    let create = "docker network create -d overlay";
+    let line = "network back exists as \"It is there\"";
+    let learner = learner(MANAGER, "Create `back`.", line, &format!("{create} back"));
+    has(told(&learner, &format!("{create} bakc")), "docker network rm bakc");
+    let in_use = told(&learner, &format!("{create} bakc; {CREATE} --network bakc nginx"));
+    has(in_use.clone(), "got the name `bakc`");
+    lacks(in_use, "network rm");
+}
+
+#[test]
 fn no_more_is_given_away_than_the_text_says_and_nothing_in_a_night_or_an_exam() {
     let wrong = format!("{CREATE} {}", RIGHT.replace(":1.25", ":1.24"));
     let unaided = told(&of_web(MANAGER, "Run the site."), &wrong);

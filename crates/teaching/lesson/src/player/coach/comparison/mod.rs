@@ -6,9 +6,11 @@
 //! | `mismatch` | finds where her objects differ from a solution's |
 //! | `evidence` | keeps a mismatch only if a failing check is about it |
 //! | `phrase` | says it, and gives away no more than the step's text |
+//! | `cure` | advises a command, after trying it on a copy |
 //!
 //! The solutions are played once for each step, on a copy, and only after she has left them.
 
+mod cure;
 mod evidence;
 mod mismatch;
 mod phrase;
@@ -90,7 +92,7 @@ impl Origin {
         for mismatch in &found.mismatches {
             let weighed = evidence::of(mismatch, found.is_complete, judge, desk);
             let Some((line, evidence)) = weighed else { continue };
-            let Some(diagnosis) = text.diagnosis(mismatch, line, evidence) else { continue };
+            let Some(diagnosis) = text.diagnosis(mismatch, line, evidence, desk) else { continue };
             if evidence == Evidence::Sure {
                 return Some((diagnosis, evidence));
             }

@@ -1,5 +1,6 @@
 //! A mismatch as "you have X, and the step needs Y", with no more of Y than the step's text has.
 
+use super::cure;
 use super::evidence::Evidence;
 use super::mismatch::{Mismatch, What};
 use super::specs::{Object, Setting};
@@ -10,6 +11,7 @@ use crate::format::markdown::plain_blocks;
 use crate::player::coach::diagnosis::{Diagnosis, Part};
 use crate::player::coach::explanations::explain;
 use api::{Note, note};
+use shell::Desk;
 
 /// A longer value is a list or a program, which no sentence should repeat.
 const MAX_VALUE_BYTES: usize = 90;
@@ -84,6 +86,7 @@ impl StepText {
         mismatch: &Mismatch<'_>,
         line: usize,
         evidence: Evidence,
+        desk: &Desk,
     ) -> Option<Diagnosis> {
         let Mismatch { own, wanted, what, .. } = *mismatch;
         let value = match what {
@@ -119,7 +122,8 @@ impl StepText {
             What::Missing(wanted) => self.of_missing(own, wanted)?,
             What::Setting { own: setting, wanted } => self.of_setting(own, setting, wanted)?,
         };
-        let cure = cure(mismatch).filter(|_| is_named && evidence == Evidence::Sure);
+        let may_advise = is_named && evidence == Evidence::Sure;
+        let cure = if may_advise { cure::of(mismatch, desk) } else { None };
         let finding = Diagnosis::finding(phrase, line);
         Some(Diagnosis { cure: cure.map(Part::Phrase).or(finding.cure.clone()), ..finding })
     }
@@ -198,30 +202,4 @@ fn subject(object: &Object) -> Option<Note> {
         Kind::File => note!("coach.compare.the.file"),
         Kind::Task | Kind::Swarm | Kind::Machine => return None,
     })
-}
-
-/// How an object that she has made is corrected. Its line's own message would have her make it.
-fn cure(Mismatch { own, is_new, what, .. }: &Mismatch<'_>) -> Option<Note> {
-    let option = match what {
-        What::Name => "name",
-        What::Machine | What::Kind => "place",
-        What::Missing(setting) | What::Setting { wanted: setting, .. } => setting.option,
-        What::Object(_) => return None,
-    };
-    let removal = match (own.kind, option) {
-        (_, "name" | "mode" | "place") if own.is_from_file => return None,
-        _ if own.is_from_file => return Some(note!("coach.compare.fix-file")),
-        _ if !is_new => return None,
-        (Kind::Service, "name" | "mode" | "place") => "service rm",
-        (Kind::Service, _) => return Some(note!("coach.compare.fix", command = "service update")),
-        (Kind::Container, "name") => return Some(note!("coach.compare.fix", command = "rename")),
-        (Kind::Container, "network") => {
-            return Some(note!("coach.compare.fix", command = "network connect"));
-        }
-        (Kind::Container, _) => "rm -f",
-        (Kind::Network, _) => "network rm",
-        (Kind::Stack, _) => "stack rm",
-        _ => return None,
-    };
-    Some(note!("coach.compare.recreate", command = removal, name = &own.name))
 }
