@@ -137,6 +137,18 @@ fn a_finding_keeps_the_cure_of_the_proof() {
 }
 
 #[test]
+fn the_mode_is_checked_only_where_a_global_service_has_as_many_tasks() {
+    let mut teacher = Teacher::new(1, 2);
+    let mut recording = teacher.start_after("");
+    let lines = "docker service create -d --name two --replicas 2 nginx
+        docker service create -d --name three --replicas 3 nginx";
+    teacher.step(&mut recording, &goals::script(lines)).unwrap();
+    let mut modes = ticked(&recording, 0);
+    modes.retain(|claim| claim.contains(" mode "));
+    assert_eq!(modes, ["service two mode == replicated"]);
+}
+
+#[test]
 fn a_drain_wants_the_replicas_elsewhere() {
     let mut teacher = Teacher::new(1, 2);
     let mut recording = teacher.start_after(

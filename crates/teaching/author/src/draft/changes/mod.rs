@@ -10,7 +10,9 @@ mod topic;
 
 pub(crate) use cluster::{founding_leader, other_leader};
 pub(crate) use objects::BUILT_IN;
-pub(crate) use services::{REPLICAS, SAME_ROLE, has_constraint, running_tasks, runs_image};
+pub(crate) use services::{
+    REPLICAS, SAME_ROLE, fills_nodes, has_constraint, running_tasks, runs_image,
+};
 pub(crate) use settings::{FORCED, as_typed};
 
 use super::names::Names;

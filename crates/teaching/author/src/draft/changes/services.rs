@@ -89,7 +89,10 @@ impl Comparison<'_> {
             let image = image.trim_end_matches(":latest");
             self.add(*weight, claim, say!("draft.image", subject, image));
         }
-        if let Some(mode) = pair.changed("mode", "replicated") {
+        // The default mode needs a check only where a global service would pass for it.
+        let count = pair.new.swarm_service().map_or(0, |view| view.desired);
+        let default = if count > 1 && fills_nodes(count, self.after) { "" } else { "replicated" };
+        if let Some(mode) = pair.changed("mode", default) {
             let claim = format!("service {name} mode == {}", value(&mode));
             self.add(*weight, claim, say!("draft.service.mode", subject, mode));
         }
@@ -409,4 +412,11 @@ fn tasks_with<'d>(service: &Fact<'_>, desk: &'d Desk, column: &str, wanted: &str
 pub(super) fn as_published(port: &str) -> String {
     let numbers = port.rsplit(':').next().unwrap_or(port);
     numbers.trim_end_matches("/tcp").replace("->", ":")
+}
+
+/// Whether a global service would have this many tasks on all nodes, or on the workers.
+pub(crate) fn fills_nodes(count: u64, desk: &Desk) -> bool {
+    let nodes = facts(Kind::Node, desk).unwrap_or_default();
+    let workers = nodes.iter().filter(|node| node.field("role").as_deref() == Some("worker"));
+    [nodes.len() as u64, workers.count() as u64].contains(&count)
 }

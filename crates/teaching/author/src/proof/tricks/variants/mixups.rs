@@ -3,6 +3,7 @@
 use super::super::line::{commands, docker_words, flag_name, has_value, split_document, values};
 use super::super::{command, leader};
 use super::{Change, Deriver};
+use crate::draft::changes::fills_nodes;
 use crate::proof::typed;
 use docker::{GivenFlag, LineParts};
 use lesson::checks::claim::Kind;
@@ -138,12 +139,8 @@ impl Deriver<'_> {
         (program != "true" && self.text.has(program)).then(|| program.to_owned())
     }
 
-    /// Whether a global service would have this many tasks on all nodes, or on the workers.
     fn fills_nodes(&self, replicas: &str) -> bool {
-        let nodes = facts(Kind::Node, &self.solved.run.desk).unwrap_or_default();
-        let is_worker = |role: Option<String>| role.is_some_and(|role| role == "worker");
-        let workers = nodes.iter().filter(|node| is_worker(node.field("role"))).count();
-        replicas.parse().is_ok_and(|count| [nodes.len(), workers].contains(&count))
+        replicas.parse().is_ok_and(|count| fills_nodes(count, &self.solved.run.desk))
     }
 
     fn touch_protected_services(&mut self, entry: &Entry) {
