@@ -14,7 +14,8 @@ const path = "pages" in root.dataset ? location.pathname.replace(/\.html$/, "") 
 const [, stem, tag] = /\/([\w-]+)(?:\.(\w+))?$/.exec(path) ?? [];
 const lesson = stem === "index" ? undefined : stem;
 
-// Whoever reloads a lab, or comes back to it, wants the lab and not its article.
+// Whoever reloads a lab, or comes back to it, wants the lab and not its article. That still
+// applies if the page reloads again before the lab has opened.
 const AWAKE = "enxame.awake";
 let isAsked = false;
 try {
@@ -23,7 +24,7 @@ try {
   isAsked = visit.type !== "navigate" && sessionStorage.getItem(AWAKE) === location.pathname;
   sessionStorage.removeItem(AWAKE);
   addEventListener("pagehide", () =>
-    find(".article") ?? sessionStorage.setItem(AWAKE, location.pathname));
+    (isAsked || !find(".article")) && sessionStorage.setItem(AWAKE, location.pathname));
 } catch { /* Without storage the button opens the lab. */ }
 
 const pressed = new Promise((done) => addEventListener("click", (event) => {

@@ -67,6 +67,22 @@ fn an_error_stays_an_article_until_its_button_is_pressed() -> Result<()> {
 }
 
 #[test]
+fn a_second_reload_before_the_lab_has_opened_still_opens_it() -> Result<()> {
+    let journey = Journey::start()?;
+    // Without a service worker, each load begins with the article.
+    let script = "delete Navigator.prototype.serviceWorker; \
+        addEventListener('DOMContentLoaded', () => { \
+          if (sessionStorage.again) { delete sessionStorage.again; location.reload() } })";
+    journey.devtools("Page.addScriptToEvaluateOnNewDocument", &json!({ "source": script }))?;
+    journey.goto("erro-could-not-choose-an-ip-address.html")?;
+    journey.click("[data-held] [data-wake]")?;
+    journey.see("[data-simulator=here] #prompt")?;
+    journey.script("sessionStorage.again = 'yes'", &json!([]))?;
+    journey.reload()?;
+    journey.see("[data-simulator=here] #prompt")
+}
+
+#[test]
 fn a_page_that_a_kept_build_does_not_know_opens_in_its_own_build() -> Result<()> {
     let copy = env::temp_dir().join(format!("enxame-older-{}", process::id()));
     let journey = Journey::start_with_copy(&copy)?;
