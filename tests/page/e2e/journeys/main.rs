@@ -63,7 +63,7 @@ mod workbench;
 
 use anyhow::{Context, Result};
 use e2e::Journey;
-use e2e::key::{CONTROL, ENTER};
+use e2e::key::{CONTROL, END, ENTER};
 use serde_json::json;
 
 /// A lesson with one manager and no service, whose first command is for node2.
@@ -96,6 +96,8 @@ fn open(journey: &Journey, rest: &str) -> Result<()> {
 /// Runs a line in the open terminal and waits for what it prints.
 fn run(journey: &Journey, line: &str, printed: &str) -> Result<()> {
     journey.click("[data-terminal-input]")?;
+    // The click may put the cursor inside a line, and Ctrl+U deletes only what is before it.
+    journey.keys(&END.to_string())?;
     journey.chord(&[CONTROL, 'u'])?;
     journey.type_into("[data-terminal-input]", &format!("{line}{ENTER}"))?;
     journey.wait_for_text("[role=log] :is(.row:not(.wrap), .cell)", printed)

@@ -84,7 +84,7 @@ fn each_failure_is_named_and_a_large_clone_is_shared_as_a_file() -> Result<()> {
     journey.click("[data-menu=share]")?;
     journey.click("[data-share=link]")?;
     journey.wait_for_text("[data-notice]", "grande demais para um link")?;
-    journey.wait_for_text("[data-notice] button", "Baixar o trabalho")
+    journey.wait_for_text("[data-notice] button", "Arquivo com os meus comandos")
 }
 
 #[test]

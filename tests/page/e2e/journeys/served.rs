@@ -40,7 +40,10 @@ fn a_vote_changes_the_result_and_survives_a_reload_an_undo_and_a_link() -> Resul
     let lesson = ::course::text("edicoes/primeira-stack.2.md").context("no such edition")?;
     open(&journey, "?cluster=1 machine")?;
     let head = json!({ "seed": 1, "text": lesson });
-    let work = json!({ "enxame": 3, "lesson": "21-stack-votacao.md", "head": head, "acts": [] });
+    // Work without an act opens as the current lesson.
+    let line = json!({ "Line": { "machine": "manager1", "line": "pwd" } });
+    let acts = json!([{ "t": 0, "d": { "i": line } }]);
+    let work = json!({ "enxame": 3, "lesson": "21-stack-votacao.md", "head": head, "acts": acts });
     journey.drop_file("votacao.json", work.to_string().as_bytes())?;
     journey.wait_for_text("[data-pane=lesson] h1", "votação")?;
     journey.see("[data-terminal-input=manager1]")?;

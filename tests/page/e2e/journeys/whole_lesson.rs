@@ -42,6 +42,8 @@ fn the_majority_is_lost_and_won_back() -> Result<()> {
     open(&journey, "?licao=perder-o-quorum")?;
     journey.see("[aria-current][data-step=dois-a-menos]")?;
     hurry(&journey)?;
+    // The question is below the pane's edge, and this button leads to it.
+    journey.click(".onward")?;
     journey.click("[data-ask=p1] input[value=site]")?;
     run(&journey, "manager1", "desligar manager2")?;
     run(&journey, "manager1", "docker service ls")?;

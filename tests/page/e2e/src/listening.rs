@@ -7,7 +7,7 @@ use serde_json::json;
 const LISTEN: &str = "window.heard = []; new MutationObserver((changes) => { \
     const regions = changes.map(({ target }) => target.closest?.('[aria-live=polite]')); \
     for (const region of new Set(regions)) \
-    if (region?.textContent) heard.push(region.textContent); \
+    if (region?.textContent) heard.push(region.innerText); \
     }).observe(document, { childList: true, subtree: true })";
 
 impl Journey {
