@@ -1,6 +1,6 @@
 //! A table of docker's that is wider than the terminal. Where the edge would cut what matters, it
 //! begins with the columns that matter, and a button shows them all. The text stays Docker's, no
-//! word or name is broken, and `web/keys.js` copies a row as it was printed.
+//! word or name that fits a line is broken, and `web/keys.js` copies a row as it was printed.
 
 use super::columns;
 use super::lines::{note_row, with_ids};
@@ -81,12 +81,12 @@ fn draw(props: &Props, table: &Table<'_>, shown: &[usize]) -> Html {
         };
         let Some(cells) = cells else {
             let note = line.note.as_ref().map(|note| note_row(note, Tongue::reader()));
-            let line = note.unwrap_or_else(|| words(&line.text, ""));
+            let line = note.unwrap_or_else(|| words(&line.text, "", props.width));
             let colspan = shown.len().max(1).to_string();
             return html! { <tr {class}><td class="cell" {colspan}>{ line }</td></tr> };
         };
         let cell = |at: usize| {
-            let words = words(cells[at].trim_end(), table.heading(at));
+            let words = words(cells[at].trim_end(), table.heading(at), props.width);
             let class = if props.focus.names(table.heading(at)) { "cell named" } else { "cell" };
             match table.role(number, at) {
                 Role::ColumnHeader => html! { <th {class} scope="col">{ words }</th> },
@@ -107,10 +107,11 @@ fn draw(props: &Props, table: &Table<'_>, shown: &[usize]) -> Html {
 
 /// Each piece is an element, because a browser would also break a word at its hyphens. A block in
 /// a cell would be copied as a line of its own.
-fn words(text: &str, heading: &str) -> Html {
+fn words(text: &str, heading: &str, width: usize) -> Html {
     let mut parts = Vec::new();
     for piece in unbroken(text, heading) {
-        parts.push(html! { <span class="word">{ with_ids(piece) }</span> });
+        let class = if piece.chars().count() > width { "word long" } else { "word" };
+        parts.push(html! { <span {class}>{ with_ids(piece) }</span> });
         parts.push(html! { " " });
     }
     parts.pop();
