@@ -354,6 +354,8 @@ pub struct LessonShown {
     /// The part of its text that says what to do now.
     pub instruction: Vec<Block>,
     pub due_part: Option<DuePart>,
+    /// Whether any step has steady traffic.
+    pub has_traffic: bool,
     /// Whether the solution is being typed before the learner's eyes.
     pub showing: bool,
     /// The name of the student for whom an exam was drawn.

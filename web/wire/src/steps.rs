@@ -20,6 +20,7 @@ pub fn beginning(file: &str, lesson: &Lesson) -> LessonShown {
     let instruction = step.map(|it| instruction(it, due_part)).unwrap_or_default();
     let (file, lang) = (file.to_owned(), lesson.lang.clone());
     LessonShown {
+        has_traffic: has_traffic(lesson),
         file,
         lang,
         machines,
@@ -29,6 +30,10 @@ pub fn beginning(file: &str, lesson: &Lesson) -> LessonShown {
         view,
         ..LessonShown::default()
     }
+}
+
+pub fn has_traffic(lesson: &Lesson) -> bool {
+    lesson.steps.iter().any(|step| step.traffic.is_some())
 }
 
 /// Machine, command (continuations behind line ends), output of each command in a transcript.

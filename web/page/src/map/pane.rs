@@ -48,6 +48,8 @@ pub(crate) struct Props {
     pub(crate) request: Option<Shown>,
     pub(crate) requests: Same<Vec<Rc<Story>>>,
     pub(crate) traffic: Option<Same<Traffic>>,
+    /// The bar has room for the strips from the start, so that they do not move the map.
+    pub(crate) expects_traffic: bool,
     pub(crate) customers: Same<Vec<Caller>>,
     /// The map is drawn as a slide.
     pub(crate) is_projected: bool,
@@ -87,6 +89,7 @@ impl super::State {
             request: self.request.clone(),
             requests: Same(frame.requests.clone()),
             traffic: frame.traffic.clone().map(Same),
+            expects_traffic: frame.lesson.as_ref().is_some_and(|lesson| lesson.has_traffic),
             customers: Same(self.customers.clone()),
             is_projected: self.is_projected(shared),
             title: if has_slide { projector::title(frame) } else { String::new() },
@@ -167,6 +170,7 @@ pub(crate) fn Map(props: &Props) -> Html {
             <section class="map"
                 aria-label={text!(tongue => "page.map")} data-pane="map" onkeydown={escape(props)}
                 data-tour={is_touring.then_some("")}
+                data-strips={(props.expects_traffic || props.traffic.is_some()).then_some("")}
                 data-crowded={(machines > PHONE_ROW).then_some("")}>
                 { if props.is_projected { projector::tools(props) } else { head(props) } }
                 <div class="bench" data-rows={rows.to_string()}

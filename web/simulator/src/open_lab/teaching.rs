@@ -113,6 +113,7 @@ impl OpenLab {
         let leads =
             step.filter(|_| open).map(|step| leads::of(player, self.desk(), step, has_tried));
         Some(Rc::new(LessonShown {
+            has_traffic: steps::has_traffic(player.lesson()),
             file: self.source.file.clone(),
             foreign: self.source.is_foreign,
             lang: player.lesson().lang.clone(),
