@@ -448,9 +448,10 @@ impl Journal {
             self.state = Save::Kept;
         }
         self.rewrite(&work.acts);
-        self.keep_record(&work.record);
+        // The passed steps must match the acts, even if the record then finds no room.
         self.clock = None;
         self.keep_clock(work);
+        self.keep_record(&work.record);
     }
 
     fn rewrite(&mut self, acts: &[Act]) {

@@ -223,6 +223,8 @@ impl Term {
                 if is_undisturbed() {
                     raise(promised, counted(&[open.work]));
                 }
+                // Only the earlier release's page has ended. Ours tidies before it shows the home.
+                BROWSER.with_borrow_mut(|browser| browser.writes_left = None);
                 at_once(seat.tidy(&|slot| slot == tab.open.slot()));
             }
             Move::ClaimBegunLab => {
@@ -350,7 +352,8 @@ fn play(seed: u64) -> Term {
 
 #[test]
 fn the_home_shows_what_is_handed_in_and_no_grade_falls_or_becomes_anothers() {
-    for seed in sweep::sample(20, 0..2000) {
+    // In term 1663, a full storage has room for the acts but not for the record.
+    for seed in [1663].into_iter().chain(sweep::sample(20, 0..2000)) {
         play(seed);
     }
 }
