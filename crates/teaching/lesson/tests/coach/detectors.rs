@@ -159,6 +159,13 @@ fn wrong_machine() {
 }
 
 #[test]
+fn grep_is_not_blamed_for_a_failed_request() {
+    let mut learner = Learner::new(MANAGER, &step("a", OPEN, ""));
+    has(learner.types("echo a | grep A"), "`grep`");
+    lacks(learner.types("wget -t 1 -O- node1 | grep B"), "`grep`");
+}
+
+#[test]
 fn guess() {
     for (wanted, said) in [("~ \"*\"", ""), ("== one", "Not yet.")] {
         let lines = format!("answer q {wanted}\n{OPEN}");

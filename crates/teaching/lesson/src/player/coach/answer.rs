@@ -52,7 +52,7 @@ impl Coach {
         let is_loop = same_line.as_ref().is_some_and(|own| own.command == command);
         // In a pipeline, a failure after a refusal only follows from the missing input.
         let is_consequence = last.is_some_and(|last| last.failed() && last.line.contains('|'))
-            && same_line.as_ref().is_some_and(|own| own.is_refused);
+            && (same_line.as_ref().is_some_and(|own| own.is_refused) || has_no_input(judge, world));
         let found =
             if is_loop || is_consequence { None } else { self.consult(judge, world, by, before) };
         if !found.is_some_and(|found| self.say(judge, world, found, failed)) {
@@ -127,6 +127,19 @@ impl Coach {
             }
         }
     }
+}
+
+/// Whether the last command is a `grep` behind a command that has failed without output.
+fn has_no_input(judge: &Judge, world: &dyn World) -> bool {
+    let scene = judge.scene(world, 0);
+    let mut newest_first = scene.done.iter().rev().map(|done| &done.finished);
+    let (Some(last), Some(before)) = (newest_first.next(), newest_first.next()) else {
+        return false;
+    };
+    name(&last.words) == "grep"
+        && (before.typed, &before.terminal) == (last.typed, &last.terminal)
+        && before.failed()
+        && before.stdout.is_empty()
 }
 
 /// A command without its arguments.
