@@ -22,7 +22,7 @@ const PAUSE_US: u64 = 2_000_000;
 const COMMAND_US: u64 = 300_000_000;
 
 /// The number of the step's last command that asks for the drill, unless a change has followed it.
-pub(super) fn request(line: &Line, scene: &Scene<'_>) -> Option<usize> {
+pub(crate) fn request(line: &Line, scene: &Scene<'_>) -> Option<usize> {
     let changes = scene.done.last()?.changes;
     let mut recent = scene.done.iter().enumerate().rev().take_while(|it| it.1.changes == changes);
     recent.find_map(|(number, done)| {

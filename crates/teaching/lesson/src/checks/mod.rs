@@ -6,7 +6,7 @@ pub mod claim;
 pub mod columns;
 mod data;
 mod deed;
-mod drill;
+pub(crate) mod drill;
 mod during;
 pub mod errors;
 pub mod eval;

@@ -64,6 +64,15 @@ fn a_command_that_docker_would_refuse_is_not_advised() {
 }
 
 #[test]
+fn a_drill_is_no_evidence_until_it_has_failed() {
+    let drill = "ran \"echo go\" as \"It works\"\nnext service web env == \"A=b\"";
+    let create = format!("{CREATE} --name web -e A=b nginx");
+    let mut learner = learner(MANAGER, "Run `web` with `A=b`.", drill, &create);
+    lacks(learner.types(&create.replace("A=b", "A=c")) + &learner.waits(61), "A=c");
+    has(learner.types("echo go") + &learner.waits(61), "A=c");
+}
+
+#[test]
 fn no_more_is_given_away_than_the_text_says_and_nothing_in_a_night_or_an_exam() {
     let wrong = format!("{CREATE} {}", RIGHT.replace(":1.25", ":1.24"));
     let unaided = told(&of_web(MANAGER, "Run the site."), &wrong);

@@ -5,6 +5,7 @@ use super::mismatch::{Mismatch, What};
 use super::specs::Object;
 use crate::checks::claim::{Claim, Cmp, Kind, Line, Select, Value, Visit};
 use crate::checks::columns::FRACTIONS;
+use crate::checks::drill;
 use crate::checks::eval::Scene;
 use crate::checks::facts::{Fact, facts, files_at};
 use crate::player::judge::Judge;
@@ -103,9 +104,11 @@ pub(super) fn of(
 fn is_failing(index: usize, line: &Line, judge: &Judge, scene: &Scene<'_>) -> bool {
     let progress = &judge.lines[index];
     let holds = |claim: &Claim| claim.object().is_some() && scene.judge(claim) == Some(true);
+    let is_unrequested_drill = line.drill.is_some() && drill::request(line, scene).is_none();
     judge.open_lines().any(|(open, _)| open == index)
         && !line.mode.never
         && progress.holds_since.is_none()
+        && !is_unrequested_drill
         && (progress.started.is_some() || !line.then)
         && (line.is_trial() || !line.claims.iter().any(holds))
 }
