@@ -59,8 +59,9 @@ fn check_offer(line: &str) {
     let mut student = played(line);
     let open = student.player().step().unwrap();
     assert!(attempt["valid"] != true || attempt["step"] != open.check.id, "{line}");
-    assert!(student.finish() && student.offers.len() == 1, "{line}\n{:#?}", student.diary);
-    let offer = &student.offers[0];
+    let offers = usize::from(attempt["needs_no_offer"] != true);
+    assert!(student.finish() && student.offers.len() == offers, "{line}\n{:#?}", student.diary);
+    let Some(offer) = student.offers.first() else { return };
     let (culprit, commands) = (offer.culprit.clone(), format!("{:?}", offer.repair()));
     let holds = wanted("blames").is_none_or(|part| culprit.unwrap_or_default().contains(part))
         && wanted("shows").is_none_or(|part| offer.text.contains(part))
