@@ -12,9 +12,13 @@ use lesson::{Lesson, MessageFrom, Playthrough};
 use std::collections::{BTreeMap, BTreeSet};
 
 /// Steps in which a right way still hears a message that the solution does not. The first takes a
-/// node's id for another node. The others explain a task's error that the step causes on purpose.
-const KNOWN_REPROACHES: [&str; 3] =
-    ["maquinas-de-verdade/manutencao:", "a-imagem-certa/use:", "o-servico-nao-sobe/as-encomendas:"];
+/// node's id for another node. The others explain an error that the step causes on purpose.
+const KNOWN_REPROACHES: [&str; 4] = [
+    "maquinas-de-verdade/manutencao:",
+    "a-imagem-certa/use:",
+    "o-servico-nao-sobe/as-encomendas:",
+    "o-endereco-do-visitante/modo-host:",
+];
 
 /// After this time without an action, a student counts as stuck.
 const STUCK_MS: u64 = 61_000;
