@@ -294,16 +294,20 @@ pub(crate) fn watch(before: Option<&SwarmView>, after: Option<&SwarmView>) {
 pub(crate) fn watch_raft(lab: &crate::Lab) {
     let rafts = Vec::from_iter(lab.nodes().filter_map(|node| node.manager()?.raft.as_ref()));
     for (index, one) in rafts.iter().enumerate() {
-        let is_peer = |other: &&&node::wire::Raft| {
-            other.id() != one.id() && other.membership() == one.membership()
-        };
-        for other in rafts[..index].iter().filter(is_peer) {
+        for other in &rafts[..index] {
             let both_lead = one.is_leader() && other.is_leader() && one.term() == other.term();
-            assert!(!both_lead, "two managers lead in term {}", one.term());
             let committed = one.commit_index().min(other.commit_index());
             let terms = [one, other].map(|raft| raft.disk().log.term(committed));
             // The term is 0 where a snapshot has replaced the entry.
-            assert!(terms.contains(&0) || terms[0] == terms[1], "entry {committed} differs");
+            let logs_agree = terms.contains(&0) || terms[0] == terms[1];
+            // Comparing the members is slow, so it is left until two managers disagree.
+            if logs_agree && !both_lead {
+                continue;
+            }
+            if other.id() != one.id() && other.membership() == one.membership() {
+                assert!(!both_lead, "two managers lead in term {}", one.term());
+                assert!(logs_agree, "entry {committed} differs");
+            }
         }
     }
 }
