@@ -13,6 +13,7 @@ use lesson::playthrough::{Way, WayBack};
 use lesson::work::Deed;
 use lesson::{History, Lesson, Player, Playthrough, Script, Severity, ready_desk};
 use locale::say;
+use passage::lines::is_rule;
 use serde::Deserialize;
 use serde_json::{Value, json};
 use share::Rc;
@@ -272,10 +273,11 @@ fn find(folders: [&Path; 2], id: &str) -> Result<Lesson> {
     let translated = translated.map(|text| (text.to_owned(), name.into()));
     let course = course::lessons().map(|(name, text)| (text.to_owned(), name.into()));
     for (text, file) in own.chain(translated).chain(course) {
-        if translation::source_of(&text).is_some() && !id.contains('.') {
+        let header = through_header(&text);
+        if translation::source_of(header).is_some() && !id.contains('.') {
             continue;
         }
-        if Lesson::header(&text).id != id && file.file_stem().is_none_or(|name| name != id) {
+        if Lesson::header(header).id != id && file.file_stem().is_none_or(|name| name != id) {
             continue;
         }
         let (lesson, found) = Lesson::read(&file.display().to_string(), &text);
@@ -286,6 +288,19 @@ fn find(folders: [&Path; 2], id: &str) -> Result<Lesson> {
     }
     let [one, other] = folders.map(Path::display);
     bail!(say!("enxame.error.no-lesson-with-id", one, other, id))
+}
+
+/// A text up to the end of its front matter, so that a search does not scan every lesson's body.
+fn through_header(text: &str) -> &str {
+    let (mut end, mut rules) = (0, 0);
+    for line in text.split_inclusive('\n') {
+        end += line.len();
+        rules += usize::from(is_rule(line));
+        if rules == 2 {
+            break;
+        }
+    }
+    &text[..end]
 }
 
 /// Does what a learner did, and waits for what the coach has held back.
