@@ -25,14 +25,24 @@ fn lessons_open_from_the_list_and_by_link() -> Result<()> {
     // a link opens its lesson, and does not bring it back later; the address names what is open
     journey.goto("?licao=secrets-e-configs")?;
     journey.wait_for_text("[data-pane=lesson] h1", "Secrets e configs")?;
-    journey.wait_until("location.href.endsWith('/secrets-e-configs.html')")?;
+    wait_for_address(&journey, "secrets-e-configs")?;
     open_overlay_lesson(&journey)?;
-    journey.wait_until("location.href.endsWith('/overlay-e-dns.html')")?;
+    wait_for_address(&journey, "overlay-e-dns")?;
     journey.reload()?;
     journey.wait_for_text("[data-pane=lesson] h1", "Redes overlay e DNS")?;
     let errors = journey.console_errors()?;
     ensure!(errors.is_empty(), "the console says: {errors:?}");
     Ok(())
+}
+
+/// The `trunk` workflow runs this file too, and Trunk writes no page for each lesson.
+fn wait_for_address(journey: &Journey, lesson: &str) -> Result<()> {
+    let ending = if journey.has("html[data-pages]")? {
+        format!("/{lesson}.html")
+    } else {
+        format!("/?licao={lesson}")
+    };
+    journey.wait_until(&format!("location.href.endsWith('{ending}')"))
 }
 
 /// A lesson that stands on no server.
