@@ -5,11 +5,12 @@ use anyhow::{Context, Result, ensure};
 use e2e::Journey;
 use serde_json::json;
 
-/// The names of the controls in the window. The map's drawing counts as a picture.
+/// The names of the controls that the student sees, so none that is scrolled out of its pane.
+/// The map's drawing counts as a picture.
 const CONTROLS: &str = "return [...document.querySelectorAll( \
         'button, a, input, select, textarea, summary, [role=button]:not(svg *)')].filter((it) => { \
-    const { top, bottom } = it.getBoundingClientRect(); \
-    return it.checkVisibility({ visibilityProperty: true }) && bottom > 0 && top < innerHeight \
+    const { x, y, width, height } = it.getBoundingClientRect(); \
+    return it.contains(document.elementFromPoint(x + width / 2, y + height / 2)) \
         && !it.matches('.skip') }).map((it) => it.ariaLabel ?? it.textContent)";
 
 #[test]
@@ -18,7 +19,7 @@ fn a_lesson_begins_with_few_controls_and_a_free_lab_with_all() -> Result<()> {
     journey.viewport(1366, 768)?;
     open(&journey, "")?;
     let controls = journey.script(CONTROLS, &json!([]))?;
-    ensure!(controls.as_array().context("no list")?.len() <= 26, "{controls}");
+    ensure!(controls.as_array().context("no list")?.len() <= 25, "{controls}");
     let tools = ["faults", "mode=raft", "models", "add-machine", "project"];
     for tool in tools {
         ensure!(!journey.has(&format!("[data-{tool}]"))?, "a beginner is offered {tool}");
