@@ -54,7 +54,7 @@ test("a cut text keeps its whole parts, and is refused without its progress", as
   await assert.rejects(unpack(text.slice(0, 20)));
 });
 
-for (const release of ["05854816", "da558bb8", "a8b023b5", "b652779b"]) {
+for (const release of ["05854816", "da558bb8", "a8b023b5", "b652779b", "e2517009"]) {
   test(`the text of the release ${release} opens`, async () => {
     const kept = readFileSync(`${__dirname}/../../lessons/kept/${release}/scorm.json`, "utf8");
     const { progress, works } = await (await scripts).unpack(JSON.parse(kept).suspend_data);
