@@ -1,5 +1,6 @@
 //! Reads files and walks folders that a stranger may have made.
 
+use crate::destination::protect_input;
 use locale::say;
 use std::collections::BTreeSet;
 use std::fs::File;
@@ -14,8 +15,14 @@ pub(crate) const MAX_TEXT_MB: u64 = 32;
 /// The same for a class's archive, which may hold pictures and videos beside the works.
 pub(crate) const MAX_ARCHIVE_MB: u64 = 1000;
 
-/// A whole file. One above the limit is refused unread, with [`io::ErrorKind::FileTooLarge`].
+/// A whole input file, which no output may then replace.
 pub(crate) fn read(path: &Path, max_mb: u64) -> io::Result<Vec<u8>> {
+    protect_input(path);
+    peek(path, max_mb)
+}
+
+/// A whole file. One above the limit is refused unread, with [`io::ErrorKind::FileTooLarge`].
+pub(crate) fn peek(path: &Path, max_mb: u64) -> io::Result<Vec<u8>> {
     let max_bytes = max_mb * MEGABYTE;
     let too_large =
         || io::Error::new(io::ErrorKind::FileTooLarge, say!("enxame.error.too-large", max_mb));

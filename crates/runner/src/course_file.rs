@@ -1,9 +1,10 @@
 //! The `curso.md` of a teacher's folder: where it is, which lessons it omits, and how it gets a new
 //! one.
 
+use crate::destination::{self, Replace};
 use crate::teach::read;
 use crate::words;
-use anyhow::{Context, Result};
+use anyhow::Result;
 use author::translation;
 use lesson::format::course::{FILE, Route, is_file_name};
 use lesson::format::diagnostic::Findings;
@@ -103,6 +104,6 @@ fn add(file: &Path, lesson: &Path) -> Result<bool> {
     };
     let line_end = if fs::read(file)?.contains(&b'\r') { "\r\n" } else { "\n" };
     let text = Course::listing(&text, &title, &name).replace('\n', line_end);
-    fs::write(file, text).with_context(|| file.display().to_string())?;
+    destination::write(file, text.as_bytes(), Replace::Input)?;
     Ok(true)
 }

@@ -2,12 +2,14 @@
 
 use crate::bounded::{self, MAX_ARCHIVE_MB, MAX_TEXT_MB};
 use crate::clock;
-use crate::teach::{Table, lesson_text, parse_lesson, read};
+use crate::destination::{self, Destination, Replace};
+use crate::teach::{lesson_text, parse_lesson, read};
 use anyhow::{Context, Result, bail, ensure};
 use author::Graded;
 use author::class::{
-    Class, Hurdle, MoodleSheet, Report, Row, has_ending, is_visible, may_hold_work,
+    Class, Decimal, Hurdle, MoodleSheet, Report, Row, has_ending, is_visible, may_hold_work,
 };
+use clap::builder::{PossibleValuesParser, TypedValueParser};
 use lesson::format::encoding::{FIRST_BYTES, is_binary};
 use lesson::format::exam::plain_identity;
 use lesson::work;
@@ -21,53 +23,97 @@ use std::path::{Path, PathBuf};
 /// A longer name pushes only its own row to the right.
 const MAX_NAME_COLUMN: usize = 48;
 
-/// Grades files, and the works and archives under folders. Whether nothing was remarked.
-///
-/// # Errors
-/// When a folder cannot be read. A file that is no work says so in its place.
-pub fn run(out: &mut impl Write, table: Table, lessons: &Path, paths: &[PathBuf]) -> Result<bool> {
-    run_for_file(out, None, table, lessons, paths)
-}
-
-/// Like [`run`], for a caller that saves `out` as `file`. Moodle's further sheets go beside it.
-///
-/// # Errors
-/// As [`run`], and when such a sheet cannot be written.
-pub fn run_for_file(
-    out: &mut impl Write,
-    file: Option<&Path>,
-    table: Table,
-    lessons: &Path,
-    paths: &[PathBuf],
-) -> Result<bool> {
-    Options::default().run(out, file, table, lessons, paths)
-}
-
-/// The options of `enxame grade` that the frozen [`crate::teach::Teach::Grade`] cannot take.
-#[derive(clap::Args, Debug, Default)]
+/// The options of `enxame grade`.
+#[derive(clap::Args, Debug)]
 #[command(about = say!("enxame.help.grade"), long_about = None)]
 pub struct Options {
+    #[arg(long, conflicts_with = "csv", help = say!("enxame.help.grade.json"))]
+    json: bool,
+    #[arg(long, help = say!("enxame.help.grade.csv"))]
+    csv: bool,
+    #[arg(long, requires = "csv", value_parser = decimal_sign())]
+    #[arg(help = say!("enxame.help.grade.decimal"))]
+    decimal: Option<Decimal>,
+    #[arg(long, conflicts_with_all = ["json", "csv"])]
+    #[arg(help = say!("enxame.help.grade.certificates"))]
+    certificates: bool,
+    #[arg(long, conflicts_with_all = ["json", "csv", "certificates"])]
+    #[arg(help = say!("enxame.help.grade.moodle"))]
+    moodle: bool,
+    #[arg(long, conflicts_with_all = ["json", "csv", "certificates", "moodle"])]
+    #[arg(help = say!("enxame.help.grade.student"))]
+    student: Option<String>,
+    #[arg(long, default_value = "lessons", help = say!("enxame.help.grade.lessons"))]
+    lessons: PathBuf,
+    #[command(flatten)]
+    to: Destination,
     #[arg(long, value_name = "LESSON.md", help = say!("enxame.help.grade.current"))]
     current: Vec<PathBuf>,
     #[arg(long, value_name = "LESSON", requires = "moodle", help = say!("enxame.help.grade.only"))]
     only: Option<String>,
+    #[arg(required = true, help = say!("enxame.help.grade.paths"))]
+    paths: Vec<PathBuf>,
+}
+
+fn decimal_sign() -> impl TypedValueParser<Value = Decimal> {
+    let sign = |word: String| if word == "point" { Decimal::Point } else { Decimal::Comma };
+    PossibleValuesParser::new(["comma", "point"]).map(sign)
 }
 
 impl Options {
-    pub(crate) fn run(
-        &self,
-        out: &mut impl Write,
-        file: Option<&Path>,
-        table: Table,
-        lessons: &Path,
-        paths: &[PathBuf],
-    ) -> Result<bool> {
-        let report = count(self.class(lessons, paths)?, lessons);
-        ask_for_current(&report)?;
-        print(out, file, table, &report, self.only.as_deref())
+    pub(crate) const fn writes_table(&self) -> bool {
+        self.json || self.csv || self.moodle
     }
 
-    fn class(&self, lessons: &Path, paths: &[PathBuf]) -> Result<Class> {
+    /// Grades files, and the works and archives under folders. Whether nothing was remarked.
+    pub(crate) fn run(&self, out: &mut impl Write) -> Result<bool> {
+        let class = self.class()?;
+        self.to.check(Replace::Generated)?;
+        let report = count(class, &self.lessons);
+        ask_for_current(&report)?;
+        let is_well = report.rows.iter().all(|row| row.remarks.is_empty());
+        if self.moodle {
+            return Ok(moodle(out, &self.to, &report, self.only.as_deref())? && is_well);
+        }
+        let mut text = Vec::new();
+        self.print(&mut text, &report)?;
+        self.to.deliver(out, &String::from_utf8(text)?, Replace::Generated)?;
+        Ok(is_well)
+    }
+
+    fn print(&self, out: &mut impl Write, report: &Report) -> Result<()> {
+        if self.json {
+            return Ok(report.rows.iter().try_for_each(|row| writeln!(out, "{}", as_json(row)))?);
+        }
+        if self.csv {
+            let decimal = self.decimal.unwrap_or_else(Decimal::usual);
+            return Ok(out.write_all(report.csv(decimal).as_bytes())?);
+        }
+        if self.certificates {
+            let page = report.certificates(&clock::now().day());
+            let page = page.with_context(|| say!("enxame.grade.nobody-finished"))?;
+            return Ok(out.write_all(page.as_bytes())?);
+        }
+        let Some(who) = &self.student else {
+            works(out, &report.rows)?;
+            return summary(out, report);
+        };
+        let has = |text: &str| plain_identity(text).contains(&plain_identity(who));
+        let own = Vec::from_iter(report.rows.iter().filter(|row| has(&row.name) || has(&row.key)));
+        ensure!(!own.is_empty(), say!("enxame.grade.no-student", who));
+        own.into_iter().try_for_each(|row| trail(out, row))
+    }
+
+    /// Whether a file that lies among the submissions is the report of an earlier run.
+    fn is_earlier_report(&self, file: &Path) -> bool {
+        let output = self.to.file().and_then(|output| output.canonicalize().ok());
+        output.is_some_and(|output| file.canonicalize().is_ok_and(|file| file == output))
+            && !has_ending(&file.to_string_lossy(), "zip")
+            && !destination::is_authored(file)
+    }
+
+    fn class(&self) -> Result<Class> {
+        let Self { lessons, paths, .. } = self;
         let mut class = Class::default();
         for file in &self.current {
             let (name, text) = (file.display().to_string(), read(file)?);
@@ -77,7 +123,14 @@ impl Options {
         }
         for file in files(lessons, paths)? {
             let is_named = paths.contains(&file);
+            if !is_named && self.is_earlier_report(&file) {
+                continue;
+            }
             let bytes = needed_bytes(&file, is_named).map_err(|error| why_unread(&error));
+            if let (true, Err(why)) = (has_ending(&file.to_string_lossy(), "md"), &bytes) {
+                // Without this lesson, its students would be graded in another text.
+                ensure!(!is_named, "{}: {why}", file.display());
+            }
             let add = if is_named { Class::add_named } else { Class::add };
             add(&mut class, &file.display().to_string(), bytes.as_deref().map_err(String::as_str));
         }
@@ -117,40 +170,6 @@ fn count(class: Class, lessons: &Path) -> Report {
     })
 }
 
-/// Prints a report, and says whether nothing was remarked. `only` names one lesson for Moodle.
-fn print(
-    out: &mut impl Write,
-    file: Option<&Path>,
-    table: Table,
-    report: &Report,
-    only: Option<&str>,
-) -> Result<bool> {
-    let mut is_well = report.rows.iter().all(|row| row.remarks.is_empty());
-    match table {
-        Table::Json => report.rows.iter().try_for_each(|row| writeln!(out, "{}", as_json(row)))?,
-        Table::Csv(decimal) => out.write_all(report.csv(decimal).as_bytes())?,
-        Table::Moodle => is_well &= moodle(out, file, report, only)?,
-        Table::Student(who) => {
-            let has = |text: &str| plain_identity(text).contains(&plain_identity(&who));
-            let own = report.rows.iter().filter(|row| has(&row.name) || has(&row.key));
-            let own: Vec<&Row> = own.collect();
-            ensure!(!own.is_empty(), say!("enxame.grade.no-student", who));
-            own.into_iter().try_for_each(|row| trail(out, row))?;
-        }
-        Table::Certificates => out.write_all(
-            report
-                .certificates(&clock::now().day())
-                .with_context(|| say!("enxame.grade.nobody-finished"))?
-                .as_bytes(),
-        )?,
-        Table::Human => {
-            works(out, &report.rows)?;
-            summary(out, report)?;
-        }
-    }
-    Ok(is_well)
-}
-
 /// A whole file, or only the first bytes of a picture or a video that lies beside the works.
 fn needed_bytes(path: &Path, is_named: bool) -> io::Result<Vec<u8>> {
     let name = path.to_string_lossy();
@@ -160,6 +179,8 @@ fn needed_bytes(path: &Path, is_named: bool) -> io::Result<Vec<u8>> {
         if is_binary(&first) {
             return Ok(first);
         }
+        // This may be a sheet of an earlier run, which the present one replaces.
+        return bounded::peek(path, MAX_TEXT_MB);
     }
     bounded::read(path, if has_ending(&name, "zip") { MAX_ARCHIVE_MB } else { MAX_TEXT_MB })
 }
@@ -177,7 +198,7 @@ fn moodle_sheets(report: &Report, only: Option<&str>) -> Result<Vec<MoodleSheet>
 /// beside `file`, or else to standard error.
 fn moodle(
     out: &mut impl Write,
-    file: Option<&Path>,
+    to: &Destination,
     report: &Report,
     only: Option<&str>,
 ) -> Result<bool> {
@@ -191,25 +212,38 @@ fn moodle(
         writeln!(told, "{warning} {}", say!("enxame.grade.use-only"))?;
     }
     let Some((first, further)) = sheets.split_first() else { return Ok(true) };
-    out.write_all(first.csv.as_bytes())?;
     if !further.is_empty() {
         writeln!(told, "{}", say!("class.moodle.several", count = sheets.len()))?;
     }
-    let Some(file) = file.map(Path::to_string_lossy) else {
-        writeln!(told, "{}", first.advice())?;
-        for sheet in further {
-            let heading = say!("enxame.grade.further-sheet", advice = sheet.advice());
-            write!(told, "\n{heading}\n{}", sheet.csv.trim_start_matches('\u{feff}'))?;
-        }
+    if let Some(file) = to.file() {
+        save_sheets(&sheets, &file.to_string_lossy(), to.force)?;
         return Ok(further.is_empty());
-    };
-    writeln!(told, "{file}: {}", first.advice())?;
+    }
+    out.write_all(first.csv.as_bytes())?;
+    writeln!(told, "{}", first.advice())?;
     for sheet in further {
-        let beside = sheet.file_beside(&file);
-        fs::write(&beside, &sheet.csv).with_context(|| beside.clone())?;
-        writeln!(told, "{beside}: {}", sheet.advice())?;
+        let heading = say!("enxame.grade.further-sheet", advice = sheet.advice());
+        write!(told, "\n{heading}\n{}", sheet.csv.trim_start_matches('\u{feff}'))?;
     }
     Ok(further.is_empty())
+}
+
+/// Writes all sheets, or none if the teacher has typed IDs into one of the files.
+fn save_sheets(sheets: &[MoodleSheet], first: &str, force: bool) -> Result<()> {
+    let beside = sheets.iter().skip(1).map(|sheet| sheet.file_beside(first));
+    let files = Vec::from_iter(std::iter::once(first.to_owned()).chain(beside).map(PathBuf::from));
+    for file in &files {
+        let old = file.is_file().then(|| bounded::peek(file, MAX_TEXT_MB)).transpose()?;
+        let old = old.unwrap_or_default();
+        let is_filled_in = MoodleSheet::would_lose_keys(sheets, &String::from_utf8_lossy(&old));
+        let replace = if is_filled_in { Replace::Nothing } else { Replace::Generated };
+        destination::check(file, replace.unless_forced(force))?;
+    }
+    for (file, sheet) in files.iter().zip(sheets) {
+        destination::write(file, sheet.csv.as_bytes(), Replace::Anything)?;
+        writeln!(io::stderr(), "{}: {}", file.display(), sheet.advice())?;
+    }
+    Ok(())
 }
 
 /// The teacher's folder comes first, so its lessons count before one that a learner handed in.

@@ -19,6 +19,7 @@ mod bounded;
 pub mod check;
 mod clock;
 mod course_file;
+pub mod destination;
 pub mod grade;
 pub mod play;
 pub mod publish;

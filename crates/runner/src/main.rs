@@ -5,12 +5,12 @@ mod output;
 
 use anyhow::{Context, Result};
 use clap::error::{ContextKind, ErrorKind};
-use clap::{ArgMatches, Args, CommandFactory, FromArgMatches, Parser, Subcommand};
+use clap::{CommandFactory, FromArgMatches, Parser, Subcommand};
 use course::project::{self, VERSION};
 use locale::{Tongue, say};
 use output::Output;
+use runner::attempts;
 use runner::teach::{self, Teach};
-use runner::{attempts, grade};
 use std::env;
 use std::io::Write;
 use std::path::PathBuf;
@@ -24,15 +24,6 @@ struct Cli {
     #[arg(long, global = true, value_name = "TAG", value_parser = language)]
     #[arg(help = say!("enxame.help.lang"))]
     lang: Option<Tongue>,
-    #[arg(skip)]
-    grade: grade::Options,
-}
-
-impl Cli {
-    fn of(given: &ArgMatches) -> Result<Self, clap::Error> {
-        let grade = given.subcommand_matches("grade").map(grade::Options::from_arg_matches);
-        Ok(Self { grade: grade.transpose()?.unwrap_or_default(), ..Self::from_arg_matches(given)? })
-    }
 }
 
 fn language(tag: &str) -> Result<Tongue, String> {
@@ -130,8 +121,7 @@ fn described() -> clap::Command {
         format!("{}\n{{subcommands}}\n", say!("enxame.help.heading.commands")),
         format!("{}\n{{options}}", say!("enxame.help.heading.options")),
     ];
-    let command = Cli::command().mut_subcommand("grade", grade::Options::augment_args);
-    command.mut_subcommands(placed).help_template(sections.join("\n"))
+    Cli::command().mut_subcommands(placed).help_template(sections.join("\n"))
 }
 
 fn placed(command: clap::Command) -> clap::Command {
@@ -144,7 +134,7 @@ fn placed(command: clap::Command) -> clap::Command {
 fn main() -> ExitCode {
     let asked = asked_language();
     asked.unwrap_or_else(system_language).choose();
-    let cli = match described().try_get_matches().and_then(|given| Cli::of(&given)) {
+    let cli = match described().try_get_matches().and_then(|given| Cli::from_arg_matches(&given)) {
         Ok(cli) => cli,
         Err(error) => {
             if let Some(status) = help::print(&error) {
@@ -181,7 +171,7 @@ fn main() -> ExitCode {
 
 fn run(out: &mut impl Write, cli: Cli) -> Result<bool> {
     match cli.command {
-        Command::Teach(command) => teach::run_with(out, command, &cli.grade),
+        Command::Teach(command) => teach::run(out, command),
         Command::Attempts { json, lessons, file } => attempts::run(out, json, &lessons, &file),
         Command::Rig(command) => rig::run(out, command),
         Command::Man { command } => manual(out, command.as_deref()).map(|()| true),

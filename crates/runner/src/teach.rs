@@ -1,21 +1,19 @@
 //! The commands for teachers: they read files, call [`author`], and print.
 
+use crate::destination::{Destination, Replace};
 use crate::report::Format;
 use crate::words::{self, read_or_translate};
 use crate::{bounded, check, course_file, grade, play, publish, real};
-use anyhow::{Context, Result, bail};
+use anyhow::{Context, Result};
 use api::Release;
-use author::class::Decimal;
 use author::proof::Extent;
 use clap::Subcommand;
-use clap::builder::{PossibleValuesParser, TypedValueParser};
 use lesson::format::attached::attach;
 use lesson::format::course::FILE as COURSE_FILE;
 use lesson::format::exam;
 use lesson::work::Student;
 use lesson::{Cluster, Course, Lesson, Severity, Work};
 use locale::{Tongue, say};
-use std::fs;
 use std::io::Write;
 use std::path::{Path, PathBuf};
 
@@ -31,6 +29,8 @@ pub enum Teach {
         title: String,
         #[arg(short, long, help = say!("enxame.help.new.output"))]
         output: Option<PathBuf>,
+        #[arg(long, help = say!("enxame.help.force"))]
+        force: bool,
     },
     #[command(about = say!("enxame.help.check"))]
     Check {
@@ -88,8 +88,8 @@ pub enum Teach {
         docker: Release,
         #[arg(long, default_value = "lessons", help = say!("enxame.help.record.lessons"))]
         lessons: PathBuf,
-        #[arg(short, long, help = say!("enxame.help.record.output"))]
-        output: Option<PathBuf>,
+        #[command(flatten)]
+        to: Destination,
     },
     #[command(about = say!("enxame.help.import"))]
     Import {
@@ -99,8 +99,8 @@ pub enum Teach {
         cluster: Option<String>,
         #[arg(long, value_parser = parse_release, help = say!("enxame.help.import.docker"))]
         docker: Option<Release>,
-        #[arg(short, long, help = say!("enxame.help.import.output"))]
-        output: Option<PathBuf>,
+        #[command(flatten)]
+        to: Destination,
     },
     #[command(about = say!("enxame.help.export"))]
     Export {
@@ -115,8 +115,8 @@ pub enum Teach {
         #[arg(long, conflicts_with_all = ["all", "html", "markdown"])]
         #[arg(help = say!("enxame.help.export.students"))]
         students: bool,
-        #[arg(short, long, help = say!("enxame.help.export.output"))]
-        output: Option<PathBuf>,
+        #[command(flatten)]
+        to: Destination,
     },
     #[command(about = say!("enxame.help.init"))]
     Init(publish::Init),
@@ -127,63 +127,18 @@ pub enum Teach {
     #[command(about = say!("enxame.help.rehearse"), after_help = say!("enxame.help.rehearse.more"))]
     Rehearse(crate::rehearse::Options),
     #[command(about = say!("enxame.help.grade"), after_help = say!("enxame.help.grade.more"))]
-    Grade {
-        #[arg(long, conflicts_with = "csv", help = say!("enxame.help.grade.json"))]
-        json: bool,
-        #[arg(long, help = say!("enxame.help.grade.csv"))]
-        csv: bool,
-        #[arg(long, requires = "csv", value_parser = decimal_sign())]
-        #[arg(help = say!("enxame.help.grade.decimal"))]
-        decimal: Option<Decimal>,
-        #[arg(long, conflicts_with_all = ["json", "csv"])]
-        #[arg(help = say!("enxame.help.grade.certificates"))]
-        certificates: bool,
-        #[arg(long, conflicts_with_all = ["json", "csv", "certificates"])]
-        #[arg(help = say!("enxame.help.grade.moodle"))]
-        moodle: bool,
-        #[arg(long, conflicts_with_all = ["json", "csv", "certificates", "moodle"])]
-        #[arg(help = say!("enxame.help.grade.student"))]
-        student: Option<String>,
-        #[arg(long, default_value = "lessons", help = say!("enxame.help.grade.lessons"))]
-        lessons: PathBuf,
-        #[arg(short, long, help = say!("enxame.help.grade.output"))]
-        output: Option<PathBuf>,
-        #[arg(required = true, help = say!("enxame.help.grade.paths"))]
-        paths: Vec<PathBuf>,
-    },
+    Grade(grade::Options),
 }
 
 fn record_help() -> String {
     [say!("enxame.help.record.more"), say!("enxame.record.words")].join("\n\n")
 }
 
-fn decimal_sign() -> impl TypedValueParser<Value = Decimal> {
-    let sign = |word: String| if word == "point" { Decimal::Point } else { Decimal::Comma };
-    PossibleValuesParser::new(["comma", "point"]).map(sign)
-}
-
-/// How grades are printed.
-#[derive(Clone, Debug, PartialEq, Eq)]
-pub enum Table {
-    /// Lines for a person.
-    Human,
-    /// One JSON object a file.
-    Json,
-    /// A spreadsheet with a row a work.
-    Csv(Decimal),
-    /// A page to print.
-    Certificates,
-    /// A row a student and a column a lesson.
-    Moodle,
-    /// All that the students did whose name or key holds this text.
-    Student(String),
-}
-
 impl Teach {
     /// Whether it writes a class's table for another program to read.
     #[must_use]
     pub const fn writes_table(&self) -> bool {
-        matches!(self, Self::Grade { json, csv, moodle, .. } if *json || *csv || *moodle)
+        matches!(self, Self::Grade(options) if options.writes_table())
     }
 }
 
@@ -192,20 +147,12 @@ impl Teach {
 /// # Errors
 /// When a file cannot be read or written, or is not what it should be.
 pub fn run(out: &mut impl Write, command: Teach) -> Result<bool> {
-    run_with(out, command, &grade::Options::default())
-}
-
-/// Like [`run`], with the options of `grade` that [`Teach::Grade`] has no field for.
-///
-/// # Errors
-/// As [`run`].
-pub fn run_with(out: &mut impl Write, command: Teach, options: &grade::Options) -> Result<bool> {
     match command {
         Teach::Rehearse(options) => return crate::rehearse::run(out, &options),
         Teach::Init(init) => init.run(out)?,
         Teach::Site(site) => return site.run(out),
         Teach::Scorm(scorm) => return scorm.run(out),
-        Teach::New { id, title, output } => {
+        Teach::New { id, title, output, force } => {
             let id = id.strip_suffix(".md").unwrap_or(&id);
             let name = id.rsplit(['/', '\\']).next().unwrap_or(id);
             let text = author::skeleton(name, &title);
@@ -216,14 +163,10 @@ pub fn run_with(out: &mut impl Write, command: Teach, options: &grade::Options) 
                 writeln!(std::io::stderr(), "{}", say!("enxame.new.other-name", name, id))?;
             }
             let file = output.unwrap_or(file);
-            if file.exists() {
-                bail!(say!("enxame.error.file-exists", file = file.display()));
-            }
-            let to = (file != Path::new("-")).then_some(file);
-            deliver(out, to.as_deref(), &text)?;
-            if let Some(file) = to {
-                course_file::enlist(&file)?;
-            }
+            let to = Destination { output: (file != Path::new("-")).then_some(file), force };
+            to.check(Replace::Nothing)?;
+            to.deliver(out, &text, Replace::Nothing)?;
+            to.file().map_or(Ok(()), course_file::enlist)?;
         }
         Teach::Check { json, format, quick, paths, real } => {
             let extent = if quick { Extent::WithoutTricks } else { Extent::Whole };
@@ -240,14 +183,17 @@ pub fn run_with(out: &mut impl Write, command: Teach, options: &grade::Options) 
         Teach::Play { lesson, save, speed, name, id, .. } => {
             play::lesson(out, &lesson, save.as_deref(), Student::new(&name, &id), speed)?
         }
-        Teach::Record { work, title, cluster, docker, lessons, output } => {
-            let recorded = match work.as_deref().map(read_work).transpose()? {
+        Teach::Record { work, title, cluster, docker, lessons, to } => {
+            let work = work.as_deref().map(read_work).transpose()?;
+            // A refusal after the session would lose the recording.
+            to.check(Replace::Nothing)?;
+            let recorded = match work {
                 Some(work) => author::record(&work, &lesson_of(&work, &lessons)?, &title)?,
                 None => play::record(out, &cluster, docker, &title)?,
             };
-            return deliver_recorded(out, output.as_deref(), recorded);
+            return deliver_recorded(out, &to, recorded);
         }
-        Teach::Import { page, cluster, docker, output } => {
+        Teach::Import { page, cluster, docker, to } => {
             let text = read(&page)?;
             let cluster = match cluster {
                 Some(text) => Some(parse_cluster(&text)?),
@@ -256,24 +202,21 @@ pub fn run_with(out: &mut impl Write, command: Teach, options: &grade::Options) 
             let imported =
                 author::import(&page.display().to_string(), &text, cluster.as_ref(), docker);
             if imported.steps > 0 {
-                deliver(out, output.as_deref(), &imported.text)?;
+                to.deliver(out, &imported.text, Replace::Nothing)?;
             }
             return tell(&imported.left);
         }
-        Teach::Export { lesson: None, html, output, .. } => {
+        Teach::Export { lesson: None, html, to, .. } => {
             let all = course::lessons().filter(|(_, text)| course::in_sequence(text));
             let read = |(name, text): (&str, &str)| {
                 let text = course::text(&Tongue::reader().file(name)).unwrap_or(text);
                 parse_lesson(name, &with_our_figures(text))
             };
             let all: Result<Vec<_>> = all.map(read).collect();
-            deliver(
-                out,
-                output.as_deref(),
-                &author::book(&say!("enxame.export.book-title"), &all?, html),
-            )?;
+            let book = author::book(&say!("enxame.export.book-title"), &all?, html);
+            to.deliver(out, &book, Replace::Generated)?;
         }
-        Teach::Export { lesson: Some(lesson), html, students, output, .. } => {
+        Teach::Export { lesson: Some(lesson), html, students, to, .. } => {
             let (_, text) = find_lesson(&lesson)?;
             let lesson = parse_lesson(&lesson.display().to_string(), &text)?;
             let text = match (students, html) {
@@ -281,31 +224,9 @@ pub fn run_with(out: &mut impl Write, command: Teach, options: &grade::Options) 
                 (_, true) => author::html(&lesson),
                 _ => author::markdown(&lesson),
             };
-            deliver(out, output.as_deref(), &text)?;
+            to.deliver(out, &text, Replace::Generated)?;
         }
-        Teach::Grade {
-            json,
-            csv,
-            decimal,
-            certificates,
-            moodle,
-            student,
-            lessons,
-            output,
-            paths,
-        } => {
-            let table = match (json, csv) {
-                (true, _) => Table::Json,
-                (_, true) => Table::Csv(decimal.unwrap_or_else(Decimal::usual)),
-                _ if certificates => Table::Certificates,
-                _ if moodle => Table::Moodle,
-                _ => student.map_or(Table::Human, Table::Student),
-            };
-            let mut text = Vec::new();
-            let is_well = options.run(&mut text, output.as_deref(), table, &lessons, &paths)?;
-            deliver(out, output.as_deref(), &String::from_utf8(text)?)?;
-            return Ok(is_well);
-        }
+        Teach::Grade(options) => return options.run(out),
     }
     Ok(true)
 }
@@ -403,26 +324,14 @@ pub(crate) fn is_namesake(name: &str, text: &str) -> bool {
     author::namesake::is_namesake(name, text, &|file| course::text(file).map(str::to_owned))
 }
 
-/// Writes a text where it is wanted.
-fn deliver(out: &mut impl Write, file: Option<&Path>, text: &str) -> Result<()> {
-    match file {
-        Some(file) => {
-            fs::write(file, text).with_context(|| file.display().to_string())?;
-            writeln!(std::io::stderr(), "{}", file.display())?;
-        }
-        None => out.write_all(text.as_bytes())?,
-    }
-    Ok(())
-}
-
 /// Writes a recorded lesson, and tells its findings under its name. Whether none is an error.
 pub(crate) fn deliver_recorded(
     out: &mut impl Write,
-    file: Option<&Path>,
+    to: &Destination,
     mut recorded: author::Recorded,
 ) -> Result<bool> {
-    deliver(out, file, &recorded.text)?;
-    if let Some(file) = file {
+    to.deliver(out, &recorded.text, Replace::Nothing)?;
+    if let Some(file) = to.file() {
         recorded.found.iter_mut().for_each(|finding| finding.file = file.display().to_string());
     }
     tell(&recorded.found)

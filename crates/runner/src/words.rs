@@ -1,6 +1,7 @@
 //! Translations that hold only words: `enxame translate` keeps their files in step with the
 //! originals, and `enxame check` names what they lack.
 
+use crate::destination::{self, Replace};
 use crate::teach::read;
 use anyhow::{Context, Result, anyhow, ensure};
 use lesson::format::diagnostic::Findings;
@@ -159,8 +160,8 @@ pub(crate) fn run(
         let words = words(&file)?;
         let named = || file.display().to_string();
         fs::create_dir_all(original.with_file_name(tag)).with_context(named)?;
-        fs::write(&file, words.updated(&source, &say!("translation.former")))
-            .with_context(named)?;
+        let updated = words.updated(&source, &say!("translation.former"));
+        destination::write(&file, updated.as_bytes(), Replace::Input)?;
         let lacking = passages(&source).into_iter().filter(|it| words.of(it).is_none());
         let count = lacking.map(|it| it.key()).collect::<BTreeSet<_>>().len();
         writeln!(out, "{}", say!("translation.lacking", file = named(), count))?;

@@ -28,6 +28,7 @@ mod way_back;
 
 pub use real::on_machines;
 
+use crate::destination::{self, Destination, Replace};
 use crate::teach::{
     deliver_recorded, find_lesson, is_namesake, parse_cluster, parse_lesson, read_work,
 };
@@ -95,6 +96,7 @@ fn play_lesson(
     let kept_as = if is_namesake(&name, &text) { namesake::kept_as(&name) } else { name.clone() };
     let text = exam::playable(&text);
     let lesson = parse_lesson(&file.display().to_string(), &text)?;
+    save.map_or(Ok(()), |file| destination::check(file, Replace::Input))?;
     let saved = save.filter(|save| save.exists()).map(read_work).transpose()?;
     let session = match saved {
         Some(work) if work.lesson != name && work.lesson != namesake::kept_as(&name) => {
@@ -125,8 +127,8 @@ fn play_lesson(
     };
     let session = play(out, session, save, input)?;
     if let Some(recording) = &session.recording {
-        let file = unused_file(&recording.id());
-        deliver_recorded(out, Some(&file), recorded(session, "")?)?;
+        let to = Destination { output: Some(unused_file(&recording.id())), force: false };
+        deliver_recorded(out, &to, recorded(session, "")?)?;
     }
     Ok(())
 }
@@ -216,7 +218,7 @@ fn play(
     input: Input<'_>,
 ) -> Result<Session> {
     let mut keep = |session: &Session| match save {
-        Some(file) => write_whole(file, &session.work().to_text()),
+        Some(file) => destination::write(file, session.work().to_text().as_bytes(), Replace::Input),
         None => Ok(()),
     };
     match input {
@@ -225,14 +227,6 @@ fn play(
     }
     keep(&session)?;
     Ok(session)
-}
-
-/// A file is its old text or its new one, never half of it.
-fn write_whole(file: &Path, text: &str) -> Result<()> {
-    let beside = file.with_extension("json.new");
-    std::fs::write(&beside, text)
-        .and_then(|()| std::fs::rename(&beside, file))
-        .with_context(|| file.display().to_string())
 }
 
 /// A seed for a lab whose lesson has none: another one each time.

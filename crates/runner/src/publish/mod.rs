@@ -6,6 +6,7 @@ mod page;
 
 pub use init::Init;
 
+use crate::destination::{self, Replace};
 use crate::report::Format;
 use crate::teach::{attached, find_lesson, read, tell};
 use crate::{check, course_file};
@@ -54,8 +55,7 @@ impl OwnSite {
         let source = Source::of_course(&self.course)?;
         let Some(students) = source.proven(out, self.format, &page)? else { return Ok(false) };
         let files = page.with_course(&students, Host::Web)?;
-        clear(&self.output)?;
-        write(&self.output, &files)?;
+        replace_site(&self.output, &files)?;
         let mut told = std::io::stderr();
         writeln!(told, "{}", say!("enxame.site.written", folder = self.output.display()))?;
         if self.serve {
@@ -78,6 +78,8 @@ pub struct Scorm {
     page: PathBuf,
     #[arg(short, long, help = say!("enxame.help.scorm.output"))]
     output: Option<PathBuf>,
+    #[arg(long, help = say!("enxame.help.force"))]
+    force: bool,
 }
 
 impl Scorm {
@@ -101,10 +103,11 @@ impl Scorm {
         let bytes = archive::pack(&files).map_err(Error::msg)?;
         let mut told = std::io::stderr();
         let path = self.output.clone().unwrap_or_else(|| scorm::file_name(&students).into());
-        fs::write(&path, &bytes).with_context(|| path.display().to_string())?;
+        let replace = Replace::Generated.unless_forced(self.force);
+        destination::write(&path, &bytes, replace)?;
         writeln!(told, "{} ({} kB)", path.display(), bytes.len().div_ceil(1000))?;
         if self.output.is_none() {
-            fs::write(LAST_PACKAGE, &bytes).context(LAST_PACKAGE)?;
+            destination::write(Path::new(LAST_PACKAGE), &bytes, replace)?;
             writeln!(told, "{}", say!("scorm.copy", file = LAST_PACKAGE))?;
         }
         if let Some(warning) = scorm::exam_warning(&files, &students).map_err(Error::msg)? {
@@ -179,24 +182,38 @@ impl Source {
     }
 }
 
-/// Removes the files of an earlier site, and refuses a folder that holds something else.
-fn clear(folder: &Path) -> Result<()> {
-    let mut entries = fs::read_dir(folder).into_iter().flatten().flatten();
-    if entries.all(|entry| entry.file_name().to_string_lossy().starts_with('.')) {
-        return Ok(());
+/// Writes a site over an earlier one, and refuses a folder that holds something else.
+fn replace_site(folder: &Path, files: &Files) -> Result<()> {
+    let earlier = earlier_files(folder)?;
+    let paths = BTreeSet::from_iter(files.iter().map(|(path, _)| folder.join(path)));
+    for path in earlier.union(&paths).filter(|path| path.exists()) {
+        // The earlier site's lessons are copies, but any other lesson there is somebody's own.
+        let replace = if earlier.contains(path) { Replace::Anything } else { Replace::Generated };
+        destination::check(path, replace)?;
     }
-    let earlier = fs::read(folder.join(site::LIST)).ok().and_then(|list| Site::read(&list).ok());
-    let earlier = earlier.with_context(|| say!("enxame.site.taken", folder = folder.display()))?;
-    for path in earlier.files.iter().map(|path| folder.join(path)).filter(|path| path.exists()) {
-        fs::remove_file(&path).with_context(|| path.display().to_string())?;
+    write(folder, files, Replace::Anything)?;
+    for path in earlier.difference(&paths).filter(|path| path.exists()) {
+        fs::remove_file(path).with_context(|| path.display().to_string())?;
     }
     Ok(())
 }
 
-fn write(folder: &Path, files: &Files) -> Result<()> {
-    files.iter().try_for_each(|(path, bytes)| {
+fn earlier_files(folder: &Path) -> Result<BTreeSet<PathBuf>> {
+    let mut entries = fs::read_dir(folder).into_iter().flatten().flatten();
+    if entries.all(|entry| entry.file_name().to_string_lossy().starts_with('.')) {
+        return Ok(BTreeSet::new());
+    }
+    let earlier = fs::read(folder.join(site::LIST)).ok().and_then(|list| Site::read(&list).ok());
+    let earlier = earlier.with_context(|| say!("enxame.site.taken", folder = folder.display()))?;
+    Ok(earlier.files.iter().map(|path| folder.join(path)).collect())
+}
+
+fn write(folder: &Path, files: &Files, replace: Replace) -> Result<()> {
+    for (path, bytes) in files {
         let path = folder.join(path);
-        let made = fs::create_dir_all(path.parent().unwrap_or(folder));
-        made.and_then(|()| fs::write(&path, bytes)).with_context(|| path.display().to_string())
-    })
+        let parent = path.parent().unwrap_or(folder);
+        fs::create_dir_all(parent).with_context(|| parent.display().to_string())?;
+        destination::write(&path, bytes, replace)?;
+    }
+    Ok(())
 }

@@ -1,5 +1,6 @@
 //! Reads the page of a release, from its archive or from the unpacked folder.
 
+use crate::destination::protect_input;
 use anyhow::{Context, Error, Result, bail};
 use author::site::{Files, Host, LIST, Site, lacks};
 use course::project::{self, VERSION};
@@ -32,6 +33,7 @@ impl Page {
             let link = project::link(&format!("releases/download/v{VERSION}/{ARCHIVE}"));
             bail!(say!("enxame.site.no-page", file, archive = link.as_deref().unwrap_or(ARCHIVE)));
         }
+        protect_input(path);
         let store = match path.is_dir() {
             true => Store::Folder(path.to_owned()),
             false => Store::unpack(path).with_context(|| say!("enxame.site.bad-archive", file))?,
@@ -69,7 +71,10 @@ impl Store {
 
     fn read(&self, path: &str) -> Result<Vec<u8>> {
         match self {
-            Self::Folder(folder) => fs::read(folder.join(path)).with_context(|| lacks(path)),
+            Self::Folder(folder) => {
+                protect_input(&folder.join(path));
+                fs::read(folder.join(path)).with_context(|| lacks(path))
+            }
             Self::Archive(all) => all.get(Path::new(path)).cloned().with_context(|| lacks(path)),
         }
     }

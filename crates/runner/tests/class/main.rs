@@ -11,6 +11,7 @@ mod handed_in;
 mod identities;
 mod moodle;
 mod namesakes;
+mod outputs;
 mod oversized;
 mod owners;
 mod rules;

@@ -1,7 +1,6 @@
 //! Moodle refuses a file in which one key is empty or of another kind, so a class is split.
 
 use crate::{File, LESSON, Sitting, common, file, graded};
-use runner::teach::Table;
 use std::fs;
 use std::path::{Path, PathBuf};
 
@@ -48,13 +47,33 @@ pub(crate) fn on_disk(name: &str, files: Vec<File>) -> PathBuf {
     folder
 }
 
+/// Writes the sheets among the submissions, and gives the exit code.
+fn grade_into_sheets(folder: &Path, flags: &[&str]) -> Option<i32> {
+    let mut program = common::program();
+    program.args(["grade", "--moodle", ".", "-o", "notas.csv"]).args(flags).current_dir(folder);
+    program.output().unwrap().status.code()
+}
+
+#[test]
+fn a_sheet_with_typed_ids_is_replaced_only_by_force() {
+    let folder = on_disk("filled-in", mixed_class());
+    let sheet = folder.join("notas-preencher.csv");
+    assert_eq!([(); 2].map(|()| grade_into_sheets(&folder, &[])), [Some(1); 2]);
+    let typed = TO_FILL.replace("\n,Eva", "\n2026007,Eva");
+    for saved in [typed.clone(), typed.replace(',', ";")] {
+        fs::write(&sheet, &saved).unwrap();
+        assert_eq!(grade_into_sheets(&folder, &[]), Some(2));
+        assert_eq!(fs::read_to_string(&sheet).unwrap(), saved);
+    }
+    assert_eq!(grade_into_sheets(&folder, &["--force"]), Some(1));
+    assert_eq!(fs::read_to_string(&sheet).unwrap(), with_bom(TO_FILL));
+}
+
 #[test]
 fn each_kind_of_key_gets_a_file() {
     let folder = on_disk("files", mixed_class());
-    let (mut first, file) = (Vec::new(), folder.join("notas.csv"));
-    let paths = std::slice::from_ref(&folder);
-    runner::grade::run_for_file(&mut first, Some(&file), Table::Moodle, &folder, paths).unwrap();
-    assert_eq!(String::from_utf8(first).unwrap(), with_bom(BY_EMAIL));
+    grade_into_sheets(&folder, &[]);
+    assert_eq!(fs::read_to_string(folder.join("notas.csv")).unwrap(), with_bom(BY_EMAIL));
     let further = ["notas-matricula.csv", "notas-usuario.csv", "notas-preencher.csv"]
         .map(|name| fs::read_to_string(folder.join(name)).unwrap());
     assert_eq!(further, [BY_NUMBER, BY_USERNAME, TO_FILL].map(with_bom));

@@ -12,6 +12,7 @@ use super::spreadsheet::cell;
 use super::{Decimal, Report, Row};
 use locale::{say, text};
 use std::cmp::Reverse;
+use std::collections::BTreeSet;
 
 /// One file of grades. Each student of a class is in exactly one.
 #[derive(Clone, Debug, PartialEq, Eq)]
@@ -52,12 +53,27 @@ impl MoodleSheet {
         say!("class.moodle.import", count = self.students.len(), field)
     }
 
+    /// Whether an earlier file has keys that the teacher must have typed: students still lack
+    /// theirs, and none of these sheets has them.
+    #[must_use]
+    pub fn would_lose_keys(sheets: &[Self], earlier: &str) -> bool {
+        let known = BTreeSet::from_iter(sheets.iter().flat_map(|sheet| keys_in(&sheet.csv)));
+        sheets.iter().any(|sheet| sheet.kind.is_none())
+            && keys_in(earlier).any(|key| !known.contains(key))
+    }
+
     /// A warning if the sheet has blanks, because importing one erases the grade that Moodle has.
     #[must_use]
     pub fn blanks_warning(&self) -> Option<String> {
         let names = self.with_blanks.join("; ");
         (!names.is_empty()).then(|| say!("class.moodle.blanks", names))
     }
+}
+
+/// The first cells below a sheet's heading, also as a spreadsheet program saves them.
+fn keys_in(csv: &str) -> impl Iterator<Item = &str> {
+    let cells = csv.lines().skip(1).filter_map(|row| row.split([',', ';', '\t']).next());
+    cells.map(|cell| cell.trim_matches('"')).filter(|key| !key.is_empty())
 }
 
 impl Report {
