@@ -129,6 +129,13 @@ pub fn in_sequence(text: &str) -> bool {
     field(text, "sequence") != Some("no")
 }
 
+/// Whether a lesson's header keeps its solutions from students, and this text still has them.
+#[must_use]
+pub fn is_teachers_only(text: &str) -> bool {
+    let is_public = |value| ["no", "não", "false", "student", "homework-student"].contains(&value);
+    !field(text, "exam").is_none_or(is_public)
+}
+
 #[cfg(test)]
 mod tests {
     use super::*;

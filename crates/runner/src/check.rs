@@ -10,8 +10,7 @@ use author::proof::{Extent, Prover};
 use author::{advice, namesake, routes, translation};
 use lesson::coaching::common;
 use lesson::format::course::{self, Course};
-use lesson::format::exam::Exam;
-use lesson::format::{homework, saved};
+use lesson::format::saved;
 use lesson::{Diagnostic, Lesson, Place, Severity};
 use locale::say;
 use rayon::prelude::*;
@@ -106,7 +105,7 @@ fn checked(file: &Path, text: &str, extent: Extent) -> (Vec<Diagnostic>, String)
     } else {
         let text = &attached(file, text);
         let (lesson, mut found) = advice::review(&name, text, &|id| is_beside(file, id));
-        if lesson.exam == Some(Exam::Student) || homework::is_for_students(text) {
+        if lesson.is_student_edition {
             return (found, say!("enxame.check.students"));
         }
         if advice::is_playable(&found) {

@@ -117,7 +117,7 @@ impl Options {
         let mut class = Class::default();
         for file in &self.current {
             let (name, text) = (file.display().to_string(), read(file)?);
-            ensure!(parse_lesson(&name, &text)?.exam.is_none(), say!("enxame.grade.current-exam"));
+            ensure!(!parse_lesson(&name, &text)?.is_exam(), say!("enxame.grade.current-exam"));
             class.add(&name, Ok(text.as_bytes()));
             class.set_current(work::edition(&text));
         }

@@ -20,6 +20,7 @@ pub mod check;
 mod clock;
 mod course_file;
 pub mod destination;
+pub mod export;
 pub mod grade;
 pub mod play;
 pub mod publish;

@@ -3,14 +3,14 @@
 use crate::destination::{Destination, Replace};
 use crate::report::Format;
 use crate::words::{self, read_or_translate};
-use crate::{bounded, check, course_file, grade, play, publish, real};
+use crate::{bounded, check, course_file, export, grade, play, publish, real};
 use anyhow::{Context, Result};
 use api::Release;
 use author::proof::Extent;
 use clap::Subcommand;
 use lesson::format::attached::attach;
 use lesson::format::course::FILE as COURSE_FILE;
-use lesson::format::exam;
+use lesson::format::edition::for_students;
 use lesson::work::Student;
 use lesson::{Cluster, Course, Lesson, Severity, Work};
 use locale::{Tongue, say};
@@ -103,21 +103,7 @@ pub enum Teach {
         to: Destination,
     },
     #[command(about = say!("enxame.help.export"))]
-    Export {
-        #[arg(required_unless_present = "all", help = say!("enxame.help.export.lesson"))]
-        lesson: Option<PathBuf>,
-        #[arg(long, conflicts_with = "lesson", help = say!("enxame.help.export.all"))]
-        all: bool,
-        #[arg(long, conflicts_with = "markdown", help = say!("enxame.help.export.html"))]
-        html: bool,
-        #[arg(long, help = say!("enxame.help.export.markdown"))]
-        markdown: bool,
-        #[arg(long, conflicts_with_all = ["all", "html", "markdown"])]
-        #[arg(help = say!("enxame.help.export.students"))]
-        students: bool,
-        #[command(flatten)]
-        to: Destination,
-    },
+    Export(export::Options),
     #[command(about = say!("enxame.help.init"))]
     Init(publish::Init),
     #[command(about = say!("enxame.help.site"))]
@@ -206,26 +192,7 @@ pub fn run(out: &mut impl Write, command: Teach) -> Result<bool> {
             }
             return tell(&imported.left);
         }
-        Teach::Export { lesson: None, html, to, .. } => {
-            let all = course::lessons().filter(|(_, text)| course::in_sequence(text));
-            let read = |(name, text): (&str, &str)| {
-                let text = course::text(&Tongue::reader().file(name)).unwrap_or(text);
-                parse_lesson(name, &with_our_figures(text))
-            };
-            let all: Result<Vec<_>> = all.map(read).collect();
-            let book = author::book(&say!("enxame.export.book-title"), &all?, html);
-            to.deliver(out, &book, Replace::Generated)?;
-        }
-        Teach::Export { lesson: Some(lesson), html, students, to, .. } => {
-            let (_, text) = find_lesson(&lesson)?;
-            let lesson = parse_lesson(&lesson.display().to_string(), &text)?;
-            let text = match (students, html) {
-                (true, _) => exam::playable(&text),
-                (_, true) => author::html(&lesson),
-                _ => author::markdown(&lesson),
-            };
-            to.deliver(out, &text, Replace::Generated)?;
-        }
+        Teach::Export(options) => return options.run(out),
         Teach::Grade(options) => return options.run(out),
     }
     Ok(true)
@@ -267,7 +234,7 @@ pub(crate) fn find_lesson(file: &Path) -> Result<(String, String)> {
     known.with_context(|| say!("enxame.error.no-lesson", file = file.display()))
 }
 
-fn with_our_figures(text: &str) -> String {
+pub(crate) fn with_our_figures(text: &str) -> String {
     attach(text, &|figure| course::text(figure).map(Into::into), &[])
 }
 
@@ -302,7 +269,8 @@ pub(crate) fn read_work(file: &Path) -> Result<Work> {
 pub(crate) fn lesson_of(work: &Work, lessons: &Path) -> Result<Lesson> {
     let ours = |file: &str| lesson_text(file, lessons);
     let found = || lesson::work::text_of(work.head.edition, &work.lesson, &ours);
-    if work.head.text.clone().or_else(found).is_some_and(|text| work.head.names_another(&text)) {
+    let text = work.head.text.clone().or_else(found);
+    if text.is_some_and(|text| work.head.names_another(&for_students(&text))) {
         writeln!(std::io::stderr(), "{}: {}", work.lesson, say!("work.missing-edition"))?;
     }
     Ok(lesson::work::lesson_of(work, &ours)?)

@@ -6,6 +6,7 @@ mod common;
 use author::archive;
 use author::class::{Class, Report, Row};
 use lesson::Lesson;
+use lesson::format::edition::for_students;
 use lesson::format::transcript::Action;
 use lesson::format::{draw, exam};
 use lesson::work::{Act, Date, Deed, Head, Record, Student, Work, replay};
@@ -31,7 +32,8 @@ fn full() -> String {
 fn sits(text: &str, k: u64, minutes: u32) -> Work {
     let student = Student::new(&format!("Aluno {k}"), &format!("2026{k:03}"));
     let lesson = Lesson::parse("prova.md", text).unwrap();
-    let seed = lesson.exam.map_or(1000 + k, |_| exam::seed_of(&lesson.id, student.identity()));
+    let seed =
+        if lesson.is_exam() { exam::seed_of(&lesson.id, student.identity()) } else { 1000 + k };
     let lesson = lesson.for_seed(seed);
     let entries = lesson.steps.iter().flat_map(|step| &step.solutions[0].entries);
     let act = |(n, entry): (u64, &lesson::format::transcript::Entry)| {
@@ -45,7 +47,7 @@ fn sits(text: &str, k: u64, minutes: u32) -> Work {
         Act { at: n * 25_000_000 + k * 70_000, deed, sense: None, continues: false }
     };
     let acts: Vec<Act> = (1..).zip(entries).map(act).collect();
-    let head = Head { seed, text: Some(exam::playable(text)), ..Head::default() };
+    let head = Head { seed, text: Some(for_students(text)), ..Head::default() };
     let work = Work::new("prova.md", head, acts, 85_000_000, 0);
     let begun = Date { ms: BEGUN.ms + i64::try_from(k).unwrap(), ..BEGUN };
     let mut record = Record::of_exam(student.clone(), begun);
@@ -117,7 +119,7 @@ fn neither_the_edition_nor_a_work_holds_a_solution() {
     let text = full();
     let mut begun = sits(&text, 1, 20);
     begun.acts.clear();
-    for given in [exam::playable(&text), begun.to_text()] {
+    for given in [for_students(&text), begun.to_text()] {
         for secret in ["SEGREDO", "--publish", "--image", "--constraint-rm", "== {defeito}"] {
             assert!(text.contains(secret) && !given.contains(secret), "{secret} in {given}");
         }
@@ -135,7 +137,7 @@ fn each_cheat_in_an_exam_is_named() {
     idle.acts.clear();
     let mut eased = of(2);
     eased.acts.truncate(1);
-    let easy = exam::playable(&text).replace("replicas == 1/1", "exists");
+    let easy = for_students(&text).replace("replicas == 1/1", "exists");
     eased.head.text = Some(easy.replace("answer causa ~ \"*\"\n", ""));
     let mut undated = of(4);
     undated.record.begun = None;
@@ -345,9 +347,9 @@ root@node1 $ docker service rm web # secret
 
 #[test]
 fn homework_loses_only_its_solutions_and_is_graded_by_the_teachers_text() {
-    let handed_out = exam::playable(HOMEWORK);
+    let handed_out = for_students(HOMEWORK);
     assert!(!handed_out.contains("secret"), "{handed_out}");
-    assert_eq!(exam::playable(&handed_out), handed_out);
+    assert_eq!(for_students(&handed_out), handed_out);
     let lesson = Lesson::parse("", &handed_out).unwrap();
     let parts = |step: &lesson::Step| [step.solutions.len(), step.hints.len(), step.feedback.len()];
     assert_eq!(Vec::from_iter(lesson.steps.iter().map(parts)), [[0, 1, 1], [0, 1, 0]]);
@@ -358,4 +360,56 @@ fn homework_loses_only_its_solutions_and_is_graded_by_the_teachers_text() {
 
     let row = rows(HOMEWORK, &[sits(HOMEWORK, 1, 5)]).remove(0);
     assert_eq!((&*row.mark, &row.remarks[..]), ("10,0", &[][..]));
+}
+
+fn editions() -> PathBuf {
+    folder().join("../editions")
+}
+
+/// The `.1.3.txt` files are what `enxame export --students` of that release wrote.
+#[test]
+fn an_edition_of_an_earlier_release_is_graded_as_the_teachers_own() {
+    for name in ["exam", "homework"] {
+        let read = |file: String| fs::read_to_string(editions().join(file)).unwrap();
+        let text = read(format!("{name}.md"));
+        let mut work = sits(&text, 1, 5);
+        work.now += 60_000_000;
+        work.passed = Lesson::parse("", &text).unwrap().steps.len().try_into().ok();
+        work.head.text = Some(read(format!("{name}.1.3.txt")));
+        let row = rows(&text, &[work]).remove(0);
+        assert_eq!((&*row.mark, &row.remarks[..]), ("10,0", &[][..]), "{name}");
+    }
+}
+
+#[test]
+fn a_lesson_that_was_handed_out_as_homework_is_graded_by_its_unchanged_file() {
+    let practice = HOMEWORK.replace("exam: homework\n", "");
+    let row = rows(&practice, &[sits(HOMEWORK, 1, 5)]).remove(0);
+    assert_eq!((&*row.mark, &row.remarks[..]), ("10,0", &[][..]));
+}
+
+#[test]
+fn only_the_answer_key_of_a_printout_has_the_solutions() {
+    let export = |file: &Path, flags: &[&str]| {
+        let output = common::program().arg("export").arg(file).args(flags).output().unwrap();
+        (output.status.code(), String::from_utf8(output.stdout).unwrap())
+    };
+    let homework = editions().join("homework.md");
+    for flags in [&[][..], &["--html"], &["--students"], &["--students", "--html"]] {
+        let (status, text) = export(&homework, flags);
+        assert!(status == Some(0) && text.contains("Which word?"), "{flags:?}");
+        assert!(!text.contains("SECRETMARK"), "{flags:?}: {text}");
+    }
+    assert!(export(&homework, &["--answers"]).1.contains("Maçã SECRETMARK"));
+
+    let text = fs::read_to_string(&homework).unwrap();
+    let file = Path::new(env!("CARGO_TARGET_TMPDIR")).join("refused.md");
+    for (from, to, flag) in [
+        ("exam: homework", "homework: yes", "--html"),
+        ("exam: homework", "homework: yes", "--students"),
+        ("answer count = 3", "answer count = 4", "--students"),
+    ] {
+        fs::write(&file, text.replace(from, to)).unwrap();
+        assert_eq!(export(&file, &[flag]), (Some(1), String::new()), "{to} {flag}");
+    }
 }

@@ -11,6 +11,7 @@
 pub mod browser;
 pub mod files;
 mod frame;
+pub mod hand_out;
 pub mod lessons;
 pub mod managers;
 pub mod recording;
@@ -204,8 +205,8 @@ pub enum News {
     Begun,
     /// That lab's lesson as it begins, to be read while its machines are set up.
     Preview(Box<LessonShown>),
-    /// The answer to [`Order::Check`]: the text, and whether it can be played.
-    Checked(String, bool),
+    /// The answer to [`Order::Check`]: the text and, if it can be played, its student edition.
+    Checked(String, Option<String>),
     /// The search for a way back can take its next slice at once.
     Searching,
     Keep(Keep),
@@ -231,7 +232,7 @@ pub enum News {
     Download(String, String),
     /// Like `Download`, for bytes.
     Archive(String, Vec<u8>),
-    HandOut(HandOut),
+    HandOut(hand_out::HandOut),
     Built(Built),
     /// The page is offered as one document with the course of this link.
     OneFile(String),
@@ -315,19 +316,6 @@ pub enum Counted {
     /// So many of so many.
     Running(usize, usize),
     Done(Rc<Report>),
-}
-
-/// A lesson that is ready for a class.
-#[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
-pub struct HandOut {
-    pub id: String,
-    pub title: String,
-    /// The teacher's text.
-    pub text: String,
-    /// The same, but of an exam the edition without answers.
-    pub for_students: String,
-    /// The end of an address that opens it.
-    pub link: String,
 }
 
 /// A way to hand a course out.

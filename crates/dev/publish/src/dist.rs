@@ -52,8 +52,21 @@ pub(crate) fn build_scratch() -> Result<PathBuf> {
     Ok(scratch())
 }
 
+/// The page's own lessons are published as they are, with their solutions.
+fn refuse_teachers_texts() -> Result<()> {
+    for (file, text) in course::lessons() {
+        ensure!(
+            !course::is_teachers_only(text),
+            "lessons/{file} is an exam or a homework, and its solutions would be published: keep \
+             it elsewhere, and put the output of `enxame export --students` in its place"
+        );
+    }
+    Ok(())
+}
+
 /// Builds the page into a folder that will be served at `address`.
 fn build(out: &Path, address: Option<&str>) -> Result<()> {
+    refuse_teachers_texts()?;
     say("building the page; many minutes the first time, and a few when no code has changed");
     let recipe = Published::new()?;
     let simulator = bundle(&recipe, &root().join(INDEX), out)?;

@@ -32,11 +32,12 @@ use crate::destination::{self, Destination, Replace};
 use crate::teach::{
     deliver_recorded, find_lesson, is_namesake, parse_cluster, parse_lesson, read_work,
 };
-use anyhow::{Context, Result, bail, ensure};
+use anyhow::{Result, bail, ensure};
 use author::namesake;
 use author::recorder::{Recorded, Recording};
 use lesson::Lesson;
 use lesson::Work;
+use lesson::format::edition::for_students;
 use lesson::format::exam::{self, plain_identity};
 use lesson::work::{Head, Record, Student, edition};
 use locale::say;
@@ -94,7 +95,7 @@ fn play_lesson(
     let (name, text) = find_lesson(file)?;
     // The page takes a work with the name of one of our lessons for progress in that one.
     let kept_as = if is_namesake(&name, &text) { namesake::kept_as(&name) } else { name.clone() };
-    let text = exam::playable(&text);
+    let text = for_students(&text);
     let lesson = parse_lesson(&file.display().to_string(), &text)?;
     save.map_or(Ok(()), |file| destination::check(file, Replace::Input))?;
     let saved = save.filter(|save| save.exists()).map(read_work).transpose()?;
@@ -117,7 +118,7 @@ fn play_lesson(
         None => {
             let head = Head { seed: seed(), text: Some(text), ..Head::default() };
             let mut work = Work::new(&kept_as, head.in_this_build(), Vec::new(), 0, 0);
-            if lesson.exam.is_some() {
+            if lesson.is_exam() {
                 ensure!(!student.name.is_empty(), say!("enxame.error.exam-without-name"));
                 work.head.seed = exam::seed_of(&lesson.id, student.identity());
                 work.record = Record::of_exam(student.clone(), crate::clock::now());

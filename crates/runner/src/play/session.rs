@@ -181,7 +181,7 @@ pub(super) fn answered(player: &Player, id: Option<&str>, value: &str) -> Result
         (None, ..) => open.or(asks.first()),
     };
     let ask = ask.with_context(|| say!("enxame.play.no-question"))?;
-    if player.lesson().exam.is_some() && !ask.offers(value) {
+    if player.lesson().is_exam() && !ask.offers(value) {
         let choices = Vec::from_iter(ask.choices.iter().map(|(value, _)| value.as_str()));
         bail!(say!("enxame.play.no-choice", value, choices = choices.join(", ")));
     }

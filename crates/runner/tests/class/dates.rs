@@ -1,7 +1,7 @@
 //! The date of a step that ends more than once, as it does after undo or a new start.
 
 use lesson::Lesson;
-use lesson::format::exam;
+use lesson::format::edition::for_students;
 use lesson::work::{Act, Date, Deed, Head, Owned, Record, Work, replay};
 
 const EXAM: &str = "---\nid: p\ntitle: P\ncluster: 1 machine\nexam: yes\n---\n## Um\n\n\
@@ -14,7 +14,7 @@ fn answer(value: &str) -> Deed {
 
 /// Ends the step with each deed in turn, and gives the place of the one that has dated it.
 fn dated_by(mut record: Record, deeds: &[Deed]) -> Option<i64> {
-    let lesson = Lesson::parse("p.md", &exam::playable(EXAM)).unwrap();
+    let lesson = Lesson::parse("p.md", &for_students(EXAM)).unwrap();
     for (ms, deed) in (0..).zip(deeds) {
         let act = Act { at: 1_000_000, deed: deed.clone(), sense: None, continues: false };
         let work = Work::new("p.md", Head::default(), vec![act], 2_000_000, 0);

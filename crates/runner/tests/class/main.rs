@@ -19,6 +19,7 @@ mod systems;
 mod versions;
 
 use author::class::{Class, Report};
+use lesson::format::edition::for_students;
 use lesson::format::exam;
 use lesson::work::{Act, Date, Deed, Head, Record, Student, Work};
 use lesson::{Lesson, Player};
@@ -53,9 +54,9 @@ impl Sitting<'_> {
     fn by(self, name: &str, key: &str) -> Work {
         let student = Student::new(name, key);
         let lesson = Lesson::parse("aula.md", self.text).unwrap();
-        let seed = match lesson.exam {
-            Some(_) => exam::seed_of(&lesson.id, student.identity()),
-            None => self.number.into(),
+        let seed = match lesson.is_exam() {
+            true => exam::seed_of(&lesson.id, student.identity()),
+            false => self.number.into(),
         };
         let mut acts = Vec::new();
         let solutions = self.text.lines().filter_map(|line| line.strip_prefix("root@node1 $ "));
@@ -69,7 +70,7 @@ impl Sitting<'_> {
         let ended = begun.after(self.minutes);
         record.note_ended(0..self.steps, &Player::new(share::Rc::new(lesson)), ended);
         record.note_date(ended);
-        let head = Head { seed, text: Some(exam::playable(self.text)), ..Head::default() };
+        let head = Head { seed, text: Some(for_students(self.text)), ..Head::default() };
         let work = Work::new("aula.md", head, acts, 4_000_000, 0).with_record(record);
         work.signed(student, self.steps.try_into().unwrap())
     }

@@ -113,7 +113,7 @@ fn an_exam_tells_what_a_skipped_step_lacked_and_who_answered_wrongly() {
     let exam = LESSON.replace("lang:", "exam: yes\nlang:").replace("```check\nstep dois", question);
     let answer = Deed::Answer { id: "n".into(), value: "3".into() };
     let acts = [act(1, Deed::Skip), line(2, SECOND), act(3, answer)];
-    let work = work(&lesson::format::exam::playable(&exam), &acts, WEEK).signed("Ana", 2);
+    let work = work(&lesson::format::edition::for_students(&exam), &acts, WEEK).signed("Ana", 2);
     let report = report(&exam, &[work]);
     assert_unremarked(&report.rows[0], 0);
     let wanted = [

@@ -4,6 +4,7 @@
 //! |---|---|---|
 //! | [`advice`] | a lesson's text | the slips that show without playing it |
 //! | [`proof`] | a lesson | what fails when it is played, at the line to change |
+//! | [`validation`] | a lesson's text | the errors of both, which keep it from being handed out |
 //! | [`routes`] | a course and its lessons | what a route uses before it has explained it |
 //! | [`translation`] | two texts of a lesson | where they would play differently |
 //! | [`recorder`] | what a teacher did in a lab | sentences to tick, and then a lesson |
@@ -45,6 +46,7 @@ pub mod routes;
 pub mod scorm;
 pub mod site;
 pub mod translation;
+pub mod validation;
 
 pub use class::grade::{Graded, Remark, StepGrade};
 pub use draft::recipes::Recipe;

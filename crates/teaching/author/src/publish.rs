@@ -1,11 +1,11 @@
 //! Makes of a teacher's course what her students get: only the lessons that it lists, each with the
-//! terms of her glossary, and each exam as the students' edition.
+//! terms of her glossary, and each exam and homework as its student edition.
 
 use crate::advice;
 use lesson::format::attached::attach;
 use lesson::format::bundle::{Bundle, file_name};
 use lesson::format::course::{FILE, Route};
-use lesson::format::exam::playable;
+use lesson::format::edition;
 use lesson::{Course, Diagnostic};
 
 /// The students' course, and the findings about the teacher's. `is_ours` knows the files of our
@@ -21,7 +21,7 @@ pub fn for_students(own: &Bundle, is_ours: &dyn Fn(&str) -> bool) -> (Bundle, Ve
             let text = attach(text, &|_| None, &course.glossary);
             found.extend(advice::review(file, &text, &|_| true).1);
             found.extend(advice::unattached(file, &text));
-            students.lessons.push((file.clone(), playable(&text)));
+            students.lessons.push((file.clone(), edition::for_students(&text)));
         }
     }
     (students, found)

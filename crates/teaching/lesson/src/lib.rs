@@ -71,6 +71,7 @@ pub use format::ask::Ask;
 pub use format::cluster::Cluster;
 pub use format::course::Course;
 pub use format::diagnostic::{Diagnostic, Place, Severity};
+pub use format::header::Mode;
 pub use format::lesson::{Lesson, Step};
 pub use format::show::Show;
 pub use format::traffic::Switch;

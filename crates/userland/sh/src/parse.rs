@@ -38,6 +38,21 @@ pub fn parse(text: &str) -> Parsed<List> {
     parse_as(text, Kind::Bash)
 }
 
+/// A text without the comments that bash finds in it, up to its first mistake.
+#[must_use]
+pub fn without_comments(text: &str) -> String {
+    let mut parser = Parser::new(text, Kind::Bash);
+    let _ = parser.whole();
+    let (mut out, mut from) = (String::new(), 0);
+    for (start, end) in parser.comments {
+        out.extend(&parser.text[from.min(start)..start]);
+        out.truncate(out.trim_end_matches([' ', '\t']).len());
+        from = end;
+    }
+    out.extend(&parser.text[from..]);
+    out
+}
+
 /// Reads a whole text as that shell does.
 pub(crate) fn parse_as(text: &str, kind: Kind) -> Parsed<List> {
     Parser::new(text, kind).whole()
@@ -62,6 +77,8 @@ struct Parser {
     at: usize,
     /// Where a here-document starts (right behind a line's end) → where the text goes on.
     skips: BTreeMap<usize, usize>,
+    /// Where a comment starts → where it ends.
+    comments: BTreeMap<usize, usize>,
     /// How many constructs are open.
     depth: u32,
     /// Only bash has arrays, and dash has little more than POSIX asks for.
@@ -112,6 +129,7 @@ impl Parser {
             text,
             at: 0,
             skips: BTreeMap::new(),
+            comments: BTreeMap::new(),
             depth: 0,
             kind,
             room: BRACES_ROOM,
@@ -187,9 +205,11 @@ impl Parser {
                 Some('#')
                     if self.at == 0 || self.text.get(self.at - 1).is_some_and(|c| is_meta(*c)) =>
                 {
+                    let start = self.at;
                     while self.peek().is_some_and(|c| c != '\n') {
                         self.at += 1;
                     }
+                    self.comments.insert(start, self.at);
                 }
                 _ => return,
             }

@@ -281,7 +281,7 @@ fn attempts_file(file: &str) -> String {
 fn name_as_in_open_course(work: &mut Work) {
     let is_loose = Slot::Lesson(work.lesson.clone()).is_loose();
     let listed = work.head.text.as_ref().filter(|_| is_loose).and_then(|text| {
-        own_course::kept_name_of(&Identity::of(text), Lesson::header(text).exam.is_some())
+        own_course::kept_name_of(&Identity::of(text), Lesson::header(text).is_exam())
     });
     work.lesson = listed.unwrap_or_else(|| own_course::kept_name(&work.lesson)).to_owned();
 }

@@ -20,7 +20,7 @@ impl Effects {
     /// A text in which the student has worked goes on where she was, and a changed one begins a
     /// further attempt at the same lesson. An author's trial always starts over.
     pub(super) fn open_teachers_lesson(&mut self, slot: Slot, text: String) {
-        let is_exam = Lesson::header(&text).exam.is_some();
+        let is_exam = Lesson::header(&text).is_exam();
         let is_trial = self.anew.as_ref() == Some(&slot);
         let listed = own_course::kept_name_of(&Identity::of(&text), is_exam);
         let entrance = match is_trial {
@@ -33,7 +33,7 @@ impl Effects {
                 let beginner = Journal::of(&kept).summary().and_then(|own| own.record.student);
                 let (file, begun) =
                     (kept.file().to_owned(), Some((kept, beginner.unwrap_or_default())));
-                return self.show_gate(file, exam::playable(&text), begun);
+                return self.show_gate(file, text, begun);
             }
             Entrance::Resume(kept) => return self.resume(&kept),
         };

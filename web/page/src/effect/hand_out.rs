@@ -5,12 +5,13 @@ use crate::platform::location;
 use crate::shared::Place;
 use crate::state::Action;
 use crate::storage::{Slot, handed_out};
-use crate::teaching::hand_out::{Dialog, Files};
+use crate::teaching::hand_out::{Dialog, Own};
 use crate::{lessons, teaching};
-use lesson::Lesson;
+use lesson::{Lesson, Mode};
 use locale::{Tongue, say};
+use wire::Order;
 use wire::files::Read;
-use wire::{HandOut, Order};
+use wire::hand_out::HandOut;
 
 impl Effects {
     /// One of our lessons goes by its address, and any other with its text.
@@ -25,18 +26,19 @@ impl Effects {
 
     fn hand_out_ours(&mut self, ours: &lessons::Listed) {
         let address = Place::Lab(Slot::Lesson(ours.file.to_owned())).address();
-        self.show_dialog(Dialog { title: ours.title().to_owned(), address, files: None });
+        self.show_dialog(Dialog::Ours { title: ours.title().to_owned(), address });
     }
 
-    pub(super) fn take_hand_out(
-        &mut self,
-        HandOut { title, link, id, text, for_students }: HandOut,
-    ) {
-        let is_exam = Lesson::header(&text).exam.is_some();
-        let version = if is_exam { None } else { handed_out::keep(&text) };
-        let own = (text != for_students).then_some(text);
-        let files = Some(Files { id, for_students, own, is_exam, version });
-        self.show_dialog(Dialog { title, address: location::base() + &link, files });
+    pub(super) fn take_hand_out(&mut self, hand_out: HandOut) {
+        self.show_dialog(match hand_out {
+            HandOut::Validating => Dialog::Validating,
+            HandOut::Refused(errors) => Dialog::Refused(errors),
+            HandOut::Ready(lesson) => {
+                let is_exam = lesson.as_written.mode == Mode::Exam;
+                let version = if is_exam { None } else { handed_out::keep(&lesson.text) };
+                Dialog::Own(Own { lesson: *lesson, base: location::base(), version })
+            }
+        });
     }
 
     fn show_dialog(&mut self, dialog: Dialog) {

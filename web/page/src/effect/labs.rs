@@ -11,7 +11,6 @@ use crate::storage::{self, Found, Journal, Open, Pieces, Seat, Slot};
 use crate::teaching::recording::brought_lab;
 use crate::{editing, lessons, terminal};
 use api::Release;
-use lesson::format::exam;
 use lesson::work::{self, Head};
 use lesson::{Lesson, Work};
 use locale::Tongue;
@@ -155,10 +154,14 @@ impl Effects {
             self.link.give(Order::Import(slot.key(), text));
             return;
         }
+        let again = Keeping::ReadLesson { slot: slot.clone(), text: text.clone() };
+        if Lesson::header(&text).is_teachers_only() {
+            self.waits_for_check(&slot, &text, again);
+            return;
+        }
         if !lessons::known(slot.file()) {
             return self.open_teachers_lesson(slot, text);
         }
-        let again = Keeping::ReadLesson { slot: slot.clone(), text: text.clone() };
         if self.anew.take().is_some_and(|anew| anew == slot) {
             return self.start_anew(slot, text);
         }
@@ -216,7 +219,7 @@ impl Effects {
             let (from, file) = (begin.slot.clone(), begin.slot.file().to_owned());
             let can_replay = begin.journal.note().standing.is_own()
                 && begin.work.iter().flat_map(|work| &work.acts).any(|act| act.deed.runs());
-            let today = today.filter(|text| can_replay && Lesson::header(text).exam.is_none());
+            let today = today.filter(|text| can_replay && !Lesson::header(text).is_exam());
             let replay = today.map(|text| Keeping::Replay { from, file, text });
             self.out.push(Action::Notice(Notice::NewEdition { replay }));
         }
@@ -228,7 +231,6 @@ impl Effects {
         let Begin { slot, mut journal, text, work, foreign } = begin;
         let file = slot.file().to_owned();
         let fresh = work.is_none();
-        let text = text.map(|text| exam::playable(&text));
         let head = match text {
             Some(_) => Head { seed: seed(), ..Head::default() },
             None => Model::of_slot(&slot).head(seed(), Release::NEWEST),
@@ -245,7 +247,7 @@ impl Effects {
         work.head.text = text;
         work.lesson.clone_from(&file);
         let plan = preview::plan(&slot, &mut work.head);
-        if fresh && plan.header.exam.is_some() {
+        if fresh && plan.header.is_exam() {
             return self.show_gate(file, work.head.text.unwrap_or_default(), None);
         }
         let untouched = work.acts.is_empty();

@@ -292,7 +292,7 @@ impl Effects {
             News::Played(_) => unreachable!("the link keeps this for its picture"),
             News::Searching => return self.link.let_search(),
             News::Preview(lesson) => return self.link.show_early(*lesson),
-            News::Checked(text, is_playable) => return self.take_check(&text, is_playable),
+            News::Checked(text, edition) => return self.take_check(&text, edition),
             News::Keep(change) => return self.keep_change(change),
             News::All(student, work, purpose) => return self.gather(student, Some(&work), purpose),
             News::Archive(name, bytes) => return self.out.extend(download(&name, bytes)),

@@ -92,7 +92,7 @@ pub(crate) fn kept_name_of(lesson: &Identity, is_exam: bool) -> Option<&'static 
     let is_it = |(_, text): &&(Listed, String)| {
         let header = Lesson::header(text);
         header.id == lesson.id()
-            && header.exam.is_some() == is_exam
+            && header.is_exam() == is_exam
             && Identity::of(text).is_same(lesson)
     };
     get()?.lessons.iter().find(is_it).map(|(listed, _)| listed.file)

@@ -5,7 +5,7 @@ use super::portfolio::InHand;
 use super::rule::{Standing, Summary, matters};
 use super::{Attempts, Journal, Seat, Slot, Unread};
 use author::identity::Identity;
-use lesson::format::{attached, exam};
+use lesson::format::attached;
 use lesson::work::{Deed, Head, Owned};
 use lesson::{Lesson, Work};
 
@@ -102,14 +102,13 @@ impl Seat {
 
     /// Finds the attempts at a lesson under whichever name it came before. `file` is its name now.
     pub(crate) fn entrance(self, file: &str, text: &str) -> Entrance {
-        let text = exam::playable(text);
-        let identity = Identity::of(&text);
-        let is_exam = Lesson::header(&text).exam.is_some();
+        let identity = Identity::of(text);
+        let is_exam = Lesson::header(text).is_exam();
         let (same, others): (Vec<_>, Vec<_>) = self
             .attempts_near(file)
             .into_iter()
             .partition(|attempt| attempt.is_at(&identity, is_exam));
-        if let Some(attempt) = same.iter().find(|attempt| self.is_done_in(attempt, &text)) {
+        if let Some(attempt) = same.iter().find(|attempt| self.is_done_in(attempt, text)) {
             return Entrance::Resume(attempt.slot.clone());
         }
         // A course lists its lesson under this name, so the name stays.
@@ -138,7 +137,7 @@ impl Seat {
         if !self.slots().iter().any(Slot::is_loose) {
             return None;
         }
-        let (identity, is_exam) = (Identity::of(text), Lesson::header(text).exam.is_some());
+        let (identity, is_exam) = (Identity::of(text), Lesson::header(text).is_exam());
         let mut begun = self.attempts_near(file);
         begun.retain(|attempt| attempt.is_begun && attempt.is_at(&identity, is_exam));
         let latest = begun.first()?.slot.file();

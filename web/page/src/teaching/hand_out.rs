@@ -3,29 +3,34 @@
 use super::Action;
 use crate::shared::Intent;
 use crate::widgets::{icon, send};
+use lesson::{Diagnostic, Mode};
 use locale::{Tongue, say, text};
 use web_sys::HtmlDialogElement;
+use wire::hand_out::{Edition, Ready};
 use yew::prelude::*;
 
 /// Learning platforms and e-mail pass on links of this length; chats often do not.
 const MAX_SAFE_LINK: usize = 2000;
 
-/// What the dialog offers.
+/// What the dialog shows.
 #[derive(Clone, Debug, PartialEq, Eq)]
-pub(crate) struct Dialog {
-    pub(crate) title: String,
-    pub(crate) address: String,
-    /// None for one of our lessons, which every page has.
-    pub(crate) files: Option<Files>,
+pub(crate) enum Dialog {
+    Validating,
+    Refused(Vec<Diagnostic>),
+    /// One of our lessons, which every page has.
+    Ours {
+        title: String,
+        address: String,
+    },
+    Own(Own),
 }
 
+/// A teacher's lesson that is ready for a class.
 #[derive(Clone, Debug, PartialEq, Eq)]
-pub(crate) struct Files {
-    pub(crate) id: String,
-    pub(crate) for_students: String,
-    /// The teacher's text of an exam or a homework, with its solutions, if the page has it.
-    pub(crate) own: Option<String>,
-    pub(crate) is_exam: bool,
+pub(crate) struct Own {
+    pub(crate) lesson: Ready,
+    /// The page's address, to which a link is added.
+    pub(crate) base: String,
     /// The number under which this browser keeps the text for grading, if it does.
     pub(crate) version: Option<u32>,
 }
@@ -47,29 +52,108 @@ pub(crate) fn HandOutDialog(Props { tongue, dialog, dispatch }: &Props) -> Html 
         }
     });
     let close = text!(tongue => "page.hand-out.close");
-    let is_from_disk = dialog.address.starts_with("file:");
+    let is_homework = use_state(|| false);
+    let titled = |title: &str| say!(tongue => "page.hand-out.title", title);
+    let (title, content) = match dialog {
+        Dialog::Validating => (text!(tongue => "page.hand-out.validating").into(), Html::default()),
+        Dialog::Refused(errors) => {
+            (say!(tongue => "page.hand-out.refused"), refused(tongue, errors))
+        }
+        Dialog::Ours { title, address } => (titled(title), ours(tongue, address, dispatch)),
+        Dialog::Own(it) => (titled(&it.lesson.title), own(tongue, it, &is_homework, dispatch)),
+    };
     html! {
         <dialog ref={node} class="pop hand-out" aria-labelledby="hand-out-title"
             onclose={dispatch.reform(|_| Action::Dialog(None))}>
             <form method="dialog" class="line">
-                <h2 id="hand-out-title" class="grow">
-                    { say!(tongue => "page.hand-out.title", title = dialog.title) }</h2>
+                <h2 id="hand-out-title" class="grow" aria-live="polite">{ title }</h2>
                 <button class="btn q i" aria-label={close} title={close} data-close="">
                     { icon("x", 14) }</button>
             </form>
-            if is_from_disk && dialog.files.is_none() {
+            { content }
+        </dialog>
+    }
+}
+
+fn refused(tongue: Tongue, errors: &[Diagnostic]) -> Html {
+    html! {
+        <>
+            <p>{ text!(tongue => "page.hand-out.refused.about") }</p>
+            <ul class="findings" data-refused="">
+                { for errors.iter().map(|error| html! { <li>{ error.to_string() }</li> }) }</ul>
+        </>
+    }
+}
+
+fn ours(tongue: Tongue, address: &str, dispatch: &Callback<Action>) -> Html {
+    html! {
+        <>
+            { readable(tongue, Mode::Practice) }
+            if address.starts_with("file:") {
                 <p>{ text!(tongue => "page.hand-out.ours-from-disk") }</p>
-            } else if is_from_disk {
+            } else {
+                { students_link(tongue, address, dispatch) }
+            }
+            { afterwards(tongue) }
+        </>
+    }
+}
+
+fn own(
+    tongue: Tongue,
+    own: &Own,
+    is_homework: &UseStateHandle<bool>,
+    dispatch: &Callback<Action>,
+) -> Html {
+    let Ready { id, as_written, as_homework, .. } = &own.lesson;
+    let edition = as_homework.as_ref().filter(|_| **is_homework).unwrap_or(as_written);
+    let chosen = is_homework.clone();
+    html! {
+        <>
+            if as_homework.is_some() {
+                <label class="line">
+                    <input type="checkbox" data-homework="" checked={**is_homework}
+                        onchange={move |_| chosen.set(!*chosen)} />
+                    { text!(tongue => "page.hand-out.as-homework") }</label>
+            }
+            { readable(tongue, edition.mode) }
+            if own.base.starts_with("file:") {
                 <p>{ text!(tongue => "page.hand-out.from-disk") }</p>
             } else {
-                <p>{ text!(tongue => "page.hand-out.about") }</p>
-                { link(tongue, text!(tongue => "page.hand-out.link"), &dialog.address, dispatch) }
+                { students_link(tongue, &[own.base.as_str(), &edition.link].concat(), dispatch) }
             }
-            { dialog.files.as_ref().map(|own| files(tongue, own, dispatch)) }
+            { students_file(tongue, id, edition, dispatch) }
+            { afterwards(tongue) }
+            { for_grading(tongue, own, edition, dispatch) }
+        </>
+    }
+}
+
+/// What the students can read.
+fn readable(tongue: Tongue, mode: Mode) -> Html {
+    let sentence = match mode {
+        Mode::Practice => text!("page.hand-out.reads.practice"),
+        Mode::Homework => text!("page.hand-out.reads.homework"),
+        Mode::Exam => text!("page.hand-out.reads.exam"),
+    };
+    html! { <p data-readable="" aria-live="polite"><b>{ sentence.of(tongue) }</b></p> }
+}
+
+fn students_link(tongue: Tongue, address: &str, dispatch: &Callback<Action>) -> Html {
+    html! {
+        <>
+            <p>{ text!(tongue => "page.hand-out.about") }</p>
+            { link(tongue, text!(tongue => "page.hand-out.link"), address, dispatch) }
+        </>
+    }
+}
+
+fn afterwards(tongue: Tongue) -> Html {
+    html! {
+        <>
             <h3>{ text!(tongue => "page.hand-out.then") }</h3>
             <p>{ text!(tongue => "page.hand-out.grading") }</p>
-            { dialog.files.as_ref().map(|own| for_grading(tongue, own, dispatch)) }
-        </dialog>
+        </>
     }
 }
 
@@ -98,12 +182,12 @@ pub(super) fn link(
     }
 }
 
-fn files(tongue: Tongue, files: &Files, dispatch: &Callback<Action>) -> Html {
-    let name = match files.is_exam || files.own.is_some() {
-        true => say!(tongue => "page.hand-out.students-file", id = files.id),
-        false => format!("{}.md", files.id),
+fn students_file(tongue: Tongue, id: &str, edition: &Edition, dispatch: &Callback<Action>) -> Html {
+    let name = match edition.mode {
+        Mode::Practice => format!("{id}.md"),
+        Mode::Homework | Mode::Exam => say!(tongue => "page.hand-out.students-file", id),
     };
-    let download = Action::Page(Intent::Download { name, text: files.for_students.clone() });
+    let download = Action::Page(Intent::Download { name, text: edition.text.clone() });
     html! {
         <div class="acts">
             <button type="button" class="btn" data-hand-out="file"
@@ -115,15 +199,15 @@ fn files(tongue: Tongue, files: &Files, dispatch: &Callback<Action>) -> Html {
 }
 
 /// What the teacher needs later, to grade the lesson.
-fn for_grading(tongue: Tongue, files: &Files, dispatch: &Callback<Action>) -> Html {
-    let sentence = match files.version {
-        _ if files.is_exam => say!(tongue => "page.hand-out.exam"),
+fn for_grading(tongue: Tongue, own: &Own, edition: &Edition, dispatch: &Callback<Action>) -> Html {
+    let sentence = match own.version {
+        _ if edition.mode == Mode::Exam => say!(tongue => "page.hand-out.exam"),
         Some(1) => say!(tongue => "page.hand-out.kept"),
         Some(number) => say!(tongue => "page.hand-out.corrected", number),
         None => say!(tongue => "page.hand-out.unkept"),
     };
-    let name = format!("{}.md", files.id);
-    let download = files.own.clone().map(|text| Action::Page(Intent::Download { name, text }));
+    let (name, text) = (format!("{}.md", own.lesson.id), own.lesson.text.clone());
+    let download = (text != edition.text).then_some(Action::Page(Intent::Download { name, text }));
     html! {
         <>
             <p>{ sentence }</p>

@@ -11,8 +11,8 @@ use shell::FinishedLine;
 use wire::Meaning;
 
 /// A link to an error's page, or a marked row, would solve an exam or an incident exercise.
-const fn is_secret(lesson: &Lesson) -> bool {
-    lesson.is_mystery || lesson.exam.is_some()
+fn is_secret(lesson: &Lesson) -> bool {
+    lesson.is_mystery || lesson.is_exam()
 }
 
 impl Watcher {

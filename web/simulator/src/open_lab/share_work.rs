@@ -17,7 +17,7 @@ impl OpenLab {
             Form::File => {
                 // An exam goes under the name with which it was begun.
                 let work = self.work();
-                let is_exam = self.player().is_some_and(|it| it.lesson().exam.is_some());
+                let is_exam = self.player().is_some_and(|it| it.lesson().is_exam());
                 let work = if is_exam { work.signed("", self.passed()) } else { work };
                 self.offer(text!("page.file.work").read(), &work.to_text());
             }

@@ -1,5 +1,6 @@
 //! Checks a teacher's course, and makes of the page's own files what she hands out.
 
+use super::hand_out;
 use crate::host;
 use author::archive::Packer;
 use author::site::{self, Files, Host, Site};
@@ -23,7 +24,15 @@ pub(crate) fn build(own: &Bundle, way: Option<Way>) {
     let mut built = Built { findings, link: None, packages };
     let chosen = if let Some(Way::Scorm(k)) = way { parts.into_iter().nth(k) } else { students };
     let Some((way, course)) = way.zip(chosen) else { return host::tell(News::Built(built)) };
+    let mut lessons = own.lessons.clone();
+    lessons.retain(|(file, _)| course.text(file).is_some());
     wasm_bindgen_futures::spawn_local(async move {
+        for (file, text) in &lessons {
+            built.findings.extend(hand_out::errors(file, text).await);
+        }
+        if built.findings.iter().any(|it| it.severity == Severity::Error) {
+            return host::tell(News::Built(built));
+        }
         match way {
             Way::Link => built.link = Some(course.to_link()),
             // Only the page can fetch itself where it is one document already.

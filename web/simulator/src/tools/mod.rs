@@ -2,6 +2,7 @@
 
 pub(crate) mod building;
 mod class;
+mod hand_out;
 mod recording;
 mod rehearsing;
 pub(crate) mod writing;
@@ -9,6 +10,7 @@ pub(crate) mod writing;
 #[derive(Default)]
 pub(crate) struct Tools {
     pub(crate) class: class::Folder,
+    pub(crate) last_opened: hand_out::LastOpened,
     pub(crate) proofs: writing::Proofs,
     pub(crate) recorder: recording::Recorder,
     pub(crate) rehearser: rehearsing::Rehearser,

@@ -4,7 +4,8 @@
 //! solutions are played into a new work, which the page opens in a slot of its own. When the
 //! storage is full, the tab's `sessionStorage` carries the recording through a reload.
 
-use super::writing::{self, Proofs};
+use super::hand_out::hand_out;
+use super::writing::Proofs;
 use crate::host;
 use crate::open_lab::OpenLab;
 use author::recorder::{Recording, Unsolved, worded};
@@ -91,11 +92,9 @@ impl Recorder {
                 host::tell(News::Download(file_name(recording), recording.text()));
             }
             (Asked::HandOut, Some(recording)) => {
-                let news = writing::hand_out(&recording.text());
-                if matches!(news, News::HandOut(_)) {
-                    recording.keep_id();
-                }
-                host::tell(news);
+                recording.keep_id();
+                let text = recording.text();
+                hand_out(&text, &text);
             }
             (Asked::Finish | Asked::Other(_), _)
             | (Asked::Change(_) | Asked::Download | Asked::HandOut, None) => {}

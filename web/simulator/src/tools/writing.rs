@@ -1,17 +1,16 @@
 //! What a lesson that is written in the page needs from the lab: a text to begin with, and proofs.
 
 use crate::host;
-use crate::open_lab::{Source, playable};
-use author::identity::{ID_OF_TITLE, with_id_of_title};
+use crate::open_lab::Source;
+use author::identity::ID_OF_TITLE;
 use author::proof::Prover;
 use author::{advice, namesake};
 use gloo_timers::future::TimeoutFuture;
-use lesson::format::exam;
-use lesson::{Diagnostic, Lesson, work};
+use lesson::Diagnostic;
 use locale::text;
 use share::Rc;
 use std::cell::Cell;
-use wire::{HandOut, News, Notice, Origin, Proof, Recipe, lessons};
+use wire::{News, Notice, Origin, Proof, Recipe, lessons};
 
 /// Brings a text to write on.
 pub(crate) fn draft(origin: Origin, open: &Source) -> News {
@@ -42,27 +41,6 @@ pub(crate) fn add_step(recipe: Recipe, text: &str) -> News {
         Ok((text, place)) => News::StepAdded(text, place),
         Err(reason) => News::Notice(Notice::Plain(reason)),
     }
-}
-
-/// Says whether a lesson can be played.
-pub(crate) fn check(file: String, text: String) -> Vec<News> {
-    match playable(&file, &text) {
-        Ok(_) => vec![News::Checked(text, true)],
-        Err(notice) => vec![News::Notice(notice), News::Checked(text, false)],
-    }
-}
-
-/// A lesson's link and file for a class, or else its errors.
-pub(crate) fn hand_out(text: &str) -> News {
-    let text = with_id_of_title(text).unwrap_or_else(|| text.to_owned());
-    let Lesson { id, title, .. } =
-        match playable(&format!("{}.md", Lesson::header(&text).id), &text) {
-            Ok(lesson) => lesson,
-            Err(errors) => return News::Notice(errors),
-        };
-    let for_students = exam::playable(&text);
-    let link = work::lesson_to_link(&for_students);
-    News::HandOut(HandOut { id, title, text, for_students, link })
 }
 
 /// The proofs and imports that run between orders.

@@ -9,6 +9,8 @@ mod spelling;
 pub(crate) mod steps;
 mod text;
 
+pub use exam::{LEAK, edition_errors};
+
 use lesson::Lesson;
 use lesson::format::attached;
 use lesson::format::diagnostic::{Diagnostic, Findings, Place, Severity};
@@ -24,7 +26,11 @@ use passage::lines::{At, is_outcome, lines};
 pub fn review(file: &str, text: &str, exists: &dyn Fn(&str) -> bool) -> (Lesson, Vec<Diagnostic>) {
     let (lesson, found) = read_with_slips(file, text, exists);
     let (written, _) = attached::split(text);
-    let found = guesses::answered(file, &as_meant(written), &lesson, found);
+    let mut found = guesses::answered(file, &as_meant(written), &lesson, found);
+    for error in exam::mistaken_keys(file, written) {
+        found.retain(|other| other.code != "W402" || other.place.line != error.place.line);
+        found.push(error);
+    }
     (lesson, found)
 }
 

@@ -290,7 +290,8 @@ impl<'a> Look<'a> {
             | Claim::Follows { machine: name, .. }
             | Claim::Visited(Visit { at: Where::Machine(name), .. })
             | Claim::Http { at: Where::Machine(name), .. } => self.machine(name, &PLACES),
-            Claim::Answer { id, cmp, value } => {
+            Claim::Answer { id, is_hashed: true, .. } => self.answer(id, None),
+            Claim::Answer { id, cmp, value, .. } => {
                 self.star(*cmp, value);
                 self.answer(id, literal(value).filter(|text| *cmp == Cmp::Eq && *text != "*"));
             }

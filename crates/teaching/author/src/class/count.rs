@@ -101,7 +101,7 @@ impl Count {
         let own = own.filter(|own| outcome.is_partial() || !own.is_partial()).map(|own| own.graded);
         let graded = &mut outcome.graded;
         let count = own.as_ref().map(|own| (own.passed(), own.steps.len()));
-        let is_exam = self.plan.lesson.exam.is_some();
+        let is_exam = self.plan.lesson.is_exam();
         let remark = match (&self.plan.other, &own) {
             (Some((Other::Draw, _)), _) => Some(Remark::OtherDraw(count.unwrap_or_default().0)),
             // A word that the teacher has mended since is nothing to look into.

@@ -96,8 +96,8 @@ fn has_signed(student: &Student, work: &Work) -> bool {
 impl Plan {
     /// Whether an exam was done in a text that is no exam.
     pub(super) fn evades_exam(&self) -> bool {
-        let is_ordinary = self.other.as_ref().is_some_and(|(_, own)| own.exam.is_none());
-        self.lesson.exam.is_some() && is_ordinary
+        let is_ordinary = self.other.as_ref().is_some_and(|(_, own)| !own.is_exam());
+        self.lesson.is_exam() && is_ordinary
     }
 
     /// Whether the lesson that counts is the one that the student saw.
@@ -145,7 +145,7 @@ impl Plan {
             plan.other = done_in().ok().map(|lesson| (Other::Text, lesson));
             plan.doubted = choice.identical_file();
         }
-        if plan.lesson.exam.is_some() {
+        if plan.lesson.is_exam() {
             let due = due_seed(work, sender, &plan.lesson.id);
             if due != work.head.seed && !plan.lesson.draws.is_empty() {
                 plan.other = Some((Other::Draw, exam::keyed(file, &teachers.text, work.head.seed)));
@@ -155,11 +155,11 @@ impl Plan {
         if !choice.is_todays(teachers) {
             plan.source = Some(teachers.file.clone());
             plan.set_apart(teachers, course);
-        } else if plan.lesson.exam.is_none() {
+        } else if !plan.lesson.is_exam() {
             plan.shown = in_readers_language(file, course);
         }
         plan.identify(teachers);
-        if plan.identity.is_some() && plan.lesson.exam.is_none() {
+        if plan.identity.is_some() && !plan.lesson.is_exam() {
             plan.add_rivals(file, teachers, &choice.versions_of(teachers));
         }
         Ok(plan)
@@ -195,7 +195,7 @@ impl Plan {
     }
 
     fn unchecked(lesson: Lesson, text: Option<&Own>, course: Course<'_>) -> Result<Self, String> {
-        if lesson.exam.is_some() {
+        if lesson.is_exam() {
             return Err(say!("class.no-exam-text", title = lesson.title));
         }
         let mut plan = Self::plain(lesson, Edition::Unchecked);

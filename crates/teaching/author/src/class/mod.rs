@@ -8,6 +8,7 @@ mod columns;
 mod copies;
 mod count;
 mod edition;
+mod former_edition;
 pub(crate) mod grade;
 mod handed;
 mod hurdles;

@@ -174,7 +174,7 @@ impl Row {
             column: Column {
                 id: lesson.map(|lesson| lesson.id.clone()).unwrap_or_default(),
                 is_apart: plan.as_ref().is_some_and(|plan| plan.is_apart),
-                is_exam: lesson.is_some_and(|lesson| lesson.exam.is_some()),
+                is_exam: lesson.is_some_and(|lesson| lesson.is_exam()),
                 number: 0,
             },
             identity: plan.as_ref().and_then(|plan| plan.identity.clone()),

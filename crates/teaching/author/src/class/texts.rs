@@ -1,16 +1,18 @@
 //! The texts of lessons among a class's files, and how surely each is the teacher's.
 
+use super::former_edition;
 use super::handed::{self, base};
 use super::names::Name;
 use super::people::Sender;
 use crate::identity::Identity;
-use lesson::Lesson;
 use lesson::format::attached;
-use lesson::format::exam::{self, Exam};
+use lesson::format::edition::{self, for_students};
 use lesson::format::saved::as_meant;
 use lesson::work::{self, Head};
+use lesson::{Lesson, Mode};
 use passage::lines::{At, lines};
 use std::cmp::Reverse;
+use std::sync::OnceLock;
 
 /// Where a text lies. A student is more likely to have put it in a later place.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
@@ -37,7 +39,9 @@ pub(super) struct Own {
     /// The teacher has named it as the current version of its lesson.
     pub(super) is_current: bool,
     pub(super) is_packed: bool,
-    exam: Option<Exam>,
+    mode: Mode,
+    is_student_edition: bool,
+    other_edition: OnceLock<String>,
     /// What students get of the text, as [`comparable`] writes it.
     played: String,
 }
@@ -51,13 +55,14 @@ pub(super) fn comparable(text: &str) -> String {
 impl Own {
     /// None for other Markdown, such as a README.
     pub(super) fn read(file: &str, text: String) -> Option<Self> {
-        let (Lesson { id, title, steps, exam, .. }, _) = Lesson::read(file, &text);
+        let (Lesson { id, title, steps, mode, is_student_edition, .. }, _) =
+            Lesson::read(file, &text);
         if id.is_empty() && steps.is_empty() {
             return None;
         }
         Some(Self {
             file: file.into(),
-            played: comparable(&exam::playable(&text)),
+            played: comparable(&for_students(&text)),
             identity: Identity::of(&text),
             origin: Origin::Teacher,
             is_current: false,
@@ -65,7 +70,9 @@ impl Own {
             text,
             id,
             title,
-            exam,
+            mode,
+            is_student_edition,
+            other_edition: OnceLock::new(),
         })
     }
 
@@ -73,23 +80,40 @@ impl Own {
         work::edition(&self.text)
     }
 
-    pub(super) const fn is_exam(&self) -> bool {
-        self.exam.is_some()
+    pub(super) fn is_exam(&self) -> bool {
+        self.mode == Mode::Exam
     }
 
     /// The students' edition of an exam lacks the right answers.
     pub(super) fn can_grade(&self) -> bool {
-        self.exam != Some(Exam::Student)
+        !(self.is_exam() && self.is_student_edition)
     }
 
     /// Whether students get the same of both texts.
     pub(super) fn plays_as(&self, other: &Self) -> bool {
         self.played == other.played
+            || self.is_other_edition_of(other)
+            || other.is_other_edition_of(self)
+    }
+
+    fn is_other_edition_of(&self, teachers: &Self) -> bool {
+        self.is_student_edition && self.played == comparable(teachers.other_edition())
+    }
+
+    /// What else students may have got: a practice lesson can be handed out as homework, and an
+    /// earlier release made another edition of an exam or a homework.
+    fn other_edition(&self) -> &str {
+        self.other_edition.get_or_init(|| match self.mode {
+            _ if self.is_student_edition => self.text.clone(),
+            Mode::Practice => edition::in_mode(&self.text, Mode::Homework),
+            Mode::Homework | Mode::Exam => former_edition::of(&self.text, self.mode),
+        })
     }
 
     /// Whether a work that does not carry its text names this one.
     pub(super) fn is_named_by(&self, head: &Head) -> bool {
-        head.text.is_none() && head.edition == Some(work::edition(&exam::playable(&self.text)))
+        let names = |text: &str| head.edition == Some(work::edition(text));
+        head.text.is_none() && (names(&for_students(&self.text)) || names(self.other_edition()))
     }
 
     /// How surely this is the lesson of a work. A link gives a lesson another file's name, and a

@@ -2,6 +2,7 @@
 
 use lesson::Cluster;
 use lesson::checks::facts::Fact;
+pub(crate) use lesson::format::transcript::command;
 use lesson::format::transcript::{Action, Entry};
 
 /// Beginnings of a line that a transcript does not take for output.
@@ -28,23 +29,15 @@ pub(crate) fn transcript(entries: &[Entry]) -> String {
     out
 }
 
-/// A command as it stands in a transcript.
-pub(crate) fn command(machine: &str, text: &str) -> String {
-    format!("root@{machine} $ {}", text.replace('\n', "\n> "))
-}
-
 /// A line of output; one that would be read as something else begins with "whatever".
 fn expected(line: &str) -> String {
     let sign = SIGNS.iter().find(|sign| line.starts_with(**sign));
     sign.map_or_else(|| line.to_owned(), |sign| line.replacen(sign, "[..]", 1))
 }
 
-/// A fenced block that its own text cannot end.
+/// A fenced block without blank lines at its end.
 pub(crate) fn fence(info: &str, text: &str) -> String {
-    let ticks = |line: &str| line.trim_start().chars().take_while(|c| *c == '`').count();
-    let most = text.lines().map(ticks).max().unwrap_or(0);
-    let marks = "`".repeat(3.max(most + 1));
-    format!("{marks}{info}\n{}\n{marks}\n", text.trim_end_matches('\n'))
+    lesson::format::markdown::write::fence(info, &[text.trim_end_matches('\n'), "\n"].concat())
 }
 
 /// The `file` block of a machine, a path and a content.

@@ -1,64 +1,24 @@
-//! Blocks as Markdown again.
+//! A printout as plain Markdown, which needs nothing from beside it.
 
-use crate::draft::write::fence;
+use lesson::format::markdown::write::{self, code};
 use lesson::format::markdown::{Block, Inline};
 
-/// The text of blocks; read again, it gives the same blocks.
+/// Paper cannot fold, so the summary of a `details` element becomes a bold line.
 pub(super) fn text(blocks: &[Block]) -> String {
-    let mut out = blocks.iter().map(block).collect::<Vec<_>>().join("\n");
-    out.truncate(out.trim_end().len());
-    out.push('\n');
-    out
+    write::text(&unfolded(blocks), inlines)
 }
 
-fn block(block: &Block) -> String {
-    match block {
-        Block::Heading(level, inner) => {
-            format!("{} {}\n", "#".repeat(usize::from(*level)), inlines(inner).replace('\n', " "))
-        }
-        Block::Paragraph(inner) => format!("{}\n", paragraph(&inlines(inner))),
-        Block::List(first, items) => {
-            let mark = |k: usize| match first {
-                Some(first) => format!("{}. ", *first + k as u64),
-                None => "- ".to_owned(),
-            };
-            let item = |(k, item): (usize, &Vec<Block>)| {
-                let mark = mark(k);
-                format!("{mark}{}", indented(text(item).trim_end(), &" ".repeat(mark.len())))
-            };
-            let tight = items.iter().all(|item| item.len() <= 1);
-            let between = if tight { "\n" } else { "\n\n" };
-            items.iter().enumerate().map(item).collect::<Vec<_>>().join(between) + "\n"
-        }
-        Block::Quote(inner) => format!("> {}\n", indented(text(inner).trim_end(), "> ")),
-        Block::Fence { info, text, .. } => fence(info, text),
-        Block::Table(head, rows) => table(head, rows),
-        Block::Rule => "---\n".into(),
-        Block::Details { summary, body, .. } => {
-            format!("**{}**\n\n{}", summary.trim(), text(body))
-        }
-    }
-}
-
-/// All lines but the first behind `sign`; empty ones stay empty.
-fn indented(text: &str, sign: &str) -> String {
-    let mut lines = text.lines();
-    let mut out = lines.next().unwrap_or_default().to_owned();
-    for line in lines {
-        out.push('\n');
-        out.push_str(if line.is_empty() { sign.trim_end() } else { sign });
-        out.push_str(line);
+fn unfolded(blocks: &[Block]) -> Vec<Block> {
+    let mut out = Vec::new();
+    for block in blocks {
+        let Block::Details { summary, body, .. } = block else {
+            out.push(block.clone());
+            continue;
+        };
+        out.push(Block::Paragraph(vec![Inline::Strong(vec![Inline::Text(summary.clone())])]));
+        out.extend(unfolded(body));
     }
     out
-}
-
-fn table(head: &[Vec<Inline>], rows: &[Vec<Vec<Inline>>]) -> String {
-    let row = |cells: &[Vec<Inline>]| {
-        let cells = cells.iter().map(|cell| inlines(cell).replace('|', "\\|"));
-        format!("| {} |\n", cells.collect::<Vec<_>>().join(" | "))
-    };
-    let rule = format!("|{}\n", "---|".repeat(head.len()));
-    [row(head), rule].into_iter().chain(rows.iter().map(|cells| row(cells))).collect()
 }
 
 fn inlines(inner: &[Inline]) -> String {
@@ -77,12 +37,6 @@ fn inlines(inner: &[Inline]) -> String {
         .collect()
 }
 
-fn code(text: &str) -> String {
-    let marks = "`".repeat(1 + text.split(|c| c != '`').map(str::len).max().unwrap_or(0));
-    let pad = if text.starts_with('`') || text.ends_with('`') { " " } else { "" };
-    format!("{marks}{pad}{text}{pad}{marks}")
-}
-
 /// Text that nothing of Markdown is read into.
 fn escaped(text: &str) -> String {
     let mut out = String::new();
@@ -97,17 +51,6 @@ fn escaped(text: &str) -> String {
         out.push(*c);
     }
     out
-}
-
-/// A paragraph that begins as something else would is told not to.
-fn paragraph(text: &str) -> String {
-    let figures = text.chars().take_while(char::is_ascii_digit).count();
-    let rest = text.get(figures..).unwrap_or_default();
-    if figures > 0 && (rest.starts_with(". ") || rest.starts_with(") ")) {
-        return format!("{}\\{rest}", text.get(..figures).unwrap_or_default());
-    }
-    let marked = ["#", "+ ", "- ", ">", "---", "==="].iter().any(|sign| text.starts_with(sign));
-    if marked { format!("\\{text}") } else { text.to_owned() }
 }
 
 #[cfg(test)]

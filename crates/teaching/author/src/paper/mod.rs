@@ -42,9 +42,10 @@ pub fn book(title: &str, lessons: &[Lesson], as_html: bool) -> String {
         let title = format!("{number}. {}", lesson.title);
         let (text, solutions) = parts(lesson);
         all.extend([Block::Rule, heading(1, &title)].into_iter().chain(text));
-        answers.extend(
-            [heading(1, &say!("paper.solutions-of", lesson = title))].into_iter().chain(solutions),
-        );
+        if !solutions.is_empty() {
+            answers.push(heading(1, &say!("paper.solutions-of", lesson = title)));
+            answers.extend(solutions);
+        }
     }
     all.extend(answers);
     if as_html { html::page(title, "", &all) } else { markdown::text(&all) }
@@ -63,18 +64,20 @@ struct Told {
 
 fn paper(lesson: &Lesson) -> Vec<Block> {
     let (text, solutions) = parts(lesson);
-    [
-        vec![heading(1, &lesson.title)],
-        text,
-        vec![Block::Rule, heading(1, text!("paper.hints-and-solutions").read())],
-        solutions,
-    ]
-    .concat()
+    let mut all = [vec![heading(1, &lesson.title)], text].concat();
+    if !solutions.is_empty() {
+        let title = match lesson.is_student_edition {
+            true => text!("paper.hints"),
+            false => text!("paper.hints-and-solutions"),
+        };
+        all.extend([Block::Rule, heading(1, title.read())]);
+    }
+    [all, solutions].concat()
 }
 
 /// The text of a lesson, and its hints and answers.
 fn parts(lesson: &Lesson) -> (Vec<Block>, Vec<Block>) {
-    let steps = play(lesson);
+    let steps = if lesson.is_student_edition { unplayed(lesson) } else { play(lesson) };
     let mut out = vec![remark(machines(lesson))];
     let none = Outputs::new();
     out.extend(lesson.intro.iter().map(|block| with_outputs(block, &none)));
@@ -86,10 +89,16 @@ fn parts(lesson: &Lesson) -> (Vec<Block>, Vec<Block>) {
         closing.partition(|block| matches!(block, Block::Details { .. }));
     let text = [std::mem::take(&mut out), closing].concat();
     for Told { view, way, .. } in &steps {
+        if lesson.is_student_edition && view.hints.is_empty() {
+            continue;
+        }
         out.push(heading(2, &view.heading));
         for (number, hint) in (1..).zip(&view.hints) {
             out.push(heading(3, &say!("paper.hint", number)));
             out.extend(hint.iter().cloned());
+        }
+        if lesson.is_student_edition {
+            continue;
         }
         out.push(heading(3, text!("paper.solution").read()));
         out.push(fence(way.join("\n")));
@@ -145,6 +154,15 @@ fn machines(lesson: &Lesson) -> String {
         0 => say!("paper.machines", machines),
         minutes => say!("paper.machines-and-minutes", machines, minutes),
     }
+}
+
+/// A student edition has no solutions, and the output of its commands could give one away.
+fn unplayed(lesson: &Lesson) -> Vec<Told> {
+    let told = |(view, step): (StepView, &lesson::Step)| {
+        let view = StepView { hints: step.hints.clone(), ..view };
+        Told { view, outputs: Outputs::new(), way: Vec::new() }
+    };
+    lesson.view().steps.into_iter().zip(&lesson.steps).map(told).collect()
 }
 
 /// Plays each step's first solution.

@@ -66,7 +66,7 @@ impl Luck {
         self.draws += 1;
         let lesson = Rc::new(lesson.for_seed(seed));
         let colleague = self.colleague.replace(Rc::clone(&lesson));
-        let colleague = colleague.filter(|it| it.exam.is_some() && !it.draws.is_empty());
+        let colleague = colleague.filter(|it| it.is_exam() && !it.draws.is_empty());
         let start = Playthrough::trial(ready_desk(&lesson, seed), Player::new(Rc::clone(&lesson)));
         let (mut desk, mut player) = start.without_advice().into_parts();
         while let Some(step) = lesson.steps.get(player.current()) {

@@ -200,7 +200,7 @@ impl Prover {
 
 /// The steps of an exam that pass for a student who only skips those before them.
 fn free_points(mut exam: Playthrough, found: &mut Findings) {
-    while exam.player().lesson().exam.is_some() && !exam.player().finished() {
+    while exam.player().lesson().is_exam() && !exam.player().finished() {
         let next = exam.player().current() + 1;
         exam.act(Deed::Skip);
         let player = exam.player();

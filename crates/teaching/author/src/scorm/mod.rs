@@ -92,10 +92,11 @@ fn planned(files: &Files, own: &Bundle, course: &Course) -> Result<Vec<Planned>,
                 (today, source)
             }
         };
-        let Lesson { steps, exam, .. } = Lesson::read(file, source).0;
+        let (lesson, _) = Lesson::read(file, source);
         let text = own.text(file).map(str::to_owned);
         let ours = text.is_none();
-        lessons.push(Planned { file: kept, steps: steps.len(), exam: exam.is_some(), ours, text });
+        let (steps, exam) = (lesson.steps.len(), lesson.is_exam());
+        lessons.push(Planned { file: kept, steps, exam, ours, text });
     }
     Ok(lessons)
 }

@@ -4,7 +4,7 @@ use super::goals::{script, write};
 use super::{Teacher, proven, teachers_file, ticked};
 use author::proof::Extent;
 use author::recorder::{Edit, Field, Recording, Refusal, Unopened};
-use lesson::format::exam;
+use lesson::format::edition::for_students;
 use lesson::format::markdown::plain_blocks;
 use lesson::work::{lesson_of, replay};
 use lesson::{Lesson, Work};
@@ -186,7 +186,7 @@ fn a_file_without_solutions_or_with_an_error_says_why_it_does_not_open() {
     assert_eq!(Recording::open(&unsolved), Err(Unopened::NoSolutions));
     let exam = &teachers_file("exam.md");
     assert_eq!(Recording::open(exam).unwrap().text(), *exam);
-    assert_eq!(Recording::open(&exam::playable(exam)), Err(Unopened::NoSolutions));
+    assert_eq!(Recording::open(&for_students(exam)), Err(Unopened::NoSolutions));
     let refusal = Recording::open(&by_hand().replace("1 machine", "muitas")).unwrap_err();
     assert!(matches!(refusal, Unopened::Unreadable(error) if error.place.line == 4));
 }

@@ -315,6 +315,8 @@ pub enum Claim {
         cmp: Cmp,
         /// With what.
         value: Value,
+        /// `hashed "…"`: homework's student edition has only a hash of the value.
+        is_hashed: bool,
     },
     /// `commands <= N`: a challenge's par.
     Commands(i64),

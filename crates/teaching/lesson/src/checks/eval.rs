@@ -8,6 +8,7 @@ use crate::checks::deed::{is_deed, repeats_itself};
 use crate::checks::errors::{self, wordings};
 use crate::checks::facts::{Fact, NO_TAG, facts, files_at};
 use crate::checks::follows::follows;
+use crate::checks::hashed_answer;
 use crate::checks::notes::{noted, noted_error};
 use crate::checks::reference::fill;
 use crate::checks::sight::may_show;
@@ -292,10 +293,13 @@ impl<'a> Scene<'a> {
             Claim::Rehearsal { machine, path, without } => Some(
                 rehearsed(self.world.desk()?, machine, path, without) == Some(Tried::Rehearsed),
             ),
-            Claim::Answer { id, cmp, value } => {
+            Claim::Answer { id, cmp, value, is_hashed } => {
                 let Some(given) = self.answers.get(id) else { return Some(false) };
                 let wanted = self.value(value)?;
-                let same = *cmp == Cmp::Eq && means(given, &wanted);
+                if *is_hashed {
+                    return Some(hashed_answer::holds(id, given, *cmp, &wanted));
+                }
+                let same = *cmp == Cmp::Eq && means(given, &bare(&wanted).to_lowercase());
                 Some(same || compare(&bare(given), *cmp, &bare(&wanted)))
             }
             Claim::Commands(n) => Some(self.changes <= *n),
@@ -518,7 +522,7 @@ pub const NUMBERS: [&[&str]; 7] = [
 ];
 
 /// Whether an answer names the wanted number or machine among other words: `só uma`, `no node 5`.
-fn means(given: &str, wanted: &str) -> bool {
+pub(super) fn means(given: &str, wanted: &str) -> bool {
     let given = given.to_ascii_lowercase();
     let words = || given.split(|c: char| !c.is_alphanumeric()).filter(|word| !word.is_empty());
     // In Portuguese `dos` is no number, so it is one only where the answer has no other.

@@ -13,6 +13,7 @@ pub mod eval;
 mod exposure;
 pub mod facts;
 pub(crate) mod follows;
+pub(crate) mod hashed_answer;
 pub mod notes;
 pub(crate) mod reference;
 pub(crate) mod safety;

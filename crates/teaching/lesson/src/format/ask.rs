@@ -2,6 +2,7 @@
 
 use crate::checks::claim::{Check, Claim, Rule, Value};
 use crate::checks::eval::bare;
+use crate::checks::hashed_answer;
 use crate::format::diagnostic::{Findings, Place};
 use crate::format::draw::mixed;
 use crate::format::grammar::{Lines, outcomes};
@@ -73,10 +74,7 @@ impl Ask {
     pub(crate) fn draw(&mut self, check: &Check, seed: u64) {
         let Some(count) = self.pick else { return };
         let is_named = |choice: &str| {
-            check.lines.iter().flat_map(|line| &line.claims).any(|claim| {
-                matches!(claim, Claim::Answer { id, value: Value::Word(own) | Value::Text(own), .. }
-                    if *id == self.id && own.split('+').any(|it| it == choice))
-            })
+            check.lines.iter().flat_map(|line| &line.claims).any(|it| names(it, &self.id, choice))
         };
         let lot = |value: &str| mixed(mixed(seed) ^ share::fnv(value.as_bytes()));
         while self.choices.len() > count && self.choices.iter().any(|it| is_named(&it.0)) {
@@ -129,6 +127,16 @@ impl Ask {
         let counts = wanted.peek().is_some() || !self.outcomes.is_empty();
         counts && wanted.all(|value| matches!(value, Value::Text(any) if any == "*"))
     }
+}
+
+/// Whether a claim compares the answer to a question with this choice, alone or among others.
+fn names(claim: &Claim, question: &str, choice: &str) -> bool {
+    let Claim::Answer { id, value: Value::Word(own) | Value::Text(own), is_hashed, .. } = claim
+    else {
+        return false;
+    };
+    let choice = if *is_hashed { hashed_answer::hash(id, choice) } else { choice.to_owned() };
+    id == question && own.split('+').any(|it| it == choice)
 }
 
 #[cfg(test)]

@@ -148,11 +148,20 @@ struct Condition<'t> {
 
 fn condition<'t>(run: &[Placed<'t>]) -> Option<Condition<'t>> {
     let (number, _, line) = run.get(1)?;
+    condition_in(line, *number)
+}
+
+/// Whether the first line of a block gives it only to those who drew some value.
+pub(super) fn is_condition(line: &str) -> bool {
+    condition_in(line, 0).is_some()
+}
+
+fn condition_in(line: &str, number: u32) -> Option<Condition<'_>> {
     let rest = line.trim().strip_prefix("if ")?;
     let (name, value) = rest.split_once("==").or_else(|| rest.split_once("!="))?;
     let (name, value) = (name.trim(), value.trim().trim_matches('"'));
     let condition =
-        Condition { place: Place::of(*number), name, value, is_equal: rest.contains("==") };
+        Condition { place: Place::of(number), name, value, is_equal: rest.contains("==") };
     (!name.contains(' ')).then_some(condition)
 }
 

@@ -3,14 +3,12 @@
 use crate::format::cluster::Cluster;
 use crate::format::diagnostic::{Findings, Place, meant_or_all, nearest};
 use crate::format::draw::Draw;
-use crate::format::exam::Exam;
-use crate::format::homework;
 use crate::format::lesson::Lesson;
-use crate::format::saved::as_meant;
 use crate::format::show::Show;
 use api::Release;
 use locale::say;
-use passage::lines::{At, is_rule, lines};
+use passage::lines::is_rule;
+use serde::{Deserialize, Serialize};
 
 /// Keys that note-taking programs and site generators add.
 const FOREIGN: [&str; 9] = [
@@ -25,17 +23,80 @@ const FOREIGN: [&str; 9] = [
     "publish",
 ];
 
+/// What a lesson is for, which decides how much of it students may read.
+#[derive(Clone, Copy, Debug, Default, PartialEq, Eq, Serialize, Deserialize)]
+pub enum Mode {
+    /// Students get the whole lesson.
+    #[default]
+    Practice,
+    /// `exam: homework`: they get hints and feedback, but no solutions.
+    Homework,
+    /// `exam: yes`: they get no help, and are not told whether an answer is right.
+    Exam,
+}
+
+impl Mode {
+    /// The value of `exam` in a student edition. An older page refuses an unknown value, but would
+    /// only warn of an unknown key.
+    pub(super) const fn student_value(self) -> &'static str {
+        match self {
+            Self::Practice => "no",
+            Self::Homework => "homework-student",
+            Self::Exam => "student",
+        }
+    }
+}
+
+/// A `key: value` line of a header.
+#[derive(Debug)]
+pub struct Entry {
+    /// Its line.
+    pub place: Place,
+    /// In lower case, unless it names a draw.
+    pub key: String,
+    /// All that follows the colon, and the items of a list below the line.
+    written: String,
+}
+
+impl Entry {
+    /// The value with its quotes, and without its comment.
+    #[must_use]
+    pub fn value(&self) -> &str {
+        // «Aula #3» is a title, so a title's comment stands further off.
+        let comment = if self.key == "title" { "  # " } else { " #" };
+        self.written.split(comment).next().unwrap_or("").trim()
+    }
+}
+
+/// A header as it is written.
+#[derive(Debug)]
+pub struct Header {
+    /// The known and the unknown keys, in their order.
+    pub keys: Vec<Entry>,
+    /// The indented lines below `draw:`.
+    pub(super) draws: Vec<Entry>,
+    /// The byte at which the body starts.
+    pub(super) end: usize,
+}
+
 /// Reads the header and answers where the body starts. Without a whole header there is no body.
 pub(crate) fn front_matter(text: &str, lesson: &mut Lesson, found: &mut Findings) -> Option<usize> {
-    let mut keys: Vec<(Place, String, String)> = Vec::new();
-    // The indented lines below `draw:`.
-    let mut draws: Vec<(Place, String, String)> = Vec::new();
+    let header = scan(text, found)?;
+    set_keys(&header.keys, lesson, found);
+    set_draws(&header.draws, lesson, found);
+    Some(header.end)
+}
+
+/// Splits a header into its entries, without judging their values.
+pub fn scan(text: &str, found: &mut Findings) -> Option<Header> {
+    let (mut keys, mut draws): (Vec<Entry>, Vec<Entry>) = Default::default();
     let (mut at, mut top, mut last) = (0, None, 0);
     let mut stray = Vec::new();
     for (raw, number) in text.split_inclusive('\n').zip(1_u32..) {
         at += raw.len();
         let (line, place) = (raw.trim(), Place::of(number));
-        let in_draw = raw.starts_with([' ', '\t']) && keys.last().is_some_and(|it| it.1 == "draw");
+        let in_draw =
+            raw.starts_with([' ', '\t']) && keys.last().is_some_and(|it| it.key == "draw");
         let above = if in_draw { draws.last_mut() } else { keys.last_mut() };
         match (top, line.split_once(':'), above) {
             _ if line.is_empty() => {}
@@ -49,21 +110,23 @@ pub(crate) fn front_matter(text: &str, lesson: &mut Lesson, found: &mut Findings
                     let help = say!("finding.header.no-colon.help");
                     found.error(place, "E002", say!("finding.header.no-colon"), help);
                 }
-                set_keys(&keys, lesson, found);
-                set_draws(&draws, lesson, found);
-                return Some(at);
+                return Some(Header { keys, draws, end: at });
             }
             _ if line.starts_with("```") => break,
             _ if line.starts_with('#') => {}
-            (.., Some((_, _, list))) if line.starts_with("- ") => {
-                list.push_str(&line.replacen('-', ",", 1));
+            (.., Some(above)) if line.starts_with("- ") => {
+                above.written.push_str(&line.replacen('-', ",", 1));
             }
             (_, Some((name, values)), _) if in_draw => {
-                draws.push((place, name.trim().to_owned(), values.to_owned()));
+                draws.push(Entry { place, key: name.trim().into(), written: values.into() });
                 last = number;
             }
             (_, Some((key, value)), _) => {
-                keys.push((place, key.trim().to_ascii_lowercase(), value.to_owned()));
+                keys.push(Entry {
+                    place,
+                    key: key.trim().to_ascii_lowercase(),
+                    written: value.into(),
+                });
                 last = if stray.is_empty() && !key.contains(' ') { number } else { last };
             }
             (_, None, _) => stray.push(place),
@@ -87,22 +150,22 @@ pub(crate) fn front_matter(text: &str, lesson: &mut Lesson, found: &mut Findings
     None
 }
 
-fn require(keys: &[(Place, String, String)], top: Place, found: &mut Findings) {
+fn require(keys: &[Entry], top: Place, found: &mut Findings) {
     for (name, example) in [("id", "minha-licao"), ("cluster", "1 manager, 4 workers")] {
-        if !keys.iter().any(|(_, key, value)| key == name && !value.trim().is_empty()) {
-            let near = keys.iter().find(|(_, key, _)| nearest(key, [name]).is_some());
+        if !keys.iter().any(|entry| entry.key == name && !entry.written.trim().is_empty()) {
+            let near = keys.iter().find(|entry| nearest(&entry.key, [name]).is_some());
             let (message, help) = (
                 say!("finding.header.missing-key", key = name),
                 say!("finding.header.missing-key.help", key = name, example),
             );
-            found.error(near.map_or(top, |key| key.0), "E003", message, help);
+            found.error(near.map_or(top, |entry| entry.place), "E003", message, help);
         }
     }
 }
 
-fn set_keys(keys: &[(Place, String, String)], lesson: &mut Lesson, found: &mut Findings) {
+fn set_keys(keys: &[Entry], lesson: &mut Lesson, found: &mut Findings) {
     let mut seen = [0; KEYS.len()];
-    for (place, key, value) in keys {
+    for entry @ Entry { place, key, .. } in keys {
         for (_, line) in KEYS.iter().zip(&mut seen).filter(|(known, _)| *known == key) {
             if *line > 0 {
                 let message = say!("finding.header.key-twice", key, line);
@@ -110,15 +173,13 @@ fn set_keys(keys: &[(Place, String, String)], lesson: &mut Lesson, found: &mut F
             }
             *line = place.line;
         }
-        // «Aula #3» is a title, so a title's comment stands further off.
-        let comment = if key == "title" { "  # " } else { " #" };
-        set_key(key, unquoted(value.split(comment).next().unwrap_or("")), *place, lesson, found);
+        set_key(key, unquoted(entry.value()), *place, lesson, found);
     }
 }
 
-fn set_draws(draws: &[(Place, String, String)], lesson: &mut Lesson, found: &mut Findings) {
-    for (place, name, values) in draws {
-        match Draw::read(name, values.split(" #").next().unwrap_or(""), *place) {
+fn set_draws(draws: &[Entry], lesson: &mut Lesson, found: &mut Findings) {
+    for entry @ Entry { place, key: name, .. } in draws {
+        match Draw::read(name, entry.value(), *place) {
             Ok(_) if lesson.draws.iter().any(|other| other.name == *name) => {
                 found.error(*place, "E127", say!("finding.draw.twice", name), "");
             }
@@ -126,16 +187,6 @@ fn set_draws(draws: &[(Place, String, String)], lesson: &mut Lesson, found: &mut
             Err((message, help)) => found.error(*place, "E127", message, help),
         }
     }
-}
-
-/// The value of the header's `exam`. [`Lesson`] has no field for the values of a homework.
-pub(super) fn exam_value(text: &str) -> String {
-    let text = as_meant(text);
-    let header = lines(&text).into_iter().filter(|(_, at, _)| *at == At::Front);
-    let mut keys = header.filter_map(|(.., line)| line.split_once(':'));
-    let (_, value) =
-        keys.rfind(|(key, _)| key.trim().eq_ignore_ascii_case("exam")).unwrap_or_default();
-    unquoted(value.split(" #").next().unwrap_or_default()).to_owned()
 }
 
 fn unquoted(value: &str) -> &str {
@@ -210,11 +261,9 @@ fn set_key(key: &str, value: &str, place: Place, lesson: &mut Lesson, found: &mu
                 say!("finding.draw.inline.help"),
             );
         }
-        "exam" => match value {
-            "yes" | "sim" | "true" => lesson.exam = Some(Exam::Full),
-            "student" => lesson.exam = Some(Exam::Student),
-            "no" | "não" | "false" | homework::FULL | homework::STUDENT => lesson.exam = None,
-            _ => found.error(place, "E004", say!("finding.header.bad-exam"), ""),
+        "exam" => match exam(value) {
+            Some(setting) => (lesson.mode, lesson.is_student_edition) = setting,
+            None => found.error(place, "E004", say!("finding.header.bad-exam"), ""),
         },
         "clues" => match value {
             "no" | "não" | "false" => lesson.is_mystery = true,
@@ -239,6 +288,18 @@ fn set_key(key: &str, value: &str, place: Place, lesson: &mut Lesson, found: &mu
             found.warn(place, "W402", say!("finding.header.unknown-key", key), help);
         }
     }
+}
+
+/// The mode that a value of `exam` sets, and whether it marks a student edition.
+fn exam(value: &str) -> Option<(Mode, bool)> {
+    Some(match value {
+        "no" | "não" | "false" => (Mode::Practice, false),
+        "homework" => (Mode::Homework, false),
+        "yes" | "sim" | "true" => (Mode::Exam, false),
+        _ => {
+            ([Mode::Homework, Mode::Exam].into_iter().find(|it| it.student_value() == value)?, true)
+        }
+    })
 }
 
 /// The words of `[a, b]`.

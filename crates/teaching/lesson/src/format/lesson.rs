@@ -6,10 +6,9 @@ use crate::format::attached::{self, Attached};
 use crate::format::cluster::Cluster;
 use crate::format::diagnostic::{Diagnostic, Findings, Place, Severity, did_you_mean};
 use crate::format::draw::{self, Draw, Drawn};
-use crate::format::exam::{self, Exam};
+use crate::format::exam;
 use crate::format::grammar::{Lines, check_block, feedback_block};
-use crate::format::header::front_matter;
-use crate::format::homework;
+use crate::format::header::{Mode, front_matter};
 use crate::format::markdown::{Block, blocks_within, sections};
 use crate::format::names;
 use crate::format::open::Opened;
@@ -50,8 +49,10 @@ pub struct Lesson {
     pub source: Option<String>,
     /// `clues: no`: the coach leaves it to the learner to find what is wrong with the cluster.
     pub is_mystery: bool,
-    /// Which text of an exam it is, if it is one.
-    pub exam: Option<Exam>,
+    /// What the header's `exam` makes of it.
+    pub mode: Mode,
+    /// It was made by [`edition`](super::edition), and lacks what only the teacher may read.
+    pub is_student_edition: bool,
     /// Real minutes in which the steps are to be passed.
     pub limit: Option<u32>,
     /// Lessons recommended before.
@@ -169,6 +170,18 @@ fn to_u32(n: usize) -> u32 {
 }
 
 impl Lesson {
+    /// True of the teacher's text and of the student edition.
+    #[must_use]
+    pub fn is_exam(&self) -> bool {
+        self.mode == Mode::Exam
+    }
+
+    /// Whether students must get its student edition instead.
+    #[must_use]
+    pub fn is_teachers_only(&self) -> bool {
+        self.mode != Mode::Practice && !self.is_student_edition
+    }
+
     /// A lesson with a par: what its lines count, they count from the end of `setup`. A mystery
     /// with a `never answer` line is one too, so that a wrong guess is marked and blocks nothing.
     #[must_use]
@@ -280,7 +293,6 @@ impl Lesson {
         let (mut early, mut clicked) = (Vec::new(), Vec::new());
         let (mut scoped, mut for_all) = (Vec::new(), Vec::new());
         let mut first_traffic = None;
-        let has_solutions = lesson.exam != Some(Exam::Student) && !homework::is_for_students(text);
         for (index, section) in sections.into_iter().enumerate() {
             let mut step = Step {
                 heading: section.heading,
@@ -302,7 +314,7 @@ impl Lesson {
             } else {
                 step.hinted.append(&mut clicked);
                 step.traffic = step.traffic.or(first_traffic.take());
-                finish(step, has_solutions, &mut lesson, &mut found);
+                finish(step, &mut lesson, &mut found);
             }
         }
         // A step that could not be read may be the one that a `step` line names.
@@ -316,7 +328,7 @@ impl Lesson {
                 lesson.source.get_or_insert_with(|| whole.to_owned());
             }
         }
-        if lesson.exam == Some(Exam::Student) {
+        if lesson.is_exam() && lesson.is_student_edition {
             exam::lint(&lesson, &mut found);
         }
         if let Some(last) = lesson.steps.last_mut() {
@@ -362,13 +374,17 @@ pub(crate) fn feedback_of(text: &str, found: &mut Findings) -> Vec<Rule> {
 }
 
 /// What the summary of a `<details>` calls its content.
-pub(super) struct Summary {
-    pub(super) names_solution: bool,
-    pub(super) names_hint: bool,
+pub struct Summary {
+    /// In any of the three languages.
+    pub names_solution: bool,
+    /// A summary can name both.
+    pub names_hint: bool,
 }
 
 impl Summary {
-    pub(super) fn of(summary: &str) -> Self {
+    /// Reads the words of a summary.
+    #[must_use]
+    pub fn of(summary: &str) -> Self {
         let summary = summary.to_lowercase();
         let has =
             |names: &[&str]| summary.split([' ', ':', '<', '>']).any(|it| names.contains(&it));
@@ -450,7 +466,7 @@ fn hints(blocks: Vec<Block>, step: &mut Step, source: &Source<'_>) {
     step.hints.extend(hints);
 }
 
-fn is_fence(block: &Block, kinds: &[&str]) -> bool {
+pub(super) fn is_fence(block: &Block, kinds: &[&str]) -> bool {
     matches!(block, Block::Fence { info, .. } if kinds.contains(&info.as_str()))
 }
 
@@ -465,7 +481,7 @@ fn fence(
 ) {
     let place = source.place(at);
     let lines = lines_at(place, &text);
-    let word = info.split([' ', ':', '{']).next().unwrap_or("");
+    let word = fence_word(&info);
     if word != info && FENCES.contains(&word) {
         let at = Place { column: place.column + 3 + to_u32(word.chars().count()), ..place };
         let message = say!("finding.block.text-after-name", block = word);
@@ -540,6 +556,11 @@ fn fence(
     }
 }
 
+/// The word of a fence's info string that says what the block is.
+pub(super) fn fence_word(info: &str) -> &str {
+    info.split([' ', ':', '{']).next().unwrap_or("")
+}
+
 /// The lines of a fence that begins at a place.
 const fn lines_at(place: Place, text: &str) -> Lines<'_> {
     Lines { first_line: place.line + 1, column: place.column - 1, text }
@@ -552,7 +573,7 @@ fn file(text: &str) -> Option<(String, String, String)> {
 }
 
 /// Files a step.
-fn finish(mut step: Step, has_solutions: bool, lesson: &mut Lesson, found: &mut Findings) {
+fn finish(mut step: Step, lesson: &mut Lesson, found: &mut Findings) {
     if step.check.id.is_empty() {
         if step.heading.is_empty() && step.body.is_empty() {
             return;
@@ -561,9 +582,9 @@ fn finish(mut step: Step, has_solutions: bool, lesson: &mut Lesson, found: &mut 
         found.error(step.place, "E115", message, say!("finding.step.no-check.help"));
         return;
     }
-    if step.solutions.is_empty() && has_solutions {
+    if step.solutions.is_empty() && !lesson.is_student_edition {
         // Students see an exam's `console` blocks.
-        if step.console.entries.is_empty() || lesson.exam.is_some() {
+        if step.console.entries.is_empty() || lesson.is_exam() {
             let message = say!("finding.step.no-solution", step = step.check.id);
             let help = say!("finding.step.no-solution.help");
             found.error(step.place, "E116", message, help);
@@ -572,7 +593,7 @@ fn finish(mut step: Step, has_solutions: bool, lesson: &mut Lesson, found: &mut 
         }
     }
     for ask in &mut step.asks {
-        ask.guess = lesson.exam.is_none() && ask.is_guess_in(&step.check);
+        ask.guess = !lesson.is_exam() && ask.is_guess_in(&step.check);
     }
     lesson.steps.push(step);
 }

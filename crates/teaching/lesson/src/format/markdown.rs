@@ -9,6 +9,11 @@
     reason = "events of a foreign parser: what is not named here is dropped on purpose"
 )]
 
+mod source;
+pub mod write;
+
+pub use source::false_hiders;
+
 use crate::format::attached::{Attached, is_figure};
 use pulldown_cmark::{CodeBlockKind, Event, LinkType, Options, Parser, Tag, TagEnd};
 use serde::{Deserialize, Serialize};
@@ -112,6 +117,16 @@ impl Mention {
 /// The extensions of Markdown that every text may use.
 const OPTIONS: Options = Options::ENABLE_TABLES.union(Options::ENABLE_WIKILINKS);
 
+/// How a text is parsed.
+#[derive(Clone, Copy)]
+struct Reading {
+    options: Options,
+    /// Each run of inlines becomes one text, which holds its Markdown.
+    keeps_source: bool,
+}
+
+const RENDERED: Reading = Reading { options: OPTIONS, keeps_source: false };
+
 type Events<'a> = std::iter::Peekable<std::vec::IntoIter<(Event<'a>, Range<usize>)>>;
 
 /// A section: the `##` heading's text, its byte offset, its blocks. The first has no heading.
@@ -126,16 +141,20 @@ pub(crate) struct Section {
 const DEEPEST: u32 = 64;
 
 /// The parser's events, with only the tags of `details` left of HTML.
-fn events(text: &str, options: Options) -> Events<'_> {
+fn events(text: &str, reading: Reading) -> Events<'_> {
     let mut out: Vec<(Event<'_>, Range<usize>)> = Vec::new();
     let (mut depth, mut details) = (0, 0);
     let mut html: Option<(String, Range<usize>)> = None;
-    for (event, range) in Parser::new_ext(text, options).into_offset_iter() {
+    let mut parsed = Vec::from_iter(Parser::new_ext(text, reading.options).into_offset_iter());
+    if reading.keeps_source {
+        parsed = source::collapse(text, parsed);
+    }
+    for (event, range) in parsed {
         match event {
             Event::Start(Tag::HtmlBlock) => html = Some((String::new(), range)),
             Event::End(TagEnd::HtmlBlock) => {
                 let Some((raw, range)) = html.take() else { continue };
-                for (event, range) in parts(&raw, range.start, options) {
+                for (event, range) in parts(&raw, range.start, reading) {
                     let is = |tag| matches!(&event, Event::Html(raw) if raw.starts_with(tag));
                     let closes = is("</details");
                     details += u32::from(is("<details"));
@@ -171,7 +190,7 @@ fn events(text: &str, options: Options) -> Events<'_> {
 
 /// The tags of `details` in a block of HTML, one event each, and the Markdown between them. To the
 /// parser, everything up to the next empty line is HTML.
-fn parts(raw: &str, start: usize, options: Options) -> Vec<(Event<'static>, Range<usize>)> {
+fn parts(raw: &str, start: usize, reading: Reading) -> Vec<(Event<'static>, Range<usize>)> {
     let is_tag = |at: &usize| {
         let rest = raw.get(*at..).unwrap_or("");
         ["<details", "</details", "<summary"].iter().any(|tag| rest.starts_with(tag))
@@ -187,7 +206,7 @@ fn parts(raw: &str, start: usize, options: Options) -> Vec<(Event<'static>, Rang
         let (tag, text) = piece.split_once(end).unwrap_or((piece, ""));
         let from = start + at + piece.len() - text.len();
         out.push((Event::Html(tag.to_owned().into()), start + at..from));
-        for (event, range) in events(text, options) {
+        for (event, range) in events(text, reading) {
             out.push((event.into_static(), from + range.start..from + range.end));
         }
     }
@@ -206,7 +225,11 @@ fn resolved<'t>(text: &'t str, options: Options, start: usize, attached: &Attach
         }
         (event, start + range.start..start + range.end)
     };
-    events(text, options).map(resolve).collect::<Vec<_>>().into_iter().peekable()
+    events(text, Reading { options, ..RENDERED })
+        .map(resolve)
+        .collect::<Vec<_>>()
+        .into_iter()
+        .peekable()
 }
 
 /// The page's `#` title and its sections.
@@ -249,7 +272,16 @@ pub fn blocks(text: &str) -> Vec<Block> {
 
 /// Like [`blocks`], for a piece that begins at the byte `start` of a lesson.
 pub(crate) fn blocks_within(text: &str, start: usize, attached: &Attached) -> Vec<Block> {
-    let mut events = resolved(text, OPTIONS, start, attached);
+    all_blocks(resolved(text, OPTIONS, start, attached))
+}
+
+/// The blocks of a text, to be written again. Each line of inlines is one [`Inline::Text`] with the
+/// Markdown of what a reader sees.
+pub(super) fn source_blocks(text: &str) -> Vec<Block> {
+    all_blocks(events(text, Reading { keeps_source: true, ..RENDERED }))
+}
+
+fn all_blocks(mut events: Events<'_>) -> Vec<Block> {
     let mut out = Vec::new();
     while events.peek().is_some() {
         out.extend(block(&mut events));
@@ -272,7 +304,7 @@ pub fn links(text: &str) -> Vec<(usize, String)> {
 pub fn mentions(text: &str) -> Vec<(usize, Mention)> {
     fn within(text: &str, start: usize, reads_hints: bool, all: &mut Vec<(usize, Mention)>) {
         let mut is_hint = false;
-        for (event, range) in events(text, OPTIONS) {
+        for (event, range) in events(text, RENDERED) {
             match event {
                 Event::Start(Tag::CodeBlock(CodeBlockKind::Fenced(info))) => {
                     is_hint = reads_hints && info.trim() == "hint";

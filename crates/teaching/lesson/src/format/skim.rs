@@ -3,7 +3,7 @@
 //! Those readers would be a fifth of the page's program, so the page only skims. Nothing here finds
 //! a mistake, and no lesson is played as it was skimmed.
 
-use crate::format::exam::Hidden;
+use crate::format::hidden::Hidden;
 use crate::format::lesson::Lesson;
 use crate::format::markdown::Mention;
 use crate::format::saved::as_meant;

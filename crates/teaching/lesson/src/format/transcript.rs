@@ -76,6 +76,12 @@ pub fn transcript(lines: &Lines<'_>, found: &mut Findings) -> Transcript {
     Transcript { entries }
 }
 
+/// A command as it stands in a transcript.
+#[must_use]
+pub fn command(machine: &str, text: &str) -> String {
+    format!("root@{machine} $ {}", text.replace('\n', "\n> "))
+}
+
 /// `None`: the line is output.
 fn action(text: &str) -> Option<Result<Action, BadVerb>> {
     if let Some(rest) = text.strip_prefix("root@") {

@@ -18,7 +18,7 @@ pub enum Failure {
 impl Player {
     /// Goes on to the next step of an exam without passing this one.
     pub fn skip(&mut self, world: &dyn World) {
-        if self.judge.lesson.exam.is_some() && !self.finished() {
+        if self.judge.lesson.is_exam() && !self.finished() {
             self.judge.failed.insert(self.judge.current, Failure::Skipped);
             self.pass(world);
             self.look(world);

@@ -92,7 +92,7 @@ impl Journal {
 
     /// Notes what the open step lacks, since the player forgets that when it goes on.
     pub(super) fn before_skip(&mut self, played: &Played) {
-        if played.player.lesson().exam.is_some() {
+        if played.player.lesson().is_exam() {
             self.steps[played.player.current()].open_checks = open_checks(played);
         }
     }

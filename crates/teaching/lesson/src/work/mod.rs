@@ -23,7 +23,7 @@ pub use owned::{Owned, settled};
 pub use record::{Date, Record, StepRecord, Student};
 pub use sense::Sense;
 
-use crate::format::{attached, exam};
+use crate::format::attached;
 use crate::player::script::{lab_config, prepare_for};
 use crate::{Lesson, Place, Player, Switch};
 use api::Release;
@@ -215,7 +215,7 @@ impl Head {
     /// Whether the work says that it was done in another edition than this text.
     #[must_use]
     pub fn names_another(&self, text: &str) -> bool {
-        self.edition.is_some_and(|own| own != edition(&exam::playable(text)))
+        self.edition.is_some_and(|own| own != edition(text))
     }
 
     /// The oldest form whose readers have this lab's Docker.

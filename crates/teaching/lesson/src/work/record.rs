@@ -221,7 +221,7 @@ impl Record {
 
 /// A digest of the answers to a step's questions, if it is a step of an exam and has any.
 fn exam_answers(step: &Step, player: &Player) -> Option<u64> {
-    if player.lesson().exam.is_none() || step.asks.is_empty() {
+    if !player.lesson().is_exam() || step.asks.is_empty() {
         return None;
     }
     let mut digest = Number::default();

@@ -37,8 +37,9 @@ fn in_editor(text: &str) -> Result<Journey> {
 #[test]
 fn a_corrected_check_helps_those_whom_it_stopped() -> Result<()> {
     let right = term_file("redes-a.md")?;
-    let teacher =
-        in_editor(&right.replace("network a2 driver == overlay", "network a2 driver == bridge"))?;
+    // The solution agrees with the check, so only the text tells that both are wrong.
+    let faulty = right.replace("a2 driver == overlay", "a2 driver == bridge");
+    let teacher = in_editor(&faulty.replace("-d overlay a2", "-d bridge a2"))?;
     let strict = Offer::Link(hand_out(&teacher)?);
     let (ana, bruno) = (follow(&strict)?, follow(&strict)?);
     for student in [&ana, &bruno] {
@@ -69,6 +70,36 @@ fn a_corrected_check_helps_those_whom_it_stopped() -> Result<()> {
     teacher.wait_for_text(".class", "em que dá 1/3: vale a versão atual, em que dá 2/3")?;
     teacher.see("[data-class=moodle]")?;
     teacher.wait_for_text(".class [role=status]", "Para conferir: 0")
+}
+
+#[test]
+fn the_dialog_refuses_an_invalid_lesson_and_offers_homework() -> Result<()> {
+    let right = term_file("redes-a.md")?;
+    let teacher = in_editor(&right)?;
+    for (wrong, code) in [
+        (right.replace("a2 driver == overlay", "a2 driver == bridge"), "P203"),
+        (right.replace("seed: 7", "homework: yes"), "exam: homework"),
+    ] {
+        write(&teacher, &wrong)?;
+        teacher.press("[data-write=hand-out]")?;
+        teacher.wait_for_text("dialog [data-refused]", code)?;
+        teacher.screenshot("hand-out-refused", 360, 640)?;
+        ensure!(!teacher.has("[data-link]")?, "a link to an invalid lesson");
+        teacher.click("dialog [data-close]")?;
+        teacher.viewport(1366, 650)?;
+    }
+    write(&teacher, &right.replace("title: Redes A", &format!("title: {}", "Redes ".repeat(800))))?;
+    teacher.press("[data-write=hand-out]")?;
+    teacher.wait_for_text("[data-readable]", "inclusive as soluções")?;
+    teacher.click("[data-homework]")?;
+    teacher.wait_for_text("[data-readable]", "Não recebem soluções")?;
+    in_view(&teacher, "dialog [data-link]")?;
+    teacher.screenshot("hand-out-homework", 1366, 650)?;
+    let student = follow(&Offer::Link(teacher.offered_link()?))?;
+    create_network(&student, "a1")?;
+    let file = hand_in(&student, "Ana Lima")?;
+    ensure!(file.contains("homework-student") && !file.contains("-d overlay a2"), "{file}");
+    Ok(())
 }
 
 #[test]

@@ -101,7 +101,7 @@ impl Summary {
             summary.identity = Identity::of_skimmed(&text, &skimmed);
             let Skimmed { header, steps } = skimmed;
             summary.head.edition = Some(work::edition(&text));
-            (summary.steps, summary.is_exam) = (steps.len(), header.exam.is_some());
+            (summary.steps, summary.is_exam) = (steps.len(), header.is_exam());
             summary.title = header.title;
         }
         summary

@@ -173,7 +173,7 @@ fn judge_course(keeps_rules: bool) {
         if !keeps_rules {
             lesson.steps.iter_mut().for_each(|step| step.feedback.clear());
         }
-        if lesson.exam.is_none() {
+        if !lesson.is_exam() {
             judge_lesson(&lesson, &mut tally);
         }
     }

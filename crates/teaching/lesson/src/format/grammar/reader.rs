@@ -8,6 +8,7 @@ use crate::checks::claim::{
     After, Claim, Cmp, During, Kind, Loss, Mode, Strike, Value, Wanted, Where,
 };
 use crate::checks::errors;
+use crate::checks::hashed_answer;
 use crate::format::diagnostic::{did_you_mean, nearest};
 use crate::format::token::{Slip, Token, any_variable};
 use locale::{Text, say, text};
@@ -241,7 +242,11 @@ impl<'a> Reader<'a> {
                     return self.slip(say!("finding.check.expected-question"), help);
                 };
                 self.at += 1;
-                Ok(Claim::Answer { id, cmp: self.cmp()?, value: self.value()? })
+                let cmp = self.cmp()?;
+                let is_hashed = matches!(cmp, Cmp::Eq | Cmp::Ne)
+                    && matches!(self.tokens.get(self.at + 1), Some((_, Token::Text(_))))
+                    && self.take_word(hashed_answer::KEYWORD);
+                Ok(Claim::Answer { id, cmp, value: self.value()?, is_hashed })
             }
             "commands" => {
                 self.at += 1;

@@ -87,7 +87,7 @@ fn worded_by_label(line: &Line, scene: &Scene<'_>) -> Line {
 }
 
 pub(super) fn is_secret(judge: &Judge) -> bool {
-    judge.lesson.exam.is_some() || judge.lesson.is_mystery
+    judge.lesson.is_exam() || judge.lesson.is_mystery
 }
 
 fn of_line(judge: &Judge, index: usize, line: &Line, scene: &Scene<'_>) -> Reason {

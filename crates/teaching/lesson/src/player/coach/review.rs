@@ -30,7 +30,7 @@ pub(crate) struct Review {
 impl Review {
     /// Notes the first sight of a night's machines and swarm.
     pub(crate) fn begin(&mut self, lesson: &Lesson, world: &dyn World) {
-        if self.swarm.is_some() || !lesson.is_mystery || lesson.exam.is_some() {
+        if self.swarm.is_some() || !lesson.is_mystery || lesson.is_exam() {
             return;
         }
         let Some(desk) = world.desk() else { return };

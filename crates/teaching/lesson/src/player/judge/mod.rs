@@ -28,7 +28,6 @@ use crate::checks::subject::Subject;
 use crate::checks::trial::Tried;
 use crate::checks::visit::Requests;
 use crate::checks::world::{Source, World};
-use crate::format::exam::Exam;
 use crate::format::lesson::{Lesson, Step};
 use api::{NodeRole, Timestamp};
 use attempts::Headway;
@@ -208,7 +207,7 @@ impl Judge {
 
     /// Whether the lesson is an exam as a student gets it.
     pub(crate) fn is_exam(&self) -> bool {
-        self.lesson.exam == Some(Exam::Student)
+        self.lesson.is_exam() && self.lesson.is_student_edition
     }
 
     pub(crate) fn take_answer(&mut self, question: &str, value: &str) {

@@ -287,7 +287,7 @@ fn has_changes(trail: &Trail) -> bool {
 
 fn may_search(present: &Playthrough, trail: &Trail) -> bool {
     let player = present.player();
-    !player.finished() && player.lesson().exam.is_none() && has_changes(trail)
+    !player.finished() && !player.lesson().is_exam() && has_changes(trail)
 }
 
 /// A copy would type its solution into an open editor.

@@ -1,0 +1,91 @@
+//! Makes what students get of a lesson, and lets only a valid one be handed out.
+
+use crate::host;
+use crate::open_lab::playable;
+use author::advice::edition_errors;
+use author::identity::with_id_of_title;
+use author::validation::Validation;
+use gloo_timers::future::TimeoutFuture;
+use lesson::format::edition::{for_students, in_mode};
+use lesson::{Diagnostic, Lesson, Mode, work};
+use std::cell::RefCell;
+use std::collections::BTreeSet;
+use wire::News;
+use wire::hand_out::{Edition, HandOut, Ready};
+
+thread_local! {
+    /// The texts that have passed, since a teacher often hands one out in several ways.
+    static VALID: RefCell<BTreeSet<String>> = RefCell::default();
+}
+
+/// The lab holds only the student edition, which cannot be validated without its source.
+#[derive(Default)]
+pub(crate) struct LastOpened {
+    teachers_text: String,
+}
+
+impl LastOpened {
+    /// Gives the text in which a lesson is played, or else its errors.
+    pub(crate) fn check(&mut self, file: &str, text: String) -> Vec<News> {
+        let edition = for_students(&text);
+        let Err(of_edition) = playable(file, &edition) else {
+            if edition != text {
+                self.teachers_text.clone_from(&text);
+            }
+            return vec![News::Checked(text, Some(edition))];
+        };
+        // The teacher must get the lines of the text that is edited.
+        let notice = playable(file, &text).err().unwrap_or(of_edition);
+        vec![News::Notice(notice), News::Checked(text, None)]
+    }
+
+    pub(crate) fn hand_out(&self, text: &str) {
+        let is_source = for_students(&self.teachers_text) == text;
+        hand_out(text, if is_source { &self.teachers_text } else { text });
+    }
+}
+
+/// Offers `text` to a class if `source`, the teacher's text of it, is valid.
+pub(super) fn hand_out(text: &str, source: &str) {
+    let text = with_id_of_title(text).unwrap_or_else(|| text.to_owned());
+    let (file, source) = (format!("{}.md", Lesson::header(&text).id), source.to_owned());
+    host::tell(News::HandOut(HandOut::Validating));
+    wasm_bindgen_futures::spawn_local(async move {
+        let errors = errors(&file, &source).await;
+        host::tell(News::HandOut(match errors.is_empty() {
+            true => HandOut::Ready(Box::new(ready(&file, text))),
+            false => HandOut::Refused(errors),
+        }));
+    });
+}
+
+/// Validates a lesson, while the lab goes on between its steps.
+pub(super) async fn errors(file: &str, text: &str) -> Vec<Diagnostic> {
+    if VALID.with_borrow(|valid| valid.contains(text)) {
+        return Vec::new();
+    }
+    let mut validation = Validation::new(file, text);
+    while validation.step() {
+        TimeoutFuture::new(0).await;
+    }
+    let errors = validation.errors();
+    if errors.is_empty() {
+        VALID.with_borrow_mut(|valid| valid.insert(text.to_owned()));
+    }
+    errors
+}
+
+fn ready(file: &str, text: String) -> Ready {
+    let (lesson, _) = Lesson::read(file, &text);
+    let edition = |mode, text: String| Edition { mode, link: work::lesson_to_link(&text), text };
+    let may_be_homework = lesson.mode == Mode::Practice
+        && edition_errors(file, &text, &lesson, Mode::Homework).is_empty();
+    Ready {
+        as_written: edition(lesson.mode, for_students(&text)),
+        as_homework: may_be_homework
+            .then(|| edition(Mode::Homework, in_mode(&text, Mode::Homework))),
+        id: lesson.id,
+        title: lesson.title,
+        text,
+    }
+}
