@@ -4,6 +4,7 @@ use super::OpenLab;
 use author::class::has_ending;
 use author::intake::{self, Handed};
 use lesson::work::Deed;
+use locale::say;
 use shell::DeskInput;
 use wire::files::{Read, Told, refused};
 use wire::{News, Notice};
@@ -43,17 +44,17 @@ impl OpenLab {
         self.tell_of_omissions(omissions.told());
         let dir =
             self.desk().directory(machine).unwrap_or("/root").trim_end_matches('/').to_owned();
-        let mut there = Vec::new();
+        let (mut there, mut backups) = (Vec::new(), Vec::new());
         for Handed { path, bytes, .. } in files {
             let Ok(bytes) = bytes else { continue };
             // A folder is named once, without its files.
             let top = [&dir, "/", path.split_inclusive('/').next().unwrap_or_default()].concat();
             let (path, content) = ([&dir, "/", &path].concat(), bytes.clone());
+            backups.extend(self.back_up(machine, &path, &content));
             let input = DeskInput::PutFile { machine: machine.into(), path: path.clone(), content };
             self.act(Deed::Input(input));
             // The desk does not say when a folder of that name stands in the way.
-            let lab = self.desk().lab();
-            if lab.machine(machine).and_then(|m| lab.files(m)?.read(&path).ok()) == Some(bytes) {
+            if self.content(machine, &path) == Some(bytes) {
                 there.push(top);
             } else {
                 self.out.push(tell(Told::NotPut(machine.into(), path)));
@@ -63,5 +64,27 @@ impl OpenLab {
         if !there.is_empty() {
             self.out.push(tell(Told::Put(machine.into(), there.join(", "))));
         }
+        if !backups.is_empty() {
+            let told = say!("files.backed-up", paths = backups.join(", "));
+            self.out.push(News::Notice(Notice::Plain(told)));
+        }
+    }
+
+    fn content(&self, machine: &str, path: &str) -> Option<Vec<u8>> {
+        let lab = self.desk().lab();
+        lab.files(lab.machine(machine)?)?.read(path).ok()
+    }
+
+    /// Copies a file that is about to get other content, because undo skips uploads. Gives the
+    /// copy's path.
+    fn back_up(&mut self, machine: &str, path: &str, new: &[u8]) -> Option<String> {
+        let content = self.content(machine, path).filter(|old| old != new)?;
+        let mut path = format!("{path}~");
+        while self.content(machine, &path).is_some_and(|other| other != content) {
+            path.push('~');
+        }
+        let input = DeskInput::PutFile { machine: machine.into(), path: path.clone(), content };
+        self.act(Deed::Input(input));
+        Some(path)
     }
 }

@@ -148,3 +148,17 @@ fn a_frame_tells_how_long_the_learner_has_asked_to_wait() {
     page.give(Order::Auto(16));
     assert_eq!(page.frame.awaited, later);
 }
+
+#[test]
+fn an_upload_keeps_each_text_that_it_replaces() {
+    let mut page = Page::of(&begun("conteineres.md", 1));
+    for text in ["edited", "first", "first", "second"] {
+        page.give(Order::Put("node1".into(), vec![wire::files::Read::of_text("a.yml", text)]));
+    }
+    let texts = ["", "~", "~~", "~~~"].map(|end| {
+        let file =
+            shell::MachineFile { machine: "node1".into(), path: format!("/root/a.yml{end}") };
+        page.worker.lab.desk().file_text(&file).unwrap_or_default()
+    });
+    assert_eq!(texts, ["second", "edited", "first", ""]);
+}
