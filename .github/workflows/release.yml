@@ -41,19 +41,6 @@ jobs:
     uses: ./.github/workflows/test.yml
     with:
       arguments: --all
-  public-items:
-    needs: notes
-    permissions:
-      contents: read
-    runs-on: ubuntu-24.04
-    timeout-minutes: 60
-    steps:
-      - uses: actions/checkout@v6
-        with:
-          persist-credentials: false
-          # The chore reads the last release's commit.
-          fetch-depth: 0
-      - run: cargo xtask public-items
   program:
     needs: notes
     permissions:
@@ -105,7 +92,7 @@ jobs:
           path: release
           if-no-files-found: error
   publish:
-    needs: [test, public-items, program]
+    needs: [test, program]
     permissions:
       contents: write
     runs-on: ubuntu-24.04

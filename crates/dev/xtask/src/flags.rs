@@ -1,6 +1,4 @@
 //! The chores and their flags. The comments are the help that `cargo xtask help` prints.
-//!
-//! These types are public and exhaustive, so a new chore goes into `private_flags.rs`.
 
 #![allow(missing_docs, reason = "the macro turns the comments into help, not into docs")]
 
@@ -71,6 +69,20 @@ xflags::xflags! {
             /// Uses only one window size.
             optional --quick
             optional --lang tag: String
+        }
+        /// Checks the layout of the map and panes at each lesson step, in several window sizes.
+        cmd measure {
+            repeated lesson: String
+            /// Runs only every Nth lesson.
+            optional --every count: usize
+            /// Skips this many lessons first, to split the work between processes.
+            optional --skip count: usize
+            /// Saves screenshots of this many steps in target/measure.
+            optional --pictures count: usize
+            /// Selects other steps for the screenshots.
+            optional --seed seed: usize
+            /// Checks an existing build.
+            optional --from page: PathBuf
         }
         /// Lists missing translations, and updates the messages in web/embed.js.
         cmd texts {}

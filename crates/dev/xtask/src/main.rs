@@ -9,15 +9,12 @@ mod bench;
 mod develop;
 mod editions;
 mod measure;
-mod private_flags;
-mod public_items;
 mod publish;
 mod serve;
 mod test;
 mod tidy;
 mod workspace;
 
-use std::env;
 use std::io::{Write, stdout};
 use std::process::ExitCode;
 
@@ -31,10 +28,6 @@ fn main() -> ExitCode {
 }
 
 fn run() -> Result<()> {
-    let name = env::args_os().nth(1).unwrap_or_default();
-    if private_flags::CHORES.iter().any(|chore| name == *chore) {
-        return private_chore(private_flags::Xtask::from_env_or_exit().subcommand);
-    }
     match Xtask::from_env() {
         Ok(flags) => chore(flags.subcommand),
         Err(error) if error.is_help() => help(),
@@ -43,14 +36,7 @@ fn run() -> Result<()> {
 }
 
 fn help() -> Result<()> {
-    Ok(write!(stdout(), "{}{}", Xtask::HELP, private_flags::help())?)
-}
-
-fn private_chore(chore: private_flags::XtaskCmd) -> Result<()> {
-    match chore {
-        private_flags::XtaskCmd::PublicItems(flags) => public_items::command(&flags),
-        private_flags::XtaskCmd::Measure(flags) => measure::command(flags),
-    }
+    Ok(write!(stdout(), "{}", Xtask::HELP)?)
 }
 
 fn chore(chore: XtaskCmd) -> Result<()> {
@@ -64,6 +50,7 @@ fn chore(chore: XtaskCmd) -> Result<()> {
         | XtaskCmd::Figures(_)
         | XtaskCmd::Film(_)
         | XtaskCmd::Walk(_) => publish::pass_on(),
+        XtaskCmd::Measure(flags) => measure::command(flags),
         XtaskCmd::Texts(_) => texts::command(),
         XtaskCmd::Translations(_) => languages::command(),
         XtaskCmd::Editions(flags) => editions::command(flags.add.as_deref()),

@@ -12,7 +12,7 @@ use std::path;
 use anyhow::Result;
 
 use crate::common::{cargo, run};
-use crate::private_flags::Measure;
+use crate::flags::Measure;
 use crate::{page, publish, setup};
 
 pub(crate) fn command(flags: Measure) -> Result<()> {
