@@ -156,7 +156,7 @@ fn ask_for_current(report: &Report) -> io::Result<()> {
         let (title, count) = (question.title, question.students);
         writeln!(io::stderr(), "{}", say!("files.which-version", title, count))?;
         for version in question.versions {
-            writeln!(io::stderr(), "  --current {}", version.file)?;
+            writeln!(io::stderr(), "  --current {}", rehearsal::quoted(&version.file))?;
         }
     }
     Ok(())

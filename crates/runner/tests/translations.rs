@@ -178,6 +178,15 @@ fn a_mended_check_holds_in_a_translation_and_a_changed_sentence_is_named() {
 }
 
 #[test]
+fn the_suggested_translate_command_quotes_the_file_name() {
+    let folder = folder("quoted");
+    fs::write(folder.join("aula(1).md"), include_str!("drene.md")).unwrap();
+    enxame(&folder, "translate aula(1).md --to es");
+    let found = enxame(&folder, "check --quick es/aula(1).txt");
+    assert!(found.contains("enxame translate 'aula(1).md' --to es"), "{found}");
+}
+
+#[test]
 fn a_first_lesson_is_proven_in_each_language() {
     let folder = folder("new");
     for (tag, proven) in [("en", "validated"), ("es", "validado")] {

@@ -115,3 +115,16 @@ fn the_program_asks_for_the_current_version_and_exits_with_zero() {
     let [sheet, told] = grade(&["--current", "aula.md"]);
     assert!(sheet.ends_with(",Ana,10.0\r\n") && !told.contains("--current"), "{told}");
 }
+
+#[test]
+fn a_suggested_file_name_is_quoted_for_the_shell() {
+    let strict = too_strict();
+    let files: Vec<File> = vec![
+        file("a.json", &by_ana(&strict).signed("Ana", 0)),
+        ("Ana's (1); $HOME.md".into(), strict.into()),
+    ];
+    let folder = on_disk("quoted", files);
+    let output = common::program().args(["grade", "."]).current_dir(folder).output().unwrap();
+    let told = String::from_utf8(output.stderr).unwrap();
+    assert!(told.contains(r"--current './Ana'\''s (1); $HOME.md'"), "{told}");
+}
