@@ -91,10 +91,21 @@ pub(super) fn lines(stream: impl Read + Send + 'static) -> Receiver<String> {
 }
 
 /// A line for the shell of this computer.
+#[cfg(not(windows))]
 pub(super) fn local(line: &str) -> Command {
-    let (shell, flag) = if cfg!(windows) { ("cmd", "/C") } else { ("sh", "-c") };
-    let mut command = Command::new(shell);
-    command.args([flag, line]);
+    let mut command = Command::new("sh");
+    command.args(["-c", line]);
+    command
+}
+
+/// A line for the shell of this computer.
+#[cfg(windows)]
+pub(super) fn local(line: &str) -> Command {
+    use std::os::windows::process::CommandExt;
+    let mut command = Command::new("cmd");
+    // `arg` would escape quotes with backslashes, which `cmd` does not understand.
+    // With `/S`, `cmd` removes only the outer quotes.
+    command.raw_arg(format!("/S /C \"{line}\""));
     command
 }
 
