@@ -5,7 +5,7 @@ use super::own::{self, Own};
 use super::piped::{WIDTH, print};
 use super::prose::rows;
 use super::session::{answered, find_machine, solution};
-use crate::real::{Class, Options};
+use crate::real::{Class, Options, Plan};
 use crate::teach::{find_lesson, parse_lesson};
 use anyhow::{Context, Result, bail};
 use lesson::LabWord;
@@ -26,9 +26,9 @@ const HELP: Text = text!("enxame.play.real.keys");
 /// When the lesson cannot be read, or the machines cannot be reached or prepared.
 pub fn on_machines(out: &mut impl Write, file: &Path, options: &Options) -> Result<()> {
     let (_, text) = find_lesson(file)?;
-    let lesson = parse_lesson(&file.display().to_string(), &text)?;
-    writeln!(out, "{}", say!("enxame.play.real.preparing"))?;
-    let class = Class::prepare(&lesson, &text, options, &mut std::io::sink())?;
+    let file = file.display().to_string();
+    let lesson = parse_lesson(&file, &text)?;
+    let class = Class::prepare(&Plan::new(&file, &lesson, Vec::new())?, &text, options, out)?;
     let machine = lesson.cluster.machines.first().cloned().unwrap_or_default();
     let mut seat = Seat { class, machine, notes: Notes::default(), named: BTreeSet::new() };
     writeln!(out, "{HELP}\n")?;

@@ -2,14 +2,14 @@
 
 use super::faults::{self, Fault};
 use super::hosts::Host;
-use super::link::{self, Heard, quoted};
+use super::link::{self, Heard};
 use super::site::{Site, claims};
 use super::survey::objects;
-use super::{Options, skips, typing};
+use super::{Options, Plan, files, skips, typing};
 use anyhow::{Context, Result, ensure};
+use lesson::Player;
 use lesson::checks::world::World;
 use lesson::format::transcript::{Action, Verb};
-use lesson::{Lesson, Player};
 use locale::say;
 use shell::Finished;
 use std::collections::BTreeMap;
@@ -47,13 +47,17 @@ pub(crate) struct Class {
 }
 
 impl Class {
-    /// Prepares the machines for the first step: files, swarm, `setup`. `log` gets what is typed.
+    /// Asks for consent, then prepares the machines for the first step: files, swarm, `setup`.
+    /// `log` gets the commands and their output.
     pub(crate) fn prepare(
-        lesson: &Lesson,
+        plan: &Plan<'_>,
         text: &str,
         options: &Options,
         log: &mut dyn Write,
     ) -> Result<Self> {
+        plan.confirm(options)?;
+        writeln!(log, "{}", say!("enxame.real.preparing"))?;
+        let lesson = plan.lesson;
         let mut class = Self {
             site: Site::open(lesson, text, options)?,
             player: Player::new(share::Rc::new(lesson.clone())),
@@ -61,11 +65,13 @@ impl Class {
             shells: BTreeMap::new(),
             begun: false,
         };
-        class.clear()?;
-        class.put_files(lesson)?;
-        for entry in
-            lesson::player::script::swarm(&lesson.cluster).iter().chain(&lesson.setup.entries)
-        {
+        class.validate_machines()?;
+        let uploads = files::validate(plan, &class.site.hosts, options.reset)?;
+        if options.reset {
+            class.reset()?;
+        }
+        files::write(&uploads, &class.site.hosts)?;
+        for entry in &plan.setup {
             let Some(line) = class.carry_out(&entry.action, log)? else { continue };
             // A failure that the lesson shows below its command is meant.
             ensure!(
@@ -87,28 +93,28 @@ impl Class {
         Ok(class)
     }
 
-    /// Refuses machines that are in use, or empties them with `--reset`.
-    fn clear(&mut self) -> Result<()> {
+    /// Refuses machines without Docker, and those in use unless `--reset` is given.
+    fn validate_machines(&self) -> Result<()> {
         for (host, seen) in self.site.hosts.0.iter().zip(&self.site.seen) {
             let answers = seen.fresh.contains(&"containers");
             ensure!(answers, say!("enxame.real.no-docker", machine = host.name));
         }
-        if self.site.options.reset {
-            for host in self.site.hosts.0.iter().rev() {
-                let Host { target, name, .. } = host;
-                writeln!(std::io::stderr(), "{}", say!("enxame.real.resetting", target, name))?;
-                host.must(RESET)?;
-            }
-            self.look(&[]);
-            self.wait(SETTLE_MS, |class| class.in_use().is_empty());
-            self.site.mesh.clear();
-        }
         let used = self.in_use().join(", ");
-        let why = match self.site.options.reset {
-            true => say!("enxame.real.reset-failed", used),
-            false => say!("enxame.real.in-use", used),
-        };
-        ensure!(used.is_empty(), why);
+        ensure!(used.is_empty() || self.site.options.reset, say!("enxame.real.in-use", used));
+        Ok(())
+    }
+
+    fn reset(&mut self) -> Result<()> {
+        for host in self.site.hosts.0.iter().rev() {
+            let Host { target, name, .. } = host;
+            writeln!(std::io::stderr(), "{}", say!("enxame.real.resetting", target, name))?;
+            host.must(RESET)?;
+        }
+        self.look(&[]);
+        self.wait(SETTLE_MS, |class| class.in_use().is_empty());
+        self.site.mesh.clear();
+        let used = self.in_use().join(", ");
+        ensure!(used.is_empty(), say!("enxame.real.reset-failed", used));
         Ok(())
     }
 
@@ -117,22 +123,6 @@ impl Class {
             seen.state() != "inactive" || !objects(&seen.answers, "containers").is_empty()
         });
         used.map(|(host, _)| host.name.as_str()).collect()
-    }
-
-    fn put_files(&self, lesson: &Lesson) -> Result<()> {
-        let hosts = &self.site.hosts;
-        for (machine, path, _) in lesson.files.iter().filter(|_| !self.site.options.reset) {
-            let said =
-                hosts.find(machine)?.1.run(&format!("test -e {}; echo $?", quoted(path)), 30)?;
-            let free = said.last().is_some_and(|status| status == "1");
-            ensure!(free, say!("enxame.real.file-exists", path, machine));
-        }
-        for (machine, path, content) in &lesson.files {
-            let (path, content) = (quoted(path), quoted(&hosts.outward(content)));
-            let script = format!("mkdir -p \"$(dirname {path})\"\nprintf %s {content} >{path}");
-            hosts.find(machine)?.1.must(&script)?;
-        }
-        Ok(())
     }
 
     /// Looks at the machines, and lets the player judge them with the commands that have ended.
@@ -261,8 +251,7 @@ impl Class {
     ) -> Result<Finished> {
         let mut whole = typing::begun(machine, line, self.site.clock());
         if let Some(fault) = Fault::typed(&whole.words) {
-            let words = if fault.value.is_empty() { 2 } else { 3 };
-            ensure!(whole.words.len() == words, say!("enxame.real.one-fault-a-line", line));
+            ensure!(Fault::is_whole_line(&whole.words), say!("enxame.real.one-fault-a-line", line));
             self.cause(&fault)?;
             self.look(std::slice::from_ref(&whole));
             return Ok(whole);

@@ -1,6 +1,6 @@
 //! Faults such as a power cut. On real machines a `--fault` command or a person causes them.
 
-use super::link::{local, quoted};
+use super::link::{is_plain, local, quoted};
 use super::site::Site;
 use super::{given, pair};
 use anyhow::{Context, Result, ensure};
@@ -58,13 +58,17 @@ impl Fault<'_> {
         Some(Self { verb, machine: Some(machine.clone()), value: String::new() })
     }
 
+    /// Whether these words are a fault and nothing more.
+    pub(super) fn is_whole_line(words: &[String]) -> bool {
+        let length = |fault: Fault<'_>| if fault.value.is_empty() { 2 } else { 3 };
+        Fault::typed(words).is_some_and(|fault| words.len() == length(fault))
+    }
+
     /// Has it done, and notes it. `keys` are the lines that the person types.
     pub(super) fn cause(&self, site: &mut Site, keys: &Receiver<String>) -> Result<()> {
         let Self { verb, machine, value } = self;
         let host = machine.as_ref().map(|name| site.hosts.find(name)).transpose()?;
-        // The value comes from a lesson, and goes to the shell of the teacher's own computer.
-        let plain = |c: char| c.is_ascii_alphanumeric() || "._-/:@,".contains(c);
-        ensure!(value.chars().all(plain), say!("enxame.real.odd-value", verb, value));
+        ensure!(is_plain(value), say!("enxame.real.odd-value", verb, value));
         let target = host.map_or("", |(_, host)| &host.target);
         let filled = |text: &str| text.replace("{machine}", target).replace("{value}", value);
         if let Some(line) = given(&site.options.fault, verb).map(filled) {

@@ -5,13 +5,14 @@ use super::link::Job;
 use super::{Options, given};
 use anyhow::{Context, Result, bail, ensure};
 use lab::{LabConfig, MachineConfig};
-use locale::{say, text};
+use locale::say;
 
 /// Prints the host name, the first address, the daemon's socket and the missing programs.
 const INTRODUCE: &str = r#"echo "$(uname -n)"
 echo "$(ip -4 -o addr show scope global | awk '$2 !~ /^(docker|br-)/ { print $4; exit }')"
 echo "${DOCKER_HOST:-$(docker context inspect -f '{{.Endpoints.docker.Host}}')}"
-echo $(for p in docker curl timeout base64 ip awk; do command -v $p >/dev/null || echo $p; done)"#;
+echo $(for p in docker curl timeout base64 readlink ip awk; do
+  command -v $p >/dev/null || echo $p; done)"#;
 
 /// One machine.
 pub(super) struct Host {
@@ -30,10 +31,9 @@ pub(super) struct Host {
 }
 
 impl Host {
-    fn meet(machine: &MachineConfig, on: &str, options: &Options) -> Result<Self> {
+    fn meet(machine: &MachineConfig, options: &Options) -> Result<Self> {
         let name = &machine.name;
-        let target = given(&options.machine, name).unwrap_or(name).to_owned();
-        let command = on.replace("{machine}", &target);
+        let command = options.command(name)?;
         let said = Job::start(&command, INTRODUCE, 30)?.output()?;
         let [.., hostname, address, socket, missing] = said.as_slice() else {
             bail!(say!("enxame.real.odd-answer", answer = said.join(" ")))
@@ -47,7 +47,7 @@ impl Host {
         Ok(Self {
             name: name.clone(),
             ip: machine.ip.clone(),
-            target,
+            target: options.target(name).to_owned(),
             address: address.to_owned(),
             socket: socket.to_owned(),
             hostname: hostname.clone(),
@@ -77,12 +77,10 @@ pub(super) struct Hosts(pub(super) Vec<Host>);
 impl Hosts {
     /// Asks each machine who it is. `text` is the lesson's.
     pub(super) fn meet(lab: &LabConfig, text: &str, options: &Options) -> Result<Self> {
-        let on = options.on.as_deref().filter(|on| on.contains("{machine}"));
-        let on = on.context(text!("enxame.real.no-placeholder"))?;
         let mut all: Vec<Host> = Vec::new();
         for machine in &lab.machines {
             let name = &machine.name;
-            let host = Host::meet(machine, on, options).with_context(|| name.clone())?;
+            let host = Host::meet(machine, options).with_context(|| name.clone())?;
             let Host { hostname, address, .. } = &host;
             for other in &all {
                 ensure!(

@@ -4,6 +4,9 @@
 //!
 //! | module | what it is |
 //! |---|---|
+//! | `calls` | the programs that a shell line calls |
+//! | `plan` | what a run would do: its validation, and the user's consent |
+//! | `files` | the lesson's files, and those that must not be overwritten |
 //! | `link` | a script on a machine, through the teacher's command |
 //! | `hosts` | the real machines behind the lesson's names and addresses |
 //! | `typing` | one typed line, and the commands that ran in it |
@@ -17,11 +20,14 @@
 
 #![allow(clippy::disallowed_types, reason = "real machines live in real time")]
 
+mod calls;
 mod class;
 mod faults;
+mod files;
 mod hosts;
 mod kinds;
 mod link;
+mod plan;
 mod proof;
 mod site;
 mod skips;
@@ -30,8 +36,10 @@ mod tables;
 mod typing;
 
 pub(crate) use class::Class;
+pub(crate) use plan::Plan;
 pub use proof::check;
 
+use anyhow::{Context, ensure};
 use locale::{say, text};
 
 /// How real machines are reached, and what may be done to them.
@@ -52,6 +60,8 @@ pub struct Options {
     fault: Vec<(String, String)>,
     #[arg(long, requires = "on", help = say!("enxame.help.real.reset"))]
     reset: bool,
+    #[arg(long, requires = "on", help = say!("enxame.help.real.yes"))]
+    yes: bool,
     #[arg(long, requires = "on", help = say!("enxame.help.real.skip-ingress"))]
     skip_ingress: bool,
     #[arg(long, requires = "on", value_name = "LINE", value_delimiter = ',')]
@@ -61,6 +71,21 @@ pub struct Options {
     #[arg(value_parser = clap::value_parser!(u64).range(1..=86_400))]
     #[arg(help = say!("enxame.help.real.timeout"))]
     timeout: u64,
+}
+
+impl Options {
+    /// The value of `{machine}` for a machine of the lesson.
+    fn target<'a>(&'a self, name: &'a str) -> &'a str {
+        given(&self.machine, name).unwrap_or(name)
+    }
+
+    /// The local command that reaches a machine of the lesson.
+    fn command(&self, name: &str) -> anyhow::Result<String> {
+        let on = self.on.as_deref().filter(|on| on.contains("{machine}"));
+        let on = on.context(text!("enxame.real.no-placeholder"))?;
+        ensure!(link::is_plain(name), say!("enxame.real.odd-machine", name = name.escape_debug()));
+        Ok(on.replace("{machine}", self.target(name)))
+    }
 }
 
 fn pair(text: &str) -> Result<(String, String), String> {

@@ -1,7 +1,7 @@
 //! `enxame check --on`: types the first solution of each step. Real machines cannot be copied, so
 //! other solutions and wrong ways are left to the simulator's proof.
 
-use super::{Class, Options};
+use super::{Class, Options, Plan};
 use crate::report::{Format, Report};
 use crate::teach::{find_lesson, parse_lesson};
 use anyhow::{Result, bail};
@@ -33,7 +33,8 @@ pub fn check(
     };
     let (file, (_, text)) = (path.display().to_string(), find_lesson(path)?);
     let lesson = parse_lesson(&file, &text)?;
-    let class = Class::prepare(&lesson, &text, options, &mut stderr())?;
+    let plan = Plan::new(&file, &lesson, lesson.steps.iter().flat_map(first_solution).collect())?;
+    let class = Class::prepare(&plan, &text, options, &mut stderr())?;
     let mut proof = Proof { class, file, found: Vec::new() };
     let passed = lesson.steps.iter().enumerate().take_while(|(k, s)| proof.step(*k, s)).count();
     let skipped = proof.class.site.skipped.take();
@@ -49,6 +50,10 @@ pub fn check(
     })?;
     report.end()?;
     Ok(passed == all)
+}
+
+fn first_solution(step: &Step) -> &[Entry] {
+    step.solutions.first().map_or(&[], |solution| &solution.entries)
 }
 
 struct Proof {
@@ -74,7 +79,7 @@ impl Proof {
             return false;
         }
         let mut failed = None;
-        for entry in step.solutions.iter().take(1).flat_map(|solution| &solution.entries) {
+        for entry in first_solution(step) {
             match self.class.carry_out(&entry.action, &mut stderr()) {
                 Ok(Some(line)) if !self.class.is_vain(&line.line) => {
                     let meant = self.compare(entry, &line);

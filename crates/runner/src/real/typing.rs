@@ -58,6 +58,10 @@ pub(super) fn script(line: &str, state: &str, programs: &BTreeSet<String>, secon
     )
 }
 
+pub(super) fn words(line: &str) -> Vec<String> {
+    line.split_whitespace().map(str::to_owned).collect()
+}
+
 /// A whole line as one command that has just begun.
 pub(super) fn begun(machine: &str, line: &str, now: Timestamp) -> Finished {
     Finished {
@@ -66,7 +70,7 @@ pub(super) fn begun(machine: &str, line: &str, now: Timestamp) -> Finished {
         machine: machine.to_owned(),
         terminal: machine.to_owned(),
         line: line.to_owned(),
-        words: line.split_whitespace().map(str::to_owned).collect(),
+        words: words(line),
         canonical: None,
         exit: 0,
         stdout: String::new(),
