@@ -22,6 +22,7 @@ mod course_file;
 pub mod destination;
 pub mod export;
 pub mod grade;
+mod page_folder;
 pub mod play;
 pub mod publish;
 pub mod real;

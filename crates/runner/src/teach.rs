@@ -185,8 +185,8 @@ pub fn run(out: &mut impl Write, command: Teach) -> Result<bool> {
                 Some(text) => Some(parse_cluster(&text)?),
                 None => None,
             };
-            let imported =
-                author::import(&page.display().to_string(), &text, cluster.as_ref(), docker);
+            let (file, folder) = (page.display().to_string(), crate::page_folder::of(&page));
+            let imported = author::import(&file, &text, folder, cluster.as_ref(), docker);
             if imported.steps > 0 {
                 to.deliver(out, &imported.text, Replace::Nothing)?;
             }

@@ -197,7 +197,7 @@ fn pages_become_lessons() {
         assert_eq!(checked.status, 0, "{}\n{text}", checked.out);
         if page == "servico.md" {
             assert!(
-                ran.err.contains("servico.md:144:1: I304 o laboratório não conhece o"),
+                ran.err.contains("servico.md:145:1: I304 o laboratório não conhece o"),
                 "{}",
                 ran.err
             );
@@ -213,6 +213,17 @@ fn imported(name: &str, page: &str) -> (String, String) {
     let ran = enxame(&folder, &["import", "p.md", "-o", "l.md"], "");
     assert_eq!(ran.status, 0, "{}", ran.err);
     good(&folder, &["check", "--quick", "l.md"], "");
+    (fs::read_to_string(folder.join("l.md")).expect("a lesson"), ran.err)
+}
+
+/// Like [`imported`], for a page with a command that changes the cluster and becomes no step.
+fn unresolved(name: &str, page: &str) -> (String, String) {
+    let folder = folder(name);
+    fs::write(folder.join("p.md"), page).expect("a page");
+    let ran = enxame(&folder, &["import", "p.md", "-o", "l.md"], "");
+    assert_eq!(ran.status, 1, "{}", ran.err);
+    let checked = enxame(&folder, &["check", "--quick", "l.md"], "");
+    assert!(checked.status == 1 && checked.out.contains("E129"), "{}", checked.out);
     (fs::read_to_string(folder.join("l.md")).expect("a lesson"), ran.err)
 }
 
@@ -266,7 +277,7 @@ fn the_authors_ids_become_the_learners() {
 
 #[test]
 fn a_name_that_a_page_leaves_open_is_given_and_an_error_is_quoted_whole() {
-    let (text, said) = imported("names", &input("lessons/import/nomes.md"));
+    let (text, said) = unresolved("names", &input("lessons/import/nomes.md"));
     has_all(&text, &["--name service-id nginx"]);
     assert_eq!(text.matches("```check").count(), 4, "{text}");
     has_all(&said, &["Can't find a suitable configuration file"]);

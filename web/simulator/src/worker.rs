@@ -93,7 +93,7 @@ impl Worker {
             Order::Check(file, text) => news.extend(tools.last_opened.check(&file, text)),
             Order::Look(file, text) => news.push(tools.proofs.look(&file, text)),
             Order::Prove(file, text) => tools.proofs.prove(&file, text),
-            Order::Import(file, text) => tools.proofs.import(file, &text),
+            Order::Import(file, text, beside) => tools.proofs.import(file, &text, beside),
             Order::Record(asked) => tools.recorder.answer(asked, lab, &tools.proofs),
             Order::Rehearse(asked) => news.extend(tools.rehearser.answer(asked)),
         }

@@ -139,8 +139,8 @@ pub enum Order {
     Prove(String, String),
     /// A lesson is to be read before it opens, and its errors said: its file, the text.
     Check(String, String),
-    /// A page of a course is to become a lesson: its file, the text.
-    Import(String, String),
+    /// A page of a course is to become a lesson: its file, the text, the files beside it.
+    Import(String, String, Vec<Read>),
     /// A recipe's step is to be added to this lesson's text.
     AddStep(Recipe, String),
     Record(recording::Asked),

@@ -1,6 +1,9 @@
 //! An imported lesson means what its page says, and the author is told of every difference.
 
-use super::{enxame, folder, has_all, imported, input};
+mod beside;
+mod dropped;
+
+use super::{enxame, folder, has_all, imported, input, unresolved};
 use std::fs;
 
 /// Commands that show no understanding of any page.
@@ -38,11 +41,11 @@ fn text_pasted_after_cat_is_written_and_checked() {
 
 #[test]
 fn an_unnamed_compose_block_is_the_deployed_file_or_is_listed() {
-    let (lesson, said) = page("unnamed");
+    let (lesson, said) = unresolved("meaning-unnamed", &input("lessons/import/unnamed.md"));
     has_all(&lesson, &["```file\nnode1:/root/shop.yml\nservices:\n  shop:"]);
     assert_eq!(solution(&lesson), ["node1 $ docker stack deploy -c shop.yml fair"]);
     has_all(&said, &["p.md:5:1: I308 este bloco virou o arquivo shop.yml", "p.md:19:1: I302"]);
-    has_all(&said, &["p.md:25:1: I304"]);
+    has_all(&said, &["p.md:25:1: I309"]);
 }
 
 #[test]

@@ -224,6 +224,7 @@ fn span(text: String) -> Html {
 fn common(props: &Props, notice: &wire::Notice) -> Html {
     let tongue = props.tongue;
     let write = |write| Action::Teach(teaching::Action::Write(write));
+    let is_error = |finding: &lesson::Diagnostic| finding.severity == lesson::Severity::Error;
     match notice {
         wire::Notice::LessonErrors { file, text, findings } => html! {
             <div>
@@ -232,6 +233,13 @@ fn common(props: &Props, notice: &wire::Notice) -> Html {
                 { button(props, text!(tongue => "page.mend-here"),
                     write(Write::Text(file.clone(),
                     text.clone().into()))) }
+            </div>
+        },
+        // The lesson has not opened, and its own notice leads to the editor.
+        wire::Notice::Imported { file, left } if left.iter().any(is_error) => html! {
+            <div data-imported="">
+                <p>{ say!(tongue => "page.imported-unresolved", file) }</p>
+                <ul class="findings">{ for left.iter().map(finding) }</ul>
             </div>
         },
         wire::Notice::Imported { file, left } => html! {

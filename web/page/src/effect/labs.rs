@@ -15,6 +15,7 @@ use lesson::work::{self, Head};
 use lesson::{Lesson, Work};
 use locale::Tongue;
 use shell::DeskInput;
+use wire::files::Read;
 use wire::steps::commands;
 use wire::{Keep, Order};
 
@@ -150,9 +151,7 @@ impl Effects {
             return;
         }
         if !lessons::known(slot.file()) && !lesson::format::saved::is_lesson(&text) {
-            self.open_something();
-            self.link.give(Order::Import(slot.key(), text));
-            return;
+            return self.import(&slot, text, Vec::new());
         }
         let again = Keeping::ReadLesson { slot: slot.clone(), text: text.clone() };
         if Lesson::header(&text).is_teachers_only() {
@@ -177,6 +176,12 @@ impl Effects {
         }
         let text = self.text_of(&mut begin, Some(text));
         self.start(Begin { text, ..begin });
+    }
+
+    /// Has the simulator make a lesson of a course page and the files beside it.
+    pub(super) fn import(&mut self, slot: &Slot, text: String, beside: Vec<Read>) {
+        self.open_something();
+        self.link.give(Order::Import(slot.key(), text, beside));
     }
 
     /// The beginning of the work that was brought for a slot, or that was done there.

@@ -367,6 +367,7 @@ impl Effects {
                 self.read(slot, text);
             }
             Keeping::ReadLesson { slot, text } => self.read(slot, text),
+            Keeping::ImportPage { slot, text, beside } => self.import(&slot, text, beside),
             Keeping::Came(slot, text) => self.take_fetched(slot, text),
             Keeping::OpenWork(text) => self.open_work(&text),
             Keeping::FetchLesson(address) => {

@@ -115,6 +115,8 @@ fn open_or_put(machine: String, files: Vec<Read>, is_recording: bool) -> Vec<Act
                     Action::Teach(teaching::Action::Record(Record::Ask(asked)))
                 } else if class::is_work(&text) {
                     Action::custody(Custody::Receive(text))
+                } else if all.len() > 1 && has_ending(&file.path, "md") && !is_lesson(&text) {
+                    Action::labs(Keeping::page(&file.path, text, all.clone()))
                 } else {
                     Action::labs(Keeping::dropped(&file.path, text))
                 }
@@ -131,6 +133,14 @@ fn open_or_put(machine: String, files: Vec<Read>, is_recording: bool) -> Vec<Act
 #[cfg(test)]
 mod tests {
     use super::*;
+
+    #[test]
+    fn a_course_page_is_imported_with_the_files_that_came_with_it() {
+        let files = vec![Read::of_text("s.yml", "services:\n"), Read::of_text("p.md", "# A\n")];
+        let actions = sort_out(DropTarget::Any(String::new()), files.clone());
+        let Action::Page(Intent::Labs(order)) = &actions[0] else { panic!("no import") };
+        assert_eq!(*order, Keeping::page("p.md", "# A\n".to_owned(), files));
+    }
 
     #[test]
     fn a_txt_is_a_lesson_when_its_text_is_one() {

@@ -98,6 +98,12 @@ pub(crate) enum Keeping {
         slot: Slot,
         text: String,
     },
+    /// A course page that was dropped, with the files that came with it.
+    ImportPage {
+        slot: Slot,
+        text: String,
+        beside: Vec<Read>,
+    },
     /// The text of one of our lessons has come for a slot, or the reason why it has not.
     Came(Slot, Result<String, wire::Notice>),
     /// One work from a link or a file, to be looked at.
@@ -138,13 +144,18 @@ impl Keeping {
         let named = matches!(self, Self::Open(_) | Self::ReadLesson { .. } | Self::OpenWork(_));
         named
             || matches!(self, Self::BeginExam(..) | Self::Anew(_) | Self::BeginReplay(_))
-            || matches!(self, Self::OpenSlot(_) | Self::TryLesson { .. })
+            || matches!(self, Self::OpenSlot(_) | Self::TryLesson { .. } | Self::ImportPage { .. })
             || matches!(self, Self::Model(..) | Self::FreeWith(..) | Self::FreeLab | Self::Restart)
     }
 
     /// The order for a file that a person has handed in.
     pub(crate) fn dropped(name: &str, text: String) -> Self {
         Self::ReadLesson { slot: slot_of_file(name), text }
+    }
+
+    /// The order for a course page that a person has handed in.
+    pub(crate) fn page(name: &str, text: String, beside: Vec<Read>) -> Self {
+        Self::ImportPage { slot: slot_of_file(name), text, beside }
     }
 
     /// The order for a lesson that its author wants to try.

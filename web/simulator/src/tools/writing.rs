@@ -3,6 +3,8 @@
 use crate::host;
 use crate::open_lab::Source;
 use author::identity::ID_OF_TITLE;
+use author::intake::Handed;
+use author::omission::Reason;
 use author::proof::Prover;
 use author::{advice, namesake};
 use gloo_timers::future::TimeoutFuture;
@@ -10,6 +12,7 @@ use lesson::Diagnostic;
 use locale::text;
 use share::Rc;
 use std::cell::Cell;
+use wire::files::Read;
 use wire::{News, Notice, Origin, Proof, Recipe, lessons};
 
 /// Brings a text to write on.
@@ -41,6 +44,18 @@ pub(crate) fn add_step(recipe: Recipe, text: &str) -> News {
         Ok((text, place)) => News::StepAdded(text, place),
         Err(reason) => News::Notice(Notice::Plain(reason)),
     }
+}
+
+/// The files that were dropped together with a page, as that page's folder.
+fn dropped_folder(files: Vec<Read>) -> author::Folder {
+    Box::new(move |path| {
+        let handed = files.iter().filter(|file| !file.path.ends_with('/')).filter_map(|file| {
+            let rest = file.path.strip_prefix(path)?;
+            let bytes = || file.bytes.clone().map_err(|_| Reason::Unreadable);
+            (rest.is_empty() || rest.starts_with('/')).then(|| Handed::new(&file.path, bytes()))
+        });
+        handed.collect()
+    })
 }
 
 /// The proofs and imports that run between orders.
@@ -104,8 +119,8 @@ impl Proofs {
     }
 
     /// A page of a course becomes a lesson, a piece at a time, and opens then.
-    pub(crate) fn import(&self, name: String, text: &str) {
-        let mut importer = author::Importer::new(&name, text, None, None);
+    pub(crate) fn import(&self, name: String, text: &str, beside: Vec<Read>) {
+        let mut importer = author::Importer::new(&name, text, dropped_folder(beside), None, None);
         let turns = self.stop_proving();
         let turn = turns.get();
         wasm_bindgen_futures::spawn_local(async move {

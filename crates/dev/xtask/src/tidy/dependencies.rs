@@ -102,6 +102,7 @@ const OURS: &[(&str, &[&str])] = &[
             "enxame-lab",
             "enxame-api",
             "enxame-locale",
+            "enxame-yaml",
         ],
     ),
     (

@@ -71,11 +71,6 @@ pub(crate) struct Step {
 }
 
 impl Draft {
-    /// The lesson, and the errors of its first step that has any. A warning is no failure.
-    pub(crate) fn errors(&self) -> (Lesson, Vec<Diagnostic>) {
-        errors(&format!("{}.md", self.id), &self.text())
-    }
-
     /// The lesson's file.
     pub(crate) fn text(&self) -> String {
         let Self { id, title, cluster, release, seed, minutes, .. } = self;
@@ -100,7 +95,7 @@ impl Draft {
     }
 }
 
-/// Like [`Draft::errors`], for any text.
+/// The lesson of a text, and the errors of its first step that has any. A warning is no failure.
 pub(crate) fn errors(file: &str, text: &str) -> (Lesson, Vec<Diagnostic>) {
     let errors = |found: &[Diagnostic]| -> Vec<Diagnostic> {
         found.iter().filter(|one| one.severity == Severity::Error).cloned().collect()

@@ -4,9 +4,10 @@ use lesson::Lesson;
 use lesson::format::transcript::{Action, Entry, Verb};
 use lesson::player::Player;
 use lesson::player::script::{Next, Script, ready_desk, step};
+use lesson::work::Deed;
 use lesson::{Place, Playthrough};
 use share::Rc;
-use shell::{Desk, Finished};
+use shell::{Desk, DeskInput, Finished};
 
 /// The exit status of a command that was ended with Ctrl+C.
 pub(crate) const INTERRUPTED: i32 = 130;
@@ -77,6 +78,19 @@ impl Stage {
         Shown { exit, screen, finished: happened.commands }
     }
 
+    /// Writes a file as a `file` block does, and returns that block's machine, path and content.
+    pub(crate) fn put_file(
+        &mut self,
+        machine: &str,
+        path: &str,
+        text: &str,
+    ) -> (String, String, String) {
+        let text = format!("{}\n", text.trim_end_matches('\n'));
+        let file = (machine.to_owned(), path.to_owned(), text);
+        self.playthrough.act(Deed::Input(put(&file)));
+        file
+    }
+
     /// Lets an open step pass if it has a `stable` line, for which no solution waits.
     pub(crate) fn wait_for_verdict(&mut self, step: usize) {
         let lines = self.player().step().into_iter().flat_map(|open| &open.check.lines);
@@ -114,6 +128,12 @@ pub(crate) fn wait_for_step(playthrough: &mut Playthrough, step: usize) -> bool 
     let until = playthrough.now().after_us(patience_ms * 1000);
     while playthrough.player().current() == step && playthrough.step(until).is_some() {}
     playthrough.player().current() > step
+}
+
+/// The input that writes a `file` block.
+pub(crate) fn put((machine, path, content): &(String, String, String)) -> DeskInput {
+    let content = content.clone().into_bytes();
+    DeskInput::PutFile { machine: machine.clone(), path: path.clone(), content }
 }
 
 /// An entry without output or hint.

@@ -1,7 +1,9 @@
 //! A command of a course page, as it is meant in this lab. The page's author had other machines,
 //! addresses, tokens, ids and drawn names. The importer and the embedded lab both translate here.
 
+pub(crate) mod inputs;
 mod objects;
+pub(crate) mod programs;
 mod swarm;
 pub(crate) mod words;
 
@@ -10,7 +12,7 @@ use lab::MachineView;
 use lesson::checks::claim::Kind;
 use lesson::checks::facts::facts;
 use serde::Deserialize;
-use shell::Desk;
+use shell::{Desk, absolute};
 use std::collections::BTreeMap;
 use words::{docker, is_address};
 
@@ -94,8 +96,10 @@ impl Translator {
             Some(_) | None => {
                 let head = &words::named(head);
                 self.note(head);
+                let origin = machine.clone();
                 let text = self.with_objects(head, self.is_refused(&quoted), &mut machine, desk);
                 let text = self.with_hosts(&text, &machine, desk) + body;
+                lines.extend(transfers(&text, &origin, &machine, desk));
                 lines.extend(self.missing_nodes(&text, &quoted.shows, desk));
                 lines.extend(self.compose(&quoted, &machine, desk));
                 text
@@ -154,7 +158,7 @@ impl Translator {
     }
 
     /// The machine of the prompt; without one, a manager for what only managers do.
-    fn place(&mut self, quoted: &Quoted, open: &str, desk: &Desk) -> String {
+    pub(crate) fn place(&mut self, quoted: &Quoted, open: &str, desk: &Desk) -> String {
         let manages = words::needs_manager(&quoted.run) && !self.is_refused(quoted);
         let host = quoted.machine.to_ascii_lowercase();
         let foreign = manages && !host.is_empty() && desk.view().machine(&host).is_none();
@@ -232,6 +236,42 @@ impl Translator {
         self.written.insert(name.to_owned(), quoted.compose.clone());
         Some((machine.to_owned(), words::writing(name, &quoted.compose)))
     }
+}
+
+/// The commands that copy a line's files to the machine to which the line has moved.
+fn transfers(line: &str, from: &str, to: &str, desk: &Desk) -> Vec<Typed> {
+    let mut lines = Vec::new();
+    let (Some(here), there) = (desk.directory(from), desk.directory(to).unwrap_or("/root")) else {
+        return lines;
+    };
+    for input in inputs::inputs(line).into_iter().filter(|_| from != to) {
+        let target = absolute(there, &input.path);
+        // Each machine keeps its own `/etc/hosts` and the like.
+        let is_own = input.path.starts_with('/') && has_file(desk, to, &target);
+        if is_own || !has_file(desk, from, &absolute(here, &input.path)) {
+            continue;
+        }
+        let folder = absolute(&target, "..");
+        if !has_file(desk, to, &folder) {
+            lines.push((from.to_owned(), format!("ssh {to} mkdir -p {}", shell_word(&folder))));
+        }
+        let source = shell_word(input.path.trim_end_matches("/.").trim_end_matches('/'));
+        lines.push((from.to_owned(), format!("scp -r {source} {to}:{}", shell_word(&folder))));
+    }
+    lines
+}
+
+fn shell_word(text: &str) -> String {
+    if text.chars().all(|c| c.is_alphanumeric() || "._-/".contains(c)) {
+        return text.to_owned();
+    }
+    format!("'{}'", text.replace('\'', "'\\''"))
+}
+
+/// Whether a machine has a file or a folder at this absolute path.
+pub(crate) fn has_file(desk: &Desk, machine: &str, path: &str) -> bool {
+    let disk = desk.lab().machine(machine).and_then(|machine| desk.lab().files(machine));
+    disk.is_some_and(|disk| disk.exists(path))
 }
 
 fn manager(desk: &Desk) -> Option<&MachineView> {

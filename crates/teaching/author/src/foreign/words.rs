@@ -74,6 +74,10 @@ pub(super) fn operands<'c>(command: &'c str, verb: &str) -> Vec<&'c str> {
     while let Some(word) = words.next().filter(|word| !word.starts_with(['>', '#'])) {
         let switch = SWITCHES.contains(&word) || word == "-f" && ["rm", "logs"].contains(&verb);
         if !word.starts_with('-') {
+            // The other operand of `cp` is a file of the machine.
+            if verb == "cp" && !word.contains(':') {
+                continue;
+            }
             out.extend(word.trim_matches(['"', '\'']).split(['=', ':', ';', '|', '&']).next());
         } else if !switch && !word.contains('=') {
             words.next();
@@ -87,7 +91,7 @@ pub(super) fn operands<'c>(command: &'c str, verb: &str) -> Vec<&'c str> {
 }
 
 /// Replaces names and addresses; `ours` gets the text before a word, and the word.
-pub(super) fn replace(text: &str, ours: &mut dyn FnMut(&str, &str) -> Option<String>) -> String {
+pub(crate) fn replace(text: &str, ours: &mut dyn FnMut(&str, &str) -> Option<String>) -> String {
     let sign = |c: char| !(c.is_ascii_alphanumeric() || matches!(c, '_' | '.' | '-'));
     let mut out = String::new();
     for piece in text.split_inclusive(sign) {

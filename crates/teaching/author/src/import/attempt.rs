@@ -2,13 +2,19 @@
 //! page shows.
 
 use super::Maker;
+use super::beside::Copied;
 use super::checks::longest_word;
+use super::effects;
 use crate::draft::shape;
 use crate::draft::stage::{INTERRUPTED, Shown, Stage, command, wait};
 use crate::foreign::words::{self, docker};
 use crate::foreign::{Quoted, Translator, Typed};
 use lesson::format::transcript::Entry;
 use locale::say;
+use shell::{Desk, Finished};
+
+/// Docker prints this for a stack that does not exist, and still exits with 0.
+const NO_STACK: &str = "Nothing found in stack";
 
 /// A way to type a command, with its result.
 pub(super) struct Attempt {
@@ -24,6 +30,9 @@ pub(super) struct Attempt {
     pub(super) like: usize,
     /// The command, or a line that prepares it, changed the lab.
     pub(super) changes: bool,
+    /// The machines that the command has switched off, for good or to restart them.
+    pub(super) switched_off: Vec<String>,
+    pub(super) copied: Copied,
     /// It ended as in the page: well, or with the error shown.
     works: bool,
 }
@@ -33,13 +42,19 @@ impl Maker {
     pub(super) fn best(&mut self, quoted: &Quoted, places: &[String]) -> Result<Attempt, String> {
         self.names.typed(&quoted.run);
         let first = quoted.run.lines().next().unwrap_or_default();
-        let mut best: Option<Attempt> = None;
+        let (mut best, mut obstacle): (Option<Attempt>, _) = (None, None);
         let now = places.iter().map(|machine| (machine, 0));
         let later = places.iter().take(1).flat_map(|machine| [(machine, 15), (machine, 45)]);
         for (machine, pause) in now.chain(later) {
-            let tried = self.attempt(quoted, machine, pause, self.translator.clone());
+            let tried = match self.attempt(quoted, machine, pause, self.translator.clone()) {
+                Ok(tried) => tried,
+                Err(why) => {
+                    obstacle.get_or_insert(why);
+                    continue;
+                }
+            };
             // only a command that reads can do better on another machine or after a wait
-            let done = tried.shown.changes() && !quoted.fails();
+            let done = tried.changes && !quoted.fails();
             let enough = tried.works && (tried.like == 100 || done)
                 || matches!(tried.shown.exit, INTERRUPTED | 127);
             if best.as_ref().is_none_or(|b| (b.works, b.like) < (tried.works, tried.like)) {
@@ -49,7 +64,7 @@ impl Maker {
                 break;
             }
         }
-        let best = best.ok_or_else(|| say!("import.no-machine"))?;
+        let best = best.ok_or_else(|| obstacle.unwrap_or_else(|| say!("import.no-machine")))?;
         let service =
             docker(&quoted.run).filter(|(noun, verb)| *noun == "service" && *verb != "logs");
         if let Some((_, verb)) = service.filter(|_| best.shown.exit == INTERRUPTED)
@@ -76,20 +91,24 @@ impl Maker {
     pub(super) fn failure(&mut self, quoted: &Quoted, machine: &str) -> Option<Attempt> {
         self.names.typed(&quoted.run);
         let translator = Translator::expecting_failure(&self.translator);
-        let attempt = self.attempt(quoted, machine, 0, translator);
+        let attempt = self.attempt(quoted, machine, 0, translator).ok()?;
+        // The page's author had the files that the lab lacks.
+        let lacks_file = attempt.shown.screen.to_lowercase().contains("no such file or directory");
         let is_real = unknown(&attempt.shown).is_none()
+            && !(lacks_file && effects::may_change_cluster(&quoted.run))
             && attempt.shown.finished.iter().all(|finished| finished.notes.is_empty());
         let fails = !matches!(attempt.shown.exit, 0 | INTERRUPTED) && attempt.stage.has_prompts();
-        (is_real && fails).then_some(attempt)
+        (is_real && fails && attempt.switched_off.is_empty()).then_some(attempt)
     }
 
+    /// Types a command on a copy of the lab, or says why it cannot be typed.
     fn attempt(
         &mut self,
         quoted: &Quoted,
         open: &str,
         pause: u64,
         mut translator: Translator,
-    ) -> Attempt {
+    ) -> Result<Attempt, String> {
         // A leader answers for some seconds after losing its quorum, but no student is that fast.
         let pause = if self.lacks_quorum { pause.max(45) } else { pause };
         let mut stage = self.stage.clone();
@@ -99,10 +118,25 @@ impl Maker {
             stage.play(&wait(pause * 1_000_000));
         }
         self.names.learn(stage.desk());
+        let origin = translator.clone().place(quoted, open, stage.desk());
+        let copied = self.beside.copy(&quoted.run, &origin, &mut stage)?;
+        copied.files.iter().for_each(|(_, _, text)| self.names.typed(text));
+        let powered = powered_machines(stage.desk());
         let (mut shown, mut changes) = (Shown::default(), false);
-        for (machine, text) in translator.translate(quoted, open, stage.desk()) {
+        let translated = translator.translate(quoted, open, stage.desk());
+        let last = translated.last().cloned().unwrap_or_default();
+        for (machine, text) in translated {
+            if !powered.contains(&machine) {
+                return Err(say!("import.machine-off", machine));
+            }
             last_machine.clone_from(&machine);
-            let (machine, text) = self.names.plain(&machine, &text);
+            let (machine, mut text) = self.names.plain(&machine, &text);
+            if last_machine != last.0 && docker(&text).is_none() {
+                // A file follows a task's container, whose machine may differ between students.
+                let target = self.names.plain(&last.0, &last.1).0;
+                text =
+                    words::replace(&text, &mut |_, word| (word == last.0).then(|| target.clone()));
+            }
             stage.begin(&self.names.lets(&format!("{machine} {text}")));
             let entry = command(&machine, &text);
             let typed = stage.desk().now();
@@ -116,10 +150,26 @@ impl Maker {
         translator.ended(quoted, &shown.screen);
         let told = !quoted.shows.trim().is_empty();
         let like = if told { shape::likeness(&quoted.shows, &shown.screen) } else { 100 };
-        let ends = has_worked(&shown) || quoted.fails() && like >= 50;
+        let (mut switched_off, still_powered) = (powered, powered_machines(stage.desk()));
+        switched_off.retain(|machine| !still_powered.contains(machine));
+        changes |= !switched_off.is_empty() || effects::controls_machine(&quoted.run);
+        let shows_error = quoted.fails() || quoted.shows.contains(NO_STACK) && shown.exit == 0;
+        let ends = has_worked(&shown) || shows_error && like >= 50 || !switched_off.is_empty();
         let works = ends && unknown(&shown).is_none();
         let machine = last_machine;
-        Attempt { entries, lines, machine, shown, stage, translator, like, changes, works }
+        Ok(Attempt {
+            entries,
+            lines,
+            machine,
+            shown,
+            stage,
+            translator,
+            like,
+            changes,
+            switched_off,
+            copied,
+            works,
+        })
     }
 
     /// Returns to the container's shell that the page has left open at the present seat.
@@ -178,21 +228,35 @@ impl Maker {
             quoted.machine.clone_from(&shell.machine);
             self.inside = Some(shell);
         }
-        if quoted.machine.is_empty() && matches!(docker(&quoted.run), Some(("swarm" | "", _))) {
+        let is_local = matches!(docker(&quoted.run), Some(("swarm" | "", _)))
+            || effects::controls_machine(&quoted.run);
+        if quoted.machine.is_empty() && is_local {
             quoted.machine.clone_from(&self.host);
         }
         Some(quoted)
     }
 }
 
+fn powered_machines(desk: &Desk) -> Vec<String> {
+    let machines = desk.view().machines.iter().filter(|machine| machine.powered);
+    machines.map(|machine| machine.name.clone()).collect()
+}
+
 /// Whether a line has succeeded, or has printed something until it was interrupted. The status of
 /// a line alone does not tell: `docker … | head` hides a failure.
 fn has_worked(shown: &Shown) -> bool {
-    let is_good = |command: &shell::Finished| match command.exit {
+    let is_good = |command: &Finished| match command.exit {
         INTERRUPTED => longest_word(&command.screen).is_some(),
-        status => status == 0,
+        status => status == 0 && !found_nothing(command),
     };
-    matches!(shown.exit, 0 | INTERRUPTED) && shown.main_command().is_none_or(is_good)
+    let changing = shown.finished.iter().filter(|command| command.changes_state);
+    matches!(shown.exit, 0 | INTERRUPTED) && changing.chain(shown.main_command()).all(is_good)
+}
+
+/// Whether Docker has said that the command's object is missing, as `rm --force` does.
+fn found_nothing(command: &Finished) -> bool {
+    let mut missing = command.kinds.iter().filter_map(docker::MessageKind::missing);
+    command.stderr.contains(NO_STACK) || missing.any(|(noun, _)| noun == api::Noun::Container)
 }
 
 /// The program that the shell did not find, wherever it stands in the line.

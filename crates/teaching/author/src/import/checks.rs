@@ -13,6 +13,11 @@ use lesson::checks::facts::facts;
 use locale::say;
 use shell::{Desk, Finished};
 
+/// The end of the claim that tells a rollback from an update to the earlier values.
+const ROLLED_BACK: &str = " update == rollback_completed";
+/// A machine that is still off after this time was not restarted.
+const RESTART_US: u64 = 15 * api::SECOND_US;
+
 impl Maker {
     /// The lines for what a step has changed since `start`.
     pub(super) fn change_lines(&mut self, line: u32, start: &Desk) -> Vec<String> {
@@ -31,7 +36,15 @@ impl Maker {
         }
         // A written file is only a detail, but `ran "cat"` would pass with any text.
         let weight = found.iter().map(|change| change.weight).min().min(Some(Weight::Detail));
-        found.retain(|change| Some(change.weight) == weight);
+        // A new stack's settings come from its file, so the student has typed none of them.
+        let stacks = |desk| facts(Kind::Stack, desk).unwrap_or_default().len();
+        let has_typed_settings = stacks(&after) <= stacks(&before);
+        found.retain(|change| {
+            let is_setting = change.weight == Weight::Detail && !change.claim.starts_with(SOON);
+            Some(change.weight) == weight
+                || is_setting && has_typed_settings
+                || change.claim.ends_with(ROLLED_BACK)
+        });
         found.into_iter().map(|change| change.claim).collect()
     }
 
@@ -63,6 +76,24 @@ impl Maker {
         // The error may quote a drawn name, which differs from student to student.
         error.map(|error| self.names.prose(&error.claim)).into_iter().chain([claim]).collect()
     }
+}
+
+/// The machines that the attempt has switched off, and that come back by themselves.
+pub(super) fn restarted_machines(attempt: &Attempt) -> Vec<String> {
+    if attempt.switched_off.is_empty() {
+        return Vec::new();
+    }
+    let mut later = attempt.stage.desk().clone();
+    later.advance(RESTART_US);
+    let is_on = |name: &&String| later.view().machine(name).is_some_and(|it| it.powered);
+    attempt.switched_off.iter().filter(is_on).cloned().collect()
+}
+
+/// The lines that pass once these machines have gone off, and the restarted ones are back.
+pub(super) fn power_lines(switched_off: &[String], restarted: &[String]) -> Vec<String> {
+    let off = switched_off.iter().map(|name| format!("machine {name} power == off"));
+    let back = restarted.iter().map(|name| format!("then machine {name} docker == running"));
+    off.chain(back).collect()
 }
 
 /// Each service whose tasks the nodes reject, with the error. Mostly the lab lacks its image.

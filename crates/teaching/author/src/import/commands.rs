@@ -1,9 +1,12 @@
 //! Makes steps of a block's commands, and tells the author where they differ from the page.
 
 use super::attempt::Attempt;
+use super::beside::Copied;
+use super::checks::{power_lines, restarted_machines};
 use super::prose::{Cues, Target};
-use super::{Maker, Open, script};
+use super::{Maker, Open, effects, script};
 use crate::draft::shape;
+use crate::draft::stage::put;
 use crate::draft::write::fence;
 use crate::foreign::Quoted;
 use crate::foreign::words::{self, docker};
@@ -41,7 +44,7 @@ impl Maker {
     /// own step checks. A command that the lab refuses stays as text.
     pub(super) fn command(&mut self, line: u32, quoted: &Quoted, cues: &Cues) {
         let meant = match self.pasted(quoted).map(|pasted| self.unnested(&pasted)) {
-            Ok(Some(meant)) => meant,
+            Ok(Some(meant)) => self.with_folder(meant),
             Ok(None) => {
                 // The prose speaks of the line that opens a container's shell.
                 if quoted.run.starts_with("docker ") {
@@ -49,7 +52,7 @@ impl Maker {
                 }
                 return self.changed(line, say!("import.shell", command = brief(&quoted.run)));
             }
-            Err(why) => return self.keep_as_text(line, quoted, why),
+            Err(why) => return self.drop_command(line, quoted, &quoted.run, why),
         };
         let told = self.told_machines(&meant, cues);
         let mut changes = false;
@@ -58,7 +61,7 @@ impl Maker {
                 Ok(best) => best,
                 Err(why) => {
                     self.step(changes);
-                    return self.keep_as_text(line, quoted, why);
+                    return self.drop_command(line, quoted, &meant.run, why);
                 }
             };
             if turn == 0 {
@@ -66,13 +69,29 @@ impl Maker {
                 self.report_machines(line, &meant, &best, &told, cues);
             }
             changes |= best.changes;
+            let restarted = restarted_machines(&best);
             let each = Some(Target::Hosts(Vec::new())).filter(|_| told.len() > 1);
             let target = each.as_ref().or(cues.target.as_ref()).filter(|_| !told.is_empty());
-            self.keep(line, &meant, best, target);
+            self.keep(line, &meant, best, target, &restarted);
+            if !restarted.is_empty() {
+                // The lab ends as it began, so a comparison would not find the restart.
+                self.step(false);
+            }
         }
         if changes {
             self.step(true);
         }
+    }
+
+    /// A `cd` into a folder beside the page creates it first, since only files are copied.
+    fn with_folder(&mut self, quoted: Quoted) -> Quoted {
+        let (words, desk) = (words::split(&quoted.run), self.stage.desk());
+        let ["cd", folder] = words.as_slice() else { return quoted };
+        let machine = self.translator.clone().place(&quoted, &self.last_machine, desk);
+        if !self.beside.has_new_folder(folder, &machine, desk) {
+            return quoted;
+        }
+        Quoted { run: format!("mkdir -p {folder} && cd {folder}"), ..quoted }
     }
 
     /// The failure that the prose speaks of, or else the best way to make the command work.
@@ -83,6 +102,15 @@ impl Maker {
         told: Option<&String>,
         fails: bool,
     ) -> Result<Attempt, String> {
+        if effects::takes_power(&quoted.run) {
+            // It works on any machine, so trying it cannot tell which one the page means.
+            let named = self.translator.clone().host(&quoted.machine, self.stage.desk());
+            let only = self.machines.first().filter(|_| self.machines.len() == 1);
+            let machine = named.as_ref().or(told).or(self.seat.as_ref()).or(only).cloned();
+            let command = brief(&quoted.run);
+            return self
+                .best(quoted, &[machine.ok_or_else(|| say!("import.which-machine", command))?]);
+        }
         let usual = self.usual_machines(quoted);
         if !fails || !quoted.shows.trim().is_empty() {
             return self.best(quoted, &Vec::from_iter(told.into_iter().chain(&usual).cloned()));
@@ -99,9 +127,16 @@ impl Maker {
         Ok(best)
     }
 
-    fn keep_as_text(&mut self, line: u32, quoted: &Quoted, why: String) {
+    /// Leaves a command out of the steps. `meant` is the line that the lesson would have typed.
+    fn drop_command(&mut self, line: u32, quoted: &Quoted, meant: &str, why: String) {
         self.step(false);
         self.translator.show(&quoted.shows);
+        if self.unresolved(line, [meant], &why) {
+            if !quoted.shows.trim().is_empty() {
+                self.add(&fence("text", &quoted.shows));
+            }
+            return;
+        }
         self.add(&fence("text", &format!("{}\n{}", quoted.run, quoted.shows)));
         let file = quoted.run.strip_prefix("cat ").filter(|name| script::is_file(name));
         match file.filter(|_| !quoted.shows.is_empty()) {
@@ -122,6 +157,16 @@ impl Maker {
         }
         if typed != command {
             self.changed(line, say!("import.rewritten", command, typed));
+        }
+    }
+
+    fn report_files(&mut self, line: u32, copied: &Copied) {
+        for (machine, path, _) in &copied.files {
+            let message = say!("import.copied", path, machine);
+            self.leave(line, "I310", message, say!("import.copied.help"));
+        }
+        for message in &copied.skipped {
+            self.leave(line, "I310", message.clone(), say!("import.not-copied.help"));
         }
     }
 
@@ -150,17 +195,33 @@ impl Maker {
     }
 
     /// Adds a command that works to the open step.
-    fn keep(&mut self, line: u32, quoted: &Quoted, best: Attempt, target: Option<&Target>) {
-        let mut ran = self.ran_lines(&best, target);
+    fn keep(
+        &mut self,
+        line: u32,
+        quoted: &Quoted,
+        best: Attempt,
+        target: Option<&Target>,
+        restarted: &[String],
+    ) {
+        let mut ran = power_lines(&best.switched_off, restarted);
+        if ran.is_empty() {
+            ran = self.ran_lines(&best, target);
+        } else {
+            // The page's `ssh` session has ended with the machine.
+            (self.host, self.seat) = (String::new(), None);
+        }
+        self.report_files(line, &best.copied);
         ran.retain(|_| !quoted.run.starts_with("export "));
         let (start, _) = std::mem::replace(&mut self.stage, best.stage).playthrough.into_parts();
         let open =
             self.open.get_or_insert(Open { line, start, solution: Vec::new(), ran: Vec::new() });
+        best.copied.files.iter().for_each(|file| open.start.input(put(file)));
+        self.draft.files.extend(best.copied.files);
         open.ran.retain(|other| !ran.contains(other));
         open.ran.extend(ran);
         self.translator = best.translator;
         self.moved |= best.shown.finished.iter().any(|f| f.text().starts_with("cd "));
-        self.has_failed = best.shown.exit != 0;
+        self.has_failed = best.shown.exit != 0 && best.switched_off.is_empty();
         // After a join, a page returns to the manager without saying so.
         let is_visit = matches!(docker(&quoted.run), Some(("swarm", "join" | "leave")));
         self.seat.take_if(|seat| is_visit || *seat != best.machine);

@@ -3,10 +3,10 @@
 use super::Maker;
 use super::prose::Cues;
 use super::script::{self, Item};
+use super::terminal;
 use crate::foreign::Quoted;
 use crate::foreign::words::{self, writing};
 use locale::say;
-use shell::DeskInput;
 
 impl Maker {
     /// A block is a file if its title, its first comment, the prose or a later command names one.
@@ -28,7 +28,15 @@ impl Maker {
             }
             self.context.clear();
             self.lay(line, &name, text);
-        } else if language != "text" || is_compose {
+            return;
+        }
+        // Commands may stand in a block of any language.
+        let mut commands = terminal::commands(text, false);
+        commands.retain(|(_, quoted)| words::docker(&quoted.run).is_some());
+        let runs = commands.iter().map(|(_, quoted)| quoted.run.as_str());
+        if !self.unresolved(line, runs, &say!("import.in-block", language))
+            && (language != "text" || is_compose)
+        {
             let message = say!("import.unnamed-file", language);
             self.leave(line, "I302", message, say!("import.unnamed-file.help"));
         }
@@ -80,13 +88,7 @@ impl Maker {
             self.command(line, &quoted, &Cues::default());
             self.step(false);
         } else if let Some(machine) = self.machines.first().cloned() {
-            let content = format!("{}\n", text.trim_end_matches('\n'));
-            self.stage.playthrough.act(lesson::work::Deed::Input(DeskInput::PutFile {
-                machine: machine.clone(),
-                path: path.clone(),
-                content: content.clone().into_bytes(),
-            }));
-            self.draft.files.push((machine, path, content));
+            self.draft.files.push(self.stage.put_file(&machine, &path, text));
         }
     }
 }

@@ -1,9 +1,13 @@
 //! From a page of a course to a lesson: each command with its output becomes a step that the
 //! lab has played. Whatever is added, dropped, rewritten or guessed is listed to the author.
+//!
+//! **Invariant:** a dropped command that may change the cluster leaves an error in the lesson.
 
 mod attempt;
+mod beside;
 mod checks;
 mod commands;
+mod effects;
 mod files;
 mod page;
 mod places;
@@ -12,6 +16,8 @@ mod release;
 mod script;
 mod terminal;
 
+pub use beside::Folder;
+
 use crate::draft::id::own_id;
 use crate::draft::names::Names;
 use crate::draft::stage::Stage;
@@ -19,8 +25,11 @@ use crate::draft::write::{self, fence};
 use crate::draft::{Draft, Step, proven};
 use crate::foreign::{Quoted, Translator};
 use api::Release;
-use lesson::format::diagnostic::{Diagnostic, Place, Severity};
+use beside::Beside;
+use lesson::format::diagnostic::{Diagnostic, Findings, Place};
+use lesson::format::lesson::UNRESOLVED;
 use lesson::format::transcript::{Action, Entry};
+use lesson::format::{FENCES, outline};
 use lesson::{Cluster, Lesson};
 use locale::{Tongue, say};
 use script::Item;
@@ -32,7 +41,8 @@ use std::collections::BTreeMap;
 pub struct Imported {
     /// The lesson's file.
     pub text: String,
-    /// The parts that were left out, changed or guessed, with their places in the page.
+    /// The parts that were left out, changed or guessed, with their places in the page. An error
+    /// among them means that the lesson fails validation.
     pub left: Vec<Diagnostic>,
     /// The number of steps. Without any the text is no lesson, and `left` says so.
     pub steps: usize,
@@ -44,10 +54,11 @@ pub struct Imported {
 pub fn import(
     file: &str,
     text: &str,
+    folder: Folder,
     cluster: Option<&Cluster>,
     release: Option<Release>,
 ) -> Imported {
-    let mut importer = Importer::new(file, text, cluster, release);
+    let mut importer = Importer::new(file, text, folder, cluster, release);
     while importer.step() {}
     importer.finish()
 }
@@ -63,10 +74,11 @@ impl Importer {
     pub fn new(
         file: &str,
         text: &str,
+        folder: Folder,
         cluster: Option<&Cluster>,
         release: Option<Release>,
     ) -> Self {
-        Self { maker: begin(file, text, cluster, release) }
+        Self { maker: begin(file, text, folder, cluster, release) }
     }
 
     /// Takes the page's next part; `false` when there is none.
@@ -83,7 +95,13 @@ impl Importer {
     }
 }
 
-fn begin(file: &str, text: &str, cluster: Option<&Cluster>, release: Option<Release>) -> Maker {
+fn begin(
+    file: &str,
+    text: &str,
+    folder: Folder,
+    cluster: Option<&Cluster>,
+    release: Option<Release>,
+) -> Maker {
     let (title, items) = script::items(&page::read(text));
     let tongue = prose::language(&script::prose(items.iter())).unwrap_or_else(Tongue::reader);
     let mut guesses = vec![format!("lang: {}", tongue.tag())];
@@ -112,8 +130,9 @@ fn begin(file: &str, text: &str, cluster: Option<&Cluster>, release: Option<Rele
         ..Draft::default()
     };
     let base = Lesson::read("", &draft.text()).0;
+    let lines = items.iter().flat_map(Item::commands).map(|quoted| quoted.run.as_str());
     let mut maker = Maker {
-        file: file.to_owned(),
+        beside: Beside::new(folder, lines),
         stage: Stage::new(&base, draft.seed),
         last_machine: base.cluster.machines.first().cloned().unwrap_or_default(),
         machines: base.cluster.machines,
@@ -123,7 +142,7 @@ fn begin(file: &str, text: &str, cluster: Option<&Cluster>, release: Option<Rele
         text: String::new(),
         heading: None,
         context: String::new(),
-        left: Vec::new(),
+        left: Findings::new(file),
         origins: Vec::new(),
         translator: Translator::default(),
         inside: None,
@@ -164,7 +183,7 @@ fn guess(text: &str, items: &[Item]) -> &'static str {
 }
 
 struct Maker {
-    file: String,
+    beside: Beside,
     draft: Draft,
     stage: Stage,
     machines: Vec<String>,
@@ -176,7 +195,7 @@ struct Maker {
     heading: Option<String>,
     /// Prose since the last command: it may say where the next one is typed.
     context: String,
-    left: Vec<Diagnostic>,
+    left: Findings,
     /// For each step its line in the page, and check lines that only ask for its commands.
     origins: Vec<(u32, Vec<String>)>,
     translator: Translator,
@@ -244,13 +263,16 @@ impl Maker {
                 self.heading = Some(text);
             }
             Item::Shown { line, language, title, text } => {
-                self.add(&fence(&language, &text));
+                self.add(&inert_fence(&language, &text));
                 self.translator.show(&text);
                 self.file(line, &language, &title, &text);
             }
             Item::Commands(commands) => self.commands(&commands),
-            Item::InNote(line) => {
-                self.leave(line, "I304", say!("import.in-note"), say!("import.kept-as-text"));
+            Item::InNote(line, commands) => {
+                let why = say!("import.in-note");
+                if !self.unresolved(line, commands.iter().map(String::as_str), &why) {
+                    self.leave(line, "I304", why, say!("import.kept-as-text"));
+                }
             }
         }
     }
@@ -274,14 +296,36 @@ impl Maker {
     }
 
     fn leave(&mut self, line: u32, code: &'static str, message: String, help: String) {
-        self.left.push(Diagnostic {
-            file: self.file.clone(),
-            place: Place { line, column: 1 },
-            severity: Severity::Warning,
-            code,
-            message,
-            help,
-        });
+        self.left.warn(Place::of(line), code, message, help);
+    }
+
+    /// Adds an error to the lesson for those dropped commands that may change the cluster, and
+    /// says whether there are any.
+    fn unresolved<'c>(
+        &mut self,
+        line: u32,
+        commands: impl IntoIterator<Item = &'c str>,
+        why: &str,
+    ) -> bool {
+        let Some(block) = self.unresolved_block(line, commands, why) else { return false };
+        self.add(&block);
+        true
+    }
+
+    /// Like [`Self::unresolved`], for a caller that places the block itself.
+    fn unresolved_block<'c>(
+        &mut self,
+        line: u32,
+        commands: impl IntoIterator<Item = &'c str>,
+        why: &str,
+    ) -> Option<String> {
+        let changing = commands.into_iter().filter(|line| effects::may_change_cluster(line));
+        let changing = Vec::from_iter(changing);
+        if changing.is_empty() {
+            return None;
+        }
+        self.left.error(Place::of(line), "I309", why, say!("import.unresolved.help"));
+        Some(fence(UNRESOLVED, &changing.join("\n")))
     }
 
     fn changed(&mut self, line: u32, message: String) {
@@ -367,37 +411,45 @@ impl Maker {
     fn end(mut self) -> Imported {
         if let Some(open) = self.open.take() {
             self.add(&fence("text", &write::transcript(&open.solution)));
+            self.unresolved(open.line, typed_lines(&open.solution), &say!("import.unchecked"));
         }
         self.part();
         if let Some(last) = self.draft.steps.last_mut() {
             self.draft.closing = std::mem::take(&mut last.after);
         }
         // each round fixes or removes a step
-        for _ in 0..4 * self.draft.steps.len() {
-            let (lesson, found) = self.draft.errors();
+        let mut rounds = 4 * self.draft.steps.len();
+        while !self.draft.steps.is_empty() {
+            // An unresolved block would hide the other errors.
+            let text = self.draft.text().replace(&format!("```{UNRESOLVED}\n"), "```text\n");
+            let (lesson, found) = crate::draft::errors("", &text);
             let Some(first) = found.first() else { break };
             let at = lesson.steps.iter().rposition(|step| step.place.line <= first.place.line);
-            let Some(at) = at.filter(|at| *at < self.draft.steps.len()) else { break };
+            let Some(at) = at.filter(|at| *at < self.draft.steps.len() && rounds > 0) else {
+                let message = say!("import.invalid", line = first.place.line, why = first.message);
+                self.left.error(Place::of(1), "I309", message, &first.help);
+                break;
+            };
             self.fix(at, first);
+            rounds -= 1;
         }
         let steps = self.draft.steps.len();
         if steps > 0 {
             let message = say!("import.header", lines = self.guesses.join("; "));
             self.leave(1, "I308", message, say!("import.header.help"));
         }
-        self.left.sort_by_key(|finding| (finding.place, finding.code));
-        self.left.dedup();
         if steps == 0 {
-            let help = match self.left.iter().any(|one| matches!(one.code, "I304" | "I305")) {
+            let is_dropped = |one: &Diagnostic| matches!(one.code, "I304" | "I305" | "I309");
+            let help = match self.left.list().iter().any(is_dropped) {
                 true => say!("import.no-step.all-fail"),
                 false => say!("import.no-step.no-command"),
             };
-            self.leave(1, "I306", say!("import.no-step"), help);
-            if let Some(last) = self.left.last_mut() {
-                last.severity = Severity::Error;
-            }
+            self.left.error(Place::of(1), "I306", say!("import.no-step"), help);
         }
-        Imported { text: self.draft.text(), left: self.left, steps }
+        let mut left = self.left.finish();
+        // Its help refers to the reasons above it.
+        left.sort_by_key(|finding| finding.code == "I306");
+        Imported { text: self.draft.text(), left, steps }
     }
 
     /// First a step asks only that its command was typed; then it is no step any more.
@@ -423,15 +475,34 @@ impl Maker {
         let step = self.draft.steps.remove(at);
         let line = if at < self.origins.len() { self.origins.remove(at).0 } else { 0 };
         let text = step.text.replace("```console\n", "```text\n");
-        let text = format!("### {}\n\n{text}\n\n{}", step.heading, step.after);
+        let message = say!("import.unproven-step", why = why.message);
+        let block = self.unresolved_block(line, typed_lines(&step.solution), &message);
+        if block.is_none() {
+            self.leave(line, "I305", message, say!("import.kept-as-text"));
+        }
+        let block = block.unwrap_or_default();
+        let text = format!("### {}\n\n{text}\n{block}\n{}", step.heading, step.after);
         let before = match at.checked_sub(1).and_then(|at| self.draft.steps.get_mut(at)) {
             Some(step) => &mut step.after,
             None => &mut self.draft.intro,
         };
         before.push_str(&format!("\n\n{text}"));
-        let message = say!("import.unproven-step", why = why.message);
-        self.leave(line, "I305", message, say!("import.kept-as-text"));
     }
+}
+
+fn typed_lines(entries: &[Entry]) -> impl Iterator<Item = &str> {
+    entries.iter().filter_map(|entry| {
+        let Action::Command { text, .. } = &entry.action else { return None };
+        Some(text.as_str())
+    })
+}
+
+/// A block of the page that no lesson reads as one of its own blocks, or as a misspelling of one.
+fn inert_fence(language: &str, text: &str) -> String {
+    let (block, mut found) = (fence(language, text), Findings::new(""));
+    outline::look(&block, &mut found);
+    let is_reserved = FENCES.contains(&language) || language == UNRESOLVED;
+    if is_reserved || found.has_errors() { fence("text", text) } else { block }
 }
 
 /// A name for a step's commands: the first words of the last one.

@@ -36,11 +36,12 @@ pub(super) fn read(text: &str) -> Vec<Piece> {
 
 fn pieces(lines: &[(u32, String)]) -> Vec<Piece> {
     let mut out = Vec::new();
-    let mut at = 0_usize;
+    let (mut at, mut list) = (0_usize, List::default());
     while let Some((line, text)) = lines.get(at) {
         let rest = lines.get(at + 1..).unwrap_or_default();
         let above = at.checked_sub(1).and_then(|at| lines.get(at)).map_or("", |(_, l)| l.trim());
         let apart = above.is_empty() || above.starts_with('#') || above.ends_with(':');
+        list.follow(text, above.is_empty());
         let (what, used) = if let Some(fence) = fence(text, rest) {
             out.extend(title(text).map(|title| Piece { line: *line, what: What::Title(title) }));
             fence
@@ -57,20 +58,78 @@ fn pieces(lines: &[(u32, String)]) -> Vec<Piece> {
                 sign => What::Note(sign.starts_with('?'), title, body),
             };
             (what, used)
+        } else if let Some(quotation) = quotation(&lines[at..], above) {
+            quotation
         } else if let Some(heading) = heading(text) {
             (heading, 0)
         } else {
             if !text.trim_start().starts_with("{:") {
-                prose(*line, &plain(text), &mut out);
+                prose(*line, &plain(unindented(text, list.lost)), &mut out);
             }
             at += 1;
             continue;
         };
-        out.push(Piece { line: *line, what });
+        // The text of a block begins one line below its fence, also where the page has none.
+        let is_unfenced = matches!(what, What::Fence(..)) && fence(text, &[]).is_none();
+        out.push(Piece { line: line - u32::from(is_unfenced), what });
+        list.lost = list.margin();
         at += 1 + used;
     }
     out.retain(|piece| !matches!(&piece.what, What::Prose(text) if text.trim().is_empty()));
     out
+}
+
+/// The open items of nested lists.
+#[derive(Default)]
+struct List {
+    /// The column at which the text of each item begins.
+    margins: Vec<usize>,
+    /// The margin of the item that a block has interrupted. In the lesson that block ends the list,
+    /// so the rest of the item would be read as code if it kept its indentation.
+    lost: usize,
+}
+
+impl List {
+    fn margin(&self) -> usize {
+        self.margins.last().copied().unwrap_or(0)
+    }
+
+    fn follow(&mut self, line: &str, is_after_blank: bool) {
+        let item = item_margin(line);
+        if item.is_some() || is_after_blank && !line.trim().is_empty() {
+            let indent = line.len() - line.trim_start().len();
+            self.margins.retain(|margin| *margin <= indent);
+            self.lost = self.lost.min(self.margin());
+            self.margins.extend(item);
+        }
+    }
+}
+
+/// The column behind the marker, if the line begins a list item.
+fn item_margin(line: &str) -> Option<usize> {
+    let text = line.trim_start();
+    let after_number = text.trim_start_matches(|c: char| c.is_ascii_digit());
+    let signs: &[char] = if after_number == text { &['-', '*', '+'] } else { &['.', ')'] };
+    let rest = after_number.strip_prefix(signs)?.strip_prefix(' ')?;
+    Some(line.len() - rest.trim_start().len())
+}
+
+fn unindented(line: &str, indent: usize) -> &str {
+    let blanks = line.len() - line.trim_start_matches(' ').len();
+    &line[blanks.min(indent)..]
+}
+
+/// A quotation with a block in it is a note without a title.
+fn quotation(lines: &[(u32, String)], above: &str) -> Option<(What, usize)> {
+    if above.starts_with('>') {
+        return None;
+    }
+    let inside = |(number, line): &(u32, String)| {
+        Some((*number, unindented(line.trim_start().strip_prefix('>')?, 1).to_owned()))
+    };
+    let body = Vec::from_iter(lines.iter().map_while(inside));
+    let has_block = body.iter().any(|(_, line)| fence(line, &[]).is_some());
+    has_block.then(|| (What::Note(false, String::new(), pieces(&body)), body.len() - 1))
 }
 
 /// A line of prose joins the lines before it.
@@ -91,7 +150,7 @@ fn prose(line: u32, text: &str, out: &mut Vec<Piece>) {
 
 /// A fence, wherever it is indented to, and the lines it takes.
 fn fence(first: &str, rest: &[(u32, String)]) -> Option<(What, usize)> {
-    let text = first.trim_start();
+    let text = first[item_margin(first).unwrap_or(0)..].trim_start();
     let sign = text.chars().next().filter(|c| matches!(c, '`' | '~'))?;
     let marks = text.chars().take_while(|c| *c == sign).count();
     if marks < 3 || text.trim_start_matches(sign).contains("```") {
@@ -104,14 +163,7 @@ fn fence(first: &str, rest: &[(u32, String)]) -> Option<(What, usize)> {
         line.len() >= marks && line.chars().all(|c| c == sign)
     };
     let end = rest.iter().position(|(_, line)| closes(line)).unwrap_or(rest.len());
-    let body: Vec<&str> = rest
-        .iter()
-        .take(end)
-        .map(|(_, line)| {
-            let blanks = line.len() - line.trim_start().len();
-            line.get(blanks.min(indent)..).unwrap_or_default()
-        })
-        .collect();
+    let body = Vec::from_iter(rest.iter().take(end).map(|(_, line)| unindented(line, indent)));
     let language = info.trim_start_matches(['{', ' ', '.']).split([' ', '{', '}', ',', ':']).next();
     let language = language.filter(|word| !word.contains('=')).unwrap_or_default().to_lowercase();
     Some((What::Fence(language, body.join("\n")), end + 1))

@@ -6,6 +6,8 @@ use super::terminal;
 use crate::foreign::Quoted;
 use crate::foreign::words::split;
 use lesson::checks::eval::bare;
+use lesson::format::diagnostic::nearest;
+use passage::lines::TRANSCRIPTS;
 
 /// One thing after the other.
 #[derive(Clone, Debug, PartialEq, Eq)]
@@ -15,8 +17,8 @@ pub(super) enum Item {
     /// A note about the last commands, beside them.
     Aside(u32, String),
     Heading(String),
-    /// The line of a note with commands. They are only read.
-    InNote(u32),
+    /// The line of a note, and its commands. They are only read.
+    InNote(u32, Vec<String>),
     /// Commands typed one after the other, each with its line.
     Commands(Vec<(u32, Quoted)>),
     /// A text only to be read, with its language.
@@ -108,8 +110,9 @@ impl Reader {
                 What::Note(folded, title, body) => {
                     let text = note(*folded, title, body);
                     self.items.push(Item::Prose(piece.line, text));
-                    if items(body).1.iter().any(|item| item.commands().next().is_some()) {
-                        self.items.push(Item::InNote(piece.line));
+                    let commands = commands_of_note(body);
+                    if !commands.is_empty() {
+                        self.items.push(Item::InNote(piece.line, commands));
                     }
                 }
             }
@@ -161,9 +164,10 @@ impl Reader {
         let file = is_pasted
             || is_file(&title)
             || compose && !text.contains("cat ") && !text.contains("<<");
-        if terminal && !follows && !file && !commands.is_empty() {
+        let is_transcript = terminal || nearest(language, TRANSCRIPTS).is_some();
+        if is_transcript && !follows && !file && !commands.is_empty() {
             for (at, quoted) in &mut commands {
-                *at += line;
+                *at += line + 1;
                 if let Some(number) = term.filter(|_| quoted.machine.is_empty()) {
                     quoted.machine = format!("node{number}");
                 }
@@ -205,7 +209,8 @@ impl Reader {
     /// The command above, if only prose stands between.
     fn last_command(&mut self) -> Option<&mut Quoted> {
         let mut items = self.items.iter_mut().rev();
-        let last = items.find(|item| item.prose().is_none() && !matches!(item, Item::InNote(_)))?;
+        let last =
+            items.find(|item| item.prose().is_none() && !matches!(item, Item::InNote(..)))?;
         let Item::Commands(commands) = last else { return None };
         commands.last_mut().map(|(_, quoted)| quoted)
     }
@@ -237,6 +242,15 @@ pub(super) fn is_file(word: &str) -> bool {
     !word.contains(' ') && (known || word.ends_with("Dockerfile"))
 }
 
+fn commands_of_note(body: &[Piece]) -> Vec<String> {
+    let of_item = |item: Item| match item {
+        Item::InNote(_, commands) => commands,
+        Item::Commands(commands) => commands.into_iter().map(|(_, quoted)| quoted.run).collect(),
+        Item::Prose(..) | Item::Aside(..) | Item::Heading(_) | Item::Shown { .. } => Vec::new(),
+    };
+    items(body).1.into_iter().flat_map(of_item).collect()
+}
+
 /// A folded note is one here too; an open one is a quotation.
 fn note(folded: bool, title: &str, body: &[Piece]) -> String {
     let body = reading(body);
@@ -244,7 +258,8 @@ fn note(folded: bool, title: &str, body: &[Piece]) -> String {
         return format!("<details markdown><summary>{title}</summary>\n\n{body}\n\n</details>");
     }
     let quoted: Vec<String> = body.lines().map(|line| format!("> {line}")).collect();
-    format!("> **{title}**\n>\n{}", quoted.join("\n"))
+    let title = if title.is_empty() { String::new() } else { format!("> **{title}**\n>\n") };
+    title + &quoted.join("\n")
 }
 
 /// Pieces as plain Markdown.

@@ -17,6 +17,20 @@ const PROGRAMS: &[&str] = &[
     "scp",
     "systemctl",
     "reboot",
+    "poweroff",
+    "shutdown",
+    "halt",
+    "ufw",
+    "iptables",
+    "firewall-cmd",
+    "pkill",
+    "killall",
+    "bash",
+    "sh",
+    "rsync",
+    "multipass",
+    "ansible-playbook",
+    "terraform",
     "watch",
     "nano",
     "vi",
@@ -91,6 +105,7 @@ fn is_command(line: &str) -> bool {
     };
     PROGRAMS.contains(&first)
         || first.starts_with("./")
+        || line.starts_with("service docker ")
         || first.split_once('=').is_some_and(|(name, _)| variable(name))
 }
 

@@ -132,6 +132,9 @@ impl Step {
     }
 }
 
+/// The block in which the importer leaves a command that changes the cluster and became no step.
+pub const UNRESOLVED: &str = "unresolved";
+
 /// Variables that need no `let`.
 pub(crate) const FREE: [&str; 3] = ["swarm", "worker_token", "manager_token"];
 
@@ -543,6 +546,11 @@ fn fence(
         "console" => {
             step.console.entries.extend(transcript(&lines, found).entries);
             step.body.push(Block::Fence { info, text, at });
+        }
+        UNRESOLVED => {
+            let command = text.lines().next().unwrap_or_default();
+            let help = say!("finding.block.unresolved.help");
+            found.error(place, "E129", say!("finding.block.unresolved", command), help);
         }
         _ if FENCES.contains(&word) => step.body.push(Block::Fence { info, text, at }),
         _ => {
