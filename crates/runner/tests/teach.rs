@@ -427,11 +427,14 @@ fn a_rehearsal_fails_on_findings_that_are_not_accepted() {
     let first: serde_json::Value = serde_json::from_str(found.out.lines().next().unwrap()).unwrap();
     assert_eq!(
         (found.status, &first["service"], &first["code"]),
-        (1, &"web".into(), &"single-copy".into())
+        (0, &"web".into(), &"single-copy".into())
     );
     assert!(found.out.contains("ETIQUETA=latest"), "{}", found.out);
-    assert_eq!(enxame(&folder, &["rehearse", "a.yml", "--accept", "single-copy:db"], "").status, 1);
-    let accepted = enxame(&folder, &["rehearse", "a.yml", "--accept", "single-copy"], "");
+    let accepting =
+        |code| enxame(&folder, &["rehearse", "a.yml", "--fail-on=trade-off", "--accept", code], "");
+    let open = accepting("single-copy:db");
+    assert!(open.status == 1 && !open.out.contains("Nada a corrigir"), "{}", open.out);
+    let accepted = accepting("single-copy");
     assert!(accepted.status == 0 && accepted.out.contains("a.yml:2: "), "{}", accepted.out);
 
     fs::write(folder.join("a.env"), "ETIQUETA=99\n").unwrap();
@@ -456,8 +459,8 @@ fn a_threshold_decides_what_fails_and_the_marks_stand_at_their_lines() {
         let words = ["rehearse", "./a, b.yml", "--lang", "en", "--no-cures"];
         enxame(&folder, &Vec::from_iter(words.into_iter().chain(more.split_whitespace())), "")
     };
-    assert_eq!(run("").status, 0, "a new code fails no script that names no level");
-    let failed = run("--fail-on serious --accept gives-up:db");
+    assert_eq!(run("--fail-on serious").status, 1);
+    let failed = run("--accept gives-up:db");
     assert!(failed.status == 1 && failed.out.starts_with("Fix this"), "{}", failed.out);
     assert!(failed.out.lines().last().unwrap().starts_with("Not tested: "));
     assert!(failed.err.contains("gives-up:db"), "{}", failed.err);

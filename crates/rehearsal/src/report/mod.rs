@@ -111,10 +111,8 @@ impl Code {
         })
     }
 
-    /// Whether it fails a run that names no level. No code may join these, or a script that passes
-    /// today would fail.
-    #[must_use]
-    pub fn is_basic(self) -> bool {
+    /// Whether one kill, one update and the loss of each machine are enough to find it.
+    pub(crate) fn is_basic(self) -> bool {
         self < Self::NotTested
     }
 
@@ -304,13 +302,10 @@ impl Finding {
         self.accepted.is_none() && !self.is_implied
     }
 
-    /// Whether it fails a run with this threshold. Without one, the basic codes do.
+    /// Whether it fails a run with this threshold.
     #[must_use]
-    pub fn fails(&self, threshold: Option<Level>) -> bool {
-        match threshold {
-            Some(level) => self.is_open() && self.level <= level && self.level != Level::Unknown,
-            None => self.accepted.is_none() && self.code.is_basic(),
-        }
+    pub fn fails(&self, threshold: Level) -> bool {
+        self.is_open() && self.level <= threshold && self.level != Level::Unknown
     }
 
     /// Whether it tells of a question without an answer, or of a service that was not tried whole.

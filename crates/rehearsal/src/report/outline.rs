@@ -156,15 +156,18 @@ impl Report {
         self.findings.iter().filter(move |finding| finding.is_open() && finding.level == level)
     }
 
-    /// The report's first line.
+    /// The report's first line, for a run that fails at this threshold.
     #[must_use]
-    pub fn verdict(&self) -> String {
+    pub fn verdict(&self, threshold: Level) -> String {
         let serious = listed(self.open(Level::Serious));
         let interrupted = listed(self.open(Level::Interruption));
         let mut sentences = self.replacements();
         match (serious, interrupted) {
             (Some(list), _) => sentences.insert(0, say!("rehearse.verdict.serious", list)),
             (None, Some(list)) => sentences.push(say!("rehearse.verdict.interruption", list)),
+            (None, None) if self.findings.iter().any(|finding| finding.fails(threshold)) => {
+                sentences.push(say!("rehearse.verdict.trade-off"))
+            }
             (None, None) if self.excused.is_empty() => {
                 sentences.push(say!("rehearse.verdict.none"))
             }

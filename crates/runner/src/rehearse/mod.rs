@@ -25,9 +25,9 @@ pub struct Options {
     name: Option<String>,
     #[arg(long, value_name = "[NAME=]FILE", help = say!("enxame.help.rehearse.beside"))]
     beside: Vec<String>,
-    #[arg(long, value_name = "LEVEL", value_parser = levels())]
+    #[arg(long, value_name = "LEVEL", default_value = "serious", value_parser = levels())]
     #[arg(help = say!("enxame.help.rehearse.fail-on"))]
-    fail_on: Option<Level>,
+    fail_on: Level,
     #[arg(long, help = say!("enxame.help.rehearse.strict"))]
     strict: bool,
     #[arg(long, value_name = "CODE[:SERVICE]", value_delimiter = ',')]

@@ -9,21 +9,7 @@ use std::io::{Result, Write};
 use std::path::Path;
 
 pub(super) fn text(out: &mut impl Write, report: &Report, options: &Options) -> Result<()> {
-    writeln!(out, "{}", report.verdict())?;
-    if options.fail_on.is_none()
-        && report
-            .findings
-            .iter()
-            .any(|found| found.fails(None) != found.fails(Some(Level::Serious)))
-    {
-        let failing = report.findings.iter().filter(|found| found.fails(None));
-        let names: Vec<_> =
-            failing.map(|found| format!("{}:{}", found.code.name(), found.service)).collect();
-        match names.join(", ").as_str() {
-            "" => writeln!(out, "{}", say!("enxame.rehearse.no-level.passes"))?,
-            list => writeln!(out, "{}", say!("enxame.rehearse.no-level.fails", list))?,
-        }
-    }
+    writeln!(out, "{}", report.verdict(options.fail_on))?;
     for section in report.sections() {
         writeln!(out, "\n{}", section.title)?;
         section.entries.iter().try_for_each(|own| entry(out, own))?;
@@ -57,11 +43,8 @@ fn entry(
     cure.diff.lines().try_for_each(|line| writeln!(out, "      {line}"))
 }
 
-/// A script that names no level goes by codes, so it also gets the findings that others imply.
 pub(super) fn json(out: &mut impl Write, report: &Report, options: &Options) -> Result<()> {
-    for finding in
-        report.findings.iter().filter(|found| !found.is_implied || options.fail_on.is_none())
-    {
+    for finding in report.findings.iter().filter(|found| !found.is_implied) {
         let place = &finding.place;
         let cures = finding.cure.iter().map(|cure| {
             json!({

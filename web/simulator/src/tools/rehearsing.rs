@@ -113,7 +113,8 @@ fn entry(outline::Entry { finding, title, mut sentences, cure }: outline::Entry<
 fn sections(report: &Report) -> Vec<Section> {
     let sentence = |title| Section { title, ..Section::default() };
     let gravest = report.findings.iter().find(|it| it.is_open()).map_or("", |it| it.level.name());
-    let mut all = vec![Section { level: gravest.to_owned(), ..sentence(report.verdict()) }];
+    let verdict = report.verdict(Level::Serious);
+    let mut all = vec![Section { level: gravest.to_owned(), ..sentence(verdict) }];
     all.extend(report.unmatched.iter().map(|it| sentence(it.unmatched())));
     all.extend(report.sections().into_iter().map(|it| Section {
         is_open: it.entries.iter().any(|it| it.finding.level < Level::Untested),

@@ -36,7 +36,7 @@ pub(crate) fn left_behind(mount: &Replacement) -> Option<Ruling> {
     if mount.holds_data {
         return Some(Cause::Moves.into());
     }
-    // A single file is mostly a setting, which must fail no script.
+    // A single file is mostly a setting, so nothing says that data are left behind.
     if mount.is_bound_file {
         return Some(Cause::UnknownMoves.with_code(Code::NotTested));
     }

@@ -111,7 +111,7 @@ fn a_directive_without_effect_excuses_only_what_it_could_have_caused() {
         plan.stacks[0].files.insert("nginx.conf".into(), format!("{site}\n{further}"));
         let rehearsal = whole(plan).expect("a good file");
         let report = rehearsal.report();
-        let fails = report.findings.iter().any(|finding| finding.fails(Some(Level::Serious)));
+        let fails = report.findings.iter().any(|finding| finding.fails(Level::Serious));
         assert_eq!(report.excused == ["a"], is_excused, "{keys} {further}");
         assert_eq!(fails, !is_excused, "{keys} {further}");
     }
@@ -344,7 +344,7 @@ fn a_made_up_value_excuses_only_the_option_that_has_it() {
 fn the_first_line_names_each_service_that_was_replaced() {
     let services = "banco: {image: 'postgres:17', env_file: a.env, \
                     volumes: ['dados:/var/lib/postgresql/data']}, loja: {image: ana/loja}";
-    let verdict = on((1, 1), &file(services)).report().verdict();
+    let verdict = on((1, 1), &file(services)).report().verdict(Level::Serious);
     assert!(verdict.starts_with("O programa de banco falhou"), "{verdict}");
     assert!(verdict.contains("loja") && !verdict.contains("Nada a corrigir"), "{verdict}");
 }

@@ -55,7 +55,7 @@ fn each_file_has_its_findings_and_their_cures() {
     for (name, shape, fails, wanted) in sweep::each(FILES) {
         let rehearsal = cured(on(shape, &stack(&format!("judged/{name}"))));
         let all = &rehearsal.report().findings;
-        assert_eq!(all.iter().any(|it| it.fails(Some(Level::Serious))), fails, "{name}");
+        assert_eq!(all.iter().any(|it| it.fails(Level::Serious)), fails, "{name}");
         assert!(
             all.iter().all(|it| it.cure.is_none() || it.level <= Level::Interruption),
             "{name}"

@@ -40,9 +40,10 @@ fn first(rehearsal: &Rehearsal, code: Code) -> &Finding {
     rehearsal.report().findings.iter().find(|it| it.code == code).expect("such a finding")
 }
 
-/// The findings that fail a run without a threshold, as `code:service`.
+/// The findings from `never-starts` to `single-copy` that are not accepted, as `code:service`.
 fn found(rehearsal: &Rehearsal) -> Vec<String> {
-    let mut all: Vec<_> = rehearsal.report().findings.iter().filter(|it| it.fails(None)).collect();
+    let mut all = Vec::from_iter(&rehearsal.report().findings);
+    all.retain(|it| it.accepted.is_none() && it.code <= Code::SingleCopy);
     all.sort_by_key(|it| it.code);
     all.iter().map(|it| format!("{}:{}", it.code.name(), it.service)).collect()
 }

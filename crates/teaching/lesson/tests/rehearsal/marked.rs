@@ -1,6 +1,6 @@
 //! The files in `tests/docker/stacks/marked` get the result that their first comments name: the
-//! `exit` state with `--fail-on serious`, the service that it `blames`, a code that it `finds`, and
-//! a pattern that the report `never` has.
+//! `exit` state, the service that it `blames`, a code that it `finds`, and a pattern that
+//! the report `never` has.
 
 use crate::{cured, input, on};
 use regex::Regex;
@@ -11,7 +11,7 @@ fn mark<'a>(file: &'a str, key: &str) -> Option<&'a str> {
 }
 
 fn printed(report: &Report) -> String {
-    let mut lines = vec![report.verdict()];
+    let mut lines = vec![report.verdict(Level::Serious)];
     for entry in report.sections().into_iter().flat_map(|section| section.entries) {
         lines.extend(entry.sentences);
         lines.extend(entry.cure.map(|cure| cure.diff.clone()));
@@ -31,7 +31,7 @@ fn each_file_gives_the_result_on_its_top() {
         };
         let rehearsal = on((1, machines), &file);
         let findings = rehearsal.report().findings.iter();
-        let serious: Vec<_> = findings.filter(|found| found.fails(Some(Level::Serious))).collect();
+        let serious: Vec<_> = findings.filter(|found| found.fails(Level::Serious)).collect();
         assert_eq!(mark(&file, "exit"), Some(if serious.is_empty() { "0" } else { "1" }), "{file}");
         if let Some(service) = mark(&file, "blames") {
             assert!(serious.iter().any(|found| found.service == service), "{file}");
