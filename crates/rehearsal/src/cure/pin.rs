@@ -1,7 +1,7 @@
 //! The changes that tie a service to one node.
 //!
-//! **Invariant:** a change names a node only if the person has it, and if the service needs no path
-//! that this node may lack. Otherwise it has a variable, without which Docker deploys nothing.
+//! **Invariant:** the person names the node, in a variable without which Docker deploys nothing.
+//! A rehearsal starts from an empty swarm, so it cannot know which node has the data.
 
 use super::draft::Draft;
 use crate::read::data::is_of_machine;
@@ -10,7 +10,6 @@ use crate::read::setup::{Declared, Setup};
 use crate::report::cause::CONSTRAINTS;
 use crate::trials::baseline::{Baseline, Service};
 use crate::trials::placement::HOSTNAME;
-use crate::trials::proxy;
 use compose::value::{maps, text};
 use locale::say;
 use std::cmp::Reverse;
@@ -30,21 +29,18 @@ pub(super) fn pinned<'a>(
     let declared_host = &setup.services[host.at];
     let paths = bound_paths(own);
 
+    // A variable is named after the host only if the host has it too, or will get it.
+    let shares_variable = !host.has_constraints()
+        || written_rules(declared_host).contains(&rule(&variable(declared_host)).as_str());
+    let name = variable(if shares_variable { declared_host } else { own });
+
     let mut all = Vec::new();
     let host_has_paths = paths.iter().all(|path| bound_paths(declared_host).contains(path));
     if host.at != service.at && host.has_constraints() && host_has_paths {
-        all.push(beside(draft.clone(), own, declared_host));
+        let beside = beside(draft.clone(), own, declared_host);
+        all.push(if shares_variable { beside } else { by_variable(beside, &name, &paths) });
     }
-    let mut together = baseline.sharers(service).chain([service]);
-    let needs_path = together.any(|sharer| !bound_paths(&setup.services[sharer.at]).is_empty());
-    if setup.plan.nodes.is_empty() || needs_path {
-        all.push(by_variable(draft.clone(), declared_host, &paths));
-    } else if own.traits.reads_swarm {
-        // A program that asks about the swarm must not be tied to a worker.
-        all.push(by_name(draft.clone(), proxy::machine(setup)));
-    } else if let Some(machine) = host.machines().next() {
-        all.push(by_name(draft.clone(), machine));
-    }
+    all.push(by_variable(draft.clone(), &name, &paths));
     all
 }
 
@@ -73,18 +69,18 @@ fn beside<'a>(mut draft: Draft<'a>, own: &Declared, host: &Declared) -> Draft<'a
     draft.say(say!("rehearse.cure.pin.beside", service = host.name))
 }
 
-fn by_name<'a>(draft: Draft<'a>, machine: &str) -> Draft<'a> {
-    draft
-        .push(CONSTRAINTS, format!("{HOSTNAME} == {machine}"))
-        .say(say!("rehearse.cure.pin", machine))
+/// Programs read variables such as `NODE_ENV` and `DB_HOST`, so this one is called otherwise.
+fn variable(service: &Declared) -> String {
+    let name = service.name.to_uppercase().replace(|c: char| !c.is_ascii_alphanumeric(), "_");
+    format!("NODE_OF_{name}")
 }
 
-fn by_variable<'a>(draft: Draft<'a>, host: &Declared, paths: &[String]) -> Draft<'a> {
-    let name = host.name.to_uppercase().replace(|c: char| !c.is_ascii_alphanumeric(), "_");
-    // Programs read variables such as `NODE_ENV` and `DB_HOST`, so this one is called otherwise.
-    let variable = format!("NODE_OF_{name}");
-    let rule = format!("{HOSTNAME} == ${{{variable}:?}}");
-    let draft = draft.push(CONSTRAINTS, rule).say(say!("rehearse.cure.pin.variable"));
+fn rule(variable: &str) -> String {
+    format!("{HOSTNAME} == ${{{variable}:?}}")
+}
+
+fn by_variable<'a>(draft: Draft<'a>, variable: &str, paths: &[String]) -> Draft<'a> {
+    let draft = draft.push(CONSTRAINTS, rule(variable)).say(say!("rehearse.cure.pin.variable"));
     if paths.is_empty() {
         return draft;
     }

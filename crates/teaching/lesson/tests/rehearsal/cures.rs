@@ -134,8 +134,8 @@ fn services_that_share_a_volume_are_tied_to_one_node() {
 }
 
 #[test]
-fn a_real_node_is_named_only_for_a_service_that_needs_no_folder_of_it() {
-    for (mount, has_variable) in [("/etc/localtime:/b:ro", false), ("./b:/b:ro", true)] {
+fn a_fix_names_no_real_node() {
+    for (mount, needs_folder) in [("/etc/localtime:/b:ro", false), ("./b:/b:ro", true)] {
         let service =
             format!("image: ana/a, volumes: ['up:/a', '{mount}'], x-enxame: {{data: up}}");
         let text = format!("volumes: {{up: }}\nservices: {{a: {{{service}}}}}");
@@ -143,9 +143,21 @@ fn a_real_node_is_named_only_for_a_service_that_needs_no_folder_of_it() {
         plan.take_nodes(&crate::input("nodes.json")).expect("the output of docker node inspect");
         let rehearsal = cured(crate::whole(plan).expect("a good file"));
         let cure = crate::first(&rehearsal, Code::DataLeftBehind).cure.as_ref().expect("a cure");
-        assert_eq!(cure.diff.contains("NODE_OF_A"), has_variable, "{}", cure.diff);
-        assert_eq!(cure.text.contains("`b`"), has_variable, "{}", cure.text);
+        assert!(cure.diff.contains("node.hostname == ${NODE_OF_A:?}"), "{}", cure.diff);
+        assert_eq!(cure.text.contains("`b`"), needs_folder, "{}", cure.text);
     }
+}
+
+#[test]
+fn the_node_of_a_backup_is_not_taken_for_that_of_the_data() {
+    let text = "volumes: {up: }\nservices:
+  a: {image: ana/a, volumes: ['up:/a'], x-enxame: {data: up}}
+  backup:
+    image: ana/b
+    volumes: ['up:/b']
+    deploy: {placement: {constraints: [node.role == manager]}}\n";
+    let diffs = diffs((1, 2), text);
+    assert!(diffs[0].contains("node.hostname == ${NODE_OF_A:?}"), "{diffs:?}");
 }
 
 #[test]
