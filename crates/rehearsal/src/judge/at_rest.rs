@@ -94,6 +94,7 @@ pub(crate) fn findings(setup: &Setup, baseline: &Baseline) -> Vec<Finding> {
         all.extend(
             blind.map(|machine| finding(own, Cause::OnWorker, say!("rehearse.on-worker", machine))),
         );
+        all.extend(case.exposed_ports());
         all.extend(case.of_stand_in());
         all.extend(local_image::finding(setup, baseline, service));
         all.extend(local_path::finding(setup, baseline, service));
@@ -228,6 +229,12 @@ impl Case<'_> {
         let asks_granted = placement::constraints(self.own)
             .any(|rule| granted.iter().any(|wish| rule.key == wish.key));
         asks_granted && !self.service.places.is_empty()
+    }
+
+    fn exposed_ports(&self) -> Option<Finding> {
+        let list = ports::with_address(self.setup, self.own).join("`, `");
+        (!list.is_empty())
+            .then(|| finding(self.own, Cause::IgnoredAddress, say!("rehearse.exposed-port", list)))
     }
 
     /// What the file itself shows of a service whose real program did not run.

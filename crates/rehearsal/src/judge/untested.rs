@@ -41,6 +41,9 @@ pub(crate) fn findings(setup: &Setup, baseline: &Baseline) -> Vec<Finding> {
     for message in [made_up_inputs(setup), made_up_nodes(setup), made_up_storage(setup)].concat() {
         all.push(of_stack(setup, Cause::Remark, message));
     }
+    for warning in setup.stacks.iter().filter_map(|stack| stack.ignored()) {
+        all.push(of_stack(setup, Cause::Remark, say!("rehearse.ignored", warning)));
+    }
     if proxy::is_lacking(setup) {
         let message = say!("rehearse.made-up.proxy", machine = proxy::machine(setup));
         all.push(of_stack(setup, Cause::Remark, message));

@@ -108,6 +108,27 @@ impl Stack {
         Ok(Self { given, name, folder, raws, project, files })
     }
 
+    /// A piece of its files with the variables filled in, and still in its short form.
+    #[expect(clippy::expect_used, reason = "the whole file has been loaded already")]
+    pub(crate) fn interpolated(&self, written: &Value, vars: &Vars, release: Release) -> Value {
+        // The loader fills in an extension field, and does nothing else to it.
+        const FIELD: &str = "x-piece";
+        let fields = [("version", "3.8".into()), (FIELD, written.clone())];
+        let file = Dict::from_iter(fields.map(|(key, value)| (key.to_owned(), value)));
+        let place = compose::stack::Place { dir: &self.folder, vars, interpolates: true, release };
+        let mut reader =
+            Reader { folder: &self.folder, given: &self.given.files, asked: Vec::new() };
+        let loaded = compose::stack::load(&[file], &place, &mut reader);
+        loaded.expect("a valid piece").extras[FIELD].take()
+    }
+
+    /// The warning of `docker stack deploy` about the keys that a swarm ignores, on one line.
+    pub(crate) fn ignored(&self) -> Option<String> {
+        let files = Vec::from_iter(self.raws.iter().filter_map(Value::as_object).cloned());
+        let warning = compose::stack::ignored(&files);
+        (!warning.is_empty()).then(|| Vec::from_iter(warning.split_whitespace()).join(" "))
+    }
+
     pub(crate) fn services(&self) -> impl Iterator<Item = (&String, &Dict)> {
         self.project.services.iter().filter_map(|(name, body)| Some((name, body.as_object()?)))
     }

@@ -50,11 +50,13 @@ pub enum Code {
     BadRelease,
     /// The swarm has one machine.
     OneServer,
+    /// A port that is meant for one address is open on all.
+    ExposedPort,
 }
 
 impl Code {
     /// All kinds.
-    pub const ALL: [Self; 18] = [
+    pub const ALL: [Self; 19] = [
         Self::NeverStarts,
         Self::NoAnswer,
         Self::DataLeftBehind,
@@ -73,6 +75,7 @@ impl Code {
         Self::StaysDown,
         Self::BadRelease,
         Self::OneServer,
+        Self::ExposedPort,
     ];
 
     /// Its name in JSON and on the command line.
@@ -97,6 +100,7 @@ impl Code {
             Self::StaysDown => "stays-down",
             Self::BadRelease => "bad-release",
             Self::OneServer => "one-server",
+            Self::ExposedPort => "exposed-port",
         }
     }
 
@@ -138,6 +142,7 @@ impl Code {
             Self::StaysDown => text!("rehearse.code.stays-down"),
             Self::BadRelease => text!("rehearse.code.bad-release"),
             Self::OneServer => text!("rehearse.code.one-server"),
+            Self::ExposedPort => text!("rehearse.code.exposed-port"),
         }
         .read()
     }
@@ -146,7 +151,7 @@ impl Code {
 /// How grave a finding is, or that the rehearsal cannot tell. The order is that of the report.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
 pub enum Level {
-    /// It loses data, or stays down until a person acts.
+    /// It loses data, exposes a port, or stays down until a person acts.
     Serious,
     /// It interrupts the service for a while.
     Interruption,

@@ -11,7 +11,7 @@ mod spread;
 
 use lesson::rehearse::{self, whole};
 use lesson::work::Deed;
-use rehearsal::{Code, Finding, Level, Plan, Rehearsal};
+use rehearsal::{Code, Finding, Level, Plan, Progress, Rehearsal};
 
 fn stack(name: &str) -> String {
     input(&format!("{name}.yml"))
@@ -24,6 +24,15 @@ fn input(name: &str) -> String {
 
 fn on(shape: (u32, u32), text: &str) -> Rehearsal {
     whole(Plan::new(text.to_owned(), shape)).expect("a file that Docker deploys")
+}
+
+/// A rehearsal before its faults, which cost far more than the deployment.
+fn deployed(plan: Plan) -> Rehearsal {
+    let mut rehearsal = rehearse::begin(plan).expect("a good file");
+    while rehearsal.progress() == Progress::Deploying {
+        rehearsal.advance().expect("a file that Docker deploys");
+    }
+    rehearsal
 }
 
 fn cured(mut rehearsal: Rehearsal) -> Rehearsal {

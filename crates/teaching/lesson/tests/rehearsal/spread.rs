@@ -4,19 +4,14 @@
 use crate::{cured, on, weighty};
 use rehearsal::Cause::{self, *};
 use rehearsal::Level::{self, Serious, Unknown};
-use rehearsal::{Plan, Progress, Rehearsal};
+use rehearsal::{Plan, Rehearsal, Source};
 
 fn file(services: &str) -> String {
     format!("services: {{{services}}}\nvolumes: {{up: }}\n")
 }
 
 fn deployed(services: &str) -> Rehearsal {
-    let plan = Plan { fits_nodes: true, ..Plan::new(file(services), (1, 3)) };
-    let mut rehearsal = lesson::rehearse::begin(plan).expect("a good file");
-    while rehearsal.progress() == Progress::Deploying {
-        rehearsal.advance().expect("a file that Docker deploys");
-    }
-    rehearsal
+    crate::deployed(Plan { fits_nodes: true, ..Plan::new(file(services), (1, 3)) })
 }
 
 fn level_of(cause: Cause, rehearsal: &Rehearsal) -> Option<Level> {
@@ -144,4 +139,31 @@ fn a_cure_that_fails_beside_a_graver_one_is_withdrawn() {
         let cures = weighty(&rehearsal).filter(|found| found.cure.is_some());
         assert_eq!(cures.count(), wanted, "{cpus}");
     }
+}
+
+#[test]
+fn a_port_for_one_address_is_exposed() {
+    let with_ports = |ports: &str| format!("services: {{a: {{image: redis, ports: [{ports}]}}}}");
+    for (ports, overlay, wanted) in [
+        ("'127.0.0.1:6379:6379'", "", Some(Serious)),
+        ("'[::1]:6379:6379'", "", Some(Serious)),
+        ("80, '10.0.0.5:7000-7001:7000-7001/udp'", "", Some(Serious)),
+        ("'${BIND:-127.0.0.1}::6379'", "", Some(Serious)),
+        ("'0.0.0.0:6379:6379', '[::]:81:81', '82:82'", "", None),
+        ("'127.0.0.1:6379:6379'", "'81:81'", Some(Serious)),
+        ("'127.0.0.1:6379:6379'", "{published: 6379, target: 6379}", None),
+    ] {
+        let mut plan = Plan::new(with_ports(ports), (1, 1));
+        plan.stacks[0].sources.push(Source { path: "b.yml".into(), text: with_ports(overlay) });
+        assert_eq!(level_of(IgnoredAddress, &crate::deployed(plan)), wanted, "{ports} {overlay}");
+    }
+    let old_file = format!("version: '3'\n{}", with_ports("'127.0.0.1:6379:6379'"));
+    let plan = Plan { docker: api::Release::V20_10, ..Plan::new(old_file, (1, 1)) };
+    assert_eq!(level_of(IgnoredAddress, &crate::deployed(plan)), Some(Serious));
+}
+
+#[test]
+fn the_report_repeats_the_warning_about_ignored_keys() {
+    let assumed = crate::untested(&deployed("a: {image: nginx, network_mode: none}"));
+    assert!(assumed.contains("Ignoring unsupported options: network_mode"), "{assumed}");
 }
