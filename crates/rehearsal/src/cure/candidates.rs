@@ -125,8 +125,10 @@ impl<'a> Case<'a> {
         if self.service.places.len() < 2 {
             return Some(draft);
         }
-        // Replicas that have data of their own on purpose must all stay.
-        if self.own.traits.clusters || self.kept_data().any(Data::is_templated) {
+        // Replicas that have data of their own on purpose must all stay. An unknown image may form
+        // a cluster too.
+        let may_cluster = self.own.traits.clusters || self.own.is_known_by_mounts;
+        if may_cluster || self.kept_data().any(Data::is_templated) {
             return None;
         }
         let draft = draft.set(REPLICAS, 1).say(say!("rehearse.cure.one-replica"));

@@ -321,7 +321,7 @@ impl Case<'_> {
     /// Different programs in one folder write different files, unless the person says so.
     fn writes_like(&self, other: &Declared) -> bool {
         let mut statements = self.own.stated.mounts.iter();
-        repository(other) == repository(self.own)
+        is_same_program(other, self.own)
             || statements.any(|(statement, _)| *statement == Statement::OneWriter)
     }
 
@@ -344,6 +344,13 @@ impl Case<'_> {
 
 fn repository(service: &Declared) -> Option<String> {
     service.reference.as_ref().map(api::Reference::familiar_name)
+}
+
+/// An unknown image may also run the backups of its database, with another command.
+fn is_same_program(one: &Declared, other: &Declared) -> bool {
+    let has_same_command = has_usual_command(one) && has_usual_command(other)
+        || ["entrypoint", "command"].iter().all(|key| one.body.get(*key) == other.body.get(*key));
+    repository(one) == repository(other) && (has_same_command || !one.is_known_by_mounts)
 }
 
 /// The files that each replica finds in a mount.

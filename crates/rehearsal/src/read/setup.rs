@@ -3,7 +3,7 @@
 use crate::read::file::Stack;
 use crate::read::plan::{MOST_BYTES, Plan};
 use crate::read::stated::Stated;
-use crate::read::variables;
+use crate::read::{data, variables};
 use api::Reference;
 use compose::value::{labels, sub, text, words};
 use compose::{Dict, Vars};
@@ -50,6 +50,8 @@ pub(crate) struct Declared {
     pub(crate) is_version_open: bool,
     pub(crate) image: Option<Rc<ImageData>>,
     pub(crate) traits: ImageTraits,
+    /// Its image is unknown, and `traits` come from the data directories that it mounts.
+    pub(crate) is_known_by_mounts: bool,
     pub(crate) stand_in: Option<Reason>,
 }
 
@@ -101,6 +103,7 @@ impl Setup {
                     is_version_open: false,
                     image: None,
                     traits: ImageTraits::default(),
+                    is_known_by_mounts: false,
                     stand_in: None,
                 });
             }
@@ -191,13 +194,19 @@ impl Declared {
             .flat_map(|image| &image.config.env)
             .filter_map(|entry| entry.split_once('='));
         let usual = usual.map(|(name, value)| (name.to_owned(), value.to_owned()));
-        let env = labels(&self.body, "environment").into_iter().chain(usual).collect();
+        let env: Vec<_> = labels(&self.body, "environment").into_iter().chain(usual).collect();
         // A script that starts the server has the server's options among its words.
         let line = [words(&self.body, "entrypoint"), words(&self.body, "command")].concat();
         let args: Vec<_> =
             line.iter().flat_map(|word| word.split([' ', '\n'])).map(String::from).collect();
-        self.traits =
-            ImageTraits::of(&reference.familiar_name(), version.unwrap_or(NEWEST), &args, env);
+        let row = |name: &str, version: &str| ImageTraits::of(name, version, &args, env.clone());
+        self.traits = row(&reference.familiar_name(), version.unwrap_or(NEWEST));
+        if self.image.is_none() && self.traits.kept.is_empty() {
+            let known = data::known::traits(&self.body, |name| row(name, NEWEST));
+            self.is_known_by_mounts = !known.kept.is_empty();
+            self.traits.needs_hostname |= known.needs_hostname;
+            self.traits.kept = known.kept;
+        }
     }
 
     /// Whether its image declares a port, as that of a server does.

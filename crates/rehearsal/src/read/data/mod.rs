@@ -1,6 +1,7 @@
-//! Where a service's data lie. The image's row and the person's statements decide what is data;
-//! of any other writable mount the rehearsal says that it does not know.
+//! Where a service's data lie. The image's row, a known directory and the person's statements
+//! decide what is data; of any other writable mount the rehearsal says that it does not know.
 
+pub(crate) mod known;
 mod mount;
 mod role;
 
@@ -180,6 +181,8 @@ pub(crate) fn has_usual_command(service: &Declared) -> bool {
 
 /// The places where a service keeps data or may do so. `serves` says that its image's server runs.
 pub(crate) fn of(service: &Declared, serves: bool) -> Vec<Data> {
+    // A known directory holds data whichever program has mounted it.
+    let serves = serves || service.is_known_by_mounts;
     let layout = Layout { service, mounts: mounts(service), serves };
     layout.mounts.iter().filter_map(|mount| layout.data_in(mount)).collect()
 }

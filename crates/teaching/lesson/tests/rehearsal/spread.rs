@@ -167,3 +167,25 @@ fn the_report_repeats_the_warning_about_ignored_keys() {
     let assumed = crate::untested(&deployed("a: {image: nginx, network_mode: none}"));
     assert!(assumed.contains("Ignoring unsupported options: network_mode"), "{assumed}");
 }
+
+#[test]
+fn a_known_directory_in_an_unknown_image_takes_one_writer() {
+    let twins = "a: {image: ana/db, deploy: {replicas: 2, \
+                 placement: {constraints: [node.role == manager]}}, volumes: @}";
+    check(
+        SharesFiles,
+        twins,
+        &[
+            ("['up:/var/lib/mysql/'], command: mysqld", Some(Serious)),
+            ("['up:/pg'], environment: [PGDATA=/pg/data]", Some(Serious)),
+            ("['up:/home/node/.n8n']", Some(Serious)),
+            ("['up:/home/node/.n8n'], environment: [DB_TYPE=postgresdb]", None),
+            ("['up:/var/lib/mysql:ro']", None),
+            ("['up:/data']", None),
+        ],
+    );
+    let server = "image: ana/db, volumes: ['up:/data/db'], \
+                  deploy: {placement: {constraints: [node.role == manager]}}";
+    let pair = format!("a: {{{server}}}, b: {{{server}, @}}");
+    check(SharesFiles, &pair, &[("", Some(Serious)), ("command: backup.sh", None)]);
+}
