@@ -1,5 +1,6 @@
 //! One stack's files as Docker reads them, and the lines on which things stand.
 
+use crate::read::pasted;
 use crate::read::plan::Deployment;
 use crate::report::Place;
 use api::Release;
@@ -83,6 +84,21 @@ pub(super) fn worded(why: api::Complaint) -> String {
 
 impl Stack {
     pub(crate) fn read(
+        given: &Deployment,
+        folder: &str,
+        vars: &Vars,
+        release: Release,
+    ) -> Result<Self, String> {
+        let load = |files| Self::load(files, folder.to_owned(), vars, release);
+        load(given.clone()).map_err(|refusal| {
+            match pasted::explanation(given, |repaired| load(repaired).err()) {
+                Some(explanation) => format!("{refusal}\n{explanation}"),
+                None => refusal,
+            }
+        })
+    }
+
+    fn load(
         given: Deployment,
         folder: String,
         vars: &Vars,

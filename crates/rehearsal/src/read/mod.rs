@@ -5,6 +5,7 @@ pub(crate) mod file;
 pub(crate) mod inputs;
 pub(crate) mod nodes;
 pub(crate) mod passwords;
+mod pasted;
 pub mod plan;
 pub(crate) mod ports;
 pub(crate) mod setup;

@@ -78,7 +78,7 @@ impl Setup {
         for (number, given) in (1..).zip(&plan.stacks) {
             // The folder lies deep enough for paths such as `../../configs`.
             let folder = format!("/ensaio/{number}/projeto/stack");
-            let stack = Rc::new(Stack::read(given.clone(), folder, &variables, plan.docker)?);
+            let stack = Rc::new(Stack::read(given, &folder, &variables, plan.docker)?);
             if stack.project.services.is_empty() {
                 return Err(say!("rehearse.no-services"));
             } else if stacks.iter().any(|other| other.name == stack.name) {

@@ -275,3 +275,24 @@ fn a_traefik_that_does_not_read_the_swarm_is_named() {
         assert_eq!(message.contains("`providers.swarm`"), is_named, "{message}");
     }
 }
+
+#[test]
+fn a_refusal_names_the_line_that_pasting_has_damaged() {
+    let file = "# a\u{a0}site\nservices:\n  a:\n    image: nginx\n    ports: ['80:80']\n";
+    let refusal = |text: String| Plan::new(text, (1, 1)).needs().expect_err("a refusal");
+    for (text, line, named) in [
+        (file.replace("    ports", "  \u{a0} ports"), 5, "U+00A0"),
+        (file.replace("  ", "\u{a0}\u{a0}"), 3, "U+00A0"),
+        (file.replace("image", "\u{200b}image"), 4, "U+200B"),
+        (file.replace("'80:80'", "“80:80”"), 5, "“"),
+        (file.replace("    image", "\timage"), 4, "tabulação"),
+        (format!("```yaml\n{file}```\n"), 1, "Markdown"),
+        (format!("{file}```\n"), 6, "Markdown"),
+    ] {
+        let refusal = refusal(text);
+        let last = refusal.lines().last().expect("a line");
+        assert!(last.starts_with(&format!("stack.yml:{line}: ")) && last.contains(named), "{last}");
+    }
+    let unrelated = refusal(file.replace("image", "imagem"));
+    assert!(!unrelated.contains("U+00A0"), "{unrelated}");
+}
