@@ -5,7 +5,7 @@ use crate::read::plan::Plan;
 use crate::read::setup::{Reason, Setup};
 use crate::read::{data, stated, traefik};
 use crate::report::cause::Cause;
-use crate::report::{Finding, Level, Report, quote, told};
+use crate::report::{Accept, Finding, Level, Report, quote, told};
 use crate::trials::baseline::{self, Baseline, Service};
 use crate::trials::fault::{self, Fault, Scope};
 use crate::trials::testbed::Replay;
@@ -38,7 +38,8 @@ impl Run {
             }
             if let Some(name) = data::misstated(service) {
                 let place = service.stack.place(&service.key, &[stated::KEY]);
-                return Err(say!("rehearse.stated.no-mount", place, name));
+                let refusal = say!("rehearse.stated.no-mount", place, name);
+                return Err(setup.mask.sentence(&refusal));
             }
         }
 
@@ -61,20 +62,25 @@ impl Run {
     pub(crate) fn advance(&mut self) -> Result<(), String> {
         let number = self.report.trials.len();
         let found = match &self.baseline {
-            None => self.deploy()?,
+            None => self.deploy().map_err(|refusal| self.setup.mask.quoted(&refusal))?,
             Some(baseline) => {
                 let trial = Trial::run(baseline, &self.faults[number - 1]);
-                self.report.trials.push(told::trial(&self.setup, &trial));
+                self.report.trials.push(told::trial(&self.setup, &trial).masked(&self.setup.mask));
                 in_trial::findings(&self.setup, &trial)
             }
         };
         for finding in found {
             let trial = (finding.level != Level::Untested).then_some(number);
-            self.report.add(Finding { trial, ..finding });
+            let message = self.setup.mask.sentence(&finding.message);
+            self.report.add(Finding { trial, message, ..finding });
         }
         if self.is_over() {
             let stated = self.setup.services.iter().flat_map(|service| &service.stated.accepted);
-            self.report.close(self.setup.plan.accepted.iter().chain(stated));
+            let masked = |accept: &Accept| Accept {
+                reason: self.setup.mask.sentence(&accept.reason),
+                ..accept.clone()
+            };
+            self.report.close(self.setup.plan.accepted.iter().chain(stated).map(masked));
         }
         Ok(())
     }
@@ -96,7 +102,7 @@ impl Run {
             .iter()
             .filter(|service| matches!(service.stand_in, Some(Reason::Doubt { .. })));
         self.report.excused = excused.map(|service| service.name.clone()).collect();
-        self.report.trials.push(told::deployment(setup, &seen));
+        self.report.trials.push(told::deployment(setup, &seen).masked(&setup.mask));
         self.deployed = Some(seen.testbed.replay());
         seen.remove_others()?;
         self.faults = fault::all(setup, &seen, self.scope);
@@ -145,10 +151,10 @@ fn replace_excused(setup: &mut Setup, seen: &mut Baseline) -> bool {
         if cause.may_follow_from_peer() && awaited.any(|peer| fails_by_itself(setup, seen, peer)) {
             continue;
         }
-        let lacks = excuse::suspects(setup, seen, service, cause).join(", ");
+        let lacks = setup.mask.quoted(&excuse::suspects(setup, seen, service, cause).join(", "));
         if !lacks.is_empty() {
             setup.services[at].stand_in =
-                Some(Reason::Doubt { lacks, said: quote::last_words(service) });
+                Some(Reason::Doubt { lacks, said: quote::last_words(service, &setup.mask) });
             has_replaced = true;
         }
     }

@@ -484,6 +484,19 @@ fn a_threshold_decides_what_fails_and_the_marks_stand_at_their_lines() {
 }
 
 #[test]
+fn no_format_of_a_report_has_the_value_of_a_variable() {
+    let folder = folder("masked");
+    let service = "{image: 'redis:7', command: 'redis-server --requirepas ${PW}'}";
+    fs::write(folder.join("a.yml"), format!("services:\n  a: {service}\n")).unwrap();
+    fs::write(folder.join("a.env"), "PW=hunter2\n").unwrap();
+    for format in ["text", "json", "sarif", "github"] {
+        let words = ["rehearse", "a.yml", "--env-file=a.env", "--cluster=1 server", "--format"];
+        let Ran { out, err, .. } = enxame(&folder, &[&words[..], &[format]].concat(), "");
+        assert!(out.contains("${PW}") && !(out.clone() + &err).contains("hunter2"), "{out}{err}");
+    }
+}
+
+#[test]
 fn a_cure_is_written_into_the_file_that_has_the_mistake() {
     let folder = folder("cure");
     let sound = fs::read_to_string(concat!(

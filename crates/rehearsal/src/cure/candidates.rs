@@ -15,6 +15,7 @@ use crate::report::cause::{
 use crate::trials::baseline::{Baseline, Service};
 use crate::trials::proxy;
 use api::{EndpointMode, FailureAction, RestartCondition, ServiceMode, UpdateOrder};
+use compose::stack::mentions;
 use lab::Writers;
 use locale::say;
 use serde_json::{Value, json};
@@ -216,7 +217,10 @@ impl<'a> Case<'a> {
         }
         if let Some(asked) = &own.check.asked {
             let url = format!("http://127.0.0.1:{}{}", asked.port, asked.path);
-            return own.check.only_asks.then_some(url);
+            // The new check would write the value of a variable into the file.
+            let mut written = own.written("/healthcheck/test").map(Value::to_string);
+            let has_variable = written.any(|test| mentions(&test).next().is_some());
+            return (own.check.only_asks && !has_variable).then_some(url);
         }
         if !service.works() || service.has_check() {
             return None;
@@ -286,6 +290,7 @@ impl<'a> Case<'a> {
     fn network_named(&self) -> Option<Draft<'a>> {
         let network =
             proxy::own(self.setup).find_map(|proxy| peers::shared_network(self.own, proxy))?;
+        let network = self.own.stack.written_network(&network).unwrap_or(network);
         let label = proxy::label(self.setup, &deploy_labels(&self.own.body), "network");
         Some(self.draft().label(&label, &network).say(say!("rehearse.cure.network", network)))
     }

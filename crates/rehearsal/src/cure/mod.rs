@@ -10,7 +10,7 @@ mod proof;
 mod together;
 
 use crate::read::plan::Source;
-use crate::report::{Cure, JointCure, Report};
+use crate::report::{Cure, JointCure};
 use crate::run::Run;
 use crate::trials::fault::Scope;
 use draft::Draft;
@@ -56,7 +56,7 @@ impl Cures {
             for group in groups(run) {
                 let Some(mut search) = Search::joint(run, group) else { continue };
                 match search.candidates.pop_if(|cure| together.has_passed(&cure.sources)) {
-                    Some(cure) => search.record(cure, &mut run.report),
+                    Some(cure) => search.record(cure, run),
                     None => self.searches.push(search),
                 }
             }
@@ -65,7 +65,7 @@ impl Cures {
             return false;
         };
         if let Some(cure) = search.advance(run) {
-            search.record(cure, &mut run.report);
+            search.record(cure, run);
         }
         true
     }
@@ -183,7 +183,8 @@ impl Search {
         begin_proof(before, &self.candidates.last()?.sources, scope)
     }
 
-    fn record(&self, cure: Cure, report: &mut Report) {
+    fn record(&self, cure: Cure, Run { report, setup, .. }: &mut Run) {
+        let cure = cure.masked(&setup.mask);
         if let [only] = self.targets.as_slice() {
             report.findings[only.finding].cure = Some(cure);
             return;

@@ -151,10 +151,12 @@ impl Case<'_> {
         }
         Some(match &self.service.status {
             Status::Fails(Cause::Unplaced, why) => say!("rehearse.unplaced", why),
-            Status::Fails(_, state) => match quote::last_words(self.service).as_str() {
-                "" => say!("rehearse.fails", state),
-                said => say!("rehearse.fails.said", state, said),
-            },
+            Status::Fails(_, state) => {
+                match quote::last_words(self.service, &self.setup.mask).as_str() {
+                    "" => say!("rehearse.fails", state),
+                    said => say!("rehearse.fails.said", state, said),
+                }
+            }
             Status::Runs | Status::Idle | Status::Slow => {
                 self.bad_answer(self.service.endpoint.as_ref()?)
             }
@@ -179,7 +181,10 @@ impl Case<'_> {
         let log = traces.filter(|_| endpoint.is_routed).unwrap_or_default().log;
         let failing = self.baseline.services.iter().filter(|other| other.answers_badly());
         match quote::of_proxy(&log, &self.own.key, failing.count() == 1) {
-            Some(said) => format!("{seen} {}", say!("rehearse.proxy-said", said)),
+            Some(line) => {
+                let said = self.setup.mask.quoted(&line);
+                format!("{seen} {}", say!("rehearse.proxy-said", said))
+            }
             None => seen,
         }
     }

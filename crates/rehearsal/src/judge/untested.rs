@@ -79,10 +79,10 @@ fn made_up_inputs(setup: &Setup) -> Vec<String> {
         all.push(say!("rehearse.made-up.variables", list));
     }
     if let Some(list) = list(setup.stacks.iter().flat_map(|stack| stack.lacking_files()).cloned()) {
-        all.push(say!("rehearse.made-up.files", list));
+        all.push(say!("rehearse.made-up.files", list = setup.mask.quoted(&list)));
     }
     if let Some(list) = list(setup.external().into_iter().map(|(_, name)| name)) {
-        all.push(say!("rehearse.made-up.external", list));
+        all.push(say!("rehearse.made-up.external", list = setup.mask.quoted(&list)));
     }
     all
 }
@@ -93,7 +93,7 @@ fn made_up_nodes(setup: &Setup) -> Vec<String> {
     let wishes = placement::granted(setup).into_iter();
     let granted = wishes.map(|wish| format!("{}: {}", wish.rule(), machines[wish.machine]));
     if let Some(list) = list(granted) {
-        all.push(say!("rehearse.made-up.nodes", list));
+        all.push(say!("rehearse.made-up.nodes", list = setup.mask.quoted(&list)));
     }
     let demanding = services.iter().filter(|service| asks_for_hardware(service));
     if placement::fits_hardware(setup)
@@ -123,7 +123,7 @@ fn asks_for_hardware(service: &Declared) -> bool {
 fn made_up_storage(setup: &Setup) -> Vec<String> {
     let mut all = Vec::new();
     if let Some(list) = list(setup.services.iter().flat_map(own_paths)) {
-        all.push(say!("rehearse.made-up.folders", list));
+        all.push(say!("rehearse.made-up.folders", list = setup.mask.quoted(&list)));
     }
     let shared = setup.stacks.iter().flat_map(|stack| stack.shared_volumes());
     if let Some(list) = list(shared.cloned()) {
@@ -143,7 +143,7 @@ fn remarks(setup: &Setup, baseline: &Baseline, service: &Service) -> Vec<String>
     let wording = locale::Tongue::reader().wording();
     let mut all = Vec::new();
     for note in service.traces.notes.iter().take(MOST_NOTES) {
-        all.push(say!("rehearse.remark", line = note.worded(&wording)));
+        all.push(say!("rehearse.remark", line = setup.mask.quoted(&note.worded(&wording))));
     }
     all.extend(unchecked_settings(setup, baseline, service));
     let unknown = service.data.iter().filter(|data| data.writers.is_none());
@@ -171,7 +171,7 @@ fn unchecked_settings(setup: &Setup, baseline: &Baseline, service: &Service) -> 
         let more = settings.split_off(MOST_NAMED).len();
         settings.push(format!("+{more}"));
     }
-    Some(say!("rehearse.unchecked", list = settings.join(", ")))
+    Some(say!("rehearse.unchecked", list = setup.mask.quoted(&settings.join(", "))))
 }
 
 fn folders(mounts: &[&Data]) -> Option<String> {

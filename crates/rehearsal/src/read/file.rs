@@ -193,6 +193,16 @@ impl Stack {
         }
     }
 
+    /// The `name` of a network as the files write it, with its variables.
+    pub(crate) fn written_network(&self, name: &str) -> Option<String> {
+        let mut networks = self.project.networks.iter();
+        let (key, _) = networks.find(|(key, network)| self.object_name(key, network) == name)?;
+        let mut written = self.raws.iter().rev().map(|file| &file["networks"][key]);
+        let name =
+            written.find_map(|own| own["name"].as_str().or(own["external"]["name"].as_str()));
+        name.map(str::to_owned)
+    }
+
     /// The volumes that all nodes can mount. A block device is one machine's own.
     pub(crate) fn shared_volumes(&self) -> Vec<&String> {
         let device = |name: &str| self.project.volumes[name]["driver_opts"]["device"].as_str();

@@ -4,6 +4,7 @@ use crate::read::file::Stack;
 use crate::read::plan::{MOST_BYTES, Plan};
 use crate::read::stated::Stated;
 use crate::read::{data, variables};
+use crate::report::mask::Mask;
 use api::Reference;
 use compose::value::{labels, sub, text, words};
 use compose::{Dict, Vars};
@@ -63,10 +64,21 @@ pub(crate) struct Setup {
     pub(crate) variables: Vars,
     /// The machines, managers first.
     pub(crate) machines: Vec<String>,
+    pub(crate) mask: Mask,
 }
 
 impl Setup {
     pub(crate) fn read(plan: Plan) -> Result<Self, String> {
+        let mask = Mask::of_variables(&plan.variables);
+        let mut setup = Self::load(plan).map_err(|refusal| mask.quoted(&refusal))?;
+        // The passwords of an exercise are the lesson's own.
+        if !setup.plan.is_exercise {
+            setup.mask = Mask::of(&setup);
+        }
+        Ok(setup)
+    }
+
+    fn load(plan: Plan) -> Result<Self, String> {
         let too_large = || say!("rehearse.too-large", bytes = MOST_BYTES, services = MOST_SERVICES);
         if plan.sources().any(|source| source.text.len() > MOST_BYTES) {
             return Err(too_large());
@@ -117,7 +129,7 @@ impl Setup {
             [] => lab::machine_names(managers, in_all),
             nodes => nodes.iter().map(|node| node.name.clone()).collect(),
         };
-        let mut setup = Self { plan, stacks, services, variables, machines };
+        let mut setup = Self { plan, stacks, services, variables, machines, mask: Mask::default() };
         for at in 0..setup.services.len() {
             setup.services[at].is_version_open =
                 !setup.made_up_at(&setup.services[at], "/image").is_empty();

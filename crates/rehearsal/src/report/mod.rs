@@ -1,6 +1,7 @@
 //! What a rehearsal has found, as data.
 
 pub(crate) mod cause;
+pub(crate) mod mask;
 pub mod outline;
 pub(crate) mod quote;
 pub(crate) mod told;
@@ -8,6 +9,7 @@ pub(crate) mod told;
 use crate::read::plan::Source;
 use cause::Cause;
 use locale::{say, text};
+use mask::Mask;
 use serde::{Deserialize, Serialize};
 use std::fmt;
 
@@ -236,7 +238,7 @@ pub struct Finding {
 pub struct Cure {
     /// What changes, and what to look out for.
     pub text: String,
-    /// The change as a unified diff.
+    /// The change as a unified diff, in which secrets are masked.
     pub diff: String,
     /// The files that change, with their new texts.
     pub sources: Vec<Source>,
@@ -256,6 +258,10 @@ pub struct JointCure {
 }
 
 impl Cure {
+    pub(crate) fn masked(self, mask: &Mask) -> Self {
+        Self { text: mask.sentence(&self.text), diff: mask.diff(&self.diff), ..self }
+    }
+
     /// Its text, after the words that say how far it was tested.
     #[must_use]
     pub fn advice(&self) -> String {
@@ -271,6 +277,12 @@ pub struct Tried {
     pub title: String,
     /// What followed, a sentence for each service that noticed it.
     pub outcome: Vec<String>,
+}
+
+impl Tried {
+    pub(crate) fn masked(self, mask: &Mask) -> Self {
+        Self { outcome: self.outcome.iter().map(|line| mask.sentence(line)).collect(), ..self }
+    }
 }
 
 /// All that a rehearsal has found.
@@ -373,7 +385,7 @@ impl Report {
     }
 
     /// Marks what is accepted, and what follows from something else.
-    pub(crate) fn close<'a>(&mut self, accepted: impl Iterator<Item = &'a Accept>) {
+    pub(crate) fn close(&mut self, accepted: impl Iterator<Item = Accept>) {
         for accept in accepted {
             let mut fitting =
                 self.findings.iter_mut().filter(|finding| accept.fits(finding)).peekable();

@@ -1,13 +1,14 @@
 //! Chooses the lines of a log that a report quotes. No finding, level or cure depends on them.
 
 use crate::report::cause::Cause;
+use crate::report::mask::Mask;
 use crate::trials::baseline::{Service, Status};
 
 /// The most characters of a service's last words.
 const LONGEST: usize = 300;
 
 /// The end of a service's log, or the output of its failed check.
-pub(crate) fn last_words(service: &Service) -> String {
+pub(crate) fn last_words(service: &Service, mask: &Mask) -> String {
     let log = &service.traces.log;
     let from = if matches!(service.status, Status::Fails(Cause::Unhealthy, _)) {
         log.len().saturating_sub(1)
@@ -16,7 +17,8 @@ pub(crate) fn last_words(service: &Service) -> String {
         error.unwrap_or(log.len().saturating_sub(2))
     };
     let lines: Vec<_> = log[from..].iter().take(2).map(|line| plain(line)).collect();
-    lines.join(" ").chars().take(LONGEST).collect()
+    // A value that is cut in two would no longer be found.
+    mask.quoted(&lines.join(" ")).chars().take(LONGEST).collect()
 }
 
 /// Traefik's last complaint about a service. It does not name a service that it skips, so such a

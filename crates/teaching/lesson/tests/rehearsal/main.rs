@@ -7,6 +7,7 @@ mod cures;
 mod facts;
 mod judged;
 mod marked;
+mod masked;
 mod spread;
 
 use lesson::rehearse::{self, whole};
