@@ -2,6 +2,7 @@
 
 mod print;
 
+use crate::destination::{self, Replace};
 use crate::teach::{parse_cluster, parse_release, read};
 use anyhow::{Context, Error, Result, ensure};
 use api::Release;
@@ -176,7 +177,7 @@ fn rehearse(mut plan: Plan, options: &Options) -> Result<Rehearsal> {
             return Ok(rehearsal);
         };
         for Source { path, text } in &cure.sources {
-            fs::write(path, text).with_context(|| path.clone())?;
+            destination::write(Path::new(path), text.as_bytes(), Replace::Input)?;
         }
         let written = say!("enxame.rehearse.written", title, text = cure.advice());
         writeln!(std::io::stderr(), "{written}\n{}", cure.diff)?;
