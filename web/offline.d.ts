@@ -22,14 +22,19 @@ interface Progress {
 // What web/transfer.js offers.
 interface Transfer {
   Absent: new (message: string) => Error;
+  Html: new (message: string) => Error;
   pause(ms: number): Promise<unknown>;
   // Tries until an attempt works, or until `onFailure` throws.
   insist<T>(attempt: () => Promise<T>, onFailure?: (error: unknown) => void): Promise<T>;
   // The error for an answer with a bad status.
   refusal(status: number, address: string): Error;
-  // Like `fetch`, but it also fails for a bad status and when the line falls silent. After a
-  // failure, the next request for that address goes past the browser's HTTP cache.
-  open(address: string, cache?: RequestCache): Promise<Response>;
+  // Throws if a document, such as a network's login page, has come in place of another kind of file.
+  rejectHtml(address: string, type: string | null, content: string | Bytes): void;
+  // Like `fetch`, but it also fails for a bad status, for such a document and when the line falls
+  // silent. After a failure, the next request for that address goes past the browser's HTTP cache.
+  open(address: string, cache?: RequestCache, options?: RequestInit): Promise<Response>;
+  // All of a file. A failed download is repeated a few times, unless the host lacks the file.
+  whole(address: string, options?: RequestInit): Promise<ArrayBuffer>;
   // Unpacks a file while its pieces come. A file that is not packed stays as it is.
   unpack(pieces: Iterable<Bytes> | AsyncIterable<Bytes>): Promise<Bytes>;
   // Like `unpack`, for a caller that cannot wait. `prepare` must have ended before.

@@ -126,7 +126,10 @@ function ignoreAbsent(error) {
  * @param {string} pack @returns {Promise<Record<string, string>>}
  */
 async function textsOf(pack) {
-  const answer = await transfer.open(addressOf(pack), "force-cache").catch(ignoreAbsent);
+  const answer = await transfer.open(addressOf(pack), "force-cache").catch((error) => {
+    // Some hosts answer with the page itself for a file that they lack.
+    return error instanceof transfer.Html ? undefined : ignoreAbsent(error);
+  });
   if (!answer) return {};
   const bytes = await bytesOf(answer);
   try {
@@ -348,11 +351,11 @@ async function answer(event) {
     const coming = await shared.answer.catch(ignoreAbsent);
     if (coming) return coming.clone();
   }
-  const fetched = await fetch(request);
   // A lesson in the words of another language is named after its text, so it fits any build.
-  if (fetched.ok && /\/[0-9a-f]{8}\.md$/.test(name)) {
-    await (await caches.open(KEPT)).put(address, fetched.clone()).catch(() => {});
-  }
+  if (!/\/[0-9a-f]{8}\.md$/.test(name)) return fetch(request);
+  const fetched = await transfer.open(address).catch(ignoreAbsent);
+  if (!fetched) return new Response("", { status: 404 });
+  await (await caches.open(KEPT)).put(address, fetched.clone()).catch(() => {});
   return fetched;
 }
 

@@ -13,9 +13,15 @@
   const SLICE_BYTES = 32_000;
   // A module begins with a zero and JSON with a brace. A packed file begins with neither.
   const PLAIN_BEGINNINGS = [0x00, 0x7b];
+  // A document is recognised within this many bytes.
+  const BEGINNING_BYTES = 512;
+  // A user waits for a lesson, so its attempts end after some seconds.
+  const MAX_ATTEMPTS = 5;
 
   /** The host has answered that it lacks a file, so a better line would not help. */
   class Absent extends Error {}
+  /** A document has come in place of a file. A proxy may have sent it, so it is worth asking again. */
+  class Html extends Error {}
 
   /** @param {number} ms */
   const pause = (ms) => new Promise((wake) => setTimeout(wake, ms));
@@ -38,38 +44,60 @@
     return new Kind(`${status} ${address}`);
   }
 
+  /** @type {Transfer["rejectHtml"]} */
+  function rejectHtml(address, type, content) {
+    if (/(^|\/|\.(html|svg|xml|xsd))$/.test(address.replace(/[?#].*/, ""))) return;
+    const beginning = content.slice(0, BEGINNING_BYTES);
+    const text = typeof beginning === "string" ? beginning : String.fromCharCode(...beginning);
+    // A byte order mark or a comment may also begin a lesson.
+    const start = text.replace(/^(\ufeff|\xef\xbb\xbf)|<!--[^]*?-->/g, "");
+    if (/^text\/html/i.test(type ?? "") || /^\s*<(!doctype|\?xml|[a-z])/i.test(start)) {
+      throw new Html(`HTML ${address}`);
+    }
+  }
+
   // A browser's HTTP cache stores a host's errors and redirections too, and would repeat them. So
   // these addresses, whose last request has failed, are asked for past that cache.
   /** @type {Set<string>} */
   const failed = new Set();
 
   /** @type {Transfer["open"]} */
-  async function open(address, cache) {
+  async function open(address, cache, options) {
     const mode = failed.has(address) ? "reload" : cache;
     try {
-      const answer = await request(address, mode);
+      const answer = await request(address, mode, options);
       failed.delete(address);
       return answer;
     } catch (error) {
       failed.add(address);
       // A caller may give up on an absent file, so only the host itself may say that.
-      if (error instanceof Absent && mode !== "reload") return open(address, "reload");
+      if (error instanceof Absent && mode !== "reload") return open(address, "reload", options);
       throw error;
     }
   }
 
   /** @type {Transfer["open"]} */
-  async function request(address, cache) {
+  async function request(address, cache, options) {
     const connection = new AbortController();
     /** @template T @param {Promise<T>} step */
     function unlessSilent(step) {
       const timer = setTimeout(() => connection.abort(), SILENCE_MS);
       return step.finally(() => clearTimeout(timer));
     }
-    const answer = await unlessSilent(fetch(address, { cache, signal: connection.signal }));
+    const answer = await unlessSilent(fetch(address, { ...options, cache, signal: connection.signal }));
     if (!answer.ok || !answer.body) throw refusal(answer.status, address);
     const reader = answer.body.getReader();
+    let beginning = new Uint8Array();
+    while (beginning.length < BEGINNING_BYTES) {
+      const piece = await unlessSilent(reader.read());
+      if (piece.done) break;
+      beginning = join([beginning, piece.value]);
+    }
+    rejectHtml(address, answer.headers.get("Content-Type"), beginning);
     const body = new ReadableStream({
+      start(stream) {
+        if (beginning.length) stream.enqueue(beginning);
+      },
       async pull(stream) {
         const piece = await unlessSilent(reader.read());
         if (piece.done) stream.close();
@@ -77,6 +105,15 @@
       },
     });
     return new Response(body, { headers: answer.headers });
+  }
+
+  /** @type {Transfer["whole"]} */
+  function whole(address, options) {
+    let attempts = 0;
+    const attempt = async () => (await open(address, undefined, options)).arrayBuffer();
+    return insist(attempt, (error) => {
+      if (error instanceof Absent || ++attempts === MAX_ATTEMPTS) throw error;
+    });
   }
 
   /** @param {ReadableStream<Bytes>} stream */
@@ -206,7 +243,9 @@
   }
 
   /** @type {Transfer} */
-  const transfer =
-    { Absent, pause, insist, refusal, open, prepare, unpack, unpackAtOnce, program, inTurn };
+  const transfer = {
+    Absent, Html, pause, insist, refusal, rejectHtml, open, whole,
+    prepare, unpack, unpackAtOnce, program, inTurn,
+  };
   Object.assign(globalThis, { transfer });
 })();

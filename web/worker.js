@@ -28,7 +28,9 @@ function ask(path, type) {
   request.responseType = type;
   request.send();
   if (request.status !== 200) throw transfer.refusal(request.status, path);
-  return request.response;
+  const content = type === "text" ? request.response : new Uint8Array(request.response);
+  transfer.rejectHtml(path, request.getResponseHeader("Content-Type"), content);
+  return content;
 }
 
 function sleep(ms) {
@@ -50,7 +52,7 @@ function waitForPart(path) {
   if (!brought[path]) tell("waiting");
   for (;;) {
     try {
-      return transfer.unpackAtOnce(brought[path] ?? new Uint8Array(ask(path, "arraybuffer")));
+      return transfer.unpackAtOnce(brought[path] ?? ask(path, "arraybuffer"));
     } catch (error) {
       delete brought[path];
       failed(error);

@@ -70,3 +70,37 @@ test("a connection that falls silent is given up, and the file comes whole on an
   await send(1);
   assert.deepEqual(taken, [["a", 100_000]]);
 });
+
+/** The script on a host that gives these answers in turn. Its pauses take no time. */
+function answering(...answers) {
+  const globals = {
+    AbortController, ReadableStream, Response, clearTimeout: clearImmediate,
+    setTimeout: (wake) => setImmediate(wake),
+    fetch: async () => answers.shift(),
+  };
+  vm.runInNewContext(script("transfer.js"), globals);
+  return globals.transfer;
+}
+
+test("HTML in place of another file is a failed download, whatever type it claims", async () => {
+  const pages = ["<!DOCTYPE html>", "\ufeff\n <html>", "<!-- proxy -->\n<script>", "<?xml ?><html>"];
+  const typed = new Response("Sign in<br>", { headers: { "Content-Type": "text/html" } });
+  for (const answer of [...pages.map((page) => new Response(page)), typed]) {
+    await assert.rejects(answering(answer).open("texts/en.txt"), /HTML texts\/en.txt/);
+  }
+  const good = { "a.md": "<!-- note -->\n# A\n<html>", "x/": "<html>", "a.svg?published": "<svg>" };
+  for (const [address, text] of Object.entries(good)) {
+    assert.equal(await (await answering(new Response(text)).open(address)).text(), text);
+  }
+});
+
+test("a lesson is asked for again after a login page or a cut, but not for ever", async () => {
+  const login = () => new Response("<html>");
+  const cut = new Response(new ReadableStream({
+    start: (body) => body.enqueue(new Uint8Array(1000)),
+    pull: (body) => body.error(new Error("cut")),
+  }));
+  const bytes = await answering(login(), cut, new Response("---")).whole("a.md");
+  assert.equal(new TextDecoder().decode(bytes), "---");
+  await assert.rejects(answering(...Array.from({ length: 9 }, login)).whole("a.md"), /HTML a.md/);
+});

@@ -233,3 +233,14 @@ test("a page hears that its part is gone from the host", async () => {
   assert.equal(await worker.get(PART), 404);
   assert.equal(await worker.get("web-00000000000000ff.wasm"), 404);
 });
+
+test("a login page in place of a reworded lesson is not cached", async () => {
+  const { browser, worker } = await visited("pt");
+  const name = "lessons/es/0123abcd.md";
+  browser.host[name] = "<html>Sign in</html>";
+  await assert.rejects(worker.get(name), /HTML/);
+  browser.host[name] = "---";
+  assert.equal(await worker.get(name), "---");
+  delete browser.host[name];
+  assert.equal(await worker.get(name), "---");
+});

@@ -7,8 +7,9 @@ use wasm_bindgen_futures::JsFuture;
 
 #[wasm_bindgen]
 extern "C" {
-    /// The page has this function, and so has the simulator's worker.
-    #[wasm_bindgen(js_name = fetch)]
+    /// Downloads a file, with retries. The page and the simulator's worker both run
+    /// `web/transfer.js`.
+    #[wasm_bindgen(js_namespace = transfer, js_name = whole)]
     pub(crate) fn fetch_beside(address: &str) -> js_sys::Promise;
 
     /// The answer to a fetch. Taking it from `web-sys` would compile that library, and so this
@@ -30,7 +31,7 @@ pub fn now() -> lesson::work::Date {
 
 /// A file that lies beside the page, or why it did not come.
 pub async fn file_of_page(address: &str) -> Result<Vec<u8>, String> {
-    bytes_of(fetch_beside(address), address).await.map_err(|error| reason(&error))
+    bytes_of(fetch_beside(address)).await.map_err(|error| reason(&error))
 }
 
 /// Like [`file_of_page`], for many files. Some are on their way at a time, so that a slow line's
@@ -39,8 +40,8 @@ pub async fn files_of_page(addresses: &[String]) -> Result<Vec<Vec<u8>>, String>
     let mut files = Vec::new();
     for batch in addresses.chunks(24) {
         let asked: Vec<_> = batch.iter().map(|address| fetch_beside(address)).collect();
-        for (answer, address) in asked.into_iter().zip(batch) {
-            files.push(bytes_of(answer, address).await.map_err(|error| reason(&error))?);
+        for download in asked {
+            files.push(bytes_of(download).await.map_err(|error| reason(&error))?);
         }
     }
     Ok(files)
@@ -55,7 +56,7 @@ pub async fn with_figures(
     let mut figures = Vec::new();
     for file in missing_figures(&text) {
         let address = [folder, &file].concat();
-        figures.extend(bytes_of(fetch(&address), &address).await.map(|bytes| (file, bytes)));
+        figures.extend(bytes_of(fetch(&address)).await.map(|bytes| (file, bytes)));
     }
     attach(&text, &|file| Some(figures.iter().find(|it| it.0 == file)?.1.clone()), &[])
 }
@@ -66,13 +67,9 @@ pub fn reason(error: &JsValue) -> String {
     error_words.or_else(|| error.as_string()).unwrap_or_default()
 }
 
-/// The body of the answer to a fetch.
-pub async fn bytes_of(answer: js_sys::Promise, address: &str) -> Result<Vec<u8>, JsValue> {
-    let answer: Response = JsFuture::from(answer).await?.unchecked_into();
-    if !answer.ok() {
-        return Err(JsValue::from_str(&format!("{} {}", answer.status(), address)));
-    }
-    let buffer = JsFuture::from(answer.array_buffer()).await?;
+/// The result of a download by `transfer.whole`.
+pub async fn bytes_of(download: js_sys::Promise) -> Result<Vec<u8>, JsValue> {
+    let buffer = JsFuture::from(download).await?;
     Ok(js_sys::Uint8Array::new(&buffer).to_vec())
 }
 

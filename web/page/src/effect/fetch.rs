@@ -52,20 +52,33 @@ async fn fetch_former(wanted: Option<u64>, file: &str) -> Result<String, String>
     text.ok_or_else(|| file.to_owned())
 }
 
-/// How long another site may take for one answer.
+/// How long GitHub may take for one answer.
 const PATIENCE_MS: u32 = 60_000;
 
 #[wasm_bindgen]
 extern "C" {
     #[wasm_bindgen(catch, js_namespace = AbortSignal, js_name = timeout)]
     fn signal_after(ms: u32) -> Result<web_sys::AbortSignal, JsValue>;
+
+    #[wasm_bindgen(js_namespace = transfer, js_name = whole)]
+    fn download_with(address: &str, options: &web_sys::RequestInit) -> js_sys::Promise;
 }
 
-/// Asks another page, whose owner learns nothing of this one.
-fn fetch_elsewhere(address: &str) -> js_sys::Promise {
+/// The options of a request to another site, whose owner learns nothing of this one.
+fn anonymous() -> web_sys::RequestInit {
     let init = web_sys::RequestInit::new();
     init.set_credentials(web_sys::RequestCredentials::Omit);
     init.set_referrer_policy(web_sys::ReferrerPolicy::NoReferrer);
+    init
+}
+
+fn download_elsewhere(address: &str) -> js_sys::Promise {
+    download_with(address, &anonymous())
+}
+
+/// Asks once, and gives the answer whatever its status is.
+fn fetch_elsewhere(address: &str) -> js_sys::Promise {
+    let init = anonymous();
     // An older browser lacks this signal, and waits as long as it likes.
     init.set_signal(signal_after(PATIENCE_MS).ok().as_ref());
     gloo::utils::window().fetch_with_str_and_init(address, &init)
@@ -97,9 +110,9 @@ pub(super) fn bring_from(
     let (name, address, dispatch) = (file_name(address), raw(address), dispatch.clone());
     wasm_bindgen_futures::spawn_local(async move {
         let folder = address.trim_end_matches(|c| c != '/');
-        let action = match bytes_of(fetch_elsewhere(&address), &address).await {
+        let action = match bytes_of(download_elsewhere(&address)).await {
             Ok(bytes) if bytes.len() <= MOST => match lesson::format::encoding::decode(&bytes) {
-                Ok(text) => take(name, with_figures(text, folder, fetch_elsewhere).await),
+                Ok(text) => take(name, with_figures(text, folder, download_elsewhere).await),
                 Err(why) => Action::Notice(refused(&address, &why).into()),
             },
             Ok(_) => elsewhere_failed(&address, "> 1 MB"),

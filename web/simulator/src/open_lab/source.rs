@@ -75,8 +75,7 @@ impl Source {
         let (own, _) = split(self.head.text.as_deref()?);
         let beside = |file: &str| host::file(&["lessons/", file].concat());
         let file = passage::reworded_file(&passage::stamp(own), language.short());
-        // Some hosts answer with the page itself for a file that they lack.
-        let text = beside(&file).filter(|text| text.starts_with("---"))?;
+        let text = beside(&file)?;
         Some(attach(&text, &|figure| beside(figure).map(String::into_bytes), &[]))
     }
 }
