@@ -354,8 +354,6 @@ pub enum Proof {
 pub enum Origin {
     /// The last draft; else the open lesson, unless it is the course's; else a first one to change.
     Last,
-    /// The draft that the last one has replaced; else like `Last`.
-    Former,
     /// The lesson that is open.
     Lesson,
     /// A first lesson to change.

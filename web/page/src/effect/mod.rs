@@ -10,6 +10,7 @@
 //! | `works` | the list and the files of the kept works, and those of other tabs |
 //! | `arrivals`, `students` | works that come from outside, and who is studying |
 //! | `hand_out` | the link and the file for a class |
+//! | `drafts` | the lesson that is being written |
 //! | `recording` | the lesson that is being recorded, and its lab |
 //! | `link` | the orders that the simulator has not carried out yet |
 //! | `preview`, `echo` | what the page shows until it has |
@@ -17,6 +18,7 @@
 mod address;
 mod arrivals;
 mod check;
+mod drafts;
 mod echo;
 mod entrance;
 mod fetch;
@@ -34,6 +36,7 @@ use crate::platform::worker::Said;
 use crate::platform::{dom, frame, location, report, texts, web_view, worker};
 use crate::shared::{Custody, Effect, Intent, Keeping, Menu, Mode, Notice, Place, Reopen};
 use crate::state::Action;
+use crate::storage::drafts::{Draft, Writer};
 use crate::storage::portfolio::Entry;
 use crate::storage::starting::Starting;
 use crate::storage::{self, Attempts, Open, Pieces, Save, Slot};
@@ -55,14 +58,9 @@ use std::cell::RefCell;
 use std::collections::VecDeque;
 use wire::files::Told;
 use wire::recording::Told as Recorded;
-use wire::{Form, News, Order, Origin};
+use wire::{Form, News, Order};
 use works::Listing;
 use yew::Callback;
-
-/// The setting that holds the lesson being written: its file, a line end, its text.
-const DRAFT: &str = "draft";
-/// The setting that holds the draft before that one.
-const FORMER_DRAFT: &str = "former-draft";
 
 /// Carries effects out.
 pub(crate) struct Effects {
@@ -91,6 +89,7 @@ pub(crate) struct Effects {
     /// The slots of `labs` and of the lab that is on its way, for work that ends later.
     open_slots: std::rc::Rc<RefCell<Vec<Slot>>>,
     listing: Listing,
+    drafts: Writer,
     /// The works of a file, until the student says whose they are.
     unclaimed: Vec<Work>,
     /// The works as they were when the student downloaded them to leave.
@@ -134,6 +133,7 @@ impl Effects {
             told: Save::default(),
             open_slots: std::rc::Rc::default(),
             listing: Listing::NeverMade,
+            drafts: Writer::default(),
             unclaimed: Vec::new(),
             downloaded: Vec::new(),
             awaits_file: None,
@@ -212,29 +212,9 @@ impl Effects {
                     actions.into_iter().for_each(|action| dispatch.emit(action));
                 });
             }
-            Effect::Look(file, text) => {
-                let kept = storage::set_or_rescue_setting(DRAFT, &[&file, "\n", &text].concat());
-                self.out.push(write(Write::Kept(kept)));
-                self.link.give(Order::Look(file, text));
-            }
-            Effect::Draft(origin) => {
-                let last = storage::rescued_setting(DRAFT);
-                let kept = match origin {
-                    Origin::Last => last,
-                    Origin::Former => storage::rescued_setting(FORMER_DRAFT).or(last),
-                    Origin::Lesson | Origin::Model => None,
-                };
-                match kept.as_ref().and_then(|kept| kept.split_once('\n')) {
-                    Some((file, text)) => self.take(News::Draft(file.into(), text.into())),
-                    None => self.link.give(Order::Draft(origin)),
-                }
-            }
-            Effect::KeepFormerDraft(new) => {
-                let last = storage::rescued_setting(DRAFT).unwrap_or_default();
-                if last.split_once('\n').is_some_and(|(_, text)| text != new) {
-                    storage::set_or_rescue_setting(FORMER_DRAFT, &last);
-                }
-            }
+            Effect::Look(file, text) => self.edit_draft(Draft { file, text }),
+            Effect::ReplaceDraft(file, text) => self.replace_draft(Draft { file, text }),
+            Effect::Draft(origin) => self.open_draft(origin),
             Effect::LeaveRecorder => recording::leave_recorder(),
             Effect::OpenRecording(then) => self.open_recording(then),
             Effect::KeepRecordedLab => self.keep_recorded_lab(),

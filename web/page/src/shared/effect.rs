@@ -59,8 +59,8 @@ pub(crate) enum Effect {
     KeepRecordedLab,
     /// A reload no longer returns to the recorder.
     LeaveRecorder,
-    /// The kept draft is about to be replaced by this text.
-    KeepFormerDraft(String),
+    /// Like `Look`, for a text that takes the place of the draft.
+    ReplaceDraft(String, String),
     /// The lesson of the open lab is to be handed to a class.
     HandOutOpenLesson,
     /// A new class is to be counted, with the lessons that were handed out here.

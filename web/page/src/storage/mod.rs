@@ -8,6 +8,7 @@
 //! | `rule` | which attempts at a lesson stay, and which one counts; it is pure |
 //! | `attempts` | one student's attempts at one lesson, as they are stored |
 //! | `arrivals` | which attempt a lesson from outside opens, and whose a work from outside is |
+//! | `drafts` | the lesson that is being written, and those that it has replaced |
 //! | `handed_out` | the lessons that a teacher has handed out here |
 //! | `help` | how much help an attempt has taken since its start |
 //! | `open` | the lab in which this page works |
@@ -22,6 +23,7 @@ pub(crate) mod arrivals;
 pub(crate) mod attempts;
 #[cfg_attr(all(test, not(target_arch = "wasm32")), path = "terms/device.rs")]
 mod device;
+pub(crate) mod drafts;
 pub(crate) mod handed_out;
 mod help;
 mod journal;

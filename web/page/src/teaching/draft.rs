@@ -2,7 +2,8 @@
 //!
 //! **Invariant:** nothing here plays a lesson or touches the browser.
 
-use crate::shared::{Effect, Intent, Keeping, Screen, Shared, Tab, and};
+use crate::shared::{Effect, Intent, Keeping, Screen, Shared, Tab, and, set};
+use crate::storage::drafts;
 use crate::widgets::text_editor::offset;
 use author::identity::with_id_of_title;
 use lesson::{Diagnostic, Lesson, Place};
@@ -22,6 +23,25 @@ pub(crate) struct Draft {
     pub(crate) proof: Proof,
     /// The browser has no room for it.
     pub(crate) lost: bool,
+    /// The drafts that were replaced, the latest first.
+    pub(crate) former: Vec<Former>,
+}
+
+/// A replaced draft, which the teacher can open again.
+#[derive(Clone, Debug, PartialEq)]
+pub(crate) struct Former {
+    pub(crate) file: String,
+    pub(crate) text: AttrValue,
+    pub(crate) title: String,
+    pub(crate) characters: usize,
+}
+
+impl Former {
+    pub(crate) fn of(drafts::Draft { file, text }: drafts::Draft) -> Self {
+        let title = Some(Lesson::header(&text).title).filter(|title| !title.is_empty());
+        let title = title.unwrap_or_else(|| file.clone());
+        Self { file, title, characters: text.chars().count(), text: text.into() }
+    }
 }
 
 impl Draft {
@@ -48,6 +68,7 @@ pub(crate) enum Write {
     Found(AttrValue, Rc<Vec<Diagnostic>>),
     /// Whether the browser has kept the text.
     Kept(bool),
+    Former(Vec<Former>),
     /// Show the text, or the lesson.
     Open(bool),
     /// Play it in the lab.
@@ -73,11 +94,9 @@ pub(super) fn reduce(open: &mut Option<Draft>, shared: &mut Shared, write: Write
     if let Write::Text(file, text) = write {
         shared.tab = Tab::Lesson;
         shared.screen = Screen::Lab;
-        let former = Effect::KeepFormerDraft(text.to_string());
-        let draft = Draft { file, text, open: true, ..Draft::default() };
-        let look = Effect::Look(draft.file.clone(), draft.text.to_string());
-        *open = Some(draft);
-        return vec![former, look];
+        let replace = Effect::ReplaceDraft(file.clone(), text.to_string());
+        *open = Some(Draft { file, text, open: true, ..Draft::default() });
+        return vec![replace];
     }
     let Some(draft) = open else { return Vec::new() };
     if matches!(write, Write::Copy | Write::Download | Write::HandOut)
@@ -104,6 +123,7 @@ pub(super) fn reduce(open: &mut Option<Draft>, shared: &mut Shared, write: Write
             draft.lost = !kept;
             Vec::new()
         }
+        Write::Former(former) => set(&mut draft.former, former),
         Write::Found(text, findings) => {
             // A later text has been asked about meanwhile.
             if text == draft.text {
@@ -167,7 +187,7 @@ mod tests {
     fn the_findings_of_an_older_text_are_dropped() {
         let (mut draft, mut shared) = (None, Shared::default());
         let first = Write::Text("a.md".into(), "um".into());
-        assert!(matches!(reduce(&mut draft, &mut shared, first)[..], [_, Effect::Look(..)]));
+        assert!(matches!(reduce(&mut draft, &mut shared, first)[..], [Effect::ReplaceDraft(..)]));
         reduce(&mut draft, &mut shared, Write::Typed("dois".into()));
         let late = Write::Found("um".into(), Rc::new(vec![at(1, 1)]));
         reduce(&mut draft, &mut shared, late);

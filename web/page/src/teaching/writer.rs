@@ -1,7 +1,7 @@
 //! A lesson being written: its text, what is found in it, and where it can come from or go.
 
 use super::Action;
-use super::draft::{Draft, Write, file_name};
+use super::draft::{Draft, Former, Write, file_name};
 use crate::widgets::text_editor::{Language, TextEditor, mark};
 use crate::widgets::{coloured, icon, send, text_or_lesson};
 use lesson::checks::claim::Kind;
@@ -70,10 +70,9 @@ pub(crate) fn writer_pane(tongue: Tongue, draft: &Draft, dispatch: &Callback<Act
                     Write::From(Origin::Lesson)) }
                 { button(text!(tongue => "page.from-model"), "from-model",
                     Write::From(Origin::Model)) }
-                { button(text!(tongue => "page.from-former"), "from-former",
-                    Write::From(Origin::Former)) }
                 { manual_link(tongue, text!("page.guide"), text!("page.guide.writing-path")) }
                 { manual_link(tongue, text!("page.reference"), text!("page.reference.path")) }
+                { former_drafts(tongue, &draft.former, dispatch) }
             </div>
         </section>
     }
@@ -111,6 +110,23 @@ fn recipes(tongue: Tongue, dispatch: &Callback<Action>) -> Html {
     html! {
         <details class="recipes"><summary>{ text!(tongue => "page.recipes") }</summary>
             <div class="acts">{ for buttons }</div></details>
+    }
+}
+
+fn former_drafts(tongue: Tongue, former: &[Former], dispatch: &Callback<Action>) -> Html {
+    let button = |Former { file, text, title, characters }: &Former| {
+        let onclick = send(dispatch, Action::Write(Write::Text(file.clone(), text.clone())));
+        html! {
+            <button type="button" class="btn s" {onclick}>
+                { say!(tongue => "page.former-draft", title, characters) }</button>
+        }
+    };
+    html! {
+        if !former.is_empty() {
+            <details class="former-drafts">
+                <summary>{ say!(tongue => "page.former-drafts", total = former.len()) }</summary>
+                <div class="acts">{ for former.iter().map(button) }</div></details>
+        }
     }
 }
 

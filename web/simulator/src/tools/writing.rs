@@ -18,7 +18,7 @@ use wire::{News, Notice, Origin, Proof, Recipe, lessons};
 /// Brings a text to write on.
 pub(crate) fn draft(origin: Origin, open: &Source) -> News {
     let found = match origin {
-        Origin::Last | Origin::Former => own_lesson(open).filter(|_| !lessons::known(&open.file)),
+        Origin::Last => own_lesson(open).filter(|_| !lessons::known(&open.file)),
         Origin::Lesson => own_lesson(open),
         Origin::Model => None,
     };

@@ -4,6 +4,7 @@
 //! After every move, what the home shows as ready is what the teacher counts, and nobody's grade
 //! has fallen or become another's.
 
+mod drafts;
 mod lab;
 mod releases;
 mod scenes;

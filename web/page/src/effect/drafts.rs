@@ -1,0 +1,41 @@
+//! Keeps the lesson that is being written, and has the simulator read it.
+
+use super::{Effects, download, write};
+use crate::shared::Notice;
+use crate::state::Action;
+use crate::storage::drafts::{self, Draft, Written};
+use crate::teaching::draft::{Former, Write};
+use locale::say;
+use wire::{Order, Origin};
+
+impl Effects {
+    pub(super) fn open_draft(&mut self, origin: Origin) {
+        match drafts::current().filter(|_| origin == Origin::Last) {
+            Some(Draft { file, text }) => self.out.push(write(Write::Text(file, text.into()))),
+            None => self.link.give(Order::Draft(origin)),
+        }
+    }
+
+    pub(super) fn edit_draft(&mut self, draft: Draft) {
+        let written = self.drafts.edit(draft.clone());
+        self.show_draft(draft, written);
+    }
+
+    pub(super) fn replace_draft(&mut self, draft: Draft) {
+        let written = self.drafts.replace(draft.clone());
+        self.show_draft(draft, written);
+    }
+
+    fn show_draft(&mut self, draft: Draft, written: Written) {
+        self.out.push(write(Write::Kept(written.is_kept)));
+        if written.has_replaced {
+            let former = drafts::former().into_iter().map(Former::of).collect();
+            self.out.push(write(Write::Former(former)));
+        }
+        for Draft { file, text } in written.unkept {
+            self.out.extend(download(&file, text));
+            self.out.push(Action::Notice(Notice::plain(say!("page.draft-downloaded", file))));
+        }
+        self.link.give(Order::Look(draft.file, draft.text));
+    }
+}
