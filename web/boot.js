@@ -213,7 +213,7 @@ const trail = {};
 globalThis.report = {
   note(name, text) { trail[name] = text; },
   act(json) { trail.acts += (trail.acts && ",") + json; },
-  difference: (shown, end) => showReport({ kind: "difference", shown, end, trail }),
+  difference: (shown, end, secrets) => showReport({ kind: "difference", shown, end, secrets, trail }),
 };
 async function showReport(fault) {
   // Trunk's page has all its texts in one catalogue.

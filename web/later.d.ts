@@ -31,5 +31,7 @@ interface Fault {
   shown: string;
   // The end of the link, if the simulator has made one.
   end?: string;
+  // The likely secrets in that link, as a list. After a crash nobody can search for them.
+  secrets?: string;
   trail: Trail;
 }

@@ -65,22 +65,26 @@ function newIssue(issues, title, text) {
  * @param {string} question The person writes below it.
  * @param {string} rest
  * @param {string | undefined} link
+ * @param {string} warning
  * @param {string | undefined} issues
  */
-function dialogOf(title, question, rest, link, issues) {
+function dialogOf(title, question, rest, link, warning, issues) {
   const asked = `## ${title}\n\n${question}\n\n`;
   const value = `${asked}\n\n${rest}\n`;
   const field = element("textarea", { className: "mono", value, spellcheck: false });
   field.setAttribute("aria-label", say("report.text"));
   field.setSelectionRange(asked.length, asked.length);
   const status = element("output", {});
-  const unlink = button("unlink", say("report.unlink"), () => {
-    field.value = field.value.replace(link ?? "", say("report.unlinked"));
+  const unlink = button("unlink", "", () => {
+    const [absent, present] = [say("report.unlinked"), link ?? ""];
+    const [from, to] = field.value.includes(present) ? [present, absent] : [absent, present];
+    field.value = field.value.includes(from) ? field.value.replace(from, () => to) : field.value + to;
     field.focus();
     advise();
   });
   function advise() {
-    unlink.disabled = !link || !field.value.includes(link);
+    unlink.disabled = !link;
+    unlink.textContent = field.value.includes(link ?? "") ? say("report.unlink") : say("report.add-link");
     status.value = !issues ? say("report.no-address")
       : newIssue(issues, title, field.value).fits ? say("report.public") : say("report.too-long");
   }
@@ -98,7 +102,7 @@ function dialogOf(title, question, rest, link, issues) {
   const dialog = element("dialog", { className: "pop fault-report" },
     element("h2", {}, title),
     element("p", {}, say("report.about")),
-    element("p", { className: "note w", id: "report-warning" }, say("report.passwords")),
+    element("p", { className: "note w", id: "report-warning" }, warning),
     field,
     status,
     element("div", { className: "acts" }, copy, save, unlink, close));
@@ -117,7 +121,7 @@ function dialogOf(title, question, rest, link, issues) {
   return dialog;
 }
 
-later.report = async (host, { kind, shown, end, trail }) => {
+later.report = async (host, { kind, shown, end, secrets, trail }) => {
   const [title, question, label] = {
     difference: [say("page.report"), say("report.ask-docker"), say("report.last-command")],
     simulator: [say("report.simulator-crash"), say("report.ask-doing"), say("report.error")],
@@ -126,12 +130,15 @@ later.report = async (host, { kind, shown, end, trail }) => {
   end ??= await packed(trail);
   // The brackets keep a sign at the link's end from being read as punctuation.
   const link = end && `<${trail.page}${end}>`;
+  const isWithheld = link && secrets !== "";
+  const reason = secrets ? `${say("report.secrets")} ${secrets}` : say("report.unsearched");
+  const warning = isWithheld ? reason : say("report.passwords");
   const facts = [`Enxame ${trail.version ?? "?"}`, trail.lesson, trail.docker, navigator.userAgent];
   const rest = [
     shown && `${label}\n${fenced(shown)}`,
     facts.filter(Boolean).map((fact) => "- " + fact).join("\n"),
-    link ? `${say("report.link")}\n${link}` : say("report.no-link"),
+    link ? `${say("report.link")}\n${isWithheld ? say("report.unlinked") : link}` : say("report.no-link"),
   ].filter(Boolean).join("\n\n");
   host.querySelector(".fault-report")?.remove();
-  host.appendChild(dialogOf(title, question, rest, link, trail.issues)).showModal();
+  host.appendChild(dialogOf(title, question, rest, link, warning, trail.issues)).showModal();
 };

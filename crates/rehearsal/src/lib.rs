@@ -17,6 +17,7 @@
 mod cure;
 pub mod customers;
 mod judge;
+pub mod passwords;
 mod read;
 pub mod report;
 mod run;
@@ -24,7 +25,6 @@ pub mod strip;
 mod trials;
 
 pub use read::nodes::Node;
-pub use read::passwords::has_passwords;
 pub use read::plan::{self, Deployment, Needs, Plan, Source};
 pub use report::cause::Cause;
 pub use report::{Accept, Code, Cure, Finding, Level, Report, outline};

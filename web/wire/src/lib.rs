@@ -236,14 +236,13 @@ pub enum News {
     Built(Built),
     /// The page is offered as one document with the course of this link.
     OneFile(String),
-    /// The end of an address that is offered.
-    Link(String),
-    /// Like `Link`, for one that holds passwords.
-    SecretLink(String),
-    /// For a report: the last command with its output, and the end of the lab's address.
+    Link(Link),
+    /// For a report: the last command with its output, the end of the lab's address, and the labels
+    /// of the secrets in that address. `shown` has them masked.
     Report {
         shown: String,
         end: String,
+        secrets: Vec<String>,
     },
     Rehearsed(Told),
     /// The end of an address that opens in a tab of its own.
@@ -263,6 +262,17 @@ pub enum News {
     Proof(Proof, Vec<Diagnostic>),
     /// The lesson that a page of a course became: its file, the text.
     Imported(String, String),
+}
+
+/// A link that the user has asked for.
+#[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
+pub struct Link {
+    /// The end of its address, with all that the user wrote.
+    pub end: String,
+    /// A label for each likely secret in `end`.
+    pub secrets: Vec<String>,
+    /// Like `end`, with example values for those secrets, if they can be replaced.
+    pub redacted: Option<String>,
 }
 
 /// Something to tell a person that either program may find.

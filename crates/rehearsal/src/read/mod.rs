@@ -4,7 +4,6 @@ pub(crate) mod data;
 pub(crate) mod file;
 pub(crate) mod inputs;
 pub(crate) mod nodes;
-pub(crate) mod passwords;
 mod pasted;
 pub mod plan;
 pub(crate) mod ports;

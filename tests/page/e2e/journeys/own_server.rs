@@ -71,19 +71,30 @@ fn a_rehearsal_is_stopped_and_resumed_and_a_button_applies_its_cure() -> Result<
 }
 
 #[test]
-fn a_link_with_a_password_warns_first_and_then_brings_the_file() -> Result<()> {
+fn a_link_has_an_example_for_a_password_unless_the_user_keeps_it() -> Result<()> {
     let journey = with_file(&naive()?.replace("${SENHA}", "segredo"))?;
+    let link = || -> Result<String> {
+        let link =
+            journey.script("return document.querySelector('[data-link]').value", &json!([]))?;
+        let rest = link.as_str().and_then(|it| it.get(journey.address().len()..));
+        Ok(rest.context("no link")?.to_owned())
+    };
     journey.click("[data-stack-link]")?;
-    journey.see("[data-secret-link]")?;
-    ensure!(!journey.has("[data-link]")?);
-    journey.click("[data-secret-link] ~ button")?;
-    journey.see("[data-link]")?;
-    let link = journey.script("return document.querySelector('[data-link]').value", &json!([]))?;
-    let rest = link.as_str().and_then(|it| it.get(journey.address().len()..)).context("no link")?;
+    journey.wait_for_text("[data-secret-link]", "PASSWORD")?;
+    journey.screenshot("stack-link-phone", 360, 640)?;
+    journey.screenshot("stack-link", 1366, 650)?;
+    let redacted = link()?;
+    journey.click("[data-secret-link] ~ button:last-child")?;
+    journey.wait_until("!document.querySelector('[data-secret-link]')")?;
 
-    open(&journey, "?cluster=1 machine")?;
-    journey.goto(rest)?;
-    journey.wait_until("document.querySelector('#stack-file')?.value.includes(': segredo')")
+    for (rest, has_password) in [(redacted, false), (link()?, true)] {
+        open(&journey, "?cluster=1 machine")?;
+        journey.goto(&rest)?;
+        journey.wait_until("document.querySelector('#stack-file')?.value.includes('wordpress')")?;
+        let search = "return document.querySelector('#stack-file').value.includes('segredo')";
+        ensure!(journey.script(search, &json!([]))? == has_password);
+    }
+    Ok(())
 }
 
 #[test]

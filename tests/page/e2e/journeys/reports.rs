@@ -81,6 +81,8 @@ fn a_crash_of_either_program_is_reported_with_the_work_before_it() -> Result<()>
         journey.script(crash, &json!([false]))?;
         journey.see(".crash")?;
         journey.click(".crash button:last-child")?;
+        ensure!(!report(&journey)?.contains("#v1."), "nobody has searched that link for passwords");
+        journey.click("[name=unlink]")?;
         let text = report(&journey)?;
         ensure!(text.starts_with(title) && text.contains("- primeiro-servico.md\n"), "{text}");
         replay(&journey, &text, "$& ação42")?;

@@ -149,13 +149,9 @@ fn notice(props: &Props, k: usize, notice: &Notice) -> Html {
                     Action::Page(Intent::Screen(Screen::Rehearsal))) }
             </>
         },
-        Notice::SecretLink { address } => html! {
-            <>
-                <span data-secret-link="">{ text!(tongue => "page.secret-link") }</span>
-                { button(props, text!(tongue => "page.secret-link.anyway"),
-                    Action::Notice(Notice::Link { address: address.clone() })) }
-            </>
-        },
+        Notice::SecretLink { address, secrets, redacted } => {
+            secret_link(props, address, secrets, redacted.as_deref())
+        }
         Notice::Works { kept, lost, are_own } => works(tongue, *kept, *lost, *are_own),
         Notice::Whose { arrival, signer, present, may_be_another } => {
             questions::whose(props, arrival, [signer, present], *may_be_another)
@@ -293,6 +289,22 @@ fn works(tongue: Tongue, kept: usize, lost: usize, are_own: bool) -> Html {
 /// The machine that an address names.
 fn host(address: &str) -> &str {
     address.split('/').nth(2).unwrap_or(address)
+}
+
+fn secret_link(props: &Props, address: &str, secrets: &[String], redacted: Option<&str>) -> Html {
+    let (sentence, label) = match redacted {
+        Some(_) => (text!("page.secret-link.replaced"), text!("page.secret-link.keep")),
+        None => (text!("page.secret-link"), text!("page.secret-link.anyway")),
+    };
+    html! {
+        <>
+            <p class="secrets" data-secret-link="">
+                { sentence.of(props.tongue) }{ " " }<code>{ secrets.join(", ") }</code></p>
+            { redacted.map(|redacted| link(props, redacted)) }
+            { button(props, label.of(props.tongue),
+                Action::Notice(Notice::Link { address: address.to_owned() })) }
+        </>
+    }
 }
 
 /// Links that chats and mails pass on whole.

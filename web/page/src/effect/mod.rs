@@ -282,11 +282,10 @@ impl Effects {
             News::Built(built) => Action::Teach(teaching::Action::Build(Build::Heard(built))),
             News::Download(name, text) => return self.out.extend(download(&name, &text)),
             News::Outside(end) => return dom::open_tab(&(location::base() + &end)),
-            News::Link(end) => Action::Notice(Notice::Link { address: location::base() + &end }),
-            News::SecretLink(end) => {
-                Action::Notice(Notice::SecretLink { address: location::base() + &end })
+            News::Link(link) => Action::Notice(Notice::of_link(link, &location::base())),
+            News::Report { shown, end, secrets } => {
+                return report::difference(&shown, &end, &secrets.join(", "));
             }
-            News::Report { shown, end } => return report::difference(&shown, &end),
             News::Rehearsed(told) => Action::Rehearse(rehearsing::Action::Heard(told)),
             News::Frame(frame) => Action::Frame(frame),
             News::Terminal(machine) if self.link.was_early() => {

@@ -22,9 +22,10 @@ extern "C" {
     #[wasm_bindgen(js_namespace = report)]
     fn act(json: &str);
 
-    /// Shows the report of an answer that is not Docker's, with the end of the link to its lab.
+    /// Shows the report of an answer that is not Docker's, with the end of the link to its lab
+    /// and the list of the secrets in that link.
     #[wasm_bindgen(js_namespace = report)]
-    pub(crate) fn difference(shown: &str, end: &str);
+    pub(crate) fn difference(shown: &str, end: &str, secrets: &str);
 }
 
 /// Notes which build this is, and where its reports and their links lead.

@@ -22,8 +22,9 @@ pub(crate) enum Notice {
     AskStack { address: String },
     /// The lab shows the trial of a rehearsal that has this title.
     Trial(String),
-    /// A link would hold passwords, and is shown only if the person insists.
-    SecretLink { address: String },
+    /// `address` holds these secrets, and is shown only if the user insists. `redacted` has example
+    /// values for them, and is shown at once.
+    SecretLink { address: String, secrets: Vec<String>, redacted: Option<String> },
     /// The lesson could not be loaded.
     Elsewhere { address: String, reason: String },
     /// A work that is none, or of a newer page; why.
@@ -101,6 +102,15 @@ impl Notice {
     /// A finished sentence.
     pub(crate) const fn plain(text: String) -> Self {
         Self::Common(wire::Notice::Plain(text))
+    }
+
+    /// The offer of a link, whose address begins with `base`.
+    pub(crate) fn of_link(wire::Link { end, secrets, redacted }: wire::Link, base: &str) -> Self {
+        let address = [base, &end].concat();
+        if secrets.is_empty() {
+            return Self::Link { address };
+        }
+        Self::SecretLink { address, secrets, redacted: redacted.map(|end| [base, &end].concat()) }
     }
 
     /// A message about files that were handed in.

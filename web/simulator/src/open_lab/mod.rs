@@ -13,6 +13,7 @@ mod past;
 mod publish;
 mod refusals;
 mod requests;
+mod secrets;
 mod share_work;
 mod show;
 mod source;
@@ -25,7 +26,7 @@ mod tutorial;
 mod watcher;
 mod way_back;
 
-pub(crate) use share_work::offered_link;
+pub(crate) use secrets::labels;
 pub(crate) use source::{Source, playable};
 
 use crate::host;

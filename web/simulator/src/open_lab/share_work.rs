@@ -1,9 +1,10 @@
 //! The work to take along: as a link, a file, a script or a report.
 
-use super::OpenLab;
+use super::{OpenLab, labels};
 use lesson::{Work, work};
 use locale::text;
-use wire::{Form, News, Purpose, Sight, lessons};
+use rehearsal::passwords::{Secret, mask};
+use wire::{Form, Link, News, Purpose, Sight, lessons};
 
 impl OpenLab {
     pub(crate) fn work(&self) -> Work {
@@ -25,38 +26,34 @@ impl OpenLab {
                 let title = self.player().map_or("Enxame", |p| &p.lesson().title);
                 self.offer("enxame.sh", &work::script(title, &self.history.branch().lines()));
             }
-            Form::Link => self.out.push(offered_link(self.link(self.work()), self.has_passwords())),
+            Form::Link => self.offer_link(""),
             Form::Report => {
                 // The record may name a student, and a report may become public.
                 let end = self.link(self.work().with_record(work::Record::default()));
-                self.out.push(News::Report { shown: self.last_command().unwrap_or_default(), end });
+                let secrets = self.secrets_in(&end);
+                let shown = mask(&self.last_command().unwrap_or_default(), &secrets);
+                self.out.push(News::Report { shown, end, secrets: labels(&secrets) });
             }
         }
     }
 
     pub(crate) fn share_sight(&mut self, sight: Sight) {
         self.finish_instant();
-        let end = self.link(self.work()) + &sight.to_link();
-        self.out.push(offered_link(end, self.has_passwords()));
+        self.offer_link(&sight.to_link());
     }
 
-    /// Whether a file with a password was brought into a free lab. Those of lessons are examples.
-    fn has_passwords(&self) -> bool {
-        let holds_one = |act: &work::Act| match &act.deed {
-            work::Deed::Input(shell::DeskInput::PutFile { content, .. }) => {
-                rehearsal::has_passwords(&String::from_utf8_lossy(content))
-            }
-            work::Deed::Input(shell::DeskInput::SaveFile { text, .. }) => {
-                rehearsal::has_passwords(text)
-            }
-            work::Deed::Input(_)
-            | work::Deed::Answer { .. }
-            | work::Deed::Hint
-            | work::Deed::Skip
-            | work::Deed::Own(_)
-            | work::Deed::Traffic(_) => false,
-        };
-        self.player().is_none() && self.acts().iter().any(holds_one)
+    /// A lab must replay exactly, so its link cannot have other values for its secrets.
+    fn offer_link(&mut self, suffix: &str) {
+        let end = self.link(self.work()) + suffix;
+        let secrets = labels(&self.secrets_in(&end));
+        self.out.push(News::Link(Link { end, secrets, redacted: None }));
+    }
+
+    /// A link lacks most typos that the work has, so the link itself is searched.
+    fn secrets_in(&self, link: &str) -> Vec<Secret> {
+        // A link can be too large for any page to open, and still be unpacked by other means.
+        let linked = Work::from_link(link);
+        self.secrets(linked.as_ref().map_or(self.acts(), |work| &work.acts))
     }
 
     fn hand_over(&mut self, student: work::Student, purpose: Purpose) {
@@ -92,8 +89,4 @@ impl OpenLab {
     fn offer(&mut self, name: &str, text: &str) {
         self.out.push(News::Download(name.to_owned(), text.to_owned()));
     }
-}
-
-pub(crate) const fn offered_link(end: String, has_passwords: bool) -> News {
-    if has_passwords { News::SecretLink(end) } else { News::Link(end) }
 }

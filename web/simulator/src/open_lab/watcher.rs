@@ -16,7 +16,7 @@ use lesson::work::{Act, Deed};
 use lesson::{Forecast, Happened, LabWord, Playthrough};
 use rehearsal::strip::EventKind;
 use share::Rc;
-use shell::{Desk, DeskInput};
+use shell::{Desk, DeskInput, FinishedLine};
 use wire::steps::Typed;
 use wire::{Ended, Keep, Mark, MarkKind, Meaning, News};
 
@@ -42,6 +42,8 @@ pub(super) struct Annals {
     pub(super) marks: Rc<Vec<Mark>>,
     /// The lines that have ended since the last step was passed.
     pub(super) typed: Rc<Vec<Typed>>,
+    /// All lines that have ended, for finding the passwords that were typed into them.
+    pub(super) runs: Rc<Vec<Rc<FinishedLine>>>,
     pub(super) traffic: Traffic,
     pub(super) chronicle: Chronicle,
     pub(super) narrator: Narrator,
@@ -165,6 +167,7 @@ impl Watcher {
                 line: line.line.clone(),
                 has_failed: line.exit != 0,
             });
+            Rc::make_mut(&mut self.annals.runs).push(Rc::new(line.clone()));
             if !happened.is_repeated {
                 self.fleeting.ended = Some(Ended { line: line.clone(), meaning });
             }

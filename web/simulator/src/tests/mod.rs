@@ -4,6 +4,7 @@ mod agreement;
 mod course_page;
 mod hour;
 mod leads;
+mod links;
 mod marked_rows;
 mod narration;
 mod orders;

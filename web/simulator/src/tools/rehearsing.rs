@@ -2,13 +2,13 @@
 //!
 //! Each order also carries the whole form, so the simulator needs no state after a reload.
 
-use crate::open_lab::offered_link;
+use crate::open_lab::labels;
 use lesson::rehearse;
 use locale::say;
-use rehearsal::{Level, Plan, Progress, Rehearsal, Report, outline};
+use rehearsal::{Level, Plan, Progress, Rehearsal, Report, outline, passwords};
 use share::Rc;
-use wire::News;
 use wire::rehearsing::{Asked, Entry, Form, LINK, Section, Stand, Told};
+use wire::{Link, News};
 
 #[derive(Default)]
 pub(crate) struct Rehearser {
@@ -35,10 +35,7 @@ impl Rehearser {
             Asked::Replay(form, trial) => {
                 self.rehearsal_of(&form).ok().and_then(|it| replay(it, trial))
             }
-            Asked::Link(text) => {
-                let link = lesson::work::pack(LINK, &text);
-                return Some(offered_link(link, rehearsal::has_passwords(&text)));
-            }
+            Asked::Link(text) => return Some(News::Link(link(&text))),
         };
         told.map(News::Rehearsed)
     }
@@ -51,6 +48,13 @@ impl Rehearser {
         let rehearsal = kept.map_or_else(|| rehearse::begin(plan), |it| Ok(it.1))?;
         Ok(&mut self.rehearsal.insert((tongue, rehearsal)).1)
     }
+}
+
+fn link(stack: &str) -> Link {
+    let pack = |text: &str| lesson::work::pack(LINK, text);
+    let (replaced, secrets) = passwords::replace_in_stack(stack);
+    let redacted = replaced.as_deref().filter(|_| !secrets.is_empty()).map(pack);
+    Link { end: pack(stack), secrets: labels(&secrets), redacted }
 }
 
 fn plan(form: &Form) -> Plan {

@@ -148,7 +148,7 @@ fn of_service(service: &api::Service, swarm: &SwarmView) -> Safety {
     }
     for entry in &container.env {
         let Some((variable, value)) = entry.split_once('=') else { continue };
-        if rehearsal::has_passwords(entry) || holds_secret(value, swarm) {
+        if rehearsal::passwords::is_in_variable(variable, value) || holds_secret(value, swarm) {
             safety.openings.insert(Opening::Password(variable.to_owned()));
         }
     }
