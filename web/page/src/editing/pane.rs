@@ -1,6 +1,6 @@
 //! A machine's files as a list, and the editor of the open one. It takes the map's place.
 
-use super::{Action, State};
+use super::{Action, State, Version};
 use crate::platform::dom;
 use crate::shared::{DropTarget, Intent};
 use crate::widgets::text_editor::{Language, Mark, TextEditor, offset};
@@ -62,8 +62,8 @@ fn list(props: &Props, Opened { at, folder, entries, .. }: &Opened) -> Html {
     let (tongue, machine) = (props.tongue, at.machine.as_str());
     let up = (folder != "/" && !folder.is_empty()).then(|| ("..".to_owned(), true));
     // A new file is listed as soon as something is typed into it.
-    let new = props.editing.unsaved.iter().filter(|(own, _)| own.machine == machine);
-    let new = new.filter_map(|(own, _)| own.path.strip_prefix(folder)?.strip_prefix('/'));
+    let new = props.editing.unsaved.iter().filter(|edit| edit.at.machine == machine);
+    let new = new.filter_map(|edit| edit.at.path.strip_prefix(folder)?.strip_prefix('/'));
     let new = new.filter(|name| entries.iter().all(|(own, _)| own != name));
     let all = up.into_iter().chain(entries.clone()).chain(new.map(|name| (name.into(), false)));
     let row = |(name, is_folder): (String, bool)| {
@@ -143,7 +143,9 @@ fn Cursor(props: &CursorProps) -> Html {
 }
 
 /// The editor of a file, whose `saved` text is absent while the file is new.
-fn editor(props: &Props, Opened { at, folder, .. }: &Opened, saved: Option<&str>) -> Html {
+fn editor(props: &Props, opened: &Opened, saved: Option<&str>) -> Html {
+    let Opened { at, folder, .. } = opened;
+    let in_file = props.editing.conflict(opened);
     let (tongue, dispatch) = (props.tongue, &props.dispatch);
     let act = |edit: Action| send(dispatch, edit);
     let typed = props.editing.typed(at);
@@ -166,7 +168,8 @@ fn editor(props: &Props, Opened { at, folder, .. }: &Opened, saved: Option<&str>
                     onclick={send(dispatch, open(&at.machine, folder.clone()))}>
                     { icon("folder", 14) }</button>
                 <button type="button" class={if is_saved { "btn s" } else { "btn s p" }}
-                    data-save="" title="Ctrl+S" onclick={act(Action::Save)}>
+                    data-save="" title="Ctrl+S" disabled={in_file.is_some()}
+                    onclick={act(Action::Save)}>
                     { text!(tongue => "page.files.save") }</button>
                 <span class="grow cut-text small" role="status"
                     data-saved-file={yes(is_saved)}>
@@ -186,7 +189,9 @@ fn editor(props: &Props, Opened { at, folder, .. }: &Opened, saved: Option<&str>
                 }
             </TextEditor>
             <Cursor {to} dispatch={dispatch.clone()} />
-            if let Some(error) = error {
+            if let Some(in_file) = in_file {
+                { conflict(props, in_file) }
+            } else if let Some(error) = error {
                 <div class="found" data-file-error={error.line.to_string()}>
                     <p>{ coloured("c-err", "err", 14) }
                         <button type="button" class="link"
@@ -201,6 +206,28 @@ fn editor(props: &Props, Opened { at, folder, .. }: &Opened, saved: Option<&str>
                     }
                 </div>
             }
+        </div>
+    }
+}
+
+/// Asks which version a file keeps, after it has changed to `in_file` during editing.
+fn conflict(props: &Props, in_file: &str) -> Html {
+    let tongue = props.tongue;
+    let choice = |name: &'static str, label: &'static str, version| {
+        html! {
+            <button type="button" class="btn s" data-keep={name}
+                onclick={send(&props.dispatch, Action::Choose(version))}>{ label }</button>
+        }
+    };
+    html! {
+        <div class="found conflict">
+            <div role="alert">{ text!(tongue => "page.files.changed") }</div>
+            <div class="acts">
+                { choice("typed", text!(tongue => "page.files.keep-typed"), Version::Typed) }
+                { choice("in-file", text!(tongue => "page.files.keep-file"), Version::InFile) }
+            </div>
+            <details><summary>{ text!(tongue => "page.files.show-file") }</summary>
+                <pre>{ in_file }</pre></details>
         </div>
     }
 }
