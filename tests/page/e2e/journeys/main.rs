@@ -45,6 +45,7 @@ mod recording;
 mod releases;
 mod reports;
 mod safari;
+mod safe_defaults;
 mod scorm;
 mod served;
 mod settings;

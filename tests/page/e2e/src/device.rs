@@ -132,7 +132,12 @@ impl Journey {
         let error = format!(
             "HTTP/1.1 {status} Error\r\n{headers}Content-Length: 0\r\nConnection: close\r\n\r\n"
         );
-        self.line.quality().errors.push((piece.to_owned(), error.into_bytes()));
+        self.answer_once(piece, &error);
+    }
+
+    /// Like [`Self::refuse_once`], with a whole HTTP response.
+    pub fn answer_once(&self, piece: &str, response: &str) {
+        self.line.quality().errors.push((piece.to_owned(), response.into()));
     }
 
     /// The texts given to [`Self::refuse_once`] that no request has had yet.
