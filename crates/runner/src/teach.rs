@@ -277,7 +277,7 @@ pub(crate) fn lesson_of(work: &Work, lessons: &Path) -> Result<Lesson> {
 }
 
 /// A file that a work names, from a folder or the course.
-pub(crate) fn lesson_text(file: &str, lessons: &Path) -> Option<String> {
+fn lesson_text(file: &str, lessons: &Path) -> Option<String> {
     // a name from a file must not lead out of the folder
     let name = Path::new(file).file_name()?;
     let folder = if file.starts_with("edicoes/") { "edicoes/" } else { "" };

@@ -4,7 +4,7 @@
 mod common;
 
 use author::archive;
-use author::class::{Class, Report, Row};
+use author::class::{Choice, Class, Report, Row};
 use lesson::Lesson;
 use lesson::format::edition::for_students;
 use lesson::format::transcript::Action;
@@ -59,10 +59,21 @@ fn sits(text: &str, k: u64, minutes: u32) -> Work {
 fn graded(files: &[(&str, Vec<u8>)]) -> Report {
     let mut class = Class::default();
     for (file, bytes) in files {
-        class.add(file, Ok(bytes));
+        let add = if file.ends_with(".md") { Class::add_own } else { Class::add };
+        add(&mut class, file, Ok(bytes));
     }
-    while class.step(&|_| None, 0) {}
-    class.report()
+    loop {
+        let report = class.report(&|_| None);
+        let Some(question) = report.open_questions().next() else { return report };
+        // Only Aluno Um's file was handed in by a classmate. Other odd names are nicknames.
+        let folder = if question.sentence.contains("«Aluno Um»") { "copy" } else { "owner" };
+        let is_true = |choice: &&Choice| ["not-mine", "separate", folder].contains(&&*choice.value);
+        class.answer(&question.code, &question.choices.iter().find(is_true).unwrap().value);
+    }
+}
+
+fn moodle_sheets(report: &Report) -> Vec<String> {
+    report.moodle_sheets("10".parse().unwrap()).into_iter().map(|sheet| sheet.csv).collect()
 }
 
 /// The rows of works that are graded in a teacher's text, in the order of the works.
@@ -125,7 +136,7 @@ fn neither_the_edition_nor_a_work_holds_a_solution() {
         }
     }
     let row = &graded(&[("a.json", begun.to_text().into())]).rows[0];
-    assert!(row.remarks[0].contains("junte o seu .md da prova"), "{:?}", row.remarks);
+    assert!(row.remarks[0].contains("junte às suas lições o .md da prova"), "{:?}", row.remarks);
 }
 
 #[test]
@@ -148,7 +159,7 @@ fn each_cheat_in_an_exam_is_named() {
     assert!(rows[0].remarks.is_empty() && rows[0].notes[0].contains("01.json"), "{:?}", rows[0]);
     assert_named(&rows[1], "0,0", "sorteada para «Aluno 0»");
     assert_named(&rows[2], "0,0", "o arquivo diz 2 passos");
-    assert_named(&rows[3], "5,0", "o texto da lição não é o seu");
+    assert!(rows[3].mark == "5,0" && rows[3].notes[0].contains("não é seu"), "{:?}", rows[3]);
     assert_named(&rows[4], "10,0", "até 7 min depois");
     assert_named(&rows[5], "10,0", "não traz as datas");
     let wrong = rows[6].graded.as_ref().unwrap().wrong();
@@ -202,9 +213,12 @@ fn a_platforms_archive_gives_a_row_a_student_and_a_column_a_lesson() {
         ("prova.md", exam.clone().into()),
         ("casa.md", homework.into()),
     ]);
-    let sheet = "\u{feff}ID number,Nome,\"Casa, parte 1\",Prova de teste\r\n\
-                 2026001,Aluno 1,,10.0\r\n2026002,Aluno 2,10.0,10.0\r\n";
-    assert_eq!(report.moodle(), sheet);
+    let expected = [
+        "\u{feff}ID number,Nome,\"Casa, parte 1 (0-10)\"\r\n2026002,Aluno 2,10.0\r\n",
+        "\u{feff}ID number,Nome,Prova de teste (0-10)\r\n\
+         2026001,Aluno 1,10.0\r\n2026002,Aluno 2,10.0\r\n",
+    ];
+    assert_eq!(moodle_sheets(&report), expected);
     let row = report.rows.iter().find(|row| row.file == "turma.zip/a.json").unwrap();
     let trail = &row.graded.as_ref().unwrap().trail;
     let lesson = Lesson::parse("prova.md", &exam).unwrap().for_seed(sits(&exam, 1, 9).head.seed);
@@ -220,20 +234,20 @@ fn teachers(file: &str) -> (&str, Vec<u8>) {
 #[test]
 fn a_real_download_gives_each_student_a_row_that_moodle_imports_or_the_teacher_fills_in() {
     let report = graded(&["class.zip", "exam.md", "drain.md"].map(teachers));
-    let head = "Nome,Manutenção: drain e nova eleição,Prova 1\r\n";
+    let sheet = |field, lesson, rows| format!("\u{feff}{field},Nome,{lesson} (0-10)\r\n{rows}\r\n");
+    let (drain, by_email) = ("Manutenção: drain e nova eleição", "Email address");
+    let both = "a4@escola.example,Aluno Quatro,10.0\r\nA6@escola.example,Aluno Seis,10.0";
     let expected = [
-        format!(
-            "\u{feff}Email address,{head}a4@escola.example,Aluno Quatro,10.0,\r\n\
-             A6@escola.example,Aluno Seis,10.0,\r\na1@escola.example,Aluno Um,,10.0\r\n"
-        ),
-        format!("\u{feff}ID number,{head}002603,Aluno Três,10.0,\r\n"),
-        format!("\u{feff}ID number,{head},Aluno Cinco,,\r\n,Aluno Dois,,0.0\r\n"),
+        sheet(by_email, drain, both),
+        sheet("ID number", drain, "002603,Aluno Três,10.0"),
+        sheet(by_email, "Prova 1", "a1@escola.example,Aluno Um,10.0"),
+        sheet("ID number", "Prova 1", ",Aluno Dois,0.0"),
     ];
-    assert_eq!(Vec::from_iter(report.moodle_sheets().into_iter().map(|sheet| sheet.csv)), expected);
+    assert_eq!(moodle_sheets(&report), expected);
     let row = |name: &str| report.rows.iter().find(|row| row.name == name).unwrap();
     assert_named(row("Aluno Dois"), "0,0", "o nome no arquivo é «Aluno Um»");
     assert_named(row("Aluno Dois"), "0,0", "mesmos instantes que class.zip/Aluno Um_6");
-    assert_named(row("Aluno Três"), "10,0", "o nome no arquivo é «=1+1»");
+    assert!(report.questions.iter().any(|it| it.sentence.contains("assinado por «=1+1»")));
     let Row { remarks, notes, .. } = row("Aluno Um");
     assert!(remarks.is_empty() && notes.concat().contains("Aluno Dois_4"), "{remarks:?} {notes:?}");
 }

@@ -3,7 +3,7 @@
 
 mod common;
 
-use author::class::Class;
+use author::class::{Class, Task};
 use author::skeleton;
 use lesson::work::{Act, Deed, Head, Student, Work};
 use serde_json::Value;
@@ -31,8 +31,16 @@ fn grade(name: &str, files: &[(&str, Vec<u8>)], flags: &[&str]) -> (i32, String)
         fs::create_dir_all(file.parent().unwrap()).unwrap();
         fs::write(file, bytes).unwrap();
     }
+    // A flag such as `=mine` stands for that answer to each question that offers it.
+    let (choices, flags): (Vec<&str>, Vec<&str>) = flags.iter().partition(|it| it.starts_with('='));
     let mut program = common::program();
-    let ran = program.args(["grade", "."]).args(flags).current_dir(folder).output().unwrap();
+    let mut ran = program.args(["grade", "."]).args(flags).current_dir(folder).output().unwrap();
+    if !choices.is_empty() {
+        let told = String::from_utf8(ran.stderr).unwrap();
+        let answers =
+            told.split_whitespace().filter(|word| choices.iter().any(|it| word.ends_with(it)));
+        ran = program.args(answers.flat_map(|answer| ["--answer", answer])).output().unwrap();
+    }
     (ran.status.code().unwrap(), String::from_utf8(ran.stdout).unwrap().replace('\\', "/"))
 }
 
@@ -47,12 +55,14 @@ fn a_class_is_counted_in_the_teachers_text() {
         .replace("service site image ~ \"nginx*\"", "swarm exists")
         .replace("service site mode == replicated", "swarm exists")
         .replace("within 60s service site replicas == 3/3", "ran \"docker ps\"");
-    let ana = work("aula-1f.md", &text, &[CREATE]).signed("Ana", 1).to_text();
+    let ana = work("aula-1f.md", &text, &[CREATE]).signed(Student::new("Ana", "07"), 1).to_text();
     let idle = work("aula.md", &text, &["ls", "pwd", "ls"]).to_text();
     let beto = work("x.md", &easy, &["docker ps"]).signed("Beto", 1).to_text();
-    let other = work("b.md", &skeleton("b", "Outra"), &[CREATE]).signed("Ana", 1).to_text();
+    let second = skeleton("b", "Outra");
+    let other = work("b.md", &second, &[CREATE]).signed(Student::new("Ana", "07"), 1).to_text();
     let files = [
-        ("aula.md", utf16(&text)),
+        ("lessons/aula.md", utf16(&text)),
+        ("lessons/b.md", second.into()),
         ("ana.json", utf16(&ana)),
         ("ana2.json", other.into()),
         ("._ana.json", vec![0, 5]),
@@ -62,22 +72,22 @@ fn a_class_is_counted_in_the_teachers_text() {
         ("eva.json", ana.bytes().take(900).collect()),
         ("package.json", "{}".into()),
     ];
-    let (status, told) = grade("class", &files, &[]);
+    let (status, told) = grade("class", &files, &["=not-mine", "=file"]);
     assert_eq!(status, 1);
     for words in [
-        "não é o seu: com o seu dá 0/1, com o do arquivo dá 1/1\ncaio ",
+        "· feito em um texto que não é seu, e corrigido com o seu\ncaio ",
         "mesmos instantes que ./davi.JSON",
         "! arquivo cortado: peça-o de novo\n",
         "! não é um trabalho do Enxame",
-        "· texto da lição não conferido",
-        "Três: concluída por 1 de 4\n  conferida com ./aula.md\n  3 pararam em «",
+        "Três: concluída por 1 de 4\n  conferida com lessons/aula.md\n  3 pararam em «",
         "2/2  Ana\n      0/2  Beto",
     ] {
         assert!(told.contains(words), "{words}\n{told}");
     }
-    let (_, csv) = grade("class", &files, &["--csv"]);
+    let (_, csv) = grade("class", &files, &["--csv", "=not-mine", "=file"]);
     assert!(csv.starts_with("\u{feff}nome;lição;passou;de;"), "{csv}");
-    assert!(csv.contains("\r\nAna;Três;1;1;0;1;0;;./ana.json;\"10,0\";;2;2;;0;0;;\r\n"), "{csv}");
+    let line = "\r\nAna;Três;1;1;0;1;0;;./ana.json;\"10,0\";;2;2;\"=\"\"07\"\"\";0;0;;\r\n";
+    assert!(csv.contains(line), "{csv}");
     assert_eq!(csv.lines().count(), 8, "{csv}");
 }
 
@@ -99,18 +109,18 @@ fn every_folder_of_moodles_archive_gets_a_row() {
     let path = |name, file| format!("{name}_7_assignsubmission_file/{file}");
     let packed = handed.map(|(name, file, text)| (path(name, file), text.into_bytes()));
     let files = [
-        ("aula.md", text.clone().into()),
+        ("lessons/aula.md", text.clone().into()),
         ("figuras/rede.png", "PNG".into()),
         ("turma.zip", author::archive::pack(&packed).unwrap()),
     ];
-    let sheet = "\u{feff}ID number,Nome,Três\r\n,Ana,10.0\r\n,Bia,10.0\r\n,Caio,10.0\r\n\
-                 ,Davi,10.0\r\n,Eva,\r\n,Gil,\r\n,Ivo,\r\n,Lia,\r\n";
-    assert_eq!(grade("moodle", &files, &["--moodle"]), (1, sheet.into()));
+    let sheet = "\u{feff}ID number,Nome,Três (0-10)\r\n,Ana,10.0\r\n,Bia,10.0\r\n,Caio,10.0\r\n\
+                 ,Davi,10.0\r\n";
+    assert_eq!(grade("moodle", &files, &["--moodle", "--max=10"]), (1, sheet.into()));
     let (_, told) = grade("moodle", &files, &[]);
     for words in ["só relatorio.docx", "arquivo cortado", "a pasta está vazia"] {
         assert!(told.contains(words), "{words}\n{told}");
     }
-    assert!(!told.contains(".png"), "{told}");
+    assert!(told.contains("rede.png") && !told.contains("tela.png"), "{told}");
 }
 
 fn teachers(file: &str) -> Vec<u8> {
@@ -122,18 +132,21 @@ fn teachers(file: &str) -> Vec<u8> {
 fn two_versions_that_were_shared_by_link_give_one_column_and_two_certificates() {
     let mut class = Class::default();
     class.add("turma.zip", Ok(&teachers("two-versions.zip")));
-    while class.step(&|_| None, 0) {}
-    let report = class.report();
-    let sheet = "\u{feff}Email address,Nome,Aula 3\r\n\
+    let mut report = class.report(&|_| None);
+    while let Some(question) = { report.open_questions().next().cloned() } {
+        class.answer(&question.code, &question.choices[0].value);
+        report = class.report(&|_| None);
+    }
+    let sheet = "\u{feff}Email address,Nome,Aula 3 (0-10)\r\n\
         a2@escola.example,Aluno Dois,10.0\r\na1@escola.example,Aluno Um,10.0\r\n";
-    assert_eq!(report.moodle(), sheet);
+    assert_eq!(report.moodle_sheets("10".parse().unwrap())[0].csv, sheet);
     assert!(report.rows.iter().all(|row| row.remarks.is_empty() && row.earns_certificate()));
-    assert!(report.totals.iter().all(|total| total.passed == total.steps));
+    assert!(report.students.iter().all(|it| it.total.is_some_and(|(passed, all)| passed == all)));
 }
 
 #[test]
 fn a_student_keeps_the_accents_of_a_name_in_explorers_zip() {
-    let (_, told) = grade("explorer", &[("turma.zip", teachers("class-explorer.zip"))], &[]);
+    let (_, told) = grade("explorer", &[("turma.zip", teachers("class-explorer.zip"))], &["=mine"]);
     assert!(told.contains("Aluno Não Padrão     4/4") && !told.contains("a pasta é de"), "{told}");
 }
 
@@ -144,33 +157,17 @@ fn a_folder_tells_a_picture_from_a_work_by_its_bytes() {
         ("Ana_1_assignsubmission_file/a.jpg", utf16(&work)),
         ("Bia_2_assignsubmission_file/a.jpg", (0..=u8::MAX).cycle().take(100_000).collect()),
     ];
-    let (_, told) = grade("pictures", &files, &[]);
+    let (_, told) = grade("pictures", &files, &["=mine"]);
     assert!(told.contains("0/1") && told.matches("só a.jpg").count() == 1, "{told}");
-}
-
-#[test]
-fn two_students_with_one_id_both_appear_and_one_student_with_two_spellings_once() {
-    let text = skeleton("aula", "Três");
-    let sheet = |names: [&str; 2]| {
-        let of = |name| work("aula.md", &text, &[CREATE]).signed(Student::new(name, "26"), 1);
-        let [a, b] = names.map(|name| of(name).to_text().into_bytes());
-        grade(
-            "ids",
-            &[("aula.md", text.clone().into()), ("a.json", a), ("b.json", b)],
-            &["--moodle"],
-        )
-    };
-    let head = "\u{feff}ID number,Nome,Três\r\n";
-    let both = format!("{head}26,Student A,10.0\r\n26,Student B,10.0\r\n");
-    assert_eq!(sheet(["Student A", "Student B"]), (1, both));
-    assert_eq!(sheet(["João", "joao Lima"]), (0, format!("{head}26,João,10.0\r\n")));
+    let (_, listed) = grade("pictures", &files, &["--files"]);
+    assert!(listed.contains("a.jpg: 1 tentativa de Ana") && listed.contains("a.jpg: ignorado"));
 }
 
 #[test]
 fn a_teacher_chooses_the_decimal_sign() {
     let text = skeleton("aula", "Três");
     let work = work("aula.md", &text, &[CREATE]).signed("Ana", 1).to_text();
-    let files = [("aula.md", text.into()), ("a.json", work.into())];
+    let files = [("lessons/aula.md", text.into()), ("a.json", work.into())];
     let sheet =
         |more: &[&str]| grade("decimal", &files, &[&["--csv", "--lang=es"], more].concat()).1;
     assert!(sheet(&[]).contains(";./a.json;\"10,0\";"));
@@ -182,7 +179,8 @@ fn editions_of_the_course_are_told_from_changed_texts() {
     let file = "01-primeiro-servico.md";
     let today = course::text(file).unwrap();
     let former = course::text("edicoes/01-primeiro-servico.1.md").unwrap();
-    let cases = [(today, "same", 0), (former, "former", 0), ("nada", "changed", 1)];
+    let cases =
+        [(today, "same", 0), (former, "former", 0), (&*today.replace("## ", "##  "), "changed", 0)];
     for (text, edition, status) in cases {
         let files = [("a.json", work(file, text, &["ls"]).to_text().into())];
         let ran = grade(edition, &files, &["--json"]);
@@ -220,7 +218,7 @@ fn a_certificate_names_the_lessons_that_the_file_proves() {
         let work = work("aula.md", &text, &[line]).signed(name, 1).to_text();
         grade(
             "certificate",
-            &[("aula.md", text.clone().into()), ("a.json", work.into())],
+            &[("lessons/aula.md", text.clone().into()), ("a.json", work.into())],
             &["--certificates"],
         )
         .1
@@ -240,7 +238,7 @@ fn a_certificate_names_the_lessons_that_the_file_proves() {
 fn a_sheet_is_written_to_a_file_with_its_own_bytes() {
     let text = skeleton("aula", "Três");
     let work = work("aula.md", &text, &[CREATE]).signed("João", 1).to_text();
-    let files = [("aula.md", text.into()), ("a.json", work.into())];
+    let files = [("lessons/aula.md", text.into()), ("a.json", work.into())];
     let (_, printed) = grade("output", &files, &["--csv"]);
     assert_eq!(grade("output", &files, &["--csv", "-o", "turma.csv"]), (0, String::new()));
     let written = Path::new(env!("CARGO_TARGET_TMPDIR")).join("grade/output/turma.csv");
@@ -253,28 +251,25 @@ fn an_endless_work_is_given_up() {
     let mut work = work("x.md", &skeleton("x", "X"), &["while true; do :; done"]);
     work.now = 600 * api::SECOND_US;
     let mut class = Class::default();
+    class.add_own("x.md", Ok(skeleton("x", "X").as_bytes()));
     class.add("a.json", Ok(work.to_text().as_bytes()));
     // The loop has a thousand events in each simulated second.
-    assert!((0..10_000).any(|_| !class.step(&|_| None, 0)));
-    assert!(class.report().rows[0].remarks[0].starts_with("leva tempo demais"));
+    assert!((0..10_000).any(|_| !class.step(&|_| None)));
+    assert!(class.report(&|_| None).rows[0].remarks[0].starts_with("leva tempo demais"));
 }
 
 #[test]
-fn a_slow_computer_gives_the_grade_that_many_cores_give() {
+fn the_pages_steps_give_the_grade_that_many_cores_give() {
     let class = || {
         let mut class = Class::default();
         class.add("a.json", Ok(work("x.md", &skeleton("x", "X"), &[CREATE]).to_text().as_bytes()));
         class.add("b.json", Ok(b"{"));
+        class.add_own("x.md", Ok(skeleton("x", "X").as_bytes()));
         class
     };
-    let mut slow = class();
-    let mut ms = 0;
-    while slow.step(&|_| None, ms) {
-        ms += 60_000;
-    }
-    let report = slow.report();
+    let report = class().report(&|_| None);
     assert!(report.rows.iter().any(|row| row.graded.as_ref().is_ok_and(|own| own.passed() == 1)));
-    let by_tasks =
-        class().report_by(|tasks| tasks.into_iter().map(|task| task.count(&|_| None)).collect());
-    assert_eq!(by_tasks, report);
+    let mut by_tasks = class();
+    by_tasks.replay_by(&|_| None, |tasks| tasks.into_iter().map(Task::run).collect());
+    assert_eq!((by_tasks.progress(), by_tasks.report(&|_| None)), ((1, 1), report));
 }

@@ -68,11 +68,17 @@ fn a_new_lesson_is_proven_played_and_graded() {
     assert!(second.contains("● Três réplicas em execução"), "{second}");
     assert!(second.contains("root@node2 $ docker ps") && second.contains("1 de 1"), "{second}");
 
+    let named = fs::read_to_string(folder.join("ana.json")).unwrap();
+    fs::write(
+        folder.join("ana.json"),
+        named.replace("\"passed\":1", "\"passed\":1,\"name\":\"ana\""),
+    )
+    .unwrap();
     let text = fs::read_to_string(folder.join("beto.json")).unwrap();
     let edited = text.replace("\"passed\":0", "\"passed\":1,\"name\":\"Beto\"");
     assert_ne!(text, edited);
     fs::write(folder.join("beto.json"), edited).unwrap();
-    let table = enxame(&folder, &["grade", "--csv", "."], "");
+    let table = enxame(&folder, &["grade", "--csv", "--lessons=.", "."], "");
     assert_eq!(table.status, 1);
     let rows: Vec<&str> = table.out.lines().collect();
     assert!(rows[1].starts_with("ana;Três;1;1;1;"), "{}", table.out);
@@ -120,7 +126,7 @@ fn a_work_that_replays_otherwise_goes_on_and_its_teacher_gets_both_results() {
     fs::write(folder.join("ana.json"), work.to_text()).unwrap();
 
     for is_first_time in [true, false] {
-        let graded = enxame(&folder, &["grade", "--csv", "ana.json"], "");
+        let graded = enxame(&folder, &["grade", "--csv", "--lessons=.", "ana.json"], "");
         let remark = "o arquivo diz 1 passo, a conta dá 0. O trabalho é de uma versão anterior";
         assert!(graded.status == 1 && graded.out.contains(remark), "{}", graded.out);
         let played = good(&folder, &play, "");

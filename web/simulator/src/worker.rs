@@ -82,11 +82,10 @@ impl Worker {
             Order::Share(form) => lab.share(form),
             Order::Outside => lab.outside(),
 
-            Order::Count { files, new_class } => news.extend(tools.class.count(files, new_class)),
+            Order::Count(input) => tools.class.count(input),
             Order::Export(export) => news.extend(tools.class.export(&export)),
-            Order::SetCurrent(edition) => tools.class.set_current(edition),
             Order::HandOut(text) => tools.last_opened.hand_out(&text),
-            Order::Certify(files) => tools.class.certify(files),
+            Order::Certify(input) => tools.class.certify(input),
             Order::Build(own, way) => building::build(&own, way),
             Order::Draft(origin) => news.push(writing::draft(origin, &lab.source)),
             Order::AddStep(recipe, text) => news.push(writing::add_step(recipe, &text)),

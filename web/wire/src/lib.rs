@@ -28,7 +28,7 @@ pub use sight::Sight;
 pub use survey::Survey;
 
 use api::Timestamp;
-use author::class::Report;
+use author::class::{Answers, Report};
 use author::intake::github::Reply;
 use files::Read;
 use lesson::format::bundle::Bundle;
@@ -102,12 +102,10 @@ pub enum Order {
     Share(Form),
     /// A link is wanted that opens at this request.
     ShareSight(Sight),
-    /// These files are counted for a certificate: the works, and the lessons of a teacher's course.
-    Certify(Vec<Read>),
+    /// A student's works are graded for a certificate.
+    Certify(ClassInput),
     /// The class that is shown is wanted as a file.
     Export(Export),
-    /// The version with this edition is the current one among the texts of that class.
-    SetCurrent(u64),
     /// A lesson's text is to be checked, and prepared for a class.
     HandOut(String),
     /// A teacher's course is to be checked, and perhaps to be handed out.
@@ -126,11 +124,8 @@ pub enum Order {
     },
     /// The addresses of a [`News::Fetch`], and their replies.
     Fetched(Vec<String>, Vec<Reply>),
-    /// Works are counted: with the class so far, or as a new one.
-    Count {
-        files: Vec<Read>,
-        new_class: bool,
-    },
+    /// The class is graded with these additions.
+    Count(ClassInput),
     /// A text to write on is wanted.
     Draft(Origin),
     /// A lesson's text is to be read: its file, the text.
@@ -163,10 +158,9 @@ impl Order {
         !matches!(
             self,
             Self::Language(_)
-                | Self::Count { .. }
+                | Self::Count(_)
                 | Self::Certify(_)
                 | Self::Export(_)
-                | Self::SetCurrent(_)
                 | Self::HandOut(_)
                 | Self::Build(..)
                 | Self::Rehearse(_)
@@ -318,6 +312,17 @@ pub enum Form {
     Report,
 }
 
+/// What is added to the class that is being graded.
+#[derive(Clone, Debug, Default, PartialEq, Eq, Serialize, Deserialize)]
+pub struct ClassInput {
+    /// The class so far is dropped first.
+    pub is_new_class: bool,
+    pub submissions: Vec<Read>,
+    /// The teacher's own lessons and course.
+    pub own: Vec<Read>,
+    pub answers: Answers,
+}
+
 /// How far the works of a class are counted.
 #[derive(Clone, Debug, Default, PartialEq, Eq, Serialize, Deserialize)]
 pub enum Counted {
@@ -375,9 +380,8 @@ pub enum Origin {
 pub enum Export {
     /// With another decimal sign than that of the language, if one is given.
     Works(Option<author::class::Decimal>),
-    Moodle,
-    /// Only the lesson at this place of [`Report::moodle_lessons`].
-    MoodleOf(usize),
+    /// With the maximum grade, as the teacher typed it.
+    Moodle(String),
     /// With today's date, as it is to be read.
     Certificates(String),
 }
@@ -521,7 +525,8 @@ mod tests {
     #[test]
     fn files_arrive_with_their_bytes_or_their_reason() {
         let unread = Read { path: "b".into(), bytes: Err("no".into()) };
-        let sent = vec![Read::of_text("a", "pão"), unread];
+        let submissions = vec![Read::of_text("a", "pão"), unread];
+        let sent = ClassInput { submissions, ..ClassInput::default() };
         let arrived = Order::from_bytes(&Order::Certify(sent.clone()).to_bytes());
         assert!(matches!(arrived, Order::Certify(files) if files == sent));
     }

@@ -2,7 +2,7 @@
 //! versions of a lesson, have pictures beside them, and are packed by different systems.
 
 use crate::systems::System;
-use crate::{File, LESSON, Sitting, counted, second_version, sheet_rows};
+use crate::{File, LESSON, Sitting, answered, class_of, second_version, sheet_rows, sheets};
 use author::class::{Decimal, Report};
 use dice::Dice;
 use lesson::work::{Student, Work};
@@ -13,6 +13,10 @@ const LAST_NAMES: [&str; 2] = ["Lima", "Araújo"];
 const FILE_NAMES: [&str; 5] = ["enxame.json", "prova (1).json.txt", "a.pdf", "lição", ".json"];
 /// What a work calls a lesson that came as a file, by a link or in a course.
 const SHARED_AS: [&str; 4] = ["aula.md", "aula (1).md", "aula-1f.md", "redes--aula.md"];
+
+fn retitled_version() -> String {
+    second_version().replace("Aula", "Aula nova")
+}
 
 fn steps_of(text: &str) -> usize {
     text.matches("```check").count()
@@ -57,7 +61,7 @@ impl Pupil {
             true => Punctual,
             false => dice.pick(&[Punctual, Late, Copies, CopiesAndSigns, Unreadable]),
         };
-        let text = &dice.pick(&[LESSON.into(), second_version()]);
+        let text = &dice.pick(&[LESSON.into(), retitled_version()]);
         let sitting =
             Sitting { text, steps: 1 + dice.index(steps_of(text)), ..Sitting::new(number) };
         let mut work = match conduct {
@@ -115,10 +119,7 @@ impl Pupil {
 
     fn has_row(&self, row: &str) -> bool {
         let steps = steps_of(self.work.head.text.as_ref().unwrap()) as f64;
-        let mark = match self.conduct == Conduct::Unreadable {
-            true => ",".to_owned(),
-            false => format!(",{:.1}", 10.0 * f64::from(self.work.passed.unwrap()) / steps),
-        };
+        let mark = format!(",{:.1}", 10.0 * f64::from(self.work.passed.unwrap()) / steps);
         row.starts_with(&format!("{},{}", self.key, self.name)) && row.ends_with(&mark)
     }
 }
@@ -128,14 +129,15 @@ fn downloaded(files: &[File], dice: &mut Dice) -> Report {
     let mut names = ["aula.md", "aula (1).md", "lições/nova.md"];
     dice.shuffle(&mut names);
     let (mut packed, mut loose) = (files.to_vec(), Vec::new());
-    for (name, text) in names.into_iter().zip([LESSON.into(), second_version()]) {
+    for (name, text) in names.into_iter().zip([LESSON.into(), retitled_version()]) {
         let place = if dice.index(2) == 0 { &mut packed } else { &mut loose };
         place.push((name.into(), text.replace('\n', dice.pick(&["\n", "\r\n"])).into()));
     }
     dice.shuffle(&mut packed);
     loose.push(("turma.zip".into(), dice.pick(&System::ALL).pack(&packed)));
     dice.shuffle(&mut loose);
-    counted(&loose)
+    // Work in the first version passes nothing in the second, so each keeps its own grade.
+    answered(class_of(&[], &loose), &["mine", "«Aula nova»", "each", "copy", "separate"])
 }
 
 fn sorted_spreadsheet(report: &Report) -> Vec<String> {
@@ -154,9 +156,13 @@ fn nobody_is_missing_and_no_order_of_files_changes_a_grade() {
         }
         let files = Vec::from_iter(pupils.iter().flat_map(|pupil| pupil.hands_in(&mut dice)));
         let report = downloaded(&files, &mut dice);
+        assert_eq!(report.students.len(), pupils.len(), "class {seed}");
         let mut rows = sheet_rows(&report);
         for pupil in &pupils {
             pupil.assert_remarked(&report, seed);
+            if pupil.conduct == Conduct::Unreadable {
+                continue;
+            }
             let place = rows.iter().position(|row| pupil.has_row(row));
             assert!(place.is_some(), "class {seed} lacks {}: {rows:#?}", pupil.folder);
             rows.remove(place.unwrap());
@@ -164,7 +170,7 @@ fn nobody_is_missing_and_no_order_of_files_changes_a_grade() {
         assert!(rows.is_empty(), "class {seed} has further rows: {rows:#?}");
 
         let shuffled = downloaded(&files, &mut dice);
-        assert_eq!(shuffled.moodle_sheets(), report.moodle_sheets(), "class {seed}");
+        assert_eq!(sheets(&shuffled), sheets(&report), "class {seed}");
         assert_eq!(sorted_spreadsheet(&shuffled), sorted_spreadsheet(&report), "class {seed}");
     }
 }

@@ -16,9 +16,10 @@ mod oversized;
 mod owners;
 mod rules;
 mod systems;
+mod terms;
 mod versions;
 
-use author::class::{Class, Report};
+use author::class::{Class, MoodleSheet, Question, Report};
 use lesson::format::edition::for_students;
 use lesson::format::exam;
 use lesson::work::{Act, Date, Deed, Head, Record, Student, Work};
@@ -102,37 +103,83 @@ fn submitted(owner: &str, work: &Work) -> File {
     file(&format!("{owner}_assignsubmission_file/enxame.json"), work)
 }
 
-fn counted(files: &[File]) -> Report {
+/// A class with the teacher's own lessons, and with what was handed in.
+fn class_of(own: &[(&str, &str)], files: &[File]) -> Class {
     let mut class = Class::default();
-    for (path, bytes) in files {
-        class.add(path, Ok(bytes));
-    }
-    count(class)
+    own.iter().for_each(|(path, text)| class.add_own(path, Ok(text.as_bytes())));
+    files.iter().for_each(|(path, bytes)| class.add(path, Ok(bytes)));
+    class
 }
 
-fn count(mut class: Class) -> Report {
+fn count(class: &mut Class) -> Report {
     // The page fetches only the lessons that the class asks for, with their editions.
     let asked = Vec::from_iter(class.lessons());
-    let fetched = |file: &str| {
+    class.report(&|file| {
         let is_there = file.starts_with("edicoes/") || asked.iter().any(|name| name == file);
         course::text(file).filter(|_| is_there).map(str::to_owned)
-    };
-    while class.step(&fetched, 0) {}
-    class.report()
+    })
+}
+
+/// Answers until no question is left to which `choose` has an answer.
+fn interviewed(class: &mut Class, mut choose: impl FnMut(&Question) -> Option<String>) -> Report {
+    loop {
+        let report = count(class);
+        let answer = report.open_questions().find_map(|it| Some((it.code.clone(), choose(it)?)));
+        let Some((code, choice)) = answer else { return report };
+        class.answer(&code, &choice);
+    }
+}
+
+/// Answers each question with the first of these choices that it offers: a value, or words of one.
+fn answered(mut class: Class, choices: &[&str]) -> Report {
+    interviewed(&mut class, |question| {
+        let offered = |wanted: &&str| {
+            let mut all = question.choices.iter();
+            all.find(|it| it.value == *wanted || it.label.contains(wanted))
+        };
+        choices.iter().find_map(offered).map(|choice| choice.value.clone())
+    })
+}
+
+fn counted(files: &[File]) -> Report {
+    count(&mut class_of(&[], files))
 }
 
 fn graded_in(text: &str, files: &[File]) -> Report {
-    counted(&[files, &[("minha.md".into(), text.into())]].concat())
+    count(&mut class_of(&[("minha.md", text)], files))
 }
 
 fn graded(files: &[File]) -> Report {
     graded_in(LESSON, files)
 }
 
+/// Like [`graded`], with the teacher's answers.
+fn graded_after(choices: &[&str], files: &[File]) -> Report {
+    answered(class_of(&[("minha.md", LESSON)], files), choices)
+}
+
+fn sheets(report: &Report) -> Vec<MoodleSheet> {
+    report.moodle_sheets("10".parse().unwrap())
+}
+
 /// The students' rows of all sheets for Moodle.
 fn sheet_rows(report: &Report) -> Vec<String> {
-    let sheets = report.moodle_sheets();
-    sheets.iter().flat_map(|sheet| sheet.csv.lines().skip(1)).map(str::to_owned).collect()
+    sheets(report).iter().flat_map(|sheet| sheet.csv.lines().skip(1)).map(str::to_owned).collect()
+}
+
+fn titles(report: &Report) -> Vec<&str> {
+    report.lessons.iter().map(|lesson| lesson.title.as_str()).collect()
+}
+
+fn asked(report: &Report) -> usize {
+    report.open_questions().count()
+}
+
+/// The exit code, the standard output and the standard error of `enxame` in a folder.
+fn enxame(folder: &Path, line: &str) -> (Option<i32>, String, String) {
+    let ran = common::program().args(line.split(' ')).current_dir(folder).output().unwrap();
+    let [out, told] = [ran.stdout, ran.stderr].map(|bytes| String::from_utf8(bytes).unwrap());
+    (ran.status.code(), out, told)
 }
 
 fn remarks(report: &Report) -> Vec<String> {

@@ -1,14 +1,15 @@
 //! Moodle refuses a file in which one key is empty or of another kind, so a class is split.
 
-use crate::{File, LESSON, Sitting, common, file, graded};
+use crate::{File, LESSON, Sitting, common, file, graded_after, sheets};
 use std::fs;
 use std::path::{Path, PathBuf};
 
-const BY_EMAIL: &str =
-    "Email address,Nome,Aula\r\nana@escola.example,Ana,10.0\r\nBia@escola.example,Bia,10.0\r\n";
-const BY_NUMBER: &str = "ID number,Nome,Aula\r\nSP0026-1,Caio,10.0\r\n";
-const BY_USERNAME: &str = "Username,Nome,Aula\r\nd1,\"Dias, Davi\",10.0\r\n";
-const TO_FILL: &str = "ID number,Nome,Aula\r\n,Eva,10.0\r\nnão sei,Gil,10.0\r\nivo@,Ivo,10.0\r\n";
+const BY_EMAIL: &str = "Email address,Nome,Aula (0-10)\r\n\
+    ana@escola.example,Ana,10.0\r\nBia@escola.example,Bia,10.0\r\n";
+const BY_NUMBER: &str = "ID number,Nome,Aula (0-10)\r\nSP0026-1,Caio,10.0\r\n";
+const BY_USERNAME: &str = "Username,Nome,Aula (0-10)\r\nd1,\"Dias, Davi\",10.0\r\n";
+const TO_FILL: &str =
+    "ID number,Nome,Aula (0-10)\r\n,Eva,10.0\r\nnão sei,Gil,10.0\r\nivo@,Ivo,10.0\r\n";
 
 /// Excel takes a file that begins with `ID` for the format SYLK, and other text for a local one.
 fn with_bom(sheet: &str) -> String {
@@ -39,8 +40,8 @@ fn files_of(students: &[(&str, &str)]) -> Vec<File> {
 pub(crate) fn on_disk(name: &str, files: Vec<File>) -> PathBuf {
     let folder = Path::new(env!("CARGO_TARGET_TMPDIR")).join("class").join(name);
     let _ = fs::remove_dir_all(&folder);
-    fs::create_dir_all(&folder).unwrap();
-    fs::write(folder.join("aula.md"), LESSON).unwrap();
+    fs::create_dir_all(folder.join("lessons")).unwrap();
+    fs::write(folder.join("lessons/aula.md"), LESSON).unwrap();
     for (file, bytes) in files {
         fs::write(folder.join(file), bytes).unwrap();
     }
@@ -50,7 +51,10 @@ pub(crate) fn on_disk(name: &str, files: Vec<File>) -> PathBuf {
 /// Writes the sheets among the submissions, and gives the exit code.
 fn grade_into_sheets(folder: &Path, flags: &[&str]) -> Option<i32> {
     let mut program = common::program();
-    program.args(["grade", "--moodle", ".", "-o", "notas.csv"]).args(flags).current_dir(folder);
+    program
+        .args(["grade", "--moodle", "--max=10", ".", "-o", "notas.csv"])
+        .args(flags)
+        .current_dir(folder);
     program.output().unwrap().status.code()
 }
 
@@ -82,7 +86,9 @@ fn each_kind_of_key_gets_a_file() {
 #[test]
 fn the_program_tells_of_everybody_who_is_not_in_its_output() {
     let mut program = common::program();
-    program.args(["grade", "--moodle", "."]).current_dir(on_disk("output", mixed_class()));
+    program
+        .args(["grade", "--moodle", "--max=10", "."])
+        .current_dir(on_disk("output", mixed_class()));
     let ran = program.output().unwrap();
     assert_eq!(String::from_utf8(ran.stdout).unwrap(), with_bom(BY_EMAIL));
     assert_eq!(ran.status.code(), Some(1));
@@ -94,7 +100,8 @@ fn the_program_tells_of_everybody_who_is_not_in_its_output() {
 
 #[test]
 fn a_key_that_two_students_gave_waits_for_the_teacher() {
-    let sheets = graded(&files_of(&[("Ana", "1"), ("Bia", "2"), ("Caio", "2")])).moodle_sheets();
+    let files = files_of(&[("Ana", "1"), ("Bia", "2"), ("Caio", "2")]);
+    let sheets = sheets(&graded_after(&["separate"], &files));
     assert_eq!(sheets[0].students, ["Ana"]);
     assert!(sheets[1].advice().ends_with("coluna de: Bia; Caio."), "{sheets:?}");
 }

@@ -1,6 +1,6 @@
-//! A teacher's lesson with the name of one of ours is another lesson, unless she has adapted ours.
+//! A teacher's lesson with the name of one of ours grades only its own students.
 
-use crate::{File, LESSON, Sitting, common, counted, file, sheet_rows, teachers};
+use crate::{File, LESSON, Sitting, answered, asked, class_of, common, count, file, teachers};
 use author::class::{Edition, Report};
 use author::namesake::is_namesake;
 use lesson::Lesson;
@@ -37,10 +37,6 @@ fn editions(report: &Report) -> Vec<Edition> {
     report.rows.iter().filter_map(|row| row.edition).collect()
 }
 
-fn columns(report: &Report) -> usize {
-    sheet_rows(report)[0].split(',').skip(2).count()
-}
-
 fn empty_folder(name: &str) -> PathBuf {
     let folder = Path::new(env!("CARGO_TARGET_TMPDIR")).join("namesakes").join(name);
     let _ = fs::remove_dir_all(&folder);
@@ -56,12 +52,12 @@ fn enxame(folder: &Path, line: &str) -> String {
 #[test]
 fn her_lesson_and_ours_have_a_column_each_with_and_without_her_file() {
     for called in [OURS, "aula-1f.md"] {
-        let mut files = vec![in_hers(called), begun("Bia", OURS, our_text())];
-        for edition in [Edition::Unchecked, Edition::Same] {
-            let report = counted(&files);
-            assert_eq!(editions(&report), [edition, Edition::Same], "{called}");
-            assert_eq!((report.rows[0].mark.as_str(), columns(&report)), ("10,0", 2), "{called}");
-            files.push((OURS.into(), her_text().into()));
+        let files = [in_hers(called), begun("Bia", OURS, our_text())];
+        for own in [&[][..], &[(OURS, &*her_text())]] {
+            assert_eq!(asked(&count(&mut class_of(own, &files))), 1, "{called}");
+            let report = answered(class_of(own, &files), &["mine", "separate"]);
+            assert_eq!(editions(&report), [Edition::Same; 2], "{called}");
+            assert_eq!((&*report.rows[0].mark, report.lessons.len()), ("10,0", 2), "{called}");
         }
     }
 }
@@ -70,31 +66,28 @@ fn her_lesson_and_ours_have_a_column_each_with_and_without_her_file() {
 fn our_title_does_not_make_her_lesson_ours() {
     let title = Lesson::header(our_text()).title;
     let hers = LESSON.replace("id: aula", "id: primeiro-servico").replace("Aula", &title);
-    let [ana, bia] = [begun("Ana", OURS, &hers), begun("Bia", OURS, our_text())];
-    let report = counted(&[ana, bia, (OURS.into(), hers.into())]);
-    assert_eq!((editions(&report), columns(&report)), (vec![Edition::Same; 2], 2));
-    assert_ne!(report.rows[0].title, report.rows[1].title);
+    let files = [begun("Ana", OURS, &hers), begun("Bia", OURS, our_text())];
+    let report = answered(class_of(&[(OURS, &hers)], &files), &["separate"]);
+    assert_eq!(editions(&report), [Edition::Same; 2]);
+    assert_ne!(report.lessons[0].title, report.lessons[1].title);
 }
 
 #[test]
-fn only_the_teachers_adaptation_counts_as_our_lesson() {
-    use Edition::{Changed, Same, Unchecked};
+fn a_copy_with_our_checks_is_our_lesson_under_any_name() {
+    use Edition::{Changed, Same};
     let adapted = &our_text().replace("minutes:", "limit: 90\nminutes:");
-    for (called, text, is_supplied, expected, count) in [
-        ("aula-1f.md", our_text(), false, [Same, Same], 1),
-        (OURS, adapted, false, [Changed, Same], 1),
-        ("aula-1f.md", adapted, false, [Unchecked, Same], 2),
-        ("aula-1f.md", adapted, true, [Same, Changed], 1),
+    for (called, text, is_supplied, expected) in [
+        ("aula-1f.md", our_text(), false, [Same, Same]),
+        (OURS, adapted, false, [Changed, Same]),
+        ("aula-1f.md", adapted, false, [Changed, Same]),
+        ("aula-1f.md", adapted, true, [Same, Changed]),
     ] {
-        let mut files = vec![begun("Ana", called, text), begun("Bia", OURS, our_text())];
-        files.extend(is_supplied.then(|| (OURS.into(), text.into())));
-        let report = counted(&files);
-        assert_eq!((editions(&report), columns(&report)), (expected.into(), count), "{called}");
+        let files = [begun("Ana", called, text), begun("Bia", OURS, our_text())];
+        let own = Vec::from_iter(is_supplied.then_some((OURS, text)));
+        let report = count(&mut class_of(&own, &files));
+        let found = (editions(&report), report.lessons.len(), asked(&report));
+        assert_eq!(found, (expected.into(), 1, 0), "{called}");
     }
-    let (_, work) = begun("Ana", "aula-1f.md", adapted);
-    let brought = (format!("Ana/{OURS}"), adapted.clone().into());
-    let report = counted(&[("Ana/a.json".into(), work), brought, begun("Bia", OURS, our_text())]);
-    assert_eq!((report.rows[1].edition, columns(&report)), (Some(Same), 2));
 }
 
 #[test]
@@ -117,8 +110,14 @@ fn the_program_keeps_her_folder_of_lessons_apart_from_the_course() {
     for (path, bytes) in [hers, in_hers(OURS), begun("Bia", OURS, our_text())] {
         fs::write(folder.join(path), bytes).unwrap();
     }
-    let sheet = enxame(folder, "grade ana.json Bia.json --moodle");
-    assert!(sheet.contains(",Ana,,10.0\r\n,Bia,0.0,\r\n"), "{sheet}");
+    let line = "grade ana.json Bia.json --moodle --max 10";
+    let told = enxame(folder, line);
+    let answer = told.split_whitespace().find(|word| word.ends_with("=separate")).unwrap();
+    let sheets = enxame(folder, &format!("{line} --answer {answer}"));
+    assert!(
+        sheets.contains(")\r\n,Ana,10.0\r\n") && sheets.contains(")\r\n,Bia,0.0\r\n"),
+        "{sheets}"
+    );
 
     for _ in ["begun", "resumed"] {
         let said = enxame(folder, "play lessons/primeiro-servico.md --save c.json");

@@ -69,7 +69,7 @@ fn a_report_is_regenerated_even_among_the_submissions() {
     let folder = folder("again");
     for (line, file) in [
         ("export aula.md --html -o handout.html", "handout.html"),
-        ("grade class aula.md --json -o class/report.json", "class/report.json"),
+        ("grade class --lessons aula.md --json -o class/report.json", "class/report.json"),
     ] {
         fs::write(folder.join(file), "outdated").unwrap();
         assert_eq!(run(&folder, line).0, 0, "{line}");
@@ -98,6 +98,6 @@ fn a_replaced_file_keeps_its_link_and_its_mode() {
 fn a_named_lesson_above_the_limit_is_refused_with_the_limit() {
     let folder = folder("large");
     fs::File::create(folder.join("large.md")).unwrap().set_len(33_000_000).unwrap();
-    let (status, error) = run(&folder, "grade class large.md");
+    let (status, error) = run(&folder, "grade class --lessons large.md");
     assert!(status == 2 && error.contains("32 MB"), "{error}");
 }

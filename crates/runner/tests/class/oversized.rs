@@ -1,7 +1,7 @@
 //! No hand-in crashes or floods the grading of a class.
 
 use crate::moodle::on_disk;
-use crate::{Sitting, common, counted, file, graded, remarks};
+use crate::{Sitting, counted, file, graded, remarks};
 use author::class::is_same_student;
 use lesson::work::{Head, Student, Work};
 use std::fs;
@@ -9,8 +9,8 @@ use std::path::Path;
 
 /// The exit code, and all that the program has printed.
 fn enxame(folder: &Path, line: &str) -> (Option<i32>, String) {
-    let ran = common::program().args(line.split(' ')).current_dir(folder).output().unwrap();
-    (ran.status.code(), String::from_utf8([ran.stdout, ran.stderr].concat()).unwrap())
+    let (status, out, told) = crate::enxame(folder, line);
+    (status, out + &told)
 }
 
 #[test]
@@ -21,7 +21,7 @@ fn a_name_of_70000_letters_is_cut() {
         file("b.json", &Sitting::new(2).by("Bia", "")),
     ];
     let folder = on_disk("long-name", files.into());
-    for line in ["grade .", "grade --csv .", "grade --moodle ."] {
+    for line in ["grade .", "grade --csv .", "grade --moodle --max=10 ."] {
         let (code, said) = enxame(&folder, line);
         assert!(matches!(code, Some(0 | 1)) && said.contains("Bia"), "{line}: {code:?}");
         assert!(said.contains(&long[..100]) && !said.contains(&long[..101]), "{line}");

@@ -1,14 +1,15 @@
 //! Whose a work is, when its folder and the name in it are compared.
 
-use crate::{Sitting, as_exam, file, graded, graded_in, remarks, sheet_rows, submitted};
+use crate::{Sitting, as_exam, asked, file, graded, graded_after, graded_in};
+use crate::{remarks, sheet_rows, submitted};
 use author::archive::pack;
 use lesson::work::Student;
 
 #[test]
-fn a_name_is_remarked_only_if_it_is_not_the_owners() {
+fn a_name_is_asked_about_only_if_it_is_not_the_owners() {
     let remark = |owner: &str, typed: &str| {
         let work = Sitting::new(1).by(typed, "");
-        remarks(&graded(&[submitted(&format!("{owner}_1"), &work)])).concat()
+        remarks(&graded_after(&["copy"], &[submitted(&format!("{owner}_1"), &work)])).concat()
     };
     for (owner, typed) in [
         ("João da Silva", "JOAO SILVA"),
@@ -20,11 +21,8 @@ fn a_name_is_remarked_only_if_it_is_not_the_owners() {
         ("Ana Lima", "Ana Clara de Souza Lima"),
         ("Ana Lima", "ana.lima@escola.example"),
         ("Ana Lima", "AnaLima"),
-        ("Rafael Souza", "Rafa Sousa"),
         ("Rui DÁvila Júnior", "Rui D'Ávila Jr."),
         ("Ana Lima", ""),
-        ("Participant", "Ana Lima"),
-        ("Grupo 3", "Ana Lima"),
     ] {
         assert_eq!(remark(owner, typed), "", "{owner}, {typed}");
     }
@@ -34,6 +32,8 @@ fn a_name_is_remarked_only_if_it_is_not_the_owners() {
         ("Aluno 1", "Aluno 12"),
         ("Ana Lima", "A"),
         ("Ana Lima", "???"),
+        ("Rafael Souza", "Rafa Sousa"),
+        ("Grupo 3", "Ana Lima"),
     ] {
         let expected = format!("a pasta é de «{owner}», mas o nome no arquivo é «{typed}»");
         assert_eq!(remark(owner, typed), expected);
@@ -44,9 +44,11 @@ fn a_name_is_remarked_only_if_it_is_not_the_owners() {
 fn a_classmates_file_gets_a_row_without_her_key_and_she_is_not_accused() {
     let work = Sitting::new(1).by("Gabriela Reis", "26");
     for copier in ["Beto Dias", "Gabriel Reis"] {
-        for ending in ["_1_assignsubmission_file/", "_1_assignsubmission_file_", "/", "/aula/"] {
+        for ending in ["_1_assignsubmission_file/", "_1_assignsubmission_file_"] {
             let of = |owner: &str| file(&format!("turma/{owner}{ending}a.json"), &work);
-            let report = graded(&[of(copier), of("Gabriela Reis")]);
+            let files = [of(copier), of("Gabriela Reis")];
+            assert_eq!(sheet_rows(&graded(&files)), [""; 0]);
+            let report = graded_after(&["copy"], &files);
             assert_eq!(sheet_rows(&report), ["26,Gabriela Reis,10.0", &format!(",{copier},10.0")]);
             let said = remarks(&report);
             assert!(
@@ -61,10 +63,13 @@ fn a_classmates_file_gets_a_row_without_her_key_and_she_is_not_accused() {
 
 #[test]
 fn swapped_files_give_nobody_the_others_key() {
-    let report = graded(&[
-        submitted("Ana_1", &Sitting::new(1).by("Beto", "2")),
-        submitted("Beto_2", &Sitting::new(2).by("Ana", "1")),
-    ]);
+    let report = graded_after(
+        &["each", "copy"],
+        &[
+            submitted("Ana_1", &Sitting::new(1).by("Beto", "2")),
+            submitted("Beto_2", &Sitting::new(2).by("Ana", "1")),
+        ],
+    );
     assert_eq!(sheet_rows(&report), [",Ana,10.0", ",Beto,10.0"]);
 }
 
@@ -76,28 +81,35 @@ fn folders_that_are_not_people_accuse_nobody() {
     for files in [
         vec![submitted("Alfa_1", ana), submitted("Delta_2", beto), submitted("Gama_3", caio)],
         vec![file("ana/a.json", ana), file("atrasados/b.json", beto), file("manhã/c.json", caio)],
-        vec![
-            file("ana/a.json", ana),
-            file("ana (1)/a.json", ana),
-            file("todos/a.json", ana),
-            file("todos/b.json", beto),
-            file("todos/c.json", caio),
-        ],
     ] {
-        let report = graded(&files);
-        assert_eq!(remarks(&report).concat(), "");
+        let report = graded_after(&["signer"], &files);
+        assert!(remarks(&report).concat().is_empty() && report.questions.len() <= 1);
         assert_eq!(sheet_rows(&report), [",Ana,10.0", ",Beto,10.0", ",Caio,10.0"]);
     }
 }
 
 #[test]
+fn a_renamed_copy_and_a_picture_are_named() {
+    let work = Sitting::new(1).by("Ana", "26");
+    let picture = ("caio.png".into(), b"\x89PNG\0\0".to_vec());
+    let report = graded(&[file("ana.json", &work), file("beto/a.json", &work), picture]);
+    assert_eq!(sheet_rows(&report), ["26,Ana,10.0"]);
+    let said = remarks(&report);
+    assert!(said[0].contains("idêntico a beto/a.json") && said[2].contains("não é um"), "{said:?}");
+    let listed = Vec::from_iter(report.files.iter().map(|file| &file.path));
+    assert_eq!(listed, ["ana.json", "beto/a.json", "caio.png", "minha.md"]);
+}
+
+#[test]
 fn a_copy_is_reported_where_the_folders_do_not_tell_whose_it_is() {
     let work = Sitting::new(1).by("Ana", "26");
-    for owners in [["Participant_1", "Participant_2"], ["Ana_1", "Ana_2"]] {
-        let report = graded(&owners.map(|owner| submitted(owner, &work)));
-        assert_eq!(sheet_rows(&report).len(), 2);
-        assert!(remarks(&report).iter().all(|said| said.contains("veio do outro")));
-    }
+    let files = ["Ana_1", "Ana_2"].map(|owner| submitted(owner, &work));
+    let report = graded_after(&["separate"], &files);
+    assert_eq!(sheet_rows(&report).len(), 2);
+    assert!(remarks(&report).iter().all(|said| said.contains("veio do outro")));
+    let files = ["Participant_1", "Participant_2"].map(|owner| submitted(owner, &work));
+    let said = remarks(&graded_after(&["signer"], &files));
+    assert!(said.iter().all(|said| said.contains("idêntico a Participant_")), "{said:?}");
 }
 
 #[test]
@@ -113,9 +125,11 @@ fn namesakes_have_a_row_each_and_their_common_draw_is_no_copy() {
     let expected = [
         ",Ana (Ana_1_assignsubmission_file/enxame.json),10.0",
         ",Ana (Ana_2_assignsubmission_file/enxame.json),5.0",
-        ",Ana (Ana_3_assignsubmission_file/a.json),",
     ];
-    assert_eq!(sheet_rows(&report), expected);
+    assert_eq!(
+        (sheet_rows(&report), report.students.len()),
+        (expected.map(String::from).into(), 3)
+    );
 }
 
 #[test]
@@ -124,15 +138,16 @@ fn a_student_who_hands_in_twice_is_one_student() {
     let whole = Sitting::new(1).by("Ana Lima", "26");
     let signed = |name, key| whole.clone().signed(Student::new(name, key), 2);
     let anew = Sitting::new(2).by("Lima, Ana", "alima");
-    for files in [
-        [file("a.json", &early), file("b.json", &signed("ana", "26"))],
-        [file("a.json", &early), file("b.json", &signed("Ana", ""))],
-        [file("a.json", &early), file("b.json", &signed("Lima, Ana", "alima"))],
-        [submitted("um/Ana Lima_1", &early), submitted("dois/Ana Lima_8", &anew)],
-        [submitted("Ana Lima_1", &early), submitted("Ana Lima_8", &whole)],
-        [file("a.json", &whole), ("Ana Lima.json".into(), Vec::new())],
+    for (questions, files) in [
+        (0, [file("a.json", &early), file("b.json", &signed("ANA LIMA", "26"))]),
+        (0, [file("a.json", &early), file("b.json", &signed("Ana Lima", ""))]),
+        (1, [file("a.json", &early), file("b.json", &signed("ana", "26"))]),
+        (1, [file("a.json", &early), file("b.json", &signed("Ana Lima", "alima"))]),
+        (1, [submitted("um/Ana Lima_1", &early), submitted("dois/Ana Lima_8", &anew)]),
+        (1, [submitted("Ana Lima_1", &early), submitted("Ana Lima_8", &whole)]),
     ] {
-        let report = graded(&files);
+        assert_eq!(asked(&graded(&files)), questions, "{}", files[1].0);
+        let report = graded_after(&["mesmo aluno"], &files);
         assert_eq!(sheet_rows(&report), ["26,Ana Lima,10.0"]);
         assert!(report.rows.iter().all(|row| row.like().next().is_none()));
     }
@@ -157,10 +172,11 @@ fn an_exam_stays_its_students_under_a_fuller_name_or_another_kind_of_key() {
 #[test]
 fn an_archive_that_lies_too_deep_still_gives_its_owner_a_row() {
     let mut inner = file("a.json", &Sitting::new(1).by("Ana", ""));
-    for expected in [",Ana,10.0", ",Ana,10.0", ",Ana"] {
+    for mark in ["10,0", "10,0", ""] {
         let bytes = pack(&[inner]).unwrap();
         let download = pack(&[("Ana_1_assignsubmission_file/a.zip".into(), bytes.clone())]);
-        assert_eq!(sheet_rows(&graded(&[("turma.zip".into(), download.unwrap())])), [expected]);
+        let report = graded(&[("turma.zip".into(), download.unwrap())]);
+        assert_eq!([&report.students[0].name, &report.rows[0].mark], ["Ana", mark]);
         inner = ("a.zip".into(), bytes);
     }
 }

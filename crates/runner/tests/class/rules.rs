@@ -1,7 +1,8 @@
 //! The teacher's file decides every rule, whatever text a student brings.
 
-use crate::{LESSON, Sitting, as_exam, counted, file, graded, graded_in, remarks, submitted};
-use author::class::{Class, Edition};
+use crate::{LESSON, Sitting, answered, as_exam, class_of, count, counted, file};
+use crate::{graded_after, graded_in, remarks, submitted};
+use author::class::Edition;
 use lesson::work::Student;
 use std::fs;
 use std::path::Path;
@@ -48,7 +49,7 @@ fn a_broken_text_and_renamed_steps_do_not_hide_a_delay() {
     let renamed = Sitting { text, minutes: 17, ..Sitting::new(2) }.by("Bia", "");
     let punctual = Sitting { text, ..Sitting::new(3) }.by("Caio", "");
     let files = [file("a.json", &broken), file("b.json", &renamed), file("c.json", &punctual)];
-    let said = remarks(&graded(&files));
+    let said = remarks(&graded_after(&["not-mine"], &files));
     assert!(said[0].contains("7 min depois") && said[1].contains("não traz as datas"), "{said:?}");
     assert_eq!(said[2], "");
 }
@@ -58,7 +59,8 @@ fn an_exam_that_was_done_as_an_ordinary_lesson_is_remarked() {
     let exam = &LESSON.replace("limit:", "exam: yes\nlimit:");
     let said = |teachers: &str, text: &str| {
         let work = Sitting { text, ..Sitting::new(1) }.by("Ana", "");
-        remarks(&graded_in(teachers, &[file("a.json", &work)])).concat()
+        let class = class_of(&[("minha.md", teachers)], &[file("a.json", &work)]);
+        remarks(&answered(class, &["not-mine"])).concat()
     };
     assert!(said(exam, LESSON).contains("como lição comum"));
     assert_eq!([said(exam, exam), said(LESSON, exam)], ["", ""]);
@@ -79,31 +81,25 @@ fn a_lesson_that_a_student_handed_in_is_not_the_teachers() {
     let honest = file("turma/Bia/a.json", &Sitting::new(2).by("Bia", ""));
     for folder in ["turma/Ana_1_assignsubmission_file", "turma/Ana"] {
         let own = (format!("{folder}/aula.md"), text.into());
-        let report = graded(&[own, file(&format!("{folder}/a.json"), &eased), honest.clone()]);
+        let files = [own, file(&format!("{folder}/a.json"), &eased), honest.clone()];
+        let report = graded_after(&["not-mine"], &files);
         assert_eq!([&report.rows[0].mark, &report.rows[1].mark], ["5,0", "10,0"]);
         assert!(report.rows.iter().all(|row| row.source.as_deref() == Some("minha.md")));
     }
     let own = ("Ana_1_assignsubmission_file/aula.md".into(), text.into());
     let alone = counted(&[own, submitted("Ana_1", &eased)]);
-    assert!(alone.rows[0].notes[0].contains("não conferido"));
-
-    let only_text = ("turma/Ana/aula.md".into(), LESSON.into());
-    let report = counted(&[only_text, file("turma/Ana/a.json", &eased), honest]);
-    assert_eq!(report.rows[0].source.as_deref(), Some("turma/Ana/aula.md"));
+    assert!(alone.rows[0].is_withheld && alone.rows[0].edition == Some(Edition::Unchecked));
 }
 
 #[test]
-fn a_lesson_in_a_students_folder_gives_way_to_that_of_the_course() {
+fn a_lesson_among_the_submissions_gives_way_to_the_teachers() {
     let text = &LESSON.replace("limit: 10", "limit: 50");
-    let mut class = Class::default();
-    for (path, bytes) in [
+    let files = [
         ("Ana/aula.md".into(), text.clone().into()),
         file("Ana/a.json", &Sitting { text, ..Sitting::new(1) }.by("Ana", "")),
         file("Bia/a.json", &Sitting::new(2).by("Bia", "")),
-    ] {
-        class.add(&path, Ok(&bytes));
-    }
-    while class.step(&|name| (name == "aula.md").then(|| LESSON.into()), 0) {}
-    let editions = Vec::from_iter(class.report().rows.iter().map(|row| row.edition));
+    ];
+    let report = count(&mut class_of(&[("aula.md", LESSON)], &files));
+    let editions = Vec::from_iter(report.rows.iter().map(|row| row.edition));
     assert_eq!(editions, [Some(Edition::Changed), Some(Edition::Same)]);
 }

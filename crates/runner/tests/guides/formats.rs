@@ -11,7 +11,7 @@ use std::path::{Path, PathBuf};
 /// Each command with arguments that make it print an object soon. `bench` has no such arguments.
 const RUNS: [(&str, &[&str]); 7] = [
     ("check", &["broken.md"]),
-    ("grade", &["work.json", "first.md"]),
+    ("grade", &["work.json", "--lessons", "first.md"]),
     ("attempts", &["attempts.jsonl"]),
     ("rehearse", &["stack.yml", "--cluster", "1 manager", "--no-cures"]),
     ("coverage", &[]),

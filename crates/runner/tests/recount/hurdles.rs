@@ -22,9 +22,13 @@ fn trail(row: &Row) -> Vec<String> {
     told
 }
 
+/// The output after the teacher has confirmed the lesson's text.
 fn printed(file: &Path, flags: &[&str]) -> String {
-    let ran = common::program().arg("grade").arg(file).args(flags).output().unwrap();
-    String::from_utf8(ran.stdout).unwrap()
+    let mut program = common::program();
+    let asked = program.arg("grade").arg(file).args(flags).output().unwrap().stderr;
+    let asked = String::from_utf8(asked).unwrap();
+    let answer = asked.split_whitespace().find(|word| word.ends_with("=mine")).unwrap();
+    String::from_utf8(program.args(["--answer", answer]).output().unwrap().stdout).unwrap()
 }
 
 #[test]
@@ -72,7 +76,7 @@ fn a_command_stands_under_the_step_in_which_it_was_typed() {
 fn students_are_counted_and_not_their_commands_or_attempts() {
     let of = |name: &str, lines: &[&str], passed| {
         let acts = Vec::from_iter((1..).zip(lines).map(|(second, typed)| line(second, typed)));
-        work(LESSON, &acts, 9).signed(name, passed)
+        work(LESSON, &acts, 9).signed(lesson::work::Student::new(name, name), passed)
     };
     let works = [
         of("Ana", &["docker ps --aa", "docker ps --aa", "docker ps --aa", FIRST, SECOND], 2),

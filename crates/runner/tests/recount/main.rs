@@ -71,12 +71,11 @@ fn work(text: &str, acts: &[Act], seconds: u64) -> Work {
 /// Counts works in the teacher's text, as the page does.
 fn report(text: &str, works: &[Work]) -> Report {
     let mut class = Class::default();
-    class.add("aula.md", Ok(text.as_bytes()));
+    class.add_own("aula.md", Ok(text.as_bytes()));
     for (number, work) in works.iter().enumerate() {
         class.add(&format!("{number}.json"), Ok(work.to_text().as_bytes()));
     }
-    while class.step(&|_| None, 0) {}
-    class.report()
+    class.report(&|_| None)
 }
 
 /// Counts a work in its own text.

@@ -43,7 +43,11 @@ fn the_files_count_does_not_end_the_wait_in_a_corrected_text() {
     let faulty = LESSON.replace("volume dois exists", "volume tres exists");
     let acts = [line(1, FIRST), line(2, &format!("sleep 4000; {SECOND}"))];
     let work = work(&faulty, &acts, WEEK).signed("Ana", 1);
-    assert_eq!(report(LESSON, &[work]).rows[0].passed(), 2);
+    let mut class = Class::default();
+    class.add_own("1.md", Ok(faulty.as_bytes()));
+    class.add_current("2.md", LESSON);
+    class.add("a.json", Ok(work.to_text().as_bytes()));
+    assert_eq!(class.report(&|_| None).rows[0].passed(), 2);
 }
 
 #[test]

@@ -1,4 +1,4 @@
-//! Decides whether a lesson may be handed out, a step at a time so that a page can answer meanwhile.
+//! Decides whether a lesson may be handed out, a step at a time so that a page stays responsive.
 
 use crate::advice;
 use crate::proof::{Extent, Prover};

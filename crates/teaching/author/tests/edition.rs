@@ -66,7 +66,7 @@ fn planted(text: &str) -> String {
                 format!("# {MARK}\n{line} # {MARK}")
             }
             At::Block("feedback") if line.starts_with("when ") => format!("# {MARK}\n{line}"),
-            _ => line.to_owned(),
+            At::Front | At::Text | At::Fence(_) | At::Block(_) => line.to_owned(),
         };
         out.push('\n');
     }
@@ -108,7 +108,7 @@ fn marked(inlines: &[Inline]) -> String {
         Inline::Link(to, inner) | Inline::Lesson(to, inner) | Inline::Term(inner, to) => {
             format!("<a {to}>{}</a>", marked(inner))
         }
-        other => format!("{other:?}"),
+        Inline::Code(_) | Inline::Break | Inline::Figure { .. } => format!("{inline:?}"),
     };
     inlines.iter().map(piece).collect::<String>().trim().to_owned()
 }

@@ -41,13 +41,19 @@ fn files_reach_a_machine_and_a_class_is_graded() -> Result<()> {
     let cut = "{\"enxame\":2,\"les";
     journey.drop_on("body", &[("a.json", &ana), ("b.json", &beto), ("c.json", cut)])?;
     journey.wait_for_text(".class", "c.json: arquivo cortado")?;
-    journey.wait_for_text(".class", "não conferido")?;
-    journey.drop_file("aula.md", &ansi)?;
-    journey.wait_for_text(".class", "com o seu dá 0/1, com o do arquivo dá 1/1")?;
-    journey.wait_for_text(".class", "Liste: 1 de 2")?;
-    journey.wait_for_text(".hurdle", "o que faltou para 1 aluno")?;
+    journey.wait_for_text(".class [role=status]", "Perguntas a responder: 2")?;
+    journey.choose_own_lessons(&[("aula.md", LESSON)])?;
+    journey.wait_for_text(".question[data-open=true] ins", "+ ran \"docker ps\"")?;
+    journey.wait_for_text("[data-student=Beto]", "?")?;
+    ensure!(!journey.has("[data-class=moodle], [aria-pressed=true][data-choice]")?, "no question");
+    journey.screenshot("grading-question", 1366, 650)?;
+    journey.screenshot("grading-question-phone", 360, 640)?;
+    journey.viewport(1366, 768)?;
     let barriers = journey.barriers()?;
     ensure!(barriers.is_empty(), "{barriers:?}");
+    journey.click("[data-choice=not-mine]")?;
+    journey.wait_for_text(".class", "Liste: 1 de 2")?;
+    journey.wait_for_text(".hurdle", "o que faltou para 1 aluno")?;
     journey.keep_downloads()?;
     journey.click("[data-class=csv]")?;
     let csv = offered(&journey)?;
@@ -56,14 +62,21 @@ fn files_reach_a_machine_and_a_class_is_graded() -> Result<()> {
     let with_key = ana.replace("\"name\":\"Ana\"", "\"name\":\"Davi\",\"key\":\"26\"");
     let [own, copy] = ["Davi_1", "Eva_2"].map(|who| format!("{who}_assignsubmission_file_a.json"));
     journey.drop_on("body", &[(&own, &with_key), (&copy, &with_key)])?;
+    journey.press(".question[data-open=true] [data-choice=copy]")?;
     journey.wait_for_text(".class", "a pasta é de «Eva»")?;
-    journey.script("window.offered = null", &json!([]))?;
-    journey.click("[data-class=moodle]")?;
-    journey.wait_for_text("[data-notice]", "Ana; Beto; c; Eva")?;
+    journey.export_for_moodle("100")?;
+    journey.wait_for_text("[data-notice]", "como-importar.txt")?;
     let folder = Path::new(env!("CARGO_TARGET_TMPDIR")).join("moodle-sheets");
     journey.unpack_offered(&folder)?;
     let sheet = fs::read_to_string(folder.join("notas-moodle-matricula.csv"))?;
-    ensure!(sheet == "\u{feff}ID number,Nome,Três nós\r\n26,Davi,10.0\r\n", "{sheet}");
+    ensure!(sheet == "\u{feff}ID number,Nome,Três nós (0-100)\r\n26,Davi,100.0\r\n", "{sheet}");
+    ensure!(fs::read_to_string(folder.join("como-importar.txt"))?.contains("Ana; Beto; Eva"));
+
+    // The browser remembers the answer, though not the class.
+    journey.click("[data-class=clear]")?;
+    journey.choose_own_lessons(&[("aula.md", LESSON)])?;
+    journey.drop_on("body", &[("b.json", &beto)])?;
+    journey.wait_for_text("[data-student=Beto]", "0,0")?;
 
     journey.click("[data-class=close]")?;
     journey.see("#prompt:focus")?;

@@ -138,11 +138,12 @@ fn an_exam_from_a_link_is_sat_and_graded() -> Result<()> {
 
     teacher.teachers_tool("class")?;
     teacher.drop_on("body", &[("ana.json", &work)])?;
-    teacher.press("[role=group]:last-of-type [data-open-work]")?;
-    teacher.wait_for_text(".trail", &format!("--name {name}"))?;
+    teacher.press("[data-open-work]")?;
+    teacher.press(".attempts details:last-of-type summary")?;
+    teacher.wait_for_text(".attempts", &format!("--name {name}"))?;
     has_no_barrier(&teacher)?;
     ensure!(!teacher.text(".class")?.contains('⚠'), "{}", teacher.text(".class")?);
-    teacher.click("[data-class=moodle]")?;
+    teacher.export_for_moodle("10")?;
     let sheet = offered(&teacher)?;
     ensure!(sheet.ends_with("ana@example.org,Ana Lima,0.0,5.0\r\n"), "{sheet}");
     Ok(())

@@ -77,7 +77,11 @@ pub(crate) fn graded(teacher: &Journey, files: &[(&str, &str)]) -> Result<String
     teacher.see(PROMPT)?;
     teacher.teachers_tool("class")?;
     teacher.see(".class")?;
-    teacher.drop_on("body", files)?;
+    let (own, works): (Vec<_>, Vec<_>) = files.iter().partition(|(name, _)| name.ends_with("md"));
+    if !own.is_empty() {
+        teacher.choose_own_lessons(&own)?;
+    }
+    teacher.drop_on("body", &works)?;
     teacher.keep_downloads()?;
     teacher.press("[data-class=csv]")?;
     offered(teacher)

@@ -57,6 +57,27 @@ impl Journey {
         self.script(body, &json!([css, files])).map(drop)
     }
 
+    /// Gives the grading screen the teacher's own lessons, and waits until it lists them.
+    pub fn choose_own_lessons(&self, files: &[(&str, &str)]) -> Result<()> {
+        let body = "const chosen = new DataTransfer(); \
+        for (const [name, text] of arguments[0]) chosen.items.add(new File([text], name)); \
+        const input = document.querySelector('[data-open-file=own-lessons]'); \
+        input.files = chosen.files; input.dispatchEvent(new Event('change', { bubbles: true }))";
+        self.script(body, &json!([files]))?;
+        files.iter().try_for_each(|(name, _)| {
+            let listed = "document.querySelector('[data-part=files]')?.textContent";
+            self.wait_until(&format!("{listed}.includes({})", json!(name)))
+        })
+    }
+
+    /// Asks the grading screen for the sheets of a Moodle item with this maximum.
+    pub fn export_for_moodle(&self, maximum: &str) -> Result<()> {
+        self.see(".class [name=maximum]")?;
+        self.script("delete window.offered", &json!([]))?;
+        self.type_into(".class [name=maximum]", maximum)?;
+        self.click("[data-class=moodle]")
+    }
+
     /// From now on a file that the page offers is kept in the page, as `window.offered`.
     pub fn keep_downloads(&self) -> Result<()> {
         let keep = "const make = URL.createObjectURL; \

@@ -9,7 +9,7 @@ use crate::lessons::own_course;
 use crate::shared::{Effect, Intent, Screen, Shared, set};
 use lesson::work::Student;
 use wire::files::Read;
-use wire::{Counted, Form, Order, Purpose};
+use wire::{ClassInput, Counted, Form, Order, Purpose};
 use yew::AttrValue;
 
 /// The certificate that is shown.
@@ -52,9 +52,11 @@ impl State {
             Action::Gathered(file) => {
                 self.proof = file.clone().into();
                 let own = own_course::get().into_iter().flat_map(|own| &own.lessons);
-                let lessons = own.map(|(listed, text)| Read::of_text(listed.file, text));
-                let files = lessons.chain([Read::of_text("enxame.json", &file)]);
-                vec![Effect::Desk(Order::Certify(files.collect()))]
+                vec![Effect::Desk(Order::Certify(ClassInput {
+                    own: own.map(|(listed, text)| Read::of_text(listed.file, text)).collect(),
+                    submissions: vec![Read::of_text("enxame.json", &file)],
+                    ..ClassInput::default()
+                }))]
             }
             Action::Counted(counted) => set(&mut self.counted, counted),
         }

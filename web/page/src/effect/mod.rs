@@ -219,9 +219,13 @@ impl Effects {
             Effect::OpenRecording(then) => self.open_recording(then),
             Effect::KeepRecordedLab => self.keep_recorded_lab(),
             Effect::HandOutOpenLesson => self.hand_out_open_lesson(),
-            Effect::CountWithHandedOut { mut files, new_class } => {
-                files.extend(hand_out::files_to_grade());
-                self.link.give(Order::Count { files, new_class });
+            Effect::Count(mut input) => {
+                storage::answers::keep(&input.answers);
+                if input.is_new_class {
+                    input.own.extend(hand_out::files_to_grade());
+                    input.answers = storage::answers::all();
+                }
+                self.link.give(Order::Count(input));
             }
             Effect::KeepStack(text, report) => storage::set_stack([&text, &report]),
             Effect::Go(place) => self.go(place),

@@ -17,6 +17,7 @@ use lesson::format::attached::{attach, missing_figures};
 use lesson::format::bundle::file_name;
 use lesson::format::encoding::{document, is_binary};
 use lesson::format::saved::is_lesson;
+use wire::ClassInput;
 use wire::files::{FOR_MACHINE, Read, Told, figures, refused};
 use wire::recording::Asked;
 
@@ -56,6 +57,11 @@ pub(crate) fn sort_out(target: DropTarget, files: Vec<Read>) -> Vec<Action> {
         DropTarget::Any(machine) | DropTarget::Recorder(machine) => Some(machine),
         DropTarget::Course => return vec![to_course(files)],
         DropTarget::Class => None,
+        DropTarget::OwnLessons => {
+            let own = files.into_iter().map(named_as_lesson).collect();
+            let input = ClassInput { own, ..ClassInput::default() };
+            return vec![Action::Teach(teaching::Action::Count(input))];
+        }
         DropTarget::Rehearsal => {
             let open = |file: &Read| match file.text() {
                 Ok(text) => Action::Rehearse(rehearsing::Action::Text(text)),
@@ -82,7 +88,12 @@ pub(crate) fn sort_out(target: DropTarget, files: Vec<Read>) -> Vec<Action> {
         Some(machine) if !is_class => open_or_put(machine, files, is_recording),
         machine => {
             files.retain(|file| !file.in_folder() || is_visible(&file.path));
-            let count = teaching::Action::Count { files, new_class: machine.is_some() };
+            if files.is_empty() {
+                return vec![Action::Notice(wire::Notice::Files(Told::Nothing).into())];
+            }
+            let is_new_class = machine.is_some();
+            let input = ClassInput { is_new_class, submissions: files, ..ClassInput::default() };
+            let count = teaching::Action::Count(input);
             vec![Action::Page(Intent::Screen(Screen::Class)), Action::Teach(count)]
         }
     }

@@ -63,11 +63,8 @@ pub(crate) enum Effect {
     ReplaceDraft(String, String),
     /// The lesson of the open lab is to be handed to a class.
     HandOutOpenLesson,
-    /// A new class is to be counted, with the lessons that were handed out here.
-    CountWithHandedOut {
-        files: Vec<Read>,
-        new_class: bool,
-    },
+    /// A class is to be graded, with the lessons and the answers that this browser has kept.
+    Count(wire::ClassInput),
     /// The file and the report of the rehearsal are to outlast a reload of this tab.
     KeepStack(String, String),
     Go(Place),

@@ -84,6 +84,8 @@ pub(crate) enum DropTarget {
     Recorder(String),
     /// The class that is shown.
     Class,
+    /// The teacher's own lessons, which grade that class.
+    OwnLessons,
     /// The course that is being made.
     Course,
     /// The rehearsal of a stack file.

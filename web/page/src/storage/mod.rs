@@ -19,6 +19,7 @@
 //! **Invariant:** the page may end at any write. So an attempt is never overwritten by a worse one:
 //! that one gets a slot of its own, and only the rule or the student removes the other.
 
+pub(crate) mod answers;
 pub(crate) mod arrivals;
 pub(crate) mod attempts;
 #[cfg_attr(all(test, not(target_arch = "wasm32")), path = "terms/device.rs")]

@@ -16,15 +16,14 @@ pub(crate) use class::class_pane;
 pub(crate) use recorder::recorder_pane;
 pub(crate) use teachers::teachers;
 
-use crate::shared::{Effect, Intent, Keeping, Shared, set, slot_of_file};
+use crate::shared::{Effect, Intent, Keeping, Notice, Shared, set, slot_of_file};
 use building::{Build, Building};
 use draft::{Draft, Write};
 use hand_out::Dialog;
 use locale::{Text, text};
 use recording::{Record, Recorder};
-use wire::files::Read;
 use wire::recording::Asked;
-use wire::{Counted, Export, Order, Proof};
+use wire::{ClassInput, Counted, Export, Order, Proof};
 
 #[derive(Clone, Debug, Default, PartialEq)]
 pub(crate) struct State {
@@ -46,14 +45,10 @@ pub(crate) enum Action {
     RecordDraft,
     /// Something happens to the course that is being made.
     Build(Build),
-    /// Works are counted: with the class so far, or as a new one.
-    Count {
-        files: Vec<Read>,
-        new_class: bool,
-    },
+    /// Files or answers are added to the class that is being graded.
+    Count(ClassInput),
     Counted(Counted),
-    /// The version with this edition is the current one of its lesson.
-    SetCurrent(u64),
+    ClearClass,
     Export(Export),
     /// The dialog that hands a lesson out opens or closes.
     Dialog(Option<Dialog>),
@@ -62,6 +57,10 @@ pub(crate) enum Action {
 
 impl State {
     pub(crate) fn reduce(&mut self, shared: &mut Shared, action: Action) -> Vec<Effect> {
+        if matches!(action, Action::Count(_) | Action::ClearClass | Action::Export(_)) {
+            // The advice for an earlier download no longer applies.
+            shared.notices.retain(|it| !matches!(it, Notice::Common(wire::Notice::Plain(_))));
+        }
         match action {
             Action::Write(write) => {
                 let left = self.recorder.take_if(|_| matches!(write, Write::Text(..)));
@@ -82,18 +81,21 @@ impl State {
                 recording::reduce(&mut self.recorder, shared, record)
             }
             Action::Build(build) => building::reduce(&mut self.building, shared, build),
-            Action::Count { mut files, new_class } => {
-                // The lessons of the course that is being made here are the teacher's own.
-                let is_first = matches!(&self.counted, Counted::Done(it) if it.rows.is_empty());
-                if !files.is_empty() && (new_class || is_first || self.counted == Counted::Nothing)
-                {
-                    files.extend(self.building.files());
-                    return vec![Effect::CountWithHandedOut { files, new_class }];
+            Action::Count(mut input) => {
+                input.is_new_class |= self.counted == Counted::Nothing;
+                if input.is_new_class {
+                    input.own.extend(self.building.files());
+                    self.counted = Counted::Running(0, 0);
                 }
-                vec![Effect::Desk(Order::Count { files, new_class })]
+                vec![Effect::Count(input)]
             }
+            Action::ClearClass => {
+                self.counted = Counted::Nothing;
+                let nobody = ClassInput { is_new_class: true, ..ClassInput::default() };
+                vec![Effect::Desk(Order::Count(nobody))]
+            }
+            Action::Counted(_) if self.counted == Counted::Nothing => Vec::new(),
             Action::Counted(counted) => set(&mut self.counted, counted),
-            Action::SetCurrent(edition) => vec![Effect::Desk(Order::SetCurrent(edition))],
             Action::Dialog(dialog) => set(&mut self.dialog, dialog),
             Action::Export(export) => vec![Effect::Desk(Order::Export(export))],
             Action::Page(intent) => vec![Effect::Ask(intent)],

@@ -127,6 +127,7 @@ pub(crate) fn chooser(
         DropTarget::Machine(_) => "machine",
         DropTarget::Recorder(_) => "recorder",
         DropTarget::Class => "class",
+        DropTarget::OwnLessons => "own-lessons",
         DropTarget::Course => "course",
         DropTarget::Rehearsal => "stack",
     };

@@ -167,8 +167,8 @@ fn piped(work: &Work, lines: &str) -> Work {
 fn graded(work: &Work) -> usize {
     let mut class = Class::default();
     class.add("work.json", Ok(work.to_text().as_bytes()));
-    while class.step(&|file| course::text(file).map(str::to_owned), 0) {}
-    let graded = class.report().rows.remove(0).graded.unwrap();
+    let graded =
+        class.report(&|file| course::text(file).map(str::to_owned)).rows.remove(0).graded.unwrap();
     assert_eq!(graded.remarks, []);
     graded.passed()
 }

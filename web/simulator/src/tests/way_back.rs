@@ -92,8 +92,8 @@ fn the_acts_that_going_back_repeats_reopen_and_are_graded_alike() {
     assert_eq!((before.acts(), before.passed_at()), (after.acts(), after.passed_at()));
     let mut class = Class::default();
     class.add("work.json", Ok(page.worker.lab.work().to_text().as_bytes()));
-    while class.step(&|_| Some(LESSON.to_owned()), 0) {}
-    let graded = class.report().rows.remove(0).graded.unwrap();
+    class.add_own("x.md", Ok(LESSON.as_bytes()));
+    let graded = class.report(&|_| None).rows.remove(0).graded.unwrap();
     assert_eq!((graded.passed(), graded.remarks), (1, Vec::new()));
 }
 

@@ -1,6 +1,7 @@
 //! Takes the files of a class's ZIP, and inflates no more of them than a grade needs.
 
-use super::{Class, has_ending, is_visible, may_hold_work};
+use super::inputs::Inputs;
+use super::{has_ending, is_visible, may_hold_work};
 use crate::archive::{self, Entry, MOST_EACH, Room, is_system_file};
 use crate::omission::Reason;
 use lesson::format::encoding::is_binary;
@@ -9,7 +10,7 @@ use locale::say;
 /// A student's archive lies in the platform's, and a teacher may pack several of those.
 const MOST_NESTED: u8 = 3;
 
-impl Class {
+impl Inputs {
     /// Takes an archive that lies within so many others.
     pub(super) fn add_archive(&mut self, archives: u8, file: &str, bytes: &[u8]) {
         if archives == MOST_NESTED {
@@ -23,6 +24,7 @@ impl Class {
         if entries.is_empty() {
             return self.refuse(file, say!("class.file.empty-zip"));
         }
+        self.note_archive(file);
         let mut room = Room::of(bytes);
         for entry in entries {
             let path = format!("{file}/{}", entry.path);

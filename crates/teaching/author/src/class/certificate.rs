@@ -1,8 +1,7 @@
 //! A certificate for each learner who finished a lesson. The work file is its proof: counting the
 //! same file again gives the same lessons and the same code.
 
-use super::report::group;
-use super::{Edition, Report, Row};
+use super::{Cell, Report, Row, StudentRow};
 use crate::Graded;
 use crate::paper::{heading, html};
 use lesson::Course;
@@ -19,13 +18,10 @@ const MARK: &str = "<svg viewBox=\"0 0 16 16\" aria-hidden=\"true\">\
     </svg>";
 
 impl Row {
-    /// Whether the work has finished its lesson. A text that only the learner's file holds proves
-    /// nothing, and neither does a classmate's file.
+    /// Whether the work has finished its lesson. A classmate's file proves nothing.
     #[must_use]
     pub fn earns_certificate(&self) -> bool {
-        !self.is_classmates
-            && self.edition != Some(Edition::Unchecked)
-            && self.passed() == self.headings.len().max(1)
+        !self.is_classmates && self.is_finished()
     }
 }
 
@@ -33,38 +29,36 @@ impl Report {
     /// The sheet of each learner who finished a lesson. `today` is the date, as it is to be read.
     #[must_use]
     pub fn sheets_to_print(&self, today: &str) -> Vec<Vec<Block>> {
-        let (course, learners) = (
-            Course::ours(locale::Tongue::reader()),
-            group(&self.rows, |a, b| a.person == b.person),
-        );
-        learners.iter().filter_map(|own| certificate(&own.rows, course, today)).collect()
+        let course = Course::ours(locale::Tongue::reader());
+        let of = |student: &StudentRow| {
+            let attempts = |cell: &Cell| {
+                cell.attempts.iter().map(|at| &self.rows[*at]).find(|it| it.earns_certificate())
+            };
+            certificate(student.cells.iter().filter_map(attempts).collect(), course, today)
+        };
+        self.students.iter().filter_map(of).collect()
     }
 
-    /// Those sheets as a page to print; none if nobody finished a lesson.
+    /// Those sheets as a page to print; none if nobody finished a lesson, or a question is open.
     #[must_use]
     pub fn certificates(&self, today: &str) -> Option<String> {
         let sheet =
             |all: &Vec<Block>| format!("<section>{MARK}\n{}</section>\n", html::blocks(all));
         let body: String = self.sheets_to_print(today).iter().map(sheet).collect();
         let title = text!("certificate.page-title").read();
-        (!body.is_empty()).then(|| html::document(title, "", STYLE, &body))
+        (!body.is_empty() && self.open_questions().next().is_none())
+            .then(|| html::document(title, "", STYLE, &body))
     }
 }
 
-fn certificate(rows: &[&Row], course: &Course, today: &str) -> Option<Vec<Block>> {
-    let mut done: Vec<&Row> = Vec::new();
-    for row in rows {
-        if row.earns_certificate() && done.iter().all(|other| other.column != row.column) {
-            done.push(row);
-        }
-    }
-    let first = done.first()?;
-    // The code must be the one that the learner's own page has printed.
-    let name = first.signed_as.as_ref().unwrap_or(&first.name);
-    let code = done.iter().fold(edition(name), |code, row| code ^ row.print);
+fn certificate(mut done: Vec<&Row>, course: &Course, today: &str) -> Option<Vec<Block>> {
+    let first = *done.first()?;
+    // The code must be the one that the student's own page has printed.
+    let signed = if first.signed_as.is_empty() { &first.name } else { &first.signed_as };
+    let code = done.iter().fold(edition(signed), |code, row| code ^ row.print);
     // A work in a former text counts for that lesson's successor.
     let place = |row: &Row| {
-        let ours = Some(course::successor(&row.column.id)).filter(|_| !row.column.is_apart)?;
+        let ours = course::successor(&row.column.as_ref().filter(|it| it.is_built_in())?.id);
         course.lessons().position(|file| file.strip_suffix(".md") == Some(ours))
     };
     done.sort_by_key(|row| place(row).unwrap_or(usize::MAX));
@@ -97,7 +91,7 @@ fn certificate(rows: &[&Row], course: &Course, today: &str) -> Option<Vec<Block>
     ];
     Some(vec![
         heading(1, text!("certificate.title").read()),
-        heading(2, name),
+        heading(2, &first.name),
         Block::Paragraph(text([what, load].join(" ").trim_end())),
         Block::Table(columns.map(text).into(), done.iter().map(cells).collect()),
         Block::Paragraph(text(&say!("certificate.issued", date = today))),

@@ -24,6 +24,8 @@ pub(super) enum Likeness {
     Source,
     /// Two people have given the same e-mail or number.
     Key,
+    /// One student seems to have handed in the same file twice. A classmate may have renamed it.
+    File,
 }
 
 /// A work with what the comparison needs of it.
@@ -73,16 +75,19 @@ impl<'c> Compared<'c> {
     }
 
     fn has_draw_of(&self, other: &Self) -> bool {
-        let is_same_lesson = !self.row.column.id.is_empty() && self.row.column == other.row.column;
-        if !is_same_lesson || self.work.head.seed != other.work.head.seed {
+        let Some(lesson) = self.row.column.as_ref().filter(|it| !it.id.is_empty()) else {
+            return false;
+        };
+        if self.row.column != other.row.column || self.work.head.seed != other.work.head.seed {
             return false;
         }
-        if !self.row.column.is_exam && !self.has_timing_of(other) {
+        if !lesson.is_exam && !self.has_timing_of(other) {
             return false;
         }
         // Honest students share a seed in a lesson with `seed:`, and in an exam if they are
         // namesakes. Only the date tells their works from copies.
-        let may_share = !self.row.differs || self.is_drawn_by_name() && other.is_drawn_by_name();
+        let may_share =
+            !self.row.differs || [self, other].iter().all(|it| it.is_drawn_by_name(&lesson.id));
         let begun = self.work.record.begun;
         !may_share || begun.is_some() && begun == other.work.record.begun
     }
@@ -100,8 +105,8 @@ impl<'c> Compared<'c> {
         self.log.windows(2).map(|pair| pair[1].at - pair[0].at)
     }
 
-    fn is_drawn_by_name(&self) -> bool {
-        self.work.head.seed == seed_of(&self.row.column.id, &self.row.name)
+    fn is_drawn_by_name(&self, lesson: &str) -> bool {
+        self.work.head.seed == seed_of(lesson, &self.row.signed_as)
     }
 
     /// Whether both works say that they were first signed by the learner of this one.
@@ -118,14 +123,12 @@ pub(super) fn first_command_at(work: &Work) -> Option<u64> {
     work.acts.iter().find(|act| act.deed.runs()).map(|act| act.at)
 }
 
-/// Notes in each row the files of other learners whose work is like its own.
-pub(super) fn mark(works: &[&Work], rows: &mut [Row]) {
-    let all: Vec<_> =
-        works.iter().zip(&*rows).map(|(work, row)| Compared::new(work, row)).collect();
-    let found: Vec<_> = all.iter().map(|work| work.like_among(&all)).collect();
-    for (row, like) in rows.iter_mut().zip(found) {
-        row.like = like;
-    }
+/// For each work, the files of other students whose work is like it.
+pub(super) fn find<'c>(
+    works: impl Iterator<Item = (&'c Work, &'c Row)>,
+) -> Vec<Vec<(Likeness, String)>> {
+    let all = Vec::from_iter(works.map(|(work, row)| Compared::new(work, row)));
+    all.iter().map(|work| work.like_among(&all)).collect()
 }
 
 /// Whether at least half of the shorter log stands in the other one too. So a copy stays one when

@@ -1,143 +1,204 @@
-//! Counts one work: an event at a time for the page, or whole on any thread for the program.
+//! The replays that grade a work. Each is made once, however often the teacher's answers change.
 
-use super::edition::{Edition, Other, Plan};
+use super::family::Plan;
 use super::grade::{Graded, Remark};
+use super::keys::KeyKind;
+use super::names::{Closeness, Name};
+use super::owners::Signature;
 use super::people::Sender;
 use super::recount::{Outcome, Recount};
-use super::texts::Own;
-use super::{Course, Row};
-use lesson::Lesson;
-use lesson::work::{ReplayError, Work};
+use super::sources::Edition;
+use super::text::Text;
+use lesson::format::exam;
+use lesson::work::{Student, Work};
+use lesson::{Lesson, Step};
+use locale::say;
+use std::collections::BTreeMap;
+use std::sync::Arc;
 
-/// The count of one row, which another thread can make.
+/// One work in one text.
+#[derive(Clone, Debug)]
+pub(super) struct Job {
+    /// The work's place in the class.
+    pub(super) place: usize,
+    pub(super) key: JobKey,
+    /// None for a free lab.
+    text: Option<Arc<Text>>,
+}
+
+/// All that a replay depends on.
+#[derive(Clone, Debug, PartialEq, Eq, PartialOrd, Ord)]
+pub(super) struct JobKey {
+    work: String,
+    text: String,
+    /// The seed that draws an exam.
+    seed: u64,
+    /// Whether the student had these checks.
+    is_own_text: bool,
+}
+
+/// The finished replays.
+pub(super) type Results = BTreeMap<JobKey, Result<Outcome, String>>;
+
+/// A replay under way.
 #[derive(Debug)]
-pub struct Task<'c> {
-    pub(super) file: &'c str,
+pub(super) struct Running {
+    work: Work,
+    recount: Recount,
+}
+
+impl Running {
+    pub(super) fn new(job: &Job, mut work: Work) -> Result<Self, String> {
+        let lesson = match &job.text {
+            Some(text) => lesson_of(text, job.key.seed)?,
+            None => work.head.free_lab(),
+        };
+        if !job.key.is_own_text {
+            // The student could not know that a step was about to pass, and may have left at once.
+            let patience_ms = lesson.steps.iter().map(Step::patience_ms).max().unwrap_or(0);
+            work.now = work.now.saturating_add(patience_ms.saturating_mul(1000));
+        }
+        let recount =
+            Recount::new(&work, &lesson, job.key.is_own_text).map_err(|it| it.to_string())?;
+        Ok(Self { work, recount })
+    }
+
+    /// Plays one event or one act, and gives the result after the last one.
+    pub(super) fn step(&mut self) -> Option<Result<Outcome, String>> {
+        self.recount.step(&self.work).map_err(|error| error.to_string()).transpose()
+    }
+}
+
+fn lesson_of(text: &Text, seed: u64) -> Result<Lesson, String> {
+    let lesson = text.lesson().ok_or_else(|| say!("class.bad-lesson", file = text.file))?;
+    Ok(if lesson.is_exam() { exam::keyed(&text.file, &text.text, seed) } else { lesson })
+}
+
+/// A replay that another thread can make.
+#[derive(Debug)]
+pub struct Task {
+    pub(super) job: Job,
     /// A work has shared values and cannot leave its thread, so it travels as its file's text.
-    pub(super) work: Result<String, String>,
-    pub(super) sender: &'c Sender,
-    pub(super) texts: &'c [Own],
+    pub(super) work: String,
 }
 
-impl Task<'_> {
-    /// Plays the work, and gives its row.
-    #[must_use]
-    pub fn count(self, course: Course<'_>) -> Row {
-        let Self { file, work, sender, texts } = self;
-        let work = match work.and_then(|text| Work::from_text(&text).map_err(|e| e.to_string())) {
-            Ok(work) => work,
-            Err(why) => return Row::new(file, sender, None, None, Err(why)),
-        };
-        let mut count = match Plan::of(&work, sender, texts, course) {
-            Ok(plan) => Count::new(plan),
-            Err(why) => return Row::new(file, sender, Some(&work), None, Err(why)),
-        };
-        loop {
-            if let Some(outcome) = count.step(&work) {
-                let outcome = outcome.map_err(|error| error.to_string());
-                return Row::new(file, sender, Some(&work), Some(count.plan), outcome);
-            }
-        }
-    }
-}
-
-/// One work on its way. It is played in the text that counts, then in its own if that is another,
-/// and then in each rival version unless it has passed every step.
+/// What a [`Task`] gives.
 #[derive(Debug)]
-pub(super) struct Count {
-    pub(super) plan: Plan,
-    recount: Option<Recount>,
-    counted: Option<Outcome>,
-    /// The later replays in their order. One that has failed gives nothing.
-    later: Vec<Option<Outcome>>,
+pub struct Replayed {
+    pub(super) key: JobKey,
+    pub(super) result: Result<Outcome, String>,
 }
 
-impl Count {
-    pub(super) const fn new(plan: Plan) -> Self {
-        Self { plan, recount: None, counted: None, later: Vec::new() }
-    }
-
-    pub(super) fn step(&mut self, work: &Work) -> Option<Result<Outcome, ReplayError>> {
-        let played = self.play(work).transpose()?;
-        self.recount = None;
-        match played {
-            _ if self.counted.is_some() => self.later.push(played.ok()),
-            Ok(outcome) => self.counted = Some(outcome),
-            Err(error) => return Some(Err(error)),
-        }
-        if self.next_replay().is_some() {
-            return None;
-        }
-        let outcome = self.counted.take()?;
-        let mut later = std::mem::take(&mut self.later).into_iter();
-        let own = self.plan.other.as_ref().and_then(|_| later.next()?);
-        let outcome = self.compare_with_own(outcome, own);
-        Some(Ok(self.compare_with_rivals(outcome, later)))
-    }
-
-    /// The lesson of the next replay, and whether the student saw that text.
-    fn next_replay(&self) -> Option<(&Lesson, bool)> {
-        let Some(counted) = &self.counted else {
-            return Some((&self.plan.lesson, self.plan.counts_in_own_text()));
-        };
-        let own = self.plan.other.iter().map(|(_, lesson)| (lesson, true));
-        let can_gain = counted.graded.passed() < counted.graded.steps.len();
-        let rivals = self.plan.rivals.iter().filter(|_| can_gain);
-        own.chain(rivals.map(|rival| (&rival.lesson, false))).nth(self.later.len())
-    }
-
-    fn play(&mut self, work: &Work) -> Result<Option<Outcome>, ReplayError> {
-        if let Some(recount) = &mut self.recount {
-            return recount.step(work);
-        }
-        if let Some((lesson, is_own_text)) = self.next_replay() {
-            self.recount = Some(Recount::new(work, lesson, is_own_text)?);
-        }
-        Ok(None)
-    }
-
-    fn compare_with_own(&self, mut outcome: Outcome, own: Option<Outcome>) -> Outcome {
-        // A count that was given up half-way cannot be held against a whole one.
-        let own = own.filter(|own| outcome.is_partial() || !own.is_partial()).map(|own| own.graded);
-        let graded = &mut outcome.graded;
-        let count = own.as_ref().map(|own| (own.passed(), own.steps.len()));
-        let is_exam = self.plan.lesson.is_exam();
-        let remark = match (&self.plan.other, &own) {
-            (Some((Other::Draw, _)), _) => Some(Remark::OtherDraw(count.unwrap_or_default().0)),
-            // A word that the teacher has mended since is nothing to look into.
-            (_, Some(own)) if own.reach() == graded.reach() => None,
-            (_, Some(own)) if !is_exam && graded.tenths() > own.tenths() => {
-                outcome.comparison.own = count;
-                None
+impl Task {
+    /// Plays the work to its end.
+    #[must_use]
+    pub fn run(self) -> Replayed {
+        let play = || {
+            let work = Work::from_text(&self.work).map_err(|error| error.to_string())?;
+            let mut running = Running::new(&self.job, work)?;
+            loop {
+                if let Some(result) = running.step() {
+                    return result;
+                }
             }
-            _ if self.plan.edition == Edition::Changed => Some(Remark::OtherText(count)),
-            _ => return outcome,
         };
-        let mut remarks = Vec::from_iter(remark);
-        remarks.extend(self.plan.evades_exam().then_some(Remark::NoExam));
-        merge_remarks(graded, remarks, own);
-        outcome
+        Replayed { result: play(), key: self.job.key }
+    }
+}
+
+/// What the teacher's other versions mean for one work.
+#[derive(Clone, Debug, Default)]
+pub(super) struct Comparison {
+    /// The work counts in the current version. In its own it passes so many of so many steps.
+    pub(super) own: Option<(usize, usize)>,
+    /// The best mark in tenths that a version would give if it were named as current.
+    pub(super) possible_tenths: Option<usize>,
+}
+
+/// A work with all that is decided about it.
+pub(super) struct Count<'c> {
+    pub(super) place: usize,
+    pub(super) work: &'c Work,
+    /// A digest of the work.
+    pub(super) digest: &'c str,
+    pub(super) sender: &'c Sender,
+    /// None for a free lab.
+    pub(super) plan: Option<&'c Plan>,
+}
+
+impl Count<'_> {
+    fn job(&self, text: Option<&Arc<Text>>, seed: u64, is_own_text: bool) -> Job {
+        let (work, named) =
+            (self.digest.to_owned(), text.map_or("", |text| text.digest()).to_owned());
+        Job {
+            place: self.place,
+            key: JobKey { work, text: named, seed, is_own_text },
+            text: text.cloned(),
+        }
     }
 
-    fn compare_with_rivals(
-        &mut self,
-        mut outcome: Outcome,
-        in_rivals: impl Iterator<Item = Option<Outcome>>,
-    ) -> Outcome {
-        for (place, rival) in in_rivals.enumerate() {
-            let is_better = |rival: &Outcome| rival.graded.tenths() > outcome.graded.tenths();
-            let Some(mut rival) = rival.filter(is_better) else { continue };
-            if !self.plan.rivals[place].is_current {
-                let possible = &mut outcome.comparison.possible_tenths;
-                *possible = rival.graded.tenths().max(*possible);
-                continue;
-            }
-            self.plan.count_in_rival(place);
-            rival.comparison.own = Some((outcome.graded.passed(), outcome.graded.steps.len()));
-            merge_remarks(&mut rival.graded, Vec::new(), Some(outcome.graded));
-            return rival;
+    /// The replay in the text that counts, and that in the work's own draw if it is another's.
+    fn first_jobs(&self) -> (Job, Option<Job>) {
+        let own_seed = self.work.head.seed;
+        let Some(plan) = self.plan else { return (self.job(None, own_seed, true), None) };
+        let is_drawn = plan.text.is_exam() && plan.text.has_draws;
+        let seed =
+            if is_drawn { due_seed(self.work, self.sender, &plan.text.id) } else { own_seed };
+        let has_own_checks = !plan.is_disowned && plan.edition != Edition::Missing;
+        let in_own_draw =
+            (seed != own_seed).then(|| self.job(Some(&plan.text), own_seed, has_own_checks));
+        (self.job(Some(&plan.text), seed, has_own_checks && seed == own_seed), in_own_draw)
+    }
+
+    fn rival_jobs(&self, counted: &Graded) -> Vec<Job> {
+        let can_gain = counted.passed() < counted.steps.len();
+        let rivals = self.plan.iter().filter(|_| can_gain).flat_map(|plan| &plan.rivals);
+        rivals.map(|text| self.job(Some(text), self.work.head.seed, false)).collect()
+    }
+
+    /// The replays that are needed, as far as the finished ones tell.
+    pub(super) fn jobs(&self, results: &Results) -> Vec<Job> {
+        if self.plan.is_some_and(|plan| plan.edition == Edition::Unchecked) {
+            return Vec::new();
         }
-        outcome
+        let (first, in_own_draw) = self.first_jobs();
+        let counted = results.get(&first.key).and_then(|result| result.as_ref().ok());
+        let rivals = counted.map(|outcome| self.rival_jobs(&outcome.graded)).unwrap_or_default();
+        [first].into_iter().chain(in_own_draw).chain(rivals).collect()
+    }
+
+    /// The outcome that counts, once all [`Self::jobs`] are done.
+    pub(super) fn outcome(&self, results: &Results) -> Result<(Outcome, Comparison), String> {
+        let result = |job: &Job| results.get(&job.key).cloned();
+        let (first, in_own_draw) = self.first_jobs();
+        let mut outcome = result(&first).unwrap_or_else(|| Err(say!("class.withheld")))?;
+        let mut comparison = Comparison::default();
+        let Some(plan) = self.plan else { return Ok((outcome, comparison)) };
+        if in_own_draw.is_some() || plan.is_disowned {
+            let own =
+                in_own_draw.as_ref().and_then(result).and_then(Result::ok).map(|it| it.graded);
+            let other_draw =
+                in_own_draw.map(|_| Remark::OtherDraw(own.as_ref().map_or(0, Graded::passed)));
+            let remarks = other_draw.into_iter().chain(plan.evades_exam.then_some(Remark::NoExam));
+            merge_remarks(
+                &mut outcome.graded,
+                remarks.collect(),
+                own.filter(|_| !plan.is_disowned),
+            );
+        }
+        let rivals = self.rival_jobs(&outcome.graded);
+        let rivals = rivals.iter().filter_map(|job| result(job)?.ok());
+        let best = rivals.max_by_key(|rival| rival.graded.tenths());
+        let Some(mut best) = best.filter(|it| it.graded.tenths() > outcome.graded.tenths()) else {
+            return Ok((outcome, comparison));
+        };
+        if !plan.has_newer_version() {
+            comparison.possible_tenths = best.graded.tenths();
+            return Ok((outcome, comparison));
+        }
+        comparison.own = Some((outcome.graded.passed(), outcome.graded.steps.len()));
+        merge_remarks(&mut best.graded, Vec::new(), Some(outcome.graded));
+        Ok((best, comparison))
     }
 }
 
@@ -146,4 +207,24 @@ fn merge_remarks(graded: &mut Graded, mut remarks: Vec<Remark>, own: Option<Grad
     remarks.extend(own.into_iter().flat_map(|own| own.remarks).filter(Remark::is_about_replay));
     remarks.extend(graded.remarks.drain(..).filter(|remark| !remark.is_about_replay()));
     graded.remarks = remarks;
+}
+
+/// The seed that the sender's exam should have. A student may have begun the exam with a name and
+/// no id.
+fn due_seed(work: &Work, sender: &Sender, id: &str) -> u64 {
+    if sender.signature == Signature::Classmates {
+        return exam::seed_of(id, Student::new(&sender.name, &sender.key).identity());
+    }
+    let beginner = work.record.student.as_ref().filter(|student| has_signed(student, work));
+    let identities = [work.key.as_deref(), work.name.as_deref(), beginner.map(Student::identity)];
+    let seeds = identities.into_iter().flatten().map(|who| exam::seed_of(id, who));
+    seeds.min_by_key(|seed| *seed != work.head.seed).unwrap_or_else(|| exam::seed_of(id, ""))
+}
+
+/// Whether a work is signed by this student, perhaps with a fuller name or another kind of key.
+fn has_signed(student: &Student, work: &Work) -> bool {
+    let signed = Name::new(work.name.as_deref().unwrap_or_default());
+    let kind = work.key.as_deref().and_then(KeyKind::of);
+    Name::new(&student.name).closeness(&signed) >= Closeness::Shortened
+        && (kind.is_none() || kind != KeyKind::of(&student.key))
 }

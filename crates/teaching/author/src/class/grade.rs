@@ -52,9 +52,6 @@ pub enum Remark {
     /// The terminals end with another text than the file says: another version of the program, or
     /// a changed file.
     OtherEnd,
-    /// The work carries another text than the teacher's: the steps passed in that text and all its
-    /// steps, if it can be played.
-    OtherText(Option<(usize, usize)>),
     /// The exam was drawn for somebody else: the steps passed in that draw.
     OtherDraw(usize),
     /// So many steps were passed after the time limit, the last of them so many minutes after it.
@@ -71,11 +68,7 @@ impl Remark {
     pub(super) const fn is_about_replay(&self) -> bool {
         match self {
             Self::Claimed(_) | Self::OtherEnd => true,
-            Self::OtherText(_)
-            | Self::OtherDraw(_)
-            | Self::Late(..)
-            | Self::NoDates
-            | Self::NoExam => false,
+            Self::OtherDraw(_) | Self::Late(..) | Self::NoDates | Self::NoExam => false,
         }
     }
 }
@@ -108,12 +101,6 @@ impl Graded {
     #[must_use]
     pub fn wrong(&self) -> u32 {
         self.steps.iter().fold(0, |sum, step| sum.saturating_add(step.wrong))
-    }
-
-    /// The steps whose checks held, whatever the answers of an exam were, and all steps.
-    pub(super) fn reach(&self) -> (usize, usize) {
-        let held = |step: &&StepGrade| step.passed || step.failure == Some(Failure::WrongAnswer);
-        (self.steps.iter().filter(held).count(), self.steps.len())
     }
 
     /// Whether the last step has neither passed nor been left behind in an exam.

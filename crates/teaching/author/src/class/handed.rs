@@ -49,29 +49,6 @@ pub(super) fn folder(file: &str) -> &str {
     &file[..file.len() - base(file).len()]
 }
 
-/// The innermost archive around a file, with its last separator.
-pub(super) fn archive(file: &str) -> &str {
-    const END: &str = ".zip/";
-    file.to_ascii_lowercase().rfind(END).map_or("", |at| &file[..at + END.len()])
-}
-
-/// Whether a file belongs to a [`submission`], or to a folder that is given without its separator.
-pub(super) fn lies_in(file: &str, path: &str) -> bool {
-    submission(file) == Some(path)
-        || file.strip_prefix(path).is_some_and(|rest| rest.starts_with(SEPARATORS))
-}
-
-/// The two folders, or archives, at which the paths of two files part.
-pub(super) fn fork<'f>(one: &'f str, other: &'f str) -> Option<[&'f str; 2]> {
-    let folders = |file: &'f str| file.match_indices(SEPARATORS).map(move |(at, _)| &file[..at]);
-    folders(one).zip(folders(other)).find(|(own, theirs)| own != theirs).map(Into::into)
-}
-
-/// The name of a folder, or that of an archive without its ending.
-pub(super) fn folder_name(path: &str) -> &str {
-    base(path).trim_end_matches(".zip")
-}
-
 /// A student's name from the path of a file, or of a folder with its last separator.
 pub(super) fn name_in(file: &str) -> &str {
     if let Some(submission) = submission(file) {

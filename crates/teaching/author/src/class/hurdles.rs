@@ -65,11 +65,10 @@ impl Sheet<'_> {
     /// The steps at which students had trouble. Those that stopped the most come first.
     #[must_use]
     pub fn hurdles(&self) -> Vec<Hurdle<'_>> {
-        let students = self.students();
         let mut hurdles: Vec<Hurdle<'_>> = Vec::new();
         for (step, heading) in self.first.headings.iter().enumerate() {
             let mut hurdle = Hurdle { heading, ..Hurdle::default() };
-            for row in &students {
+            for row in &self.rows {
                 hurdle.add(row, step);
             }
             hurdles
@@ -89,12 +88,12 @@ struct Tally<K> {
 #[derive(Clone, Debug)]
 struct Meeting<K> {
     thing: K,
-    person: usize,
+    person: Option<usize>,
     words: String,
 }
 
 impl<K: Ord> Tally<K> {
-    fn add(&mut self, thing: K, person: usize, words: String) {
+    fn add(&mut self, thing: K, person: Option<usize>, words: String) {
         if self.with(&thing).all(|earlier| earlier.person != person) {
             self.meetings.push(Meeting { thing, person, words });
         }

@@ -1,38 +1,18 @@
-//! Whether two forms were filled in by one student. The page asks this before it joins her works.
+//! Whether two forms were filled in by one student. The page asks this before it joins their works.
 
 use super::keys::KeyKind;
-use super::names::{Closeness, Name};
-use lesson::format::exam::plain_identity;
+use super::names::exact;
 use lesson::work::Student;
 
-/// Whether both are surely one student. A key alone does not show that beside two names, not
-/// even Bruno and Bruna, since a form offers the last student's key.
+/// An ID alone does not show that beside two names, since a form offers the last student's ID.
 #[must_use]
 pub fn is_same_student(one: &Student, other: &Student) -> bool {
-    let closeness = closeness(one, other);
-    match keys_agree(one, other) {
-        Some(true) => {
-            closeness >= Closeness::Shortened || one.name.is_empty() || other.name.is_empty()
-        }
-        Some(false) => false,
-        None => closeness == Closeness::Same,
-    }
-}
-
-/// Whether both may be one student. A shortened name, such as Ana for Ana Lima, is enough here.
-#[must_use]
-pub fn may_be_same_student(one: &Student, other: &Student) -> bool {
-    is_same_student(one, other)
-        || keys_agree(one, other).is_none() && closeness(one, other) >= Closeness::Shortened
-}
-
-fn closeness(one: &Student, other: &Student) -> Closeness {
-    Name::new(&one.name).closeness(&Name::new(&other.name))
-}
-
-/// None where the keys cannot be compared, as an e-mail with a number.
-fn keys_agree(one: &Student, other: &Student) -> Option<bool> {
+    let has_name = !one.name.is_empty() && exact(&one.name) == exact(&other.name);
+    // An e-mail cannot be compared with a number.
     let are_given = !one.key.is_empty() && !other.key.is_empty();
-    (are_given && KeyKind::of(&one.key) == KeyKind::of(&other.key))
-        .then(|| plain_identity(&one.key) == plain_identity(&other.key))
+    if !are_given || KeyKind::of(&one.key) != KeyKind::of(&other.key) {
+        return has_name;
+    }
+    exact(&one.key) == exact(&other.key)
+        && (has_name || one.name.is_empty() || other.name.is_empty())
 }

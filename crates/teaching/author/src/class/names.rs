@@ -1,7 +1,7 @@
-//! Compares two ways to write a person's name.
+//! Compares two ways to write a person's name. Only [`exact`] names join works. Closeness tells
+//! whether a name fits its Moodle folder, and who began an exam.
 
 use super::report::{MAX_NAME, cut};
-use lesson::format::diagnostic::distance;
 use lesson::format::exam::plain_identity;
 
 /// Words that people leave out of their names, or put in.
@@ -11,15 +11,18 @@ const PARTICLES: [&str; 7] = ["da", "das", "de", "del", "do", "dos", "la"];
 const ACCENTS: [(char, &str); 7] =
     [('a', "äå"), ('e', "èë"), ('i', "ìîï"), ('n', "ñ"), ('o', "òöø"), ('u', "ùû"), ('y', "ýÿ")];
 
-/// A shorter word becomes another name when one letter changes, as Bia and Lia do.
-const SHORTEST_WITH_SLIP: usize = 4;
+/// A name or an ID without its capitals, accents and punctuation.
+pub(super) fn exact(text: &str) -> String {
+    let text = cut(text, MAX_NAME);
+    let letters: String = plain_identity(text).chars().map(without_accent).collect();
+    // A name without letters, such as an emoji, still matches only itself.
+    if letters.is_empty() { text.trim().to_owned() } else { letters }
+}
 
 /// How close two names are, from the farthest to the closest.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
 pub(super) enum Closeness {
     Different,
-    /// A word is cut short or has one other letter. That may be a slip, or a classmate.
-    Similar,
     /// One name lacks some words of the other, or has only their initials.
     Shortened,
     /// They differ at most in accents, capitals, signs and the order of their words.
@@ -45,7 +48,7 @@ impl Name {
         Self { words }
     }
 
-    pub(super) fn has_word(&self, word: &str) -> bool {
+    fn has_word(&self, word: &str) -> bool {
         self.words.iter().any(|own| own == word)
     }
 
@@ -73,10 +76,10 @@ impl Name {
             strike_pairs(&mut own, &mut theirs, is_initial);
         }
         if own.is_empty() || theirs.is_empty() {
-            return Closeness::Shortened;
+            Closeness::Shortened
+        } else {
+            Closeness::Different
         }
-        strike_pairs(&mut own, &mut theirs, is_similar);
-        if own.is_empty() || theirs.is_empty() { Closeness::Similar } else { Closeness::Different }
     }
 }
 
@@ -100,13 +103,4 @@ fn strike_pairs(own: &mut Vec<&str>, theirs: &mut Vec<&str>, fits: fn(&str, &str
 
 fn is_initial(short: &str, long: &str) -> bool {
     short.chars().count() == 1 && short.chars().all(char::is_alphabetic) && long.starts_with(short)
-}
-
-fn is_similar(short: &str, long: &str) -> bool {
-    if short.contains(char::is_numeric) || long.contains(char::is_numeric) {
-        return false;
-    }
-    let letters = short.chars().count();
-    letters > 1 && long.starts_with(short)
-        || letters >= SHORTEST_WITH_SLIP && distance(short, long) == 1
 }

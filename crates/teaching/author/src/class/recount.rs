@@ -2,8 +2,8 @@
 
 use super::grade::Graded;
 use super::limit::{Allowance, Limit};
+use super::row::headings;
 use super::tail::{Tail, Wait};
-use super::versions::Comparison;
 use api::{SECOND_US, Timestamp};
 use lesson::Lesson;
 use lesson::playthrough::StepJournal;
@@ -23,21 +23,18 @@ pub(super) enum End {
 }
 
 /// What a replay has proved.
-#[derive(Debug, Default)]
+#[derive(Clone, Debug, Default)]
 pub(super) struct Outcome {
     pub(super) graded: Graded,
     pub(super) end: End,
     pub(super) journal: Vec<StepJournal>,
     /// The values that were drawn for the student.
     pub(super) drawn: Vec<String>,
-    pub(super) comparison: Comparison,
-}
-
-impl Outcome {
-    /// Whether the part that was given up might have passed further steps.
-    pub(super) fn is_partial(&self) -> bool {
-        matches!(self.end, End::Limit(_)) && self.graded.has_open_step()
-    }
+    /// Those of the lesson as it was played.
+    pub(super) headings: Vec<String>,
+    pub(super) minutes: u32,
+    /// Whether students get different values or seeds.
+    pub(super) differs: bool,
 }
 
 /// A replay with what ends it early.
@@ -79,9 +76,12 @@ impl Recount {
             // The student may have met these checks in the part that was not played.
             journal[played.player.current()].open_checks.clear();
         }
-        let drawn = played.player.lesson().drawn.iter().map(|(_, value)| value.clone()).collect();
+        let lesson = played.player.lesson();
+        let drawn = lesson.drawn.iter().map(|(_, value)| value.clone()).collect();
         let graded = Graded::of(work, played, end);
-        Outcome { graded, end, journal, drawn, comparison: Comparison::default() }
+        let (headings, minutes) = (headings(lesson), lesson.minutes);
+        let differs = lesson.seed.is_none() || !lesson.draws.is_empty();
+        Outcome { graded, end, journal, drawn, headings, minutes, differs }
     }
 
     fn early_end(&mut self) -> Option<End> {

@@ -1,6 +1,7 @@
 //! The sentences beside a work's grade: remarks that a teacher should look into, and notes.
 
 use super::copies::Likeness;
+use super::family::Plan;
 use super::grade::minutes_and_seconds;
 use super::recount::End;
 use super::report::{plain, plain_label};
@@ -13,22 +14,34 @@ use locale::say;
 const MAX_FILES: usize = 3;
 
 impl Row {
-    pub(super) fn worded_remarks(&self) -> Vec<String> {
+    /// Words the mark, the remarks and the notes, once the row has been compared with the others.
+    pub(super) fn finish_wording(&mut self) {
+        let mark = |tenths: usize| say!("class.mark", whole = tenths / 10, tenths = tenths % 10);
+        self.mark = self.tenths().map(mark).unwrap_or_default();
+        self.remarks = self.worded_remarks();
+        let source = self.files(Likeness::Source).map(|files| say!("class.note.source", files));
+        let idle = (self.end == End::Idle && self.has_open_step()).then(|| say!("class.note.idle"));
+        self.notes.extend(source.into_iter().chain(idle));
+    }
+
+    fn worded_remarks(&self) -> Vec<String> {
         let mut out = match &self.graded {
+            Err(_) if self.is_withheld => Vec::new(),
             Ok(graded) => graded.remarks.iter().map(|remark| self.worded(remark)).collect(),
             Err(why) => vec![why.clone()],
         };
         if let Some(second) = self.given_up_at() {
             out.insert(0, self.worded_limit(second));
         }
-        if let Some(name) = &self.signed_as {
-            out.insert(0, say!("class.remark.other-name", owner = self.name, name));
+        if self.is_classmates {
+            out.insert(
+                0,
+                say!("class.remark.other-name", owner = self.name, name = self.signed_as),
+            );
         }
         out.extend(self.files(Likeness::Log).map(|files| say!("class.remark.copy", files)));
         out.extend(self.files(Likeness::Draw).map(|files| say!("class.remark.same-draw", files)));
-        if !self.joined_keys.is_empty() {
-            out.push(say!("class.remark.joined-keys", keys = plain(&self.joined_keys.join(", "))));
-        }
+        out.extend(self.files(Likeness::File).map(|files| say!("class.remark.same-file", files)));
         let key = plain(&self.key);
         out.extend(
             self.files(Likeness::Key).map(|files| say!("class.remark.same-key", key, files)),
@@ -75,10 +88,6 @@ impl Row {
         match remark {
             Remark::Claimed(count) => self.with_builds(say!("class.remark.claimed", count, passed)),
             Remark::OtherEnd => self.with_builds(say!("class.remark.other-end")),
-            Remark::OtherText(Some((own, of))) => {
-                say!("class.remark.other-text", passed, steps, own_passed = own, own_steps = of)
-            }
-            Remark::OtherText(None) => say!("class.remark.other-text-fails", passed, steps),
             Remark::OtherDraw(own) => {
                 say!(
                     "class.remark.other-draw",
@@ -107,28 +116,19 @@ impl Row {
         }
     }
 
-    pub(super) fn worded_notes(&self, is_twice: bool) -> Vec<String> {
-        let graded = self.graded.as_ref().ok();
-        let is_remarked = |it: &Remark| matches!(it, Remark::OtherText(_) | Remark::OtherDraw(_));
-        let edition = match self.edition {
-            Some(Edition::Former) => Some(say!("class.note.former-edition")),
-            Some(Edition::Missing) => Some(say!("work.missing-edition")),
-            Some(Edition::Unchecked) => Some(say!("class.note.unchecked-text")),
-            Some(Edition::Changed) if self.comparison.own.is_some() => None,
-            Some(Edition::Changed)
-                if graded.is_some_and(|it| !it.remarks.iter().any(is_remarked)) =>
-            {
-                Some(say!("class.note.other-text"))
+    /// `own` is the result in the work's own version, if the current one gives a better one.
+    pub(super) fn note_on_text(&self, plan: &Plan, own: Option<(usize, usize)>) -> Option<String> {
+        let (passed, steps) = (self.passed(), self.headings.len());
+        Some(match (own, plan.edition) {
+            (Some((own_passed, own_steps)), _) => {
+                say!("class.note.better-version", passed, steps, own_passed, own_steps)
             }
-            Some(Edition::Same | Edition::Changed) | None => None,
-        };
-        let source = self.files(Likeness::Source).map(|files| say!("class.note.source", files));
-        let twice = is_twice.then(|| say!("class.note.twice"));
-        let doubted = self.doubted.as_ref().map(|file| say!("class.note.doubted-text", file));
-        let idle = (self.end == End::Idle && self.has_open_step()).then(|| say!("class.note.idle"));
-        let id = plain_label(&self.column.id);
-        let shared_id = self.shares_id.then(|| say!("class.note.shared-id", id));
-        let notes = [edition, self.version_note(), shared_id, doubted, source, twice, idle];
-        notes.into_iter().flatten().collect()
+            _ if plan.is_disowned => say!("class.note.disowned"),
+            _ if plan.has_newer_version() => say!("class.note.own-version"),
+            (_, Edition::Former) => say!("class.note.former-edition"),
+            (_, Edition::Missing) => say!("work.missing-edition"),
+            (_, Edition::Changed) => say!("class.note.other-text"),
+            (_, Edition::Same | Edition::Unchecked) => return None,
+        })
     }
 }

@@ -62,12 +62,13 @@ fn a_corrected_check_helps_those_whom_it_stopped() -> Result<()> {
     ana.wait_for_text("[data-kept-works]", "(2)")?;
 
     let sheet = scorm::graded(&teacher, &[("ana.json", &files[0]), ("bruno.json", &files[1])])?;
-    ensure!(sheet.contains("Lima;Redes A;3;3;") && sheet.contains("Reis;Redes A;1;3;"), "{sheet}");
-    teacher.wait_for_text(".versions[data-open=true]", "A nota de 1 aluno depende disso")?;
-    teacher.wait_for_text(".versions button", "versão 2")?;
-    ensure!(!teacher.has("[data-class^=moodle]")?, "Moodle would get a grade that may change");
-    teacher.press(".versions button")?;
-    teacher.wait_for_text(".class", "em que dá 1/3: vale a versão atual, em que dá 2/3")?;
+    ensure!(!sheet.contains("Reis;Redes A;1;3;"), "a grade that may change is shown: {sheet}");
+    ensure!(!teacher.has("[data-class=moodle]")?, "Moodle would get a grade that may change");
+    let current = "[...document.querySelectorAll('.question button')] \
+        .find((button) => button.textContent.includes('versão 2')).click()";
+    teacher.script(current, &json!([]))?;
+    teacher.wait_for_text("[data-student='Bruno Reis']", "6,7")?;
+    teacher.wait_for_text("[data-student='Ana Lima']", "10,0")?;
     teacher.see("[data-class=moodle]")?;
     teacher.wait_for_text(".class [role=status]", "Para conferir: 0")
 }
@@ -131,10 +132,11 @@ fn two_lessons_with_one_id_stay_two() -> Result<()> {
     let file = hand_in(&student, "Ana Lima")?;
     let teacher = Journey::start()?;
     scorm::graded(&teacher, &[("ana.json", &file), ("a.md", &first), ("b.md", &second)])?;
-    teacher.script("delete window.offered", &json!([]))?;
-    teacher.press("[data-class=moodle]")?;
+    teacher.press("[data-choice=separate]")?;
+    teacher.export_for_moodle("100")?;
     let sheet = crate::offered(&teacher)?;
-    ensure!(sheet.ends_with("Redes A,Redes B\r\n,Ana Lima,10.0,0.0\r\n"), "{sheet}");
+    let expected = "Redes A (0-100),Redes B (0-100)\r\n,Ana Lima,100.0,0.0\r\n";
+    ensure!(sheet.ends_with(expected), "{sheet}");
     Ok(())
 }
 

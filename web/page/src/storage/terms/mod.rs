@@ -12,8 +12,8 @@ mod teacher;
 
 use super::device::{BROWSER, Browser};
 use super::portfolio::{InHand, Owner};
-use super::{Attempts, Open, Save, Seat, Slot};
-use author::class::Class;
+use super::{Attempts, Journal, Open, Save, Seat, Slot};
+use author::class::{Choice, Class, Report};
 use lab::at_once;
 use lesson::work::{self, Student};
 use lesson::{Lesson, Work};
@@ -359,6 +359,25 @@ fn the_home_shows_what_is_handed_in_and_no_grade_falls_or_becomes_anothers() {
     }
 }
 
+/// Every text is the teacher's, and the title tells of which lesson it is a version.
+fn truthfully_graded(mut class: Class) -> Report {
+    loop {
+        let report = class.report(&|_| None);
+        let Some(question) = report.open_questions().next() else { return report };
+        let title = |text: &str| text.split(['«', '»']).nth(1).map(str::to_owned);
+        let asked = Vec::from_iter(question.facts.iter().chain([&question.sentence]));
+        let titles = Vec::from_iter(asked.iter().filter_map(|text| title(text)));
+        let own = &titles[..question.facts.len().clamp(1, titles.len())];
+        let is_current = |choice: &&Choice| {
+            own.iter().all(|it| choice.label.contains(&format!("«{it}» ({it}.md)")))
+        };
+        let offered = |value| question.choices.iter().find(|choice| choice.value == value);
+        let choice = offered("mine").or_else(|| question.choices.iter().find(is_current));
+        let choice = choice.or_else(|| offered("mixed")).or_else(|| offered("separate"));
+        class.answer(&question.code, &choice.unwrap().value);
+    }
+}
+
 #[test]
 fn the_real_grader_counts_what_the_home_shows() {
     let mut steps = 0;
@@ -369,10 +388,9 @@ fn the_real_grader_counts_what_the_home_shows() {
         let file = work::all_to_text(hand_in(seat, &student(0), None));
         class.add("ana.json", Ok(file.as_bytes()));
         for lesson in LESSONS {
-            class.add(&format!("{lesson}.md"), Ok(term.teacher.text(lesson).as_bytes()));
+            class.add_current(&format!("{lesson}.md"), &term.teacher.text(lesson));
         }
-        while class.step(&|_| None, 0) {}
-        let graded: usize = class.report().totals.iter().map(|total| total.passed).sum();
+        let graded: usize = truthfully_graded(class).lines().iter().map(|it| it.row.passed()).sum();
         assert_eq!(graded, shown(seat, None).iter().sum::<u32>() as usize, "{:#?}", term.story);
         steps += graded;
     }

@@ -129,7 +129,8 @@ fn answer_claims<'l>(
     line: &'l str,
     tokens: &[(Range<usize>, Token)],
 ) -> impl Iterator<Item = AnswerClaim<'l>> {
-    let is_kind = |at: usize| matches!(&tokens[at].1, Token::Word(word) if Kind::ALL.iter().any(|it| it.0 == word));
+    let names_kind = |word: &str| Kind::ALL.iter().any(|it| it.0 == word);
+    let is_kind = move |at: usize| matches!(&tokens[at].1, Token::Word(word) if names_kind(word));
     tokens.windows(4).enumerate().filter_map(move |(at, four)| {
         let [(_, Token::Word(word)), (id, Token::Word(_)), (_, Token::Cmp(cmp)), (value, token)] =
             four
@@ -141,12 +142,13 @@ fn answer_claims<'l>(
             return None;
         }
         let is_fixed = !line[id.start..value.end].contains('{');
+        let is_hashed = matches!(tokens.get(at + 4), Some((_, Token::Text(_))));
         let exact = match (cmp, token) {
             (Cmp::Eq | Cmp::Ne, Token::Word(text) | Token::Text(text)) => Some(text.clone()),
             _ => None,
         };
         // Comparing with `*` makes the question a guess.
-        let exact = exact.filter(|text| is_fixed && text != "*");
+        let exact = exact.filter(|text| is_fixed && text != "*" && !is_hashed);
         Some(AnswerClaim { question: &line[id.clone()], value: value.clone(), exact })
     })
 }
