@@ -5,7 +5,7 @@ use crate::lessons::{self, own_course};
 use crate::platform::{dom, frame, location};
 use crate::shared::{Intent, Keeping, Notice, Place, Screen};
 use crate::state::Action;
-use crate::storage::{self, Slot};
+use crate::storage::{self, Seat, Slot, tab};
 use crate::teaching::building::Build;
 use crate::{map, rehearsing, teaching};
 use api::Release;
@@ -101,6 +101,13 @@ pub(super) fn asked() -> (Keeping, Option<Action>) {
         Some(Place::FreeLab) => (Keeping::FreeLab, None),
         other => (last(), other.map(Action::Go)),
     }
+}
+
+/// A reload returns to this tab's attempt, whichever one the lesson opens in elsewhere.
+pub(super) fn in_own_attempt(first: Keeping) -> Keeping {
+    let Keeping::Open(lesson @ Slot::Lesson(_)) = &first else { return first };
+    let own = tab::attempt(Seat::present(), lessons::place(lesson.clone()).file());
+    own.map_or(first, Keeping::Restore)
 }
 
 /// Whether a slot can be opened in this browser. A lesson that is unknown says so itself.

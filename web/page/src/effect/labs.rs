@@ -7,7 +7,7 @@ use crate::platform::{self, frame};
 use crate::shared::{Keeping, Model, Notice, Reopen};
 use crate::state::Action;
 use crate::storage::starting::{self, Starting};
-use crate::storage::{self, Found, Journal, Open, Pieces, Seat, Slot};
+use crate::storage::{self, Found, Journal, Open, Pieces, Seat, Slot, tab};
 use crate::teaching::recording::brought_lab;
 use crate::{editing, lessons, terminal};
 use api::Release;
@@ -128,7 +128,7 @@ impl Effects {
             self.fetch(slot);
             return;
         }
-        let again = Keeping::OpenSlot(slot.clone());
+        let again = Keeping::Restore(slot.clone());
         if self.waits_for_pieces(slot, again, embedded) {
             return;
         }
@@ -288,6 +288,7 @@ impl Effects {
         if !frame::is_held() {
             storage::set_last_open(&slot);
         }
+        tab::remember(&open);
         platform::report::note_lab(&open.work, plan.header.release);
         let kept = (!untouched).then(|| storage::passed(&slot));
         self.link.hold(preview::of(&file, &plan, kept));
@@ -323,7 +324,8 @@ impl Effects {
 
     /// Keeps a change of the work in the lab that the simulator is in.
     pub(super) fn keep_change(&mut self, change: Keep) {
-        if self.labs.len() == 1 {
+        let is_shown = self.labs.len() == 1;
+        if is_shown {
             platform::report::note_change(&change);
         }
         let works_on = matches!(&change, Keep::Act(act) if act.deed.runs());
@@ -331,7 +333,7 @@ impl Effects {
         if !open.exists() {
             return;
         }
-        let (slot, passed) = (open.slot().clone(), open.work.passed);
+        let (slot, passed, last) = (open.slot().clone(), open.work.passed, open.work.record.last);
         match change {
             Keep::Act(act) => open.keep_act(act),
             Keep::Acts { acts, now, passed } => open.keep_acts(acts, now, passed),
@@ -341,6 +343,9 @@ impl Effects {
                 let (spare, whole) = (open.keep_spare(), open.work.clone());
                 return self.tell_of_spare(spare, &whole);
             }
+        }
+        if is_shown && (open.work.passed, open.work.record.last) != (passed, last) {
+            tab::remember(open);
         }
         if open.is_attempt() && (*open.slot() != slot || open.work.passed != passed) {
             self.tidy(Some(slot.file().to_owned()));

@@ -152,7 +152,7 @@ impl Effects {
         if web_view::is_open() && frame::can_be_shared() && !frame::is_held() {
             effects.out.push(Action::Notice(Notice::WebView { address }));
         }
-        let mut actions = effects.run(Effect::Labs(first));
+        let mut actions = effects.run(Effect::Labs(address::in_own_attempt(first)));
         let names_screen = matches!(then, Some(Action::Go(Place::Screen(_))));
         if course.is_empty() && stack.is_empty() && !names_screen {
             actions.extend(effects.return_to_recorder());
@@ -345,6 +345,7 @@ impl Effects {
             Keeping::FreeLab => self.open(&storage::free_lab()),
             Keeping::Open(slot) => self.open(&lessons::place(slot)),
             Keeping::OpenSlot(slot) => self.resume(&slot),
+            Keeping::Restore(slot) => self.open(&slot),
             Keeping::TryLesson { slot, text } => {
                 self.anew = Some(slot.clone());
                 self.read(slot, text);

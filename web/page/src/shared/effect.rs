@@ -86,6 +86,8 @@ pub(crate) enum Keeping {
     Open(Slot),
     /// The very work that this slot holds.
     OpenSlot(Slot),
+    /// Like `OpenSlot`, where the student has not chosen it: its lesson opens where it did before.
+    Restore(Slot),
     /// A lesson that is being written, from its start.
     TryLesson {
         slot: Slot,
@@ -141,7 +143,8 @@ impl Keeping {
         let named = matches!(self, Self::Open(_) | Self::ReadLesson { .. } | Self::OpenWork(_));
         named
             || matches!(self, Self::BeginExam(..) | Self::Anew(_) | Self::BeginReplay(_))
-            || matches!(self, Self::OpenSlot(_) | Self::TryLesson { .. } | Self::ImportPage { .. })
+            || matches!(self, Self::OpenSlot(_) | Self::Restore(_) | Self::TryLesson { .. })
+            || matches!(self, Self::ImportPage { .. })
             || matches!(self, Self::Model(..) | Self::FreeWith(..) | Self::FreeLab | Self::Restart)
     }
 
@@ -162,7 +165,11 @@ impl Keeping {
 
     /// The slot of the lab that the order opens, if it names one.
     pub(crate) fn slot(&self) -> Option<&Slot> {
-        let (Self::Open(slot) | Self::OpenSlot(slot) | Self::ReadLesson { slot, .. }) = self else {
+        let (Self::Open(slot)
+        | Self::OpenSlot(slot)
+        | Self::Restore(slot)
+        | Self::ReadLesson { slot, .. }) = self
+        else {
             return None;
         };
         Some(slot)

@@ -36,12 +36,8 @@ impl Journal {
         Some(Summary { is_begun, ..Summary::of(&self.slot, &work, self.note()) })
     }
 
-    fn recency(&self) -> i64 {
-        self.note().recency(&self.record())
-    }
-
     fn last_visit(&self) -> i64 {
-        self.recency().max(self.note().opened_ms)
+        self.note().last_visit(&self.record())
     }
 }
 
@@ -66,10 +62,18 @@ impl<'f> Attempts<'f> {
         self.own().into_iter().rev().max_by_key(Journal::last_visit).map(|journal| journal.slot)
     }
 
+    pub(super) fn steps_of_current(self) -> u32 {
+        self.current().map_or(0, |slot| self.journal(&slot).passed())
+    }
+
+    /// This changes whenever any tab works in the current attempt, or makes another one current.
+    pub(super) fn latest_date(self) -> i64 {
+        self.own().iter().map(Journal::last_visit).max().unwrap_or(0)
+    }
+
     /// A date behind those of all attempts, whatever another device's clock has said.
     pub(super) fn next_date(self) -> i64 {
-        let after = |journal: &Journal| journal.last_visit().saturating_add(1);
-        self.own().iter().map(after).fold(device::now_ms(), i64::max)
+        device::now_ms().max(self.latest_date().saturating_add(1))
     }
 
     /// The lesson opens in this attempt from now on, unless it is a spare one, which may freeze.
@@ -78,16 +82,17 @@ impl<'f> Attempts<'f> {
         let standing = journal.note().standing;
         let may_lead = !self.file.is_empty() && standing.is_own() && standing != Standing::Spare;
         if may_lead && journal.is_kept() && self.current().as_ref() != Some(slot) {
-            journal.set_note(Note { opened_ms: self.next_date(), ..journal.note() });
+            let opened_ms = self.next_date();
+            journal.set_note(Note { opened_ms, is_trailing: false, ..journal.note() });
         }
     }
 
-    /// The student works in this attempt, which makes it the latest.
-    pub(super) fn mark_latest(self, journal: &Journal) {
-        let mut note = Note { standing: Standing::UnderWay, ..journal.note() };
+    /// The student works in this attempt, which makes it the latest unless it is trailing.
+    pub(super) fn mark_worked_in(self, journal: &Journal, is_trailing: bool) {
+        let mut note = Note { standing: Standing::UnderWay, is_trailing, ..journal.note() };
         let is_rival =
             |other: &Journal| other.slot != journal.slot && other.last_visit() >= note.taken_up_ms;
-        if self.own().iter().any(is_rival) {
+        if !is_trailing && self.own().iter().any(is_rival) {
             note.taken_up_ms = self.next_date();
         }
         journal.set_note(note);

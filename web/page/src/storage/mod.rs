@@ -14,6 +14,7 @@
 //! | `open` | the lab in which this page works |
 //! | `portfolio` | all works of a student: their list, their file, and a file that comes back |
 //! | `seat` | the students who share this browser |
+//! | `tab` | what a tab remembers through a reload |
 //! | `journal`, `slot`, `part` | one lab's acts, and where they stand |
 //!
 //! **Invariant:** the page may end at any write. So an attempt is never overwritten by a worse one:
@@ -35,6 +36,7 @@ pub(crate) mod rule;
 mod seat;
 mod slot;
 pub(crate) mod starting;
+pub(crate) mod tab;
 #[cfg(test)]
 #[cfg(not(target_arch = "wasm32"))]
 mod terms;

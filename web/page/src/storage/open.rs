@@ -17,6 +17,10 @@ pub(crate) struct Open {
     standing: Standing,
     /// The help of its [`Note`], which follows it into another slot.
     help: Option<Help>,
+    /// Another tab has overtaken this one, so work here does not change which attempt opens.
+    is_trailing: bool,
+    /// [`Attempts::latest_date`] after this page's last write. A later one is another tab's.
+    known_date: i64,
 }
 
 impl Open {
@@ -24,7 +28,12 @@ impl Open {
     pub(crate) fn kept(journal: Journal, work: Work) -> Self {
         journal.claim_if_begun_here(&work);
         let Note { standing, help, .. } = journal.note();
-        Self { command: journal.about().command, standing, help, journal, work }
+        let attempts = Attempts { seat: journal.seat, file: &work.lesson };
+        // Opening a spare attempt does not make it current, but working in it does.
+        let is_trailing =
+            standing != Standing::Spare && attempts.current().as_ref() != Some(&journal.slot);
+        let (command, known_date) = (journal.about().command, attempts.latest_date());
+        Self { journal, work, command, standing, help, is_trailing, known_date }
     }
 
     /// A free lab or somebody else's work, in the place of what its slot held.
@@ -53,7 +62,8 @@ impl Open {
             work.record = record;
         }
         journal.begin(&work, note);
-        Self { journal, work, help: note.help, ..Self::default() }
+        let known_date = attempts.latest_date();
+        Self { journal, work, help: note.help, known_date, ..Self::default() }
     }
 
     pub(crate) const fn slot(&self) -> &Slot {
@@ -133,10 +143,29 @@ impl Open {
         let has_passed_step = passed > self.work.passed.unwrap_or(0);
         (self.work.now, self.work.passed, self.command) = (now, Some(passed), command);
         self.journal.keep_clock(&self.work);
-        if has_passed_step && !self.is_stored() {
+        let takes_lead = has_passed_step && self.take_lead();
+        if takes_lead || has_passed_step && !self.is_stored() {
             self.secure();
         }
         self.describe();
+    }
+
+    /// A tab in which the student gets further than in the current attempt is not forgotten.
+    fn take_lead(&mut self) -> bool {
+        if !self.is_attempt() || !self.is_overtaken() {
+            return false;
+        }
+        let is_further = self.work.passed > Some(self.attempts().steps_of_current());
+        if is_further {
+            (self.is_trailing, self.known_date) = (false, self.attempts().latest_date());
+        }
+        is_further
+    }
+
+    fn is_overtaken(&self) -> bool {
+        let is_current =
+            || self.is_stored() && self.attempts().current().as_ref() == Some(self.slot());
+        (self.is_trailing || self.attempts().latest_date() > self.known_date) && !is_current()
     }
 
     pub(crate) fn keep_record(&mut self, mut record: Record) {
@@ -144,6 +173,9 @@ impl Open {
         let signer = self.journal.record().student.filter(|_| self.journal.is_writer());
         record.student = record.student.or(signer);
         self.journal.keep_record(&record);
+        if self.is_stored() {
+            self.known_date = self.known_date.max(record.last.map_or(0, |date| date.ms));
+        }
         self.work.record = record;
         if !self.is_stored() && self.is_attempt() {
             self.attempts().remember(&Summary::of(self.slot(), &self.work, Note::default()));
@@ -169,6 +201,7 @@ impl Open {
         if !self.exists() || self.journal.state() == Save::Absent || self.journal.seat.is_left() {
             return;
         }
+        self.is_trailing = self.is_attempt() && self.is_overtaken();
         // Steps that had no room go into a new slot, which takes them all or none.
         let is_ahead = self.is_attempt() && self.work.passed > Some(self.journal.passed());
         if self.journal.is_writer() && !is_ahead {
@@ -178,7 +211,8 @@ impl Open {
         } else if self.is_attempt() {
             let mut next = self.attempts().vacancy();
             let taken_up_ms = self.attempts().next_date();
-            let note = Note { taken_up_ms, help: self.help, ..Note::default() };
+            let (help, is_trailing) = (self.help, self.is_trailing);
+            let note = Note { taken_up_ms, help, is_trailing, ..Note::default() };
             if next.begin(&self.work, note) {
                 self.journal.hand_unsaved_to(&next);
             }
@@ -187,7 +221,8 @@ impl Open {
             self.take_back();
         }
         if self.is_attempt() && self.journal.is_writer() {
-            self.attempts().mark_latest(&self.journal);
+            self.attempts().mark_worked_in(&self.journal, self.is_trailing);
+            self.known_date = self.attempts().latest_date();
         }
     }
 

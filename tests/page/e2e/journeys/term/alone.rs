@@ -99,9 +99,18 @@ fn a_forgotten_tab_takes_nothing_and_each_attempt_can_be_downloaded_and_deleted(
     study(&device, 'a', 1..=1)?;
     let forgotten = device.another_tab()?;
     study(&device, 'a', 2..=3)?;
+    let finished = device.another_tab()?;
     device.switch_to(&forgotten)?;
     enter(&device, "ls")?;
     device.see("[data-saved=true]")?;
+    device.reload()?;
+    device.see("[data-step=rede2][data-step-state=current]")?;
+    device.switch_to(&finished)?;
+    device.reload()?;
+    device.see("[data-lesson-finished]")?;
+    device.another_tab()?;
+    open(&device, "?licao=redes-a")?;
+    device.see("[data-lesson-finished]")?;
     teacher.agrees_with(&device, ANA, [3, 0])?;
 
     let best = "[data-work='redes--redes-a.md']";

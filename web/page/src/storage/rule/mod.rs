@@ -54,6 +54,9 @@ pub(crate) struct Note {
     pub(super) is_chosen: bool,
     /// The help since its start, if its record also holds that of earlier attempts.
     pub(super) help: Option<Help>,
+    /// It goes on in a tab that another tab has overtaken, so it ranks below all other attempts.
+    #[serde(default)]
+    pub(super) is_trailing: bool,
 }
 
 impl Note {
@@ -63,7 +66,15 @@ impl Note {
 
     /// The later this is, the later is the attempt. Older builds only date the record.
     pub(super) fn recency(self, record: &Record) -> i64 {
+        if self.is_trailing {
+            return -1;
+        }
         self.taken_up_ms.max(record.last.map_or(0, |date| date.ms))
+    }
+
+    /// When the student last worked in the attempt or opened it.
+    pub(super) fn last_visit(self, record: &Record) -> i64 {
+        if self.is_trailing { -1 } else { self.recency(record).max(self.opened_ms) }
     }
 }
 
@@ -111,9 +122,8 @@ impl Summary {
         self.note.recency(&self.record)
     }
 
-    /// When she last worked in it or opened it.
     pub(super) fn last_visit(&self) -> i64 {
-        self.recency().max(self.note.opened_ms)
+        self.note.last_visit(&self.record)
     }
 
     pub(crate) const fn is_finished(&self) -> bool {

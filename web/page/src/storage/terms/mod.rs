@@ -8,6 +8,7 @@ mod drafts;
 mod lab;
 mod releases;
 mod scenes;
+mod tabs;
 mod teacher;
 
 use super::device::{BROWSER, Browser};

@@ -9,14 +9,14 @@ use crate::storage::{Attempts, Journal, Open, Seat, Slot};
 use lesson::Work;
 use lesson::work::{Date, Record, Student};
 
-const FILE: &str = "a.md";
+pub(super) const FILE: &str = "a.md";
 
-fn empty_browser() -> Seat {
+pub(super) fn empty_browser() -> Seat {
     BROWSER.take();
     Seat::sit_down()
 }
 
-fn attempt(seat: Seat, file: &str, seed: u64, steps: u32) -> Open {
+pub(super) fn attempt(seat: Seat, file: &str, seed: u64, steps: u32) -> Open {
     let mut open = Open::new_attempt(seat, lab::new_work(file, lab::text(file, 0), seed));
     lab::solve(&mut open, steps);
     open
@@ -101,7 +101,7 @@ fn an_opened_solution_outlasts_its_attempt_and_finds_only_its_own_student() {
     }
 }
 
-fn exam(seat: Seat, who: usize, begun_ms: i64) -> Open {
+pub(super) fn exam(seat: Seat, who: usize, begun_ms: i64) -> Open {
     let text = lab::text(FILE, 0).replace("cluster:", "exam: student\ncluster:");
     let record = Record::of_exam(student(who), Date { ms: begun_ms, zone: 0 });
     Open::new_attempt(seat, lab::new_work(FILE, text, who as u64).with_record(record))

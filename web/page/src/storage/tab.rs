@@ -1,0 +1,29 @@
+//! What a tab remembers through a reload.
+
+use super::rule::{Standing, Summary};
+use super::{Open, Seat, Slot, device};
+use lesson::work::Record;
+
+const ATTEMPT: &str = "enxame.attempt";
+
+/// An attempt is recognized by its state, because any tab may move it to another slot.
+fn fingerprint(file: &str, seed: u64, passed: usize, record: &Record) -> String {
+    format!("{file} {seed} {passed} {}", record.last.map_or(0, |date| date.ms))
+}
+
+pub(crate) fn remember(open: &Open) {
+    let (work, passed) = (&open.work, open.work.passed.unwrap_or(0) as usize);
+    let fingerprint = fingerprint(&work.lesson, work.head.seed, passed, &work.record);
+    device::set_of_tab(ATTEMPT, open.is_attempt().then_some(&fingerprint));
+}
+
+/// The attempt at a lesson that this tab had open, unless another tab has continued or deleted it.
+/// A spare one may freeze the page, so it opens only on request.
+pub(crate) fn attempt(seat: Seat, file: &str) -> Option<Slot> {
+    let remembered = device::get_of_tab(ATTEMPT)?;
+    let is_it = |Summary { head, passed, record, note, .. }: &Summary| {
+        note.standing != Standing::Spare
+            && fingerprint(file, head.seed, *passed, record) == remembered
+    };
+    Some(seat.latest_attempts(|slot| slot.file() == file).into_iter().find(is_it)?.slot)
+}
