@@ -98,6 +98,15 @@ fn the_work_travels_by_link_and_by_file() -> Result<()> {
     journey.reload()?;
     journey.wait_for_text("[role=log] .row", "wc -l")?;
 
+    // The link offers the lab as it was sent, and the changed copy stays.
+    for _ in 0..2 {
+        open(&journey, &rest)?;
+        journey.wait_for_text("[role=log] .row", "wc -l")?;
+        journey.press("[data-changed-copy] + [data-do]")?;
+        let log = "document.querySelector('[role=log]').innerText";
+        journey.wait_until(&format!("{log} === {}", json!(before)))?;
+    }
+
     // A link that was cut on its way says so, and the page works.
     open(&journey, rest.get(..rest.len() / 2).unwrap_or_default())?;
     journey.wait_for_text("[data-notice]", "está incompleto")?;

@@ -115,6 +115,13 @@ fn notice(props: &Props, k: usize, notice: &Notice) -> Html {
                 { replay_button(props, replay) }
             </>
         },
+        Notice::ChangedCopy { sent } => html! {
+            <>
+                <span data-changed-copy="">{ text!(tongue => "page.changed-copy") }</span>
+                { button(props, text!(tongue => "page.changed-copy.as-sent"),
+                    Action::labs(Keeping::OpenAsSent(sent.clone()))) }
+            </>
+        },
         Notice::HandIn(hand_in) => hand_in::notice(props, hand_in),
         Notice::WebView { address } => html! {
             <>

@@ -119,8 +119,24 @@ impl Effects {
         }
         // A work that was opened before goes on where its reader left it.
         if !storage::is_kept(&slot) {
-            self.brought = Some((slot.clone(), with_beginner(work)));
+            return self.open_as_sent(work);
         }
+        self.open(&slot);
+        let dispatch = self.dispatch.clone();
+        spawn_local(async move {
+            if Journal::of(&slot).differs_from(&work).await {
+                dispatch.emit(Action::Notice(Notice::ChangedCopy { sent: work.into() }));
+            }
+        });
+    }
+
+    /// Opens a shared lab in an empty slot, so that every changed copy of it stays.
+    pub(super) fn open_as_sent(&mut self, work: Work) {
+        let mut slot = Slot::beside(&work);
+        while storage::is_kept(&slot) {
+            slot = slot.second();
+        }
+        self.brought = Some((slot.clone(), with_beginner(work)));
         self.open(&slot);
     }
 

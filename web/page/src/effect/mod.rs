@@ -354,6 +354,7 @@ impl Effects {
             Keeping::ImportPage { slot, text, beside } => self.import(&slot, text, beside),
             Keeping::Came(slot, text) => self.take_fetched(slot, text),
             Keeping::OpenWork(text) => self.open_work(&text),
+            Keeping::OpenAsSent(work) => self.open_as_sent(*work),
             Keeping::FetchLesson(address) => {
                 fetch::bring_from(&address, &self.dispatch, |name, text| {
                     Action::labs(Keeping::dropped(&name, text))

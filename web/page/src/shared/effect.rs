@@ -107,6 +107,8 @@ pub(crate) enum Keeping {
     Came(Slot, Result<String, wire::Notice>),
     /// One work from a link or a file, to be looked at.
     OpenWork(String),
+    /// Such a work once more, beside the copy that its reader has changed.
+    OpenAsSent(Box<Work>),
     Restart,
     /// A lesson of the course or a night from its start, in a new draw.
     Anew(Slot),
@@ -142,6 +144,7 @@ impl Keeping {
     pub(crate) const fn opens_another(&self) -> bool {
         let named = matches!(self, Self::Open(_) | Self::ReadLesson { .. } | Self::OpenWork(_));
         named
+            || matches!(self, Self::OpenAsSent(_))
             || matches!(self, Self::BeginExam(..) | Self::Anew(_) | Self::BeginReplay(_))
             || matches!(self, Self::OpenSlot(_) | Self::Restore(_) | Self::TryLesson { .. })
             || matches!(self, Self::ImportPage { .. })

@@ -4,6 +4,7 @@ use super::{Arrival, Intent, Keeping};
 use crate::storage::Slot;
 use crate::storage::portfolio::Contents;
 use crate::storage::rule::Summary;
+use lesson::Work;
 use lesson::work::Student;
 use wire::files::Told;
 
@@ -38,6 +39,8 @@ pub(crate) enum Notice {
     NewEdition { replay: Option<Keeping> },
     /// The student has worked in another version of the lesson that has just begun.
     OtherVersion { former: Box<Summary>, replay: Keeping },
+    /// A shared lab has opened with its reader's changes.
+    ChangedCopy { sent: Box<Work> },
     /// The student has asked for the file of all her works.
     HandIn(Box<HandIn>),
     /// The page is open inside an app, and came from this address.
@@ -140,6 +143,7 @@ impl Notice {
     /// Whether it speaks of the open lab as it is now, and would mislead beside another.
     pub(crate) const fn is_about_open_lab(&self) -> bool {
         matches!(self, Self::NewEdition { .. } | Self::OtherVersion { .. } | Self::HandIn(_))
+            || matches!(self, Self::ChangedCopy { .. })
     }
 
     pub(crate) const fn is_link(&self) -> bool {

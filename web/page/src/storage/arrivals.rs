@@ -6,7 +6,7 @@ use super::rule::{Standing, Summary, matters};
 use super::{Attempts, Journal, Seat, Slot, Unread};
 use author::identity::Identity;
 use lesson::format::attached;
-use lesson::work::{Deed, Head, Owned};
+use lesson::work::{Act, Deed, Head, Owned};
 use lesson::{Lesson, Work};
 
 /// Where a teacher's lesson opens.
@@ -48,6 +48,16 @@ pub(crate) fn in_version(work: Work, file: &str, text: String) -> Work {
 }
 
 impl Journal {
+    /// Whether the reader has worked or undone anything in this copy of a shared lab.
+    pub(crate) async fn differs_from(&self, sent: &Work) -> bool {
+        // A replay may add the steps and files that it gives back.
+        let instants = |work: &Work| {
+            let is_input = |act: &&Act| matters(&act.deed) && !matches!(act.deed, Deed::Own(_));
+            Vec::from_iter(work.acts.iter().filter(is_input).map(|act| act.at))
+        };
+        self.peek().await.is_ok_and(|copy| instants(&copy) != instants(sent))
+    }
+
     /// Makes an attempt of work that an earlier release kept apart, because it was done behind the
     /// link to an untouched lesson. Its slot still names the instant of that link.
     pub(super) fn claim_if_begun_here(&self, work: &Work) {
