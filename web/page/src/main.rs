@@ -38,6 +38,6 @@ fn main() {
     let root = gloo::utils::document().get_element_by_id("app");
     if let Some(root) = root {
         root.set_text_content(None);
-        yew::Renderer::<app::App>::with_root(root).render();
+        yew::Renderer::<app::Welcome>::with_root(root).render();
     }
 }

@@ -86,8 +86,10 @@ fn open_overlay_lesson(journey: &Journey) -> Result<&'static str> {
 /// Opens the page, with what stands behind its address, until there is a lab and a prompt.
 fn open(journey: &Journey, rest: &str) -> Result<()> {
     journey.goto(rest)?;
-    journey.wait_until("!!document.querySelector('[data-ready]')")?;
-    journey.wait_until("document.querySelector('[data-ready]').dataset.simulator === 'here'")?;
+    // In a new tab, the browser's first student is there again.
+    journey.see("[data-ready], [data-who]")?;
+    journey.activate("[data-who=return]")?;
+    journey.wait_until("document.querySelector('[data-ready]')?.dataset.simulator === 'here'")?;
     journey.wait_until("!!document.querySelector('[data-terminal-input]')")?;
     // The simulator has yet to read the lesson.
     journey.settle();

@@ -5,6 +5,9 @@ mod history;
 mod screens;
 mod small;
 mod voice;
+mod welcome;
+
+pub(crate) use welcome::Welcome;
 
 use crate::bar::loading;
 use crate::bar::notices::Notices;
@@ -33,7 +36,7 @@ use wasm_bindgen::JsCast;
 use web_sys::Element;
 use yew::prelude::*;
 
-/// The root component.
+/// The page of one student.
 pub(crate) struct App {
     state: State,
     effects: Effects,
@@ -94,9 +97,7 @@ impl Component for App {
 
     fn create(ctx: &Context<Self>) -> Self {
         let dispatch = ctx.link().callback(|action| action);
-        // `web/boot.js` has fetched the language that was chosen last.
-        let language = Tongue::of(&dom::root("lang").unwrap_or_default());
-        language.choose();
+        let language = language();
         storage::Seat::sit_down();
         let kept = |name| storage::setting(name).unwrap_or_default();
         let mut state = State::default();
@@ -230,6 +231,7 @@ impl Component for App {
                 }
                 { self.bar(seconds) }
                 <Notices {tongue} notices={shared.notices.clone()} dropping={state.dropping}
+                    student={self.student_to_show().filter(|_| !shared.projector)}
                     past={shared.frame.has_travelled().then_some(shared.frame.now)}
                     stands={state.absence.stands() && shared.screen == Screen::Lab}
                     simulator={state.simulator.clone()} dispatch={self.dispatch.clone()} />
@@ -241,6 +243,13 @@ impl Component for App {
             </div>
         }
     }
+}
+
+/// Speaks the language that was chosen last, which `web/boot.js` has fetched.
+fn language() -> Tongue {
+    let language = Tongue::of(&dom::root("lang").unwrap_or_default());
+    language.choose();
+    language
 }
 
 /// The sizes that somebody gave the panes, and a small window's, for the style sheet.

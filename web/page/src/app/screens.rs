@@ -20,6 +20,7 @@ use crate::terminal::Terminals;
 use crate::timeline::Timeline;
 use crate::widgets::prose;
 use lesson::format::markdown::plain_blocks;
+use lesson::work::Student;
 use locale::text;
 use yew::prelude::*;
 
@@ -176,6 +177,13 @@ impl App {
         }
     }
 
+    /// Whose work the screen shows. The home says that itself, and a platform knows it.
+    pub(super) fn student_to_show(&self) -> Option<Student> {
+        let shared = &self.state.shared;
+        let is_shown = frame::can_be_shared() && shared.screen != Screen::Home;
+        (is_shown && !shared.student.identity().is_empty()).then(|| shared.student.clone())
+    }
+
     pub(super) fn bar(&self, seconds: u64) -> Html {
         let State { shared, time, simulator, .. } = &self.state;
         html! {
@@ -185,6 +193,7 @@ impl App {
                 undo={shared.frame.undo} redo={shared.frame.redo} simulator={simulator.clone()}
                 wait={shared.frame.wait} stuck={shared.stuck} playing={shared.frame.playing}
                 held={frame::is_held()} student={shared.student.clone()}
+                shows_student={self.student_to_show().is_some()}
                 tools={shared.tools.clone()} lab={Place::Lab(self.effects.slot())}
                 types_anywhere={self.state.types_anywhere}
                 shareable={self.state.shareable()} dispatch={&self.dispatch} />

@@ -8,6 +8,7 @@ pub(crate) mod notices;
 mod questions;
 mod share_menu;
 pub(crate) mod split;
+mod student;
 
 use crate::lessons::{course, own_course};
 use crate::platform::offline;
@@ -46,6 +47,7 @@ pub(crate) struct Props {
     /// Another page shows this one in a frame.
     pub(crate) held: bool,
     pub(crate) student: Student,
+    pub(crate) shows_student: bool,
     pub(crate) shareable: Shareable,
     pub(crate) dispatch: Callback<Action>,
 }
@@ -76,6 +78,9 @@ pub(crate) fn TopBar(props: &Props) -> Html {
                 }
             </nav>
             <span class="grow"></span>
+            if props.shows_student {
+                { student::line(tongue, &props.student, "wide", &props.dispatch) }
+            }
             if props.held { { outside(props) } }
             { self::loading::line(props) }
             <OfflineSign />

@@ -1,6 +1,6 @@
 //! What must be told and stays until it is dismissed: never a window over the page.
 
-use super::{hand_in, questions};
+use super::{hand_in, questions, student};
 use crate::lessons::title;
 use crate::platform::worker::Simulator;
 use crate::shared::{Intent, Keeping, Notice, Reopen, Screen};
@@ -10,6 +10,7 @@ use crate::teaching::draft::Write;
 use crate::widgets::{clock, coloured, finding, icon, send};
 use crate::{files, rehearsing, teaching, timeline};
 use api::Timestamp;
+use lesson::work::Student;
 use locale::{Tongue, say, text};
 use wire::files::Told;
 use wire::{Form, Origin};
@@ -20,6 +21,8 @@ pub(crate) struct Props {
     pub(crate) tongue: Tongue,
     pub(crate) notices: Vec<Notice>,
     pub(crate) dropping: bool,
+    /// Whose work is shown.
+    pub(crate) student: Option<Student>,
     /// The earlier instant that the page shows.
     pub(crate) past: Option<Timestamp>,
     /// The lab's clock stands, because nobody is there.
@@ -35,6 +38,7 @@ pub(crate) fn Notices(props: &Props) -> Html {
     let time = |at: Timestamp| clock(at.0 / 1_000_000);
     html! {
         <div class="notices" role="status">
+            { props.student.as_ref().map(|it| student::line(tongue, it, "narrow", &props.dispatch)) }
             if props.dropping { <p class="banner">{ icon("book", 16) }
                 { text!(props.tongue => "page.lesson-drop") }</p> }
             if props.stands {

@@ -83,10 +83,3 @@ impl Effects {
         dom::reload();
     }
 }
-
-/// The other seats that somebody may return to, each with its student as far as she is known.
-pub(super) fn others() -> Vec<(Seat, Student)> {
-    let is_kept = |seat: &Seat| seat.student().is_some() || seat.has_work();
-    let others = Seat::all().filter(|seat| *seat != Seat::present()).filter(is_kept);
-    others.map(|seat| (seat, seat.student().unwrap_or_default())).collect()
-}

@@ -120,13 +120,15 @@ impl Effects {
         self.listing = Listing::Fresh;
         let works = self.entries();
         let of_other_title = |entry: &&Entry| own_course::name_here(&entry.summary).is_some();
+        let mut others = Seat::occupied();
+        others.retain(|(seat, _)| *seat != Seat::present());
         let kept = home::State {
             ready: lessons::progress::Progress::of_works(&works),
             of_other_title: works.iter().filter(of_other_title).count(),
             works,
             damaged: Seat::present().damaged(),
             lessons: unlisted_lessons(),
-            others: super::students::others(),
+            others,
         };
         let ready = learning::Action::Ready(kept.ready.clone());
         vec![Action::Kept(Rc::new(kept)), Action::Learn(ready)]

@@ -5,7 +5,7 @@ use super::works::{button, labelled_button};
 use crate::platform::frame;
 use crate::shared::Custody;
 use crate::storage::Seat;
-use crate::widgets::student::name_of;
+use crate::widgets::student::{i_am, name_of};
 use lesson::work::Student;
 use locale::{say, text};
 use yew::prelude::*;
@@ -22,11 +22,7 @@ pub(super) fn who(props: &Props) -> Html {
         false => say!(tongue => "page.student.returning"),
     };
     let back_to = |(seat, student): &(Seat, Student)| {
-        let label = match student.identity() {
-            "" => say!(tongue => "page.student.nameless"),
-            _ => say!(tongue => "page.student.i-am", name = name_of(student)),
-        };
-        labelled_button(props, "return", label, Custody::Switch(Some(*seat)))
+        labelled_button(props, "return", i_am(tongue, student), Custody::Switch(Some(*seat)))
     };
     let mut buttons = Vec::new();
     if is_named || !props.kept.works.is_empty() {

@@ -14,6 +14,8 @@ use std::cell::Cell;
 const TAKEN: &str = "enxame.seat";
 /// The key of the highest number that a seat has had.
 const HIGHEST: &str = "enxame.seats";
+/// The key of the seat whose student has said that nobody else uses this browser.
+const OWN_DEVICE: &str = "enxame.own-device";
 /// The labs of a seat stand behind this, which names the format of what is kept.
 const LABS: &str = "1/";
 /// Holds a digest of the student who has left a seat.
@@ -39,10 +41,32 @@ impl Seat {
         PRESENT.get()
     }
 
+    fn of_tab() -> Option<Self> {
+        Self::read(device::get_of_tab(TAKEN)).filter(|seat| !seat.is_left())
+    }
+
+    /// Whether a page that starts must ask who is there before it shows any work.
+    pub(crate) fn must_ask() -> bool {
+        let is_named = |seat: Self| seat.student().is_some();
+        Self::of_tab().is_none()
+            && !Self::read(device::get(OWN_DEVICE)).is_some_and(is_named)
+            && Self::all().any(is_named)
+    }
+
+    /// New tabs begin here without that question, until somebody takes another seat.
+    pub(crate) fn claim_device(self) {
+        device::set(OWN_DEVICE, &self.number.to_string());
+    }
+
+    /// The seats that somebody may return to. A student who gave no name is an empty one.
+    pub(crate) fn occupied() -> Vec<(Self, Student)> {
+        let occupied = Self::all().filter(|seat| seat.student().is_some() || seat.has_work());
+        occupied.map(|seat| (seat, seat.student().unwrap_or_default())).collect()
+    }
+
     /// Finds the seat of a page that starts. A tab stays with its student through a reload.
     pub(crate) fn sit_down() -> Self {
-        let of_tab = Self::read(device::get_of_tab(TAKEN)).filter(|seat| !seat.is_left());
-        let seat = of_tab.or_else(|| Self::read(device::get(TAKEN))).unwrap_or_default();
+        let seat = Self::of_tab().or_else(|| Self::read(device::get(TAKEN))).unwrap_or_default();
         let seat = if seat.is_left() { Self::unused() } else { seat };
         if seat.number > Self::highest() {
             seat.take();
@@ -83,9 +107,14 @@ impl Seat {
     /// storage had room for that.
     pub(crate) fn take(self) -> bool {
         let number = self.number.to_string();
-        if !self.reserve() || !device::set(TAKEN, &number) {
+        if !self.reserve() {
             return false;
         }
+        if device::get(OWN_DEVICE).is_some_and(|owner| owner != number) {
+            device::remove(OWN_DEVICE);
+        }
+        // A full storage must not lock a student out. The next tab asks who is there anyway.
+        device::set(TAKEN, &number);
         device::remove(&self.key(LEFT));
         device::set_of_tab(TAKEN, Some(&number));
         true

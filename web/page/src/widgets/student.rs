@@ -4,7 +4,7 @@ use super::field;
 use crate::platform::{dom, frame};
 use crate::shared::Intent;
 use lesson::work::Student;
-use locale::{Tongue, text};
+use locale::{Tongue, say, text};
 use wire::{Form, Purpose};
 use yew::prelude::*;
 
@@ -29,6 +29,14 @@ pub(crate) fn name_of(student: &Student) -> String {
     match student.name.is_empty() || student.key.is_empty() {
         true => student.identity().to_owned(),
         false => format!("{} ({})", student.name, student.key),
+    }
+}
+
+/// The label of the button that returns to a student's seat.
+pub(crate) fn i_am(tongue: Tongue, student: &Student) -> String {
+    match student.identity() {
+        "" => say!(tongue => "page.student.nameless"),
+        _ => say!(tongue => "page.student.i-am", name = name_of(student)),
     }
 }
 

@@ -1,7 +1,7 @@
 //! Two students at one computer.
 
-use super::{ANA, BRUNO, Teacher, bring, download_all, go_home, open_list, sign, study};
-use crate::{kept, offered};
+use super::{ANA, BRUNO, Teacher, bring, download_all, go_home, open_list, sign, solve, study};
+use crate::{in_view, kept, offered};
 use anyhow::{Result, ensure};
 use e2e::Journey;
 use e2e::kept::waits;
@@ -61,12 +61,53 @@ fn the_next_student_begins_empty_and_the_first_returns_and_leaves() -> Result<()
     sign(&school, ANA, "[data-leave]")?;
     teacher.counts(&offered(&school)?, [3, 0])?;
     ensure!(everything()?.to_string().contains("Redes A"), "it went before she confirmed");
-    change_student(&school, "[data-reply=leave]")?;
+    school.press("[data-reply=leave]")?;
+    school.press("[data-who=new]")?;
     let rest = everything()?.to_string();
     ensure!(!rest.contains("Redes A") && !rest.contains("Ana Lima"), "{rest}");
     school.see("[data-course-done='0']")?;
     change_student(&school, "[data-custody=return]")?;
     teacher.agrees_with(&school, BRUNO, [0, 1])
+}
+
+/// Follows a lesson's link in a new tab.
+fn visit(device: &Journey, lesson: char) -> Result<()> {
+    device.another_tab()?;
+    device.goto(&format!("?licao=redes-{lesson}"))
+}
+
+#[test]
+fn a_new_visit_asks_who_is_there_and_an_own_device_asks_once() -> Result<()> {
+    let teacher = Teacher::new()?;
+    let school = teacher.new_device()?;
+    study(&school, 'a', 1..=3)?;
+    download_all(&school, ANA)?;
+    visit(&school, 'a')?;
+    school.see("[data-who=owner]")?;
+    ensure!(!school.text("body")?.contains("docker"), "her work is shown");
+    let barriers = school.barriers()?;
+    ensure!(barriers.is_empty(), "{barriers:?}");
+    school.screenshot("who-is-there-360", 360, 640)?;
+    school.screenshot("who-is-there", 1366, 650)?;
+    school.press("[data-who=owner]")?;
+    school.see("[data-lesson-finished]")?;
+
+    visit(&school, 'a')?;
+    school.see("[data-lesson-finished]")?;
+    for (width, height, class) in [(360, 640, "narrow"), (1366, 650, "wide")] {
+        school.screenshot(&format!("student-{class}"), width, height)?;
+        in_view(&school, &format!("[data-not-me={class}]"))?;
+        ensure!(school.text(&format!(".student.{class}"))?.contains("Ana Lima"));
+    }
+    change_student(&school, "[data-not-me=wide]")?;
+
+    visit(&school, 'a')?;
+    school.press("[data-who=new]")?;
+    solve(&school, 'a', 1..=1)?;
+    teacher.agrees_with(&school, BRUNO, [1, 0])?;
+    visit(&school, 'b')?;
+    school.press("[data-who=return]")?;
+    teacher.agrees_with(&school, ANA, [3, 0])
 }
 
 /// `tests/page/e2e/src/bin/keep/term.rs` tells the story of each lesson.

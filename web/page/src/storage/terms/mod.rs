@@ -8,6 +8,7 @@ mod drafts;
 mod lab;
 mod releases;
 mod scenes;
+mod students;
 mod tabs;
 mod teacher;
 
