@@ -35,7 +35,7 @@ pub(crate) fn gate(
                 <p>{ text!(tongue => "page.exam.other-student") }</p>
             }
             <form class="all" data-gate="" onsubmit={on_student(dispatch, Action::BeginExam)}>
-                <StudentFields {tongue} {student} required=true />
+                <StudentFields {tongue} {student} />
                 <div class="acts">
                     <button type="submit" class="btn p">
                         { text!(tongue => "page.exam.begin") }</button>

@@ -49,21 +49,19 @@ pub(crate) fn is_named() -> bool {
 pub(crate) struct Props {
     pub(crate) tongue: Tongue,
     pub(crate) student: Student,
-    #[prop_or_default]
-    pub(crate) required: bool,
 }
 
 /// The fields for a name and a key. It is a component, so drawing the page again does not put the
 /// former texts back over what is being typed.
 #[component]
-pub(crate) fn StudentFields(Props { tongue, student, required }: &Props) -> Html {
+pub(crate) fn StudentFields(Props { tongue, student }: &Props) -> Html {
     let readonly = is_named();
     html! {
         <>
             <label class="field grow"><span>{ text!(*tongue => "page.your-name") }</span>
-                <input name="name" autocomplete="name" required={*required} {readonly}
+                <input name="name" autocomplete="name" required=true {readonly}
                     autocorrect="off" maxlength={MAX_LENGTH}
-                    pattern={required.then_some(".*\\S.*")} value={student.name.clone()} /></label>
+                    pattern=".*\\S.*" value={student.name.clone()} /></label>
             <label class="field grow"><span>{ text!(*tongue => "page.your-key") }</span>
                 <input name="key" autocapitalize="off" autocorrect="off" {readonly}
                     maxlength={MAX_LENGTH} value={student.key.clone()} /></label>

@@ -190,6 +190,9 @@ fn back_does_not_restore_the_lab_of_a_student_who_has_left() -> Result<()> {
     open(&school, "?cluster=2 machines")?;
     school.press("[data-menu=share]")?;
     school.press(".pop [data-leave]")?;
+    school.see(".pop [name=name]:invalid:focus")?;
+    school.keys("Ana")?;
+    school.press(".pop [data-leave]")?;
     school.script("window.isSecond = true", &json!([]))?;
     school.press("[data-reply=leave]")?;
     school.wait_until("!window.isSecond && document.querySelector('.home')")?;
