@@ -48,7 +48,7 @@ pub(super) fn notice(props: &Props, hand_in: &HandIn) -> Html {
 }
 
 /// A lesson's title and its steps. The oldest works do not tell them.
-fn described(tongue: Tongue, work: &Summary) -> String {
+pub(super) fn described(tongue: Tongue, work: &Summary) -> String {
     let Summary { title, passed, steps, .. } = work;
     if *steps == 0 {
         return lessons::title(tongue, &work.slot).to_owned();

@@ -1,6 +1,7 @@
 //! The bar: the way to the course, simulated time, undo, and three menus.
 
 mod hand_in;
+mod handover;
 mod help;
 pub(crate) mod loading;
 mod more;

@@ -1,5 +1,6 @@
 //! What must be told and stays until it is dismissed: never a window over the page.
 
+use super::handover::HandoverQuestion;
 use super::{hand_in, questions, student};
 use crate::lessons::title;
 use crate::platform::worker::Simulator;
@@ -167,9 +168,9 @@ fn notice(props: &Props, k: usize, notice: &Notice) -> Html {
         Notice::Whose { arrival, signer, present, may_be_another } => {
             questions::whose(props, arrival, [signer, present], *may_be_another)
         }
-        Notice::OtherName { student, present, then } => {
-            questions::other_name(props, student, present, then)
-        }
+        Notice::Handover(handover) => html! {
+            <HandoverQuestion {tongue} handover={(**handover).clone()} dispatch={&props.dispatch} />
+        },
         Notice::ConfirmLeaving { file, left_out } => {
             questions::leaving(props, file.as_deref(), *left_out)
         }

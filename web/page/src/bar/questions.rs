@@ -1,7 +1,7 @@
-//! The notices that ask whose a work is, who is studying, and whether her work may go.
+//! The notices that ask whose a work is, and whether a student's work may go.
 
 use super::notices::Props;
-use crate::shared::{Arrival, Custody, Intent, Whose};
+use crate::shared::{Arrival, Custody, Whose};
 use crate::state::Action;
 use crate::widgets::send;
 use crate::widgets::student::name_of;
@@ -53,34 +53,6 @@ pub(super) fn whose(
         "" => say!(tongue => "page.whose"),
         name => say!(tongue => "page.whose.signed", name),
     };
-    question(props, sentence, answers)
-}
-
-pub(super) fn other_name(
-    props: &Props,
-    student: &Student,
-    present: &Student,
-    then: &Intent,
-) -> Html {
-    let (tongue, name) = (props.tongue, name_of(student));
-    let (sentence, become_label, rename_label) = match name_of(present).as_str() {
-        "" => (
-            say!(tongue => "page.student.known", name),
-            say!(tongue => "page.student.join"),
-            say!(tongue => "page.student.namesake"),
-        ),
-        present => (
-            say!(tongue => "page.student.other-name", present, name),
-            say!(tongue => "page.student.new"),
-            say!(tongue => "page.student.corrected"),
-        ),
-    };
-    let rename = Custody::Rename(student.clone(), then.clone().into());
-    let take_over = Custody::Become(student.clone(), then.clone().into());
-    let answers = vec![
-        Answer { name: "become", label: become_label, order: take_over },
-        Answer { name: "rename", label: rename_label, order: rename },
-    ];
     question(props, sentence, answers)
 }
 

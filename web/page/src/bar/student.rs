@@ -21,7 +21,7 @@ pub(super) fn line(
             <b class="cut-text"
                 title={say!(tongue => "page.student.present", name = name_of(student))}>{ name }</b>
             <button type="button" class="btn s" data-not-me={width}
-                onclick={send(dispatch, Action::custody(Custody::Switch(None)))}>
+                onclick={send(dispatch, Action::custody(Custody::Change(None)))}>
                 { text!(tongue => "page.student.not-me") }</button>
         </p>
     }

@@ -252,7 +252,7 @@ impl Effects {
                 let lesson = lesson.filter(|file| lost == 0 && !file.is_empty());
                 dispatch.emit(Action::custody(Custody::TakenIn { lesson }));
             } else if lost == 0 {
-                dispatch.emit(Action::custody(Custody::Switch(Some(seat))));
+                dispatch.emit(Action::custody(Custody::Switch(seat)));
             }
         });
     }

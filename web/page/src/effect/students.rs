@@ -4,23 +4,45 @@
 
 use super::Effects;
 use crate::platform::{dom, frame, location};
-use crate::shared::{Custody, Intent, Keeping, Notice, Place, Screen};
+use crate::shared::{Custody, Handover, Intent, Keeping, Newcomer, Notice, Place, Screen};
 use crate::state::Action;
-use crate::storage::arrivals::Move;
-use crate::storage::portfolio::Entry;
+use crate::storage::portfolio::{Entry, InHand};
+use crate::storage::signing::Unsigned;
 use crate::storage::{self, Open, Seat};
 use lesson::work::Student;
 use locale::say;
 use wasm_bindgen::JsValue;
 
 impl Effects {
+    fn unsigned(&mut self) -> Vec<Unsigned> {
+        Seat::present().unsigned(InHand::of(self.open_lab()).as_ref())
+    }
+
     pub(super) fn sign(&mut self, student: Student, then: Box<Intent>) {
-        let seat = Seat::present();
-        if !frame::can_be_shared() || student.identity().is_empty() || seat.may_be_named(&student) {
+        if !frame::can_be_shared() || student.identity().is_empty() {
             return self.rename(student, *then);
         }
-        let present = seat.student().unwrap_or_default();
-        self.out.push(Action::Notice(Notice::OtherName { student, present, then }));
+        let unsigned = self.unsigned();
+        if Seat::present().accepts(&student, &unsigned) {
+            return self.rename(student, *then);
+        }
+        self.ask_newcomer(Newcomer::Named(student, then), unsigned);
+    }
+
+    /// Whoever has begun nothing in this tab has nothing to take along.
+    pub(super) fn change_student(&mut self, seat: Option<Seat>) {
+        let unsigned = self.unsigned();
+        if unsigned.iter().any(|work| work.is_of_this_visit) {
+            return self.ask_newcomer(Newcomer::At(seat), unsigned);
+        }
+        self.switch_to(seat.unwrap_or_else(Seat::unused));
+    }
+
+    fn ask_newcomer(&mut self, newcomer: Newcomer, unsigned: Vec<Unsigned>) {
+        let is_known = matches!(&newcomer, Newcomer::Named(it, _) if Seat::of(it).is_some());
+        let present = Seat::present().student().unwrap_or_default();
+        let handover = Handover { newcomer, is_known, present, unsigned };
+        self.out.push(Action::Notice(Notice::Handover(handover.into())));
     }
 
     pub(super) fn rename(&mut self, student: Student, then: Intent) {
@@ -32,22 +54,23 @@ impl Effects {
         self.out.push(Action::Page(then));
     }
 
-    /// What a student has done before she said who she is goes with her, and so does the exam that
-    /// she was about to begin.
-    pub(super) fn become_student(&mut self, student: Student, then: &Intent) {
-        let seat = Seat::of(&student).unwrap_or_else(Seat::unused);
-        if !seat.reserve() || seat.student().is_none() && !seat.name(&student) {
-            return self.out.push(Action::Notice(Notice::plain(say!("page.student.no-room"))));
-        }
-        if let Intent::Labs(Keeping::BeginExam(gate, _)) = then {
-            storage::set_waiting_exam(gate.slot.file(), &gate.text);
-        }
-        let mut moves = Vec::new();
-        for Entry { summary, .. } in self.entries() {
-            if Seat::present().student().is_none() && summary.note.standing.is_own() {
-                moves.push(Move { file: summary.slot.file().to_owned(), from: summary.slot });
+    /// The chosen attempts go with the newcomer, and so does the exam that was about to begin.
+    pub(super) fn become_student(&mut self, newcomer: Newcomer, seeds: &[u64]) {
+        let seat = match newcomer {
+            Newcomer::At(seat) => seat.unwrap_or_else(Seat::unused),
+            Newcomer::Named(student, then) => {
+                let seat = Seat::of(&student).unwrap_or_else(Seat::unused);
+                if !seat.reserve() || seat.student().is_none() && !seat.name(&student) {
+                    let no_room = Notice::plain(say!("page.student.no-room"));
+                    return self.out.push(Action::Notice(no_room));
+                }
+                if let Intent::Labs(Keeping::BeginExam(gate, _)) = *then {
+                    storage::set_waiting_exam(gate.slot.file(), &gate.text);
+                }
+                seat
             }
-        }
+        };
+        let moves = Seat::present().moves_of(seeds, InHand::of(self.open_lab()).as_ref());
         self.take_in(seat, Vec::new(), moves);
     }
 

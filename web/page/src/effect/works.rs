@@ -52,8 +52,9 @@ impl Effects {
             Custody::LookAgain => self.look_again(),
             Custody::Sign(student, then) => self.sign(student, then),
             Custody::Rename(student, then) => self.rename(student, *then),
-            Custody::Become(student, then) => self.become_student(student, &then),
-            Custody::Switch(seat) => self.switch_to(seat.unwrap_or_else(Seat::unused)),
+            Custody::Change(seat) => self.change_student(seat),
+            Custody::Become(newcomer, seeds) => self.become_student(newcomer, &seeds),
+            Custody::Switch(seat) => self.switch_to(seat),
             Custody::Leave => self.leave_browser(),
         }
         self.outdate_list();

@@ -8,6 +8,8 @@ mod search;
 mod students;
 mod works;
 
+pub(crate) use works::date;
+
 use crate::lessons::progress::Progress;
 use crate::lessons::{self, Stretch, course, own_course};
 use crate::platform::texts;

@@ -22,12 +22,12 @@ pub(super) fn who(props: &Props) -> Html {
         false => say!(tongue => "page.student.returning"),
     };
     let back_to = |(seat, student): &(Seat, Student)| {
-        labelled_button(props, "return", i_am(tongue, student), Custody::Switch(Some(*seat)))
+        labelled_button(props, "return", i_am(tongue, student), Custody::Change(Some(*seat)))
     };
     let mut buttons = Vec::new();
     if is_named || !props.kept.works.is_empty() {
         let label = if is_named { text!("page.student.not-me") } else { text!("page.student.new") };
-        buttons.push(button(props, "not-me", label, Custody::Switch(None)));
+        buttons.push(button(props, "not-me", label, Custody::Change(None)));
     }
     buttons.extend(props.kept.others.iter().map(back_to));
     html! { <p class="acts" data-student=""><span>{ sentence }</span>{ for buttons }</p> }

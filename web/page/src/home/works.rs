@@ -168,7 +168,7 @@ fn facts(props: &Props, entry: &Entry) -> Vec<String> {
     facts
 }
 
-fn date(ms: i64, tongue: Tongue) -> String {
+pub(crate) fn date(ms: i64, tongue: Tongue) -> String {
     let date = Date::new(&JsValue::from_f64(ms as f64));
     date.to_locale_string(tongue.tag(), &JsValue::UNDEFINED).into()
 }

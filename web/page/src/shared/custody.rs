@@ -37,10 +37,12 @@ pub(crate) enum Custody {
     Sign(Student, Box<Intent>),
     /// The same, when she has said that she only corrects her name.
     Rename(Student, Box<Intent>),
-    /// This student takes over, at her own seat or at a new one. The intent was her form's.
-    Become(Student, Box<Intent>),
-    /// The student of this seat takes over, or a new one.
-    Switch(Option<Seat>),
+    /// The student of this seat wants to take over, or a new one.
+    Change(Option<Seat>),
+    /// Another student takes over, with the unsigned attempts that have these seeds.
+    Become(Newcomer, Vec<u64>),
+    /// The page is loaded anew at this seat.
+    Switch(Seat),
     /// The student has her file, so her work is to leave this browser.
     Leave,
 }
@@ -57,6 +59,15 @@ impl Custody {
                 | Self::Include(..)
         )
     }
+}
+
+/// A student who may not be the one whose work is shown.
+#[derive(Clone, Debug, PartialEq)]
+pub(crate) enum Newcomer {
+    /// A form with this intent has given the name.
+    Named(Student, Box<Intent>),
+    /// A button has named the seat, or asked for a new one.
+    At(Option<Seat>),
 }
 
 /// Works of which the page cannot tell whose they are.

@@ -9,11 +9,11 @@ mod notice;
 mod place;
 mod tools;
 
-pub(crate) use custody::{Arrival, Custody, ONLY_LOOK, Whose};
+pub(crate) use custody::{Arrival, Custody, Newcomer, ONLY_LOOK, Whose};
 pub(crate) use effect::{Effect, Gate, Keeping, Reopen, and, input, set, slot_of_file};
 pub(crate) use intent::{DropTarget, Intent};
 pub(crate) use model::Model;
-pub(crate) use notice::{HandIn, Notice};
+pub(crate) use notice::{HandIn, Handover, Notice};
 pub(crate) use place::Place;
 pub(crate) use tools::{Tool, Tools};
 

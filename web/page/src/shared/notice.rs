@@ -1,9 +1,10 @@
 //! What the page tells a person in a strip under its bar.
 
-use super::{Arrival, Intent, Keeping};
+use super::{Arrival, Keeping, Newcomer};
 use crate::storage::Slot;
 use crate::storage::portfolio::Contents;
 use crate::storage::rule::Summary;
+use crate::storage::signing::Unsigned;
 use lesson::Work;
 use lesson::work::Student;
 use wire::files::Told;
@@ -52,8 +53,8 @@ pub(crate) enum Notice {
     /// The page cannot tell whose these works are. A student who is not known has no name, and
     /// `may_be_another` says that the works may belong to another student than the present one.
     Whose { arrival: Arrival, signer: Student, present: Student, may_be_another: bool },
-    /// A form has given a name that does not fit the work here, so its intent waits.
-    OtherName { student: Student, present: Student, then: Box<Intent> },
+    /// The page asks which of the work here is a newcomer's.
+    Handover(Box<Handover>),
     /// The student's work goes once she has this file, which lacks so many of the kept works.
     /// Without any work of hers there is no file.
     ConfirmLeaving { file: Option<String>, left_out: usize },
@@ -77,6 +78,17 @@ pub(crate) enum Notice {
     UnknownLanguage { tag: String },
     /// The address names a lab that only another browser keeps.
     NotKeptHere,
+}
+
+/// What is known when the student at the page may have changed.
+#[derive(Clone, Debug, PartialEq)]
+pub(crate) struct Handover {
+    pub(crate) newcomer: Newcomer,
+    /// Whether the newcomer's name has a seat already.
+    pub(crate) is_known: bool,
+    /// It is empty if nobody has given a name here.
+    pub(crate) present: Student,
+    pub(crate) unsigned: Vec<Unsigned>,
 }
 
 /// The file of all works, as its student is told of it.
@@ -137,7 +149,7 @@ impl Notice {
 
     /// Whether it waits for the student's word on her works.
     pub(crate) const fn is_question(&self) -> bool {
-        matches!(self, Self::Whose { .. } | Self::OtherName { .. } | Self::ConfirmLeaving { .. })
+        matches!(self, Self::Whose { .. } | Self::Handover(_) | Self::ConfirmLeaving { .. })
     }
 
     /// Whether it speaks of the open lab as it is now, and would mislead beside another.

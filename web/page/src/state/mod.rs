@@ -262,7 +262,7 @@ fn add_notice(notices: &mut Vec<Notice>, notice: Notice) -> Vec<Effect> {
     notices.retain(|old| !(old.is_question() && notice.is_question()));
     notices.retain(|old| !matches!((old, &notice), (Notice::HandIn(_), Notice::HandIn(_))));
     // These answer a form at the home's foot, which the whole course parts from the notices.
-    let asks = matches!(notice, Notice::OtherName { .. } | Notice::ConfirmLeaving { .. })
+    let asks = matches!(notice, Notice::Handover(_) | Notice::ConfirmLeaving { .. })
         || matches!(&notice, Notice::HandIn(hand_in) if !hand_in.is_complete());
     if !notices.contains(&notice) {
         notices.push(notice);

@@ -185,10 +185,17 @@ impl Seat {
                 }
             };
             work.lesson = file;
+            let journal = Journal::at(self, &from);
+            if to != self {
+                // The work has just been signed by this seat's student.
+                (work.name, work.key, work.record.student) = (None, None, journal.record().student);
+            }
             // A free lab that was only looked at may have become hers in its own slot.
             let stays = to == self && Slot::beside(&work) == from && work.lesson.is_empty();
             if to.store_as_attempts(vec![work], is_open).await > 0 {
                 unmoved.without_room += 1;
+            } else if to != self && journal.note().standing.is_own() {
+                self.disown(journal);
             } else if !stays {
                 Attempts { seat: self, file: from.file() }.delete(&from);
             }

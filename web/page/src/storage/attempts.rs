@@ -5,7 +5,7 @@
 
 use super::part::Part;
 use super::rule::{self, Attempt, Note, Standing, Summary};
-use super::{Journal, Seat, Slot, device, json, read};
+use super::{Journal, Seat, Slot, device, json, read, tab};
 use author::class::is_same_student;
 use lesson::Work;
 use lesson::work::{Deed, Record};
@@ -122,6 +122,12 @@ impl<'f> Attempts<'f> {
             journal.slot = Slot::Further { file: self.file.to_owned(), id: number.to_string() };
         }
         journal
+    }
+
+    /// The [`Note::visit`] for a work with this seed, which forks and replays of an attempt share.
+    pub(super) fn visit_of(self, seed: u64) -> u32 {
+        let is_kin = |own: &Journal| own.head().is_some_and(|head| head.seed == seed);
+        self.own().into_iter().find(is_kin).map_or_else(tab::visit, |kin| kin.note().visit)
     }
 
     /// Makes way for a new attempt, and gives its note.
@@ -303,7 +309,9 @@ impl<'f> Attempts<'f> {
         let mut all = self.read().await.whole;
         let mut journal =
             if self.file.is_empty() { self.journal(&Slot::beside(&work)) } else { self.vacancy() };
-        let mut new = Attempt::new(&journal.slot, work, Note::of(Standing::Brought));
+        let visit = if work.record.student.is_some() { 0 } else { self.visit_of(work.head.seed) };
+        let note = Note { visit, ..Note::of(Standing::Brought) };
+        let mut new = Attempt::new(&journal.slot, work, note);
         if all.iter().any(|own| own.continues(&new)) {
             return self.learn_from(&new.summary);
         }
@@ -345,7 +353,7 @@ impl<'f> Attempts<'f> {
         while journal.is_used() && journal.note().standing.is_own() {
             journal.slot = journal.slot.second();
         }
-        if !journal.begin(&new.work, Note::default()) {
+        if !journal.begin(&new.work, Note { visit: new.summary.note.visit, ..Note::default() }) {
             return false;
         }
         let mut takes_over = !self.journal(&self.seat.free_lab()).is_used();

@@ -14,6 +14,7 @@
 //! | `open` | the lab in which this page works |
 //! | `portfolio` | all works of a student: their list, their file, and a file that comes back |
 //! | `seat` | the students who share this browser |
+//! | `signing` | giving a name, and the work that may go with another student |
 //! | `tab` | what a tab remembers through a reload |
 //! | `journal`, `slot`, `part` | one lab's acts, and where they stand |
 //!
@@ -34,6 +35,7 @@ mod part;
 pub(crate) mod portfolio;
 pub(crate) mod rule;
 mod seat;
+pub(crate) mod signing;
 mod slot;
 pub(crate) mod starting;
 pub(crate) mod tab;

@@ -42,7 +42,8 @@ impl Open {
         if standing == Standing::Unsorted && !journal.is_kept() {
             standing = Standing::Unclaimed;
         }
-        journal.begin(&work, Note::of(standing));
+        let visit = Attempts { seat: journal.seat, file: &work.lesson }.visit_of(work.head.seed);
+        journal.begin(&work, Note { visit, ..Note::of(standing) });
         Self { journal, work, standing, ..Self::default() }
     }
 
@@ -51,6 +52,7 @@ impl Open {
         let file = work.lesson.clone();
         let attempts = Attempts { seat, file: &file };
         let mut note = attempts.before_new();
+        note.visit = attempts.visit_of(work.head.seed);
         let mut journal = attempts.vacancy();
         let summary = Summary::of(&journal.slot, &work, note);
         attempts.remember_exam(&summary);
@@ -104,9 +106,17 @@ impl Open {
             _ if !self.exists() => return None,
             Save::Kept if self.journal.is_writer() => self.journal.note(),
             Save::Kept | Save::Elsewhere => return None,
-            Save::Full | Save::Absent => Note { taken_up_ms: i64::MAX, ..Note::of(self.standing) },
+            Save::Full | Save::Absent => {
+                Note { taken_up_ms: i64::MAX, ..self.new_note(self.standing) }
+            }
         };
         Some(Summary::of(self.slot(), &self.work, Note { help: self.help, ..note }))
+    }
+
+    /// The note for a slot in which this lab is written anew.
+    fn new_note(&self, standing: Standing) -> Note {
+        let visit = self.attempts().visit_of(self.work.head.seed);
+        Note { visit, help: self.help, is_trailing: self.is_trailing, ..Note::of(standing) }
     }
 
     /// Whether a full storage lacks steps that only this page has.
@@ -211,8 +221,7 @@ impl Open {
         } else if self.is_attempt() {
             let mut next = self.attempts().vacancy();
             let taken_up_ms = self.attempts().next_date();
-            let (help, is_trailing) = (self.help, self.is_trailing);
-            let note = Note { taken_up_ms, help, is_trailing, ..Note::default() };
+            let note = Note { taken_up_ms, ..self.new_note(Standing::UnderWay) };
             if next.begin(&self.work, note) {
                 self.journal.hand_unsaved_to(&next);
             }
@@ -228,7 +237,8 @@ impl Open {
 
     /// Writes a lab that is no attempt over what another page has done in its slot.
     pub(crate) fn take_back(&mut self) {
-        self.journal.begin(&self.work, Note::of(self.standing));
+        let note = self.new_note(self.standing);
+        self.journal.begin(&self.work, note);
     }
 
     /// The student gives this attempt up for another.

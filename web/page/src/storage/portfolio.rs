@@ -4,8 +4,8 @@
 use super::attempts::IsOpen;
 use super::part::Part;
 use super::rule::{Note, Standing, Summary};
-use super::{Attempts, Journal, Open, Seat, Slot, Unread, device, json};
-use author::class::{is_same_student, may_be_same_student};
+use super::{Attempts, Journal, Open, Seat, Slot, Unread};
+use author::class::is_same_student;
 use lesson::Work;
 use lesson::work::Student;
 use wire::recording::LAB_FILE;
@@ -263,11 +263,10 @@ impl Seat {
         if student.is_none() && !self.has_work() {
             return Owner::At(signer.as_ref().and_then(Self::of).unwrap_or(self));
         }
-        let fits = both.is_none_or(|(student, signer)| may_be_same_student(student, signer));
         // She may have said before that a work under that other name is hers.
         let goes_on_from_hers = |work: &Work| {
             let kin = self.attempts(&work.lesson).record_of_kin(work.head.seed, &work.record);
-            kin.is_some_and(|kin| fits || kin.student == signer)
+            kin.is_some_and(|kin| both.is_none() || kin.student == signer)
         };
         if works.iter().any(goes_on_from_hers) { Owner::At(self) } else { Owner::Unknown }
     }
@@ -307,29 +306,6 @@ impl Seat {
     /// small storage has the room of the moved pieces again.
     async fn wait_for_database(self) {
         Journal::at(self, &Slot::Linked(String::new())).pieces().await;
-    }
-
-    /// Whether a name can be that of the student whose work is here.
-    pub(crate) fn may_be_named(self, student: &Student) -> bool {
-        match self.student() {
-            Some(own) if may_be_same_student(&own, student) => true,
-            _ if Self::of(student).is_some() => false,
-            Some(_) => !self.has_work(),
-            None => true,
-        }
-    }
-
-    /// Gives the seat a name. Work that was done under a different one goes on saying so.
-    pub(crate) fn name(self, student: &Student) -> bool {
-        let former = self.student().filter(|former| !may_be_same_student(former, student));
-        for journal in self.all_journals() {
-            let mut record = journal.record();
-            if former.is_some() && record.student.is_none() && journal.note().standing.is_own() {
-                record.student.clone_from(&former);
-                device::set(&journal.key(Part::Record), &json(&record));
-            }
-        }
-        self.set_student(student)
     }
 
     /// Deletes all that the student has here, but for her records.

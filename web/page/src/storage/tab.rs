@@ -5,6 +5,15 @@ use super::{Open, Seat, Slot, device};
 use lesson::work::Record;
 
 const ATTEMPT: &str = "enxame.attempt";
+const VISIT: &str = "enxame.visit";
+
+/// A number that tells this tab from others. It is never 0.
+pub(super) fn visit() -> u32 {
+    let known = device::get_of_tab(VISIT).and_then(|visit| visit.parse().ok());
+    let visit = known.unwrap_or_else(|| device::random() | 1);
+    device::set_of_tab(VISIT, Some(&visit.to_string()));
+    visit
+}
 
 /// An attempt is recognized by its state, because any tab may move it to another slot.
 fn fingerprint(file: &str, seed: u64, passed: usize, record: &Record) -> String {

@@ -110,6 +110,28 @@ fn a_new_visit_asks_who_is_there_and_an_own_device_asks_once() -> Result<()> {
     teacher.agrees_with(&school, ANA, [3, 0])
 }
 
+#[test]
+fn a_student_who_worked_under_another_name_takes_his_lesson_along() -> Result<()> {
+    let teacher = Teacher::new()?;
+    let school = teacher.new_device()?;
+    study(&school, 'a', 1..=3)?;
+    download_all(&school, ANA)?;
+    visit(&school, 'b')?;
+    school.press("[data-who=return]")?;
+    solve(&school, 'b', 1..=3)?;
+    sign(&school, BRUNO, "[type=submit]")?;
+    school.wait_for_text(".handover label:has(:checked)", "Redes B: 3 de 3")?;
+    ensure!(!school.text(".handover")?.contains("Redes A"), "he is offered her lesson");
+    let barriers = school.barriers()?;
+    ensure!(barriers.is_empty(), "{barriers:?}");
+    school.screenshot("handover-360", 360, 640)?;
+    school.screenshot("handover", 1366, 650)?;
+    change_student(&school, "[data-reply=take]")?;
+    teacher.agrees_with(&school, BRUNO, [0, 3])?;
+    change_student(&school, "[data-custody=return]")?;
+    teacher.agrees_with(&school, ANA, [3, 0])
+}
+
 /// `tests/page/e2e/src/bin/keep/term.rs` tells the story of each lesson.
 #[test]
 fn what_an_earlier_release_kept_apart_comes_back_into_sight() -> Result<()> {

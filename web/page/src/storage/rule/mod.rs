@@ -57,6 +57,10 @@ pub(crate) struct Note {
     /// It goes on in a tab that another tab has overtaken, so it ranks below all other attempts.
     #[serde(default)]
     pub(super) is_trailing: bool,
+    /// The [`super::tab::visit`] in which it was begun, until the student gives a name again. While
+    /// this is not 0, the work may turn out to be somebody else's.
+    #[serde(default)]
+    pub(super) visit: u32,
 }
 
 impl Note {
@@ -255,10 +259,10 @@ fn is_best(all: &[Attempt], place: usize) -> bool {
     let own = &all[place];
     let outdoes = |other: usize| {
         let rival = &all[other];
-        let (theirs, ours) = (rival.summary.share(), own.summary.share());
-        // With another title the teacher may mean another lesson, and deleting cannot be undone.
-        rival.summary.is_same_lesson(&own.summary)
-            && rival.summary.title == own.summary.title
+        let (theirs, ours) = (rival.summary.passed, own.summary.passed);
+        rival.summary.is_same_text(&own.summary)
+            // Either attempt may yet turn out to be another student's.
+            && rival.summary.note.visit == own.summary.note.visit
             && (rival.is_proved() || !own.is_proved())
             && (latest(all) == Some(other) || successor(all, other).is_none())
             && (theirs > ours || theirs == ours && is_later(all, other, place))

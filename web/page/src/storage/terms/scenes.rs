@@ -146,8 +146,7 @@ fn the_page_asks_whose_a_file_is_only_where_it_cannot_tell() {
     for (name, key, has_work, is_taken) in [
         ("", "", false, true),
         ("", "", true, false),
-        ("ana lima", "", true, true),
-        ("Ana", "1001", true, true),
+        ("ana lima", "1001", true, true),
         ("Ana", "", true, false),
         ("Ana Lima", "1002", true, false),
         ("Bruno Reis", "1001", false, false),
@@ -180,7 +179,8 @@ fn another_name_is_questioned_and_does_not_hide_who_did_the_work() {
     let seat = empty_browser();
     seat.name(&Student::new("Ana", ""));
     attempt(seat, FILE, 1, STEPS);
-    assert!(seat.may_be_named(&student(0)) && !seat.may_be_named(&student(1)));
+    assert!(seat.may_be_named(&"ana".into()));
+    assert!(!seat.may_be_named(&student(0)) && !seat.may_be_named(&student(1)));
     seat.name(&student(1));
     assert_eq!(hand_in(seat, &student(1), None)[0].record.student, Some("Ana".into()));
 }

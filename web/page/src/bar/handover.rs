@@ -1,0 +1,101 @@
+//! The notice that asks a student who may be somebody else which work to take along.
+
+use super::hand_in::described;
+use crate::home::date;
+use crate::shared::{Custody, Handover, Newcomer};
+use crate::state::Action;
+use crate::storage::signing::Unsigned;
+use crate::widgets::send;
+use crate::widgets::student::name_of;
+use locale::{Text, Tongue, say, text};
+use web_sys::Element;
+use yew::prelude::*;
+
+#[derive(Properties, PartialEq)]
+pub(super) struct Props {
+    pub(super) tongue: Tongue,
+    pub(super) handover: Handover,
+    pub(super) dispatch: Callback<Action>,
+}
+
+/// It is a component, so drawing the notices again does not undo the student's ticks.
+#[component]
+pub(super) fn HandoverQuestion(Props { tongue, handover, dispatch }: &Props) -> Html {
+    let (tongue, Handover { newcomer, unsigned, .. }) = (*tongue, handover);
+    let button = |name: &'static str, label: Text, order: Custody| {
+        html! {
+            <button type="button" class="btn s" data-reply={name}
+                onclick={send(dispatch, Action::custody(order))}>{ label.of(tongue) }</button>
+        }
+    };
+    let Wording { sentence, other, same } = Wording::of(tongue, handover);
+    let other = if unsigned.is_empty() { other } else { text!("page.student.take-none") };
+    let mut buttons = vec![button("become", other, Custody::Become(newcomer.clone(), Vec::new()))];
+    if let Newcomer::Named(student, then) = newcomer {
+        buttons.push(button("rename", same, Custody::Rename(student.clone(), then.clone())));
+    }
+    let seeds = Vec::from_iter(unsigned.iter().map(|work| work.entry.summary.head.seed));
+    let newcomer = newcomer.clone();
+    let onsubmit = dispatch.reform(move |event: SubmitEvent| {
+        event.prevent_default();
+        let form: Element = event.target_unchecked_into();
+        let mut ticked = seeds.clone();
+        ticked.retain(|seed| {
+            matches!(form.query_selector(&format!("[value='{seed}']:checked")), Ok(Some(_)))
+        });
+        Action::custody(Custody::Become(newcomer.clone(), ticked))
+    });
+    html! {
+        <form class="say-what handover" {onsubmit}>
+            <span tabindex="-1">{ sentence }</span>
+            if !unsigned.is_empty() {
+                <fieldset class="hand-in">
+                    <legend>{ text!(tongue => "page.student.which") }</legend>
+                    { for unsigned.iter().map(|work| choice(tongue, work)) }
+                </fieldset>
+                <button type="submit" class="btn s" data-reply="take">
+                    { text!(tongue => "page.student.take") }</button>
+            }
+            { for buttons }
+        </form>
+    }
+}
+
+fn choice(tongue: Tongue, Unsigned { entry, is_of_this_visit }: &Unsigned) -> Html {
+    html! {
+        <label class="line">
+            <input type="checkbox" value={entry.summary.head.seed.to_string()}
+                checked={*is_of_this_visit} />
+            <span>{ described(tongue, &entry.summary) }{ " " }
+                <small class="c-2">{ entry.changed_ms.map(|ms| date(ms, tongue)) }</small></span>
+        </label>
+    }
+}
+
+struct Wording {
+    sentence: String,
+    /// The answer of a student who goes to another seat, where there is no work to choose.
+    other: Text,
+    /// The answer of a student who stays at this seat.
+    same: Text,
+}
+
+impl Wording {
+    fn of(tongue: Tongue, Handover { newcomer, is_known, present, .. }: &Handover) -> Self {
+        let (mut other, mut same) = (text!("page.student.new"), text!("page.student.corrected"));
+        let Newcomer::Named(student, _) = newcomer else {
+            return Self { sentence: say!(tongue => "page.student.before-change"), other, same };
+        };
+        let (name, present) = (name_of(student), name_of(present));
+        let sentence = if !present.is_empty() {
+            say!(tongue => "page.student.other-name", present, name)
+        } else if *is_known {
+            (other, same) = (text!("page.student.join"), text!("page.student.namesake"));
+            say!(tongue => "page.student.known", name)
+        } else {
+            same = text!("page.student.all-mine");
+            say!(tongue => "page.student.earlier-work", name)
+        };
+        Self { sentence, other, same }
+    }
+}
