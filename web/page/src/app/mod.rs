@@ -349,7 +349,7 @@ impl App {
     fn escape(&self) -> Option<Callback<KeyboardEvent>> {
         let is_home = self.state.shared.screen == Screen::Home;
         let has_menu = self.state.shared.menu.is_some();
-        let leaves = is_home.then_some(Action::Page(Intent::Screen(Screen::Lab)));
+        let leaves = is_home.then(|| Action::Go(Place::Lab(self.effects.slot())));
         let action = self.state.shared.menu.map(|_| Action::Page(Intent::Menu(None))).or(leaves)?;
         let dispatch = self.dispatch.clone();
         Some(Callback::from(move |event: KeyboardEvent| {

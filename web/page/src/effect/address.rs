@@ -1,6 +1,7 @@
 //! What the page's address asks for when the page opens, and where a link leads.
 
 use super::Effects;
+use super::entrance::exam_beginner;
 use crate::lessons::{self, own_course};
 use crate::platform::{dom, frame, location};
 use crate::shared::{Intent, Keeping, Notice, Place, Screen};
@@ -116,15 +117,19 @@ fn can_open(slot: &Slot) -> bool {
 }
 
 impl Effects {
+    /// Whether an address means the open lab. The way back to an exam leads through its gate.
+    fn is_behind_screen(&self, slot: &Slot) -> bool {
+        let slot = lessons::place(slot.clone());
+        slot.lasting() == self.slot() && exam_beginner(&slot).is_none()
+    }
+
     /// Shows a place. The lab that is open is not played again for it.
     pub(super) fn go(&mut self, place: Place) {
         let show = |screen| Action::Page(Intent::Screen(screen));
         let action = match place {
             Place::FreeLab if storage::free_lab() == self.slot() => show(Screen::Lab),
             Place::FreeLab => Action::labs(Keeping::FreeLab),
-            Place::Lab(slot) if lessons::place(slot.clone()).lasting() == self.slot() => {
-                show(Screen::Lab)
-            }
+            Place::Lab(slot) if self.is_behind_screen(&slot) => show(Screen::Lab),
             Place::Lab(slot) if can_open(&slot) => Action::labs(Keeping::Open(slot)),
             Place::Lab(_) => Action::Notice(Notice::NotKeptHere),
             Place::Screen(Screen::Certificate) => Action::Page(Intent::Certificate),

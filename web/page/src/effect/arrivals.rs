@@ -274,6 +274,9 @@ impl Effects {
             *open = Open::default();
         }
         match next {
+            Some(slot) if !is_same && shows_home => {
+                self.out.push(Action::labs(Keeping::Restore(slot)));
+            }
             Some(slot) if !is_same => self.out.push(Action::labs(Keeping::OpenSlot(slot))),
             None if is_moved => self.out.push(Action::labs(Keeping::FreeLab)),
             Some(_) | None => {}

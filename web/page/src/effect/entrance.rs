@@ -15,6 +15,7 @@ use lesson::format::exam;
 use lesson::format::skim::Skimmed;
 use lesson::work::{Head, Record, Student};
 use lesson::{Lesson, Work};
+use locale::Tongue;
 
 impl Effects {
     /// A text in which the student has worked goes on where she was, and a changed one begins a
@@ -29,13 +30,7 @@ impl Effects {
         };
         let file = match entrance {
             Entrance::Begin(file) => file,
-            Entrance::Resume(kept) if is_exam && frame::can_be_shared() => {
-                let beginner = Journal::of(&kept).summary().and_then(|own| own.record.student);
-                let (file, begun) =
-                    (kept.file().to_owned(), Some((kept, beginner.unwrap_or_default())));
-                return self.show_gate(file, text, begun);
-            }
-            Entrance::Resume(kept) => return self.resume(&kept),
+            Entrance::Resume(kept) => return self.enter(&kept, Self::resume),
         };
         let again = Keeping::ReadLesson { slot: slot.clone(), text: text.clone() };
         if self.waits_for_check(&slot, &text, again) {
@@ -45,6 +40,15 @@ impl Effects {
             Attempts::of(&file).leave_current();
         }
         self.start_anew(Slot::Lesson(file), text);
+    }
+
+    /// Opens a lab in this way, unless it is an exam, which asks first who is there.
+    pub(super) fn enter(&mut self, slot: &Slot, open: fn(&mut Self, &Slot)) {
+        let Some(beginner) = exam_beginner(slot) else { return open(self, slot) };
+        // The next student begins in the course's present text.
+        let today = lessons::embedded(slot.file(), Tongue::reader()).map(str::to_owned);
+        let text = today.or_else(|| Journal::of(slot).head()?.text).unwrap_or_default();
+        self.show_gate(slot.file().to_owned(), text, Some((slot.clone(), beginner)));
     }
 
     /// Opens an attempt, in which its lesson also opens from now on.
@@ -70,7 +74,9 @@ impl Effects {
 
     /// Begins an exam in the draw of a student, unless she has begun it already.
     pub(super) fn begin_exam(&mut self, Gate { slot, text, begun, .. }: Gate, student: Student) {
-        if let Some((kept, _)) = begun.filter(|(_, beginner)| is_same_student(beginner, &student)) {
+        let is_hers =
+            |beginner: &Student| *beginner == student || is_same_student(beginner, &student);
+        if let Some((kept, _)) = begun.filter(|(_, beginner)| is_hers(beginner)) {
             return self.resume(&kept);
         }
         let journal = Journal::of(&slot);
@@ -80,6 +86,13 @@ impl Effects {
         let (text, work) = (Some(text), Some(work.with_record(record)));
         self.start(Begin { slot, journal, text, work, foreign: true });
     }
+}
+
+/// Who began the exam in a slot, if that needs a gate. A learning platform knows who is there.
+pub(super) fn exam_beginner(slot: &Slot) -> Option<Student> {
+    let attempt = Journal::of(slot).summary()?;
+    (attempt.is_exam && attempt.note.standing.is_own() && frame::can_be_shared())
+        .then(|| attempt.record.student.unwrap_or_default())
 }
 
 /// A teacher's lesson that begins while the student has work in another version offers a replay.

@@ -343,8 +343,8 @@ impl Effects {
             Keeping::Model(model, docker) => self.free(model, docker),
             Keeping::FreeWith(shape, docker) => self.free_with(&shape, docker),
             Keeping::FreeLab => self.open(&storage::free_lab()),
-            Keeping::Open(slot) => self.open(&lessons::place(slot)),
-            Keeping::OpenSlot(slot) => self.resume(&slot),
+            Keeping::Open(slot) => self.enter(&lessons::place(slot), Self::open),
+            Keeping::OpenSlot(slot) => self.enter(&slot, Self::resume),
             Keeping::Restore(slot) => self.open(&slot),
             Keeping::TryLesson { slot, text } => {
                 self.anew = Some(slot.clone());

@@ -162,7 +162,7 @@ impl Effects {
         if *open.slot() == listed.slot {
             let next = attempts.current().filter(|_| !open.is_free());
             *open = Open::default();
-            self.out.push(Action::labs(next.map_or(Keeping::FreeLab, Keeping::OpenSlot)));
+            self.out.push(Action::labs(next.map_or(Keeping::FreeLab, Keeping::Restore)));
             self.out.push(Action::Page(Intent::Screen(Screen::Home)));
         } else if open.journal.state() == Save::Full {
             open.secure();

@@ -29,7 +29,7 @@ pub(crate) fn gate(
                 <p class="acts">
                     <span>{ say!(tongue => "page.exam.begun", name = name_of(beginner)) }</span>
                     <button type="button" class="btn p" data-reply="resume"
-                        onclick={send(dispatch, Action::BeginExam(beginner.clone()))}>
+                        onclick={send(dispatch, Action::ResumeExam(beginner.clone()))}>
                         { text!(tongue => "page.exam.resume") }</button>
                 </p>
                 <p>{ text!(tongue => "page.exam.other-student") }</p>

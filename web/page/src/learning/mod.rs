@@ -78,6 +78,8 @@ pub(crate) enum Action {
     /// An exam asks who its student is.
     Gate(Gate),
     BeginExam(Student),
+    /// The student who began the exam goes on, under whatever name the seat has by now.
+    ResumeExam(Student),
     SkipStep,
     /// The kept attempts have passed these steps.
     Ready(Progress),
@@ -132,6 +134,10 @@ impl State {
             Action::BeginExam(student) => {
                 let begin = Keeping::BeginExam(self.gate.clone().into(), student.clone());
                 vec![Effect::Ask(Intent::Labs(begin).signed_by(student))]
+            }
+            Action::ResumeExam(beginner) => {
+                let resume = Keeping::BeginExam(self.gate.clone().into(), beginner);
+                vec![Effect::Ask(Intent::Labs(resume))]
             }
             Action::SkipStep => vec![Effect::Desk(Order::SkipStep), Effect::Desk(Order::TurnPage)],
             Action::Ready(ready) => {

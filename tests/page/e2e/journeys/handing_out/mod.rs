@@ -110,10 +110,14 @@ fn follow(offer: &Offer) -> Result<Journey> {
         }
     }
     student.see("[data-simulator=here] :is([data-gate], .home, [data-step-state=current])")?;
-    if student.has("[data-gate]")? {
-        sign(&student, "[data-gate]", "Ana Lima")?;
-    } else if student.has(".home")? {
+    if student.has(".home")? {
         student.press("[data-go-on]")?;
+        student.see("[data-gate], [data-step-state=current]")?;
+    }
+    if student.has("[data-reply=resume]")? {
+        student.press("[data-reply=resume]")?;
+    } else if student.has("[data-gate]")? {
+        sign(&student, "[data-gate]", "Ana Lima")?;
     }
     student.see("[data-step-state=current]")?;
     student.settle();

@@ -183,6 +183,29 @@ fn an_exam_in_two_shifts_asks_who_is_there() -> Result<()> {
 }
 
 #[test]
+fn every_way_back_to_an_exam_of_a_course_leads_through_its_gate() -> Result<()> {
+    let (teacher, exam) = (Journey::start()?, as_exam(&term_file("redes-a.md")?));
+    teacher.build_course(&[("prova.md", &exam)], "Redes A")?;
+    teacher.press("[data-build=link]:enabled")?;
+    let school = follow(&Offer::Link(teacher.offered_link()?))?;
+    create_network(&school, "a1")?;
+    go_on(&school)?;
+    school.reload()?;
+    school.see("[data-step=rede2][data-step-state=current]")?;
+    for way in ["[data-open-lesson]", "[data-go-on]", "[data-to-lab]", "[data-work] .item"] {
+        school.press("[data-lesson-menu]")?;
+        school.press("[data-kept-works] > summary")?;
+        school.press(way)?;
+        school.press("[data-reply=resume]")?;
+        school.see("[data-step=rede2][data-step-state=current]")?;
+    }
+    school.another_tab()?;
+    school.goto("?licao=prova")?;
+    school.press("[data-who=return]")?;
+    school.see("[data-reply=resume]")
+}
+
+#[test]
 fn back_does_not_restore_the_lab_of_a_student_who_has_left() -> Result<()> {
     let school = teacher_in("?cluster=1 machine")?;
     run(&school, "echo segredo-$((40 + 2))", "segredo-42")?;
