@@ -21,7 +21,7 @@ const PROGRESS = "enxame.progress";
 const OWN = ["UnderWay", "Left", "Brought", "Spare"];
 
 /** @param {string} slot @param {string | number} part */
-const key = (slot, part) => `enxame.1/${slot}/${part}`;
+export const key = (slot, part) => `enxame.1/${slot}/${part}`;
 
 /** The slot to which an item of the storage belongs, if any. @param {string} item */
 export const slotOf = (item) => /^enxame\.1\/(.+)\/\w+$/.exec(item)?.[1];
@@ -36,6 +36,11 @@ export const fileOf = (slot) => firstSlot(slot).replace(/\.\w\w\.md$/, ".md");
 export function progressOf(store) {
   const lines = (store.getItem(PROGRESS) ?? "").matchAll(/^(.+) (\d+)$/gm);
   return Object.fromEntries([...lines].map(([, file, passed]) => [file, Number(passed)]));
+}
+
+/** @param {Store} store @param {Progress} progress */
+export function setProgress(store, progress) {
+  store.setItem(PROGRESS, Object.entries(progress).map((entry) => entry.join(" ") + "\n").join(""));
 }
 
 /** The acts that ran something, as a text that grows with the work. @param {Work} work */
@@ -65,7 +70,7 @@ function noteOf(store, slot) {
 
 /** The works that a lesson has here, in whatever language, each with the text that they share.
  * @param {Store} store @param {string} file @returns {Work[]} */
-function worksOf(store, file) {
+export function worksOf(store, file) {
   const slots = Object.keys(store).flatMap((it) => /^enxame\.1\/(.+)\/head$/.exec(it)?.[1] ?? []);
   const works = slots.filter((slot) => fileOf(slot) === file).map((slot) => {
     const part = (/** @type {string | number} */ name) => store.getItem(key(slot, name)) ?? "";
@@ -81,12 +86,12 @@ function worksOf(store, file) {
 }
 
 /** @param {Store} store @param {string} file */
-function attemptsOf(store, file) {
+export function attemptsOf(store, file) {
   return worksOf(store, file).filter((work) => OWN.includes(noteOf(store, work.slot).standing));
 }
 
 /** Who began an exam, or first signed a work. @param {Work} work @returns {Student | undefined} */
-const studentOf = (work) => JSON.parse(work.record || "{}").student ?? undefined;
+export const studentOf = (work) => JSON.parse(work.record || "{}").student ?? undefined;
 
 /**
  * The attempt that counts, if one has begun: the best, and of an exam the chosen or the latest one.
@@ -147,14 +152,16 @@ function put(store, { slot, acts, ...parts }) {
  *   another computer.
  */
 export function take(store, { progress, works }) {
-  const all = progressOf(store);
+  const own = progressOf(store);
+  const lessons = Object.entries(progress);
+  // This comes first, because reading a damaged work throws.
+  const best = lessons.map(([file, passed]) => [file, Math.max(passed, own[file] ?? 0)]);
+  setProgress(store, { ...own, ...Object.fromEntries(best) });
   let absent = 0;
-  for (const [file, passed] of Object.entries(progress)) {
-    const isHere = passed <= all[file] && workOf(store, file);
+  for (const [file, passed] of lessons) {
+    const isHere = passed <= own[file] && workOf(store, file);
     if (!isHere && !works.some((work) => fileOf(work.slot) === file)) absent++;
-    all[file] = Math.max(passed, all[file] ?? 0);
   }
-  store.setItem(PROGRESS, Object.entries(all).map((entry) => entry.join(" ") + "\n").join(""));
   const forks = works.map((work) => takeWork(store, work));
   return { absent, isForked: forks.includes(true) };
 }
@@ -192,7 +199,7 @@ function takeWork(store, work) {
 }
 
 /** The number of a lesson's text, as `lesson::work::edition` has it. @param {string} text */
-function edition(text) {
+export function edition(text) {
   const lines = text.split(ATTACHED)[0].replace(/\r?\n$/, "").split(/\r?\n/);
   let hash = 0xcbf29ce484222325n;
   for (const byte of new TextEncoder().encode(lines.join("\0") + "\0")) {

@@ -5,6 +5,7 @@ import { PROBE, Session, findApi, serverAnswers } from "./scorm-platform.js";
 import { Store, keep } from "./scorm-storage.js";
 import { offerFullScreen, say, show } from "./scorm-strip.js";
 import { unpack } from "./scorm-suspend.js";
+import { sortByText } from "./scorm-texts.js";
 import * as works from "./scorm-work.js";
 
 const OPEN = "enxame.open";
@@ -48,8 +49,10 @@ async function openStorage() {
 
 /** Takes what the platform has kept, and gives the lesson in which something was done last. */
 async function resume() {
+  const carried = await unpack(session.suspended).catch(() => undefined);
+  sortByText(store, lessons, carried?.works ?? []);
+  if (!carried) return void show("damaged", say("scorm.damaged"));
   try {
-    const carried = await unpack(session.suspended);
     carried.works = carried.works.map((work) => works.withText(work, lessonOf(work.slot)));
     const { absent, isForked } = works.take(store, carried);
     show("absent", absent > 0 && say("scorm.absent").replace("{lessons}", String(absent)));

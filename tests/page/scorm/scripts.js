@@ -8,6 +8,6 @@ function addressOf(file) {
   return "data:text/javascript;base64," + Buffer.from(linked).toString("base64");
 }
 
-const NAMES = ["outbox", "platform", "storage", "suspend", "work"];
+const NAMES = ["outbox", "platform", "storage", "suspend", "texts", "work"];
 module.exports = Promise.all(NAMES.map((name) => import(addressOf(`scorm-${name}.js`))))
   .then((all) => Object.assign({}, ...all));

@@ -64,6 +64,29 @@ fn what_a_platform_kept_of_an_earlier_release_goes_on() -> Result<()> {
     Ok(())
 }
 
+#[test]
+fn another_lesson_with_the_same_title_and_file_begins_at_zero() -> Result<()> {
+    let folder = scratch("scorm-namesakes")?;
+    make_package(&folder)?;
+    let school = Journey::start_on(&folder)?;
+    enter(&school, &new_student("ana"))?;
+    run(&school, "docker service create --name site nginx", "converged")?;
+    leave(&school, "50", "incomplete")?;
+
+    let other = LESSON.replace("site", "loja").replace("Uma [[réplica]].", "Outra.");
+    make_package_of(&Journey::start()?, &[("dois.md", &other)], "Lição: Dois & <só>", &folder)?;
+    school.devtools("Network.clearBrowserCache", &json!({}))?;
+    enter(&school, &new_student("ana"))?;
+    school.wait_for_text("[data-step-state=current]", "Outra.")?;
+    leave(&school, "0", "incomplete")?;
+
+    make_package(&folder)?;
+    school.devtools("Network.clearBrowserCache", &json!({}))?;
+    enter(&school, &new_student("ana"))?;
+    school.wait_for_text("[role=log]", "--name site")?;
+    leave(&school, "50", "incomplete").map(drop)
+}
+
 fn download_all(student: &Journey) -> Result<String> {
     student.see("[data-all-works]")?;
     student.keep_downloads()?;

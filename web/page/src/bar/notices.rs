@@ -39,7 +39,9 @@ pub(crate) fn Notices(props: &Props) -> Html {
     let time = |at: Timestamp| clock(at.0 / 1_000_000);
     html! {
         <div class="notices" role="status">
-            { props.student.as_ref().map(|it| student::line(tongue, it, "narrow", &props.dispatch)) }
+            if let Some(present) = &props.student {
+                { student::line(tongue, present, "narrow", &props.dispatch) }
+            }
             if props.dropping { <p class="banner">{ icon("book", 16) }
                 { text!(props.tongue => "page.lesson-drop") }</p> }
             if props.stands {

@@ -220,8 +220,9 @@ impl Effects {
         let is_here = seat == Seat::present();
         if is_here {
             works.iter_mut().for_each(name_as_in_open_course);
-            for Move { file, .. } in &mut moves {
-                *file = own_course::kept_name(file).to_owned();
+            for Move { from, file } in &mut moves {
+                let edition = Journal::of(from).summary().and_then(|work| work.head.edition);
+                *file = own_course::name_for_text(own_course::kept_name(file), edition);
             }
         }
         if !is_here && !seat.reserve() {
@@ -302,7 +303,9 @@ fn name_as_in_open_course(work: &mut Work) {
     let listed = work.head.text.as_ref().filter(|_| is_loose).and_then(|text| {
         own_course::kept_name_of(&Identity::of(text), Lesson::header(text).is_exam())
     });
-    work.lesson = listed.unwrap_or_else(|| own_course::kept_name(&work.lesson)).to_owned();
+    let file = listed.unwrap_or_else(|| own_course::kept_name(&work.lesson));
+    let edition = work.head.edition.or_else(|| work.head.text.as_deref().map(work::edition));
+    work.lesson = own_course::name_for_text(file, edition);
 }
 
 const fn bad_work(error: &WorkError) -> Action {

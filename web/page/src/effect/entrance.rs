@@ -13,7 +13,7 @@ use author::class::is_same_student;
 use author::identity::Identity;
 use lesson::format::exam;
 use lesson::format::skim::Skimmed;
-use lesson::work::{Head, Record, Student};
+use lesson::work::{self, Head, Record, Student};
 use lesson::{Lesson, Work};
 use locale::Tongue;
 
@@ -29,7 +29,7 @@ impl Effects {
             false => Seat::present().entrance(listed.unwrap_or(slot.file()), &text),
         };
         let file = match entrance {
-            Entrance::Begin(file) => file,
+            Entrance::Begin(file) => own_course::name_for_text(&file, Some(work::edition(&text))),
             Entrance::Resume(kept) => return self.enter(&kept, Self::resume),
         };
         let again = Keeping::ReadLesson { slot: slot.clone(), text: text.clone() };

@@ -11,7 +11,7 @@ use author::identity::Identity;
 use lesson::format::bundle::{Bundle, LINK, META, file_name, kept_as};
 use lesson::format::course::FILE;
 use lesson::format::skim::Skimmed;
-use lesson::work::WorkError;
+use lesson::work::{self, WorkError};
 use lesson::{Course, Lesson};
 use std::sync::OnceLock;
 use wire::lessons::Listed;
@@ -96,6 +96,16 @@ pub(crate) fn kept_name_of(lesson: &Identity, is_exam: bool) -> Option<&'static 
             && Identity::of(text).is_same(lesson)
     };
     get()?.lessons.iter().find(is_it).map(|(listed, _)| listed.file)
+}
+
+/// The name for work that comes from outside as `file`. A learning platform scores whatever is kept
+/// under a lesson's name, so there work in another text is kept apart (`scorm-texts.js`).
+pub(crate) fn name_for_text(file: &str, edition: Option<u64>) -> String {
+    let scored = super::of_teacher(file).filter(|_| !frame::can_be_shared());
+    match scored.zip(edition) {
+        Some(((_, text), other)) if work::edition(text) != other => format!("text-{other}.md"),
+        Some(_) | None => file.to_owned(),
+    }
 }
 
 /// The name by which any browser in this course finds the lesson that is kept under `kept`.

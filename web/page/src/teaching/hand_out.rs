@@ -211,6 +211,10 @@ fn for_grading(tongue: Tongue, own: &Own, edition: &Edition, dispatch: &Callback
     html! {
         <>
             <p>{ sentence }</p>
+            if !own.evicted.is_empty() {
+                <p><b>{ say!(tongue => "page.hand-out.evicted",
+                    files = own.evicted.join(", ")) }</b></p>
+            }
             if let Some(download) = download {
                 <div class="acts"><button type="button" class="btn" data-own-copy=""
                     onclick={send(dispatch, download)}>

@@ -139,15 +139,9 @@ impl Summary {
         self.passed as u64 * 1000 / self.steps.max(1) as u64
     }
 
-    /// Whether it was done in some version of this lesson. An exam and its version for practice
-    /// are two lessons.
-    pub(crate) fn is_at(&self, lesson: &Identity, is_exam: bool) -> bool {
-        self.is_exam == is_exam && self.identity.is_same(lesson)
-    }
-
-    /// A teacher may call every week's file `aula.md`, and one lesson may come under two names.
-    /// Two courses keep their lessons apart until the student joins them.
-    pub(crate) fn is_same_lesson(&self, other: &Self) -> bool {
+    /// Whether the home lists both as one lesson. A teacher may call every week's file `aula.md`,
+    /// and one lesson may come under two names. Two courses stay apart until they are joined.
+    pub(crate) fn is_listed_with(&self, other: &Self) -> bool {
         let are_loose = self.slot.is_loose() && other.slot.is_loose();
         (self.is_exam || are_loose || self.slot.file() == other.slot.file())
             && self.is_at(&other.identity, other.is_exam)
