@@ -350,6 +350,8 @@ pub struct Built {
     pub link: Option<String>,
     /// The labels of the SCORM packages that can be made.
     pub packages: Vec<String>,
+    /// The teacher's texts of the lessons that have just been handed out.
+    pub handed_out: Vec<String>,
 }
 
 /// How far the proof of this text is.

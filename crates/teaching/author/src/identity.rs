@@ -22,6 +22,36 @@ const STEP_WORDS: [&str; 4] = ["", "passo", "step", "paso"];
 /// The `id` of the editor's template. It stands for the id of the lesson's title.
 pub const ID_OF_TITLE: &str = "AUTO";
 
+/// The `id` and the title under which a browser files a lesson. Texts with equal labels are listed
+/// together, and work still belongs to the exact text in which it was done.
+#[derive(Clone, Debug, Default, PartialEq, Eq)]
+pub struct Label {
+    /// Different lessons may have the same one.
+    pub id: String,
+    /// Without capitals, accents and punctuation.
+    title: String,
+}
+
+impl Label {
+    /// The label of a lesson's text.
+    #[must_use]
+    pub fn of(text: &str) -> Self {
+        Self::of_header(&Skimmed::of(text).header)
+    }
+
+    /// Like [`Self::of`], for a caller that has skimmed the text already.
+    #[must_use]
+    pub fn of_header(header: &Lesson) -> Self {
+        Self { id: header.id.clone(), title: plain_identity(&header.title) }
+    }
+
+    /// A name under which work with this label can be stored.
+    #[must_use]
+    pub fn storage_name(&self) -> String {
+        format!("{}-{:x}.md", write::id(&self.id), share::fnv(self.title.as_bytes()) >> 40)
+    }
+}
+
 /// What identifies a lesson through its corrections and translations.
 #[derive(Clone, Debug, Default, PartialEq, Eq, PartialOrd, Ord, Serialize, Deserialize)]
 pub struct Identity {

@@ -2,9 +2,11 @@
 
 use super::Effects;
 use crate::platform::location;
-use crate::shared::Place;
+use crate::shared::{Notice, Place};
 use crate::state::Action;
-use crate::storage::{Slot, handed_out};
+use crate::storage::handed_out::{self, HandedOut, Receipt};
+use crate::storage::{self, Slot};
+use crate::teaching::building::Building;
 use crate::teaching::hand_out::{Dialog, Own};
 use crate::{lessons, teaching};
 use lesson::{Lesson, Mode};
@@ -35,10 +37,33 @@ impl Effects {
             HandOut::Refused(errors) => Dialog::Refused(errors),
             HandOut::Ready(lesson) => {
                 let is_exam = lesson.as_written.mode == Mode::Exam;
-                let version = if is_exam { None } else { handed_out::keep(&lesson.text) };
-                Dialog::Own(Own { lesson: *lesson, base: location::base(), version })
+                let receipt = if is_exam { None } else { handed_out::keep(&lesson.text) };
+                let version = receipt.as_ref().map(|receipt| receipt.number);
+                let evicted = Vec::from_iter(receipt.iter().flat_map(evicted_files));
+                Dialog::Own(Own { lesson: *lesson, base: location::base(), version, evicted })
             }
         });
+    }
+
+    pub(super) fn keep_course(&mut self, text: &str) {
+        if !storage::set_setting(Building::SETTING, text) {
+            self.out.push(Action::Notice(Notice::plain(say!("page.build.unkept"))));
+        }
+    }
+
+    /// Keeps the texts that the course builder has handed out or replaced.
+    pub(super) fn keep_versions(&mut self, texts: &[String]) {
+        let mut unkept = Vec::new();
+        for text in texts {
+            match handed_out::keep(text) {
+                Some(receipt) => unkept.extend(evicted_files(&receipt)),
+                None => unkept.push(Lesson::header(text).id),
+            }
+        }
+        if !unkept.is_empty() {
+            let sentence = say!("page.hand-out.evicted", files = unkept.join(", "));
+            self.out.push(Action::Notice(Notice::plain(sentence)));
+        }
     }
 
     fn show_dialog(&mut self, dialog: Dialog) {
@@ -46,13 +71,17 @@ impl Effects {
     }
 }
 
+fn file_of(version: &HandedOut) -> String {
+    let id = version.id().replace(['/', '\\'], "-");
+    say!(Tongue::reader() => "page.hand-out.version-file", id, number = version.number)
+}
+
+fn evicted_files(receipt: &Receipt) -> impl Iterator<Item = String> {
+    receipt.evicted.iter().map(file_of)
+}
+
 /// The handed-out lessons as the teacher's own files among those of a class.
 pub(super) fn files_to_grade() -> Vec<Read> {
-    let mut files = Vec::new();
-    for handed_out::HandedOut { text, number } in handed_out::all() {
-        let id = Lesson::header(&text).id.replace(['/', '\\'], "-");
-        let name = say!(Tongue::reader() => "page.hand-out.version-file", id, number);
-        files.push(Read::of_text(&name, &text));
-    }
-    files
+    let all = handed_out::all();
+    all.iter().map(|version| Read::of_text(&file_of(version), &version.text)).collect()
 }

@@ -218,6 +218,9 @@ impl Effects {
             Effect::LeaveRecorder => recording::leave_recorder(),
             Effect::OpenRecording(then) => self.open_recording(then),
             Effect::KeepRecordedLab => self.keep_recorded_lab(),
+            Effect::KeepCourse(text) => self.keep_course(&text),
+            Effect::KeepVersions(texts) => self.keep_versions(&texts),
+            Effect::ForgetExams => storage::handed_out::forget_exams(),
             Effect::HandOutOpenLesson => self.hand_out_open_lesson(),
             Effect::Count(mut input) => {
                 storage::answers::keep(&input.answers);

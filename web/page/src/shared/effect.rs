@@ -61,6 +61,12 @@ pub(crate) enum Effect {
     LeaveRecorder,
     /// Like `Look`, for a text that takes the place of the draft.
     ReplaceDraft(String, String),
+    /// The course that is being made is to be kept, as this text.
+    KeepCourse(String),
+    /// Students may have these lessons, so grading needs them.
+    KeepVersions(Vec<String>),
+    /// The course is deleted, and its exams must not stay behind.
+    ForgetExams,
     /// The lesson of the open lab is to be handed to a class.
     HandOutOpenLesson,
     /// A class is to be graded, with the lessons and the answers that this browser has kept.

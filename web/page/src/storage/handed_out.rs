@@ -1,9 +1,10 @@
 //! The lessons that were handed out from this browser, so that it can grade them in each version.
 //!
-//! Exams are never among them, because a student might use this browser next.
+//! A student might use this browser next, so exams stay only as long as the course that has them.
 
 use super::{json, set_setting, setting};
-use author::identity::Identity;
+use lesson::Lesson;
+use lesson::format::attached;
 use lesson::work::edition;
 use serde::{Deserialize, Serialize};
 
@@ -12,11 +13,25 @@ const SETTING: &str = "handed-out";
 const MAX_BYTES: usize = 500_000;
 
 /// One version of a lesson.
-#[derive(Clone, Debug, Serialize, Deserialize)]
+#[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
 pub(crate) struct HandedOut {
     pub(crate) text: String,
-    /// Counts the versions of its lesson from 1.
+    /// Counts the texts with its `id` from 1.
     pub(crate) number: u32,
+}
+
+impl HandedOut {
+    pub(crate) fn id(&self) -> String {
+        Lesson::header(&self.text).id
+    }
+}
+
+/// A text has been kept.
+#[derive(Clone, Debug, PartialEq, Eq)]
+pub(crate) struct Receipt {
+    pub(crate) number: u32,
+    /// The texts that were deleted to make room for it.
+    pub(crate) evicted: Vec<HandedOut>,
 }
 
 /// The latest comes first.
@@ -24,21 +39,26 @@ pub(crate) fn all() -> Vec<HandedOut> {
     setting(SETTING).and_then(|kept| serde_json::from_str(&kept).ok()).unwrap_or_default()
 }
 
-/// Keeps a text, and gives the number of its version unless there was no room.
-pub(crate) fn keep(text: &str) -> Option<u32> {
-    let mut all = all();
-    if let Some(known) = all.iter().find(|known| edition(&known.text) == edition(text)) {
-        return Some(known.number);
-    }
-    if text.len() > MAX_BYTES {
-        return None;
-    }
-    let identity = Identity::of(text);
-    let former = all.iter().find(|known| Identity::of(&known.text).is_same(&identity));
-    let number = former.map_or(1, |former| former.number + 1);
+/// Keeps a text. If there is no room for it, nothing changes.
+pub(crate) fn keep(text: &str) -> Option<Receipt> {
+    let (mut all, id) = (all(), Lesson::header(text).id);
+    let known = all.extract_if(.., |known| edition(&known.text) == edition(text)).next();
+    let latest = || all.iter().filter(|other| other.id() == id).map(|other| other.number).max();
+    let number = known.map_or_else(|| latest().unwrap_or(0) + 1, |known| known.number);
     all.insert(0, HandedOut { text: text.to_owned(), number });
-    while all.iter().map(|known| known.text.len()).sum::<usize>() > MAX_BYTES {
-        all.pop();
+    // Figures are most of a large lesson, and grading needs none.
+    for kept in &mut all {
+        kept.text.truncate(attached::split(&kept.text).0.len());
     }
-    set_setting(SETTING, &json(&all)).then_some(number)
+    let mut evicted = Vec::new();
+    while all.iter().map(|kept| kept.text.len()).sum::<usize>() > MAX_BYTES {
+        evicted.extend(all.pop());
+    }
+    (!all.is_empty() && set_setting(SETTING, &json(&all))).then_some(Receipt { number, evicted })
+}
+
+pub(crate) fn forget_exams() {
+    let mut all = all();
+    all.retain(|kept| !Lesson::header(&kept.text).is_exam());
+    set_setting(SETTING, &json(&all));
 }

@@ -1,7 +1,7 @@
 //! The screen in which a teacher makes her course and hands it out.
 
 use super::Action;
-use super::building::{Build, Building};
+use super::building::{Answer, Build, Building, Clash, title};
 use super::hand_out;
 use crate::platform::location;
 use crate::shared::{DropTarget, Intent, Place, Screen};
@@ -16,7 +16,7 @@ use yew::prelude::*;
 
 /// The screen.
 pub(crate) fn builder(tongue: Tongue, building: &Building, dispatch: &Callback<Action>) -> Html {
-    let Building { own, findings, link, is_busy, .. } = building;
+    let Building { own, findings, link, is_busy, clashes, .. } = building;
     let button = |name: &'static str, label: &str, action: Action, disabled: bool| {
         html! {
             <button type="button" class="btn" data-build={name} {disabled}
@@ -24,8 +24,9 @@ pub(crate) fn builder(tongue: Tongue, building: &Building, dispatch: &Callback<A
         }
     };
     let errors = findings.iter().filter(|it| it.severity == Severity::Error).count();
+    let waits = *is_busy || !clashes.is_empty();
     let way = |name, label, way| {
-        button(name, label, Action::Build(Build::HandOut(way)), errors > 0 || *is_busy)
+        button(name, label, Action::Build(Build::HandOut(way)), errors > 0 || waits)
     };
     let ours = list().iter().filter(|it| it.in_sequence).map(|lesson| {
         html! {
@@ -36,13 +37,29 @@ pub(crate) fn builder(tongue: Tongue, building: &Building, dispatch: &Callback<A
         }
     });
     let packages = building.packages.iter().enumerate().map(|(k, label)| {
-        button("scorm", label, Action::Build(Build::HandOut(Way::Scorm(k))), *is_busy)
+        button("scorm", label, Action::Build(Build::HandOut(Way::Scorm(k))), waits)
     });
     let status = match errors {
         _ if *is_busy => say!(tongue => "page.build.busy"),
         0 => say!(tongue => "page.build.ready"),
         count => say!(tongue => "page.errors", count),
     };
+    let question = clashes.first().map(|Clash { file, text }| {
+        let [old, new] = [own.text(file).unwrap_or_default(), text].map(title);
+        let answer =
+            |name, label, it| button(name, label, Action::Build(Build::Resolve(it)), false);
+        html! {
+            <div class="note w" role="alert">
+                <b>{ say!(tongue => "page.build.same-name", file, old, new) }</b>
+                <div class="acts">
+                    { answer("keep-both", text!(tongue => "page.build.same-name.add"),
+                        Answer::KeepBoth) }
+                    { answer("replace", text!(tongue => "page.build.same-name.replace"),
+                        Answer::Replace) }
+                </div>
+            </div>
+        }
+    });
     let save = Action::Page(Intent::Download { name: FILE.into(), text: own.course.clone() });
     let saved = save.clone();
     let marks: Vec<_> = findings.iter().filter(|it| it.file == FILE).map(mark).collect();
@@ -50,6 +67,7 @@ pub(crate) fn builder(tongue: Tongue, building: &Building, dispatch: &Callback<A
         <main class="screen builder"><div class="column">
             <h2 tabindex="-1">{ text!(tongue => "page.build") }</h2>
             <p class="lead">{ text!(tongue => "page.build.about") }</p>
+            { question.unwrap_or_default() }
             <div class="writer">
                 <TextEditor {tongue} id="course" label={FILE} text={own.course.clone()}
                     language={Language::Markdown} {marks}

@@ -33,6 +33,8 @@ pub(crate) struct Own {
     pub(crate) base: String,
     /// The number under which this browser keeps the text for grading, if it does.
     pub(crate) version: Option<u32>,
+    /// The files of the texts that have made room for it.
+    pub(crate) evicted: Vec<String>,
 }
 
 #[derive(Properties, PartialEq)]
@@ -212,8 +214,7 @@ fn for_grading(tongue: Tongue, own: &Own, edition: &Edition, dispatch: &Callback
         <>
             <p>{ sentence }</p>
             if !own.evicted.is_empty() {
-                <p><b>{ say!(tongue => "page.hand-out.evicted",
-                    files = own.evicted.join(", ")) }</b></p>
+                <p><b>{ say!(tongue => "page.hand-out.evicted", files = own.evicted.join(", ")) }</b></p>
             }
             if let Some(download) = download {
                 <div class="acts"><button type="button" class="btn" data-own-copy=""

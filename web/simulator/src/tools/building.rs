@@ -21,7 +21,7 @@ pub(crate) fn build(own: &Bundle, way: Option<Way>) {
     let (students, findings) = publish::for_students(own, &lessons::known);
     let students = findings.iter().all(|it| it.severity == Severity::Warning).then_some(students);
     let (packages, parts): (_, Vec<_>) = packages(students.as_ref()).into_iter().unzip();
-    let mut built = Built { findings, link: None, packages };
+    let mut built = Built { findings, packages, ..Built::default() };
     let chosen = if let Some(Way::Scorm(k)) = way { parts.into_iter().nth(k) } else { students };
     let Some((way, course)) = way.zip(chosen) else { return host::tell(News::Built(built)) };
     let mut lessons = own.lessons.clone();
@@ -33,6 +33,7 @@ pub(crate) fn build(own: &Bundle, way: Option<Way>) {
         if built.findings.iter().any(|it| it.severity == Severity::Error) {
             return host::tell(News::Built(built));
         }
+        built.handed_out = lessons.into_iter().map(|(_, text)| text).collect();
         match way {
             Way::Link => built.link = Some(course.to_link()),
             // Only the page can fetch itself where it is one document already.

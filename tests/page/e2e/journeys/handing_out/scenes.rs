@@ -153,6 +153,26 @@ fn a_lesson_that_was_begun_by_its_link_goes_on_in_her_course() -> Result<()> {
 }
 
 #[test]
+fn the_builder_asks_about_a_taken_file_name_and_keeps_what_it_hands_out() -> Result<()> {
+    let (teacher, first) = (with_course()?, term_file("redes-a.md")?);
+    teacher.press("[data-build=link]:enabled")?;
+    teacher.offered_link()?;
+    let kept = "localStorage['enxame.handed-out']";
+    teacher.wait_until(&format!("['Redes A', 'Redes B'].every((it) => {kept}.includes(it))"))?;
+    teacher.drop_on("body", &[("redes-a.md", &first.replace("Redes A", "Redes C"))])?;
+    teacher.see("[data-build=link]:disabled")?;
+    for (width, height) in [(360, 640), (1366, 650)] {
+        teacher.screenshot(&format!("builder-clash-{width}"), width, height)?;
+        in_view(&teacher, "[data-build=keep-both]")?;
+    }
+    teacher.press("[data-build=keep-both]")?;
+    for title in ["Redes A", "Redes C"] {
+        teacher.wait_for_text("[data-build=scorm]", title)?;
+    }
+    Ok(())
+}
+
+#[test]
 fn an_exam_in_two_shifts_asks_who_is_there() -> Result<()> {
     let exam = as_exam(&term_file("redes-a.md")?);
     let link = hand_out(&with_dropped(&exam)?)?;

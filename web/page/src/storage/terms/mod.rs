@@ -5,6 +5,7 @@
 //! has fallen or become another's.
 
 mod drafts;
+mod handing_out;
 mod lab;
 mod releases;
 mod scenes;

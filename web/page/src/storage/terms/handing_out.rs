@@ -1,0 +1,45 @@
+//! The texts that a teacher's browser keeps for grading.
+
+use super::lab::text;
+use super::scenes::empty_browser;
+use crate::storage::handed_out::{HandedOut, all, forget_exams, keep};
+use serde_json::json;
+
+fn names(texts: &[HandedOut]) -> Vec<String> {
+    texts.iter().map(|kept| format!("{} {}", kept.id(), kept.number)).collect()
+}
+
+#[test]
+fn figures_take_no_room() {
+    empty_browser();
+    let figures = format!(
+        "<!-- enxame-anexos {}-->\n",
+        json!({ "figures": [["a", "x".repeat(300_000)]], "terms": [] })
+    );
+    for text in [text("a", 0), text("b", 0) + &figures, text("b", 1) + &figures] {
+        assert_eq!(keep(&text).unwrap().evicted, []);
+    }
+    assert_eq!(names(&all()), ["b 2", "b 1", "a 1"]);
+}
+
+#[test]
+fn every_evicted_text_is_named_and_one_that_cannot_fit_evicts_none() {
+    empty_browser();
+    let long = |version, bytes| text("b", version) + &"x".repeat(bytes);
+    keep(&text("a", 0));
+    keep(&long(0, 300_000));
+    assert_eq!(keep(&long(1, 600_000)), None);
+    let receipt = keep(&long(1, 300_000)).unwrap();
+    assert_eq!((receipt.number, names(&receipt.evicted)), (2, vec!["a 1".into(), "b 1".into()]));
+    assert_eq!(names(&all()), ["b 2"]);
+}
+
+#[test]
+fn a_text_keeps_its_number_and_exams_go_with_their_course() {
+    empty_browser();
+    let exam = text("p", 0).replace("cluster:", "exam: yes\ncluster:");
+    let texts = [text("a", 0), text("a", 1), exam, text("a", 0), text("a", 2)];
+    assert_eq!(texts.map(|text| keep(&text).unwrap().number), [1, 2, 1, 1, 3]);
+    forget_exams();
+    assert_eq!(names(&all()), ["a 3", "a 1", "a 2"]);
+}
