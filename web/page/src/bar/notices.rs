@@ -117,7 +117,7 @@ fn notice(props: &Props, k: usize, notice: &Notice) -> Html {
         },
         Notice::OtherVersion { former, replay } => html! {
             <>
-                <span>{ say!(tongue => "page.other-version",
+                <span>{ say!(tongue => "page.other-version", title = former.title,
                     passed = former.passed, steps = former.steps) }</span>
                 { replay_button(props, replay) }
             </>

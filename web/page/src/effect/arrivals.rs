@@ -11,7 +11,7 @@ use crate::storage::arrivals::{Move, in_version, is_untouched_lesson};
 use crate::storage::portfolio::{InHand, Owner, signer, with_beginner};
 use crate::storage::rule::{Standing, Summary};
 use crate::storage::{self, Attempts, Journal, Open, Seat, Slot};
-use author::identity::Identity;
+use author::identity::Label;
 use lesson::work::{self, LESSON_LINK, Student, WorkError};
 use lesson::{Lesson, Work};
 use locale::{Tongue, say};
@@ -36,7 +36,7 @@ impl Effects {
     }
 
     fn open_linked_lesson(&mut self, text: String) {
-        self.read(Slot::Lesson(Identity::of(&text).storage_name()), text);
+        self.read(Slot::Lesson(Label::of(&text).storage_name()), text);
     }
 
     /// A lab in which nobody has typed stands for its lesson, so each student gets her own attempt.
@@ -301,7 +301,7 @@ fn attempts_file(file: &str) -> String {
 fn name_as_in_open_course(work: &mut Work) {
     let is_loose = Slot::Lesson(work.lesson.clone()).is_loose();
     let listed = work.head.text.as_ref().filter(|_| is_loose).and_then(|text| {
-        own_course::kept_name_of(&Identity::of(text), Lesson::header(text).is_exam())
+        own_course::kept_name_of(&Label::of(text), Lesson::header(text).is_exam())
     });
     let file = listed.unwrap_or_else(|| own_course::kept_name(&work.lesson));
     let edition = work.head.edition.or_else(|| work.head.text.as_deref().map(work::edition));

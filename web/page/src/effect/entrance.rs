@@ -10,7 +10,7 @@ use crate::state::Action;
 use crate::storage::arrivals::Entrance;
 use crate::storage::{Attempts, Journal, Open, Seat, Slot};
 use author::class::is_same_student;
-use author::identity::Identity;
+use author::identity::Label;
 use lesson::format::exam;
 use lesson::format::skim::Skimmed;
 use lesson::work::{self, Head, Record, Student};
@@ -23,7 +23,7 @@ impl Effects {
     pub(super) fn open_teachers_lesson(&mut self, slot: Slot, text: String) {
         let is_exam = Lesson::header(&text).is_exam();
         let is_trial = self.anew.as_ref() == Some(&slot);
-        let listed = own_course::kept_name_of(&Identity::of(&text), is_exam);
+        let listed = own_course::kept_name_of(&Label::of(&text), is_exam);
         let entrance = match is_trial {
             true => Entrance::Begin(slot.file().to_owned()),
             false => Seat::present().entrance(listed.unwrap_or(slot.file()), &text),

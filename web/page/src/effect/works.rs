@@ -289,7 +289,7 @@ fn unlisted_lessons() -> Vec<Summary> {
     let mut all: Vec<Summary> = Vec::new();
     for attempt in Seat::present().latest_attempts(|slot| !slot.file().is_empty() && !has_row(slot))
     {
-        if all.iter().all(|later| !later.is_same_lesson(&attempt)) {
+        if all.iter().all(|later| !later.is_listed_with(&attempt)) {
             all.insert(all.partition_point(|other| other.title < attempt.title), attempt);
         }
     }

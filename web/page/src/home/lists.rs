@@ -2,11 +2,11 @@
 
 use super::{Props, search, works};
 use crate::lessons::{self, Stretch, course};
-use crate::shared::{Intent, Place};
+use crate::shared::{Intent, Keeping, Place};
 use crate::storage::Slot;
 use crate::storage::portfolio::Entry;
 use crate::storage::rule::Summary;
-use crate::widgets::{coloured, meter, unaided};
+use crate::widgets::{coloured, meter, send, unaided};
 use locale::{say, text};
 use web_sys::Element;
 use wire::lessons::Listed;
@@ -94,16 +94,30 @@ fn rows(props: &Props, all: &[&'static Listed]) -> Vec<Html> {
 /// A lesson outside the course, with the steps of the attempt that counts.
 fn kept(props: &Props, attempt: &Summary) -> Html {
     let slot = Slot::Lesson(attempt.slot.file().to_owned());
-    let counts = |entry: &&Entry| entry.counts && entry.summary.is_same_lesson(attempt);
+    let counts = |entry: &&Entry| entry.counts && entry.summary.is_same_text(attempt);
     let best = props.kept.works.iter().find(counts).map_or(attempt, |entry| &entry.summary);
     let steps =
         (best.passed > 0 && best.steps > 0).then(|| format!("{}/{}", best.passed, best.steps));
-    html! {
-        <li key={slot.key()}><a class="item" data-open-lesson={slot.key()}
-            href={Place::Lab(slot.clone()).address()}>
+    let label = html! {
+        <>
             { coloured("c-3", "book", 15) }
             <span class="grow">{ works::title(props.tongue, attempt) }</span>
-            <small class="c-3 tn">{ steps }</small></a></li>
+            <small class="c-3 tn">{ steps }</small>
+        </>
+    };
+    // An address names a file, under which earlier releases may have kept several lessons.
+    let namesakes = props.kept.lessons.iter().filter(|other| other.slot.file() == slot.file());
+    let open = Intent::Labs(Keeping::OpenSlot(attempt.slot.clone()));
+    html! {
+        <li key={attempt.slot.key()}>
+            if namesakes.count() > 1 {
+                <button type="button" class="item" onclick={send(&props.dispatch, open)}>
+                    { label }</button>
+            } else {
+                <a class="item" data-open-lesson={slot.key()}
+                    href={Place::Lab(slot.clone()).address()}>{ label }</a>
+            }
+        </li>
     }
 }
 

@@ -2,12 +2,12 @@
 //!
 //! It is chosen once, when the page starts. Its lessons are kept under their course's name, so they
 //! meet neither ours nor another teacher's. One that the student has begun by its own link or file
-//! keeps the name that it got then.
+//! keeps the name that it got then, and one whose name another lesson has had gets a new one.
 
 use crate::platform::{dom, frame, location};
 use crate::storage::rule::Summary;
 use crate::storage::{self, Seat};
-use author::identity::Identity;
+use author::identity::Label;
 use lesson::format::bundle::{Bundle, LINK, META, file_name, kept_as};
 use lesson::format::course::FILE;
 use lesson::format::skim::Skimmed;
@@ -84,16 +84,14 @@ pub(crate) fn name_here(attempt: &Summary) -> Option<&'static str> {
     if !is_elsewhere || !frame::can_be_shared() || !attempt.note.standing.is_own() {
         return None;
     }
-    kept_name_of(&attempt.identity, attempt.is_exam)
+    kept_name_of(&attempt.label, attempt.is_exam)
 }
 
-/// The name under which the open course keeps a lesson, if it has some version of it.
-pub(crate) fn kept_name_of(lesson: &Identity, is_exam: bool) -> Option<&'static str> {
+/// The name under which the open course keeps a lesson, if it has one with this label.
+pub(crate) fn kept_name_of(label: &Label, is_exam: bool) -> Option<&'static str> {
     let is_it = |(_, text): &&(Listed, String)| {
         let header = Lesson::header(text);
-        header.id == lesson.id()
-            && header.is_exam() == is_exam
-            && Identity::of(text).is_same(lesson)
+        header.id == label.id && header.is_exam() == is_exam && Label::of(text) == *label
     };
     get()?.lessons.iter().find(is_it).map(|(listed, _)| listed.file)
 }

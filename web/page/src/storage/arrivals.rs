@@ -4,7 +4,7 @@ use super::attempts::IsOpen;
 use super::portfolio::InHand;
 use super::rule::{Standing, Summary, matters};
 use super::{Attempts, Journal, Seat, Slot, Unread};
-use author::identity::Identity;
+use author::identity::Label;
 use lesson::format::attached;
 use lesson::work::{Act, Deed, Head, Owned};
 use lesson::{Lesson, Work};
@@ -112,12 +112,12 @@ impl Seat {
 
     /// Finds the attempts at a lesson under whichever name it came before. `file` is its name now.
     pub(crate) fn entrance(self, file: &str, text: &str) -> Entrance {
-        let identity = Identity::of(text);
+        let label = Label::of(text);
         let is_exam = Lesson::header(text).is_exam();
         let (same, others): (Vec<_>, Vec<_>) = self
             .attempts_near(file)
             .into_iter()
-            .partition(|attempt| attempt.is_at(&identity, is_exam));
+            .partition(|attempt| attempt.is_at(&label, is_exam));
         if let Some(attempt) = same.iter().find(|attempt| self.is_done_in(attempt, text)) {
             return Entrance::Resume(attempt.slot.clone());
         }
@@ -128,7 +128,7 @@ impl Seat {
         let is_taken = others.iter().any(|other| other.slot.file() == file);
         Entrance::Begin(match same.first() {
             Some(attempt) => attempt.slot.file().to_owned(),
-            None if is_taken => identity.storage_name(),
+            None if is_taken => label.storage_name(),
             None => file.to_owned(),
         })
     }
@@ -141,29 +141,31 @@ impl Seat {
             || written == text && attempt.head.edition == Some(lesson::work::edition(text))
     }
 
-    /// The loose name under which the student has begun a course's lesson, unless she has also
-    /// begun it under `file`, its name in the course.
+    /// The name for a course's lesson, unless that is `file`, its name in the course. She may have
+    /// begun it under a loose name, or `file` may hold a lesson with another `id`.
     pub(crate) fn loose_name_of(self, file: &str, text: &str) -> Option<String> {
-        if !self.slots().iter().any(Slot::is_loose) {
-            return None;
+        let (label, is_exam) = (Label::of(text), Lesson::header(text).is_exam());
+        let near = self.attempts_near(file);
+        let is_here = |attempt: &&Summary| attempt.slot.file() == file;
+        let begun = near.iter().filter(|it| it.is_begun && it.is_at(&label, is_exam));
+        if let Some(attempt) = begun.clone().find(is_here).or(begun.clone().next()) {
+            return (!is_here(&attempt)).then(|| attempt.slot.file().to_owned());
         }
-        let (identity, is_exam) = (Identity::of(text), Lesson::header(text).is_exam());
-        let mut begun = self.attempts_near(file);
-        begun.retain(|attempt| attempt.is_begun && attempt.is_at(&identity, is_exam));
-        let latest = begun.first()?.slot.file();
-        begun.iter().all(|attempt| attempt.slot.file() != file).then(|| latest.to_owned())
+        let mut ids = near.iter().filter(is_here).map(|attempt| &attempt.label.id);
+        let is_taken = ids.clone().any(|id| !id.is_empty()) && ids.all(|id| *id != label.id);
+        is_taken.then(|| label.storage_name())
     }
 
-    /// The attempt in another version whose commands could be played in this untouched one. Of
-    /// several it is the latest. An exam is done once, in one version.
+    /// The attempt at another text with this untouched one's `id`, whose commands could be played
+    /// here. Of several it is the latest, with this title if any. An exam is done once.
     pub(crate) fn in_other_version(self, new: &Summary) -> Option<Summary> {
         if new.is_begun || new.is_exam {
             return None;
         }
-        let mut all = self.attempts_near(new.slot.file()).into_iter();
-        all.find(|old| {
-            old.is_begun && old.is_at(&new.identity, false) && old.head.edition != new.head.edition
-        })
+        let mut all = self.attempts_near(new.slot.file());
+        all.retain(|old| old.is_begun && !old.is_exam && old.label.id == new.label.id);
+        all.retain(|old| old.head.edition != new.head.edition);
+        all.into_iter().min_by_key(|old| old.label != new.label)
     }
 
     /// Makes attempts at `to` of works that are kept here. A work that cannot be moved stays whole

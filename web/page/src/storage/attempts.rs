@@ -146,7 +146,7 @@ impl<'f> Attempts<'f> {
     fn record_key(self, seat: Seat, of: &Summary) -> String {
         match of.is_exam {
             true => format!("enxame.exam/{}/{}", self.file, of.head.seed),
-            false => seat.key(&["record/", self.file, "/", of.identity.id()].concat()),
+            false => seat.key(&["record/", self.file, "/", &of.label.id].concat()),
         }
     }
 

@@ -14,7 +14,7 @@ use wire::recording::LAB_FILE;
 #[derive(Clone, Debug, PartialEq)]
 pub(crate) struct Entry {
     pub(crate) summary: Summary,
-    /// Whether the teacher will grade its lesson by this attempt.
+    /// Whether it is the attempt that counts at its text.
     pub(crate) counts: bool,
     /// Whether the file of all works holds it.
     pub(crate) travels: bool,
@@ -46,7 +46,7 @@ pub(crate) struct Gathered {
 /// What the file of all works holds and lacks, as the student is told.
 #[derive(Clone, Debug, Default, PartialEq)]
 pub(crate) struct Contents {
-    /// The attempt that counts in each lesson.
+    /// The attempt that counts at each text.
     pub(crate) lessons: Vec<Summary>,
     pub(crate) free_labs: usize,
     /// Work in lessons that is kept here and does not go into the file.
@@ -241,7 +241,7 @@ impl Seat {
     /// This attempt of an exam is handed in, until she chooses or begins another.
     pub(crate) fn choose(self, chosen: &Summary) {
         for journal in self.all_journals() {
-            if journal.summary().is_some_and(|other| other.is_same_lesson(chosen)) {
+            if journal.summary().is_some_and(|other| other.is_same_text(chosen)) {
                 journal.set_note(Note { is_chosen: journal.slot == chosen.slot, ..journal.note() });
             }
         }

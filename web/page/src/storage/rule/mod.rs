@@ -1,10 +1,11 @@
 //! The rule of attempts: which of a student's works in a lesson stay, and which one counts.
 //!
-//! An attempt that continues another replaces it. Otherwise the best and the latest stay, and so
-//! does an unfinished one that she has not left herself. Nothing here touches the storage.
+//! An attempt that continues another replaces it. Otherwise the best at each text and the latest
+//! stay, and so does an unfinished one that she has not left herself. Nothing here touches the
+//! storage.
 
 use super::{Help, Slot};
-use author::identity::Identity;
+use author::identity::Label;
 use lesson::Work;
 use lesson::format::skim::Skimmed;
 use lesson::work::{self, Act, Deed, Head, Record};
@@ -90,8 +91,8 @@ pub(crate) struct Summary {
     /// Its head, which names the edition in the place of the text.
     pub(crate) head: Head,
     pub(crate) record: Record,
-    /// The identity, the title and the steps of its lesson. Works of form 1 do not tell them.
-    pub(crate) identity: Identity,
+    /// The label, the title and the steps of its lesson. Works of form 1 do not tell them.
+    pub(crate) label: Label,
     pub(crate) title: String,
     pub(crate) steps: usize,
     pub(crate) is_exam: bool,
@@ -112,9 +113,8 @@ impl Summary {
             ..Self::default()
         };
         if let Some(text) = summary.head.text.take() {
-            let skimmed = Skimmed::of(&text);
-            summary.identity = Identity::of_skimmed(&text, &skimmed);
-            let Skimmed { header, steps } = skimmed;
+            let Skimmed { header, steps } = Skimmed::of(&text);
+            summary.label = Label::of_header(&header);
             summary.head.edition = Some(work::edition(&text));
             (summary.steps, summary.is_exam) = (steps.len(), header.is_exam());
             summary.title = header.title;
@@ -134,17 +134,22 @@ impl Summary {
         self.steps > 0 && self.passed >= self.steps
     }
 
-    /// The thousandths of the lesson that are done, since its texts may differ in their steps.
-    fn share(&self) -> u64 {
-        self.passed as u64 * 1000 / self.steps.max(1) as u64
+    /// Whether its lesson has this label. An exam and its version for practice are two lessons.
+    pub(crate) fn is_at(&self, label: &Label, is_exam: bool) -> bool {
+        self.is_exam == is_exam && self.label == *label
     }
 
     /// Whether the home lists both as one lesson. A teacher may call every week's file `aula.md`,
-    /// and one lesson may come under two names. Two courses stay apart until they are joined.
+    /// and one lesson may come under two names. Two courses stay apart until the student joins them.
     pub(crate) fn is_listed_with(&self, other: &Self) -> bool {
         let are_loose = self.slot.is_loose() && other.slot.is_loose();
         (self.is_exam || are_loose || self.slot.file() == other.slot.file())
-            && self.is_at(&other.identity, other.is_exam)
+            && self.is_at(&other.label, other.is_exam)
+    }
+
+    /// Whether both are rivals. Only the teacher knows whether two texts are one lesson.
+    pub(crate) fn is_same_text(&self, other: &Self) -> bool {
+        self.head.edition == other.head.edition && self.is_listed_with(other)
     }
 
     /// Whether the student can have it put into her file. A spare one may hold an endless command.
@@ -152,14 +157,14 @@ impl Summary {
         self.is_exam || self.note.standing != Standing::Spare
     }
 
-    /// Whether this is the attempt by which the teacher will grade its lesson: the best one, and of
-    /// an exam the chosen or else the latest one.
+    /// Whether this is the attempt that counts at its text: the best one, and of an exam the chosen
+    /// or else the latest one.
     pub(crate) fn counts_among(&self, all: &[Self]) -> bool {
         let is_rival = |other: &&Self| {
-            other.is_begun && other.note.standing.is_own() && other.is_same_lesson(self)
+            other.is_begun && other.note.standing.is_own() && other.is_same_text(self)
         };
         let merit = |rival: &&Self| {
-            let worth = if rival.is_exam { rival.note.is_chosen.into() } else { rival.share() };
+            let worth = if rival.is_exam { rival.note.is_chosen.into() } else { rival.passed };
             (worth, rival.recency())
         };
         all.iter().rev().filter(is_rival).max_by_key(merit) == Some(self)
@@ -255,8 +260,8 @@ fn is_best(all: &[Attempt], place: usize) -> bool {
         let rival = &all[other];
         let (theirs, ours) = (rival.summary.passed, own.summary.passed);
         rival.summary.is_same_text(&own.summary)
-            // Either attempt may yet turn out to be another student's.
-            && rival.summary.note.visit == own.summary.note.visit
+            // Another student may yet take the rival away.
+            && [0, own.summary.note.visit].contains(&rival.summary.note.visit)
             && (rival.is_proved() || !own.is_proved())
             && (latest(all) == Some(other) || successor(all, other).is_none())
             && (theirs > ours || theirs == ours && is_later(all, other, place))

@@ -48,12 +48,12 @@ fn the_best_the_latest_and_what_she_has_not_left_stay() {
 }
 
 #[test]
-fn finished_work_gives_way_to_no_other_lesson_no_longer_text_and_no_unproved_step() {
-    let [mut other_lesson, mut longer, mut given_back] = ["xABC"; 3].map(work);
+fn finished_work_gives_way_to_no_other_lesson_no_other_text_and_no_unproved_step() {
+    let [mut other_lesson, mut reworded, mut given_back] = ["xABC"; 3].map(work);
     other_lesson.head.text = Some(TEXT.replace("title: A", "title: B"));
-    longer.head.text = Some([TEXT, "## Quatro\n"].concat());
+    reworded.head.text = Some([TEXT, "Fim.\n"].concat());
     given_back.acts[3].deed = Deed::Own(Owned::Steps(3));
-    for latest in [other_lesson, longer, given_back] {
+    for latest in [other_lesson, reworded, given_back] {
         assert_eq!(staying(vec![(work("ABC"), Left), (latest, UnderWay)]), [true, true]);
     }
 }

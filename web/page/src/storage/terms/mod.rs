@@ -22,6 +22,7 @@ use lesson::work::{self, Student};
 use lesson::{Lesson, Work};
 use rand::{RngExt, SeedableRng};
 use rand_pcg::Pcg32;
+use std::collections::BTreeMap;
 use teacher::{LESSONS, Teacher, Way};
 
 const MOVES: usize = 40;
@@ -120,11 +121,12 @@ fn counted(works: &[Work]) -> Grades {
 fn shown(seat: Seat, in_hand: Option<&InHand>) -> Grades {
     let entries = seat.list(in_hand);
     LESSONS.map(|lesson| {
-        let mut counting =
-            entries.iter().filter(|entry| entry.counts && entry.summary.title == lesson);
-        let ready = counting.next();
-        assert!(counting.next().is_none(), "the home lists a lesson twice");
-        ready.map_or(0, |entry| u32::try_from(entry.summary.passed).unwrap())
+        let mut steps = BTreeMap::new();
+        for entry in entries.iter().filter(|entry| entry.counts && entry.summary.title == lesson) {
+            let earlier = steps.insert(entry.summary.head.edition, entry.summary.passed);
+            assert_eq!(earlier, None, "two attempts count at one text");
+        }
+        u32::try_from(steps.into_values().max().unwrap_or(0)).unwrap()
     })
 }
 

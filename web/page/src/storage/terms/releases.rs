@@ -95,6 +95,6 @@ fn work_behind_an_untouched_labs_link_is_handed_in_and_a_strangers_is_not() {
 
 fn stands_for(new: &Attempt, old: &Attempt) -> bool {
     let is_finished = |own: &Attempt| own.summary.passed >= own.summary.steps.max(1);
-    new.summary.is_same_lesson(&old.summary)
+    new.summary.is_same_text(&old.summary)
         && (new.continues(old) || is_finished(old) && is_finished(new))
 }

@@ -208,3 +208,31 @@ fn a_course_finds_the_lesson_that_was_begun_by_its_link_and_no_other() {
     assert_eq!(seat.loose_name_of(in_course, corrected).as_deref(), Some(FILE));
     assert_eq!(seat.loose_name_of(in_course, &namesake), None);
 }
+
+#[test]
+fn a_course_does_not_open_another_lesson_that_had_the_same_file() {
+    let (seat, in_course) = (empty_browser(), "redes--aula.md");
+    lab::solve(&mut Open::new_attempt(seat, lab::new_work(in_course, lab::text(FILE, 0), 1)), 1);
+    let retitled = lab::text(FILE, 1).replace("title: a", "title: c");
+    assert_eq!(seat.loose_name_of(in_course, &retitled), None);
+    let name = seat.loose_name_of(in_course, &lab::text("b.md", 0)).unwrap();
+    assert!(Slot::Lesson(name).is_loose());
+}
+
+#[test]
+fn a_copied_homework_neither_replaces_the_first_nor_counts_its_steps() {
+    let first = lab::text(FILE, 0);
+    for second in [first.replace("title: a", "title: c"), first.replace("Crie.", "Monte.")] {
+        for steps in [1, STEPS] {
+            let seat = empty_browser();
+            attempt(seat, FILE, 1, STEPS).leave();
+            let mut open = Open::new_attempt(seat, lab::new_work(FILE, second.clone(), 2));
+            assert_eq!(seat.in_other_version(&open.summary().unwrap()).unwrap().head.seed, 1);
+            lab::solve(&mut open, steps);
+            at_once(seat.tidy(&|_| false));
+            let lessons = at_once(seat.gather(&student(0), None)).contents.lessons;
+            let counting = lessons.iter().map(|it| (it.head.seed, it.passed));
+            assert_eq!(Vec::from_iter(counting), [(1, STEPS as usize), (2, steps as usize)]);
+        }
+    }
+}

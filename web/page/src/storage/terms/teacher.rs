@@ -3,7 +3,7 @@
 use super::lab::{self, at_once};
 use crate::storage::arrivals::{Entrance, Move, in_version, is_untouched_lesson};
 use crate::storage::{Journal, Open, Seat, Slot};
-use author::identity::Identity;
+use author::identity::Label;
 use lesson::Work;
 
 /// The titles of her lessons.
@@ -40,7 +40,7 @@ impl Teacher {
     pub(super) fn hand_out(&self, lesson: &str, way: Way, seat: Seat, seed: u64) -> Open {
         let text = self.text(lesson);
         let name = match way {
-            Way::LessonLink => Identity::of(&text).storage_name(),
+            Way::LessonLink => Label::of(&text).storage_name(),
             Way::File => FILE.to_owned(),
             Way::LabLink => {
                 let link = self.untouched_lab(lesson, seed);
