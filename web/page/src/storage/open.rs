@@ -96,7 +96,7 @@ impl Open {
     }
 
     /// Whether the storage holds the lab as it is.
-    fn is_stored(&self) -> bool {
+    pub(super) fn is_stored(&self) -> bool {
         self.journal.state() == Save::Kept && self.journal.is_writer()
     }
 

@@ -52,13 +52,14 @@ impl Seat {
         self.set_student(student)
     }
 
-    fn unsigned_entries(self, in_hand: Option<&InHand>) -> Vec<Entry> {
+    fn is_unsigned(self, Summary { note, record, .. }: &Summary) -> bool {
         let is_nameless = self.student().is_none();
+        note.standing.is_own() && record.student.is_none() && (is_nameless || note.visit != 0)
+    }
+
+    fn unsigned_entries(self, in_hand: Option<&InHand>) -> Vec<Entry> {
         let mut entries = self.list(in_hand);
-        entries.retain(|Entry { summary: Summary { note, record, is_begun, .. }, .. }| {
-            let is_unsigned = record.student.is_none() && (is_nameless || note.visit != 0);
-            *is_begun && note.standing.is_own() && is_unsigned
-        });
+        entries.retain(|Entry { summary, .. }| summary.is_begun && self.is_unsigned(summary));
         entries
     }
 
@@ -81,13 +82,12 @@ impl Seat {
 
     /// The moves that take the unsigned attempts with these seeds to another seat.
     pub(crate) fn moves_of(self, seeds: &[u64], in_hand: Option<&InHand>) -> Vec<Move> {
-        let mut moves = Vec::new();
-        for Entry { summary, .. } in self.unsigned_entries(in_hand) {
-            if seeds.contains(&summary.head.seed) {
-                moves.push(Move { file: summary.slot.file().to_owned(), from: summary.slot });
-            }
-        }
-        moves
+        let begun = self.unsigned_entries(in_hand).into_iter().map(|entry| entry.summary);
+        // A fork in which everything was undone still has its student's hints and dates.
+        let mut undone = self.latest_attempts(|slot| !slot.file().is_empty());
+        undone.retain(|fork| !fork.is_begun && self.is_unsigned(fork));
+        let wanted = begun.chain(undone).filter(|summary| seeds.contains(&summary.head.seed));
+        wanted.map(|it| Move { file: it.slot.file().to_owned(), from: it.slot }).collect()
     }
 
     /// Deletes a work that was another student's, without the record and the tick that deleting

@@ -214,7 +214,8 @@ fn for_grading(tongue: Tongue, own: &Own, edition: &Edition, dispatch: &Callback
         <>
             <p>{ sentence }</p>
             if !own.evicted.is_empty() {
-                <p><b>{ say!(tongue => "page.hand-out.evicted", files = own.evicted.join(", ")) }</b></p>
+                <p><b>{ say!(tongue => "page.hand-out.evicted",
+                    files = own.evicted.join(", ")) }</b></p>
             }
             if let Some(download) = download {
                 <div class="acts"><button type="button" class="btn" data-own-copy=""

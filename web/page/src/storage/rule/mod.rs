@@ -140,7 +140,7 @@ impl Summary {
     }
 
     /// Whether the home lists both as one lesson. A teacher may call every week's file `aula.md`,
-    /// and one lesson may come under two names. Two courses stay apart until the student joins them.
+    /// and one lesson may come under two names. Two courses stay apart until they are joined.
     pub(crate) fn is_listed_with(&self, other: &Self) -> bool {
         let are_loose = self.slot.is_loose() && other.slot.is_loose();
         (self.is_exam || are_loose || self.slot.file() == other.slot.file())
@@ -260,8 +260,8 @@ fn is_best(all: &[Attempt], place: usize) -> bool {
         let rival = &all[other];
         let (theirs, ours) = (rival.summary.passed, own.summary.passed);
         rival.summary.is_same_text(&own.summary)
-            // Another student may yet take the rival away.
-            && [0, own.summary.note.visit].contains(&rival.summary.note.visit)
+            // Either attempt may yet turn out to be another student's.
+            && rival.summary.note.visit == own.summary.note.visit
             && (rival.is_proved() || !own.is_proved())
             && (latest(all) == Some(other) || successor(all, other).is_none())
             && (theirs > ours || theirs == ours && is_later(all, other, place))

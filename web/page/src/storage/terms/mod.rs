@@ -2,7 +2,7 @@
 //! own storage.
 //!
 //! After every move, what the home shows as ready is what the teacher counts, and nobody's grade
-//! has fallen or become another's.
+//! has fallen or become another's. `tests/page/scorm/texts.test.js` does the like for SCORM.
 
 mod drafts;
 mod handing_out;
@@ -50,12 +50,14 @@ enum Move {
     DropOwnFile,
     DropClassmatesFile,
     ChangeStudent,
+    WorkUnderOtherName,
+    Reload,
     LeaveComputer,
     FillOrFree,
 }
 
 /// Each move with its weight.
-const DECK: [(Move, usize); 16] = [
+const DECK: [(Move, usize); 18] = [
     (Move::Solve, 10),
     (Move::Stray, 2),
     (Move::Undo, 3),
@@ -70,6 +72,8 @@ const DECK: [(Move, usize); 16] = [
     (Move::DropOwnFile, 5),
     (Move::DropClassmatesFile, 1),
     (Move::ChangeStudent, 2),
+    (Move::WorkUnderOtherName, 3),
+    (Move::Reload, 2),
     (Move::LeaveComputer, 1),
     (Move::FillOrFree, 2),
 ];
@@ -80,12 +84,15 @@ struct Tab {
     open: Open,
     /// The work before the last undo. It is another branch once she has typed again.
     undone: Option<Work>,
+    /// Another student has come and taken his attempt away, so this tab may lead again.
+    has_seen_visitor: bool,
 }
 
 #[derive(Default)]
 struct Device {
     browser: Browser,
     tabs: [Option<Tab>; 2],
+    tab_storages: [BTreeMap<String, String>; 2],
     /// What each student has been shown as kept on this device.
     promised: [Grades; 2],
 }
@@ -136,13 +143,25 @@ fn raise(grades: &mut Grades, to: Grades) {
     }
 }
 
+fn new_tab() {
+    BROWSER.with_borrow_mut(|browser| browser.of_tab.clear());
+}
+
 /// The seat of a student who says who she is, unless the storage has no room for a new one.
 fn sit_down(who: usize) -> Option<Seat> {
-    BROWSER.with_borrow_mut(|browser| browser.of_tab.clear());
-    let first = Some(Seat::sit_down()).filter(|seat| seat.may_be_named(&student(who)));
-    let first = first.filter(|seat| seat.student().is_none());
-    let seat = Seat::of(&student(who)).or(first).unwrap_or_else(Seat::unused);
-    (seat.take() && seat.name(&student(who))).then_some(seat)
+    new_tab();
+    let seat = match Seat::must_ask() {
+        true => Seat::of(&student(who)).unwrap_or_else(Seat::unused),
+        false => Seat::sit_down(),
+    };
+    let is_named = seat.student() == Some(student(who));
+    (seat.take() && (is_named || seat.name(&student(who)))).then_some(seat)
+}
+
+/// The seed and the steps of the attempt in which a new tab opens a lesson, if it has any work.
+fn current(seat: Seat, file: &str) -> Option<(u64, usize)> {
+    let attempt = Journal::at(seat, &Attempts { seat, file }.current()?).summary()?;
+    attempt.is_begun.then_some((attempt.head.seed, attempt.passed))
 }
 
 /// Whether the page lives through this move, with room for all that it writes.
@@ -165,13 +184,19 @@ impl Term {
         let (way, seed) = (Way::ALL[self.below(Way::ALL.len())], self.seed_for(who));
         let open = self.teacher.hand_out(lesson, way, seat, seed);
         assert_eq!(open.work.head.text, Some(self.teacher.text(lesson)), "{:#?}", self.story);
-        Tab { who, seat, open, undone: None }
+        Tab { who, seat, open, undone: None, has_seen_visitor: false }
     }
 
     /// Opens a lesson from the home, or else as it was handed out.
     fn open_tab(&mut self, who: usize, seat: Seat, lesson: &str) -> Tab {
         match seat.latest_attempts(|_| true).iter().find(|attempt| attempt.title == lesson) {
-            Some(latest) => Tab { who, seat, open: lab::open(seat, &latest.slot), undone: None },
+            Some(latest) => Tab {
+                who,
+                seat,
+                open: lab::open(seat, &latest.slot),
+                undone: None,
+                has_seen_visitor: false,
+            },
             None => self.receive(who, seat, lesson),
         }
     }
@@ -183,20 +208,55 @@ impl Term {
     }
 
     fn download(&mut self, tab: &Tab) {
+        tab.seat.name(&student(tab.who));
         let works = hand_in(tab.seat, &student(tab.who), InHand::of(&tab.open));
         self.files[tab.who].push(work::all_to_text(works));
     }
 
+    /// The other student overlooks the name, in a new tab or behind its student's download. He does
+    /// a lesson from its start, clicks "That is not me", and ticks what he has done.
+    fn work_under_other_name(&mut self, tab: Tab, lesson: &str, promised: &mut Grades) -> Seat {
+        let (newcomer, seat) = (1 - tab.who, tab.seat);
+        if self.dice.random() {
+            new_tab()
+        } else {
+            self.download(&tab)
+        }
+        let mut open = self.receive(newcomer, seat, lesson).open;
+        open.leave();
+        let (text, seed) = (self.teacher.text(lesson), self.seed_for(newcomer));
+        open = Open::new_attempt(seat, lab::new_work(&open.work.lesson, text, seed));
+        lab::solve(&mut open, self.dice.random_range(1..=lab::STEPS));
+        raise(promised, counted(std::slice::from_ref(&open.work)));
+        if self.dice.random() {
+            lab::undo(&mut open);
+        }
+        at_once(seat.tidy(&|slot| slot == open.slot()));
+
+        let mut ticked = seat.unsigned(None);
+        ticked.retain(|work| work.is_of_this_visit);
+        let seeds = Vec::from_iter(ticked.iter().map(|work| work.entry.summary.head.seed));
+        let own = sit_down(newcomer).unwrap();
+        at_once(seat.move_to(own, seat.moves_of(&seeds, None), None, &|_| false));
+        own
+    }
+
     /// Makes a move in a tab, and gives the tab unless it is gone.
-    fn make(&mut self, next: Move, mut tab: Tab, promised: &mut Grades) -> Option<Tab> {
+    fn make(&mut self, next: Move, mut tab: Tab, promises: &mut [Grades; 2]) -> Option<Tab> {
+        let promised = &mut promises[tab.who];
         let (who, seat, file) = (tab.who, tab.seat, tab.open.work.lesson.clone());
         let lesson = title(&tab.open.work);
         let any_lesson = LESSONS[self.below(LESSONS.len())];
         match next {
             Move::Solve => lab::solve(&mut tab.open, 1 + u32::from(self.dice.random_ratio(1, 3))),
             Move::Stray => {
+                let before = current(seat, &file);
+                let is_judged = is_undisturbed() && tab.open.journal.state() != Save::Full;
                 lab::fidget(&mut tab.open, self.dice.random_range(55..70));
                 lab::run(&mut tab.open, "ls");
+                if is_judged && before.is_some() && !tab.has_seen_visitor {
+                    assert_eq!(current(seat, &file), before, "{:#?}", self.story);
+                }
             }
             Move::Undo => {
                 tab.undone = Some(tab.open.work.clone());
@@ -257,6 +317,20 @@ impl Term {
                 at_once(seat.keep_to_look_at(works));
             }
             Move::ChangeStudent => tab = self.open_tab(1 - who, sit_down(1 - who)?, any_lesson),
+            // A student who is interrupted here leaves his work under her name.
+            Move::WorkUnderOtherName if !is_undisturbed() => {}
+            Move::WorkUnderOtherName => {
+                let own = self.work_under_other_name(tab, any_lesson, &mut promises[1 - who]);
+                tab = self.open_tab(1 - who, own, any_lesson);
+            }
+            Move::Reload if !is_undisturbed() || !tab.open.is_stored() => {}
+            Move::Reload => {
+                super::tab::remember(&tab.open);
+                let reopened = lab::open(seat, &super::tab::attempt(seat, &file).unwrap());
+                let [before, after] = [&tab.open, &reopened].map(|open| &open.work.acts);
+                assert_eq!(before, after, "a reload has opened another attempt: {:#?}", self.story);
+                (tab.open, tab.undone) = (reopened, None);
+            }
             Move::LeaveComputer => {
                 self.download(&tab);
                 *promised = Grades::default();
@@ -278,6 +352,7 @@ impl Term {
 
     fn take_turn(&mut self, device: &mut Device) -> Option<()> {
         let place = self.below(device.tabs.len());
+        BROWSER.with_borrow_mut(|browser| browser.of_tab.clone_from(&device.tab_storages[place]));
         let tab = match device.tabs[place].take().filter(|tab| !tab.seat.is_left()) {
             Some(tab) => tab,
             None => {
@@ -293,10 +368,12 @@ impl Term {
         self.story.push(format!("tab {place}, {:?}: {next:?}, ends at {writes_left:?}", tab.seat));
 
         BROWSER.with_borrow_mut(|browser| browser.writes_left = writes_left);
-        let promised = &mut device.promised[tab.who];
-        let tab = self.make(next, tab, promised);
+        let tab = self.make(next, tab, &mut device.promised);
         BROWSER.with_borrow_mut(|browser| browser.writes_left = None);
         let tab = tab.filter(|_| writes_left.is_none())?;
+        for other in device.tabs.iter_mut().flatten() {
+            other.has_seen_visitor |= matches!(next, Move::WorkUnderOtherName);
+        }
 
         let is_full = BROWSER.with_borrow(|browser| browser.room.is_some());
         if matches!(next, Move::Solve) && (!is_full || tab.open.journal.state() == Save::Kept) {
@@ -306,6 +383,7 @@ impl Term {
             self.check(tab.who, tab.seat, InHand::of(&tab.open));
         }
         device.tabs[place] = Some(tab);
+        device.tab_storages[place] = BROWSER.with_borrow(|browser| browser.of_tab.clone());
         Some(())
     }
 
@@ -358,8 +436,9 @@ fn play(seed: u64) -> Term {
 
 #[test]
 fn the_home_shows_what_is_handed_in_and_no_grade_falls_or_becomes_anothers() {
-    // In term 1663, a full storage has room for the acts but not for the record.
-    for seed in [1663].into_iter().chain(sweep::sample(20, 0..2000)) {
+    // In term 1663, a full storage has room for the acts but not for the record. In term 209,
+    // a student leaves a fork in which he has undone everything.
+    for seed in [1663, 209].into_iter().chain(sweep::sample(20, 0..2000)) {
         play(seed);
     }
 }

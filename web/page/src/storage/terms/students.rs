@@ -2,12 +2,8 @@
 
 use super::lab::{self, STEPS, at_once};
 use super::scenes::{FILE, attempt, empty_browser};
-use super::{BROWSER, hand_in, shown, student};
+use super::{BROWSER, hand_in, new_tab, shown, student};
 use crate::storage::Seat;
-
-fn new_tab() {
-    BROWSER.with_borrow_mut(|browser| browser.of_tab.clear());
-}
 
 fn new_tab_asks() -> bool {
     new_tab();
