@@ -16,6 +16,7 @@ mod names;
 mod replace;
 mod text;
 
+pub(crate) use names::is_secret_name;
 pub use replace::{is_word_of, mask, replace_in_stack};
 
 use std::collections::BTreeSet;

@@ -49,7 +49,7 @@ pub(super) fn is_secret_word(word: &str) -> bool {
     SECRET_ENDINGS.split(' ').any(|ending| word.ends_with(ending)) && !is_in(LOOKALIKES, word)
 }
 
-pub(super) fn is_secret_name(name: &str) -> bool {
+pub(crate) fn is_secret_name(name: &str) -> bool {
     // The earlier parts of a dotted name are often the user's own, such as a router's name.
     let words = words(name.rsplit('.').next().unwrap_or(name));
     if is_in(DOCKER_OPTIONS, name) || words.iter().any(|word| word == "PUBLIC") {

@@ -3,6 +3,7 @@
 //! A value is replaced by `${NAME}`, so the text stays readable. Values that hide nothing stay:
 //! `1`, `latest`, and the names that the report shows anyway.
 
+use crate::passwords::{Finder, is_secret_name};
 use crate::read::file::pairs;
 use crate::read::setup::{Declared, Setup};
 use compose::Vars;
@@ -10,10 +11,6 @@ use compose::value::labels;
 use std::cmp::Reverse;
 use std::collections::BTreeMap;
 use std::ops::Range;
-
-/// A variable holds a secret if a word of its name ends in one of these.
-const SECRET_WORDS: [&str; 10] =
-    ["PASS", "PASSWD", "PASSWORD", "PASSPHRASE", "PW", "PWD", "SECRET", "TOKEN", "KEY", "SENHA"];
 
 /// Settings that any log may have as words of its own.
 #[rustfmt::skip]
@@ -46,12 +43,6 @@ struct Match<'a> {
     variable: &'a Variable,
 }
 
-fn is_secret(name: &str) -> bool {
-    let name = name.to_uppercase();
-    let mut words = name.split(|c: char| !c.is_alphabetic());
-    !name.ends_with("_FILE") && words.any(|word| SECRET_WORDS.iter().any(|end| word.ends_with(end)))
-}
-
 /// Whether a text is one word or one number, and so may also be part of a sentence.
 fn is_plain(text: &str) -> bool {
     text.chars().all(char::is_alphabetic) || text.chars().all(|c| c.is_ascii_digit() || c == '.')
@@ -73,7 +64,7 @@ impl Mask {
     /// The mask for the variables that the person has given.
     pub(crate) fn of_variables(given: &Vars) -> Self {
         let mut mask = Self::default();
-        given.iter().for_each(|(name, value)| mask.add(name, value, is_secret(name)));
+        given.iter().for_each(|(name, value)| mask.add(name, value, is_secret_name(name)));
         mask
     }
 
@@ -81,6 +72,11 @@ impl Mask {
     pub(crate) fn of(setup: &Setup) -> Self {
         let mut mask = Self::of_variables(&setup.plan.variables);
         setup.services.iter().for_each(|service| mask.add_service(service));
+        let mut finder = Finder::default();
+        for source in setup.plan.stacks.iter().flat_map(|stack| &stack.sources) {
+            finder.file(&source.path, &source.text);
+        }
+        finder.finish().iter().for_each(|secret| mask.add(&secret.name, &secret.value, true));
         for stack in &setup.stacks {
             for (name, secret) in &stack.project.secrets {
                 let text = secret["file"].as_str().and_then(|path| stack.file(path));
@@ -100,8 +96,8 @@ impl Mask {
         let written = Vec::from_iter(service.written("/environment").flat_map(pairs));
         for (name, value) in labels(&service.body, "environment") {
             let is_from_env_file = written.iter().all(|(own, _)| *own != name);
-            if is_from_env_file || is_secret(&name) {
-                self.add(&name, &value, is_secret(&name));
+            if is_from_env_file || is_secret_name(&name) {
+                self.add(&name, &value, is_secret_name(&name));
             } else if let Some(password) = password_of_url(&value) {
                 self.add(&name, password, true);
             }

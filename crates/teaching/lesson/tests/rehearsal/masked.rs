@@ -46,6 +46,13 @@ fn values_from_files_are_masked_too() {
 }
 
 #[test]
+fn a_password_in_a_command_is_masked() {
+    let service = "image: alpine, command: [sh, -c, 'echo --password hunter2; exit 1']";
+    let texts = texts(&deployed(plan(service, &[])));
+    assert!(texts.contains("--password") && !texts.contains("hunter2"), "{texts}");
+}
+
+#[test]
 fn a_refusal_is_masked() {
     for keys in ["image: nginx, ports: ['${X}:80']", "image: 'nginx:${X}'"] {
         let refusal = whole(plan(keys, &[("X", "Tr0ub4dor&3")])).err().expect("a refusal");
