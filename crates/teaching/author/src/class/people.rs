@@ -337,25 +337,28 @@ fn hold_for_folders(piles: &mut [Pile<'_>]) {
 /// A file without a name may be anybody's. Where nobody gave a name, each file is a student.
 fn place_nameless<'e>(
     piles: &mut Vec<Pile<'e>>,
-    nameless: Vec<Pile<'e>>,
+    mut nameless: Vec<Pile<'e>>,
     interview: &mut Interview<'_>,
 ) {
     if piles.is_empty() {
         return piles.extend(nameless);
     }
     piles.sort_by_cached_key(|pile| exact(&pile.name()));
-    let choice = |pile: &Pile<'_>| Choice::new(&pile.identity(), &pile.label());
-    let mut choices = Vec::from_iter(piles.iter().map(choice));
+    let mut choices =
+        Vec::from_iter(piles.iter().map(|pile| Choice::new(&pile.identity(), &pile.label())));
     // The pile to which each choice leads. An earlier nameless file is a choice too.
     let mut places = Vec::from_iter(0..piles.len());
-    let mut by_start: BTreeMap<String, Vec<Pile<'e>>> = BTreeMap::new();
-    for pile in nameless {
-        by_start.entry(pile.identity()).or_default().push(pile);
-    }
-    for pile in by_start.into_values().map(Pile::merged) {
-        let answer = interview.ask(about_nameless(&pile, &choices));
+    // Files that begin alike differ by their place in this order, which renaming leaves alone.
+    nameless.sort_by_cached_key(|pile| {
+        (pile.identity(), pile.works().map(|work| work.acts.len()).sum::<usize>())
+    });
+    let identities = Vec::from_iter(nameless.iter().map(Pile::identity));
+    for (number, pile) in nameless.into_iter().enumerate() {
+        let alike = identities[..number].iter().filter(|other| **other == identities[number]);
+        let code = digest([BY_FILE, &identities[number], &alike.count().to_string()]);
+        let answer = interview.ask(about_nameless(&pile, &code, &choices));
         let chosen = choices.iter().position(|choice| Some(&choice.value) == answer.as_ref());
-        choices.push(choice(&pile));
+        choices.push(Choice::new(&code, &pile.label()));
         if let Some(place) = chosen.map(|chosen| places[chosen]) {
             places.push(place);
             piles[place].members.extend(pile.members);
@@ -366,10 +369,10 @@ fn place_nameless<'e>(
     }
 }
 
-fn about_nameless(pile: &Pile<'_>, people: &[Choice]) -> Question {
+fn about_nameless(pile: &Pile<'_>, code: &str, people: &[Choice]) -> Question {
     let by_file = Choice::new(BY_FILE, &say!("class.ask.nameless.file", name = pile.name()));
     Question {
-        code: digest([BY_FILE, &pile.identity()]),
+        code: code.to_owned(),
         sentence: say!("class.ask.nameless", file = plain_label(pile.file())),
         choices: [&[by_file], people].concat(),
         lessons: pile.lessons().collect(),
