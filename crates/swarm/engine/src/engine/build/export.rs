@@ -1,7 +1,7 @@
 //! BuildKit's last step: the last stage becomes an image of the store, and gets its names.
 
-use super::kit::{Kit, Task, key};
-use super::{Build, Next, STEP_US, Stage};
+use super::kit::{Kit, Task};
+use super::{Build, Next, STEP_US, Stage, keys};
 use crate::engine::Engine;
 use crate::engine::image::containerd::config_digest;
 use crate::registry::{Committed, ImageData, Reference, Step, made_up};
@@ -28,7 +28,7 @@ impl Engine {
             }
         }
         let rows: Vec<&str> = steps.iter().map(|step| step.created_by.as_str()).collect();
-        let id = key(&(image.layers.last().map(|top| top.chain), &config, rows));
+        let id = keys::image(image.layers.last().map(|top| top.chain), &config, &rows);
         if !image.layers.is_empty() {
             self.part(build, "exporting layers".to_owned(), (0, 0), true);
         }
@@ -53,8 +53,8 @@ impl Engine {
         attests: bool,
         now: Timestamp,
     ) -> Digest {
-        let attestation = key(&(image.manifest, &self.facts.hostname, now));
-        let index = key(&attestation);
+        let attestation = keys::attestation(image.manifest, &self.facts.hostname, now);
+        let index = keys::index(attestation);
         let all = [
             ("manifest", image.manifest),
             ("config", config_digest(self.release(), image)),

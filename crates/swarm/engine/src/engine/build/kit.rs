@@ -8,7 +8,7 @@ use super::cache::Record;
 use super::outline::{Origin, Outline, Section, Wanted, full_name};
 use super::plan::{Operation, Planner};
 use super::step::check_platform;
-use super::{Answer, Build, Next, STEP_US, Stage, Wait, copy, owner};
+use super::{Answer, Build, Next, STEP_US, Stage, Wait, copy, keys, owner};
 use crate::dockerfile::{Dockerfile, Mistake, MountKind, Style, at};
 use crate::engine::Engine;
 use crate::engine::image::containerd::digest_of;
@@ -122,11 +122,6 @@ impl Kit {
     }
 }
 
-/// The key under which the cache keeps a thing.
-pub(super) fn key(thing: &impl Serialize) -> Digest {
-    made_up(&sim::digest(thing).to_string())
-}
-
 impl Engine {
     pub(super) fn report(&mut self, build: &Build, item: BuildItem) {
         self.item(build.call, Item::Build(item));
@@ -225,7 +220,7 @@ impl Engine {
     /// The record of so many bytes that the client has sent from its folder.
     fn sent(&mut self, kit: &Kit, what: &str, size: u64, now: Timestamp) -> Option<&mut Record> {
         let BuildSource::Folder { path, .. } = &kit.options.source else { return None };
-        let key = key(&(&self.facts.hostname, what, path));
+        let key = keys::local_source(&self.facts.hostname, what, path);
         if !self.build_cache.has(key) {
             let description = format!("local source for {what}");
             let mut record = Record::new(key, key, CacheKind::Local, description);
@@ -392,7 +387,7 @@ impl Engine {
             paths.extend(operation.context_paths().map(str::to_owned));
             for (mount, _) in operation.mounts.iter().filter(|_| operation.fresh) {
                 if mount.kind == MountKind::Cache {
-                    self.build_cache.forget(key(&("mount", &mount.id)));
+                    self.build_cache.forget(keys::cache_mount(mount));
                 }
             }
         }

@@ -8,7 +8,7 @@
 //! | `step` | classic: what each instruction does; each step leaves an image |
 //! | `outline`, `plan` | BuildKit: the stages that are needed, and their operations |
 //! | `kit`, `operation` | BuildKit: its tasks and the steps that it reports; one operation |
-//! | `cache` | BuildKit: what steps have left |
+//! | `cache`, `keys` | BuildKit: what steps have left, and the hashes that name it |
 //!
 //! A build pulls, and makes, starts and removes containers, through the same requests as a
 //! person, with numbers of its own ([`BUILD_CALLS`]). Each answer gives it its next turn.
@@ -20,6 +20,7 @@ mod arguments;
 pub(super) mod cache;
 mod copy;
 mod export;
+mod keys;
 pub(super) mod kit;
 mod operation;
 mod outline;

@@ -3,10 +3,10 @@
 
 use super::cache::Record;
 use super::copy::{self, Builder, Sources};
-use super::kit::{COMMENT, Kit, key};
+use super::kit::{COMMENT, Kit};
 use super::outline::Origin;
 use super::plan::Operation;
-use super::{Build, Current, Next, STEP_US, Wait, owner};
+use super::{Build, Current, Next, STEP_US, Wait, keys, owner};
 use crate::dockerfile::{self, Instruction, Mount, MountKind};
 use crate::engine::Engine;
 use crate::engine::image::layers;
@@ -69,12 +69,13 @@ impl Build {
     ) -> Result<(Digest, Option<Sources<'o>>), Complaint> {
         let Operation { instruction, config, env, .. } = operation;
         let below = self.image().layers.last().map(|top| top.chain);
-        let place = (below, &config.working_dir);
+        let place = (below, config.working_dir.as_str());
         if matches!(instruction.name.as_str(), "ADD" | "COPY") {
             let files = self.files_of(kit, &operation.from);
             let sources = Sources::find(instruction, &files, Builder::BuildKit, &mut self.copied)?;
             let flags = [instruction.flag("chmod"), instruction.flag("unpack")];
-            return Ok((key(&(place, &instruction.args, sources.told(), flags)), Some(sources)));
+            let key = keys::copy(place, &instruction.args, &sources.told(), flags);
+            return Ok((key, Some(sources)));
         }
         let mut mounts = Vec::new();
         for (mount, origin) in &operation.mounts {
@@ -89,7 +90,9 @@ impl Build {
         }
         let runs = instruction.name == "RUN";
         let command = runs.then(|| dockerfile::command(instruction, config));
-        Ok((key(&(place, &config.user, command, env, mounts, instruction.flag("network"))), None))
+        let network = instruction.flag("network");
+        let run = keys::Run { user: &config.user, command, env, mounts, network };
+        Ok((keys::run(place, &run), None))
     }
 }
 
@@ -169,7 +172,7 @@ impl Engine {
             let entry = match mount.kind {
                 MountKind::Bind => build.files_of(kit, origin).get(&mount.source).ok(),
                 MountKind::Cache => {
-                    let kept = self.build_cache.find(key(&("mount", &mount.id)), now);
+                    let kept = self.build_cache.find(keys::cache_mount(mount), now);
                     let kept = kept.and_then(|record| record.files.get("/").ok());
                     Some(kept.unwrap_or_else(|| made(Entry::dir(now), 0o755)))
                 }
@@ -195,8 +198,7 @@ impl Engine {
             let container = build.current.container.and_then(|id| self.container(id));
             let entry = container.and_then(|container| container.in_memory.get(&mount.target));
             let Some(entry) = entry.filter(|_| mount.kind == MountKind::Cache) else { continue };
-            let (key, what) =
-                (key(&("mount", &mount.id)), format!("cached mount {}", mount.target));
+            let (key, what) = (keys::cache_mount(mount), format!("cached mount {}", mount.target));
             let mut record = Record::new(key, key, CacheKind::Mount, what);
             record.told.size = layers::changes("", None, entry).map_or(0, |all| layers::size(&all));
             if record.files.show("/", entry, now).is_ok() {
