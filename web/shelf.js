@@ -51,6 +51,10 @@ async function persist() {
 // visit, unless the site was added to the home screen.
 if (navigator.vendor?.startsWith("Apple") && !navigator.standalone) root.dataset.sevenDays = "";
 const from = (slot, k) => IDBKeyRange.bound([slot, k], [slot, Infinity]);
+// A guard is a row that is no list, on which the `read` of pages up to 1.3 throws. Its number lies
+// between two pieces, so only a cut of the whole lab removes it (web/page/src/storage/journal.rs).
+const GUARD_PLACE = 0.5;
+const rows = async (range) => (await kept("readonly", (all) => all.getAll(range))).filter(Array.isArray);
 globalThis.shelf = {
   async read(slot, place) {
     const pieces = [];
@@ -60,7 +64,7 @@ globalThis.shelf = {
         const k = key.startsWith(place) ? Number(key.slice(place.length)) : NaN;
         if (k >= 0) pieces[k] = localStorage.getItem(key);
       }
-      for (const [k, text] of await kept("readonly", (all) => all.getAll(from(slot, 0)))) {
+      for (const [k, text] of await rows(from(slot, 0))) {
         pieces[k] ??= text;
       }
     } catch { pieces.failed = true; }
@@ -72,6 +76,11 @@ globalThis.shelf = {
       await kept("readwrite", (all) => all.put([k, text], [slot, k]));
       if (localStorage.getItem(key) === text) localStorage.removeItem(key);
     } catch { /* it stays where it is */ }
+  },
+  async guard(slot) {
+    try {
+      await kept("readwrite", (all) => all.put({}, [slot, GUARD_PLACE]));
+    } catch { /* an older page's database most likely fails too */ }
   },
   async cut(slot, k) {
     try {
@@ -88,7 +97,7 @@ shelf.everything = async () => {
       const key = localStorage.key(k);
       if (key.startsWith("enxame")) text += key + "\t" + localStorage.getItem(key) + "\n";
     }
-    for (const [, piece] of await kept("readonly", (all) => all.getAll())) text += piece + "\n";
+    for (const [, piece] of await rows()) text += piece + "\n";
   } catch (error) { text += say("script.part-missing") + " " + error + "\n"; }
   return text;
 };

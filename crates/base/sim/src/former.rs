@@ -17,6 +17,17 @@ use crate::Stream;
 /// The first release may have drawn so many names more by the time that one of them was typed.
 const AHEAD: usize = 64;
 
+/// No duration has changed since the first release. The test `pace` in the crate `rig` fails when
+/// one does, and asks for `false` here.
+const FIRST_PACE: bool = true;
+
+/// Whether every duration in the lab is that of the first release. If not, the inputs of format 1
+/// wait until earlier commands have ended.
+#[must_use]
+pub fn first_pace() -> bool {
+    FIRST_PACE && !crate::is_altered()
+}
+
 /// The use of a drawn name.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum Use {

@@ -29,7 +29,7 @@ pub mod trace;
 pub use altered::alter;
 pub use altered::is_altered;
 pub use digest::digest;
-pub use former::Use;
+pub use former::{Use, first_pace};
 pub use net::{Fate, Host, Net};
 pub use queue::{Queue, Ticket};
 pub use random::{Stream, Streams};

@@ -1,7 +1,6 @@
 //! Tab: commands, flags, names of the lab's objects, files.
 
 use crate::desk::Desk;
-use crate::former_keys::Keys;
 use crate::host;
 use crate::words;
 use crate::world::Machine;
@@ -11,14 +10,14 @@ const RUNNERS: [(&str, [&str; 2]); 2] =
     [("sudo", ["-u", "--user"]), ("watch", ["-n", "--interval"])];
 
 /// The word before the cursor, and what it may become.
-pub(crate) struct Completion {
+struct Completion {
     current: String,
     choices: Vec<String>,
 }
 
 impl Completion {
     /// What Tab puts in the place of the word, if it adds anything.
-    pub(crate) fn text(&self) -> Option<String> {
+    fn text(&self) -> Option<String> {
         let common = common_prefix(&self.choices);
         if self.choices.len() != 1 {
             return (common.len() > self.current.len()).then_some(common);
@@ -30,7 +29,7 @@ impl Completion {
 impl Desk {
     /// Completes the word before the cursor; a second Tab lists the choices.
     pub(crate) fn complete(&mut self, machine: Machine, again: bool) {
-        let Some(completion) = self.completion(machine, self.keys) else { return };
+        let Some(completion) = self.completion(machine) else { return };
         let Some(terminal) = self.terminals.get_mut(&machine) else { return };
         terminal.tabbed = true;
         if let Some(text) = completion.text() {
@@ -42,12 +41,12 @@ impl Desk {
         }
     }
 
-    pub(crate) fn completion(&self, machine: Machine, keys: Keys) -> Option<Completion> {
+    fn completion(&self, machine: Machine) -> Option<Completion> {
         let editor = &self.terminals.get(&machine)?.editor;
         let line: String = editor.line().chars().take(editor.cursor() as usize).collect();
-        let words = match keys {
-            Keys::Former => split(&line),
-            Keys::Present => innermost(&split(&in_one_line(&line))).to_vec(),
+        let words = match self.lab.config().legacy.has(api::Quirk::FormerKeys) {
+            true => split(&line),
+            false => innermost(&split(&in_one_line(&line))).to_vec(),
         };
         let current = words.last().cloned().unwrap_or_default();
         let mut choices = self.choices(machine, &words);

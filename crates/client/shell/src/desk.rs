@@ -8,7 +8,6 @@ use crate::block::TerminalView;
 use crate::browser::Browser;
 use crate::drive::{Action, Asker, Timer};
 use crate::finished::{DeskEvent, Finished, FinishedLine, MachineFile};
-use crate::former_keys::Keys;
 use crate::host::cron::MINUTE_US;
 use crate::host::units::Units;
 use crate::input::{DeskInput, InputLog, Key, Logged};
@@ -62,7 +61,6 @@ pub struct Desk {
     pub(crate) units: LiteMap<Machine, Units>,
     /// When cron next looks at its tables. That is no timer, since it leaves the desk quiet.
     pub(crate) next_minute: Timestamp,
-    pub(crate) keys: Keys,
     log: InputLog,
     /// See [`Desk::set_client_order`].
     #[serde(skip)]
@@ -104,7 +102,6 @@ impl Desk {
             browser: Browser::default(),
             units: LiteMap::new(),
             next_minute: Timestamp(MINUTE_US),
-            keys: Keys::Present,
             log: InputLog { config: lab.config().clone(), inputs: Vec::new() },
             client_order: Vec::new(),
             lab,

@@ -1,16 +1,14 @@
 //! `nano` and `vi` as far as a lesson's file needs them: typing, moving, cutting, undo, saving.
 //!
 //! Both are set up for YAML, as a `.nanorc` would do it: lines have numbers, Tab is two blanks, and
-//! Enter keeps the indentation. Older work was typed without these aids, and is played without
-//! them.
+//! Enter keeps the indentation.
 
 #![expect(clippy::wildcard_enum_match_arm, reason = "a key without a meaning here does nothing")]
 
-mod twin;
 mod undo;
 mod vi;
 
-use crate::former_keys::Keys;
+use api::{Legacy, Quirk};
 use serde::{Deserialize, Serialize};
 use sh::Key;
 
@@ -22,7 +20,6 @@ pub(crate) const SHORTCUTS: &str = "^O Write Out   ^K Cut   ^U Paste   ^X Exit";
 pub(crate) const LINE_FEED: Key = Key::Ctrl('j');
 
 /// The effect of a key in nano.
-#[derive(PartialEq, Eq)]
 pub(crate) enum Asked {
     /// Draw again.
     Draw,
@@ -56,9 +53,7 @@ pub(crate) struct Nano {
     /// The text that vi looked for last.
     sought: String,
     memory: vi::Memory,
-    keys: Keys,
-    /// The same editor with the former keys, while it has the same text.
-    twin: Option<Box<Self>>,
+    has_former_keys: bool,
 }
 
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
@@ -71,8 +66,8 @@ enum Ask {
 }
 
 impl Nano {
-    /// An editor with the former keys.
-    pub(crate) fn new(program: &str, name: &str, text: &str, known: bool, aids: bool) -> Self {
+    pub(crate) fn new(program: &str, name: &str, text: &str, known: bool, legacy: Legacy) -> Self {
+        let aids = !legacy.has(Quirk::PlainEditors);
         let vi = (program != "nano").then_some(vi::NORMAL);
         let mut lines: Vec<String> = text.split('\n').map(str::to_owned).collect();
         if lines.len() > 1 && lines.last().is_some_and(String::is_empty) {
@@ -99,16 +94,12 @@ impl Nano {
             numbers: aids,
             sought: String::new(),
             memory: vi::Memory::default(),
-            keys: Keys::Former,
-            twin: None,
+            has_former_keys: legacy.has(Quirk::FormerKeys),
         }
     }
 
     /// Takes the result of writing the file.
     pub(crate) fn saved(&mut self, result: Result<(), String>) -> bool {
-        if let Some(twin) = &mut self.twin {
-            twin.saved(result.clone());
-        }
         match result {
             Ok(()) => {
                 self.changed = false;
@@ -149,7 +140,7 @@ impl Nano {
         self.clamp();
     }
 
-    fn own_key(&mut self, key: Key) -> Asked {
+    pub(crate) fn key(&mut self, key: Key) -> Asked {
         let key = if key == LINE_FEED && !self.writes() { Key::Enter } else { key };
         if let Some(vi) = self.vi.take() {
             return self.vi_key(vi, key);
@@ -202,7 +193,7 @@ impl Nano {
     fn edit(&mut self, key: Key) -> Asked {
         self.message.clear();
         let was_cutting = std::mem::replace(&mut self.is_cutting, key == Key::Ctrl('k'));
-        if self.keys == Keys::Present && self.is_cutting && !was_cutting {
+        if !self.has_former_keys && self.is_cutting && !was_cutting {
             self.cut.clear();
         }
         match key {
@@ -250,9 +241,9 @@ impl Nano {
             }
             Key::Ctrl('u') => {
                 let at = (self.row as usize).min(self.lines.len());
-                let cut = match self.keys {
-                    Keys::Former => std::mem::take(&mut self.cut),
-                    Keys::Present => self.cut.clone(),
+                let cut = match self.has_former_keys {
+                    true => std::mem::take(&mut self.cut),
+                    false => self.cut.clone(),
                 };
                 self.row += u32::try_from(cut.len()).unwrap_or(0);
                 self.lines.splice(at..at, cut);
@@ -360,12 +351,9 @@ impl Nano {
         }
     }
 
-    /// Brings the cursor into sight. The twin scrolls too, since a click counts from the top.
+    /// Brings the cursor into sight.
     fn scroll(&mut self, height: u32) {
         self.top = self.top.min(self.row).max((self.row + 1).saturating_sub(height));
-        if let Some(twin) = &mut self.twin {
-            twin.scroll(height);
-        }
     }
 
     /// The whole screen; [`CARET`] stands before the cursor's character.

@@ -17,7 +17,6 @@ pub(crate) mod units;
 use crate::desk::{Desk, is_unattended};
 use crate::editor_program::Nano;
 use crate::finished::DeskEvent;
-use crate::former_keys::Keys;
 use crate::interpreter::interpreter;
 use crate::session::{At, Launch, Program, Watch};
 use crate::words::{self, Word, World};
@@ -362,14 +361,11 @@ impl Desk {
             Some(Ok(bytes)) => (String::from_utf8_lossy(&bytes).into_owned(), true),
             _ => (String::new(), false),
         };
-        let aids = !self.log().config.plain_editors;
-        let mut nano = Nano::new(program, name, &text, known, aids);
+        let legacy = self.lab().config().legacy;
+        let mut nano = Nano::new(program, name, &text, known, legacy);
         let line = args.iter().find_map(|arg| arg.strip_prefix('+')?.parse().ok());
-        if let Some(line) = line.filter(|_| aids) {
+        if let Some(line) = line.filter(|_| !legacy.has(api::Quirk::PlainEditors)) {
             nano.go_to(line);
-        }
-        if self.keys == Keys::Present {
-            nano = nano.with_present_keys();
         }
         Start::Runs(Program::Nano(Box::new(nano)))
     }

@@ -10,7 +10,6 @@
 //! | `drive` | the queue of actions that resumes shells and programs |
 //! | `typing`, `history`, `complete` | from keys to lines |
 //! | `pending` | which keys a link may join |
-//! | `former_keys` | what some keys meant in earlier work |
 //! | `host`, `editor_program`, `words` | the host's programs and the lab words |
 //! | [`browser`] | the learner's small browser |
 //! | `terminals`, `terminal`, `session`, `display` | all of them, and what one holds |
@@ -34,7 +33,6 @@ mod docker_names;
 mod drive;
 mod editor_program;
 pub mod finished;
-mod former_keys;
 mod history;
 mod host;
 pub mod input;

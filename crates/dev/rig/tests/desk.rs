@@ -417,11 +417,18 @@ fn nano_changes_a_file() {
     assert_eq!(seat.line("node1", "cat stack.yml"), "replicas: 4");
 }
 
+/// A lab for new work, or for work of format 2.
+fn config(seed: u64, is_old: bool) -> LabConfig {
+    let old = lesson::Work::from_text(r#"{"enxame":2,"lesson":"","head":{"seed":1},"acts":[]}"#);
+    let legacy = if is_old { old.unwrap().head.legacy } else { api::Legacy::default() };
+    LabConfig { legacy, ..LabConfig::with_names(seed, ["node1"]) }
+}
+
 #[test]
 fn the_editors_aid_a_typist_but_neither_a_paste_nor_older_work() {
-    let written = |plain_editors| {
+    let written = |is_old| {
         let mut seat = Seat::new(&["node1"]);
-        seat.desk = Desk::new(LabConfig { plain_editors, ..LabConfig::with_names(1, ["node1"]) });
+        seat.desk = Desk::new(config(1, is_old));
         seat.text("node1", "nano a.yml\n");
         seat.wait(10_000);
         seat.keys("node1", &[Key::Tab, Key::Char('a'), Key::Enter]);
@@ -524,9 +531,8 @@ fn background_docker_runs_on() {
 
 #[test]
 fn chance_follows_the_seed_unless_the_lab_is_one_of_old_work() {
-    let drawn = |seed, same_random| {
-        let config = LabConfig { same_random, ..LabConfig::with_names(seed, ["node1"]) };
-        let mut desk = Desk::new(config);
+    let drawn = |seed, is_old| {
+        let mut desk = Desk::new(config(seed, is_old));
         let line = "echo $RANDOM $((RANDOM)) $(echo $RANDOM) $(echo $RANDOM) \
                     $(bash -c 'echo $RANDOM') $(openssl rand -hex 2) \
                     $(docker run --rm alpine sh -c 'echo $RANDOM' 2>/dev/null)";

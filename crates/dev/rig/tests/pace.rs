@@ -53,7 +53,7 @@ fn durations_are_those_of_the_first_release() {
     assert!(
         changed.is_empty(),
         "A duration of the lab has changed. If that is meant, set FIRST_PACE in \
-         crates/swarm/engine/src/engine/timing.rs to false and delete this test; do not change its \
+         crates/base/sim/src/former.rs to false and delete this test; do not change its \
          numbers. Works of form 1 then wait for their commands to end.\n{}",
         changed.join("\n")
     );

@@ -32,6 +32,6 @@ pub use apps;
 pub use engine::nfs;
 pub use engine::{
     Asker, Bookmark, Chore, ChoreKind, DOCKERD_PID, Engine, EngineAnswer, EngineEffect,
-    MachineFacts, MachineProcess, PROGRAM_CALLS, Pace, first_pace, subnet,
+    MachineFacts, MachineProcess, PROGRAM_CALLS, Pace, subnet,
 };
 pub use registry::{Catalog, FetchReply};

@@ -1,6 +1,6 @@
 //! How a lab is set up.
 
-use api::Release;
+use api::{Legacy, Quirk, Release};
 use node::{Machine, MachineConfig, Node};
 use serde::{Deserialize, Serialize};
 
@@ -28,18 +28,12 @@ pub struct LabConfig {
     /// The Docker on all machines.
     #[serde(default)]
     pub release: Release,
-    /// A work of form 1 will be played in it ([`Lab::present_name`](crate::Lab::present_name)).
+    /// What earlier releases did differently, if their saved work is replayed here.
     #[serde(default)]
-    pub former: bool,
+    pub legacy: Legacy,
     /// Machines know each other by address alone, as those of the recordings did.
     #[serde(default)]
     pub nameless: bool,
-    /// `$RANDOM` and `/dev/urandom` ignore the seed, as they did when older work was done.
-    #[serde(default)]
-    pub same_random: bool,
-    /// nano and vi have none of their aids, as when older work was typed into them.
-    #[serde(default)]
-    pub plain_editors: bool,
     /// Terminals offer stand-ins for unknown images, as those of a free lab do.
     #[serde(default)]
     pub offers_stand_ins: bool,
@@ -63,12 +57,13 @@ impl LabConfig {
     /// A machine of this lab, as it is when first switched on.
     pub(crate) fn node(&self, config: MachineConfig, machine: Machine) -> Node {
         let shells = self.shell_seed(machine, 0);
-        Node::new(config, machine, self.release, self.seed, self.former, shells)
+        Node::new(config, machine, self.release, self.seed, self.legacy, shells)
     }
 
     /// The seed of a terminal's shell by its number, from 1. That of 0 is for containers.
     #[must_use]
     pub fn shell_seed(&self, machine: Machine, shell: u32) -> Option<u64> {
-        (!self.same_random).then(|| sim::digest(&("shell", self.seed, machine.0, shell)))
+        let follows_seed = !self.legacy.has(Quirk::SameRandom);
+        follows_seed.then(|| sim::digest(&("shell", self.seed, machine.0, shell)))
     }
 }

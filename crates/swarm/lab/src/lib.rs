@@ -66,7 +66,7 @@ pub use engine::names::is_generated;
 pub use engine::nfs;
 /// The parts of a registry, for callers that bring one of their own.
 pub use engine::registry;
-pub use engine::{Chore, ChoreKind, DOCKERD_PID, MachineProcess, Pace, first_pace};
+pub use engine::{Chore, ChoreKind, DOCKERD_PID, MachineProcess, Pace};
 pub use fault::{Fault, FaultError};
 pub use firewall::SWARM_PORTS;
 pub use flight::{Flight, RaftSays};
@@ -77,6 +77,7 @@ pub use named::Named;
 pub use node::{Answer, CallId, Hardware, Machine, MachineConfig, Note};
 pub use os;
 pub use proxies::ProxyRule;
+pub use sim::first_pace;
 pub use swarms::Swarm;
 pub use trace::{TraceEvent, TraceLine};
 pub use ufw::{Ufw, UfwAction, UfwRule};

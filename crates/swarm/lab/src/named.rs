@@ -44,7 +44,7 @@ impl Lab {
 
     /// Today's name of a thing, from the beginning of the name that the first release gave it:
     /// `typed`. `told` and `next` are names typed before and after it; `exists` says which things
-    /// can be meant. Only a lab set up with [`LabConfig::former`](crate::LabConfig::former) knows.
+    /// can be meant. Only a lab with [`api::Quirk::FirstNames`] knows.
     #[must_use]
     pub fn present_name(
         &self,

@@ -63,14 +63,14 @@ pub struct News {
 
 impl Node {
     /// A machine that is on, in no swarm. `seed` is the world's seed, and `shells` that of the
-    /// shells in its containers. With `former` it also draws each name as the first release did.
+    /// shells in its containers.
     #[must_use]
     pub fn new(
         config: MachineConfig,
         machine: Machine,
         release: api::Release,
         seed: u64,
-        former: bool,
+        legacy: api::Legacy,
         shells: Option<u64>,
     ) -> Self {
         let mut addresses = vec![("eth0".to_owned(), config.ip.clone())];
@@ -83,8 +83,9 @@ impl Node {
             release,
         });
         engine.seed_shells(shells);
+        engine.set_legacy(legacy);
         let mut rng = Streams::new(sim::digest(&("machine", seed, machine.0)));
-        if former {
+        if legacy.has(api::Quirk::FirstNames) {
             rng.note_former();
         }
         Self {

@@ -259,7 +259,7 @@ impl Effects {
         let is_new = fresh || foreign && untouched;
         let unsaved = if is_new { Vec::new() } else { storage::unsaved(&slot) };
         if is_new {
-            work.head.build = Some(work::Build::this());
+            work.head = work.head.in_this_build();
         } else if untold && !foreign {
             journal.keep_head(&work.head);
         }

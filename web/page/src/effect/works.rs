@@ -85,9 +85,6 @@ impl Effects {
         if Seat::present().is_given_up() {
             return self.load_home();
         }
-        if self.coming().is_none() && self.starting.is_none() {
-            self.open_lab().settle();
-        }
         self.out.extend(Seat::present().student().map(Action::Named));
     }
 
@@ -189,6 +186,9 @@ impl Effects {
     pub(super) fn ask_again(&mut self, slot: Slot) {
         if self.opening.as_ref().and_then(Keeping::slot) != Some(&slot) {
             return;
+        }
+        if Journal::of(&slot).is_newer() {
+            return self.out.push(Action::Notice(Notice::BadWork { newer: true }));
         }
         self.out.push(Action::Notice(Notice::Unread { slot: slot.clone() }));
         let dispatch = self.dispatch.clone();

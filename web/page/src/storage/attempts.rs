@@ -255,8 +255,7 @@ impl<'f> Attempts<'f> {
         }
     }
 
-    /// Removes the attempts that the rule lets go. The latest one then moves into the lesson's
-    /// first slot if that is empty, because older builds open no other.
+    /// Removes the attempts that the rule lets go.
     pub(crate) async fn tidy(self, is_open: IsOpen<'_>) {
         self.claim_unsorted();
         self.claim_work_behind_links().await;
@@ -275,33 +274,7 @@ impl<'f> Attempts<'f> {
                 self.remove(journal);
             }
         }
-        if let Some(Attempt { summary, work, .. }) = rule::latest(&all).map(|place| &all[place])
-            && !is_open(&summary.slot)
-        {
-            self.move_to_first(&mut self.journal(&summary.slot), work);
-        }
-        self.share_texts();
-    }
-
-    fn share_texts(self) {
-        for journal in self.own() {
-            if matches!(journal.slot, Slot::Further { .. }) {
-                journal.share_text();
-            }
-        }
-    }
-
-    /// Moves the work of a journal into the lesson's first slot, if that is empty.
-    pub(super) fn move_to_first(self, journal: &mut Journal, work: &Work) {
-        let mut first = self.vacancy();
-        if !first.slot.is_first() || !first.begin(work, journal.note()) {
-            return;
-        }
-        if journal.hand_unsaved_to(&first) {
-            std::mem::swap(journal, &mut first);
-        }
-        first.forget();
-        self.share_texts();
+        self.own().iter().for_each(Journal::share_text);
     }
 
     /// Takes a work of hers that came from outside, and says whether there was room.

@@ -86,6 +86,11 @@ pub(super) fn shelve_piece(lab: &str, k: usize, key: &str, text: &str) {
     let _ = ask_database("put", &Array::of4(&lab.into(), &number(k), &key.into(), &text.into()));
 }
 
+/// Makes pages up to 1.3 fail to read a lab from the database, until its pieces are cut from 0.
+pub(super) fn guard_pieces(lab: &str) {
+    let _ = ask_database("guard", &Array::of1(&lab.into()));
+}
+
 /// The database forgets the pieces of a lab from the number `from` on.
 pub(super) fn cut_pieces(lab: &str, from: usize) {
     let _ = ask_database("cut", &Array::of2(&lab.into(), &number(from)));

@@ -11,11 +11,17 @@ use super::part::Part;
 use super::rule::{Note, Standing};
 use super::{Seat, Slot, device, json, read};
 use lesson::Work;
-use lesson::work::{self, Act, Deed, Head, Record};
+use lesson::work::stored::StoredHead;
+use lesson::work::{self, Act, Deed, Head, Record, WorkError};
 use serde::{Deserialize, Serialize};
 
 /// Acts in one piece.
 const CHUNK: usize = 64;
+
+/// Pages up to 1.3 do not check the format of stored work, and set aside what they cannot parse.
+/// But they leave a lab alone, and say so, if pieces are missing and their database fails. So this
+/// is added to the number of the last piece, and [`device::guard_pieces`] makes their read fail.
+const GUARD: usize = 100_000;
 
 /// How the work is kept.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
@@ -163,8 +169,13 @@ impl Journal {
         acts.is_none_or(|acts| acts.iter().any(|act| is_sought(&act.deed)))
     }
 
-    /// The beginning of the lab that is kept.
+    /// The beginning of the lab that is kept. Its quirks may be wrong, since they need the acts.
     pub(crate) fn head(&self) -> Option<Head> {
+        let (head, _) = self.whole_head()?.with_acts(&[]).ok()?;
+        Some(head)
+    }
+
+    fn whole_head(&self) -> Option<StoredHead> {
         let mut head = self.own_head()?;
         if let Some(text) = borrowed(&head).and_then(|edition| self.text_beside(edition)) {
             (head.text, head.edition) = (Some(text), None);
@@ -172,8 +183,14 @@ impl Journal {
         Some(head)
     }
 
-    fn own_head(&self) -> Option<Head> {
-        read(&self.key(Part::Head))
+    fn own_head(&self) -> Option<StoredHead> {
+        StoredHead::from_text(&self.get(Part::Head)?).ok()
+    }
+
+    /// Whether a newer Enxame has written this lab. This page neither reads nor changes it then.
+    pub(crate) fn is_newer(&self) -> bool {
+        let head = self.get(Part::Head).map(|text| StoredHead::from_text(&text));
+        matches!(head, Some(Err(WorkError::Newer(_))))
     }
 
     /// The other labs of the same lesson's file.
@@ -188,27 +205,36 @@ impl Journal {
         texts.find(|text| work::edition(text) == edition)
     }
 
-    /// This head without its text, if a sibling holds that. Older builds look for the text in a
-    /// lesson's first slot, so that one never borrows.
-    fn borrowing(&self, head: &Head) -> Option<Head> {
-        let may_borrow = head.edition.is_none() && !matches!(self.slot, Slot::Lesson(_));
-        let edition = work::edition(head.text.as_ref().filter(|_| may_borrow)?);
-        (self.text_beside(edition) == head.text).then(|| Head {
-            text: None,
-            edition: Some(edition),
-            ..head.clone()
-        })
+    /// This head without its text, if a sibling holds that.
+    fn borrowing(&self, head: &StoredHead) -> Option<StoredHead> {
+        let edition = work::edition(head.text.as_ref().filter(|_| head.edition.is_none())?);
+        if self.text_beside(edition) != head.text {
+            return None;
+        }
+        let mut head = head.clone();
+        (head.text, head.edition) = (None, Some(edition));
+        Some(head)
     }
 
     /// Keeps another head, and all that was done as it is.
     pub(crate) fn keep_head(&mut self, head: &Head) {
-        self.put(Part::Head, &json(self.borrowing(head).as_ref().unwrap_or(head)));
+        let head = StoredHead::from(head.clone());
+        if self.put(Part::Head, &self.borrowing(&head).unwrap_or(head).to_text()) {
+            device::guard_pieces(&self.seat.shelf_of(&self.slot));
+        }
+    }
+
+    /// Acts of the newest format may only follow a head of that format.
+    fn upgrade_head(&mut self, head: &Head) {
+        if self.own_head().is_some_and(|stored| stored.is_outdated()) {
+            self.keep_head(head);
+        }
     }
 
     /// Gives up a text that a sibling holds too.
     pub(super) fn share_text(&self) {
         if let Some(head) = self.own_head().and_then(|head| self.borrowing(&head)) {
-            device::set(&self.key(Part::Head), &json(&head));
+            device::set(&self.key(Part::Head), &head.to_text());
         }
     }
 
@@ -220,9 +246,9 @@ impl Journal {
             return None;
         }
         self.siblings().into_iter().find_map(|other| {
-            let head = other.own_head().filter(|head| borrowed(head) == Some(edition))?;
-            let whole = Head { text: Some(text.clone()), edition: None, ..head };
-            Some((other.key(Part::Head), json(&whole)))
+            let mut head = other.own_head().filter(|head| borrowed(head) == Some(edition))?;
+            (head.text, head.edition) = (Some(text.clone()), None);
+            Some((other.key(Part::Head), head.to_text()))
         })
     }
 
@@ -278,13 +304,14 @@ impl Journal {
         }
     }
 
-    /// The acts kept, piece by piece. They count as failed only if one is missing: without a
-    /// database all of them stand in the small storage.
+    /// The acts kept, piece by piece. A silent database fails them only if one is missing, since
+    /// all may stand in the small storage. Those of a newer format always fail.
     pub(crate) async fn pieces(&self) -> Pieces {
         let (shelf, prefix) = (self.seat.shelf_of(&self.slot), self.seat.key_of_lab(&self.slot));
         let mut pieces = device::read_pieces(&shelf, &prefix).await;
         let wanted = self.last().map_or(0, |last| last + 1);
         pieces.failed &= pieces.list.iter().take(wanted).flatten().count() < wanted;
+        pieces.failed |= self.is_newer();
         pieces
     }
 
@@ -302,12 +329,9 @@ impl Journal {
     }
 
     fn parse(&self, pieces: &Pieces) -> Option<Work> {
-        let mut acts = Vec::new();
-        for chunk in self.counting(pieces)? {
-            acts.extend(serde_json::from_str::<Vec<Act>>(&chunk).ok()?);
-        }
+        let (head, acts) = self.whole_head()?.with_acts(&self.counting(pieces)?).ok()?;
         let (now, passed) = self.reached();
-        let mut work = Work::new(self.slot.file(), self.head()?, acts, now, 0);
+        let mut work = Work::new(self.slot.file(), head, acts, now, 0);
         work.passed = Some(passed);
         Some(work.with_record(self.record()))
     }
@@ -343,12 +367,20 @@ impl Journal {
         for (k, chunk) in chunks.iter().take(work.acts.len() / CHUNK).enumerate() {
             self.shelve(k, chunk);
         }
+        self.upgrade_head(&work.head);
+        if let Some(last) = chunks.len().checked_sub(1) {
+            self.put_last(last);
+        }
         Found::Lab(work.into())
     }
 
     /// The number of the last piece.
     fn last(&self) -> Option<usize> {
-        self.get(Part::Last)?.parse().ok()
+        Some(self.get(Part::Last)?.parse::<usize>().ok()? % GUARD)
+    }
+
+    fn put_last(&mut self, last: usize) -> bool {
+        self.put(Part::Last, &(last + GUARD).to_string())
     }
 
     /// A piece is complete: the database shall have it.
@@ -380,7 +412,7 @@ impl Journal {
     }
 
     /// Removes this lab, but for what was set aside. A claim stays, by which a page that has the
-    /// lab open, even one of an older build, learns that it must write its work anew.
+    /// lab open learns that it must write its work anew.
     pub(crate) fn forget(&mut self) {
         let heir_without_room = if self.hand_text_on() { None } else { self.heir() };
         self.claim();
@@ -431,7 +463,7 @@ impl Journal {
         let Some((k, chunk)) = acts.chunks(CHUNK).enumerate().next_back() else { return };
         self.put_chunk(k, chunk);
         if chunk.len() == 1 {
-            self.put(Part::Last, &k.to_string());
+            self.put_last(k);
         }
     }
 
@@ -447,6 +479,7 @@ impl Journal {
         if self.is_writer() {
             self.state = Save::Kept;
         }
+        self.upgrade_head(&work.head);
         self.rewrite(&work.acts);
         // The passed steps must match the acts, even if the record then finds no room.
         self.clock = None;
@@ -461,11 +494,11 @@ impl Journal {
         let (former_last, last) = (self.last(), acts.len().saturating_sub(1) / CHUNK);
         self.shelved.truncate(unchanged);
         // No former piece may count behind a new one.
-        self.put(Part::Last, &unchanged.min(last).to_string());
+        self.put_last(unchanged.min(last));
         for k in unchanged..=last {
             self.put_chunk(k, acts.chunks(CHUNK).nth(k).unwrap_or_default());
         }
-        if self.put(Part::Last, &last.to_string()) {
+        if self.put_last(last) {
             self.drop_chunks(last + 1, former_last);
         }
     }
@@ -494,6 +527,6 @@ impl Journal {
 }
 
 /// The edition that a head names in the place of its text.
-fn borrowed(head: &Head) -> Option<u64> {
+fn borrowed(head: &StoredHead) -> Option<u64> {
     head.edition.filter(|_| head.text.is_none())
 }

@@ -51,6 +51,7 @@ pub(crate) use open::Open;
 pub(crate) use seat::Seat;
 pub(crate) use slot::Slot;
 
+use lesson::work::stored;
 use part::Part;
 use serde::de::DeserializeOwned;
 use serde::{Deserialize, Serialize};
@@ -141,36 +142,35 @@ pub(crate) fn take_waiting_exam() -> Option<[String; 2]> {
 /// The acts kept of a lab, from wherever they are. From now on no other page writes it.
 pub(crate) async fn pieces(slot: &Slot) -> Pieces {
     let mut journal = Journal::of(slot);
-    journal.claim();
+    if !journal.is_newer() {
+        journal.claim();
+    }
     journal.pieces().await
 }
 
 /// The inputs of a lab that had not become acts when it was last open.
 pub(crate) fn unkept(slot: &Slot) -> Vec<DeskInput> {
-    list(slot, Part::Unkept)
+    let text = Journal::of(slot).get(Part::Unkept);
+    text.and_then(|text| stored::inputs_from_text(&text).ok()).unwrap_or_default()
 }
 
 pub(crate) fn set_unkept(slot: &Slot, inputs: &[DeskInput]) {
-    set_list(slot, Part::Unkept, inputs);
+    set_list(slot, Part::Unkept, (!inputs.is_empty()).then(|| stored::inputs_to_text(inputs)));
 }
 
 /// The texts that were typed in a lab's editor and not saved.
 pub(crate) fn unsaved(slot: &Slot) -> Unsaved {
-    list(slot, Part::Unsaved)
+    read(&Journal::of(slot).key(Part::Unsaved)).unwrap_or_default()
 }
 
 pub(crate) fn set_unsaved(slot: &Slot, texts: &Unsaved) {
-    set_list(slot, Part::Unsaved, texts);
+    set_list(slot, Part::Unsaved, (!texts.is_empty()).then(|| json(texts)));
 }
 
-fn list<T: DeserializeOwned>(slot: &Slot, part: Part) -> Vec<T> {
-    read(&Journal::of(slot).key(part)).unwrap_or_default()
-}
-
-/// Notes a list beside a lab, if there is room.
-fn set_list<T: Serialize>(slot: &Slot, part: Part, list: &[T]) {
+/// Notes a list beside a lab, if there is one and it has room.
+fn set_list(slot: &Slot, part: Part, list: Option<String>) {
     let key = Journal::of(slot).key(part);
-    if list.is_empty() || !device::set(&key, &json(list)) {
+    if !list.is_some_and(|list| device::set(&key, &list)) {
         // An older note would undo or repeat what was done since. Removing needs no room.
         device::remove(&key);
     }

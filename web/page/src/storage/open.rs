@@ -259,12 +259,4 @@ impl Open {
         self.journal.release();
         is_kept.then(|| self.slot().clone())
     }
-
-    /// Moves into the lesson's first slot, if the rule has emptied that.
-    pub(crate) fn settle(&mut self) {
-        if self.is_attempt() && self.is_stored() {
-            let attempts = Attempts { seat: self.journal.seat, file: &self.work.lesson };
-            attempts.move_to_first(&mut self.journal, &self.work);
-        }
-    }
 }

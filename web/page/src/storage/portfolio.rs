@@ -184,8 +184,7 @@ impl Seat {
         self.slots_with(Part::Aside)
     }
 
-    /// The works that travel, under a student's name. Those that count stand first, because an
-    /// older page goes on in a lesson's first work.
+    /// The works that travel, under a student's name. Those that count stand first.
     pub(crate) async fn gather(self, student: &Student, in_hand: Option<InHand>) -> Gathered {
         let mut gathered = Gathered::default();
         for file in self.files(|slot| matches!(slot, Slot::Beside { .. })) {

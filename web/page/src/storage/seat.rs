@@ -127,7 +127,7 @@ impl Seat {
         for slot in self.slots_with(Part::Page) {
             device::cut_pieces(&self.shelf_of(&slot), 0);
         }
-        // The claims stay, so that a tab of an older build writes no half work here.
+        // The claims stay, so that a forgotten tab writes no half work here.
         for key in device::keys() {
             if key.starts_with(&labs) && !key.ends_with(&claim) {
                 device::remove(&key);

@@ -312,8 +312,9 @@ impl Desk {
         let runs = if running {
             world::daemon_runs(&self.lab, on)
         } else {
-            // systemd waits for the daemon's end. Works of earlier releases did not wait.
-            let waits = !then_start && self.lab.config().release >= api::Release::V29_7;
+            // systemd waits for the daemon's end.
+            let config = self.lab.config();
+            let waits = !then_start && !config.legacy.stops_daemon_abruptly(config.release);
             world::view_of(&self.lab, on).is_some_and(|m| m.daemon)
                 || waits && self.lab.at(on).is_some_and(|node| node.engine().is_stopping())
         };

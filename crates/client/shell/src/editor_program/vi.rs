@@ -11,7 +11,6 @@ mod normal;
 pub(super) use normal::Memory;
 
 use super::{Asked, CARET, LINE_FEED, Nano};
-use crate::former_keys::Keys;
 use motion::Motion;
 use serde::{Deserialize, Serialize};
 use sh::Key;
@@ -38,7 +37,7 @@ impl Nano {
     pub(super) fn vi_key(&mut self, vi: Vi, key: Key) -> Asked {
         // A click asks whether there is a title, so the editor must be vi meanwhile.
         self.vi = Some(Vi::Insert);
-        let is_former = self.keys == Keys::Former;
+        let is_former = self.has_former_keys;
         let (next, asked) = match (vi, key) {
             (Vi::Insert, key) if is_former => self.former_insert_key(key),
             (Vi::Normal(typed), key) if is_former => self.former_normal_key(&typed, key),
@@ -142,7 +141,7 @@ impl Nano {
         let (verb, name) = text.split_once(' ').unwrap_or((text, ""));
         if let (Ok(line), true) = (text.parse(), self.aids) {
             self.go_to(line);
-            if self.keys == Keys::Present {
+            if !self.has_former_keys {
                 self.go(Motion::FirstLetter, None);
             }
             return Asked::Draw;
@@ -160,7 +159,7 @@ impl Nano {
             saves && !name.starts_with(['!', '>']) || matches!(verb, "q" | "q!") || text.is_empty();
         // A slip such as `:Wq` is no command of the real vi either.
         let is_slip = name.is_empty() && verb.starts_with(['W', 'Q']);
-        if self.keys == Keys::Present && !is_known && !is_slip {
+        if !self.has_former_keys && !is_known && !is_slip {
             self.message = lacking(&format!(":{text}"));
             return Asked::Draw;
         }

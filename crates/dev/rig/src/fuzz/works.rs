@@ -186,9 +186,12 @@ pub fn run(seed: u64) -> Result<(), String> {
 /// # Errors
 /// Like [`run`].
 pub fn run_as(release: api::Release, seed: u64) -> Result<(), String> {
-    let head = Head::free(seed, (1, 2), release);
-    // A work that names no build has the former keys, so the older releases try those.
-    let head = if release == api::Release::NEWEST { head.in_this_build() } else { head };
+    let mut head = Head::free(seed, (1, 2), release).in_this_build();
+    if release != api::Release::NEWEST {
+        // The older Dockers also try continued work, with the quirks of format 2.
+        let old = Work::from_text(r#"{"enxame":2,"lesson":"","head":{"seed":1},"acts":[]}"#);
+        head.legacy = old.map_err(|error| error.to_string())?.head.legacy;
+    }
     let lesson = head.free_lab();
     let (desk, _) = Work::new("", head.clone(), Vec::new(), 0, 0).prepare(&lesson);
     let machine = MACHINES[0].to_owned();

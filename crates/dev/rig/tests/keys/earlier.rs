@@ -1,8 +1,8 @@
-//! Earlier work keeps the meaning of its keys, and only work that needs the new one has form 6.
+//! Earlier work keeps the meaning of its keys, also when it is continued and saved again.
 
 use crate::MACHINE;
 use crate::editors::file;
-use lesson::work::{Build, Deed, Head, all_to_text, replay};
+use lesson::work::{Deed, Head, replay};
 use lesson::{History, Playthrough, Work};
 use shell::{DeskInput, Key};
 
@@ -21,8 +21,15 @@ const CASES: [(&str, &str, &str); 10] = [
     ("echo > a 'x<Enter>y'<Enter><Up><Left><Left><Backspace><Enter>", "xy|", "xy|"),
 ];
 
-fn head(build: Option<Build>) -> Head {
-    Head { build, ..Head::free(7, (0, 1), api::Release::NEWEST) }
+/// A work of format 6, with these fields in its header and these acts.
+fn earlier(build: &str, acts: &str) -> Work {
+    let head = format!(r#""seed":7,"free":[0,1],"plain_editors":false{build}"#);
+    Work::from_text(&format!(r#"{{"enxame":6,"lesson":"","head":{{{head}}},"acts":[{acts}]}}"#))
+        .unwrap()
+}
+
+fn build(version: &str) -> String {
+    format!(r#","build":{{"version":"{version}","commit":null}}"#)
 }
 
 /// A work with more keys, in which letters are texts, as the page sends them.
@@ -46,43 +53,31 @@ fn continued(work: &Work, keys: &str) -> Work {
     work
 }
 
-fn typed(build: Option<Build>, keys: &str) -> Work {
-    let empty = Work::new("", head(build), Vec::new(), 0, 0);
-    let begun = continued(&empty, "printf 'abc def\\nb\\n' > a<Enter>");
-    continued(&Work::from_text(&begun.to_text()).unwrap(), keys)
-}
-
-/// Opens a work from its file, its link, and the link's acts alone, as a browser stores them.
-fn assert_opens(work: &Work, text: &str, form: u32, keys: &str) {
-    let link = Work::from_link(&work.to_link()).unwrap();
-    let stored = Work::new("", link.head.clone(), link.acts.clone(), link.now, 0);
-    for opened in [Work::from_text(&work.to_text()).unwrap(), link, stored] {
-        let played = replay(&opened, &work.head.free_lab(), &mut |_, _| {}).unwrap();
-        assert_eq!(file(&played.desk), text, "{keys}");
-        assert_eq!(played.desk.now(), api::Timestamp(work.now), "{keys}");
-        for written in [opened.to_text(), all_to_text(vec![opened])] {
-            assert!(written.starts_with(&format!("{{\"enxame\":{form},")), "{keys}: {written}");
-        }
-    }
-}
-
-#[test]
-fn earlier_work_keeps_its_keys_and_its_form_when_it_is_continued() {
-    for version in [None, Some("1.0.0"), Some("1.1.0")] {
-        let build = version.map(|version| Build { version: version.into(), commit: None });
-        for (keys, former, _) in CASES {
-            assert_opens(&typed(build.clone(), keys), former, 4, keys);
-        }
-    }
-}
-
-#[test]
-fn new_work_has_form_6_only_if_the_former_keys_would_misplay_it() {
+/// Types each case into a work that was saved again, and opens it from its file and its link.
+fn assert_keys(empty: &Work, are_former: bool) {
+    let begun = continued(empty, "printf 'abc def\\nb\\n' > a<Enter>");
     for (keys, former, present) in CASES {
-        let mut work = typed(Some(Build::this()), keys);
-        let form = if former == present { 4 } else { 6 };
-        assert_opens(&work, present, form, keys);
-        work.head.build = None;
-        assert_opens(&work, present, form, keys);
+        let work = continued(&Work::from_text(&begun.to_text()).unwrap(), keys);
+        for opened in [Work::from_text(&work.to_text()), Work::from_link(&work.to_link())] {
+            let played = replay(&opened.unwrap(), &work.head.free_lab(), &mut |_, _| {}).unwrap();
+            assert_eq!(file(&played.desk), if are_former { former } else { present }, "{keys}");
+            assert_eq!(played.desk.now(), api::Timestamp(work.now), "{keys}");
+        }
+    }
+}
+
+#[test]
+fn work_from_before_1_2_keeps_its_keys_when_it_is_continued() {
+    for build in [String::new(), build("1.0.0"), build("1.1.0")] {
+        assert_keys(&earlier(&build, ""), true);
+    }
+}
+
+#[test]
+fn later_work_has_the_present_keys_even_without_a_build() {
+    let marked = r#"{"t":0,"d":"h","s":{"m":{"<keys>":"1.2"}}}"#;
+    let new = Work::new("", Head::free(7, (0, 1), api::Release::NEWEST), Vec::new(), 0, 0);
+    for work in [earlier(&build("1.2.0"), ""), earlier("", marked), new] {
+        assert_keys(&work, false);
     }
 }

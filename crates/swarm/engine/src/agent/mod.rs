@@ -361,9 +361,8 @@ impl Agent {
     /// [`Engine::daemon_stop`].
     pub fn close(&mut self, engine: &mut Engine, now: Timestamp, rng: &mut Streams) {
         *self.read = None;
-        // Stored works of earlier releases must replay as they were saved.
-        let is_recent = engine.release() >= api::Release::V29_7;
-        if is_recent {
+        let is_abrupt = engine.legacy.stops_daemon_abruptly(engine.release());
+        if !is_abrupt {
             // The next daemon's first poll must not take the containers that are left for strays.
             self.informed = false;
         }
@@ -372,7 +371,7 @@ impl Agent {
             if !controller::has_service_binding(&worker.task, &self.networks) {
                 let call = self.new_call(Purpose::Nothing);
                 engine.remove_when_ended(call, container, now, rng);
-            } else if is_recent {
+            } else if !is_abrupt {
                 let call = self.new_call(Purpose::Nothing);
                 engine.remove_later(call, container, controller::CONVERGE_US, now);
             }

@@ -46,7 +46,7 @@ pub use daemon::system::DOCKERD_PID;
 pub use network::subnet;
 pub use program::processes::MachineProcess;
 pub use steer::{Chore, ChoreKind};
-pub use timing::{Pace, first_pace};
+pub use timing::Pace;
 
 pub(crate) use container::{Busy, Container, TaskFile};
 pub(crate) use network::attach::Attachment;
@@ -243,6 +243,7 @@ pub struct Engine {
     next_pid: u32,
     /// The seed of the shell in the last process that was started, if shells have seeds.
     shell_seed: Option<u64>,
+    pub(crate) legacy: api::Legacy,
     /// The next port given out where none is named.
     next_port: BTreeMap<Protocol, u16>,
     /// The program behind each ticket, and the program's own number for the question.
@@ -275,6 +276,7 @@ impl Engine {
             facts,
             pace: timing::Pace::default(),
             shell_seed: None,
+            legacy: api::Legacy::default(),
             map_order: Vec::new(),
             containers: container::store::Containers::default(),
             order: Vec::new(),
@@ -318,6 +320,11 @@ impl Engine {
     /// Lets the chance of the shells in containers follow from a seed.
     pub const fn seed_shells(&mut self, seed: Option<u64>) {
         self.shell_seed = seed;
+    }
+
+    /// Makes it behave as in the release whose saved work is replayed.
+    pub const fn set_legacy(&mut self, legacy: api::Legacy) {
+        self.legacy = legacy;
     }
 
     fn next_shell_seed(&mut self) -> Option<u64> {

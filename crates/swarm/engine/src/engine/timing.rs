@@ -5,17 +5,6 @@
 use serde::{Deserialize, Serialize};
 use sim::Streams;
 
-/// No duration has changed since the first release. The test below and `pace` in the crate `rig`
-/// fail when one does, and ask for `false` here.
-const FIRST_PACE: bool = true;
-
-/// Whether every duration in the lab is that of the first release. Where not, works of form 1 wait
-/// until earlier commands have ended.
-#[must_use]
-pub fn first_pace() -> bool {
-    FIRST_PACE && !sim::is_altered()
-}
-
 /// A span to draw from.
 pub(crate) type Range = (u64, u64);
 
@@ -74,21 +63,4 @@ pub struct Pace {
 pub(crate) fn draw(range: Range, host: &str, rng: &mut Streams) -> u64 {
     let us = rng.stream(&format!("engine/{host}/time")).range(range.0, range.1);
     if sim::is_altered() { us + us / 4 } else { us }
-}
-
-#[cfg(test)]
-mod tests {
-    #[test]
-    fn durations_are_those_of_the_first_release() {
-        let mut hash = share::Fnv::new();
-        let lines = include_str!("timing.rs").lines();
-        for line in lines.filter(|line| line.starts_with("pub(crate) const")) {
-            hash.write(line.split_once(" = ").unwrap().1.as_bytes());
-        }
-        assert!(
-            super::FIRST_PACE && hash.finish() == 7_006_714_418_531_099_479,
-            "A duration in this file has changed. If that is meant, set FIRST_PACE to false, and \
-             delete this test and crates/dev/rig/tests/pace.rs."
-        );
-    }
 }

@@ -106,7 +106,7 @@ impl Row {
             is_classmates: sender.signature == Signature::Classmates,
             begun_by: plain_name(beginner.map(|it| &*it.name).or(signed).unwrap_or_default()),
             minutes: 0,
-            print: work.map_or(0, |work| lesson::work::edition(&work.to_text())),
+            print: work.map_or(0, Work::fingerprint),
             end: End::Whole,
             journal: Vec::new(),
             drawn: Vec::new(),

@@ -11,7 +11,7 @@
 use super::sense::{Former, is_met, retold, way_back_to_prompt};
 use super::{Act, Deed, Sense, Work};
 use crate::Player;
-use api::Timestamp;
+use api::{Quirk, Timestamp};
 use shell::Desk;
 use std::collections::VecDeque;
 
@@ -54,7 +54,8 @@ impl Again {
     #[must_use]
     pub fn new(work: &Work) -> Self {
         let end = work.now.max(work.acts.last().map_or(0, |act| act.at));
-        let former = if work.is_former() { Former::of(&work.acts) } else { Former::default() };
+        let has_first_names = work.head.legacy.has(Quirk::FirstNames);
+        let former = if has_first_names { Former::of(&work.acts) } else { Former::default() };
         let (acts, passed) = (work.acts.clone().into(), work.passed.unwrap_or(0));
         let all = work.acts.len();
         Self {

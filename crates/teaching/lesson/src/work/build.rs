@@ -19,11 +19,6 @@ impl Build {
     pub fn this() -> Self {
         Self { version: project::VERSION.to_owned(), commit: project::commit() }
     }
-
-    /// Whether its editors and its Tab had the [former keys](shell::Desk::use_former_keys).
-    pub(super) fn has_former_keys(&self) -> bool {
-        self.version.starts_with("1.0.") || self.version.starts_with("1.1.")
-    }
 }
 
 impl fmt::Display for Build {

@@ -4,15 +4,17 @@
 //! All of it may come from a stranger: reading it never fails with more than an error, and what it
 //! unpacks to is bounded.
 //!
-//! An act comes after all events of its instant, live and in a replay. A work names the `Build`
-//! that began it, and one that names none counts as earlier. In its `Record` a step keeps the date
-//! of its first completion, but other answers in an exam give a new date.
+//! An act comes after all events of its instant, live and in a replay. In a work's `Record` a step
+//! keeps the date of its first completion, but other answers in an exam give a new date.
+//!
+//! [`stored`] owns the format. The types here serialize only through it.
 
 mod again;
 mod build;
 mod owned;
 mod record;
 mod sense;
+pub mod stored;
 
 pub use crate::format::language::tongue_of;
 pub use crate::format::link::{WorkError, pack, unpack};
@@ -22,44 +24,34 @@ pub use build::Build;
 pub use owned::{Owned, settled};
 pub use record::{Date, Record, StepRecord, Student};
 pub use sense::Sense;
+pub use stored::{all_from_text, all_to_text};
 
 use crate::format::attached;
 use crate::player::script::{lab_config, prepare_for};
 use crate::{Lesson, Place, Player, Switch};
-use api::Release;
+use api::{Legacy, Release};
 use lab::LabConfig;
 use locale::Tongue;
 use serde::{Deserialize, Serialize};
-use shell::{Browse, Desk, DeskInput, FinishedLine, Key};
+use shell::{Desk, DeskInput, FinishedLine, Key};
+use stored::{StoredAct, StoredWork};
 
-/// Form of the text. A change that older pages cannot read gets the next number.
-const FORM: u32 = 6;
-/// The form of a work in which no act [needs the present keys](Desk::needs_present_keys).
-const FORM_BEFORE_KEYS: u32 = 5;
-/// The form of a work without [`Deed::Own`], [`Deed::Traffic`], [`Browse::Reconnect`] and
-/// [`DeskInput::Supply`], which older pages lack.
-const FORM_BEFORE_OWN: u32 = 4;
-/// The form of a work whose Docker is older than 29.7, so that pages without 29.7 still read it.
-const FORM_BEFORE_29_7: u32 = 3;
-/// The beginning of a link of this form, behind the page's address.
+/// The beginning of a work's link, behind the page's address.
 pub const LINK: &str = "#v1.";
 /// The same for a lesson without any work.
 pub const LESSON_LINK: &str = "#l1.";
 
 /// Something a person did, and when.
 #[derive(Clone, Debug, PartialEq, Serialize, Deserialize)]
+#[serde(from = "StoredAct", into = "StoredAct")]
 pub struct Act {
     /// Simulated microseconds.
-    #[serde(rename = "t")]
     pub at: u64,
     /// What.
-    #[serde(rename = "d")]
     pub deed: Deed,
     /// The meaning of the act, if it needs one. Acts of form 1 have none.
-    #[serde(rename = "s", default, skip_serializing_if = "Option::is_none")]
     pub sense: Option<Sense>,
     /// Whether a link may join this key to the text before it ([`Desk::continues`]).
-    #[serde(rename = "c", default, skip_serializing_if = "std::ops::Not::not")]
     pub continues: bool,
 }
 
@@ -75,13 +67,11 @@ impl Act {
 }
 
 /// Something that a learner does.
-#[derive(Clone, Debug, PartialEq, Serialize, Deserialize)]
+#[derive(Clone, Debug, PartialEq)]
 pub enum Deed {
     /// To the desk.
-    #[serde(rename = "i")]
     Input(DeskInput),
     /// An answer to a question of the lesson.
-    #[serde(rename = "a")]
     Answer {
         /// Which question.
         id: String,
@@ -89,16 +79,12 @@ pub enum Deed {
         value: String,
     },
     /// One more hint.
-    #[serde(rename = "h")]
     Hint,
     /// The student of an exam goes on without the current step.
-    #[serde(rename = "k")]
     Skip,
     /// The lab notes something that the learner owns, or gives it back.
-    #[serde(rename = "o")]
     Own(Owned),
     /// Steady traffic is switched. It changes neither the lab nor the lesson.
-    #[serde(rename = "t")]
     Traffic(Switch),
 }
 
@@ -165,37 +151,25 @@ impl Deed {
 }
 
 /// The beginning of a lab.
-#[derive(Clone, Debug, Default, PartialEq, Serialize, Deserialize)]
+#[derive(Clone, Debug, Default, PartialEq)]
 pub struct Head {
     /// The seed.
     pub seed: u64,
     /// The text of the lesson in which it was done. Works of form 1 have it only of lessons that
     /// are none of ours.
-    #[serde(default, skip_serializing_if = "Option::is_none")]
     pub text: Option<String>,
     /// Which text of one of our lessons it was ([`edition`]), where the text itself has no room.
     /// A work that has both had to go on in another text, because that edition was missing.
-    #[serde(default, skip_serializing_if = "Option::is_none")]
     pub edition: Option<u64>,
     /// A free lab: managers, and machines in all.
-    #[serde(default, skip_serializing_if = "Option::is_none")]
     pub free: Option<(u32, u32)>,
     /// The machines of a free lab have one address each.
-    #[serde(default, skip_serializing_if = "std::ops::Not::not")]
     pub are_servers: bool,
     /// The Docker of a free lab. A lesson names its own in its text.
-    #[serde(default, skip_serializing_if = "is_default")]
     pub docker: Release,
-    /// `$RANDOM` ignores the seed ([`LabConfig::same_random`]). A work that does not say was done
-    /// in such a lab, and what its person typed may depend on those numbers.
-    #[serde(default = "when_unsaid")]
-    pub same_random: bool,
-    /// nano and vi have no aids ([`LabConfig::plain_editors`]). A work that does not say was typed
-    /// into such editors, with its own indentation after each Enter.
-    #[serde(default = "when_unsaid")]
-    pub plain_editors: bool,
-    /// The build in which the work was begun. A work that names none is of an earlier one.
-    #[serde(default, skip_serializing_if = "Option::is_none")]
+    /// What the release that began the work did differently. It stays when the work is continued.
+    pub legacy: Legacy,
+    /// The build in which the work was begun. The earliest releases named none.
     pub build: Option<Build>,
 }
 
@@ -203,7 +177,7 @@ impl Head {
     /// This head for a work that begins now.
     #[must_use]
     pub fn in_this_build(self) -> Self {
-        Self { build: Some(Build::this()), ..self }
+        Self { legacy: Legacy::default(), build: Some(Build::this()), ..self }
     }
 
     /// The language of the lesson's text. Works that hold no text were done in the course's own.
@@ -216,14 +190,6 @@ impl Head {
     #[must_use]
     pub fn names_another(&self, text: &str) -> bool {
         self.edition.is_some_and(|own| own != edition(text))
-    }
-
-    /// The oldest form whose readers have this lab's Docker.
-    fn form(&self) -> u32 {
-        // A header's value may stand in quotes, or before a comment.
-        let named = self.text.as_deref().and_then(|text| course::field(text, "docker"));
-        let is_named = named.is_some_and(|value| value.contains(Release::V29_7.name()));
-        if is_named || self.docker >= Release::V29_7 { FORM_BEFORE_OWN } else { FORM_BEFORE_29_7 }
     }
 
     /// The beginning of a free lab with so many managers, and machines in all.
@@ -242,20 +208,10 @@ impl Head {
     }
 }
 
-fn is_default(release: &Release) -> bool {
-    *release == Release::default()
-}
-
-const fn when_unsaid() -> bool {
-    true
-}
-
 /// Everything that leads to a lab as it is.
 #[derive(Clone, Debug, Default, PartialEq, Serialize, Deserialize)]
+#[serde(try_from = "StoredWork", into = "StoredWork")]
 pub struct Work {
-    /// Form of this text.
-    #[serde(rename = "enxame")]
-    form: u32,
     /// The lesson's file; empty in a free lab.
     pub lesson: String,
     /// The lab's beginning.
@@ -263,38 +219,35 @@ pub struct Work {
     /// In order; times never go back.
     pub acts: Vec<Act>,
     /// The instant reached, in simulated microseconds.
-    #[serde(default)]
     pub now: u64,
     /// A digest of the terminals at that time ([`seen`]); 0: not known.
-    #[serde(default)]
     pub seen: u64,
     /// The name that the learner gave.
-    #[serde(default, skip_serializing_if = "Option::is_none")]
     pub name: Option<String>,
     /// The e-mail or the enrolment number that the learner gave.
-    #[serde(default, skip_serializing_if = "Option::is_none")]
     pub key: Option<String>,
     /// What undo does not take back.
-    #[serde(default, skip_serializing_if = "Record::is_empty")]
     pub record: Record,
     /// How many steps had passed when the work was saved. The learner keeps them even if a replay
     /// passes fewer. A grade counts only the steps that its own replay passes.
-    #[serde(default, skip_serializing_if = "Option::is_none")]
     pub passed: Option<u32>,
+    /// The [fingerprint](Self::fingerprint) in the earlier format from which it was read.
+    earlier_fingerprint: Option<u64>,
 }
 
 impl Work {
-    /// A work of the form that its Docker needs.
+    /// A work without a name or a record.
     #[must_use]
     pub fn new(lesson: &str, head: Head, acts: Vec<Act>, now: u64, seen: u64) -> Self {
         let lesson = lesson.to_owned();
-        Self { form: head.form(), lesson, head, acts, now, seen, ..Self::default() }
+        Self { lesson, head, acts, now, seen, ..Self::default() }
     }
 
-    /// Whether something in it was typed with the names that the first release drew.
+    /// A hash of the work as its file has it. Printed certificates depend on it, so an upgrade of
+    /// the format leaves it unchanged.
     #[must_use]
-    pub fn is_former(&self) -> bool {
-        self.acts.iter().any(|act| act.sense.is_none() && act.deed.runs())
+    pub fn fingerprint(&self) -> u64 {
+        self.earlier_fingerprint.unwrap_or_else(|| edition(&self.to_text()))
     }
 
     /// The lab in which it was done, ready for its first act, and where the lesson's `setup` was
@@ -302,24 +255,7 @@ impl Work {
     #[must_use]
     pub fn prepare(&self, lesson: &Lesson) -> (Desk, Option<Place>) {
         let config = lab_config(lesson, self.head.seed);
-        let Head { same_random, plain_editors, .. } = self.head;
-        let former = self.is_former();
-        let config = LabConfig { former, same_random, plain_editors, ..config };
-        let (mut desk, endless) = prepare_for(lesson, config);
-        if self.has_former_keys() {
-            desk.use_former_keys();
-        }
-        (desk, endless)
-    }
-
-    /// A work keeps the keys with which it was begun. Another program may have left the build out
-    /// of a new work, so the acts are asked too.
-    fn has_former_keys(&self) -> bool {
-        self.head.build.as_ref().is_none_or(Build::has_former_keys) && !self.needs_present_keys()
-    }
-
-    fn needs_present_keys(&self) -> bool {
-        self.acts.iter().any(|act| act.sense.as_ref().is_some_and(Sense::needs_present_keys))
+        prepare_for(lesson, LabConfig { legacy: self.head.legacy, ..config })
     }
 
     /// The same, to be handed in: under a name, with the number of steps that have ended. Without a
@@ -340,29 +276,10 @@ impl Work {
         Self { record, ..self }
     }
 
-    /// This work in the form that its acts need. Acts are added to a work after it was made.
-    fn in_needed_form(mut self) -> Self {
-        let is_new = |act: &Act| {
-            matches!(
-                act.deed,
-                Deed::Own(_)
-                    | Deed::Traffic(_)
-                    | Deed::Input(DeskInput::Browse(Browse::Reconnect) | DeskInput::Supply(_))
-            )
-        };
-        if self.needs_present_keys() {
-            self.form = FORM;
-        } else if self.acts.iter().any(is_new) {
-            self.form = FORM_BEFORE_KEYS;
-        }
-        self
-    }
-
     /// As the text of a file.
     #[must_use]
     pub fn to_text(&self) -> String {
-        // Strings, numbers and lists: there is nothing that JSON could refuse.
-        serde_json::to_string(&self.clone().in_needed_form()).unwrap_or_default()
+        stored::work_to_text(self.clone())
     }
 
     /// Reads the text of a file.
@@ -408,56 +325,6 @@ impl Work {
         let link = link.split('&').next().unwrap_or(link);
         Self::from_text(&unpack(link.strip_prefix(LINK).unwrap_or(link))?)
     }
-}
-
-/// Several works in one file: what a learner takes along or hands in.
-#[derive(Serialize, Deserialize)]
-struct Works {
-    enxame: u32,
-    works: Vec<Work>,
-}
-
-/// Works as the text of one file.
-#[must_use]
-pub fn all_to_text(works: Vec<Work>) -> String {
-    let works = Vec::from_iter(works.into_iter().map(Work::in_needed_form));
-    let enxame = works.iter().map(|work| work.form).fold(FORM_BEFORE_29_7, u32::max);
-    serde_json::to_string(&Works { enxame, works }).unwrap_or_default()
-}
-
-/// The works of a file, which may also hold one alone.
-///
-/// # Errors
-/// See [`WorkError`].
-pub fn all_from_text(text: &str) -> Result<Vec<Work>, WorkError> {
-    #[derive(Deserialize)]
-    struct Form {
-        enxame: u32,
-        works: Option<serde::de::IgnoredAny>,
-    }
-    let damaged = |error: serde_json::Error| match error.is_eof() {
-        true => WorkError::CutShort(error.to_string()),
-        false => WorkError::Damaged(error.to_string()),
-    };
-    // Some editors put a byte-order mark before a text.
-    let text = text.trim_start_matches('\u{feff}');
-    // The form first: what a newer one holds cannot be read, and that is the reason to tell.
-    let Form { enxame, works } = serde_json::from_str(text).map_err(damaged)?;
-    if enxame > FORM {
-        return Err(WorkError::Newer(enxame));
-    }
-    let mut works = match works {
-        Some(_) => serde_json::from_str::<Works>(text).map_err(damaged)?.works,
-        None => vec![serde_json::from_str(text).map_err(damaged)?],
-    };
-    if works.iter().any(|work| !work.acts.is_sorted_by_key(|act| act.at)) {
-        return Err(WorkError::Damaged("times go back".into()));
-    }
-    for name in works.iter_mut().flat_map(|work| [&mut work.name, &mut work.key]).flatten() {
-        // It reaches a teacher's terminal.
-        name.retain(|letter| !letter.is_control());
-    }
-    Ok(works)
 }
 
 /// A lesson's text as the end of an address: whoever opens it needs no server that has the file.

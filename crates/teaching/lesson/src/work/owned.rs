@@ -1,19 +1,17 @@
 //! What a learner owns, whatever a replay comes to: the step reached, and the edited files.
 //!
 //! A corrected model may answer an old command otherwise. These acts keep such a correction from
-//! costing anybody their work, so the model needs no switch for old works.
+//! costing anybody their work.
 
 use super::{Act, Deed, Work, seen};
 use crate::Player;
-use serde::{Deserialize, Serialize};
 use shell::{Desk, DeskInput, MachineFile};
 
 /// A longer text was not typed, and would only swell the work.
 const MOST_BYTES: usize = 100_000;
 
 /// A state that a replay restores if it has not come to it by itself.
-#[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
-#[serde(rename_all = "lowercase")]
+#[derive(Clone, Debug, PartialEq, Eq)]
 pub enum Owned {
     /// A file has this text.
     Text {

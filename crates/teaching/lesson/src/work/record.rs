@@ -6,6 +6,7 @@
 use crate::checks::world::World;
 use crate::format::lesson::Step;
 use crate::player::{Failure, Player};
+use crate::work::stored::StoredRecord;
 use crate::work::{Deed, Number};
 use serde::{Deserialize, Serialize};
 use std::ops::Range;
@@ -81,8 +82,7 @@ impl Date {
 }
 
 /// The record of one step.
-#[derive(Clone, Debug, Default, PartialEq, Eq, Serialize, Deserialize)]
-#[serde(default)]
+#[derive(Clone, Debug, Default, PartialEq, Eq)]
 pub struct StepRecord {
     /// The step's id.
     pub id: String,
@@ -95,13 +95,12 @@ pub struct StepRecord {
     /// When the step was first completed.
     pub ended: Option<Date>,
     /// In an exam, a digest of the answers with which it was completed then.
-    #[serde(skip_serializing_if = "Option::is_none")]
     pub answers: Option<u64>,
 }
 
 /// The record of a work.
 #[derive(Clone, Debug, Default, PartialEq, Eq, Serialize, Deserialize)]
-#[serde(default)]
+#[serde(from = "StoredRecord", into = "StoredRecord")]
 pub struct Record {
     /// Who began the exam, or who first signed the work.
     pub student: Option<Student>,
@@ -109,7 +108,7 @@ pub struct Record {
     pub begun: Option<Date>,
     /// When the last thing was done.
     pub last: Option<Date>,
-    steps: Vec<StepRecord>,
+    pub(super) steps: Vec<StepRecord>,
 }
 
 impl Record {

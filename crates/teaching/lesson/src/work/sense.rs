@@ -4,7 +4,6 @@
 use super::{Act, Deed, in_lines};
 use lab::Named;
 use litemap::LiteMap;
-use serde::{Deserialize, Serialize};
 use shell::{Desk, DeskInput, Key, TerminalView};
 use std::cell::OnceCell;
 use std::collections::{BTreeMap, BTreeSet};
@@ -18,39 +17,18 @@ const SHOWN: usize = 12;
 /// Names are copied from so many of the last outputs that show any.
 const LAST: usize = 2;
 
-/// The entry of [`Sense::meant`] that marks a key. No typed name has such signs.
-const KEYS: &str = "<keys>";
-/// The version since which the keys mean what they do.
-const KEYS_SINCE: &str = "1.2";
-
-/// The sense of an act that runs something, or of a key that an earlier version takes otherwise.
-#[derive(Clone, Debug, Default, PartialEq, Eq, Serialize, Deserialize)]
+/// The sense of an act that runs something.
+#[derive(Clone, Debug, Default, PartialEq, Eq)]
 pub struct Sense {
     /// Whether all earlier acts had come to their end.
-    #[serde(rename = "q", default, skip_serializing_if = "std::ops::Not::not")]
     pub quiet: bool,
-    /// Drawn names in the line, as typed, and what has them ([`Named::what`]). An act that
-    /// [needs the present keys](Desk::needs_present_keys) also has their version, under `<keys>`.
-    #[serde(rename = "m", default, skip_serializing_if = "BTreeMap::is_empty")]
+    /// Drawn names in the line, as typed, and what has them ([`Named::what`]).
     pub meant: BTreeMap<String, String>,
 }
 
 impl Sense {
     /// The sense of what is about to be done, if it needs one.
     pub(super) fn of(desk: &Desk, deed: &Deed) -> Option<Self> {
-        let mut sense = Self::of_line(desk, deed);
-        if matches!(deed, Deed::Input(input) if desk.needs_present_keys(input)) {
-            // The page stores only the acts, and must find a work's form without playing it.
-            sense.get_or_insert_default().meant.insert(KEYS.to_owned(), KEYS_SINCE.to_owned());
-        }
-        sense
-    }
-
-    pub(super) fn needs_present_keys(&self) -> bool {
-        self.meant.contains_key(KEYS)
-    }
-
-    fn of_line(desk: &Desk, deed: &Deed) -> Option<Self> {
         let (terminal, text) = typed(desk, deed)?;
         let words = words(&text);
         let names = if words.is_empty() { Vec::new() } else { names(desk, terminal) };
@@ -70,9 +48,8 @@ pub(super) fn is_met(desk: &Desk, act: &Act) -> bool {
         return lab::first_pace() || !act.deed.runs() || is_quiet(desk, terminal);
     };
     let names = if sense.meant.is_empty() { Vec::new() } else { names(desk, terminal) };
-    let is_there =
-        |(word, what): (&String, &String)| word == KEYS || meant_by(what, &names).is_some();
-    (!sense.quiet || is_quiet(desk, terminal)) && sense.meant.iter().all(is_there)
+    let is_there = |what: &String| meant_by(what, &names).is_some();
+    (!sense.quiet || is_quiet(desk, terminal)) && sense.meant.values().all(is_there)
 }
 
 /// The thing that a kept meaning stands for. A service without a name of its own is called

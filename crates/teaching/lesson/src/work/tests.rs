@@ -109,16 +109,17 @@ fn a_file_that_an_editor_saved_again_is_read() {
 
 #[test]
 fn only_older_work_has_the_same_random_numbers_for_every_seed() {
-    let drawn = |head: &str| {
-        let text = format!(r#"{{"enxame":2,"lesson":"","head":{head},"acts":[]}}"#);
-        let work = Work::from_link(&Work::from_text(&text).unwrap().to_link()).unwrap();
+    let drawn = |text: &str| {
+        let work = Work::from_link(&Work::from_text(text).unwrap().to_link()).unwrap();
         let (mut desk, _) = work.prepare(&Lesson::free(0, 1));
         desk.input(DeskInput::Line { machine: "node1".into(), line: "echo $RANDOM".into() });
         desk.advance(1_000_000);
         desk.screen("node1").parse::<u32>().unwrap()
     };
-    assert_eq!(drawn(r#"{"seed":1}"#), drawn(r#"{"seed":2}"#));
-    let new = |seed| drawn(&serde_json::to_string(&Head { seed, ..Head::default() }).unwrap());
+    let old =
+        |seed| drawn(&format!(r#"{{"enxame":2,"lesson":"","head":{{"seed":{seed}}},"acts":[]}}"#));
+    assert_eq!(old(1), old(2));
+    let new = |seed| drawn(&Work { head: Head { seed, ..Head::default() }, ..work() }.to_text());
     assert_ne!(new(1), new(2));
 }
 
@@ -161,20 +162,4 @@ fn a_script_names_machines_and_comments_what_was_printed() {
         script("T", &lines),
         "#!/bin/sh\n# T\n\n# === a ===\nls\n#> x\n#> y\npwd\n#> /root\n\n# === b ===\ntrue\n"
     );
-}
-
-#[test]
-fn only_works_of_29_7_have_form_4() {
-    let work = |head| Work::new("", head, Vec::new(), 0, 0);
-    let free = |docker| work(Head::free(1, (0, 1), docker));
-    for (docker, form) in [(Release::V20_10, 3), (Release::V29, 3), (Release::V29_7, 4)] {
-        let text = Some(format!("---\nid: x\ndocker: \"{docker}\"\n---\n"));
-        let of_lesson = work(Head { text, ..Head::default() });
-        for work in [free(docker), of_lesson.clone(), of_lesson.without_text()] {
-            assert_eq!(Work::from_link(&work.to_link()).unwrap().form, form, "{docker}");
-            for file in [work.to_text(), all_to_text(vec![free(Release::V29), work])] {
-                assert!(file.starts_with(&format!("{{\"enxame\":{form},")), "{file}");
-            }
-        }
-    }
 }

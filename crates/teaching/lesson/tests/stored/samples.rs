@@ -1,13 +1,12 @@
 //! One stored sample of each kind of input, read in each format that has it.
 
 use lab::Fault;
+use lesson::work::stored::FORMAT;
 use lesson::work::{Deed, Owned};
 use lesson::{Switch, Work};
 use os::github::{Body, Download, File, Skipped, Source};
 use shell::browser::Address;
 use shell::{Browse, DeskInput, Key, MachineFile, Supply};
-
-pub(crate) const NEWEST_FORMAT: u32 = 6;
 
 pub(crate) struct Sample {
     /// The tests read it in this format and in all later ones.
@@ -214,7 +213,7 @@ fn each_kind_of_input_is_read_in_each_format_and_written_the_same() {
     for Sample { since, json, deed } in samples() {
         let acts =
             format!(r#""acts":[{{"t":5,"d":{json},"s":{{"q":true,"m":{{"a":"b"}}}},"c":true}}]"#);
-        for format in since..=NEWEST_FORMAT {
+        for format in since..=FORMAT {
             let text = format!(r#"{{"enxame":{format},"lesson":"","head":{{"seed":1}},{acts}}}"#);
             let work = Work::from_text(&text).unwrap();
             assert_eq!(work.acts[0].deed, deed, "{text}");

@@ -114,6 +114,8 @@ pub(super) fn shelve_piece(lab: &str, k: usize, key: &str, text: &str) {
     });
 }
 
+pub(super) const fn guard_pieces(_lab: &str) {}
+
 pub(super) fn cut_pieces(lab: &str, from: usize) {
     BROWSER.with_borrow_mut(|browser| {
         if browser.writes_left.is_none() {

@@ -346,7 +346,6 @@ impl Term {
         }
         let is_open = |slot: &Slot| slot == tab.open.slot();
         at_once(Attempts { seat: tab.seat, file: &tab.open.work.lesson }.tidy(&is_open));
-        tab.open.settle();
         Some(tab)
     }
 
