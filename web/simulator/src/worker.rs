@@ -42,15 +42,8 @@ impl Worker {
             Order::Skip(to) => lab.hurry_to(to),
             Order::NextEvent => lab.next_event(),
 
-            Order::Input(input) => {
-                lab.act(Deed::Input(input));
-                lab.check_saved();
-            }
-            Order::Repeat(times, input) => {
-                for _ in 0..times {
-                    lab.act(Deed::Input(input.clone()));
-                }
-            }
+            Order::Input(input) => lab.take_input(input),
+            Order::ConfirmedPaste(input) => lab.act(Deed::Input(input)),
             Order::Traffic(switch) => lab.act(Deed::Traffic(switch)),
             Order::Answer { id, value } => lab.act(Deed::Answer { id, value }),
             Order::Hint => lab.act(Deed::Hint),

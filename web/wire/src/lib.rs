@@ -63,8 +63,8 @@ pub enum Order {
     TurnPage,
     NextEvent,
     Input(DeskInput),
-    /// The same input so often.
-    Repeat(u32, DeskInput),
+    /// The answer to [`Notice::LongPaste`]: the student wants all of it to run.
+    ConfirmedPaste(DeskInput),
     Traffic(Switch),
     /// The way of the customer of that instant is wanted.
     Customer(Try, Timestamp),
@@ -173,12 +173,11 @@ impl Order {
         self.is_time() || !self.needs_lab() || matches!(self, Self::Start { .. } | Self::StopHere)
     }
 
-    /// The inputs that the order gives to the desk.
-    pub fn inputs(&self) -> impl Iterator<Item = &DeskInput> {
-        let times = if let Self::Repeat(times, _) = self { *times as usize } else { 1 };
-        let input =
-            if let Self::Input(input) | Self::Repeat(_, input) = self { Some(input) } else { None };
-        input.into_iter().cycle().take(times)
+    /// What it does to the desk, if it is an input.
+    #[must_use]
+    pub const fn input(&self) -> Option<&DeskInput> {
+        let (Self::Input(input) | Self::ConfirmedPaste(input)) = self else { return None };
+        Some(input)
     }
 
     /// The order as it travels.
@@ -286,6 +285,8 @@ pub enum Notice {
     OtherEnd,
     /// How an accepted offer goes on. It takes the place of the last such notice.
     Offer { text: String, has_failed: bool },
+    /// A paste that has not run, because it has so many commands.
+    LongPaste { machine: String, text: String },
     /// A finished sentence.
     Plain(String),
 }

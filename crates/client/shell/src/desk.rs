@@ -185,6 +185,11 @@ impl Desk {
                     terminal.editor.set(&text);
                 }
             }
+            DeskInput::Edit { machine, edit } => {
+                if let Some(m) = self.seat(&machine) {
+                    self.edit_line(m, &edit);
+                }
+            }
             DeskInput::Interrupt { machine } => {
                 if let Some(m) = self.seat(&machine) {
                     self.key(m, Key::Ctrl('c'));

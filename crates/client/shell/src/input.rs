@@ -5,7 +5,7 @@ use crate::offer::Supply;
 use crate::world::{Fault, LabConfig};
 use api::Timestamp;
 use serde::{Deserialize, Serialize};
-pub use sh::Key;
+pub use sh::{Key, LineEdit};
 
 /// One act of a person (or of a lesson that plays one).
 #[derive(Clone, Debug, PartialEq, Serialize, Deserialize)]
@@ -38,6 +38,13 @@ pub enum DeskInput {
         machine: String,
         /// Replaces what stands in the line.
         text: String,
+    },
+    /// One change of the line at the prompt, in place of many keys.
+    Edit {
+        /// The terminal's machine.
+        machine: String,
+        /// The change.
+        edit: LineEdit,
     },
     /// Ctrl+C.
     Interrupt {

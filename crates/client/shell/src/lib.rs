@@ -9,6 +9,7 @@
 //! | [`desk`] | the desk: inputs, time, what is taken out |
 //! | `drive` | the queue of actions that resumes shells and programs |
 //! | `typing`, `history`, `complete` | from keys to lines |
+//! | `limits` | which new input is too large |
 //! | `pending` | which keys a link may join |
 //! | `host`, `editor_program`, `words` | the host's programs and the lab words |
 //! | [`browser`] | the learner's small browser |
@@ -37,6 +38,7 @@ mod history;
 mod host;
 pub mod input;
 mod interpreter;
+mod limits;
 mod offer;
 mod pending;
 mod save;
@@ -54,7 +56,8 @@ pub use desk::Desk;
 pub use editor_program::CARET;
 pub use finished::{DeskEvent, Finished, FinishedLine, MachineFile};
 pub use host::is_program;
-pub use input::{DeskInput, InputLog, Key, Logged};
+pub use input::{DeskInput, InputLog, Key, LineEdit, Logged};
+pub use limits::{MAX_LINE_CHARACTERS, MAX_UNASKED_COMMANDS};
 pub use offer::{AfterOffer, Offer, Supply};
 pub use os::absolute;
 pub use sh;

@@ -7,7 +7,7 @@ use crate::drive::Action;
 use crate::editor_program;
 use crate::finished::Finished;
 use crate::history;
-use crate::input::Key;
+use crate::input::{Key, LineEdit};
 use crate::session::{At, Child, Inside};
 use crate::terminal::{Running, Terminal};
 use crate::world::{self, Machine};
@@ -17,6 +17,12 @@ use sh::Edited;
 /// A command that is longer is given up: each line more takes longer to read than the one before.
 const MOST_BYTES: usize = 64 << 10;
 const MOST_LINES: usize = 1000;
+/// A few stored bytes can stand for billions of keys, and a program takes them one at a time.
+const MAX_KEYS_OF_EDIT: usize = 1000;
+
+pub(crate) fn is_too_long(command: &str) -> bool {
+    command.len() > MOST_BYTES || command.split('\n').nth(MOST_LINES).is_some()
+}
 
 impl Desk {
     /// One key.
@@ -56,6 +62,18 @@ impl Desk {
                 }
             }
         }
+    }
+
+    /// A program or a search that has taken over the terminal meanwhile gets the edit as keys.
+    pub(crate) fn edit_line(&mut self, machine: Machine, edit: &LineEdit) {
+        let Some(terminal) = self.terminals.get_mut(&machine) else { return };
+        let is_at_line = !terminal.off && terminal.raw.is_none() && terminal.full.is_none();
+        if !is_at_line || terminal.editor.search_prompt().is_some() {
+            return edit.keys().take(MAX_KEYS_OF_EDIT).for_each(|key| self.key(machine, key));
+        }
+        terminal.tabbed = false;
+        terminal.view.choices.clear();
+        terminal.editor.apply(edit);
     }
 
     /// Text, typed or pasted.
@@ -320,7 +338,7 @@ impl Desk {
             }
         };
         let text = if more.is_empty() { line } else { format!("{more}\n{line}") };
-        if text.len() > MOST_BYTES || text.split('\n').nth(MOST_LINES).is_some() {
+        if is_too_long(&text) {
             terminal.open_block(prompt_head(&prompt, &more), String::new(), now);
             terminal.display.note(api::note!("note.host.endless"));
             terminal.sync_block();

@@ -40,6 +40,34 @@ pub enum Key {
     AltBackspace,
 }
 
+/// One change of a line, such as replacing a selection. It is relative to the cursor, so it means
+/// the same as its [keys](Self::keys).
+#[derive(Clone, Debug, Default, PartialEq, Eq, Serialize, Deserialize)]
+pub struct LineEdit {
+    /// The cursor first moves by so many characters, to the left if negative.
+    pub move_before: i32,
+    /// Then so many characters before it are deleted.
+    pub deleted: u32,
+    /// Then this is typed. It has no line end.
+    pub text: String,
+    /// Then the cursor moves again.
+    pub move_after: i32,
+}
+
+impl LineEdit {
+    /// The key presses that make this change.
+    pub fn keys(&self) -> impl Iterator<Item = Key> {
+        let arrows = |by: i32| {
+            let key = if by < 0 { Key::Left } else { Key::Right };
+            std::iter::repeat_n(key, index(by.unsigned_abs()))
+        };
+        arrows(self.move_before)
+            .chain(std::iter::repeat_n(Key::Backspace, index(self.deleted)))
+            .chain(self.text.chars().map(Key::Char))
+            .chain(arrows(self.move_after))
+    }
+}
+
 /// The effect of a key.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
 pub enum Edited {
@@ -137,6 +165,14 @@ impl Editor {
         self.line.splice(at..at, text.chars());
         self.cursor += u32::try_from(count).unwrap_or(0);
         self.cutting = false;
+    }
+
+    /// Makes a change at once, outside a search. As in a paste, a tab is a blank.
+    pub fn apply(&mut self, edit: &LineEdit) {
+        self.go(self.cursor.saturating_add_signed(edit.move_before));
+        self.remove(self.cursor.saturating_sub(edit.deleted), self.cursor);
+        self.insert(&edit.text.replace('\t', " "));
+        self.go(self.cursor.saturating_add_signed(edit.move_after));
     }
 
     /// Replaces characters `from..cursor` (completion).

@@ -48,7 +48,7 @@ mod tool;
 pub mod tty;
 
 pub use base::Base;
-pub use edit::{Edited, Editor, Key};
+pub use edit::{Edited, Editor, Key, LineEdit};
 pub use env::{Env, Kind};
 pub use parse::{ParseError, parse};
 pub use place::{Disk, serve, serve_with_groups};

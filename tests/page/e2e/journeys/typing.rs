@@ -180,3 +180,39 @@ fn random_edits_give_the_text_of_a_textarea_and_enter_runs_it() -> Result<()> {
 fn random_edits_give_the_same_text_when_the_simulator_is_late() -> Result<()> {
     compare_lines(true)
 }
+
+fn paste(journey: &Journey, text: &str) -> Result<()> {
+    journey.devtools("Input.insertText", &json!({ "text": text }))?;
+    journey.settle();
+    Ok(())
+}
+
+#[test]
+fn a_long_line_is_deleted_at_once_and_a_long_paste_is_asked_about() -> Result<()> {
+    let journey = Journey::start()?;
+    open(&journey, "?cluster=1 machine")?;
+    crate::run(&journey, "echo antes", "antes")?;
+    paste(&journey, &"x".repeat(100_000))?;
+    journey.script("document.activeElement.select()", &json!([]))?;
+    journey.keys(&BACKSPACE.to_string())?;
+    crate::run(&journey, "echo depois", "depois")?;
+    journey.keep_downloads()?;
+    journey.click("[data-menu=share]")?;
+    journey.click("[data-share=file]")?;
+    let bytes = crate::offered(&journey)?.len();
+    ensure!(bytes < 110_000, "the work has {bytes} bytes");
+
+    journey.reload()?;
+    crate::run(&journey, "echo de novo", "de novo")?;
+    paste(&journey, &"x".repeat(200_001))?;
+    journey.wait_for_text("[data-notice]", "200000 caracteres")?;
+    journey.wait_until("document.activeElement.value === ''")?;
+    journey.click("[data-notice] button")?;
+    paste(&journey, &"echo linha | tr a-z A-Z\n".repeat(120))?;
+    journey.wait_for_text("[data-long-paste]", "120 linhas")?;
+    journey.screenshot("long-paste-phone", 360, 640)?;
+    journey.screenshot("long-paste", 1366, 650)?;
+    ensure!(!journey.text("[role=log]")?.contains("LINHA"), "the paste has run unasked");
+    journey.click("[data-notice] [data-do]")?;
+    journey.wait_for_text("[role=log] .row:not(.wrap)", "LINHA")
+}

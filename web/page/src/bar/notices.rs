@@ -271,6 +271,14 @@ fn common(props: &Props, notice: &wire::Notice) -> Html {
             span(say!(tongue => "page.lesson-fetch", file, reason))
         }
         wire::Notice::Files(told) => span(about_files(tongue, told)),
+        wire::Notice::LongPaste { machine, text } => html! {
+            <>
+                <span data-long-paste="">{ say!(tongue => "page.long-paste", machine,
+                    lines = text.lines().count()) }</span>
+                { button(props, text!(tongue => "page.long-paste.run"), Action::Page(
+                    Intent::RunPaste { machine: machine.clone(), text: text.clone() })) }
+            </>
+        },
         wire::Notice::OtherEnd => span(text!(tongue => "page.other-end").to_owned()),
         wire::Notice::Plain(text) | wire::Notice::Offer { text, .. } => span(text.clone()),
     }

@@ -17,7 +17,7 @@ pub(super) fn apply(frame: &mut Frame, orders: &[&Order]) {
             continue;
         }
         let mut seat = None;
-        let inputs = orders.iter().flat_map(|order| order.inputs());
+        let inputs = orders.iter().filter_map(|order| order.input());
         for input in inputs.filter(|input| typed_at(input) == Some(machine)) {
             seat.get_or_insert_with(|| Seat::of(view)).input(input);
         }
@@ -29,7 +29,7 @@ pub(super) fn apply(frame: &mut Frame, orders: &[&Order]) {
 
 /// Whether a person waits for more of an order than [`apply`] shows.
 pub(super) fn asks(order: &Order) -> bool {
-    let Some(input) = order.inputs().next() else {
+    let Some(input) = order.input() else {
         let unasked = matches!(
             order,
             Order::Why(_) | Order::Open(None) | Order::TurnPage | Order::Language(_)
@@ -37,6 +37,7 @@ pub(super) fn asks(order: &Order) -> bool {
         return !(unasked || order.is_routine() || matches!(order, Order::Start { .. }));
     };
     let edits = matches!(input, DeskInput::Insert { .. } | DeskInput::Resize { .. })
+        || matches!(input, DeskInput::Edit { .. })
         || matches!(input, DeskInput::Key { key, .. } if !matches!(key, Key::Enter | Key::Tab))
         || matches!(input, DeskInput::Text { text, .. } if !text.contains('\n'));
     !edits
@@ -47,6 +48,7 @@ fn typed_at(input: &DeskInput) -> Option<&String> {
     let (DeskInput::Key { machine, .. }
     | DeskInput::Text { machine, .. }
     | DeskInput::Insert { machine, .. }
+    | DeskInput::Edit { machine, .. }
     | DeskInput::Interrupt { machine }) = input
     else {
         return None;
@@ -79,6 +81,10 @@ impl Seat {
             self.text(text);
         } else if let DeskInput::Insert { text, .. } = input {
             self.editor.set(text);
+        } else if let DeskInput::Edit { edit, .. } = input {
+            if !self.unknown {
+                self.editor.apply(edit);
+            }
         } else {
             self.key(Key::Ctrl('c'));
         }
@@ -163,6 +169,15 @@ mod tests {
             text("sleep 9z"),
             key(Key::Left),
             key(Key::Delete),
+            DeskInput::Edit {
+                machine: "node1".into(),
+                edit: shell::LineEdit {
+                    move_before: 0,
+                    deleted: 1,
+                    text: "8 ".into(),
+                    move_after: -1,
+                },
+            },
             text(" #é\ta"),
             key(Key::Enter),
             text("ls"),

@@ -64,7 +64,7 @@ impl Pause {
         if order.is_routine() || is_size(order) {
             return self;
         }
-        match order.inputs().next() {
+        match order.input() {
             Some(_) if echo::asks(order) => Self::For(Self::AFTER_ENTER_MS),
             Some(_) => Self::For(Self::WITHIN_LINE_MS),
             // Whoever presses a button has stopped typing.
@@ -133,7 +133,7 @@ impl Link {
         let kept = self.sent.front().filter(|_| self.acted);
         let open = self.open().into_iter().filter(|order| !is_size(order));
         let unkept = open.filter(|order| kept.is_none_or(|kept| !std::ptr::eq(kept, *order)));
-        unkept.flat_map(Order::inputs).cloned().collect()
+        unkept.filter_map(Order::input).cloned().collect()
     }
 
     /// Whether the simulator still owes the answer to something that a person did.
@@ -414,7 +414,7 @@ mod tests {
     #[test]
     fn a_command_runs_while_it_is_entered_or_keeps_its_terminal_busy() {
         let enter = typed("sleep 9\n");
-        let deed = Deed::Input(enter.inputs().next().unwrap().clone());
+        let deed = Deed::Input(enter.input().unwrap().clone());
         let act = Act { at: 0, deed: deed.clone(), sense: None, continues: false };
         for (order, is_act, busy, is_running) in [
             (enter.clone(), true, false, true),

@@ -36,6 +36,11 @@ pub(crate) enum Intent {
     Speed(Speed),
     /// A clock that stands goes on.
     Resume,
+    /// The student confirms a long paste.
+    RunPaste {
+        machine: String,
+        text: String,
+    },
     /// A whole line to replace what stands in a machine's prompt.
     Insert {
         machine: String,

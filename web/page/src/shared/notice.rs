@@ -156,6 +156,11 @@ impl Notice {
     pub(crate) const fn is_about_open_lab(&self) -> bool {
         matches!(self, Self::NewEdition { .. } | Self::OtherVersion { .. } | Self::HandIn(_))
             || matches!(self, Self::ChangedCopy { .. })
+            || self.is_long_paste()
+    }
+
+    pub(crate) const fn is_long_paste(&self) -> bool {
+        matches!(self, Self::Common(wire::Notice::LongPaste { .. }))
     }
 
     pub(crate) const fn is_link(&self) -> bool {

@@ -42,6 +42,11 @@ impl State {
             Intent::Speed(speed) => self.time.choose_speed(speed),
             Intent::Resume => set(&mut self.time.paused, false),
             Intent::Insert { machine, text } => self.terminal.insert(shared, machine, text),
+            Intent::RunPaste { machine, text } => {
+                shared.notices.retain(|notice| !notice.is_long_paste());
+                let paste = Order::ConfirmedPaste(shell::DeskInput::Text { machine, text });
+                vec![Effect::Desk(paste), Effect::Focus]
+            }
             Intent::Point(words) => self.map.point(shared, &words),
             Intent::OpenFile(at, line) => {
                 self.editing.reduce(shared, editing::Action::Open(at, line))

@@ -259,6 +259,7 @@ fn add_notice(notices: &mut Vec<Notice>, notice: Notice) -> Vec<Effect> {
     // With two links on the page, somebody would hand out the wrong one.
     notices.retain(|old| !(old.is_link() && notice.is_link()));
     notices.retain(|old| !(old.is_of_offer() && notice.is_of_offer()));
+    notices.retain(|old| !(old.is_long_paste() && notice.is_long_paste()));
     notices.retain(|old| !(old.is_question() && notice.is_question()));
     notices.retain(|old| !matches!((old, &notice), (Notice::HandIn(_), Notice::HandIn(_))));
     // These answer a form at the home's foot, which the whole course parts from the notices.

@@ -1,16 +1,31 @@
 //! What a key means at the prompt, and the edits that the lab gets.
 
-use shell::Key;
+use shell::{Key, LineEdit};
 
 /// One thing to send to a terminal.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub(crate) enum Edit {
-    /// A key, so many times.
-    Key(Key, u32),
+    Key(Key),
+    /// What would take several keys.
+    Change(LineEdit),
     /// Text at the cursor.
     Text(String),
     /// Text in place of the whole line.
     Line(String),
+}
+
+impl Edit {
+    /// The plainest edit that makes a change. A link can join texts and single keys.
+    pub(super) fn of(change: LineEdit) -> Option<Self> {
+        let only_types = change.move_before == 0 && change.deleted == 0 && change.move_after == 0;
+        if only_types && !change.text.is_empty() {
+            return Some(Self::Text(change.text));
+        }
+        if change.keys().nth(1).is_some() {
+            return Some(Self::Change(change));
+        }
+        change.keys().next().map(Self::Key)
+    }
 }
 
 /// Soft keyboards, text processors and chats turn two hyphens into a dash and quotes into curly

@@ -16,14 +16,14 @@ pub(super) fn editor_screen(screen: &[String], dispatch: &Callback<Action>) -> H
         let onclick = dispatch.reform(move |event: MouseEvent| {
             let text: Option<Element> = event.target_dyn_into();
             let column = text.and_then(|text| dom::column_at(&text, event.client_x()));
-            Action::Edits(Vec::from_iter(column.map(|it| Edit::Key(Key::Click(number, it), 1))))
+            Action::Edits(Vec::from_iter(column.map(|it| Edit::Key(Key::Click(number, it)))))
         });
         html! { <div class="row whole" {onclick}>{ for pieces(line).map(piece) }</div> }
     };
     let onwheel = dispatch.reform(|event: WheelEvent| {
         let key = if event.delta_y() < 0.0 { Key::Up } else { Key::Down };
-        let lines = (event.delta_y().abs() / NOTCH).ceil().min(5.0) as u32;
-        Action::Edits(vec![Edit::Key(key, lines)])
+        let lines = (event.delta_y().abs() / NOTCH).ceil().min(5.0) as usize;
+        Action::Edits(vec![Edit::Key(key); lines])
     });
     html! { <div {onwheel} lang="en">{ for (0..).zip(screen).map(row) }</div> }
 }

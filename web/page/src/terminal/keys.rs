@@ -21,7 +21,7 @@ pub(super) fn keys(props: &Props, field: &Field) -> Html {
         }
     };
     let key = |label: &'static str, name: &'static str, key: Key| {
-        button("", html! { { label } }, name, Action::Edits(vec![Edit::Key(key, 1)]))
+        button("", html! { { label } }, name, Action::Edits(vec![Edit::Key(key)]))
     };
     let text = |text: &'static str| {
         let field = field.clone();
@@ -31,7 +31,7 @@ pub(super) fn keys(props: &Props, field: &Field) -> Html {
         }
     };
     let edits = props.view.edits();
-    let run = Action::Edits(vec![Edit::Key(Key::Enter, 1)]);
+    let run = Action::Edits(vec![Edit::Key(Key::Enter)]);
     html! {
         <div class={if props.view.raw { "chips many" } else { "chips" }} role="group"
             aria-label={text!(tongue => "page.keys")}>

@@ -71,7 +71,7 @@ fn press(props: &Props, field: Field) -> Callback<KeyboardEvent> {
         };
         let action = match edit::meaning(&press) {
             Meaning::Browser => return,
-            Meaning::Key(key) => Action::Edits(vec![Edit::Key(key, 1)]),
+            Meaning::Key(key) => Action::Edits(vec![Edit::Key(key)]),
             Meaning::Interrupt => Action::Interrupt,
             Meaning::Eof => Action::Eof,
             Meaning::Undo => Action::Page(Intent::Undo),

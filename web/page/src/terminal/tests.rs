@@ -18,10 +18,14 @@ fn effects(view: TerminalView, action: Action) -> Vec<Effect> {
 }
 
 #[test]
-fn keys_go_to_the_open_terminal() {
-    let effects = effects(TerminalView::default(), Action::Edits(vec![Edit::Key(Key::Left, 3)]));
-    let key = DeskInput::Key { machine: "node1".into(), key: Key::Left };
-    assert_eq!(effects, [Effect::Desk(Order::Repeat(3, key))]);
+fn a_change_is_one_input_at_the_prompt_and_keys_for_a_program() {
+    let edit = shell::LineEdit { deleted: 2, ..Default::default() };
+    let sent = |view| effects(view, Action::Edits(vec![Edit::Change(edit.clone())]));
+    let (machine, order) = (|| "node1".to_owned(), |input| Effect::Desk(Order::Input(input)));
+    let whole = DeskInput::Edit { machine: machine(), edit: edit.clone() };
+    assert_eq!(sent(TerminalView::default()), [order(whole)]);
+    let key = || order(DeskInput::Key { machine: machine(), key: Key::Backspace });
+    assert_eq!(sent(TerminalView { raw: true, ..TerminalView::default() }), [key(), key()]);
 }
 
 #[test]

@@ -4,7 +4,7 @@
 //! cursor in the field. So only the field's state is read.
 
 use super::edit::{Edit, straight};
-use shell::{CARET, Key, TerminalView};
+use shell::{CARET, LineEdit, TerminalView};
 
 /// A field's text, and its cursor in characters.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
@@ -64,10 +64,8 @@ impl Tracker {
         }
         let Change { end, deleted, inserted } = Change::between(&self.known.text, &now);
         let behind = end - deleted + length(&inserted);
-        let mut edits = Vec::from_iter(walk(self.known.cursor, end));
-        if deleted > 0 {
-            edits.push(Edit::Key(Key::Backspace, deleted));
-        }
+        let move_before = distance(self.known.cursor, end);
+        let move_after = distance(behind, now.cursor);
         let next = self.surplus_after(&inserted);
         let surplus = std::mem::replace(&mut self.surplus, next);
         let is_surplus = match surplus {
@@ -75,18 +73,26 @@ impl Tracker {
             Surplus::Committed(text) => text == inserted && !self.is_composing,
             Surplus::Composed(word) => word == inserted && word.len() > 1 && self.is_composing,
         };
-        if !inserted.is_empty() && (deleted > 0 || !is_surplus) {
-            edits.push(Edit::Text(straight(&inserted)));
-        }
-        edits.extend(walk(behind, now.cursor));
+        let text = if deleted > 0 || !is_surplus { straight(&inserted) } else { String::new() };
         self.known = now;
-        edits
+        let change = LineEdit { move_before, deleted, text, move_after };
+        if !change.text.contains('\n') && self.reader == Reader::Line {
+            return Vec::from_iter(Edit::of(change));
+        }
+        // A line end runs a command, and a program tells typed text from keys.
+        let parts = [
+            LineEdit { move_before, deleted, ..LineEdit::default() },
+            LineEdit { text: change.text, ..LineEdit::default() },
+            LineEdit { move_after, ..LineEdit::default() },
+        ];
+        parts.into_iter().filter_map(Edit::of).collect()
     }
 
     /// The unseen text of a program has nothing to do with the program's cursor.
     fn move_to(&mut self, cursor: u32) -> Option<Edit> {
         let from = std::mem::replace(&mut self.known.cursor, cursor);
-        walk(from, cursor).filter(|_| self.reader == Reader::Line)
+        Edit::of(LineEdit { move_before: distance(from, cursor), ..LineEdit::default() })
+            .filter(|_| self.reader == Reader::Line)
     }
 
     fn surplus_after(&self, inserted: &str) -> Surplus {
@@ -168,10 +174,9 @@ impl Change {
     }
 }
 
-/// The key that brings the cursor from one place to another.
-fn walk(from: u32, to: u32) -> Option<Edit> {
-    let key = if to < from { Key::Left } else { Key::Right };
-    (to != from).then_some(Edit::Key(key, to.abs_diff(from)))
+/// A move of the cursor, to the left if negative.
+const fn distance(from: u32, to: u32) -> i32 {
+    to.wrapping_sub(from).cast_signed()
 }
 
 fn common(one: impl Iterator<Item = char>, other: impl Iterator<Item = char>) -> u32 {
@@ -185,6 +190,7 @@ fn length(text: &str) -> u32 {
 #[cfg(test)]
 mod tests {
     use super::*;
+    use shell::Key;
     use shell::sh::Editor;
 
     fn at_end(text: &str) -> Contents {
@@ -215,11 +221,12 @@ mod tests {
         for old in all_states() {
             for new in all_states() {
                 let (mut tracker, mut editor) = (Tracker::default(), Editor::default());
-                for edit in
-                    [tracker.read(old.clone(), true), tracker.read(new.clone(), true)].concat()
-                {
+                let edits = [&old, &new].map(|contents| tracker.read(contents.clone(), true));
+                assert!(edits[1].len() <= 1, "{edits:?}");
+                for edit in edits.concat() {
                     match edit {
-                        Edit::Key(key, times) => (0..times).for_each(|_| drop(editor.key(key))),
+                        Edit::Key(key) => drop(editor.key(key)),
+                        Edit::Change(change) => editor.apply(&change),
                         Edit::Text(text) => editor.insert(&text),
                         Edit::Line(line) => editor.set(&line),
                     }
@@ -262,7 +269,7 @@ mod tests {
         let (mut tracker, view) = in_editor("▏");
         tracker.read(at_end("new "), true);
         assert_eq!(tracker.follow(&view), None);
-        assert_eq!(tracker.read(at_end("new"), true), [Edit::Key(Key::Backspace, 1)]);
+        assert_eq!(tracker.read(at_end("new"), true), [Edit::Key(Key::Backspace)]);
         tracker.bypass();
         assert_eq!(tracker.follow(&view), Some(&Contents::default()));
     }

@@ -15,7 +15,7 @@ impl State {
             // A phone's clipboard types its text, so any text may be a paste.
             let command = paste::commands(text);
             if self.is_offered(shared) && command.starts_with(|c: char| c.is_ascii_alphabetic()) {
-                edits = vec![Edit::Key(Key::Ctrl('u'), 1), Edit::Text(command)];
+                edits = vec![Edit::Key(Key::Ctrl('u')), Edit::Text(command)];
             } else if self.begins_command(shared) {
                 *text = command;
             }
@@ -53,17 +53,19 @@ impl State {
 
     fn edit(&self, shared: &Shared, edit: Edit) -> Vec<Effect> {
         let machine = self.open.clone();
-        let searches = shared.terminal_of(&machine).is_some_and(|view| view.searches());
+        let view = shared.terminal_of(&machine);
+        let searches = view.is_some_and(|view| view.searches());
+        let takes_keys = searches || view.is_some_and(|view| view.raw);
+        let press =
+            |key| Effect::Desk(Order::Input(DeskInput::Key { machine: self.open.clone(), key }));
         match edit {
-            Edit::Key(key, 1) => input(DeskInput::Key { machine, key }),
-            Edit::Key(key, times) => {
-                vec![Effect::Desk(Order::Repeat(times, DeskInput::Key { machine, key }))]
-            }
+            Edit::Key(key) => vec![press(key)],
+            Edit::Change(edit) if takes_keys => edit.keys().map(press).collect(),
+            Edit::Change(edit) => input(DeskInput::Edit { machine, edit }),
             // A text goes into the line; a key is looked for.
             Edit::Text(text) if searches => {
                 let key = |c| if c == '\n' { Key::Enter } else { Key::Char(c) };
-                let press = |c| DeskInput::Key { machine: machine.clone(), key: key(c) };
-                text.chars().map(|c| Effect::Desk(Order::Input(press(c)))).collect()
+                text.chars().map(key).map(press).collect()
             }
             Edit::Text(text) => input(DeskInput::Text { machine, text }),
             Edit::Line(text) => input(DeskInput::Insert { machine, text }),

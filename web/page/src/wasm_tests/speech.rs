@@ -58,12 +58,12 @@ impl Listener {
     }
 
     async fn press(&mut self, key: Key) -> String {
-        self.act(Action::Edits(vec![Edit::Key(key, 1)])).await;
+        self.act(Action::Edits(vec![Edit::Key(key)])).await;
         self.listen(1).await.join(" | ")
     }
 
     async fn enter(&mut self, line: &str, seconds: u32) -> Vec<String> {
-        self.act(Action::Edits(vec![Edit::Text(line.into()), Edit::Key(Key::Enter, 1)])).await;
+        self.act(Action::Edits(vec![Edit::Text(line.into()), Edit::Key(Key::Enter)])).await;
         self.listen(seconds).await
     }
 

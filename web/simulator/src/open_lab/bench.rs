@@ -54,7 +54,7 @@ impl OpenLab {
     }
 
     /// Tells the page of a file that the editor could not save.
-    pub(crate) fn check_saved(&mut self) {
+    pub(super) fn check_saved(&mut self) {
         if let Some(Deed::Input(DeskInput::SaveFile { machine, path, text })) =
             self.acts().last().map(|act| &act.deed)
             && !holds(self.desk(), machine, path, text)

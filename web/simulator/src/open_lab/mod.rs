@@ -34,7 +34,7 @@ use lesson::work::{Act, Deed, Record};
 use lesson::{History, LabWord, Player, Playthrough};
 use shell::{Desk, DeskInput};
 use watcher::{Annals, Fleeting, Watcher};
-use wire::{Keep, MarkKind, News, Order};
+use wire::{Keep, MarkKind, News, Notice, Order};
 
 /// Simulated time that may pass at once after a command, so that its text comes in one picture.
 const AT_ONCE_US: u64 = 100_000;
@@ -123,6 +123,22 @@ impl OpenLab {
         if !order.is_routine() && !only_looks {
             self.end_review();
         }
+    }
+
+    /// Carries out new input, unless it is too large or needs the student's confirmation.
+    pub(crate) fn take_input(&mut self, input: DeskInput) {
+        if self.desk().would_exceed_line_limit(&input) {
+            let refusal = locale::say!("page.line-too-long", count = shell::MAX_LINE_CHARACTERS);
+            return self.out.push(News::Notice(Notice::Plain(refusal)));
+        }
+        if let DeskInput::Text { machine, text } = &input
+            && self.desk().would_run_many_commands(machine, text)
+        {
+            let (machine, text) = (machine.clone(), text.clone());
+            return self.out.push(News::Notice(Notice::LongPaste { machine, text }));
+        }
+        self.act(Deed::Input(input));
+        self.check_saved();
     }
 
     /// Does what the learner does. The watcher has the page keep it first.

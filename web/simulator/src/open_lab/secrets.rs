@@ -6,7 +6,7 @@ use lesson::format::encoding::decode;
 use lesson::work::{Act, Deed, Owned};
 use rehearsal::passwords::{Finder, Secret, is_word_of};
 use shell::sh::{Edited, Editor};
-use shell::{Browse, DeskInput, Key};
+use shell::{Browse, DeskInput, Key, LineEdit};
 use std::collections::{BTreeMap, BTreeSet};
 
 /// The simulated swarm makes these tokens itself.
@@ -62,6 +62,14 @@ impl Typist {
         if matches!(self.editor.key(key), Edited::Enter(_) | Edited::Interrupt(_)) {
             self.has_unknown_text = false;
         }
+    }
+
+    fn edit(&mut self, edit: &LineEdit, at: Timestamp) {
+        if self.has_new_text {
+            self.note_line(at);
+        }
+        self.editor.apply(edit);
+        self.has_new_text = !edit.text.is_empty();
     }
 
     fn replace(&mut self, text: &str, at: Timestamp) {
@@ -137,6 +145,7 @@ fn read_input<'a>(
     match input {
         DeskInput::Key { machine, key } => typists.entry(machine).or_default().key(*key, at),
         DeskInput::Text { machine, text } => typists.entry(machine).or_default().text(text, at),
+        DeskInput::Edit { machine, edit } => typists.entry(machine).or_default().edit(edit, at),
         DeskInput::Insert { machine, text } => {
             typists.entry(machine).or_default().replace(text, at);
         }

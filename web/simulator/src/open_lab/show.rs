@@ -119,7 +119,7 @@ pub(super) fn takes_over(order: &Order) -> bool {
     let own = matches!(
         order,
         Order::Input(_)
-            | Order::Repeat(..)
+            | Order::ConfirmedPaste(_)
             | Order::Answer { .. }
             | Order::SkipStep
             | Order::StepStart

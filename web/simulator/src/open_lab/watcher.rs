@@ -215,6 +215,7 @@ impl Watcher {
             | DeskInput::Text { .. }
             | DeskInput::Line { .. }
             | DeskInput::Insert { .. }
+            | DeskInput::Edit { .. }
             | DeskInput::Interrupt { .. }
             | DeskInput::Eof { .. }
             | DeskInput::Resize { .. }

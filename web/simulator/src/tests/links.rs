@@ -104,3 +104,14 @@ fn the_link_of_a_stack_has_other_passwords_and_the_same_findings() {
     };
     assert_eq!(findings(&redacted), findings(stack));
 }
+
+#[test]
+fn a_password_that_one_edit_has_typed_and_another_has_erased_is_listed() {
+    let mut page = free_lab();
+    page.paste("x");
+    for (deleted, text) in [(1, "docker login -u ana -p Tr0ub4dor-3"), (40, "ls")] {
+        let edit = shell::LineEdit { deleted, text: text.into(), ..Default::default() };
+        page.give(Order::Input(DeskInput::Edit { machine: "node1".into(), edit }));
+    }
+    assert_eq!(page.secrets().len(), 1);
+}

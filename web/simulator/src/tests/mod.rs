@@ -3,6 +3,7 @@
 mod agreement;
 mod course_page;
 mod hour;
+mod large_input;
 mod leads;
 mod links;
 mod marked_rows;

@@ -105,9 +105,12 @@ impl Person {
             17 => self.machine = (*self.draws.pick(&MACHINES)).to_owned(),
             18 => self.act(DeskInput::Interrupt { machine }),
             _ => {
+                let text = "s -".to_owned();
+                let edit = shell::LineEdit { move_before: -1, deleted: 2, text, move_after: 1 };
                 let inputs = [
                     DeskInput::Eof { machine: machine.clone() },
                     DeskInput::Insert { machine: machine.clone(), text: "docker info".to_owned() },
+                    DeskInput::Edit { machine: machine.clone(), edit },
                     DeskInput::Resize { machine, columns: 60, rows: 12 },
                 ];
                 let input = self.draws.pick(&inputs).clone();

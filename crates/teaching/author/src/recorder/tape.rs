@@ -226,6 +226,7 @@ impl Listener {
             | DeskInput::Text { .. }
             | DeskInput::Line { .. }
             | DeskInput::Insert { .. }
+            | DeskInput::Edit { .. }
             | DeskInput::Interrupt { .. }
             | DeskInput::Eof { .. }
             | DeskInput::Resize { .. }

@@ -108,7 +108,8 @@ impl Deed {
             DeskInput::Key { machine, .. }
             | DeskInput::Text { machine, .. }
             | DeskInput::Line { machine, .. }
-            | DeskInput::Insert { machine, .. },
+            | DeskInput::Insert { machine, .. }
+            | DeskInput::Edit { machine, .. },
         ) = self
         else {
             return None;
@@ -136,6 +137,7 @@ impl Deed {
                 | DeskInput::SaveFile { .. }
                 | DeskInput::Browse(_) => true,
                 DeskInput::Insert { .. }
+                | DeskInput::Edit { .. }
                 | DeskInput::Interrupt { .. }
                 | DeskInput::Eof { .. }
                 | DeskInput::Request { .. }

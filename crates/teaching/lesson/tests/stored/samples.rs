@@ -6,7 +6,7 @@ use lesson::work::{Deed, Owned};
 use lesson::{Switch, Work};
 use os::github::{Body, Download, File, Skipped, Source};
 use shell::browser::Address;
-use shell::{Browse, DeskInput, Key, MachineFile, Supply};
+use shell::{Browse, DeskInput, Key, LineEdit, MachineFile, Supply};
 
 pub(crate) struct Sample {
     /// The tests read it in this format and in all later ones.
@@ -127,6 +127,13 @@ fn download() -> Sample {
     input(5, json, DeskInput::Supply(Supply::Files(download.into())))
 }
 
+fn edit() -> Sample {
+    let json =
+        r#"{"Edit":{"machine":"node1","move_before":-2,"deleted":3,"text":"é","move_after":1}}"#;
+    let edit = LineEdit { move_before: -2, deleted: 3, text: "é".into(), move_after: 1 };
+    input(7, json, DeskInput::Edit { machine: node(), edit })
+}
+
 fn inputs() -> Vec<Sample> {
     let (machine, path, text) = (node, || "/a".to_owned(), || "ls".to_owned());
     vec![
@@ -175,6 +182,7 @@ fn inputs() -> Vec<Sample> {
             DeskInput::Supply(Supply::StandIns(vec!["a/b".into()])),
         ),
         download(),
+        edit(),
     ]
 }
 

@@ -60,10 +60,12 @@ enum LastKey {
 impl Speech {
     pub(super) fn hear_key(&mut self, edit: &Edit) {
         (self.last_key, self.pause_ms) = match edit {
-            Edit::Key(Key::Tab, _) => (LastKey::Completed, 0),
-            Edit::Key(Key::Up | Key::Down | Key::Ctrl('p'), _) => (LastKey::Recalled, 0),
-            Edit::Key(Key::Enter, _) => (LastKey::Wrote, 0),
-            Edit::Key(..) | Edit::Text(_) | Edit::Line(_) => (LastKey::Wrote, TYPING_MS),
+            Edit::Key(Key::Tab) => (LastKey::Completed, 0),
+            Edit::Key(Key::Up | Key::Down | Key::Ctrl('p')) => (LastKey::Recalled, 0),
+            Edit::Key(Key::Enter) => (LastKey::Wrote, 0),
+            Edit::Key(_) | Edit::Change(_) | Edit::Text(_) | Edit::Line(_) => {
+                (LastKey::Wrote, TYPING_MS)
+            }
         };
         (self.quiet_ms, self.unsaid_ms) = (0, Some(0));
     }

@@ -4,7 +4,7 @@ use super::fault::StoredFault;
 use super::key::StoredKey;
 use super::supply::StoredSupply;
 use serde::{Deserialize, Serialize};
-use shell::{Browse, DeskInput};
+use shell::{Browse, DeskInput, LineEdit};
 
 #[derive(Serialize, Deserialize)]
 pub(super) enum StoredInput {
@@ -35,6 +35,19 @@ pub(super) enum StoredInput {
         machine: String,
         #[serde(rename = "text")]
         text: String,
+    },
+    #[serde(rename = "Edit")]
+    Edit {
+        #[serde(rename = "machine")]
+        machine: String,
+        #[serde(rename = "move_before")]
+        move_before: i32,
+        #[serde(rename = "deleted")]
+        deleted: u32,
+        #[serde(rename = "text")]
+        text: String,
+        #[serde(rename = "move_after")]
+        move_after: i32,
     },
     #[serde(rename = "Interrupt")]
     Interrupt {
@@ -106,6 +119,10 @@ impl From<DeskInput> for StoredInput {
             DeskInput::Text { machine, text } => Self::Text { machine, text },
             DeskInput::Line { machine, line } => Self::Line { machine, line },
             DeskInput::Insert { machine, text } => Self::Insert { machine, text },
+            DeskInput::Edit { machine, edit } => {
+                let LineEdit { move_before, deleted, text, move_after } = edit;
+                Self::Edit { machine, move_before, deleted, text, move_after }
+            }
             DeskInput::Interrupt { machine } => Self::Interrupt { machine },
             DeskInput::Eof { machine } => Self::Eof { machine },
             DeskInput::Fault(fault) => Self::Fault(fault.into()),
@@ -132,6 +149,9 @@ impl From<StoredInput> for DeskInput {
             StoredInput::Text { machine, text } => Self::Text { machine, text },
             StoredInput::Line { machine, line } => Self::Line { machine, line },
             StoredInput::Insert { machine, text } => Self::Insert { machine, text },
+            StoredInput::Edit { machine, move_before, deleted, text, move_after } => {
+                Self::Edit { machine, edit: LineEdit { move_before, deleted, text, move_after } }
+            }
             StoredInput::Interrupt { machine } => Self::Interrupt { machine },
             StoredInput::Eof { machine } => Self::Eof { machine },
             StoredInput::Fault(fault) => Self::Fault(fault.into()),
