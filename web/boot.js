@@ -158,10 +158,13 @@ globalThis.simulator = {
 
 async function start() {
   hire();
+  const stored = items.load().catch(() => {});
   const file = downloadOf(document.querySelector('link[as="fetch"]'));
   const program = await outlastGaps(() => transfer.program(file, { onNearEnd: begin }));
   const bindings = await outlastGaps(importBindings);
   await spoken;
+  await stored;
+  if (items.isUnread) strip("unread", say("script.unread"), say("script.reload"), () => location.reload());
   await article.close();
   await bindings.default({ module_or_path: program });
 }

@@ -16,6 +16,19 @@ declare const article: { isOfNewerBuild: boolean };
 declare const keeping: { begin(): void; lookAgain(): void; awaitBuildForLink(): void };
 declare const offlineSign: { element(): HTMLElement; show(report: KeepingReport): void };
 
+// The stored items (web/items.js), and the database (web/shelf.js).
+declare const items: {
+  // It is absent until `load` has ended, and where nothing can be stored.
+  storage?: Pick<Storage, "length" | "key" | "getItem" | "setItem" | "removeItem">;
+  // They have moved to a database that does not answer.
+  isUnread: boolean;
+  load(): Promise<void>;
+  committed(): Promise<void> | undefined;
+};
+declare const shelf: {
+  transact<T>(mode: IDBTransactionMode, act: (rows: IDBObjectStore) => IDBRequest<T> | void): Promise<T>;
+};
+
 declare function strip(kind: string, text: string, label?: string, act?: () => void): void;
 declare function say(key: string): string;
 declare function download(file: Blob, name: string): void;

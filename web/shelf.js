@@ -28,7 +28,7 @@ async function kept(mode, act, again = true) {
       task.oncomplete = yes;
       task.onabort = () => no(task.error);
     });
-    return request.result;
+    return request?.result;
   } catch (error) {
     if (isLate) throw error;
     // Safari closes the database of a page that was in the background: another connection works.
@@ -55,15 +55,26 @@ const from = (slot, k) => IDBKeyRange.bound([slot, k], [slot, Infinity]);
 // between two pieces, so only a cut of the whole lab removes it (web/page/src/storage/journal.rs).
 const GUARD_PLACE = 0.5;
 const rows = async (range) => (await kept("readonly", (all) => all.getAll(range))).filter(Array.isArray);
+function itemKeys() {
+  const { storage } = items;
+  return Array.from({ length: storage?.length ?? 0 }, (_, place) => storage.key(place));
+}
+// A piece changes only after the items that the page wrote before it.
+async function change(act) {
+  await items.committed();
+  return kept("readwrite", act);
+}
 globalThis.shelf = {
+  transact: kept,
   async read(slot, place) {
     const pieces = [];
     try {
       // First what stands in the small storage: it may be moving while the database answers.
-      for (const key of Object.keys(localStorage)) {
+      for (const key of itemKeys()) {
         const k = key.startsWith(place) ? Number(key.slice(place.length)) : NaN;
-        if (k >= 0) pieces[k] = localStorage.getItem(key);
+        if (k >= 0) pieces[k] = items.storage.getItem(key);
       }
+      await items.committed();
       for (const [k, text] of await rows(from(slot, 0))) {
         pieces[k] ??= text;
       }
@@ -73,18 +84,18 @@ globalThis.shelf = {
   async put(slot, k, key, text) {
     if (!questions) persist();
     try {
-      await kept("readwrite", (all) => all.put([k, text], [slot, k]));
-      if (localStorage.getItem(key) === text) localStorage.removeItem(key);
+      await change((all) => all.put([k, text], [slot, k]));
+      if (items.storage.getItem(key) === text) items.storage.removeItem(key);
     } catch { /* it stays where it is */ }
   },
   async guard(slot) {
     try {
-      await kept("readwrite", (all) => all.put({}, [slot, GUARD_PLACE]));
+      await change((all) => all.put({}, [slot, GUARD_PLACE]));
     } catch { /* an older page's database most likely fails too */ }
   },
   async cut(slot, k) {
     try {
-      await kept("readwrite", (all) => all.delete(from(slot, k)));
+      await change((all) => all.delete(from(slot, k)));
     } catch { /* nothing was there */ }
   },
 };
@@ -93,11 +104,8 @@ globalThis.shelf = {
 shelf.everything = async () => {
   let text = "";
   try {
-    for (let k = 0; k < localStorage.length; k++) {
-      const key = localStorage.key(k);
-      if (key.startsWith("enxame")) text += key + "\t" + localStorage.getItem(key) + "\n";
-    }
-    for (const [, piece] of await rows()) text += piece + "\n";
+    for (const key of itemKeys()) text += key + "\t" + items.storage.getItem(key) + "\n";
+    for (const [, piece] of await rows(IDBKeyRange.lowerBound([]))) text += piece + "\n";
   } catch (error) { text += say("script.part-missing") + " " + error + "\n"; }
   return text;
 };

@@ -1,6 +1,7 @@
 //! Storage that fails is not storage that is empty: what cannot be read now is said, and is there
 //! when it can be read again. And files are opened with a button.
 
+use crate::settings::FILL;
 use crate::{offered, open, run, typed};
 use anyhow::{Result, ensure};
 use e2e::Journey;
@@ -112,18 +113,77 @@ fn a_full_storage_is_still_read_and_leaving_is_asked_about() -> Result<()> {
     let leaves = "const event = new Event('beforeunload', { cancelable: true }); \
         return dispatchEvent(event)";
     let journey = Journey::start()?;
+    crate::settings::deny_database(&journey)?;
     open(&journey, "?cluster=1 machine")?;
     run(&journey, "echo antes", "antes")?;
     ensure!(journey.script(leaves, &json!([]))? == true, "kept work keeps one from leaving");
-    let fill = "let text = 'x'.repeat(1 << 20); let k = 0; while (text) { \
-        try { localStorage.setItem('other' + k++, text); } \
-        catch { text = text.slice(text.length / 2 + 1); } }";
-    journey.script(fill, &json!([]))?;
+    journey.script(FILL, &json!([]))?;
     journey.reload()?;
     journey.wait_for_text("[role=log] .row:not(.wrap)", "antes")?;
     run(&journey, &format!("echo {}", "sem lugar ".repeat(9)), "sem lugar")?;
     journey.wait_for_text(".time", "O espaço do navegador acabou")?;
     ensure!(journey.script(leaves, &json!([]))? == false, "work goes without a question");
+    Ok(())
+}
+
+fn committed(journey: &Journey) -> Result<()> {
+    journey.wait_until("!items.committed() && !!document.querySelector('[data-saved=true]')")
+}
+
+#[test]
+fn a_full_storage_moves_to_the_database_and_loses_no_step() -> Result<()> {
+    let journey = Journey::start()?;
+    open(&journey, crate::FIRST_SERVICE)?;
+    run(&journey, "echo antes", "antes")?;
+    journey.script(FILL, &json!([]))?;
+    long_work(&journey, "cheio")?;
+    committed(&journey)?;
+    journey.reload()?;
+    for text in ["antes", "cheio 0", "cheio 3"] {
+        journey.wait_for_text("[role=log] .row:not(.wrap)", text)?;
+    }
+    let local = "return Object.values(localStorage).some((value) => value.includes('\"seed\"'))";
+    ensure!(journey.script(local, &json!([]))? == false, "an outdated copy was left behind");
+
+    // A second tab has the work too, and the first one hears that it no longer writes there.
+    let first = journey.another_tab()?;
+    open(&journey, crate::FIRST_SERVICE)?;
+    run(&journey, "echo outra aba", "outra aba")?;
+    journey.switch_to(&first)?;
+    journey.wait_until("!!document.querySelector('[data-saved=false]')")?;
+
+    // A database that fails too is said, and everything is kept once it works again.
+    journey.script(THROWS, &json!([]))?;
+    silent(&journey, true)?;
+    run(&journey, "echo sem banco", "sem banco")?;
+    journey.wait_for_text(".time", "O espaço do navegador acabou")?;
+    silent(&journey, false)?;
+    run(&journey, "echo voltou", "voltou")?;
+    run(&journey, "echo de vez", "de vez")?;
+    committed(&journey)?;
+    journey.reload()?;
+    journey.wait_for_text("[role=log] .row:not(.wrap)", "sem banco")?;
+
+    crate::settings::deny_database(&journey)?;
+    journey.goto("")?;
+    journey.wait_for_text(".strip.unread", "Nada foi apagado")
+}
+
+#[test]
+fn work_of_a_newer_format_is_named_and_left_as_it_is() -> Result<()> {
+    let journey = Journey::start()?;
+    open(&journey, "?cluster=1 machine")?;
+    let newer = json!({ "head": r#"{"enxame":99,"lab":[]}"#, "0": "[{}]", "last": "0" });
+    let lab = "enxame.1/primeiro-servico.md/";
+    let write = "for (const [part, text] of Object.entries(arguments[1])) \
+        localStorage[arguments[0] + part] = text";
+    journey.script(write, &json!([lab, newer]))?;
+    journey.goto(crate::FIRST_SERVICE)?;
+    journey.wait_for_text("[data-notice]", "Enxame mais novo")?;
+    let read = "return Object.fromEntries(Object.entries(localStorage).flatMap(([key, text]) => \
+        key.startsWith(arguments[0]) ? [[key.slice(arguments[0].length), text]] : []))";
+    let left = journey.script(read, &json!([lab]))?;
+    ensure!(left == newer, "{left}");
     Ok(())
 }
 

@@ -177,6 +177,8 @@ fn a_drain_is_recorded() -> Result<()> {
 #[test]
 fn a_recording_outlives_its_trial_although_the_storage_is_full() -> Result<()> {
     let journey = begin()?;
+    crate::settings::deny_database(&journey)?;
+    journey.reload()?;
     press(&journey, "start")?;
     run_on(&journey, "worker1", "docker node ls", "not a swarm manager")?;
     journey.script(crate::settings::FILL, &json!([]))?;

@@ -36,9 +36,16 @@ pub(crate) const FILL: &str = "let text = 'x'.repeat(1 << 20); let k = 0; while 
     try { localStorage.setItem('other' + k++, text); } \
     catch { text = text.slice(text.length / 2 + 1); } }";
 
+/// From the next page on, the small storage is the only one.
+pub(crate) fn deny_database(journey: &Journey) -> Result<()> {
+    let denied = json!({ "source": "indexedDB.open = () => { throw new Error('denied') }" });
+    journey.devtools("Page.addScriptToEvaluateOnNewDocument", &denied).map(drop)
+}
+
 #[test]
 fn without_room_it_says_so_and_goes_on() -> Result<()> {
     let journey = Journey::start()?;
+    deny_database(&journey)?;
     open(&journey, "?cluster=1 machine")?;
     run(&journey, "echo antes", "antes")?;
     journey.script(FILL, &json!([]))?;

@@ -1,8 +1,8 @@
 //! All that the storage takes from the browser. Native tests have `terms/device.rs` in its place.
 //!
-//! Every act is written to the small storage at once, which has room for some lessons only. A
-//! complete piece of acts leaves it when the database has it for sure (`web/shelf.js`); where there
-//! is no database, everything stays where it is.
+//! Every act is written to the small storage at once (`web/items.js`). A complete piece of acts
+//! leaves it when the database has it for sure (`web/shelf.js`); where there is no database,
+//! everything stays where it is.
 
 use super::Pieces;
 use js_sys::{Array, Function, Promise, Reflect, global};
@@ -13,7 +13,9 @@ use web_sys::Storage;
 pub(super) use crate::platform::random;
 
 fn small_storage() -> Option<Storage> {
-    gloo::utils::window().local_storage().ok()?
+    let items = Reflect::get(&global(), &"items".into()).ok()?;
+    let storage = Reflect::get(&items, &"storage".into()).ok()?;
+    storage.is_object().then(|| storage.unchecked_into())
 }
 
 fn tab_storage() -> Option<Storage> {

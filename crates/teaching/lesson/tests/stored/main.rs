@@ -2,5 +2,6 @@
 
 #![allow(clippy::unwrap_used, reason = "what is not there is a failed test")]
 
+mod generated;
 mod identifiers;
 mod samples;
