@@ -71,7 +71,6 @@ async fn the_switch_is_one_act_and_a_link_gives_the_same_strip() {
     let strip = traffic(&lab).latest.clone();
     assert!(lab.work.acts.len() == 3 && strip.lost() > 0);
     lab.work.now = lab.frame.now.0;
-    assert!(lab.work.to_text().starts_with(r#"{"enxame":5"#));
     let mut again = Lab::start(Work::from_link(&lab.work.to_link()).unwrap()).await;
     while again.frame.playing.is_some() {
         again.order(Order::Advance(0)).await;

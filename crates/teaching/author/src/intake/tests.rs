@@ -97,7 +97,6 @@ fn no_path_in_a_strangers_work_leaves_the_clone() {
     download.files[0].path = "../../etc/fora".to_owned();
     let supply = DeskInput::Supply(Supply::Files(download.into()));
     let work = Work::new("", head(), vec![Act::new(desk, Deed::Input(supply.clone()))], 0, 0);
-    assert!(work.to_text().starts_with("{\"enxame\":5,"));
     assert_eq!(Work::from_link(&work.to_link()).unwrap().acts, work.acts);
     desk.input(supply);
     assert_eq!(

@@ -40,7 +40,7 @@ fn work(dice: &mut Dice) -> Work {
         Sense { quiet: dice.chance(500), meant }
     };
     let (mut acts, mut at) = (Vec::new(), 0);
-    for _ in 0..dice.below(40) {
+    for _ in 0..=dice.below(40) {
         at += dice.below(3_000_000);
         let (deed, sense) = (dice.pick(&deeds), sometimes(dice, sense));
         acts.push(Act { at, deed, sense, continues: dice.chance(300) });

@@ -57,15 +57,15 @@ fn a_file_of_58_works_that_is_dropped_ten_times_takes_the_room_of_one() {
 }
 
 #[test]
-fn attempts_share_a_text_and_the_last_one_is_where_older_builds_look() {
+fn attempts_share_a_text_and_the_last_one_inherits_it() {
     let seat = empty_browser();
     for (seed, steps, kept) in [(1, STEPS, 1), (2, 1, 2), (3, 2, 2), (4, STEPS, 1)] {
         attempt(seat, FILE, seed, steps).leave();
         at_once(seat.tidy(&|_| false));
         assert_eq!((seat.slots().len(), copies_of_text()), (kept, 1));
     }
-    let head = Journal::of(&Slot::Lesson(FILE.into())).get(Part::Head).unwrap();
-    assert!(head.starts_with(r#"{"seed":4,"text":"#), "{head}");
+    let [work] = hand_in(seat, &student(0), None).try_into().unwrap();
+    assert_eq!((work.head.seed, work.head.text), (4, Some(lab::text(FILE, 0))));
 }
 
 #[test]

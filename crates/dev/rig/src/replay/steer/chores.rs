@@ -84,7 +84,8 @@ impl Chores {
         zero: Timestamp,
     ) {
         let mut found = Vec::new();
-        for node in desk.lab().nodes() {
+        // A stopping daemon reports nothing, so the tables say nothing about its chores.
+        for node in desk.lab().nodes().filter(|node| !node.engine().is_stopping()) {
             for chore in node.engine().chores() {
                 let task = chore.container.rsplit('.').next().and_then(TaskId::parse);
                 let seen = task.and_then(|task| self.tasks.get(&wishes.get(&task)?.id));

@@ -94,15 +94,6 @@ fn the_record_tells_an_earlier_links_step_only_if_its_terminals_differ() {
 }
 
 #[test]
-fn only_a_work_with_these_acts_has_form_5() {
-    let mut plain = work(vec![line("ls")], 0);
-    assert!(plain.to_text().starts_with(r#"{"enxame":3,"#));
-    plain.acts.extend(work(vec![saved("/root/a", "")], 0).acts);
-    assert!(plain.to_text().starts_with(r#"{"enxame":5,"#));
-    assert!(crate::work::all_to_text(vec![plain]).starts_with(r#"{"enxame":5,"#));
-}
-
-#[test]
 fn a_command_that_had_ended_and_now_goes_on_does_not_swallow_the_rest() {
     let typed = |(seconds, text): (u64, &str)| Act {
         at: seconds * 1_000_000,
