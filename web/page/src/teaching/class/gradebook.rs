@@ -78,7 +78,7 @@ fn grade(tongue: Tongue, report: &Report, cell: &Cell) -> Html {
     };
     let mut parts = vec![match report.shown(cell) {
         None => sign("–", text!(tongue => "files.no-attempt")),
-        Some(row) if row.is_withheld => sign("?", text!(tongue => "class.withheld")),
+        Some(row) if row.is_withheld => sign("?", text!(tongue => "files.withheld")),
         Some(row) if row.mark.is_empty() => text("span", text!(tongue => "files.no-grade")),
         Some(row) => text("b", &row.mark),
     }];
