@@ -133,7 +133,8 @@ fn advice_is_accepted(line: &str) -> Result<(), Failed> {
         }
     }
     let pieces: Vec<&str> = said.text.split('`').collect();
-    for (before, code) in pieces.chunks_exact(2).map(|pair| (pair[0], pair[1].replace('\n', " "))) {
+    for &[before, code] in pieces.as_chunks().0 {
+        let code = code.replace('\n', " ");
         let is_quoted = QUOTING.iter().any(|words| before.ends_with(words));
         if is_whole_command(&code) && !is_quoted && !refused_on_purpose.contains(&code) {
             desk = accepting(&desk, &code).map_err(|why| {

@@ -182,7 +182,7 @@ impl Order {
 
     /// The order as it travels.
     pub fn to_bytes(&self) -> Vec<u8> {
-        ours(postcard::to_allocvec(self))
+        ours(postcard::to_vec(self))
     }
 
     /// The order that travelled as these bytes.
@@ -441,7 +441,7 @@ pub struct End {
 
 impl End {
     pub fn write(&mut self, answer: &Answer) -> Vec<u8> {
-        let bytes = ours(self.known.within(|| postcard::to_allocvec(answer)));
+        let bytes = ours(self.known.within(|| postcard::to_vec(answer)));
         self.passed(bytes.len());
         bytes
     }
@@ -464,7 +464,7 @@ impl End {
 }
 
 #[expect(clippy::expect_used, reason = "both ends are ours, so an error is a bug")]
-fn ours<T>(result: postcard::Result<T>) -> T {
+fn ours<T>(result: Result<T, impl std::fmt::Debug>) -> T {
     result.expect("a message between the page and the simulator")
 }
 

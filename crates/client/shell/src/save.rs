@@ -10,6 +10,8 @@
 //! **Left out:** compression, which is for those who store or send it.
 
 use crate::Desk;
+use postcard::{DeserializerError, SerializerError, UnexpectedEnd};
+use std::convert::Infallible;
 
 impl Desk {
     /// Everything this desk is. A desk that equals it has the same bytes.
@@ -17,8 +19,8 @@ impl Desk {
     /// # Errors
     /// None is known; postcard's, were there a value in the model that has no such form.
     #[inline]
-    pub fn save(&self) -> Result<Vec<u8>, postcard::Error> {
-        postcard::to_allocvec(self)
+    pub fn save(&self) -> Result<Vec<u8>, SerializerError<Infallible, Infallible>> {
+        postcard::to_vec(self)
     }
 
     /// The desk that [`Desk::save`] wrote.
@@ -26,7 +28,7 @@ impl Desk {
     /// # Errors
     /// If the bytes are no desk of this build: cut short, damaged, or another build's.
     #[inline]
-    pub fn load(bytes: &[u8]) -> Result<Self, postcard::Error> {
+    pub fn load(bytes: &[u8]) -> Result<Self, DeserializerError<UnexpectedEnd, Infallible>> {
         postcard::from_bytes(bytes)
     }
 }

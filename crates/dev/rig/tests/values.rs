@@ -71,7 +71,7 @@ fn start(seed: u64) -> Lab {
 
 /// Saved and loaded, in the form of a desk's save: another form's code takes minutes to compile.
 fn reload(lab: &Lab) -> Lab {
-    postcard::from_bytes(&postcard::to_allocvec(lab).unwrap()).unwrap()
+    postcard::from_bytes(&postcard::to_vec(lab).unwrap()).unwrap()
 }
 
 #[test]

@@ -120,7 +120,7 @@ fn value_of<'t>(before: &str, name: &str, after: &'t str) -> Option<&'t str> {
     }
     if is_in("Bearer Basic", name) && previous.ends_with([':', '=', '"', '\'']) {
         let is_header = previous.trim_end_matches([':', '=', '"', '\'', ' ']).ends_with("ization");
-        return Some(unquoted(after.strip_prefix(' ')?)).filter(|_| is_header);
+        return is_header.then_some(unquoted(after.strip_prefix(' ')?));
     }
     if !is_secret_name(name) {
         return None;

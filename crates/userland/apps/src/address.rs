@@ -48,7 +48,7 @@ fn decoded(text: &str) -> String {
     for piece in pieces {
         match piece.get(..2).and_then(|digits| u8::from_str_radix(digits, 16).ok()) {
             Some(byte) => bytes.extend([byte].iter().chain(&piece.as_bytes()[2..])),
-            None => bytes.extend([b'%'].iter().chain(piece.as_bytes())),
+            None => bytes.extend(b"%".iter().chain(piece.as_bytes())),
         }
     }
     String::from_utf8_lossy(&bytes).into_owned()

@@ -3,7 +3,7 @@
 //! VoiceOver reads a whole region whenever it changes, so no region ever holds two paragraphs.
 
 use crate::shared::SPOKEN;
-use gloo::timers::callback::Timeout;
+use gloo_timers::callback::Timeout;
 use yew::prelude::*;
 
 /// A paragraph comes so long after the drawing that it tells of. Orca drops events in a flood, such

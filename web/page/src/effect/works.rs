@@ -9,7 +9,7 @@ use crate::storage::portfolio::{Entry, Gathered, InHand};
 use crate::storage::rule::Summary;
 use crate::storage::{self, Attempts, Journal, Open, Save, Seat, Slot, Unread};
 use crate::{certificate, home, learning, lessons};
-use gloo::timers::future::TimeoutFuture;
+use gloo_timers::future::TimeoutFuture;
 use lesson::Work;
 use lesson::work::{self, Student};
 use locale::{say, text};

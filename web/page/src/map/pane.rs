@@ -14,7 +14,7 @@ use crate::picture::Picture;
 use crate::platform::dom;
 use crate::shared::{Intent, Menu, Mode, Shared, Speed, Tab, Tool, Tools};
 use crate::widgets::{icon, machine_icon, send, to_come, use_size, yes};
-use gloo::timers::callback::Timeout;
+use gloo_timers::callback::Timeout;
 use lab::{Fault, View};
 use lesson::story::Story;
 use locale::{Tongue, say, text};

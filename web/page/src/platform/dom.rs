@@ -342,7 +342,7 @@ pub(crate) fn put_cursor(id: &str, units: u32) {
 
 /// Like [`put_cursor`], when the page has been drawn.
 pub(crate) fn put_cursor_soon(id: &'static str, units: u32) {
-    gloo::timers::callback::Timeout::new(0, move || put_cursor(id, units)).forget();
+    gloo_timers::callback::Timeout::new(0, move || put_cursor(id, units)).forget();
 }
 
 /// The column of a terminal's row that lies at a distance from the window's left edge.

@@ -3,7 +3,7 @@
 
 use super::dom;
 use gloo::events::EventListener;
-use gloo::timers::callback::Timeout;
+use gloo_timers::callback::Timeout;
 use std::cell::Cell;
 use std::rc::Rc;
 use wasm_bindgen::prelude::*;

@@ -6,7 +6,7 @@ use super::table::{Focus, Role, Table};
 use super::wide_table::WideTable;
 use crate::picture::pointed::speaks;
 use crate::platform::dom;
-use gloo::timers::callback::Timeout;
+use gloo_timers::callback::Timeout;
 use locale::{Tongue, say, text};
 use share::Rc;
 use shell::{Block, Line};

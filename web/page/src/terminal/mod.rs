@@ -218,7 +218,7 @@ impl State {
     /// Tells the terminals that are shown their size, once.
     fn resize(&mut self, shared: &Shared) -> Vec<Effect> {
         let (columns, rows) = self.size;
-        let beside = Some(&self.beside).filter(|_| self.is_split(shared));
+        let beside = self.is_split(shared).then_some(&self.beside);
         let shown = [Some(&self.open), beside].into_iter().flatten().cloned();
         let mut effects = Vec::new();
         for machine in shown.collect::<Vec<_>>() {

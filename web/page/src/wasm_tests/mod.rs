@@ -27,7 +27,7 @@ mod swarm;
 mod traffic;
 
 use crate::platform::{dom, texts};
-use gloo::timers::future::TimeoutFuture;
+use gloo_timers::future::TimeoutFuture;
 use wasm_bindgen::JsValue;
 use wasm_bindgen::prelude::wasm_bindgen;
 use web_sys::Element;

@@ -214,7 +214,7 @@ pub(super) fn ssh(system: &mut System<'_>, exec: &sh::Exec) -> Start {
         Ok(machine) => machine,
         Err(refusal) => return refusal.into(),
     };
-    let command = Some(behind.rest.join(" ")).filter(|_| !behind.rest.is_empty());
+    let command = (!behind.rest.is_empty()).then(|| behind.rest.join(" "));
     // Without a terminal, the other side's shell reads its commands from standard input.
     let has_terminal = exec.inherits_stdin && system.is_attended();
     let command = command.or_else(|| (!has_terminal).then(|| "bash".to_owned()));

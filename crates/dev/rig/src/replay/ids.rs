@@ -265,7 +265,7 @@ fn filled(start: &str, hex: bool, made: &mut u64) -> String {
 fn key_draws(key: &str) -> Vec<u64> {
     let bytes = unbase64(key);
     let point = bytes.len().checked_sub(64).and_then(|at| bytes.get(at..)).unwrap_or_default();
-    point.chunks_exact(8).map(|c| u64::from_be_bytes(c.try_into().unwrap_or([0; 8]))).collect()
+    point.as_chunks().0.iter().copied().map(u64::from_be_bytes).collect()
 }
 
 /// The draws for the 32 bytes of an engine's id.
@@ -283,7 +283,7 @@ pub(crate) fn swarm_draws(id: &str) -> Vec<u64> {
     for (to, from) in padded.iter_mut().zip(bytes) {
         *to = from;
     }
-    padded.chunks_exact(8).map(|c| u64::from_be_bytes(c.try_into().unwrap_or([0; 8]))).collect()
+    padded.as_chunks().0.iter().copied().map(u64::from_be_bytes).collect()
 }
 
 /// Reads a number in base 36, if it fills 17 bytes and has its highest bit set.

@@ -430,7 +430,7 @@ pub(crate) fn run(
     while let Some(input) = inputs.pop() {
         let mut more = Vec::new();
         // a running command is data: it survives being written down at every step
-        let saved = postcard::to_allocvec(&process).expect("saved");
+        let saved = postcard::to_vec(&process).expect("saved");
         assert_eq!(postcard::from_bytes::<docker::Process>(&saved).expect("loaded"), process);
         for step in process.resume(Now(now), input) {
             match step {

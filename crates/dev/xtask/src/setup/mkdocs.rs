@@ -8,7 +8,7 @@ use anyhow::Result;
 use crate::common::{run, say, tool_dir};
 
 /// The theme brings the program in the release it was made for.
-const THEME: (&str, &str) = ("mkdocs-material", "9.6.14");
+const THEME: (&str, &str) = ("mkdocs-material", "9.8.4");
 
 /// A Python that has `mkdocs` with its theme. Both are installed into a place of their own where
 /// they are missing, also after an upgrade of the system's Python.

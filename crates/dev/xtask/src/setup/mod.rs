@@ -13,6 +13,7 @@ mod wasm_opt;
 mod wasm_target;
 
 use std::path::PathBuf;
+use std::process::Command;
 
 use anyhow::{Result, bail, ensure};
 
@@ -20,8 +21,10 @@ pub use mkdocs::ensure as python;
 pub use sysroot::SMALL;
 pub use wasm_target::ensure as wasm_target;
 
-use crate::common::say;
+use crate::common::{output, say};
 use system::{CHROMEDRIVER, CHROMIUM, FIREFOX, NODE, NPM, PYTHON, WEBKIT, XVFB, install};
+
+const MIN_NODE: u32 = 26;
 
 /// Chromium, and the program that drives it.
 pub struct Browser {
@@ -46,9 +49,16 @@ pub fn webkit() -> Result<PathBuf> {
     XVFB.find().and(WEBKIT.find())
 }
 
-/// Finds node.
+/// Finds node, and rejects an older release than the scripts are tested with.
 pub fn node() -> Result<PathBuf> {
-    NODE.find()
+    let node = NODE.find()?;
+    let version = output(Command::new(&node).args(["--print", "parseInt(process.versions.node)"]))?;
+    let major: u32 = version.trim().parse()?;
+    ensure!(
+        major >= MIN_NODE,
+        "Node {major} is too old: install {MIN_NODE} or later from https://nodejs.org"
+    );
+    Ok(node)
 }
 
 /// What building the page needs.
@@ -73,13 +83,13 @@ pub fn page() -> Result<PageTools> {
 
 /// The script of TypeScript's checker, for node.
 pub fn type_checker() -> Result<PathBuf> {
-    let modules = npm::ensure("typescript", "5.9.3", "it checks the types of the page's scripts")?;
+    let modules = npm::ensure("typescript", "7.1.2", "it checks the types of the page's scripts")?;
     Ok(modules.join("typescript/lib/tsc.js"))
 }
 
 /// The script that judges a page's accessibility.
 pub fn axe() -> Result<PathBuf> {
-    let modules = npm::ensure("axe-core", "4.14.1", "it judges the page's accessibility")?;
+    let modules = npm::ensure("axe-core", "4.14.2", "it judges the page's accessibility")?;
     Ok(modules.join("axe-core/axe.min.js"))
 }
 

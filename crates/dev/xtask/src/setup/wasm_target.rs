@@ -13,7 +13,7 @@ use crate::common::{WASM, find, output, root, say};
 
 /// What the compiler says about itself.
 pub(super) struct Compiler {
-    /// `1.95.0`
+    /// `1.100.1`
     pub(super) release: String,
     /// The commit it was built from; paths inside the standard library are named after it.
     pub(super) commit: String,

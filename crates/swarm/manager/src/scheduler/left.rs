@@ -18,7 +18,7 @@ impl Left {
     /// All left of `bound` positions.
     pub(super) fn all(bound: usize) -> Self {
         let bound = u32::try_from(bound).unwrap_or(u32::MAX - 1);
-        Self { sums: (0..=bound).map(|at| at & at.wrapping_neg()).collect(), left: bound }
+        Self { sums: (0..=bound).map(u32::isolate_lowest_one).collect(), left: bound }
     }
 
     /// How many are left.
@@ -42,7 +42,7 @@ impl Left {
         let mut index = at + 1;
         while let Some(sum) = self.sums.get_mut(index) {
             change(sum);
-            index += index & index.wrapping_neg();
+            index += index.isolate_lowest_one();
         }
     }
 

@@ -70,7 +70,7 @@ impl Maker {
             }
             changes |= best.changes;
             let restarted = restarted_machines(&best);
-            let each = Some(Target::Hosts(Vec::new())).filter(|_| told.len() > 1);
+            let each = (told.len() > 1).then_some(Target::Hosts(Vec::new()));
             let target = each.as_ref().or(cues.target.as_ref()).filter(|_| !told.is_empty());
             self.keep(line, &meant, best, target, &restarted);
             if !restarted.is_empty() {

@@ -41,7 +41,8 @@ impl Skimmed {
             let shown = if at == At::Text && !in_hint { hidden.shown(line) } else { String::new() };
             if let Some(heading) = heading(above.trim(), shown.trim()) {
                 let next = Section { heading: heading.to_owned(), ..Section::default() };
-                steps.extend(Some(std::mem::replace(&mut open, next)).filter(|_| is_step));
+                let closed = std::mem::replace(&mut open, next);
+                steps.extend(is_step.then_some(closed));
                 is_step = true;
             } else if let Some(title) = shown.strip_prefix("# ").filter(|_| header.title.is_empty())
             {

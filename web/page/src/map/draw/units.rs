@@ -69,7 +69,7 @@ impl Drawing<'_> {
             if first.is_coming() { "grows" } else { "" },
             if is_dim { "faded" } else { "" },
         ];
-        let only = Some(first).filter(|_| units.len() == 1);
+        let only = (units.len() == 1).then_some(first);
         let task = only.and_then(|only| only.task.as_ref());
         let container = only.filter(|only| only.task.is_none());
         let title: Vec<String> = units.iter().map(|unit| self.spoken(unit)).collect();

@@ -31,7 +31,7 @@ impl PrivateKey {
     }
 
     fn text(&self) -> String {
-        let body = STANDARD.encode(postcard::to_allocvec(self).unwrap_or_default());
+        let body = STANDARD.encode(postcard::to_vec(self).unwrap_or_default());
         let [begin, end] = ["BEGIN", "END"].map(|it| format!("-----{it} OPENSSH PRIVATE KEY-----"));
         format!("{begin}\n{body}\n{end}\n")
     }

@@ -239,8 +239,8 @@ fn snapshot(server: &mut Server, run: &mut Run<'_, '_>) -> Result<(), Errno> {
 fn save_point(server: &Server) -> Option<u64> {
     let numbers: Vec<u64> = server.config.get("save").split(' ').flat_map(str::parse).collect();
     let (changes, at) = server.keys.unsaved();
-    let due = numbers.chunks_exact(2).filter(|point| changes >= point[1].max(1));
-    due.map(|point| at.saturating_add(point[0].saturating_mul(SECOND_US))).min()
+    let due = numbers.as_chunks().0.iter().filter(|&&[_, needed]| changes >= needed.max(1));
+    due.map(|[seconds, _]| at.saturating_add(seconds.saturating_mul(SECOND_US))).min()
 }
 
 /// Begins to follow the master of its configuration, if there is one.

@@ -256,7 +256,7 @@ impl Sql<'_, '_, '_> {
             "database" | "current_database" => {
                 Some(self.database.clone()).filter(|it| !it.is_empty())
             }
-            "inet_server_addr" => Some(self.request.to.clone()).filter(|_| self.has("host")),
+            "inet_server_addr" => self.has("host").then(|| self.request.to.clone()),
             "pg_is_in_recovery" => return Ok(self.truth(Some(false))),
             "current_setting" if let (Some(name), 1) = (first, args.len()) => {
                 Some(self.variable(name)?)

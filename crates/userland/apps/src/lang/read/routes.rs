@@ -80,7 +80,7 @@ impl Reader<'_, '_> {
         else {
             self.reply.is_unknown =
                 path == "/" && (self.routes.is_empty() && self.folders.is_empty());
-            self.reply.status = Some(status).filter(|_| !self.reply.is_unknown);
+            self.reply.status = (!self.reply.is_unknown).then_some(status);
             return Ok(());
         };
         let (function, options) = (route.function.clone(), route.options.clone());

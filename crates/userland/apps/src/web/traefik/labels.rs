@@ -370,8 +370,7 @@ impl Reader<'_> {
 fn of_version_1(item: &Item) -> Keys {
     let (name, mut keys) = (normalized(&item.name), Keys::default());
     let mut set = |key: String, value: &str| {
-        keys.0
-            .extend(Some((format!("http.{key}"), value.to_owned())).filter(|_| !value.is_empty()));
+        keys.0.extend((!value.is_empty()).then(|| (format!("http.{key}"), value.to_owned())));
     };
     let (mut calls, mut middlewares) = (Vec::new(), Vec::new());
     for (kind, values) in item.label("frontend.rule").split(';').filter_map(|it| it.split_once(':'))

@@ -321,7 +321,8 @@ fn flag(path: &str, words: &[&str], kinds: &[MessageKind], release: Release) -> 
     });
     let (wrong, name) = if let Some(wrong) = long.as_deref() {
         (wrong, wrong.to_owned())
-    } else if let Some(word) = short.as_deref() {
+    } else {
+        let word = short.as_deref()?;
         let typed =
             words.iter().find(|w| w.starts_with('-') && w.ends_with(word.trim_start_matches('-')));
         let typed = typed.map_or(word, |typed| typed.split('=').next().unwrap_or(typed));
@@ -346,8 +347,6 @@ fn flag(path: &str, words: &[&str], kinds: &[MessageKind], release: Release) -> 
             forced().or_else(|| made.or_else(run).map(|row| row.flag.clone()))?
         };
         (typed, name)
-    } else {
-        return None;
     };
     let other = FLAGS.iter().filter(|(called, _)| *called == name).map(|(_, flag)| *flag);
     let other = other.into_iter().find(|flag| own().any(|row| row.flag == *flag));
