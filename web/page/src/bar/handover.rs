@@ -61,11 +61,11 @@ pub(super) fn HandoverQuestion(Props { tongue, handover, dispatch }: &Props) -> 
     }
 }
 
-fn choice(tongue: Tongue, Unsigned { entry, is_of_this_visit }: &Unsigned) -> Html {
+/// Nothing is ticked at first, since the previous student may have left this tab open.
+fn choice(tongue: Tongue, Unsigned { entry, .. }: &Unsigned) -> Html {
     html! {
         <label class="line">
-            <input type="checkbox" value={entry.summary.head.seed.to_string()}
-                checked={*is_of_this_visit} />
+            <input type="checkbox" value={entry.summary.head.seed.to_string()} />
             <span>{ described(tongue, &entry.summary) }{ " " }
                 <small class="c-2">{ entry.changed_ms.map(|ms| date(ms, tongue)) }</small></span>
         </label>

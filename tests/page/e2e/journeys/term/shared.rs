@@ -120,7 +120,9 @@ fn a_student_who_worked_under_another_name_takes_his_lesson_along() -> Result<()
     school.press("[data-who=return]")?;
     solve(&school, 'b', 1..=3)?;
     sign(&school, BRUNO, "[type=submit]")?;
-    school.wait_for_text(".handover label:has(:checked)", "Redes B: 3 de 3")?;
+    school.wait_for_text(".handover label", "Redes B: 3 de 3")?;
+    ensure!(!school.has(".handover :checked")?, "an answer is preselected");
+    school.press(".handover [type=checkbox]")?;
     ensure!(!school.text(".handover")?.contains("Redes A"), "he is offered her lesson");
     let barriers = school.barriers()?;
     ensure!(barriers.is_empty(), "{barriers:?}");

@@ -44,7 +44,7 @@ fn a_full_storage_lets_its_student_in() {
     assert!(new_tab_asks() && !Seat::unused().take() && seat.take() && !Seat::must_ask());
 }
 
-/// The seeds of the work that a newcomer is asked about, and whether each is ticked.
+/// The seeds of the work that a newcomer is asked about, and whether this tab began each.
 fn offered(seat: Seat) -> Vec<(u64, bool)> {
     let unsigned = seat.unsigned(None).into_iter();
     unsigned.map(|work| (work.entry.summary.head.seed, work.is_of_this_visit)).collect()
