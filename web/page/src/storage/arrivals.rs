@@ -156,16 +156,15 @@ impl Seat {
         is_taken.then(|| label.storage_name())
     }
 
-    /// The attempt at another text with this untouched one's `id`, whose commands could be played
-    /// here. Of several it is the latest, with this title if any. An exam is done once.
+    /// The latest attempt at another text with this untouched one's label, whose commands could be
+    /// played here. An exam is done once.
     pub(crate) fn in_other_version(self, new: &Summary) -> Option<Summary> {
         if new.is_begun || new.is_exam {
             return None;
         }
-        let mut all = self.attempts_near(new.slot.file());
-        all.retain(|old| old.is_begun && !old.is_exam && old.label.id == new.label.id);
-        all.retain(|old| old.head.edition != new.head.edition);
-        all.into_iter().min_by_key(|old| old.label != new.label)
+        self.attempts_near(new.slot.file()).into_iter().find(|old| {
+            old.is_begun && old.is_at(&new.label, false) && old.head.edition != new.head.edition
+        })
     }
 
     /// Makes attempts at `to` of works that are kept here. A work that cannot be moved stays whole

@@ -222,12 +222,14 @@ fn a_course_does_not_open_another_lesson_that_had_the_same_file() {
 #[test]
 fn a_copied_homework_neither_replaces_the_first_nor_counts_its_steps() {
     let first = lab::text(FILE, 0);
-    for second in [first.replace("title: a", "title: c"), first.replace("Crie.", "Monte.")] {
+    let retitled = (first.replace("title: a", "title: c"), None);
+    for (second, offered) in [retitled, (first.replace("Crie.", "Monte."), Some(1))] {
         for steps in [1, STEPS] {
             let seat = empty_browser();
             attempt(seat, FILE, 1, STEPS).leave();
             let mut open = Open::new_attempt(seat, lab::new_work(FILE, second.clone(), 2));
-            assert_eq!(seat.in_other_version(&open.summary().unwrap()).unwrap().head.seed, 1);
+            let former = seat.in_other_version(&open.summary().unwrap());
+            assert_eq!(former.map(|former| former.head.seed), offered);
             lab::solve(&mut open, steps);
             at_once(seat.tidy(&|_| false));
             let lessons = at_once(seat.gather(&student(0), None)).contents.lessons;
