@@ -38,9 +38,14 @@ impl Effects {
             HandOut::Ready(lesson) => {
                 let is_exam = lesson.as_written.mode == Mode::Exam;
                 let receipt = if is_exam { None } else { handed_out::keep(&lesson.text) };
-                let version = receipt.as_ref().map(|receipt| receipt.number);
-                let evicted = Vec::from_iter(receipt.iter().flat_map(evicted_files));
-                Dialog::Own(Own { lesson: *lesson, base: location::base(), version, evicted })
+                Dialog::Own(Box::new(Own {
+                    lesson: *lesson,
+                    base: location::base(),
+                    is_homework: receipt.as_ref().is_some_and(|receipt| receipt.is_homework),
+                    version: receipt.as_ref().map(|receipt| receipt.number),
+                    evicted: receipt.iter().flat_map(evicted_files).collect(),
+                    former_title: receipt.and_then(|receipt| receipt.former_title),
+                }))
             }
         });
     }

@@ -220,6 +220,9 @@ impl Effects {
             Effect::KeepRecordedLab => self.keep_recorded_lab(),
             Effect::KeepCourse(text) => self.keep_course(&text),
             Effect::KeepVersions(texts) => self.keep_versions(&texts),
+            Effect::KeepHomework { id, is_homework } => {
+                storage::handed_out::set_homework(&id, is_homework)
+            }
             Effect::ForgetExams => storage::handed_out::forget_exams(),
             Effect::HandOutOpenLesson => self.hand_out_open_lesson(),
             Effect::Count(mut input) => {

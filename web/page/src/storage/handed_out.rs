@@ -18,6 +18,9 @@ pub(crate) struct HandedOut {
     pub(crate) text: String,
     /// Counts the texts with its `id` from 1.
     pub(crate) number: u32,
+    /// The teacher has chosen to give its lesson out without solutions.
+    #[serde(default)]
+    is_homework: bool,
 }
 
 impl HandedOut {
@@ -30,6 +33,10 @@ impl HandedOut {
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub(crate) struct Receipt {
     pub(crate) number: u32,
+    /// The teacher's last choice for this `id`, so that a correction does not reveal the solutions.
+    pub(crate) is_homework: bool,
+    /// The previous text with this `id` had this other title, so it may be another lesson.
+    pub(crate) former_title: Option<String>,
     /// The texts that were deleted to make room for it.
     pub(crate) evicted: Vec<HandedOut>,
 }
@@ -41,11 +48,14 @@ pub(crate) fn all() -> Vec<HandedOut> {
 
 /// Keeps a text. If there is no room for it, nothing changes.
 pub(crate) fn keep(text: &str) -> Option<Receipt> {
-    let (mut all, id) = (all(), Lesson::header(text).id);
+    let (mut all, Lesson { id, title, .. }) = (all(), Lesson::header(text));
+    let is_homework = all.iter().any(|other| other.is_homework && other.id() == id);
     let known = all.extract_if(.., |known| edition(&known.text) == edition(text)).next();
     let latest = || all.iter().filter(|other| other.id() == id).map(|other| other.number).max();
     let number = known.map_or_else(|| latest().unwrap_or(0) + 1, |known| known.number);
-    all.insert(0, HandedOut { text: text.to_owned(), number });
+    let previous = all.iter().find(|other| other.number + 1 == number && other.id() == id);
+    let former_title = previous.map(|it| Lesson::header(&it.text).title).filter(|it| *it != title);
+    all.insert(0, HandedOut { text: text.to_owned(), number, is_homework });
     // Figures are most of a large lesson, and grading needs none.
     for kept in &mut all {
         kept.text.truncate(attached::split(&kept.text).0.len());
@@ -54,7 +64,16 @@ pub(crate) fn keep(text: &str) -> Option<Receipt> {
     while all.iter().map(|kept| kept.text.len()).sum::<usize>() > MAX_BYTES {
         evicted.extend(all.pop());
     }
-    (!all.is_empty() && set_setting(SETTING, &json(&all))).then_some(Receipt { number, evicted })
+    let receipt = Receipt { number, is_homework, former_title, evicted };
+    (!all.is_empty() && set_setting(SETTING, &json(&all))).then_some(receipt)
+}
+
+pub(crate) fn set_homework(id: &str, is_homework: bool) {
+    let mut all = all();
+    for kept in all.iter_mut().filter(|kept| kept.id() == id) {
+        kept.is_homework = is_homework;
+    }
+    set_setting(SETTING, &json(&all));
 }
 
 pub(crate) fn forget_exams() {

@@ -22,7 +22,7 @@ pub(crate) enum Dialog {
         title: String,
         address: String,
     },
-    Own(Own),
+    Own(Box<Own>),
 }
 
 /// A teacher's lesson that is ready for a class.
@@ -31,6 +31,9 @@ pub(crate) struct Own {
     pub(crate) lesson: Ready,
     /// The page's address, to which a link is added.
     pub(crate) base: String,
+    pub(crate) is_homework: bool,
+    /// The other title under which its `id` was handed out before.
+    pub(crate) former_title: Option<String>,
     /// The number under which this browser keeps the text for grading, if it does.
     pub(crate) version: Option<u32>,
     /// The files of the texts that have made room for it.
@@ -54,7 +57,6 @@ pub(crate) fn HandOutDialog(Props { tongue, dialog, dispatch }: &Props) -> Html 
         }
     });
     let close = text!(tongue => "page.hand-out.close");
-    let is_homework = use_state(|| false);
     let titled = |title: &str| say!(tongue => "page.hand-out.title", title);
     let (title, content) = match dialog {
         Dialog::Validating => (text!(tongue => "page.hand-out.validating").into(), Html::default()),
@@ -62,7 +64,7 @@ pub(crate) fn HandOutDialog(Props { tongue, dialog, dispatch }: &Props) -> Html 
             (say!(tongue => "page.hand-out.refused"), refused(tongue, errors))
         }
         Dialog::Ours { title, address } => (titled(title), ours(tongue, address, dispatch)),
-        Dialog::Own(it) => (titled(&it.lesson.title), own(tongue, it, &is_homework, dispatch)),
+        Dialog::Own(it) => (titled(&it.lesson.title), own(tongue, it, dispatch)),
     };
     html! {
         <dialog ref={node} class="pop hand-out" aria-labelledby="hand-out-title"
@@ -101,21 +103,19 @@ fn ours(tongue: Tongue, address: &str, dispatch: &Callback<Action>) -> Html {
     }
 }
 
-fn own(
-    tongue: Tongue,
-    own: &Own,
-    is_homework: &UseStateHandle<bool>,
-    dispatch: &Callback<Action>,
-) -> Html {
+fn own(tongue: Tongue, own: &Own, dispatch: &Callback<Action>) -> Html {
     let Ready { id, as_written, as_homework, .. } = &own.lesson;
-    let edition = as_homework.as_ref().filter(|_| **is_homework).unwrap_or(as_written);
-    let chosen = is_homework.clone();
+    let edition = as_homework.as_ref().filter(|_| own.is_homework).unwrap_or(as_written);
     html! {
         <>
+            if let Some(title) = &own.former_title {
+                <p data-former-title="">
+                    <b>{ say!(tongue => "page.hand-out.former-title", id, title) }</b></p>
+            }
             if as_homework.is_some() {
                 <label class="line">
-                    <input type="checkbox" data-homework="" checked={**is_homework}
-                        onchange={move |_| chosen.set(!*chosen)} />
+                    <input type="checkbox" data-homework="" checked={own.is_homework}
+                        onchange={dispatch.reform(|_| Action::ToggleHomework)} />
                     { text!(tongue => "page.hand-out.as-homework") }</label>
             }
             { readable(tongue, edition.mode) }
@@ -204,8 +204,10 @@ fn students_file(tongue: Tongue, id: &str, edition: &Edition, dispatch: &Callbac
 fn for_grading(tongue: Tongue, own: &Own, edition: &Edition, dispatch: &Callback<Action>) -> Html {
     let sentence = match own.version {
         _ if edition.mode == Mode::Exam => say!(tongue => "page.hand-out.exam"),
-        Some(1) => say!(tongue => "page.hand-out.kept"),
-        Some(number) => say!(tongue => "page.hand-out.corrected", number),
+        Some(number @ 2..) if own.former_title.is_none() => {
+            say!(tongue => "page.hand-out.corrected", number)
+        }
+        Some(_) => say!(tongue => "page.hand-out.kept"),
         None => say!(tongue => "page.hand-out.unkept"),
     };
     let (name, text) = (format!("{}.md", own.lesson.id), own.lesson.text.clone());

@@ -52,6 +52,7 @@ pub(crate) enum Action {
     Export(Export),
     /// The dialog that hands a lesson out opens or closes.
     Dialog(Option<Dialog>),
+    ToggleHomework,
     Page(Intent),
 }
 
@@ -97,6 +98,14 @@ impl State {
             Action::Counted(_) if self.counted == Counted::Nothing => Vec::new(),
             Action::Counted(counted) => set(&mut self.counted, counted),
             Action::Dialog(dialog) => set(&mut self.dialog, dialog),
+            Action::ToggleHomework => {
+                let Some(Dialog::Own(own)) = &mut self.dialog else { return Vec::new() };
+                own.is_homework = !own.is_homework;
+                vec![Effect::KeepHomework {
+                    id: own.lesson.id.clone(),
+                    is_homework: own.is_homework,
+                }]
+            }
             Action::Export(export) => vec![Effect::Desk(Order::Export(export))],
             Action::Page(intent) => vec![Effect::Ask(intent)],
         }

@@ -94,6 +94,9 @@ fn the_dialog_refuses_an_invalid_lesson_and_offers_homework() -> Result<()> {
     teacher.wait_for_text("[data-readable]", "inclusive as soluções")?;
     teacher.click("[data-homework]")?;
     teacher.wait_for_text("[data-readable]", "Não recebem soluções")?;
+    teacher.click("dialog [data-close]")?;
+    teacher.press("[data-write=hand-out]")?;
+    teacher.wait_for_text("[data-readable]", "Não recebem soluções")?;
     in_view(&teacher, "dialog [data-link]")?;
     teacher.screenshot("hand-out-homework", 1366, 650)?;
     let student = follow(&Offer::Link(teacher.offered_link()?))?;

@@ -2,7 +2,7 @@
 
 use super::lab::text;
 use super::scenes::empty_browser;
-use crate::storage::handed_out::{HandedOut, all, forget_exams, keep};
+use crate::storage::handed_out::{HandedOut, all, forget_exams, keep, set_homework};
 use serde_json::json;
 
 fn names(texts: &[HandedOut]) -> Vec<String> {
@@ -42,4 +42,24 @@ fn a_text_keeps_its_number_and_exams_go_with_their_course() {
     assert_eq!(texts.map(|text| keep(&text).unwrap().number), [1, 2, 1, 1, 3]);
     forget_exams();
     assert_eq!(names(&all()), ["a 3", "a 1", "a 2"]);
+}
+
+#[test]
+fn a_correction_of_homework_is_homework_too() {
+    empty_browser();
+    assert!(!keep(&text("a", 0)).unwrap().is_homework);
+    set_homework("a", true);
+    let texts = [text("a", 0), text("a", 1), text("b", 0)];
+    assert_eq!(texts.map(|text| keep(&text).unwrap().is_homework), [true, true, false]);
+    set_homework("a", false);
+    assert!(!keep(&text("a", 2)).unwrap().is_homework);
+}
+
+#[test]
+fn a_copy_with_a_new_title_names_the_lesson_whose_id_it_has() {
+    empty_browser();
+    let copy = |version| text("a", version).replace("title: a", "title: c");
+    let titles =
+        [text("a", 0), copy(0), copy(0), copy(1)].map(|it| keep(&it).unwrap().former_title);
+    assert_eq!(titles, [None, Some("a".into()), Some("a".into()), None]);
 }
