@@ -74,6 +74,14 @@ fn swapped_files_give_nobody_the_others_key() {
 }
 
 #[test]
+fn a_student_who_uploaded_a_classmates_file_keeps_a_row() {
+    let work = Sitting::new(1).by("Ana", "1");
+    let report = graded_after(&["signer"], &["Ana_1", "Beto_2"].map(|it| submitted(it, &work)));
+    assert_eq!(Vec::from_iter(report.students.iter().map(|it| &it.name)), ["Ana", "Beto"]);
+    assert_eq!(sheet_rows(&report), ["1,Ana,10.0"]);
+}
+
+#[test]
 fn folders_that_are_not_people_accuse_nobody() {
     let works = [(1, "Ana"), (2, "Beto"), (3, "Caio")]
         .map(|(number, name)| Sitting::new(number).by(name, ""));

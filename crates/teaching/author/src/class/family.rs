@@ -326,16 +326,18 @@ impl<'c> Family<'c> {
     ) -> Option<Vec<usize>> {
         let (mut members, mut question) = (Vec::new(), Question::default());
         let first = &versions.texts[0];
-        for (number, (key, text)) in (1..).zip(versions.keys.iter().zip(&versions.texts)) {
-            let label = say!("class.ask.version.numbered", number, text = self.label(text));
+        for (place, (key, text)) in versions.keys.iter().zip(&versions.texts).enumerate() {
+            // A number would be confused with the version in the name of a file.
+            let letter = ('A'..='Z').nth(place).map_or_else(|| place.to_string(), String::from);
+            let label = say!("class.ask.version.lettered", letter, text = self.label(text));
             let users = self.uses.iter().filter(|it| text.has_rules_of(&it.source.text));
             let count = BTreeSet::from_iter(users.map(|it| it.student)).len();
             question.facts.push(say!("class.ask.version.users", text = label, count));
             question
                 .choices
                 .push(Choice::new(key, &say!("class.ask.version.current", text = label)));
-            if number > 1 {
-                question.changes.push(Change::Heading(say!("class.ask.version.compared", number)));
+            if place > 0 {
+                question.changes.push(Change::Heading(say!("class.ask.version.compared", letter)));
                 question.changes.extend(text.changes_from(Some(first)));
             }
             members.push(Member { key: key.clone(), label });

@@ -70,8 +70,10 @@ impl<'c> Entry<'c> {
     }
 }
 
-/// Decides of each work in a folder that does not fit its name whether the folder counts.
-pub(super) fn settle(entries: &mut [Entry<'_>], interview: &mut Interview<'_>) {
+/// Decides of each work in a folder that does not fit its name whether the folder counts. A
+/// student whose folder loses a work gets an empty entry at the end, and so stays in the class.
+pub(super) fn settle(entries: &mut Vec<Entry<'_>>, interview: &mut Interview<'_>) {
+    let mut emptied = Vec::new();
     for download in BTreeSet::from_iter(entries.iter().filter_map(Entry::download)) {
         let is_inside = |entry: &&mut Entry<'_>| entry.download() == Some(download);
         let mut named = Vec::from_iter(entries.iter_mut().filter(is_inside));
@@ -88,13 +90,19 @@ pub(super) fn settle(entries: &mut [Entry<'_>], interview: &mut Interview<'_>) {
                 _ => whole.clone(),
             };
             match answer.as_deref() {
-                Some(SIGNER) => entry.folder = None,
+                Some(SIGNER) => {
+                    if whole.as_deref() == Some(EACH) {
+                        emptied.push(Entry::new(entry.file, None, None));
+                    }
+                    entry.folder = None;
+                }
                 Some(OWNER) => entry.signature = Signature::Nickname,
                 Some(_) => entry.signature = Signature::Classmates,
                 None => entry.signature = Signature::Undecided,
             }
         }
     }
+    entries.extend(emptied);
 }
 
 fn names(entry: &Entry<'_>) -> [String; 2] {
@@ -128,7 +136,7 @@ fn about_folder(entry: &Entry<'_>) -> Question {
         choices: vec![
             Choice::new(OWNER, &say!("class.ask.folder.owner", owner)),
             Choice::new(COPY, &say!("class.ask.folder.copy", owner, name)),
-            Choice::new(SIGNER, &say!("class.ask.folder.signer", name)),
+            Choice::new(SIGNER, &say!("class.ask.folder.signer", name, owner)),
         ],
         lessons: entry.lesson.into_iter().map(str::to_owned).collect(),
         ..Question::default()

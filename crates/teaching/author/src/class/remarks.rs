@@ -41,7 +41,8 @@ impl Row {
         }
         out.extend(self.files(Likeness::Log).map(|files| say!("class.remark.copy", files)));
         out.extend(self.files(Likeness::Draw).map(|files| say!("class.remark.same-draw", files)));
-        out.extend(self.files(Likeness::File).map(|files| say!("class.remark.same-file", files)));
+        let same_file = |files| say!("class.remark.same-file", file = plain(&self.file), files);
+        out.extend(self.files(Likeness::File).map(same_file));
         let key = plain(&self.key);
         out.extend(
             self.files(Likeness::Key).map(|files| say!("class.remark.same-key", key, files)),
