@@ -1,11 +1,8 @@
-//! Every recording is played; none may agree less than its floor.
+//! Every recording is played, and must differ in exactly the steps that `differences.md` explains.
 //!
 //! `tests/docker/recorded/mesh` holds recordings of the routing mesh and of names. A slow machine
-//! made them, and some of their commands only read its kernel: what they agree in is less. So that
-//! nothing hides in that noise, `differences.md` must list each difference that no rule sets aside.
-//!
-//! `tests/docker/recorded/floors.txt`: file name and hundredths of a percent; `ENXAME_BLESS=1`
-//! raises floors to what is reached (it never lowers one).
+//! made them, and some of their commands only read its kernel, so rules exclude many of their
+//! differences. `recordings.txt` lists those steps.
 
 mod common;
 
@@ -14,42 +11,32 @@ use rig::replay;
 use rig::replay::aside::Sieve;
 use rig::replay::compare::{Yardstick, score};
 use rig::replay::recording::Recording;
-use std::collections::BTreeMap;
+use std::collections::{BTreeMap, BTreeSet};
 use std::path::{Path, PathBuf};
 
 fn folder() -> PathBuf {
     common::input("docker/recorded")
 }
 
-fn floors() -> std::io::Result<BTreeMap<String, u64>> {
-    let text = std::fs::read_to_string(folder().join("floors.txt"))?;
-    Ok(text
-        .lines()
-        .filter(|line| !line.starts_with('#'))
-        .filter_map(|line| {
-            let (name, floor) = line.split_once(' ')?;
-            Some((name.to_owned(), floor.trim().parse().ok()?))
-        })
-        .collect())
-}
-
-fn raise(name: &str, reached: u64) -> std::io::Result<()> {
-    let mut all = floors()?;
-    let floor = all.entry(name.to_owned()).or_insert(0);
-    *floor = (*floor).max(reached);
-    let head = "# Least agreement of each recording, in hundredths of a percent.\n";
-    let body: String = all.iter().map(|(name, floor)| format!("{name} {floor}\n")).collect();
-    std::fs::write(folder().join("floors.txt"), format!("{head}{body}"))
+/// Each recording's name, with the steps that a rule excludes.
+fn listed() -> Result<BTreeMap<String, BTreeSet<usize>>, Failed> {
+    let mut all = BTreeMap::new();
+    for row in sweep::rows("docker/recorded/recordings.txt") {
+        let mut words = row.split_whitespace();
+        let name = words.next().ok_or("recordings.txt has an empty row")?;
+        all.insert(name.to_owned(), words.map(str::parse).collect::<Result<_, _>>()?);
+    }
+    Ok(all)
 }
 
 /// The steps of a recording that the tables of `differences.md` list.
-fn explained_steps(recording: &str) -> Result<Vec<usize>, Failed> {
+fn explained_steps(recording: &str) -> Result<BTreeSet<usize>, Failed> {
     let page = std::fs::read_to_string(folder().join("differences.md"))?;
     let first_cell = format!("| {recording} |");
-    let mut steps = Vec::new();
+    let mut steps = BTreeSet::new();
     for row in page.lines().filter_map(|line| line.strip_prefix(&first_cell)) {
         for step in row.split('|').next().unwrap_or_default().split(',') {
-            steps.push(step.trim().parse()?);
+            steps.insert(step.trim().parse()?);
         }
     }
     Ok(steps)
@@ -59,33 +46,30 @@ fn play(path: &Path) -> Result<(), Failed> {
     let yard = Yardstick::new()?;
     let recording = Recording::read(path)?;
     let shown = replay::play(&recording, &yard)?;
-    let result = score(&yard, &recording, &shown);
-    let name = path.file_name().unwrap_or_default().to_string_lossy().into_owned();
-    #[expect(clippy::cast_possible_truncation, clippy::cast_sign_loss, reason = "0 to 10000")]
-    let reached = (result.percent() * 100.0).floor() as u64;
-    if std::env::var_os("ENXAME_BLESS").is_some() {
-        raise(&name, reached)?;
-    }
-    let floor = *floors()?.get(&name).ok_or("floors.txt has no floor for it")?;
-    if reached < floor {
-        return Err(format!("{name}: {reached} agree, the floor is {floor}").into());
-    }
+    let name = path.file_stem().unwrap_or_default().to_string_lossy();
+    let mut excluded = BTreeSet::new();
     if path.starts_with(folder().join("mesh")) {
-        let explained = explained_steps(name.trim_end_matches(".jsonl"))?;
-        let mut misses = Sieve::new()?.sift(&recording, &shown).rest.misses;
-        misses.retain(|step| !explained.contains(step));
-        if !misses.is_empty() {
-            return Err(format!("{name}: differences.md lacks the steps {misses:?}").into());
-        }
+        excluded.extend(Sieve::new()?.sift(&recording, &shown).aside.into_keys());
     }
-    Ok(())
+    let misses = BTreeSet::from_iter(score(&yard, &recording, &shown).misses);
+    let listed = listed()?.remove(&*name).ok_or("recordings.txt lacks it")?;
+    compare("recordings.txt", &listed, &excluded)?;
+    compare("differences.md", &explained_steps(&name)?, &(&misses - &excluded))
+}
+
+fn compare(file: &str, listed: &BTreeSet<usize>, found: &BTreeSet<usize>) -> Result<(), Failed> {
+    if listed == found {
+        return Ok(());
+    }
+    let (new, stale) = (found - listed, listed - found);
+    Err(format!("{file} lacks the steps {new:?}, and needlessly has {stale:?}").into())
 }
 
 /// A recording that is lost, or the whole folder `mesh`, must not just shorten the test.
-fn every_floor_has_its_recording() -> Result<(), Failed> {
+fn every_listed_recording_exists() -> Result<(), Failed> {
     let files = common::files(&folder(), "jsonl");
-    let mut lost = floors()?;
-    lost.retain(|name, _| !files.iter().any(|file| file.ends_with(name)));
+    let mut lost = Vec::from_iter(listed()?.into_keys());
+    lost.retain(|name| !files.iter().any(|file| file.ends_with(format!("{name}.jsonl"))));
     if lost.is_empty() { Ok(()) } else { Err(format!("no recording for {lost:?}").into()) }
 }
 
@@ -97,6 +81,6 @@ fn main() {
             Trial::test(name, move || play(&path))
         })
         .collect();
-    trials.push(Trial::test("every_floor_has_its_recording", every_floor_has_its_recording));
+    trials.push(Trial::test("every_listed_recording_exists", every_listed_recording_exists));
     libtest_mimic::run(&Arguments::from_args(), trials).exit();
 }

@@ -150,7 +150,11 @@ pub fn of_changed_files<T>(most: usize, mut cases: Vec<T>, name: Name<T>, files:
 }
 
 /// The lines of a file of the folder `tests`, without its comments.
-fn rows(file: &str) -> Vec<String> {
+///
+/// # Panics
+/// When the file is missing or empty.
+#[must_use]
+pub fn rows(file: &str) -> Vec<String> {
     let path = Path::new(env!("CARGO_MANIFEST_DIR")).join("../../../tests").join(file);
     let text = fs::read_to_string(path).unwrap_or_default();
     assert!(!text.is_empty(), "tests/{file} cannot be read");

@@ -1,6 +1,7 @@
 //! Tests the coach with attempts whose right answer is known without it. A mistake is a solution
 //! with one planted change, which the coach must name. A right way must hear no reproach.
 //!
+//! `tests/lessons/coach-misses.txt` lists each attempt in which it fails at that.
 //! `ENXAME_TIER=all cargo test -p enxame-author coach_tests -- --nocapture` prints the totals.
 
 use super::super::{Run, Solved, play, with_noise};
@@ -10,15 +11,6 @@ use super::{Ground, command, failures};
 use lesson::format::transcript::{Entry, Transcript};
 use lesson::{Lesson, MessageFrom, Playthrough};
 use std::collections::{BTreeMap, BTreeSet};
-
-/// Steps in which a right way still hears a message that the solution does not. The first takes a
-/// node's id for another node. The others explain an error that the step causes on purpose.
-const KNOWN_REPROACHES: [&str; 4] = [
-    "maquinas-de-verdade/manutencao:",
-    "a-imagem-certa/use:",
-    "o-servico-nao-sobe/as-encomendas:",
-    "o-endereco-do-visitante/modo-host:",
-];
 
 /// After this time without an action, a student counts as stuck.
 const STUCK_MS: u64 = 61_000;
@@ -39,8 +31,14 @@ enum Outcome {
     OtherCause,
 }
 
-/// The descriptions of the attempts that ended in each way.
-type Tally = BTreeMap<Outcome, Vec<String>>;
+/// The attempts that ended in each way.
+type Tally = BTreeMap<Outcome, Vec<Attempt>>;
+
+struct Attempt {
+    /// The lesson, the step and a hash of what was done, which stays the same whatever is said.
+    name: String,
+    details: String,
+}
 
 struct Mistake {
     /// The words of which a message must quote one.
@@ -55,12 +53,17 @@ fn diagnoses(run: &Run, step: &str) -> BTreeSet<String> {
     names.filter(|name| *name != "line").cloned().collect()
 }
 
-fn described(ground: &Ground<'_>, way: &[Entry], run: &Run) -> String {
+fn described(ground: &Ground<'_>, way: &[Entry], run: &Run) -> Attempt {
     let solution = ground.solution();
     let changed = way.iter().filter(|entry| solution.iter().all(|own| own.action != entry.action));
     let lines = Vec::from_iter(changed.filter_map(command));
     let messages = Vec::from_iter(run.messages.iter().map(|message| &message.text));
-    format!("{}/{}: {lines:?} {messages:?}", ground.player.lesson().id, ground.step.check.id)
+    let typed = way.iter().filter_map(command).flat_map(|(machine, line)| [machine, line]);
+    let hash = share::fnv32(typed.flat_map(|text| text.bytes()));
+    Attempt {
+        name: format!("{} {} {hash:08x}", ground.player.lesson().id, ground.step.check.id),
+        details: format!("{lines:?} {messages:?}"),
+    }
 }
 
 /// Other spellings, extra looks, and other means.
@@ -149,8 +152,7 @@ fn judge_mistake(ground: &Ground<'_>, mistake: &Mistake, tally: &mut Tally) {
     } else {
         Outcome::NoCause
     };
-    let description = described(ground, &mistake.entries, &run);
-    tally.entry(outcome).or_default().push(format!("{words:?} {description}"));
+    tally.entry(outcome).or_default().push(described(ground, &mistake.entries, &run));
 }
 
 fn judge_lesson(lesson: &Lesson, tally: &mut Tally) {
@@ -165,8 +167,16 @@ fn judge_lesson(lesson: &Lesson, tally: &mut Tally) {
     }
 }
 
+/// The rows of the list for the lessons that were played, each without its first word.
+fn known_misses(first_word: &str, played: &[String]) -> Vec<String> {
+    let rows = sweep::rows("lessons/coach-misses.txt");
+    let own = rows.iter().filter_map(|row| row.strip_prefix(first_word)?.strip_prefix(' '));
+    let is_played = |row: &&str| played.iter().any(|id| row.split(' ').next() == Some(id));
+    own.filter(is_played).map(str::to_owned).collect()
+}
+
 fn judge_course(keeps_rules: bool) {
-    let mut tally = Tally::new();
+    let (mut tally, mut played) = (Tally::new(), Vec::new());
     let lessons = course::lessons().filter(|(file, _)| !course::is_night(file));
     for (file, text) in sweep::named(1, lessons, |(file, _)| file) {
         let mut lesson = Lesson::parse(file, text).unwrap();
@@ -175,22 +185,27 @@ fn judge_course(keeps_rules: bool) {
         }
         if !lesson.is_exam() {
             judge_lesson(&lesson, &mut tally);
+            played.push(lesson.id);
         }
     }
+    assert!(tally.contains_key(&Outcome::Unreproached));
+    let first_word = if keeps_rules { "with-rules" } else { "without-rules" };
+    let (mut known, mut new) = (known_misses(first_word, &played), Vec::new());
     for (outcome, attempts) in &tally {
-        println!("rules kept: {keeps_rules}, {outcome:?}: {}", attempts.len());
-        if !matches!(outcome, Outcome::Unreproached | Outcome::PlantedCause) {
-            attempts.iter().for_each(|attempt| println!("  {attempt}"));
+        println!("{first_word}, {outcome:?}: {}", attempts.len());
+        if matches!(outcome, Outcome::Unreproached | Outcome::PlantedCause | Outcome::AuthorsRule) {
+            continue;
+        }
+        for Attempt { name, details } in attempts {
+            let row = format!("{name} {outcome:?}");
+            match known.iter().position(|known| *known == row) {
+                Some(place) => drop(known.remove(place)),
+                None => new.push(format!("{first_word} {row}\n  {details}")),
+            }
         }
     }
-    let count = |outcome| tally.get(&outcome).map_or(0, Vec::len);
-    assert!(count(Outcome::Unreproached) > 0);
-    for attempt in tally.get(&Outcome::Reproached).into_iter().flatten() {
-        assert!(KNOWN_REPROACHES.iter().any(|step| attempt.starts_with(step)), "{attempt}");
-    }
-    assert!(count(Outcome::ReproachedByRule) * 100 <= count(Outcome::Unreproached));
-    assert!(count(Outcome::OtherCause) * 50 <= count(Outcome::PlantedCause));
-    assert!(count(Outcome::NoCause) * 3 <= count(Outcome::PlantedCause));
+    let (new, stale) = (new.join("\n"), known.join("\n"));
+    assert!(new.is_empty() && stale.is_empty(), "new misses:\n{new}\nno longer missed:\n{stale}");
 }
 
 #[test]
