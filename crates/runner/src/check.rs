@@ -10,6 +10,7 @@ use author::proof::{Extent, Prover};
 use author::{advice, namesake, routes, translation};
 use lesson::coaching::common;
 use lesson::format::course::{self, Course};
+use lesson::format::path::from_link;
 use lesson::format::saved;
 use lesson::{Diagnostic, Lesson, Place, Severity};
 use locale::say;
@@ -89,13 +90,13 @@ fn checked(file: &Path, text: &str, extent: Extent) -> (Vec<Diagnostic>, String)
     } else if is_course {
         let exists = |lesson: &str| {
             let is_ours = ::course::lessons().any(|(ours, _)| ours == lesson);
-            is_ours || file.with_file_name(lesson.replace("%20", " ")).is_file()
+            is_ours || file.with_file_name(from_link(lesson)).is_file()
         };
         let (course, mut found) = Course::read(&name, text, &exists);
         // A translation has the routes of its original.
         if course_file::is_course(file) {
             let text_of = |lesson: &str| {
-                let own = read(&file.with_file_name(lesson.replace("%20", " "))).ok();
+                let own = read(&file.with_file_name(from_link(lesson))).ok();
                 own.or_else(|| ::course::text(lesson).map(str::to_owned))
             };
             found.extend(routes::review(&name, text, &text_of));

@@ -8,6 +8,7 @@ use anyhow::Result;
 use author::translation;
 use lesson::format::course::{FILE, Route, is_file_name};
 use lesson::format::diagnostic::Findings;
+use lesson::format::path::from_link;
 use lesson::{Course, Diagnostic, Lesson, Place};
 use locale::say;
 use std::fs;
@@ -45,7 +46,7 @@ pub(crate) fn beside(file: &Path) -> PathBuf {
 
 fn lists(course: &Course, name: &str) -> bool {
     let mut links = course.lessons().chain(course.routes.iter().flat_map(Route::files));
-    links.any(|link| link.replace("%20", " ") == name)
+    links.any(|link| from_link(link) == name)
 }
 
 /// A warning for each lesson beside a course that its students would not get.

@@ -2,6 +2,7 @@
 
 use anyhow::Result;
 use clap::ValueEnum;
+use lesson::format::path::to_link;
 use lesson::{Diagnostic, Severity};
 use locale::say;
 use serde_json::{Value, json};
@@ -87,17 +88,24 @@ fn text(finding: &Diagnostic) -> String {
     if help.is_empty() { message.clone() } else { format!("{message}\n{help}") }
 }
 
-/// A workflow command. GitHub unescapes `%XX` in it, and in properties also `:` and `,` are signs.
+/// A message in a GitHub workflow command, which escapes only these characters.
+pub(crate) fn github_data(text: &str) -> String {
+    text.replace('%', "%25").replace('\r', "%0D").replace('\n', "%0A")
+}
+
+/// A property of such a command.
+pub(crate) fn github_property(text: &str) -> String {
+    github_data(text).replace(':', "%3A").replace(',', "%2C")
+}
+
 fn github(finding: &Diagnostic) -> String {
-    let data = |text: &str| text.replace('%', "%25").replace('\r', "%0D").replace('\n', "%0A");
-    let property = |text: &str| data(text).replace(':', "%3A").replace(',', "%2C");
     let kind = match finding.severity {
         Severity::Error => "error",
         Severity::Warning => "warning",
     };
-    let (file, title) = (property(&finding.file), property(finding.code));
+    let (file, title) = (github_property(&finding.file), github_property(finding.code));
     let (line, column) = (finding.place.line, finding.place.column);
-    let message = data(&text(finding));
+    let message = github_data(&text(finding));
     format!("::{kind} file={file},line={line},col={column},title={title}::{message}")
 }
 
@@ -140,19 +148,11 @@ fn sarif(found: &[Diagnostic]) -> Value {
     })
 }
 
-/// A path as a URI reference: what is no plain sign of one becomes `%XX`.
+/// A path as a URI reference.
 fn uri(path: &str) -> String {
     let path = path.replace(std::path::MAIN_SEPARATOR, "/");
-    let mut out = String::from(if path.starts_with('/') { "file://" } else { "" });
-    for byte in path.trim_start_matches("./").bytes() {
-        match byte {
-            b'A'..=b'Z' | b'a'..=b'z' | b'0'..=b'9' | b'/' | b'-' | b'_' | b'.' | b'~' => {
-                out.push(char::from(byte));
-            }
-            _ => out.push_str(&format!("%{byte:02X}")),
-        }
-    }
-    out
+    let scheme = if path.starts_with('/') { "file://" } else { "" };
+    [scheme, &to_link(path.trim_start_matches("./"))].concat()
 }
 
 #[cfg(test)]

@@ -314,6 +314,16 @@ fn a_new_lesson_joins_the_course_beside_it_and_one_that_is_omitted_is_named() {
 }
 
 #[test]
+fn a_course_link_may_have_percent_encoded_accents() {
+    let folder = folder("encoded");
+    good(&folder, &["new", "aula", "--title", "Aula"], "");
+    fs::rename(folder.join("aula.md"), folder.join("lição 1.md")).unwrap();
+    fs::write(folder.join("curso.md"), "# C\n## Um\n- [A](li%C3%A7%C3%A3o%201.md)\n").unwrap();
+    let checked = good(&folder, &["check", "curso.md"], "");
+    assert!(checked.contains("curso com 1 lição") && !checked.contains("W416"), "{checked}");
+}
+
+#[test]
 fn a_page_without_steps_says_so() {
     let folder = folder("no-steps");
     fs::write(folder.join("p.md"), "# Aula\n\ndocker service cria serviços.\n").unwrap();

@@ -167,27 +167,13 @@ pub fn pack(folder: &Path) -> Result<()> {
 /// The file a request means.
 fn file(folder: &Path, target: &str) -> Option<PathBuf> {
     let path = target.split(['?', '#']).next().unwrap_or("/");
-    let path = PathBuf::from(decode(path)?.trim_start_matches('/').to_owned());
+    let path = percent_encoding::percent_decode_str(path).decode_utf8().ok()?;
+    let path = PathBuf::from(path.trim_start_matches('/'));
     if !path.components().all(|part| matches!(part, Component::Normal(_))) {
         return None;
     }
     let full = folder.join(path);
     Some(if full.is_dir() { full.join("index.html") } else { full })
-}
-
-/// Undoes `%20` and the like.
-fn decode(text: &str) -> Option<String> {
-    let mut out = Vec::new();
-    let mut bytes = text.bytes();
-    while let Some(byte) = bytes.next() {
-        if byte == b'%' {
-            let digits = [bytes.next()?, bytes.next()?];
-            out.push(u8::from_str_radix(std::str::from_utf8(&digits).ok()?, 16).ok()?);
-        } else {
-            out.push(byte);
-        }
-    }
-    String::from_utf8(out).ok()
 }
 
 /// A browser refuses to compile a program while it streams in unless its kind is right.
@@ -218,7 +204,7 @@ mod tests {
         let folder = Path::new("site");
         assert_eq!(file(folder, "/../secret"), None);
         assert_eq!(file(folder, "/a/%2e%2e/%2e%2e/secret"), None);
-        assert_eq!(file(folder, "/a%2"), None);
+        assert_eq!(file(folder, "/a%2"), Some(folder.join("a%2")));
         assert_eq!(file(folder, "/a%20b.md?x=1"), Some(folder.join("a b.md")));
         assert_eq!(file(folder, "//etc/passwd"), Some(folder.join("etc/passwd")));
     }

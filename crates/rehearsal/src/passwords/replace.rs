@@ -115,14 +115,5 @@ fn spellings(value: &str) -> BTreeSet<String> {
 
 /// A password without the escapes of Compose and of addresses.
 fn decoded(value: &str) -> Vec<u8> {
-    let value = value.replace("$$", "$");
-    let mut pieces = value.split('%');
-    let mut bytes = Vec::from(pieces.next().unwrap_or_default());
-    for piece in pieces {
-        match piece.get(..2).and_then(|digits| u8::from_str_radix(digits, 16).ok()) {
-            Some(byte) => bytes.extend([byte].into_iter().chain(piece.bytes().skip(2))),
-            None => bytes.extend("%".bytes().chain(piece.bytes())),
-        }
-    }
-    bytes
+    percent_encoding::percent_decode_str(&value.replace("$$", "$")).collect()
 }

@@ -17,6 +17,7 @@ use author::{archive, publish, scorm};
 use clap::Args;
 use lesson::format::bundle::{Bundle, file_name};
 use lesson::format::course::{FILE, Route, our_file};
+use lesson::format::path::from_link;
 use lesson::{Course, Lesson, Severity};
 use locale::{Tongue, say};
 use page::Page;
@@ -148,7 +149,7 @@ impl Source {
         let listed = course.lessons().chain(course.routes.iter().flat_map(Route::files));
         let (mut paths, mut names) = (vec![file.clone()], BTreeSet::new());
         for lesson in listed.collect::<BTreeSet<_>>() {
-            let (path, name) = (file.with_file_name(lesson.replace("%20", " ")), file_name(lesson));
+            let (path, name) = (file.with_file_name(from_link(lesson)), file_name(lesson));
             // A bundle knows no folders, so one of two such lessons would stand for both.
             ensure!(names.insert(name.clone()), say!("enxame.site.same-name", name));
             if path.is_file() {

@@ -1,6 +1,8 @@
 //! A rehearsal's report for a person, for a script, as SARIF and as GitHub's annotations.
 
 use super::Options;
+use crate::report::{github_data, github_property};
+use lesson::format::path::to_link;
 use locale::say;
 use rehearsal::outline::Entry;
 use rehearsal::{Code, Finding, Level, Report};
@@ -105,24 +107,14 @@ fn path(finding: &Finding) -> String {
     below.to_string_lossy().replace(std::path::MAIN_SEPARATOR, "/")
 }
 
-/// Writes `%` and the characters that `is_special` names as `%XX`.
-fn escaped(text: &str, is_special: fn(char) -> bool) -> String {
-    let escape = |c: char| match c == '%' || is_special(c) {
-        true => c.to_string().bytes().map(|byte| format!("%{byte:02X}")).collect(),
-        false => c.to_string(),
-    };
-    text.chars().map(escape).collect()
-}
-
 pub(super) fn annotations(out: &mut impl Write, report: &Report, options: &Options) -> Result<()> {
-    let property = |text: &str| escaped(text, |c| "\r\n:,".contains(c));
     // GitHub shows ten marks of a kind, and a price would take one at every change of the file.
     let is_shown =
         |found: &&Finding| options.fails(found) || found.is_open() && found.level < Level::TradeOff;
     for finding in marked(report, options).filter(is_shown) {
-        let (file, title) = (property(&path(finding)), property(&finding.title()));
+        let (file, title) = (github_property(&path(finding)), github_property(&finding.title()));
         let (weight, line) = (weight(finding, options), finding.place.line);
-        let message = escaped(&whole(finding), |c| "\r\n".contains(c));
+        let message = github_data(&whole(finding));
         writeln!(out, "::{weight} file={file},line={line},title={title}::{message}")?;
     }
     Ok(())
@@ -132,7 +124,7 @@ pub(super) fn annotations(out: &mut impl Write, report: &Report, options: &Optio
 pub(super) fn sarif(report: &Report, options: &Options) -> Value {
     let rule = |code: Code| json!({"id": code.name(), "shortDescription": {"text": code.title()}});
     let result = |finding: &Finding| {
-        let uri = escaped(&path(finding), |c| !c.is_ascii_alphanumeric() && !"/._-".contains(c));
+        let uri = to_link(&path(finding));
         let kind = |reason: &str| if reason.is_empty() { "external" } else { "inSource" };
         let accepted =
             finding.accepted.iter().map(|why| json!({"kind": kind(why), "justification": why}));

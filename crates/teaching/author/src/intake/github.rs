@@ -8,6 +8,7 @@ use super::{Candidate, Handed, MOST_EACH, choose_with_reasons, is_lfs_pointer, n
 use crate::archive::Unpacked;
 use crate::omission::{Omissions, Reason};
 use lab::os::github::{DEFAULT_BRANCH, Download, File, Skipped, Source};
+use lesson::format::path::to_link;
 use locale::say;
 use serde::{Deserialize, Serialize};
 
@@ -144,18 +145,6 @@ fn file_of(reply: Reply) -> Result<Vec<u8>, Failure> {
     Ok(bytes)
 }
 
-/// A path as it stands in an address.
-fn encoded(path: &str) -> String {
-    let mut text = String::new();
-    for byte in path.bytes() {
-        match byte.is_ascii_alphanumeric() || b"/-_.".contains(&byte) {
-            true => text.push(char::from(byte)),
-            false => text += &format!("%{byte:02X}"),
-        }
-    }
-    text
-}
-
 /// A download under way. Its owner asks for [`Self::addresses`] until there are none.
 #[derive(Debug)]
 pub struct Fetching {
@@ -192,7 +181,7 @@ impl Fetching {
         let source = &self.download.source;
         let Source { repository, branch, .. } = source;
         let raw =
-            |file: &Listed| Source { file: Some(encoded(&file.path)), ..source.clone() }.address();
+            |file: &Listed| Source { file: Some(to_link(&file.path)), ..source.clone() }.address();
         match &self.due {
             Some(due) => due.iter().map(raw).collect(),
             None if source.file.is_some() => vec![source.address()],
@@ -337,7 +326,7 @@ pub fn of_zip_with_reasons(source: &Source, zip: &[Handed]) -> Option<(Download,
     let mut inside = Vec::new();
     for Handed { path, bytes } in zip {
         let path = path.strip_prefix(top)?;
-        if source.file.as_ref().is_none_or(|file| file == path || *file == encoded(path)) {
+        if source.file.as_ref().is_none_or(|file| file == path || *file == to_link(path)) {
             inside.push(Handed { path: path.to_owned(), bytes: bytes.clone() });
         }
     }

@@ -13,6 +13,7 @@ use crate::paper::html::escaped;
 use crate::site::{Files, INDEX, text};
 use lesson::format::bundle::{Bundle, kept_as};
 use lesson::format::course::FILE;
+use lesson::format::path::to_link;
 use lesson::{Course, Lesson};
 use locale::{Tongue, say};
 use serde::Serialize;
@@ -137,9 +138,8 @@ fn launch(title: &str, plan: &Plan) -> String {
 }
 
 fn manifest(id: &str, title: &str, files: &Files) -> String {
-    let href = |path: &str| escaped(&path.replace('%', "%25").replace(' ', "%20"));
     let files: String =
-        files.iter().map(|(path, _)| format!("<file href=\"{}\"/>\n", href(path))).collect();
+        files.iter().map(|(path, _)| format!("<file href=\"{}\"/>\n", to_link(path))).collect();
     format!(
         r#"<?xml version="1.0" encoding="UTF-8"?>
 <manifest identifier="{id}" xmlns="http://www.imsproject.org/xsd/imscp_rootv1p1p2"

@@ -54,7 +54,7 @@ pub fn kept_as(title: &str, file: &str) -> String {
 /// The name of a file without its folders, as a link or a path gives it.
 #[must_use]
 pub fn file_name(path: &str) -> String {
-    path.rsplit('/').next().unwrap_or(path).replace("%20", " ")
+    super::path::from_link(path.rsplit('/').next().unwrap_or(path))
 }
 
 /// The page's document with a course's link in the place of the one that it had; none if it is not
@@ -76,6 +76,7 @@ mod tests {
         let bundle = Bundle { course: "# É".into(), lessons: vec![("a b.md".into(), "x".into())] };
         assert_eq!(Bundle::from_link(&bundle.to_link()).as_ref(), Ok(&bundle));
         assert_eq!(bundle.text("aulas/a%20b.md"), Some("x"));
+        assert_eq!(file_name("aulas/li%C3%A7%C3%A3o.md"), "lição.md");
         let page = |link| format!("<head><meta name=\"enxame-course\" content=\"{link}\"></head>");
         assert_eq!(in_document(&page("#c1.old"), "#c1.new"), Some(page("#c1.new")));
     }

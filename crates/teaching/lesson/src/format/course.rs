@@ -232,7 +232,7 @@ impl Course {
         let (units, rest) = text.split_at(end_of_units(text));
         let units = units.trim_end();
         let gap = if units.lines().last().and_then(item).is_some() { "" } else { "\n" };
-        let (title, file) = (title.replace(['[', ']'], ""), file.replace(' ', "%20"));
+        let (title, file) = (title.replace(['[', ']'], ""), super::path::to_link(file));
         let end = if rest.is_empty() { "" } else { "\n" };
         format!("{units}\n{gap}- [{title}]({file})\n{end}{rest}")
     }

@@ -105,7 +105,7 @@ impl Mention {
 
     pub(super) fn figure(address: &str) -> Option<Self> {
         is_figure(address)
-            .then(|| Self::Figure(address.trim_start_matches("./").replace("%20", " ")))
+            .then(|| Self::Figure(super::path::from_link(address.trim_start_matches("./"))))
     }
 
     /// With a blank behind them the brackets are the shell's.

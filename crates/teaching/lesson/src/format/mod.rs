@@ -20,6 +20,7 @@ pub mod markdown;
 pub mod names;
 pub mod open;
 pub mod outline;
+pub mod path;
 pub mod saved;
 mod scope;
 pub(crate) mod show;
