@@ -5,6 +5,7 @@ pub use crate::place::Place;
 use locale::say;
 use serde::{Deserialize, Serialize};
 use std::fmt;
+pub use strsim::osa_distance as distance;
 
 /// How bad a finding is.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Serialize, Deserialize)]
@@ -203,27 +204,6 @@ pub fn nearest<'a>(word: &str, known: impl IntoIterator<Item = &'a str>) -> Opti
     (far <= 2 && far * 2 < length.max(meant.len())).then_some(meant)
 }
 
-/// How many letters are to be put in, taken out, changed or swapped with their neighbour.
-pub fn distance(a: &str, b: &str) -> usize {
-    let (a, b): (Vec<char>, Vec<char>) = (a.chars().collect(), b.chars().collect());
-    let (mut before, mut row): (Vec<usize>, Vec<usize>) = (Vec::new(), (0..=b.len()).collect());
-    for (i, x) in a.iter().enumerate() {
-        let mut next = vec![i + 1];
-        for (j, y) in b.iter().enumerate() {
-            let at = |row: &[usize], k: usize| row.get(k).copied().unwrap_or(usize::MAX / 2);
-            let mut least =
-                (at(&row, j) + usize::from(x != y)).min(at(&row, j + 1) + 1).min(at(&next, j) + 1);
-            let swapped = i > 0 && j > 0 && a.get(i - 1) == Some(y) && b.get(j - 1) == Some(x);
-            if swapped {
-                least = least.min(at(&before, j - 1) + 1);
-            }
-            next.push(least);
-        }
-        before = std::mem::replace(&mut row, next);
-    }
-    row.last().copied().unwrap_or_default()
-}
-
 #[cfg(test)]
 mod tests {
     use super::*;
@@ -232,8 +212,6 @@ mod tests {
     fn the_nearest_word_is_offered() {
         assert_eq!(did_you_mean("servce", ["service", "secret"]), "você quis dizer «service»?");
         assert_eq!(did_you_mean("xyzzy", ["service", "secret"]), "");
-        assert_eq!(distance("kitten", "sitting"), 3);
-        assert_eq!(distance("dcoker", "docker"), 1);
-        assert_eq!(distance("", "ls"), 2);
+        assert_eq!(nearest("dcoekr", ["docker"]), Some("docker"));
     }
 }
