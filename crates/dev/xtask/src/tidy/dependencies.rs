@@ -244,8 +244,10 @@ const RESERVED: [(&[&str], &[&str], &str); 7] = [
             "enxame-unpacker",
             "enxame-floor",
             "enxame-bench",
+            "enxame-lesson",
         ],
-        "only the page's programs may touch a browser, and a benchmark asks node for the time",
+        "only the page's programs may touch a browser; a benchmark asks it for the time, and \
+         `lesson` for Unicode normalization",
     ),
     (&["pulldown-cmark"], &["enxame-lesson"], "only lessons are Markdown"),
     (

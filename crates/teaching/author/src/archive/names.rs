@@ -1,7 +1,7 @@
 //! The paths in a ZIP as their owner saw them, whichever system wrote it.
 
 use lesson::format::encoding::decode_dos;
-use lesson::format::saved::with_joined_accents;
+use lesson::format::unicode::composed;
 use rawzip::ZipFileHeaderRecord;
 use rawzip::extra_fields::ExtraFieldId;
 
@@ -25,7 +25,7 @@ pub fn is_system_file(path: &str) -> bool {
 pub(super) fn path_of(record: &ZipFileHeaderRecord<'_>) -> String {
     // Windows PowerShell's Compress-Archive writes backslashes.
     let path = decoded(record).replace('\\', "/");
-    with_joined_accents(path.trim_start_matches("./"))
+    composed(path.trim_start_matches("./"))
 }
 
 /// Without the flag for UTF-8 a name is in a code page of DOS (APPNOTE, appendix D). But macOS

@@ -3,18 +3,15 @@
 
 use super::report::{MAX_NAME, cut};
 use lesson::format::exam::plain_identity;
+use lesson::format::unicode::without_accents;
 
 /// Words that people leave out of their names, or put in.
 const PARTICLES: [&str; 7] = ["da", "das", "de", "del", "do", "dos", "la"];
 
-/// The accents that [`plain_identity`] keeps. It cannot learn them, since exams are drawn from it.
-const ACCENTS: [(char, &str); 7] =
-    [('a', "äå"), ('e', "èë"), ('i', "ìîï"), ('n', "ñ"), ('o', "òöø"), ('u', "ùû"), ('y', "ýÿ")];
-
 /// A name or an ID without its capitals, accents and punctuation.
 pub(super) fn exact(text: &str) -> String {
     let text = cut(text, MAX_NAME);
-    let letters: String = plain_identity(text).chars().map(without_accent).collect();
+    let letters = plain_identity(&without_accents(text));
     // A name without letters, such as an emoji, still matches only itself.
     if letters.is_empty() { text.trim().to_owned() } else { letters }
 }
@@ -84,13 +81,8 @@ impl Name {
 }
 
 fn plain_word(word: &str) -> String {
-    let plain: String = plain_identity(word).chars().map(without_accent).collect();
+    let plain = plain_identity(&without_accents(word));
     if plain == "jr" { "junior".to_owned() } else { plain }
-}
-
-fn without_accent(letter: char) -> char {
-    let row = ACCENTS.iter().find(|(_, accented)| accented.contains(letter));
-    row.map_or(letter, |(plain, _)| *plain)
 }
 
 /// Takes each pair of words that fit one another out of the two lists.

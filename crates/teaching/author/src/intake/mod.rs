@@ -8,7 +8,7 @@ mod tests;
 use crate::archive::{self, Room, is_system_file};
 use crate::omission::{Omissions, Reason};
 use lab::os::github::Skipped;
-use lesson::format::saved::with_joined_accents;
+use lesson::format::unicode::composed;
 
 /// The most bytes of one file.
 pub const MOST_EACH: usize = 100_000;
@@ -94,7 +94,7 @@ impl Handed {
     pub fn new(path: &str, bytes: Result<Vec<u8>, Reason>) -> Self {
         let is_pointer = bytes.as_deref().is_ok_and(is_lfs_pointer);
         let bytes = if is_pointer { Err(Reason::LfsPointer) } else { bytes };
-        Self { path: with_joined_accents(path), bytes }
+        Self { path: composed(path), bytes }
     }
 
     /// The files that a person has put into a ZIP. Those that can never come are not unpacked.

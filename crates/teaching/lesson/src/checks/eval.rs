@@ -545,7 +545,8 @@ pub(super) fn means(given: &str, wanted: &str) -> bool {
     }
 }
 
-/// Answers compare without accents and outer blanks too.
+/// Answers compare without accents and outer blanks too. Hashed answers and the draws of exams
+/// depend on exactly these letters.
 pub fn bare(text: &str) -> String {
     text.trim()
         .chars()

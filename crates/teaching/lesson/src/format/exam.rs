@@ -9,8 +9,17 @@ use crate::format::diagnostic::Findings;
 use crate::format::draw::mixed;
 use crate::format::edition::for_students;
 use crate::format::lesson::{Lesson, Step};
-use crate::format::saved::as_meant;
 use locale::say;
+
+/// Combining accents, the letters that take them, and the same letters with the accent.
+const ACCENTS: [(char, &str, &str); 6] = [
+    ('\u{301}', "aeiouAEIOU", "áéíóúÁÉÍÓÚ"),
+    ('\u{300}', "aeiouAEIOU", "àèìòùÀÈÌÒÙ"),
+    ('\u{302}', "aeiouAEIOU", "âêîôûÂÊÎÔÛ"),
+    ('\u{303}', "aonAON", "ãõñÃÕÑ"),
+    ('\u{308}', "aeiouAEIOU", "äëïöüÄËÏÖÜ"),
+    ('\u{327}', "cC", "çÇ"),
+];
 
 /// A file that calls itself the students' edition must hold nothing of the teacher's.
 pub(super) fn lint(lesson: &Lesson, found: &mut Findings) {
@@ -37,10 +46,24 @@ pub fn keyed(file: &str, full: &str, seed: u64) -> Lesson {
     Lesson { source: None, ..lesson }
 }
 
-/// A name, an e-mail or a number without what two spellings of it may differ in.
+/// A name, an e-mail or a number without what two spellings of it may differ in. Exams are drawn
+/// from it, so it must keep its values, and cannot follow Unicode.
 #[must_use]
 pub fn plain_identity(text: &str) -> String {
-    bare(&as_meant(text).to_lowercase()).chars().filter(|c| c.is_alphanumeric()).collect()
+    let mut joined = String::new();
+    for sign in text.chars() {
+        let letter = accented(&mut joined, sign).unwrap_or(sign);
+        joined.push(letter);
+    }
+    bare(&joined.to_lowercase()).chars().filter(|c| c.is_alphanumeric()).collect()
+}
+
+/// Takes the last letter off a text, if it has a form with this accent.
+fn accented(text: &mut String, accent: char) -> Option<char> {
+    let (_, plain, with) = ACCENTS.iter().find(|row| row.0 == accent)?;
+    let place = plain.find(text.chars().next_back()?)?;
+    text.pop();
+    with.chars().nth(place)
 }
 
 /// The seed of a student in an exam. `who` is the e-mail or number, or else the name.

@@ -28,5 +28,6 @@ pub mod skim;
 pub mod token;
 pub mod traffic;
 pub mod transcript;
+pub mod unicode;
 
 pub use passage::lines::FENCES;

@@ -3,17 +3,8 @@
 //!
 //! Every line keeps its number. `file` blocks keep their blanks, since Docker judges those.
 
+use super::unicode::composed;
 use passage::lines::{At, TRANSCRIPTS, is_condition, is_outcome, lines};
-
-/// Combining accents, the letters that take them, and the same letters with the accent.
-const ACCENTS: [(char, &str, &str); 6] = [
-    ('\u{301}', "aeiouAEIOU", "áéíóúÁÉÍÓÚ"),
-    ('\u{300}', "aeiouAEIOU", "àèìòùÀÈÌÒÙ"),
-    ('\u{302}', "aeiouAEIOU", "âêîôûÂÊÎÔÛ"),
-    ('\u{303}', "aonAON", "ãõñÃÕÑ"),
-    ('\u{308}', "aeiouAEIOU", "äëïöüÄËÏÖÜ"),
-    ('\u{327}', "cC", "çÇ"),
-];
 
 /// Signs of a check line as word processors replace them. U+F0E0 is the arrow of Wingdings.
 const SIGNS: [(&str, &str); 12] = [
@@ -45,7 +36,7 @@ pub fn is_lesson(text: &str) -> bool {
 /// The text in the signs of the lesson format.
 #[must_use]
 pub fn as_meant(text: &str) -> String {
-    let text = letters(text.trim_start_matches('\u{feff}'));
+    let text = unescaped(&composed(text.trim_start_matches('\u{feff}')));
     let mut out = String::with_capacity(text.len());
     let mut command = Open::No;
     for (_, at, line) in lines(&text) {
@@ -74,8 +65,8 @@ pub fn as_meant(text: &str) -> String {
     out
 }
 
-/// Joins accents to their letters. Drops the backslashes of an export that escaped every sign.
-fn letters(text: &str) -> String {
+/// Drops the backslashes of an export that escaped every sign.
+fn unescaped(text: &str) -> String {
     let escaped = text.trim_start().starts_with("\\-");
     let mut out = String::with_capacity(text.len());
     let mut chars = text.chars().peekable();
@@ -86,31 +77,11 @@ fn letters(text: &str) -> String {
                 out.truncate(out.trim_end_matches([' ', '\r']).len());
                 None
             }
-            '\u{300}'..='\u{327}' => accented(&mut out, c),
             _ => None,
         };
         out.push(changed.unwrap_or(c));
     }
     out
-}
-
-/// A file's name as a keyboard types it. macOS stores each accent behind its letter.
-#[must_use]
-pub fn with_joined_accents(name: &str) -> String {
-    let mut joined = String::with_capacity(name.len());
-    for sign in name.chars() {
-        let letter = accented(&mut joined, sign).unwrap_or(sign);
-        joined.push(letter);
-    }
-    joined
-}
-
-/// Takes the last letter off a text, if it has a form with this accent.
-fn accented(text: &mut String, accent: char) -> Option<char> {
-    let (_, plain, with) = ACCENTS.iter().find(|row| row.0 == accent)?;
-    let place = plain.find(text.chars().next_back()?)?;
-    text.pop();
-    with.chars().nth(place)
 }
 
 fn blanks(line: &str) -> String {

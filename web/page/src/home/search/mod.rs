@@ -3,6 +3,7 @@
 use crate::lessons::{self, Stretch, course};
 use course::Topics;
 use lesson::format::course::Term;
+use lesson::format::unicode::without_accents;
 use wire::lessons::Listed;
 
 const MOST_RESULTS: usize = 10;
@@ -121,7 +122,7 @@ fn pattern_of(word: &str) -> String {
 /// A text's words in small letters and without accents, with a blank before and behind each.
 fn plain(text: &str) -> String {
     let mut words = String::from(" ");
-    for letter in text.to_lowercase().chars().map(without_accent).chain([' ']) {
+    for letter in without_accents(&text.to_lowercase()).chars().chain([' ']) {
         if letter.is_alphanumeric() {
             words.push(letter);
         } else if !words.ends_with(' ') {
@@ -129,19 +130,6 @@ fn plain(text: &str) -> String {
         }
     }
     words
-}
-
-const fn without_accent(letter: char) -> char {
-    match letter {
-        'á' | 'à' | 'â' | 'ã' => 'a',
-        'é' | 'ê' => 'e',
-        'í' => 'i',
-        'ó' | 'ô' | 'õ' => 'o',
-        'ú' | 'ü' => 'u',
-        'ç' => 'c',
-        'ñ' => 'n',
-        _ => letter,
-    }
 }
 
 #[cfg(test)]
