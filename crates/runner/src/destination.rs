@@ -4,7 +4,7 @@ use crate::bounded;
 use anyhow::{Context, Result, ensure};
 use author::class::is_work;
 use lesson::Lesson;
-use lesson::format::encoding::decode;
+use lesson::format::encoding::decode_lossy;
 use lesson::format::{course, saved};
 use locale::say;
 use std::collections::BTreeSet;
@@ -98,7 +98,7 @@ pub(crate) fn is_authored(path: &Path) -> bool {
         return true;
     }
     let bytes = bounded::peek(path, bounded::MAX_TEXT_MB).unwrap_or_default();
-    let text = decode(&bytes).unwrap_or_default();
+    let text = decode_lossy(&bytes);
     is_work(&text) || saved::is_lesson(&text) && !Lesson::header(&text).is_student_edition
 }
 

@@ -174,10 +174,6 @@ fn saved(text: &str) -> Vec<(&'static str, Vec<u8>)> {
     let wide = |bytes: fn(u16) -> [u8; 2]| {
         [0xfeff].into_iter().chain(text.encode_utf16()).flat_map(bytes).collect()
     };
-    let mac = |c: char| {
-        let place = "ÉÑÖÜáàâäãåçéèêëíìîïñóòôöõú".chars().position(|letter| letter == c);
-        u8::try_from(place.map_or(c as usize, |place| 0x83 + place)).unwrap()
-    };
     let escaped = |c: char| if "-=>#`[]*<_\\~+".contains(c) { format!("\\{c}") } else { c.into() };
     let curled = |line: &str| {
         let marks = ["”", "“"].iter().cycle().skip(1);
@@ -193,8 +189,6 @@ fn saved(text: &str) -> Vec<(&'static str, Vec<u8>)> {
         ("a byte-order mark", format!("\u{feff}{text}").into()),
         ("UTF-16 LE", wide(u16::to_le_bytes)),
         ("UTF-16 BE", wide(u16::to_be_bytes)),
-        ("Windows-1252", text.chars().map(|c| u8::try_from(c).unwrap()).collect()),
-        ("Mac Roman", text.chars().map(mac).collect()),
         ("CRLF", changed(&[("\n", "\r\n")])),
         ("CR", changed(&[("\n", "\r")])),
         ("no last line end", text.trim_end().into()),

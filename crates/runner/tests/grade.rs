@@ -45,7 +45,11 @@ fn grade(name: &str, files: &[(&str, Vec<u8>)], flags: &[&str]) -> (i32, String)
 }
 
 fn utf16(text: &str) -> Vec<u8> {
-    text.replace('\n', "\r\n").encode_utf16().flat_map(u16::to_le_bytes).collect()
+    format!("\u{feff}{text}")
+        .replace('\n', "\r\n")
+        .encode_utf16()
+        .flat_map(u16::to_le_bytes)
+        .collect()
 }
 
 #[test]

@@ -248,14 +248,13 @@ fn the_first_bytes_tell_a_picture_from_a_text_in_any_encoding() {
     assert!((0..200).all(|seed| is_binary(&noise(seed, FIRST_BYTES))));
     let text = "Três réplicas\n".repeat(200);
     assert!(is_binary(&[b"\xff\xd8\xff\xe1", text.as_bytes()].concat()));
-    for marked in [text.clone(), format!("\u{feff}{text}")] {
-        for order in [u16::to_le_bytes, u16::to_be_bytes] {
-            let bytes = Vec::from_iter(marked.encode_utf16().flat_map(order));
-            assert_eq!(decode(&bytes).as_ref(), Ok(&text));
-        }
+    let marked = |text: &str, order: fn(u16) -> [u8; 2]| {
+        Vec::from_iter([0xfeff].into_iter().chain(text.encode_utf16()).flat_map(order))
+    };
+    for order in [u16::to_le_bytes, u16::to_be_bytes] {
+        assert_eq!(decode(&marked(&text, order)).as_ref(), Ok(&text));
     }
-    let work = String::from_utf8(anas_work()).unwrap();
-    let wide = work.encode_utf16().flat_map(u16::to_le_bytes).collect();
+    let wide = marked(&String::from_utf8(anas_work()).unwrap(), u16::to_le_bytes);
     let class = pack(&[(format!("{ANA}/foto.jpg"), wide)]).unwrap();
     assert_eq!(sheet_rows(&graded(&[("turma.zip".into(), class)])), [",Ana,10.0"]);
 }

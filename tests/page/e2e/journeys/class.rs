@@ -25,7 +25,9 @@ fn files_reach_a_machine_and_a_class_is_graded() -> Result<()> {
     journey.viewport(1366, 768)?;
     open(&journey, "?cluster=1 machine")?;
     let ansi: Vec<u8> = LESSON.chars().map(u8::try_from).collect::<Result<_, _>>()?;
-    journey.drop_file("aula.md.txt", &ansi)?;
+    journey.drop_file("aula.md", &ansi)?;
+    journey.wait_for_text("[data-notice]", "outra codificação")?;
+    journey.drop_file("aula.md.txt", LESSON.as_bytes())?;
     journey.wait_for_text("[data-pane=lesson] h1", "Três nós")?;
 
     journey.drop_on("svg [data-machine=node3]", &[("daemon.json", "{}")])?;

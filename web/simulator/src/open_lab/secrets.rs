@@ -2,7 +2,7 @@
 
 use super::OpenLab;
 use api::Timestamp;
-use lesson::format::encoding::decode;
+use lesson::format::encoding::decode_lossy;
 use lesson::work::{Act, Deed, Owned};
 use rehearsal::passwords::{Finder, Secret, is_word_of};
 use shell::sh::{Edited, Editor};
@@ -153,10 +153,7 @@ fn read_input<'a>(
             typists.entry(machine).or_default().replace(&format!("{line}\n"), at);
         }
         DeskInput::Interrupt { machine } => typists.entry(machine).or_default().replace("", at),
-        DeskInput::PutFile { path, content, .. } => {
-            let text = decode(content).unwrap_or_else(|_| String::from_utf8_lossy(content).into());
-            finder.file(path, &text);
-        }
+        DeskInput::PutFile { path, content, .. } => finder.file(path, &decode_lossy(content)),
         DeskInput::SaveFile { path, text, .. } => finder.file(path, text),
         DeskInput::Request { path: text, .. }
         | DeskInput::Browse(

@@ -102,7 +102,7 @@ impl Inputs {
             Ok(text) if is_loose && has_ending(file, "md") && is_lesson(&text) => {
                 self.add_text(Text::new(file, text, Origin::Submitted));
             }
-            Err(why) if ["json", "zip"].iter().any(|it| has_ending(file, it)) => {
+            Err(why) if ["json", "zip", "md"].iter().any(|it| has_ending(file, it)) => {
                 self.refuse(file, why)
             }
             Ok(_) | Err(_) => {

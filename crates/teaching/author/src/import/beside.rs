@@ -6,7 +6,7 @@ use super::script::is_compose;
 use crate::draft::stage::Stage;
 use crate::foreign::inputs::{Input, Role, inputs};
 use crate::intake::{Handed, choose_with_reasons};
-use lesson::format::encoding::decode;
+use lesson::format::encoding::{decode, is_binary};
 use locale::say;
 use shell::{Desk, MachineFile, absolute};
 use std::collections::{BTreeSet, VecDeque};
@@ -120,7 +120,8 @@ impl Beside {
 
     fn text(&self, file: &Handed) -> Result<String, String> {
         let bytes = file.bytes.as_ref().map_err(|reason| reason.told())?;
-        let text = decode(bytes).map_err(|_| say!("import.not-copied.binary"))?;
+        let text = decode(bytes)
+            .map_err(|why| if is_binary(bytes) { say!("import.not-copied.binary") } else { why })?;
         let path = file.path.to_lowercase();
         // A lesson about secrets has stack files with that word in their names.
         let has_secret_word = SECRET_WORDS.iter().any(|word| path.contains(word));

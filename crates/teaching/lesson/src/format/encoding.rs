@@ -1,12 +1,7 @@
-//! A person's file as text, in whatever encoding an editor saved it.
+//! A person's file as text, or the reason why it is none.
 
 use locale::say;
 
-/// The upper half of Windows-1252 as far as it differs from Unicode.
-const WINDOWS: &str = "€�‚ƒ„…†‡ˆ‰Š‹Œ�Ž��‘’“”•–—˜™š›œ�žŸ";
-/// The upper half of Mac Roman.
-const MAC: &str = "ÄÅÇÉÑÖÜáàâäãåçéèêëíìîïñóòôöõúùûü†°¢£§•¶ß®©™´¨≠ÆØ∞±≤≥¥µ∂∑∏π∫ªºΩæø\
-    ¿¡¬√ƒ≈∆«»…\u{a0}ÀÃÕŒœ–—“”‘’÷◊ÿŸ⁄€‹›ﬁﬂ‡·‚„‰ÂÊÁËÈÍÎÏÌÓÔ\u{f8ff}ÒÚÛÙıˆ˜¯˘˙˚¸˝˛ˇ";
 /// The upper half of code page 850.
 const DOS: &str = "ÇüéâäàåçêëèïîìÄÅÉæÆôöòûùÿÖÜø£Ø×ƒáíóúñÑªº¿®¬½¼¡«»░▒▓│┤ÁÂÀ©╣║╗╝¢¥┐\
     └┴┬├─┼ãÃ╚╔╩╦╠═╬¤ðÐÊËÈıÍÎÏ┘┌█▄¦Ì▀ÓßÔÒõÕµþÞÚÛÙýÝ¯´\u{ad}±‗¾¶§÷¸°¨·¹³²■\u{a0}";
@@ -14,14 +9,11 @@ const DOS: &str = "ÇüéâäàåçêëèïîìÄÅÉæÆôöòûùÿÖÜø£Ø�
 /// The number of a file's first bytes that [`is_binary`] looks at.
 pub const FIRST_BYTES: usize = 1024;
 
-/// Makes a unit of UTF-16 from its two bytes.
-type ByteOrder = fn([u8; 2]) -> u16;
-
-/// The text of a file in UTF-8, UTF-16, Windows-1252 or Mac Roman. It has no byte-order mark, and
-/// its lines end with LF.
+/// The text of a file in UTF-8, or in UTF-16 with a byte-order mark. It has no such mark, and its
+/// lines end with LF.
 ///
 /// # Errors
-/// When the file is no text: a sentence says what it is and what to do.
+/// When the file is anything else: a sentence says what it is and what to do.
 pub fn decode(bytes: &[u8]) -> Result<String, String> {
     if let Some(sentence) = document(bytes) {
         return Err(sentence);
@@ -29,18 +21,27 @@ pub fn decode(bytes: &[u8]) -> Result<String, String> {
     if is_binary(bytes) {
         return Err(say!("file.not-text"));
     }
-    let text = match byte_order(bytes) {
-        Some(order) => utf16(bytes, order),
-        None if has_many_controls(bytes) => return Err(say!("file.not-text")),
-        None => narrow(bytes),
+    let text = match bytes {
+        [0xff, 0xfe, ..] => String::from_utf16le(bytes).ok(),
+        [0xfe, 0xff, ..] => String::from_utf16be(bytes).ok(),
+        _ => String::from_utf8(bytes.to_vec()).ok(),
     };
+    // UTF-16 without a mark may be valid UTF-8, with a zero in every other byte.
+    let text = text.filter(|text| !text.contains('\0')).ok_or_else(|| say!("file.encoding"))?;
     Ok(text.trim_start_matches('\u{feff}').replace("\r\n", "\n").replace('\r', "\n"))
+}
+
+/// As much of a file as can be read, for a guard that must not overlook what [`decode`] refuses.
+#[must_use]
+pub fn decode_lossy(bytes: &[u8]) -> String {
+    decode(bytes).unwrap_or_else(|_| String::from_utf8_lossy(bytes).replace('\0', ""))
 }
 
 /// A text in code page 850, in which a Brazilian Windows writes the names in a ZIP.
 #[must_use]
 pub fn decode_dos(bytes: &[u8]) -> String {
-    by_table(bytes, DOS)
+    let listed = |byte: u8| DOS.chars().nth(byte.checked_sub(0x80)?.into());
+    bytes.iter().map(|byte| listed(*byte).unwrap_or(char::from(*byte))).collect()
 }
 
 /// Whether a file is no text in any encoding, by its [`FIRST_BYTES`].
@@ -57,34 +58,9 @@ pub fn is_binary(bytes: &[u8]) -> bool {
             | [b'P', b'K', 3, 4, ..]
             | [0, 0, 0, _, b'f', b't', b'y', b'p', ..]
     );
-    if is_known {
-        return true;
-    }
-    match byte_order(first) {
-        Some(order) => has_many_controls(utf16(first, order).as_bytes()),
-        None => has_many_controls(first),
-    }
-}
-
-fn has_many_controls(bytes: &[u8]) -> bool {
-    let controls = bytes.iter().filter(|byte| matches!(byte, 0..=8 | 14..=26 | 28..=31));
-    controls.count() > bytes.len() / 32
-}
-
-/// The order of a file's bytes, if it begins as UTF-16.
-fn byte_order(bytes: &[u8]) -> Option<ByteOrder> {
-    let first = bytes.get(..FIRST_BYTES).unwrap_or(bytes);
-    // Most letters of our texts are ASCII, and UTF-16 gives each of those a zero byte.
-    let wide = |from: usize| {
-        first.iter().skip(from).step_by(2).filter(|byte| **byte == 0).count() > first.len() / 4
-    };
-    match first {
-        [0xff, 0xfe, ..] => Some(u16::from_le_bytes),
-        [0xfe, 0xff, ..] => Some(u16::from_be_bytes),
-        _ if wide(1) => Some(u16::from_le_bytes),
-        _ if wide(0) => Some(u16::from_be_bytes),
-        _ => None,
-    }
+    let is_utf16 = matches!(first, [0xff, 0xfe, ..] | [0xfe, 0xff, ..]);
+    let controls = first.iter().filter(|byte| matches!(byte, 0..=8 | 14..=26 | 28..=31));
+    is_known || !is_utf16 && controls.count() > first.len() / 32
 }
 
 /// The advice for a word processor's document, a PDF or an archive; nothing for other files.
@@ -115,88 +91,31 @@ fn zip_names(zip: &[u8], part: &[u8]) -> bool {
     first.windows(part.len()).chain(last.windows(part.len())).any(|window| window == part)
 }
 
-fn utf16(bytes: &[u8], unit: ByteOrder) -> String {
-    let units = bytes.as_chunks().0.iter().copied().map(unit);
-    char::decode_utf16(units).map(|letter| letter.unwrap_or(char::REPLACEMENT_CHARACTER)).collect()
-}
-
-/// UTF-8, or else the reading that looks most like Portuguese. A file that two editors wrote into
-/// is UTF-8 with some bytes of Windows.
-fn narrow(bytes: &[u8]) -> String {
-    if let Ok(text) = std::str::from_utf8(bytes) {
-        return text.to_owned();
-    }
-    let mut best = String::new();
-    for chunk in bytes.utf8_chunks() {
-        best.push_str(chunk.valid());
-        best.push_str(&by_table(chunk.invalid(), WINDOWS));
-    }
-    for table in [WINDOWS, MAC] {
-        let text = by_table(bytes, table);
-        if likelihood(&text) > likelihood(&best) {
-            best = text;
-        }
-    }
-    best
-}
-
-fn by_table(bytes: &[u8], upper: &str) -> String {
-    let listed = |byte: u8| upper.chars().nth(byte.checked_sub(0x80)?.into());
-    bytes.iter().map(|byte| listed(*byte).unwrap_or(char::from(*byte))).collect()
-}
-
-/// Points for accents and signs that stand where Portuguese has them. The place matters: Windows'
-/// dash is Mac's `ó`, and Mac's closing quote is Windows' `Ó`.
-fn likelihood(text: &str) -> i64 {
-    let (mut points, mut before) = (0, ' ');
-    let mut letters = text.chars().peekable();
-    while let Some(letter) = letters.next() {
-        let after = letters.peek().copied().unwrap_or(' ');
-        let (left, right) = (before.is_alphabetic(), after.is_alphabetic());
-        points += match letter {
-            _ if letter.is_ascii() => 0,
-            'é' | 'à' => 2,
-            _ if "áâãçêíóôõú".contains(letter) && (left || right) => 2,
-            _ if "ÁÀÂÃÇÉÊÍÓÔÕÚ".contains(letter) && !before.is_lowercase() => 1,
-            _ if "“”‘’–—…•«»ºª".contains(letter) && !(left && right) => 1,
-            '\u{a0}' | '\u{feff}' => 1,
-            _ => -1,
-        };
-        before = letter;
-    }
-    points
-}
-
 #[cfg(test)]
 mod tests {
     use super::*;
 
     #[test]
-    fn unicode_is_read_with_and_without_its_mark() {
-        for text in ["Três → 🐳\r\nb\rc\n", "\u{feff}Três → 🐳\nb\nc\n"] {
-            let wide = |unit: fn(u16) -> [u8; 2]| text.encode_utf16().flat_map(unit).collect();
-            let all: [Vec<u8>; 3] = [text.into(), wide(u16::to_le_bytes), wide(u16::to_be_bytes)];
-            for bytes in all {
-                assert_eq!(decode(&bytes).unwrap(), "Três → 🐳\nb\nc\n", "{bytes:?}");
-            }
+    fn utf8_and_marked_utf16_are_read() {
+        let text = "\u{feff}Três → 🐳\r\nb\rc\n";
+        let wide = |unit: fn(u16) -> [u8; 2]| text.encode_utf16().flat_map(unit).collect();
+        let unmarked = text.trim_start_matches('\u{feff}');
+        let all: [Vec<u8>; 4] =
+            [text.into(), unmarked.into(), wide(u16::to_le_bytes), wide(u16::to_be_bytes)];
+        for bytes in all {
+            assert_eq!(decode(&bytes).unwrap(), "Três → 🐳\nb\nc\n", "{bytes:?}");
         }
         assert_eq!(decode(b"").unwrap(), "");
     }
 
     #[test]
-    fn windows_and_mac_are_told_apart() {
-        assert_eq!((WINDOWS.chars().count(), MAC.chars().count()), (32, 128));
-        let cases: [(&str, &[u8], &[u8]); 5] = [
-            ("Três réplicas", b"Tr\xeas r\xe9plicas", b"Tr\x90s r\x8eplicas"),
-            ("LIÇÃO", b"LI\xc7\xc3O", b"LI\x82\xccO"),
-            ("o nó", b"o n\xf3", b"o n\x97"),
-            ("a — b", b"a \x97 b", b"a \xd1 b"),
-            ("as “Existe”", b"as \x93Existe\x94", b"as \xd2Existe\xd3"),
-        ];
-        for (text, windows, mac) in cases {
-            assert_eq!([decode(windows).unwrap(), decode(mac).unwrap()], [text, text]);
+    fn other_encodings_are_refused_with_the_way_to_save_them() {
+        let (windows, mac, mixed) =
+            (b"Tr\xeas r\xe9plicas", b"Tr\x90s r\x8eplicas", b"Tr\xc3\xaas r\xe9plicas");
+        for bytes in [&windows[..], mac, mixed, b"T\0r\0e\0s\0", b"\xff\xfeT\0r"] {
+            assert!(decode(bytes).unwrap_err().contains("UTF-8"), "{bytes:?}");
         }
-        assert_eq!(decode(b"Tr\xc3\xaas r\xe9plicas").unwrap(), "Três réplicas");
+        assert_eq!(decode_lossy(b"c\0l\0u\0s\0t\0e\0r\0"), "cluster");
     }
 
     #[test]
