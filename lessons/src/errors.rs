@@ -62,7 +62,7 @@ mod tests {
         let printed = "task: non-zero exit (137)";
         for tongue in locale::Tongue::ALL {
             let page = text(&tongue.file(error_page(printed).unwrap())).unwrap();
-            assert!(printed.contains(field(page, "title").unwrap().trim_matches('"')));
+            assert!(printed.contains(field(page, "title").unwrap().as_str()));
         }
         assert_eq!(error_page("Exited (137)"), None);
     }

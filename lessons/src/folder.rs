@@ -62,7 +62,7 @@ impl Folder {
             let tongues = Tongue::ALL.iter().filter(has_words);
             translations.extend(tongues.map(|tongue| (tongue.file(name), OnceLock::new())));
             let today = name.trim_end_matches(".md");
-            renamed.extend(formerly(text).map(|former| (former.to_owned(), today.to_owned())));
+            renamed.extend(formerly(text).into_iter().map(|former| (former, today.to_owned())));
         }
         let released = Released::all(sources.get(editions::RELEASES).map_or("", String::as_str))?;
         let sources = differences::applied(sources, &released);

@@ -20,6 +20,7 @@ pub use folder::{Folder, Sources};
 pub use listed::{Listed, TABLE, listed, table};
 pub use topics::Topics;
 
+use passage::header::{self, Mode};
 use std::io;
 use std::sync::LazyLock;
 
@@ -89,7 +90,8 @@ pub fn lesson(called: &str) -> Option<(&'static str, &'static str)> {
             || stem.split_once('-').is_some_and(|(no, rest)| called == no || called == rest)
     };
     let today = lessons().find(|(name, _)| name.trim_end_matches(".md") == called);
-    let places = || lessons().filter_map(|it| Some((formerly(it.1).position(is)?, it)));
+    let places =
+        || lessons().filter_map(|it| Some((formerly(it.1).iter().position(|stem| is(stem))?, it)));
     today.or_else(|| places().min_by_key(|(place, _)| *place).map(|(_, lesson)| lesson))
 }
 
@@ -107,33 +109,27 @@ pub fn is_error(file: &str) -> bool {
 
 /// A value of a lesson's header.
 #[must_use]
-pub fn field<'t>(text: &'t str, key: &str) -> Option<&'t str> {
-    let (header, _) = text
-        .trim_start_matches('\u{feff}')
-        .trim_start()
-        .strip_prefix("---")?
-        .split_once("\n---")?;
-    let line = header.lines().find_map(|line| line.strip_prefix(key)?.strip_prefix(':'))?;
-    Some(line.split(" # ").next()?.trim().trim_matches('"'))
+pub fn field(text: &str, key: &str) -> Option<String> {
+    header::find(text, key).map(|(_, value)| value)
 }
 
 /// The names that a lesson's file had before, without their ending.
-pub fn formerly(text: &str) -> impl Iterator<Item = &str> {
-    let list = field(text, "formerly").unwrap_or_default();
-    list.split(['[', ',', ']']).map(str::trim).filter(|stem| !stem.is_empty())
+#[must_use]
+pub fn formerly(text: &str) -> Vec<String> {
+    header::list(&field(text, "formerly").unwrap_or_default()).map(str::to_owned).collect()
 }
 
 /// Whether a lesson is part of the course's sequence.
 #[must_use]
 pub fn in_sequence(text: &str) -> bool {
-    field(text, "sequence") != Some("no")
+    field(text, "sequence").is_none_or(|value| value != "no")
 }
 
 /// Whether a lesson's header keeps its solutions from students, and this text still has them.
 #[must_use]
 pub fn is_teachers_only(text: &str) -> bool {
-    let is_public = |value| ["no", "não", "false", "student", "homework-student"].contains(&value);
-    !field(text, "exam").is_none_or(is_public)
+    let is_public = |(mode, is_student_edition)| mode == Mode::Practice || is_student_edition;
+    field(text, "exam").is_some_and(|value| !Mode::read(&value).is_some_and(is_public))
 }
 
 #[cfg(test)]
@@ -141,12 +137,22 @@ mod tests {
     use super::*;
 
     #[test]
+    fn a_header_is_read_as_the_lesson_reads_it() {
+        let text = "\u{feff}\n--- \nExam : 'homework'  # dever\nformerly:\n  - a\n  - b\n---\n";
+        assert!(is_teachers_only(text));
+        assert_eq!(formerly(text), ["a", "b"]);
+    }
+
+    #[test]
     fn a_former_name_leads_to_the_lesson_and_to_its_former_texts() {
         assert_eq!(lesson("21-jobs").map(|(name, _)| name), Some("jobs.md"));
         assert!(text("edicoes/21-jobs.1.md").is_some_and(|text| text.contains("id: 21-jobs")));
         // Two lessons that list the same former name would share its works.
         for (name, text) in lessons() {
-            assert!(formerly(text).all(|old| [successor(old), ".md"].concat() == name), "{name}");
+            assert!(
+                formerly(text).iter().all(|old| [successor(old), ".md"].concat() == name),
+                "{name}"
+            );
         }
         assert_eq!((lesson("README"), lesson("comum"), lesson("99")), (None, None, None));
     }

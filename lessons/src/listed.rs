@@ -56,19 +56,19 @@ impl Folder {
     pub fn listed(&self) -> Vec<Listed> {
         let all = self.lessons();
         let place =
-            |id: &str| all.iter().position(|(_, text)| field(text, "id") == Some(id.trim()));
+            |id: &str| all.iter().position(|(_, text)| field(text, "id").as_deref() == Some(id));
         let steps = |text: &str| text.lines().filter(|line| *line == "```check").count();
         let listed = |(file, text): &(&str, &str)| {
             let editions = self.editions(file);
-            let former = |stem| {
-                let last = editions.iter().rfind(|it| field(it, "id") == Some(stem));
+            let former = |stem: &String| {
+                let last = editions.iter().rfind(|it| field(it, "id").as_ref() == Some(stem));
                 (format!("{stem}.md"), steps(last.unwrap_or(text)))
             };
             let tongues = Tongue::ALL.iter().filter(|it| self.text(&it.file(file)).is_some());
             let tongues: Vec<Tongue> = tongues.copied().collect();
             let counted =
                 tongues.iter().map(|it| (it.file(file), self.editions(&it.file(file)).len()));
-            let required = field(text, "requires").unwrap_or_default().split(['[', ',', ']']);
+            let required = field(text, "requires").unwrap_or_default();
             Listed {
                 file: (*file).to_owned(),
                 steps: steps(text),
@@ -77,8 +77,8 @@ impl Folder {
                 level: field(text, "level").and_then(|it| it.parse().ok()).unwrap_or(1),
                 editions: counted.filter(|(_, count)| *count > 0).collect(),
                 tongues,
-                formerly: formerly(text).map(former).collect(),
-                before: required.filter_map(place).collect(),
+                formerly: formerly(text).iter().map(former).collect(),
+                before: passage::header::list(&required).filter_map(place).collect(),
             }
         };
         all.iter().map(listed).collect()

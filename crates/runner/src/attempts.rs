@@ -253,7 +253,7 @@ fn begin(lessons: [&Path; 2], id: &str, step: &str) -> Result<Playthrough> {
 fn former(id: &str, step: &str) -> Option<Lesson> {
     let (file, today) = course::lesson(id)?;
     let mut texts = course::ours().editions(file);
-    texts.sort_by_key(|text| course::field(text, "id") == Some(id));
+    texts.sort_by_key(|text| course::field(text, "id").as_deref() == Some(id));
     let lessons = texts.into_iter().chain([today]).rev();
     let mut lessons = lessons.filter_map(|text| Lesson::parse(file, text).ok());
     lessons.find(|lesson| lesson.steps.iter().any(|it| it.check.id == step))

@@ -146,19 +146,12 @@ fn prove(name: &str, lesson: &Lesson, extent: Extent) -> Vec<Diagnostic> {
     prover.finish()
 }
 
-/// The line and the value of a lesson's `id`.
-fn id(text: &str) -> Option<(u32, &str)> {
-    let header = text.trim_start().starts_with("---").then_some(text)?;
-    let mut lines = (1..).zip(header.lines()).take_while(|(_, line)| !line.starts_with("```"));
-    lines
-        .find_map(|(k, line)| Some((k, line.strip_prefix("id:")?.trim().trim_matches(['"', '\'']))))
-}
-
 /// Only a translation shares the `id` of a lesson in its folder.
 fn same_id(file: &Path, text: &str, files: &[(PathBuf, String)]) -> Option<Diagnostic> {
     let own = |file: &Path, text: &str| {
         translation::source_of(text).is_none() && words::of_whole(file).is_none()
     };
+    let id = |text: &str| passage::header::find(text, "id");
     let (line, name) = id(text).filter(|_| own(file, text))?;
     let mut earlier = files.iter().take_while(|(other, _)| other != file);
     let (other, _) = earlier.find(|(other, text)| {

@@ -240,7 +240,7 @@ pub(crate) fn with_our_figures(text: &str) -> String {
 
 /// A lesson's text with the figures that lie beside its file, and the terms of the course there.
 pub(crate) fn attached(file: &Path, text: &str) -> String {
-    let translated = passage::tagged(COURSE_FILE, course::field(text, "lang").unwrap_or_default());
+    let translated = passage::tagged(COURSE_FILE, &course::field(text, "lang").unwrap_or_default());
     let beside = |name: &str| read_or_translate(&file.with_file_name(name)).ok();
     let course =
         beside(&translated).or_else(|| read(&course_file::beside(file)).ok()).unwrap_or_default();

@@ -72,7 +72,7 @@ pub fn entries(course: &Folder, tongue: Tongue) -> Vec<(String, String)> {
     entries.extend(project::commit().map(|commit| (project::COMMIT_KEY.to_owned(), commit)));
     for (file, original) in course.lessons() {
         let text = course.text(&tongue.file(file)).unwrap_or(original);
-        let title = course::field(text, "title").unwrap_or_default().to_owned();
+        let title = course::field(text, "title").unwrap_or_default();
         // The search leaves the nights out, since their topics would tell their causes.
         let topics = (!course::is_night(file)).then(|| course::Topics::of(text).to_text());
         let texts = std::iter::once(title).chain(topics);

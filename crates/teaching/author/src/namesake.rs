@@ -6,6 +6,7 @@ use lesson::format::diagnostic::{Diagnostic, Findings, Place};
 use lesson::format::saved::as_meant;
 use lesson::work::tongue_of;
 use locale::{Tongue, say};
+use passage::header::key_of;
 use passage::lines::{At, lines};
 
 /// Two authors may choose the same title, and one heading too, but hardly anything more.
@@ -15,7 +16,7 @@ const MOST_BY_CHANCE: usize = 2;
 const LONG_LINE: usize = 40;
 
 /// The lines of a header that tell one lesson from the others.
-const TELLING_KEYS: [&str; 3] = ["title:", "formerly:", "requires:"];
+const TELLING_KEYS: [&str; 3] = ["title", "formerly", "requires"];
 
 /// Whether `file` names one of our lessons, and `text` was made from none of its editions.
 #[must_use]
@@ -68,7 +69,7 @@ fn telling_lines(text: &str) -> Vec<String> {
     let mut telling = Vec::new();
     for (_, at, line) in lines(&as_meant(text)) {
         let is_telling = match at {
-            At::Front => TELLING_KEYS.iter().any(|key| line.starts_with(key)),
+            At::Front => TELLING_KEYS.contains(&&*key_of(line)),
             At::Text if line.starts_with('#') => line.starts_with("## "),
             At::Text => line.len() >= LONG_LINE,
             At::Block("check") => line.starts_with("step "),

@@ -14,13 +14,10 @@ const AHEAD: usize = 40;
 
 /// The original that a translation's front matter names: the file, the stamp, the line.
 #[must_use]
-pub fn source_of(text: &str) -> Option<(&str, &str, u32)> {
-    let front = lines(text).into_iter().take_while(|(_, at, _)| *at == At::Front);
-    let (number, value) = front
-        .filter_map(|(number, _, line)| Some((number, line.strip_prefix("translates:")?)))
-        .next()?;
-    let (file, stamp) = value.trim().split_once('@').unwrap_or((value.trim(), ""));
-    Some((file, stamp, number))
+pub fn source_of(text: &str) -> Option<(String, String, u32)> {
+    let (line, value) = passage::header::find(text, "translates")?;
+    let (file, stamp) = value.split_once('@').unwrap_or((&value, ""));
+    Some((file.to_owned(), stamp.to_owned(), line))
 }
 
 /// Finds the parts that a translation lacks, adds or changes. Each finding names both lines.
@@ -31,7 +28,7 @@ pub fn compare(source: (&str, &str), translated: (&str, &str)) -> Vec<Diagnostic
     // A step keeps its id, and the header its values.
     let body = from.iter_mut().skip(1).skip_while(|bone| bone.1 != "---");
     for (_, line) in body.filter(|bone| !bone.1.starts_with("step ")) {
-        *line = renamed(line, renames);
+        *line = renamed(line, &renames);
     }
     let name = source.0.rsplit('/').next().unwrap_or(source.0);
     let mut found = Findings::new(translated.0);
@@ -173,7 +170,7 @@ mod tests {
     #[test]
     fn a_header_names_the_original() {
         let text = "---\nid: x\ntranslates: 06-a.md@01234567\n---\n";
-        assert_eq!(source_of(text), Some(("06-a.md", "01234567", 3)));
+        assert_eq!(source_of(text), Some(("06-a.md".into(), "01234567".into(), 3)));
         assert_eq!(source_of(SOURCE), None);
     }
 }

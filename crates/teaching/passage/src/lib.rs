@@ -10,6 +10,7 @@
 //! [`translate`] made, so after a change of that function `cargo xtask editions` keeps whole texts.
 
 mod cut;
+pub mod header;
 pub mod lines;
 mod names;
 mod words;

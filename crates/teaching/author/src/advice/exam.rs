@@ -4,12 +4,13 @@ use super::line_at;
 use lesson::checks::subject::Subject;
 use lesson::format::diagnostic::{Diagnostic, Findings, Place, Severity, distance};
 use lesson::format::draw::Draw;
-use lesson::format::header::{self, Entry, KEYS};
+use lesson::format::header::KEYS;
 use lesson::format::markdown::false_hiders;
 use lesson::format::saved::as_meant;
 use lesson::format::{attached, edition};
 use lesson::{Lesson, Mode};
 use locale::say;
+use passage::header::{Entry, Header};
 
 /// The code of every error after which students could read what the teacher meant to hide.
 pub const LEAK: &str = "E128";
@@ -29,11 +30,16 @@ const MODE_WORDS: [(&[&str], &str); 2] = [
 /// An unknown key is only a warning, but one that was meant to hide the solutions is an error.
 pub(super) fn mistaken_keys(file: &str, text: &str) -> Vec<Diagnostic> {
     let mut found = Findings::new(file);
-    let header = header::scan(&as_meant(text), &mut Findings::new(file));
+    let header = Header::read(&as_meant(text));
     for entry in header.iter().flat_map(|header| &header.keys) {
         if let Some(line) = meant_line(entry).filter(|_| !KEYS.contains(&entry.key.as_str())) {
             let message = say!("advice.exam.mistaken-key", key = entry.key);
-            found.error(entry.place, LEAK, message, say!("advice.exam.mistaken-key.help", line));
+            found.error(
+                Place::of(entry.line),
+                LEAK,
+                message,
+                say!("advice.exam.mistaken-key.help", line),
+            );
         }
     }
     found.finish()

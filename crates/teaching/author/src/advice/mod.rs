@@ -18,6 +18,7 @@ use lesson::format::draw::filled;
 use lesson::format::markdown::{Block, Inline, Mention, blocks, links, mentions};
 use lesson::format::saved::as_meant;
 use locale::say;
+use passage::header::key_of;
 use passage::lines::{At, is_outcome, lines};
 
 /// Reads a lesson for its author, with every finding that needs no lab. `exists` knows the files
@@ -132,7 +133,7 @@ fn advise(
                 line.split_once(':').map_or("", |(_, text)| text)
             }
             At::Block("ask") => line,
-            At::Front if line.starts_with("requires:") => {
+            At::Front if key_of(line) == "requires" => {
                 for id in lesson.requires.iter().filter(|id| !exists(id)) {
                     let help = say!("advice.unknown-lesson.help");
                     let message = say!("advice.unknown-lesson", id);

@@ -11,12 +11,13 @@ use lesson::format::skim::Skimmed;
 use lesson::format::token::spans;
 use lesson::work::{self, Head};
 use lesson::{Lesson, Mode};
+use passage::header::key_of;
 use passage::lines::{At, is_outcome, lines, split_message, strip_comment};
 use similar::{Algorithm, ChangeTag};
 use std::sync::OnceLock;
 
 /// The keys of a header that shape the lab or the grade. Draws are the indented lines.
-const RULE_KEYS: [&str; 5] = ["cluster:", "docker:", "seed:", "clues:", " "];
+const RULE_KEYS: [&str; 4] = ["cluster", "docker", "seed", "clues"];
 
 /// Where a text comes from. Only the first two grade without the teacher's word.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
@@ -174,7 +175,9 @@ impl Text {
 /// The lines that prepare the lab or decide whether a step passes.
 fn rules(text: &str) -> Vec<String> {
     let rule = |(_, at, line): (u32, At<'_>, &str)| match at {
-        At::Front if RULE_KEYS.iter().any(|key| line.starts_with(key)) => Some(line.to_owned()),
+        At::Front if RULE_KEYS.contains(&&*key_of(line)) || line.starts_with([' ', '\t']) => {
+            Some(line.to_owned())
+        }
         At::Block("setup" | "file") => Some(line.to_owned()),
         At::Block("check") => check_rule(line.trim()),
         At::Block("ask") => question_rule(line),

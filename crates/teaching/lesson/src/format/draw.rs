@@ -7,9 +7,9 @@
 
 use crate::checks::capture;
 use crate::format::diagnostic::{Findings, Place, meant_or_all};
-use crate::format::header::list;
 use crate::format::lesson::FREE;
 use locale::say;
+use passage::header::list;
 use passage::lines::{At, Placed, lines, runs};
 use serde::{Deserialize, Serialize};
 

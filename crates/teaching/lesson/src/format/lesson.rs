@@ -8,7 +8,7 @@ use crate::format::diagnostic::{Diagnostic, Findings, Place, Severity, did_you_m
 use crate::format::draw::{self, Draw, Drawn};
 use crate::format::exam;
 use crate::format::grammar::{Lines, check_block, feedback_block};
-use crate::format::header::{Mode, front_matter};
+use crate::format::header::front_matter;
 use crate::format::markdown::{Block, blocks_within, sections};
 use crate::format::names;
 use crate::format::open::Opened;
@@ -20,6 +20,7 @@ use crate::format::traffic::Switch;
 use crate::format::transcript::{Action, Entry, Transcript, Verb, transcript};
 use api::Release;
 use locale::say;
+use passage::header::Mode;
 use passage::lines::FENCES;
 use serde::{Deserialize, Serialize};
 use std::collections::BTreeSet;

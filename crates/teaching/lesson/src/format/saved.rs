@@ -4,6 +4,7 @@
 //! Every line keeps its number. `file` blocks keep their blanks, since Docker judges those.
 
 use super::unicode::composed;
+use passage::header::key_of;
 use passage::lines::{At, TRANSCRIPTS, is_condition, is_outcome, lines};
 
 /// Signs of a check line as word processors replace them. U+F0E0 is the arrow of Wingdings.
@@ -26,7 +27,7 @@ const SIGNS: [(&str, &str); 12] = [
 #[must_use]
 pub fn is_lesson(text: &str) -> bool {
     lines(&as_meant(text)).into_iter().any(|(_, at, line)| match at {
-        At::Front => line.starts_with("cluster:"),
+        At::Front => key_of(line) == "cluster",
         At::Block(info) => info != "markdown" && line.starts_with("step "),
         At::Fence(info) => info == "check",
         At::Text => false,

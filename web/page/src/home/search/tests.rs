@@ -74,7 +74,7 @@ fn entries(tongue: Tongue) -> Vec<Entry> {
         let text = course::text(&tongue.file(lesson.file)).unwrap();
         let unit = Course::ours(tongue).unit_of(lesson.file).map_or("", |unit| &unit.title);
         let (title, topics) = (course::field(text, "title").unwrap(), Topics::of(text).to_text());
-        all.push(Entry::new(lesson, title, unit, &Topics::from_text(&topics)));
+        all.push(Entry::new(lesson, &title, unit, &Topics::from_text(&topics)));
     }
     all
 }

@@ -9,10 +9,11 @@ mod commands;
 use crate::format::attached;
 use crate::format::diagnostic::Findings;
 use crate::format::draw;
-use crate::format::header::{self, Header, KEYS, Mode};
+use crate::format::header::KEYS;
 use crate::format::lesson::{Lesson, Summary, fence_word, is_fence};
 use crate::format::markdown::{Block, plain, source_blocks, write};
 use crate::format::saved::as_meant;
+use passage::header::{Header, Mode};
 
 /// The text that a student plays and hands in.
 #[must_use]
@@ -26,7 +27,7 @@ pub fn for_students(text: &str) -> String {
 pub fn in_mode(whole: &str, mode: Mode) -> String {
     let (text, trailer) = attached::split(whole);
     let text = as_meant(text);
-    let header = header::scan(&text, &mut Findings::new("")).filter(|_| mode != Mode::Practice);
+    let header = Header::read(&text).ok().filter(|_| mode != Mode::Practice);
     let Some(header) = header else { return whole.to_owned() };
     let edition = Edition { mode, draws: header.draws.iter().map(|it| it.key.as_str()).collect() };
     let body = edition.markdown(&text[header.end..]);
