@@ -28,7 +28,7 @@ pub use read::nodes::Node;
 pub use read::plan::{self, Deployment, Needs, Plan, Source};
 pub use report::cause::Cause;
 pub use report::{Accept, Code, Cure, Finding, Level, Report, outline};
-pub use trials::testbed::{Replay, quoted};
+pub use trials::testbed::Replay;
 pub use trials::traffic;
 
 use cure::Cures;

@@ -98,7 +98,7 @@ impl Translation {
     pub(crate) fn findings(&self) -> Vec<Diagnostic> {
         let mut found = Findings::new(&self.original.display().to_string());
         let (file, all, mut seen) = (self.file.display(), passages(&self.source), BTreeSet::new());
-        let (original, tag) = (rehearsal::quoted(&self.original.to_string_lossy()), &self.tag);
+        let (original, tag) = (shell::sh::quote(&self.original.to_string_lossy()), &self.tag);
         for passage in all.iter().filter(|passage| seen.insert(passage.key())) {
             let (place, key) = (Place::of(passage.line), passage.key());
             let Some(text) = self.words.of(passage) else {

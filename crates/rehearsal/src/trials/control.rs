@@ -3,12 +3,12 @@
 
 use super::baseline::{self, Baseline, Service, Status};
 use super::proxy;
-use super::testbed::quoted;
 use crate::read::data::seems_file;
 use crate::read::file::pairs;
 use crate::read::setup::Setup;
 use crate::report::cause::Cause;
 use compose::value::{flag, maps, text};
+use shell::sh::quote;
 
 /// Whether the service would crash whatever its made-up inputs held.
 pub(crate) fn crashes_regardless(setup: &Setup, baseline: &Baseline, service: &Service) -> bool {
@@ -44,11 +44,11 @@ fn refuses_own_option(setup: &Setup, baseline: &Baseline, service: &Service) -> 
     let values: Vec<_> = names.iter().filter_map(|name| setup.variables.get(name)).collect();
     let sure =
         container.args.iter().filter(|word| !values.iter().any(|value| word.contains(*value)));
-    let args = Vec::from_iter(sure.map(|word| quoted(word))).join(" ");
-    let mut change = format!("--args {}", quoted(&args));
+    let args = Vec::from_iter(sure.map(|word| quote(word))).join(" ");
+    let mut change = format!("--args {}", quote(&args));
     for (name, value) in own.written("/environment").flat_map(pairs) {
         if setup.is_made_up(name) || !setup.made_up_in(value).is_empty() {
-            change.extend([" --env-rm ", &quoted(name)]);
+            change.extend([" --env-rm ", &quote(name)]);
         }
     }
     crashes_with(&change, setup, baseline, service) == Some(true)

@@ -3,9 +3,10 @@
 use crate::read::data;
 use crate::read::file::{Stack, binds};
 use crate::read::setup::Setup;
-use crate::trials::testbed::{Testbed, quoted};
+use crate::trials::testbed::Testbed;
 use crate::trials::{edited, placement, proxy};
 use shell::Desk;
+use shell::sh::quote;
 use std::collections::BTreeMap;
 
 /// What stands in a secret that the lab has made up.
@@ -20,7 +21,7 @@ pub(crate) fn deploy(setup: &Setup, swarm: Desk) -> Result<Testbed, String> {
     for (at, machine) in setup.machines.iter().enumerate() {
         let labels = placement::labels(setup, at).into_iter();
         let mut options: String =
-            labels.map(|label| [" --label-add ", &quoted(&label)].concat()).collect();
+            labels.map(|label| [" --label-add ", &quote(&label)].concat()).collect();
         if setup.plan.nodes.get(at).is_some_and(|node| !node.takes_tasks) {
             options += " --availability drain";
         }
@@ -30,15 +31,15 @@ pub(crate) fn deploy(setup: &Setup, swarm: Desk) -> Result<Testbed, String> {
     }
     if !setup.variables.is_empty() {
         let lines =
-            setup.variables.iter().map(|(name, value)| [name, "=", &quoted(value), "\n"].concat());
+            setup.variables.iter().map(|(name, value)| [name, "=", &quote(value), "\n"].concat());
         testbed.put(&setup.machines[0], "/root/variaveis.env", &lines.collect::<String>());
         testbed.run("set -a; . ./variaveis.env; set +a")?;
     }
     put_mounted(setup, &mut testbed)?;
     for (noun, name) in setup.external().into_iter().filter(|_| setup.plan.creates_external) {
         testbed.run(&match noun {
-            "network" => format!("docker network create -d overlay {}", quoted(&name)),
-            _ => format!("printf {MADE_UP} | docker {noun} create {} -", quoted(&name)),
+            "network" => format!("docker network create -d overlay {}", quote(&name)),
+            _ => format!("printf {MADE_UP} | docker {noun} create {} -", quote(&name)),
         })?;
     }
     setup.stacks.iter().try_for_each(|stack| deploy_stack(setup, stack, &mut testbed))?;
@@ -78,7 +79,7 @@ fn deploy_stack(setup: &Setup, stack: &Stack, testbed: &mut Testbed) -> Result<(
             .any(|start| line.starts_with(start))
     };
     testbed
-        .run(&format!("{line} {}", quoted(&stack.name)))
+        .run(&format!("{line} {}", quote(&stack.name)))
         .map_err(|all| all.lines().filter(|line| !is_progress(line)).collect::<Vec<_>>().join("\n"))
 }
 
@@ -100,7 +101,7 @@ fn put_mounted(setup: &Setup, testbed: &mut Testbed) -> Result<(), String> {
             path.starts_with('/') && files.is_some_and(|files| !files.exists(path))
         });
         let folders =
-            missing.iter().filter(|(_, text)| text.is_none()).map(|(path, _)| quoted(path));
+            missing.iter().filter(|(_, text)| text.is_none()).map(|(path, _)| quote(path));
         let all = folders.collect::<Vec<_>>().join(" ");
         if !all.is_empty() {
             // Nobody knows who owns the real folders, so these must stop no image's user.
@@ -110,7 +111,7 @@ fn put_mounted(setup: &Setup, testbed: &mut Testbed) -> Result<(), String> {
             testbed.put(machine, path, text);
             // A plan has the texts of files, and not their modes.
             if text.starts_with("#!") {
-                testbed.run_on(machine, &format!("chmod 755 {}", quoted(path)))?;
+                testbed.run_on(machine, &format!("chmod 755 {}", quote(path)))?;
             }
         }
     }

@@ -3,7 +3,7 @@
 use crate::read::ports::targets;
 use crate::read::setup::{Declared, Setup};
 use crate::trials::proxy::{self, PROXY};
-use crate::trials::testbed::{Testbed, quoted};
+use crate::trials::testbed::Testbed;
 use crate::trials::traffic::Address;
 use api::{PortConfig, Protocol, PublishMode, SECOND_US};
 use lab::os::tls::Hello;
@@ -11,6 +11,7 @@ use lab::os::{HttpRequest, HttpResponse};
 use lab::tracing::{Cause, RequestTrace};
 use lab::{HttpOutcome, HttpReply, RequestId};
 use shell::Desk;
+use shell::sh::quote;
 
 /// How long a probe waits for its answer. The lab gives a request from outside the same time.
 const PATIENCE_US: u64 = 11 * SECOND_US;
@@ -91,11 +92,11 @@ impl Endpoint {
         let address = testbed.desk.view().machine(machine).map_or("", |view| &view.ip);
         let resolve = match self.host.as_str() {
             "" => String::new(),
-            host => format!(" --resolve {}", quoted(&format!("{host}:{}:{address}", self.port))),
+            host => format!(" --resolve {}", quote(&format!("{host}:{}:{address}", self.port))),
         };
         format!(
             "curl -sk -m 2 -o /dev/null -w '%{{http_code}} '{resolve} {}",
-            quoted(&self.url(machine))
+            quote(&self.url(machine))
         )
     }
 

@@ -2,9 +2,10 @@
 
 use crate::read::file::deploy_labels;
 use crate::read::setup::{Declared, Setup};
-use crate::trials::testbed::{Testbed, quoted};
+use crate::trials::testbed::Testbed;
 use compose::value::labels;
 use lab::TraefikVersion;
+use shell::sh::quote;
 use std::collections::BTreeSet;
 
 /// The name of the lab's own Traefik in the swarm.
@@ -153,8 +154,8 @@ pub(crate) fn command(setup: &Setup, testbed: &Testbed) -> String {
     }
     options.extend(routers.iter().flat_map(Router::needed_options));
     options.extend(networks.first().map(|name| format!("--providers.swarm.network={name}")));
-    flags.extend(networks.iter().map(|name| format!("--network {}", quoted(name))));
-    let options: Vec<String> = options.iter().map(|option| quoted(option)).collect();
+    flags.extend(networks.iter().map(|name| format!("--network {}", quote(name))));
+    let options: Vec<String> = options.iter().map(|option| quote(option)).collect();
     format!(
         "docker service create -d --name {PROXY} --constraint node.hostname=={} {} traefik:v3.6 {}",
         machine(setup),

@@ -26,14 +26,6 @@ pub(crate) struct Testbed {
     pub(crate) machines: Vec<String>,
 }
 
-/// Quotes a word for the shell.
-#[must_use]
-pub fn quoted(text: &str) -> String {
-    let is_plain = !text.is_empty()
-        && text.chars().all(|c| c.is_ascii_alphanumeric() || "/._-=:,@".contains(c));
-    if is_plain { text.to_owned() } else { format!("'{}'", text.replace('\'', "'\\''")) }
-}
-
 impl Testbed {
     pub(crate) const fn new(desk: Desk, machines: Vec<String>) -> Self {
         Self { desk, inputs: Vec::new(), machines }

@@ -1,12 +1,13 @@
 //! Faults such as a power cut. On real machines a `--fault` command or a person causes them.
 
-use super::link::{is_plain, local, quoted};
+use super::link::{is_plain, local};
 use super::site::Site;
 use super::{given, pair};
 use anyhow::{Context, Result, ensure};
 use lesson::checks::claim::Kind;
 use lesson::checks::world::{Outside, Row};
 use locale::{Text, say, text};
+use shell::sh::quote;
 use std::io::Write;
 use std::process::Stdio;
 use std::sync::mpsc::Receiver;
@@ -101,5 +102,5 @@ pub(super) fn kill(site: &Site, task: &str) -> Result<()> {
     let newest = tasks.iter().filter(runs).max_by_key(|row| row.created);
     let place = newest.and_then(|row| row.field("node").zip(row.field("container")));
     let (machine, container) = place.with_context(|| say!("enxame.real.task-not-running", task))?;
-    site.hosts.find(&machine)?.1.must(&format!("docker kill {}", quoted(&container)))
+    site.hosts.find(&machine)?.1.must(&format!("docker kill {}", quote(&container)))
 }

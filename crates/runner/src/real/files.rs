@@ -2,10 +2,10 @@
 
 use super::calls::{Call, file_name};
 use super::hosts::{Host, Hosts};
-use super::link::quoted;
 use super::plan::Plan;
 use anyhow::{Context, Result, ensure};
 use locale::say;
+use shell::sh::quote;
 use std::collections::BTreeMap;
 
 /// The only directories in which a file may be replaced.
@@ -67,7 +67,7 @@ pub(super) fn validate(plan: &Plan<'_>, hosts: &Hosts, reset: bool) -> Result<Ve
     let mut uploads = Vec::new();
     for ((machine, path), content) in blocks {
         let (_, host) = hosts.find(machine)?;
-        let exists = holds(host, &format!("test -e {0} || test -L {0}", quoted(&path)))?;
+        let exists = holds(host, &format!("test -e {0} || test -L {0}", quote(&path)))?;
         let resolved = if exists { replaceable_path(host, &path)? } else { path.clone() };
         ensure!(reset || !exists, say!("enxame.real.file-exists", path, machine));
         let content = hosts.outward(content);
@@ -77,7 +77,7 @@ pub(super) fn validate(plan: &Plan<'_>, hosts: &Hosts, reset: bool) -> Result<Ve
         let path = hosts.outward(path);
         let is_meant = |host: &&Host| machine.as_ref().is_none_or(|name| *name == host.name);
         for host in hosts.0.iter().filter(is_meant) {
-            if holds(host, &format!("test -e {0} && test ! -d {0}", quoted(&path)))? {
+            if holds(host, &format!("test -e {0} && test ! -d {0}", quote(&path)))? {
                 replaceable_path(host, &path)?;
             }
         }
@@ -96,13 +96,13 @@ fn replaceable_path(host: &Host, path: &str) -> Result<String> {
     let is_replaceable = |path: &str| REPLACEABLE.iter().any(|prefix| path.starts_with(prefix));
     let refusal = || say!("enxame.real.protected-file", path, machine = host.name);
     ensure!(is_replaceable(path), refusal());
-    let resolved = host.run(&format!("readlink -f {}", quoted(path)), 30)?.pop();
+    let resolved = host.run(&format!("readlink -f {}", quote(path)), 30)?.pop();
     resolved.filter(|path| is_replaceable(path)).with_context(refusal)
 }
 
 pub(super) fn write(uploads: &[Upload], hosts: &Hosts) -> Result<()> {
     for Upload { machine, path, content, exists } in uploads {
-        let (path, content) = (quoted(path), quoted(content));
+        let (path, content) = (quote(path), quote(content));
         // Writing into the old file would also change its hard links, which may be anywhere.
         let prepare = match exists {
             true => format!("rm -f {path}"),

@@ -114,8 +114,3 @@ pub(super) fn is_plain(word: &str) -> bool {
     let is_plain = |c: char| c.is_ascii_alphanumeric() || "._-/:@,".contains(c);
     !word.starts_with('-') && word.chars().all(is_plain)
 }
-
-/// A text as one word of `bash`.
-pub(super) fn quoted(text: &str) -> String {
-    format!("'{}'", text.replace('\'', r"'\''"))
-}

@@ -2,7 +2,6 @@
 //! undecided, so no check passes on an old answer.
 
 use super::hosts::Hosts;
-use super::link::quoted;
 use super::survey::{self, Answers, Seen, objects, text};
 use super::{Options, skips, tables};
 use anyhow::Result;
@@ -12,6 +11,7 @@ use lesson::Lesson;
 use lesson::checks::claim::{Claim, Kind, Line, Select, Value};
 use lesson::checks::world::{Outside, Page, Reply, Row, Source, World};
 use locale::say;
+use shell::sh::quote;
 use std::cell::RefCell;
 use std::collections::BTreeMap;
 use std::time::Instant;
@@ -146,7 +146,7 @@ impl Site {
         let script = format!(
             "LC_ALL=C curl -sv -m 5 --noproxy '*' -o /dev/null -w '\\nstatus %{{http_code}}\\n' \
              {} 2>&1",
-            quoted(&format!("http://{}:{port}{path}", to.address))
+            quote(&format!("http://{}:{port}{path}", to.address))
         );
         let said = from.run(&script, 20).ok()?;
         Some(match said.iter().find_map(|line| line.strip_prefix("status ")?.parse().ok())? {
@@ -215,7 +215,7 @@ fn folder(claim: &Claim) -> Option<String> {
             Some((before, _)) => before.rsplit_once('/')?.0,
             None => path,
         };
-        fixed.starts_with('/').then(|| quoted(fixed))
+        fixed.starts_with('/').then(|| quote(fixed))
     };
     let named = match &object.select {
         Select::All => None,

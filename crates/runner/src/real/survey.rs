@@ -2,9 +2,10 @@
 //! of the client, and a lesson looks every second.
 
 use super::hosts::{Host, Hosts};
-use super::link::{Job, quoted};
+use super::link::Job;
 use anyhow::Result;
 use serde_json::Value;
+use shell::sh::quote;
 use std::collections::BTreeMap;
 use std::collections::BTreeSet;
 
@@ -106,7 +107,7 @@ fn questions(host: &Host, paths: &[&str]) -> String {
     format!(
         "curl -s -m 3 --fail-early --noproxy '*' -w '\\nstatus %{{http_code}}\\n' \
          --unix-socket {} {}",
-        quoted(&host.socket),
+        quote(&host.socket),
         urls.join(" ")
     )
 }

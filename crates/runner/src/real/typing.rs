@@ -5,12 +5,12 @@
 
 use super::hosts::Hosts;
 use super::kinds;
-use super::link::quoted;
 use api::Timestamp;
 use base64::Engine;
 use lesson::checks::claim::{Claim, Value};
 use lesson::checks::subject::Subject;
 use shell::Finished;
+use shell::sh::quote;
 use std::collections::BTreeSet;
 
 /// Stands between a line's output and the notes about it.
@@ -54,7 +54,7 @@ pub(super) fn script(line: &str, state: &str, programs: &BTreeSet<String>, secon
         "_e=$(mktemp -d) || exit\nexport _e\n: >\"$_e/order\"\n\
          timeout -s INT -k 3 {seconds} bash -c {} 2>&1\n\
          echo $? >\"$_e/exit\"\necho '{NOTES}'\n{REPORT}",
-        quoted(&format!("{shell}\neval -- {}", quoted(line)))
+        quote(&format!("{shell}\neval -- {}", quote(line)))
     )
 }
 

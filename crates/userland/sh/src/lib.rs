@@ -56,6 +56,7 @@ pub use shell::{CROWDED_US, Mode, Options, Shell, invoked};
 pub use step::{
     Answer, Ask, Child, Exec, FOREVER, Facts, Input, Interface, Listener, Ran, Step, Ticket,
 };
+pub use syntax::quote;
 pub use terminals::Terminals;
 pub use tool::files::new_mode;
 pub use tool::misc::duration_us;

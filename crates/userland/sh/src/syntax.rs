@@ -286,3 +286,13 @@ impl Word {
         Self(vec![Part::Quoted(text.into())])
     }
 }
+
+/// A text as one argument for the shell.
+#[must_use]
+pub fn quote(text: &str) -> String {
+    let plain = |c: char| c.is_ascii_alphanumeric() || "_-./:=@%+,".contains(c);
+    if !text.is_empty() && text.chars().all(plain) {
+        return text.to_owned();
+    }
+    format!("'{}'", text.replace('\'', "'\\''"))
+}

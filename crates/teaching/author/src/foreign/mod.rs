@@ -12,6 +12,7 @@ use lab::MachineView;
 use lesson::checks::claim::Kind;
 use lesson::checks::facts::facts;
 use serde::Deserialize;
+use shell::sh::quote;
 use shell::{Desk, absolute};
 use std::collections::BTreeMap;
 use words::{docker, is_address};
@@ -253,19 +254,12 @@ fn transfers(line: &str, from: &str, to: &str, desk: &Desk) -> Vec<Typed> {
         }
         let folder = absolute(&target, "..");
         if !has_file(desk, to, &folder) {
-            lines.push((from.to_owned(), format!("ssh {to} mkdir -p {}", shell_word(&folder))));
+            lines.push((from.to_owned(), format!("ssh {to} mkdir -p {}", quote(&folder))));
         }
-        let source = shell_word(input.path.trim_end_matches("/.").trim_end_matches('/'));
-        lines.push((from.to_owned(), format!("scp -r {source} {to}:{}", shell_word(&folder))));
+        let source = quote(input.path.trim_end_matches("/.").trim_end_matches('/'));
+        lines.push((from.to_owned(), format!("scp -r {source} {to}:{}", quote(&folder))));
     }
     lines
-}
-
-fn shell_word(text: &str) -> String {
-    if text.chars().all(|c| c.is_alphanumeric() || "._-/".contains(c)) {
-        return text.to_owned();
-    }
-    format!("'{}'", text.replace('\'', "'\\''"))
 }
 
 /// Whether a machine has a file or a folder at this absolute path.

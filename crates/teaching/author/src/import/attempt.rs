@@ -222,7 +222,7 @@ impl Maker {
                 || shell.machine == quoted.machine && !quoted.run.contains("docker")
         }) {
             quoted.run = match quoted.run.contains(['|', '&', ';', '>', '*', '$']) {
-                true => format!("{} sh -c '{}'", shell.run, quoted.run.replace('\'', "'\\''")),
+                true => format!("{} sh -c {}", shell.run, shell::sh::quote(&quoted.run)),
                 false => format!("{} {}", shell.run, quoted.run),
             };
             quoted.machine.clone_from(&shell.machine);

@@ -3,6 +3,7 @@
 use crate::draft::stage::{INTERRUPTED, command, entry};
 use lab::Fault;
 use lesson::format::transcript::{Action, Entry, Verb};
+use shell::sh::quote;
 use shell::{Desk, Finished, FinishedLine};
 
 /// The exit status of a line whose machine has lost its power.
@@ -61,7 +62,7 @@ pub(super) fn of_request(finished: &Finished, desk: &Desk) -> Option<Entry> {
     if !finished.from_map || program != "curl" {
         return None;
     }
-    Some(command(working_machine(desk), &format!("curl -m 5 {}", shell_word(address))))
+    Some(command(working_machine(desk), &format!("curl -m 5 {}", quote(address))))
 }
 
 /// A machine for a line that may be typed anywhere.
@@ -73,10 +74,10 @@ pub(super) fn working_machine(desk: &Desk) -> &str {
 
 /// The command that writes a file.
 pub(super) fn of_file(machine: &str, path: &str, text: &str) -> Entry {
-    let write = format!("cat > {}", shell_word(path));
+    let write = format!("cat > {}", quote(path));
     let head = match path.rsplit_once('/') {
         None | Some(("" | "/root", _)) => write,
-        Some((folder, _)) => format!("mkdir -p {} && {write}", shell_word(folder)),
+        Some((folder, _)) => format!("mkdir -p {} && {write}", quote(folder)),
     };
     command(machine, &with_document(&head, text))
 }
@@ -87,13 +88,6 @@ fn with_document(head: &str, text: &str) -> String {
         end.push('_');
     }
     format!("{head} <<'{end}'\n{}\n{end}", text.trim_end_matches('\n'))
-}
-
-fn shell_word(text: &str) -> String {
-    if text.chars().all(|sign| sign.is_alphanumeric() || "/:._-".contains(sign)) {
-        return text.to_owned();
-    }
-    format!("'{}'", text.replace('\'', r"'\''"))
 }
 
 /// The entry for a fault, if a transcript has words for it.

@@ -9,12 +9,13 @@ mod which;
 use super::{Ctx, Event, Flow};
 use crate::arith::{self, Mistake};
 use crate::env::Kind;
+use crate::quote;
 use crate::step::{Answer, Ask, FOREVER};
 pub(super) use envsubst::envsubst;
 use os::date::Civil;
 use os::{FileAnswer, FileAsk};
 use printf::printf_tool;
-pub(crate) use printf::{printf, quote, unescape};
+pub(crate) use printf::{printf, unescape};
 use serde::{Deserialize, Serialize};
 
 /// What `yes` and `seq` write at once, and the pause after that. Real ones are a thousand times as

@@ -1,7 +1,8 @@
 //! `xargs`: builds command lines from standard input and lets the shell run them.
 
-use super::misc::{quote, unescape};
+use super::misc::unescape;
 use super::{Ctx, Event, Flow};
+use crate::quote;
 use serde::{Deserialize, Serialize};
 
 /// Bytes of input. All of it becomes one script.

@@ -1,6 +1,7 @@
 //! `printf`, and the escapes and conversions that others share with it.
 
 use super::super::{Ctx, Flow, escape};
+use crate::quote;
 
 /// Bytes that one `printf` writes.
 const MOST_BYTES: usize = 16 << 20;
@@ -127,15 +128,6 @@ fn convert(kind: char, flags: &str, places: Option<usize>, text: String) -> Stri
         'q' => quote(&text),
         _ => text,
     }
-}
-
-/// As the shell would need it typed.
-pub(crate) fn quote(text: &str) -> String {
-    let plain = |c: char| c.is_ascii_alphanumeric() || "_-./:=@%+,".contains(c);
-    if !text.is_empty() && text.chars().all(plain) {
-        return text.to_owned();
-    }
-    format!("'{}'", text.replace('\'', "'\\''"))
 }
 
 pub(super) fn printf_tool(ctx: &mut Ctx<'_>, words: &[String]) -> Flow {

@@ -1,13 +1,14 @@
 //! Fixes for machines, their terminals, and their part in the swarm.
 
 use super::containers::{has_fragile_data, holds_data};
-use super::{Comparison, Swarms, command, quoted};
+use super::{Comparison, Swarms, command};
 use crate::checks::claim::Kind;
 use crate::checks::columns;
 use crate::checks::facts::hostname;
 use crate::script::transcript::{Action, Verb};
 use api::{Availability, LocalNodeState, Node, NodeRole, NodeSpec};
 use lab::MachineView;
+use shell::sh::quote;
 
 impl<'a> Comparison<'a> {
     /// Each machine as it was and as it is. Machines are only ever added, at the end.
@@ -51,7 +52,7 @@ impl<'a> Comparison<'a> {
         let folder = self.good.directory(name)?;
         // A machine that is turned on again begins in the home folder.
         let has_moved = self.later.directory(name).unwrap_or("/root") != folder;
-        has_moved.then(|| command(name, &format!("cd {}", quoted(folder))))
+        has_moved.then(|| command(name, &format!("cd {}", quote(folder))))
     }
 
     fn has_tasks_with_data(&self, machine: &MachineView) -> bool {
@@ -190,10 +191,10 @@ fn node_update(swarms: Swarms<'_>, was: &Node, present: &NodeSpec) -> Option<Act
     }
     let (wanted, labels) = (&was.spec.annotations.labels, &present.annotations.labels);
     for (key, value) in wanted.iter().filter(|(key, value)| labels.get(*key) != Some(value)) {
-        flags.push(format!("--label-add {}", quoted(&format!("{key}={value}"))));
+        flags.push(format!("--label-add {}", quote(&format!("{key}={value}"))));
     }
     for key in labels.keys().filter(|key| !wanted.contains_key(*key)) {
-        flags.push(format!("--label-rm {}", quoted(key)));
+        flags.push(format!("--label-rm {}", quote(key)));
     }
     let words = format!("node update {} {}", flags.join(" "), hostname(was));
     (!flags.is_empty()).then(|| swarms.docker(&words))

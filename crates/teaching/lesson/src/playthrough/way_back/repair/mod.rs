@@ -264,12 +264,3 @@ impl<'a> Comparison<'a> {
 fn command(machine: &str, text: &str) -> Action {
     Action::Command { machine: machine.to_owned(), text: text.to_owned() }
 }
-
-/// A text as one word of the shell.
-fn quoted(text: &str) -> String {
-    let is_plain = |sign: char| sign.is_alphanumeric() || "-_./:=,@+%".contains(sign);
-    if !text.is_empty() && text.chars().all(is_plain) {
-        return text.to_owned();
-    }
-    format!("'{}'", text.replace('\'', r"'\''"))
-}

@@ -1,9 +1,10 @@
 //! Writes the commands that make or change a service.
 
-use super::{Swarms, quoted};
+use super::Swarms;
 use crate::player::coach::explanations::options::{Item, Setting, image, items, settings};
 use api::{ServiceMode, ServiceSpec};
 use lab::SwarmView;
+use shell::sh::quote;
 
 /// The words behind `docker` that make a service.
 pub(super) fn creation(spec: &ServiceSpec, swarm: &SwarmView) -> String {
@@ -16,14 +17,14 @@ pub(super) fn creation(spec: &ServiceSpec, swarm: &SwarmView) -> String {
     }
     for Setting { option, value, usual } in settings(spec) {
         if value != usual {
-            words.push(format!("--{option} {}", quoted(&value)));
+            words.push(format!("--{option} {}", quote(&value)));
         }
     }
     for Item { option, value, .. } in items(spec, swarm) {
-        words.push(format!("--{option} {}", quoted(&value)));
+        words.push(format!("--{option} {}", quote(&value)));
     }
     words.push(image(spec).to_owned());
-    words.extend(spec.task.container.args.iter().map(|word| quoted(word)));
+    words.extend(spec.task.container.args.iter().map(|word| quote(word)));
     words.join(" ")
 }
 
@@ -74,6 +75,6 @@ pub(super) fn update(flags: &[Flag], service: &str) -> Option<String> {
     {
         return Some(format!("service scale {service}={}", only.value));
     }
-    let written = flags.iter().map(|flag| format!("--{} {} ", flag.option, quoted(&flag.value)));
+    let written = flags.iter().map(|flag| format!("--{} {} ", flag.option, quote(&flag.value)));
     (!flags.is_empty()).then(|| format!("service update {}{service}", String::from_iter(written)))
 }

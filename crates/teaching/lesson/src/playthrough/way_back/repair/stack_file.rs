@@ -1,9 +1,10 @@
 //! Mends a stack in its file, since the next deploy would undo any other change of its services.
 
 use super::services::of_stack;
-use super::{EarlierLine, Labs, Mend, Pointer, command, earlier_line, quoted};
+use super::{EarlierLine, Labs, Mend, Pointer, command, earlier_line};
 use crate::playthrough::trail::Move;
 use shell::MachineFile;
+use shell::sh::quote;
 
 /// With more changed lines than this, the file was rewritten and has no single slip.
 const MAX_LINES: usize = 3;
@@ -62,7 +63,7 @@ impl Edit {
         let Deploy { line, path } = &self.deploy;
         let mut mends = Vec::new();
         for script in self.substitutions().unwrap_or_default() {
-            let edit = command(&line.machine, &format!("sed -i '{script}' {}", quoted(path)));
+            let edit = command(&line.machine, &format!("sed -i '{script}' {}", quote(path)));
             let repair = vec![edit, command(&line.machine, &line.text)];
             mends.push(Mend { repair, instead: None });
         }
