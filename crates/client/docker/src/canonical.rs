@@ -47,6 +47,12 @@ pub fn command_name(words: &[&str]) -> Option<&'static str> {
     Release::ALL.into_iter().find_map(|release| Some(shortest(first_command(release, words)?.1)))
 }
 
+/// Whether a word names a group of commands, such as `service`.
+#[must_use]
+pub fn is_group(word: &str) -> bool {
+    !word.is_empty() && !table::below(word).is_empty()
+}
+
 /// The words that Compose gets of a line, if it is Compose's, and whether that is `docker-compose`.
 pub(crate) fn of_compose(argv: &[String]) -> Option<(&[String], Program)> {
     let (program, words) = argv.split_first()?;

@@ -100,8 +100,8 @@ mod wording;
 
 pub use crate::compose::check as check_project;
 pub use canonical::{
-    CanonicalLine, GivenFlag, LineParts, asks_help, canonical, changes_state, command_name, parts,
-    references,
+    CanonicalLine, GivenFlag, LineParts, asks_help, canonical, changes_state, command_name,
+    is_group, parts, references,
 };
 pub use command::Args;
 pub use complete::{Completion, Coverage, Names, commands, complete, paths, paths_of};

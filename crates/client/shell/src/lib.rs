@@ -9,6 +9,7 @@
 //! | [`desk`] | the desk: inputs, time, what is taken out |
 //! | `drive` | the queue of actions that resumes shells and programs |
 //! | `typing`, `history`, `complete` | from keys to lines |
+//! | [`command_line`] | a typed line as its commands, without running it |
 //! | `limits` | which new input is too large |
 //! | `pending` | which keys a link may join |
 //! | `host`, `editor_program`, `words` | the host's programs and the lab words |
@@ -27,6 +28,7 @@
 mod binds;
 pub mod block;
 pub mod browser;
+pub mod command_line;
 mod complete;
 pub mod desk;
 mod display;

@@ -50,7 +50,7 @@ pub mod tty;
 pub use base::Base;
 pub use edit::{Edited, Editor, Key, LineEdit};
 pub use env::{Env, Kind};
-pub use parse::{ParseError, parse};
+pub use parse::{Call, Outline, ParseError, parse};
 pub use place::{Disk, serve, serve_with_groups};
 pub use shell::{CROWDED_US, Mode, Options, Shell, invoked};
 pub use step::{

@@ -3,9 +3,12 @@
 //! One pass over the characters; here-documents are cut out of the text when their `<<` is met,
 //! so that everything behind can be read as if they were not there.
 
+mod outline;
 mod param;
 mod simple;
 mod word;
+
+pub use outline::{Call, Outline};
 
 use super::braces;
 use super::env::Kind;
@@ -88,6 +91,8 @@ struct Parser {
     /// The number of the line in which the place `counted` stands.
     line: u32,
     counted: usize,
+    /// Filled only for [`Outline::of`].
+    outline: Option<Outline>,
 }
 
 /// Constructs inside each other. Whatever walks, copies, saves or drops the tree goes as deep.
@@ -135,6 +140,7 @@ impl Parser {
             room: BRACES_ROOM,
             line: 1,
             counted: 0,
+            outline: None,
         }
     }
 
@@ -169,10 +175,12 @@ impl Parser {
             line: self.line(),
             depth: self.depth,
             room: self.room,
+            outline: self.outline.as_ref().map(|_| Outline::default()),
             ..Self::new(text, self.kind)
         };
         let found = read(&mut inner);
         self.room = inner.room;
+        self.adopt(inner.outline);
         found
     }
 
@@ -371,7 +379,11 @@ impl Parser {
         }
         let mut commands = Vec::new();
         loop {
-            commands.push(Rc::new(self.command()?));
+            let (first_call, command) = (self.next_call(), self.command()?);
+            if let (Command::Simple(_), Some(call)) = (&command, self.call(first_call)) {
+                call.is_piped = !commands.is_empty();
+            }
+            commands.push(Rc::new(command));
             self.blanks();
             if self.peek() != Some('|') || self.starts("||") {
                 return Ok(Pipeline { negate, timed, commands });
@@ -438,9 +450,11 @@ impl Parser {
             }
             "while" | "until" => {
                 self.at += len;
-                let condition = self.body(&["do"])?;
-                let body = self.do_done()?;
                 let until = word == "until";
+                let mark =
+                    if until { |_: &mut Call| () } else { |it: &mut Call| it.is_in_while = true };
+                let (condition, body) =
+                    self.marking(mark, |it| Ok((it.body(&["do"])?, it.do_done()?)))?;
                 self.compound(Compound::While { until, condition, again: None, body })
             }
             "for" => {

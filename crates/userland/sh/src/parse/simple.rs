@@ -5,10 +5,11 @@ use crate::syntax::{Assign, Command, Part, Redirect, RedirectKind, Simple, Word}
 
 impl Parser {
     pub(super) fn simple(&mut self) -> Parsed<Command> {
-        let mut simple = Simple::default();
+        let (mut simple, call) = (Simple::default(), self.begin_call());
         loop {
             self.blanks();
             if let Some(redirect) = self.redirect()? {
+                self.note_redirect(call, &redirect);
                 simple.redirects.push(redirect);
                 continue;
             }
@@ -26,7 +27,9 @@ impl Parser {
                 simple.declared.push(assign);
                 continue;
             }
+            let start = self.at;
             let Some(word) = self.word()? else { break };
+            let span = start..self.at;
             self.blanks();
             if self.peek() == Some('(') && simple.words.is_empty() && simple.assigns.is_empty() {
                 let name = word.plain().map(str::to_owned);
@@ -37,6 +40,7 @@ impl Parser {
                     _ => Err(self.unexpected()),
                 };
             }
+            self.note_word(call, &word, span);
             simple.words.extend(self.with_braces(word));
         }
         if simple == Simple::default() || self.peek() == Some('(') {

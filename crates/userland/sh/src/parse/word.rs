@@ -42,7 +42,7 @@ impl Parser {
 
     /// Commands up to and with `)`.
     fn enclosed(&mut self) -> Parsed<List> {
-        let list = self.list(&[])?;
+        let list = self.marking(|call| call.is_nested = true, |it| it.list(&[]))?;
         if self.eat(")") { Ok(list) } else { Err(self.unexpected()) }
     }
 
@@ -88,7 +88,7 @@ impl Parser {
     fn until(&mut self, end: char) -> Parsed<String> {
         let text: String = self.text.iter().skip(self.at).take_while(|c| **c != end).collect();
         self.at += text.chars().count() + 1;
-        if self.at > self.text.len() { Err(ParseError::Incomplete) } else { Ok(text) }
+        if self.at > self.text.len() { Err(self.open_quote()) } else { Ok(text) }
     }
 
     /// `$'…'`: C's escapes.
@@ -116,7 +116,7 @@ impl Parser {
     fn double_quoted(&mut self, end: Option<char>, parts: &mut Vec<Part>) -> Parsed<()> {
         loop {
             let Some(c) = self.peek() else {
-                return if end.is_none() { Ok(()) } else { Err(ParseError::Incomplete) };
+                return if end.is_none() { Ok(()) } else { Err(self.open_quote()) };
             };
             match c {
                 c if Some(c) == end => {

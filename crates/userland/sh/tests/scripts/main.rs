@@ -3,6 +3,7 @@
 #![allow(clippy::unwrap_used, reason = "a test says what went wrong by failing")]
 
 mod host;
+mod outline;
 
 use host::Host;
 use sh::{Input, Kind, Mode, Options};
