@@ -149,11 +149,25 @@ pub fn curl_canonical(words: &[String], name: impl Fn(&str) -> Option<String>) -
             break word;
         }
     };
-    let plain = url.split_once("://").map_or(url.as_str(), |(_, rest)| rest);
+    let (scheme, plain) = url.split_once("://").unwrap_or(("http", url));
+    let usual_port = if scheme.eq_ignore_ascii_case("https") { "443" } else { "80" };
     let at = plain.find('/').unwrap_or(plain.len());
     let (authority, path) = plain.split_at(at);
-    let (host, port) = authority.split_once(':').unwrap_or((authority, "80"));
+    let (host, port) = authority.split_once(':').unwrap_or((authority, usual_port));
     let host = name(host).unwrap_or_else(|| host.to_owned());
     let path = if path.is_empty() { "/" } else { path };
     Some(format!("curl http://{host}:{port}{path}"))
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    #[test]
+    fn an_address_without_a_port_has_that_of_its_scheme() {
+        for (url, port) in [("a", 80), ("http://a", 80), ("https://a", 443), ("https://a:81", 81)] {
+            let canonical = curl_canonical(&["curl".into(), url.into()], |_| None);
+            assert_eq!(canonical, Some(format!("curl http://a:{port}/")));
+        }
+    }
 }
