@@ -146,12 +146,16 @@ fn prove(name: &str, lesson: &Lesson, extent: Extent) -> Vec<Diagnostic> {
     prover.finish()
 }
 
+/// The line and the value of a lesson's `id`.
+fn id(text: &str) -> Option<(u32, String)> {
+    passage::header::find(text, "id")
+}
+
 /// Only a translation shares the `id` of a lesson in its folder.
 fn same_id(file: &Path, text: &str, files: &[(PathBuf, String)]) -> Option<Diagnostic> {
     let own = |file: &Path, text: &str| {
         translation::source_of(text).is_none() && words::of_whole(file).is_none()
     };
-    let id = |text: &str| passage::header::find(text, "id");
     let (line, name) = id(text).filter(|_| own(file, text))?;
     let mut earlier = files.iter().take_while(|(other, _)| other != file);
     let (other, _) = earlier.find(|(other, text)| {
@@ -190,7 +194,7 @@ fn translated(file: &Path, text: &str) -> Vec<Diagnostic> {
     let name = file.display().to_string();
     let is_copy = !name.ends_with("comum.md") && words::of_whole(file).is_none();
     let common = is_copy && common::is_common(&name);
-    let of_common = common.then_some(("comum.md", "", 1));
+    let of_common = common.then(|| ("comum.md".to_owned(), String::new(), 1));
     let Some((source, stamp, line)) = translation::source_of(text).or(of_common) else {
         return Vec::new();
     };
@@ -198,12 +202,12 @@ fn translated(file: &Path, text: &str) -> Vec<Diagnostic> {
         let (file, place) = (name.clone(), Place { line, column: 1 });
         Diagnostic { file, place, severity, code, message, help }
     };
-    let path = file.with_file_name(source);
+    let path = file.with_file_name(&source);
     let Ok(original) = read(&path) else {
         let message = say!("enxame.check.no-original", source);
         return vec![finding(Severity::Error, "E122", message, String::new())];
     };
-    let mut found = translation::compare((source, &original), (&name, text));
+    let mut found = translation::compare((&source, &original), (&name, text));
     let now = passage::stamp(&original);
     if !common && stamp != now {
         let message = say!("enxame.check.original-changed", source);

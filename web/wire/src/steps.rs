@@ -6,6 +6,7 @@ use lesson::format::markdown::Block;
 use lesson::format::transcript::{self, Entry, Verb};
 use lesson::{Ask, Lesson, State, StepView};
 use locale::Tongue;
+use shell::command_line;
 
 /// A lesson as it begins, before it has a lab.
 pub fn beginning(file: &str, lesson: &Lesson) -> LessonShown {
@@ -16,7 +17,8 @@ pub fn beginning(file: &str, lesson: &Lesson) -> LessonShown {
     let step = view.steps.first();
     let solution = step.map(|it| solution(it, &str::to_owned)).unwrap_or_default();
     let machines = step.map(|it| about(it, &solution)).unwrap_or_default();
-    let due_part = step.and_then(|it| due_part(it, &[]));
+    // The page calls this, and `due_part` would link the shell's parser into it.
+    let due_part = step.and_then(|it| due_before(it, awaited_in(&it.body).into_iter().next()));
     let instruction = step.map(|it| instruction(it, due_part)).unwrap_or_default();
     let (file, lang) = (file.to_owned(), lesson.lang.clone());
     LessonShown {
@@ -115,6 +117,10 @@ struct Awaited {
 }
 
 impl Awaited {
+    fn part(self) -> DuePart {
+        DuePart::Command { block: self.block, place: self.place }
+    }
+
     /// A command with a gap has run once the learner has filled that.
     fn is(&self, typed: &Typed) -> bool {
         const GAP: &str = "___";
@@ -131,14 +137,9 @@ impl Awaited {
     }
 }
 
-/// The words of a line without its options and arguments, such as `docker service ps`.
-fn command_name(line: &str) -> Vec<&str> {
-    const GROUPS: &str = "docker compose config container image network node secret service stack \
-        swarm system volume";
-    let mut words: Vec<&str> = line.split_whitespace().collect();
-    let is_group = |word: &str| GROUPS.split(' ').any(|group| group == word);
-    words.truncate(words.iter().take_while(|word| is_group(word)).count() + 1);
-    words
+/// The name of a line's first command, such as `docker service ps`.
+fn command_name(line: &str) -> Option<String> {
+    command_line::commands(line).first().map(|command| command_line::name(&command.words))
 }
 
 fn awaited_in(body: &[Block]) -> Vec<Awaited> {
@@ -190,16 +191,17 @@ pub fn due_part(step: &StepView, typed: &[Typed]) -> Option<DuePart> {
     if step.passed {
         return None;
     }
-    let command = due_command(step, typed);
+    due_before(step, due_command(step, typed))
+        .or_else(|| failed_last_command(step, typed).map(Awaited::part))
+}
+
+/// An open question before the due command, or else that command.
+fn due_before(step: &StepView, command: Option<Awaited>) -> Option<DuePart> {
     let question = step.asks.iter().position(|(ask, given)| {
         let comes_first = command.as_ref().is_none_or(|command| ask.after <= command.block);
         comes_first && !is_answered(step, ask, given.as_ref())
     });
-    if let Some(place) = question {
-        return Some(DuePart::Question(place));
-    }
-    let Awaited { block, place, .. } = command.or_else(|| failed_last_command(step, typed))?;
-    Some(DuePart::Command { block, place })
+    question.map(DuePart::Question).or(command.map(Awaited::part))
 }
 
 /// The words that lead to the due part, and then the due command, if it is one. When nothing is

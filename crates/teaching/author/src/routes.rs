@@ -11,6 +11,7 @@ use lesson::format::transcript::Action;
 use lesson::{Course, Diagnostic, Lesson, Place};
 use locale::say;
 use passage::lines::{At, lines};
+use shell::command_line;
 use std::collections::{BTreeMap, BTreeSet};
 
 /// Something that a learner has to know.
@@ -80,7 +81,9 @@ impl Topics {
         for (number, at, line) in lines(text) {
             is_hint ^= at == At::Fence("hint");
             if at == At::Block("console") && !is_hint {
-                topics.explained.extend(commands(line));
+                let typed =
+                    line.split_once(" $ ").map_or(line.trim_start_matches("> "), |(_, it)| it);
+                topics.explained.extend(commands(typed));
             } else if at == At::Text && !is_hint {
                 prose.extend([line, "\n"]);
                 let words = spaced(&line.split('`').step_by(2).collect::<Vec<_>>().join(" "));
@@ -116,19 +119,26 @@ fn spaced(text: &str) -> String {
 /// The commands of Docker, of the machine and of the lab in some shell code. The shell's small
 /// tools do not count, because a solution uses `sed` where a learner uses the editor.
 fn commands(code: &str) -> Vec<Topic> {
-    let command = |part: &str| {
-        let words: Vec<&str> = part.split_whitespace().collect();
-        if let Some(at) = words.iter().position(|word| *word == "docker")
-            && let Some(name) = docker::command_name(&words[at + 1..])
-        {
-            return Some(format!("docker {name}"));
-        }
-        let first = *words.first().filter(|first| **first != "docker")?;
-        let is_of_machine = shell::is_program(first) && !shell::sh::names().contains(&first);
-        (is_of_machine || !shell::spellings(first).is_empty()).then(|| first.to_owned())
-    };
-    let parts = code.split(['\n', ';', '|', '&', '(', ')', '$', '\'', '"']);
-    parts.filter_map(command).map(Topic::Command).collect()
+    let mut topics = Vec::new();
+    for command in command_line::commands(code) {
+        let words = Vec::from_iter(command.words.iter().map(String::as_str));
+        topics.extend(topic(&words).map(Topic::Command));
+        // An argument of `ssh` or `watch` may be a line.
+        let lines = words[1..].iter().filter(|word| word.contains(' ') && !word.contains("$("));
+        topics.extend(lines.flat_map(|line| commands(line)));
+    }
+    topics
+}
+
+fn topic(words: &[&str]) -> Option<String> {
+    if let Some(at) = words.iter().position(|word| *word == "docker")
+        && let Some(name) = docker::command_name(&words[at + 1..])
+    {
+        return Some(format!("docker {name}"));
+    }
+    let first = *words.first().filter(|first| **first != "docker")?;
+    let is_of_machine = shell::is_program(first) && !shell::sh::names().contains(&first);
+    (is_of_machine || !shell::spellings(first).is_empty()).then(|| first.to_owned())
 }
 
 #[cfg(test)]

@@ -60,7 +60,10 @@ impl OpenLab {
     fn is_ready(&mut self, course: &Course) -> bool {
         let Some((line, since)) = self.desk().running(&course.terminal) else { return true };
         let us = self.desk().now().since_us(since);
-        let edits = line.split(' ').any(|word| matches!(word, "nano" | "vi" | "vim"));
+        let edits = shell::command_line::commands(line)
+            .iter()
+            .flat_map(|command| &command.words)
+            .any(|word| matches!(&**word, "nano" | "vi" | "vim"));
         if course.asked.is_empty() || edits {
             // Only the learner closes an editor: it may hold their work.
             return false;

@@ -75,8 +75,9 @@ impl Traffic {
         let mut strip = self.customers.as_ref()?.strip.clone();
         let running = desk.view().machines.iter().filter_map(|own| desk.running(&own.name));
         for (line, at) in running.filter(|_| self.is_on) {
-            let words = Vec::from_iter(line.split_whitespace().map(str::to_owned));
-            if docker::changes_state(&words) && strip.events.iter().all(|own| own.at != at) {
+            let commands = shell::command_line::commands(line);
+            let changes = commands.iter().any(|command| docker::changes_state(&command.words));
+            if changes && strip.events.iter().all(|own| own.at != at) {
                 strip.note(Event { at, kind: EventKind::Command, label: line.to_owned() });
             }
         }

@@ -6,23 +6,7 @@ use super::write::quoted;
 use api::NodeRole;
 use lesson::format::transcript::{Action, Entry};
 use locale::say;
-use shell::{Desk, Finished};
-
-/// Words of the client that stand before a verb.
-pub(crate) const NOUNS: [&str; 12] = [
-    "service",
-    "node",
-    "swarm",
-    "stack",
-    "network",
-    "volume",
-    "secret",
-    "config",
-    "container",
-    "image",
-    "system",
-    "context",
-];
+use shell::{Desk, Finished, command_line};
 
 /// The statement that an entry's command was run.
 pub(crate) fn statement(entry: &Entry, shown: &Shown, desk: &Desk) -> Option<Statement> {
@@ -42,23 +26,19 @@ pub(crate) fn statement(entry: &Entry, shown: &Shown, desk: &Desk) -> Option<Sta
 pub(crate) fn pattern(finished: &Finished) -> Option<(String, String)> {
     let line = finished.canonical.clone().unwrap_or_else(|| finished.text());
     let words: Vec<&str> = line.split(' ').collect();
-    let has_noun = words.get(1).is_some_and(|word| NOUNS.contains(word));
-    let count = match *words.first()? {
-        "docker" if has_noun => 3,
-        "docker" => 2,
-        _ => 1,
-    };
-    let command = words.get(..count.min(words.len()))?.join(" ");
-    let more = if words.len() > count { " *" } else { "*" };
+    let path = command_line::path(&words);
+    let (command, more) = (path.join(" "), if words.len() > path.len() { " *" } else { "*" });
     let pattern = format!("{command}{more}");
     Some((command, pattern))
 }
 
 /// Where a command ran, as a check and as a sentence say it. `machine` is that of its entry.
 pub(crate) fn place<'f>(machine: &str, finished: &'f Finished, desk: &Desk) -> (&'f str, String) {
-    let line = finished.canonical.clone().unwrap_or_else(|| finished.text());
     // A check asks for the role before the command, and these commands change it.
-    let changes_role = matches!(line.split(' ').nth(2), Some("init" | "join" | "demote"));
+    let changes_role = matches!(
+        &*command_line::name(&finished.words),
+        "docker swarm init" | "docker swarm join" | "docker node demote"
+    );
     let role = desk.view().machine(&finished.machine).and_then(|machine| machine.role);
     match role.filter(|_| !changes_role) {
         // A task runs somewhere else in another lab.

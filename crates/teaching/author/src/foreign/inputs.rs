@@ -1,7 +1,8 @@
 //! The files that a line of a page reads, and the files that those files name.
 
-use super::programs::{Program, programs};
+use super::programs::{operands, programs};
 use serde_json::Value;
+use shell::command_line::Call;
 
 /// Programs that read the files among their operands.
 const READERS: [&str; 13] = [
@@ -77,10 +78,10 @@ pub(crate) fn inputs(line: &str) -> Vec<Input> {
     let is_secret = programs.iter().any(takes_secret);
     let (mut found, mut folder) = (Vec::new(), String::new());
     for program in &programs {
-        if program.name() == "cd" {
-            folder = join(&folder, program.operands().first().unwrap_or(&"~"));
+        if program.program() == "cd" {
+            folder = join(&folder, operands(program).first().unwrap_or(&"~"));
         }
-        let stdin = program.stdin.iter().map(|path| Input::new(path, Role::File));
+        let stdin = program.reads.iter().map(|path| Input::new(path, Role::File));
         for input in of_program(program).into_iter().chain(stdin) {
             let input = if is_secret { Input { role: Role::Secret, ..input } } else { input };
             found.push(input.below(&folder));
@@ -89,13 +90,13 @@ pub(crate) fn inputs(line: &str) -> Vec<Input> {
     found
 }
 
-fn takes_secret(program: &Program) -> bool {
+fn takes_secret(program: &Call) -> bool {
     docker::parts(&program.words).is_some_and(|it| matches!(it.command, "secret create" | "login"))
 }
 
-fn of_program(program: &Program) -> Vec<Input> {
-    let operands = program.operands();
-    let (paths, role) = match (program.name(), operands.as_slice()) {
+fn of_program(program: &Call) -> Vec<Input> {
+    let operands = operands(program);
+    let (paths, role) = match (program.program(), operands.as_slice()) {
         ("docker-compose", _) | ("docker", ["compose", ..]) => return of_compose_line(program),
         ("docker", _) => return docker::parts(&program.words).map(of_docker).unwrap_or_default(),
         (name, _) if name.contains('/') => return vec![Input::new(name, Role::Script)],
@@ -107,7 +108,7 @@ fn of_program(program: &Program) -> Vec<Input> {
     paths.into_iter().map(|path| Input::new(path, role.clone())).collect()
 }
 
-fn of_compose_line(program: &Program) -> Vec<Input> {
+fn of_compose_line(program: &Call) -> Vec<Input> {
     let words = docker::canonical(&program.words).map(|line| line.words).unwrap_or_default();
     let given = |flag| words.iter().filter_map(move |word| word.strip_prefix(flag));
     let mut files = Vec::from_iter(given("--file="));

@@ -144,7 +144,9 @@ impl Translator {
             Some((_, "create" | "run")) => {
                 self.given.extend(command.split([' ', '=', '\n']).map(str::to_owned));
             }
-            Some(("swarm", "join-token")) => self.manager_next = command.contains("manager"),
+            Some(("swarm", "join-token")) => {
+                self.manager_next = words::split(command).contains(&"manager")
+            }
             Some(("swarm", "leave")) => self.joins = true,
             Some(_) | None => {}
         }
@@ -201,7 +203,8 @@ impl Translator {
 
     /// Replaces addresses, and host names where a machine is meant: `ubuntu` is an image too.
     fn with_hosts(&self, text: &str, machine: &str, desk: &Desk) -> String {
-        let program = text.split_whitespace().next().unwrap_or_default();
+        let commands = programs::commands(text);
+        let program = commands.first().map_or("", |command| command.program());
         let asks = matches!(program, "curl" | "wget");
         let reaches = asks || matches!(program, "ping" | "ssh" | "nc");
         words::replace(text, &mut |before, word| {
@@ -227,7 +230,7 @@ impl Translator {
 
     /// Writes the page's compose file, unless the machine has one that somebody else wrote.
     fn compose(&mut self, quoted: &Quoted, machine: &str, desk: &Desk) -> Option<Typed> {
-        let name = words::compose_file(&quoted.run).filter(|_| !quoted.compose.is_empty())?;
+        let name = &words::compose_file(&quoted.run).filter(|_| !quoted.compose.is_empty())?;
         let end = format!("/{}", name.trim_start_matches(['.', '/', '~']));
         let files = facts(Kind::File, desk)?;
         let there = files.iter().any(|f| f.id.starts_with(machine) && f.name.ends_with(&end));

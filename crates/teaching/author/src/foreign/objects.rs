@@ -1,10 +1,11 @@
 //! Finds our object for an id, a drawn name or a placeholder in a command of the page.
 
-use super::words::{docker, is_drawn, is_id, is_placeholder, operands, replace};
+use super::programs::commands;
+use super::words::{is_drawn, is_id, is_placeholder, noun_and_verb, operands, replace};
 use super::{Translator, manager};
 use lesson::checks::claim::Kind;
 use lesson::checks::facts::{Fact, facts};
-use shell::Desk;
+use shell::{Desk, command_line};
 
 /// Words by which a placeholder such as `<manager-id>` asks for a manager.
 const MANAGERS: [&str; 3] = ["manager", "master", "gerente"];
@@ -39,13 +40,18 @@ impl Translator {
         machine: &mut String,
         desk: &Desk,
     ) -> String {
-        let mut out = String::new();
-        for command in line.split_inclusive(['|', '&', ';']) {
-            let (noun, verb) = docker(command).unwrap_or_default();
+        let mut edits = Vec::new();
+        for command in commands(line).iter().filter(|command| !command.is_nested) {
+            let Some((noun, verb)) = noun_and_verb(command, line) else { continue };
             let all = kinds(noun, verb).iter().filter_map(|kind| facts(*kind, desk));
             let all: Vec<Fact<'_>> = all.flatten().collect();
-            let mut rest = command;
-            for word in operands(command, verb) {
+            let written = command.written(line);
+            // The program of an `exec` may name a container too.
+            let kept = |word: &&str| {
+                if verb == "exec" { with_tasks(word, &all) } else { (*word).to_owned() }
+            };
+            let mut words = Vec::from_iter(written.iter().map(kept));
+            for (index, word) in operands(&written, verb) {
                 if all.is_empty() || all.iter().any(|f| f.name == word || f.id.starts_with(word)) {
                     continue;
                 }
@@ -53,20 +59,13 @@ impl Translator {
                     "node" => self.node(word, fails, &all, desk),
                     _ => self.object(word, fails, &all, machine),
                 };
-                // The program of an `exec` may name the container again.
-                let parts =
-                    if verb == "exec" { rest.split_once(word) } else { rest.rsplit_once(word) };
-                if let Some((ours, (before, after))) = ours.zip(parts) {
-                    out.extend([before, &ours]);
-                    rest = after;
+                if let Some(ours) = ours {
+                    words[index] = written[index].replacen(word, &ours, 1);
                 }
             }
-            match verb {
-                "exec" => out.push_str(&with_tasks(rest, &all)),
-                _ => out.push_str(rest),
-            }
+            edits.extend(command.spans.iter().cloned().zip(words));
         }
-        out
+        command_line::edited(line, edits)
     }
 
     /// The words of the last table row in which the page showed `word`.

@@ -1,6 +1,6 @@
 //! The commands that make a swarm: they carry the author's addresses and tokens.
 
-use super::words::{docker, is_address, split};
+use super::words::{docker, has_option, is_address, split, with_option};
 use super::{Quoted, Translator, Typed, manager};
 use api::{LocalNodeState, NodeRole};
 use shell::Desk;
@@ -36,24 +36,25 @@ impl Translator {
         desk: &Desk,
         before: &mut Vec<Typed>,
     ) -> String {
-        let asks = quoted.fails() || quoted.run.contains("--help");
+        let asks = quoted.fails() || has_option(&quoted.run, "--help");
         let Some(here) = desk.view().machine(machine).filter(|_| !asks) else {
             return quoted.run.clone();
         };
         if self.expects_failure {
             return self.own_addresses(&quoted.run, &here.ip);
         }
-        if here.swarm != LocalNodeState::Inactive && !quoted.run.contains("--force-new-cluster") {
+        if here.swarm != LocalNodeState::Inactive && !has_option(&quoted.run, "--force-new-cluster")
+        {
             let all = desk.view().machines.iter().rev();
             let members = all.filter(|m| m.powered && m.swarm != LocalNodeState::Inactive);
             before.extend(members.map(|m| (m.name.clone(), "docker swarm leave --force".into())));
         }
         (self.joins, self.manager_next) = (false, false);
         let text = self.own_addresses(&quoted.run, &here.ip);
-        if text.contains("--advertise-addr") {
+        if has_option(&text, "--advertise-addr") {
             return text;
         }
-        text.replacen(" init", &format!(" init --advertise-addr {}", here.ip), 1)
+        with_option(&text, &format!("--advertise-addr {}", here.ip))
     }
 
     /// The command on one line, with `ip` in the options that name the machine itself.
@@ -82,7 +83,7 @@ impl Translator {
     ) -> String {
         let view = desk.view();
         let cluster = view.swarm.as_ref().and_then(|swarm| swarm.cluster.as_ref());
-        let known = cluster.zip(manager(desk)).filter(|_| quoted.run.contains("--token"));
+        let known = cluster.zip(manager(desk)).filter(|_| has_option(&quoted.run, "--token"));
         let Some((cluster, leader)) = known else { return quoted.run.clone() };
         self.joins = true;
         if !self.is_refused(quoted) {

@@ -1,35 +1,80 @@
 //! The words of a page's command, and what they look like.
 
-use crate::draft::ran::NOUNS;
+use super::programs::{commands, masked};
+use shell::command_line::{self, Call};
 
-/// The words of a command. Quotations, `$(…)` and `<a placeholder>` stay whole.
-pub(crate) fn split(command: &str) -> Vec<&str> {
-    let mut until = None;
-    let parts = command.split(|c: char| {
-        until = match (until, c) {
-            (Some(end), _) => (end != c).then_some(end),
-            (None, '"' | '\'') => Some(c),
-            (None, '(') => Some(')'),
-            (None, '<') if command.contains('>') => Some('>'),
-            (None, _) => None,
-        };
-        until.is_none() && c.is_whitespace()
+/// A line split at the blanks between its words, so that operators and redirections are pieces too.
+pub(crate) fn split(line: &str) -> Vec<&str> {
+    let outermost = command_line::outermost(&masked(line));
+    let spans = Vec::from_iter(outermost.iter().flat_map(|command| &command.spans));
+    let mut at = 0;
+    let pieces = line.split(|sign: char| {
+        let is_blank = sign.is_whitespace() && !spans.iter().any(|span| span.contains(&at));
+        at += sign.len_utf8();
+        is_blank
     });
-    parts.filter(|word| !matches!(*word, "" | "\\")).collect()
+    pieces.filter(|piece| !matches!(*piece, "" | "\\")).collect()
 }
 
-/// The noun and the verb of a docker command; `docker ps` has an empty noun.
-pub(crate) fn docker(command: &str) -> Option<(&str, &str)> {
-    let mut words = split(command).into_iter().skip_while(|word| ["sudo", "watch"].contains(word));
-    words.next().filter(|word| *word == "docker")?;
-    let first = words.next()?;
-    Some(if NOUNS.contains(&first) { (first, words.next().unwrap_or("")) } else { ("", first) })
+/// The command with which a line begins. One in the body of a loop does not count.
+fn first(line: &str) -> Call {
+    let begins = |command: &Call| !line[..command.spans[0].start].contains([';', '\n']);
+    commands(line).into_iter().find(|command| !command.is_nested).filter(begins).unwrap_or_default()
 }
 
-/// Whether only a manager can run a command, or becomes one by it.
-pub(crate) fn needs_manager(command: &str) -> bool {
+/// The noun and the verb of a line that begins with a docker command; `docker ps` has no noun.
+pub(crate) fn docker(line: &str) -> Option<(&str, &str)> {
+    noun_and_verb(&first(line), line)
+}
+
+pub(super) fn noun_and_verb<'l>(command: &Call, line: &'l str) -> Option<(&'l str, &'l str)> {
+    match *command_line::path(&command.written(line)) {
+        ["docker", noun, verb] => Some((noun, verb)),
+        ["docker", noun] if docker::is_group(noun) => Some((noun, "")),
+        ["docker", verb] => Some(("", verb)),
+        _ => None,
+    }
+}
+
+/// Whether a command of a line has this option.
+pub(crate) fn has_option(line: &str, option: &str) -> bool {
+    commands(line).iter().any(|command| command_line::has_option(&command.words, option))
+}
+
+/// The line with an option behind the name of its first command.
+pub(crate) fn with_option(line: &str, option: &str) -> String {
+    let command = first(line);
+    match command.spans[..command_line::path(&command.words).len()].last() {
+        Some(span) => command_line::with_words_after(line, span, option),
+        None => line.to_owned(),
+    }
+}
+
+/// The line with a count for its `ping`, if it has one without. The `ping` may be in a container.
+pub(crate) fn with_ping_count(line: &str) -> Option<String> {
+    for command in command_line::outermost(&masked(line)) {
+        for (index, (word, span)) in command.words.iter().zip(&command.spans).enumerate() {
+            if word == "ping" {
+                let has_count = command.words[index..].iter().any(|it| it.starts_with("-c"));
+                return (!has_count).then(|| command_line::with_words_after(line, span, "-c 4"));
+            }
+            let is_script = index > 0 && command.words[index - 1] == "-c" && !word.contains('$');
+            if let Some(script) = is_script.then(|| with_ping_count(word)).flatten() {
+                return Some(command_line::edited(
+                    line,
+                    [(span.clone(), shell::sh::quote(&script))],
+                ));
+            }
+        }
+    }
+    None
+}
+
+/// Whether only a manager can run a line, or becomes one by it.
+pub(crate) fn needs_manager(line: &str) -> bool {
+    let mut outermost = commands(line).into_iter().filter(|command| !command.is_nested);
     matches!(
-        command.split(['|', '&']).find_map(docker),
+        outermost.find_map(|command| noun_and_verb(&command, line)),
         Some(
             ("service" | "node" | "stack" | "secret" | "config", _)
                 | ("swarm", "join-token" | "update" | "init")
@@ -38,56 +83,27 @@ pub(crate) fn needs_manager(command: &str) -> bool {
     )
 }
 
-/// The words behind `verb` that name objects: no options, and not the program of an `exec`.
-pub(super) fn operands<'c>(command: &'c str, verb: &str) -> Vec<&'c str> {
-    const SWITCHES: &[&str] = &[
-        "-d",
-        "-i",
-        "-t",
-        "-it",
-        "-ti",
-        "-q",
-        "-v",
-        "-a",
-        "-fv",
-        "--force",
-        "--pretty",
-        "--detach",
-        "--quiet",
-        "--follow",
-        "--no-trunc",
-        "--no-resolve",
-        "--timestamps",
-        "--raw",
-        "--rollback",
-        "--interactive",
-        "--tty",
-        "--no-stream",
-        "--details",
-        "--verbose",
-        "--volumes",
-        "--with-registry-auth",
-        "--no-task-ids",
-    ];
-    let mut words = split(command).into_iter().skip_while(|word| *word != verb).skip(1);
-    let mut out = Vec::new();
-    while let Some(word) = words.next().filter(|word| !word.starts_with(['>', '#'])) {
-        let switch = SWITCHES.contains(&word) || word == "-f" && ["rm", "logs"].contains(&verb);
-        if !word.starts_with('-') {
-            // The other operand of `cp` is a file of the machine.
-            if verb == "cp" && !word.contains(':') {
-                continue;
-            }
-            out.extend(word.trim_matches(['"', '\'']).split(['=', ':', ';', '|', '&']).next());
-        } else if !switch && !word.contains('=') {
-            words.next();
-        }
+/// The names of objects among a docker command's arguments, each with the index of its word.
+pub(super) fn operands<'l>(written: &[&'l str], verb: &str) -> Vec<(usize, &'l str)> {
+    let parts = docker::parts(&Vec::from_iter(written.iter().map(|word| (*word).to_owned())));
+    let mut arguments = parts.map(|parts| parts.args).unwrap_or_default();
+    // The arguments keep their order, and the value of an option before them may equal one.
+    let mut end = written.len();
+    let mut all = Vec::new();
+    while let Some(argument) = arguments.pop() {
+        end = written[..end].iter().rposition(|word| *word == argument).unwrap_or(0);
+        all.insert(0, (end, written[end]));
     }
     if ["exec", "rename", "port", "top"].contains(&verb) {
-        out.truncate(1);
+        all.truncate(1);
     }
-    out.retain(|word| !word.is_empty() && !word.contains(['$', '/', '`']) && *word != "2>");
-    out
+    // The other operand of `cp` is a file of the machine.
+    all.retain(|(_, word)| verb != "cp" || word.contains(':'));
+    for (_, word) in &mut all {
+        *word = word.trim_matches(['"', '\'']).split(['=', ':']).next().unwrap_or_default();
+    }
+    all.retain(|(_, word)| !word.is_empty() && !word.contains(['$', '/', '`']));
+    all
 }
 
 /// Replaces names and addresses; `ours` gets the text before a word, and the word.
@@ -160,24 +176,26 @@ pub(crate) fn remote(command: &str) -> Option<(String, String)> {
 
 /// Whether a command opens a prompt inside of a container.
 #[must_use]
-pub fn opens_shell(command: &str) -> bool {
-    let words = split(command);
-    let has = |list: &[&str]| words.iter().any(|word| list.contains(word));
-    let last = words.last().and_then(|word| word.rsplit('/').next()?.split(':').next());
-    matches!(docker(command), Some((_, "exec" | "run")))
-        && has(&["-it", "-ti", "-i", "--interactive"])
-        && !has(&["-d", "--detach"])
+pub fn opens_shell(line: &str) -> bool {
+    let command = first(line);
+    let Some(parts) = docker::parts(&command.words) else { return false };
+    let has = |long: &str| parts.flags.iter().any(|flag| flag.long == long && flag.value.is_none());
+    let last = parts.args.last().and_then(|word| word.rsplit('/').next()?.split(':').next());
+    matches!(parts.command, "exec" | "run")
+        && has("interactive")
+        && !has("detach")
+        && command.spans.last().is_some_and(|span| line[span.end..].trim().is_empty())
         && last.is_some_and(|word| {
             ["sh", "bash", "ash", "alpine", "ubuntu", "debian", "busybox", "centos"].contains(&word)
         })
 }
 
 /// The file of a `docker stack deploy`.
-pub(crate) fn compose_file(command: &str) -> Option<&str> {
-    docker(command).filter(|(noun, _)| *noun == "stack")?;
-    let mut words =
-        command.split([' ', '=', '\n']).skip_while(|w| !["-c", "--compose-file"].contains(w));
-    words.nth(1).filter(|name| name.len() > 1)
+pub(crate) fn compose_file(line: &str) -> Option<String> {
+    let parts =
+        docker::parts(&first(line).words).filter(|parts| parts.command == "stack deploy")?;
+    let file = parts.flags.into_iter().find(|flag| flag.long == "compose-file")?.value?;
+    (file != "-").then_some(file)
 }
 
 /// The command that writes a file.

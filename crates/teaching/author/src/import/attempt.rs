@@ -8,7 +8,7 @@ use super::effects;
 use crate::draft::shape;
 use crate::draft::stage::{INTERRUPTED, Shown, Stage, command, wait};
 use crate::foreign::words::{self, docker};
-use crate::foreign::{Quoted, Translator, Typed};
+use crate::foreign::{Quoted, Translator, Typed, programs};
 use lesson::format::transcript::Entry;
 use locale::say;
 use shell::{Desk, Finished};
@@ -68,17 +68,18 @@ impl Maker {
         let service =
             docker(&quoted.run).filter(|(noun, verb)| *noun == "service" && *verb != "logs");
         if let Some((_, verb)) = service.filter(|_| best.shown.exit == INTERRUPTED)
-            && !quoted.run.contains("--detach")
+            && !words::has_option(&quoted.run, "--detach")
             && ["create", "update", "scale"].contains(&verb)
         {
             // before 17.10 Docker did not wait for a service that never converges
-            let run = quoted.run.replacen(verb, &format!("{verb} --detach"), 1);
+            let run = words::with_option(&quoted.run, "--detach");
             return self.best(&Quoted { run, ..quoted.clone() }, places);
         }
-        let pings = service.is_none() && quoted.run.contains("ping ");
-        if pings && best.shown.exit == INTERRUPTED && !quoted.run.contains("ping -c") {
-            // Only a ping that ends tells by its status whether it was answered.
-            let run = quoted.run.replacen("ping ", "ping -c 4 ", 1);
+        // Only a ping that ends tells by its status whether it was answered.
+        if service.is_none()
+            && best.shown.exit == INTERRUPTED
+            && let Some(run) = words::with_ping_count(&quoted.run)
+        {
             return self.best(&Quoted { run, ..quoted.clone() }, places);
         }
         if !best.stage.has_prompts() || !best.works && best.shown.exit == INTERRUPTED {
@@ -214,14 +215,15 @@ impl Maker {
                 self.shells.extend(self.seat.clone().zip(self.inside.clone()));
                 return None;
             }
-            let run = format!("docker exec <{}>", self.draft.steps.len());
+            let run = format!("docker exec <container-{}>", self.draft.steps.len());
             self.inside = Some(Quoted { run, ..quoted.clone() });
-            (quoted.run, quoted.shows) = (kept.replacen(" run", " run -dit", 1), String::new());
+            (quoted.run, quoted.shows) = (words::with_option(&kept, "-dit"), String::new());
         } else if let Some(shell) = self.inside.take().filter(|shell| {
             !quoted.needs_host()
-                || shell.machine == quoted.machine && !quoted.run.contains("docker")
+                || shell.machine == quoted.machine
+                    && programs::docker_commands(&quoted.run).is_empty()
         }) {
-            quoted.run = match quoted.run.contains(['|', '&', ';', '>', '*', '$']) {
+            quoted.run = match needs_shell(&quoted.run) {
                 true => format!("{} sh -c {}", shell.run, shell::sh::quote(&quoted.run)),
                 false => format!("{} {}", shell.run, quoted.run),
             };
@@ -235,6 +237,12 @@ impl Maker {
         }
         Some(quoted)
     }
+}
+
+/// Whether the machine's shell would take part of a line for itself, were it behind `docker exec`.
+fn needs_shell(line: &str) -> bool {
+    let expands = |word: &String| word.contains(['*', '$']);
+    shell::command_line::single(line).is_none_or(|command| command.words.iter().any(expands))
 }
 
 fn powered_machines(desk: &Desk) -> Vec<String> {

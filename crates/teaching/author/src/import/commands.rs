@@ -37,7 +37,11 @@ impl Maker {
     fn is_corrected(&self, quoted: &Quoted) -> bool {
         let is_bare = words::split(&quoted.run).ends_with(&["swarm", "init"]);
         let mut later = self.later_commands().filter(|next| docker(&next.run).is_some());
-        is_bare && later.next().is_some_and(|next| next.run.contains("init --advertise-addr"))
+        is_bare
+            && later.next().is_some_and(|next| {
+                docker(&next.run) == Some(("swarm", "init"))
+                    && words::has_option(&next.run, "--advertise-addr")
+            })
     }
 
     /// A step ends with each command that changes something, so that no command undoes what its

@@ -1,6 +1,7 @@
 //! What a line of a page may do to the cluster, judged by its programs without running it.
 
-use crate::foreign::programs::{Program, programs};
+use crate::foreign::programs::{operands, programs};
+use shell::command_line::Call;
 use shell::sh;
 
 const POWER: [&str; 4] = ["reboot", "poweroff", "halt", "shutdown"];
@@ -24,8 +25,8 @@ pub(super) fn may_change_cluster(line: &str) -> bool {
     programs(line).is_none_or(|programs| programs.iter().any(may_change))
 }
 
-fn may_change(program: &Program) -> bool {
-    let (name, operands) = (program.name(), program.operands());
+fn may_change(program: &Call) -> bool {
+    let (name, operands) = (program.program(), operands(program));
     if matches!(name, "docker" | "docker-compose") {
         return may_change_docker(&program.words);
     }
@@ -50,8 +51,8 @@ fn may_change_docker(words: &[String]) -> bool {
 
 /// Whether a line switches off or restarts the machine on which it is typed.
 pub(super) fn takes_power(line: &str) -> bool {
-    programs(line).into_iter().flatten().any(|program| match program.name() {
-        "systemctl" => program.operands().first().is_some_and(|verb| POWER.contains(verb)),
+    programs(line).into_iter().flatten().any(|program| match program.program() {
+        "systemctl" => operands(&program).first().is_some_and(|verb| POWER.contains(verb)),
         name => POWER.contains(&name),
     })
 }
@@ -61,6 +62,6 @@ pub(super) fn controls_machine(line: &str) -> bool {
     programs(line).iter().flatten().any(controls)
 }
 
-fn controls(program: &Program) -> bool {
-    POWER.contains(&program.name()) || CONTROLS.contains(&program.name())
+fn controls(program: &Call) -> bool {
+    POWER.contains(&program.program()) || CONTROLS.contains(&program.program())
 }

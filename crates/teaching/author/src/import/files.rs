@@ -5,8 +5,10 @@ use super::prose::Cues;
 use super::script::{self, Item};
 use super::terminal;
 use crate::foreign::Quoted;
+use crate::foreign::programs;
 use crate::foreign::words::{self, writing};
 use locale::say;
+use shell::command_line;
 
 impl Maker {
     /// A block is a file if its title, its first comment, the prose or a later command names one.
@@ -56,12 +58,12 @@ impl Maker {
         let items = self.rest.as_slice().iter().take_while(|item| !is_another(item));
         // After a `cd` the name means another folder. The deploy then writes the file itself.
         let mut commands = items.flat_map(Item::commands).take_while(|q| !q.run.starts_with("cd "));
-        let name = commands.find_map(|quoted| {
-            let run = &quoted.run;
-            let is_compose = run.contains("docker-compose ") || run.contains("docker compose ");
-            words::compose_file(run).or(is_compose.then_some("docker-compose.yml"))
-        });
-        name.map(str::to_owned)
+        commands.find_map(|quoted| {
+            let is_compose =
+                |words: &Vec<String>| command_line::name(words).starts_with("docker compose");
+            let has_compose = programs::docker_commands(&quoted.run).iter().any(is_compose);
+            words::compose_file(&quoted.run).or(has_compose.then(|| "docker-compose.yml".into()))
+        })
     }
 
     /// For an editor or a `cat >`, a command that writes the text which the reader is to paste.

@@ -23,6 +23,7 @@ use crate::draft::names::Names;
 use crate::draft::stage::Stage;
 use crate::draft::write::{self, fence};
 use crate::draft::{Draft, Step, proven};
+use crate::foreign::programs::docker_commands;
 use crate::foreign::{Quoted, Translator};
 use api::Release;
 use beside::Beside;
@@ -34,6 +35,7 @@ use lesson::{Cluster, Lesson};
 use locale::{Tongue, say};
 use script::Item;
 use shell::Desk;
+use shell::command_line;
 use std::collections::BTreeMap;
 
 /// A lesson, and what of its page is not in it.
@@ -165,12 +167,14 @@ fn begin(
 /// The machines that a page speaks of.
 fn guess(text: &str, items: &[Item]) -> &'static str {
     // a page that uses a swarm before it makes one begins with one
-    let first = items.iter().flat_map(Item::commands).find(|quoted| {
-        let nouns = ["swarm", "service", "node", "stack", "secret", "config"];
-        !quoted.fails() && nouns.iter().any(|noun| quoted.run.contains(&format!("docker {noun} ")))
-    });
-    let begins = first.is_some_and(|quoted| {
-        quoted.run.contains("swarm init") && !quoted.run.contains("--force-new-cluster")
+    let nouns = ["swarm", "service", "node", "stack", "secret", "config"];
+    let lines = items.iter().flat_map(Item::commands).filter(|quoted| !quoted.fails());
+    let first = lines.flat_map(|quoted| docker_commands(&quoted.run)).find(
+        |words| matches!(command_line::path(words), [_, noun, _] if nouns.contains(&noun.as_str())),
+    );
+    let begins = first.is_some_and(|words| {
+        command_line::name(&words) == "docker swarm init"
+            && !command_line::has_option(&words, "--force-new-cluster")
     });
     let has_managers = ["manager1", "3 manager", "3 gerentes"].iter().any(|it| text.contains(it));
     if begins {

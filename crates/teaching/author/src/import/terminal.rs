@@ -1,6 +1,5 @@
 //! A block that shows a terminal, taken apart into prompts, commands and outputs.
 
-use crate::draft::ran::NOUNS;
 use crate::foreign::Quoted;
 use crate::foreign::words::docker;
 use shell::sh;
@@ -117,7 +116,7 @@ pub(super) fn stands_alone(line: &str) -> bool {
     ];
     let line = line.trim();
     let sentence = line.ends_with(['.', ':', ',']) && !line.ends_with(" .");
-    let known = |(noun, verb)| NOUNS.contains(&noun) || VERBS.contains(&verb);
+    let known = |(noun, verb): (&str, &str)| !noun.is_empty() || VERBS.contains(&verb);
     prompt(line).is_some_and(|(_, run)| is_command(run))
         || !sentence && (docker(line).is_some_and(known) || line.starts_with("curl "))
 }

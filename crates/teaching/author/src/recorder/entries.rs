@@ -3,6 +3,7 @@
 use crate::draft::stage::{INTERRUPTED, command, entry};
 use lab::Fault;
 use lesson::format::transcript::{Action, Entry, Verb};
+use shell::command_line;
 use shell::sh::quote;
 use shell::{Desk, Finished, FinishedLine};
 
@@ -23,18 +24,23 @@ pub(super) const fn is_pause(entry: &Entry) -> bool {
 
 /// The entry for a typed line. `inside` is what was typed at the container's prompt that it opened.
 pub(super) fn of_line(line: &FinishedLine, inside: &[String]) -> Option<Entry> {
-    let words = line.line.split_whitespace().skip_while(|word| *word == "sudo");
-    let words = Vec::from_iter(words.map(str::to_owned));
-    let program = words.first()?.as_str();
+    let first = command_line::commands(&line.line).into_iter().next().unwrap_or_default();
+    let (program, words) = (first.program(), &first.words);
     // The lines behind a login know their machine.
     let is_login = program == "ssh" && words.len() == 2 && !is_failure(line.exit);
-    if is_login || OF_THE_TERMINAL.contains(&program) || shell::lesson_word(program).is_some() {
+    if line.line.trim().is_empty()
+        || is_login
+        || OF_THE_TERMINAL.contains(&program)
+        || shell::lesson_word(program).is_some()
+    {
         return None;
     }
     let fault = match program {
         _ if is_failure(line.exit) => None,
         "poweroff" => Some(Fault::PowerOff(line.machine.clone())),
-        _ => shell::typed_fault(&words).filter(|_| !line.line.contains([';', '&', '$'])),
+        _ => command_line::single(&line.line)
+            .and_then(|_| shell::typed_fault(words))
+            .filter(|_| !words.iter().any(|word| word.contains('$'))),
     };
     if let Some(entry) = fault.as_ref().and_then(of_fault) {
         return Some(entry);
@@ -42,12 +48,12 @@ pub(super) fn of_line(line: &FinishedLine, inside: &[String]) -> Option<Entry> {
     if inside.is_empty() && !crate::opens_shell(&line.line) {
         return Some(command(&line.machine, &line.line));
     }
-    let without_terminal = line.line.split(' ').filter_map(|word| match word {
-        "-it" | "-ti" => Some("-i"),
-        "-t" | "--tty" => None,
-        other => Some(other),
+    let edits = words.iter().zip(&first.spans).filter_map(|(word, span)| match word.as_str() {
+        "-it" | "-ti" => Some((span.clone(), "-i".to_owned())),
+        "-t" | "--tty" => Some((span.start.saturating_sub(1)..span.end, String::new())),
+        _ => None,
     });
-    let head = Vec::from_iter(without_terminal).join(" ");
+    let head = command_line::edited(&line.line, edits);
     Some(command(&line.machine, &with_document(&head, &inside.join("\n"))))
 }
 

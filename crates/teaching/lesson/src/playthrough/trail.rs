@@ -218,10 +218,10 @@ fn only_looks(command: &Finished) -> bool {
     command.from_map || is_harmless && !command.changes_state && !command.changed_files
 }
 
-/// Whether a line is a single command that is known to change nothing.
+/// Whether a line is known to change nothing.
 pub(super) fn line_reads(line: &str) -> bool {
-    let words = Vec::from_iter(line.split_whitespace().map(str::to_owned));
-    !line.contains(['>', ';', '&', '|', '\n']) && reads(&words)
+    let commands = shell::command_line::commands(line);
+    !commands.is_empty() && commands.iter().all(|it| it.writes.is_empty() && reads(&it.words))
 }
 
 /// Whether a command with these words is known to change nothing by itself.

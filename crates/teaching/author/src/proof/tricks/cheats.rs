@@ -9,6 +9,7 @@ use lesson::checks::claim::Claim;
 use lesson::format::diagnostic::Findings;
 use lesson::format::transcript::{Entry, Verb};
 use locale::say;
+use shell::command_line;
 
 /// The code of a step that passes without being done.
 pub(super) const CHEAT: &str = "W218";
@@ -87,15 +88,12 @@ impl Ground<'_> {
 
 /// A simple command with `--help` where its program takes that as a wish for help.
 fn with_help(text: &str) -> Option<String> {
-    if text.contains(['\n', '|', ';', '&', '<', '>']) {
-        return None;
-    }
-    let words: Vec<String> = text.split(' ').map(str::to_owned).collect();
-    let mut all = (1..=words.len()).rev().map(|at| {
-        let mut words = words.clone();
-        words.insert(at, "--help".to_owned());
-        words
-    });
-    let words = all.find(|words| !text.starts_with("docker") || docker::asks_help(words))?;
-    Some(words.join(" "))
+    let command = command_line::single(text)?;
+    let asks_help = |index: &usize| {
+        let mut words = command.words.clone();
+        words.insert(index + 1, "--help".to_owned());
+        !command.program().starts_with("docker") || docker::asks_help(&words)
+    };
+    let index = (0..command.words.len()).rfind(asks_help)?;
+    Some(command_line::with_words_after(text, &command.spans[index], "--help"))
 }

@@ -3,13 +3,11 @@
 //! Words keep their quotes, so a command that is written again means to the shell what it meant.
 
 use docker::{GivenFlag, LineParts};
+use shell::command_line::{self, Call};
 use std::ops::Range;
 
-/// Words that may stand before a program.
-const LEADERS: [&str; 5] = ["do", "then", "else", "sudo", "!"];
-
 /// One simple command of a line, up to its first redirection.
-#[derive(Debug, Default, PartialEq)]
+#[derive(Debug, PartialEq)]
 pub(super) struct Simple {
     pub(super) words: Vec<String>,
     /// Where those words stand in the line.
@@ -26,16 +24,13 @@ impl Simple {
         [&line[..self.range.start], &words.join(" "), &line[self.range.end..]].concat()
     }
 
-    fn add(&mut self, line: &str, word: Range<usize>) {
-        let text = &line[word.clone()];
-        if self.words.is_empty() {
-            if LEADERS.contains(&text) || text.contains('=') {
-                return;
-            }
-            self.range.start = word.start;
-        }
-        self.words.push(text.to_owned());
-        self.range.end = word.end;
+    fn of(call: &Call, line: &str) -> Self {
+        let is_joined = |[before, after]: &&[Range<usize>; 2]| {
+            line[before.end..after.start].trim_matches([' ', '\t', '\\', '\n']).is_empty()
+        };
+        let last = call.spans.array_windows().take_while(is_joined).count();
+        let words = call.written(line)[..=last].iter().map(|word| (*word).to_owned()).collect();
+        Self { words, range: call.spans[0].start..call.spans[last].end }
     }
 }
 
@@ -44,44 +39,9 @@ pub(super) fn split_document(line: &str) -> (&str, &str) {
     line.split_once('\n').filter(|(first, _)| first.contains("<<")).unwrap_or((line, ""))
 }
 
-/// The length of the word with which a text begins.
-fn word_length(text: &str) -> usize {
-    let (mut quote, mut depth, mut is_escaped) = (None, 0_u32, false);
-    for (at, sign) in text.char_indices() {
-        match (quote, sign) {
-            _ if is_escaped => is_escaped = false,
-            (None | Some('"'), '\\') => is_escaped = true,
-            (Some(open), _) if sign == open => quote = None,
-            (None, '"' | '\'') => quote = Some(sign),
-            (None, '(') => depth += 1,
-            (None, ')') if depth > 0 => depth -= 1,
-            (None, ' ' | '\n' | ';' | '|' | '&' | '<' | '>') if depth == 0 => return at,
-            _ => {}
-        }
-    }
-    text.len()
-}
-
 /// The simple commands of a line, without those inside `$(…)`.
 pub(super) fn commands(line: &str) -> Vec<Simple> {
-    let (head, _) = split_document(line);
-    let (mut all, mut open, mut is_redirected, mut at) = (Vec::new(), Simple::default(), false, 0);
-    while at < head.len() {
-        let rest = &head[at..];
-        let length = if rest.starts_with("\\\n") { 0 } else { word_length(rest) };
-        if length > 0 && !is_redirected && !rest[length..].starts_with('>') {
-            open.add(line, at..at + length);
-        } else if rest.starts_with(['<', '>']) {
-            is_redirected = true;
-        } else if rest.starts_with([';', '|', '&', '\n']) && !head[..at].ends_with(['\\', '>']) {
-            all.push(std::mem::take(&mut open));
-            is_redirected = false;
-        }
-        at += length.max(1);
-    }
-    all.push(open);
-    all.retain(|command| !command.words.is_empty());
-    all
+    command_line::outermost(line).iter().map(|call| Simple::of(call, line)).collect()
 }
 
 /// A line in which each simple command is written again, if the rule has other words for it.
@@ -162,10 +122,7 @@ mod tests {
 
     #[test]
     fn a_line_falls_into_commands_whose_words_keep_their_quotes() {
-        assert_eq!(
-            words("for i in 1; do A=b curl -s a 2>&1 | wc; done")[1..3],
-            ["curl·-s·a", "wc"]
-        );
+        assert_eq!(words("for i in 1; do A=b curl -s a 2>&1 | wc; done"), ["curl·-s·a", "wc"]);
         assert_eq!(words("docker exec $(docker ps -q | head) sh -c 'a; b'").len(), 1);
         assert_eq!(words("docker run \\\n  -d nginx > log && ls"), ["docker·run·-d·nginx", "ls"]);
         assert_eq!(words("cat > a <<'EOF'\nls; ls\nEOF"), ["cat"]);

@@ -171,6 +171,7 @@ impl Deriver<'_> {
         fixed.extend(
             NAMED.iter().flat_map(|kind| facts(*kind, self.desk)).flatten().map(|fact| fact.name),
         );
+        fixed.extend(["for", "until", "while", "done"].map(str::to_owned));
         for simple in commands(line) {
             let words = Vec::from_iter(simple.words.iter().map(String::as_str));
             let is_docker = simple.program() == "docker";

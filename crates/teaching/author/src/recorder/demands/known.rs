@@ -117,8 +117,9 @@ fn former_leader(offer: &Offer) -> Option<String> {
 
 /// The object that a line of a transcript makes.
 fn made_by(line: &str) -> Option<(Kind, String)> {
-    let command = line.split_whitespace().skip_while(|word| *word != "docker");
-    let parts = docker::parts(&Vec::from_iter(command.map(str::to_owned)))?;
+    let commands =
+        shell::command_line::outermost(line.split_once(" $ ").map_or(line, |(_, it)| it));
+    let parts = commands.iter().find_map(|command| docker::parts(&command.words))?;
     let kind = match parts.command {
         "service create" => Kind::Service,
         "run" | "container run" => Kind::Container,

@@ -10,6 +10,7 @@ use crate::player::judge::{Attempt, Before, Judge};
 use api::Timestamp;
 use serde::{Deserialize, Serialize};
 use shell::Finished;
+use shell::command_line::name;
 
 /// A command of a line that a message answers.
 #[derive(Clone, Debug, PartialEq, Serialize, Deserialize)]
@@ -140,10 +141,4 @@ fn has_no_input(judge: &Judge, world: &dyn World) -> bool {
         && (before.typed, &before.terminal) == (last.typed, &last.terminal)
         && before.failed()
         && before.stdout.is_empty()
-}
-
-/// A command without its arguments.
-fn name(words: &[String]) -> String {
-    let length = if words.first().is_some_and(|word| word == "docker") { 2 } else { 1 };
-    words.iter().take(length).map(String::as_str).collect::<Vec<_>>().join(" ")
 }

@@ -1,6 +1,6 @@
 //! What the lab shows about an open line, beside a setting that differs from the solution's.
 
-use super::command::{name_of, quoted};
+use super::command::quoted;
 use super::comparison::{Evidence, Origin};
 use super::diagnosis::Diagnosis;
 use super::reason::{hides_causes, line_to_explain};
@@ -10,6 +10,7 @@ use crate::format::transcript::Action;
 use crate::player::judge::Judge;
 use api::{Note, Task, TaskState, Timestamp, UpdateState, note};
 use shell::Desk;
+use shell::command_line;
 
 /// The first symptom of the line that the coach would explain.
 pub(super) fn first(origin: &Origin, judge: &Judge, desk: &Desk) -> Option<(Diagnosis, Evidence)> {
@@ -126,8 +127,10 @@ fn beside_file(line: &Line, judge: &Judge, scene: &Scene<'_>) -> Option<Note> {
     let claim = line.claims.first()?;
     let is_of_file = matches!(claim, Claim::Follows { .. }) || claim.kind() == Some(Kind::File);
     let last = scene.done.iter().map(|done| &done.finished).rfind(|own| own.changes_state)?;
-    let is_patch =
-        matches!(&*name_of(&last.words), "docker service update" | "docker service scale");
+    let is_patch = matches!(
+        &*command_line::name(&last.words),
+        "docker service update" | "docker service scale"
+    );
     let is_of_stack = last.words.iter().any(|word| word.contains('_'));
     (is_of_file && is_patch && is_of_stack && !last.failed() && solution_has(judge, "stack deploy"))
         .then(|| note!("coach.contrast.beside-file", command = quoted(&last.words)))

@@ -9,6 +9,7 @@ use crate::player::judge::Judge;
 use api::{Note, Words, note};
 use lab::MachineView;
 use shell::Desk;
+use shell::command_line;
 
 /// An application has held a terminal for so long that one looks for the prompt.
 const HELD_US: u64 = 10_000_000;
@@ -73,10 +74,10 @@ impl Coach {
 
 /// Whether a line runs a container in front, for nobody to type into.
 fn holds(line: &str) -> bool {
-    let words: Vec<String> = line.split_whitespace().map(str::to_owned).collect();
-    let line = docker::canonical(&words).map(|line| line.to_string()).unwrap_or_default();
-    let aside = ["--detach", "--interactive", "--tty"];
-    line.starts_with("docker run ") && !aside.iter().any(|flag| line.contains(flag))
+    let mut all =
+        command_line::outermost(line).into_iter().filter_map(|it| docker::parts(&it.words));
+    let is_aside = |flag: &docker::GivenFlag| ["detach", "interactive", "tty"].contains(&flag.long);
+    all.any(|parts| parts.command == "run" && !parts.flags.iter().any(is_aside))
 }
 
 /// Whether a container runs there that no task asked for.
@@ -89,24 +90,12 @@ fn alone(machine: &MachineView) -> bool {
 
 /// Whether a loop's last word was read as one of its command's.
 fn lacks_semicolon(text: &str) -> bool {
-    let before = text.trim_end().strip_suffix("done").map(str::trim_end);
-    before.is_some_and(|before| !before.ends_with([';', '&']) && !text.contains("\ndone"))
+    let last = command_line::outermost(text).pop();
+    last.is_some_and(|command| command.written(text).last() == Some(&"done"))
 }
 
-/// Whether a text ends within quotes.
 fn open_quote(text: &str) -> bool {
-    let (mut open, mut chars) = (None, text.chars());
-    while let Some(c) = chars.next() {
-        match (c, open) {
-            ('\\', None | Some('"')) => {
-                chars.next();
-            }
-            ('"' | '\'', None) => open = Some(c),
-            (c, Some(quote)) if c == quote => open = None,
-            _ => {}
-        }
-    }
-    open.is_some() && !text.contains("<<")
+    shell::sh::Outline::of(text).ends_in_quotes
 }
 
 #[cfg(test)]

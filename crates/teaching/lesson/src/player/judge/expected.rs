@@ -8,7 +8,7 @@ use crate::checks::world::World;
 use crate::format::lesson::Step;
 use crate::format::transcript::{Action, Entry, Transcript, matches};
 use share::Rc;
-use shell::Finished;
+use shell::{Finished, command_line};
 
 impl Judge {
     /// Whether the last command belongs to the step before, which ended before the learner had
@@ -91,8 +91,7 @@ fn given<'s>(step: &'s Step, command: &Finished, scene: &Scene<'_>) -> Option<&'
 }
 
 fn canonical(line: &str) -> Option<String> {
-    let words: Vec<String> = line.split_whitespace().map(str::to_owned).collect();
-    docker::canonical(&words).map(|line| line.to_string())
+    docker::canonical(&command_line::single(line)?.words).map(|line| line.to_string())
 }
 
 fn names(rule: &Rule, entry: &Entry, scene: &Scene<'_>) -> bool {

@@ -3,6 +3,7 @@
 use crate::checks::eval::Scene;
 use crate::format::lesson::Step;
 use crate::format::transcript::{Action, Verb};
+use shell::command_line::{self, Call};
 
 /// Options that change only how a command reports.
 const HARMLESS: [&str; 6] = ["-d", "--detach", "-q", "--quiet", "-s", "sudo"];
@@ -33,33 +34,13 @@ pub(super) fn commands(step: &Step, scene: &Scene<'_>) -> Vec<Meant> {
     all.collect()
 }
 
-/// The simple commands of a line, without their quotes.
 pub(super) fn simple(machine: &str, line: &str) -> Vec<Meant> {
-    // The lines of a here-document are no words of its command.
-    let line = line.lines().next().filter(|first| first.contains("<<")).unwrap_or(line);
-    let (mut all, mut words, mut word) = (Vec::new(), Vec::new(), String::new());
-    let (mut files, mut quote, mut redirected) = (Vec::new(), None, false);
-    for sign in line.chars().chain([';']) {
-        match (quote, sign) {
-            (Some(open), _) if sign == open => quote = None,
-            (None, '"' | '\'') => quote = Some(sign),
-            (None, ' ' | '\n' | '\\' | '<' | '>' | '|' | ';' | '&') => {
-                let whole = std::mem::take(&mut word);
-                if !["", "do"].contains(&&*whole) {
-                    let list = if redirected { &mut files } else { &mut words };
-                    list.push(whole);
-                }
-                redirected |= "<>".contains(sign);
-                if "|;&".contains(sign) {
-                    let (words, files) = (std::mem::take(&mut words), std::mem::take(&mut files));
-                    all.push(Meant { machine: machine.to_owned(), words, files });
-                    redirected = false;
-                }
-            }
-            _ => word.push(sign),
-        }
-    }
-    all
+    let meant = |Call { words, reads, writes, .. }| Meant {
+        machine: machine.to_owned(),
+        words,
+        files: [reads, writes].concat(),
+    };
+    command_line::commands(line).into_iter().map(meant).collect()
 }
 
 /// The option and the value of `--option=value`. An argument is a value without an option.

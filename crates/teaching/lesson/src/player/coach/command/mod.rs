@@ -2,7 +2,6 @@
 //! is told only of a command with an error, or to a student who is stuck.
 
 mod meant;
-mod name;
 mod typo;
 
 use super::diagnosis::Diagnosis;
@@ -15,7 +14,13 @@ use api::{Note, note};
 use shell::Finished;
 use typo::Pair;
 
-pub(super) use name::{name_of, quoted};
+/// A longer command is quoted by its name alone.
+const MAX_QUOTED_BYTES: usize = 60;
+
+pub(super) fn quoted(words: &[String]) -> String {
+    let line = words.join(" ");
+    if line.len() <= MAX_QUOTED_BYTES { line } else { shell::command_line::name(words) }
+}
 
 /// Why a command has an error, if a line of a solution is nearly the same.
 pub(super) fn typo(last: &Finished, judge: &Judge, world: &dyn World) -> Option<Note> {

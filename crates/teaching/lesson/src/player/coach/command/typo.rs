@@ -1,7 +1,6 @@
 //! The slips by which a typed command differs from one of the solutions.
 
 use super::meant::{Meant, commands, difference, simple, split};
-use super::name::name_of;
 use crate::checks::eval::Scene;
 use crate::format::diagnostic::distance;
 use crate::player::coach::comparison::StepText;
@@ -9,6 +8,7 @@ use crate::player::coach::explanations::slip::{PATHS, path_of};
 use crate::player::judge::Judge;
 use api::{Note, note};
 use shell::Finished;
+use shell::command_line;
 
 /// A longer word is a token or a whole file, and no message repeats it.
 const LONGEST: usize = 48;
@@ -72,8 +72,11 @@ impl<'a> Pair<'a> {
     fn differing_in(&self, count: usize) -> Vec<&Meant> {
         let is_near = |meant: &&Meant| {
             let (extra, lacking) = difference(&self.last.words, &meant.words);
+            // Only a run would tell which value a substitution stands for.
             extra.len().max(lacking.len()) <= count
-                && (count == 0 || name_of(&meant.words) == name_of(&self.last.words))
+                && !lacking.iter().any(|word| word.contains("$("))
+                && (count == 0
+                    || command_line::name(&meant.words) == command_line::name(&self.last.words))
         };
         self.all.iter().filter(is_near).collect()
     }
@@ -208,7 +211,7 @@ impl<'a> Pair<'a> {
     fn outside_container(&self) -> Option<Note> {
         let typed = &self.last.words;
         let has_inside = |meant: &Meant| {
-            matches!(name_of(&meant.words).as_str(), "docker exec" | "docker run")
+            matches!(command_line::name(&meant.words).as_str(), "docker exec" | "docker run")
                 && meant.words.ends_with(typed)
         };
         let program = typed.first().filter(|_| self.of_command().next().is_none())?;

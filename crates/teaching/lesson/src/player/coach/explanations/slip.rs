@@ -7,7 +7,7 @@ use crate::checks::errors;
 use crate::format::diagnostic::distance;
 use api::{Note, Noun, Release, note};
 use docker::{Args, Coverage, MessageKind};
-use shell::Finished;
+use shell::{Finished, command_line};
 use std::sync::LazyLock;
 
 /// The commands of all releases, with a row for each of their options.
@@ -147,17 +147,20 @@ pub(crate) fn slip(last: &Finished, release: Release) -> Option<Note> {
         words.remove(0);
     }
     let (program, rest) = words.split_first().filter(|_| last.failed())?;
-    if wants_more(last) && last.line.contains("$(") {
+    let commands = command_line::commands(&last.line);
+    let mut nested = commands.iter().filter(|command| command.is_nested).peekable();
+    if wants_more(last) && nested.peek().is_some() {
         let machine = &last.machine;
-        if last.line.contains("$(docker ps") {
+        if nested.any(|command| command_line::name(&command.words) == "docker ps") {
             return Some(note!("coach.slip.container-elsewhere", machine));
         }
         return Some(note!("coach.slip.empty-substitution", machine));
     }
     // the word behind `$(…)` stands in its place
     let absent = last.kinds.iter().find_map(|kind| errors::missing(kind, Noun::Container));
+    let mut pairs = commands.iter().flat_map(|command| command.words.array_windows());
     let shifted = absent
-        .is_some_and(|name| last.line.contains("$(") && last.line.contains(&format!(") {name}")));
+        .is_some_and(|name| pairs.any(|[before, word]| before.starts_with("$(") && word == name));
     if shifted {
         let machine = &last.machine;
         return Some(note!("coach.slip.empty-substitution-of-container", machine));
@@ -434,7 +437,7 @@ fn wants_more(last: &Finished) -> bool {
 /// An argument that a command cannot do without.
 pub(crate) fn missing(last: &Finished) -> Option<Note> {
     // what `$(…)` should have given is missing for a reason of its own
-    if !wants_more(last) || last.line.contains("$(") {
+    if !wants_more(last) || command_line::commands(&last.line).iter().any(|it| it.is_nested) {
         return None;
     }
     let line = docker::canonical(&last.words)?;

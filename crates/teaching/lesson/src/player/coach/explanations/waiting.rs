@@ -3,7 +3,7 @@
 use api::{NodeRole, Note, Task, TaskState, Timestamp, Words, note};
 use lab::MachineView;
 use locale::Tongue;
-use shell::Desk;
+use shell::{Desk, command_line};
 
 /// A command that waits for so long gets an explanation.
 const HANGS_US: u64 = 4_000_000;
@@ -13,13 +13,8 @@ pub const INTERRUPTED: i32 = 130;
 
 /// The commands of a line, each as its words; docker's in their canonical form.
 fn commands(line: &str) -> impl Iterator<Item = Vec<String>> {
-    line.split([';', '|', '&', '\n']).map(|command| {
-        let before = |word: &&str| matches!(*word, "sudo" | "do" | "then" | "time");
-        let words: Vec<String> =
-            command.split_whitespace().skip_while(before).map(str::to_owned).collect();
-        let is_docker = words.first().is_some_and(|word| word.starts_with("docker"));
-        is_docker.then(|| docker::canonical(&words)).flatten().map_or(words, |line| line.words)
-    })
+    let all = command_line::commands(line).into_iter().map(|command| command.words);
+    all.map(|words| docker::canonical(&words).map_or(words, |line| line.words))
 }
 
 /// Whether one command of a line fits.
@@ -30,8 +25,11 @@ fn any_command(line: &str, fits: impl Fn(&[&str]) -> bool) -> bool {
 /// Whether a line prints as time passes, for a person to watch.
 #[must_use]
 pub fn is_watched(line: &str) -> bool {
+    if command_line::commands(line).iter().any(|command| command.is_in_while) {
+        return true;
+    }
     any_command(line, |words| match words {
-        ["watch" | "ping" | "top" | "while", ..] | ["docker", "attach", ..] => true,
+        ["watch" | "ping" | "top", ..] | ["docker", "attach", ..] => true,
         ["tail" | "journalctl", rest @ ..] => rest.iter().any(|word| word.starts_with("-f")),
         ["docker", "compose", rest @ ..] if rest.contains(&"up") => {
             !rest.iter().any(|word| matches!(*word, "--detach" | "--wait" | "--no-start"))
@@ -156,7 +154,11 @@ fn no_leader(desk: &Desk, own: &MachineView, line: &str) -> Option<Note> {
 /// The client waits for a service that the line changed, and a task of that service cannot run.
 fn stuck_service(desk: &Desk, line: &str, since: Timestamp) -> Option<Note> {
     let swarm = desk.view().swarm.as_deref()?;
-    let named = |name: &str| line.split([' ', '=']).any(|word| word == name);
+    let named = |name: &str| {
+        any_command(line, |words| {
+            words.iter().flat_map(|word| word.split('=')).any(|it| it == name)
+        })
+    };
     let mut changed = swarm.services.iter().filter(|view| {
         let service = &view.service;
         service.meta.created_at >= since || named(&service.spec.annotations.name)

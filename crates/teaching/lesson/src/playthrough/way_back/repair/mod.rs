@@ -191,10 +191,7 @@ fn earlier_lines(labs: &Labs<'_>) -> Vec<EarlierLine> {
 
 fn earlier_line(machine: &str, text: &str) -> Option<EarlierLine> {
     // Any other command in the same line might delete something.
-    if text.contains([';', '&', '|', '>', '(', '`', '\n']) {
-        return None;
-    }
-    let parts = docker::parts(&Vec::from_iter(text.split_whitespace().map(str::to_owned)))?;
+    let parts = docker::parts(&shell::command_line::single(text)?.words)?;
     Some(EarlierLine { machine: machine.to_owned(), text: text.to_owned(), parts })
 }
 
