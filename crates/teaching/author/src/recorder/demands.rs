@@ -12,8 +12,8 @@ pub(super) use known::{Known, Texts};
 use super::Offer;
 use super::offers::parsed;
 use crate::advice::steps::VALUES;
-use crate::draft::changes::as_typed;
 use lesson::checks::claim::{Claim, Cmp, Kind, Object, Select, Sight, Value, Visit, Where};
+use lesson::checks::flags::as_typed;
 
 /// The ends of the columns whose few values a text describes in its own words.
 const DESCRIBED: [&str; 12] = [

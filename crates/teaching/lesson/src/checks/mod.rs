@@ -12,6 +12,7 @@ pub mod errors;
 pub mod eval;
 mod exposure;
 pub mod facts;
+pub mod flags;
 pub(crate) mod follows;
 pub(crate) mod hashed_answer;
 pub mod notes;

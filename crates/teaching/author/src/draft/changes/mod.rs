@@ -13,7 +13,7 @@ pub(crate) use objects::BUILT_IN;
 pub(crate) use services::{
     REPLICAS, SAME_ROLE, fills_nodes, has_constraint, running_tasks, runs_image,
 };
-pub(crate) use settings::{FORCED, as_typed};
+pub(crate) use settings::FORCED;
 
 use super::names::Names;
 use lesson::checks::claim::Kind;

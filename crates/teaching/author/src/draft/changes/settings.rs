@@ -4,114 +4,22 @@ use super::Weight::Detail;
 use super::services::Service;
 use super::{Comparison, Topic, labels};
 use crate::draft::write::{around, short_line, value};
+use lesson::checks::flags::{FLAGS, Flag, Unit};
 use locale::say;
-
-const SECOND_NS: u64 = 1_000_000_000;
-const MEGABYTE: u64 = 1 << 20;
-
-/// How an option's value is written in the specification.
-#[derive(Clone, Copy)]
-enum Unit {
-    Plain,
-    Nanoseconds,
-    Bytes,
-    NanoCpus,
-}
-
-/// A place in a service's specification.
-struct Setting {
-    option: &'static str,
-    /// The path below `.Spec`.
-    path: &'static str,
-    /// What the client writes there without the option.
-    usual: &'static str,
-    unit: Unit,
-}
-
-const fn plain(option: &'static str, path: &'static str, usual: &'static str) -> Setting {
-    Setting { option, path, usual, unit: Unit::Plain }
-}
-
-const fn duration(option: &'static str, path: &'static str, usual: &'static str) -> Setting {
-    Setting { option, path, usual, unit: Unit::Nanoseconds }
-}
-
-const fn amount(option: &'static str, path: &'static str, unit: Unit) -> Setting {
-    Setting { option, path, usual: "0", unit }
-}
-
-const SETTINGS: [Setting; 29] = [
-    plain("update-parallelism", "UpdateConfig.Parallelism", "1"),
-    duration("update-delay", "UpdateConfig.Delay", "0"),
-    plain("update-failure-action", "UpdateConfig.FailureAction", "pause"),
-    duration("update-monitor", "UpdateConfig.Monitor", "5000000000"),
-    plain("update-max-failure-ratio", "UpdateConfig.MaxFailureRatio", "0"),
-    plain("update-order", "UpdateConfig.Order", "stop-first"),
-    plain("rollback-parallelism", "RollbackConfig.Parallelism", "1"),
-    duration("rollback-delay", "RollbackConfig.Delay", "0"),
-    plain("rollback-order", "RollbackConfig.Order", "stop-first"),
-    plain("restart-condition", "TaskTemplate.RestartPolicy.Condition", "any"),
-    duration("restart-delay", "TaskTemplate.RestartPolicy.Delay", "5000000000"),
-    plain("restart-max-attempts", "TaskTemplate.RestartPolicy.MaxAttempts", "0"),
-    duration("restart-window", "TaskTemplate.RestartPolicy.Window", "0"),
-    amount("limit-memory", "TaskTemplate.Resources.Limits.MemoryBytes", Unit::Bytes),
-    amount("limit-cpu", "TaskTemplate.Resources.Limits.NanoCPUs", Unit::NanoCpus),
-    amount("reserve-memory", "TaskTemplate.Resources.Reservations.MemoryBytes", Unit::Bytes),
-    amount("reserve-cpu", "TaskTemplate.Resources.Reservations.NanoCPUs", Unit::NanoCpus),
-    plain("replicas-max-per-node", "TaskTemplate.Placement.MaxReplicas", "0"),
-    plain(
-        "placement-pref spread",
-        "TaskTemplate.Placement.Preferences.0.Spread.SpreadDescriptor",
-        "",
-    ),
-    plain("endpoint-mode", "EndpointSpec.Mode", "vip"),
-    plain("hostname", "TaskTemplate.ContainerSpec.Hostname", ""),
-    plain("user", "TaskTemplate.ContainerSpec.User", ""),
-    plain("workdir", "TaskTemplate.ContainerSpec.Dir", ""),
-    plain("read-only", "TaskTemplate.ContainerSpec.ReadOnly", "false"),
-    duration("stop-grace-period", "TaskTemplate.ContainerSpec.StopGracePeriod", "10000000000"),
-    duration("health-interval", "TaskTemplate.ContainerSpec.Healthcheck.Interval", "0"),
-    duration("health-timeout", "TaskTemplate.ContainerSpec.Healthcheck.Timeout", "0"),
-    duration("health-start-period", "TaskTemplate.ContainerSpec.Healthcheck.StartPeriod", "0"),
-    plain("health-retries", "TaskTemplate.ContainerSpec.Healthcheck.Retries", "0"),
-];
 
 /// How often a service was updated by force.
 pub(crate) const FORCED: &str = ".Spec.TaskTemplate.ForceUpdate";
+const PREFERENCE: &str = "TaskTemplate.Placement.Preferences.0.Spread.SpreadDescriptor";
 const ARGUMENTS: &str = ".Spec.TaskTemplate.ContainerSpec.Args";
 const HEALTH_TEST: &str = ".Spec.TaskTemplate.ContainerSpec.Healthcheck.Test";
-
-impl Unit {
-    /// A value of the specification as an option takes it.
-    fn typed(self, stored: &str) -> String {
-        let Ok(number) = stored.parse::<u64>() else { return stored.to_owned() };
-        match self {
-            Self::Nanoseconds if number.is_multiple_of(SECOND_NS) => {
-                format!("{}s", number / SECOND_NS)
-            }
-            Self::Nanoseconds => format!("{}ms", number / 1_000_000),
-            Self::Bytes if number.is_multiple_of(MEGABYTE) => format!("{}M", number / MEGABYTE),
-            Self::NanoCpus => {
-                let exact = format!("{}.{:09}", number / SECOND_NS, number % SECOND_NS);
-                exact.trim_end_matches('0').trim_end_matches('.').to_owned()
-            }
-            Self::Plain | Self::Bytes => stored.to_owned(),
-        }
-    }
-}
-
-/// The value at a path of a service's specification, as its option takes it.
-pub(crate) fn as_typed(path: &str, stored: &str) -> String {
-    let setting = SETTINGS.iter().find(|own| path.strip_prefix(".Spec.") == Some(own.path));
-    setting.map_or(Unit::Plain, |setting| setting.unit).typed(stored)
-}
 
 impl Comparison<'_> {
     pub(super) fn settings(&mut self, service: &Service<'_>) {
         let first = self.found.len();
-        for setting in &SETTINGS {
-            self.setting(service, setting);
+        for Flag { name, path, usual, unit, .. } in &FLAGS {
+            self.setting(service, name, path, usual, *unit);
         }
+        self.setting(service, "placement-pref spread", PREFERENCE, "", Unit::Plain);
         self.commands(service);
         self.set_topic(first, &Topic::Setting(service.name.clone()));
         self.host_ports(service);
@@ -130,22 +38,25 @@ impl Comparison<'_> {
         self.add_about(Topic::Forced(name.clone()), Detail, claim, sentence);
     }
 
-    fn setting(&mut self, service: &Service<'_>, setting: &Setting) {
+    fn setting(
+        &mut self,
+        service: &Service<'_>,
+        option: &str,
+        path: &str,
+        usual: &str,
+        unit: Unit,
+    ) {
         let Service { pair, name, subject, .. } = service;
-        let path = format!(".Spec.{}", setting.path);
-        let Some(stored) = pair.changed(&path, setting.usual) else { return };
+        let path = format!(".Spec.{path}");
+        let Some(stored) = pair.changed(&path, usual) else { return };
         if pair.new.field(&path).is_none() {
             let claim = format!("service[name == {name}, {path} ~ \"*\"] count == 0");
-            return self.add(
-                Detail,
-                claim,
-                say!("draft.no-option", subject, option = setting.option),
-            );
+            return self.add(Detail, claim, say!("draft.no-option", subject, option));
         }
-        let typed = setting.unit.typed(&stored);
-        let wanted = if matches!(setting.unit, Unit::Nanoseconds) { &typed } else { &stored };
+        let typed = unit.typed(&stored);
+        let wanted = if unit == Unit::Nanoseconds { &typed } else { &stored };
         let claim = format!("service {name} {path} == {}", value(wanted));
-        let option = format!("--{}={typed}", setting.option);
+        let option = format!("--{option}={typed}");
         self.add(Detail, claim, say!("draft.option", subject, option));
     }
 

@@ -3,9 +3,9 @@
 use super::Edition;
 use crate::checks::claim::{Cmp, Kind};
 use crate::checks::hashed_answer::{KEYWORD, hash};
-use crate::format::header::Mode;
 use crate::format::hidden::Hidden;
 use crate::format::token::{Token, spans, tokens};
+use passage::header::Mode;
 use passage::lines::{is_condition, is_outcome, split_message, strip_comment};
 use std::ops::Range;
 

@@ -7,7 +7,6 @@ mod checks;
 mod commands;
 
 use crate::format::attached;
-use crate::format::diagnostic::Findings;
 use crate::format::draw;
 use crate::format::header::KEYS;
 use crate::format::lesson::{Lesson, Summary, fence_word, is_fence};

@@ -8,6 +8,7 @@ use crate::checks::columns::FRACTIONS;
 use crate::checks::drill;
 use crate::checks::eval::Scene;
 use crate::checks::facts::{Fact, facts, files_at};
+use crate::checks::flags;
 use crate::player::judge::Judge;
 use shell::Desk;
 
@@ -22,8 +23,8 @@ pub(in crate::player::coach) enum Evidence {
 /// The columns that say which object is meant.
 const NAMES: [&str; 5] = ["name", "hostname", "path", "repository", "tag"];
 
-/// Parts of the columns and of the paths that read an option. Any other has its own name.
-const COLUMNS: [(&str, &[&str]); 25] = [
+/// Parts of the columns that read an option. Any other is read by its name or its flag's path.
+const COLUMNS: [(&str, &[&str]); 11] = [
     ("replicas", &["replicas", "running"]),
     ("mode", &["mode", "replicas", "running"]),
     ("publish", &["ports"]),
@@ -32,21 +33,7 @@ const COLUMNS: [(&str, &[&str]); 25] = [
     ("label-add", &["label"]),
     ("command", &["command", "args"]),
     ("placement-pref", &["preferences"]),
-    ("replicas-max-per-node", &["maxreplicas"]),
-    ("limit-memory", &["limits.memory"]),
-    ("limit-cpu", &["limits.nanocpus"]),
-    ("reserve-memory", &["reservations.memory"]),
-    ("reserve-cpu", &["reservations.nanocpus"]),
-    ("update-parallelism", &["updateconfig.parallelism"]),
-    ("update-delay", &["updateconfig.delay"]),
-    ("update-failure-action", &["updateconfig.failureaction"]),
-    ("update-order", &["updateconfig.order"]),
-    ("rollback-order", &["rollbackconfig.order"]),
-    ("restart-condition", &["restartpolicy.condition"]),
-    ("restart-max-attempts", &["restartpolicy.maxattempts"]),
     ("health-cmd", &["healthcheck.test"]),
-    ("health-interval", &["healthcheck.interval"]),
-    ("endpoint-mode", &["endpointspec.mode"]),
     ("name", &NAMES),
     ("machine", &["node"]),
 ];
@@ -190,6 +177,9 @@ impl Weigher<'_> {
 }
 
 fn reads(column: &str, option: &str) -> bool {
+    if flags::named(option).is_some_and(|flag| column.ends_with(flag.path)) {
+        return true;
+    }
     let column = column.to_ascii_lowercase();
     match COLUMNS.iter().find(|(own, _)| *own == option) {
         Some(("name" | "machine", columns)) => columns.contains(&column.as_str()),

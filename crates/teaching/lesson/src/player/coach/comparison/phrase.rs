@@ -6,6 +6,7 @@ use super::mismatch::{Mismatch, What};
 use super::specs::{Object, Setting};
 use crate::checks::claim::Kind;
 use crate::checks::eval::{NUMBERS, Scene};
+use crate::checks::flags;
 use crate::format::lesson::Step;
 use crate::format::markdown::plain_blocks;
 use crate::player::coach::diagnosis::{Diagnosis, Part};
@@ -15,33 +16,6 @@ use shell::Desk;
 
 /// A longer value is a list or a program, which no sentence should repeat.
 const MAX_VALUE_BYTES: usize = 90;
-
-/// The options that have another name in a Compose file.
-const KEYS: [(&str, &str); 23] = [
-    ("publish", "ports"),
-    ("network", "networks"),
-    ("constraint", "constraints"),
-    ("env", "environment"),
-    ("label", "labels"),
-    ("mount", "volumes"),
-    ("volume", "volumes"),
-    ("secret", "secrets"),
-    ("config", "configs"),
-    ("placement-pref", "preferences"),
-    ("replicas-max-per-node", "max_replicas_per_node"),
-    ("limit-memory", "limits.memory"),
-    ("limit-cpu", "limits.cpus"),
-    ("reserve-memory", "reservations.memory"),
-    ("reserve-cpu", "reservations.cpus"),
-    ("update-parallelism", "update_config.parallelism"),
-    ("update-delay", "update_config.delay"),
-    ("update-failure-action", "update_config.failure_action"),
-    ("update-order", "update_config.order"),
-    ("rollback-order", "rollback_config.order"),
-    ("restart-condition", "restart_policy.condition"),
-    ("health-cmd", "healthcheck.test"),
-    ("health-interval", "healthcheck.interval"),
-];
 
 /// All that a student reads of a step without asking for help: its text and its checklist.
 pub(in crate::player::coach) struct StepText {
@@ -171,7 +145,7 @@ fn option_name(object: &Object, Setting { option, .. }: &Setting) -> String {
     if !object.is_from_file {
         return ["--", option].concat();
     }
-    KEYS.iter().find(|(own, _)| own == option).map_or(*option, |(_, key)| key).to_owned()
+    flags::compose_key(option).to_owned()
 }
 
 /// A setting as a command or a file has it. A mere state has no such form.
@@ -182,7 +156,7 @@ fn written(object: &Object, setting: &Setting) -> Option<String> {
     }
     Some(match (option_name(object, setting), object.is_from_file) {
         (key, true) => format!("{key}: {value}"),
-        (flag, false) if option == value => flag,
+        (flag, false) if option == value || flags::is_switch(option) => flag,
         (_, false) if ["image", "command", "role"].contains(option) => value.clone(),
         (flag, false) => format!("{flag} {value}"),
     })

@@ -2,9 +2,9 @@
 
 use crate::checks::claim::Kind;
 use crate::checks::facts::{Fact, facts, hostname};
+use crate::checks::flags;
 use crate::checks::follows::STACK_LABEL;
-use crate::player::coach::explanations::options::{self, billionths};
-use api::{EndpointMode, RestartCondition, Service, ServiceMode, UpdateOrder};
+use api::Service;
 use lab::SwarmView;
 use shell::Desk;
 
@@ -99,45 +99,17 @@ fn service(service: &Service, swarm: &SwarmView) -> Object {
     let (spec, task) = (&service.spec, &service.spec.task);
     let mut object = Object::new(Kind::Service, &spec.annotations.name, "");
     object.is_from_file = spec.annotations.labels.contains_key(STACK_LABEL);
-    object.set_image(options::image(spec));
-    let mode = match spec.mode {
-        ServiceMode::Replicated { .. } => "replicated",
-        ServiceMode::Global => "global",
-        ServiceMode::ReplicatedJob { .. } => "replicated-job",
-        ServiceMode::GlobalJob => "global-job",
-    };
-    object.set("mode", mode, "");
-    for options::Setting { option, value, usual } in options::settings(spec) {
-        object.set(option, &value, if option == "replicas" { "" } else { usual });
+    object.set_image(flags::image(spec));
+    object.set("mode", flags::mode(spec), "");
+    for flags::Setting { option, value, is_usual } in flags::settings(spec) {
+        if !is_usual || option == "replicas" {
+            object.set(option, &value, "");
+        }
     }
-    for item in options::items(spec, swarm) {
+    for item in flags::items(spec, swarm) {
         if !item.key.starts_with("com.docker.stack.") {
             object.set(item.option, &item.value, "");
         }
-    }
-    object.set("limit-cpu", &billionths(task.limits.nano_cpus), "0");
-    object.set("reserve-cpu", &billionths(task.reservations.nano_cpus), "0");
-    for label in &task.placement.preferences {
-        object.set("placement-pref", &format!("spread={label}"), "");
-    }
-    if let Some(restart) = &task.restart {
-        let condition = match restart.condition {
-            RestartCondition::None => "none",
-            RestartCondition::OnFailure => "on-failure",
-            RestartCondition::Any => "any",
-        };
-        object.set("restart-condition", condition, "any");
-        object.set("restart-max-attempts", &restart.max_attempts.unwrap_or(0).to_string(), "0");
-    }
-    if let Some(check) = &task.container.healthcheck {
-        object.set("health-cmd", &check.test.get(1..).unwrap_or_default().join(" "), "");
-        object.set("health-interval", &(billionths(check.interval_ns) + "s"), "0s");
-    }
-    if spec.rollback.as_ref().is_some_and(|own| own.order == UpdateOrder::StartFirst) {
-        object.set("rollback-order", "start-first", "");
-    }
-    if spec.endpoint.mode == EndpointMode::Dnsrr {
-        object.set("endpoint-mode", "dnsrr", "");
     }
     object.set("command", &task.container.args.join(" "), "");
     object

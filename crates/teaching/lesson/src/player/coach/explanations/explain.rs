@@ -8,8 +8,8 @@ use crate::checks::claim::{
 use crate::checks::columns::capital;
 use crate::checks::eval::Scene;
 use crate::checks::facts::{Fact, task_name};
+use crate::checks::flags::as_typed;
 use crate::checks::reference::fill;
-use crate::player::coach::explanations::options;
 use api::TaskState;
 use locale::{Tongue, say};
 use serde::{Deserialize, Serialize};
@@ -268,21 +268,6 @@ fn sentence(claim: &Claim, tongue: Tongue, look: Look<'_>) -> String {
     }
 }
 
-/// A number of bytes, nanoseconds or billionths of a processor, as a command has it.
-fn in_units(field: &str, value: String) -> String {
-    let Some(number) = value.parse::<i64>().ok().filter(|_| field.starts_with('.')) else {
-        return value;
-    };
-    match field.rsplit('.').next().unwrap_or_default() {
-        "MemoryBytes" => options::bytes(number),
-        "NanoCPUs" => options::billionths(number),
-        "Delay" | "Interval" | "Monitor" | "StartPeriod" | "StopGracePeriod" | "Timeout" => {
-            options::billionths(number) + "s"
-        }
-        _ => value,
-    }
-}
-
 /// The objects that a line wants to be gone.
 fn leftovers(line: &Line, scene: &Scene<'_>) -> Option<String> {
     let [Claim::Count(object, Cmp::Eq, 0)] = &line.claims[..] else { return None };
@@ -310,9 +295,9 @@ fn unmet(claim: &Claim, scene: &Scene<'_>) -> String {
             {
                 return String::new();
             }
-            let wanted = in_units(field, wanted);
+            let wanted = as_typed(field, &wanted);
             let shown = list.iter().filter_map(|f| f.field(field));
-            let mut shown: Vec<String> = shown.map(|now| in_units(field, now)).collect();
+            let mut shown: Vec<String> = shown.map(|now| as_typed(field, &now)).collect();
             // JSON, whole files and numbers of an unknown unit tell a student nothing.
             let raw = |now: &String| {
                 now.contains(['{', '\n']) || now.parse().is_ok_and(|n: u64| n > 999_999)

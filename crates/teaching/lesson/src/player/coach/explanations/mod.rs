@@ -6,7 +6,6 @@ pub mod explain;
 pub(crate) mod failure;
 pub mod file_error;
 pub(crate) mod misread;
-pub(crate) mod options;
 pub mod slip;
 pub(crate) mod source;
 pub mod waiting;

@@ -160,7 +160,7 @@ pub(crate) fn slip(last: &Finished, release: Release) -> Option<Note> {
     let absent = last.kinds.iter().find_map(|kind| errors::missing(kind, Noun::Container));
     let mut pairs = commands.iter().flat_map(|command| command.words.array_windows());
     let shifted = absent
-        .is_some_and(|name| pairs.any(|[before, word]| before.starts_with("$(") && word == name));
+        .is_some_and(|name| pairs.any(|[before, word]| before.starts_with("$(") && *word == name));
     if shifted {
         let machine = &last.machine;
         return Some(note!("coach.slip.empty-substitution-of-container", machine));

@@ -1,7 +1,7 @@
 //! Writes the commands that make or change a service.
 
 use super::Swarms;
-use crate::player::coach::explanations::options::{Item, Setting, image, items, settings};
+use crate::checks::flags::{Item, Setting, image, is_switch, items, mode, settings};
 use api::{ServiceMode, ServiceSpec};
 use lab::SwarmView;
 use shell::sh::quote;
@@ -9,23 +9,21 @@ use shell::sh::quote;
 /// The words behind `docker` that make a service.
 pub(super) fn creation(spec: &ServiceSpec, swarm: &SwarmView) -> String {
     let mut words = vec![format!("service create --name {}", spec.annotations.name)];
-    match spec.mode {
-        ServiceMode::Replicated { .. } => {}
-        ServiceMode::Global => words.push("--mode global".into()),
-        ServiceMode::ReplicatedJob { .. } => words.push("--mode replicated-job".into()),
-        ServiceMode::GlobalJob => words.push("--mode global-job".into()),
+    if !matches!(spec.mode, ServiceMode::Replicated { .. }) {
+        words.push(written("mode", mode(spec)));
     }
-    for Setting { option, value, usual } in settings(spec) {
-        if value != usual {
-            words.push(format!("--{option} {}", quote(&value)));
-        }
-    }
-    for Item { option, value, .. } in items(spec, swarm) {
-        words.push(format!("--{option} {}", quote(&value)));
-    }
+    let set = settings(spec).into_iter().filter(|setting| !setting.is_usual);
+    words.extend(set.map(|Setting { option, value, .. }| written(option, &value)));
+    words
+        .extend(items(spec, swarm).iter().map(|Item { option, value, .. }| written(option, value)));
     words.push(image(spec).to_owned());
     words.extend(spec.task.container.args.iter().map(|word| quote(word)));
     words.join(" ")
+}
+
+fn written(option: &str, value: &str) -> String {
+    let separator = if is_switch(option) { '=' } else { ' ' };
+    format!("--{option}{separator}{}", quote(value))
 }
 
 /// One flag of `service update`.
@@ -47,9 +45,9 @@ pub(super) fn differences(was: &ServiceSpec, spec: &ServiceSpec, swarms: Swarms<
     }
     let present = settings(spec);
     for setting in settings(was).into_iter().filter(|setting| !present.contains(setting)) {
-        let Setting { option, value, usual } = setting;
-        let was_used = present.iter().any(|own| own.option == option && own.value != usual);
-        flags.push(Flag { option: option.into(), only_removes: value == usual, value, was_used });
+        let Setting { option, value, is_usual } = setting;
+        let was_used = present.iter().any(|own| own.option == option && !own.is_usual);
+        flags.push(Flag { option: option.into(), only_removes: is_usual, value, was_used });
     }
     let (wanted, present) = (items(was, swarms.good), items(spec, swarms.later));
     let extra = Vec::from_iter(present.iter().filter(|item| !wanted.contains(item)));
@@ -75,6 +73,6 @@ pub(super) fn update(flags: &[Flag], service: &str) -> Option<String> {
     {
         return Some(format!("service scale {service}={}", only.value));
     }
-    let written = flags.iter().map(|flag| format!("--{} {} ", flag.option, quote(&flag.value)));
-    (!flags.is_empty()).then(|| format!("service update {}{service}", String::from_iter(written)))
+    let words = Vec::from_iter(flags.iter().map(|flag| written(&flag.option, &flag.value)));
+    (!flags.is_empty()).then(|| format!("service update {} {service}", words.join(" ")))
 }
