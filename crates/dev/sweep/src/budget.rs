@@ -60,9 +60,9 @@ impl Ledger {
 }
 
 /// A test program is called `rig/kept` after its package's folder and its file, and `rig` if both
-/// are the same. Cargo keeps test programs in `deps`, with a hash behind their names.
+/// are the same. Cargo keeps test programs in a folder `out`, with a hash behind their names.
 fn name_of(program: &Path) -> Option<String> {
-    program.parent().filter(|folder| folder.ends_with("deps"))?;
+    program.parent().filter(|folder| folder.ends_with("out"))?;
     let (file, _hash) = program.file_stem()?.to_str()?.rsplit_once('-')?;
     let folder = PathBuf::from(env::var_os("CARGO_MANIFEST_DIR")?);
     let package = folder.file_name()?.to_str()?;
