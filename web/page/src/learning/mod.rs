@@ -141,7 +141,7 @@ impl State {
             }
             Action::SkipStep => vec![Effect::Desk(Order::SkipStep), Effect::Desk(Order::TurnPage)],
             Action::Ready(ready) => {
-                Vec::from_iter(self.progress.with_all(&ready).map(|further| self.advance(further)))
+                Vec::from_iter(self.progress.with_all(&ready).and_then(|all| self.advance(all)))
             }
         }
     }
@@ -162,7 +162,7 @@ impl State {
         effects.extend(self.note_night(shared));
         let Some(lesson) = &shared.frame.lesson else { return effects };
         if let Some(further) = self.progress.with(lesson) {
-            effects.push(self.advance(further));
+            effects.extend(self.advance(further));
             // Whoever has come by a link to a route's own lesson has chosen no route.
             let route = lessons::find(&lesson.file).and_then(lessons::only_route);
             let route = route.filter(|_| self.progress.route().is_none());
@@ -205,10 +205,13 @@ impl State {
         Some(Effect::Keep(ON_CALL, self.on_call.to_text()))
     }
 
-    /// The course was taken further.
-    fn advance(&mut self, progress: Progress) -> Effect {
-        self.progress = Rc::new(progress);
-        Effect::Keep(PROGRESS, self.progress.to_text())
+    /// Only further steps are stored. Writing the same ones again would tick a lesson that another
+    /// student has just taken along.
+    fn advance(&mut self, progress: Progress) -> Option<Effect> {
+        let text = std::mem::replace(&mut self.progress, Rc::new(progress)).to_text();
+        Some(self.progress.to_text())
+            .filter(|new| *new != text)
+            .map(|new| Effect::Keep(PROGRESS, new))
     }
 }
 
