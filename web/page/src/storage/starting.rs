@@ -44,9 +44,13 @@ impl Drop for Starting {
     }
 }
 
-/// Without room for the mark the lab starts all the same.
+/// Without room for the mark the lab starts all the same. A newer Enxame's lab never starts here,
+/// and that one would take the mark for a crash.
 pub(crate) fn mark(slot: &Slot) {
-    device::set(&Journal::of(slot).key(Part::Replaying), "1");
+    let journal = Journal::of(slot);
+    if !journal.is_newer() {
+        device::set(&journal.key(Part::Replaying), "1");
+    }
 }
 
 fn unmark(slot: &Slot) {
