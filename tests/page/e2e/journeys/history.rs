@@ -79,7 +79,7 @@ fn the_work_travels_by_link_and_by_file() -> Result<()> {
 
     // Somebody else: nothing is kept in that browser.
     let rest = link.get(journey.address().len()..).unwrap_or_default().to_owned();
-    for by_file in [false, true] {
+    for by_file in [true, false] {
         open(&journey, crate::FIRST_SERVICE)?;
         journey.script("localStorage.clear()", &json!([]))?;
         if by_file {

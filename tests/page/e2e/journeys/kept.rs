@@ -65,6 +65,18 @@ pub(crate) fn browser_of(file: &Path) -> Result<(Journey, Value)> {
     Ok((journey, all))
 }
 
+/// Like [`open`], and as the student who began it if the lab is an exam.
+fn open_own_work(journey: &Journey, address: &str) -> Result<()> {
+    journey.goto(address)?;
+    journey.see("[data-ready], [data-who]")?;
+    journey.activate("[data-who=return]")?;
+    journey.see("[data-simulator=here] [data-terminal-input], [data-gate]")?;
+    journey.activate("[data-reply=resume]")?;
+    journey.see("[data-simulator=here] [data-terminal-input]")?;
+    journey.settle();
+    Ok(())
+}
+
 #[test]
 fn what_an_earlier_release_kept_opens_whole() -> Result<()> {
     let mut opened = 0;
@@ -82,7 +94,7 @@ fn what_an_earlier_release_kept_opens_whole() -> Result<()> {
                 if lesson.is_empty() { String::new() } else { format!("?licao={lesson}") };
             // Once as it was kept, once as this release keeps it.
             for _ in 0..2 {
-                open(&journey, &address)?;
+                open_own_work(&journey, &address)?;
                 let mut now = json!({});
                 for _ in 0..LOOKS {
                     now = journey.script(SHOWN, &json!([]))?;

@@ -131,7 +131,7 @@ fn two_lessons_with_one_id_stay_two() -> Result<()> {
     student.drop_on("body", &[("aula.md", &second)])?;
     student.wait_for_text("[data-pane=lesson] h1", "Redes B")?;
     run(&student, "echo $((40 + 2))", "42")?;
-    student.wait_for_text("[data-notice]:has([data-reply=replay])", "«Redes A»")?;
+    ensure!(!student.has("[data-reply=replay]")?, "another lesson's commands are offered");
     let file = hand_in(&student, "Ana Lima")?;
     let teacher = Journey::start()?;
     scorm::graded(&teacher, &[("ana.json", &file), ("a.md", &first), ("b.md", &second)])?;

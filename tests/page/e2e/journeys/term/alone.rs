@@ -1,6 +1,6 @@
 //! One student, with two devices, two tabs and a teacher who changes her course.
 
-use super::{ANA, Teacher, bring, download_all, enter, go_home, open_list, solve, study};
+use super::{ANA, Teacher, bring, download_all, enter, go_home, open_list, sign, solve, study};
 use crate::{offered, open, scorm};
 use anyhow::{Result, ensure};
 use e2e::kept::term_file;
@@ -111,10 +111,15 @@ fn a_forgotten_tab_takes_nothing_and_each_attempt_can_be_downloaded_and_deleted(
     device.another_tab()?;
     open(&device, "?licao=redes-a")?;
     device.see("[data-lesson-finished]")?;
+    // The work of the other tabs has no name yet.
+    sign(&device, ANA, "[type=submit]")?;
+    device.press("[data-reply=rename]")?;
     teacher.agrees_with(&device, ANA, [3, 0])?;
 
-    let best = "[data-work='redes--redes-a.md']";
     open_list(&device)?;
+    let key = "return [...document.querySelectorAll('[data-work]')] \
+        .find((row) => row.textContent.includes('3 de 3')).dataset.work";
+    let best = &format!("[data-work={}]", device.script(key, &json!([]))?);
     device.wait_for_text(best, "3 de 3 · é a que vale")?;
     let barriers = device.barriers()?;
     ensure!(barriers.is_empty(), "{barriers:?}");

@@ -79,6 +79,20 @@ impl Teacher {
         scorm::graded(&self.browser, &[works, &self.files()].concat())
     }
 
+    /// The sheet of the open class, after confirming each text that came in the students' files.
+    fn sheet_with_all_texts(&self) -> Result<String> {
+        const OPEN: &str = ".question[data-open=true]";
+        while self.browser.has(OPEN)? {
+            let question = self.browser.text(OPEN)?;
+            self.browser.press(&format!("{OPEN} [data-choice]"))?;
+            let text = format!("document.querySelector('{OPEN}')?.innerText");
+            self.browser.wait_until(&format!("{text} !== {}", json!(question)))?;
+        }
+        self.browser.script("delete window.offered", &json!([]))?;
+        self.browser.press("[data-class=csv]:enabled")?;
+        offered(&self.browser)
+    }
+
     /// The student's home shows these steps as ready, and the teacher counts them.
     fn agrees_with(&self, device: &Journey, student: Student, steps: [u8; 2]) -> Result<()> {
         let file = download_all(device, student)?;

@@ -152,7 +152,8 @@ fn what_an_earlier_release_kept_apart_comes_back_into_sight() -> Result<()> {
         school.wait_for_text("[data-work*='a.md@']", "não é entregue · começado por Bruno")?;
         school.wait_for_text("[data-work*='g.md@']", "não é entregue")?;
         let file = download_all(&school, ["Ana Lima", "ana@example.org"])?;
-        let sheet = teacher.sheet(&[("a.json", &file)])?;
+        teacher.sheet(&[("a.json", &file)])?;
+        let sheet = teacher.sheet_with_all_texts()?;
         let further: &[&str] = if has_lost { &["D;1"] } else { &["D;3", "H;3"] };
         for row in ["A;3", "B;3", "C;3", "E;2"].iter().chain(further) {
             ensure!(sheet.matches(&format!("Redes {row};3;")).count() == 1, "{row}: {sheet}");
