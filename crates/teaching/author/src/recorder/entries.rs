@@ -3,7 +3,7 @@
 use crate::draft::stage::{INTERRUPTED, command, entry};
 use lab::Fault;
 use lesson::format::transcript::{Action, Entry, Verb};
-use shell::command_line;
+use shell::command_line::{self, Call};
 use shell::sh::quote;
 use shell::{Desk, Finished, FinishedLine};
 
@@ -24,23 +24,23 @@ pub(super) const fn is_pause(entry: &Entry) -> bool {
 
 /// The entry for a typed line. `inside` is what was typed at the container's prompt that it opened.
 pub(super) fn of_line(line: &FinishedLine, inside: &[String]) -> Option<Entry> {
-    let first = command_line::commands(&line.line).into_iter().next().unwrap_or_default();
-    let (program, words) = (first.program(), &first.words);
-    // The lines behind a login know their machine.
-    let is_login = program == "ssh" && words.len() == 2 && !is_failure(line.exit);
-    if line.line.trim().is_empty()
-        || is_login
-        || OF_THE_TERMINAL.contains(&program)
-        || shell::lesson_word(program).is_some()
-    {
+    let commands = command_line::outermost(&line.line);
+    let is_of_terminal = |command: &Call| {
+        let program = command.program();
+        // The lines behind a login know their machine.
+        let is_login = program == "ssh" && command.words.len() == 2 && !is_failure(line.exit);
+        is_login || OF_THE_TERMINAL.contains(&program) || shell::lesson_word(program).is_some()
+    };
+    if line.line.trim().is_empty() || !commands.is_empty() && commands.iter().all(is_of_terminal) {
         return None;
     }
-    let fault = match program {
+    let fault = match command_line::single(&line.line) {
         _ if is_failure(line.exit) => None,
-        "poweroff" => Some(Fault::PowerOff(line.machine.clone())),
-        _ => command_line::single(&line.line)
-            .and_then(|_| shell::typed_fault(words))
-            .filter(|_| !words.iter().any(|word| word.contains('$'))),
+        Some(only) if only.program() == "poweroff" => Some(Fault::PowerOff(line.machine.clone())),
+        Some(only) if !only.words.iter().any(|word| word.contains('$')) => {
+            shell::typed_fault(&only.words)
+        }
+        Some(_) | None => None,
     };
     if let Some(entry) = fault.as_ref().and_then(of_fault) {
         return Some(entry);
@@ -48,9 +48,10 @@ pub(super) fn of_line(line: &FinishedLine, inside: &[String]) -> Option<Entry> {
     if inside.is_empty() && !crate::opens_shell(&line.line) {
         return Some(command(&line.machine, &line.line));
     }
-    let edits = words.iter().zip(&first.spans).filter_map(|(word, span)| match word.as_str() {
+    let words = commands.iter().flat_map(|command| command.words.iter().zip(&command.spans));
+    let edits = words.filter_map(|(word, span)| match word.as_str() {
         "-it" | "-ti" => Some((span.clone(), "-i".to_owned())),
-        "-t" | "--tty" => Some((span.start.saturating_sub(1)..span.end, String::new())),
+        "-t" | "--tty" => Some((line.line[..span.start].trim_end().len()..span.end, String::new())),
         _ => None,
     });
     let head = command_line::edited(&line.line, edits);

@@ -254,6 +254,14 @@ fn the_lines_at_a_containers_prompt_become_one_command() {
 }
 
 #[test]
+fn a_line_that_begins_with_clear_is_recorded() {
+    let mut teacher = Teacher::new(0, 1);
+    let mut recording = teacher.start_after("");
+    teacher.step(&mut recording, "root@node1 $ clear; docker volume create um").unwrap();
+    assert!(recording.text().contains("$ clear; docker volume create um"));
+}
+
+#[test]
 fn a_solution_does_only_what_is_ticked() {
     let mut teacher = Teacher::new(1, 1);
     let mut recording = teacher.start_after("");
