@@ -8,10 +8,13 @@ use lesson::Work;
 use lesson::work::{lesson_of, replay, seen};
 use std::path::Path;
 
-fn archived(path: &str) -> Work {
+fn text_of(path: &str) -> String {
     let file = Path::new(env!("CARGO_MANIFEST_DIR")).join("../../../tests/lessons").join(path);
-    let text = course::corpus::restored(&std::fs::read_to_string(file).unwrap()).unwrap();
-    Work::from_text(&text).unwrap()
+    course::corpus::restored(&std::fs::read_to_string(file).unwrap()).unwrap()
+}
+
+fn archived(path: &str) -> Work {
+    Work::from_text(&text_of(path)).unwrap()
 }
 
 /// A hash of the terminals after a replay of this file.
@@ -53,7 +56,7 @@ fn work_in_docker_20_needs_its_abrupt_daemon_stop() {
 /// Certificates that were printed from this file have a code that follows from this hash.
 #[test]
 fn an_upgraded_work_keeps_the_fingerprint_of_its_file() {
-    let file = include_str!("../../../../tests/lessons/quirks/daemon-stop.json");
+    let file = &text_of("quirks/daemon-stop.json");
     let written_by_its_release = lesson::work::edition(file.trim_end());
     assert_eq!(Work::from_text(file).unwrap().fingerprint(), written_by_its_release);
 }

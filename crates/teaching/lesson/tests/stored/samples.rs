@@ -238,8 +238,8 @@ fn the_header_and_the_record_keep_their_names() {
     let rest = concat!(
         r#""acts":[],"now":3,"seen":4,"name":"Ana","key":"12","record":{"#,
         r#""student":{"name":"Bia","key":"13"},"begun":{"ms":5,"zone":-180},"last":null,"steps":["#,
-        r#"{"id":"a","hints":1,"solution":true,"wrong":2,"ended":{"ms":6,"zone":0},"answers":7}]},"#,
-        r#""passed":1}"#
+        r#"{"id":"a","hints":1,"solution":true,"wrong":2,"ended":{"ms":6,"zone":0},"answers":7}]"#,
+        r#"},"passed":1}"#
     );
     let text = format!(r#"{{"enxame":6,"lesson":"a.md","head":{{{head}{build}}},{rest}"#);
     let written = Work::from_text(&text).unwrap().to_text();

@@ -76,3 +76,50 @@ pub(super) fn update(flags: &[Flag], service: &str) -> Option<String> {
     let words = Vec::from_iter(flags.iter().map(|flag| written(&flag.option, &flag.value)));
     (!flags.is_empty()).then(|| format!("service update {} {service}", words.join(" ")))
 }
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+    use crate::checks::claim::Kind;
+    use crate::checks::facts::facts;
+    use crate::checks::flags::{FLAGS, as_typed};
+    use crate::{Lesson, Playthrough, Script};
+
+    /// Each flag with a value that it does not have by itself.
+    const GIVEN: &str = "replicas=2 health-cmd=true update-parallelism=5 update-delay=1500ms \
+        update-failure-action=rollback update-monitor=6s update-max-failure-ratio=0.2 \
+        update-order=start-first rollback-parallelism=7 rollback-delay=8s \
+        rollback-order=start-first restart-condition=on-failure restart-delay=9s \
+        restart-max-attempts=10 restart-window=11s limit-memory=64M limit-cpu=0.5 \
+        reserve-memory=32M reserve-cpu=0.25 replicas-max-per-node=3 endpoint-mode=dnsrr \
+        hostname=h user=u workdir=/w read-only=true stop-grace-period=4s health-interval=12s \
+        health-timeout=13s health-start-period=14s health-retries=15";
+
+    #[test]
+    fn a_service_is_read_as_the_flags_that_made_it_and_as_inspect_shows_it() {
+        let (lesson, _) = Lesson::read("x.md", "---\nid: x\ncluster: 1 manager\n---\n");
+        let mut lab = Playthrough::new(&lesson, 1);
+        let given = Vec::from_iter(GIVEN.split(' '));
+        for options in [format!("--{}", given.join(" --")), String::new()] {
+            let line =
+                format!("docker service rm a; docker service create -d --name a {options} nginx");
+            lab.play(&mut Script::command("node1", &line));
+            let service = facts(Kind::Service, lab.desk()).unwrap().remove(0);
+            let spec = &service.swarm_service().unwrap().service.spec;
+            let set = settings(spec).into_iter().filter(|setting| !setting.is_usual);
+            let read = String::from_iter(set.map(|it| format!(" --{}={}", it.option, it.value)));
+            assert_eq!(read.trim_start(), options);
+            for (flag, setting) in FLAGS.iter().zip(&settings(spec)[2..]) {
+                let path = format!(".Spec.{}", flag.path);
+                let inspected = service.field(&path).unwrap_or(flag.usual.into());
+                assert_eq!(setting.value, as_typed(&path, &inspected), "{path}");
+            }
+            let swarm = lab.desk().view().swarm.as_deref().unwrap();
+            assert_eq!(
+                creation(spec, swarm).matches(" --").count(),
+                options.matches("--").count() + 1
+            );
+        }
+        assert_eq!(given.len(), FLAGS.len() + 2);
+    }
+}
