@@ -66,6 +66,12 @@ pub fn name(words: &[String]) -> String {
     }
 }
 
+/// The first command of a line that has one of these [names](name), outside of substitutions.
+#[must_use]
+pub fn find(line: &str, names: &[&str]) -> Option<Call> {
+    outermost(line).into_iter().find(|command| names.contains(&name(&command.words).as_str()))
+}
+
 /// Whether a command has an option, alone or as `--option=value`.
 #[must_use]
 pub fn has_option(words: &[String], option: &str) -> bool {
@@ -88,6 +94,13 @@ pub fn with_words_after(line: &str, span: &Range<usize>, words: &str) -> String 
     edited(line, [(span.end..span.end, format!(" {words}"))])
 }
 
+/// A line with an option behind the name of one of its commands.
+#[must_use]
+pub fn with_option(line: &str, command: &Call, option: &str) -> String {
+    let last = command.spans[..path(&command.words).len()].last();
+    last.map_or_else(|| line.to_owned(), |span| with_words_after(line, span, option))
+}
+
 #[cfg(test)]
 mod tests {
     use super::*;
@@ -103,6 +116,13 @@ mod tests {
         ] {
             assert_eq!(name(&commands(line)[0].words), expected);
         }
+    }
+
+    #[test]
+    fn an_option_goes_behind_the_command_and_not_behind_a_word_like_it() {
+        let line = "cd build && docker image build -t build .";
+        let edited = with_option(line, &find(line, &["docker build"]).unwrap(), "-q");
+        assert_eq!(edited, "cd build && docker image build -q -t build .");
     }
 
     #[test]

@@ -509,10 +509,9 @@ impl Parser {
         let mut redirects = Vec::new();
         loop {
             self.blanks();
-            match self.redirect()? {
-                Some(redirect) => redirects.push(redirect),
-                None => break,
-            }
+            let Some(redirect) = self.redirect()? else { break };
+            self.note_redirect(self.next_call().saturating_sub(1), &redirect);
+            redirects.push(redirect);
         }
         Ok(Command::Compound { kind, redirects })
     }

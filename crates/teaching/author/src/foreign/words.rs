@@ -22,6 +22,11 @@ fn first(line: &str) -> Call {
     commands(line).into_iter().find(|command| !command.is_nested).filter(begins).unwrap_or_default()
 }
 
+/// The program with which a line begins.
+pub(crate) fn program(line: &str) -> String {
+    first(line).program().to_owned()
+}
+
 /// The noun and the verb of a line that begins with a docker command; `docker ps` has no noun.
 pub(crate) fn docker(line: &str) -> Option<(&str, &str)> {
     noun_and_verb(&first(line), line)
@@ -43,11 +48,7 @@ pub(crate) fn has_option(line: &str, option: &str) -> bool {
 
 /// The line with an option behind the name of its first command.
 pub(crate) fn with_option(line: &str, option: &str) -> String {
-    let command = first(line);
-    match command.spans[..command_line::path(&command.words).len()].last() {
-        Some(span) => command_line::with_words_after(line, span, option),
-        None => line.to_owned(),
-    }
+    command_line::with_option(line, &first(line), option)
 }
 
 /// The line with a count for its `ping`, if it has one without. The `ping` may be in a container.

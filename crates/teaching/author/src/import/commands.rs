@@ -51,7 +51,7 @@ impl Maker {
             Ok(Some(meant)) => self.with_folder(meant),
             Ok(None) => {
                 // The prose speaks of the line that opens a container's shell.
-                if quoted.run.starts_with("docker ") {
+                if docker(&quoted.run).is_some() {
                     self.add(&fence("text", &quoted.run));
                 }
                 return self.changed(line, say!("import.shell", command = brief(&quoted.run)));
@@ -215,7 +215,7 @@ impl Maker {
             (self.host, self.seat) = (String::new(), None);
         }
         self.report_files(line, &best.copied);
-        ran.retain(|_| !quoted.run.starts_with("export "));
+        ran.retain(|_| words::program(&quoted.run) != "export");
         let (start, _) = std::mem::replace(&mut self.stage, best.stage).playthrough.into_parts();
         let open =
             self.open.get_or_insert(Open { line, start, solution: Vec::new(), ran: Vec::new() });

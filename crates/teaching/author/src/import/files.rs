@@ -57,7 +57,8 @@ impl Maker {
             |item: &Item| matches!(item, Item::Shown { text, .. } if script::is_compose(text));
         let items = self.rest.as_slice().iter().take_while(|item| !is_another(item));
         // After a `cd` the name means another folder. The deploy then writes the file itself.
-        let mut commands = items.flat_map(Item::commands).take_while(|q| !q.run.starts_with("cd "));
+        let mut commands =
+            items.flat_map(Item::commands).take_while(|q| words::program(&q.run) != "cd");
         commands.find_map(|quoted| {
             let is_compose =
                 |words: &Vec<String>| command_line::name(words).starts_with("docker compose");

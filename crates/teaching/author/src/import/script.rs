@@ -4,6 +4,7 @@
 use super::page::{Piece, What};
 use super::terminal;
 use crate::foreign::Quoted;
+use crate::foreign::programs;
 use crate::foreign::words::split;
 use lesson::checks::eval::bare;
 use lesson::format::diagnostic::nearest;
@@ -190,7 +191,9 @@ impl Reader {
             }
             if follows
                 || terminal && !file
-                || last.run.starts_with("cat ") && !last.run.contains('>')
+                || programs::commands(&last.run)
+                    .first()
+                    .is_some_and(|it| it.program() == "cat" && it.writes.is_empty())
             {
                 text.clone_into(&mut last.shows);
                 if follows {

@@ -1,7 +1,7 @@
 //! A block that shows a terminal, taken apart into prompts, commands and outputs.
 
 use crate::foreign::Quoted;
-use crate::foreign::words::docker;
+use crate::foreign::words::{self, docker};
 use shell::sh;
 
 /// Programs that begin a command where no prompt does, whether the lab has them or not.
@@ -179,7 +179,7 @@ pub(super) fn commands(text: &str, script: bool) -> Vec<(u32, Quoted)> {
         let root = line.trim().strip_prefix("# ").filter(|_| !bare && !prompted);
         // some authors write the prompt before the first command only
         let silent = out.last().is_some_and(|(_, last)| {
-            last.shows.is_empty() && last.machine.is_empty() && !last.run.starts_with("cat ")
+            last.shows.is_empty() && last.machine.is_empty() && words::program(&last.run) != "cat"
         });
         let plain = root
             .or((bare || script && silent && !line.contains('=')).then_some(line.as_str()))

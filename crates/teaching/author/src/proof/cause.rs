@@ -160,7 +160,7 @@ impl Ended {
         } else if self.entry.expected.first().is_some_and(|next| next.starts_with("  ")) {
             say!("proof.command.continue")
         } else if is_worker
-            && ["docker service ", "docker stack "].iter().any(|s| line.starts_with(s))
+            && matches!(crate::foreign::words::docker(line), Some(("service" | "stack", _)))
         {
             say!("proof.command.on-worker", machine)
         } else if let Some(image) = image.and_then(|start| start.rsplit(' ').next()) {

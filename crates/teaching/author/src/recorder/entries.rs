@@ -60,7 +60,9 @@ pub(super) fn of_line(line: &FinishedLine, inside: &[String]) -> Option<Entry> {
 
 /// A command at a container's prompt is told as a `docker exec` that no client has run.
 pub(super) fn is_inside_container(command: &Finished) -> bool {
-    command.text().starts_with("docker exec ") && !command.line.contains("docker ")
+    let mut typed = command_line::commands(&command.line).into_iter().flat_map(|it| it.words);
+    command_line::path(&command.words) == ["docker", "exec"]
+        && !typed.any(|word| word.split(' ').next() == Some("docker"))
 }
 
 /// The entry for a request from the map or the browser.

@@ -12,13 +12,18 @@ use lesson::format::diagnostic::distance;
 use lesson::format::transcript::{Action, Entry};
 use locale::say;
 use shell::Desk;
+use shell::command_line;
 
 /// A transcript breaks off a command that has run for so long.
 const ENDLESS_US: u64 = 120 * SECOND_US;
 
 /// The commands that wait for their service for ever, unless they get `--detach`.
-const WAITING: [&str; 4] =
-    ["service create", "service update", "service scale", "service rollback"];
+const WAITING: [&str; 4] = [
+    "docker service create",
+    "docker service update",
+    "docker service scale",
+    "docker service rollback",
+];
 
 /// One step, played again.
 pub(super) struct Retake {
@@ -127,7 +132,7 @@ fn is_slip(deed: &Deed, next: &Deed) -> bool {
     };
     // A request that fails at one address and works at the next may be what the step is about.
     deed.has_failed
-        && !text.starts_with("curl ")
+        && command_line::find(text, &["curl"]).is_none()
         && !next.has_failed
         && machine == next_machine
         && distance(text, mended) <= 1 + mended.len() / 12
@@ -171,7 +176,6 @@ fn repeat(
 /// The same command, if it is one that can be told not to wait for its service.
 fn detached(entry: &Entry) -> Option<Entry> {
     let Action::Command { machine, text } = &entry.action else { return None };
-    let name = WAITING.into_iter().find(|name| text.contains(name))?;
-    let text = text.replacen(name, &format!("{name} --detach"), 1);
+    let text = command_line::with_option(text, &command_line::find(text, &WAITING)?, "--detach");
     Some(command(machine, &text))
 }

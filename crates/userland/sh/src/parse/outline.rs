@@ -26,7 +26,7 @@ pub struct Call {
     pub spans: Vec<Range<usize>>,
     /// The files behind `<`.
     pub reads: Vec<String>,
-    /// The files behind `>` and `>>`.
+    /// The files behind `>` and `>>`. Those of a loop or a group count for its last command.
     pub writes: Vec<String>,
     /// It stands behind a `|`.
     pub is_piped: bool,

@@ -46,7 +46,7 @@ fn the_outline_has_the_words_that_the_shell_passes_on() {
 
 #[test]
 fn a_call_knows_where_it_stands() {
-    let line = "while true; do a $(b -q) `c` <in | d >out; done; cat <<E\ne; f\nE\ng 'h";
+    let line = "while true; do a $(b -q) `c` <in | d; done >out; cat <<E\ne; f\nE\ng 'h";
     let outline = Outline::of(line);
     let marked = |has: fn(&sh::Call) -> bool| {
         Vec::from_iter(outline.calls.iter().filter(|it| has(it)).map(sh::Call::program)).join(" ")

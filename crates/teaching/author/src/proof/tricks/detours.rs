@@ -10,6 +10,7 @@ use lesson::format::diagnostic::Findings;
 use lesson::format::transcript::{Entry, Transcript, Verb};
 use lesson::player::{MessageFrom, State};
 use locale::{Text, say, text};
+use shell::command_line;
 
 impl Ground<'_> {
     pub(super) fn take_detours(&self, found: &mut Findings) {
@@ -50,11 +51,11 @@ impl Ground<'_> {
     /// The solution as far as its last build, which makes another image and is not pushed.
     fn earlier_build(&self) -> Vec<Entry> {
         let mut way = self.solution();
-        let builds =
-            |entry: &Entry| command(entry).is_some_and(|it| it.1.starts_with("docker build "));
+        let build = |text: &str| command_line::find(text, &["docker build"]);
+        let builds = |entry: &Entry| command(entry).is_some_and(|(_, text)| build(text).is_some());
         let Some(at) = way.iter().rposition(builds) else { return Vec::new() };
-        let other = way.split_off(at).first().and_then(command).map(|(machine, text)| {
-            typed(machine, &text.replacen("build", "build --label try=1", 1))
+        let other = way.split_off(at).first().and_then(command).and_then(|(machine, text)| {
+            Some(typed(machine, &command_line::with_option(text, &build(text)?, "--label try=1")))
         });
         // The solution is played again from the home folder, as its own `cd` expects.
         let homes = other.iter().filter_map(command).map(|(machine, _)| typed(machine, "cd"));

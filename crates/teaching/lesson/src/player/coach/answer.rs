@@ -10,7 +10,7 @@ use crate::player::judge::{Attempt, Before, Judge};
 use api::Timestamp;
 use serde::{Deserialize, Serialize};
 use shell::Finished;
-use shell::command_line::name;
+use shell::command_line::{commands, name};
 
 /// A command of a line that a message answers.
 #[derive(Clone, Debug, PartialEq, Serialize, Deserialize)]
@@ -52,7 +52,8 @@ impl Coach {
         // A loop has many commands and is one line.
         let is_loop = same_line.as_ref().is_some_and(|own| own.command == command);
         // In a pipeline, a failure after a refusal only follows from the missing input.
-        let is_consequence = last.is_some_and(|last| last.failed() && last.line.contains('|'))
+        let is_consequence = last
+            .is_some_and(|last| last.failed() && commands(&last.line).iter().any(|it| it.is_piped))
             && (same_line.as_ref().is_some_and(|own| own.is_refused) || has_no_input(judge, world));
         let found =
             if is_loop || is_consequence { None } else { self.consult(judge, world, by, before) };
