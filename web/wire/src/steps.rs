@@ -126,7 +126,7 @@ impl Awaited {
         const GAP: &str = "___";
         let is_same_line = match self.line.split_once(GAP) {
             Some((start, _)) => typed.line.starts_with(start) && !typed.line.contains(GAP),
-            None => self.line.split_whitespace().eq(typed.line.split_whitespace()),
+            None => command_line::is_same(&self.line, &typed.line),
         };
         is_same_line && self.machine == typed.machine
     }

@@ -72,6 +72,18 @@ pub fn find(line: &str, names: &[&str]) -> Option<Call> {
     outermost(line).into_iter().find(|command| names.contains(&name(&command.words).as_str()))
 }
 
+/// Whether a line has a command of this [`name`], outside of substitutions.
+#[must_use]
+pub fn has(line: &str, name: &str) -> bool {
+    find(line, &[name]).is_some()
+}
+
+/// Whether two lines differ at most in their blanks.
+#[must_use]
+pub fn is_same(one: &str, other: &str) -> bool {
+    one.split_whitespace().eq(other.split_whitespace())
+}
+
 /// Whether a command has an option, alone or as `--option=value`.
 #[must_use]
 pub fn has_option(words: &[String], option: &str) -> bool {

@@ -340,7 +340,8 @@ impl Names {
             }
             // From inside of another container, only the task's full name reaches it.
             Thing::TaskContainer(service, slot @ 1.., machine)
-                if *machine != out.machine && out.text.contains(" exec ") =>
+                if *machine != out.machine
+                    && shell::command_line::has(&out.text, "docker exec") =>
             {
                 let task = self.var("tarefa", &format!("{service}/{slot}"));
                 format!("{}.{slot}.{{{task}.id}}", self.name_in_command(service))

@@ -224,7 +224,8 @@ impl Maker {
         open.ran.retain(|other| !ran.contains(other));
         open.ran.extend(ran);
         self.translator = best.translator;
-        self.moved |= best.shown.finished.iter().any(|f| f.text().starts_with("cd "));
+        self.moved |=
+            best.shown.finished.iter().any(|f| shell::command_line::name(&f.words) == "cd");
         self.has_failed = best.shown.exit != 0 && best.switched_off.is_empty();
         // After a join, a page returns to the manager without saying so.
         let is_visit = matches!(docker(&quoted.run), Some(("swarm", "join" | "leave")));

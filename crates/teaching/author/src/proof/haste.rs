@@ -16,9 +16,15 @@ use lesson::player::script::{Next, Script};
 use lesson::{Playthrough, Step};
 use locale::say;
 use shell::FinishedLine;
+use shell::command_line;
 
 /// The verbs of `docker service` that wait for the tasks unless they get `-d`.
-const WAITING_VERBS: [&str; 4] = ["create", "update", "scale", "rollback"];
+const WAITING_COMMANDS: [&str; 4] = [
+    "docker service create",
+    "docker service update",
+    "docker service scale",
+    "docker service rollback",
+];
 
 /// A step that is still open although its student has nothing more to do for it.
 #[derive(Clone, Debug)]
@@ -74,9 +80,8 @@ impl Unsettled {
 /// The same command with `-d`, if it is one that waits for a service.
 fn detached(entry: &Entry) -> Option<Script> {
     let Action::Command { machine, text } = &entry.action else { return None };
-    let (verb, rest) = text.strip_prefix("docker service ")?.split_once(' ')?;
-    let line = format!("docker service {verb} -d {rest}");
-    WAITING_VERBS.contains(&verb).then(|| Script::command(machine, &line))
+    let command = command_line::find(text, &WAITING_COMMANDS)?;
+    Some(Script::command(machine, &command_line::with_option(text, &command, "-d")))
 }
 
 /// Whether a step is open, and time alone could meet its open lines.

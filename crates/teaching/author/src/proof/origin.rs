@@ -9,7 +9,7 @@ use lesson::format::diagnostic::{Place, nearest};
 use lesson::format::names::{image_help, machine_help};
 use lesson::format::transcript::{Action, Transcript};
 use locale::say;
-use shell::Desk;
+use shell::{Desk, command_line};
 
 /// Words that stand in a line which sets a column, beside the column's own name.
 const SETS: [(&str, &[&str]); 6] = [
@@ -33,6 +33,10 @@ pub(super) struct Origins<'a> {
 
 fn words(text: &str) -> impl Iterator<Item = &str> + Clone {
     text.split(|c: char| !c.is_alphanumeric() && !"-_".contains(c)).filter(|word| !word.is_empty())
+}
+
+fn creates(line: &str, kind: &str) -> bool {
+    command_line::has(line, &format!("docker {kind} create"))
 }
 
 fn base(path: &str) -> &str {
@@ -110,8 +114,8 @@ impl<'a> Origins<'a> {
 
     fn of_object(&self, ended: &Ended) -> Option<(u32, String)> {
         let (said, here) = (&ended.line.screen, ended.entry.place.line);
-        let no_swarm =
-            self.lesson.cluster.managers == 0 && self.last(|l| l.contains("swarm init")).is_none();
+        let no_swarm = self.lesson.cluster.managers == 0
+            && self.last(|l| command_line::has(l, "docker swarm init")).is_none();
         if no_swarm && said.contains("not a swarm manager") {
             let help = say!("proof.origin.no-swarm");
             return Some((self.lesson.cluster_line, help));
@@ -123,10 +127,7 @@ impl<'a> Origins<'a> {
         let said = said.trim_end().lines().last()?;
         let kind =
             ["network", "secret", "config", "service"].into_iter().find(|k| said.contains(k))?;
-        let earlier = self
-            .lines
-            .iter()
-            .filter(|(at, text)| *at < here && text.contains(&format!("{kind} create")));
+        let earlier = self.lines.iter().filter(|(at, text)| *at < here && creates(text, kind));
         let (at, text) = earlier.clone().next_back()?;
         let name = words(said)
             .filter(|word| {
@@ -166,7 +167,10 @@ impl<'a> Origins<'a> {
                 (last.as_str(), say!("proof.origin.bad-constraint", keys = KEYS.join(", ")))
             }
             Some(last) if error.contains("constraints") => {
-                let label = self.last(|line| line.contains("--label-add"));
+                let label = self.last(|line| {
+                    let update = command_line::find(line, &["docker node update"]);
+                    update.is_some_and(|it| command_line::has_option(&it.words, "--label-add"))
+                });
                 let label = label
                     .map_or(say!("proof.origin.unmet-constraint.no-labels"), |(at, text)| {
                         say!("proof.origin.unmet-constraint.labels", line = at, text)
@@ -225,8 +229,11 @@ impl<'a> Origins<'a> {
 
     /// Names the line that removed an object.
     pub(super) fn of_removal(&self, kind: &str, name: &str) -> Option<String> {
-        let (at, _) =
-            self.last(|line| line.contains(" rm ") && words(line).any(|own| own == name))?;
+        let removes = |command: &command_line::Call| {
+            command_line::name(&command.words).rsplit(' ').next() == Some("rm")
+                && command.words.iter().any(|word| words(word).any(|own| own == name))
+        };
+        let (at, _) = self.last(|line| command_line::outermost(line).iter().any(removes))?;
         Some(say!("proof.origin.removal", line = at, name, kind))
     }
 
@@ -240,9 +247,8 @@ impl<'a> Origins<'a> {
         let value = value.replace("->", ":").to_ascii_lowercase();
         let first = words(&value).next();
         let has = |line: &str| words(line).any(|word| Some(word) == first);
-        let creates = |line: &str| line.contains(" create ") && line.contains(kind);
         let (at, text) = (self.last(|line| sets(line) && has(line)))
-            .or_else(|| self.last(|line| has(line) && creates(line)))
+            .or_else(|| self.last(|line| has(line) && creates(line, kind)))
             .or_else(|| {
                 self.last(|line| {
                     has(line) && !line.starts_with("docker ") && !line.starts_with("version:")
@@ -253,7 +259,7 @@ impl<'a> Origins<'a> {
                     sets(line) && (line.contains(kind) || !line.starts_with("docker "))
                 })
             })
-            .or_else(|| self.last(creates))?;
+            .or_else(|| self.last(|line| creates(line, kind)))?;
         Some(say!("proof.origin.value", line = at, text))
     }
 }

@@ -86,7 +86,7 @@ impl Move {
 
     /// Whether it is this line, blanks aside.
     pub(super) fn types(&self, line: &str) -> bool {
-        self.line().is_some_and(|text| text.split_whitespace().eq(line.split_whitespace()))
+        self.line().is_some_and(|text| shell::command_line::is_same(text, line))
     }
 }
 

@@ -48,7 +48,7 @@ pub(super) fn rolled_back(
 ) -> Option<(Diagnosis, Evidence)> {
     let (index, line) = line_to_explain(judge, desk)?;
     let wants_setting = |claim: &Claim| matches!(claim.kind(), Some(Kind::Service | Kind::Task));
-    if !line.claims.iter().any(wants_setting) || solution_has(judge, "rollback") {
+    if !line.claims.iter().any(wants_setting) || solution_has(judge, rolls_back) {
         return None;
     }
     let mut services = desk.view().swarm.as_ref()?.services.iter().map(|view| &view.service);
@@ -62,10 +62,15 @@ pub(super) fn rolled_back(
     Some((Diagnosis::finding(phrase, index), Evidence::Sure))
 }
 
-fn solution_has(judge: &Judge, words: &str) -> bool {
+/// The word is a command, an option, or a value in an option or in a stack file's here-document.
+fn rolls_back(line: &str) -> bool {
+    line.split(|sign: char| !sign.is_alphabetic()).any(|word| word == "rollback")
+}
+
+fn solution_has(judge: &Judge, is_wanted: impl Fn(&str) -> bool) -> bool {
     let mut entries =
         judge.step().into_iter().flat_map(|it| &it.solutions).flat_map(|it| &it.entries);
-    entries.any(|it| matches!(&it.action, Action::Command { text, .. } if text.contains(words)))
+    entries.any(|it| matches!(&it.action, Action::Command { text, .. } if is_wanted(text)))
 }
 
 /// The error of a task that keeps a service which she has changed from running.
@@ -132,8 +137,12 @@ fn beside_file(line: &Line, judge: &Judge, scene: &Scene<'_>) -> Option<Note> {
         "docker service update" | "docker service scale"
     );
     let is_of_stack = last.words.iter().any(|word| word.contains('_'));
-    (is_of_file && is_patch && is_of_stack && !last.failed() && solution_has(judge, "stack deploy"))
-        .then(|| note!("coach.contrast.beside-file", command = quoted(&last.words)))
+    (is_of_file
+        && is_patch
+        && is_of_stack
+        && !last.failed()
+        && solution_has(judge, |line| command_line::has(line, "docker stack deploy")))
+    .then(|| note!("coach.contrast.beside-file", command = quoted(&last.words)))
 }
 
 /// She has sent a request that is the wanted one but for its machine or its page.

@@ -81,7 +81,7 @@ impl Judge {
 
 fn is_typed(entry: &Entry, command: &Finished, scene: &Scene<'_>) -> bool {
     let Action::Command { text, .. } = &entry.action else { return false };
-    scene.fill(text).split_whitespace().eq(command.line.split_whitespace())
+    shell::command_line::is_same(&scene.fill(text), &command.line)
 }
 
 /// The entry of a step's text that has a command's line and its terminal.
