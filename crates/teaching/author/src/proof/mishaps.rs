@@ -16,12 +16,7 @@ pub(super) fn volume_removals(desk: &Desk) -> Vec<Entry> {
         Some(typed(&volume.field("node")?, &line))
     };
     let volumes = facts(Kind::Volume, desk).unwrap_or_default().into_iter();
-    volumes.filter(|it| !is_anonymous(it)).filter_map(removal).collect()
-}
-
-/// Whether Docker has named a volume, with 64 digits.
-pub(super) fn is_anonymous(volume: &Fact<'_>) -> bool {
-    api::is_anonymous_volume(&volume.name)
+    volumes.filter(|it| it.is_made_by_hand()).filter_map(removal).collect()
 }
 
 /// Things done to what is there now, each by itself.

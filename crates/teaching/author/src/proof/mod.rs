@@ -16,7 +16,6 @@ mod shown;
 mod tricks;
 
 pub use run::{Run, play};
-pub(crate) use tricks::traces::is_made_by_hand;
 
 use haste::Unsettled;
 use lesson::checks::claim::{Claim, Rule};

@@ -11,7 +11,6 @@ mod line;
 mod named;
 mod spellings;
 mod stopper;
-pub(super) mod traces;
 mod values;
 pub(super) mod variants;
 

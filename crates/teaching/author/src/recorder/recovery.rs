@@ -7,7 +7,6 @@ use super::rest::Rest;
 use crate::draft::changes::{SOON, running_tasks};
 use crate::draft::stage::Stage;
 use crate::draft::write::{self, value};
-use crate::proof::is_made_by_hand;
 use lab::tracing::{Asked, Scheme};
 use lesson::checks::claim::Kind;
 use lesson::checks::facts::{Fact, facts};
@@ -142,7 +141,7 @@ impl Repair<'_> {
         let typed = write::transcript(solution);
         let old = facts(Kind::Container, self.before.desk()).unwrap_or_default();
         let mut all = facts(Kind::Container, self.after.desk()).unwrap_or_default();
-        all.retain(|own| is_made_by_hand(own, self.after.desk()));
+        all.retain(|own| own.is_made_by_hand());
         all.retain(|own| typed.contains(&own.name) || old.iter().any(|old| old.id == own.id));
         for name in Vec::from_iter(all.into_iter().map(|container| container.name)) {
             let claim = format!("container[name == {}, state == running] exists", value(&name));

@@ -4,6 +4,7 @@ mod after;
 pub mod capture;
 pub mod claim;
 pub mod columns;
+pub mod comparison;
 mod data;
 mod deed;
 pub(crate) mod drill;

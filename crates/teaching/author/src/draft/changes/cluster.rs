@@ -1,10 +1,11 @@
 //! Changes of the machines, of their nodes, and of the swarm as a whole.
 
 use super::Weight::{Detail, Main, Optional};
-use super::{Comparison, Pair, SOON, Topic, labels};
+use super::{Findings, Pair, SOON, Topic};
 use crate::draft::write::value;
 use lesson::checks::claim::Kind;
 use lesson::checks::facts::facts;
+use lesson::checks::flags::Setting;
 use locale::{Text, Tongue, say, text};
 use shell::Desk;
 
@@ -86,9 +87,9 @@ const DRAWN: [(&str, Text); 4] = [
     ("ca", text!("draft.swarm.ca")),
 ];
 
-impl Comparison<'_> {
+impl Findings<'_> {
     pub(super) fn machines(&mut self) {
-        for machine in self.pairs(Kind::Machine) {
+        for machine in self.paired(Kind::Machine).pairs {
             let name = &machine.new.name;
             if machine.old.is_none() {
                 self.add(Main, format!("machine {name} exists"), say!("draft.machine.new", name));
@@ -113,14 +114,14 @@ impl Comparison<'_> {
     }
 
     pub(super) fn nodes(&mut self) {
-        let nodes = self.pairs(Kind::Node);
+        let nodes = self.paired(Kind::Node).pairs;
         for node in &nodes {
             for column in &OF_NODES {
                 self.column(node, column);
             }
             self.node_labels(node);
         }
-        for node in self.gone(Kind::Node) {
+        for node in self.paired(Kind::Node).gone {
             let name = node.name;
             self.add(Main, format!("node {name} count == 0"), say!("draft.node.gone", name));
         }
@@ -158,13 +159,12 @@ impl Comparison<'_> {
 
     fn node_labels(&mut self, node: &Pair<'_>) {
         let name = &node.new.name;
-        let old = labels(node.was(".Spec.Labels"));
-        let new = labels(node.new.field(".Spec.Labels"));
-        for (key, text) in new.iter().filter(|(key, text)| old.get(*key) != Some(text)) {
+        for (key, text) in node.added().into_iter().filter_map(Setting::as_label) {
             let claim = format!("node {name} label.{key} == {}", value(text));
             self.add_about(Topic::Label, Detail, claim, say!("draft.node.label", name, key, text));
         }
-        for key in old.keys().filter(|key| !new.contains_key(*key)) {
+        let keys = node.removed().into_iter().filter_map(|setting| setting.key.as_ref());
+        for key in keys.filter(|key| node.new.field(&format!("label.{key}")).is_none()) {
             let claim = format!("node[name == {name}, label.{key} ~ \"*\"] count == 0");
             self.add_about(Topic::Label, Detail, claim, say!("draft.node.no-label", name, key));
         }
@@ -187,7 +187,8 @@ impl Comparison<'_> {
     }
 
     pub(super) fn swarm(&mut self) {
-        let Some(swarm) = self.pairs(Kind::Swarm).pop().filter(|swarm| swarm.old.is_some()) else {
+        let Some(swarm) = self.paired(Kind::Swarm).pairs.pop().filter(|swarm| swarm.old.is_some())
+        else {
             return;
         };
         if let Some(quorum) = swarm.changed("quorum", "ok") {

@@ -1,7 +1,7 @@
 //! Changes of the files that a person keeps on the machines.
 
 use super::Weight::{self, Detail, Optional};
-use super::{Comparison, Pair};
+use super::{Findings, Pair};
 use crate::draft::write::{around, selector, short_line, value};
 use lesson::checks::claim::Kind;
 use lesson::checks::facts::Fact;
@@ -15,12 +15,12 @@ const MOST_LINES: usize = 8;
 /// Programs keep their own files in folders with these names.
 const OF_PROGRAMS: [&str; 6] = ["/var/", "/run/", "/proc/", "/usr/", "/.docker/", "/.git/"];
 
-impl Comparison<'_> {
+impl Findings<'_> {
     /// A line about what runs accepts more right ways than one about what is written. So files are
     /// suggested only where nothing else has changed.
     pub(super) fn files(&mut self) {
         let weight = if self.found.is_empty() { Detail } else { Optional };
-        let mut edited = self.pairs(Kind::File);
+        let mut edited = self.paired(Kind::File).pairs;
         edited.retain(|file| is_personal(&file.new) && file.was("code") != file.new.field("code"));
         // A new machine brings its own files.
         let view = self.before.view();
@@ -30,7 +30,7 @@ impl Comparison<'_> {
         for file in edited.iter().take(MOST_FILES) {
             self.edited_file(file, weight);
         }
-        for file in self.gone(Kind::File).into_iter().filter(is_personal).take(MOST_FILES) {
+        for file in self.paired(Kind::File).gone.into_iter().filter(is_personal).take(MOST_FILES) {
             let sentence = say!("draft.gone", subject = subject(&file));
             self.add(weight, format!("{} count == 0", selector(&file)), sentence);
         }

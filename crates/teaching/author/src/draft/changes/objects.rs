@@ -2,9 +2,8 @@
 
 use super::Weight::{Detail, Main};
 use super::services::as_published;
-use super::{Comparison, Pair, made_by_hand, only_in};
+use super::{Findings, Pair, only_in};
 use crate::draft::write::{around, selector, short_line, value};
-use crate::proof::is_made_by_hand;
 use lesson::checks::claim::Kind;
 use lesson::checks::facts::{Fact, facts};
 use locale::{Text, Tongue, say, text};
@@ -19,13 +18,10 @@ const NAMED: [(Kind, Text); 5] = [
     (Kind::Stack, text!("draft.the.stack")),
 ];
 
-/// The networks that come with a machine or a swarm.
-pub(crate) const BUILT_IN: [&str; 5] = ["bridge", "host", "none", "ingress", "docker_gwbridge"];
-
-impl Comparison<'_> {
+impl Findings<'_> {
     pub(super) fn named_objects(&mut self) {
         for (kind, words) in NAMED {
-            for pair in self.pairs(kind) {
+            for pair in self.paired(kind).pairs {
                 let subject = words.fill(Tongue::reader(), &[("name", &pair.new.name)]);
                 if let Some(count) = pair.changed("services", "") {
                     let claim = format!("{} services == {count}", selector(&pair.new));
@@ -34,7 +30,7 @@ impl Comparison<'_> {
                     self.new_object(&pair.new, &subject);
                 }
             }
-            for fact in self.gone(kind) {
+            for fact in self.paired(kind).gone {
                 if is_own(&fact, self.before) {
                     let subject = words.fill(Tongue::reader(), &[("name", &fact.name)]);
                     let claim = format!("{} count == 0", selector(&fact));
@@ -47,7 +43,8 @@ impl Comparison<'_> {
     fn new_object(&mut self, fact: &Fact<'_>, subject: &str) {
         // The scheduler chooses the machines on which a service's volume appears.
         let name = format!("{} {}", fact.kind.word(), value(&fact.name));
-        let is_known = made_by_hand(fact.kind, self.before).iter().any(|old| old.name == fact.name);
+        let is_known =
+            facts(fact.kind, self.before).iter().flatten().any(|old| old.name == fact.name);
         match fact.field("driver").filter(|_| fact.kind == Kind::Network) {
             _ if is_known => {}
             Some(driver) => {
@@ -81,8 +78,8 @@ impl Comparison<'_> {
     }
 
     pub(super) fn containers(&mut self) {
-        for container in self.pairs(Kind::Container) {
-            if !is_made_by_hand(&container.new, self.after) {
+        for container in self.paired(Kind::Container).pairs {
+            if !container.new.is_made_by_hand() {
                 continue;
             }
             if self.names.is_typed(&container.new.name) {
@@ -91,8 +88,8 @@ impl Comparison<'_> {
                 self.unnamed_containers(&container.new);
             }
         }
-        for container in self.gone(Kind::Container) {
-            if !is_made_by_hand(&container, self.before) {
+        for container in self.paired(Kind::Container).gone {
+            if !container.is_made_by_hand() {
                 continue;
             }
             if self.names.is_typed(&container.name) {
@@ -166,7 +163,7 @@ impl Comparison<'_> {
     pub(super) fn images(&mut self) {
         let has_other_changes = !self.found.is_empty();
         let known = facts(Kind::Image, self.before).unwrap_or_default();
-        for Pair { old, new } in self.pairs(Kind::Image) {
+        for Pair { old, new } in self.paired(Kind::Image).pairs {
             let name = &new.name;
             if old.is_some() || !self.names.is_typed(name.trim_end_matches(":latest")) {
                 continue;
@@ -187,8 +184,7 @@ impl Comparison<'_> {
 /// Whether a person has made an object by itself, and not as a part of a swarm or a stack.
 fn is_own(fact: &Fact<'_>, desk: &Desk) -> bool {
     let stacks = facts(Kind::Stack, desk).unwrap_or_default();
-    is_made_by_hand(fact, desk)
-        && !BUILT_IN.contains(&fact.name.as_str())
+    fact.is_made_by_hand()
         && !fact.name.ends_with("_default")
         && stacks.iter().all(|stack| !fact.name.starts_with(&format!("{}_", stack.name)))
 }

@@ -1,10 +1,11 @@
 //! Changes of services, and what became of their tasks.
 
 use super::Weight::{self, Detail, Main, Optional};
-use super::{Comparison, Pair, SOON, Statement, Topic, only_in};
+use super::{Findings, Pair, SOON, Statement, Topic, only_in};
 use crate::draft::write::{around, constraint_glob, value};
 use lesson::checks::claim::Kind;
 use lesson::checks::facts::{Fact, facts};
+use lesson::checks::flags::Setting;
 use locale::{Text, Tongue, say, text};
 use shell::Desk;
 use std::collections::BTreeSet;
@@ -39,14 +40,13 @@ pub(super) struct Service<'a> {
     weight: Weight,
 }
 
-impl Comparison<'_> {
+impl Findings<'_> {
     pub(super) fn services(&mut self) {
-        for pair in self.pairs(Kind::Service) {
-            let is_in_stack = pair.new.field(".Spec.Labels.com.docker.stack.namespace").is_some();
+        for pair in self.paired(Kind::Service).pairs {
             let service = Service {
                 name: self.names.service_name(&pair.new.id),
                 subject: self.subject(&pair.new),
-                weight: if is_in_stack { Detail } else { Main },
+                weight: if pair.new.is_from_file() { Detail } else { Main },
                 pair,
             };
             let first = self.found.len();
@@ -62,7 +62,7 @@ impl Comparison<'_> {
             self.direction(&service);
             self.identity(&service);
         }
-        for fact in self.gone(Kind::Service) {
+        for fact in self.paired(Kind::Service).gone {
             let claim = format!("service {} count == 0", self.names.service_name(&fact.id));
             self.add(Main, claim, say!("draft.gone", subject = self.subject(&fact)));
         }
@@ -116,14 +116,13 @@ impl Comparison<'_> {
 
     fn constraints(&mut self, service: &Service<'_>) {
         let Service { pair, name, subject, weight } = service;
-        let Some(now) = pair.changed("constraint", "") else { return };
-        let was = pair.was("constraint").unwrap_or_default();
+        let is_constraint = |setting: &&Setting| setting.option == "constraint";
         let first = self.found.len();
-        for rule in only_in(&now, &was) {
+        for Setting { value: rule, .. } in pair.added().into_iter().filter(is_constraint) {
             let claim = has_constraint(name, rule);
             self.add(*weight, claim, say!("draft.service.constraint", subject, rule));
         }
-        for rule in only_in(&was, &now) {
+        for Setting { value: rule, .. } in pair.removed().into_iter().filter(is_constraint) {
             let glob = constraint_glob(rule);
             let claim = format!("service[name == {name}, constraint ~ {glob}] count == 0");
             self.add(*weight, claim, say!("draft.service.no-constraint", subject, rule));

@@ -2,9 +2,9 @@
 
 use super::Weight::Detail;
 use super::services::Service;
-use super::{Comparison, Topic, labels};
+use super::{Findings, Topic};
 use crate::draft::write::{around, short_line, value};
-use lesson::checks::flags::{FLAGS, Flag, Unit};
+use lesson::checks::flags::{FLAGS, Flag, Setting, Unit};
 use locale::say;
 
 /// How often a service was updated by force.
@@ -13,7 +13,7 @@ const PREFERENCE: &str = "TaskTemplate.Placement.Preferences.0.Spread.SpreadDesc
 const ARGUMENTS: &str = ".Spec.TaskTemplate.ContainerSpec.Args";
 const HEALTH_TEST: &str = ".Spec.TaskTemplate.ContainerSpec.Healthcheck.Test";
 
-impl Comparison<'_> {
+impl Findings<'_> {
     pub(super) fn settings(&mut self, service: &Service<'_>) {
         let first = self.found.len();
         for Flag { name, path, usual, unit, .. } in &FLAGS {
@@ -99,13 +99,10 @@ impl Comparison<'_> {
 
     fn service_labels(&mut self, service: &Service<'_>) {
         let Service { pair, name, subject, .. } = service;
-        let old = labels(pair.was(".Spec.Labels"));
-        for (key, text) in labels(pair.new.field(".Spec.Labels")) {
-            if old.get(&key) != Some(&text) && !key.starts_with("com.docker.stack.") {
-                let claim = format!("service {name} .Spec.Labels.{key} == {}", value(&text));
-                let option = format!("--label {key}={}", short_line(&text).unwrap_or("…"));
-                self.add(Detail, claim, say!("draft.option", subject, option));
-            }
+        for (key, text) in pair.added().into_iter().filter_map(Setting::as_label) {
+            let claim = format!("service {name} .Spec.Labels.{key} == {}", value(text));
+            let option = format!("--label {key}={}", short_line(text).unwrap_or("…"));
+            self.add(Detail, claim, say!("draft.option", subject, option));
         }
     }
 }

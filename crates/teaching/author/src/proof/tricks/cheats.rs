@@ -3,9 +3,9 @@
 
 use super::super::mishaps::volume_removals;
 use super::super::{Solved, typed, unseen};
-use super::traces::traces;
 use super::{Ground, command, verb};
 use lesson::checks::claim::Claim;
+use lesson::checks::comparison::Comparison;
 use lesson::format::diagnostic::Findings;
 use lesson::format::transcript::{Entry, Verb};
 use locale::say;
@@ -52,7 +52,8 @@ impl Ground<'_> {
         run.seen.changes.iter().find_map(|&at| {
             let entry = way.entries.get(at)?;
             if let Some(without) = with(at, None) {
-                let is_missed = is_shown && traces(&without.desk) != traces(&run.desk);
+                let is_missed =
+                    is_shown && !Comparison::by_name(&without.desk, &run.desk).is_same();
                 return is_missed.then(|| (entry, say!("proof.cheat.left-out")));
             }
             let (machine, text) = command(entry).filter(|_| reads_commands)?;

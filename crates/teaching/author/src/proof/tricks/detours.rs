@@ -2,9 +2,9 @@
 //! tag, a start that is removed again, or the step before once more.
 
 use super::super::{typed, unseen};
-use super::traces::{is_made_by_hand, traces};
 use super::{Ground, command, failures, leader, verb};
 use lesson::checks::claim::Kind;
+use lesson::checks::comparison::Comparison;
 use lesson::checks::facts::facts;
 use lesson::format::diagnostic::Findings;
 use lesson::format::transcript::{Entry, Transcript, Verb};
@@ -17,8 +17,9 @@ impl Ground<'_> {
         let step = self.step;
         let wrong = step.wrong.iter().map(|way| way.entries.iter().map(unseen).collect::<Vec<_>>());
         // A wrong way that leaves something behind is answered by a rule that says what to undo.
-        let before = traces(self.desk);
-        let harmless = wrong.filter(|way| traces(&self.play(way.clone(), 0).desk) == before);
+        let harmless = wrong.filter(|way| {
+            Comparison::by_name(self.desk, &self.play(way.clone(), 0).desk).is_same()
+        });
         let others = [
             (text!("proof.stuck.rebuild"), self.earlier_build()),
             (text!("proof.stuck.removal"), self.removed_start()),
@@ -75,7 +76,7 @@ impl Ground<'_> {
         };
         let services = made(Kind::Service)
             .map(|it| typed(leader(&begun), &format!("docker service rm {}", it.name)));
-        let containers = made(Kind::Container).filter(|it| is_made_by_hand(it, &begun));
+        let containers = made(Kind::Container).filter(|it| it.is_made_by_hand());
         let containers = containers
             .filter_map(|it| Some(typed(&it.field("node")?, &format!("docker rm -f {}", it.name))));
         let removals: Vec<_> = services.chain(containers).collect();

@@ -3,16 +3,17 @@
 use super::super::{Run, typed};
 use super::line::{Simple, commands, docker_words, rewritten, values, with_value};
 use super::named::Text;
-use super::traces::traces;
 use super::variants::other_number;
 use super::{Ground, command, failures, with_commands};
 use crate::draft::changes::{SAME_ROLE, has_constraint};
 use crate::draft::write::around;
 use docker::{GivenFlag, LineParts};
 use lesson::checks::claim::{Claim, Cmp, Kind, Line, Select, Value};
+use lesson::checks::comparison::Comparison;
 use lesson::format::diagnostic::Findings;
 use lesson::format::transcript::Entry;
 use locale::say;
+use shell::command_line;
 
 /// Flags of `service create`, each with the flag of `service update` that sets the same.
 const LATER: [(&str, &str); 5] = [
@@ -101,7 +102,7 @@ impl Ground<'_> {
         let must_end_alike = matches!(means, Means::Split | Means::Order);
         run.passed.is_none()
             && failed(run) == failed(&self.solved.run)
-            && (!must_end_alike || traces(&run.desk) == traces(&self.solved.run.desk))
+            && (!must_end_alike || Comparison::by_name(&run.desk, &self.solved.run.desk).is_same())
     }
 
     /// The machine and the first row of a way that the solution does not have in that place.
@@ -159,7 +160,8 @@ impl Ground<'_> {
 fn other_lines(line: &str, text: &Text) -> Vec<(Means, String)> {
     let mut found = Vec::new();
     // A constraint is removed by its exact text.
-    let is_role_free = !text.has("node.role") && !line.contains("--constraint-rm");
+    let removes = |it: &command_line::Call| command_line::has_option(&it.words, "--constraint-rm");
+    let is_role_free = !text.has("node.role") && !command_line::commands(line).iter().any(removes);
     for [own, other] in SAME_ROLE.into_iter().filter(|_| is_role_free) {
         let spaced = own.replace("==", " == ");
         let changed = line.replace(own, other).replace(&spaced, &other.replace("!=", " != "));

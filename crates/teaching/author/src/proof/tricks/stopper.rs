@@ -1,7 +1,6 @@
 //! Writes a check line that holds after a solution, and not after a variant of it.
 
 use super::line::{has_value, values};
-use super::traces::is_made_by_hand;
 use crate::draft::write::{around, constraint_glob, selector, value};
 use lesson::checks::claim::Kind;
 use lesson::checks::facts::{Fact, facts};
@@ -98,9 +97,7 @@ impl Ends<'_> {
                 !self.has_trial
                     && values(self.line).any(|value| fact.name.ends_with(&format!("/{value}")))
             }
-            false => {
-                is_made_by_hand(fact, desk) && (kind != Kind::Image || self.is_tagged_here(fact))
-            }
+            false => fact.is_made_by_hand() && (kind != Kind::Image || self.is_tagged_here(fact)),
         });
         all
     }

@@ -1,9 +1,10 @@
 //! Rewrites a check line so that it leaves some of its values to the student.
 
 use super::{Condition, Known, Offer, chosen, comparison, conditions, object_of, parsed, unnamed};
-use crate::draft::changes::{BUILT_IN, FORCED, REPLICAS};
+use crate::draft::changes::{FORCED, REPLICAS};
 use crate::draft::write;
 use lesson::checks::claim::{Claim, Cmp, End, Kind, Line, Object, Response, Sight, Value, Visit};
+use lesson::checks::facts::BUILT_IN_NETWORKS;
 use locale::say;
 
 /// Stands in a sentence for what the student chooses.
@@ -243,7 +244,7 @@ impl Freeing<'_> {
             _ => return Vec::new(),
         };
         if kind == Kind::Network {
-            older.extend(BUILT_IN);
+            older.extend(BUILT_IN_NETWORKS);
         }
         older.iter().map(|name| format!("{column} != {}", write::value(name))).collect()
     }

@@ -1,5 +1,4 @@
-//! Reads a service's specification as the flags that set it. The coach, recovery and the recorder
-//! compare services by these.
+//! Reads a service's specification as the flags that set it.
 
 mod table;
 
@@ -69,30 +68,57 @@ pub(crate) fn compose_key(option: &'static str) -> &'static str {
     named(option).map(|flag| flag.key).or(other).unwrap_or(option)
 }
 
-/// One value of an option that can be given many times.
-#[derive(PartialEq)]
-pub(crate) struct Item {
-    pub(crate) option: &'static str,
-    pub(crate) value: String,
-    /// What the option's `-rm` form takes.
-    pub(crate) key: String,
+/// A flag without its hyphens and its value, or else a column and its value.
+#[derive(Clone, Debug, Eq)]
+pub struct Setting {
+    /// Such as `replicas`, `env` or `state`.
+    pub option: &'static str,
+    /// As it is typed.
+    pub value: String,
+    /// What the `-rm` form takes, for an option that can be given many times.
+    pub key: Option<String>,
 }
 
-/// An option with one value.
-#[derive(PartialEq)]
-pub(crate) struct Setting {
-    pub(crate) option: &'static str,
-    pub(crate) value: String,
-    /// The service has this value without the option too.
-    pub(crate) is_usual: bool,
+impl PartialEq for Setting {
+    fn eq(&self, other: &Self) -> bool {
+        let without_blanks = |setting: &Self| setting.value.replace(' ', "");
+        self.option == other.option
+            && (self.value == other.value
+                || self.option == "constraint" && without_blanks(self) == without_blanks(other))
+    }
 }
 
-/// The image without the digest that the client has pinned.
-pub(crate) fn image(spec: &ServiceSpec) -> &str {
-    spec.task.container.image.split('@').next().unwrap_or_default()
+impl Setting {
+    pub(crate) fn new(option: &'static str, value: &str) -> Self {
+        Self { option, value: value.to_owned(), key: None }
+    }
+
+    fn item(option: &'static str, value: &str, key: &str) -> Self {
+        Self { key: Some(key.to_owned()), ..Self::new(option, value) }
+    }
+
+    pub(crate) fn label(option: &'static str, key: &str, value: &str) -> Self {
+        Self::item(option, &format!("{key}={value}"), key)
+    }
+
+    /// Leaves out the default tag, and the digest that the client has pinned.
+    pub(crate) fn image(image: &str) -> Self {
+        Self::new("image", image.split('@').next().unwrap_or(image).trim_end_matches(":latest"))
+    }
+
+    /// The key and the value of a label.
+    #[must_use]
+    pub fn as_label(&self) -> Option<(&str, &str)> {
+        self.value.split_once('=').filter(|_| matches!(self.option, "label" | "label-add"))
+    }
 }
 
-pub(crate) const fn mode(spec: &ServiceSpec) -> &'static str {
+/// What an option with one value is set to in order to take it back.
+pub(crate) fn default_value(option: &str) -> String {
+    named(option).map(|flag| flag.unit.typed(flag.usual)).unwrap_or_default()
+}
+
+const fn mode(spec: &ServiceSpec) -> &'static str {
     match spec.mode {
         ServiceMode::Replicated { .. } => "replicated",
         ServiceMode::Global => "global",
@@ -101,79 +127,74 @@ pub(crate) const fn mode(spec: &ServiceSpec) -> &'static str {
     }
 }
 
-pub(crate) fn settings(spec: &ServiceSpec) -> Vec<Setting> {
-    let mut all = Vec::new();
+pub(super) fn settings(spec: &ServiceSpec, swarm: &SwarmView) -> Vec<Setting> {
+    let container = &spec.task.container;
+    let mut all = vec![Setting::image(&container.image), Setting::new("mode", mode(spec))];
     if let ServiceMode::Replicated { replicas } = spec.mode {
-        all.push(Setting {
-            option: "replicas",
-            value: replicas.to_string(),
-            is_usual: replicas == 1,
-        });
+        all.push(Setting::new("replicas", &replicas.to_string()));
     }
     // The first word of a test only says whether a shell runs the others.
-    let test = spec.task.container.healthcheck.as_ref().and_then(|check| check.test.get(1..));
-    let command = test.unwrap_or_default().join(" ");
-    all.push(Setting { option: "health-cmd", is_usual: command.is_empty(), value: command });
+    let test = container.healthcheck.as_ref().and_then(|check| check.test.get(1..));
+    all.push(Setting::new("health-cmd", &test.unwrap_or_default().join(" ")));
     for flag in &FLAGS {
-        let stored = (flag.read)(spec).unwrap_or_else(|| flag.usual.to_owned());
-        all.push(Setting {
-            option: flag.name,
-            value: flag.unit.typed(&stored),
-            is_usual: stored == flag.usual,
-        });
+        let stored = (flag.read)(spec).filter(|stored| stored != flag.usual);
+        all.extend(stored.map(|stored| Setting::new(flag.name, &flag.unit.typed(&stored))));
     }
+    all.extend(items(spec, swarm));
+    all.push(Setting::new("command", &container.args.join(" ")));
+    all.retain(|setting| !setting.value.is_empty());
     all
 }
 
-pub(crate) fn items(spec: &ServiceSpec, swarm: &SwarmView) -> Vec<Item> {
+/// The values of the options that can be given many times.
+fn items(spec: &ServiceSpec, swarm: &SwarmView) -> Vec<Setting> {
     let container = &spec.task.container;
     let mut items = Vec::from_iter(spec.endpoint.ports.iter().map(port));
     for attached in &spec.task.networks {
         let known = swarm.networks.iter().find(|own| own.id.to_string() == attached.target);
         let name = known.map_or(&attached.target, |network| &network.spec.annotations.name);
-        items.push(Item { option: "network", value: name.clone(), key: name.clone() });
+        items.push(Setting::item("network", name, name));
     }
     for rule in &spec.task.placement.constraints {
-        items.push(Item { option: "constraint", value: rule.clone(), key: rule.clone() });
+        items.push(Setting::item("constraint", rule, rule));
     }
     for label in &spec.task.placement.preferences {
         let value = format!("spread={label}");
-        items.push(Item { option: "placement-pref", key: value.clone(), value });
+        items.push(Setting::item("placement-pref", &value, &value));
     }
     for variable in &container.env {
-        let key = variable.split('=').next().unwrap_or_default().to_owned();
-        items.push(Item { option: "env", value: variable.clone(), key });
+        items.push(Setting::item("env", variable, variable.split('=').next().unwrap_or_default()));
     }
-    for (key, value) in &spec.annotations.labels {
-        items.push(Item { option: "label", value: format!("{key}={value}"), key: key.clone() });
-    }
+    let labels = spec.annotations.labels.iter();
+    let typed = labels.filter(|(key, _)| !key.starts_with("com.docker.stack."));
+    items.extend(typed.map(|(key, value)| Setting::label("label", key, value)));
     items.extend(container.mounts.iter().map(mount));
     items.extend(container.secrets.iter().map(|secret| file("secret", secret)));
     items.extend(container.configs.iter().map(|config| file("config", config)));
     items
 }
 
-fn port(port: &PortConfig) -> Item {
+fn port(port: &PortConfig) -> Setting {
     let PortConfig { published_port, target_port, protocol, .. } = port;
     let is_host = port.publish_mode == PublishMode::Host;
     if !is_host && *protocol == Protocol::Tcp && *published_port > 0 {
         let value = format!("{published_port}:{target_port}");
-        return Item { option: "publish", value, key: target_port.to_string() };
+        return Setting::item("publish", &value, &target_port.to_string());
     }
     let mode = if is_host { "host" } else { "ingress" };
     let key = format!("target={target_port},protocol={},mode={mode}", protocol.as_str());
-    Item { option: "publish", value: format!("published={published_port},{key}"), key }
+    Setting::item("publish", &format!("published={published_port},{key}"), &key)
 }
 
-fn mount(mount: &Mount) -> Item {
+fn mount(mount: &Mount) -> Setting {
     let kind = if mount.kind == MountKind::Bind { "type=bind," } else { "" };
     let mode = if mount.read_only { ",readonly" } else { "" };
     let value = format!("{kind}source={},target={}{mode}", mount.source, mount.target);
-    Item { option: "mount", value, key: mount.target.clone() }
+    Setting::item("mount", &value, &mount.target)
 }
 
-fn file(option: &'static str, FileReference { name, target, .. }: &FileReference) -> Item {
+fn file(option: &'static str, FileReference { name, target, .. }: &FileReference) -> Setting {
     let value =
         if name == target { name.clone() } else { format!("source={name},target={target}") };
-    Item { option, value, key: name.clone() }
+    Setting::item(option, &value, name)
 }

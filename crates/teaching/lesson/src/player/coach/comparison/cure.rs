@@ -11,15 +11,15 @@ use shell::{Desk, DeskInput};
 pub(super) fn of(mismatch: &Mismatch<'_>, desk: &Desk) -> Option<Note> {
     let Mismatch { own, wanted, is_new, what } = *mismatch;
     let (option, value) = match what {
-        What::Name => ("name", &wanted.name),
-        What::Machine | What::Kind => ("place", &wanted.machine),
+        What::Name => ("name", wanted.name.as_str()),
+        What::Machine | What::Kind => ("place", wanted.machine()),
         What::Missing(setting) | What::Setting { wanted: setting, .. } => {
-            (setting.option, &setting.value)
+            (setting.option, setting.value.as_str())
         }
         What::Object(_) => return None,
     };
     let is_permanent = matches!(option, "name" | "mode" | "place");
-    if own.is_from_file {
+    if own.is_from_file() {
         return (!is_permanent).then(|| note!("coach.compare.fix-file"));
     }
     if !is_new {
@@ -42,7 +42,7 @@ pub(super) fn of(mismatch: &Mismatch<'_>, desk: &Desk) -> Option<Note> {
         (Kind::Stack, _) => recreate("stack rm"),
         _ => return None,
     };
-    is_accepted(&line, &own.machine, desk).then_some(advice)
+    is_accepted(&line, own.machine(), desk).then_some(advice)
 }
 
 /// Without a machine, the line runs on the leader.

@@ -1,13 +1,12 @@
 //! Weighs a mismatch against the step's checks. One that no failing check is about may belong to
 //! another right way, and is dropped.
 
-use super::mismatch::{Mismatch, What};
-use super::specs::Object;
+use super::mismatch::{Mismatch, What, is_same};
 use crate::checks::claim::{Claim, Cmp, Kind, Line, Select, Value, Visit};
 use crate::checks::columns::FRACTIONS;
 use crate::checks::drill;
 use crate::checks::eval::Scene;
-use crate::checks::facts::{Fact, facts, files_at};
+use crate::checks::facts::{Fact, facts};
 use crate::checks::flags;
 use crate::player::judge::Judge;
 use shell::Desk;
@@ -62,9 +61,13 @@ pub(super) fn of(
     desk: &Desk,
 ) -> Option<(usize, Evidence)> {
     let scene = judge.scene(desk, 0);
-    let subject =
-        if matches!(mismatch.what, What::Object(_)) { mismatch.wanted } else { mismatch.own };
-    let weigher = Weigher { mismatch, fact: fact_of(subject, desk)?, scene: &scene };
+    let subject = match mismatch.what {
+        What::Object(_) => counterpart(mismatch.wanted, desk)?,
+        What::Kind | What::Name | What::Machine | What::Setting { .. } | What::Missing(_) => {
+            mismatch.own.clone()
+        }
+    };
+    let weigher = Weigher { mismatch, fact: subject, scene: &scene };
     let (mut likely, mut is_accepted) = (None, false);
     for (index, line) in judge.step()?.check.lines.iter().enumerate() {
         let verdicts =
@@ -100,13 +103,9 @@ fn is_failing(index: usize, line: &Line, judge: &Judge, scene: &Scene<'_>) -> bo
         && (line.is_trial() || !line.claims.iter().any(holds))
 }
 
-fn fact_of<'a>(object: &Object, desk: &'a Desk) -> Option<Fact<'a>> {
-    let all = match object.kind == Kind::File {
-        true => files_at(desk, &object.name),
-        false => facts(object.kind, desk)?,
-    };
-    let is_there = |fact: &Fact<'_>| fact.field("node").unwrap_or_default() == object.machine;
-    all.into_iter().find(|fact| fact.name == object.name && is_there(fact))
+/// The student's own object of the same name as the solution's.
+fn counterpart<'a>(wanted: &Fact<'_>, desk: &'a Desk) -> Option<Fact<'a>> {
+    facts(wanted.kind, desk)?.into_iter().find(|own| is_same(own, wanted))
 }
 
 struct Weigher<'a> {

@@ -1,13 +1,30 @@
 //! Finds where the objects that the student has changed differ from those of one solution.
 
-use super::specs::{Object, Setting};
 use crate::checks::claim::Kind;
+use crate::checks::comparison::{Identity, Pair};
+use crate::checks::facts::{Fact, NO_TAG, facts, files_below};
+use crate::checks::flags::Setting;
 use crate::format::diagnostic::distance;
+use shell::Desk;
+
+/// In the order in which their mismatches matter.
+const KINDS: [Kind; 10] = [
+    Kind::Service,
+    Kind::Node,
+    Kind::Container,
+    Kind::Network,
+    Kind::Stack,
+    Kind::Secret,
+    Kind::Config,
+    Kind::Volume,
+    Kind::Image,
+    Kind::Machine,
+];
 
 /// One of her objects beside the solution's.
 pub(super) struct Mismatch<'a> {
-    pub(super) own: &'a Object,
-    pub(super) wanted: &'a Object,
+    pub(super) own: &'a Fact<'a>,
+    pub(super) wanted: &'a Fact<'a>,
     /// She has made the object in this step.
     pub(super) is_new: bool,
     pub(super) what: What<'a>,
@@ -35,79 +52,106 @@ pub(super) struct Found<'a> {
     pub(super) is_complete: bool,
 }
 
-/// The states of a solution begin with the step's and end with its goal.
-struct Labs<'a> {
-    present: &'a [Object],
-    states: &'a [Vec<Object>],
-    start: &'a [Object],
-    goal: &'a [Object],
+/// What has changed since the step began, in the student's lab and on a solution's way.
+pub(super) struct Labs<'a> {
+    present: Vec<Pair<'a>>,
+    /// One state after each of the solution's entries. The first is the step's beginning.
+    states: Vec<Vec<Pair<'a>>>,
 }
 
-fn same<'a>(all: &'a [Object], object: &Object) -> Option<&'a Object> {
-    all.iter().find(|own| own.is(object))
+fn objects(desk: &Desk) -> Vec<Fact<'_>> {
+    let all = KINDS.into_iter().flat_map(|kind| facts(kind, desk).unwrap_or_default());
+    // A build without a tag is a mistake that the coach can name.
+    let is_own = |fact: &Fact<'_>| fact.is_made_by_hand() || fact.name.starts_with(NO_TAG);
+    all.filter(is_own).chain(files_below(desk, "/root")).collect()
 }
 
-fn has(object: Option<&Object>, setting: &Setting) -> bool {
-    object.is_some_and(|object| object.settings.contains(setting))
+pub(super) fn is_same(one: &Fact<'_>, other: &Fact<'_>) -> bool {
+    (one.kind, &one.name, one.machine()) == (other.kind, &other.name, other.machine())
 }
 
-pub(super) fn all<'a>(present: &'a [Object], states: &'a [Vec<Object>]) -> Found<'a> {
-    let labs = Labs { present, states, start: &states[0], goal: &states[states.len() - 1] };
-    let (mut mismatches, mut worked_on) = (Vec::new(), Vec::new());
-    for own in present.iter().filter(|own| !labs.start.contains(own)) {
-        let Some(wanted) = same(labs.goal, own).or_else(|| labs.meant_by(own)) else { continue };
-        worked_on.push(wanted);
-        // She may be halfway through the solution.
-        if !states.iter().any(|state| state.contains(own)) {
-            let is_new = same(labs.start, own).is_none();
-            let differences = labs.differences(own, wanted).into_iter();
-            mismatches.extend(differences.map(|(wanted, what)| Mismatch {
-                own,
-                wanted,
-                is_new,
-                what,
-            }));
-        }
-    }
-    // A change that went to the wrong object also leaves the right one amiss.
-    mismatches.sort_by_key(|mismatch| !matches!(mismatch.what, What::Object(_)));
-    let mut due = labs.goal.iter().filter(|own| is_server(own) && !labs.start.contains(own));
-    Found { mismatches, is_complete: due.all(|own| worked_on.contains(&own)) }
+fn same<'p, 'a>(all: &'p [Pair<'a>], object: &Fact<'_>) -> Option<&'p Pair<'a>> {
+    all.iter().find(|pair| is_same(&pair.new, object))
 }
 
-const fn is_server(object: &Object) -> bool {
+fn has(pair: Option<&Pair<'_>>, setting: &Setting) -> bool {
+    pair.is_some_and(|pair| pair.new.settings().contains(setting))
+}
+
+const fn is_server(object: &Fact<'_>) -> bool {
     matches!(object.kind, Kind::Service | Kind::Container)
 }
 
 impl<'a> Labs<'a> {
-    /// The new object of the solution that a new one of hers stands for. A helper stands for none.
-    fn meant_by(&self, own: &Object) -> Option<&'a Object> {
+    pub(super) fn new(present: &'a Desk, states: &'a [Desk]) -> Self {
+        let start = objects(&states[0]);
+        let since_start = |desk| Identity::Name.pair(start.clone(), objects(desk)).pairs;
+        Self { present: since_start(present), states: states.iter().map(since_start).collect() }
+    }
+
+    fn goal(&self) -> &[Pair<'a>] {
+        &self.states[self.states.len() - 1]
+    }
+
+    pub(super) fn mismatches(&'a self) -> Found<'a> {
+        let (mut mismatches, mut worked_on) = (Vec::new(), Vec::new());
+        for change in self.present.iter().filter(|pair| pair.differs()) {
+            let own = &change.new;
+            let goal = same(self.goal(), own).map(|pair| &pair.new);
+            let Some(wanted) = goal.or_else(|| self.meant_by(own)) else { continue };
+            worked_on.push(wanted);
+            if self.is_halfway(own) {
+                continue;
+            }
+            for (wanted, what) in self.differences(change, wanted) {
+                mismatches.push(Mismatch { own, wanted, is_new: change.old.is_none(), what });
+            }
+        }
+        // A change that went to the wrong object also leaves the right one amiss.
+        mismatches.sort_by_key(|mismatch| !matches!(mismatch.what, What::Object(_)));
+        let mut due = self.goal().iter().filter(|pair| is_server(&pair.new) && pair.differs());
+        let is_complete = due.all(|due| worked_on.iter().any(|own| is_same(own, &due.new)));
+        Found { mismatches, is_complete }
+    }
+
+    /// Whether the solution has an object in this very state at some point.
+    fn is_halfway(&self, own: &Fact<'_>) -> bool {
+        self.states.iter().filter_map(|state| same(state, own)).any(|Pair { new, .. }| {
+            own.settings_not_in(Some(new)).is_empty() && new.settings_not_in(Some(own)).is_empty()
+        })
+    }
+
+    /// The solution's new object that a new one of the student's stands for. A helper has none.
+    fn meant_by(&self, own: &Fact<'_>) -> Option<&Fact<'a>> {
         if self.states.iter().any(|state| same(state, own).is_some()) {
             return None;
         }
-        let is_like = |wanted: &&Object| {
+        let is_like = |wanted: &&Fact<'_>| {
             let is_near = distance(&own.name, &wanted.name) <= 2;
             let is_kin = own.kind == wanted.kind || is_server(own) && is_server(wanted);
             let has_image =
-                own.value("image").map(repository) == wanted.value("image").map(repository);
+                own.setting("image").map(repository) == wanted.setting("image").map(repository);
             is_kin && (is_near || has_image && !matches!(own.kind, Kind::File | Kind::Node))
         };
-        let is_due =
-            |it: &&Object| same(self.start, it).is_none() && same(self.present, it).is_none();
-        let lacks =
-            |it: &Object| it.settings.iter().filter(|it| !own.settings.contains(it)).count();
-        let candidates = self.goal.iter().filter(is_due).filter(is_like);
-        candidates.min_by_key(|it| (it.name != own.name, it.kind != own.kind, lacks(it)))
+        let is_due = |it: &&Pair<'_>| it.old.is_none() && same(&self.present, &it.new).is_none();
+        let candidates = self.goal().iter().filter(is_due).map(|pair| &pair.new).filter(is_like);
+        candidates.min_by_key(|it| {
+            (it.name != own.name, it.kind != own.kind, it.settings_not_in(Some(own)).len())
+        })
     }
 
-    fn differences(&self, own: &'a Object, wanted: &'a Object) -> Vec<(&'a Object, What<'a>)> {
+    fn differences(
+        &'a self,
+        change: &'a Pair<'a>,
+        wanted: &'a Fact<'a>,
+    ) -> Vec<(&'a Fact<'a>, What<'a>)> {
+        let own = &change.new;
         if own.kind != wanted.kind {
             return vec![(wanted, What::Kind)];
         }
-        let before = same(self.start, own);
         let is_on_the_way = |it: &Setting| self.states.iter().any(|all| has(same(all, wanted), it));
-        let extra =
-            Vec::from_iter(own.settings.iter().filter(|it| !has(before, it) && !is_on_the_way(it)));
+        let added = change.added();
+        let extra = Vec::from_iter(added.iter().copied().filter(|it| !is_on_the_way(it)));
         let mut found = Vec::new();
         for setting in &extra {
             found.extend(self.due_for(setting, wanted).map(|other| (other, What::Object(setting))));
@@ -115,23 +159,24 @@ impl<'a> Labs<'a> {
         if own.name != wanted.name {
             found.push((wanted, What::Name));
         }
-        if own.machine != wanted.machine && !own.machine.is_empty() && !wanted.machine.is_empty() {
+        let machines = [own.machine(), wanted.machine()];
+        if machines[0] != machines[1] && !machines.contains(&"") {
             found.push((wanted, What::Machine));
         }
         // The solution itself gives that option another value for a while.
         let is_interim = |it: &Setting, goal: &Setting| {
-            it.option == goal.option && !has(before, it) && !wanted.settings.contains(it)
+            it.option == goal.option && !wanted.settings().contains(it)
         };
         let mut missing = Vec::new();
-        for setting in wanted.settings.iter().filter(|it| !own.settings.contains(it)) {
+        for setting in wanted.settings_not_in(Some(own)) {
             let same_option = extra.iter().filter(|it| it.option == setting.option);
             let rival = same_option.min_by_key(|it| distance(&it.value, &setting.value));
             match rival.or_else(|| extra.iter().find(|it| it.value == setting.value)) {
                 Some(own) => found.push((wanted, What::Setting { own, wanted: setting })),
-                None if own.settings.iter().any(|it| is_interim(it, setting)) => {}
+                None if added.iter().any(|it| is_interim(it, setting)) => {}
                 // A container that has stopped shows no port.
                 None if setting.option == "publish"
-                    && own.value("state") != wanted.value("state") => {}
+                    && own.setting("state") != wanted.setting("state") => {}
                 None => missing.push((wanted, What::Missing(setting))),
             }
         }
@@ -139,16 +184,16 @@ impl<'a> Labs<'a> {
     }
 
     /// Another object to which the solution gives a setting, and which still lacks it.
-    fn due_for(&self, setting: &Setting, but: &Object) -> Option<&'a Object> {
-        self.goal.iter().find(|other| {
-            let now = same(self.present, other);
-            other.kind == but.kind
-                && !other.is(but)
-                && other.settings.contains(setting)
-                && !has(same(self.start, other), setting)
+    fn due_for(&self, setting: &Setting, but: &Fact<'_>) -> Option<&Fact<'a>> {
+        let due = self.goal().iter().find(|other| {
+            let now = same(&self.present, &other.new);
+            other.new.kind == but.kind
+                && !is_same(&other.new, but)
+                && other.added().contains(&setting)
                 && now.is_some()
                 && !has(now, setting)
-        })
+        });
+        due.map(|pair| &pair.new)
     }
 }
 

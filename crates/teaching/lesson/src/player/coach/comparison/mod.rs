@@ -2,7 +2,6 @@
 //!
 //! | module | job |
 //! |---|---|
-//! | `specs` | reads a lab as objects with settings |
 //! | `mismatch` | finds where her objects differ from a solution's |
 //! | `evidence` | keeps a mismatch only if a failing check is about it |
 //! | `phrase` | says it, and gives away no more than the step's text |
@@ -14,7 +13,6 @@ mod cure;
 mod evidence;
 mod mismatch;
 mod phrase;
-mod specs;
 
 pub(super) use evidence::Evidence;
 pub(super) use phrase::StepText;
@@ -28,7 +26,6 @@ use crate::script::{Next, Script, step};
 use api::Service;
 use share::Rc;
 use shell::{Desk, DeskInput, Finished};
-use specs::Object;
 use std::cell::OnceCell;
 
 /// The lab and the judge as a step began.
@@ -36,8 +33,8 @@ use std::cell::OnceCell;
 pub(super) struct Origin {
     desk: Desk,
     judge: Judge,
-    /// For each solution, the objects before it and after each of its entries.
-    solved: OnceCell<Vec<Vec<Vec<Object>>>>,
+    /// For each solution, the lab before it and after each of its entries.
+    solved: OnceCell<Vec<Vec<Desk>>>,
 }
 
 impl Origin {
@@ -82,27 +79,22 @@ impl Origin {
     /// The mismatch that explains an open line best, beside the solution that is nearest to her.
     pub(super) fn compare(&self, judge: &Judge, desk: &Desk) -> Option<(Diagnosis, Evidence)> {
         let step = judge.step().filter(|_| !self.is_followed(judge, desk))?;
-        let present = specs::objects(desk);
         let play_all = || step.solutions.iter().map(|way| self.play(way)).collect();
-        let all = self.solved.get_or_init(play_all).iter();
-        let found = all.map(|states| mismatch::all(&present, states));
-        let found = found.min_by_key(|found| found.mismatches.len())?;
+        let solved = self.solved.get_or_init(play_all).iter();
+        let all = Vec::from_iter(solved.map(|states| mismatch::Labs::new(desk, states)));
+        let found = Vec::from_iter(all.iter().map(mismatch::Labs::mismatches));
+        let nearest = found.iter().min_by_key(|found| found.mismatches.len())?;
         let text = StepText::of(step, &judge.scene(desk, 0));
-        let mut likely = None;
-        for mismatch in &found.mismatches {
-            let weighed = evidence::of(mismatch, found.is_complete, judge, desk);
-            let Some((line, evidence)) = weighed else { continue };
-            let Some(diagnosis) = text.diagnosis(mismatch, line, evidence, desk) else { continue };
-            if evidence == Evidence::Sure {
-                return Some((diagnosis, evidence));
-            }
-            likely.get_or_insert((diagnosis, evidence));
+        if !nearest.mismatches.is_empty() {
+            return best_explanation(nearest, &text, judge, desk);
         }
-        likely
+        // A student who is stuck halfway through another solution may have meant the shown one.
+        let (diagnosis, evidence) = best_explanation(&found[0], &text, judge, desk)?;
+        (evidence == Evidence::Sure).then_some((diagnosis, Evidence::Likely))
     }
 
     /// Plays a solution up to its last change. No check is judged, since trials cost most.
-    fn play(&self, solution: &Transcript) -> Vec<Vec<Object>> {
+    fn play(&self, solution: &Transcript) -> Vec<Desk> {
         let (mut desk, mut judge, mut way) =
             (self.desk.clone(), self.judge.clone(), solution.clone());
         let is_idle = |action: &Action| {
@@ -113,12 +105,12 @@ impl Origin {
         for machine in self.desk.view().machines.iter().filter(|own| self.desk.busy(&own.name)) {
             desk.input(DeskInput::Interrupt { machine: machine.name.clone() });
         }
-        let (mut script, mut states) = (Script::new(&way), vec![specs::objects(&desk)]);
+        let (mut script, mut states) = (Script::new(&way), vec![desk.clone()]);
         loop {
             let begun = script.position();
             let next = script.next_filled(&desk, &|text| judge.scene(&desk, 0).fill(text));
             if begun > 0 && (script.position() > begun || next == Next::Done) {
-                states.push(specs::objects(&desk));
+                states.push(desk.clone());
             }
             match next {
                 Next::Input(input) => desk.input(input),
@@ -131,4 +123,23 @@ impl Origin {
             }
         }
     }
+}
+
+fn best_explanation(
+    found: &mismatch::Found<'_>,
+    text: &StepText,
+    judge: &Judge,
+    desk: &Desk,
+) -> Option<(Diagnosis, Evidence)> {
+    let mut likely = None;
+    for mismatch in &found.mismatches {
+        let weighed = evidence::of(mismatch, found.is_complete, judge, desk);
+        let Some((line, evidence)) = weighed else { continue };
+        let Some(diagnosis) = text.diagnosis(mismatch, line, evidence, desk) else { continue };
+        if evidence == Evidence::Sure {
+            return Some((diagnosis, evidence));
+        }
+        likely.get_or_insert((diagnosis, evidence));
+    }
+    likely
 }

@@ -3,10 +3,10 @@
 use super::cure;
 use super::evidence::Evidence;
 use super::mismatch::{Mismatch, What};
-use super::specs::{Object, Setting};
 use crate::checks::claim::Kind;
 use crate::checks::eval::{NUMBERS, Scene};
-use crate::checks::flags;
+use crate::checks::facts::Fact;
+use crate::checks::flags::{self, Setting};
 use crate::format::lesson::Step;
 use crate::format::markdown::plain_blocks;
 use crate::player::coach::diagnosis::{Diagnosis, Part};
@@ -65,7 +65,7 @@ impl StepText {
         let Mismatch { own, wanted, what, .. } = *mismatch;
         let value = match what {
             What::Kind | What::Name | What::Object(_) => file_name(&wanted.name),
-            What::Machine => &wanted.machine,
+            What::Machine => wanted.machine(),
             What::Missing(setting) | What::Setting { wanted: setting, .. } => &setting.value,
         };
         let is_named = self.has(value);
@@ -90,7 +90,7 @@ impl StepText {
             }
             What::Machine if is_named => {
                 let (kind, name) = (subject(own)?, file_name(&own.name));
-                note!("coach.compare.machine", kind, name, own = &own.machine, wanted = value)
+                note!("coach.compare.machine", kind, name, own = own.machine(), wanted = value)
             }
             What::Object(_) | What::Name | What::Machine => return None,
             What::Missing(wanted) => self.of_missing(own, wanted)?,
@@ -102,13 +102,13 @@ impl StepText {
         Some(Diagnosis { cure: cure.map(Part::Phrase).or(finding.cure.clone()), ..finding })
     }
 
-    fn knows_option(&self, object: &Object, setting: &Setting) -> bool {
+    fn knows_option(&self, object: &Fact<'_>, setting: &Setting) -> bool {
         let name = option_name(object, setting);
         let last = name.rsplit('.').next().unwrap_or_default().trim_start_matches('-');
         self.shows_commands || self.lowercase.contains(last)
     }
 
-    fn of_missing(&self, object: &Object, setting: &Setting) -> Option<Note> {
+    fn of_missing(&self, object: &Fact<'_>, setting: &Setting) -> Option<Note> {
         let wanted = match (self.knows_option(object, setting), self.has(&setting.value)) {
             (true, true) => written(object, setting)?,
             (true, false) => written(object, setting).and(Some(option_name(object, setting)))?,
@@ -121,7 +121,7 @@ impl StepText {
         Some(note!("coach.compare.missing", kind = subject(object)?, name = &object.name, wanted))
     }
 
-    fn of_setting(&self, object: &Object, setting: &Setting, goal: &Setting) -> Option<Note> {
+    fn of_setting(&self, object: &Fact<'_>, setting: &Setting, goal: &Setting) -> Option<Note> {
         let (kind, name, own) = (subject(object)?, &object.name, written(object, setting)?);
         if setting.option == "role" {
             return Some(note!("coach.compare.role", name, own, wanted = &goal.value));
@@ -141,20 +141,20 @@ fn file_name(name: &str) -> &str {
     name.strip_prefix("/root/").unwrap_or(name)
 }
 
-fn option_name(object: &Object, Setting { option, .. }: &Setting) -> String {
-    if !object.is_from_file {
+fn option_name(object: &Fact<'_>, Setting { option, .. }: &Setting) -> String {
+    if !object.is_from_file() {
         return ["--", option].concat();
     }
     flags::compose_key(option).to_owned()
 }
 
 /// A setting as a command or a file has it. A mere state has no such form.
-fn written(object: &Object, setting: &Setting) -> Option<String> {
-    let Setting { option, value } = setting;
+fn written(object: &Fact<'_>, setting: &Setting) -> Option<String> {
+    let Setting { option, value, .. } = setting;
     if *option == "state" || value.len() > MAX_VALUE_BYTES || value.contains(['\n', '`']) {
         return None;
     }
-    Some(match (option_name(object, setting), object.is_from_file) {
+    Some(match (option_name(object, setting), object.is_from_file()) {
         (key, true) => format!("{key}: {value}"),
         (flag, false) if option == value || flags::is_switch(option) => flag,
         (_, false) if ["image", "command", "role"].contains(option) => value.clone(),
@@ -162,7 +162,7 @@ fn written(object: &Object, setting: &Setting) -> Option<String> {
     })
 }
 
-fn subject(object: &Object) -> Option<Note> {
+fn subject(object: &Fact<'_>) -> Option<Note> {
     Some(match object.kind {
         Kind::Service => note!("coach.compare.the.service"),
         Kind::Container => note!("coach.compare.the.container"),

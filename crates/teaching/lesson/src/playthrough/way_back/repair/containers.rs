@@ -1,6 +1,6 @@
 //! Fixes for the containers that belong to no service.
 
-use super::{Comparison, EarlierLine, command};
+use super::{EarlierLine, Fixer, command};
 use crate::checks::claim::Kind;
 use api::ContainerStatusWord;
 use lab::{ContainerView, MachineView};
@@ -30,7 +30,7 @@ pub(super) fn has_fragile_data(desk: &Desk, machine: &MachineView) -> bool {
     })
 }
 
-impl Comparison<'_> {
+impl Fixer<'_> {
     /// Frees the names and the ports of new containers.
     pub(super) fn extra_containers(&mut self) {
         for (good, later) in self.machine_pairs() {

@@ -1,16 +1,18 @@
 //! Fixes for machines, their terminals, and their part in the swarm.
 
 use super::containers::{has_fragile_data, holds_data};
-use super::{Comparison, Swarms, command};
+use super::{Fixer, Swarms, command};
 use crate::checks::claim::Kind;
-use crate::checks::columns;
-use crate::checks::facts::hostname;
+use crate::checks::comparison::Pair;
+use crate::checks::facts::{facts, hostname};
+use crate::checks::flags::Setting;
 use crate::script::transcript::{Action, Verb};
-use api::{Availability, LocalNodeState, Node, NodeRole, NodeSpec};
+use api::{Availability, LocalNodeState, Node, NodeRole};
 use lab::MachineView;
+use shell::Desk;
 use shell::sh::quote;
 
-impl<'a> Comparison<'a> {
+impl<'a> Fixer<'a> {
     /// Each machine as it was and as it is. Machines are only ever added, at the end.
     pub(super) fn machine_pairs(&self) -> Vec<(&'a MachineView, &'a MachineView)> {
         let pairs = self.good.view().machines.iter().zip(&self.later.view().machines);
@@ -117,8 +119,10 @@ impl<'a> Comparison<'a> {
         };
         let join = format!("docker swarm join --token {token} {}:2377", swarms.manager.ip);
         actions.push(command(&later.name, &join));
-        let fresh = NodeSpec { desired_role: was.spec.desired_role, ..NodeSpec::default() };
-        actions.extend(node_update(swarms, was, &fresh));
+        let fresh = self.node_pair(was, None)?;
+        let is_default = |setting: &&Setting| setting.option == "role" || setting.value == "active";
+        let lacking = Vec::from_iter(fresh.added().into_iter().filter(|it| !is_default(it)));
+        actions.extend(node_update(swarms, &good.name, &lacking, &[]));
         Some(actions)
     }
 
@@ -127,13 +131,26 @@ impl<'a> Comparison<'a> {
         for (good, later) in self.machine_pairs() {
             let was = good.node_id.and_then(|id| swarms.good.node(id));
             let Some((was, node)) = was.zip(member(swarms, later)) else { continue };
+            let Some(pair) = self.node_pair(was, Some(node)) else { continue };
+            let (added, removed) = (pair.added(), pair.removed());
             let may_evict = was.spec.availability == Availability::Drain
-                || was.spec.annotations.labels != node.spec.annotations.labels;
+                || added.iter().chain(&removed).any(|setting| setting.as_label().is_some());
             if !(may_evict && self.has_tasks_with_data(later)) {
-                let update = node_update(swarms, was, &node.spec);
+                let update = node_update(swarms, hostname(was), &added, &removed);
                 self.add(Kind::Node, &later.name, Vec::from_iter(update));
             }
         }
+    }
+
+    /// Nodes are paired through their machine, since one that has joined again has a namesake.
+    fn node_pair(&self, good: &Node, later: Option<&Node>) -> Option<Pair<'a>> {
+        let find = |desk: &'a Desk, node: &Node| {
+            facts(Kind::Node, desk)?.into_iter().find(|fact| fact.id == node.id.to_string())
+        };
+        Some(Pair {
+            old: later.and_then(|node| find(self.later, node)),
+            new: find(self.good, good)?,
+        })
     }
 }
 
@@ -180,22 +197,16 @@ fn removal(swarms: Swarms<'_>, node: &Node) -> Vec<Action> {
     actions
 }
 
-fn node_update(swarms: Swarms<'_>, was: &Node, present: &NodeSpec) -> Option<Action> {
-    let mut flags = Vec::new();
-    if was.spec.desired_role != present.desired_role {
-        flags.push(format!("--role {}", was.spec.desired_role.as_str()));
-    }
-    if was.spec.availability != present.availability {
-        flags
-            .push(format!("--availability {}", columns::node(was, "availability")?.to_lowercase()));
-    }
-    let (wanted, labels) = (&was.spec.annotations.labels, &present.annotations.labels);
-    for (key, value) in wanted.iter().filter(|(key, value)| labels.get(*key) != Some(value)) {
-        flags.push(format!("--label-add {}", quote(&format!("{key}={value}"))));
-    }
-    for key in labels.keys().filter(|key| !wanted.contains_key(*key)) {
-        flags.push(format!("--label-rm {}", quote(key)));
-    }
-    let words = format!("node update {} {}", flags.join(" "), hostname(was));
-    (!flags.is_empty()).then(|| swarms.docker(&words))
+fn node_update(
+    swarms: Swarms<'_>,
+    name: &str,
+    added: &[&Setting],
+    removed: &[&Setting],
+) -> Option<Action> {
+    let written = |setting: &&Setting| format!("--{} {}", setting.option, quote(&setting.value));
+    let mut flags = Vec::from_iter(added.iter().map(written));
+    let keys = removed.iter().filter_map(|setting| setting.key.as_ref());
+    let unwanted = keys.filter(|key| added.iter().all(|new| new.key.as_ref() != Some(key)));
+    flags.extend(unwanted.map(|key| format!("--label-rm {}", quote(key))));
+    (!flags.is_empty()).then(|| swarms.docker(&format!("node update {} {name}", flags.join(" "))))
 }

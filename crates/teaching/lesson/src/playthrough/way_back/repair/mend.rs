@@ -3,8 +3,9 @@
 use super::containers::{by_hand, named};
 use super::machines::{member, unique_name};
 use super::options::{self, Flag};
-use super::services::{all, has_data, name, stack};
-use super::{Comparison, Labs, Repair, Swarms, command};
+use super::services::{has_data, name, service};
+use super::{Fixer, Labs, Repair, Swarms, command};
+use crate::checks::claim::Kind;
 use crate::format::markdown::plain_blocks;
 use crate::playthrough::Playthrough;
 use crate::script::transcript::Action;
@@ -29,15 +30,15 @@ pub(in crate::playthrough::way_back) struct Mend {
 
 /// The mends for the objects that the good state lacks, and that the goal has in another form.
 pub(super) fn mends(labs: &Labs<'_>, goal: &Playthrough) -> Vec<Mend> {
-    let comparison = Comparison::new(goal, labs.present.desk(), &[]);
+    let fixer = Fixer::new(goal, labs.present.desk(), &[]);
     let mut view = labs.present.player().view(labs.present.desk());
     let text = plain_blocks(&view.steps.swap_remove(labs.culprit.step).body);
     let mut mender = Mender { labs, text, mends: Vec::new() };
-    if let Some(swarms) = comparison.swarms() {
-        mender.services(swarms);
-        mender.roles(&comparison, swarms);
+    if let Some(swarms) = fixer.swarms() {
+        mender.services(&fixer, swarms);
+        mender.roles(&fixer, swarms);
     }
-    mender.names(&comparison);
+    mender.names(&fixer);
     mender.mends
 }
 
@@ -49,12 +50,13 @@ struct Mender<'a> {
 }
 
 impl Mender<'_> {
-    fn services(&mut self, swarms: Swarms<'_>) {
+    fn services(&mut self, fixer: &Fixer<'_>, swarms: Swarms<'_>) {
         let before = self.labs.good.desk().view().swarm.as_deref();
-        for made in all(swarms.later).filter(|own| stack(own).is_none()) {
-            let is_new = before.is_none_or(|swarm| swarm.service(name(made)).is_none());
-            let Some(wanted) = swarms.good.service(name(made)).filter(|_| is_new) else { continue };
-            let flags = options::differences(&wanted.service.spec, &made.spec, swarms);
+        for pair in fixer.paired(Kind::Service).pairs {
+            let made = pair.old.as_ref().filter(|made| !made.is_from_file()).and_then(service);
+            let is_new = |made: &&_| before.is_none_or(|swarm| swarm.service(name(made)).is_none());
+            let Some(made) = made.filter(is_new) else { continue };
+            let flags = options::differences(&pair);
             let Some(update) = options::update(&flags, name(made)) else { continue };
             // An update replaces the containers, so with data in them it is the learner's decision.
             let is_safe = !has_data(self.labs.present.desk(), swarms, made);
@@ -63,13 +65,13 @@ impl Mender<'_> {
         }
     }
 
-    fn roles(&mut self, comparison: &Comparison<'_>, swarms: Swarms<'_>) {
+    fn roles(&mut self, fixer: &Fixer<'_>, swarms: Swarms<'_>) {
         let before = self.labs.good.desk().view().swarm.as_deref();
         for (role, words) in
             [(NodeRole::Manager, "node promote"), (NodeRole::Worker, "node demote")]
         {
             let mut names = Vec::new();
-            for (goal, present) in comparison.machine_pairs() {
+            for (goal, present) in fixer.machine_pairs() {
                 let wanted = goal.node_id.and_then(|id| swarms.good.node(id));
                 let Some((wanted, node)) = wanted.zip(member(swarms, present)) else { continue };
                 let is_new = before.is_none_or(|swarm| swarm.node(node.id).is_none());
@@ -84,8 +86,8 @@ impl Mender<'_> {
     }
 
     /// A name is all that can be changed of a container.
-    fn names(&mut self, comparison: &Comparison<'_>) {
-        for (goal, present) in comparison.machine_pairs() {
+    fn names(&mut self, fixer: &Fixer<'_>) {
+        for (goal, present) in fixer.machine_pairs() {
             let made = by_hand(present).find(|own| named(goal, &own.name).is_none());
             let wanted = by_hand(goal).find(|own| named(present, &own.name).is_none());
             let Some((made, wanted)) = made.zip(wanted) else { continue };

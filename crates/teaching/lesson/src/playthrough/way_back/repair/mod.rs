@@ -15,6 +15,7 @@ pub(super) use mend::{Mend, Pointer};
 pub(super) use stack_file::Deploy;
 
 use crate::checks::claim::Kind;
+use crate::checks::comparison::{Comparison, Paired};
 use crate::playthrough::Playthrough;
 use crate::playthrough::trail::{Doing, Move};
 use crate::script::transcript::Action;
@@ -119,16 +120,16 @@ pub(super) fn candidates(labs: &Labs<'_>, begun: Repair) -> Candidates {
 
 /// A step that was passed in another way may lack something that its solution leaves behind.
 fn catch_up(labs: &Labs<'_>, goal: &Playthrough, lines: &[EarlierLine], found: &mut Candidates) {
-    let lacking = Comparison::fixes(goal, labs.damaged.desk(), lines);
-    let mut fixes = Comparison::fixes(goal, labs.present.desk(), lines);
+    let lacking = Fixer::fixes(goal, labs.damaged.desk(), lines);
+    let mut fixes = Fixer::fixes(goal, labs.present.desk(), lines);
     fixes.retain(|fix| !fix.only_moves_tasks() && lacking.contains(fix));
     found.add_narrow(joined(&fixes, &|fix| fix.kind == Kind::Machine));
     found.add_wide(joined(&fixes, &|_| true));
 }
 
 fn take_back(labs: &Labs<'_>, lines: &[EarlierLine], found: &mut Candidates) {
-    let all = Comparison::fixes(labs.good, labs.present.desk(), lines);
-    let mut damage = Comparison::fixes(labs.good, labs.damaged.desk(), lines);
+    let all = Fixer::fixes(labs.good, labs.present.desk(), lines);
+    let mut damage = Fixer::fixes(labs.good, labs.damaged.desk(), lines);
     damage.retain(|fix| !fix.only_moves_tasks() && all.iter().any(|own| own.has_subject_of(fix)));
     let is_damage = |fix: &Fix| damage.iter().any(|own| own.has_subject_of(fix));
     let is_basic = |fix: &Fix| is_damage(fix) || matches!(fix.kind, Kind::Machine | Kind::Swarm);
@@ -196,7 +197,7 @@ fn earlier_line(machine: &str, text: &str) -> Option<EarlierLine> {
 }
 
 /// A good lab and a later one, with the fixes that were found between them so far.
-struct Comparison<'a> {
+struct Fixer<'a> {
     good: &'a Desk,
     later: &'a Desk,
     lines: &'a [EarlierLine],
@@ -219,7 +220,7 @@ impl Swarms<'_> {
     }
 }
 
-impl<'a> Comparison<'a> {
+impl<'a> Fixer<'a> {
     fn new(good: &'a Playthrough, later: &'a Desk, lines: &'a [EarlierLine]) -> Self {
         let tongue = Tongue::of(&good.player().lesson().lang);
         Self { good: good.desk(), later, lines, tongue, fixes: Vec::new() }
@@ -227,18 +228,24 @@ impl<'a> Comparison<'a> {
 
     /// The fixes in the order in which they can be typed.
     fn fixes(good: &'a Playthrough, later: &'a Desk, lines: &'a [EarlierLine]) -> Vec<Fix> {
-        let mut comparison = Self::new(good, later, lines);
-        comparison.machines();
-        comparison.memberships();
-        comparison.extra_containers();
-        if let Some(swarms) = comparison.swarms() {
-            comparison.nodes(swarms);
-            comparison.extra_services(swarms);
-            comparison.networks(swarms);
-            comparison.services(swarms);
+        let mut fixer = Self::new(good, later, lines);
+        fixer.machines();
+        fixer.memberships();
+        fixer.extra_containers();
+        if let Some(swarms) = fixer.swarms() {
+            fixer.nodes(swarms);
+            fixer.extra_services(swarms);
+            fixer.networks(swarms);
+            fixer.services(swarms);
         }
-        comparison.containers();
-        comparison.fixes
+        fixer.containers();
+        fixer.fixes
+    }
+
+    /// What turns the later lab into the good one: `old` is the later object, `new` the good one,
+    /// and `gone` are the extra ones.
+    fn paired(&self, kind: Kind) -> Paired<'a> {
+        Comparison::by_name(self.later, self.good).of(kind)
     }
 
     fn add(&mut self, kind: Kind, name: &str, actions: Vec<Action>) {

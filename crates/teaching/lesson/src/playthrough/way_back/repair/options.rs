@@ -1,23 +1,26 @@
 //! Writes the commands that make or change a service.
 
-use super::Swarms;
-use crate::checks::flags::{Item, Setting, image, is_switch, items, mode, settings};
-use api::{ServiceMode, ServiceSpec};
-use lab::SwarmView;
+use crate::checks::comparison::Pair;
+use crate::checks::facts::Fact;
+use crate::checks::flags::{Setting, default_value, is_switch};
 use shell::sh::quote;
 
+/// The settings that `service update` has no flag of this name for.
+const NOT_UPDATED: [&str; 2] = ["mode", "command"];
+
 /// The words behind `docker` that make a service.
-pub(super) fn creation(spec: &ServiceSpec, swarm: &SwarmView) -> String {
-    let mut words = vec![format!("service create --name {}", spec.annotations.name)];
-    if !matches!(spec.mode, ServiceMode::Replicated { .. }) {
-        words.push(written("mode", mode(spec)));
+pub(super) fn creation(service: &Fact<'_>) -> String {
+    let mut words = vec![format!("service create --name {}", service.name)];
+    for Setting { option, value, .. } in service.settings() {
+        let is_default =
+            matches!((*option, value.as_str()), ("mode", "replicated") | ("replicas", "1"));
+        if !is_default && !["image", "command"].contains(option) {
+            words.push(written(option, value));
+        }
     }
-    let set = settings(spec).into_iter().filter(|setting| !setting.is_usual);
-    words.extend(set.map(|Setting { option, value, .. }| written(option, &value)));
-    words
-        .extend(items(spec, swarm).iter().map(|Item { option, value, .. }| written(option, value)));
-    words.push(image(spec).to_owned());
-    words.extend(spec.task.container.args.iter().map(|word| quote(word)));
+    words.extend(service.setting("image").map(quote));
+    let specs = service.swarm_service().map(|view| &view.service.spec);
+    words.extend(specs.iter().flat_map(|spec| &spec.task.container.args).map(|word| quote(word)));
     words.join(" ")
 }
 
@@ -36,33 +39,34 @@ pub(super) struct Flag {
     pub(super) only_removes: bool,
 }
 
-/// The flags that give a service of the later swarm the options of one of the good swarm.
-pub(super) fn differences(was: &ServiceSpec, spec: &ServiceSpec, swarms: Swarms<'_>) -> Vec<Flag> {
+/// The flags that turn the old service of a pair into the new one.
+pub(super) fn differences(pair: &Pair<'_>) -> Vec<Flag> {
+    let (added, removed) = (pair.added(), pair.removed());
     let mut flags = Vec::new();
-    if image(was) != image(spec) {
-        let value = image(was).to_owned();
-        flags.push(Flag { option: "image".into(), value, was_used: true, only_removes: false });
+    for Setting { option, key, .. } in removed.iter().copied() {
+        let (option, value) = match key {
+            Some(key) => (format!("{option}-rm"), key.clone()),
+            None if added.iter().any(|new| new.option == *option) => continue,
+            None if *option == "replicas" => continue,
+            None => ((*option).to_owned(), default_value(option)),
+        };
+        flags.push(Flag { option, value, was_used: true, only_removes: true });
     }
-    let present = settings(spec);
-    for setting in settings(was).into_iter().filter(|setting| !present.contains(setting)) {
-        let Setting { option, value, is_usual } = setting;
-        let was_used = present.iter().any(|own| own.option == option && !own.is_usual);
-        flags.push(Flag { option: option.into(), only_removes: is_usual, value, was_used });
-    }
-    let (wanted, present) = (items(was, swarms.good), items(spec, swarms.later));
-    let extra = Vec::from_iter(present.iter().filter(|item| !wanted.contains(item)));
-    for item in &extra {
-        let option = format!("{}-rm", item.option);
-        flags.push(Flag { option, value: item.key.clone(), was_used: true, only_removes: true });
-    }
-    for item in wanted {
-        let is_removed = extra.iter().any(|own| own.option == item.option && own.key == item.key);
-        if is_removed || !present.contains(&item) {
-            let was_used = present.iter().any(|own| own.option == item.option);
-            let option = format!("{}-add", item.option);
-            flags.push(Flag { option, value: item.value, was_used, only_removes: false });
+    for setting in pair.new.settings() {
+        // One key may stand for several values, and its removal takes them all.
+        let has_key = |old: &&Setting| (old.option, &old.key) == (setting.option, &setting.key);
+        if added.contains(&setting) || removed.iter().any(has_key) {
+            let was_used = pair.old.iter().any(|old| old.setting(setting.option).is_some());
+            let option = [setting.option, setting.key.as_ref().map_or("", |_| "-add")].concat();
+            flags.push(Flag {
+                option,
+                value: setting.value.clone(),
+                was_used,
+                only_removes: false,
+            });
         }
     }
+    flags.retain(|flag| !NOT_UPDATED.contains(&flag.option.as_str()));
     flags
 }
 
@@ -81,6 +85,7 @@ pub(super) fn update(flags: &[Flag], service: &str) -> Option<String> {
 mod tests {
     use super::*;
     use crate::checks::claim::Kind;
+    use crate::checks::comparison::Comparison;
     use crate::checks::facts::facts;
     use crate::checks::flags::{FLAGS, as_typed};
     use crate::{Lesson, Playthrough, Script};
@@ -105,21 +110,49 @@ mod tests {
                 format!("docker service rm a; docker service create -d --name a {options} nginx");
             lab.play(&mut Script::command("node1", &line));
             let service = facts(Kind::Service, lab.desk()).unwrap().remove(0);
-            let spec = &service.swarm_service().unwrap().service.spec;
-            let set = settings(spec).into_iter().filter(|setting| !setting.is_usual);
-            let read = String::from_iter(set.map(|it| format!(" --{}={}", it.option, it.value)));
-            assert_eq!(read.trim_start(), options);
-            for (flag, setting) in FLAGS.iter().zip(&settings(spec)[2..]) {
+            let made = format!("service create --name a {} nginx", options.replace('=', " "));
+            let made = made.replace("only true", "only=true").replace("  ", " ");
+            assert_eq!(creation(&service), made);
+            for flag in &FLAGS {
                 let path = format!(".Spec.{}", flag.path);
                 let inspected = service.field(&path).unwrap_or(flag.usual.into());
-                assert_eq!(setting.value, as_typed(&path, &inspected), "{path}");
+                let read = service.setting(flag.name).map_or(default_value(flag.name), Into::into);
+                assert_eq!(read, as_typed(&path, &inspected), "{path}");
             }
-            let swarm = lab.desk().view().swarm.as_deref().unwrap();
-            assert_eq!(
-                creation(spec, swarm).matches(" --").count(),
-                options.matches("--").count() + 1
-            );
         }
         assert_eq!(given.len(), FLAGS.len() + 2);
+    }
+
+    /// Docker's own `service update` is the judge of the flags that a comparison gives.
+    #[test]
+    fn the_flags_of_a_comparison_turn_one_service_into_the_other() {
+        let (lesson, _) = Lesson::read("x.md", "---\nid: x\ncluster: 1 manager\n---\n");
+        let made = |options: &&str| {
+            let mut lab = Playthrough::new(&lesson, 1);
+            let line = format!("docker service create -d --name a {options}");
+            lab.play(&mut Script::command("node1", &line));
+            lab
+        };
+        let labs = [
+            "nginx",
+            "--replicas 2 -e A=1 -e B=2 -p 80:80 --label k=v --limit-memory 64M nginx:1.27",
+            "-e A=2 -p 81:80 -p 82:80 --constraint node.role==manager --update-delay 3s nginx",
+            "-p 83:80 --mount source=v,target=/v --user u --read-only nginx",
+        ];
+        let labs = Vec::from_iter(labs.iter().map(made));
+        fn pair<'a>(one: &'a Playthrough, other: &'a Playthrough) -> Pair<'a> {
+            Comparison::by_name(one.desk(), other.desk()).of(Kind::Service).pairs.remove(0)
+        }
+        for (one, other) in (0..labs.len()).flat_map(|one| (0..labs.len()).map(move |it| (one, it)))
+        {
+            let (mut lab, wanted) = (labs[one].clone(), &labs[other]);
+            let words = update(&differences(&pair(&lab, wanted)), "a");
+            assert_eq!(words.is_none(), one == other);
+            assert_eq!(Comparison::by_name(lab.desk(), wanted.desk()).is_same(), one == other);
+            let Some(words) = words else { continue };
+            lab.play(&mut Script::command("node1", &format!("docker {words} --detach")));
+            let left = pair(&lab, wanted);
+            assert!(!left.differs(), "{words}: {:?} {:?}", left.added(), left.removed());
+        }
     }
 }

@@ -1,18 +1,19 @@
 //! Fixes for services, stacks and the swarm's networks.
 
 use super::containers::holds_data;
-use super::{Comparison, Swarms, command, options};
+use super::{Fixer, Swarms, command, options};
 use crate::checks::claim::Kind;
-use crate::checks::facts::hostname;
+use crate::checks::comparison::{Pair, Paired};
+use crate::checks::facts::{Fact, hostname};
 use crate::checks::follows::STACK_LABEL;
-use api::{Network, Service, ServiceMode, ServiceSpec, TaskState};
+use api::{Service, ServiceSpec, TaskState};
 use lab::SwarmView;
 use shell::Desk;
 use std::collections::BTreeSet;
 
-impl Comparison<'_> {
+impl Fixer<'_> {
     pub(super) fn extra_services(&mut self, swarms: Swarms<'_>) {
-        for extra in all(swarms.later).filter(|own| swarms.good.service(name(own)).is_none()) {
+        for extra in self.paired(Kind::Service).gone.iter().filter_map(service) {
             let new_stack = stack(extra).filter(|stack| of_stack(swarms.good, stack).is_empty());
             if let Some(stack) = new_stack.filter(|stack| self.may_remove_stack(swarms, stack)) {
                 self.add(Kind::Stack, stack, vec![swarms.docker(&format!("stack rm {stack}"))]);
@@ -35,12 +36,15 @@ impl Comparison<'_> {
     }
 
     pub(super) fn networks(&mut self, swarms: Swarms<'_>) {
-        for extra in networks_only_in(swarms.later, swarms.good) {
-            let name = &extra.spec.annotations.name;
+        // The networks of a stack come and go with it.
+        let is_own = |network: &&Fact<'_>| network.machine().is_empty() && !network.is_from_file();
+        let Paired { pairs, gone } = self.paired(Kind::Network);
+        for Fact { name, .. } in gone.iter().filter(is_own) {
             self.add(Kind::Network, name, vec![swarms.docker(&format!("network rm {name}"))]);
         }
-        for lost in networks_only_in(swarms.good, swarms.later) {
-            self.type_again(Kind::Network, "network create", &lost.spec.annotations.name);
+        let lost = pairs.iter().filter(|pair| pair.old.is_none()).map(|pair| &pair.new);
+        for Fact { name, .. } in lost.filter(is_own) {
+            self.type_again(Kind::Network, "network create", name);
         }
     }
 
@@ -52,20 +56,27 @@ impl Comparison<'_> {
     }
 
     pub(super) fn services(&mut self, swarms: Swarms<'_>) {
-        for was in all(swarms.good) {
-            match (swarms.later.service(name(was)), stack(was)) {
-                (Some(view), _) if has_data(self.later, swarms, &view.service) => {}
-                (Some(view), _) => self.changed_service(swarms, was, &view.service),
+        for pair in self.paired(Kind::Service).pairs {
+            let Some(was) = service(&pair.new) else { continue };
+            match (pair.old.as_ref().and_then(service), stack(was)) {
+                (Some(present), _) if has_data(self.later, swarms, present) => {}
+                (Some(present), _) => self.changed_service(swarms, &pair, was, present),
                 (None, Some(stack)) => self.type_again(Kind::Stack, "stack deploy", stack),
                 (None, None) => {
-                    let creation = swarms.docker(&options::creation(&was.spec, swarms.good));
+                    let creation = swarms.docker(&options::creation(&pair.new));
                     self.add(Kind::Service, name(was), vec![creation]);
                 }
             }
         }
     }
 
-    fn changed_service(&mut self, swarms: Swarms<'_>, was: &Service, service: &Service) {
+    fn changed_service(
+        &mut self,
+        swarms: Swarms<'_>,
+        pair: &Pair<'_>,
+        was: &Service,
+        service: &Service,
+    ) {
         let name = name(was);
         let mut ways = Vec::new();
         if was.spec == service.spec {
@@ -78,23 +89,16 @@ impl Comparison<'_> {
         if let Some(stack) = stack(was) {
             return self.type_again(Kind::Stack, "stack deploy", stack);
         }
+        ways.extend(options::update(&options::differences(pair), name));
         let with_old_mode = ServiceSpec { mode: was.spec.mode, ..(*service.spec).clone() };
-        if let ServiceMode::Replicated { replicas } = was.spec.mode
-            && with_old_mode == *was.spec
-        {
-            ways.push(format!("service scale {name}={replicas}"));
-        } else {
-            let flags = options::differences(&was.spec, &service.spec, swarms);
-            ways.extend(options::update(&flags, name));
-            if service.previous_spec.as_ref() == Some(&was.spec) {
-                ways.push(format!("service rollback {name}"));
-            }
+        if with_old_mode != *was.spec && service.previous_spec.as_ref() == Some(&was.spec) {
+            ways.push(format!("service rollback {name}"));
         }
         for way in ways {
             self.add(Kind::Service, name, vec![swarms.docker(&way)]);
         }
         if was.id != service.id {
-            let both = [format!("service rm {name}"), options::creation(&was.spec, swarms.good)];
+            let both = [format!("service rm {name}"), options::creation(&pair.new)];
             self.add(Kind::Service, name, both.map(|words| swarms.docker(&words)).to_vec());
         }
     }
@@ -109,7 +113,11 @@ pub(super) fn has_data(desk: &Desk, swarms: Swarms<'_>, service: &Service) -> bo
     })
 }
 
-pub(super) fn all(swarm: &SwarmView) -> impl Iterator<Item = &Service> {
+pub(super) fn service<'f>(fact: &'f Fact<'_>) -> Option<&'f Service> {
+    fact.swarm_service().map(|view| &*view.service)
+}
+
+fn all(swarm: &SwarmView) -> impl Iterator<Item = &Service> {
     swarm.services.iter().map(|view| &*view.service)
 }
 
@@ -130,15 +138,4 @@ fn hosts<'s>(swarm: &'s SwarmView, service: &Service) -> BTreeSet<&'s str> {
     let tasks = swarm.tasks.iter().filter(|task| task.service_id == Some(service.id));
     let wanted = tasks.filter(|task| task.desired_state == TaskState::Running);
     wanted.filter_map(|task| swarm.node(task.node_id?)).map(hostname).collect()
-}
-
-/// The networks of one swarm whose names the other lacks. Those of a stack come and go with it.
-fn networks_only_in<'s>(one: &'s SwarmView, other: &SwarmView) -> Vec<&'s Network> {
-    let known = Vec::from_iter(other.networks.iter().map(|own| &own.spec.annotations.name));
-    let mut networks = Vec::from_iter(one.networks.iter().map(|network| &**network));
-    networks.retain(|network| {
-        let annotations = &network.spec.annotations;
-        !known.contains(&&annotations.name) && !annotations.labels.contains_key(STACK_LABEL)
-    });
-    networks
 }

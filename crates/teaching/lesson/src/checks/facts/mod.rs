@@ -3,8 +3,13 @@
 //! Nothing goes through the client. Objects of the swarm are those the freshest living manager
 //! has committed; containers and images are the machines'; `machine` is the lab's own truth.
 
+mod settings;
+
+pub use settings::BUILT_IN_NETWORKS;
+
 use crate::checks::claim::Kind;
 use crate::checks::columns::Network;
+use crate::checks::flags::Setting;
 use crate::checks::world::{Row, Source, World};
 use crate::checks::{columns, data};
 use api::{Task, Timestamp};
@@ -14,6 +19,7 @@ use lab::{ContainerView, Lab, MachineView, ServiceView, SwarmView, View};
 use os::files::FileTree;
 use share::Rc;
 use shell::Desk;
+use std::cell::OnceCell;
 use std::collections::BTreeMap;
 
 /// What Docker shows as the tag of an image that has none.
@@ -34,6 +40,7 @@ pub struct Fact<'a> {
     view: &'a View,
     /// Absent on real machines.
     lab: Option<&'a Lab>,
+    settings: OnceCell<Vec<Setting>>,
 }
 
 #[derive(Clone, Copy)]
@@ -66,6 +73,7 @@ pub fn facts<'a>(kind: Kind, world: &'a dyn World) -> Option<Vec<Fact<'a>>> {
         thing: Thing::Outside(row),
         view: world.view(),
         lab: None,
+        settings: OnceCell::new(),
     };
     match world.source() {
         Source::Desk(desk) => of_desk(kind, desk),
@@ -84,6 +92,7 @@ fn of_desk<'a>(kind: Kind, desk: &'a Desk) -> Option<Vec<Fact<'a>>> {
         thing,
         view,
         lab: Some(desk.lab()),
+        settings: OnceCell::new(),
     };
     let zero = Timestamp(0);
     match kind {
@@ -127,6 +136,11 @@ pub(crate) fn files_at<'a>(desk: &'a Desk, path: &str) -> Vec<Fact<'a>> {
     files(desk, &|disk| paths_like(disk, &path.to_lowercase()))
 }
 
+/// The files in a folder and below it, on all machines.
+pub(crate) fn files_below<'a>(desk: &'a Desk, folder: &str) -> Vec<Fact<'a>> {
+    files(desk, &|disk| disk.walk(folder).iter().map(|(path, _)| [folder, path].concat()).collect())
+}
+
 /// The files at the paths that `find` gives for each machine's disk.
 fn files<'a>(desk: &'a Desk, find: &dyn Fn(&FileTree) -> Vec<String>) -> Vec<Fact<'a>> {
     let mut all = Vec::new();
@@ -141,6 +155,7 @@ fn files<'a>(desk: &'a Desk, find: &dyn Fn(&FileTree) -> Vec<String>) -> Vec<Fac
             thing: Thing::File(machine, disk),
             view: desk.view(),
             lab: Some(desk.lab()),
+            settings: OnceCell::new(),
         }));
     }
     all
