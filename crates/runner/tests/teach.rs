@@ -83,7 +83,7 @@ fn a_new_lesson_is_proven_played_and_graded() {
     let rows: Vec<&str> = table.out.lines().collect();
     assert!(rows[1].starts_with("ana;Três;1;1;1;"), "{}", table.out);
     assert!(rows[2].starts_with("Beto;Três;0;1;0;1;"), "{}", table.out);
-    assert!(rows[2].contains("o arquivo diz 1 passo, a conta dá 0"), "{}", table.out);
+    assert!(rows[2].contains("o arquivo diz 1 passo, mas a correção contou 0"), "{}", table.out);
 
     // the page puts all lessons of a learner into one file
     let works = ["ana.json", "beto.json"].map(|f| fs::read_to_string(folder.join(f)).unwrap());
@@ -127,7 +127,8 @@ fn a_work_that_replays_otherwise_goes_on_and_its_teacher_gets_both_results() {
 
     for is_first_time in [true, false] {
         let graded = enxame(&folder, &["grade", "--csv", "--lessons=.", "ana.json"], "");
-        let remark = "o arquivo diz 1 passo, a conta dá 0. O trabalho é de uma versão anterior";
+        let remark =
+            "o arquivo diz 1 passo, mas a correção contou 0. O trabalho é de uma versão anterior";
         assert!(graded.status == 1 && graded.out.contains(remark), "{}", graded.out);
         let played = good(&folder, &play, "");
         assert!(played.contains("1 de 1 passos"), "{played}");

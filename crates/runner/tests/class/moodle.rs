@@ -103,5 +103,5 @@ fn a_key_that_two_students_gave_waits_for_the_teacher() {
     let files = files_of(&[("Ana", "1"), ("Bia", "2"), ("Caio", "2")]);
     let sheets = sheets(&graded_after(&["separate"], &files));
     assert_eq!(sheets[0].students, ["Ana"]);
-    assert!(sheets[1].advice().ends_with("coluna de: Bia; Caio."), "{sheets:?}");
+    assert!(sheets[1].advice().ends_with("coluna nas linhas de Bia; Caio."), "{sheets:?}");
 }
