@@ -22,6 +22,10 @@ pub fn lacking<T>(what: impl Into<Words>) -> Result<T, Complaint> {
 /// Like [`not_modelled`], followed by what happens instead or what the learner can do.
 #[must_use]
 pub fn not_modelled_but(what: impl Into<Words>, instead: Note) -> Note {
+    // The lab plays a part of a hosted app, so "simulated" says it better than "not modelled".
+    if instead == note!("note.stand-in.checks") {
+        return note!("note.simulated", what, instead);
+    }
     note!("note.not-modelled-but", what, instead)
 }
 
