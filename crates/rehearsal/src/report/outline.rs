@@ -39,37 +39,49 @@ struct Item<'a> {
     remedy: Remedy<'a>,
 }
 
-fn services<'a>(findings: impl IntoIterator<Item = &'a Finding>) -> String {
+fn services<'a>(findings: impl IntoIterator<Item = &'a Finding>) -> Vec<&'a str> {
     let mut names: Vec<&str> = Vec::new();
     for Finding { service, .. } in findings {
         if !service.is_empty() && !names.contains(&service.as_str()) {
             names.push(service);
         }
     }
-    names.join(", ")
+    names
 }
 
-/// Like [`services`], but `None` if there is none.
+/// Names as a sentence lists them: "a, b and c".
+fn joined(names: &[&str]) -> String {
+    match names {
+        [] | [_] => names.concat(),
+        [others @ .., last] => say!("rehearse.and", names = others.join(", "), last),
+    }
+}
+
+/// The services of some findings as a sentence lists them, or `None` if there is none.
 fn listed<'a>(findings: impl IntoIterator<Item = &'a Finding>) -> Option<String> {
-    Some(services(findings)).filter(|list| !list.is_empty())
+    Some(joined(&services(findings))).filter(|list| !list.is_empty())
 }
 
 impl Finding {
     /// Its service and a few words for its kind.
     #[must_use]
     pub fn title(&self) -> String {
-        self.title_for(&self.service)
+        self.title_for(&[self.service.as_str()])
     }
 
-    fn title_for(&self, services: &str) -> String {
-        match (services, self.level) {
-            (_, Level::Untested) => services.to_owned(),
+    fn title_for(&self, names: &[&str]) -> String {
+        let services = joined(names);
+        match (services.as_str(), self.level) {
+            (_, Level::Untested) => services.clone(),
             ("", _) => self.code.title().to_owned(),
             (_, Level::Unknown) if self.code == Code::NotTested => {
                 say!("rehearse.question", services)
             }
             (_, Level::Unknown) => {
                 format!("{services}: {} (?)", self.code.title())
+            }
+            _ if self.code == Code::SingleCopy => {
+                say!("rehearse.single-copy", services, count = names.len())
             }
             _ => format!("{services}: {}", self.code.title()),
         }

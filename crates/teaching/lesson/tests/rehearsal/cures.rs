@@ -206,7 +206,7 @@ fn services_with_one_cause_stand_together_with_one_diff() {
     let rehearsal = cured(on((1, 1), text));
     let sections = rehearsal.report().sections();
     let [entry] = sections[0].entries.as_slice() else { panic!("there are several entries") };
-    assert!(entry.title.starts_with("a, b: "), "{}", entry.title);
+    assert!(entry.title.starts_with("a e b: "), "{}", entry.title);
     assert_eq!(entry.finding.place.line, 4);
     assert!(entry.sentences[0].contains("`restart`") && entry.sentences[1].contains("stack.yml:8"));
     let cure = entry.cure.expect("a cure");
