@@ -1,4 +1,4 @@
-//! The orders and news of "Ensaiar a stack".
+//! The orders and news of "Testar minha stack".
 
 use rehearsal::Needs;
 use serde::{Deserialize, Serialize};

@@ -1,4 +1,4 @@
-//! "Ensaiar a stack": the person's file and answers, and what the simulator has made of them.
+//! "Testar minha stack": the person's file and answers, and what the simulator has made of them.
 //!
 //! **Invariant:** the file goes only to the simulator and to its tab's own storage. It leaves the
 //! tab in a link that the person asks for, and in no other way.

@@ -1,4 +1,4 @@
-//! The screen "Ensaiar a stack": the file, what it asks for, and the report.
+//! The screen "Testar minha stack": the file, what it asks for, and the report.
 
 use super::{Action, State};
 use crate::shared::DropTarget;

@@ -1,4 +1,4 @@
-//! The simulator's part in "Ensaiar a stack". Each order does one piece, so the page stays alive.
+//! The simulator's part in "Testar minha stack". Each order does one piece, so the page lives on.
 //!
 //! Each order also carries the whole form, so the simulator needs no state after a reload.
 
