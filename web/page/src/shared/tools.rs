@@ -44,7 +44,10 @@ impl Tools {
     /// so does an exam, where a button would be a hint.
     pub(crate) fn follow(&mut self, lesson: Option<&LessonShown>) {
         self.is_all = lesson.is_none_or(|lesson| lesson.view.is_exam);
-        self.hides_causes = lesson.is_some_and(|it| it.view.is_exam || it.view.is_mystery);
+        self.hides_causes = lesson.is_some_and(|it| {
+            let is_unguided = it.step().is_some_and(|step| step.hides_clues && !step.passed);
+            it.view.is_exam || it.view.is_mystery || is_unguided
+        });
         let Some(LessonShown { view, page, .. }) = lesson else { return };
         if view.show.contains(&Show::Raft) {
             self.show(Tool::View(Mode::Raft));
@@ -52,7 +55,7 @@ impl Tools {
         for step in view.steps.iter().take(page + 1) {
             opened_in(step).for_each(|tool| self.show(tool));
             // The tools of a night's solution would tell its cause.
-            if !view.is_mystery {
+            if !view.is_mystery && !step.hides_clues {
                 solving(step).for_each(|tool| self.show(tool));
             }
         }

@@ -15,7 +15,7 @@ pub(super) fn of(
 ) -> Vec<(usize, Lead)> {
     let Some(lines) = player.step().map(|step| &step.check.lines) else { return Vec::new() };
     let lesson = player.lesson();
-    let keeps_back = lesson.is_exam() || lesson.is_mystery || lesson.is_challenge();
+    let keeps_back = lesson.is_exam() || player.hides_clues() || lesson.is_challenge();
     let open = player.open_lines();
     let mut leads = Vec::new();
     for check in step.checks.iter().filter(|check| check.state != State::Met) {

@@ -4,15 +4,15 @@ use super::tutorial;
 use super::watcher::Watcher;
 use lesson::coaching::common;
 use lesson::coaching::waiting::INTERRUPTED;
-use lesson::{Happened, Lesson, Message, MessageFrom, Player, Playthrough};
+use lesson::{Happened, Message, MessageFrom, Player, Playthrough};
 use locale::Tongue;
 use share::Rc;
 use shell::FinishedLine;
 use wire::Meaning;
 
 /// A link to an error's page, or a marked row, would solve an exam or an incident exercise.
-fn is_secret(lesson: &Lesson) -> bool {
-    lesson.is_mystery || lesson.is_exam()
+fn is_secret(player: &Player) -> bool {
+    player.hides_clues() || player.lesson().is_exam()
 }
 
 impl Watcher {
@@ -41,8 +41,8 @@ impl Watcher {
         let text = in_free_lab.and_then(|command| tutorial::note(desk.view(), command));
         let text = text.or_else(|| common::of_line(desk, line, last, Tongue::reader()));
         let text = text.filter(|text| !is_hidden && self.note_speaks(said, is_read, text));
-        let page = self.error_page(line, player.lesson()).map(str::to_owned);
-        let met = if is_secret(player.lesson()) { &[] } else { player.evidence_of(line) }.to_vec();
+        let page = self.error_page(line, player).map(str::to_owned);
+        let met = if is_secret(player) { &[] } else { player.evidence_of(line) }.to_vec();
         if text.is_some() || page.is_some() || !met.is_empty() {
             let (terminal, line) = (line.terminal.clone(), line.line.clone());
             let meaning = Meaning { terminal, block, line, text: text.clone(), page, met };
@@ -52,8 +52,8 @@ impl Watcher {
     }
 
     /// The page about an error that a line has printed.
-    fn error_page(&self, line: &FinishedLine, lesson: &Lesson) -> Option<&'static str> {
-        course::error_page(&line.screen).filter(|page| !is_secret(lesson) && *page != self.file)
+    fn error_page(&self, line: &FinishedLine, player: &Player) -> Option<&'static str> {
+        course::error_page(&line.screen).filter(|page| !is_secret(player) && *page != self.file)
     }
 
     /// The coach's newest message, if it was said since this was asked last.

@@ -64,6 +64,7 @@ const CHECK: &[Word] = &[
     ("commands", "commands <= 3", text!("reference.check.commands")),
     ("free", "free 8080, nginx", text!("reference.check.free")),
     ("exact", "exact scale", text!("reference.check.exact")),
+    ("clues", "clues no", text!("reference.check.clues")),
 ];
 
 const CLAIM: &[Word] = &[

@@ -27,6 +27,8 @@ pub struct Check {
     pub free: Vec<String>,
     /// `exact …`: words of the solution for which the step takes no other right way.
     pub exact: Vec<String>,
+    /// `clues no`: this step hides causes, as all steps of an incident exercise do.
+    pub hides_clues: bool,
 }
 
 /// One assertion.

@@ -252,6 +252,12 @@ impl Player {
         reason::hides_causes(&self.judge)
     }
 
+    /// Whether the lesson has `clues: no`, or its open step has `clues no`.
+    #[must_use]
+    pub fn hides_clues(&self) -> bool {
+        self.judge.hides_clues()
+    }
+
     /// Like [`Self::hides_causes`], for one request. An open question hides nothing of a request
     /// that went well.
     #[must_use]

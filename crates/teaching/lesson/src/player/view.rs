@@ -67,6 +67,8 @@ pub struct StepView {
     pub wrong: Vec<String>,
     /// Guesses beside their outcomes, once the step is passed.
     pub comparisons: Vec<Comparison>,
+    /// It has `clues no`.
+    pub hides_clues: bool,
     /// The step has ended.
     pub passed: bool,
     /// It has ended because the student went on without it.
@@ -299,6 +301,7 @@ impl Step {
             body: self.body.iter().map(|b| fill_block(b, &fill)).collect(),
             hint_count: u32::try_from(self.hints.len()).unwrap_or(u32::MAX),
             solutions: self.solutions.clone(),
+            hides_clues: self.check.hides_clues,
             done: fill(&self.check.done),
             ..StepView::default()
         }

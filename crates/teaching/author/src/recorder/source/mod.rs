@@ -212,7 +212,14 @@ fn check_role(line: &str) -> Role {
     let begins_with = |words: &[&str]| words.iter().any(|word| line.starts_with(word));
     if line.is_empty()
         || is_choice(line)
-        || begins_with(&["#", "step ", "done ", "free ", "exact "])
+        || begins_with(&[
+            "#",
+            "step ",
+            "done ",
+            "free ",
+            "exact ",
+            lesson::format::grammar::NO_CLUES,
+        ])
     {
         return Role::Check;
     }

@@ -14,12 +14,16 @@ use locale::{say, text};
 use passage::lines::{split_message, strip_comment};
 use reader::Reader;
 
+/// The line of a check block that makes its step hide causes.
+pub const NO_CLUES: &str = "clues no";
+
 /// Words that may begin a line or a claim, beside the kinds of objects.
-pub const OPENERS: [&str; 26] = [
+pub const OPENERS: [&str; 27] = [
     "step",
     "done",
     "free",
     "exact",
+    "clues",
     "visited",
     "shown",
     "then",
@@ -109,6 +113,10 @@ pub(crate) fn check_block(lines: &Lines<'_>, found: &mut Findings) -> Check {
         }
         if let Some(words) = trimmed.strip_prefix("exact ") {
             check.exact.extend(listed(words));
+            continue;
+        }
+        if trimmed == NO_CLUES {
+            check.hides_clues = true;
             continue;
         }
         let stage = trimmed.strip_prefix("next ");

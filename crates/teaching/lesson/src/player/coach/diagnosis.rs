@@ -55,7 +55,7 @@ impl Kind {
         match self {
             Self::Plain | Self::Form => true,
             Self::Loss | Self::Rule | Self::Error => !judge.is_exam(),
-            Self::Typo | Self::State => !judge.is_exam() && !judge.lesson.is_mystery,
+            Self::Typo | Self::State => !judge.is_exam() && !judge.hides_clues(),
             Self::Symptom => !reason::hides_causes(judge),
             Self::Finding => !is_secret(judge),
         }

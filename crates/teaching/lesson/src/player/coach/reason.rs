@@ -87,7 +87,7 @@ fn worded_by_label(line: &Line, scene: &Scene<'_>) -> Line {
 }
 
 pub(super) fn is_secret(judge: &Judge) -> bool {
-    judge.lesson.is_exam() || judge.lesson.is_mystery
+    judge.lesson.is_exam() || judge.hides_clues()
 }
 
 fn of_line(judge: &Judge, index: usize, line: &Line, scene: &Scene<'_>) -> Reason {
@@ -99,7 +99,7 @@ fn of_line(judge: &Judge, index: usize, line: &Line, scene: &Scene<'_>) -> Reaso
     let reason = explain::reason(line, scene);
     // What the lab sees of a task would name the cause that an exam asks for.
     let is_worded = !reason.author.is_empty() || line.label.is_some() && !line.mode.never;
-    if judge.is_exam() || judge.lesson.is_mystery && is_worded {
+    if judge.is_exam() || judge.hides_clues() && is_worded {
         return Reason { fact: String::new(), ..reason };
     }
     match judge.lines.get(index).and_then(|progress| progress.tried.as_ref()) {

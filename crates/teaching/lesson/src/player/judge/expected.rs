@@ -74,7 +74,7 @@ impl Judge {
     /// Whether the step now waits for the learner to look at something. Only then can a command
     /// that merely looks be a mistake.
     pub(crate) fn waits_for_a_look(&self, world: &dyn World) -> bool {
-        let open = self.open_line(world).filter(|_| !self.lesson.is_mystery);
+        let open = self.open_line(world).filter(|_| !self.hides_clues());
         open.is_some_and(|(_, line)| !line.is_trial() && line.claims.iter().any(Claim::stays_met))
     }
 }

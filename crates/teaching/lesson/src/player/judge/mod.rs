@@ -210,6 +210,11 @@ impl Judge {
         self.lesson.is_exam() && self.lesson.is_student_edition
     }
 
+    /// Whether the student must find the causes alone in the open step.
+    pub(crate) fn hides_clues(&self) -> bool {
+        self.lesson.is_mystery || self.step().is_some_and(|step| step.check.hides_clues)
+    }
+
     pub(crate) fn take_answer(&mut self, question: &str, value: &str) {
         self.answers.insert(question.to_owned(), value.to_owned());
     }

@@ -256,7 +256,7 @@ impl Search {
     /// A repair would give away what a mystery leaves to the learner.
     fn may_repair(&self) -> bool {
         let player = self.states[&self.present()].player();
-        !player.lesson().is_mystery && !player.is_step_spoilt()
+        !player.hides_clues() && !player.is_step_spoilt()
     }
 
     /// The point to try next, until a good one lies just before a bad one. Damage is mostly recent,
