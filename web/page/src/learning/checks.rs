@@ -124,11 +124,12 @@ fn sign(tongue: Tongue, state: State) -> [&'static str; 4] {
     }
 }
 
-/// The list shows the order. Only a guess is worth a word, since a learner may overlook it and do
-/// the rest, and the first line that waits says it for all.
+/// The first line that waits says for all what they wait for. The order says enough while nothing
+/// is met, but a student may overlook a guess and do the rest.
 fn awaited<'s>(step: &'s StepView, check: &CheckView) -> Option<&'s CheckView> {
-    let first = step.checks.iter().find(|other| other.later)?;
-    if first.line != check.line || !awaits_guess(step) {
+    let first = listed(step).find(|other| other.later)?;
+    let has_begun = listed(step).any(|other| other.state == State::Met);
+    if first.line != check.line || !has_begun && !awaits_guess(step) {
         return None;
     }
     let mut open = step.checks.iter().filter(|other| other.state != State::Met);
@@ -144,7 +145,11 @@ fn tick(props: &Props, step: &StepView, check: &CheckView, explained: &Explained
         State::Pending | State::Waiting => State::Pending,
         State::Met | State::Broken => check.state,
     };
-    let [name, class, shape, said] = sign(tongue, state);
+    let [name, class, shape, said] = match state {
+        // It may hold already, and must not look like a line that fails.
+        State::Pending if check.later => ["later", "c-3", "more", text!(tongue => "page.later")],
+        State::Pending | State::Waiting | State::Met | State::Broken => sign(tongue, state),
+    };
     let after =
         awaited(step, check).map(|first| say!(tongue => "page.after-line", line = first.text));
     let words = html! {
