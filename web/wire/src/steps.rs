@@ -1,12 +1,10 @@
 //! The parts of a [`LessonShown`] that follow from a step's text.
 
 use crate::{DuePart, LessonShown, Todo};
-use api::Timestamp;
 use lesson::format::markdown::Block;
 use lesson::format::transcript::{self, Entry, Verb};
-use lesson::{Ask, Lesson, State, StepView};
+use lesson::{Ask, Lesson, StepView};
 use locale::Tongue;
-use shell::command_line;
 
 /// A lesson as it begins, before it has a lab.
 pub fn beginning(file: &str, lesson: &Lesson) -> LessonShown {
@@ -17,8 +15,7 @@ pub fn beginning(file: &str, lesson: &Lesson) -> LessonShown {
     let step = view.steps.first();
     let solution = step.map(|it| solution(it, &str::to_owned)).unwrap_or_default();
     let machines = step.map(|it| about(it, &solution)).unwrap_or_default();
-    // The page calls this, and `due_part` would link the shell's parser into it.
-    let due_part = step.and_then(|it| due_before(it, awaited_in(&it.body).into_iter().next()));
+    let due_part = step.and_then(|it| due_part(it, 0));
     let instruction = step.map(|it| instruction(it, due_part)).unwrap_or_default();
     let (file, lang) = (file.to_owned(), lesson.lang.clone());
     LessonShown {
@@ -99,109 +96,26 @@ pub fn about(step: &StepView, solution: &[Todo]) -> Vec<String> {
     machines
 }
 
-/// A line that the learner has run.
-#[derive(Clone, Debug)]
-pub struct Typed {
-    pub at: Timestamp,
-    pub machine: String,
-    pub line: String,
-    pub has_failed: bool,
-}
-
-/// A command of a step's text that has not run yet.
-struct Awaited {
-    block: usize,
-    place: usize,
-    machine: String,
-    line: String,
-}
-
-impl Awaited {
-    fn part(self) -> DuePart {
-        DuePart::Command { block: self.block, place: self.place }
-    }
-
-    /// A command with a gap has run once the learner has filled that.
-    fn is(&self, typed: &Typed) -> bool {
-        const GAP: &str = "___";
-        let is_same_line = match self.line.split_once(GAP) {
-            Some((start, _)) => typed.line.starts_with(start) && !typed.line.contains(GAP),
-            None => command_line::is_same(&self.line, &typed.line),
-        };
-        is_same_line && self.machine == typed.machine
-    }
-
-    /// Whether a line has done this command's job with other options or on another machine.
-    fn is_like(&self, typed: &Typed) -> bool {
-        !typed.has_failed && command_name(&self.line) == command_name(&typed.line)
-    }
-}
-
-/// The name of a line's first command, such as `docker service ps`.
-fn command_name(line: &str) -> Option<String> {
-    command_line::commands(line).first().map(|command| command_line::name(&command.words))
-}
-
-fn awaited_in(body: &[Block]) -> Vec<Awaited> {
-    let mut all = Vec::new();
-    for (block, content) in body.iter().enumerate() {
-        for (place, (machine, line)) in commands_of(content).into_iter().enumerate() {
-            all.push(Awaited { block, place, machine, line });
-        }
-    }
-    all
-}
-
-/// The first command of a step's text that has not run. Each typed line stands for one command.
-///
-/// A command counts when it is typed as written and in its turn, even if it fails, since lessons
-/// ask for errors. Any other way counts only if the checklist shows that it has worked.
-fn due_command(step: &StepView, typed: &[Typed]) -> Option<Awaited> {
-    let mut left = awaited_in(&step.body);
-    let mut in_turn = 0;
-    for line in typed {
-        in_turn += usize::from(left.get(in_turn).is_some_and(|command| command.is(line)));
-    }
-    let met = step.checks.iter().filter(|it| it.state == State::Met && !it.guard && !it.aim);
-    let answered = step.asks.iter().filter(|(ask, given)| is_answered(step, ask, given.as_ref()));
-    if met.count() <= in_turn + answered.count() {
-        return left.into_iter().nth(in_turn);
-    }
-    for line in typed {
-        let exact = left.iter().position(|command| command.is(line));
-        if let Some(place) = exact.or(left.first()?.is_like(line).then_some(0)) {
-            left.remove(place);
-        }
-    }
-    left.into_iter().next()
+/// The place in a step's text of each of its commands.
+fn command_parts(body: &[Block]) -> impl Iterator<Item = DuePart> {
+    body.iter().enumerate().flat_map(|(block, content)| {
+        (0..commands_of(content).len()).map(move |place| DuePart::Command { block, place })
+    })
 }
 
 fn is_answered(step: &StepView, ask: &Ask, given: Option<&String>) -> bool {
     given.is_some() && !step.wrong.contains(&ask.id)
 }
 
-/// The command that ends a step's text, if it failed when it last ran.
-fn failed_last_command(step: &StepView, typed: &[Typed]) -> Option<Awaited> {
-    let last = awaited_in(&step.body).pop().filter(|last| last.block + 1 == step.body.len())?;
-    typed.iter().rfind(|line| last.is(line))?.has_failed.then_some(last)
-}
-
-/// The first command or question of an open step that is still to do, after the `typed` lines.
-pub fn due_part(step: &StepView, typed: &[Typed]) -> Option<DuePart> {
-    if step.passed {
-        return None;
-    }
-    due_before(step, due_command(step, typed))
-        .or_else(|| failed_last_command(step, typed).map(Awaited::part))
-}
-
-/// An open question before the due command, or else that command.
-fn due_before(step: &StepView, command: Option<Awaited>) -> Option<DuePart> {
+/// The command at this place among those of an open step's text, or an open question before it.
+pub fn due_part(step: &StepView, command: usize) -> Option<DuePart> {
+    let command = command_parts(&step.body).nth(command);
     let question = step.asks.iter().position(|(ask, given)| {
-        let comes_first = command.as_ref().is_none_or(|command| ask.after <= command.block);
-        comes_first && !is_answered(step, ask, given.as_ref())
+        let comes_later =
+            matches!(command, Some(DuePart::Command { block, .. }) if ask.after > block);
+        !comes_later && !is_answered(step, ask, given.as_ref())
     });
-    question.map(DuePart::Question).or(command.map(Awaited::part))
+    question.map(DuePart::Question).or(command).filter(|_| !step.passed)
 }
 
 /// The words that lead to the due part, and then the due command, if it is one. When nothing is
@@ -273,7 +187,6 @@ pub fn solution(step: &StepView, fill: &dyn Fn(&str) -> String) -> Vec<Todo> {
 #[cfg(test)]
 mod tests {
     use super::*;
-    use lesson::CheckView;
     use lesson::format::markdown::{blocks, plain_blocks};
 
     fn step(text: &str) -> StepView {
@@ -284,14 +197,8 @@ mod tests {
         format!("```console\nroot@{}\n```\n", lines.join("\nroot@"))
     }
 
-    /// The instruction after lines such as `a $ ls`. One that ends in `!` has failed.
-    fn shown(step: &StepView, lines: &[&str]) -> String {
-        let typed = |text: &&str| {
-            let (machine, line) = text.trim_end_matches('!').split_once(" $ ").unwrap();
-            let (machine, line) = (machine.to_owned(), line.to_owned());
-            Typed { at: Timestamp(0), machine, line, has_failed: text.ends_with('!') }
-        };
-        let due = due_part(step, &lines.iter().map(typed).collect::<Vec<_>>());
+    fn shown(step: &StepView, command: usize) -> String {
+        let due = due_part(step, command);
         plain_blocks(&instruction(step, due)).replace("root@", "").trim_end().to_owned()
     }
 
@@ -299,48 +206,22 @@ mod tests {
     fn the_instruction_skips_no_words_and_repeats_no_command() {
         let [first, second, third] = ["a $ ls", "a $ cat ___", "a $ pwd"].map(|it| console(&[it]));
         let step = step(&format!("A\n\nB\n{first}C\n\nD\n{second}{third}E"));
-        assert_eq!(shown(&step, &[]), "B\na $ ls");
-        assert_eq!(shown(&step, &["a $ ls", "a $ cat ___"]), "C\nD\na $ cat ___");
-        assert_eq!(shown(&step, &["a $ ls", "a $ cat f"]), "a $ pwd");
-        assert_eq!(shown(&step, &["a $ ls", "a $ cat f", "a $ pwd"]), "E");
-    }
-
-    #[test]
-    fn a_command_counts_once_on_its_machine_and_in_its_turn() {
-        let step = step(&console(&["a $ ls", "b $ ls", "b $ rm f", "b $ ls"]));
-        assert_eq!(shown(&step, &["b $ ls"]), "a $ ls");
-        assert_eq!(shown(&step, &["a $ ls", "a $ ls"]), "b $ ls");
-        assert_eq!(shown(&step, &["a $ ls", "b $ ls", "b $ ls"]), "b $ rm f");
-        assert_eq!(shown(&step, &["a $ ls", "b $ ls", "b $ rm  f!"]), "b $ ls");
-    }
-
-    #[test]
-    fn the_last_command_is_due_until_it_works() {
-        let step = step(&console(&["a $ ls", "a $ pwd"]));
-        assert_eq!(shown(&step, &["a $ ls", "a $ pwd!"]), "a $ pwd");
-        assert_eq!(shown(&step, &["a $ ls", "a $ pwd!", "a $ pwd"]), "");
-    }
-
-    #[test]
-    fn other_words_count_only_when_the_checklist_agrees() {
-        let mut step = step(&console(&["a $ docker node rm n --force", "a $ docker node ls"]));
-        let first = "a $ docker node rm n --force";
-        assert_eq!(shown(&step, &["b $ docker node rm -f n"]), first);
-        step.checks.push(CheckView { state: State::Met, ..CheckView::default() });
-        assert_eq!(shown(&step, &["b $ docker node rm -f n"]), "a $ docker node ls");
-        assert_eq!(shown(&step, &["a $ docker node rm n!", "a $ docker node ps"]), first);
+        assert_eq!(shown(&step, 0), "B\na $ ls");
+        assert_eq!(shown(&step, 1), "C\nD\na $ cat ___");
+        assert_eq!(shown(&step, 2), "a $ pwd");
+        assert_eq!(shown(&step, 3), "E");
     }
 
     #[test]
     fn a_question_is_due_where_it_stands_until_its_answer_is_accepted() {
         let mut step = step(&format!("A\n{}B\n{}", console(&["a $ ls"]), console(&["a $ pwd"])));
         step.asks.push((Ask { id: "q".into(), after: 3, ..Ask::default() }, None));
-        assert_eq!(shown(&step, &[]), "A\na $ ls");
-        assert_eq!(shown(&step, &["a $ ls"]), "B");
+        assert_eq!(shown(&step, 0), "A\na $ ls");
+        assert_eq!(shown(&step, 1), "B");
         step.asks[0].1 = Some("x".into());
-        assert_eq!(shown(&step, &["a $ ls"]), "B\na $ pwd");
+        assert_eq!(shown(&step, 1), "B\na $ pwd");
         step.wrong.push("q".into());
-        assert_eq!(shown(&step, &["a $ ls"]), "B");
+        assert_eq!(shown(&step, 1), "B");
     }
 
     #[test]

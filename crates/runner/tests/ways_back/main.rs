@@ -14,6 +14,7 @@ mod right_ways;
 mod rules;
 mod sequels;
 mod student;
+mod trusting;
 
 use lesson::Lesson;
 use std::fs;

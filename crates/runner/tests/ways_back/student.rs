@@ -104,7 +104,7 @@ impl Student {
         while self.player().current() == step && self.history.step(until).is_some() {}
     }
 
-    fn follow(&mut self, offer: WayBack) {
+    pub(crate) fn follow(&mut self, offer: WayBack) {
         self.diary.push(format!("offer in step {}: {}", self.player().current() + 1, offer.text));
         if offer.repair().is_empty() {
             assert!(self.history.go_back());

@@ -79,6 +79,13 @@ impl OpenLab {
         shown.step().is_some_and(|step| steps::solution(step, &fill) != shown.solution)
     }
 
+    /// See [`lesson::History::due_command`]. After a slip, nothing is due until a copy has tried
+    /// it.
+    pub(super) fn due_command(&self) -> Option<usize> {
+        let is_in_doubt = self.history.has_strayed() && self.history.is_trying_due_command();
+        self.history.due_command().filter(|_| !is_in_doubt || !self.wants_to_search())
+    }
+
     pub(crate) fn lesson(&self) -> Option<Rc<LessonShown>> {
         let player = self.player()?;
         let Watcher { annals, fleeting, .. } = self.watcher();
@@ -93,10 +100,9 @@ impl OpenLab {
         let message = view.message.as_ref().filter(is_due);
         let asked = fleeting.asked.clone().filter(|it| Some(it.1) == message.map(|m| m.number));
         let begun = self.playthrough().passed_at().last().copied().unwrap_or_default();
-        // The line that passed the last step may have ended only in this one.
-        let earlier = annals.typed.iter().take_while(|line| line.at < begun).count();
         let step = view.steps.get(page);
-        let due_part = step.and_then(|step| steps::due_part(step, &annals.typed[earlier..]));
+        let guided = step.zip(if open { self.due_command() } else { Some(0) });
+        let due_part = guided.and_then(|(step, command)| steps::due_part(step, command));
         let fill = |text: &str| player.fill(text, self.desk());
         let solution = step.map(|s| steps::solution(s, &fill)).unwrap_or_default();
         let forecast = fleeting.forecast.as_ref().filter(|_| open);
@@ -130,7 +136,7 @@ impl OpenLab {
             asked: asked.map(|(id, _)| id),
             machines: step.map(|step| steps::about(step, &solution)).unwrap_or_default(),
             subjects: subjects::of(step, self.desk().lab()),
-            instruction: step.map(|it| steps::instruction(it, due_part)).unwrap_or_default(),
+            instruction: guided.map(|(it, _)| steps::instruction(it, due_part)).unwrap_or_default(),
             due_part,
             solution,
             view,

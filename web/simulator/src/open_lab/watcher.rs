@@ -17,7 +17,6 @@ use lesson::{Forecast, Happened, LabWord, Playthrough};
 use rehearsal::strip::EventKind;
 use share::Rc;
 use shell::{Desk, DeskInput, FinishedLine};
-use wire::steps::Typed;
 use wire::{Ended, Keep, Mark, MarkKind, Meaning, News};
 
 #[derive(Default)]
@@ -40,8 +39,6 @@ pub(super) struct Watcher {
 #[derive(Clone, Default)]
 pub(super) struct Annals {
     pub(super) marks: Rc<Vec<Mark>>,
-    /// The lines that have ended since the last step was passed.
-    pub(super) typed: Rc<Vec<Typed>>,
     /// All lines that have ended, for finding the passwords that were typed into them.
     pub(super) runs: Rc<Vec<Rc<FinishedLine>>>,
     pub(super) traffic: Traffic,
@@ -120,7 +117,6 @@ impl Witness for Watcher {
         self.words.extend(&happened.words);
         self.fleeting.is_lesson_shown &= !happened.has_lesson_changed;
         if !happened.passed.is_empty() {
-            self.annals.typed = Rc::default();
             self.forget_forecast();
         }
         if happened.is_repeated {
@@ -161,12 +157,6 @@ impl Watcher {
             let kind = if line.exit == 0 { MarkKind::Command } else { MarkKind::Failed };
             let meaning = self.explain(line, playthrough, happened);
             self.add_mark(Mark { at: line.started, kind, label: line.line.clone() });
-            Rc::make_mut(&mut self.annals.typed).push(Typed {
-                at: line.started,
-                machine: line.machine.clone(),
-                line: line.line.clone(),
-                has_failed: line.exit != 0,
-            });
             Rc::make_mut(&mut self.annals.runs).push(Rc::new(line.clone()));
             if !happened.is_repeated {
                 self.fleeting.ended = Some(Ended { line: line.clone(), meaning });

@@ -38,7 +38,9 @@ impl OpenLab {
             return None;
         }
         let slice_ms = if self.history.is_search_urgent() { URGENT_SLICE_MS } else { SLICE_MS };
-        while self.history.search_on() {
+        let due = self.due_command();
+        // A new highlight does not wait for the rest of the search.
+        while self.history.search_on() && self.due_command() == due {
             if host::milliseconds() - start > slice_ms && self.history.is_searching() {
                 return Some(News::Searching);
             }

@@ -207,12 +207,17 @@ impl<W: Witness> Listener for Keeper<W> {
     fn after_look(&mut self, playthrough: &Playthrough, happened: &Happened) {
         self.witness.see(playthrough, happened);
         self.lookout.note_objection(playthrough.player(), &happened.commands);
+        let due = self.trail.bookmark.next;
         if self.trail.see(playthrough, happened) {
             self.lookout.note_change();
         } else if happened.has_lesson_changed {
             self.lookout.review(playthrough);
         }
+        if !happened.lines.is_empty() || self.trail.bookmark.next != due {
+            self.lookout.guide.note_change();
+        }
         if !happened.passed.is_empty() {
+            self.lookout.guide.reset();
             self.step_start = Some(self.checkpoint(playthrough));
         }
         let last_effort = self.checkpoints.last().map_or(0, |last| last.moment.effort);

@@ -12,6 +12,7 @@
 mod checkpoint;
 mod driver;
 pub(crate) mod forecast;
+mod guide;
 mod happened;
 mod history;
 mod journal;

@@ -1,5 +1,6 @@
 //! A branch as its learner remembers it: whole commands, faults and answers, and not single keys.
 
+use super::guide::Bookmark;
 use super::{Cause, Happened, Playthrough};
 use crate::player::Player;
 use crate::work::{Act, Deed};
@@ -96,6 +97,7 @@ pub(super) struct Trail {
     pub(super) moves: Vec<Rc<Move>>,
     /// Whether the solutions end the lesson before any move, if a copy has tried that.
     pub(super) start_leads_on: Option<bool>,
+    pub(super) bookmark: Bookmark,
     /// The state of the open step at the last look.
     is_step_spoilt: bool,
     lines_reached: usize,
@@ -104,6 +106,11 @@ pub(super) struct Trail {
 impl Trail {
     pub(super) fn new(player: &Player) -> Self {
         Self { lines_reached: player.lines_reached(), ..Self::default() }
+    }
+
+    /// Whether the last line is still running.
+    pub(super) fn is_running(&self) -> bool {
+        self.moves.last().is_some_and(|last| last.is_running)
     }
 
     /// Notes a running act that is about to be carried out. Says whether the lab changes by it.
@@ -118,6 +125,7 @@ impl Trail {
             return false;
         }
         let is_line = matches!(doing, Doing::Line { .. });
+        self.bookmark.has_strayed |= !is_line && doing != Doing::Answer;
         let redirects = matches!(&doing, Doing::Line { text, .. } if text.contains('>'));
         let terminal = act.deed.terminal();
         let view = terminal.and_then(|name| desk.terminal(name));
@@ -163,6 +171,9 @@ impl Trail {
         if happened.has_lesson_changed {
             is_news |= self.see_lesson(playthrough.player(), happened);
         }
+        let last = self.moves.last();
+        let has_advanced = last.is_some_and(|last| last.has_advanced && !last.is_running);
+        self.bookmark.see(playthrough, happened, has_advanced);
         is_news
     }
 

@@ -47,6 +47,26 @@ impl<W: Witness> History<W> {
         while self.is_search_urgent() && self.search_on() {}
     }
 
+    /// The place of the command that is due among those of the open step's text, or their number
+    /// if none is left. There is none once a copy has failed to finish the step from any of them.
+    pub const fn due_command(&self) -> Option<usize> {
+        if self.keeper.lookout.guide.is_withdrawn() {
+            return None;
+        }
+        Some(self.keeper.trail.bookmark.next)
+    }
+
+    /// Whether the search has yet to verify [`Self::due_command`].
+    pub fn is_trying_due_command(&self) -> bool {
+        self.present.is_none() && self.keeper.lookout.is_guiding(&self.shown, &self.keeper.trail)
+    }
+
+    /// Whether the student has changed something in this step in another way than by the due
+    /// command.
+    pub const fn has_strayed(&self) -> bool {
+        self.keeper.trail.bookmark.has_strayed
+    }
+
     /// What is offered to the learner now.
     pub fn way_back(&self) -> Option<WayBack> {
         self.keeper.lookout.offer(&self.shown, &self.keeper.trail)

@@ -9,6 +9,7 @@ use super::repair::Repair;
 use super::search::{Past, Remedy, Search};
 use crate::player::{MessageFrom, Player};
 use crate::playthrough::Playthrough;
+use crate::playthrough::guide::Guide;
 use crate::playthrough::trail::{Move, Trail};
 use crate::script::transcript::{Action, Transcript};
 use api::{SECOND_US, Timestamp};
@@ -22,6 +23,8 @@ const FRESH_US: u64 = 60 * SECOND_US;
 
 #[derive(Default)]
 pub(in crate::playthrough) struct Lookout {
+    /// It works before each search, since the student may be about to follow the highlight.
+    pub(in crate::playthrough) guide: Guide,
     /// Whether the lab has changed since the last search began.
     is_stale: bool,
     search: Option<Search>,
@@ -49,6 +52,7 @@ struct Finding {
 
 impl Lookout {
     pub(in crate::playthrough) fn note_change(&mut self) {
+        self.guide.note_change();
         self.is_stale = true;
         self.search = None;
         if self.finding.take_if(|old| matches!(old.remedy, Remedy::Fallback(_))).is_some() {
@@ -59,6 +63,7 @@ impl Lookout {
     /// The lab is at another point of its history, which has other moves.
     pub(in crate::playthrough) fn note_jump(&mut self, trail: &Trail) {
         self.note_change();
+        self.guide.reset();
         self.finding = None;
         self.is_asked = false;
         self.objection = None;
@@ -95,6 +100,9 @@ impl Lookout {
         present: &Playthrough,
         trail: &Trail,
     ) -> bool {
+        if self.is_guiding(present, trail) {
+            return true;
+        }
         if self.is_stale {
             return may_search(present, trail) && !is_editing(present);
         }
@@ -105,6 +113,10 @@ impl Lookout {
             Weight::Trial => self.is_urgent(present, trail),
             Weight::Heavy => self.is_asked || self.is_raised || present.player().is_step_spoilt(),
         }
+    }
+
+    pub(in crate::playthrough) fn is_guiding(&self, present: &Playthrough, trail: &Trail) -> bool {
+        self.guide.has_work(present, trail) && may_search(present, trail) && !is_editing(present)
     }
 
     /// Whether a copy has passed the open step, in which the learner has changed nothing. So the
@@ -124,6 +136,11 @@ impl Lookout {
         if self.is_asked || self.is_raised || is_learner_stuck(present.player()) {
             return true;
         }
+        if self.guide.needs_way_back()
+            || trail.bookmark.has_strayed && self.is_guiding(present, trail)
+        {
+            return true;
+        }
         let open = present.player().current();
         let mut untried = trail.moves.iter().rev().take_while(|own| own.leads_on != Some(true));
         untried.any(|own| may_block_unasked(own, open))
@@ -133,6 +150,9 @@ impl Lookout {
 
     pub(in crate::playthrough) fn search_on(&mut self, trail: &mut Trail, past: Past<'_>) {
         let present = past.present;
+        if self.is_guiding(present, trail) {
+            return self.guide_on(trail, present);
+        }
         if std::mem::take(&mut self.is_stale) {
             self.search = Some(Search::new(present, trail, self.rest_of_repair(trail)));
             self.searched_at = Some(present.now());
@@ -144,6 +164,16 @@ impl Lookout {
         let verdict = search.verdict.take();
         self.finding = Some(Finding { verdict, remedy, moves: self.searched_moves });
         self.search = None;
+        self.review(present);
+    }
+
+    fn guide_on(&mut self, trail: &mut Trail, present: &Playthrough) {
+        if !self.guide.advance(present, &mut trail.bookmark) || !self.guide.needs_way_back() {
+            return;
+        }
+        // Time alone may have broken the lab since the last search.
+        let blocked = self.finding.as_ref().and_then(Finding::blocked);
+        self.is_stale |= blocked != Some(present.player().current());
         self.review(present);
     }
 
@@ -177,17 +207,20 @@ impl Lookout {
         let is_asked = std::mem::take(&mut self.is_asked);
         let is_due = match &finding.remedy {
             Remedy::Nothing => false,
-            Remedy::Fallback(_) => is_asked,
+            Remedy::Fallback(_) => is_asked || self.guide.needs_way_back(),
             Remedy::Found { culprit, .. } => {
                 let begins_blocked =
                     finding.blocked() == Some(open) && may_block_unasked(culprit, open);
-                is_asked || begins_blocked || is_learner_stuck(present.player())
+                is_asked
+                    || begins_blocked
+                    || self.guide.needs_way_back()
+                    || is_learner_stuck(present.player())
             }
         };
-        if is_due && !self.is_raised && finding.overrules_coach(present.player()) {
+        self.is_raised |= is_due;
+        if self.is_raised && finding.overrules_coach(present.player()) {
             self.objection = Some(present.player().last_said());
         }
-        self.is_raised |= is_due;
     }
 
     const fn is_current(&self) -> bool {

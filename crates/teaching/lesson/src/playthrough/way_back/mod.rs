@@ -23,7 +23,7 @@ pub(super) mod lookout;
 pub(super) mod offer;
 pub(super) mod omission;
 pub(super) mod preparation;
-mod probe;
+pub(super) mod probe;
 mod quotation;
 mod repair;
 pub(super) mod search;

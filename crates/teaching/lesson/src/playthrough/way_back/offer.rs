@@ -113,8 +113,10 @@ fn button(deed: Option<&str>, culprit: &Move, is_quoted: bool, tongue: Tongue) -
     let Some(deed) = deed else {
         return say!(tongue => "way-back.button.step", step = culprit.step + 1);
     };
-    if culprit.line().is_some() && is_quoted && deed.chars().count() > LONGEST_NAME {
-        return say!(tongue => "way-back.button.command");
+    if let Some(machine) = culprit.terminal().filter(|_| is_quoted)
+        && deed.chars().count() > LONGEST_NAME
+    {
+        return say!(tongue => "way-back.button.command", machine);
     }
     say!(tongue => "way-back.button", deed)
 }
@@ -136,7 +138,13 @@ fn blamed(culprit: &Move, player: &Player, tongue: Tongue) -> Option<String> {
         return None;
     }
     Some(match &culprit.doing {
-        Doing::Line { text, .. } => quotation(text, &player.lesson().steps[culprit.step].solutions),
+        Doing::Line { text, terminal } => {
+            let line = quotation(text, &player.lesson().steps[culprit.step].solutions);
+            if player.lesson().machines().len() == 1 {
+                return Some(line);
+            }
+            say!(tongue => "way-back.deed.line", line, machine = terminal)
+        }
         // The timeline marks a fault with the same words.
         Doing::Fault(fault) => format!("“{}”", fault_done(fault).trim_end_matches('.')),
         Doing::Save { path } => say!(tongue => "way-back.deed.save", path),

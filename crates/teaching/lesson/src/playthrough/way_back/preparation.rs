@@ -25,7 +25,7 @@ enum Chore {
 }
 
 pub(in crate::playthrough) struct Preparation {
-    pub(super) copy: Playthrough,
+    pub(in crate::playthrough) copy: Playthrough,
     chores: VecDeque<Chore>,
 }
 
@@ -51,7 +51,7 @@ impl Preparation {
     }
 
     /// Lets a copy of a lab come to rest.
-    pub(super) fn of_rest(lab: &Playthrough) -> Self {
+    pub(in crate::playthrough) fn of_rest(lab: &Playthrough) -> Self {
         Self::of_state(lab.moment.to_try(), &[], lab.now()).and_rest(lab.now())
     }
 
@@ -82,7 +82,7 @@ impl Preparation {
     }
 
     /// Goes one event further, and says whether there is more to do.
-    pub(super) fn advance(&mut self) -> bool {
+    pub(in crate::playthrough) fn advance(&mut self) -> bool {
         let Some(chore) = self.chores.pop_front() else { return false };
         match chore {
             Chore::Reach(at) => {

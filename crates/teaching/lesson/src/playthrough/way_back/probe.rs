@@ -16,13 +16,19 @@ const LEAST_PATIENCE_MS: u64 = 45_000;
 
 /// Where the solutions lead, from the worst to the best.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
-pub(super) enum End {
+pub(in crate::playthrough) enum End {
     /// They do not pass this step.
     Stuck(usize),
     /// The open step has no solution, or a line has no end.
     Unknown,
     /// They end the lesson, or reach a later step that has none.
     Through,
+}
+
+impl End {
+    pub(in crate::playthrough) const fn is_stuck(self) -> bool {
+        matches!(self, Self::Stuck(_))
+    }
 }
 
 /// The best of the ways that a probe has tried.
@@ -45,7 +51,7 @@ pub(super) enum Tails {
 
 /// How long one event of a step can take. A check's trial is a single event, so no slice cuts it.
 #[derive(Clone, Copy, PartialEq, Eq, PartialOrd, Ord)]
-pub(super) enum Weight {
+pub(in crate::playthrough) enum Weight {
     Light,
     /// An `after` or a `during` line lives through minutes of a lab.
     Trial,
@@ -54,7 +60,7 @@ pub(super) enum Weight {
 }
 
 impl Weight {
-    pub(super) fn of_open_step(lab: &Playthrough) -> Self {
+    pub(in crate::playthrough) fn of_open_step(lab: &Playthrough) -> Self {
         let lines = lab.player().step().into_iter().flat_map(|step| &step.check.lines);
         lines.map(Self::of).max().unwrap_or(Self::Light)
     }
@@ -154,7 +160,7 @@ fn is_typed(entry: &Entry, start: &Playthrough, moves: &[Rc<Move>]) -> bool {
 }
 
 /// Leaving out an entry that only looks or waits cannot help.
-fn may_change(entry: &Entry) -> bool {
+pub(in crate::playthrough) fn may_change(entry: &Entry) -> bool {
     match &entry.action {
         Action::Command { text, .. } => !line_reads(text),
         Action::Answer { .. } => false,
@@ -163,14 +169,14 @@ fn may_change(entry: &Entry) -> bool {
 }
 
 /// A solution from one entry on. It keeps the earlier answers, which may not have been given.
-fn tail(solution: &Transcript, from: usize) -> Transcript {
+pub(in crate::playthrough) fn tail(solution: &Transcript, from: usize) -> Transcript {
     let (before, rest) = solution.entries.split_at(from);
     let answers = before.iter().filter(|entry| matches!(entry.action, Action::Answer { .. }));
     Transcript { entries: answers.chain(rest).cloned().collect() }
 }
 
 /// One way through the open step, followed by the shown solutions of the later steps.
-struct Run {
+pub(in crate::playthrough) struct Run {
     lab: Preparation,
     step: usize,
     stage: Stage,
@@ -185,12 +191,16 @@ enum Stage {
 }
 
 impl Run {
-    fn new(copy: Playthrough, way: &Transcript) -> Self {
+    pub(in crate::playthrough) fn new(copy: Playthrough, way: &Transcript) -> Self {
         let step = copy.player().current();
         Self { lab: Preparation::none(copy), step, stage: Stage::Typing(Script::new(way)) }
     }
 
-    fn advance(&mut self) -> Option<End> {
+    pub(in crate::playthrough) const fn has_passed(&self, step: usize) -> bool {
+        self.lab.copy.player().current() > step
+    }
+
+    pub(in crate::playthrough) fn advance(&mut self) -> Option<End> {
         if self.lab.advance() {
             return None;
         }
