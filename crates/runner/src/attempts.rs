@@ -46,6 +46,8 @@ struct Attempt {
     says: String,
     /// The name of a cause or a cure that a message must have, or the beginning of such names.
     expects: Option<String>,
+    /// Words that no message may hold.
+    never_says: Option<String>,
     /// Whether the step must pass.
     passes: Option<bool>,
 }
@@ -63,9 +65,13 @@ impl Attempt {
                 return Some(wanted.clone());
             }
         }
-        let is_said = played.messages.iter().any(|message| message.contains(&plain(&self.says)));
-        let needs_words = !self.says.is_empty() || self.passes != Some(true);
-        (needs_words && !is_said).then(|| self.says.clone())
+        let is_said = |words| played.messages.iter().any(|message| message.contains(&plain(words)));
+        if let Some(words) = self.never_says.as_ref().filter(|words| is_said(words)) {
+            return Some(format!("never_says: {words}"));
+        }
+        let is_helped = self.passes == Some(true) || played.history.way_back().is_some();
+        let needs_words = !self.says.is_empty() || !is_helped;
+        (needs_words && !is_said(&self.says)).then(|| self.says.clone())
     }
 }
 
@@ -99,8 +105,15 @@ pub fn run_lines<'t>(
     for (number, line) in lines {
         let attempt: Attempt =
             serde_json::from_str(line).with_context(|| format!("{}:{number}", file.display()))?;
+        // The search is slow, so it runs only where its offers count.
+        let has_offers = as_json || attempt.never_says.is_some();
+        let mut search = |history: &mut History| {
+            if has_offers {
+                history.search_at_once();
+            }
+        };
         let played = start(&mut begun, lessons, &attempt)
-            .and_then(|start| Played::of(start.clone(), &attempt.acts, &mut |_| {}));
+            .and_then(|start| Played::of(start.clone(), &attempt.acts, &mut search));
         let missing = played.as_ref().map_or(Some(String::new()), |played| attempt.missing(played));
         let (error, passed, messages, diagnoses, history) = match played {
             Ok(Played { has_passed, messages, diagnoses, history }) => {
@@ -145,7 +158,7 @@ pub fn run_lines<'t>(
 pub struct Played {
     /// Whether the step at which it began has passed.
     pub has_passed: bool,
-    /// What the coach has said, without its marks.
+    /// What the coach has said, without its marks. A message that an offer replaces is left out.
     pub messages: Vec<String>,
     /// For each message, the names of its cause and its cure.
     pub diagnoses: Vec<Vec<String>>,
@@ -171,9 +184,15 @@ impl Played {
         let step = start.player().current();
         let mut history = History::new(start);
         let said = history.playthrough().player().last_said();
-        attempts(&mut history, acts, watch)?;
+        let mut hidden = Vec::new();
+        attempts(&mut history, acts, &mut |history| {
+            watch(history);
+            hidden.extend(history.objection_to_repair());
+        })?;
+        hidden.extend(history.objection_to_repair());
         let player = history.playthrough().player();
-        let new = player.said_after(said);
+        let mut new = Vec::from_iter(player.said_after(said));
+        new.retain(|message| !hidden.contains(&message.number));
         let messages = new.iter().map(|message| plain(&message.text)).collect();
         let diagnoses = new.iter().map(|message| player.diagnosis_of(message).to_vec()).collect();
         Ok(Self { has_passed: player.current() > step, messages, diagnoses, history })

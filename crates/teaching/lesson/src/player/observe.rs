@@ -24,6 +24,7 @@ impl Player {
         let mut changed = self.take_faults(world) || waits || !finished.is_empty();
         self.take_commands(world, finished);
         changed |= self.look(world);
+        changed |= self.coach.answer_late(&self.judge, world);
         self.coach.explain_late(&self.judge, world) || changed
     }
 

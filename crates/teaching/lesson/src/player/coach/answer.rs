@@ -5,7 +5,9 @@ use super::diagnosis::{Diagnosis, Kind};
 use super::situation::{Advice, Situation};
 use super::timer::{FORGOTTEN_MS, STUCK_MS};
 use super::{Coach, Ground, command};
+use crate::checks::eval::Done;
 use crate::checks::world::World;
+use crate::player::coach::explanations::failure::is_refused;
 use crate::player::judge::{Attempt, Before, Judge};
 use api::Timestamp;
 use serde::{Deserialize, Serialize};
@@ -43,12 +45,20 @@ impl Coach {
         if self.is_silent {
             return;
         }
+        if let Attempt::Answer(question) = by {
+            self.early_answer = judge.open_line_before(question).map(|_| question.to_owned());
+        }
         let last = judge.command_of(by).map(|done| &done.finished);
         let command = last.map(|last| name(&last.words)).unwrap_or_default();
         let same_line = self.answered.take_if(|own| last.is_some_and(|last| own.is_line_of(last)));
         let typed = last.map_or(world.now(), |last| last.typed);
         let failed = last.is_some_and(Finished::failed);
-        let old_ground = self.ground.replace(Ground::of_attempt(typed, failed));
+        // A new answer ends what was said of the one before.
+        let is_outdated = matches!(by, Attempt::Answer(_)) && self.is_about_answer;
+        let is_unchanged = !is_outdated && !has_changed_lab(judge, by);
+        let keeps_cause = is_unchanged && self.standing_cause().is_some();
+        let old_ground =
+            self.ground.replace(Ground::of_attempt(typed, judge.command_of(by), judge));
         // A loop has many commands and is one line.
         let is_loop = same_line.as_ref().is_some_and(|own| own.command == command);
         // In a pipeline, a failure after a refusal only follows from the missing input.
@@ -57,11 +67,15 @@ impl Coach {
             && (same_line.as_ref().is_some_and(|own| own.is_refused) || has_no_input(judge, world));
         let found =
             if is_loop || is_consequence { None } else { self.consult(judge, world, by, before) };
+        let found = if keeps_cause { found.and_then(Diagnosis::without_fixed_text) } else { found };
         if !found.is_some_and(|found| self.say(judge, world, found, failed)) {
-            self.restore_ground(old_ground, same_line.is_some());
+            let is_kept = keeps_cause
+                || is_unchanged && old_ground.as_ref().is_some_and(|old| old.line.is_some());
+            self.restore_ground(old_ground, same_line.is_some() || is_kept);
             self.answered = same_line.or(self.answered.take());
             return;
         }
+        self.is_about_answer = matches!(by, Attempt::Answer(_));
         self.keep_warning(judge);
         if let Some(replaced) = same_line {
             self.messages.retain(|message| message.number != replaced.number);
@@ -73,6 +87,18 @@ impl Coach {
             is_refused: failed && judge.command_of(by).is_some_and(|done| done.sent.is_empty()),
             number: self.last_said(),
         });
+    }
+
+    /// Comments on a wrong answer that came before its checks, once those are met. Says whether
+    /// that time has come.
+    pub(crate) fn answer_late(&mut self, judge: &Judge, world: &dyn World) -> bool {
+        let due = self.early_answer.take_if(|question| judge.open_line_before(question).is_none());
+        let Some(question) = due.filter(|question| judge.is_wrong(question, world)) else {
+            return false;
+        };
+        self.begin_attempt();
+        self.answer(judge, world, Attempt::Answer(&question), &judge.before());
+        true
     }
 
     /// Asks the detectors. The result is what must be said now.
@@ -94,12 +120,12 @@ impl Coach {
         None
     }
 
-    /// Nothing new was said. The same line keeps its message; another may have mended the reason.
-    fn restore_ground(&mut self, old: Option<Ground>, is_same_line: bool) {
+    /// Nothing new was said. An attempt that has changed the lab may have mended the reason.
+    fn restore_ground(&mut self, old: Option<Ground>, is_kept: bool) {
         let under_way = self.timer.next().is_some();
         let lasts = |old: &Ground| old.attempt.is_none() && !(old.line.is_some() && under_way);
         let repeated = self.ground.take().filter(|new| new.line.is_some());
-        self.ground = repeated.or(old.filter(|old| is_same_line || lasts(old)));
+        self.ground = repeated.or(old.filter(|old| is_kept || lasts(old)));
     }
 
     /// A look is no attempt, but a learner who stops after one may need a reminder.
@@ -129,6 +155,14 @@ impl Coach {
             }
         }
     }
+}
+
+/// A refused command has changed nothing.
+fn has_changed_lab(judge: &Judge, by: Attempt<'_>) -> bool {
+    let Some(Done { finished, .. }) = judge.command_of(by) else { return by == Attempt::Fault };
+    let is_systemctl = name(&finished.words) == "systemctl";
+    let acts = finished.changes_state || is_systemctl || shell::is_fault(&finished.words);
+    finished.changed_files || acts && !is_refused(finished)
 }
 
 /// Whether the last command is a `grep` behind a command that has failed without output.

@@ -234,10 +234,13 @@ fn guess(situation: &Situation<'_>) -> Option<Advice> {
     situation.is_guess().then_some(Advice::Silence)
 }
 
-/// An answer is not the one that its line asks for.
+/// An answer is not the one that its line asks for, or comes before the checks above that line.
 fn wrong_answer(situation: &Situation<'_>) -> Option<Advice> {
     let Attempt::Answer(question) = situation.by else { return None };
     let (index, line) = situation.judge.open_line_about(question)?;
+    if let Some((earlier, _)) = situation.judge.open_line_before(question) {
+        return Some(Advice::Say(Diagnosis::open_line(earlier)));
+    }
     let is_wrong = situation.judge.is_wrong(question, situation.world);
     // A right answer may only be waiting for its line's turn.
     if line.then && !is_wrong {

@@ -90,6 +90,17 @@ impl Diagnosis {
         Self { kind: Kind::Finding, cause, cure, line: Some(line) }
     }
 
+    /// What is left to say while an earlier cause stands. A check's fixed text would replace that
+    /// cause with less.
+    pub(super) fn without_fixed_text(self) -> Option<Self> {
+        if self.kind != Kind::Plain {
+            return Some(self);
+        }
+        let is_fixed = |part: &Part| matches!(part, Part::Line(_));
+        let cure = self.cure.clone().filter(|cure| !is_fixed(cure));
+        (!is_fixed(&self.cause)).then_some(Self { cure, ..self })
+    }
+
     pub(super) fn parts(&self) -> impl Iterator<Item = &Part> {
         [&self.cause].into_iter().chain(&self.cure)
     }

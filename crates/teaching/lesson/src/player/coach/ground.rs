@@ -1,23 +1,25 @@
 //! The reason for the newest message. A page shows the message until that reason is gone.
 
+use super::diagnosis::Kind;
 use super::{Coach, reason};
 use crate::checks::capture::Words;
 use crate::checks::claim::{Claim, Loss, Rule};
-use crate::checks::eval::Scene;
+use crate::checks::eval::{Done, Scene};
 use crate::checks::world::World;
 use crate::player::judge::{Before, Judge, Whole};
 use crate::player::{Message, State};
 use api::Timestamp;
 use serde::{Deserialize, Serialize};
 use shell::Finished;
+use shell::command_line::name;
 
 /// The reason for a message. All its parts must still hold.
 #[derive(Clone, Debug, Default, PartialEq, Serialize, Deserialize)]
 pub(super) struct Ground {
     /// The message answers an attempt of this instant.
     pub(super) attempt: Option<Timestamp>,
-    /// The message was said of a command that failed.
-    failed: bool,
+    /// The failed command that the message answers.
+    failure: Option<Failure>,
     /// The message explains this unmet line.
     pub(super) line: Option<usize>,
     /// The message explains a terminal that waits.
@@ -28,9 +30,24 @@ pub(super) struct Ground {
     words: Words,
 }
 
+#[derive(Clone, Debug, PartialEq, Serialize, Deserialize)]
+struct Failure {
+    /// Such as `docker service ps`, or `curl`.
+    command: String,
+    /// It would have changed nothing, and has failed by its wording and not by the lab's state.
+    is_mistyped_look: bool,
+    /// How many lines of the step had been met at some time.
+    lines_reached: usize,
+}
+
 impl Ground {
-    pub(super) fn of_attempt(at: Timestamp, failed: bool) -> Self {
-        Self { attempt: Some(at), failed, ..Self::default() }
+    pub(super) fn of_attempt(at: Timestamp, command: Option<&Done>, judge: &Judge) -> Self {
+        let failure = command.filter(|done| done.finished.failed()).map(|done| Failure {
+            command: name(&done.finished.words),
+            is_mistyped_look: !done.finished.changes_state && done.sent.is_empty(),
+            lines_reached: judge.lines_reached(),
+        });
+        Self { attempt: Some(at), failure, ..Self::default() }
     }
 
     pub(super) fn of_line(line: usize) -> Self {
@@ -71,6 +88,8 @@ impl Ground {
         let line = self.line.and_then(|line| judge.lines.get(line));
         line.is_some_and(|line| line.state == State::Met || line.holds_since.is_some())
             || self.claims.iter().any(mended)
+            || self.attempt.is_some()
+                && self.failure.as_ref().is_some_and(|it| judge.lines_reached() > it.lines_reached)
     }
 }
 
@@ -111,13 +130,22 @@ impl Coach {
             .is_some()
     }
 
-    /// A later line went well: it ends a message about a failure, and about any attempt if the
-    /// line brought the step forward.
+    /// A later line went well. It ends a message about an attempt if it has brought the step
+    /// forward, or has done what that attempt failed to do. Any other look leaves the message.
     pub(crate) fn drop_outdone(&mut self, judge: &Judge, command: &Finished, before: &Before) {
         let Some(ground) = &self.ground else { return };
         let is_later = ground.attempt.is_some_and(|at| command.typed > at);
-        if is_later && !command.failed() && (ground.failed || judge.has_met_more(before)) {
+        let is_retried = ground.failure.as_ref().is_some_and(|failure| {
+            failure.is_mistyped_look || failure.command == name(&command.words)
+        });
+        if is_later && !command.failed() && (is_retried || judge.has_met_more(before)) {
             self.ground = None;
         }
+    }
+
+    /// The newest message, if it names a cause that still holds.
+    pub(super) fn standing_cause(&self) -> Option<&Message> {
+        let names_cause = self.newest.as_ref().is_some_and(|newest| newest.kind != Kind::Plain);
+        self.messages.last().filter(|_| names_cause && self.ground.is_some())
     }
 }

@@ -71,7 +71,8 @@ impl Coach {
         if cause.is_none() && stage < Stage::Due {
             return None;
         }
-        self.late_rule(judge, world).or(cause).or_else(|| open_line(judge, world))
+        let fixed_text = || open_line(judge, world).filter(|_| self.standing_cause().is_none());
+        self.late_rule(judge, world).or(cause).or_else(fixed_text)
     }
 
     /// A rule of the step about the cluster that came true only after the attempt.
@@ -91,10 +92,13 @@ impl Coach {
         world: &dyn World,
     ) -> Option<Reason> {
         let reason = reason::told_of_open(judge, line, world)?;
-        Some(match self.finding.as_ref().filter(|finding| finding.line == Some(line)) {
-            Some(finding) => Reason { author: finding.worded(judge, world), fact: String::new() },
-            None => reason,
-        })
+        let finding = self.finding.as_ref().filter(|finding| finding.line == Some(line));
+        let cause = finding.map(|finding| finding.worded(judge, world)).or_else(|| {
+            let is_first =
+                || reason::line_to_explain(judge, world).is_some_and(|(first, _)| first == line);
+            self.standing_cause().filter(|_| is_first()).map(|cause| cause.text.clone())
+        });
+        Some(cause.map_or(reason, |author| Reason { author, fact: String::new() }))
     }
 }
 

@@ -20,6 +20,7 @@ mod comparison;
 mod detectors;
 mod diagnosis;
 pub mod explanations;
+mod followed;
 mod ground;
 mod late;
 pub(super) mod reason;
@@ -66,6 +67,10 @@ pub(super) struct Coach {
     names: Vec<(u64, Vec<String>)>,
     /// The diagnosis of the newest message.
     newest: Option<Diagnosis>,
+    /// Whether the newest message is the reply to an answer.
+    is_about_answer: bool,
+    /// The question whose answer gets its comment once the checks above it are met.
+    early_answer: Option<String>,
     /// The reason for the newest message; absent once that reason is gone.
     ground: Option<Ground>,
     /// The warnings of this step whose damage lasts, the newest last.
@@ -125,7 +130,7 @@ impl Coach {
     }
 
     pub(crate) fn forget_step(&mut self) {
-        self.ground = None;
+        (self.ground, self.early_answer) = (None, None);
         self.warnings.clear();
         self.shown.clear();
         self.begin_attempt();
@@ -180,7 +185,7 @@ impl Coach {
         let number = self.last_said() + 1;
         let step = judge.step().map(|s| s.check.id.clone()).unwrap_or_default();
         self.messages.push(Message { number, step, from, text });
-        self.newest = None;
+        (self.newest, self.is_about_answer) = (None, false);
         number
     }
 }

@@ -1,6 +1,6 @@
 //! Why a line is unmet, as far as the lesson lets the coach tell.
 
-use super::absent;
+use super::{absent, followed};
 use crate::checks::claim::{Claim, Line};
 use crate::checks::eval::Scene;
 use crate::checks::trial::grounds;
@@ -70,7 +70,8 @@ fn in_sentences(judge: &Judge, index: usize, line: &Line, scene: &Scene<'_>) -> 
     if is_secret(judge) || line.mode.never || line.drill.is_some() {
         return of_line(judge, index, line, scene);
     }
-    let worded = if line.message.is_empty() { &worded_by_label(line, scene) } else { line };
+    let is_useless = line.message.is_empty() || followed::is_followed(line, scene);
+    let worded = if is_useless { &worded_by_label(line, scene) } else { line };
     let Reason { author, mut fact } = of_line(judge, index, worded, scene);
     // The fact about a port only repeats that the line is open.
     if !author.is_empty() && !line.is_trial() && matches!(line.claims[..], [Claim::Http { .. }]) {
@@ -79,7 +80,8 @@ fn in_sentences(judge: &Judge, index: usize, line: &Line, scene: &Scene<'_>) -> 
     Reason { author, fact }
 }
 
-/// A line without a message of its own, such as a recorded one, points to its item in the list.
+/// A line without a useful message of its own, such as a recorded one, points to its item in the
+/// list.
 fn worded_by_label(line: &Line, scene: &Scene<'_>) -> Line {
     let label = line.label.as_ref().filter(|label| !label.is_empty() && !line.judges_answer());
     let message = label.map(|label| say!(scene.tongue => "coach.unmet.item", label));

@@ -54,7 +54,8 @@ impl Coach {
         may_speak: &dyn Fn(&Rule) -> bool,
     ) -> Option<Fit> {
         for (number, rule) in rules {
-            let Some(words) = judge.holds(rule, world, by).filter(|_| may_speak(rule)) else {
+            let is_due = |_: &Words| !is_about_early_answer(rule, judge) && may_speak(rule);
+            let Some(words) = judge.holds(rule, world, by).filter(is_due) else {
                 continue;
             };
             let scene = Scene { words: &words, ..judge.scene(world, 0) };
@@ -83,6 +84,13 @@ impl Coach {
         self.shown.push((fit.number, judge.attempts));
         self.ground.get_or_insert_default().take_rule(&fit.rule, fit.words.clone());
     }
+}
+
+/// A rule that also looks at the lab knows what the answer was given for, and need not wait.
+fn is_about_early_answer(rule: &Rule, judge: &Judge) -> bool {
+    rule.when.iter().all(|claim| {
+        matches!(claim.subject(), Subject::Answer(question) if judge.open_line_before(question).is_some())
+    })
 }
 
 /// A rule's message; none while one of its placeholders stands for nothing.

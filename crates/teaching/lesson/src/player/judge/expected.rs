@@ -6,6 +6,7 @@ use crate::checks::claim::{Claim, Rule, Value};
 use crate::checks::eval::{Done, Scene, glob};
 use crate::checks::world::World;
 use crate::format::lesson::Step;
+use crate::format::markdown::Block;
 use crate::format::transcript::{Action, Entry, Transcript, matches};
 use share::Rc;
 use shell::{Finished, command_line};
@@ -20,6 +21,9 @@ impl Judge {
         };
         let scene = self.scene(world, 0);
         let command = &done.finished;
+        if self.attempts == 0 && is_offered_to_copy(before, command) {
+            return true;
+        }
         let is_of_before =
             given(before, command, &scene).is_some() || is_wanted_failure(before, done, &scene);
         if !is_of_before || self.attempts > 0 || done.changes > 0 {
@@ -88,6 +92,13 @@ fn is_typed(entry: &Entry, command: &Finished, scene: &Scene<'_>) -> bool {
 fn given<'s>(step: &'s Step, command: &Finished, scene: &Scene<'_>) -> Option<&'s Entry> {
     let mut entries = step.console.entries.iter().chain(&step.hinted);
     entries.find(|entry| is_typed_there(entry, command, scene))
+}
+
+/// Whether a step's text has a command in a plain block, with which the student verifies the work.
+fn is_offered_to_copy(step: &Step, command: &Finished) -> bool {
+    step.body.iter().any(|block| {
+        matches!(block, Block::Fence { text, .. } if command_line::is_same(text, &command.line))
+    })
 }
 
 fn canonical(line: &str) -> Option<String> {

@@ -48,4 +48,12 @@ impl Judge {
         let asks = |claim: &Claim| claim.subject() == Subject::Answer(question);
         self.open_lines().find(|(_, line)| line.claims.iter().any(asks))
     }
+
+    /// The first unmet line above those of a graded question. Until it is met, the right answer may
+    /// be another one than the lesson expects.
+    pub(crate) fn open_line_before(&self, question: &str) -> Option<(usize, &Line)> {
+        let (place, _) = self.open_line_about(question).filter(|_| !self.guesses(question))?;
+        let mut above = self.open_lines().take_while(|(index, _)| *index < place);
+        above.find(|(index, line)| !line.judges_answer() && !self.waits_for_others(*index, line))
+    }
 }

@@ -109,6 +109,9 @@ impl StepText {
     }
 
     fn of_missing(&self, object: &Fact<'_>, setting: &Setting) -> Option<Note> {
+        if setting.option == "role" {
+            return Some(wrong_role(object));
+        }
         let wanted = match (self.knows_option(object, setting), self.has(&setting.value)) {
             (true, true) => written(object, setting)?,
             (true, false) => written(object, setting).and(Some(option_name(object, setting)))?,
@@ -124,7 +127,7 @@ impl StepText {
     fn of_setting(&self, object: &Fact<'_>, setting: &Setting, goal: &Setting) -> Option<Note> {
         let (kind, name, own) = (subject(object)?, &object.name, written(object, setting)?);
         if setting.option == "role" {
-            return Some(note!("coach.compare.role", name, own, wanted = &goal.value));
+            return Some(wrong_role(object));
         }
         let is_same_option = setting.option == goal.option;
         Some(if self.has(&goal.value) && (is_same_option || self.knows_option(object, goal)) {
@@ -134,6 +137,13 @@ impl StepText {
         } else {
             note!("coach.compare.other-option", kind, name, own)
         })
+    }
+}
+
+fn wrong_role(node: &Fact<'_>) -> Note {
+    match node.setting("role") {
+        Some("manager") => note!("coach.compare.role.manager", name = &node.name),
+        _ => note!("coach.compare.role.worker", name = &node.name),
     }
 }
 

@@ -123,6 +123,7 @@ const FLAGS: &[(&str, &str)] = &[
     ("--net", "--network"),
     ("--restart", "--restart-condition"),
     ("--retries", "--restart-max-attempts"),
+    ("--trunc", "--no-trunc"),
 ];
 
 /// Values that say by themselves which option they belong to.
@@ -136,6 +137,9 @@ const VALUES: &[(&str, &str)] = &[
     ("replicated-job", "--mode"),
     ("global-job", "--mode"),
 ];
+
+/// More flags than these point to none of them.
+const MAX_SIMILAR_FLAGS: usize = 7;
 
 /// The shell's status for a command that does not exist.
 const NOT_FOUND: i32 = 127;
@@ -316,7 +320,6 @@ fn glued(path: &str, kinds: &[MessageKind], release: Release) -> Option<Note> {
 
 /// An option that the command does not know.
 fn flag(path: &str, words: &[&str], kinds: &[MessageKind], release: Release) -> Option<Note> {
-    let own = || rows(release).filter(|row| row.command == path && !row.flag.is_empty());
     let long = unknown_flag(kinds).map(|name| format!("--{name}"));
     let short = kinds.iter().find_map(|kind| {
         let MessageKind::UnknownShorthand(letters) = kind else { return None };
@@ -351,38 +354,11 @@ fn flag(path: &str, words: &[&str], kinds: &[MessageKind], release: Release) -> 
         };
         (typed, name)
     };
-    let other = FLAGS.iter().filter(|(called, _)| *called == name).map(|(_, flag)| *flag);
-    let other = other.into_iter().find(|flag| own().any(|row| row.flag == *flag));
-    let name = other.map_or(name, str::to_owned);
-    // `--constraint-add` for `--constraint`, `--update-delay` for `--delay`
-    let (begin, end) = (format!("{name}-"), name.replacen("--", "-", 1));
-    let related = |row: &&Coverage| {
-        (row.flag.starts_with(&begin) || row.flag.ends_with(&end))
-            && !row.flag.ends_with("-keys")
-            && (!row.flag.starts_with("--no-") || name == "--trunc")
-    };
-    let family: Vec<String> = own().filter(related).map(|row| format!("`{}`", row.flag)).collect();
-    let right = match own().find(|row| row.flag == name) {
-        Some(row) => format!("`{}`", row.flag),
-        // Eight or more similar options point to none of them.
-        None if (1..8).contains(&family.len()) => family.join(", "),
-        None => {
-            let cost = |flag: &str| {
-                let begins = flag.starts_with(&name) || name.starts_with(flag);
-                let slips = distance(flag, &name);
-                match begins && name.len() > 5 {
-                    true => 0,
-                    false if slips * 4 > flag.len() => 100,
-                    false => slips,
-                }
-            };
-            let near = own().min_by_key(|row| cost(&row.flag))?;
-            if cost(&near.flag) > 2 {
-                return of_another(path, &name, release);
-            }
-            format!("`{}`", near.flag)
-        }
-    };
+    let meant = meant_flags(&name, path, release);
+    if meant.is_empty() {
+        return of_another(path, &name, release);
+    }
+    let right = format!("`{}`", meant.join("`, `"));
     if !wrong.starts_with("--") && wrong.len() > 2 {
         return Some(note!("coach.slip.one-hyphen", right, wrong));
     }
@@ -396,6 +372,40 @@ fn flag(path: &str, words: &[&str], kinds: &[MessageKind], release: Release) -> 
     } else {
         note!("coach.slip.similar-option", command = path, wrong, right)
     })
+}
+
+/// The known equivalents of a flag among those of a command, or else those that it misspells.
+fn meant_flags(name: &str, path: &str, release: Release) -> Vec<&'static str> {
+    let own = rows(release).filter(|row| row.command == path && !row.flag.is_empty());
+    let known = Vec::from_iter(own.map(|row| row.flag.as_str()));
+    let listed = FLAGS.iter().filter(|(called, _)| *called == name).map(|(_, flag)| *flag);
+    for equivalent in listed.chain([name]) {
+        // An update has two flags for each list.
+        let is_form =
+            |flag: &&str| matches!(flag.strip_prefix(equivalent), Some("" | "-add" | "-rm"));
+        let forms = Vec::from_iter(known.iter().copied().filter(is_form));
+        if !forms.is_empty() {
+            return forms;
+        }
+    }
+    // A flag of a sibling command is spelt rightly, and only stands in the wrong place.
+    let group = |path: &str| path.rsplit_once(' ').map(|(group, _)| group.to_owned());
+    if rows(release).any(|row| row.flag == name && group(row.command) == group(path)) {
+        return Vec::new();
+    }
+    let slips = |flag: &str| distance(flag, name);
+    let near =
+        known.iter().copied().filter(|flag| slips(flag) <= 2 && slips(flag) * 4 <= flag.len());
+    if let Some(misspelt) = near.min_by_key(|flag| slips(flag)) {
+        return vec![misspelt];
+    }
+    // The name has lost or gained its end, or has lost its first words.
+    let is_part = |flag: &&str| {
+        let is_cut = flag.starts_with(name) || name.starts_with(flag);
+        is_cut && name.len() > 5 || !flag.starts_with("--no-") && flag.ends_with(&name[1..])
+    };
+    let whole = Vec::from_iter(known.into_iter().filter(is_part));
+    if whole.len() <= MAX_SIMILAR_FLAGS { whole } else { Vec::new() }
 }
 
 /// An option that belongs to another command.
