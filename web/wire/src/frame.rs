@@ -2,7 +2,7 @@
 
 use crate::Survey;
 use api::{TaskId, Timestamp};
-use lab::{Flight, Machine, View};
+use lab::{Flight, Machine, RequestId, View};
 use lesson::coaching::file_error::FileError;
 use lesson::format::markdown::Block;
 use lesson::story::Story;
@@ -48,6 +48,8 @@ pub struct Frame {
     pub page: Rc<Page>,
     /// The learner's latest requests, the newest first, with those that still wait.
     pub requests: Rc<Vec<Rc<Story>>>,
+    /// The results of this request and of the earlier ones no longer describe the lab.
+    pub last_past_request: Option<RequestId>,
     /// Steady traffic, once it has been switched on.
     pub traffic: Option<Rc<Traffic>>,
     /// A customer whose way is to be shown. Only one frame has it.
@@ -141,18 +143,28 @@ pub struct Narration {
     pub text: String,
     /// The thing whose decisions explain it further.
     pub subject: Option<Picked>,
-    /// Otherwise only a screen reader gets it, since the map shows it in another way.
-    pub is_drawn: bool,
+    pub prominence: Prominence,
+    /// It no longer describes the swarm, so it may be drawn only with its time.
+    pub is_past: bool,
+}
+
+/// Where a [`Narration`] appears.
+#[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, Deserialize)]
+pub enum Prominence {
+    /// Only a screen reader gets it: the map shows it in another way, or the lesson hides it.
+    Spoken,
+    /// It is in the list of changes.
+    Listed,
+    /// It is also the map's caption. At most one is.
+    Caption,
 }
 
 impl Narration {
     /// A sentence may still grow for so long, as the scheduler places its tasks.
     pub const SETTLES_US: u64 = api::SECOND_US;
 
-    /// The sentences that are drawn, as one text.
-    pub fn caption(all: &[Self]) -> String {
-        let drawn = all.iter().filter(|narration| narration.is_drawn);
-        Vec::from_iter(drawn.map(|narration| narration.text.as_str())).join(" ")
+    pub fn caption(all: &[Self]) -> Option<&Self> {
+        all.iter().find(|narration| narration.prominence == Prominence::Caption)
     }
 }
 

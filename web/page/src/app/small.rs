@@ -60,7 +60,8 @@ impl App {
                 onclick={send(&self.to.page, Intent::Tool(Tool::View(Mode::Map)))}>
                 <span class="vh">{ text!(shared.language => "page.map") }</span>
                 { map::machines_in_a_row(shared.language, &shared.picture) }
-                <span class="latest">{ Narration::caption(&shared.frame.narration) }</span>
+                <span class="latest">{ Narration::caption(&shared.frame.narration)
+                    .map(|change| map::change_text(shared.language, change)) }</span>
             </button>
         })
     }

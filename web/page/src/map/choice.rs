@@ -24,6 +24,8 @@ pub(crate) enum Choice {
     },
     /// All services, networks and shelves, for those that have no room on the map.
     Inventory,
+    /// The latest changes of the swarm.
+    Changes,
 }
 
 impl Choice {
@@ -61,7 +63,7 @@ impl Choice {
             Self::Task(_) | Self::Units { .. } => {
                 picture.units().any(|(card, unit)| self.holds(card, unit))
             }
-            Self::Inventory => true,
+            Self::Inventory | Self::Changes => true,
         }
     }
 
@@ -76,7 +78,7 @@ impl Choice {
                 let (card, _) = picture.task(*id)?;
                 card.is_none_or(|own| own.swarm == picture.main_swarm).then_some(Picked::Task(*id))
             }
-            Self::Network { .. } | Self::Units { .. } | Self::Inventory => None,
+            Self::Network { .. } | Self::Units { .. } | Self::Inventory | Self::Changes => None,
         }
     }
 
@@ -91,7 +93,7 @@ impl Choice {
             Self::Units { machine, families } => {
                 card.map(Card::machine) == *machine && families.contains(&unit.family)
             }
-            Self::Machine(_) | Self::Network { .. } | Self::Inventory => false,
+            Self::Machine(_) | Self::Network { .. } | Self::Inventory | Self::Changes => false,
         }
     }
 
@@ -103,7 +105,11 @@ impl Choice {
                 let mut own = picture.placed().filter(|(card, unit)| self.holds(Some(card), unit));
                 !lane.is_ingress && own.any(|(card, unit)| lane.has(card, unit))
             }
-            Self::Machine(_) | Self::Task(_) | Self::Units { .. } | Self::Inventory => false,
+            Self::Machine(_)
+            | Self::Task(_)
+            | Self::Units { .. }
+            | Self::Inventory
+            | Self::Changes => false,
         }
     }
 
@@ -125,7 +131,14 @@ impl Choice {
                 Some(own.any(|caller| picture.can_reach(caller, (card, unit))))
             }
             (Self::Network { .. } | Self::Service { .. }, _) => Some(self.holds(card, unit)),
-            (Self::Machine(_) | Self::Task(_) | Self::Units { .. } | Self::Inventory, _) => None,
+            (
+                Self::Machine(_)
+                | Self::Task(_)
+                | Self::Units { .. }
+                | Self::Inventory
+                | Self::Changes,
+                _,
+            ) => None,
         }
     }
 }

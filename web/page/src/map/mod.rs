@@ -23,6 +23,7 @@ mod table;
 mod tests;
 mod version;
 
+pub(crate) use bar::changes::change_text;
 use choice::Choice;
 pub(crate) use layout::Size;
 pub(crate) use pane::Map;

@@ -31,6 +31,8 @@ pub(crate) struct Shown {
     /// The learner has asked for this request, so it is drawn even if the cluster has changed.
     pub(crate) is_chosen: bool,
     sender: Sender,
+    /// The simulator has found that its result no longer describes the lab.
+    is_past: bool,
     /// How a link names it.
     sight: Option<Sight>,
     /// The lines that have ended since it was sent, with its own.
@@ -88,6 +90,7 @@ impl Shown {
             is_chosen: matches!(sender, Sender::Customer | Sender::Link),
             sight: None,
             sender,
+            is_past: false,
             lines_since: 0,
         }
     }
@@ -127,10 +130,20 @@ impl Shown {
         called
     }
 
+    /// When it was sent. A customer of a try that was undone has no time.
+    pub(super) fn sent_at(&self) -> Option<Timestamp> {
+        Some(self.sight?.at)
+    }
+
+    /// Whether it may be shown only as past: its result or its way is no longer the present one.
+    pub(crate) fn is_stale(&self, now: &Picture) -> bool {
+        self.is_past || self.has_other_stations(now)
+    }
+
     /// Whether one of the request's stations has changed since, or the tasks that could have had
     /// their turn. Its client does not count, because that of `docker run --rm` ends at once. A
     /// customer's request is always one of the past.
-    pub(crate) fn is_stale(&self, now: &Picture) -> bool {
+    fn has_other_stations(&self, now: &Picture) -> bool {
         let has_changed = |family| serving(&self.met, family) != serving(now, family);
         if self.sender == Sender::Customer || self.called().into_iter().any(has_changed) {
             return true;
@@ -244,7 +257,7 @@ impl State {
         before: &Frame,
     ) {
         let Some(shown) = &mut self.request else { return };
-        let (has_ended, is_stale) = (frame.ended.is_some(), shown.is_stale(picture));
+        let (has_ended, is_stale) = (frame.ended.is_some(), shown.has_other_stations(picture));
         shown.lines_since += u32::from(has_ended);
         let is_in_the_way =
             picture.has_traffic && !shown.is_chosen && (is_stale || shown.lines_since > 1);
@@ -290,7 +303,8 @@ impl State {
             let met = known(story.id).map_or(&shared.picture, |known| &known.met).clone();
             let now = Sight { at: shared.frame.now, request: Some(story.id), step: None };
             let sight = known(story.id).map_or(Some(now), |known| known.sight);
-            self.requests.push(Shown { sight, ..Shown::new(story, met, Sender::Learner) });
+            let is_past = Some(story.id) <= shared.frame.last_past_request;
+            self.requests.push(Shown { sight, is_past, ..Shown::new(story, met, Sender::Learner) });
         }
         let Some(newest) = self.requests.first() else {
             self.request.take_if(|shown| shown.sender == Sender::Learner);
@@ -306,7 +320,7 @@ impl State {
         } else if let Some(shown) = &mut self.request
             && let Some(now) = self.requests.iter().find(|own| own.story.id == shown.story.id)
         {
-            shown.story = now.story.clone();
+            (shown.story, shown.is_past) = (now.story.clone(), now.is_past);
             shown.step.take_if(|step| *step >= now.story.steps.len());
         }
     }

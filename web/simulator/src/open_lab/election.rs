@@ -36,6 +36,27 @@ enum Event {
     MajorityBack,
 }
 
+impl Event {
+    /// Whether its caption, and the votes that the map draws with it, describe these seats.
+    fn holds(self, seats: &[Seat]) -> bool {
+        let counts = |seat: &Seat| (seat.reached, seat.members);
+        let now = |then: Seat| seats.iter().find(|seat| seat.machine == then.machine);
+        match self {
+            Self::Wins { winner, .. } => {
+                leader(seats) == Some(winner.machine)
+                    && now(winner).is_some_and(|seat| seat.members == winner.members)
+            }
+            Self::Stands(then) if then.has_majority() => now(then).is_some_and(Seat::has_majority),
+            Self::Stands(then) => now(then).map(counts) == Some(counts(&then)),
+            Self::MajorityLost(then) => seats.iter().map(counts).max() == Some(counts(&then)),
+            // The next event replaces these, or the election ends.
+            Self::LeaderGone(_) | Self::Votes { .. } | Self::StepsDown(_) | Self::MajorityBack => {
+                true
+            }
+        }
+    }
+}
+
 #[derive(Clone, Debug)]
 struct Election {
     since: Timestamp,
@@ -156,16 +177,8 @@ impl Chronicle {
                     && self.seats.iter().all(|seat| seat.role != RaftRole::Candidate)
             }
         };
-        // The votes of that time would contradict the count of today's managers.
-        let caption = if let Event::Wins { winner, .. } = latest
-            && self.seats.iter().all(|own| own.members < winner.members)
-        {
-            say!("story.change.elected", names = name(lab.view(), winner.machine))
-        } else {
-            caption(latest, lab.view())
-        };
-        (!is_over).then_some(wire::Election {
-            caption,
+        (!is_over && latest.holds(&self.seats)).then(|| wire::Election {
+            caption: caption(latest, lab.view()),
             former_leader,
             is_decided: won_at.is_some(),
         })

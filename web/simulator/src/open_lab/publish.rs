@@ -18,6 +18,7 @@ pub(crate) struct Screen {
     /// The last frame that the page has got.
     pub(super) frame: Frame,
     pub(super) sources: requests::Sources,
+    pub(super) results: requests::Results,
     pub(super) why_of: Option<Picked>,
     /// The path that the editor shows.
     pub(crate) open: Option<Path>,
@@ -43,6 +44,7 @@ impl OpenLab {
             return playing.map(News::Played);
         }
         let requests = self.stories();
+        let last_past_request = self.last_past_request();
         let traffic = self.traffic_shown();
         let ended = self.fleeting().ended.take();
         let customer = self.screen.customer.take();
@@ -123,10 +125,11 @@ impl OpenLab {
             ended,
             why,
             requests,
+            last_past_request,
             traffic,
             customer,
             election: annals.chronicle.shown(self.desk().lab()),
-            refusals: self.refusals(&narration),
+            refusals: self.refusals(),
             narration,
             view,
             survey,
@@ -145,6 +148,7 @@ impl OpenLab {
             && frame.error == old.error
             && Rc::ptr_eq(&frame.page, &old.page)
             && Rc::ptr_eq(&frame.requests, &old.requests)
+            && frame.last_past_request == old.last_past_request
             && frame.traffic == old.traffic
             && (&frame.election, &frame.refusals) == (&old.election, &old.refusals)
             && frame.customer.is_none()

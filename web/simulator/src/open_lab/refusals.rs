@@ -5,12 +5,11 @@ use api::{Task, TaskState};
 use lab::Refusal;
 use lesson::Player;
 use locale::say;
-use wire::{Narration, Picked, Refusals};
+use wire::{Picked, Refusals};
 
 impl OpenLab {
-    /// The refusals of a waiting task: the one that is picked, or else the oldest. While none
-    /// waits, the nodes that constraints exclude for the picked or the narrated service.
-    pub(super) fn refusals(&self, narration: &[Narration]) -> Option<Refusals> {
+    /// The refusals of a Pending task: the one that is picked, or else the oldest.
+    pub(super) fn refusals(&self) -> Option<Refusals> {
         if self.player().is_some_and(Player::hides_causes) {
             return None;
         }
@@ -19,34 +18,12 @@ impl OpenLab {
             (task.status.state, task.desired_state) == (TaskState::Pending, TaskState::Running)
                 && !task.status.err.is_empty()
         });
-        let waiting = waiting.min_by_key(|task| (!self.is_picked(task), task.meta.created_at));
-        let task = match waiting {
-            Some(task) => Task::clone(task),
-            None => self.constrained_task(narration)?,
-        };
+        let task = waiting.min_by_key(|task| (!self.is_picked(task), task.meta.created_at))?;
         let mut reasons = Vec::new();
-        for (node, refusal) in self.desk().lab().refusals(&task) {
-            if waiting.is_some() || matches!(refusal, Refusal::Constraint(_)) {
-                reasons.extend(view.machine_of(node).map(|own| (own.machine, words(refusal))));
-            }
+        for (node, refusal) in self.desk().lab().refusals(task) {
+            reasons.extend(view.machine_of(node).map(|own| (own.machine, words(refusal))));
         }
         Some(Refusals { service: task.service_annotations.name.clone(), reasons })
-    }
-
-    /// A task that the service in focus would make now, if that service has constraints.
-    fn constrained_task(&self, narration: &[Narration]) -> Option<Task> {
-        let narrated = narration.last().filter(|last| last.is_drawn);
-        let narrated = narrated.and_then(|last| last.subject.as_ref());
-        let Some(Picked::Service(name)) = self.screen.why_of.as_ref().or(narrated) else {
-            return None;
-        };
-        let store = self.desk().view().swarm.as_ref()?;
-        let service = &store.service(name)?.service;
-        if service.spec.task.placement.constraints.is_empty() {
-            return None;
-        }
-        let model = store.tasks.iter().find(|task| task.service_id == Some(service.id))?;
-        Some(Task { node_id: None, spec: service.spec.task.clone(), ..Task::clone(model) })
     }
 
     fn is_picked(&self, task: &Task) -> bool {

@@ -1,25 +1,26 @@
 //! The bar below the stage. Its height is fixed, and it has one caption and the strip.
 
+pub(super) mod changes;
 pub(super) mod raft_line;
 pub(super) mod request;
 pub(super) mod strip;
 
 use super::pane::Props;
-use super::{Action, Choice, Stroke};
+use super::{Action, Stroke};
 use crate::picture::{Belief, Picture};
 use crate::shared::Mode;
 use crate::widgets::{icon, send};
 use locale::{Tongue, text};
 use strip::Strips;
-use wire::Narration;
 use yew::prelude::*;
 
 /// The strips get the `still` properties, so that a heartbeat does not draw them again.
 pub(super) fn bar(props: &Props, still: Props) -> Html {
     let caption = caption(props);
     let has_room = caption.is_none();
-    let caption = caption
-        .or_else(|| Some(html! { <div class="caption narrated">{ narration(props)? }</div> }));
+    let caption = caption.or_else(|| {
+        Some(html! { <div class="caption narrated">{ changes::caption(props)? }</div> })
+    });
     let hint = (props.traffic.is_none() && props.mode == Mode::Map).then(|| {
         html! { <p class="caption c-3">{ text!(props.tongue => "page.map-hint") }</p> }
     });
@@ -61,23 +62,8 @@ fn caption(props: &Props) -> Option<Html> {
     if lines.is_empty() {
         return None;
     }
-    lines.extend(narration(props));
+    lines.extend(changes::caption(props));
     Some(html! { <div class="caption" tabindex="0">{ for lines }</div> })
-}
-
-/// The latest changes. A click opens «Por quê?» of the last one whose subject still exists.
-fn narration(props: &Props) -> Option<Html> {
-    let text = Narration::caption(&props.narration);
-    let mut subjects = props.narration.iter().rev().filter_map(|own| own.subject.as_ref());
-    let choice = subjects.find_map(|subject| Choice::of(subject, &props.picture));
-    (!text.is_empty()).then(|| {
-        html! {
-            <button type="button" class="narration" data-narration="" disabled={choice.is_none()}
-                title={text!(props.tongue => "page.narration")}
-                onclick={send(&props.dispatch, Action::Choose(choice.clone()))}>
-                { text }</button>
-        }
-    })
 }
 
 /// What the bar says of Raft and of the managers' beliefs, as plain sentences.

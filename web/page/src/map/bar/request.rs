@@ -1,6 +1,6 @@
 //! A request in words: one caption at a time, and on a phone the line of its own stations.
 
-use super::{close, strip};
+use super::{changes, close, strip};
 use crate::map::{Action, Shown, State, pane};
 use crate::shared::{Intent, Mode};
 use crate::widgets::{icon, send};
@@ -12,6 +12,7 @@ use locale::{Tongue, say, text};
 use shell::Browse;
 use shell::browser::Address;
 use web_sys::HtmlSelectElement;
+use wire::Narration;
 use yew::prelude::*;
 
 /// A low phone's bar has room for so many letters below its buttons.
@@ -23,23 +24,28 @@ pub(super) fn sheet(props: &pane::Props, shown: &Shown) -> Html {
     let is_stale = shown.is_stale(&props.picture);
     let letters = story.summary.len() + story.totals.len() + story.page.len();
     let is_long = story.proof.is_some() || letters > SHORT_CAPTION || is_stale;
+    let past_mark = shown.sent_at().filter(|_| is_stale).map(|at| changes::past_mark(tongue, at));
+    let change = later_change(props, shown);
     html! {
         <aside class="request" aria-label={text!(tongue => "page.request")}
             data-long={(is_long && shown.step.is_none()).then_some("")}
             data-request={format!("{}:{}", story.asked.host, story.asked.port)}>
             <div class="steer">
+                // The result keeps its time when a change has taken the place of its story.
+                { past_mark.clone().filter(|_| change.is_some()).unwrap_or_default() }
                 { chooser(props, shown) }
-                { result(story) }
+                { result(story, is_stale) }
                 { stepper(tongue, shown, dispatch) }
                 <span class="grow"></span>
                 if is_stale { { time_button(props, shown) } }
                 { for buttons(props, story, is_stale) }
             </div>
             <div class="caption" tabindex="0">
-                if is_stale && !shown.is_chosen {
-                    <p class="bygone">{ text!(tongue => "page.stale-request") }</p>
+                if let Some(change) = change {
+                    { change }
+                } else {
+                    { told(tongue, shown, past_mark, dispatch) }
                 }
-                { told(tongue, shown, dispatch) }
                 if is_stale && shown.is_chosen {
                     <p class="bygone">{ text!(tongue => "page.way.then") }</p>
                 }
@@ -47,6 +53,15 @@ pub(super) fn sheet(props: &pane::Props, shown: &Shown) -> Html {
             { close(tongue, dispatch, Action::CloseRequest) }
         </aside>
     }
+}
+
+/// The caption of a change that is newer than a request which the student is not studying. A change
+/// that comes with the request may be its effect, which its own story tells.
+fn later_change(props: &pane::Props, shown: &Shown) -> Option<Html> {
+    let settled = shown.sent_at()?.after_us(Narration::SETTLES_US);
+    let is_later = Narration::caption(&props.narration)?.since > settled;
+    let is_studied = shown.is_chosen || shown.story.seen == Seen::Waiting;
+    if is_later && !is_studied { changes::caption(props) } else { None }
 }
 
 impl State {
@@ -57,7 +72,7 @@ impl State {
         dispatch: &Callback<Action>,
     ) -> Option<(Occasion, Html)> {
         let shown = self.request.as_ref().filter(|shown| !shown.story.steps.is_empty())?;
-        Some((shown.story.occasion?, told(tongue, shown, dispatch)))
+        Some((shown.story.occasion?, told(tongue, shown, None, dispatch)))
     }
 }
 
@@ -89,8 +104,9 @@ fn chooser(props: &pane::Props, shown: &Shown) -> Html {
     }
 }
 
-fn result(story: &Story) -> Html {
+fn result(story: &Story, is_stale: bool) -> Html {
     let class = match (story.seen, story.seen.is_failure()) {
+        _ if is_stale => "pill",
         (Seen::Waiting | Seen::Status(400..500), _) => "pill w",
         (_, true) => "pill e",
         (_, false) => "pill o",
@@ -186,7 +202,12 @@ fn time_button(props: &pane::Props, shown: &Shown) -> Html {
 }
 
 /// The stations, and the caption of the chosen one or of the whole way.
-fn told(tongue: Tongue, shown: &Shown, dispatch: &Callback<Action>) -> Html {
+fn told(
+    tongue: Tongue,
+    shown: &Shown,
+    past_mark: Option<Html>,
+    dispatch: &Callback<Action>,
+) -> Html {
     let story = &shown.story;
     let station = |(k, step): (usize, &Step)| {
         let is_current = shown.step == Some(k);
@@ -214,7 +235,7 @@ fn told(tongue: Tongue, shown: &Shown, dispatch: &Callback<Action>) -> Html {
         <div class="told">
             <ol class="stations">{ for story.steps.iter().enumerate().map(station) }</ol>
             <p data-caption="">
-                { caption }{ " " }{ totals }{ " " }
+                { past_mark }{ caption }{ " " }{ totals }{ " " }
                 <code class={step.map(|_| "addresses")}>{ detail }</code>{ " " }
                 { proof.map(|proof| command(tongue, proof, dispatch)) }
             </p>

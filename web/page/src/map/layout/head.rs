@@ -65,14 +65,17 @@ impl<'a> Scene<'a> {
         let role = [self.role(card)];
         let (notes, labels) = (notes(self.tongue, self.picture, card), self.labels_of(card));
         let address = [Ink::Address.word(&card.ip)];
-        let whole = [&name[..], &role, &notes, &address, &labels].concat();
+        // "trabalhador, desligado"
+        let comma = if notes.is_empty() { "" } else { "," };
+        let role_first = [role[0].ink.word(&[&role[0].text, comma].concat())];
+        let whole = [&name[..], &role_first, &notes, &address, &labels].concat();
 
-        let is_beside = name[0].width() + SPACE + role[0].width() <= empty.room();
+        let is_beside = name[0].width() + SPACE + role_first[0].width() <= empty.room();
         let has_seat = card.standing.manages() && !self.picture.seats.is_empty();
         let is_usual = matches!(card.standing, Standing::Worker | Standing::None)
             || has_seat && matches!(brevity, Brevity::Brief | Brevity::Curt);
         let short = match (is_beside, is_usual) {
-            (true, _) => [&name[..], &role, &notes, &labels].concat(),
+            (true, _) => [&name[..], &role_first, &notes, &labels].concat(),
             (false, true) => [&name[..], &notes, &labels].concat(),
             (false, false) => [&name[..], &notes, &role, &labels].concat(),
         };

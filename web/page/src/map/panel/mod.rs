@@ -4,7 +4,7 @@ mod lists;
 mod thing;
 mod trouble;
 
-use super::bar::close_button;
+use super::bar::{changes, close_button};
 use super::choice::Choice;
 use super::focus::escape;
 use super::{Action, Same, pane};
@@ -13,7 +13,7 @@ use crate::widgets::{clock, prose};
 use lab::View;
 use locale::{Tongue, text};
 use share::Rc;
-use wire::{Because, Log};
+use wire::{Because, Log, Narration};
 use yew::prelude::*;
 
 #[derive(Properties, PartialEq)]
@@ -22,6 +22,7 @@ struct Props {
     picture: Rc<Picture>,
     choice: Choice,
     why: Rc<Vec<Because>>,
+    narration: Rc<Vec<Narration>>,
     view: Same<View>,
     log: Option<Rc<Log>>,
     hides_causes: bool,
@@ -49,7 +50,7 @@ pub(super) fn panel(props: &pane::Props) -> Option<Html> {
             <Panel {tongue} {choice} picture={props.picture.clone()}
                 hides_causes={props.tools.hides_causes} shows_all_faults={props.tools.is_all}
                 why={props.why.clone()} view={props.view.clone()} log={props.log.clone()}
-                dispatch={props.dispatch.clone()} />
+                narration={props.narration.clone()} dispatch={props.dispatch.clone()} />
             { close_button(tongue, close) }
         </aside>
     })
@@ -83,6 +84,7 @@ fn sections(props: &Props) -> Option<Html> {
             lists::units(props, machine.and_then(|own| picture.card(own)))
         }
         Choice::Inventory => lists::inventory(props),
+        Choice::Changes => changes::list(props.tongue, &props.narration, picture, &props.dispatch),
     })
 }
 

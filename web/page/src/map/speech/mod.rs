@@ -35,7 +35,8 @@ impl Speech {
     fn follow_narration(&mut self, frame: &Frame, sentences: &mut Vec<String>) {
         let settled = frame.now.before_us(Narration::SETTLES_US);
         for narration in frame.narration.iter() {
-            if self.told_until < narration.since && narration.since <= settled {
+            let is_news = self.told_until < narration.since && narration.since <= settled;
+            if is_news && !narration.is_past {
                 sentences.push(narration.text.clone());
             }
         }

@@ -6,7 +6,7 @@ use crate::shared::Shared;
 use lesson::story::Story;
 use share::Rc;
 use shell::DeskInput;
-use wire::Narration;
+use wire::{Narration, Prominence};
 
 struct Listener {
     cluster: Cluster,
@@ -26,7 +26,8 @@ impl Listener {
 
     fn narrate(&mut self, text: &str) {
         let (since, text) = (self.cluster.desk.now(), text.to_owned());
-        self.narration.push(Narration { since, text, subject: None, is_drawn: true });
+        let prominence = Prominence::Caption;
+        self.narration.push(Narration { since, text, subject: None, prominence, is_past: false });
     }
 
     fn take_frame(&mut self) {
@@ -82,5 +83,5 @@ fn a_loop_says_its_cause_once_and_an_exam_none() {
     listener.hears(line, 30, &["Nada escuta na porta 81"]);
     listener.hears("curl node1:81", 2, &["Nada escuta na porta 81"]);
     let mut examinee = Listener { hides_causes: true, ..Listener::of(1, 1) };
-    examinee.hears(line, 30, &["O que o cliente vê: conexão recusada"]);
+    examinee.hears(line, 30, &["O que o cliente viu: conexão recusada"]);
 }

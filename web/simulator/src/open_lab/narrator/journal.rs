@@ -1,15 +1,15 @@
 //! The latest changes of the swarm, as typed facts. Similar ones are gathered into one.
 
-use api::{Availability, Node, NodeRole, SECOND_US, Task, TaskId, Timestamp, UpdateState};
-use lab::Refusal;
+use api::{
+    Availability, Node, NodeRole, SECOND_US, Task, TaskId, TaskState, Timestamp, UpdateState,
+};
 use share::Rc;
 
-/// Changes that are no further apart are gathered, and are told together.
+/// Changes that are no further apart are gathered.
 const GATHERED_US: u64 = 30 * SECOND_US;
 /// One command may make several changes in this time.
 const TOGETHER_US: u64 = 3 * SECOND_US;
 const MAX_KEPT: usize = 12;
-const MAX_TOLD: usize = 3;
 /// A task that has ended so many times in one change is in a crash loop.
 const LOOP_ROUNDS: u32 = 3;
 
@@ -75,29 +75,18 @@ impl Event {
         matches!(self, Self::MajorityLost { .. } | Self::MajorityBack | Self::Elected)
     }
 
-    /// Whether the change before it may be needed to understand it.
-    const fn may_follow_another(self) -> bool {
-        let begins_update =
-            matches!(self, Self::Update(UpdateState::Updating | UpdateState::RollbackStarted));
-        self.is_incidental()
-            || self.is_of_an_election()
-            || matches!(self, Self::Managers { .. } | Self::Update(_)) && !begins_update
-    }
-
     /// Whether it may happen in the middle of another change without ending that one.
     const fn is_incidental(self) -> bool {
         matches!(self, Self::Failed | Self::Completed | Self::Freed | Self::Outage | Self::Restored)
     }
 }
 
-/// Why the scheduler has preferred a node.
+/// Why the scheduler has preferred a node. A tie is left to «Por quê?».
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub(crate) enum Reason {
     OnlySuitable,
     FewestTasks,
     FewestOfService,
-    /// So many nodes had equally few tasks.
-    Tie(usize),
 }
 
 #[derive(Clone, Debug)]
@@ -116,6 +105,17 @@ pub(crate) struct Move {
     pub(crate) fate: Fate,
 }
 
+impl Move {
+    pub(super) const fn is_waiting(&self) -> bool {
+        matches!(self.fate, Fate::Waiting)
+    }
+
+    /// Whether the service no longer has the task's slot.
+    pub(super) fn is_removed(&self) -> bool {
+        matches!(self.fate, Fate::Stopped) && self.task.desired_state == TaskState::Remove
+    }
+}
+
 #[derive(Clone, Debug)]
 pub(crate) struct Change {
     pub(crate) event: Event,
@@ -124,11 +124,9 @@ pub(crate) struct Change {
     pub(crate) moves: Vec<Move>,
     /// The task that ended last, for [`Event::Failed`] and [`Event::Completed`].
     pub(crate) ended: Option<Rc<Task>>,
-    /// The different reasons for which nodes refuse its waiting tasks.
-    pub(super) refusals: Vec<Refusal>,
     /// When it began, or last had news that a screen reader should hear.
     pub(crate) since: Timestamp,
-    touched: Timestamp,
+    pub(super) touched: Timestamp,
     /// How often the task that has ended most often was replaced again.
     repeats: u32,
 }
@@ -140,6 +138,14 @@ impl Change {
 
     pub(super) fn is_about(&self, name: &str) -> bool {
         self.names.iter().any(|own| own == name)
+    }
+
+    /// Whether it is an outage that another change has caused, and that says less than that one.
+    pub(super) fn is_outage_of(&self, cause: &Self) -> bool {
+        let is_affected = |moved: &Move| self.is_about(&moved.task.service_annotations.name);
+        self.event == Event::Outage
+            && self.since.before_us(TOGETHER_US) <= cause.touched
+            && cause.moves.iter().any(is_affected)
     }
 
     /// Adds a task. It replaces an earlier one of its slot, so a crash loop takes no more room.
@@ -188,7 +194,6 @@ impl Journal {
                 names: Vec::new(),
                 moves: Vec::new(),
                 ended: None,
-                refusals: Vec::new(),
                 since: now,
                 touched: now,
                 repeats: 0,
@@ -243,13 +248,4 @@ impl Journal {
         }
         None
     }
-}
-
-/// The newest change that began by itself, with what came together with it and what has followed.
-pub(super) fn latest(changes: &[Change]) -> impl Iterator<Item = &Change> {
-    let last = &changes[changes.len().saturating_sub(MAX_TOLD)..];
-    let newest = last.last().map(|change| change.since.before_us(GATHERED_US));
-    let origin = last.iter().rfind(|change| !change.event.may_follow_another());
-    let origin = origin.map(|change| change.since.before_us(TOGETHER_US));
-    last.iter().filter(move |change| Some(change.touched) >= newest.max(origin))
 }

@@ -5,12 +5,16 @@
 //! | `journal` | the latest changes as typed facts; similar ones become one |
 //! | `store` | finds the changes of nodes and services between two states of the store |
 //! | `tasks` | finds the tasks that were made, placed or stopped, and why |
+//! | `condition` | whether a change still describes the swarm |
+//! | `pending` | the reason for which a task is Pending now |
 //! | `wording` | a change as a sentence |
 //!
 //! It reads the committed store and not the leader's decisions, because a leader that has lost its
 //! majority goes on deciding things that never happen.
 
+pub(crate) mod condition;
 pub(crate) mod journal;
+mod pending;
 mod store;
 mod tasks;
 mod wording;
@@ -23,7 +27,10 @@ use lab::{Lab, Machine, Note, SwarmView, TraceEvent};
 use lesson::Player;
 use share::Rc;
 use wire::managers::Seat;
-use wire::{LessonShown, Narration, Picked};
+use wire::{LessonShown, Narration, Picked, Prominence};
+
+/// The page lists so many changes.
+const MAX_LISTED: usize = 8;
 
 #[derive(Clone, Default)]
 pub(super) struct Narrator {
@@ -38,13 +45,29 @@ pub(super) struct Narrator {
     /// The number of managers when they last had a majority; absent while it is lost.
     majority_of: Option<usize>,
     leader: Option<Machine>,
-    /// When each step of the lesson became the current one.
-    step_starts: Vec<Timestamp>,
+    /// The steps of the lesson, up to the current one.
+    steps: Vec<Step>,
+}
+
+#[derive(Clone, Copy)]
+struct Step {
+    /// When it became the current one.
+    start: Timestamp,
+    /// Whether it hid causes when it was last the current one.
+    hides_causes: bool,
 }
 
 impl Narrator {
     pub(super) fn follow_steps(&mut self, player: &Player, now: Timestamp) {
-        self.step_starts.resize(player.current() + 1, now);
+        let hides_causes = player.hides_causes();
+        self.steps.resize(player.current() + 1, Step { start: now, hides_causes });
+        self.steps[player.current()].hides_causes = hides_causes;
+    }
+
+    /// Whether a change had ended before the next step began, in a step that showed causes.
+    fn was_shown_in(&self, step: usize, change: &Change) -> bool {
+        let Some([own, next]) = self.steps.get(step..=step + 1) else { return false };
+        !own.hides_causes && change.touched < next.start
     }
 
     /// Notes what has changed since the last look. It is called after every event of the lab.
@@ -137,23 +160,41 @@ impl OpenLab {
     pub(super) fn narration(&self, lesson: Option<&LessonShown>) -> Vec<Narration> {
         let asks = lesson.and_then(LessonShown::step).map_or(&[][..], |step| &step.asks);
         let has_open_guess = asks.iter().any(|(ask, given)| ask.guess && given.is_none());
-        let hides_causes = has_open_guess || self.player().is_some_and(Player::hides_causes);
+        let is_hiding = self.player().is_some_and(Player::hides_causes);
+        let (lab, narrator) = (self.desk().lab(), &self.annals().narrator);
+        let page = lesson.map(|lesson| lesson.page);
         // A question hides the caption. An earlier step's must not return as if it were the answer.
-        let starts = &self.annals().narrator.step_starts;
-        let drawn_from = lesson.filter(|_| !asks.is_empty()).and_then(|own| starts.get(own.page));
-        let mut narration = Vec::new();
-        for change in journal::latest(self.changes()) {
-            let Some(text) = wording::sentence(change, hides_causes) else { continue };
-            let is_outdated = drawn_from.is_some_and(|start| change.since <= *start);
+        let asking = page.filter(|_| !asks.is_empty()).and_then(|page| narrator.steps.get(page));
+        let changes = self.changes();
+        let (mut narration, mut drawn) = (Vec::new(), Vec::new());
+        for change in &changes[changes.len().saturating_sub(MAX_LISTED)..] {
+            // A finished step stays on the screen, although the next may already hide causes.
+            let was_shown = page.is_some_and(|page| narrator.was_shown_in(page, change));
+            let hides_causes = has_open_guess || is_hiding && !was_shown;
+            let Some(text) = wording::sentence(change, lab, hides_causes) else { continue };
+            let precedes_question = asking.is_some_and(|step| change.since <= step.start);
+            let is_drawn = !hides_causes && !precedes_question && !change.event.is_of_an_election();
+            drawn.extend(is_drawn.then_some((narration.len(), change)));
             narration.push(Narration {
                 since: change.since,
                 text,
                 subject: subject(change),
-                is_drawn: !hides_causes && !is_outdated && !change.event.is_of_an_election(),
+                prominence: if is_drawn { Prominence::Listed } else { Prominence::Spoken },
+                is_past: !condition::holds(change, lab.view()),
             });
+        }
+        if let Some(place) = caption(&drawn) {
+            narration[place].prominence = Prominence::Caption;
         }
         narration
     }
+}
+
+/// The place of the newest change. An outage yields to its cause, which began with it.
+fn caption(drawn: &[(usize, &Change)]) -> Option<usize> {
+    let (newest_place, newest) = drawn.iter().max_by_key(|(_, change)| change.since)?;
+    let cause = drawn.iter().rfind(|(_, change)| newest.is_outage_of(change));
+    Some(cause.map_or(*newest_place, |(place, _)| *place))
 }
 
 /// The thing whose decisions explain a change further.

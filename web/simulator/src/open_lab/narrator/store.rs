@@ -21,7 +21,7 @@ pub(super) fn update_state(service: &Service) -> Option<api::UpdateState> {
 }
 
 /// A task that is being stopped takes no more requests, though `docker service ls` counts it.
-fn serves(task: &Task) -> bool {
+pub(super) fn serves(task: &Task) -> bool {
     (task.status.state, task.desired_state) == (TaskState::Running, TaskState::Running)
 }
 

@@ -2,7 +2,7 @@
 //!
 //! A cause is a condition that the leader's loops test, read from the store of the same instant.
 
-use super::journal::{Change, Event, Fate, Journal, Move, Reason, shares_slot};
+use super::journal::{Event, Fate, Journal, Move, Reason, shares_slot};
 use super::store::{hostname, update_state};
 use api::{Availability, NodeId, NodeState, Service, ServiceMode, Task, TaskState, UpdateState};
 use lab::{Lab, SwarmView};
@@ -17,7 +17,7 @@ struct Difference<'a> {
     refused: Vec<&'a Rc<Task>>,
 }
 
-fn is_wanted(task: &Task) -> bool {
+pub(super) fn is_wanted(task: &Task) -> bool {
     task.desired_state <= TaskState::Complete
 }
 
@@ -75,7 +75,7 @@ pub(super) fn compare(journal: &mut Journal, lab: &Lab, before: &SwarmView, now:
     }
 }
 
-fn service_of<'a>(store: &'a SwarmView, task: &Task) -> Option<&'a Service> {
+pub(super) fn service_of<'a>(store: &'a SwarmView, task: &Task) -> Option<&'a Service> {
     store.services.iter().map(|view| &*view.service).find(|own| Some(own.id) == task.service_id)
 }
 
@@ -84,7 +84,7 @@ fn name_of(service: &Service) -> &str {
 }
 
 /// What a service asks for by its mode.
-fn demand(service: &Service) -> Event {
+pub(super) fn demand(service: &Service) -> Event {
     match service.spec.mode {
         ServiceMode::Replicated { replicas } => Event::Replicas(replicas),
         ServiceMode::Global => Event::Global,
@@ -151,7 +151,7 @@ fn note_stop(
 /// Takes a task out of the change which says that it waits.
 fn forget_wait(journal: &mut Journal, task: &Task) {
     if let Some((change, place)) = journal.find(task.id)
-        && matches!(change.moves[place].fate, Fate::Waiting)
+        && change.moves[place].is_waiting()
     {
         change.moves.remove(place);
     }
@@ -165,19 +165,10 @@ fn note_refusal(journal: &mut Journal, lab: &Lab, task: &Task) {
     }
     let now = journal.now;
     let Some((change, place)) = journal.find(task.id) else { return };
-    change.moves[place].fate = Fate::Waiting;
-    if change.refusals.is_empty() {
+    if !change.moves.iter().any(Move::is_waiting) {
         change.since = now;
-        add_refusals(change, lab, task);
     }
-}
-
-fn add_refusals(change: &mut Change, lab: &Lab, task: &Task) {
-    for (_, refusal) in lab.refusals(task) {
-        if !change.refusals.contains(&refusal) {
-            change.refusals.push(refusal);
-        }
-    }
+    change.moves[place].fate = Fate::Waiting;
 }
 
 fn note_place(journal: &mut Journal, placed: Move) {
@@ -222,13 +213,8 @@ fn reason(lab: &Lab, store: &SwarmView, task: &Task, chosen: NodeId) -> Option<R
     }
     let own = load(store, chosen, task);
     let Some(least) = others.iter().min() else { return Some(Reason::OnlySuitable) };
-    if *least < own {
-        return None;
+    if others.iter().all(|other| own < *other && own.all < other.all) {
+        return Some(Reason::FewestTasks);
     }
-    let has_fewest = others.iter().all(|other| own.all < other.all || own == *other);
-    match others.iter().filter(|other| **other == own).count() {
-        0 if others.iter().all(|other| own.all < other.all) => Some(Reason::FewestTasks),
-        0 => (own.of_service < least.of_service).then_some(Reason::FewestOfService),
-        equal => has_fewest.then_some(Reason::Tie(equal + 1)),
-    }
+    (own.of_service < least.of_service).then_some(Reason::FewestOfService)
 }

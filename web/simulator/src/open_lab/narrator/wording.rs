@@ -2,9 +2,9 @@
 
 use super::journal::{Change, Event, Fate, Move, Reason};
 use super::store::hostname;
-use crate::open_lab::refusals;
-use api::{Availability, NodeRole, Task, TaskSpec, TaskState, UpdateState};
-use lab::Refusal;
+use super::{condition, pending};
+use api::{Availability, NodeRole, Task, TaskSpec, UpdateState};
+use lab::Lab;
 use locale::{Text, Tongue, say, text};
 
 const MAX_NAMED: usize = 3;
@@ -12,8 +12,8 @@ const MAX_NAMED: usize = 3;
 const MAX_ERROR_CHARS: usize = 60;
 
 /// With `hides_causes`, it says only what the map draws anyway, or nothing.
-pub(super) fn sentence(change: &Change, hides_causes: bool) -> Option<String> {
-    let effects = if change.is_loop() { String::new() } else { effects(change, hides_causes) };
+pub(super) fn sentence(change: &Change, lab: &Lab, hides_causes: bool) -> Option<String> {
+    let effects = if change.is_loop() { String::new() } else { effects(change, lab, hides_causes) };
     let is_drawn_anyway = change.event.is_of_an_election()
         || matches!(change.event, Event::Failed | Event::Outage | Event::Restored);
     if hides_causes && !is_drawn_anyway {
@@ -27,7 +27,9 @@ pub(super) fn sentence(change: &Change, hides_causes: bool) -> Option<String> {
     // A failure is not the reason why its task gets no replacement.
     let is_final = matches!(change.event, Event::Failed | Event::Completed)
         && change.moves.iter().all(|own| matches!(own.fate, Fate::Stopped));
-    Some(if effects.is_empty() {
+    Some(if effects.is_empty() && condition::leaves_tasks_in_place(change, lab.view()) {
+        say!("story.change.stay", cause)
+    } else if effects.is_empty() {
         cause + "."
     } else if is_final {
         say!("story.change.final", cause)
@@ -43,7 +45,7 @@ fn shortened(error: &str) -> String {
     }
 }
 
-fn listed(names: &[String]) -> String {
+pub(super) fn listed(names: &[String]) -> String {
     match names.split_at_checked(MAX_NAMED) {
         Some((first, rest)) if rest.len() > 1 => {
             say!("story.change.more", names = first.join(", "), more = rest.len())
@@ -58,7 +60,7 @@ fn listed(names: &[String]) -> String {
 }
 
 /// A text about some things, in the singular or the plural. `detail` is its third placeholder.
-fn about(text: Text, names: &[String], detail: &dyn std::fmt::Display) -> String {
+pub(super) fn about(text: Text, names: &[String], detail: &dyn std::fmt::Display) -> String {
     let (count, names) = (names.len(), listed(names));
     text.fill(Tongue::reader(), &[("count", &count), ("names", &names), ("detail", detail)])
 }
@@ -152,21 +154,19 @@ fn task_names(change: &Change, is_meant: fn(&Move) -> bool) -> Vec<String> {
     change.moves.iter().filter(|own| is_meant(own)).map(|own| task_name(&own.task)).collect()
 }
 
-fn is_removed(moved: &Move) -> bool {
-    matches!(moved.fate, Fate::Stopped) && moved.task.desired_state == TaskState::Remove
-}
-
 /// What becomes of the tasks, in one clause for each fate.
-fn effects(change: &Change, hides_causes: bool) -> String {
+fn effects(change: &Change, lab: &Lab, hides_causes: bool) -> String {
     let placed = task_names(change, |own| matches!(own.fate, Fate::Placed(..)));
-    let waiting = task_names(change, |own| matches!(own.fate, Fate::Waiting));
-    let removed = task_names(change, is_removed);
-    let lost = task_names(change, |own| matches!(own.fate, Fate::Stopped) && !is_removed(own));
-    let refusals = if hides_causes { String::new() } else { refusals(&change.refusals) };
+    let waiting = task_names(change, Move::is_waiting);
+    let removed = task_names(change, Move::is_removed);
+    let lost = task_names(change, |own| matches!(own.fate, Fate::Stopped) && !own.is_removed());
+    let first_waiting = change.moves.iter().find(|own| own.is_waiting() && !hides_causes);
+    let reason = first_waiting.and_then(|own| pending::reason(lab, &own.task));
+    let reason = reason.map(|reason| format!(": {reason}")).unwrap_or_default();
     let mut clauses = Vec::new();
     for (text, tasks, detail) in [
         (text!("story.change.placed"), placed, destinations(change, hides_causes)),
-        (text!("story.change.waiting"), waiting, refusals),
+        (text!("story.change.waiting"), waiting, reason),
         (text!("story.change.task-removed"), removed, String::new()),
         (text!("story.change.not-replaced"), lost, String::new()),
     ] {
@@ -193,19 +193,6 @@ fn destinations(change: &Change, hides_causes: bool) -> String {
         [Some(Reason::OnlySuitable)] => say!("story.change.only-suitable", node),
         [Some(Reason::FewestTasks)] => say!("story.change.fewest", node),
         [Some(Reason::FewestOfService)] => say!("story.change.fewest-of-service", node),
-        [Some(Reason::Tie(tied))] => say!("story.change.tie", node, tied),
         _ => node,
     }
-}
-
-fn refusals(refusals: &[Refusal]) -> String {
-    let mut reasons = Vec::new();
-    for refusal in refusals {
-        reasons.push(if let Refusal::Constraint(constraint) = refusal {
-            say!("story.change.constraint", constraint)
-        } else {
-            refusals::words(refusal.clone())
-        });
-    }
-    say!("story.change.no-node", reasons = reasons.join(", "))
 }

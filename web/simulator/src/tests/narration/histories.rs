@@ -1,8 +1,10 @@
 //! In seeded histories, the narrator's facts agree with `docker service ps` and `docker node ls`.
 
 use super::{IDLE_STEP, Page, lab};
+use crate::open_lab::narrator::condition::holds;
 use crate::open_lab::narrator::journal::{Change, Event, Fate, Move, Reason};
-use api::{Availability, NodeRole};
+use api::{Availability, NodeRole, SECOND_US};
+use shell::DeskInput;
 
 const WORKERS: [&str; 3] = ["node2", "node3", "node4"];
 const JOIN: &str = "docker swarm join --token $(docker swarm join-token -q worker) node1:2377";
@@ -37,17 +39,23 @@ struct Listing {
 }
 
 impl Listing {
-    fn of(page: &mut Page) -> Self {
-        page.enter(
-            "node1",
-            "clear; docker node ls --format \
+    /// Asks Docker on a copy of the lab. It is empty if no manager answers.
+    fn of(page: &Page) -> Self {
+        let mut desk = page.worker.lab.desk().clone();
+        let Some(leader) = desk.view().swarm.as_ref().and_then(|swarm| swarm.leader) else {
+            return Self::default();
+        };
+        let machine = desk.view().machines[leader.0 as usize].name.clone();
+        let line = "docker node ls --format \
              'N|{{.ID}}|{{.Hostname}}|{{.Status}}|{{.Availability}}|{{.ManagerStatus}}'; \
              docker service ps --format \
-             'T|{{.ID}}|{{.Name}}|{{.Node}}|{{.DesiredState}}|{{.CurrentState}}' web api agente",
-        );
-        page.wait(1);
+             'T|{{.ID}}|{{.Name}}|{{.Node}}|{{.DesiredState}}|{{.CurrentState}}' \
+             $(docker service ls -q)";
+        desk.input(DeskInput::Line { machine: machine.clone(), line: line.into() });
+        let deadline = desk.now().after_us(SECOND_US);
+        while desk.busy(&machine) && desk.step(deadline) {}
         let mut listing = Self::default();
-        for line in page.worker.lab.desk().screen("node1").lines() {
+        for line in desk.screen(&machine).lines() {
             match Vec::from_iter(line.split('|').map(|cell| cell.trim().to_owned())).as_slice() {
                 [kind, id, name, status, availability, manager] if kind == "N" => {
                     listing.nodes.push(NodeRow {
@@ -155,20 +163,18 @@ fn check_event(change: &Change, name: &str, before: &Listing, now: &Listing) -> 
     }
 }
 
-fn check_moves(change: &Change, now: &Listing) {
-    for moved in &change.moves {
-        let row = now.task(moved.task.id);
-        let agrees = match &moved.fate {
-            Fate::Placed(node, _) => {
-                let name = &node.description.as_ref().unwrap().hostname;
-                row.is_some_and(|row| row.node == *name)
-            }
-            Fate::Waiting => row.is_some_and(|row| row.state == "Pending"),
-            Fate::Stopped => row.is_none_or(|row| !row.is_wanted),
-            Fate::Undecided => false,
-        };
-        assert!(agrees, "{:?}: {moved:?} is listed as {row:?}", change.event);
-    }
+fn check_move(moved: &Move, event: Event, now: &Listing) {
+    let row = now.task(moved.task.id);
+    let agrees = match &moved.fate {
+        Fate::Placed(node, _) => {
+            let name = &node.description.as_ref().unwrap().hostname;
+            row.is_some_and(|row| row.node == *name)
+        }
+        Fate::Waiting => row.is_some_and(|row| row.state == "Pending"),
+        Fate::Stopped => row.is_none_or(|row| !row.is_wanted),
+        Fate::Undecided => false,
+    };
+    assert!(agrees, "{event:?}: {moved:?} is listed as {row:?}");
 }
 
 /// Counts the tasks on the nodes that could have taken the only task that has moved.
@@ -192,9 +198,68 @@ fn check_reason(moved: &Move, now: &Listing) {
         Reason::FewestOfService => {
             others.iter().all(|node| has_more(node, &moved.task.service_annotations.name))
         }
-        Reason::Tie(tied) => others.iter().filter(|node| !has_more(node, "")).count() + 1 == tied,
     };
     assert!(agrees, "{reason:?} for {placed:?} in {now:#?}");
+}
+
+/// Whether Docker lists what a change says in the present tense. Absent for one that says nothing
+/// which these lists could contradict.
+#[expect(clippy::wildcard_enum_match_arm, reason = "the other events are told in the past tense")]
+fn is_listed(event: Event, name: &str, now: &Listing) -> Option<bool> {
+    let any_node = |is_so: &dyn Fn(&NodeRow) -> bool| {
+        now.nodes.iter().any(|row| row.name == name && is_so(row))
+    };
+    let tasks = format!("{name}.");
+    let runs = now.wanted_of(&tasks).any(|row| row.state == "Running");
+    Some(match event {
+        Event::Loaded => now.nodes.iter().any(|row| row.status == "Unknown"),
+        Event::Down => any_node(&|row| row.status == "Down"),
+        Event::Ready => any_node(&|row| row.status != "Down"),
+        Event::Availability(own) => any_node(&|row| row.availability == format!("{own:?}")),
+        Event::Joined(role) | Event::Role(role) => {
+            any_node(&|row| row.is_manager == (role == NodeRole::Manager))
+        }
+        Event::NodeRemoved => !any_node(&|_| true),
+        Event::Managers { members, .. } => {
+            now.nodes.iter().filter(|node| node.is_manager).count() == members as usize
+        }
+        Event::Replicas(0) | Event::ServiceRemoved | Event::Outage => !runs,
+        Event::Replicas(replicas) => now.wanted_of(&tasks).count() as u64 == replicas,
+        Event::Restored => runs,
+        _ => return None,
+    })
+}
+
+/// Checks every change that is shown as present, however old it is. Gives their number.
+pub(in crate::tests) fn check_present(page: &Page, scene: &str) -> usize {
+    let (lab, now) = (&page.worker.lab, Listing::of(page));
+    if now.nodes.is_empty() {
+        return 0;
+    }
+    let present = Vec::from_iter(lab.changes().iter().filter(|own| holds(own, lab.desk().view())));
+    for change in &present {
+        for name in &change.names {
+            let listed = is_listed(change.event, name, &now);
+            assert_ne!(listed, Some(false), "{scene}: {:?} of {name}\n{now:#?}", change.event);
+        }
+        // A sentence says nothing of a task that the scheduler has yet to look at.
+        for moved in change.moves.iter().filter(|own| !matches!(own.fate, Fate::Undecided)) {
+            check_move(moved, change.event, &now);
+            let is_wanted = now.task(moved.task.id).is_some_and(|row| row.is_wanted);
+            assert_eq!(is_wanted, !matches!(moved.fate, Fate::Stopped), "{scene}: {moved:?}");
+        }
+    }
+    let is_pending = now.tasks.iter().any(|row| row.is_wanted && row.state == "Pending");
+    assert!(page.frame.refusals.is_none() || is_pending, "{scene}: refusals without a task");
+    for narration in page.frame.narration.iter().filter(|own| !own.is_past) {
+        let Some((_, reason)) = narration.text.split_once("Pending: ") else { continue };
+        for node in now.nodes.iter().filter(|node| reason.contains(&node.name)) {
+            let agrees = reason.contains(&format!("em {}", node.availability.to_lowercase()))
+                || reason.contains("Ready") && node.status != "Ready";
+            assert!(agrees, "{scene}: {reason} {node:?}");
+        }
+    }
+    present.len()
 }
 
 fn play(seed: u64) -> usize {
@@ -203,12 +268,13 @@ fn play(seed: u64) -> usize {
         docker service create -d --name api nginx; \
         docker service create -d --name agente --mode global nginx"
         .to_owned();
-    let (mut before, mut checked) = (Listing::of(&mut page), 0);
+    let (mut before, mut checked) = (Listing::of(&page), 0);
     for act in 0..ACTS {
         let start = page.worker.lab.desk().now();
         page.enter("node1", &line);
         page.wait(SETTLE_S);
-        let now = Listing::of(&mut page);
+        let now = Listing::of(&page);
+        assert!(check_present(&page, &format!("seed {seed}, {line}")) > 0);
         let changes = page.worker.lab.changes().iter().filter(|change| change.since >= start);
         let changes = Vec::from_iter(changes);
         for change in &changes {
@@ -216,7 +282,7 @@ fn play(seed: u64) -> usize {
                 let agrees = check_event(change, name, &before, &now);
                 assert!(agrees, "seed {seed}, {line}: {:?} of {name}\n{now:#?}", change.event);
             }
-            check_moves(change, &now);
+            change.moves.iter().for_each(|moved| check_move(moved, change.event, &now));
             checked += change.moves.len();
         }
         let moves = Vec::from_iter(changes.iter().flat_map(|change| &change.moves));

@@ -1,11 +1,14 @@
 //! The map's sentences: what they say of each kind of change, and when they keep quiet.
 
 mod histories;
+mod present;
+
+pub(super) use histories::check_present;
 
 use super::Page;
 use lesson::Work;
 use lesson::work::Head;
-use wire::{Narration, Order};
+use wire::{Narration, Order, Prominence};
 
 const CREATE: &str = "docker service create -d --name web";
 const IDLE_STEP: &str = "```check\nstep a\nvolume nunca exists\n```\n";
@@ -18,11 +21,15 @@ fn lab(header: &str, step: &str, seed: u64) -> Page {
     Page::of(&Work::new("x.md", head.in_this_build(), Vec::new(), 0, 0))
 }
 
-fn cluster(managers: u32, workers: u32) -> Page {
+pub(super) fn cluster(managers: u32, workers: u32) -> Page {
     lab(&format!("cluster: {managers} managers, {workers} workers"), IDLE_STEP, 1)
 }
 
 impl Page {
+    fn caption(&self) -> &str {
+        Narration::caption(&self.frame.narration).map_or("", |caption| &caption.text)
+    }
+
     /// Types a line, and gives the last wording of each sentence that became news in that time.
     fn told_on(&mut self, machine: &str, line: &str, seconds: u64) -> Vec<String> {
         let start = self.worker.lab.desk().now();
@@ -72,7 +79,7 @@ fn a_drain_is_told_with_the_new_node_and_the_outage() {
     page.tells("docker node update --availability active node3", 40, &["ficam onde estão"]);
     let drained = "node2 foi drenado, então uma nova tarefa web.1 vai para o node3";
     let line = "docker node update --availability drain node2";
-    page.tells(line, 40, &[drained, "Nenhuma tarefa de web", "de novo uma tarefa de web"]);
+    page.tells(line, 40, &[drained, "Nenhuma tarefa de web", "O web voltou."]);
 }
 
 #[test]
@@ -81,24 +88,24 @@ fn a_new_change_replaces_the_sentences_before_it() {
     let placed = "4 tarefas novas vão para node1, node2, node3 e node4";
     page.tells(&format!("{CREATE} --mode global nginx"), 10, &[placed]);
     page.tells("docker node update --availability pause node2", 2, &["node2 (pause)"]);
-    assert_eq!(page.frame.narration.len(), 1);
+    assert!(page.caption().starts_with("O swarm não dá mais"), "{}", page.caption());
+    assert_eq!(page.frame.narration[0].prominence, Prominence::Listed);
 }
 
 #[test]
-fn an_impossible_constraint_is_named_and_marks_the_nodes_that_it_excludes() {
+fn an_impossible_constraint_is_named_and_marks_the_nodes_only_while_a_task_waits() {
     let mut page = cluster(1, 2);
-    let waits = "web.1 fica em Pending: nenhum nó serve (a restrição pede node.labels.disco==ssd)";
+    let waits = "web.1 fica em Pending: nenhum nó atende a node.labels.disco==ssd";
     page.tells(&format!("{CREATE} --constraint node.labels.disco==ssd nginx"), 9, &[waits]);
+    assert_eq!(page.frame.refusals.as_ref().unwrap().reasons.len(), 3);
     page.enter("node1", "docker node update --label-add disco=ssd node3");
     page.wait(20);
     let texts = Vec::from_iter(page.frame.narration.iter().map(|own| own.text.as_str()));
     assert!(texts.iter().all(|text| !text.contains("Pending")), "{texts:?}");
     assert!(texts.last().unwrap().contains("web.1 vai para o node3"), "{texts:?}");
-    let refusals = page.frame.refusals.as_ref().unwrap();
-    assert_eq!(refusals.reasons.len(), 2);
-    assert!(refusals.reasons.iter().all(|(own, _)| own.0 != 2), "{refusals:?}");
+    assert_eq!(page.frame.refusals, None);
     let line = "docker service update -d --constraint-rm node.labels.disco==ssd web";
-    page.tells(line, 20, &["foi retirada. As tarefas que já rodam ficam onde estão"]);
+    page.tells(line, 20, &["foi retirada, e as tarefas que já rodam ficam onde estão"]);
 }
 
 #[test]
@@ -179,7 +186,8 @@ fn an_exam_and_an_open_question_get_no_cause_and_no_caption() {
         let told = page.told_on("node1", &line, 8).concat();
         assert!(told.contains("falh") || told.contains("pararam"), "{told}");
         assert_eq!(told.contains("No such image") || told.contains("único"), !hides, "{told}");
-        assert!(page.frame.narration.iter().all(|own| own.is_drawn != hides), "{header}{step}");
+        let is_hidden = |own: &Narration| own.prominence == Prominence::Spoken;
+        assert!(page.frame.narration.iter().all(|own| is_hidden(own) == hides), "{header}{step}");
     }
 }
 
@@ -190,12 +198,11 @@ fn an_answer_does_not_bring_back_the_caption_of_an_earlier_step() {
         ```ask\nid onde\nOnde?\n- aqui: Aqui\n  when volume a exists\n\
         - ali: Ali\n  when volume b exists\n```\n\n```check\nstep b\nvolume nunca exists\n```\n";
     let mut page = lab("cluster: 1 manager", steps, 1);
-    let caption = |page: &Page| Narration::caption(&page.frame.narration);
     page.told_on("node1", &format!("{CREATE} nginx"), 40);
-    assert!(caption(&page).contains("web.1"), "{}", caption(&page));
+    assert!(page.caption().contains("web.1"), "{}", page.caption());
     page.give(Order::TurnPage);
     page.give(Order::Answer { id: "onde".to_owned(), value: "aqui".to_owned() });
-    assert_eq!(caption(&page), "");
+    assert_eq!(page.caption(), "");
     page.told_on("node1", "docker service scale -d web=2", 5);
-    assert!(caption(&page).contains("web.2"), "{}", caption(&page));
+    assert!(page.caption().contains("web.2"), "{}", page.caption());
 }

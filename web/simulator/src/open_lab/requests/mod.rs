@@ -1,5 +1,9 @@
 //! The stories of the requests that the learner has just sent, or that a link names.
 
+mod condition;
+
+pub(super) use condition::Results;
+
 use super::OpenLab;
 use super::publish::shared;
 use lab::Lab;
