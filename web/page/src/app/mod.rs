@@ -219,6 +219,7 @@ impl Component for App {
                 data-activity={layout.map(|layout| layout.activity.name())}
                 data-bars={layout.map(|layout| layout.bars.name())}
                 data-shows-step={state.window.shows_step.then_some("")}
+                data-lesson-open={shared.frame.lesson.as_ref().map(|_| "")}
                 data-folded={state.is_folded().then_some("")}
                 data-projector={shared.projector.then_some("")}
                 data-type-anywhere={yes(state.types_anywhere)}
