@@ -1,4 +1,4 @@
-//! What must be told and stays until it is dismissed: never a window over the page.
+//! What must be told, in strips under the bar: never a window over the page.
 
 use super::handover::HandoverQuestion;
 use super::{hand_in, questions, student};
@@ -11,11 +11,15 @@ use crate::teaching::draft::Write;
 use crate::widgets::{clock, coloured, finding, icon, send};
 use crate::{files, rehearsing, teaching, timeline};
 use api::Timestamp;
+use gloo_timers::callback::Timeout;
 use lesson::work::Student;
 use locale::{Tongue, say, text};
 use wire::files::Told;
 use wire::{Form, Origin};
 use yew::prelude::*;
+
+/// A notice of success stays so long. The longest has about thirty words.
+const SUCCESS_MS: u32 = 15_000;
 
 #[derive(Properties, PartialEq)]
 pub(crate) struct Props {
@@ -36,6 +40,13 @@ pub(crate) struct Props {
 #[component]
 pub(crate) fn Notices(props: &Props) -> Html {
     let tongue = props.tongue;
+    let successes = Vec::from_iter(props.notices.iter().filter(|own| own.expires()).cloned());
+    let dispatch = props.dispatch.clone();
+    use_effect_with(successes, move |successes| {
+        let expire = move || dispatch.emit(Action::ExpireNotices);
+        let timer = (!successes.is_empty()).then(|| Timeout::new(SUCCESS_MS, expire));
+        move || drop(timer)
+    });
     let time = |at: Timestamp| clock(at.0 / 1_000_000);
     html! {
         <div class="notices" role="status">
@@ -98,6 +109,7 @@ fn notice(props: &Props, k: usize, notice: &Notice) -> Html {
                         name: text!("page.file.copy").read().into(), text: text.clone() })) }
             </>
         },
+        Notice::OnlyInFile(sentence) => span(sentence.clone()),
         Notice::NotMarkdown { file } => span(say!(tongue => "page.not-md", file)),
         Notice::BadWork { newer: true } => span(text!(tongue => "page.newer-work").to_owned()),
         Notice::BadWork { newer: false } => span(text!(tongue => "page.bad-work").to_owned()),
@@ -203,12 +215,10 @@ fn notice(props: &Props, k: usize, notice: &Notice) -> Html {
         },
         Notice::Link { address } => link(props, address),
     };
-    let (class, sign) = if notice.is_put()
+    let (class, sign) = if notice.expires()
         || matches!(notice, Notice::HandIn(hand_in) if hand_in.is_complete())
-        || matches!(
-            notice,
-            Notice::Former { .. } | Notice::Trial(_) | Notice::Works { lost: 0, .. }
-        ) {
+        || matches!(notice, Notice::Trial(_))
+    {
         ("c-ok", "ok")
     } else {
         ("c-warn", if matches!(notice, Notice::Link { .. }) { "share" } else { "warn" })

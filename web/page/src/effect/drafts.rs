@@ -34,7 +34,7 @@ impl Effects {
         }
         for Draft { file, text } in written.unkept {
             self.out.extend(download(&file, text));
-            self.out.push(Action::Notice(Notice::plain(say!("page.draft-downloaded", file))));
+            self.out.push(Action::Notice(Notice::OnlyInFile(say!("page.draft-downloaded", file))));
         }
         self.link.give(Order::Look(draft.file, draft.text));
     }

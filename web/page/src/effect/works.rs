@@ -178,7 +178,7 @@ impl Effects {
         let student = Seat::present().student().unwrap_or_default();
         let text = work.clone().signed(student, work.passed.unwrap_or(0)).to_text();
         self.out.extend(download(text!("page.file.work").read(), text));
-        self.out.push(Action::Notice(Notice::plain(say!("page.works.only-in-file"))));
+        self.out.push(Action::Notice(Notice::OnlyInFile(say!("page.works.only-in-file"))));
     }
 
     /// The browser does not give out what is kept of a lab that shall be opened. It often does a

@@ -9,13 +9,15 @@ use lesson::Work;
 use lesson::work::Student;
 use wire::files::Told;
 
-/// Something to tell that stays until dismissed.
+/// Something to tell. It stays until it is dismissed, expires, or its lab is left.
 #[derive(Clone, Debug, PartialEq)]
 pub(crate) enum Notice {
     /// One of those that the simulator can give too.
     Common(wire::Notice),
     /// The storage held something unreadable; its text can be had as a file.
     Corrupt { text: String },
+    /// The storage has no room for something, so only a downloaded file has it.
+    OnlyInFile(String),
     /// A dropped file that is none.
     NotMarkdown { file: String },
     /// A link names a lesson of another page: it is read only if the learner wants it.
@@ -143,6 +145,11 @@ impl Notice {
         )
     }
 
+    /// Whether it only reports a success, and so goes away by itself.
+    pub(crate) const fn expires(&self) -> bool {
+        self.is_put() || matches!(self, Self::Former { .. } | Self::Works { lost: 0, .. })
+    }
+
     pub(crate) const fn is_of_offer(&self) -> bool {
         matches!(self, Self::Common(wire::Notice::Offer { .. }))
     }
@@ -155,7 +162,10 @@ impl Notice {
     /// Whether it speaks of the open lab as it is now, and would mislead beside another.
     pub(crate) const fn is_about_open_lab(&self) -> bool {
         matches!(self, Self::NewEdition { .. } | Self::OtherVersion { .. } | Self::HandIn(_))
-            || matches!(self, Self::ChangedCopy { .. })
+            || matches!(self, Self::ChangedCopy { .. } | Self::Trial(_) | Self::MissingEdition)
+            || matches!(self, Self::Common(wire::Notice::OtherEnd | wire::Notice::Plain(_)))
+            || matches!(self, Self::Common(wire::Notice::Files(Told::NotPut(..))))
+            || self.is_of_offer()
             || self.is_long_paste()
     }
 

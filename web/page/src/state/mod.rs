@@ -131,6 +131,8 @@ pub(crate) enum Action {
     Reload,
     Notice(Notice),
     Dismiss(usize),
+    /// The notices of success have been shown for long enough.
+    ExpireNotices,
 }
 
 impl Action {
@@ -251,6 +253,10 @@ impl State {
             Action::Reload => vec![Effect::Reload],
             Action::Notice(notice) => add_notice(&mut shared.notices, notice),
             Action::Dismiss(index) => dismiss(&mut shared.notices, index),
+            Action::ExpireNotices => {
+                shared.notices.retain(|notice| !notice.expires());
+                Vec::new()
+            }
         }
     }
 }
@@ -259,6 +265,7 @@ fn add_notice(notices: &mut Vec<Notice>, notice: Notice) -> Vec<Effect> {
     // With two links on the page, somebody would hand out the wrong one.
     notices.retain(|old| !(old.is_link() && notice.is_link()));
     notices.retain(|old| !(old.is_of_offer() && notice.is_of_offer()));
+    notices.retain(|old| !(old.is_put() && notice.is_put()));
     notices.retain(|old| !(old.is_long_paste() && notice.is_long_paste()));
     notices.retain(|old| !(old.is_question() && notice.is_question()));
     notices.retain(|old| !matches!((old, &notice), (Notice::HandIn(_), Notice::HandIn(_))));
