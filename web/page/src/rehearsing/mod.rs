@@ -7,7 +7,7 @@ mod screen;
 
 pub(crate) use screen::rehearsal;
 
-use crate::shared::{Effect, Intent, Keeping, Mode, Notice, Screen, Shared, Speed, Tab};
+use crate::shared::{Effect, Intent, Keeping, Mode, Screen, Shared, Speed, Tab};
 use rehearsal::Needs;
 use wire::Order;
 use wire::rehearsing::{Asked, Form, Stand, Told};
@@ -134,10 +134,10 @@ impl State {
             Action::Heard(Told::Stand(..) | Told::Restored(..)) => return effects,
             Action::Heard(Told::Replay(trial, work)) => {
                 (shared.mode, shared.tab) = (Mode::Map, Tab::Map);
-                shared.notices.retain(|notice| !matches!(notice, Notice::Trial(_)));
-                shared.notices.push(Notice::Trial(trial));
                 let open = Intent::Labs(Keeping::OpenWork(work));
-                return vec![Effect::Ask(open), Effect::Ask(Intent::Speed(Speed::Times(1)))];
+                // Opening a lab removes the notices and the speed of the one before it.
+                let intents = [open, Intent::Trial(trial), Intent::Speed(Speed::Times(1))];
+                return intents.map(Effect::Ask).into();
             }
             Action::Page(intent) => return vec![Effect::Ask(intent)],
         }

@@ -1,6 +1,6 @@
 //! What follows from an [`Intent`], in all the features that it concerns.
 
-use super::State;
+use super::{State, add_notice};
 use crate::platform::dom::Part;
 use crate::shared::{
     Arrival, Custody, DropTarget, Effect, Intent, Keeping, Menu, Mode, Notice, Screen, Speed, Tab,
@@ -39,6 +39,7 @@ impl State {
             Intent::UnfoldCourse(is_open) => set(&mut self.learning.is_course_unfolded, is_open),
             Intent::TurnPage => self.turn_page(),
             Intent::Undo => self.go_back(Order::Undo),
+            Intent::Trial(title) => add_notice(&mut shared.notices, Notice::Trial(title)),
             Intent::Speed(speed) => self.time.choose_speed(speed),
             Intent::Resume => set(&mut self.time.paused, false),
             Intent::Insert { machine, text } => self.terminal.insert(shared, machine, text),
@@ -181,6 +182,7 @@ impl State {
                 .notices
                 .retain(|notice| !is_about_lab(notice) && !notice.is_about_open_lab());
             self.teaching.leave_lab(&order);
+            self.time.speed = Speed::Auto;
             self.leave_lab();
         } else if is_read || matches!(order, Keeping::TakeBack) {
             self.shared.notices.retain(|notice| !matches!(notice, Notice::Unread { .. }));

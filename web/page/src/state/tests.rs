@@ -85,3 +85,26 @@ fn only_an_order_for_another_lab_closes_what_is_open_and_a_break_keeps_the_termi
     assert_eq!(left(Keeping::BreakOff), ("node2".into(), false));
     assert_eq!(left(Keeping::KeepHere), ("node2".into(), true));
 }
+
+#[test]
+fn a_success_expires_and_a_failure_stays() {
+    let offer = |has_failed| Notice::from(wire::Notice::Offer { text: "x".into(), has_failed });
+    let put = Notice::files(wire::files::Told::Put("node1".into(), "a".into()));
+    let (state, _) = after(State::default(), Action::Notice(put));
+    let (state, _) = after(state, Action::Notice(offer(false)));
+    assert_eq!(state.shared.notices, [offer(false)]);
+    let (state, effects) = after(state, Action::ExpireNotices);
+    assert!(state.shared.notices.is_empty() && effects.is_empty());
+    let (state, _) = after(state, Action::Notice(offer(true)));
+    assert_eq!(after(state, Action::ExpireNotices).0.shared.notices, [offer(true)]);
+}
+
+#[test]
+fn a_trials_notice_and_clock_stay_in_its_lab() {
+    let replay = wire::rehearsing::Told::Replay("x".into(), Default::default());
+    let (state, _) = after(State::default(), Action::Rehearse(rehearsing::Action::Heard(replay)));
+    assert_eq!(state.shared.notices, [Notice::Trial("x".into())]);
+    assert!(state.time.is_shown(&state.shared));
+    let (state, _) = after(state, Action::labs(Keeping::FreeLab));
+    assert!(state.shared.notices.is_empty() && !state.time.is_shown(&state.shared));
+}
