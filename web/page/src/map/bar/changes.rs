@@ -11,8 +11,8 @@ use yew::prelude::*;
 
 /// The words that precede every statement which no longer holds.
 pub(super) fn past_mark(tongue: Tongue, at: Timestamp) -> Html {
-    let time = clock(at.0 / SECOND_US);
-    html! { <b class="bygone" data-past-mark="">{ say!(tongue => "page.earlier", time) }{ " " }</b> }
+    let words = say!(tongue => "page.earlier", time = clock(at.0 / SECOND_US));
+    html! { <b class="bygone" data-past-mark="">{ words }{ " " }</b> }
 }
 
 /// A change's text, with its time if it is past.
