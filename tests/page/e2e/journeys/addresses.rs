@@ -58,7 +58,7 @@ fn a_free_lab_and_a_rehearsal_outlast_a_reload() -> Result<()> {
     open(&journey, "?cluster=2 machines&fbclid=x")?;
     is_at(&journey, "?cluster=2+machines", "[data-machine=node2]")?;
     journey.click("[data-models]")?;
-    journey.click(".menu.up .item")?;
+    journey.click(".models .item")?;
     journey.wait_until("location.search.startsWith('?lab=')")?;
     run(&journey, "echo aqui", "aqui")?;
     journey.reload()?;

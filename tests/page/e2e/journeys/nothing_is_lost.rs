@@ -45,7 +45,7 @@ fn an_editor_has_its_own_undo_and_a_link_holds_what_came_after_it() -> Result<()
 /// Begins a free lab from the first template.
 fn template(journey: &Journey) -> Result<()> {
     journey.click("[data-models]")?;
-    journey.click(".menu.up .item")?;
+    journey.click(".models .item")?;
     journey.see("[data-terminal-input=manager1]")
 }
 

@@ -25,7 +25,7 @@ fn a_free_lab_runs_the_docker_that_was_chosen() -> Result<()> {
     journey.click("[data-choose-docker='20.10']")?;
     let barriers = journey.barriers()?;
     ensure!(barriers.is_empty(), "{barriers:#?}");
-    journey.click(".menu.up .item")?;
+    journey.click(".models .item")?;
     journey.see("[data-terminal-input=manager1]")?;
     run(&journey, "docker node ls", "20.10.24")
 }

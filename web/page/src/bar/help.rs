@@ -2,6 +2,7 @@
 
 use super::Props;
 use crate::state::Action;
+use crate::widgets::Dropdown;
 use locale::text;
 use yew::prelude::*;
 
@@ -25,8 +26,7 @@ pub(super) fn help(props: &Props) -> Html {
         html! { <><dt><kbd>{ key }</kbd></dt><dd>{ text }</dd></> }
     };
     html! {
-        <div class="pop menu help" role="region" aria-label={text!(tongue => "page.help")}
-            tabindex="0">
+        <Dropdown class="help" label={text!(tongue => "page.help")}>
             <p>{ text!(tongue => "page.help-about") }</p>
             <h2>{ text!(tongue => "page.help-title") }</h2>
             <dl>{ for keys.map(row) }</dl>
@@ -35,6 +35,6 @@ pub(super) fn help(props: &Props) -> Html {
                     onchange={props.dispatch.reform(|_| Action::ToggleTypeAnywhere)} />
                 { text!(tongue => "page.type-anywhere") }</label>
             <p>{ text!(tongue => "page.help-words-lab") }</p>
-        </div>
+        </Dropdown>
     }
 }

@@ -5,7 +5,7 @@ use super::split::steppers;
 use crate::platform::dom;
 use crate::shared::{Intent, Keeping, Mode, Screen, Tool};
 use crate::state::{Action, Border};
-use crate::widgets::{icon, send, yes};
+use crate::widgets::{Dropdown, icon, send, yes};
 use locale::{Tongue, text};
 use wire::Form;
 use yew::prelude::*;
@@ -23,7 +23,7 @@ pub(super) fn menu(props: &Props) -> Html {
         |class, name, label, tool| item(class, name, label, Action::Page(Intent::Tool(tool)));
     let view = |name, label, mode| tool("of-map", name, label, Tool::View(mode));
     html! {
-        <div class="pop menu more">
+        <Dropdown class="more">
             if props.screen == Screen::Lab {
                 { view("file", text!(tongue => "page.files"), Mode::Files) }
                 { view("web", text!(tongue => "page.browser"), Mode::Browser) }
@@ -59,7 +59,7 @@ pub(super) fn menu(props: &Props) -> Html {
             }
             { item("", "theme", text!(tongue => "page.theme"), Action::ToggleTheme) }
             { languages(props) }
-        </div>
+        </Dropdown>
     }
 }
 

@@ -3,8 +3,8 @@
 use super::Props;
 use crate::shared::{Intent, Shareable};
 use crate::state::Action;
-use crate::widgets::send;
 use crate::widgets::student::all_works;
+use crate::widgets::{Dropdown, send};
 use locale::text;
 use wire::Form;
 use yew::prelude::*;
@@ -23,7 +23,7 @@ pub(super) fn menu(props: &Props) -> Html {
     };
     let Shareable { lesson, lab, map } = props.shareable;
     html! {
-        <div class="pop menu share">
+        <Dropdown class="share">
             if lesson {
                 { item("hand-out", Intent::HandOut, text!(tongue => "page.hand-out")) }
                 <hr />
@@ -45,6 +45,7 @@ pub(super) fn menu(props: &Props) -> Html {
                 { picture("svg", text!(tongue => "page.share-svg")) }
                 { picture("png", text!(tongue => "page.share-png")) }
             }
-        </div>
+            if is_free_lab { <hr />{ own_work } }
+        </Dropdown>
     }
 }

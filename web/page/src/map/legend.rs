@@ -4,6 +4,7 @@ use super::draw::units::sample;
 use super::layout::Area;
 use super::shapes::{group, hatch, rect, socket, starred};
 use crate::picture::Look;
+use crate::widgets::Dropdown;
 use locale::{Tongue, text};
 use yew::prelude::*;
 
@@ -40,10 +41,10 @@ pub(super) fn legend(tongue: Tongue) -> Html {
         (socket(tongue, Area { x: 20, y: 5, w: 12, h: 12 }), text!(tongue => "page.way.balancer")),
     ];
     html! {
-        <div class="pop menu shapes" role="region" aria-label={text!(tongue => "page.legend")}>
+        <Dropdown class="shapes" label={text!(tongue => "page.legend")}>
             { column(text!(tongue => "page.tasks"), tasks) }
                 { column(text!(tongue => "page.machines"), machines) }
-        </div>
+        </Dropdown>
     }
 }
 

@@ -13,7 +13,7 @@ use super::{Action, Caller, Choice, Cutting, Same, Shown, Size, Stroke, projecto
 use crate::picture::Picture;
 use crate::platform::dom;
 use crate::shared::{Intent, Menu, Mode, Shared, Speed, Tab, Tool, Tools};
-use crate::widgets::{icon, machine_icon, send, to_come, use_size, yes};
+use crate::widgets::{Dropdown, icon, machine_icon, send, to_come, use_size, yes};
 use gloo_timers::callback::Timeout;
 use lab::{Fault, View};
 use lesson::story::Story;
@@ -253,7 +253,7 @@ fn faults(props: &Props) -> Html {
     let tongue = props.tongue;
     let act = |action: Action| send(&props.dispatch, action);
     html! {
-        <div class="pop menu">
+        <Dropdown>
             <p>{ text!(tongue => "page.what-to-break") }</p>
             { for props.picture.cards.iter().map(|c| html! {
                 <button type="button" class="item"
@@ -274,6 +274,6 @@ fn faults(props: &Props) -> Html {
                 <button type="button" class="item" onclick={act(Action::Fault(Fault::Unsplit))}>
                     { text!(tongue => "page.one-network") }</button>
             }
-        </div>
+        </Dropdown>
     }
 }

@@ -2,7 +2,7 @@
 
 use super::Action;
 use crate::shared::{Intent, Keeping, Model};
-use crate::widgets::{send, yes};
+use crate::widgets::{Dropdown, send, yes};
 use api::Release;
 use locale::{Tongue, text};
 use wasm_bindgen::JsCast;
@@ -40,7 +40,7 @@ pub(super) fn Models(props: &Props) -> Html {
         (text!(tongue => "page.model-server"), Model::Servers(1)),
     ];
     html! {
-        <div class="pop menu up">
+        <Dropdown class="models">
             <p>{ text!(tongue => "page.model-note") }</p>
             <div class="seg" role="group" aria-label={text!(tongue => "page.model-docker")}>
                 { for Release::ALL.into_iter().rev().map(choice) }</div>
@@ -50,7 +50,7 @@ pub(super) fn Models(props: &Props) -> Html {
                     { name }</button>
             }) }
             { own_shape(props, docker) }
-        </div>
+        </Dropdown>
     }
 }
 

@@ -3,7 +3,7 @@
 use super::Action;
 use super::pane::Props;
 use crate::shared::{Intent, Menu};
-use crate::widgets::{clock, icon, send, yes};
+use crate::widgets::{Dropdown, clock, icon, send, yes};
 use api::Timestamp;
 use locale::{say, text};
 use web_sys::HtmlInputElement;
@@ -119,7 +119,7 @@ fn ways(props: &Props) -> Html {
                 { icon("hist", 14) }{ text!(tongue => "page.other-ways") }
                     { icon("down", 10) }</button>
             if open {
-                <div class="pop menu up">
+                <Dropdown>
                     <p>{ text!(tongue => "page.ways-note") }</p>
                     { for others.map(|(k, (end, label))| html! {
                         <button type="button" class="item" data-way={k.to_string()}
@@ -127,7 +127,7 @@ fn ways(props: &Props) -> Html {
                             <span class="mono c-3">{ clock(end.0 / 1_000_000) }</span>{ " " }
                             <span class="mono cut-text">{ label }</span></button>
                     }) }
-                </div>
+                </Dropdown>
             }
         </div>
     }

@@ -1,8 +1,11 @@
 //! The pieces that several features draw with. They send nothing but an [`Intent`].
 
+mod dropdown;
 pub(crate) mod prose;
 pub(crate) mod student;
 pub(crate) mod text_editor;
+
+pub(crate) use dropdown::Dropdown;
 
 use crate::platform::dom;
 use crate::shared::{DropTarget, Intent, Place, Screen};
