@@ -135,7 +135,8 @@ impl App {
                     dispatch={&to.terminal} />
                 <Timeline {tongue} marks={frame.marks.clone()} now={frame.shown_now()}
                     end={frame.shown_end()} past={frame.past} others={frame.others.clone()}
-                    save={self.state.save} {menu} dispatch={&to.time} />
+                    is_asked_for={self.state.time.is_asked_for()} save={self.state.save} {menu}
+                    dispatch={&to.time} />
                 { splits(tongue, self.state.panes, &self.dispatch) }
             </div></main>
         }

@@ -29,8 +29,8 @@ pub(super) fn menu(props: &Props) -> Html {
                 { view("web", text!(tongue => "page.browser"), Mode::Browser) }
                 { view("table", text!(tongue => "page.table"), Mode::Table) }
                 { view("star", "Raft", Mode::Raft) }
-                { tool("of-map wide", "bolt", text!(tongue => "page.faults"), Tool::Faults) }
-                { tool("of-map wide", "legend", text!(tongue => "page.legend"), Tool::Legend) }
+                { tool("of-map", "bolt", text!(tongue => "page.faults"), Tool::Faults) }
+                { tool("of-map", "legend", text!(tongue => "page.legend"), Tool::Legend) }
                 <hr class="of-map" />
                 { tool("", "plus", text!(tongue => "page.more.add-machine"), Tool::AddMachine) }
                 { tool("", "tool", text!(tongue => "page.more.models"), Tool::Models) }

@@ -87,14 +87,10 @@ impl State {
         let shared = &mut self.shared;
         shared.menu = None;
         shared.tools.show(tool);
-        let mut drop_down = |tab, menu| {
-            (shared.tab, shared.menu) = (tab, Some(menu));
-            vec![Effect::Reveal(Part::Menu)]
-        };
         match tool {
-            Tool::Faults => drop_down(Tab::Map, Menu::Faults),
-            Tool::Legend => drop_down(Tab::Map, Menu::Legend),
-            Tool::Models => drop_down(Tab::Terminal, Menu::Models),
+            Tool::Faults => self.drop_down(Tab::Map, Menu::Faults),
+            Tool::Legend => self.drop_down(Tab::Map, Menu::Legend),
+            Tool::Models => self.drop_down(Tab::Terminal, Menu::Models),
             Tool::View(mode) => {
                 shared.tab = Tab::Map;
                 and(self.open_mode(mode), Effect::Reveal(Part::View))
@@ -102,12 +98,26 @@ impl State {
             Tool::AddMachine => {
                 and(self.terminal.reduce(shared, terminal::Action::AddMachine), Effect::Focus)
             }
-            Tool::Clock => and(self.time.reduce(shared, timeline::Action::Toggle), Effect::Focus),
+            Tool::Clock => {
+                let is_shown = match self.window.small {
+                    Some(_) => self.time.is_asked_for(),
+                    None => self.time.is_shown(shared),
+                };
+                and(self.time.reduce(shared, timeline::Action::Show(!is_shown)), Effect::Focus)
+            }
             Tool::Projector => {
                 shared.projector = !shared.projector;
                 and(self.show_screen(Screen::Lab), Effect::Focus)
             }
         }
+    }
+
+    /// Opens a menu in its pane. The map's menus are about the map, which the file editor hides.
+    fn drop_down(&mut self, tab: Tab, menu: Menu) -> Vec<Effect> {
+        let is_map_hidden = tab == Tab::Map && self.shared.mode == Mode::Files;
+        let effects = if is_map_hidden { self.open_mode(Mode::Map) } else { Vec::new() };
+        (self.shared.tab, self.shared.menu) = (tab, Some(menu));
+        and(effects, Effect::Reveal(Part::Menu))
     }
 
     fn open_mode(&mut self, mode: Mode) -> Vec<Effect> {
@@ -145,6 +155,7 @@ impl State {
 
     /// Undo and redo leave the cursor where one types.
     pub(super) fn go_back(&mut self, order: Order) -> Vec<Effect> {
+        self.shared.menu = None;
         self.map.close_request();
         vec![Effect::Desk(order), Effect::Focus]
     }

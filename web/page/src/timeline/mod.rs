@@ -30,7 +30,7 @@ pub(crate) enum Action {
     TogglePause,
     NextEvent,
     /// Clock, speeds and timeline are shown or put away.
-    Toggle,
+    Show(bool),
     /// The lab is shown as it was at an instant of the timeline.
     Travel(Timestamp),
     /// The lab is shown as it is.
@@ -48,8 +48,7 @@ impl State {
                 Vec::new()
             }
             Action::NextEvent => and(set(&mut self.paused, true), Effect::Desk(Order::NextEvent)),
-            Action::Toggle => {
-                let shown = !self.is_shown(shared);
+            Action::Show(shown) => {
                 self.wanted = Some(shown);
                 // A clock that is put away runs as usual.
                 and(self.choose_speed(Speed::Auto), Effect::Keep("time", shown.to_string()))
@@ -77,6 +76,11 @@ impl State {
             || frame.has_travelled()
             || self.speed != Speed::Auto
             || self.wanted.unwrap_or(needed)
+    }
+
+    /// A small screen shows the timeline only then, although a lesson may show the clock.
+    pub(crate) fn is_asked_for(&self) -> bool {
+        self.wanted == Some(true)
     }
 
     pub(crate) fn choose_speed(&mut self, speed: Speed) -> Vec<Effect> {

@@ -23,6 +23,7 @@ pub(crate) struct Props {
     /// Ways that were left: where each ended, its first own command.
     pub(crate) others: Rc<Vec<(Timestamp, String)>>,
     pub(crate) menu: Option<Menu>,
+    pub(crate) is_asked_for: bool,
     pub(crate) save: Save,
     pub(crate) dispatch: Callback<Action>,
 }
@@ -31,8 +32,9 @@ pub(crate) struct Props {
 #[component]
 pub(crate) fn Timeline(props: &Props) -> Html {
     let tongue = props.tongue;
+    let alarm = (props.save != Save::Kept).then_some("alarm");
     html! {
-        <footer class={if props.save == Save::Kept { "time" } else { "time alarm" }}
+        <footer class={classes!("time", alarm, props.is_asked_for.then_some("asked"))}
             aria-label={text!(tongue => "page.timeline")}>
             <h2 class="wide">{ text!(tongue => "page.timeline") }</h2>
             { marked_track(props) }
