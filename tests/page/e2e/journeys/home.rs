@@ -82,7 +82,8 @@ fn a_route_has_its_own_next_lesson_and_shares_what_is_done() -> Result<()> {
     journey.script("localStorage.setItem('enxame.progress', 'compose.md 9')", &json!([]))?;
     open(&journey, "")?;
     journey.click("[data-lesson-menu]")?;
-    journey.wait_for_text(".route", "1 de 12 lições · 6h15")?;
+    journey.wait_for_text(".route", "1 de 12 lições")?;
+    ensure!(journey.text(".route .tn")? == "1 de 12 lições", "a route adds up its hours");
     journey.wait_for_text(".route + .route", "1 de 58 lições")?;
     journey.wait_for_text("[data-go-on]", "Visita guiada")?;
     journey.click(".route")?;

@@ -22,17 +22,23 @@ pub(super) fn menu(props: &Props) -> Html {
         html! { <button type="button" class="item" data-picture={kind}>{ label }</button> }
     };
     let Shareable { lesson, lab, map } = props.shareable;
+    let own_work = html! {
+        <>
+            <h2>{ text!(tongue => "page.home.your-work") }</h2>
+            { all_works(tongue, &props.student, dispatch) }
+        </>
+    };
+    // In a lesson it stands above the lab's file, which a student on a phone would hand in instead.
+    let is_free_lab = lab && props.file.is_empty();
     html! {
         <Dropdown class="share">
             if lesson {
                 { item("hand-out", Intent::HandOut, text!(tongue => "page.hand-out")) }
                 <hr />
             }
-            // It stands above the lab's file, which a student on a phone would hand in instead.
-            <h2>{ text!(tongue => "page.home.your-work") }</h2>
-            { all_works(tongue, &props.student, dispatch) }
+            if !is_free_lab { { own_work.clone() } }
             if lab {
-                <hr />
+                if !is_free_lab { <hr /> }
                 <h2>{ text!(tongue => "page.share.lab") }</h2>
                 { item("link", Intent::Share(Form::Link), text!(tongue => "page.share-link")) }
                 { item("file", Intent::Share(Form::File), text!(tongue => "page.share-file")) }

@@ -43,15 +43,9 @@ pub(super) fn found(props: &Props, sought: &str) -> Option<Html> {
     list(text!(props.tongue => "page.home.found"), None, rows(props, &search::lessons(sought)))
 }
 
-/// How many of some lessons are done, and how long they all take.
+/// How many of some lessons are done.
 pub(super) fn tally(props: &Props, all: &[&Listed]) -> String {
-    let (tongue, done) = (props.tongue, props.progress.done_of(all));
-    let mut said = say!(tongue => "page.home.unit", done, count = all.len());
-    if let minutes @ 1.. = all.iter().map(|lesson| lesson.minutes).sum::<u32>() {
-        let (hours, minutes) = (minutes / 60, format!("{:02}", minutes % 60));
-        said += &say!(tongue => "page.home.time", hours, minutes);
-    }
-    said
+    say!(props.tongue => "page.home.unit", done = props.progress.done_of(all), count = all.len())
 }
 
 fn stretch(props: &Props, Stretch { title, lessons, .. }: &Stretch) -> Html {
