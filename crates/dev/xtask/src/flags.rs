@@ -81,6 +81,8 @@ xflags::xflags! {
             optional --pictures count: usize
             /// Selects other steps for the screenshots.
             optional --seed seed: usize
+            /// Checks only the menus and dialogs, on the development build.
+            optional --menus
             /// Checks an existing build.
             optional --from page: PathBuf
         }

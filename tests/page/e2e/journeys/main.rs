@@ -29,6 +29,7 @@ mod languages;
 mod links;
 mod looked_at;
 mod measured;
+mod menus;
 mod narration;
 mod never_waits;
 mod not_now;

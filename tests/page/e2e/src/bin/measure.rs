@@ -1,4 +1,5 @@
-//! `cargo xtask measure`: prints each finding of [`e2e::measure`] in the lessons, and the totals.
+//! `cargo xtask measure`: prints each finding of [`e2e::measure`] in the menus and the
+//! lessons, and the totals.
 
 use anyhow::{Result, bail, ensure};
 use e2e::{Journey, measure};
@@ -8,8 +9,13 @@ use std::io::{Write, stdout};
 
 fn main() -> Result<()> {
     let words = Vec::from_iter(std::env::args().skip(1));
+    if words == ["--menus"] {
+        let count = measure_menus()?;
+        ensure!(count == 0, "{count} findings");
+        return Ok(());
+    }
     let [every, skip, pictures, seed, wanted @ ..] = &words[..] else {
-        bail!("usage: measure EVERY SKIP PICTURES SEED [LESSON…]");
+        bail!("usage: measure --menus | EVERY SKIP PICTURES SEED [LESSON…]");
     };
     let mut lessons = Journey::lessons()?;
     lessons.sort();
@@ -21,6 +27,8 @@ fn main() -> Result<()> {
     // Processes that share the lessons draw the same lots, and so share the pictures too.
     let mut lots = draw_lots(&lessons, pictures.parse()?, seed.parse()?);
 
+    // Of the processes that share the lessons, the first one opens the menus.
+    let in_menus = if skip == 0 && wanted.is_empty() { measure_menus()? } else { 0 };
     let journey = Journey::start()?;
     let (mut played, mut steps, mut totals) = (0, 0, BTreeMap::new());
     for name in lessons.iter().skip(skip).step_by(every) {
@@ -37,8 +45,19 @@ fn main() -> Result<()> {
     for (kind, count) in &totals {
         writeln!(stdout(), "{count:>7} {kind:?}")?;
     }
-    ensure!(totals.is_empty(), "{} findings", totals.values().sum::<usize>());
+    let count = in_menus + totals.values().sum::<usize>();
+    ensure!(count == 0, "{count} findings");
     Ok(())
+}
+
+/// Prints the menus' findings, and counts them.
+fn measure_menus() -> Result<usize> {
+    let findings = measure::menus()?;
+    for finding in &findings {
+        writeln!(stdout(), "{finding}")?;
+    }
+    writeln!(stdout(), "menus and dialogs: {} findings", findings.len())?;
+    Ok(findings.len())
 }
 
 /// The lots of [`measure::lesson`] for each lesson. None gets a second one before all have one.

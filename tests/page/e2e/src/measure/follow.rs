@@ -52,8 +52,5 @@ fn follow_step(journey: &Journey, window: Window, place: &str) -> Result<Vec<Fin
 
 /// Makes a call of `follow.js`.
 pub(super) fn run(journey: &Journey, call: &str) -> Result<Vec<Finding>> {
-    let scripts =
-        concat!(include_str!("boxes.js"), include_str!("sight.js"), include_str!("follow.js"));
-    let script = format!("{scripts} return {call}.then(() => findings)");
-    Ok(serde_json::from_value(journey.script(&script, &json!([]))?)?)
+    super::call(journey, concat!(include_str!("sight.js"), include_str!("follow.js")), call)
 }

@@ -1,9 +1,11 @@
 //! Measures whether the map is legible, in sight and still throughout a lesson, and whether
-//! the student sees what each step needs.
+//! the student sees what each step needs, and can reach all of each menu.
 
 mod follow;
+mod menus;
 mod sight;
 
+pub use menus::menus;
 pub use sight::{Keyboard, Need};
 
 use crate::{Journey, Speed};
@@ -71,7 +73,7 @@ pub enum Kind {
     HiddenColumn,
     /// The command or the question that is due is not in sight.
     HiddenDue,
-    /// At a large zoom, scrolling downwards does not reach something.
+    /// Scrolling downwards does not reach something, in a menu or at a large zoom.
     Unreachable,
     /// An element that is to be measured is not there.
     Missing,
@@ -138,6 +140,13 @@ impl Watcher {
         findings.extend(moved(Kind::MachineMoved, &self.machines, &machines));
         Ok(findings)
     }
+}
+
+/// Makes an asynchronous call of a script that builds on `boxes.js`, and gives its findings.
+fn call(journey: &Journey, script: &str, call: &str) -> Result<Vec<Finding>> {
+    let boxes = include_str!("boxes.js");
+    let script = format!("{boxes}{script} return {call}.then(() => findings)");
+    Ok(serde_json::from_value(journey.script(&script, &json!([]))?)?)
 }
 
 fn moved(kind: Kind, first: &Rectangles, now: &Rectangles) -> Vec<Finding> {

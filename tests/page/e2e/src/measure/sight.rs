@@ -3,7 +3,6 @@
 use super::{Finding, follow};
 use crate::Journey;
 use anyhow::Result;
-use serde_json::json;
 
 /// The share of a phone's height that its keyboard leaves, in percent.
 const ABOVE_KEYBOARD: u32 = 55;
@@ -89,9 +88,7 @@ impl Need {
 
 /// Makes a call of `sight.js`.
 fn run(journey: &Journey, call: &str) -> Result<Vec<Finding>> {
-    let scripts = concat!(include_str!("boxes.js"), include_str!("sight.js"));
-    let script = format!("{scripts} return {call}.then(() => findings)");
-    Ok(serde_json::from_value(journey.script(&script, &json!([]))?)?)
+    super::call(journey, include_str!("sight.js"), call)
 }
 
 /// The findings of these needs at a place of a lesson.
