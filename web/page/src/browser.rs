@@ -2,6 +2,7 @@
 
 use crate::platform::later;
 use crate::shared::Intent;
+use crate::widgets::prose::with_code;
 use crate::widgets::{icon, on_submit, send, yes};
 use locale::{Tongue, say, text};
 use share::Rc;
@@ -158,7 +159,7 @@ fn Document(props: &DocumentProps) -> Html {
         <>
             <div class="served" ref={host} data-title={text!(tongue => "page.browser.page")}></div>
             { for notes.iter().map(|note| html! {
-                <p class="noted" data-note="">{ note.worded(&tongue.wording()) }</p>
+                <p class="noted" data-note="">{ with_code(&note.worded(&tongue.wording())) }</p>
             }) }
             <p class="left-out">{ text!(tongue => "page.browser.left-out") }</p>
             <p class="missing">{ text!(tongue => "page.browser.missing") }</p>

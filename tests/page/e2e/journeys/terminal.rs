@@ -233,3 +233,27 @@ fn a_folded_table_is_copied_as_docker_prints_it() -> Result<()> {
     ensure!(copied == printed, "{copied}\n{printed}");
     Ok(())
 }
+
+#[test]
+fn a_phone_shows_a_failed_tasks_node_and_a_note_without_backticks() -> Result<()> {
+    let journey = teach(
+        "## Um\nLeia a coluna CURRENT STATE.\n```check\nstep um\nran \"pwd\"\n```\n\
+         ```solution\nroot@node1 $ pwd\n```\n",
+    )?;
+    let create = "docker service create -d --name mystifying_rubin --restart-condition none \
+        --constraint node.hostname==node1 nginx";
+    run(&journey, &format!("{create}; sleep 9; docker rm -f $(docker ps -q); echo fim"), "fim")?;
+    run(&journey, "docker service update -d --image nginx:1.25 mystifying_rubin", "rubin")?;
+    journey.wait_for_text("[data-note]", "só a tag")?;
+    ensure!(journey.text("[data-note] code")? == "--image");
+    journey.viewport(360, 640)?;
+    journey.click("[data-open-tab=terminal]")?;
+    journey.type_into(
+        "#prompt",
+        &format!("clear; sleep 9; docker service ps mystifying_rubin{ENTER}"),
+    )?;
+    journey.wait_for_text(".folded", "non-zero")?;
+    journey.screenshot("phone-failed-task", 360, 640)?;
+    journey.wait_for_text(".folded .head", "NODE")?;
+    in_view(&journey, ".folded .head th:last-child")
+}

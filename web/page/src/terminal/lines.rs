@@ -6,6 +6,7 @@ use super::table::{Focus, Role, Table};
 use super::wide_table::WideTable;
 use crate::picture::pointed::speaks;
 use crate::platform::dom;
+use crate::widgets::prose;
 use gloo_timers::callback::Timeout;
 use locale::{Tongue, say, text};
 use share::Rc;
@@ -47,7 +48,7 @@ pub(super) fn lines(
 pub(super) fn note_row(note: &api::Note, tongue: Tongue) -> Html {
     html! {
         <div class="row wrap means" data-note="" lang={tongue.tag()}>
-            { note.worded(&tongue.wording()) }</div>
+            { prose::with_code(&note.worded(&tongue.wording())) }</div>
     }
 }
 

@@ -9,6 +9,9 @@ use yew::AttrValue;
 /// A folded table has room for so many characters more than a line, since its letters are smaller.
 const GAINED: usize = 2;
 
+/// The same for a tight table, which has narrower gaps and margins, and wraps its headings.
+const GAINED_IF_TIGHT: usize = 8;
+
 /// The cells of these columns stay on one line with their marks, as in `\_ web.1`.
 const MARKED: [&str; 2] = ["ID", "NAME"];
 
@@ -82,6 +85,8 @@ struct Column<'b> {
     width: usize,
     /// The same if no cell wraps.
     full_width: usize,
+    /// The same if its heading wraps too.
+    tight_width: usize,
     is_empty: bool,
 }
 
@@ -98,7 +103,8 @@ impl<'b> Table<'b> {
             let heading = head.get(start..end).unwrap_or_default();
             starts.push(start);
             let width = heading.len() + 1;
-            columns.push(Column { heading, width, full_width: width, is_empty: true });
+            let tight_width = heading.split(' ').map(str::len).max().unwrap_or(0) + 1;
+            columns.push(Column { heading, width, full_width: width, tight_width, is_empty: true });
         }
         let rows: Vec<_> = lines.iter().map(|line| cells(&line.text, &starts)).collect();
         for row in rows.iter().skip(1).flatten() {
@@ -108,6 +114,7 @@ impl<'b> Table<'b> {
                 column.full_width = column.full_width.max(text.chars().count() + 1);
                 for piece in unbroken(text, column.heading) {
                     column.width = column.width.max(piece.chars().count() + 1);
+                    column.tight_width = column.tight_width.max(piece.chars().count() + 1);
                 }
             }
         }
@@ -166,7 +173,8 @@ impl<'b> Table<'b> {
                     true => folded + column.width,
                     false => full + column.full_width,
                 };
-                if is_needed == needed && (needed || !column.is_empty && taken <= width + GAINED) {
+                let fits = taken <= width + GAINED || self.is_squeezed_in(at, &shown, width);
+                if is_needed == needed && (needed || !column.is_empty && fits) {
                     shown.push(at);
                     folded += column.width;
                     full += column.full_width;
@@ -174,6 +182,12 @@ impl<'b> Table<'b> {
             }
         }
         shown
+    }
+
+    /// Where a task runs is worth a tight table.
+    fn is_squeezed_in(&self, column: usize, shown: &[usize], width: usize) -> bool {
+        let taken = shown.iter().chain([&column]).map(|at| self.columns[*at].tight_width);
+        self.heading(column) == "NODE" && taken.sum::<usize>() <= width + GAINED_IF_TIGHT
     }
 
     /// A drained node's status is `Ready`, which alone would hide why it has no task.
@@ -269,6 +283,14 @@ mod tests {
             focus.met = vec![lines[row].text.trim_end().to_owned()];
             assert_eq!(table.fitting(38, &focus), wanted);
         }
+    }
+
+    #[test]
+    fn a_failed_task_keeps_its_node_on_a_narrow_phone() {
+        let lines = tasks();
+        let (table, focus) = (Table::read(&lines), about("na coluna CURRENT STATE:"));
+        assert_eq!(table.fitting(38, &focus), [1, 5, 6, 3]);
+        assert_eq!(table.fitting(33, &focus), [1, 5, 6], "NODE would push ERROR out of sight");
     }
 
     #[test]

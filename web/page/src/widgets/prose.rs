@@ -248,8 +248,17 @@ pub(crate) fn sentence(text: &str) -> Html {
             if k % 2 == 1 { html! { <b>{ part }</b> } } else { emphasised(part) }
         }) }</> }
     };
+    around_code(text, stressed)
+}
+
+/// A text in which only backticks are markup. A lab's note may quote a pattern with asterisks.
+pub(crate) fn with_code(text: &str) -> Html {
+    around_code(text, |part| html! { { part } })
+}
+
+fn around_code(text: &str, other: fn(&str) -> Html) -> Html {
     html! { <>{ for text.split('`').enumerate().map(|(k, part)| {
-        if k % 2 == 1 { html! { <code>{ words(part) }</code> } } else { stressed(part) }
+        if k % 2 == 1 { html! { <code>{ words(part) }</code> } } else { other(part) }
     }) }</> }
 }
 
