@@ -7,6 +7,7 @@
 //! changed since the typing began, the student chooses a version, and the other goes into a copy.
 
 mod pane;
+mod quotes;
 
 pub(crate) use pane::FilesPane;
 

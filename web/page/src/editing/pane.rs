@@ -1,5 +1,6 @@
 //! A machine's files as a list, and the editor of the open one. It takes the map's place.
 
+use super::quotes::{self, CurlyQuotes};
 use super::{Action, State, Version};
 use crate::platform::dom;
 use crate::shared::{DropTarget, Intent};
@@ -155,12 +156,15 @@ fn editor(props: &Props, opened: &Opened, saved: Option<&str>) -> Html {
         props.error.as_ref().filter(|it| (&it.machine, &it.path) == (&at.machine, &at.path));
     let mark =
         |it: &Rc<FileError>| Mark { line: it.line, column: None, text: Some(it.message.clone()) };
+    let curly = quotes::find(&at.path, text);
+    let curly_mark = curly.as_ref().map(|it| Mark { line: it.line, column: None, text: None });
+    let marks = Vec::from_iter(error.map(mark).into_iter().chain(curly_mark));
     let line = props.editing.line.filter(|_| props.editing.at.as_ref() == Some(at));
     let to = line.map(|line| offset(text, Place { line, column: u32::MAX }));
     html! {
         <div class="file" key={[&at.machine, ":", &at.path].concat()}>
             <TextEditor {tongue} id={FIELD} label={at.path.clone()} text={text.to_owned()}
-                language={Language::of(&at.path)} marks={Vec::from_iter(error.map(mark))}
+                language={Language::of(&at.path)} {marks}
                 ontyped={dispatch.reform(Action::Typed)}
                 onsave={dispatch.reform(|()| Action::Save)}>
                 <button type="button" class="btn q s i to-list"
@@ -189,6 +193,7 @@ fn editor(props: &Props, opened: &Opened, saved: Option<&str>) -> Html {
                 }
             </TextEditor>
             <Cursor {to} dispatch={dispatch.clone()} />
+            { curly.map(|curly| curly_quotes(props, at, curly)) }
             if let Some(in_file) = in_file {
                 { conflict(props, in_file) }
             } else if let Some(error) = error {
@@ -206,6 +211,22 @@ fn editor(props: &Props, opened: &Opened, saved: Option<&str>) -> Html {
                     }
                 </div>
             }
+        </div>
+    }
+}
+
+fn curly_quotes(props: &Props, at: &Path, found: CurlyQuotes) -> Html {
+    let (tongue, CurlyQuotes { line, straightened }) = (props.tongue, found);
+    html! {
+        <div class="found" data-curly-quotes={line.to_string()} onmousedown={dom::keep_cursor}>
+            <p role="status">{ coloured("c-warn", "warn", 14) }
+                <button type="button" class="link"
+                    onclick={send(&props.dispatch, Action::Open(at.clone(), Some(line)))}>
+                    { say!(tongue => "page.files.curly", line) }</button></p>
+            <button type="button" class="btn s" data-straighten=""
+                onclick={send(&props.dispatch, Action::Typed(straightened))}>
+                { text!(tongue => "page.files.curly.fix") }</button>
+            <div>{ text!(tongue => "page.files.curly.about") }</div>
         </div>
     }
 }

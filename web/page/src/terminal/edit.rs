@@ -1,5 +1,6 @@
 //! What a key means at the prompt, and the edits that the lab gets.
 
+use crate::widgets::text_editor::straight_quote;
 use shell::{Key, LineEdit};
 
 /// One thing to send to a terminal.
@@ -40,10 +41,8 @@ pub(crate) fn straight(text: &str) -> String {
             '-' if rest => {}
             '\u{2014}' | '\u{2013}' => out.push_str("--"),
             '\u{2010}' | '\u{2011}' | '\u{2212}' => out.push('-'),
-            '\u{201c}' | '\u{201d}' => out.push('"'),
-            '\u{2018}' | '\u{2019}' => out.push('\''),
             '\u{a0}' => out.push(' '),
-            other => out.push(other),
+            other => out.push(straight_quote(other).unwrap_or(other)),
         }
     }
     out

@@ -41,6 +41,15 @@ impl Language {
     }
 }
 
+/// The straight quote that a curly one stands for.
+pub(crate) const fn straight_quote(character: char) -> Option<char> {
+    match character {
+        '\u{201c}' | '\u{201d}' => Some('"'),
+        '\u{2018}' | '\u{2019}' => Some('\''),
+        _ => None,
+    }
+}
+
 /// Something that is wrong at a line.
 #[derive(Clone, PartialEq, Serialize)]
 pub(crate) struct Mark {
