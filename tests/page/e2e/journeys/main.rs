@@ -12,6 +12,7 @@ mod course;
 mod cursor;
 mod dropped;
 mod due;
+mod editors;
 mod errors;
 mod first_lesson;
 mod forced_colours;

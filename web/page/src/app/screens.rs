@@ -116,7 +116,7 @@ impl App {
                 <div class="guide">
                     { self.lesson() }
                     <Coach context={self.prose()} lesson={frame.lesson.clone()} {seconds}
-                        edits={shared.mode == Mode::Files && shared.tab == Tab::Map}
+                        edits={self.state.shows_editor()}
                         is_asked_for={self.state.window.shows_step}
                         hang={frame.hang.clone()} undone={frame.undone.clone()}
                         dispatch={&to.learning} />

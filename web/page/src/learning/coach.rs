@@ -19,7 +19,7 @@ pub(crate) struct Props {
     pub(crate) lesson: Option<Rc<LessonShown>>,
     /// The lab's clock.
     pub(crate) seconds: u64,
-    /// The editor of files is open.
+    /// The file editor, nano or vi is open.
     pub(crate) edits: bool,
     /// The student has asked for the step's text, which the editor otherwise keeps folded.
     pub(crate) is_asked_for: bool,

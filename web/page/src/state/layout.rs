@@ -1,6 +1,7 @@
 //! On a small screen the thing in use gets the room. The [`Layout`] decides what stands around it,
 //! and `web/style/small.css` only draws that decision.
 
+use super::State;
 use crate::platform::viewport::Viewport;
 use crate::shared::{Mode, Screen, Shared, Tab};
 
@@ -105,6 +106,19 @@ impl Window {
             Bars::Whole
         };
         Some(Layout { activity, bars })
+    }
+}
+
+impl State {
+    /// Whether the open tab shows an editor: the page's own, nano or vi.
+    pub(crate) fn shows_editor(&self) -> bool {
+        let Shared { tab, mode, frame, .. } = &self.shared;
+        let mut terminals = frame.terminals.iter();
+        match tab {
+            Tab::Lesson => false,
+            Tab::Map => *mode == Mode::Files,
+            Tab::Terminal => terminals.any(|(name, it)| *name == self.terminal.open && it.edits()),
+        }
     }
 }
 

@@ -1,7 +1,7 @@
 //! One terminal: rows as text of the page, the prompt, a row of keys for touch.
 
 use super::Action;
-use super::editor_screen::editor_screen;
+use super::editor_screen::EditorScreen;
 use super::field::{Field, use_field};
 use super::lines::{lines, whole_screen};
 use super::prompt::prompt;
@@ -63,7 +63,10 @@ pub(crate) fn Terminal(props: &Props) -> Html {
     let edits = view.edits();
     let rows = match &view.screen {
         Some(screen) if edits => {
-            editor_screen(screen, &super::send_to(&props.dispatch, &props.machine, props.active))
+            let (field, status) = (field.clone(), view.status_line());
+            let status = status.filter(|it| !it.is_empty()).map(str::to_owned);
+            let press = move |keys| field.press(keys);
+            html! { <EditorScreen screen={screen.clone()} {status} {press} /> }
         }
         Some(screen) => whole_screen(tongue, screen),
         None => html! { <>{ blocks(props, is_away) }{ props.way.clone() }{ ways_on(props) }</> },
