@@ -24,6 +24,7 @@ mod history;
 mod home;
 mod host;
 mod hostile;
+mod incident;
 mod kept;
 mod keys;
 mod languages;

@@ -2,7 +2,7 @@
 
 use super::checks::{Checks, awaits_guess};
 use super::way_back::way_back;
-use super::{Action, due, result};
+use super::{Action, due, incident, result};
 use crate::platform::dom::Part;
 use crate::widgets::prose::{self, Context};
 use crate::widgets::{icon, send, use_size};
@@ -69,6 +69,10 @@ fn instruction(props: &Props, lesson: &LessonShown, step: &StepView) -> Html {
             let context = Context { held: awaits_guess(step), ..context.clone() };
             prose::blocks(&context, &step.body[snippet.unwrap_or(0).saturating_sub(1)..])
         }
+        // Until its question is due, an incident's instruction is its story.
+        false if incident::due_part(lesson) != lesson.due_part => {
+            prose::blocks(context, &step.body)
+        }
         false => lesson.instruction.iter().map(|it| prose::block(context, it, Some(0))).collect(),
     };
     let is_open = props.is_asked_for || !props.edits || snippet.is_some();
@@ -83,7 +87,7 @@ fn instruction(props: &Props, lesson: &LessonShown, step: &StepView) -> Html {
 }
 
 fn due_question(props: &Props, lesson: &LessonShown, step: &StepView) -> Option<Html> {
-    let DuePart::Question(place) = lesson.due_part? else { return None };
+    let DuePart::Question(place) = incident::due_part(lesson)? else { return None };
     let (ask, _) = step.asks.get(place)?;
     Some(html! {
         <p data-due="">{ prose::sentence(&ask.question) }{ " " }

@@ -1,5 +1,6 @@
 //! Keeps the due command or question in sight, in the lesson's pane and above a phone's terminal.
 
+use super::incident;
 use crate::platform::dom;
 use crate::widgets::{icon, prose};
 use web_sys::Element;
@@ -71,7 +72,7 @@ pub(super) fn behind() -> Option<Behind> {
 
 /// Names the due part at the pane's foot, and leads to it. A keyboard gets there by Tab.
 pub(super) fn pointer(lesson: &LessonShown) -> Option<Html> {
-    let words = match lesson.due_part? {
+    let words = match incident::due_part(lesson)? {
         DuePart::Question(place) => prose::sentence(&lesson.step()?.asks.get(place)?.0.question),
         DuePart::Command { .. } => {
             let (_, line) = steps::first_command_in(&lesson.instruction)?;

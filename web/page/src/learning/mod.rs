@@ -6,6 +6,7 @@ mod due;
 mod ending;
 mod free_lab;
 mod gate;
+mod incident;
 mod on_call;
 mod pane;
 mod preface;

@@ -2,7 +2,7 @@
 
 use super::due::{self, Behind};
 use super::question::Question;
-use super::{Action, free_lab, preface, result, solution};
+use super::{Action, free_lab, incident, preface, result, solution};
 use crate::lessons::progress::Progress;
 use crate::platform::article;
 use crate::platform::dom::{self, Part};
@@ -47,10 +47,13 @@ fn use_due(pane: &NodeRef, lesson: Option<&LessonShown>) -> (Option<Behind>, Cal
         }
         on_resize.set(due::behind());
     });
-    use_effect_with(lesson.map(|it| (it.file.clone(), it.page, it.due_part)), move |_| {
-        due::follow();
-        on_change.set(due::behind());
-    });
+    use_effect_with(
+        lesson.map(|it| (it.file.clone(), it.page, incident::due_part(it))),
+        move |_| {
+            due::follow();
+            on_change.set(due::behind());
+        },
+    );
     (*behind, Callback::from(move |_| on_scroll.set(due::behind())))
 }
 
@@ -70,6 +73,7 @@ pub(crate) fn LessonPane(props: &Props) -> Html {
     html! {
         <section class="lesson" aria-label={text!(tongue => "page.lesson")} ref={pane}
             data-pane="lesson" data-showing={yes(lesson.showing)}
+            data-incident={(view.is_mystery && lesson.step().is_some()).then_some("")}
             data-lesson={lesson.file.clone()} data-current-step={view.current.to_string()}>
             <div class="ph">
                 <h2>{ text!(tongue => "page.lesson") }</h2>
@@ -283,7 +287,8 @@ fn told(props: &Props, lesson: &LessonShown, step: &StepView) -> Html {
             <Question key={ask.id.clone()} tongue={props.context.tongue} ask={ask.clone()}
                 given={given.clone()} over={step.passed} wrong={step.wrong.contains(&ask.id)}
                 late={lesson.late_guess().is_some()}
-                is_due={lesson.due_part == Some(DuePart::Question(place))}
+                is_due={incident::due_part(lesson) == Some(DuePart::Question(place))}
+                is_withheld={incident::withholds_choices(lesson, place)}
                 remark={(lesson.asked.as_ref() == Some(&ask.id))
                     .then(|| prose::blocks(&props.context, &lesson.message))}
                 dispatch={props.dispatch.clone()} />

@@ -23,6 +23,9 @@ pub(crate) struct Props {
     pub(crate) late: bool,
     /// It is the next thing to do in its step.
     pub(crate) is_due: bool,
+    /// Its choices appear only on request.
+    #[prop_or_default]
+    pub(crate) is_withheld: bool,
     /// What the coach says of the answer.
     pub(crate) remark: Option<Html>,
     pub(crate) dispatch: Callback<Action>,
@@ -39,6 +42,12 @@ pub(crate) fn Question(props: &Props) -> Html {
             note.cast::<Element>().iter().filter(|_| *said).for_each(dom::reveal_end);
         },
     );
+    let (form, is_requested) = (use_node_ref(), use_state_eq(|| false));
+    // The button that asks for the choices goes away, and hands them the focus.
+    use_effect_with((form.clone(), *is_requested), |(form, is_requested)| {
+        form.cast::<Element>().iter().filter(|_| *is_requested).for_each(dom::enter_question);
+    });
+    let is_withheld = props.is_withheld && !*is_requested;
     // Ticks that are not handed in yet.
     let ticked = use_state(|| None::<String>);
     let given = props.given.clone().unwrap_or_default();
@@ -92,7 +101,7 @@ pub(crate) fn Question(props: &Props) -> Html {
         </div>
     };
     html! {
-        <form class="ask" role="none" data-ask={ask.id.clone()} {onsubmit}
+        <form ref={form} class="ask" role="none" data-ask={ask.id.clone()} {onsubmit}
             data-due={props.is_due.then_some("")}
             data-answered={yes(props.given.is_some())} data-wrong={props.wrong.then_some("")}>
             <fieldset>
@@ -100,8 +109,14 @@ pub(crate) fn Question(props: &Props) -> Html {
                 if props.late && ask.guess && props.given.is_none() {
                     <p class="c-2 small">{ text!(tongue => "page.late-guess") }</p>
                 }
-                { for ask.choices.iter().map(|c| choice(props, c, &chosen, &choose)) }
-                if !props.over { { controls } }
+                if is_withheld {
+                    <button type="button" class="btn s" data-show-choices=""
+                        onclick={move |_| is_requested.set(true)}>
+                        { text!(tongue => "page.show-choices") }</button>
+                } else {
+                    { for ask.choices.iter().map(|c| choice(props, c, &chosen, &choose)) }
+                    if !props.over { { controls } }
+                }
             </fieldset>
             if submits && !given.is_empty() {
                 <p class="c-2 small" data-answer={given.clone()}>

@@ -259,9 +259,13 @@ pub(crate) fn reveal(part: Part) {
 
 fn reveal_question(place: usize) {
     let css = format!(".now .ask:nth-of-type({})", place + 1);
-    let Some(question) = find(&css) else { return };
-    focus(question.query_selector("input, textarea").ok().flatten());
-    reveal_end(&question);
+    find(&css).iter().for_each(enter_question);
+}
+
+/// Brings a question into view, and puts the focus on its first control.
+pub(crate) fn enter_question(question: &Element) {
+    focus(question.query_selector("input, textarea, [data-show-choices]").ok().flatten());
+    reveal_end(question);
 }
 
 /// Puts the focus into the prompt of the terminal that was clicked. The row of keys works without a

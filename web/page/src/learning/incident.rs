@@ -1,0 +1,28 @@
+//! An incident exercise asks for the cause after the repair. Beside the story, the question's
+//! choices would solve the case.
+
+use super::checks::listed;
+use lesson::State;
+use wire::{DuePart, Lead, LessonShown};
+
+/// Whether the open step's question at this place keeps its choices until the student asks.
+pub(super) fn withholds_choices(lesson: &LessonShown, place: usize) -> bool {
+    let Some(step) = lesson.step().filter(|step| lesson.view.is_mystery && !step.passed) else {
+        return false;
+    };
+    let Some((ask, None)) = step.asks.get(place) else { return false };
+    let judges_answer = |line| {
+        lesson.leads.iter().any(|(at, lead)| *at == line && matches!(lead, Lead::Question(_)))
+    };
+    let mut repairs = listed(step).filter(|check| !check.aim && !judges_answer(check.line));
+    // A guess is made before its outcome.
+    !ask.guess && !ask.choices.is_empty() && repairs.any(|check| check.state != State::Met)
+}
+
+/// The step's due part, unless that is a question which waits for the repair.
+pub(super) fn due_part(lesson: &LessonShown) -> Option<DuePart> {
+    lesson.due_part.filter(|due| match due {
+        DuePart::Question(place) => !withholds_choices(lesson, *place),
+        DuePart::Command { .. } => true,
+    })
+}
