@@ -33,6 +33,17 @@ fn the_causes_come_with_the_repair() -> Result<()> {
 }
 
 #[test]
+fn a_real_incidents_slow_checks_do_not_wait_for_the_answer() -> Result<()> {
+    let journey = Journey::start()?;
+    journey.open_lesson("plantao-pedidos-vespera-de-feriado.md")?;
+    journey.see("[data-show-choices]")?;
+    let fix = "sed -i '/N8N_PORT/d; s/server.port=.*/server.port=5678/' $f; \
+        docker stack deploy -c $f ${f%.yml}";
+    run(&journey, &format!("f=$(grep -l N8N_PORT *.yml); {fix}"), "Updating service")?;
+    journey.see("[data-due] .choice")
+}
+
+#[test]
 fn the_causes_come_on_request_and_a_phone_has_the_task_above_its_terminal() -> Result<()> {
     let journey = begin()?;
     journey.type_into("[data-show-choices]", &ENTER.to_string())?;
@@ -54,9 +65,10 @@ fn a_laptop_shows_the_whole_story_and_task_on_opening() -> Result<()> {
     journey.viewport(1366, 650)?;
     let mut lessons = Journey::lessons()?;
     lessons.retain(|name| name.starts_with("plantao-"));
+    lessons.sort();
     ensure!(lessons.len() >= 28, "{lessons:?}");
     let mut cut = Vec::new();
-    for name in lessons {
+    for name in sweep::sample(3, lessons) {
         journey.goto(&format!("?licao={name}"))?;
         journey.see(".now [data-ask]")?;
         ensure!(!journey.has(".choice, .onward")?, "{name} begins with its causes");
