@@ -102,6 +102,9 @@ fn a_tap_in_nano_leaves_the_open_word_where_it_was_typed() -> Result<()> {
     journey.compose("ola")?;
     journey.tap(".edits .row:nth-child(3)")?;
     journey.wait_until("document.querySelector('.row:has(.caret)').innerText.includes('dois')")?;
+    // A keyboard would go on correcting a word that stays in the field, now at the new place.
+    let left_over = journey.script("return document.querySelector('#prompt').value", &json!([]))?;
+    ensure!(left_over == "", "the field still holds {left_over}");
     journey.commit("x")?;
     journey.wait_for_text(".edits .log", "doisx")?;
     journey.wait_for_text(".edits .log", "olaum")

@@ -235,7 +235,7 @@ fn a_folded_table_is_copied_as_docker_prints_it() -> Result<()> {
 }
 
 #[test]
-fn a_phone_shows_a_failed_tasks_node_and_a_note_without_backticks() -> Result<()> {
+fn a_phone_shows_a_failed_tasks_node() -> Result<()> {
     let journey = teach(
         "## Um\nLeia a coluna CURRENT STATE.\n```check\nstep um\nran \"pwd\"\n```\n\
          ```solution\nroot@node1 $ pwd\n```\n",
@@ -244,8 +244,6 @@ fn a_phone_shows_a_failed_tasks_node_and_a_note_without_backticks() -> Result<()
         --constraint node.hostname==node1 nginx";
     run(&journey, &format!("{create}; sleep 9; docker rm -f $(docker ps -q); echo fim"), "fim")?;
     run(&journey, "docker service update -d --image nginx:1.25 mystifying_rubin", "rubin")?;
-    journey.wait_for_text("[data-note]", "só a tag")?;
-    ensure!(journey.text("[data-note] code")? == "--image");
     journey.viewport(360, 640)?;
     journey.click("[data-open-tab=terminal]")?;
     journey.type_into(
@@ -256,4 +254,15 @@ fn a_phone_shows_a_failed_tasks_node_and_a_note_without_backticks() -> Result<()
     journey.screenshot("phone-failed-task", 360, 640)?;
     journey.wait_for_text(".folded .head", "NODE")?;
     in_view(&journey, ".folded .head th:last-child")
+}
+
+#[test]
+fn a_note_shows_its_code_without_backticks() -> Result<()> {
+    let journey = Journey::start()?;
+    open(&journey, "?cluster=1 manager")?;
+    let create = "docker service create -d --name web nginx";
+    run(&journey, &format!("{create}; docker service update -d --image nginx:1.25 web"), "web")?;
+    journey.wait_for_text("[data-note]", "só a tag")?;
+    ensure!(journey.text("[data-note] code")? == "--image");
+    Ok(())
 }
