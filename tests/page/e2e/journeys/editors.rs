@@ -23,7 +23,8 @@ fn after(line: &str) -> Result<Journey> {
 fn see_cursor(journey: &Journey, is_scrolled: bool) -> Result<()> {
     journey.wait_until(&format!(
         "(() => {{ const {{ left, right }} = \
-         document.querySelector('.caret').getBoundingClientRect(); return left >= 0 && right <= 360 && \
+         document.querySelector('.caret').getBoundingClientRect(); \
+         return left >= 0 && right <= 360 && \
          document.querySelector('.log').scrollLeft > 0 === {is_scrolled} }})()"
     ))
 }
