@@ -95,7 +95,7 @@ fn lines_are_translated_and_a_swarm_is_destroyed_only_on_request() {
     let room = room("proof", LESSON);
     expect(&room, &["check", PLUG], "", 0, &["1 de 1 passos validados"]);
     assert!(room.join("sala-2/off").exists());
-    expect(&room, &["check", PLUG], "", 2, &["em: node1. Nada foi alterado"]);
+    expect(&room, &["check", PLUG], "", 2, &["em node1. Nada foi alterado"]);
     assert_eq!(
         fs::read_to_string(room.join("sala-1/typed")).unwrap(),
         "swarm init --advertise-addr 10.9.0.1\nnode update --availability drain sala-1\n"

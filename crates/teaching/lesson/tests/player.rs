@@ -389,7 +389,7 @@ fn a_command_without_a_majority_is_explained_before_and_after_ctrl_c() {
     let mut lab = begin("pt-BR", &step("web", ""));
     give(&mut lab, line("desligar node2; desligar node3"), 1);
     give(&mut lab, line("docker service create nginx"), 7);
-    assert!(shown(&lab).contains("1 de 3 gerentes no ar") && shown(&lab).contains("Ctrl+C"));
+    assert!(shown(&lab).contains("só tem 1 de 3") && shown(&lab).contains("Ctrl+C"));
     give(&mut lab, DeskInput::Interrupt { machine: "node1".into() }, 1);
     assert!(shown(&lab).ends_with("Sem maioria não há líder."), "{}", shown(&lab));
 }

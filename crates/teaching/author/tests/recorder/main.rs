@@ -320,5 +320,5 @@ fn all_recipes_fit_into_one_lesson_before_its_closing() {
     assert_eq!(proven(&text, Extent::Whole).steps.len(), 10);
     assert!(first.add_to(&text).unwrap_err().contains("step crie-um-servico"));
     let alone = header.replace(", 1 worker", "");
-    assert!(Recipe::Drain.add_to(&alone).unwrap_err().ends_with("cluster: 3 managers, 2 workers"));
+    assert!(Recipe::Drain.add_to(&alone).unwrap_err().contains("«cluster: 3 managers, 2 workers»"));
 }

@@ -330,7 +330,7 @@ mod tests {
                    not satisfied on 1 node)";
         assert_eq!(
             no_node(err),
-            "nenhum nó serve: 2 nós em drain, em pause ou fora do ar; as restrições \
+            "nenhum nó serve: há 2 nós em drain, em pause ou fora do ar; as restrições \
              (`--constraint`) não são atendidas em 1 nó"
         );
         assert_eq!(no_node("no suitable node"), "nenhum nó serve");
