@@ -58,19 +58,15 @@ pub(super) fn panel(props: &pane::Props) -> Option<Html> {
 
 #[component]
 fn Panel(props: &Props) -> Html {
-    html! {
-        <div class="sections">
-            { sections(props).unwrap_or_default() }
-            if props.is_followed() { { decisions(props) } }
-        </div>
-    }
+    html! { <div class="sections">{ sections(props).unwrap_or_default() }</div> }
 }
 
 fn sections(props: &Props) -> Option<Html> {
     let Props { picture, choice, .. } = props;
     Some(match choice {
         Choice::Machine(name) => {
-            thing::machine(props, picture.cards.iter().find(|card| card.name == *name)?)
+            let card = picture.cards.iter().find(|card| card.name == *name)?;
+            html! { <>{ thing::machine(props, card) }{ decisions(props) }</> }
         }
         Choice::Service { swarm, name } => thing::service(props, picture.service(*swarm, name)?),
         Choice::Task(id) => {
@@ -88,7 +84,11 @@ fn sections(props: &Props) -> Option<Html> {
     })
 }
 
-fn decisions(Props { tongue, why, .. }: &Props) -> Html {
+fn decisions(props: &Props) -> Html {
+    let Props { tongue, why, .. } = props;
+    if !props.is_followed() {
+        return html! {};
+    }
     html! {
         <section tabindex="0">
             <h3>{ text!(*tongue => "page.why") }</h3>

@@ -1,8 +1,8 @@
 //! The panel of a machine, a service or a task that was clicked: what is wrong with it, its state,
 //! its log and its history, and what can be broken.
 
-use super::Props;
 use super::trouble::{diagnosis, log};
+use super::{Props, decisions};
 use crate::map::Action;
 use crate::map::standing::{condition, notes, standing_word, whole_state};
 use crate::picture::{Card, Picture, ServiceRow, Standing, TaskFacts, Unit, word};
@@ -161,6 +161,7 @@ pub(super) fn service(props: &Props, row: &ServiceRow) -> Html {
             <section tabindex="0" data-picked-service={row.name.clone()}>
                 { title(mark, &row.name) }
                 { diagnosis(props, &row.name, None) }
+                { decisions(props) }
                 <dl class="facts">
                     { fact(text!(tongue => "page.image"), &row.image) }
                     { listed(text!(tongue => "page.reaches"), &reached(props, row)) }
@@ -197,6 +198,12 @@ pub(super) fn task(props: &Props, card: Option<&Card>, unit: &Unit, task: &TaskF
         <section tabindex="0" data-picked-task={unit.name.clone()}>
             { title(mark, &unit.name) }
             { diagnosis(props, &unit.family, Some(unit)) }
+            if task.state == TaskState::Running && unit.look.is_up() && props.is_followed() {
+                <div class="acts"><button type="button" class="btn s" data-fault="kill"
+                    onclick={send(&props.dispatch, Action::Fault(kill))}>
+                    { text!(tongue => "page.kill-task") }</button></div>
+            }
+            { decisions(props) }
             <dl class="facts">
                 { fact("ID", task.id.short()) }
                 { fact(text!(tongue => "page.state"), &state) }
@@ -215,11 +222,6 @@ pub(super) fn task(props: &Props, card: Option<&Card>, unit: &Unit, task: &TaskF
                 { listed("Volumes", &unit.volumes) }
                 { listed(text!(tongue => "page.rules"), &unit.rules) }
             </dl>
-            if task.state == TaskState::Running && unit.look.is_up() && props.is_followed() {
-                <div class="acts"><button type="button" class="btn s" data-fault="kill"
-                    onclick={send(&props.dispatch, Action::Fault(kill))}>
-                    { text!(tongue => "page.kill-task") }</button></div>
-            }
         </section>
         { log(props, &unit.family) }
         </>
