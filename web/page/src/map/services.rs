@@ -45,6 +45,13 @@ pub(super) fn Services(props: &Props) -> Html {
             .push(words.chars().count() + BESIDE_WORDS + usize::from(service.troubled) * WARNING);
         texts.push(words);
     }
+    if let Some(first) = all.first().filter(|_| fitting(&lengths, room) == 0) {
+        // The name and the replicas say more than "+1", and the panel has the rest.
+        let name = shorten(&first.name, &names, LONGEST_NAME);
+        let words = format!("{name} {}/{}", first.running, first.desired);
+        lengths[0] -= texts[0].chars().count() - words.chars().count();
+        texts[0] = words;
+    }
     let (kept, mut chips) = (fitting(&lengths, room), Vec::new());
     for (k, words) in texts.iter_mut().enumerate().take(kept) {
         // Ports push no service out of sight, since the panels list them too.
