@@ -119,7 +119,11 @@ impl Fact<'_> {
         let networks = container.networks.iter().filter(|network| *network != "bridge");
         settings.extend(networks.map(|network| Setting::new("network", network)));
         let config = self.container_config(machine, container)?;
-        settings.extend(config.env.iter().map(|variable| Setting::new("env", variable)));
+        let engine = self.lab?.at(machine.machine)?.engine();
+        let image = engine.summary(container.id).and_then(|it| engine.image(it.image_id));
+        let is_typed =
+            |variable: &&String| image.is_none_or(|it| !it.config.env.contains(variable));
+        settings.extend(config.env.iter().filter(is_typed).map(|it| Setting::new("env", it)));
         let restart = self.field("restart").filter(|policy| policy != "no");
         settings.extend(restart.map(|policy| Setting::new("restart", &policy)));
         settings.extend(self.columns_as_settings(&["state"]));
