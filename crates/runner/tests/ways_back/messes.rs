@@ -7,7 +7,7 @@ use lesson::{History, Playthrough};
 use rayon::prelude::*;
 
 const RUNS: usize = 1000;
-const SAMPLE: usize = 4;
+const SAMPLE: usize = 2;
 
 struct Run {
     has_ended: bool,

@@ -249,7 +249,7 @@ fn a_terminal_has_the_offers_the_way_back_and_the_files() {
     let mut rest = said.as_str();
     for words in [
         "este comando resolveu: root@node1 $ ligar node2",
-        "refazer o passo 1. Voltar para antes de mv base a.nota: digite voltar.",
+        "refazer o passo 1. Voltar para antes de mv base a.nota no node1: digite voltar.",
         "Esta solução não funciona",
         "Arquivos recuperados: node1:/root/a.nota.",
         "$ ls a.nota base 1 de 3",

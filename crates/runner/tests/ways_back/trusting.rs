@@ -21,7 +21,10 @@ const SLIPS: [(&str, Slip); 4] = [
     ("wrong order", wrong_order),
     ("wrong machine", wrong_machine),
     ("removed object", removed_object),
-    ("detour", |reader, _| Some(detours::take_any(&mut reader.student))),
+    ("detour", |reader, _| {
+        detours::take_any(&mut reader.student);
+        Some(())
+    }),
 ];
 
 /// A student in one step, who knows its answers and does what its text says in words.
@@ -177,7 +180,8 @@ fn wrong_order(reader: &mut Reader, due: usize) -> Option<()> {
     let later = reader.student.choose((due + 1..reader.commands.len()).collect())?;
     let (machine, text) = reader.filled(later);
     reader.student.desk().terminal(&machine)?;
-    Some(reader.slip(&machine, &text))
+    reader.slip(&machine, &text);
+    Some(())
 }
 
 fn wrong_machine(reader: &mut Reader, due: usize) -> Option<()> {
@@ -185,7 +189,8 @@ fn wrong_machine(reader: &mut Reader, due: usize) -> Option<()> {
     let others = reader.student.desk().view().machines.iter();
     let others = others.filter(|other| other.powered && other.name != machine);
     let other = reader.student.choose(others.map(|other| other.name.clone()).collect())?;
-    Some(reader.slip(&other, &text))
+    reader.slip(&other, &text);
+    Some(())
 }
 
 fn removed_object(reader: &mut Reader, _: usize) -> Option<()> {
@@ -202,7 +207,8 @@ fn removed_object(reader: &mut Reader, _: usize) -> Option<()> {
     }
     removals.retain(|(machine, _)| !machine.is_empty());
     let (machine, text) = reader.student.choose(removals)?;
-    Some(reader.slip(&machine, &text))
+    reader.slip(&machine, &text);
+    Some(())
 }
 
 /// The lab at the beginning of each step whose text has commands.

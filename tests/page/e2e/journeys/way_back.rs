@@ -33,6 +33,22 @@ fn a_repair_and_the_button_are_in_view_and_lead_out() -> Result<()> {
 }
 
 #[test]
+fn the_offer_replaces_a_highlight_that_leads_nowhere() -> Result<()> {
+    let journey = Journey::start()?;
+    journey.viewport(1366, 650)?;
+    open(&journey, "?licao=conflito-de-porta")?;
+    journey.see(".now [data-due]")?;
+    run(&journey, "docker service rm web", "web")?;
+    journey.wait_for_text("[data-way-back]", "docker service rm web no node1")?;
+    journey.wait_until("!document.querySelector('.now [data-due]')")?;
+    journey.screenshot("highlight-withdrawn", 1366, 650)?;
+    journey.click("[data-way-back] .cmd button")?;
+    journey.keys(&ENTER.to_string())?;
+    journey.see(".now [data-due]")?;
+    journey.screenshot("highlight-back", 360, 640)
+}
+
+#[test]
 fn ctrl_z_goes_on_until_the_restored_line_is_edited() -> Result<()> {
     let journey = Journey::start()?;
     open(&journey, "?cluster=1 machine")?;

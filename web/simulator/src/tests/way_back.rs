@@ -45,6 +45,24 @@ fn a_search_runs_in_slices_and_an_idle_page_has_none() {
 }
 
 #[test]
+fn after_a_slip_nothing_is_highlighted_until_a_copy_has_tried_it() {
+    let text = LESSON.replace("```solution", "```console");
+    let head = Head { text: Some(text), ..Head::default() };
+    let mut page = Page::of(&Work::new("x.md", head.in_this_build(), Vec::new(), 0, 0));
+    let shown = |page: &Page| {
+        let lesson = page.frame.lesson.as_ref().unwrap();
+        (lesson.due_part.is_some(), lesson.offer.is_some())
+    };
+    for (slip, is_harmful) in [("touch other", false), ("rm base", true)] {
+        assert_eq!(shown(&page), (true, false));
+        page.enter("node1", slip);
+        assert_eq!(shown(&page), (false, false));
+        page.let_search();
+        assert_eq!(shown(&page), (!is_harmful, is_harmful));
+    }
+}
+
+#[test]
 fn show_me_starts_no_solution_that_fails_and_the_button_leads_to_one_that_works() {
     let mut page = Page::after("rm base; date > meu");
     let acts = page.stored.acts.len();

@@ -9,6 +9,7 @@ use crate::player::coach::explanations::why::fault_done;
 use crate::playthrough::trail::{Doing, Move};
 use crate::script::transcript::Action;
 use locale::{Tongue, say};
+use shell::command_line;
 use std::ops::Range;
 
 /// A button does not repeat a longer quotation.
@@ -140,7 +141,10 @@ fn blamed(culprit: &Move, player: &Player, tongue: Tongue) -> Option<String> {
     Some(match &culprit.doing {
         Doing::Line { text, terminal } => {
             let line = quotation(text, &player.lesson().steps[culprit.step].solutions);
-            if player.lesson().machines().len() == 1 {
+            // A lab word such as `desligar node2` names its machine itself.
+            let is_lab_word =
+                command_line::single(text).is_some_and(|it| shell::is_fault(&it.words));
+            if is_lab_word || player.lesson().machines().len() == 1 {
                 return Some(line);
             }
             say!(tongue => "way-back.deed.line", line, machine = terminal)
