@@ -527,7 +527,9 @@ fn wrong_ways(
 fn is_answered(wrong: &Transcript, run: &Run) -> bool {
     let has_deed = wrong.entries.iter().any(|entry| !matches!(entry.action, Action::Answer { .. }));
     let reads_line = !run.messages.is_empty() || run.player.explains_at().is_some();
-    has_deed && reads_line || run.messages.iter().any(|said| run.player.has_named_cause_since(said))
+    has_deed && reads_line
+        || run.player.withholds_cause(&run.desk)
+        || run.messages.iter().any(|said| run.player.has_named_cause_since(said))
 }
 
 /// The sentence for a lesson whose `setup` does not end, here and on the page.

@@ -124,7 +124,7 @@ impl Scene<'_> {
         })
     }
 
-    fn is_addressed(&self, sent: &Sent, visit: &Visit) -> bool {
+    pub(crate) fn is_addressed(&self, sent: &Sent, visit: &Visit) -> bool {
         let is_place = if let Where::Site { host, is_secure } = &visit.at {
             host.eq_ignore_ascii_case(&sent.host) && *is_secure == sent.is_secure
         } else {

@@ -245,6 +245,12 @@ impl Player {
             || self.coach.last_cause >= message.number
     }
 
+    /// Whether the cause of a wrong answer will be told once the checks above it are met.
+    #[must_use]
+    pub fn withholds_cause(&self, world: &dyn World) -> bool {
+        self.coach.withholds_cause(&self.judge, world)
+    }
+
     /// Whether a failed request may show only what its client saw: in an exam, under `clues: no`,
     /// and until the graded questions of the open step are answered rightly.
     #[must_use]

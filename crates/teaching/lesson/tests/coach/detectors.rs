@@ -177,10 +177,14 @@ fn guess() {
 
 #[test]
 fn wrong_answer() {
-    let lines = format!("{OPEN}\nthen answer q == one -> Count again.");
-    let mut learner = Learner::new(MANAGER, &(step("a", &lines, "") + QUESTION));
-    assert_eq!(learner.answers("two"), "Count again.");
-    assert_eq!(learner.answers("one"), "Not yet.");
+    let answer = "answer q == one -> Count again.";
+    let first_reply = |lines: String, value| {
+        Learner::new(MANAGER, &(step("a", &lines, "") + QUESTION)).answers(value)
+    };
+    assert_eq!(first_reply(format!("{answer}\n{OPEN}"), "two"), "Count again.");
+    for value in ["one", "two"] {
+        assert_eq!(first_reply(format!("{OPEN}\nthen {answer}"), value), "Not yet.");
+    }
 }
 
 #[test]

@@ -4,6 +4,7 @@
 
 mod detectors;
 mod differences;
+mod lasting;
 mod namesakes;
 mod nights;
 mod warnings;

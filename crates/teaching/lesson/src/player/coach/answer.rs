@@ -101,6 +101,15 @@ impl Coach {
         true
     }
 
+    /// Whether [`Self::answer_late`] will be able to say why an answer is wrong.
+    pub(crate) fn withholds_cause(&self, judge: &Judge, world: &dyn World) -> bool {
+        let Some((question, step)) = self.early_answer.as_ref().zip(judge.step()) else {
+            return false;
+        };
+        let fits = |rule| judge.holds(rule, world, Attempt::Answer(question)).is_some();
+        step.feedback.iter().any(fits) || command::form_of_answer(question, judge, world).is_some()
+    }
+
     /// Asks the detectors. The result is what must be said now.
     fn consult(
         &mut self,

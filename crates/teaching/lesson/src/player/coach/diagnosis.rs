@@ -84,7 +84,7 @@ impl Diagnosis {
         Self { kind: Kind::Plain, cause: Part::Line(line), cure: None, line: Some(line) }
     }
 
-    /// A finding whose cure is what its line asks for.
+    /// A finding, followed by the label of the line that it explains.
     pub(super) fn finding(phrase: Note, line: usize) -> Self {
         let (cause, cure) = (Part::Phrase(phrase), Some(Part::Line(line)));
         Self { kind: Kind::Finding, cause, cure, line: Some(line) }
@@ -112,11 +112,9 @@ impl Diagnosis {
             sentences.push(match part {
                 Part::Phrase(phrase) => phrase.worded(&judge.tongue().wording()),
                 Part::Rule(fit) => fit.text.clone(),
-                Part::Line(line) => {
-                    let reason = reason::told(judge, *line, world);
-                    // A finding has said what the line sees.
-                    if self.kind == Kind::Finding { reason.author } else { reason.text() }
-                }
+                // The line's fixed text knows less than a finding, and may contradict it.
+                Part::Line(line) if self.kind == Kind::Finding => reason::item(judge, *line, world),
+                Part::Line(line) => reason::told(judge, *line, world).text(),
             });
         }
         sentences.join(" ").trim().to_owned()

@@ -2,37 +2,37 @@
 
 use crate::checks::claim::{Claim, Line, Value};
 use crate::checks::eval::{Done, Scene};
+use crate::checks::subject::Subject;
 use shell::command_line;
 
-/// Whether the command that a line waits for, or every command that its text quotes, has been
-/// accepted, and nothing else has changed the lab since.
+/// Whether the student has tried what a line waits for or its text quotes, with every word that the
+/// text quotes, and nothing else has changed the lab since.
 pub(super) fn is_followed(line: &Line, scene: &Scene<'_>) -> bool {
     let changes = |done: &Done| done.finished.changes_state || done.finished.changed_files;
     let since = scene.done.iter().rposition(|done| changes(done)).unwrap_or(0);
-    let accepted = || scene.done[since..].iter().filter(|done| !done.finished.failed());
     let text = scene.fill(&line.message);
     let is_machine = |word: &&str| scene.world.view().machine(word).is_some();
     let prose = text.split('`').step_by(2).flat_map(|words| words.split([' ', ',', '.']));
     let machines = Vec::from_iter(prose.filter(is_machine));
     let is_there = |done: &Done| machines.is_empty() || machines.contains(&&*done.finished.machine);
-
-    let is_awaited = |done: &Done| {
-        line.claims.iter().any(|claim| {
-            let Claim::Output { glob: Value::Text(pattern), .. } = claim else { return false };
-            scene.ran(done, &scene.fill(pattern), None, false, true)
-        })
+    let recent = || scene.done[since..].iter().filter(|done| is_there(done));
+    let mut quoted = text.split('`').skip(1).step_by(2);
+    let is_used = |words: &str| recent().any(|done| done.finished.line.contains(words));
+    let has_run = |line: &str| {
+        let mut accepted = recent().filter(|done| !done.finished.failed());
+        accepted.any(|done| command_line::is_same(line, &done.finished.line))
     };
-    let is_typed = |quoted: &&str| {
-        accepted().any(|done| is_there(done) && command_line::is_same(quoted, &done.finished.line))
-    };
-    let mut quoted = text.split('`').skip(1).step_by(2).filter(|it| is_command(it)).peekable();
-    accepted().any(|done| is_there(done) && is_awaited(done))
-        || quoted.peek().is_some() && quoted.all(|it| is_typed(&it))
+    let is_awaited = |done| line.claims.iter().any(|claim| is_tried(claim, done, scene));
+    quoted.clone().all(is_used) && (recent().any(|done| is_awaited(done)) || quoted.any(has_run))
 }
 
-fn is_command(quoted: &str) -> bool {
-    let commands = command_line::commands(quoted);
-    commands.first().is_some_and(|command| {
-        shell::is_program(command.program()) || shell::is_fault(&command.words)
-    })
+/// Whether a command is the one that a condition waits for, whatever has come of it.
+fn is_tried(claim: &Claim, done: &Done, scene: &Scene<'_>) -> bool {
+    if let Claim::Visited(visit) = claim {
+        return done.sent.iter().any(|sent| scene.is_addressed(sent, visit));
+    }
+    let Subject::Command(Value::Text(pattern)) = claim.subject() else { return false };
+    let on = if let Claim::Ran { on, .. } = claim { on.as_ref() } else { None };
+    !docker::asks_help(&done.finished.words)
+        && scene.ran(done, &scene.fill(pattern), on, false, false)
 }

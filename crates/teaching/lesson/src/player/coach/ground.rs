@@ -11,7 +11,7 @@ use crate::player::{Message, State};
 use api::Timestamp;
 use serde::{Deserialize, Serialize};
 use shell::Finished;
-use shell::command_line::name;
+use shell::command_line::{name, path};
 
 /// The reason for a message. All its parts must still hold.
 #[derive(Clone, Debug, Default, PartialEq, Serialize, Deserialize)]
@@ -44,7 +44,8 @@ impl Ground {
     pub(super) fn of_attempt(at: Timestamp, command: Option<&Done>, judge: &Judge) -> Self {
         let failure = command.filter(|done| done.finished.failed()).map(|done| Failure {
             command: name(&done.finished.words),
-            is_mistyped_look: !done.finished.changes_state && done.sent.is_empty(),
+            is_mistyped_look: !docker::changes_state(path(&done.finished.words))
+                && done.sent.is_empty(),
             lines_reached: judge.lines_reached(),
         });
         Self { attempt: Some(at), failure, ..Self::default() }
@@ -84,6 +85,8 @@ impl Ground {
                 || (*claim == Claim::Lost(Loss::Leader) && Whole::of(world).leader)
                 || matches!(claim, Claim::Lost(Loss::Needed(kind)) if !is_lost(*kind))
                 || scene.judge(claim) == Some(false)
+                // The swarm that the rule speaks of is gone.
+                || claim.object().is_some() && scene.judge(claim).is_none()
         };
         let line = self.line.and_then(|line| judge.lines.get(line));
         line.is_some_and(|line| line.state == State::Met || line.holds_since.is_some())
@@ -143,9 +146,10 @@ impl Coach {
         }
     }
 
-    /// The newest message, if it names a cause that still holds.
+    /// The newest message, if it names a cause that still holds and outlasts a waiting terminal.
     pub(super) fn standing_cause(&self) -> Option<&Message> {
         let names_cause = self.newest.as_ref().is_some_and(|newest| newest.kind != Kind::Plain);
-        self.messages.last().filter(|_| names_cause && self.ground.is_some())
+        let lasts = self.ground.as_ref().is_some_and(|ground| !ground.terminal);
+        self.messages.last().filter(|_| names_cause && lasts)
     }
 }

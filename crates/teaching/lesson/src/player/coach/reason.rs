@@ -65,6 +65,15 @@ pub(super) fn told(judge: &Judge, index: usize, world: &dyn World) -> Reason {
     line.map(|line| in_sentences(judge, index, line, &scene)).unwrap_or_default()
 }
 
+/// A sentence that points to a line's item in the list. It is empty for a hidden line.
+pub(super) fn item(judge: &Judge, index: usize, world: &dyn World) -> String {
+    let Some(line) = judge.step().and_then(|step| step.check.lines.get(index)) else {
+        return String::new();
+    };
+    let scene = judge.scene(world, 0);
+    scene.fill(&worded_by_label(line, &scene).message)
+}
+
 /// What a line asks for, and what it sees.
 fn in_sentences(judge: &Judge, index: usize, line: &Line, scene: &Scene<'_>) -> Reason {
     if is_secret(judge) || line.mode.never || line.drill.is_some() {

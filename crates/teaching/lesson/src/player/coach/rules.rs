@@ -89,7 +89,8 @@ impl Coach {
 /// A rule that also looks at the lab knows what the answer was given for, and need not wait.
 fn is_about_early_answer(rule: &Rule, judge: &Judge) -> bool {
     rule.when.iter().all(|claim| {
-        matches!(claim.subject(), Subject::Answer(question) if judge.open_line_before(question).is_some())
+        let Subject::Answer(question) = claim.subject() else { return false };
+        judge.open_line_before(question).is_some()
     })
 }
 

@@ -59,6 +59,7 @@ impl<'a> Pair<'a> {
             .or_else(|| self.loose())
             .or_else(|| self.other_command())
             .or_else(|| self.without_group())
+            .or_else(|| self.without_force())
             .or_else(|| self.outside_container())
             .or_else(|| self.elsewhere(&self.differing_in(1)))
     }
@@ -205,6 +206,21 @@ impl<'a> Pair<'a> {
         let meant = self.all.iter().find(|meant| meant.words.get(2..) == Some(typed))?;
         let word = meant.words.get(1).filter(|word| is_command(word))?;
         Some(note!("coach.contrast.left-out", word))
+    }
+
+    /// A command of the swarm that the text forces on purpose. The usual advice for its refusal
+    /// would lead away from the step.
+    fn without_force(&self) -> Option<Note> {
+        let typed = &self.last.words;
+        if !self.last.failed() || command_line::path(typed).get(1)? != "swarm" {
+            return None;
+        }
+        self.of_command().filter(|meant| meant.machine == self.last.machine).find_map(|meant| {
+            let (_, lacking) = difference(typed, &meant.words);
+            let [word] = lacking.as_slice() else { return None };
+            let is_forced = word.starts_with("--force") && self.text.has_word(word);
+            is_forced.then(|| note!("coach.contrast.left-out", word))
+        })
     }
 
     /// A program that the solutions run only in a container, typed at the machine.
