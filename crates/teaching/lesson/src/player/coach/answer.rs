@@ -129,7 +129,7 @@ impl Coach {
         None
     }
 
-    /// Nothing new was said. An attempt that has changed the lab may have mended the reason.
+    /// Nothing new was said. An attempt that has changed the lab may have fixed the cause.
     fn restore_ground(&mut self, old: Option<Ground>, is_kept: bool) {
         let under_way = self.timer.next().is_some();
         let lasts = |old: &Ground| old.attempt.is_none() && !(old.line.is_some() && under_way);
