@@ -120,8 +120,42 @@ pub enum Step {
     Needs(Vec<String>),
     /// The kind of a sentence that the command writes. It goes to neither stream.
     Kind(MessageKind),
+    /// How far a deployment has come. It goes to neither stream.
+    Deploy(DeployEvent),
     /// The end.
     Exit(i32),
+}
+
+/// What the client knows of a deployment, and a swarm does not keep.
+#[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
+pub enum DeployEvent {
+    /// `stack deploy` has read one of its files, and has not parsed it yet.
+    Read {
+        /// The stack's name.
+        stack: String,
+        /// The file.
+        file: StackFile,
+        /// The client's variables whose names occur in it.
+        variables: BTreeMap<String, String>,
+    },
+    /// A service needs an object that the swarm lacks.
+    Missing {
+        /// A secret, a config or a network.
+        noun: api::Noun,
+        /// Its name.
+        name: String,
+    },
+    /// The swarm has accepted all services of the stack.
+    Sent,
+}
+
+/// A Compose file as `stack deploy` has read it.
+#[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
+pub struct StackFile {
+    /// Its absolute path. Standard input has none.
+    pub path: Option<String>,
+    /// Its contents.
+    pub text: String,
 }
 
 /// The surroundings that every resumption hears of beside its input.

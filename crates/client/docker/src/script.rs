@@ -13,7 +13,7 @@
 use crate::command::Command;
 use crate::flags::Parsed;
 use crate::message::Message;
-use crate::process::{Call, Env, Input, Now, Step};
+use crate::process::{Call, DeployEvent, Env, Input, Now, Step};
 use crate::sub::{Io, Sub};
 use api::{ApiError, ErrorKind, Note, Noun, Release, Request, Response, Timestamp, Words};
 use serde::{Deserialize, Serialize};
@@ -251,6 +251,11 @@ impl Cx<'_> {
     /// See [`Step::Needs`].
     pub(crate) fn needs(&mut self, images: Vec<String>) {
         self.step(Step::Needs(images));
+    }
+
+    /// See [`Step::Deploy`].
+    pub(crate) fn deploys(&mut self, event: DeployEvent) {
+        self.step(Step::Deploy(event));
     }
 
     /// Writes bytes to standard output.

@@ -6,6 +6,7 @@
 
 use crate::block::TerminalView;
 use crate::browser::Browser;
+use crate::deployments::Deployments;
 use crate::drive::{Action, Asker, Timer};
 use crate::finished::{DeskEvent, Finished, FinishedLine, MachineFile};
 use crate::host::cron::MINUTE_US;
@@ -52,6 +53,7 @@ pub struct Desk {
     pub(crate) finished_count: u64,
     /// The last kinds of Docker's sentences, each behind its headline ([`Desk::kinds_in`]).
     pub(crate) heard: Vec<(String, docker::MessageKind)>,
+    pub(crate) deployments: Deployments,
     pub(crate) lines: Vec<FinishedLine>,
     pub(crate) events: Vec<DeskEvent>,
     pub(crate) saved: Vec<MachineFile>,
@@ -94,6 +96,7 @@ impl Desk {
             finished: Vec::new(),
             finished_count: 0,
             heard: Vec::new(),
+            deployments: Deployments::default(),
             lines: Vec::new(),
             events: Vec::new(),
             saved: Vec::new(),

@@ -398,7 +398,7 @@ impl Desk {
         let (line, typed) = self.line_of(at.terminal, at.session);
         let screen = child.display.text();
         let kinds = if child.kinds.is_empty() { self.kinds_in(&screen) } else { child.kinds };
-        self.finished.push(Finished {
+        let finished = Finished {
             number: self.finished_count,
             machine: self.name(on),
             terminal: self.name(at.terminal),
@@ -417,7 +417,11 @@ impl Desk {
             changed_files: child.changed_files,
             from_map: false,
             words: child.words,
-        });
+        };
+        if changes_state {
+            self.end_deployment(&finished, child.deploying);
+        }
+        self.finished.push(finished);
     }
 
     /// Nothing more comes for a program, and the terminal is no longer its own.

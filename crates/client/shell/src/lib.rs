@@ -10,6 +10,7 @@
 //! | `drive` | the queue of actions that resumes shells and programs |
 //! | `typing`, `history`, `complete` | from keys to lines |
 //! | [`command_line`] | a typed line as its commands, without running it |
+//! | `deployments` | the files from which stacks were deployed |
 //! | `limits` | which new input is too large |
 //! | `pending` | which keys a link may join |
 //! | `host`, `editor_program`, `words` | the host's programs and the lab words |
@@ -30,6 +31,7 @@ pub mod block;
 pub mod browser;
 pub mod command_line;
 mod complete;
+mod deployments;
 pub mod desk;
 mod display;
 mod docker_names;
@@ -54,7 +56,9 @@ pub mod world;
 
 pub use block::{Block, Line, TerminalView};
 pub use browser::Browse;
+pub use deployments::{Deployment, RefusedDeployment};
 pub use desk::Desk;
+pub use docker::StackFile;
 pub use editor_program::CARET;
 pub use finished::{DeskEvent, Finished, FinishedLine, MachineFile};
 pub use host::is_program;

@@ -72,6 +72,7 @@ pub(crate) struct Child {
     pub(crate) stderr: Vec<u8>,
     /// The kinds that the docker client has told of its sentences.
     pub(crate) kinds: Vec<docker::MessageKind>,
+    pub(crate) deploying: crate::deployments::Deploying,
     pub(crate) started: Timestamp,
     /// Writes to the terminal itself.
     pub(crate) on_terminal: bool,

@@ -555,3 +555,38 @@ fn the_deepest_and_the_longest_lines_can_be_saved() {
     assert_eq!(seat.last().exit, 0);
     assert!(Desk::load(&seat.desk.save().unwrap()).unwrap() == seat.desk.clone());
 }
+
+#[test]
+fn a_deployment_keeps_the_files_and_variables_that_the_client_saw() {
+    const FILE: &str = "version: '3.8'\nservices:\n  web:\n    image: nginx:${TAG}\n    \
+                        secrets: [key]\nsecrets:\n  key: {external: true}\n";
+    const DEPLOY: &str = "TAG=1.27 OTHER=1 docker stack deploy -c app/stack.yml loja";
+    let mut seat = Seat::new(&["node1"]);
+    let (machine, path) = ("node1".to_owned(), "/root/app/stack.yml".to_owned());
+    seat.desk.input(DeskInput::PutFile { machine, path, content: FILE.into() });
+    seat.line("node1", "docker swarm init --advertise-addr eth0");
+
+    seat.line("node1", DEPLOY);
+    let refused = seat.desk.refused_deployment().unwrap();
+    assert_eq!(refused.missing, Some((api::Noun::Secret, "key".to_owned())));
+    assert_eq!(seat.desk.deployments().count(), 0);
+
+    seat.line("node1", &format!("echo x | docker secret create key -; {DEPLOY}; {DEPLOY}"));
+    seat.line("node1", "rm app/stack.yml");
+    assert!(seat.desk.refused_deployment().is_none());
+    let all = Vec::from_iter(seat.desk.deployments());
+    let [deployment] = all[..] else { panic!("{all:?}") };
+    assert_eq!(deployment.files[0].path.as_deref(), Some("/root/app/stack.yml"));
+    assert_eq!(deployment.files[0].text, FILE);
+    assert_eq!(deployment.variables, [("TAG".to_owned(), "1.27".to_owned())].into());
+    assert!(deployment.changed_services.is_empty());
+
+    seat.line("node1", "docker service scale -d loja_web=2");
+    assert!(seat.desk.deployments().all(|own| own.changed_services.contains("loja_web")));
+    seat.line("node1", "docker stack rm loja; sleep 1");
+    assert_eq!(seat.desk.deployments().count(), 0);
+
+    seat.line("node1", "docker service create -d --network nenhuma nginx");
+    let refused = seat.desk.refused_deployment().unwrap();
+    assert_eq!(refused.missing, Some((api::Noun::Network, "nenhuma".to_owned())));
+}

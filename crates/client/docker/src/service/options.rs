@@ -368,7 +368,14 @@ pub(crate) fn with_ids(
     for file in &mut files {
         match known.iter().find(|(name, _)| *name == file.name) {
             Some((_, id)) => file.id.clone_from(id),
-            None => return Ok(Err(format!("{word} not found: {}", file.name))),
+            None => {
+                let noun = match kind {
+                    FileKind::Secret => api::Noun::Secret,
+                    FileKind::Config => api::Noun::Config,
+                };
+                cx.deploys(crate::DeployEvent::Missing { noun, name: file.name.clone() });
+                return Ok(Err(format!("{word} not found: {}", file.name)));
+            }
         }
     }
     Ok(Ok(files))

@@ -6,6 +6,7 @@
 
 use super::files::{self, Purpose};
 use super::{NAMESPACE, NO_ORCHESTRATOR, ORCHESTRATOR, check, convert, rm};
+use crate::DeployEvent;
 use crate::prelude::*;
 use crate::service::options::{self, FileKind};
 use crate::wording::swarm as wording;
@@ -85,6 +86,7 @@ fn start(cx: &mut Cx<'_>, parsed: &Parsed) -> Flow {
         let id = deploy(cx, old, service, resolve)?;
         Ok(Ok(Some(Response::Created { id, warnings: Vec::new() })))
     })?;
+    cx.deploys(DeployEvent::Sent);
     if super::detaches(parsed) {
         return Ok(());
     }
@@ -201,10 +203,13 @@ fn external(cx: &mut Cx<'_>, name: &str) -> Flow {
         Request::NetworkInspect { network: name.to_owned(), scope: String::new(), verbose: false };
     let declared = format!("network {} is declared as external, but", crate::values::quote(name));
     match cx.try_ask(request)? {
-        Err(error) if error.is_not_found() => fail(format!(
-            "{declared} could not be found. You need to create a swarm-scoped network before the \
-             stack is deployed"
-        )),
+        Err(error) if error.is_not_found() => {
+            cx.deploys(DeployEvent::Missing { noun: api::Noun::Network, name: name.to_owned() });
+            fail(format!(
+                "{declared} could not be found. You need to create a swarm-scoped network before \
+                 the stack is deployed"
+            ))
+        }
         Err(error) => fail(error_text(&error)),
         Ok(Response::Network(network)) if network.scope != "swarm" => fail(format!(
             "{declared} it is not in the right scope: \"{}\" instead of \"swarm\"",

@@ -4,6 +4,7 @@
 
 use crate::prelude::*;
 use crate::wording::swarm as wording;
+use crate::{DeployEvent, StackFile};
 use compose::Dict;
 use compose::stack::{Host, Place, Project};
 
@@ -62,11 +63,26 @@ pub(super) fn load(
     let dir = path.rsplit_once('/').map_or("/", |(dir, _)| if dir.is_empty() { "/" } else { dir });
     let mut files: Vec<Dict> = Vec::new();
     for name in &names {
-        let file = cx.once(|cx| Ok(compose::stack::parse(&objects::read(cx, name)?, release)?))?;
+        let file = cx.once(|cx| {
+            let bytes = objects::read(cx, name)?;
+            if purpose == Purpose::Deploy {
+                tell_read(cx, parsed.arg(0), name, &bytes);
+            }
+            Ok(compose::stack::parse(&bytes, release)?)
+        })?;
         files.push(Dict::clone(&file));
     }
     let place =
         Place { dir, vars: &cx.env.vars, interpolates: purpose != Purpose::PrintRaw, release };
     let project = compose::stack::load(&files, &place, &mut Machine(cx, purpose))?;
     Ok((files, project))
+}
+
+fn tell_read(cx: &mut Cx<'_>, stack: &str, name: &str, bytes: &[u8]) {
+    let text = String::from_utf8_lossy(bytes).into_owned();
+    let mut variables = cx.env.vars.clone();
+    variables.retain(|variable, _| text.contains(variable));
+    let path = (name != "-").then(|| compose::absolute(&cx.env.cwd, name));
+    let file = StackFile { path, text };
+    cx.deploys(DeployEvent::Read { stack: stack.to_owned(), file, variables });
 }

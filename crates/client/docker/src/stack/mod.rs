@@ -13,7 +13,7 @@ use crate::flags::hidden;
 use crate::prelude::*;
 
 /// The label that names a stack.
-pub(crate) const NAMESPACE: &str = "com.docker.stack.namespace";
+pub const NAMESPACE: &str = "com.docker.stack.namespace";
 
 const ORCHESTRATOR: Flag =
     flag("orchestrator", Kind::Str, "Orchestrator to use (swarm|kubernetes|all)")

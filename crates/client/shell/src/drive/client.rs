@@ -85,6 +85,7 @@ impl Desk {
                 self.note_newer_build(at, &request);
                 self.note_unchecked(at, &request);
                 self.offer_for_service(at, &request);
+                self.note_changed_service(&request);
                 let on = self.session(at.terminal, at.session).map(|s| s.machine);
                 let (target, api) = match self.child_mut(at).map(|c| &c.program) {
                     Some(Program::Docker { target, api, .. }) => (target.clone(), *api),
@@ -182,6 +183,7 @@ impl Desk {
                 }
                 self.remember(kind);
             }
+            Do::Deploy(event) => self.follow_deployment(at, event),
             Do::Exit(status) => self.actions.push_back(Action::End(at, status)),
         }
     }

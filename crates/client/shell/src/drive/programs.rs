@@ -52,6 +52,7 @@ impl Desk {
             stdout: Vec::new(),
             stderr: Vec::new(),
             kinds: Vec::new(),
+            deploying: crate::deployments::Deploying::default(),
             started: self.now(),
             on_terminal,
             has_keyboard,

@@ -443,8 +443,8 @@ pub(crate) fn run(
                 Step::Ask(call, request) | Step::Follow(call, request) => {
                     more.push(Input::Answer(call, daemon.answer(&request)));
                 }
-                // A kind is for the coach, and prints nothing.
-                Step::Kind(_) => {}
+                // These are for the lab, and print nothing.
+                Step::Kind(_) | Step::Deploy(_) => {}
                 other => panic!("unexpected {other:?}"),
             }
         }

@@ -261,8 +261,8 @@ fn run(fake: &mut Fake, line: &str, tty: bool, columns: u32, interrupt: Option<u
                     }
                 }
                 Step::Exit(code) => ran.code = code,
-                // A kind is for the coach, and prints nothing.
-                Step::Kind(_) => {}
+                // These are for the lab, and print nothing.
+                Step::Kind(_) | Step::Deploy(_) => {}
                 other => panic!("unexpected {other:?}"),
             }
         }
