@@ -1,6 +1,6 @@
 //! One pass over a plan: its deployment, and then a trial for each fault. It goes on in pieces.
 
-use crate::judge::{at_rest, excuse, in_trial, peers, untested};
+use crate::judge::{at_rest, excuse, in_trial, one_manager, peers, untested};
 use crate::read::plan::Plan;
 use crate::read::setup::{Reason, Setup};
 use crate::read::{data, stated, traefik};
@@ -93,7 +93,8 @@ impl Run {
         if replace_unconfigured(setup, &seen) || replace_excused(setup, &mut seen) {
             return Ok(Vec::new());
         }
-        let found = [at_rest::findings(setup, &seen), untested::findings(setup, &seen)].concat();
+        let mut found = [at_rest::findings(setup, &seen), untested::findings(setup, &seen)].concat();
+        found.extend(one_manager::finding(setup));
         let answering = seen.running().filter(|service| service.working_endpoint().is_some());
         self.report.answering =
             answering.map(|service| setup.services[service.at].name.clone()).collect();

@@ -454,6 +454,13 @@ fn a_rehearsal_fails_on_findings_that_are_not_accepted() {
     let accepted = accepting("single-copy");
     assert!(accepted.status == 0 && accepted.out.contains("a.yml:2: "), "{}", accepted.out);
 
+    assert!(accepted.out.contains("três gerentes"), "{}", accepted.out);
+    for (threshold, status) in [("serious", 0), ("trade-off", 1)] {
+        let words = ["rehearse", "a.yml", "--accept=single-copy", "--cluster=1 manager, 2 workers"];
+        let chosen = enxame(&folder, &[&words[..], &["--fail-on", threshold]].concat(), "");
+        assert!(chosen.status == status && chosen.out.contains("[one-manager]"), "{}", chosen.out);
+    }
+
     fs::write(folder.join("a.env"), "ETIQUETA=99\n").unwrap();
     let broken =
         enxame(&folder, &["rehearse", "a.yml", "--env-file", "a.env", "--cluster", "1 server"], "");

@@ -7,6 +7,7 @@ mod hints;
 pub(crate) mod in_trial;
 mod local_image;
 mod local_path;
+pub(crate) mod one_manager;
 pub(crate) mod peers;
 mod readers;
 mod rules;

@@ -40,6 +40,8 @@ pub struct Plan {
     pub stacks: Vec<Deployment>,
     /// Managers, and machines in all.
     pub shape: (u32, u32),
+    /// The person has not chosen the shape, so its price fails no run.
+    pub is_shape_assumed: bool,
     /// The person's real nodes, managers first. If there are none, the lab uses its own.
     pub nodes: Vec<Node>,
     /// The Docker of the machines.
@@ -84,6 +86,7 @@ impl Plan {
         Self {
             stacks: vec![Deployment { sources, ..Deployment::default() }],
             shape,
+            is_shape_assumed: false,
             nodes: Vec::new(),
             docker: Release::NEWEST,
             variables: BTreeMap::new(),

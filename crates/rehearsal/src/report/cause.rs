@@ -60,6 +60,7 @@ pub enum Cause {
     OneTask,
     OnlyTask,
     Burst,
+    OneManager,
     /// A stand-in ran in place of the service.
     Replaced,
     /// No fault was tried on the service.
@@ -135,6 +136,7 @@ impl Cause {
             Self::OneTask => (Code::SingleCopy, Level::TradeOff, REPLICAS),
             Self::OnlyTask => (Code::BadRelease, Level::TradeOff, UPDATE),
             Self::Burst => (Code::GivesUp, Level::TradeOff, ATTEMPTS),
+            Self::OneManager => (Code::OneManager, Level::TradeOff, &[]),
             Self::Replaced | Self::LeftOut | Self::CutShort | Self::Remark => {
                 (Code::NotTested, Level::Untested, &[])
             }
@@ -204,6 +206,7 @@ impl Cause {
             Self::OneTask => text!("rehearse.why.one-task"),
             Self::OnlyTask => text!("rehearse.why.only-task"),
             Self::Burst => text!("rehearse.why.burst"),
+            Self::OneManager => text!("rehearse.why.one-manager"),
             Self::Replaced | Self::LeftOut | Self::CutShort | Self::Remark => return None,
         };
         Some(words.read())

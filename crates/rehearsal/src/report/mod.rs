@@ -54,11 +54,13 @@ pub enum Code {
     OneServer,
     /// A port that is meant for one address is open on all.
     ExposedPort,
+    /// The swarm has too few managers to lose one.
+    OneManager,
 }
 
 impl Code {
     /// All kinds.
-    pub const ALL: [Self; 19] = [
+    pub const ALL: [Self; 20] = [
         Self::NeverStarts,
         Self::NoAnswer,
         Self::DataLeftBehind,
@@ -78,6 +80,7 @@ impl Code {
         Self::BadRelease,
         Self::OneServer,
         Self::ExposedPort,
+        Self::OneManager,
     ];
 
     /// Its name in JSON and on the command line.
@@ -103,6 +106,7 @@ impl Code {
             Self::BadRelease => "bad-release",
             Self::OneServer => "one-server",
             Self::ExposedPort => "exposed-port",
+            Self::OneManager => "one-manager",
         }
     }
 
@@ -145,6 +149,7 @@ impl Code {
             Self::BadRelease => text!("rehearse.code.bad-release"),
             Self::OneServer => text!("rehearse.code.one-server"),
             Self::ExposedPort => text!("rehearse.code.exposed-port"),
+            Self::OneManager => text!("rehearse.code.one-manager"),
         }
         .read()
     }

@@ -115,7 +115,7 @@ fn on_each(machines: &[String], outage: Outage) -> impl Iterator<Item = Fault> {
 }
 
 /// Whether the quorum needs this machine. No task could move while it is off.
-fn holds_quorum(setup: &Setup, machine: &str) -> bool {
+pub(crate) fn holds_quorum(setup: &Setup, machine: &str) -> bool {
     let managers = setup.managers();
     managers.len() < 3 && managers.iter().any(|manager| manager == machine)
 }

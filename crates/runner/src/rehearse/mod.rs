@@ -15,6 +15,8 @@ use std::fs;
 use std::io::Write;
 use std::path::{Path, PathBuf};
 
+const DEFAULT_CLUSTER: &str = "1 manager, 2 workers";
+
 /// The command line of a rehearsal.
 #[derive(Args, Debug)]
 pub struct Options {
@@ -37,9 +39,8 @@ pub struct Options {
     #[arg(long, value_name = "FILE", conflicts_with_all = ["cluster", "fit_nodes"])]
     #[arg(help = say!("enxame.help.rehearse.nodes"))]
     nodes: Option<PathBuf>,
-    #[arg(long, default_value = "1 manager, 2 workers")]
-    #[arg(help = say!("enxame.help.rehearse.cluster"))]
-    cluster: String,
+    #[arg(long, help = say!("enxame.help.rehearse.cluster", cluster = DEFAULT_CLUSTER))]
+    cluster: Option<String>,
     #[arg(long, help = say!("enxame.help.rehearse.fit-nodes"))]
     fit_nodes: bool,
     #[arg(long, value_parser = parse_release, help = say!("enxame.help.record.docker"))]
@@ -128,11 +129,12 @@ impl Options {
 
     /// The plan, with the variables and files that `docker stack deploy` would find here.
     fn plan(&self) -> Result<Plan> {
-        let cluster = parse_cluster(&self.cluster)?;
+        let cluster = parse_cluster(self.cluster.as_deref().unwrap_or(DEFAULT_CLUSTER))?;
         let machines = u32::try_from(cluster.machines.len())?;
         ensure!(cluster.managers > 0 || machines == 1, say!("enxame.error.no-manager"));
         let mut plan = Plan {
             stacks: self.stacks()?,
+            is_shape_assumed: self.cluster.is_none() && self.nodes.is_none(),
             fits_nodes: self.fit_nodes,
             accepted: self.accept.clone(),
             ..Plan::new(String::new(), (cluster.managers.max(1), machines))

@@ -114,13 +114,18 @@ fn advice_that_does_harm_is_a_serious_finding_when_it_is_followed() {
 }
 
 #[test]
-fn one_server_is_one_entry_and_a_sound_file_has_none() {
-    for (name, shape, wanted) in [("one-server", (1, 1), &[OneServer][..]), ("sound", (1, 3), &[])]
-    {
+fn too_few_machines_are_one_entry_and_a_sound_file_has_no_other() {
+    for (name, shape, wanted) in [
+        ("one-server", (1, 1), &[OneServer][..]),
+        ("sound", (1, 3), &[OneManager]),
+        ("sound", (2, 3), &[OneManager]),
+        ("sound", (3, 3), &[]),
+    ] {
         let rehearsal = on(shape, &stack(&format!("judged/{name}")));
         let entries = rehearsal.report().sections().into_iter().flat_map(|it| it.entries);
         let found = entries.map(|it| it.finding).filter(|it| it.level != Level::Untested);
         assert_eq!(Vec::from_iter(found.map(|it| it.cause)), wanted);
-        assert_eq!(crate::found(&rehearsal).is_empty(), wanted.is_empty());
+        assert_eq!(crate::found(&rehearsal).is_empty(), name == "sound");
+        assert!(!rehearsal.report().findings.iter().any(|it| it.fails(Level::Interruption)));
     }
 }
