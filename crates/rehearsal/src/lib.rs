@@ -24,9 +24,11 @@ mod run;
 pub mod strip;
 mod trials;
 
+pub use read::folder;
 pub use read::nodes::Node;
 pub use read::plan::{self, Deployment, Needs, Plan, Source};
 pub use report::cause::Cause;
+pub use report::steps::Step;
 pub use report::{Accept, Code, Cure, Finding, Level, Report, outline};
 pub use trials::testbed::Replay;
 pub use trials::traffic;
@@ -114,10 +116,28 @@ impl Rehearsal {
         &self.run.setup.plan
     }
 
+    /// The name under which the main stack is deployed.
+    #[must_use]
+    pub fn name(&self) -> &str {
+        self.run.setup.stacks.last().map_or("", |stack| &stack.name)
+    }
+
     /// What has been found so far.
     #[must_use]
     pub const fn report(&self) -> &Report {
         &self.run.report
+    }
+
+    /// What to do on a real swarm, up to the command that deploys the main stack.
+    #[must_use]
+    pub fn steps(&self) -> Vec<Step> {
+        report::steps::all(&self.run.setup)
+    }
+
+    /// The main stack's files, and those beside them that seem to hold no secret.
+    #[must_use]
+    pub fn shareable_files(&self) -> Vec<Source> {
+        folder::shareable(&self.run.setup)
     }
 
     /// A trial's title, and a lab at the instant of its fault with a terminal that makes requests.

@@ -3,7 +3,7 @@
 use crate::judge::{at_rest, excuse, in_trial, one_manager, peers, untested};
 use crate::read::plan::Plan;
 use crate::read::setup::{Reason, Setup};
-use crate::read::{data, stated, traefik};
+use crate::read::{data, inputs, stated, traefik};
 use crate::report::cause::Cause;
 use crate::report::{Accept, Finding, Level, Report, quote, told};
 use crate::trials::baseline::{self, Baseline, Service};
@@ -66,6 +66,7 @@ impl Run {
             Some(baseline) => {
                 let trial = Trial::run(baseline, &self.faults[number - 1]);
                 self.report.trials.push(told::trial(&self.setup, &trial).masked(&self.setup.mask));
+                self.report.outages.add(&self.setup, &trial);
                 in_trial::findings(&self.setup, &trial)
             }
         };
@@ -93,16 +94,19 @@ impl Run {
         if replace_unconfigured(setup, &seen) || replace_excused(setup, &mut seen) {
             return Ok(Vec::new());
         }
-        let mut found = [at_rest::findings(setup, &seen), untested::findings(setup, &seen)].concat();
+        let mut found =
+            [at_rest::findings(setup, &seen), untested::findings(setup, &seen)].concat();
         found.extend(one_manager::finding(setup));
         let answering = seen.running().filter(|service| service.working_endpoint().is_some());
         self.report.answering =
             answering.map(|service| setup.services[service.at].name.clone()).collect();
-        let excused = setup
-            .services
-            .iter()
-            .filter(|service| matches!(service.stand_in, Some(Reason::Doubt { .. })));
-        self.report.excused = excused.map(|service| service.name.clone()).collect();
+        for service in &setup.services {
+            let Some(Reason::Doubt { missing, .. }) = &service.stand_in else { continue };
+            self.report.excused.push(service.name.clone());
+            if !missing.is_empty() {
+                self.report.missing_files.insert(service.name.clone(), missing.clone());
+            }
+        }
         self.report.trials.push(told::deployment(setup, &seen).masked(&setup.mask));
         self.deployed = Some(seen.testbed.replay());
         seen.remove_others()?;
@@ -152,10 +156,13 @@ fn replace_excused(setup: &mut Setup, seen: &mut Baseline) -> bool {
         if cause.may_follow_from_peer() && awaited.any(|peer| fails_by_itself(setup, seen, peer)) {
             continue;
         }
-        let lacks = setup.mask.quoted(&excuse::suspects(setup, seen, service, cause).join(", "));
+        let suspects = excuse::suspects(setup, seen, service, cause);
+        let lacks = setup.mask.quoted(&suspects.join(", "));
         if !lacks.is_empty() {
-            setup.services[at].stand_in =
-                Some(Reason::Doubt { lacks, said: quote::last_words(service, &setup.mask) });
+            let missing = inputs::missing_files(&setup.services[at], &suspects);
+            let missing = missing.iter().map(|path| setup.mask.quoted(path)).collect();
+            let said = quote::last_words(service, &setup.mask);
+            setup.services[at].stand_in = Some(Reason::Doubt { lacks, said, missing });
             has_replaced = true;
         }
     }

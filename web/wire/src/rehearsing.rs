@@ -1,6 +1,7 @@
 //! The orders and news of "Testar minha stack".
 
-use rehearsal::Needs;
+use crate::files::Read;
+use rehearsal::{Needs, Source};
 use serde::{Deserialize, Serialize};
 use share::Rc;
 
@@ -10,16 +11,48 @@ pub const LINK: &str = "#s1.";
 /// What a person has filled in. The fields mean what those of a [`rehearsal::Plan`] mean.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
 pub struct Form {
-    pub text: String,
+    /// The stack files in the order of their `-c`. It is never empty.
+    pub stack: Vec<Source>,
+    /// `.env` and other files, by their paths from the first stack file's folder.
+    pub others: Vec<Source>,
+    /// The stack's name, or empty.
+    pub name: String,
     pub shape: (u32, u32),
     pub variables: Vec<(String, String)>,
     pub creates_external: bool,
     pub fits_nodes: bool,
 }
 
+impl Form {
+    /// The form for a single file.
+    pub fn of(text: String) -> Self {
+        Self {
+            stack: vec![Source { path: "stack.yml".to_owned(), text }],
+            others: Vec::new(),
+            name: String::new(),
+            shape: (1, 3),
+            variables: Vec::new(),
+            creates_external: true,
+            // The page shows the offer of labels, so there it can begin as taken.
+            fits_nodes: true,
+        }
+    }
+
+    pub fn files(&self) -> impl Iterator<Item = &Source> {
+        self.stack.iter().chain(&self.others)
+    }
+
+    pub fn has_stack(&self) -> bool {
+        self.stack.iter().any(|file| !file.text.trim().is_empty())
+    }
+}
+
 /// What the simulator is asked.
 #[derive(Clone, Debug, PartialEq, Serialize, Deserialize)]
 pub enum Asked {
+    /// These files were handed in, and one of them may be a stack.
+    Sort(Vec<Read>),
+    Example,
     Needs(Form),
     /// The first or the next piece of this form's rehearsal.
     Next(Form),
@@ -27,6 +60,8 @@ pub enum Asked {
     Stop(Form),
     /// A [`Stand::kept`] has outlasted a reload.
     Restore(String),
+    /// The files and the page of this [`Stand::kept`] are wanted as a ZIP.
+    Download(String),
     Replay(Form, usize),
     Link(String),
 }
@@ -34,12 +69,32 @@ pub enum Asked {
 /// What the simulator answers.
 #[derive(Clone, Debug, PartialEq, Serialize, Deserialize)]
 pub enum Told {
-    Needs(Result<Needs, String>),
+    Sorted {
+        stack: Option<Source>,
+        others: Vec<Source>,
+    },
+    /// A whole form, which is to be rehearsed at once.
+    Filled(Form),
+    Needs(Reading),
     /// The form is the one that is rehearsed, which the person may have changed since.
     Stand(Form, Stand),
     Restored(Form, Stand),
     /// The title of a trial, and the text of a work that shows it.
     Replay(String, String),
+}
+
+/// What the simulator makes of a form before anything runs.
+#[derive(Clone, Debug, Default, PartialEq, Eq, Serialize, Deserialize)]
+pub struct Reading {
+    pub needs: Needs,
+    /// Why it cannot be rehearsed, or empty.
+    pub error: String,
+    /// A sentence about the files that are missing, or empty.
+    pub warning: String,
+    /// Sentences about what is done with the other files.
+    pub notes: Vec<String>,
+    /// The paths of the other files that are stacks too.
+    pub other_stacks: Vec<String>,
 }
 
 /// How far a rehearsal is, in the reader's language.
@@ -51,6 +106,8 @@ pub struct Stand {
     pub progress: Option<(usize, usize)>,
     /// It is empty until the findings are complete.
     pub report: Rc<Vec<Section>>,
+    /// The stack files that change if all cures are applied.
+    pub all_cured: Vec<Source>,
     /// The form and the report as a text that only the simulator reads.
     pub kept: String,
 }
@@ -66,17 +123,19 @@ pub struct Section {
     pub entries: Vec<Entry>,
 }
 
-/// A finding or a trial.
+/// A finding, a trial or a step of the deploy.
 #[derive(Clone, Debug, Default, PartialEq, Eq, Serialize, Deserialize)]
 pub struct Entry {
-    /// The code of a finding; empty for a trial.
+    /// The code of a finding; empty for anything else.
     pub code: String,
     pub title: String,
     pub sentences: Vec<String>,
-    /// The line that the editor marks.
-    pub line: Option<u32>,
-    /// The diff of a proven cure, and the whole file with that cure.
-    pub cure: Option<(String, String)>,
+    /// Lines for a shell, or empty.
+    pub commands: String,
+    /// The file and the line that the editor marks.
+    pub line: Option<(String, u32)>,
+    /// The diff of a proven cure, and the files that it changes.
+    pub cure: Option<(String, Vec<Source>)>,
     /// The trial that shows it.
     pub replay: Option<usize>,
 }

@@ -290,7 +290,7 @@ impl<'a> Case<'a> {
     fn network_named(&self) -> Option<Draft<'a>> {
         let network =
             proxy::own(self.setup).find_map(|proxy| peers::shared_network(self.own, proxy))?;
-        let network = self.own.stack.written_network(&network).unwrap_or(network);
+        let network = self.own.stack.written_name("network", &network).unwrap_or(network);
         let label = proxy::label(self.setup, &deploy_labels(&self.own.body), "network");
         Some(self.draft().label(&label, &network).say(say!("rehearse.cure.network", network)))
     }

@@ -53,6 +53,7 @@ impl Cures {
                 return true;
             }
             self.has_joined = true;
+            run.report.all_cured = together.passed_files().to_vec();
             for group in groups(run) {
                 let Some(mut search) = Search::joint(run, group) else { continue };
                 match search.candidates.pop_if(|cure| together.has_passed(&cure.sources)) {

@@ -40,6 +40,10 @@ impl Together {
         Self { cured, passed, passed_files, goes_one_by_one: false, proof: None }
     }
 
+    pub(super) fn passed_files(&self) -> &[Source] {
+        &self.passed_files
+    }
+
     pub(super) fn has_passed(&self, files: &[Source]) -> bool {
         self.passed_files == files
     }

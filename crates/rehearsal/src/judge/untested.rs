@@ -58,8 +58,11 @@ fn why_replaced(service: &Declared) -> Option<String> {
             say!("rehearse.unknown-image", image = text(&service.body, "image"))
         }
         Reason::NoConfiguration => say!("rehearse.no-configuration"),
-        Reason::Doubt { lacks, said } if said.is_empty() => say!("rehearse.doubt", lacks),
-        Reason::Doubt { lacks, said } => say!("rehearse.doubt.said", lacks, said),
+        Reason::Doubt { missing, .. } if !missing.is_empty() => {
+            say!("rehearse.doubt.missing", files = missing.join("`, `"))
+        }
+        Reason::Doubt { lacks, said, .. } if said.is_empty() => say!("rehearse.doubt", lacks),
+        Reason::Doubt { lacks, said, .. } => say!("rehearse.doubt.said", lacks, said),
     })
 }
 

@@ -31,7 +31,7 @@ struct Reader<'a> {
 }
 
 /// A path as a folder sees it. One that has only the root in common with the folder stays absolute.
-fn relative(folder: &str, path: &str) -> String {
+pub(crate) fn relative(folder: &str, path: &str) -> String {
     let path = compose::absolute(folder, path);
     let from = lab::os::files::parts(folder);
     let to = lab::os::files::parts(&path);
@@ -39,6 +39,12 @@ fn relative(folder: &str, path: &str) -> String {
         0 => path.clone(),
         common => "../".repeat(from.len() - common) + &to[common..].join("/"),
     }
+}
+
+/// Whether a file is the one at a path, or lies in that folder. Both are [relative].
+pub(crate) fn is_at(file: &str, path: &str) -> bool {
+    let rest = file.strip_prefix(path.trim_end_matches('/')).filter(|_| !path.is_empty());
+    rest.is_some_and(|rest| rest.is_empty() || rest.starts_with('/'))
 }
 
 impl Host for Reader<'_> {
@@ -158,6 +164,17 @@ impl Stack {
         self.given.files.get(&self.relative(path))
     }
 
+    /// The given file at a path, or the given files in that folder, by their paths and texts.
+    pub(crate) fn files_at(&self, path: &str) -> impl Iterator<Item = (&String, &String)> {
+        let path = self.relative(path);
+        self.given.files.iter().filter(move |(own, _)| is_at(own, &path))
+    }
+
+    /// Whether the person has given a file, or something in a folder.
+    pub(crate) fn has(&self, path: &str) -> bool {
+        self.files_at(path).next().is_some()
+    }
+
     /// The files that Docker reads and the person has not given.
     pub(crate) fn lacking_files(&self) -> impl Iterator<Item = &String> {
         self.files.iter().filter(|path| self.file(path).is_none())
@@ -172,12 +189,17 @@ impl Stack {
         all.filter(|path| !path.starts_with('/'))
     }
 
+    const fn kinds(&self) -> [(&'static str, &Dict); 3] {
+        let Project { networks, secrets, configs, .. } = &self.project;
+        [("network", networks), ("secret", secrets), ("config", configs)]
+    }
+
     /// Its networks, secrets and configs: Docker's noun, the name, and whether it is external.
     pub(crate) fn objects(&self) -> impl Iterator<Item = (&'static str, String, bool)> {
-        let Project { networks, secrets, configs, .. } = &self.project;
-        let kinds = [("network", networks), ("secret", secrets), ("config", configs)];
-        let all =
-            kinds.into_iter().flat_map(|(noun, all)| all.iter().map(move |entry| (noun, entry)));
+        let all = self
+            .kinds()
+            .into_iter()
+            .flat_map(|(noun, all)| all.iter().map(move |entry| (noun, entry)));
         let implied = ("network", format!("{}_default", self.name), false);
         all.map(|(noun, (key, object))| {
             (noun, self.object_name(key, object), object.as_object().is_some_and(is_external))
@@ -193,11 +215,12 @@ impl Stack {
         }
     }
 
-    /// The `name` of a network as the files write it, with its variables.
-    pub(crate) fn written_network(&self, name: &str) -> Option<String> {
-        let mut networks = self.project.networks.iter();
-        let (key, _) = networks.find(|(key, network)| self.object_name(key, network) == name)?;
-        let mut written = self.raws.iter().rev().map(|file| &file["networks"][key]);
+    /// The `name` of a network, secret or config as the files write it, with its variables.
+    pub(crate) fn written_name(&self, noun: &str, name: &str) -> Option<String> {
+        let (_, objects) = self.kinds().into_iter().find(|(own, _)| *own == noun)?;
+        let (key, _) =
+            objects.iter().find(|(key, object)| self.object_name(key, object) == name)?;
+        let mut written = self.raws.iter().rev().map(|file| &file[format!("{noun}s")][key]);
         let name =
             written.find_map(|own| own["name"].as_str().or(own["external"]["name"].as_str()));
         name.map(str::to_owned)

@@ -1,6 +1,6 @@
 //! The made-up variables, secrets, files and folders that a service's program reads.
 
-use crate::read::data::{is_of_machine, is_within};
+use crate::read::data::{is_of_machine, is_within, seems_file};
 use crate::read::file::{binds, pairs};
 use crate::read::setup::{Declared, Setup};
 use compose::Dict;
@@ -62,6 +62,24 @@ fn lacking_lists(service: &Declared) -> impl Iterator<Item = String> {
     words(&service.body, "env_file").into_iter().filter(|path| service.stack.file(path).is_none())
 }
 
+/// The files and folders that the person has not given for the inputs with these names.
+pub(crate) fn missing_files(service: &Declared, names: &[String]) -> Vec<String> {
+    let Declared { body, stack, .. } = service;
+    let mut paths = Vec::from_iter(lacking_lists(service));
+    for (source, target) in binds(body) {
+        let path = stack.relative(source);
+        if !stack.has(source) && (!path.starts_with('/') || seems_file(service, target)) {
+            paths.push(path);
+        }
+    }
+    paths.retain(|path| names.contains(path));
+    for (name, object) in stack.project.configs.iter().chain(&stack.project.secrets) {
+        let path = object["file"].as_str().filter(|path| !path.is_empty() && !stack.has(path));
+        paths.extend(path.filter(|_| names.contains(name)).map(|path| stack.relative(path)));
+    }
+    paths
+}
+
 pub(crate) fn made_up_configs(service: &Declared) -> Vec<Object<'_>> {
     made_up_objects(service, "configs", &service.stack.project.configs)
 }
@@ -103,7 +121,7 @@ pub(crate) fn given_files(service: &Declared) -> String {
     let configs = maps(body, "configs")
         .filter_map(|used| stack.project.configs.get(text(used, "source"))?["file"].as_str());
     let paths = configs.chain(binds(body).map(|(source, _)| source));
-    paths.filter_map(|path| stack.file(path).cloned()).collect()
+    paths.flat_map(|path| stack.files_at(path)).map(|(_, text)| text.as_str()).collect()
 }
 
 /// The made-up secrets and variables that a text names.
@@ -141,12 +159,16 @@ fn in_environment(setup: &Setup, service: &Declared, scripts: &str) -> Vec<Input
     all
 }
 
+/// Whether the person fills a bound path. A server fills an empty folder for its data by itself.
+pub(crate) fn is_supplied(service: &Declared, source: &str, target: &str) -> bool {
+    let is_for_data = service.traits.kept.iter().any(|kept| is_within(&kept.place, target));
+    !is_for_data && !is_of_machine(source)
+}
+
 fn mounted(service: &Declared, scripts: &str) -> Vec<Input> {
     let mut all = Vec::new();
     for (source, target) in binds(&service.body) {
-        // A server fills an empty folder for its data by itself.
-        let is_for_data = service.traits.kept.iter().any(|kept| is_within(&kept.place, target));
-        if !is_for_data && !is_of_machine(source) && service.stack.file(source).is_none() {
+        if is_supplied(service, source, target) && !service.stack.has(source) {
             let effect = effect_at(service, target, scripts);
             all.push(Input { name: service.stack.relative(source), effect });
         }

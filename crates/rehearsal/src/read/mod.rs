@@ -1,7 +1,9 @@
 //! Reads what the person gives: stack files, variables, nodes and statements. Nothing runs yet.
 
 pub(crate) mod data;
+pub(crate) mod env_file;
 pub(crate) mod file;
+pub mod folder;
 pub(crate) mod inputs;
 pub(crate) mod nodes;
 mod pasted;

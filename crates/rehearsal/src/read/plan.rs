@@ -3,18 +3,17 @@
 use crate::read::nodes::Node;
 use crate::read::setup::Setup;
 use crate::read::variables::Variables;
+use crate::read::{env_file, folder};
 use crate::report::Accept;
 use api::Release;
-use compose::project::Program;
-use compose::project::variables::Expander;
 use serde::{Deserialize, Serialize};
 use std::collections::BTreeMap;
 
 /// The most bytes of a stack file.
 pub const MOST_BYTES: usize = 100_000;
 
-/// One stack file.
-#[derive(Clone, Debug, PartialEq, Eq, Serialize)]
+/// One text file.
+#[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
 pub struct Source {
     /// The name by which the report calls it.
     pub path: String,
@@ -48,6 +47,8 @@ pub struct Plan {
     pub docker: Release,
     /// Values of variables. The lab makes up those that are missing.
     pub variables: BTreeMap<String, String>,
+    /// The file from which some of those values come.
+    pub env_file: Option<Source>,
     /// The lab creates what the files call external.
     pub creates_external: bool,
     /// The lab's own nodes get whatever the files' constraints and reservations ask for.
@@ -62,6 +63,10 @@ pub struct Plan {
 /// What stack files ask of their surroundings.
 #[derive(Clone, Debug, Default, PartialEq, Eq, Serialize, Deserialize)]
 pub struct Needs {
+    /// The name under which the main stack is deployed.
+    pub name: String,
+    /// The files that the stacks read or mount, and that were not given.
+    pub missing: Vec<String>,
     /// Variables without a default, each with the value that the lab would make up.
     pub variables: Vec<(String, String)>,
     /// Networks, secrets and configs that must exist before.
@@ -90,6 +95,7 @@ impl Plan {
             nodes: Vec::new(),
             docker: Release::NEWEST,
             variables: BTreeMap::new(),
+            env_file: None,
             creates_external: true,
             fits_nodes: false,
             is_exercise: false,
@@ -148,14 +154,8 @@ impl Plan {
         file: &Source,
         environment: BTreeMap<String, String>,
     ) -> Result<(), String> {
-        let mut expander = Expander::new(Program::Plugin, self.docker, environment);
-        let entries = expander
-            .dotenv(file.text.as_bytes(), &file.path, false)
-            .map_err(super::file::worded)?;
-        let entries = entries.into_iter();
-        self.take_variables(
-            entries.filter_map(|(name, value)| Some((name, value.as_str()?.to_owned()))),
-        );
+        self.take_variables(env_file::values(file, self.docker, environment)?);
+        self.env_file = Some(file.clone());
         Ok(())
     }
 
@@ -172,6 +172,8 @@ impl Plan {
             }
         }
         Ok(Needs {
+            name: setup.stacks.last().map(|stack| stack.name.clone()).unwrap_or_default(),
+            missing: folder::missing(&setup),
             variables: self.file_variables().open,
             external: setup.external().into_iter().map(|(_, name)| name).collect(),
             constraints,

@@ -30,6 +30,8 @@ pub(crate) enum Reason {
     Doubt {
         lacks: String,
         said: String,
+        /// The paths among those gaps, which the person can supply.
+        missing: Vec<String>,
     },
 }
 

@@ -1,5 +1,6 @@
 //! The variables that stack files use, and the values that the lab makes up for them.
 
+use crate::read::env_file::is_name;
 use compose::Dict;
 use compose::stack::{Mention, mentions};
 use serde_json::Value;
@@ -96,9 +97,7 @@ fn passed_in(file: &Dict) -> Vec<&str> {
 
 /// Whether the lab's shell can have this variable, and still deploy.
 fn can_be_exported(name: &str) -> bool {
-    let is_name = name.starts_with(|c: char| !c.is_ascii_digit())
-        && name.chars().all(|c| c.is_ascii_alphanumeric() || c == '_');
-    is_name && !name.starts_with("DOCKER_") && !matches!(name, "PATH" | "HOME")
+    is_name(name) && !name.starts_with("DOCKER_") && !matches!(name, "PATH" | "HOME")
 }
 
 /// The kind of value that a variable seems to hold.

@@ -2,8 +2,10 @@
 
 pub(crate) mod cause;
 pub(crate) mod mask;
+pub mod outages;
 pub mod outline;
 pub(crate) mod quote;
+pub(crate) mod steps;
 pub(crate) mod told;
 
 use crate::read::plan::Source;
@@ -11,6 +13,7 @@ use cause::Cause;
 use locale::{say, text};
 use mask::Mask;
 use serde::{Deserialize, Serialize};
+use std::collections::BTreeMap;
 use std::fmt;
 
 /// The kind of a finding. Scripts and lessons name it, so its meaning never changes.
@@ -299,10 +302,16 @@ pub struct Report {
     pub joint_cures: Vec<JointCure>,
     /// The deployment, and then each fault.
     pub trials: Vec<Tried>,
+    /// The longest outage of each service, by the kind of fault.
+    pub outages: outages::Outages,
     /// The services that gave a good answer from outside before any fault.
     pub answering: Vec<String>,
     /// The services that failed and got a stand-in, because the lab may be to blame.
     pub excused: Vec<String>,
+    /// For some of those, the files without which they were deployed.
+    pub missing_files: BTreeMap<String, Vec<String>>,
+    /// The stack files that change when all cures are applied. They have passed together.
+    pub all_cured: Vec<Source>,
     /// What is accepted and was not found.
     pub unmatched: Vec<Accept>,
 }

@@ -196,9 +196,14 @@ impl Report {
         let (failed, untried): (Vec<_>, Vec<_>) = self
             .caused_by(Cause::Replaced)
             .partition(|finding| self.excused.contains(&finding.service));
+        let missing = self.missing_files.iter().map(|(service, files)| {
+            let count = files.len();
+            say!("rehearse.verdict.missing", service, count, files = files.join("`, `"))
+        });
+        let failed = failed.into_iter().filter(|it| !self.missing_files.contains_key(&it.service));
         let failed = listed(failed).map(|list| say!("rehearse.verdict.excused", list));
         let untried = listed(untried).map(|list| say!("rehearse.verdict.replaced", list));
-        failed.into_iter().chain(untried).collect()
+        missing.chain(failed).chain(untried).collect()
     }
 
     fn caused_by(&self, cause: Cause) -> impl Iterator<Item = &Finding> {

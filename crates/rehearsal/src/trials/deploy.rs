@@ -87,11 +87,15 @@ fn deploy_stack(setup: &Setup, stack: &Stack, testbed: &mut Testbed) -> Result<(
 fn put_mounted(setup: &Setup, testbed: &mut Testbed) -> Result<(), String> {
     let devices = setup.stacks.iter().flat_map(|stack| stack.devices());
     // A file has its text here, and a folder has none.
-    let mut mounted: BTreeMap<&str, Option<&str>> = devices.map(|device| (device, None)).collect();
+    let mut mounted: BTreeMap<String, Option<&str>> =
+        devices.map(|device| (device.to_owned(), None)).collect();
     for service in &setup.services {
         for (source, target) in binds(&service.body) {
-            let given = service.stack.file(source).map(String::as_str);
-            mounted.insert(source, given.or(data::seems_file(service, target).then_some("")));
+            let is_empty_file = !service.stack.has(source) && data::seems_file(service, target);
+            mounted.insert(source.to_owned(), is_empty_file.then_some(""));
+            for (path, text) in service.stack.files_at(source) {
+                mounted.insert(compose::absolute(&service.stack.folder, path), Some(text));
+            }
         }
     }
     for machine in &setup.machines {
@@ -108,10 +112,10 @@ fn put_mounted(setup: &Setup, testbed: &mut Testbed) -> Result<(), String> {
             testbed.run_on(machine, &format!("mkdir -p {all} && chmod 777 {all}"))?;
         }
         for (path, text) in missing.into_iter().filter_map(|(path, text)| Some((path, text?))) {
-            testbed.put(machine, path, text);
+            testbed.put(machine, &path, text);
             // A plan has the texts of files, and not their modes.
             if text.starts_with("#!") {
-                testbed.run_on(machine, &format!("chmod 755 {}", quote(path)))?;
+                testbed.run_on(machine, &format!("chmod 755 {}", quote(&path)))?;
             }
         }
     }

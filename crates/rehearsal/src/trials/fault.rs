@@ -205,6 +205,12 @@ impl Fault {
         }
     }
 
+    /// Whether it strikes this service, or a machine on which it runs.
+    pub(crate) fn hits(&self, service: &Service) -> bool {
+        self.on_service(service).is_some()
+            || service.machines().any(|home| Some(home) == self.machine())
+    }
+
     pub(crate) fn title(&self, setup: &Setup) -> String {
         match self {
             Self::Machine(machine, outage) => match outage {

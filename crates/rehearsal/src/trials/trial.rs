@@ -221,10 +221,6 @@ impl<'a> Trial<'a> {
 /// The lab at the instant of the fault, with a terminal that sends requests to an affected service.
 pub(crate) fn replay(baseline: &Baseline, fault: &Fault) -> Replay {
     let mut testbed = baseline.testbed.clone();
-    let is_hit = |service: &&Service| {
-        fault.on_service(service).is_some()
-            || service.machines().any(|home| Some(home) == fault.machine())
-    };
     // A proxy's own endpoint answers 404, which would look like a fault.
     let routed = || {
         baseline
@@ -235,7 +231,7 @@ pub(crate) fn replay(baseline: &Baseline, fault: &Fault) -> Replay {
     let apps = baseline
         .running()
         .filter(|service| routed().all(|endpoint| endpoint.publisher != service.full_name));
-    let (hit, others): (Vec<_>, Vec<_>) = apps.partition(is_hit);
+    let (hit, others): (Vec<_>, Vec<_>) = apps.partition(|service| fault.hits(service));
     let way = hit.into_iter().chain(others).find_map(|service| way_in(fault, &testbed, service));
     let requests = way.map(|(endpoint, machine)| {
         format!("for i in $(seq 60); do {}; sleep 1; done", endpoint.curl(&testbed, &machine))

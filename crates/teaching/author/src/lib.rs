@@ -54,6 +54,7 @@ pub use draft::skeleton;
 pub use foreign::words::opens_shell;
 pub use foreign::{Quoted, Translator, Typed};
 pub use import::{Folder, Imported, Importer, import};
+pub use paper::html::page as html_page;
 pub use paper::pages::pages;
 pub use paper::{book, html, markdown};
 pub use recorder::{Recorded, record};

@@ -108,7 +108,7 @@ impl Component for App {
         state.panes = kept_panes().unwrap_or_default();
         state.time.wanted = (kept("time") == "true").then_some(true);
         state.teaching.building = Building::from_text(&kept(Building::SETTING));
-        [state.rehearsing.form.text, state.rehearsing.stand.kept] = storage::stack();
+        state.rehearsing = rehearsing::State::kept(storage::stack());
         let (effects, mut actions) = Effects::new(dispatch.clone());
         // The route belongs to the course, which has only now been chosen.
         state.learning = learning::State::kept(kept);

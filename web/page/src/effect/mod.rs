@@ -233,7 +233,7 @@ impl Effects {
                 }
                 self.link.give(Order::Count(input));
             }
-            Effect::KeepStack(text, report) => storage::set_stack([&text, &report]),
+            Effect::KeepStack(form, report) => storage::set_stack([&form, &report]),
             Effect::Go(place) => self.go(place),
             Effect::Labs(order) => self.keep(order),
             Effect::Custody(order) => self.look_after(order),

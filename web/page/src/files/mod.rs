@@ -62,14 +62,7 @@ pub(crate) fn sort_out(target: DropTarget, files: Vec<Read>) -> Vec<Action> {
             let input = ClassInput { own, ..ClassInput::default() };
             return vec![Action::Teach(teaching::Action::Count(input))];
         }
-        DropTarget::Rehearsal => {
-            let open = |file: &Read| match file.text() {
-                Ok(text) => Action::Rehearse(rehearsing::Action::Text(text)),
-                Err(why) => Action::Notice(refused(&file.path, &why).into()),
-            };
-            let first = files.iter().find(|file| !file.path.ends_with('/'));
-            return first.map(open).into_iter().collect();
-        }
+        DropTarget::Rehearsal => return vec![Action::Rehearse(rehearsing::Action::Files(files))],
     };
     let mut files: Vec<Read> = files.into_iter().map(named_as_lesson).collect();
     let several = files.len() > 1 || files.iter().any(Read::in_folder);

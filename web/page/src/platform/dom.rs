@@ -197,6 +197,8 @@ pub(crate) enum Part {
     End,
     /// The heading of the screen that has taken the lab's place.
     Screen,
+    /// The progress of a rehearsal, above its report.
+    Rehearsal,
     /// The recorder's answer, and the step that it is about.
     Recorded,
     /// The address line of the small browser.
@@ -223,6 +225,7 @@ pub(crate) fn reveal(part: Part) {
     let (css, share) = match part {
         Part::Title => return pane.iter().for_each(|pane| pane.set_scroll_top(0)),
         Part::Screen => return focus(find(".screen h2, .class h2")),
+        Part::Rehearsal => return focus(find("[data-rehearsal]")),
         Part::Address => return offer_address(),
         Part::Asked => return focus(find(".banner:last-child .say-what > [tabindex]")),
         Part::Menu => return focus(find(".hang > [aria-expanded=true]")),

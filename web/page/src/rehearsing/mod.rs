@@ -1,36 +1,33 @@
-//! "Testar minha stack": the person's file and answers, and what the simulator has made of them.
+//! "Testar minha stack": the person's files and answers, and what the simulator has made of them.
 //!
-//! **Invariant:** the file goes only to the simulator and to its tab's own storage. It leaves the
-//! tab in a link that the person asks for, and in no other way.
+//! **Invariant:** the files go only to the simulator and to their tab's own storage. They leave the
+//! tab in a link or a download that the person asks for, and in no other way.
 
+mod form;
 mod screen;
 
 pub(crate) use screen::rehearsal;
 
-use crate::shared::{Effect, Intent, Keeping, Mode, Screen, Shared, Speed, Tab};
-use rehearsal::Needs;
+use crate::platform::dom::Part;
+use crate::shared::{Effect, Intent, Keeping, Mode, Screen, Shared, Speed, Tab, set};
+use rehearsal::Source;
 use wire::Order;
-use wire::rehearsing::{Asked, Form, Stand, Told};
+use wire::files::Read;
+use wire::rehearsing::{Asked, Form, Reading, Stand, Told};
 
 /// The screen's state.
 #[derive(Clone, Debug, PartialEq)]
 pub(crate) struct State {
-    pub(crate) form: Form,
-    pub(crate) needs: Needs,
-    pub(crate) stand: Stand,
+    form: Form,
+    /// The path of the file in the editor. Any other text means the stack.
+    open: String,
+    reading: Reading,
+    stand: Stand,
 }
 
 impl Default for State {
     fn default() -> Self {
-        // The page shows the offer of labels, so there it can begin as taken.
-        let form = Form {
-            text: String::new(),
-            shape: (1, 3),
-            variables: Vec::new(),
-            creates_external: true,
-            fits_nodes: true,
-        };
-        Self { form, needs: Needs::default(), stand: Stand::default() }
+        Self::kept(Default::default())
     }
 }
 
@@ -39,112 +36,186 @@ impl Default for State {
 pub(crate) enum Action {
     /// The screen is wanted, as it was left.
     Open,
-    /// A file was dropped, linked or typed.
+    /// A link has brought a stack, which takes the place of all files.
     Text(String),
     /// The file at this address is to be fetched.
     Fetch(String),
+    /// Files were chosen or dropped.
+    Files(Vec<Read>),
+    Example,
+    /// The editor is to show the file with this path.
+    Show(String),
+    /// The open file has this text now.
+    Typed(String),
+    /// The open file leaves the form.
+    Remove,
+    /// The open file is the stack from now on.
+    UseAsStack,
+    Name(String),
     Shape((u32, u32)),
     Variable(String, String),
     CreatesExternal(bool),
     FitsNodes(bool),
     Start,
     Stop,
-    /// The file gets this cured text, and is rehearsed again.
-    Cure(String),
+    /// These files get their cured texts, and are rehearsed again.
+    Cure(Vec<Source>),
     Replay(usize),
     Link,
-    /// The file, its variables and its report leave the tab, which a browser can restore.
+    Download,
+    /// The files, their variables and their report leave the tab, which a browser can restore.
     Clear,
     Heard(Told),
     Page(Intent),
 }
 
+const fn ask(asked: Asked) -> Effect {
+    Effect::Desk(Order::Rehearse(asked))
+}
+
+const SHOW: Effect = Effect::Ask(Intent::Screen(Screen::Rehearsal));
+
 impl State {
+    /// The state for what [`Effect::KeepStack`] has stored. Earlier releases stored a bare file.
+    pub(crate) fn kept([form, kept]: [String; 2]) -> Self {
+        let read = serde_json::from_str::<Form>(&form).ok().filter(|it| !it.stack.is_empty());
+        Self {
+            form: read.unwrap_or_else(|| Form::of(form)),
+            open: String::new(),
+            reading: Reading::default(),
+            stand: Stand { kept, ..Stand::default() },
+        }
+    }
+
+    fn open_file(&self) -> &Source {
+        self.form.files().find(|file| file.path == self.open).unwrap_or(&self.form.stack[0])
+    }
+
+    fn keep(&self) -> Effect {
+        let form = serde_json::to_string(&self.form).unwrap_or_default();
+        Effect::KeepStack(form, self.stand.kept.clone())
+    }
+
+    /// Replaces the file with the same path, or else adds it to the others.
+    fn put(&mut self, file: Source) {
+        let Form { stack, others, .. } = &mut self.form;
+        match stack.iter_mut().chain(others.iter_mut()).find(|own| own.path == file.path) {
+            Some(own) => *own = file,
+            None => others.push(file),
+        }
+    }
+
+    fn take_stack(&mut self, file: Source) {
+        self.open.clone_from(&file.path);
+        if self.form.stack.iter().any(|own| own.path == file.path) {
+            return self.put(file);
+        }
+        self.form.others.retain(|other| other.path != file.path);
+        // The former stack may have changes that exist nowhere else.
+        let former = std::mem::replace(&mut self.form.stack, vec![file]);
+        self.form.others.extend(former.into_iter().filter(|own| !own.text.trim().is_empty()));
+    }
+
+    /// A report must never stand beside another form than its own.
+    fn changed(&mut self) -> Vec<Effect> {
+        self.stand = Stand::default();
+        vec![self.keep(), ask(Asked::Needs(self.form.clone()))]
+    }
+
+    fn start(&mut self) -> Effect {
+        self.stand.progress = Some((0, 1));
+        ask(Asked::Next(self.form.clone()))
+    }
+
+    fn start_anew(&mut self) -> Vec<Effect> {
+        let mut effects = self.changed();
+        effects.extend([self.start(), Effect::Reveal(Part::Rehearsal)]);
+        effects
+    }
+
     pub(crate) fn reduce(&mut self, shared: &mut Shared, action: Action) -> Vec<Effect> {
-        let Self { form, needs, stand } = self;
-        let ask = |asked| Effect::Desk(Order::Rehearse(asked));
-        let show = Effect::Ask(Intent::Screen(Screen::Rehearsal));
-        let mut effects = Vec::new();
+        let Self { form, open, stand, .. } = self;
         match action {
             // The simulator has not yet read what has outlasted a reload.
-            Action::Open if stand.status.is_empty() && !form.text.is_empty() => {
-                return vec![
-                    show,
-                    ask(Asked::Needs(form.clone())),
-                    ask(Asked::Restore(stand.kept.clone())),
-                ];
+            Action::Open if stand.status.is_empty() && form.has_stack() => {
+                let restore = Asked::Restore(stand.kept.clone());
+                return vec![SHOW, ask(Asked::Needs(form.clone())), ask(restore)];
             }
-            Action::Open => return vec![show],
+            Action::Open => return vec![SHOW],
             Action::Text(text) => {
-                form.text = text;
-                effects = vec![show, ask(Asked::Needs(form.clone()))];
-            }
-            Action::Cure(text) => {
-                effects = self.reduce(shared, Action::Text(text));
-                effects.append(&mut self.reduce(shared, Action::Start));
-                return effects;
+                *form = Form { shape: form.shape, ..Form::of(text) };
+                return [SHOW].into_iter().chain(self.changed()).collect();
             }
             Action::Fetch(address) => {
                 shared.notices.clear();
                 return vec![Effect::Labs(Keeping::FetchStack(address))];
             }
-            Action::Clear => {
-                (form.text, form.variables, *needs) = Default::default();
+            Action::Files(files) => return vec![ask(Asked::Sort(files))],
+            Action::Example => return vec![ask(Asked::Example)],
+            Action::Show(path) => return set(open, path),
+            Action::Typed(text) => self.put(Source { path: self.open_file().path.clone(), text }),
+            Action::Remove => form.others.retain(|file| file.path != *open),
+            Action::UseAsStack => self.take_stack(self.open_file().clone()),
+            Action::Cure(files) => {
+                files.into_iter().for_each(|file| self.put(file));
+                self.open.clear();
+                return self.start_anew();
             }
+            Action::Clear => *self = Self::default(),
+            Action::Name(name) => form.name = name,
             Action::Shape(shape) => form.shape = shape,
             Action::Variable(name, value) => {
                 form.variables.retain(|it| it.0 != name);
                 if !value.is_empty() {
                     form.variables.push((name, value));
                 }
+                // Another reading could take away the field that is being typed in.
+                *stand = Stand::default();
+                return vec![self.keep()];
             }
             Action::CreatesExternal(creates) => form.creates_external = creates,
             Action::FitsNodes(fits) => form.fits_nodes = fits,
-            Action::Start => {
-                stand.progress = Some((0, 1));
-                return vec![ask(Asked::Next(form.clone()))];
-            }
+            Action::Start => return vec![self.start()],
             Action::Stop => return vec![ask(Asked::Stop(form.clone()))],
             Action::Replay(trial) => return vec![ask(Asked::Replay(form.clone(), trial))],
-            Action::Link => return vec![ask(Asked::Link(form.text.clone()))],
-            Action::Heard(Told::Needs(read)) => {
-                *needs = read.clone().unwrap_or_default();
-                if let (Err(why), false) = (read, form.text.trim().is_empty()) {
-                    stand.status = why;
-                }
-                return effects;
+            Action::Link => return vec![ask(Asked::Link(form.stack[0].text.clone()))],
+            Action::Download => return vec![ask(Asked::Download(stand.kept.clone()))],
+            Action::Heard(told) => return self.hear(shared, told),
+            Action::Page(intent) => return vec![Effect::Ask(intent)],
+        }
+        self.changed()
+    }
+
+    fn hear(&mut self, shared: &mut Shared, told: Told) -> Vec<Effect> {
+        let Self { form, stand, .. } = self;
+        match told {
+            Told::Sorted { stack: None, others } if others.is_empty() => Vec::new(),
+            Told::Sorted { stack, others } => {
+                stack.into_iter().for_each(|file| self.take_stack(file));
+                others.into_iter().for_each(|file| self.put(file));
+                self.changed()
             }
-            Action::Heard(Told::Stand(own, new)) if own == *form && stand.progress.is_some() => {
-                if new.kept != stand.kept {
-                    effects.push(Effect::KeepStack(form.text.clone(), new.kept.clone()));
-                }
-                if new.progress.is_some() {
-                    effects.push(ask(Asked::Next(own)));
-                }
-                *stand = new;
-                return effects;
+            Told::Filled(form) => {
+                *self = Self { form, ..Self::default() };
+                [SHOW].into_iter().chain(self.start_anew()).collect()
             }
-            Action::Heard(Told::Restored(own, old))
-                if !stand.kept.is_empty() && stand.progress.is_none() =>
-            {
-                (*form, *stand) = (own, old);
-                return effects;
+            Told::Needs(reading) => set(&mut self.reading, reading),
+            Told::Stand(own, new) if own == *form && stand.progress.is_some() => {
+                let is_new = std::mem::replace(stand, new).kept != stand.kept;
+                let next = stand.progress.map(|_| ask(Asked::Next(own)));
+                is_new.then(|| self.keep()).into_iter().chain(next).collect()
             }
+            Told::Restored(own, old) if own == *form && stand.progress.is_none() => set(stand, old),
             // The person has stopped that rehearsal, or has changed the form since.
-            Action::Heard(Told::Stand(..) | Told::Restored(..)) => return effects,
-            Action::Heard(Told::Replay(trial, work)) => {
+            Told::Stand(..) | Told::Restored(..) => Vec::new(),
+            Told::Replay(trial, work) => {
                 (shared.mode, shared.tab) = (Mode::Map, Tab::Map);
                 let open = Intent::Labs(Keeping::OpenWork(work));
                 // Opening a lab removes the notices and the speed of the one before it.
                 let intents = [open, Intent::Trial(trial), Intent::Speed(Speed::Times(1))];
-                return intents.map(Effect::Ask).into();
+                intents.map(Effect::Ask).into()
             }
-            Action::Page(intent) => return vec![Effect::Ask(intent)],
         }
-        // A report must never stand beside another form than its own.
-        *stand = Stand::default();
-        effects.push(Effect::KeepStack(form.text.clone(), String::new()));
-        effects
     }
 }
 
@@ -167,5 +238,28 @@ mod tests {
         state.reduce(&mut shared, Action::Start);
         state.reduce(&mut shared, told(None));
         assert_eq!((state.stand.status.as_str(), state.stand.progress), ("", Some((0, 1))));
+    }
+
+    #[test]
+    fn files_come_in_any_order_lose_no_text_and_outlast_a_reload() {
+        let (mut state, mut shared) = (State::default(), Shared::default());
+        let file = |path: &str, text: &str| Source { path: path.into(), text: text.into() };
+        let sorted = |stack, others| Action::Heard(Told::Sorted { stack, others });
+        let mut effects = Vec::new();
+        for action in [
+            sorted(None, vec![file(".env", "A=1")]),
+            Action::Typed("typed".into()),
+            sorted(Some(file("prod.yml", "dropped")), Vec::new()),
+            Action::Show(".env".into()),
+            Action::Typed("A=2".into()),
+        ] {
+            effects = state.reduce(&mut shared, action);
+        }
+        assert_eq!(state.form.stack, [file("prod.yml", "dropped")]);
+        assert_eq!(state.form.others, [file(".env", "A=2"), file("stack.yml", "typed")]);
+        let Effect::KeepStack(form, report) = effects.remove(0) else { panic!("nothing is kept") };
+        assert_eq!(State::kept([form, report]).form, state.form);
+        let earlier = State::kept(["services: {}".into(), String::new()]);
+        assert_eq!(earlier.form.stack, [file("stack.yml", "services: {}")]);
     }
 }

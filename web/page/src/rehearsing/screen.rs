@@ -1,59 +1,36 @@
-//! The screen "Testar minha stack": the file, what it asks for, and the report.
+//! The screen "Testar minha stack": the form beside the report.
 
+use super::form::form;
 use super::{Action, State};
-use crate::shared::DropTarget;
-use crate::widgets::text_editor::{Language, Mark, TextEditor};
-use crate::widgets::{chooser, prose, send, yes};
+use crate::shared::Intent;
+use crate::widgets::{prose, send};
 use locale::{Tongue, text};
-use web_sys::HtmlInputElement;
 use wire::rehearsing::{Entry, Section, Stand};
 use yew::prelude::*;
 
 pub(crate) fn rehearsal(tongue: Tongue, state: &State, dispatch: &Callback<Action>) -> Html {
     let click = |what: Action| send(dispatch, what);
     let Stand { status, progress, report, .. } = &state.stand;
-    let lines = report.iter().flat_map(|it| &it.entries).filter_map(|it| it.line);
-    let marks: Vec<Mark> = lines.map(|line| Mark { line, column: None, text: None }).collect();
-    let is_disabled = state.form.text.trim().is_empty() || progress.is_some();
+    let has_stack = state.form.has_stack();
     let is_done = progress.is_none() && !report.is_empty();
-    let shapes = [
-        (text!(tongue => "page.model-server"), (1, 1)),
-        (text!(tongue => "page.model-1-2"), (1, 3)),
-        (text!(tongue => "page.model-3"), (3, 3)),
-        (text!(tongue => "page.model-3-2"), (3, 5)),
-    ];
-    let shape = |(name, shape): (&str, (u32, u32))| {
-        html! {
-            <button type="button" class="btn s" aria-pressed={yes(shape == state.form.shape)}
-                onclick={click(Action::Shape(shape))}>{ name }</button>
-        }
-    };
+    let mut sections = report.iter().map(|it| section(tongue, it, &click));
     html! {
         <main class="screen rehearsal"><div class="column">
             <h2 tabindex="-1">{ text!(tongue => "page.rehearsal") }</h2>
-            <p class="lead">{ text!(tongue => "page.rehearsal.about") }</p>
-            <div class="plan">
-                <div class="stack-file">
-                    <TextEditor {tongue} id="stack-file" language={Language::Yaml} {marks}
-                        label={text!(tongue => "page.rehearsal.file")}
-                        text={state.form.text.clone()} ontyped={dispatch.reform(Action::Text)}
-                        onsave={dispatch.reform(|()| Action::Start)}>
-                        { chooser("btn s", text!(tongue => "page.rehearsal.open"), false,
-                            DropTarget::Rehearsal, &dispatch.reform(Action::Page)) }
-                    </TextEditor>
-                </div>
-                <div class="acts">{ for shapes.map(shape) }</div>
-                { answers(tongue, state, dispatch) }
+            <p class="lead">{ text!(tongue => "page.rehearsal.about") }
+                if state.form.files().all(|file| file.text.trim().is_empty()) {
+                    { " " }<button type="button" class="btn" data-example=""
+                        onclick={click(Action::Example)}>
+                        { text!(tongue => "page.rehearsal.example") }</button>
+                }
+            </p>
+            { form(tongue, state, dispatch) }
+            <div class="run">
                 <div class="acts">
-                    <button type="button" class="btn p" data-rehearse="" disabled={is_disabled}
+                    <button type="button" class={classes!("btn", (!is_done).then_some("p"))}
+                        data-rehearse="" disabled={!has_stack || progress.is_some()}
                         onclick={click(Action::Start)}>
                         { text!(tongue => "page.rehearsal.start") }</button>
-                    <button type="button" class="btn" data-stack-link="" disabled={is_disabled}
-                        onclick={click(Action::Link)}>
-                        { text!(tongue => "page.rehearsal.link") }</button>
-                    <button type="button" class="btn" data-clear-stack=""
-                        disabled={state.form.text.is_empty()} onclick={click(Action::Clear)}>
-                        { text!(tongue => "page.rehearsal.clear") }</button>
                     if let Some((done, all)) = progress {
                         <button type="button" class="btn" data-stop=""
                             onclick={click(Action::Stop)}>
@@ -61,50 +38,40 @@ pub(crate) fn rehearsal(tongue: Tongue, state: &State, dispatch: &Callback<Actio
                         <progress aria-hidden="true" value={done.to_string()}
                             max={all.to_string()} />
                     }
+                    <p role="status" tabindex="-1"
+                        data-rehearsal={if is_done { "done" } else { "" }}>{ status }</p>
                 </div>
-                <p role="status" data-rehearsal={if is_done { "done" } else { "" }}>{ status }</p>
+                <div class="report">
+                    { sections.next().unwrap_or_default() }
+                    if is_done { { takeaway(tongue, &state.stand, &click) } }
+                    { for sections }
+                </div>
             </div>
-            <div class="report">{ for report.iter().map(|it| section(tongue, it, &click)) }</div>
         </div></main>
     }
 }
 
-/// The fields for the file's variables, and the lab's offers.
-fn answers(tongue: Tongue, state: &State, act: &Callback<Action>) -> Html {
-    let State { form, needs, .. } = state;
-    let field = |event: &Event| event.target_unchecked_into::<HtmlInputElement>();
-    let variable = |(name, made_up): &(String, String)| {
-        let (own, given) = (name.clone(), form.variables.iter().find(|it| it.0 == *name));
-        let oninput = act
-            .reform(move |event: InputEvent| Action::Variable(own.clone(), field(&event).value()));
-        html! {
-            <label class="field"><span>{ name }</span>
-                <input autocomplete="off" autocapitalize="off" autocorrect="off"
-                    placeholder={made_up.clone()}
-                    value={given.map(|it| it.1.clone()).unwrap_or_default()} {oninput} />
-            </label>
-        }
-    };
-    let offer = |words: &str, things: &[String], checked: bool, answer: fn(bool) -> Action| {
-        let onchange = act.reform(move |event: Event| answer(field(&event).checked()));
-        html! {
-            if !things.is_empty() {
-                <label class="offer"><input type="checkbox" {checked} {onchange} />
-                    <span>{ words }{ " " }<code>{ things.join(", ") }</code></span></label>
-            }
-        }
+/// The download, after the cures that it would lack.
+fn takeaway(tongue: Tongue, stand: &Stand, click: Click<'_>) -> Html {
+    let is_ready = stand.all_cured.is_empty();
+    let about = match is_ready {
+        true => text!(tongue => "page.rehearsal.download.about"),
+        false => text!(tongue => "page.rehearsal.download.unapplied"),
     };
     html! {
-        <>
-            if !needs.variables.is_empty() {
-                <p>{ text!(tongue => "page.rehearsal.variables") }</p>
-                <div class="variables">{ for needs.variables.iter().map(variable) }</div>
-            }
-            { offer(text!(tongue => "page.rehearsal.external"), &needs.external,
-                form.creates_external, Action::CreatesExternal) }
-            { offer(text!(tongue => "page.rehearsal.nodes"), &needs.constraints, form.fits_nodes,
-                Action::FitsNodes) }
-        </>
+        <div class="takeaway">
+            <p>{ about }</p>
+            <div class="acts">
+                if !is_ready {
+                    <button type="button" class="btn p" data-cure-all=""
+                        onclick={click(Action::Cure(stand.all_cured.clone()))}>
+                        { text!(tongue => "page.rehearsal.cure-all") }</button>
+                }
+                <button type="button" class={classes!("btn", is_ready.then_some("p"))}
+                    data-download-stack="" onclick={click(Action::Download)}>
+                    { text!(tongue => "page.rehearsal.download") }</button>
+            </div>
+        </div>
     }
 }
 
@@ -133,6 +100,12 @@ fn entry(tongue: Tongue, entry: &Entry, click: Click<'_>) -> Html {
                     { text!(tongue => "page.rehearsal.replay") }</button>
             }
             { for entry.sentences.iter().map(|it| html! { <p>{ prose::sentence(it) }</p> }) }
+            if !entry.commands.is_empty() {
+                <pre data-commands="">{ &entry.commands }</pre>
+                <button type="button" class="btn s"
+                    onclick={click(Action::Page(Intent::Copy(entry.commands.clone())))}>
+                    { text!(tongue => "page.copy") }</button>
+            }
             if let Some((diff, cured)) = &entry.cure {
                 <pre>{ for diff.lines().map(row) }</pre>
                 <button type="button" class="btn s p" data-cure=""

@@ -76,7 +76,7 @@ pub(crate) enum Effect {
     HandOutOpenLesson,
     /// A class is to be graded, with the lessons and the answers that this browser has kept.
     Count(wire::ClassInput),
-    /// The file and the report of the rehearsal are to outlast a reload of this tab.
+    /// The form and the report of the rehearsal are to outlast a reload of this tab.
     KeepStack(String, String),
     Go(Place),
     Labs(Keeping),

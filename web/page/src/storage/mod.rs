@@ -115,7 +115,7 @@ pub(crate) fn rescued_setting(name: &str) -> Option<String> {
 
 const STACK: [&str; 2] = ["enxame.stack", "enxame.stack-report"];
 
-/// The rehearsal's file and report. They may hold passwords, so they stay in the tab's own storage.
+/// The rehearsal's form and report. They may hold passwords, so they stay in the tab's own storage.
 pub(crate) fn stack() -> [String; 2] {
     STACK.map(|key| device::get_of_tab(key).unwrap_or_default())
 }

@@ -9,6 +9,7 @@ mod links;
 mod marked_rows;
 mod narration;
 mod orders;
+mod own_stack;
 mod results;
 mod survey;
 mod way_back;

@@ -4,7 +4,9 @@ use lesson::format::markdown::{Block, Inline};
 
 const STYLE: &str = include_str!("paper.css");
 
-pub(crate) fn page(title: &str, lang: &str, all: &[Block]) -> String {
+/// A whole document of these blocks.
+#[must_use]
+pub fn page(title: &str, lang: &str, all: &[Block]) -> String {
     document(title, lang, "", &blocks(all))
 }
 

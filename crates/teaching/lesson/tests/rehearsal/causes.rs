@@ -342,11 +342,18 @@ fn a_made_up_value_excuses_only_the_option_that_has_it() {
 
 #[test]
 fn the_first_line_names_each_service_that_was_replaced() {
-    let services = "banco: {image: 'postgres:17', env_file: a.env, \
-                    volumes: ['dados:/var/lib/postgresql/data']}, loja: {image: ana/loja}";
-    let verdict = on((1, 1), &file(services)).report().verdict(Level::Serious);
-    assert!(verdict.starts_with("O programa de banco falhou"), "{verdict}");
-    assert!(verdict.contains("loja") && !verdict.contains("Nada a corrigir"), "{verdict}");
+    for (key, start) in [
+        ("env_file: a.env", "Falta `a.env`: sem ele, o programa de banco"),
+        ("command: '${START}'", "O programa de banco falhou"),
+    ] {
+        let services = format!(
+            "banco: {{image: 'postgres:17', {key}, volumes: ['dados:/var/lib/postgresql/data']}}, \
+             loja: {{image: ana/loja}}"
+        );
+        let verdict = on((1, 1), &file(&services)).report().verdict(Level::Serious);
+        assert!(verdict.starts_with(start), "{verdict}");
+        assert!(verdict.contains("loja") && !verdict.contains("Nada a corrigir"), "{verdict}");
+    }
 }
 
 #[test]

@@ -5,6 +5,7 @@
 mod causes;
 mod cures;
 mod facts;
+mod files;
 mod judged;
 mod marked;
 mod masked;
