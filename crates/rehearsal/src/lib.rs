@@ -27,6 +27,7 @@ mod trials;
 pub use read::folder;
 pub use read::nodes::Node;
 pub use read::plan::{self, Deployment, Needs, Plan, Source};
+pub use read::setup::HOME;
 pub use report::cause::Cause;
 pub use report::steps::Step;
 pub use report::{Accept, Code, Cure, Finding, Level, Report, outline};

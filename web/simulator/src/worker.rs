@@ -87,7 +87,7 @@ impl Worker {
             Order::Prove(file, text) => tools.proofs.prove(&file, text),
             Order::Import(file, text, beside) => tools.proofs.import(file, &text, beside),
             Order::Record(asked) => tools.recorder.answer(asked, lab, &tools.proofs),
-            Order::Rehearse(asked) => news.extend(tools.rehearser.answer(asked)),
+            Order::Rehearse(asked) => news.extend(tools.rehearser.answer(asked, lab.desk())),
         }
     }
 }

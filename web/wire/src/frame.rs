@@ -1,6 +1,7 @@
 //! What the simulator tells the page to draw.
 
 use crate::Survey;
+use crate::rehearsing::DeployedStack;
 use api::{TaskId, Timestamp};
 use lab::{Flight, Machine, RequestId, View};
 use lesson::coaching::file_error::FileError;
@@ -61,6 +62,8 @@ pub struct Frame {
     pub narration: Rc<Vec<Narration>>,
     /// The tags of each machine's images, while there is no swarm.
     pub images: Rc<Vec<Vec<String>>>,
+    /// The stacks of a free lab that can be rehearsed.
+    pub stacks: Rc<Vec<DeployedStack>>,
     /// How far history goes: later than `now` while an earlier instant is shown.
     pub end: Timestamp,
     /// The end of the last wait that the learner has asked for, with a button or with `sleep`.

@@ -1,6 +1,7 @@
 //! The orders and news of "Testar minha stack".
 
 use crate::files::Read;
+use api::Release;
 use rehearsal::{Needs, Source};
 use serde::{Deserialize, Serialize};
 use share::Rc;
@@ -21,6 +22,29 @@ pub struct Form {
     pub variables: Vec<(String, String)>,
     pub creates_external: bool,
     pub fits_nodes: bool,
+    pub lab: Option<LabOrigin>,
+}
+
+/// The lab from which a form was filled in.
+#[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
+pub struct LabOrigin {
+    /// The key under which the page keeps it.
+    pub slot: String,
+    pub docker: Release,
+    /// Its nodes, in the format of `docker node inspect`.
+    pub nodes: String,
+    /// Those nodes are rehearsed, and not the form's shape.
+    pub uses_nodes: bool,
+    /// The services that no longer are what the files say.
+    pub changed_services: Vec<String>,
+}
+
+/// A stack that runs in a free lab.
+#[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
+pub struct DeployedStack {
+    pub name: String,
+    /// The files from which it was deployed.
+    pub files: Vec<crate::Path>,
 }
 
 impl Form {
@@ -35,6 +59,7 @@ impl Form {
             creates_external: true,
             // The page shows the offer of labels, so there it can begin as taken.
             fits_nodes: true,
+            lab: None,
         }
     }
 
@@ -53,6 +78,11 @@ pub enum Asked {
     /// These files were handed in, and one of them may be a stack.
     Sort(Vec<Read>),
     Example,
+    /// The form for a stack of the open lab is wanted. `slot` goes into its [`LabOrigin`].
+    FromLab {
+        stack: String,
+        slot: String,
+    },
     Needs(Form),
     /// The first or the next piece of this form's rehearsal.
     Next(Form),

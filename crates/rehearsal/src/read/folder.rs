@@ -3,10 +3,12 @@
 use crate::passwords::Finder;
 use crate::read::data::{is_of_machine, seems_file};
 use crate::read::file::{Stack, binds, is_at, relative};
+use crate::read::inputs::is_supplied;
 use crate::read::plan::{Plan, Source};
 use crate::read::setup::Setup;
 use api::Release;
 use compose::value::{maps, text};
+use lab::Lab;
 use std::collections::{BTreeMap, BTreeSet};
 
 /// The words in the name of an `.env` file that only shows the form.
@@ -108,6 +110,25 @@ impl Plan {
             }
         }
         Ok(unused)
+    }
+
+    /// The paths at which the main stack expects files of the person's. `lab` knows the images,
+    /// and so the folders that a server fills with its own data.
+    #[must_use]
+    pub fn supplied_paths(&self, lab: &Lab) -> BTreeSet<String> {
+        let Ok(Setup { stacks, mut services, .. }) = Setup::read(self.clone()) else {
+            return BTreeSet::new();
+        };
+        let mut paths = stacks.last().map(|stack| named_paths(stack)).unwrap_or_default();
+        for service in &mut services {
+            service.look_up(lab);
+            for (source, target) in binds(&service.body) {
+                if !is_supplied(service, source, target) {
+                    paths.remove(&service.stack.relative(source));
+                }
+            }
+        }
+        paths
     }
 
     /// `.env`, or else the only file of its kind that is not meant for a service.

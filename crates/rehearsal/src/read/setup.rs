@@ -14,6 +14,9 @@ use locale::say;
 use serde_json::Value;
 use share::Rc;
 
+/// The folder in which a rehearsal puts the files that it deploys.
+pub const HOME: &str = "/ensaio/";
+
 /// The most services of a plan. Each costs up to eight trials.
 const MOST_SERVICES: usize = 60;
 
@@ -91,7 +94,7 @@ impl Setup {
         let mut services = Vec::new();
         for (number, given) in (1..).zip(&plan.stacks) {
             // The folder lies deep enough for paths such as `../../configs`.
-            let folder = format!("/ensaio/{number}/projeto/stack");
+            let folder = format!("{HOME}{number}/projeto/stack");
             let stack = Rc::new(Stack::read(given, &folder, &variables, plan.docker)?);
             if stack.project.services.is_empty() {
                 return Err(say!("rehearse.no-services"));

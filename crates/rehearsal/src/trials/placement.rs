@@ -182,6 +182,9 @@ pub(crate) fn granted(setup: &Setup) -> Vec<Wish> {
 /// The labels that a machine gets, each as `key=value`.
 pub(crate) fn labels(setup: &Setup, machine: usize) -> Vec<String> {
     let real = setup.plan.nodes.get(machine).into_iter().flat_map(|node| node.labels.clone());
+    // A label that only plays a property would clutter the map of a replay.
+    let is_asked = |key: &str| setup.services.iter().flat_map(constraints).any(|it| it.key == key);
+    let real = real.filter(|(key, _)| key != ID && !key.starts_with(PLATFORM) || is_asked(key));
     let wished =
         granted(setup).into_iter().filter(|wish| wish.machine == machine && wish.key != HOSTNAME);
     let wished = wished.map(|wish| (wish.key.trim_start_matches(LABELS).to_owned(), wish.value));

@@ -21,10 +21,18 @@ pub fn whole(plan: Plan) -> Result<Rehearsal, String> {
     begin(plan)?.finished()
 }
 
-/// A trial's title, and its lab at the instant of the fault. A work cannot describe real nodes.
+/// Whether a work can describe a plan's machines. It knows only a free lab's names and sizes.
+#[must_use]
+pub fn can_replay(plan: &Plan) -> bool {
+    let (managers, machines) = plan.shape;
+    let mut pairs = plan.nodes.iter().zip(lab::machine_names(managers, machines));
+    pairs.all(|(node, name)| node.name == name && node.hardware == lab::Hardware::default())
+}
+
+/// A trial's title, and its lab at the instant of the fault.
 #[must_use]
 pub fn work(rehearsal: &Rehearsal, trial: usize) -> Option<(String, Work)> {
-    let (title, replay) = rehearsal.replay(trial).filter(|_| rehearsal.plan().nodes.is_empty())?;
+    let (title, replay) = rehearsal.replay(trial).filter(|_| can_replay(rehearsal.plan()))?;
     let plan = rehearsal.plan();
     let head = Head::free(REHEARSAL_SEED, plan.shape, plan.docker);
     let mut desk = rehearsal_desk(plan);

@@ -5,6 +5,7 @@ use anyhow::{Context, Result, ensure};
 use e2e::Journey;
 use e2e::key::ENTER;
 use serde_json::json;
+use std::path::Path;
 use std::{env, fs, process};
 
 fn naive() -> Result<String> {
@@ -68,6 +69,31 @@ fn a_rehearsal_is_stopped_and_resumed_and_a_button_applies_its_cure() -> Result<
     journey.see("[data-rehearsal=done]")?;
     ensure!(!journey.has("article[data-code=data-left-behind]")?);
     Ok(())
+}
+
+#[test]
+fn a_stack_of_the_lab_is_fixed_and_downloaded_and_the_lab_stays() -> Result<()> {
+    let journey = Journey::start()?;
+    journey.viewport(1366, 650)?;
+    open(&journey, "?cluster=1 manager, 2 workers")?;
+    let stack = naive()?;
+    let files = [(".env", "SENHA=hunter2\n"), ("stack.yml", stack.as_str())];
+    journey.drop_on("[data-terminal]", &files)?;
+    journey.wait_for_text("[data-notice]", "stack.yml")?;
+    run(&journey, "docker stack deploy -c stack.yml blog", "blog_site")?;
+    journey.click("[data-rehearse-stack=blog]")?;
+    journey.see("[data-stack-file='.env']")?;
+    journey.click("[data-cure-all]")?;
+    journey.see("[data-download-stack].p")?;
+    journey.keep_downloads()?;
+    journey.click("[data-download-stack]")?;
+    let folder = Path::new(env!("CARGO_TARGET_TMPDIR")).join("rehearsed");
+    journey.unpack_offered(&folder)?;
+    ensure!(fs::read_to_string(folder.join("stack.yml"))?.contains("node.hostname"));
+    let page = fs::read_to_string(folder.join("LEIA-ME.html"))?;
+    ensure!(page.contains("docker stack deploy -c stack.yml blog") && !page.contains("hunter2"));
+    journey.click("[data-lab-of-stack]")?;
+    run(&journey, "echo pins=$(grep -c node.hostname stack.yml)", "pins=0")
 }
 
 #[test]

@@ -57,7 +57,7 @@ impl App {
             Mode::Files => html! {
                 <FilesPane {tongue} machines={self.prose().machines} editing={editing.clone()}
                     opened={frame.opened.clone()} error={frame.error.clone()}
-                    dispatch={&self.to.editing} />
+                    stacks={frame.stacks.clone()} dispatch={&self.to.editing} />
             },
             Mode::Browser => html! {
                 <Browser {tongue} page={frame.page.clone()} machine={terminal.open.clone()}
@@ -164,6 +164,7 @@ impl App {
                 solved={learning.solved.clone()} progress={learning.progress.clone()}
                 source={teaching.source()} {forming}
                 second_guesses={learning.second_guesses.clone()}
+                stacks={shared.frame.stacks.clone()}
                 folded={self.state.is_folded()} student={shared.student.clone()}
                 dispatch={&self.to.learning} />
         }

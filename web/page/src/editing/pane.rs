@@ -5,7 +5,7 @@ use super::{Action, State, Version};
 use crate::platform::dom;
 use crate::shared::{DropTarget, Intent};
 use crate::widgets::text_editor::{Language, Mark, TextEditor, offset};
-use crate::widgets::{chooser, coloured, icon, on_submit, send, to_come, yes};
+use crate::widgets::{chooser, coloured, icon, on_submit, rehearse, send, to_come, yes};
 use lesson::Place;
 use lesson::coaching::file_error::FileError;
 use locale::{Tongue, say, text};
@@ -25,6 +25,7 @@ pub(crate) struct Props {
     /// What stands at the path that was open last.
     pub(crate) opened: Option<Rc<Opened>>,
     pub(crate) error: Option<Rc<FileError>>,
+    pub(crate) stacks: Rc<Vec<wire::rehearsing::DeployedStack>>,
     pub(crate) dispatch: Callback<Action>,
 }
 
@@ -187,6 +188,10 @@ fn editor(props: &Props, opened: &Opened, saved: Option<&str>) -> Html {
                         onclick={act(Action::Discard)}>
                         { text!(tongue => "page.files.discard") }</button>
                 } else if let Some(saved) = saved {
+                    if let Some(stack) = props.stacks.iter().rfind(|it| it.files.contains(at)) {
+                        { rehearse::button("btn s", text!(tongue => "page.rehearsal.this"), stack,
+                            &dispatch.reform(Action::Page)) }
+                    }
                     <button type="button" class="btn q s" data-download-file=""
                         onclick={act(download(at, saved))}>
                         { text!(tongue => "page.works.download") }</button>

@@ -233,6 +233,10 @@ impl Effects {
                 }
                 self.link.give(Order::Count(input));
             }
+            Effect::Rehearse(stack) => {
+                let asked = wire::rehearsing::Asked::FromLab { stack, slot: self.slot().key() };
+                self.link.give(Order::Rehearse(asked));
+            }
             Effect::KeepStack(form, report) => storage::set_stack([&form, &report]),
             Effect::Go(place) => self.go(place),
             Effect::Labs(order) => self.keep(order),

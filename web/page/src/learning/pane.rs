@@ -6,7 +6,7 @@ use super::{Action, free_lab, incident, preface, result, solution};
 use crate::lessons::progress::Progress;
 use crate::platform::article;
 use crate::platform::dom::{self, Part};
-use crate::widgets::{coloured, icon, prose, send, text_or_lesson, use_size, yes};
+use crate::widgets::{coloured, icon, prose, rehearse, send, text_or_lesson, use_size, yes};
 use lesson::StepView;
 use lesson::format::markdown::plain_blocks;
 use locale::{say, text};
@@ -28,6 +28,7 @@ pub(crate) struct Props {
     /// The name of the text or the recording that a teacher is working on, one click away.
     pub(crate) source: Option<locale::Text>,
     pub(crate) forming: Option<free_lab::Forming>,
+    pub(crate) stacks: Rc<Vec<wire::rehearsing::DeployedStack>>,
     /// The column of a free lab is folded away.
     pub(crate) folded: bool,
     pub(crate) student: lesson::work::Student,
@@ -153,6 +154,7 @@ fn free(props: &Props, pane: NodeRef) -> Html {
                 <div class="lz">
                     <h1>{ text!(tongue => "page.free-lab") }</h1>
                     { free_lab::suggestions(&props.context, props.forming.as_ref()) }
+                    { rehearse::offers(&props.context, &props.stacks) }
                 </div>
                 <p class="lz c-2 small">{ text!(tongue => "page.simulated") }</p>
             </div>

@@ -7,7 +7,7 @@ use crate::widgets::{chooser, prose, send, yes};
 use locale::{Tongue, text};
 use rehearsal::Source;
 use web_sys::HtmlInputElement;
-use wire::rehearsing::Reading;
+use wire::rehearsing::{Form, Reading};
 use yew::prelude::*;
 
 pub(super) fn form(tongue: Tongue, state: &State, dispatch: &Callback<Action>) -> Html {
@@ -53,7 +53,8 @@ fn files(tongue: Tongue, state: &State, dispatch: &Callback<Action>) -> Html {
         }
     };
     let button = |label: &str, action| {
-        html! { <button type="button" class="btn s" onclick={send(dispatch, action)}>{ label }</button> }
+        let onclick = send(dispatch, action);
+        html! { <button type="button" class="btn s" {onclick}>{ label }</button> }
     };
     let page = dispatch.reform(Action::Page);
     let choose =
@@ -67,11 +68,14 @@ fn files(tongue: Tongue, state: &State, dispatch: &Callback<Action>) -> Html {
             <div class="stack-file">
                 // The key gives each file an undo history of its own.
                 <TextEditor key={path.clone()} {tongue} id="stack-file" {language} {marks}
-                    label={path.clone()} text={text.clone()} ontyped={dispatch.reform(Action::Typed)}
+                    label={path.clone()} text={text.clone()}
+                    ontyped={dispatch.reform(Action::Typed)}
                     onsave={dispatch.reform(|()| Action::Start)}>
                     { choose(text!(tongue => "page.rehearsal.open"), false) }
                     { choose(text!(tongue => "page.rehearsal.folder"), true) }
-                    if is_other { { button(text!(tongue => "page.rehearsal.remove"), Action::Remove) } }
+                    if is_other {
+                        { button(text!(tongue => "page.rehearsal.remove"), Action::Remove) }
+                    }
                     if state.reading.other_stacks.contains(path) {
                         { button(text!(tongue => "page.rehearsal.as-stack"), Action::UseAsStack) }
                     }
@@ -88,13 +92,20 @@ fn machines(tongue: Tongue, state: &State, dispatch: &Callback<Action>) -> Html 
         (text!(tongue => "page.model-3"), (3, 3)),
         (text!(tongue => "page.model-3-2"), (3, 5)),
     ];
-    let shape = |(name, shape): (&str, (u32, u32))| {
+    let Form { shape, lab, .. } = &state.form;
+    let chosen = Some(*shape).filter(|_| !lab.as_ref().is_some_and(|lab| lab.uses_nodes));
+    let button = |name: &str, shape: Option<(u32, u32)>| {
         html! {
-            <button type="button" class="btn s" aria-pressed={yes(shape == state.form.shape)}
+            <button type="button" class="btn s" aria-pressed={yes(shape == chosen)}
                 onclick={send(dispatch, Action::Shape(shape))}>{ name }</button>
         }
     };
-    html! { <div class="acts">{ for shapes.map(shape) }</div> }
+    html! {
+        <div class="acts">
+            if lab.is_some() { { button(text!(tongue => "page.rehearsal.lab-machines"), None) } }
+            { for shapes.map(|(name, shape)| button(name, Some(shape))) }
+        </div>
+    }
 }
 
 /// The fields for the stack's name and variables, and the lab's offers.

@@ -52,7 +52,8 @@ pub(crate) enum Action {
     /// The open file is the stack from now on.
     UseAsStack,
     Name(String),
-    Shape((u32, u32)),
+    /// Without a shape, the lab's machines are meant.
+    Shape(Option<(u32, u32)>),
     Variable(String, String),
     CreatesExternal(bool),
     FitsNodes(bool),
@@ -163,7 +164,10 @@ impl State {
             }
             Action::Clear => *self = Self::default(),
             Action::Name(name) => form.name = name,
-            Action::Shape(shape) => form.shape = shape,
+            Action::Shape(shape) => {
+                form.shape = shape.unwrap_or(form.shape);
+                form.lab.iter_mut().for_each(|lab| lab.uses_nodes = shape.is_none());
+            }
             Action::Variable(name, value) => {
                 form.variables.retain(|it| it.0 != name);
                 if !value.is_empty() {
@@ -232,7 +236,7 @@ mod tests {
             Action::Heard(Told::Stand(first.clone(), stand))
         };
         assert_eq!(state.reduce(&mut shared, told(Some((1, 9)))), next);
-        state.reduce(&mut shared, Action::Shape((3, 3)));
+        state.reduce(&mut shared, Action::Shape(Some((3, 3))));
         assert_eq!(state.reduce(&mut shared, told(Some((2, 9)))), []);
         assert_eq!(state.stand, Stand::default());
         state.reduce(&mut shared, Action::Start);

@@ -2,7 +2,8 @@
 
 use super::form::form;
 use super::{Action, State};
-use crate::shared::Intent;
+use crate::shared::{Intent, Place};
+use crate::storage::Slot;
 use crate::widgets::{prose, send};
 use locale::{Tongue, text};
 use wire::rehearsing::{Entry, Section, Stand};
@@ -19,7 +20,7 @@ pub(crate) fn rehearsal(tongue: Tongue, state: &State, dispatch: &Callback<Actio
             <h2 tabindex="-1">{ text!(tongue => "page.rehearsal") }</h2>
             <p class="lead">{ text!(tongue => "page.rehearsal.about") }
                 if state.form.files().all(|file| file.text.trim().is_empty()) {
-                    { " " }<button type="button" class="btn" data-example=""
+                    <button type="button" class="btn" data-example=""
                         onclick={click(Action::Example)}>
                         { text!(tongue => "page.rehearsal.example") }</button>
                 }
@@ -40,6 +41,11 @@ pub(crate) fn rehearsal(tongue: Tongue, state: &State, dispatch: &Callback<Actio
                     }
                     <p role="status" tabindex="-1"
                         data-rehearsal={if is_done { "done" } else { "" }}>{ status }</p>
+                    if let Some(lab) = &state.form.lab {
+                        <a class="btn" data-lab-of-stack=""
+                            href={Place::Lab(Slot::from_key(&lab.slot)).address()}>
+                            { text!(tongue => "page.rehearsal.to-lab") }</a>
+                    }
                 </div>
                 <div class="report">
                     { sections.next().unwrap_or_default() }

@@ -76,6 +76,8 @@ pub(crate) enum Effect {
     HandOutOpenLesson,
     /// A class is to be graded, with the lessons and the answers that this browser has kept.
     Count(wire::ClassInput),
+    /// The open lab's stack with this name is to be rehearsed.
+    Rehearse(String),
     /// The form and the report of the rehearsal are to outlast a reload of this tab.
     KeepStack(String, String),
     Go(Place),

@@ -34,6 +34,8 @@ pub(crate) enum Intent {
     /// Takes the last command back.
     Undo,
     Speed(Speed),
+    /// The open lab's stack with this name is to be rehearsed.
+    Rehearse(String),
     /// The open lab shows the rehearsal's trial with this title.
     Trial(String),
     /// A clock that stands goes on.

@@ -39,6 +39,7 @@ impl State {
             Intent::UnfoldCourse(is_open) => set(&mut self.learning.is_course_unfolded, is_open),
             Intent::TurnPage => self.turn_page(),
             Intent::Undo => self.go_back(Order::Undo),
+            Intent::Rehearse(stack) => vec![Effect::Rehearse(stack)],
             Intent::Trial(title) => add_notice(&mut shared.notices, Notice::Trial(title)),
             Intent::Speed(speed) => self.time.choose_speed(speed),
             Intent::Resume => set(&mut self.time.paused, false),

@@ -7,6 +7,7 @@ use lesson::Player;
 use lesson::coaching::waiting::end_of_sleep;
 use share::Rc;
 use shell::TerminalView;
+use wire::rehearsing::DeployedStack;
 use wire::{Because, Customer, Flights, Frame, Mark, News, Path, Picked, Survey};
 
 /// Decisions shown under "why".
@@ -93,6 +94,10 @@ impl OpenLab {
             hang: self.hang(),
             undone: fleeting.undone.clone(),
             is_searching: self.wants_to_search(),
+            stacks: match lesson.is_some() {
+                true => shared(Some(&old.stacks), Vec::new()),
+                false => shared(Some(&old.stacks), self.deployed_stacks()),
+            },
             lesson,
             marks: if old.marks == *marks { old.marks.clone() } else { marks.clone() },
             meanings: meanings.clone(),
@@ -142,6 +147,7 @@ impl OpenLab {
             && Rc::ptr_eq(&frame.terminals, &old.terminals)
             && Rc::ptr_eq(&frame.marks, &old.marks)
             && Rc::ptr_eq(&frame.meanings, &old.meanings)
+            && Rc::ptr_eq(&frame.stacks, &old.stacks)
             && frame.hiding == old.hiding
             && frame.why == old.why
             && (&frame.log, &frame.opened) == (&old.log, &old.opened)
@@ -170,6 +176,17 @@ impl OpenLab {
         }
         self.screen.frame = frame.clone();
         Some(News::Frame(Box::new(frame)))
+    }
+
+    fn deployed_stacks(&self) -> Vec<DeployedStack> {
+        let stack = |deployment: &shell::Deployment| {
+            let paths = deployment.files.iter().filter_map(|file| file.path.clone());
+            let files = paths.map(|path| wire::Path { machine: deployment.machine.clone(), path });
+            DeployedStack { name: deployment.stack.clone(), files: files.collect() }
+        };
+        // The replay of a trial has files with stand-ins, which must not end up in a download.
+        let own = self.desk().deployments().filter(|it| !it.directory.starts_with(rehearsal::HOME));
+        own.map(stack).collect()
     }
 
     /// The survey of a lab, without what the lesson keeps back.

@@ -1,6 +1,9 @@
 //! A person's own files go through the rehearsal, and come out as a download.
 
 use super::Page;
+use api::Release;
+use lesson::Work;
+use lesson::work::Head;
 use rehearsal::Source;
 use std::collections::BTreeMap;
 use wire::files::Read;
@@ -145,4 +148,49 @@ fn the_example_loses_data_and_has_a_fix() {
     let Told::Filled(form) = page.ask(Asked::Example) else { panic!("no example") };
     let stand = page.rehearse(&form);
     assert!(codes(&stand).contains(&"data-left-behind") && !stand.all_cured.is_empty());
+}
+
+#[test]
+fn a_lab_gives_its_files_variables_and_nodes_and_stays_as_it_was() {
+    let head = Head::free(1, (1, 4), Release::V29);
+    let mut page = Page::of(&Work::new("", head, Vec::new(), 0, 0));
+    let pinned =
+        "image: postgres:${PG}\n    deploy: {placement: {constraints: [node.labels.db == 1]}}";
+    let stack = STACK.replace("image: postgres:17", pinned);
+    let files = FILES.iter().copied().chain([("notes.txt", "mine")]).map(|(path, text)| {
+        Read::of_text(&format!("shop/{path}"), if text == STACK { &stack } else { text })
+    });
+    page.give(Order::Put("node1".into(), files.collect()));
+    assert!(page.frame.stacks.is_empty());
+    for line in [
+        "docker node update --label-add db=1 node3",
+        "PG=17 docker stack deploy -c shop/stack.yml vendas",
+        "docker service scale -d vendas_proxy=2",
+        "echo '# edited' >> shop/stack.yml",
+    ] {
+        page.enter("node1", line);
+        page.wait(5);
+    }
+    assert_eq!(page.frame.stacks[0].name, "vendas");
+    let before = (page.stored.acts.clone(), page.worker.lab.desk().view().clone());
+
+    let asked = Asked::FromLab { stack: "vendas".into(), slot: String::new() };
+    let Told::Filled(form) = page.ask(asked) else { panic!("no form") };
+    assert_eq!(form.stack[0].text, stack + "# edited\n");
+    assert_eq!(paths(&form.others), [".env", "nginx.conf", "secrets/token.txt"]);
+    assert_eq!(form.variables, [("PG".to_owned(), "17".to_owned())]);
+    assert!(page.reading(&form).notes.concat().contains("vendas_proxy"));
+
+    let stand = page.rehearse(&form);
+    let mut entries = stand.report.iter().flat_map(|it| &it.entries);
+    let deployed = entries.find(|it| it.title == "Fazer o deploy").unwrap();
+    assert!(deployed.sentences.contains(&"db: roda em node3.".to_owned()), "{deployed:?}");
+    let Told::Replay(_, work) = page.ask(Asked::Replay(form, deployed.replay.unwrap())) else {
+        panic!("no replay")
+    };
+    let replay = Page::of(&Work::from_text(&work).unwrap());
+    assert!(replay.worker.lab.desk().deployments().count() == 1 && replay.frame.stacks.is_empty());
+    let html = &download(&stand)["LEIA-ME.html"];
+    assert!(html.contains("Máquinas ao todo: 4") && html.contains(Release::V29.engine()), "{html}");
+    assert!(before == (page.stored.acts.clone(), page.worker.lab.desk().view().clone()));
 }

@@ -71,7 +71,8 @@ fn a_missing_file_is_named_and_a_given_one_is_found_by_name_or_in_its_folder() {
 fn the_commands_are_those_that_the_stack_needs() {
     let deploy = "docker stack deploy -c stack.yml ensaio";
     let private = "docker stack deploy -c stack.yml --with-registry-auth ensaio";
-    let external = "networks: {a: {external: true, name: edge}, b: {external: true, name: '${N:-n}'}}\n\
+    let external = "networks: {a: {external: true, name: edge}, \
+                    b: {external: true, name: '${N:-n}'}}\n\
                     secrets: {key: {external: true}}";
     for (service, rest, wanted) in [
         ("image: 'nginx:${TAG:-1.28}'", "", &[deploy][..]),

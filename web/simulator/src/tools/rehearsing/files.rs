@@ -13,6 +13,12 @@ use wire::{News, Notice};
 pub(super) fn plan(form: &Form) -> Result<(Plan, Vec<String>), String> {
     let mut plan = Plan::new(String::new(), form.shape);
     (plan.creates_external, plan.fits_nodes) = (form.creates_external, form.fits_nodes);
+    if let Some(lab) = &form.lab {
+        if lab.uses_nodes {
+            plan.take_nodes(&lab.nodes)?;
+        }
+        plan.docker = lab.docker;
+    }
     plan.stacks[0].sources.clone_from(&form.stack);
     plan.stacks[0].name = Some(form.name.trim().to_owned()).filter(|name| !name.is_empty());
     plan.take_variables(form.variables.iter().cloned());
@@ -62,6 +68,11 @@ fn read(form: &Form) -> Result<Reading, String> {
         reading.warning = say!("rehearse.files.missing", count, files = missing.join("`, `"));
     }
     reading.notes.extend(plan.env_file.map(|file| say!("rehearse.files.env", file = file.path)));
+    if let Some(lab) = form.lab.as_ref().filter(|lab| !lab.changed_services.is_empty()) {
+        reading
+            .notes
+            .push(say!("rehearse.files.changed", services = lab.changed_services.join(", ")));
+    }
     if !unused.is_empty() {
         let stack = &form.stack[0].path;
         reading.notes.push(say!("rehearse.files.unused", stack, files = unused.join("`, `")));

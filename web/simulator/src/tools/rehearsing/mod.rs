@@ -4,6 +4,7 @@
 
 mod download;
 mod files;
+mod from_lab;
 
 use crate::open_lab::labels;
 use lesson::rehearse;
@@ -11,6 +12,7 @@ use locale::{Tongue, say};
 use rehearsal::{Level, Progress, Rehearsal, Step, outline, passwords};
 use serde::{Deserialize, Serialize};
 use share::Rc;
+use shell::Desk;
 use wire::rehearsing::{Asked, Entry, Form, LINK, Section, Stand, Told};
 use wire::{Link, News, Notice};
 
@@ -36,13 +38,19 @@ struct Kept {
 }
 
 impl Rehearser {
-    pub(crate) fn answer(&mut self, asked: Asked) -> Vec<News> {
+    pub(crate) fn answer(&mut self, asked: Asked, desk: &Desk) -> Vec<News> {
         let told = match asked {
             Asked::Sort(handed) => return files::sort(handed),
             Asked::Example => {
                 let text = [&say!("rehearse.example"), "\n", include_str!("example.yml")].concat();
                 Some(Told::Filled(Form { name: "blog".to_owned(), ..Form::of(text) }))
             }
+            Asked::FromLab { stack, slot } => match from_lab::form(desk, &stack, slot) {
+                Some(form) => Some(Told::Filled(form)),
+                None => {
+                    return vec![News::Notice(Notice::Plain(say!("rehearse.files.gone", stack)))];
+                }
+            },
             Asked::Needs(form) => Some(Told::Needs(files::reading(&form))),
             Asked::Next(form) => {
                 let stand = self.rehearsal_of(&form).and_then(|it| next(&form, it));
@@ -190,5 +198,8 @@ fn sections(rehearsal: &Rehearsal) -> Vec<Section> {
     });
     all.push(Section { entries: trials.collect(), ..sentence(say!("rehearse.heading.trials")) });
     all.push(sentence(report.coverage()));
+    if !rehearse::can_replay(rehearsal.plan()) {
+        all.iter_mut().flat_map(|it| &mut it.entries).for_each(|entry| entry.replay = None);
+    }
     all
 }
