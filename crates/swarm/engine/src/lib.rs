@@ -32,6 +32,6 @@ pub use apps;
 pub use engine::nfs;
 pub use engine::{
     Asker, Bookmark, Chore, ChoreKind, DOCKERD_PID, Engine, EngineAnswer, EngineEffect,
-    MachineFacts, MachineProcess, PROGRAM_CALLS, Pace, subnet,
+    MachineFacts, MachineProcess, PROGRAM_CALLS, Pace, VolumeContents, subnet,
 };
 pub use registry::{Catalog, FetchReply};

@@ -181,6 +181,17 @@ pub enum Reaction {
     Catches,
 }
 
+/// How far a program is, which tells its initialisation from its users' data.
+#[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
+pub enum Stage {
+    /// It does not listen. It may be a server that is starting, or a job.
+    Starting,
+    /// A server that has nothing to save: it has refused to start, or its memory is empty.
+    Blank,
+    /// It takes requests.
+    Serving,
+}
+
 /// Something that a lesson looks for in a data server, without the server's noticing.
 #[derive(Clone, Copy, Debug)]
 pub struct Wanted<'a> {
@@ -366,6 +377,22 @@ impl App {
         matches!(self.gate, Gate::Open { refuses_ipv6: false, .. })
             && self.listens(port)
             && self.kind.program().takes_ipv6(port)
+    }
+
+    /// How far it is.
+    #[must_use]
+    pub fn stage(&self) -> Stage {
+        match self.gate {
+            Gate::At { .. } => Stage::Starting,
+            Gate::Failing(_) => Stage::Blank,
+            Gate::Open { .. } => self.kind.program().stage(),
+        }
+    }
+
+    /// Whether the real program may keep files that its model does not write.
+    #[must_use]
+    pub fn omits_files(&self) -> bool {
+        matches!(self.kind, Kind::Lang(_)) || self.kind.program().omits_files()
     }
 
     /// The megabytes of memory that it cannot run without. A small program names none.

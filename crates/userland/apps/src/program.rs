@@ -5,7 +5,7 @@
 
 use super::profile::Profile;
 use super::profile::condition::Situation;
-use super::{Input, Place, Reaction, Step, Wanted};
+use super::{Input, Place, Reaction, Stage, Step, Wanted};
 use crate::routing::Routing;
 use api::Timestamp;
 use os::files::{FileTree, absolute};
@@ -70,6 +70,15 @@ pub(crate) trait Program {
     /// The memory that it cannot run without. A small program names none.
     fn megabytes(&self) -> u32 {
         0
+    }
+
+    fn stage(&self) -> Stage {
+        if self.ports().is_empty() { Stage::Starting } else { Stage::Serving }
+    }
+
+    /// Whether the real program may keep files that this model does not write.
+    fn omits_files(&self) -> bool {
+        false
     }
 
     /// What it holds under a name, if it is a data server.

@@ -7,7 +7,7 @@ use super::launch::{Programs, Starter, launch};
 use super::profile::condition::numbers;
 use super::profile::furnish::EXTRAS;
 use super::program::{Cx, Program};
-use super::{App, Input, LaunchError, Place, Reaction, Step};
+use super::{App, Input, LaunchError, Place, Reaction, Stage, Step};
 use crate::routing::Routing;
 use api::Timestamp;
 use litemap::LiteMap;
@@ -161,6 +161,14 @@ impl Program for Run {
 
     fn data(&self, files: &FileTree, wanted: crate::Wanted<'_>) -> Option<String> {
         self.children.values().find_map(|child| child.data(files, wanted))
+    }
+
+    fn stage(&self) -> Stage {
+        self.children.values().map(App::stage).max().unwrap_or(Stage::Starting)
+    }
+
+    fn omits_files(&self) -> bool {
+        self.children.values().any(App::omits_files)
     }
 
     fn routings(&self) -> Vec<Routing> {

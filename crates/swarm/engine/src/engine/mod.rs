@@ -47,6 +47,7 @@ pub use network::subnet;
 pub use program::processes::MachineProcess;
 pub use steer::{Chore, ChoreKind};
 pub use timing::Pace;
+pub use volume::contents::VolumeContents;
 
 pub(crate) use container::{Busy, Container, TaskFile};
 pub(crate) use network::attach::Attachment;

@@ -32,7 +32,7 @@ pub(crate) use wire::{redis_request, reply_text, sql_request};
 
 use super::profile::{Profile, rows};
 use super::program::{Cx, Program, first_word};
-use super::{Input, Reaction, Wanted};
+use super::{Input, Reaction, Stage, Wanted};
 use api::Timestamp;
 use os::net::{Headers, HttpOutcome, HttpRequest};
 use os::printed;
@@ -204,6 +204,19 @@ impl Program for Data {
 
     fn ports(&self) -> Vec<u16> {
         if let Role::Server(server) = &self.role { server.ports.clone() } else { Vec::new() }
+    }
+
+    fn stage(&self) -> Stage {
+        match (&self.role, Kind::of(&self.name)) {
+            (Role::New | Role::Client(_), _) => Stage::Starting,
+            (Role::Failing(..), _) => Stage::Blank,
+            (Role::Server(server), Kind::Redis) if server.keys.count() == 0 => Stage::Blank,
+            (Role::Server(_), _) => Stage::Serving,
+        }
+    }
+
+    fn omits_files(&self) -> bool {
+        Kind::of(&self.name) == Kind::Rabbit
     }
 
     fn is_loopback_only(&self, _: u16) -> bool {

@@ -128,6 +128,10 @@ impl Program for Web {
         self.program().listens(port)
     }
 
+    fn omits_files(&self) -> bool {
+        matches!(self, Self::Page(_) | Self::Hosted(_) | Self::StandIn(_) | Self::Unknown(_))
+    }
+
     fn routings(&self) -> Vec<Routing> {
         self.program().routings()
     }

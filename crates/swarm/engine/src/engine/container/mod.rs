@@ -70,6 +70,8 @@ pub(crate) struct Process {
     pub(crate) backlog: Vec<(u64, u16, os::HttpRequest)>,
     /// The folder of the machine that it has locked.
     pub(crate) lock: Option<String>,
+    /// Until it listens: the volumes that only it has written, as it left them.
+    pub(crate) start_up_files: Vec<(String, os::FileTree)>,
 }
 
 /// Somebody who waits for a container to end.

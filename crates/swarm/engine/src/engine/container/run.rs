@@ -163,7 +163,10 @@ impl Engine {
         let host = &container.config.host;
         let allowed = super::kernel::check_sysctls(&host.sysctls)
             .and_then(|()| super::kernel::check_open_files(host));
-        let launched = match allowed.and_then(|()| self.make_mount_points(id, now)) {
+        let without_data = self.volumes_without_data(id);
+        let prepared = allowed.and_then(|()| self.make_mount_points(id, now));
+        self.mark_initialised(&without_data);
+        let launched = match prepared {
             Ok(()) => self.launch(id, &argv, place).map_err(|error| {
                 let code = if matches!(error, LaunchError::Denied(_)) { 126 } else { 127 };
                 (code, format!("unable to start container process: {}", error.text()), false)
@@ -189,6 +192,7 @@ impl Engine {
                 missed_wake: false,
                 backlog: Vec::new(),
                 lock: None,
+                start_up_files: Vec::new(),
             });
             container.state = ContainerState {
                 status: ContainerStatusWord::Running,

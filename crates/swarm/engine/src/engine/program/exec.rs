@@ -193,6 +193,7 @@ impl Engine {
                         missed_wake: false,
                         backlog: Vec::new(),
                         lock: None,
+                        start_up_files: Vec::new(),
                     });
                 }
                 let key = Key::Exec(name.to_owned());

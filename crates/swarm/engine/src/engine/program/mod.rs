@@ -54,8 +54,12 @@ impl Engine {
 
     /// Resumes a program and does what it wants.
     pub(super) fn resume(&mut self, key: &Key, input: Input, now: Timestamp, rng: &mut Streams) {
+        let start_up = if let Key::Main(id) = key { self.start_up_of(*id, &input) } else { None };
         let steps = self.steps_of(key, input, now);
         self.carry_out(key, steps, now, rng);
+        if let Some(start_up) = start_up {
+            self.follow_start_up(start_up);
+        }
     }
 
     /// Resumes a program in its container's files.

@@ -1,5 +1,6 @@
 //! Volumes of the `local` driver.
 
+pub(super) mod contents;
 mod devices;
 mod mount_options;
 pub(super) mod mount_table;
@@ -27,6 +28,10 @@ pub(crate) struct Volume {
     pub(crate) files: FileTree,
     /// Made for a container, with a name nobody chose.
     pub(crate) anonymous: bool,
+    /// Its files when a program had last initialised it.
+    initial: FileTree,
+    /// A program whose files the lab does not model could write to it.
+    may_lack_files: bool,
 }
 
 impl Engine {
@@ -110,7 +115,13 @@ impl Engine {
             labels,
             options,
         };
-        let volume = Volume { resource: resource.clone(), files: FileTree::new(), anonymous };
+        let volume = Volume {
+            resource: resource.clone(),
+            files: FileTree::new(),
+            anonymous,
+            initial: FileTree::new(),
+            may_lack_files: false,
+        };
         self.volumes.insert(name.clone(), volume);
         self.volume_event(now, &name, "create");
         Ok(resource)
@@ -143,6 +154,7 @@ impl Engine {
         if matches!(found.node, Node::Dir(_)) && is_empty && writable {
             let at = found.modified;
             let _put = files.put(place, found, at);
+            self.mark_initialised(std::slice::from_ref(&mount.name));
         }
         Ok(())
     }

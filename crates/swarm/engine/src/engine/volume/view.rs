@@ -32,7 +32,7 @@ pub(in crate::engine) enum Source {
 
 impl Source {
     /// The path at which the machine's own programs find the files.
-    fn on_machine(&self) -> Option<String> {
+    pub(super) fn on_machine(&self) -> Option<String> {
         match self {
             Self::Machine(path) => Some(path.clone()),
             Self::Volume(name) => Some(format!("/var/lib/docker/volumes/{name}/_data")),

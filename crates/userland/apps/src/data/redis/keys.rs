@@ -54,7 +54,7 @@ fn full_name(database: u8, key: &str) -> String {
 }
 
 impl Keys {
-    pub(super) fn count(&self) -> usize {
+    pub(in crate::data) fn count(&self) -> usize {
         self.entries.len()
     }
 
