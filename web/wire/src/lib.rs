@@ -23,7 +23,7 @@ pub mod tasks;
 
 pub use author::Recipe;
 pub use frame::*;
-pub use lab::{Mounted, ProxyRule, Swarm};
+pub use lab::{ProxyRule, Swarm};
 pub use sight::Sight;
 pub use survey::Survey;
 

@@ -1,36 +1,68 @@
 //! A machine's containers, volumes and ports as the view shows them.
 
-use crate::{ContainerView, Lab, PortView};
-use api::{ContainerId, ContainerSummary, TaskId};
-use engine::{Bookmark, Engine};
+use crate::{ContainerView, Lab, Machine, PortView};
+use api::{ContainerId, ContainerSummary, MountPoint, TaskId};
+use engine::{Bookmark, Engine, VolumeContents};
 use node::mesh::Mesh;
 use serde::{Deserialize, Serialize};
 
-/// A named volume in a container.
+/// A volume on its machine.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
 #[non_exhaustive]
-pub struct Mounted {
-    /// The container, which may have ended.
-    pub container: ContainerId,
-    /// The volume's name on the container's machine.
-    pub volume: String,
+pub struct VolumeView {
+    /// Two machines' volumes of one name are two volumes.
+    pub machine: Machine,
+    /// As in `docker volume ls`.
+    pub name: String,
+    /// What it holds.
+    pub contents: VolumeContents,
+    /// The containers that mount it, which may have ended.
+    pub containers: Vec<ContainerId>,
 }
 
 impl Lab {
-    /// The named volumes of every container.
+    /// The volumes of all machines, also of those that are off. They are by machine and by name.
     #[must_use]
-    pub fn mounted_volumes(&self) -> Vec<Mounted> {
+    pub fn volume_views(&self) -> Vec<VolumeView> {
         let mut all = Vec::new();
         for (node, view) in self.nodes().zip(&self.view.machines) {
-            for volume in &view.volumes {
-                for container in node.engine().container_ids() {
-                    if node.engine().volumes_of(container).any(|name| name == volume) {
-                        all.push(Mounted { container, volume: volume.clone() });
+            let (engine, first) = (node.engine(), all.len());
+            all.extend(engine.volumes().map(|volume| VolumeView {
+                machine: view.machine,
+                name: volume.name.clone(),
+                contents: engine.volume_contents(&volume.name).unwrap_or(VolumeContents::Unknown),
+                containers: Vec::new(),
+            }));
+            let own: &mut [VolumeView] = &mut all[first..];
+            for id in engine.container_ids() {
+                for name in engine.volumes_of(id) {
+                    let found = own.binary_search_by(|volume| volume.name.as_str().cmp(name));
+                    if let Some(volume) = found.ok().and_then(|place| own.get_mut(place))
+                        && volume.containers.last() != Some(&id)
+                    {
+                        volume.containers.push(id);
                     }
                 }
             }
         }
         all
+    }
+
+    /// What a volume holds. It is absent if the machine has no such volume.
+    #[must_use]
+    pub fn volume_contents(&self, machine: Machine, name: &str) -> Option<VolumeContents> {
+        self.at(machine)?.engine().volume_contents(name)
+    }
+
+    /// The volumes that a container mounts.
+    pub fn volume_mounts(
+        &self,
+        machine: Machine,
+        container: ContainerId,
+    ) -> impl Iterator<Item = &MountPoint> {
+        let node = self.at(machine).into_iter();
+        let mounts = node.flat_map(move |node| node.engine().mount_points_of(container));
+        mounts.filter(|mount| mount.kind == "volume")
     }
 }
 

@@ -53,7 +53,7 @@ mod view;
 
 pub use call::{Hop, HttpOutcome, HttpReply, Origin, RequestId};
 pub use config::{LabConfig, MOST_MACHINES, machine_names};
-pub use container_view::Mounted;
+pub use container_view::VolumeView;
 pub use dns::{MOST_DOMAINS, is_domain};
 pub use engine::apps::distribution::htpasswd_on_machine as htpasswd;
 pub use engine::apps::packages;
@@ -66,7 +66,7 @@ pub use engine::names::is_generated;
 pub use engine::nfs;
 /// The parts of a registry, for callers that bring one of their own.
 pub use engine::registry;
-pub use engine::{Chore, ChoreKind, DOCKERD_PID, MachineProcess, Pace};
+pub use engine::{Chore, ChoreKind, DOCKERD_PID, MachineProcess, Pace, VolumeContents};
 pub use fault::{Fault, FaultError};
 pub use firewall::SWARM_PORTS;
 pub use flight::{Flight, RaftSays};

@@ -1,10 +1,12 @@
 //! The map's legend: each shape, drawn as on the map, beside its meaning.
 
 use super::draw::units::sample;
+use super::draw::volumes;
 use super::layout::Area;
 use super::shapes::{group, hatch, rect, socket, starred};
 use crate::picture::Look;
 use crate::widgets::Dropdown;
+use lab::VolumeContents;
 use locale::{Tongue, text};
 use yew::prelude::*;
 
@@ -40,10 +42,20 @@ pub(super) fn legend(tongue: Tongue) -> Html {
         (rect("port own", SAMPLE, 0), text!(tongue => "page.legend-own")),
         (socket(tongue, Area { x: 20, y: 5, w: 12, h: 12 }), text!(tongue => "page.way.balancer")),
     ];
+    let volume = |contents| volumes::shape(&contents, SAMPLE, SAMPLE);
+    let volumes = vec![
+        (volume(VolumeContents::New), text!(tongue => "page.legend-new")),
+        (volume(VolumeContents::Written), text!(tongue => "page.legend-written")),
+        (volume(VolumeContents::Shared(String::new())), text!(tongue => "page.legend-shared")),
+        (volume(VolumeContents::Unknown), text!(tongue => "page.legend-unknown")),
+    ];
     html! {
         <Dropdown class="shapes" label={text!(tongue => "page.legend")}>
             { column(text!(tongue => "page.tasks"), tasks) }
+            <div>
                 { column(text!(tongue => "page.machines"), machines) }
+                { column("Volumes", volumes) }
+            </div>
         </Dropdown>
     }
 }

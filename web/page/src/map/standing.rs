@@ -1,9 +1,9 @@
 //! States in words, the same on the drawing, in the panel and in the tables.
 
 use super::layout::{Ink, Word};
-use crate::picture::{Belief, Card, Look, Picture, ShelfKind, Standing, Unit};
+use crate::picture::{Belief, Card, Look, Picture, ShelfKind, Standing, Unit, Volume};
 use api::{Availability, NodeState};
-use lab::RaftRole;
+use lab::{RaftRole, VolumeContents};
 use locale::{Tongue, say, text};
 use wire::managers::{Seat, Timer};
 
@@ -82,6 +82,25 @@ pub(super) fn whole_state(tongue: Tongue, unit: &Unit) -> String {
     let state = state_word(tongue, unit);
     unit.belief
         .map_or_else(|| state.to_owned(), |own| [state, belief_words(tongue, own)].join(", "))
+}
+
+/// It is absent where the lab does not know, or a lesson does not tell.
+pub(super) fn contents_words(tongue: Tongue, contents: &VolumeContents) -> Option<String> {
+    Some(match contents {
+        VolumeContents::New => say!(tongue => "page.volume.new"),
+        VolumeContents::Written => say!(tongue => "page.volume.written"),
+        VolumeContents::Shared(server) => say!(tongue => "page.volume.shared", server),
+        VolumeContents::Unknown => return None,
+    })
+}
+
+/// `volume dados, com dados, usado por db`.
+pub(super) fn whole_volume(tongue: Tongue, volume: &Volume) -> String {
+    let mut words = vec![["volume ", volume.short_name()].concat()];
+    words.extend(contents_words(tongue, &volume.contents));
+    let names = volume.users.join(", ");
+    words.extend((!names.is_empty()).then(|| say!(tongue => "page.volume.used-by", names)));
+    words.join(", ")
 }
 
 pub(super) fn shelf_word(tongue: Tongue, kind: ShelfKind) -> &'static str {

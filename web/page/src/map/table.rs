@@ -1,8 +1,8 @@
 //! Everything on the map as tables: the same facts for those who do not see it.
 
-use super::standing::{condition, standing_word, whole_state};
+use super::standing::{condition, contents_words, standing_word, whole_state};
 use super::{Action, Choice};
-use crate::picture::{Card, Picture, Port, ServiceRow, Unit, word};
+use crate::picture::{Card, Picture, Port, ServiceRow, Unit, Volume, word};
 use crate::widgets::{machine_icon, send, service_class};
 use locale::{Tongue, text};
 use share::Rc;
@@ -27,6 +27,10 @@ fn Table(props: &Props) -> Html {
     let (mut tasks, containers): (Vec<_>, Vec<_>) =
         picture.units().partition(|(_, unit)| unit.task.is_some());
     tasks.sort_by_key(|(card, task)| card.is_some() && !task.is_faulty());
+    let mut volumes = Vec::new();
+    for card in &picture.cards {
+        volumes.extend(card.volumes.iter().map(|own| volume(tongue, card, own)));
+    }
     html! {
         <div class="tables" tabindex="0" role="region" aria-label={text!(tongue => "page.table")}
             data-tables="">
@@ -46,6 +50,11 @@ fn Table(props: &Props) -> Html {
                 text!(tongue => "page.address"), text!(tongue => "page.role"),
                     text!(tongue => "page.state"), text!(tongue => "page.ports")],
                 picture.cards.iter().map(|c| machine(props, c)).collect()) }
+            if !volumes.is_empty() {
+                { table("Volumes", &[text!(tongue => "page.machine"), text!(tongue => "page.name"),
+                    text!(tongue => "page.volume.contents"), text!(tongue => "page.volume.users")],
+                    volumes) }
+            }
             if !containers.is_empty() {
                 { table(text!(tongue => "page.containers"), &[text!(tongue => "page.machine"),
                     text!(tongue => "page.name"), text!(tongue => "page.image"),
@@ -87,6 +96,12 @@ fn machine(props: &Props, card: &Card) -> Html {
             <td class="mono">{ ports.join(" ") }</td>
         </tr>
     }
+}
+
+fn volume(tongue: Tongue, card: &Card, volume: &Volume) -> Html {
+    let contents = contents_words(tongue, &volume.contents).unwrap_or_default();
+    let cells = [card.name.as_str(), volume.short_name(), &contents, &volume.users.join(", ")];
+    html! { <tr data-row-volume="">{ for cells.map(|cell| html! { <td>{ cell }</td> }) }</tr> }
 }
 
 fn service(props: &Props, row: &ServiceRow) -> Html {

@@ -1,7 +1,7 @@
 //! A machine as its card shows it: its part in a swarm, its faults and its ports.
 
 use super::unit::lives;
-use super::{Address, Hues, Unit, lanes};
+use super::{Address, Hues, Unit, Volume, lanes};
 use api::{
     Availability, LocalNodeState, Node, NodeId, NodeRole, NodeState, Protocol, Reachability,
 };
@@ -39,6 +39,8 @@ pub(crate) struct Card {
     pub(crate) is_still_listed: bool,
     pub(crate) node: Option<NodeId>,
     pub(crate) units: Vec<Unit>,
+    /// By name.
+    pub(crate) volumes: Vec<Volume>,
     /// The ports that answer on it, ascending.
     pub(crate) ports: Vec<Port>,
     /// The addresses of the node's own balancer.
@@ -110,7 +112,7 @@ impl Standing {
 }
 
 impl Card {
-    /// The card without its units and its ports.
+    /// The card without its units, volumes and ports.
     pub(super) fn of(
         machine: &MachineView,
         swarm: Option<usize>,
@@ -147,6 +149,7 @@ impl Card {
             is_still_listed: false,
             node: machine.node_id,
             units: Vec::new(),
+            volumes: Vec::new(),
             ports: Vec::new(),
             balancer,
             is_subject: false,

@@ -13,6 +13,7 @@ mod shelves;
 mod slots;
 mod unit;
 pub(crate) mod versions;
+mod volume;
 mod watched;
 
 pub(crate) use lanes::{Address, Lane, Scope};
@@ -20,6 +21,7 @@ pub(crate) use machine::{Card, Port, Standing};
 pub(crate) use names::{shorten, squeeze};
 pub(crate) use shelves::{Shelf, ShelfKind};
 pub(crate) use unit::{Belief, Look, TaskFacts, Tier, Unit};
+pub(crate) use volume::Volume;
 
 use api::{NodeState, Protocol, PublishMode, ServiceId, TaskId, TaskState, Timestamp};
 use diagnosis::is_troubled;
@@ -170,7 +172,7 @@ impl Picture {
         picture.keep_proxies_together();
         picture.tell_namesakes_apart();
         picture.take_other_networks(&survey.swarms);
-        picture.take_volumes(view);
+        picture.take_volumes(&survey.volumes);
         picture.take_lacking(asked);
         picture
     }

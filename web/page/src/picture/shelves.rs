@@ -1,4 +1,4 @@
-//! The things that do not run: images, secrets, configs and volumes, each with its users.
+//! The things that do not run: images, secrets and configs, each with its users.
 
 use super::Picture;
 use api::{ContainerSpec, FileReference};
@@ -19,21 +19,18 @@ pub(crate) enum ShelfKind {
     /// Only the lack of an overlay has a shelf, since each overlay has a lane.
     Overlay,
     Images,
-    Volume,
     Secret,
     Config,
 }
 
 impl ShelfKind {
-    pub(crate) const ALL: [Self; 5] =
-        [Self::Overlay, Self::Images, Self::Volume, Self::Secret, Self::Config];
+    pub(crate) const ALL: [Self; 4] = [Self::Overlay, Self::Images, Self::Secret, Self::Config];
 
     /// Docker's word for it.
     pub(crate) const fn as_str(self) -> &'static str {
         match self {
             Self::Overlay => "overlay",
             Self::Images => "images",
-            Self::Volume => "volume",
             Self::Secret => "secret",
             Self::Config => "config",
         }
@@ -55,24 +52,6 @@ impl Picture {
         }
     }
 
-    /// A volume belongs to one machine: two of the same name are two volumes.
-    pub(super) fn take_volumes(&mut self, view: &View) {
-        for machine in &view.machines {
-            for name in &machine.volumes {
-                let units = self.card(machine.machine).into_iter().flat_map(|card| &card.units);
-                let users = units.filter(|unit| unit.look.is_up() && unit.volumes.contains(name));
-                let mut users: Vec<String> = users.map(|unit| unit.family.clone()).collect();
-                users.dedup();
-                let whole = format!("{name} ({})", machine.name);
-                self.shelve(
-                    ShelfKind::Volume,
-                    if view.machines.len() > 1 { &whole } else { name },
-                    users,
-                );
-            }
-        }
-    }
-
     pub(super) fn take_images(&mut self, view: &View, images: &[Vec<String>]) {
         for (machine, tags) in view.machines.iter().zip(images) {
             if !tags.is_empty() {
@@ -86,7 +65,6 @@ impl Picture {
         let has_lane = self.lanes.iter().any(|lane| !lane.is_ingress);
         for (part, kind) in [
             (Show::Networks, ShelfKind::Overlay),
-            (Show::Volumes, ShelfKind::Volume),
             (Show::Secrets, ShelfKind::Secret),
             (Show::Configs, ShelfKind::Config),
         ] {

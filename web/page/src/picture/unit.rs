@@ -169,11 +169,8 @@ impl Unit {
         }
     }
 
-    /// Adds its volumes and its rules, and finds its tier.
+    /// Adds its rules, and finds its tier.
     pub(super) fn take_survey(&mut self, survey: &Survey) {
-        for mounted in survey.volumes.iter().filter(|own| Some(own.container) == self.container) {
-            self.volumes.push(mounted.volume.clone());
-        }
         for route in survey.rules.iter().filter(|own| Some(own.proxy) == self.container) {
             let targets =
                 if route.targets.is_empty() { "?".into() } else { route.targets.join(" ") };

@@ -70,9 +70,10 @@ async fn the_map_shows_networks_labels_versions_secrets_and_volumes_when_they_ex
     press("[data-network=n]").await;
     see(".lit[data-lane=n]").await;
     read("[data-picked]", "w VIP 10.0.1.").await;
-    for kind in ["secret", "config", "volume"] {
+    for kind in ["secret", "config"] {
         read(&format!("[data-shelf={kind}]"), "→w").await;
     }
+    read("[data-machine=node2] [data-volumes]", "volume dados, novo, usado por w").await;
     run("docker service update -d --update-delay 9h --image nginx:1.25 w").await;
     see("[data-task-state=running] .v1[data-version='v1.25']").await;
     see("[data-task-state=running] .v0[data-version='v1.24']").await;

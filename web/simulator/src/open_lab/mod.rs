@@ -23,6 +23,7 @@ mod teaching;
 mod time;
 mod traffic;
 mod tutorial;
+mod volumes;
 mod watcher;
 mod way_back;
 

@@ -8,7 +8,7 @@ use lesson::coaching::waiting::end_of_sleep;
 use share::Rc;
 use shell::TerminalView;
 use wire::rehearsing::DeployedStack;
-use wire::{Because, Customer, Flights, Frame, Mark, News, Path, Picked, Survey};
+use wire::{Because, Customer, Flights, Frame, LessonShown, Mark, News, Path, Picked, Survey};
 
 /// Decisions shown under "why".
 const WHY: usize = 40;
@@ -72,7 +72,7 @@ impl OpenLab {
         let lesson = if has_lesson_changed { self.lesson() } else { old.lesson.clone() };
         let (mut survey, mut narration) = (old.survey.clone(), old.narration.clone());
         if has_view_changed || has_lesson_changed || is_new_second {
-            survey = shared(Some(&survey), self.survey(self.desk().lab()));
+            survey = shared(Some(&survey), self.survey(self.desk().lab(), lesson.as_deref()));
             narration = shared(Some(&narration), self.narration(lesson.as_deref()));
         }
         let why = match &self.screen.why_of {
@@ -190,11 +190,12 @@ impl OpenLab {
     }
 
     /// The survey of a lab, without what the lesson keeps back.
-    pub(super) fn survey(&self, lab: &lab::Lab) -> Survey {
+    pub(super) fn survey(&self, lab: &lab::Lab, lesson: Option<&LessonShown>) -> Survey {
         let mut survey = Survey::of(lab);
         if self.player().is_some_and(Player::hides_causes) {
             survey.rules.clear();
         }
+        self.withhold_volumes(&mut survey.volumes, lesson);
         survey
     }
 

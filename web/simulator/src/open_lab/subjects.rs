@@ -10,12 +10,7 @@ use lesson::format::markdown::{Block, Inline};
 
 pub(super) fn of(step: Option<&StepView>, lab: &Lab) -> Vec<String> {
     let Some(step) = step else { return Vec::new() };
-    let mut code = Vec::new();
-    add_blocks(&step.body, &mut code);
-    let lines = step.checks.iter().filter(|line| !line.guard).map(|line| &line.text);
-    for text in lines.chain(step.asks.iter().map(|(ask, _)| &ask.question)) {
-        code.extend(text.split('`').skip(1).step_by(2));
-    }
+    let code = code_of(step);
     let swarms = lab.swarms();
     let services = swarms.iter().flat_map(|swarm| &swarm.store).flat_map(|store| &store.services);
     let containers = lab.view().machines.iter().flat_map(|machine| &machine.containers);
@@ -29,6 +24,17 @@ pub(super) fn of(step: Option<&StepView>, lab: &Lab) -> Vec<String> {
         }
     }
     subjects
+}
+
+/// The code in a step's text, checklist and questions.
+pub(super) fn code_of(step: &StepView) -> Vec<&str> {
+    let mut code = Vec::new();
+    add_blocks(&step.body, &mut code);
+    let lines = step.checks.iter().filter(|line| !line.guard).map(|line| &line.text);
+    for text in lines.chain(step.asks.iter().map(|(ask, _)| &ask.question)) {
+        code.extend(text.split('`').skip(1).step_by(2));
+    }
+    code
 }
 
 fn add_blocks<'a>(blocks: &'a [Block], code: &mut Vec<&'a str>) {

@@ -7,6 +7,7 @@ use super::election::Chronicle;
 use super::narrator::Narrator;
 use super::pace::Pace;
 use super::traffic::Traffic;
+use super::volumes::Undiscovered;
 use crate::host;
 use api::Timestamp;
 use lab::RequestId;
@@ -44,6 +45,7 @@ pub(super) struct Annals {
     pub(super) traffic: Traffic,
     pub(super) chronicle: Chronicle,
     pub(super) narrator: Narrator,
+    pub(super) undiscovered: Undiscovered,
     /// The number of the coach's message that a note in the terminal stands for.
     pub(super) noted: Option<u64>,
     pub(super) error: Option<Rc<FileError>>,
@@ -110,7 +112,8 @@ impl Witness for Watcher {
         self.follow_traffic_blocks(playthrough.player());
         self.mark_commands(&happened.commands);
         self.watch_managers(desk, happened.is_repeated);
-        self.annals.narrator.look(desk.lab(), &self.annals.chronicle);
+        self.annals.undiscovered.follow(desk.lab(), playthrough.player(), &happened.commands);
+        self.annals.narrator.look(desk.lab(), &self.annals.chronicle, &self.annals.undiscovered);
         self.annals.narrator.follow_steps(playthrough.player(), desk.now());
         self.note_file_errors(desk, &happened.commands);
         self.see_lines(playthrough, happened);

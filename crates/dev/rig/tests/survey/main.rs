@@ -5,6 +5,7 @@
 mod losses;
 mod proxies;
 mod swarms;
+mod volumes;
 
 use api::SECOND_US;
 use lesson::story::Story;
@@ -54,15 +55,4 @@ fn behind_traefik() -> Desk {
          --providers.swarm.refreshseconds=600; sleep 2",
     );
     desk
-}
-
-#[test]
-fn only_named_volumes_are_listed() {
-    let mut desk = swarm(1, 1);
-    run(&mut desk, "docker run -d -v /unnamed -v /tmp:/bound nginx; docker volume create idle");
-    assert_eq!(desk.lab().mounted_volumes(), []);
-    run(&mut desk, "docker run -d -v data:/one -v data:/two nginx");
-    let mounted = desk.lab().mounted_volumes();
-    let listed = Vec::from_iter(mounted.iter().map(|own| (own.container, own.volume.as_str())));
-    assert_eq!(listed, [(desk.view().machines[0].containers[0].id, "data")]);
 }

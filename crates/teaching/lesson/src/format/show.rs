@@ -15,7 +15,7 @@ pub enum Show {
     Secrets,
     /// Configs with the services that use them.
     Configs,
-    /// Volumes with their machines.
+    /// Unnamed volumes, beside the named ones.
     Volumes,
     /// The line about the managers' majority.
     Raft,

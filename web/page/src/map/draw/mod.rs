@@ -11,6 +11,7 @@ mod slide;
 mod succession;
 pub(super) mod tiles;
 pub(super) mod units;
+pub(super) mod volumes;
 
 use super::choice::Choice;
 use super::layout::{Layout, Scene, Size, Slide};

@@ -2,6 +2,7 @@
 
 use super::Drawing;
 use super::card::seat;
+use super::volumes::volumes;
 use crate::map::choice::Choice;
 use crate::map::layout::{Area, Ink, Kind, Label, Tile};
 use crate::map::shapes::{group, path, rect, ring, sign, starred, text};
@@ -9,7 +10,6 @@ use crate::picture::Card;
 use crate::picture::versions::Version;
 use yew::prelude::*;
 
-const CYLINDER: &str = "m-4.5-3a4.5 2 0 109 0a4.5 2 0 10-9 0v6a4.5 2 0 009 0v-6";
 const CROSS: &str = "m-3-3l6 6m0-6l-6 6";
 const LINK: &str = "m-5 1h3v3h-3zm6-5h3v3h-3zm0 3l-3 2";
 
@@ -18,6 +18,7 @@ impl Drawing<'_> {
         let framed = |class| group(class, vec![rect("", tile.area, 5), labels(tile)]);
         match (&tile.kind, card) {
             (Kind::Units(units), _) => self.units(card, tile, units),
+            (Kind::Volumes(own), _) => volumes(self.props.tongue, tile, own),
             (Kind::Head, Some(card)) => self.head(card, tile),
             (Kind::Port(port), Some(card)) => self.port(card, tile, port.number, Some(port)),
             (Kind::ClosedPort(number), Some(card)) => self.port(card, tile, *number, None),
@@ -74,7 +75,6 @@ fn label(Label { word, area }: &Label) -> Html {
         Ink::Item | Ink::Address => letters("mn i2"),
         Ink::Fault => letters("fault"),
         Ink::Leader => group("", vec![starred(area.x - 1, area.y), letters("")]),
-        Ink::Volume => group("volume", vec![sign(icon, CYLINDER), letters("mn")]),
         Ink::Network => group("", vec![sign(icon, LINK), letters("mn")]),
         Ink::Mark => {
             group("framed", vec![frame, text("mid", area.middle(), area.y + 11, &word.text)])

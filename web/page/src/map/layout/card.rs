@@ -5,6 +5,7 @@ use super::fold::Depth;
 use super::head::Brevity;
 use super::tile::{GAP, ROW};
 use super::units::Detail;
+use super::volumes::{Form, badges};
 use super::{Area, Ink, Kind, Point, Scene, Tile, letters_in, to_u32};
 use crate::picture::{Card, Lane};
 
@@ -27,6 +28,16 @@ const ATTEMPTS: [(Brevity, Detail, Depth); 7] = [
     (Brevity::Brief, Detail::Scant, Depth::BySoundness),
     (Brevity::Curt, Detail::Bare, Depth::StationsToo),
     (Brevity::Least, Detail::Bare, Depth::StationsToo),
+];
+
+/// Volumes give way together with the head. If none of these attempts fits, they become badges.
+const ATTEMPTS_WITH_VOLUMES: [(usize, Form); 6] = [
+    (0, Form::Named),
+    (1, Form::Named),
+    (1, Form::Counted),
+    (2, Form::Named),
+    (2, Form::Counted),
+    (3, Form::Counted),
 ];
 
 #[derive(Clone, Debug)]
@@ -75,19 +86,27 @@ impl<'a> Scene<'a> {
         let inside = Area { x, y: area.y + PORCH, w, h: area.h - PORCH - FLOOR };
         let columns = self.columns(card, self.is_stack() && area.w >= LEAST_STACK);
         let mut placed = PlacedCard { card, area, tiles: Vec::new(), wires: Vec::new() };
-        for (brevity, detail, depth) in ATTEMPTS {
+        let with_volumes = ATTEMPTS_WITH_VOLUMES.into_iter().filter(|_| !card.volumes.is_empty());
+        let with_badges = (0..ATTEMPTS.len()).map(|attempt| (attempt, Form::Badges));
+        let mut form = Form::Badges;
+        for (attempt, volumes) in with_volumes.chain(with_badges) {
+            let (brevity, detail, depth) = ATTEMPTS[attempt];
             placed.tiles = self.head_tiles(card, inside, brevity);
             let y = placed.tiles.last().map_or(inside.y, |tile| tile.area.bottom()) + GAP;
             let Some(h) = inside.bottom().checked_sub(y) else { continue };
             let room = Area { y, h, ..inside };
-            let unwired = Limit { detail, depth, is_wired: false };
-            let body =
-                self.wired(card, &columns, room).or_else(|| self.plain(&columns, room, unwired));
+            let unwired = Limit { detail, depth, is_wired: false, volumes };
+            let body = self
+                .wired(card, &columns, room, volumes)
+                .or_else(|| self.plain(&columns, room, unwired));
             if let Some(Body { tiles, wires }) = body {
                 placed.tiles.extend(tiles);
-                placed.wires = wires;
+                (placed.wires, form) = (wires, volumes);
                 break;
             }
+        }
+        if form == Form::Badges {
+            placed.tiles.extend(badges(card, area));
         }
         placed.tiles.extend(self.port_tiles(card, area));
         placed
@@ -116,14 +135,21 @@ impl<'a> Scene<'a> {
     }
 
     /// A stack with its networks between its tiers, if every service can keep its name beside them.
-    fn wired(&self, card: &'a Card, columns: &[Column<'a>], room: Area) -> Option<Body<'a>> {
+    fn wired(
+        &self,
+        card: &'a Card,
+        columns: &[Column<'a>],
+        room: Area,
+        volumes: Form,
+    ) -> Option<Body<'a>> {
         let (count, between) = (to_u32(columns.len()), NETWORK + 2 * BEND);
         // A wire would end in the air where its network goes on to another machine.
         let has_all = self.picture.placed().count() == card.units.len();
         if !has_all || count < 2 || count * (LEAST_WIRED_COLUMN + between) > room.w + between {
             return None;
         }
-        let limit = Limit { detail: Detail::Terse, depth: Depth::ByService, is_wired: true };
+        let limit =
+            Limit { detail: Detail::Terse, depth: Depth::ByService, is_wired: true, volumes };
         let tiers = self.side_by_side(columns, room, between, limit)?;
         let mut body = Body { tiles: tiers.concat(), wires: Vec::new() };
         for gap in 1..tiers.len() {

@@ -3,6 +3,7 @@
 use super::fold::{Depth, Folding, foldings};
 use super::tile::{GAP, ROW, stacked_height};
 use super::units::{Detail, Setting};
+use super::volumes::Form;
 use super::{Area, Scene, Tile, to_u32};
 use crate::picture::{Card, Tier};
 
@@ -32,6 +33,8 @@ pub(super) struct Column<'a> {
     /// The tiers whose calls it shows. `None` stands for the calls that come in by a port.
     callers: Vec<Option<Tier>>,
     foldings: Vec<Folding<'a>>,
+    /// The last column has the card's volumes.
+    has_volumes: bool,
 }
 
 /// How far down the ladder a column may go.
@@ -41,6 +44,7 @@ pub(super) struct Limit {
     pub(super) depth: Depth,
     /// Wires lead to its tiles, so they stand in one file.
     pub(super) is_wired: bool,
+    pub(super) volumes: Form,
 }
 
 impl<'a> Scene<'a> {
@@ -57,7 +61,10 @@ impl<'a> Scene<'a> {
             }
             let mut callers: Vec<_> = tiers.iter().copied().map(Some).collect();
             callers.extend(columns.is_empty().then_some(None));
-            columns.push(Column { card, callers, foldings: foldings(groups) });
+            columns.push(Column { card, callers, foldings: foldings(groups), has_volumes: false });
+        }
+        if let Some(last) = columns.last_mut() {
+            last.has_volumes = true;
         }
         columns
     }
@@ -83,7 +90,7 @@ impl<'a> Scene<'a> {
                 for files in fewest..=most_files {
                     let width = ((room.w + AISLE) / files - AISLE).min(WIDEST_TILE);
                     let setting = Setting { card: Some(column.card), width, detail, is_wired };
-                    if let Some(tiles) = self.pack(column, folding, setting, room) {
+                    if let Some(tiles) = self.pack(column, folding, setting, limit.volumes, room) {
                         return Some(tiles);
                     }
                 }
@@ -93,17 +100,22 @@ impl<'a> Scene<'a> {
     }
 
     /// A request's own tiles stand at the foot of the first file, so that they push no unit away.
+    /// The volumes stand below them, and no wider, because a request's line passes between files.
     fn pack(
         &self,
         column: &Column<'a>,
         folding: &Folding<'a>,
         setting: Setting<'a>,
+        volumes: Form,
         room: Area,
     ) -> Option<Vec<Tile<'a>>> {
-        let way = self.way_tiles(setting, &|caller| column.callers.contains(&caller));
-        let mut floor = room.y + (room.h + GAP).checked_sub(stacked_height(&way))?;
+        let mut foot = self.way_tiles(setting, &|caller| column.callers.contains(&caller));
+        if column.has_volumes {
+            foot.extend(self.volume_tiles(column.card, volumes, setting.width));
+        }
+        let mut floor = room.y + (room.h + GAP).checked_sub(stacked_height(&foot))?;
         let (mut tiles, mut y) = (Vec::new(), floor);
-        for tile in way {
+        for tile in foot {
             let tile = tile.at(room.x, y);
             y = tile.area.bottom() + GAP;
             tiles.push(tile);

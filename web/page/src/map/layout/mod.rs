@@ -5,6 +5,7 @@
 //! | `grid` | where the machines stand |
 //! | `card`, `head`, `column` | what a card has room for |
 //! | `fold`, `units`, `stations` | which units share a tile, and what each tile says |
+//! | `volumes` | the tiles at the foot of a card |
 //! | `tray`, `pipes` | what stands below and between the cards |
 //! | `route`, `packet` | the lines of a request, and its card |
 //! | `slide` | the title and the captions around a map |
@@ -26,6 +27,7 @@ mod stations;
 mod tile;
 mod tray;
 mod units;
+mod volumes;
 mod words;
 
 pub(crate) use card::{PlacedCard, Wire};
@@ -93,7 +95,8 @@ impl<'a> Scene<'a> {
     pub(crate) fn place(mut self, stage: Size) -> Layout<'a> {
         let cards = &self.picture.cards;
         let grid = Grid::of(stage, cards.len());
-        let fullest = to_u32(cards.iter().map(|card| card.units.len()).max().unwrap_or(0));
+        let rows = cards.iter().map(|card| card.units.len() + card.volumes.len());
+        let fullest = to_u32(rows.max().unwrap_or(0));
         self.is_roomy = self.is_stack() || fullest * ROOMY_ROW + BESIDE_UNITS <= grid.cards[0].h;
         let placed = cards.iter().zip(&grid.cards).map(|(card, area)| self.place_card(card, *area));
         let piped = self.piped_lanes();

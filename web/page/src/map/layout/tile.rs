@@ -1,7 +1,7 @@
 //! A box with words in it. All text on the map stands in tiles, so no text can cover another.
 
 use super::{Area, Ink, Word, to_u32};
-use crate::picture::{Lane, Port, Shelf, Unit};
+use crate::picture::{Lane, Port, Shelf, Unit, Volume};
 use wire::managers::Seat;
 
 /// The height of a line of words.
@@ -26,6 +26,8 @@ pub(crate) enum Kind<'a> {
     Refusal,
     /// One unit, or a fold of several.
     Units(Vec<&'a Unit>),
+    /// One volume, or several with the same kind of contents.
+    Volumes(Vec<&'a Volume>),
     Balancer,
     LookUp,
     Port(&'a Port),

@@ -16,7 +16,7 @@ use locale::text;
 pub(super) enum Detail {
     /// Like `Rich`, in a higher tile.
     Roomy,
-    /// Also its rules and volumes, and in a stack its networks.
+    /// Also its rules, and in a stack its networks.
     Rich,
     Plain,
     Terse,
@@ -197,7 +197,6 @@ impl<'a> Scene<'a> {
         if !is_relaying {
             words.extend(unit.rules.iter().map(|rule| Ink::Item.word(rule)));
         }
-        words.extend(unit.volumes.iter().map(|volume| Ink::Volume.word(volume)));
         if self.is_stack() && !setting.is_wired {
             let lanes = self.picture.lanes.iter().filter(|lane| !lane.is_ingress);
             let room = letters_in(setting.width - 2 * PADDING - Ink::Network.lead());

@@ -38,7 +38,6 @@ pub(crate) enum Ink {
     Turn,
     ChosenTurn,
     DownTurn,
-    Volume,
     Network,
 }
 
@@ -50,7 +49,7 @@ impl Ink {
     /// The room before its letters, for a sign or a frame.
     pub(crate) const fn lead(self) -> u32 {
         match self {
-            Self::Leader | Self::Version(_) | Self::Volume | Self::Network => 14,
+            Self::Leader | Self::Version(_) | Self::Network => 14,
             Self::Mark | Self::Tally | Self::Turn | Self::ChosenTurn | Self::DownTurn => 2,
             Self::Title
             | Self::Struck
@@ -70,8 +69,8 @@ impl Ink {
 
     /// Whether a reader must be told that such words were left out.
     pub(super) const fn is_counted(self) -> bool {
-        use Ink::{DownTurn, Fault, Item, Mark, Network, Turn, Volume};
-        matches!(self, Item | Fault | Mark | Turn | DownTurn | Volume | Network)
+        use Ink::{DownTurn, Fault, Item, Mark, Network, Turn};
+        matches!(self, Item | Fault | Mark | Turn | DownTurn | Network)
     }
 
     pub(super) fn width(self, text: &str) -> u32 {

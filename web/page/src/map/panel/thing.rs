@@ -4,8 +4,8 @@
 use super::trouble::{diagnosis, log};
 use super::{Props, decisions};
 use crate::map::Action;
-use crate::map::standing::{condition, notes, standing_word, whole_state};
-use crate::picture::{Card, Picture, ServiceRow, Standing, TaskFacts, Unit, word};
+use crate::map::standing::{condition, contents_words, notes, standing_word, whole_state};
+use crate::picture::{Card, Picture, ServiceRow, Standing, TaskFacts, Unit, Volume, word};
 use crate::shared::Intent;
 use crate::widgets::{icon, machine_icon, prose, send, service_class};
 use api::TaskState;
@@ -50,6 +50,12 @@ fn addresses(all: &[crate::picture::Address]) -> Html {
     all.iter().map(|address| fact(&address.network, &address.ip)).collect()
 }
 
+fn volume(tongue: Tongue, volume: &Volume) -> String {
+    let name = volume.short_name();
+    contents_words(tongue, &volume.contents)
+        .map_or_else(|| name.to_owned(), |contents| format!("{name} ({contents})"))
+}
+
 pub(super) fn machine(props: &Props, card: &Card) -> Html {
     let tongue = props.tongue;
     let is_troubled = !notes(tongue, &props.picture, card).is_empty();
@@ -63,6 +69,7 @@ pub(super) fn machine(props: &Props, card: &Card) -> Html {
     };
     let published: Vec<String> =
         card.ports.iter().map(|port| format!("{} {}", port.label(), port.family)).collect();
+    let volumes = Vec::from_iter(card.volumes.iter().map(|own| volume(tongue, own)));
     let named = breakable(tongue, card).into_iter().chain(sides(tongue, &props.picture, card));
     let ports = lab::SWARM_PORTS.map(|port| toggle_port(tongue, card, port));
     let all = named.map(|(label, fault)| (label.to_owned(), fault)).chain(ports);
@@ -79,6 +86,7 @@ pub(super) fn machine(props: &Props, card: &Card) -> Html {
                     { fact(text!(tongue => "page.state"),
                         &condition(tongue, &props.picture, card)) }
                     { listed(text!(tongue => "page.ports"), &published) }
+                    { listed("Volumes", &volumes) }
                     { listed("Labels", &card.labels) }
                 </dl>
                 { shows(props, on, line) }

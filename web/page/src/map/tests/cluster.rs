@@ -38,11 +38,15 @@ impl Cluster {
         Self { desk: lesson::ready_desk(&head.free_lab(), 7), dice: 0 }
     }
 
+    pub(super) fn seeded(self, seed: u32) -> Self {
+        Self { dice: seed.into(), ..self }
+    }
+
     /// Up to nine machines, forty tasks and six networks.
     pub(super) fn drawn(seed: u32) -> Self {
         let machines = [9, 1, 5, 2, 3, 7, 1, 2, 4, 6, 8][seed as usize % 11];
         let managers = if machines >= 3 && seed.is_multiple_of(2) { 3 } else { 1 };
-        let mut cluster = Self { dice: seed.into(), ..Self::of(managers, machines) };
+        let mut cluster = Self::of(managers, machines).seeded(seed);
         let networks = 1 + cluster.roll(6);
         for number in 0..networks {
             cluster.run(&format!("docker network create -d overlay {}", network(number)));

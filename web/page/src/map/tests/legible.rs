@@ -20,6 +20,7 @@ pub(super) fn check(layout: &Layout<'_>) {
         assert_apart(placed.area, own.map(|tile| tile.area));
         assert_named_or_counted(&placed.card.units, &placed.tiles);
         assert_ports_and_faults(layout, placed);
+        assert_each_volume_is_drawn(placed);
     }
     assert_named_or_counted(&layout.scene.picture.waiting, &layout.tiles);
     assert_names_differ(layout);
@@ -76,6 +77,11 @@ fn assert_named_or_counted(units: &[Unit], tiles: &[Tile<'_>]) {
         assert!(name.is_some_and(|name| name.chars().count() >= 2), "{}", title(tile));
         assert!(tile.units().iter().all(|other| other.is_faulty() == unit.is_faulty()));
     }
+}
+
+fn assert_each_volume_is_drawn(placed: &PlacedCard<'_>) {
+    let count = |tile: &Tile<'_>| if let Kind::Volumes(own) = &tile.kind { own.len() } else { 0 };
+    assert_eq!(placed.tiles.iter().map(count).sum::<usize>(), placed.card.volumes.len());
 }
 
 fn assert_no_address_follows_a_server(tile: &Tile<'_>) {

@@ -7,12 +7,14 @@
 //! | `truthful` | holds a picture against what Docker's commands print |
 //! | `scenes` | single rules, each on a cluster that shows it |
 //! | `spoken` | what a screen reader hears, and what it is spared |
+//! | `volumes` | where data is drawn, and how |
 
 mod cluster;
 mod legible;
 mod scenes;
 mod spoken;
 mod truthful;
+mod volumes;
 
 use super::layout::{Scene, Slide, to_u32};
 use super::{Choice, Size, requests};

@@ -2,17 +2,24 @@
 //!
 //! Every [`Event`] has one, and it is evaluated again whenever the sentence is sent to the page.
 
-use super::journal::{Change, Event, Fate, Move, shares_slot};
+use super::journal::{Change, Event, Fate, Move, OldVolume, shares_slot};
 use super::store::{hostname, serves, update_state};
 use super::tasks::{demand, is_wanted, service_of};
 use crate::open_lab::election::leader;
 use api::{Node, NodeState, Task, TaskState};
-use lab::{SwarmView, View};
+use lab::{Lab, SwarmView, View, VolumeContents};
 use wire::managers::{Seat, managers_up, seats};
 
-pub(crate) fn holds(change: &Change, view: &View) -> bool {
+pub(crate) fn holds(change: &Change, lab: &Lab) -> bool {
+    let view = lab.view();
     change.names.iter().all(|name| holds_for(change, name, view).unwrap_or(false))
         && change.moves.iter().all(|moved| is_as_told(moved, view).unwrap_or(false))
+        && change.old_volumes.iter().all(|old| is_kept(old, lab))
+}
+
+fn is_kept(old: &OldVolume, lab: &Lab) -> bool {
+    let contents = lab.volume_contents(old.machine, &old.name);
+    contents.is_some_and(|own| !old.has_data || own == VolumeContents::Written)
 }
 
 /// It is absent if the swarm, or the node or service with this name, is gone.
@@ -51,6 +58,10 @@ fn holds_for(change: &Change, name: &str, view: &View) -> Option<bool> {
         }
         Event::Outage => store?.service(name)?.desired > 0 && !is_serving(view, name),
         Event::Restored => is_serving(view, name),
+        Event::NewVolume(machine) => {
+            let node = view.machines.get(machine.0 as usize)?.node_id;
+            serving(view).any(|task| task.service_annotations.name == name && task.node_id == node)
+        }
     })
 }
 

@@ -3,6 +3,7 @@
 use api::{
     Availability, Node, NodeRole, SECOND_US, Task, TaskId, TaskState, Timestamp, UpdateState,
 };
+use lab::Machine;
 use share::Rc;
 
 /// Changes that are no further apart are gathered.
@@ -51,6 +52,8 @@ pub(crate) enum Event {
     Freed,
     Outage,
     Restored,
+    /// A task has started on a new volume of this machine, and an older volume stayed behind.
+    NewVolume(Machine),
 }
 
 impl Event {
@@ -77,7 +80,15 @@ impl Event {
 
     /// Whether it may happen in the middle of another change without ending that one.
     const fn is_incidental(self) -> bool {
-        matches!(self, Self::Failed | Self::Completed | Self::Freed | Self::Outage | Self::Restored)
+        matches!(
+            self,
+            Self::Failed
+                | Self::Completed
+                | Self::Freed
+                | Self::Outage
+                | Self::Restored
+                | Self::NewVolume(_)
+        )
     }
 }
 
@@ -116,6 +127,15 @@ impl Move {
     }
 }
 
+/// A volume that a task no longer has.
+#[derive(Clone, Debug, PartialEq, Eq)]
+pub(crate) struct OldVolume {
+    pub(super) machine: Machine,
+    pub(super) name: String,
+    /// Without this, the lab does not know what the volume holds.
+    pub(super) has_data: bool,
+}
+
 #[derive(Clone, Debug)]
 pub(crate) struct Change {
     pub(crate) event: Event,
@@ -124,6 +144,8 @@ pub(crate) struct Change {
     pub(crate) moves: Vec<Move>,
     /// The task that ended last, for [`Event::Failed`] and [`Event::Completed`].
     pub(crate) ended: Option<Rc<Task>>,
+    /// For [`Event::NewVolume`].
+    pub(super) old_volumes: Vec<OldVolume>,
     /// When it began, or last had news that a screen reader should hear.
     pub(crate) since: Timestamp,
     pub(super) touched: Timestamp,
@@ -146,6 +168,16 @@ impl Change {
         self.event == Event::Outage
             && self.since.before_us(TOGETHER_US) <= cause.touched
             && cause.moves.iter().any(is_affected)
+    }
+
+    /// Whether it is good news that would make a student overlook a volume which stayed behind.
+    pub(super) fn distracts_from(&self, warning: &Self) -> bool {
+        use UpdateState::{Completed, RollbackCompleted};
+        let is_related = self.since.before_us(GATHERED_US) <= warning.touched
+            || self.names.iter().any(|name| warning.is_about(name));
+        matches!(self.event, Event::Restored | Event::Update(Completed | RollbackCompleted))
+            && matches!(warning.event, Event::NewVolume(_))
+            && is_related
     }
 
     /// Adds a task. It replaces an earlier one of its slot, so a crash loop takes no more room.
@@ -194,6 +226,7 @@ impl Journal {
                 names: Vec::new(),
                 moves: Vec::new(),
                 ended: None,
+                old_volumes: Vec::new(),
                 since: now,
                 touched: now,
                 repeats: 0,

@@ -5,6 +5,7 @@
 //! | `journal` | the latest changes as typed facts; similar ones become one |
 //! | `store` | finds the changes of nodes and services between two states of the store |
 //! | `tasks` | finds the tasks that were made, placed or stopped, and why |
+//! | `volumes` | finds the tasks that started on a new volume, away from their data |
 //! | `condition` | whether a change still describes the swarm |
 //! | `pending` | the reason for which a task is Pending now |
 //! | `wording` | a change as a sentence |
@@ -17,10 +18,12 @@ pub(crate) mod journal;
 mod pending;
 mod store;
 mod tasks;
+mod volumes;
 mod wording;
 
 use super::OpenLab;
 use super::election::{Chronicle, leader};
+use super::volumes::Undiscovered;
 use api::{ServiceId, Timestamp};
 use journal::{Change, Event, Journal};
 use lab::{Lab, Machine, Note, SwarmView, TraceEvent};
@@ -71,10 +74,10 @@ impl Narrator {
     }
 
     /// Notes what has changed since the last look. It is called after every event of the lab.
-    pub(super) fn look(&mut self, lab: &Lab, chronicle: &Chronicle) {
+    pub(super) fn look(&mut self, lab: &Lab, chronicle: &Chronicle, undiscovered: &Undiscovered) {
         self.journal.now = lab.now();
         let position = self.position.replace(lab.trace().position());
-        self.look_at_store(lab);
+        self.look_at_store(lab, undiscovered);
         self.look_at_managers(lab, chronicle);
         match position {
             Some(position) => self.look_for_departures(lab, position),
@@ -82,7 +85,7 @@ impl Narrator {
         }
     }
 
-    fn look_at_store(&mut self, lab: &Lab) {
+    fn look_at_store(&mut self, lab: &Lab, undiscovered: &Undiscovered) {
         let now = &lab.view().swarm;
         if self.store.as_ref().zip(now.as_ref()).is_some_and(|(old, new)| Rc::ptr_eq(old, new)) {
             return;
@@ -99,8 +102,11 @@ impl Narrator {
         self.compare_nodes(&before, now);
         if before.store_index != now.store_index {
             self.compare_services(&before, now);
-            tasks::compare(&mut self.journal, lab, &before, now);
+            let started = tasks::compare(&mut self.journal, lab, &before, now);
             self.compare_serving(now, true);
+            for task in started {
+                volumes::note_start(&mut self.journal, lab, now, task, undiscovered);
+            }
         }
     }
 
@@ -180,21 +186,25 @@ impl OpenLab {
                 text,
                 subject: subject(change),
                 prominence: if is_drawn { Prominence::Listed } else { Prominence::Spoken },
-                is_past: !condition::holds(change, lab.view()),
+                is_past: !condition::holds(change, lab),
             });
         }
-        if let Some(place) = caption(&drawn) {
+        if let Some(place) = caption(&drawn, lab) {
             narration[place].prominence = Prominence::Caption;
         }
         narration
     }
 }
 
-/// The place of the newest change. An outage yields to its cause, which began with it.
-fn caption(drawn: &[(usize, &Change)]) -> Option<usize> {
+/// The place of the newest change. An outage yields to its cause, which began with it, and
+/// good news to a volume that stayed behind.
+fn caption(drawn: &[(usize, &Change)], lab: &Lab) -> Option<usize> {
     let (newest_place, newest) = drawn.iter().max_by_key(|(_, change)| change.since)?;
-    let cause = drawn.iter().rfind(|(_, change)| newest.is_outage_of(change));
-    Some(cause.map_or(*newest_place, |(place, _)| *place))
+    let graver = drawn.iter().rfind(|(_, change)| {
+        newest.is_outage_of(change)
+            || newest.distracts_from(change) && condition::holds(change, lab)
+    });
+    Some(graver.map_or(*newest_place, |(place, _)| *place))
 }
 
 /// The thing whose decisions explain a change further.

@@ -3,7 +3,7 @@
 //! A cause is a condition that the leader's loops test, read from the store of the same instant.
 
 use super::journal::{Event, Fate, Journal, Move, Reason, shares_slot};
-use super::store::{hostname, update_state};
+use super::store::{hostname, serves, update_state};
 use api::{Availability, NodeId, NodeState, Service, ServiceMode, Task, TaskState, UpdateState};
 use lab::{Lab, SwarmView};
 use share::Rc;
@@ -15,6 +15,7 @@ struct Difference<'a> {
     stopped: Vec<&'a Rc<Task>>,
     placed: Vec<&'a Rc<Task>>,
     refused: Vec<&'a Rc<Task>>,
+    started: Vec<&'a Rc<Task>>,
 }
 
 pub(super) fn is_wanted(task: &Task) -> bool {
@@ -44,12 +45,19 @@ fn difference<'a>(before: &SwarmView, now: &'a SwarmView) -> Difference<'a> {
         difference.made.extend(old.is_none().then_some(task));
         difference.placed.extend(begins(is_placed).then_some(task));
         difference.refused.extend(begins(is_refused).then_some(task));
+        difference.started.extend(begins(serves).then_some(task));
     }
     difference
 }
 
-pub(super) fn compare(journal: &mut Journal, lab: &Lab, before: &SwarmView, now: &SwarmView) {
-    let Difference { mut made, stopped, placed, refused } = difference(before, now);
+/// Returns the tasks that have begun to serve.
+pub(super) fn compare<'a>(
+    journal: &mut Journal,
+    lab: &Lab,
+    before: &SwarmView,
+    now: &'a SwarmView,
+) -> Vec<&'a Rc<Task>> {
+    let Difference { mut made, stopped, placed, refused, started } = difference(before, now);
     for old in stopped {
         let successor = made.iter().position(|new| shares_slot(old, new));
         note_stop(journal, (before, now), old, successor.map(|place| made.swap_remove(place)));
@@ -73,6 +81,7 @@ pub(super) fn compare(journal: &mut Journal, lab: &Lab, before: &SwarmView, now:
         let reason = if is_alone { reason(lab, now, task, node.id) } else { None };
         note_place(journal, Move { task: task.clone(), fate: Fate::Placed(node.clone(), reason) });
     }
+    started
 }
 
 pub(super) fn service_of<'a>(store: &'a SwarmView, task: &Task) -> Option<&'a Service> {

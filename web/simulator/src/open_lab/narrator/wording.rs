@@ -4,7 +4,7 @@ use super::journal::{Change, Event, Fate, Move, Reason};
 use super::store::hostname;
 use super::{condition, pending};
 use api::{Availability, NodeRole, Task, TaskSpec, UpdateState};
-use lab::Lab;
+use lab::{Lab, Machine};
 use locale::{Text, Tongue, say, text};
 
 const MAX_NAMED: usize = 3;
@@ -19,7 +19,7 @@ pub(super) fn sentence(change: &Change, lab: &Lab, hides_causes: bool) -> Option
     if hides_causes && !is_drawn_anyway {
         return (!effects.is_empty()).then(|| effects + ".");
     }
-    let mut cause = event(change);
+    let mut cause = event(change, lab);
     let error = change.ended.as_ref().map_or("", |task| &task.status.err);
     if change.event == Event::Failed && !hides_causes && !error.is_empty() {
         cause = format!("{cause} ({})", shortened(error));
@@ -70,7 +70,7 @@ fn task_name(task: &Task) -> String {
     if task.slot == 0 { service.clone() } else { format!("{service}.{}", task.slot) }
 }
 
-fn event(change: &Change) -> String {
+fn event(change: &Change, lab: &Lab) -> String {
     let text = match change.event {
         Event::Managers { members, quorum } => {
             return say!(
@@ -120,8 +120,24 @@ fn event(change: &Change) -> String {
         Event::Freed => text!("story.change.freed"),
         Event::Outage => text!("story.change.outage"),
         Event::Restored => text!("story.change.restored"),
+        Event::NewVolume(machine) => return new_volume(change, machine, lab),
     };
     about(text, &change.names, &"")
+}
+
+/// It speaks of data only where the lab knows of some, and on another machine.
+fn new_volume(change: &Change, home: Machine, lab: &Lab) -> String {
+    let machines = &lab.view().machines;
+    let home_name = machines.get(home.0 as usize).map_or("", |machine| &machine.name);
+    let start = about(text!("story.change.new-volume"), &change.names, &home_name);
+    let knows_data = change.old_volumes.iter().any(|old| old.has_data);
+    let told = Vec::from_iter(change.old_volumes.iter().filter(|old| old.has_data == knows_data));
+    let holders = machines.iter().filter(|own| told.iter().any(|old| old.machine == own.machine));
+    let holders = Vec::from_iter(holders.map(|machine| machine.name.clone()));
+    if knows_data && told.iter().all(|old| old.machine != home) {
+        return about(text!("story.change.data-left"), &holders, &start);
+    }
+    about(text!("story.change.volume-left"), &holders, &start)
 }
 
 /// An update of one service names its new image or its new constraint.

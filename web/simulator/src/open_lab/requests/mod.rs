@@ -55,7 +55,8 @@ impl OpenLab {
     }
 
     pub(super) fn recalled(&self, story: Rc<Story>, met: &Lab, sight: Option<Sight>) -> Customer {
-        let (view, survey) = (Rc::new(met.view().clone()), Rc::new(self.survey(met)));
+        let view = Rc::new(met.view().clone());
+        let survey = Rc::new(self.survey(met, self.screen.frame.lesson.as_deref()));
         Customer::Recalled { story, view, survey, sight }
     }
 

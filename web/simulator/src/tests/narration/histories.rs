@@ -236,7 +236,7 @@ pub(in crate::tests) fn check_present(page: &Page, scene: &str) -> usize {
     if now.nodes.is_empty() {
         return 0;
     }
-    let present = Vec::from_iter(lab.changes().iter().filter(|own| holds(own, lab.desk().view())));
+    let present = Vec::from_iter(lab.changes().iter().filter(|own| holds(own, lab.desk().lab())));
     for change in &present {
         for name in &change.names {
             let listed = is_listed(change.event, name, &now);

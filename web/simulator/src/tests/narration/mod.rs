@@ -2,6 +2,7 @@
 
 mod histories;
 mod present;
+mod volumes;
 
 pub(super) use histories::check_present;
 

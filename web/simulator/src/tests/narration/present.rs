@@ -4,13 +4,13 @@ use super::{CREATE, IDLE_STEP, Page, cluster, lab};
 use wire::Narration;
 
 impl Page {
-    fn run_for(&mut self, line: &str, seconds: u64) {
+    pub(super) fn run_for(&mut self, line: &str, seconds: u64) {
         let first = self.frame.view.machines[0].name.clone();
         self.enter(&first, line);
         self.wait(seconds);
     }
 
-    fn sentence_with(&self, words: &str) -> &Narration {
+    pub(super) fn sentence_with(&self, words: &str) -> &Narration {
         let all = &self.frame.narration;
         all.iter().rfind(|own| own.text.contains(words)).unwrap_or_else(|| panic!("{all:#?}"))
     }
