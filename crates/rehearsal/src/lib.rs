@@ -9,13 +9,15 @@
 //! | 5 | [`report`] | holds the findings, as data and for a reader |
 //!
 //! `run` takes a plan through the first three steps. [`customers`] and [`strip`] give the page the
-//! same steady requests outside a rehearsal.
+//! same steady requests outside a rehearsal. [`diagnosis`] says why a service does not work, here
+//! and in any lab.
 //!
 //! **Invariant:** every finding was seen in a lab, and has the inputs that show it again. What the
 //! lab had to make up or to leave out is a finding of its own, [`Code::NotTested`].
 
 mod cure;
 pub mod customers;
+pub mod diagnosis;
 mod judge;
 pub mod passwords;
 mod read;

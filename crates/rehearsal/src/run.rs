@@ -1,6 +1,7 @@
 //! One pass over a plan: its deployment, and then a trial for each fault. It goes on in pieces.
 
-use crate::judge::{at_rest, excuse, in_trial, one_manager, peers, untested};
+use crate::diagnosis::peers;
+use crate::judge::{at_rest, excuse, in_trial, one_manager, untested};
 use crate::read::plan::Plan;
 use crate::read::setup::{Reason, Setup};
 use crate::read::{data, inputs, stated, traefik};
@@ -131,7 +132,7 @@ fn replace_unconfigured(setup: &mut Setup, seen: &Baseline) -> bool {
     for service in &seen.services {
         let own = &setup.services[service.at];
         let is_traefik = proxy::version(own).is_some() && own.stand_in.is_none();
-        let crashes = at_rest::trouble(setup, service) == Some(Cause::Crashes);
+        let crashes = at_rest::trouble(setup, seen, service) == Some(Cause::Crashes);
         if is_traefik && !crashes && traefik::lacks_routing(setup, own) {
             setup.services[service.at].stand_in = Some(Reason::NoConfiguration);
             has_replaced = true;
@@ -151,8 +152,9 @@ fn replace_excused(setup: &mut Setup, seen: &mut Baseline) -> bool {
             continue;
         }
         let service = &seen.services[at];
-        let Some(cause) = at_rest::trouble(setup, service) else { continue };
-        let mut awaited = peers::failed(setup, seen, service).into_iter();
+        let Some(cause) = at_rest::trouble(setup, seen, service) else { continue };
+        let mut awaited =
+            peers::failed(&seen.observed(), service).into_iter().map(|at| &seen.services[at]);
         if cause.may_follow_from_peer() && awaited.any(|peer| fails_by_itself(setup, seen, peer)) {
             continue;
         }
@@ -171,6 +173,6 @@ fn replace_excused(setup: &mut Setup, seen: &mut Baseline) -> bool {
 
 /// Whether nothing that the lab made up or lacks could have caused a service's failure.
 fn fails_by_itself(setup: &Setup, seen: &Baseline, service: &Service) -> bool {
-    let cause = at_rest::trouble(setup, service);
+    let cause = at_rest::trouble(setup, seen, service);
     cause.is_some_and(|cause| excuse::suspects(setup, seen, service, cause).is_empty())
 }

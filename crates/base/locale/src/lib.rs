@@ -128,7 +128,7 @@ impl Display for Text {
 /// fetched when one is needed.
 #[must_use]
 pub fn comes_later(key: &str) -> bool {
-    const GROUPS: [&str; 25] = [
+    const GROUPS: [&str; 26] = [
         "advice",
         "class",
         "coach.argument",
@@ -138,6 +138,7 @@ pub fn comes_later(key: &str) -> bool {
         "coach.slip",
         "coach.waiting",
         "coach.weaker",
+        "diagnosis",
         "draft",
         "embed",
         "enxame",

@@ -2,7 +2,6 @@
 
 use super::draft::Draft;
 use super::pin::pinned;
-use crate::judge::peers;
 use crate::read::data::{Data, Reach, is_within};
 use crate::read::file::{deploy_labels, pairs};
 use crate::read::ports;
@@ -288,8 +287,7 @@ impl<'a> Case<'a> {
     }
 
     fn network_named(&self) -> Option<Draft<'a>> {
-        let network =
-            proxy::own(self.setup).find_map(|proxy| peers::shared_network(self.own, proxy))?;
+        let network = proxy::own(self.setup).find_map(|proxy| self.own.shared_network(proxy))?;
         let network = self.own.stack.written_name("network", &network).unwrap_or(network);
         let label = proxy::label(self.setup, &deploy_labels(&self.own.body), "network");
         Some(self.draft().label(&label, &network).say(say!("rehearse.cure.network", network)))

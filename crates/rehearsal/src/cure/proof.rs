@@ -1,11 +1,12 @@
 //! The rule that says whether a cure's rehearsal speaks against the cure.
 
 use super::Target;
+use crate::diagnosis::observation::Status;
 use crate::judge::excuse;
 use crate::report::cause::Cause;
 use crate::report::{Code, Finding, Level};
 use crate::run::Run;
-use crate::trials::baseline::{Baseline, Service, Status};
+use crate::trials::baseline::{Baseline, Service};
 
 /// Whether nothing that `after` has shown so far speaks against the cure of a service's finding.
 /// Whatever is new must be less grave than `gravest`.

@@ -1,10 +1,11 @@
 //! The findings of the deployment itself.
 
-use super::rules::answer::{self, Guesses, Request};
+use super::rules::answer::{self, Guesses};
 use super::rules::data::Sharing;
-use super::{
-    asks_socket, blind_at, finding, local_image, local_path, of_stack, peers, readers, rules,
-};
+use super::{asks_socket, blind_at, finding, local_image, local_path, of_stack, readers, rules};
+use crate::diagnosis::endpoints::{Endpoint, ProbeResult};
+use crate::diagnosis::observation::{self, Status};
+use crate::diagnosis::{self, peers};
 use crate::read::data::{
     Data, Files, Reach, has_usual_command, is_for_logs, seems_file, watches_machine,
 };
@@ -14,39 +15,23 @@ use crate::read::stated::Statement;
 use crate::read::{ports, traefik};
 use crate::report::cause::Cause;
 use crate::report::{Code, Finding, Level, quote};
-use crate::trials::baseline::{self, Baseline, Service, Status};
-use crate::trials::endpoints::{Endpoint, ProbeResult};
+use crate::trials::baseline::{Baseline, Service};
 use crate::trials::placement;
 use crate::trials::proxy::{self, PROXY};
 use lab::Writers;
 use locale::say;
 
 /// Why a service does not run, or gives no good answer.
-pub(crate) fn trouble(setup: &Setup, service: &Service) -> Option<Cause> {
-    let cause = symptom(&setup.services[service.at], service)?;
-    let is_cut_off = cause.may_follow_from_peer() && peers::unreached(setup, service).is_some();
-    Some(if is_cut_off { Cause::Unreached } else { cause })
+pub(crate) fn trouble(setup: &Setup, baseline: &Baseline, service: &Service) -> Option<Cause> {
+    let own = &setup.services[service.at];
+    diagnosis::trouble::of(&baseline.observed(), service, &|host| may_exist(own, host))
 }
 
-fn symptom(own: &Declared, service: &Service) -> Option<Cause> {
-    if service.traces.api_refusal.is_some() {
-        return Some(Cause::OldApi);
-    }
-    let listens = !service.listened.is_empty();
-    if let Status::Fails(cause, _) = service.status {
-        let asks_elsewhere = own.check.port().is_some_and(|port| !service.listened.contains(&port));
-        let is_wrong_port = cause == Cause::Unhealthy && listens && asks_elsewhere;
-        return Some(if is_wrong_port { Cause::WrongCheckPort } else { cause });
-    }
-    let (endpoint, probe) = service.endpoint.as_ref().filter(|_| service.answers_badly())?;
-    Some(answer::why_none(&Request {
-        obstacle: endpoint.obstacle.as_ref(),
-        is_routed: endpoint.is_routed,
-        errs: matches!(probe, ProbeResult::Error(_) | ProbeResult::Silent),
-        server_may_wait: !listens && !service.traces.sought.is_empty(),
-        has_port_label: !ports::labelled(own).is_empty(),
-        has_labels_outside: proxy::has_labels_outside(own),
-    }))
+/// Whether a real server may have a host that the lab lacks. One that the files do not name is
+/// made up, or a default of the program.
+fn may_exist(caller: &Declared, host: &str) -> bool {
+    caller.networks().iter().any(|(_, is_external)| *is_external)
+        || !caller.stack.given.text().contains(host)
 }
 
 /// The daemon's words for a Traefik that is too old. Its stand-in never asks, so its tag must tell.
@@ -79,7 +64,9 @@ pub(crate) fn findings(setup: &Setup, baseline: &Baseline) -> Vec<Finding> {
     for (own, service) in setup.services.iter().zip(&baseline.services) {
         let case = Case { setup, baseline, own, service };
         let of_data: Vec<_> = service.data.iter().filter_map(|data| case.data(data)).collect();
-        if let Some(mut failure) = trouble(setup, service).and_then(|cause| case.failure(cause)) {
+        if let Some(mut failure) =
+            trouble(setup, baseline, service).and_then(|cause| case.failure(cause))
+        {
             // The second server on a folder ends because it finds the lock of the first.
             failure.is_implied |= failure.cause == Cause::Crashes
                 && of_data.iter().any(|found| found.cause == Cause::SharesFiles);
@@ -115,7 +102,8 @@ impl Case<'_> {
         let ruling = answer::failure(cause, service.status == Status::Runs, &self.guesses());
         let mut sentences = Vec::new();
         if cause == Cause::Unreached
-            && let Some(host) = peers::unreached(setup, service)
+            && let Some(host) =
+                peers::unreached(&baseline.observed(), service, &|host| may_exist(own, host))
         {
             sentences.push(say!("rehearse.unreached", host));
         }
@@ -140,8 +128,8 @@ impl Case<'_> {
         if ruling == cause.in_doubt() {
             sentences.push(say!("rehearse.other-proxy"));
         }
-        let is_implied =
-            cause.may_follow_from_peer() && !peers::failed(setup, baseline, service).is_empty();
+        let is_implied = cause.may_follow_from_peer()
+            && !peers::failed(&baseline.observed(), service).is_empty();
         Some(Finding { is_implied, ..finding(own, ruling, sentences.join(" ")) })
     }
 
@@ -177,7 +165,7 @@ impl Case<'_> {
                 say!("rehearse.no-answer.silent", url)
             }
         };
-        let traces = baseline::traces(&self.baseline.testbed, &endpoint.publisher, true);
+        let traces = observation::traces(&self.baseline.testbed, &endpoint.publisher, true);
         let log = traces.filter(|_| endpoint.is_routed).unwrap_or_default().log;
         let failing = self.baseline.services.iter().filter(|other| other.answers_badly());
         match quote::of_proxy(&log, &self.own.key, failing.count() == 1) {

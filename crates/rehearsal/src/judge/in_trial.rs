@@ -6,6 +6,7 @@ use super::rules::restart::{self, Abandoned};
 use super::rules::update::{self, BadRelease, Update};
 use super::rules::{self, Ruling};
 use super::{blind_at, finding, of_stack, readers};
+use crate::diagnosis::observation::Observed;
 use crate::read::data::{self, Data, Reach};
 use crate::read::file::binds;
 use crate::read::setup::{Declared, Reason, Setup};
@@ -111,7 +112,7 @@ impl<'a> Case<'a> {
 
     /// Whether the real program may be meant to end. A stand-in never does.
     fn may_be_job(&self) -> bool {
-        let Service { spec, places, endpoint, .. } = self.service;
+        let (Observed { spec, endpoint, .. }, places) = (&**self.service, &self.service.places);
         let is_server = self.own.exposes_port() && data::has_usual_command(self.own);
         let is_used =
             endpoint.is_some() || !spec.endpoint.ports.is_empty() || self.service.has_check();

@@ -8,7 +8,6 @@ pub(crate) mod in_trial;
 mod local_image;
 mod local_path;
 pub(crate) mod one_manager;
-pub(crate) mod peers;
 mod readers;
 mod rules;
 pub(crate) mod untested;

@@ -1,14 +1,16 @@
 //! What the lab has made up, left out or cannot judge.
 
 use super::{finding, of_stack};
-use crate::judge::excuse;
+
+use crate::diagnosis::endpoints::ProbeResult;
+use crate::diagnosis::limits;
+use crate::diagnosis::observation::Status;
 use crate::read::data::{Data, Reach, is_of_machine};
 use crate::read::file::binds;
 use crate::read::setup::{Declared, Reason, Setup};
 use crate::report::Finding;
 use crate::report::cause::Cause;
-use crate::trials::baseline::{Baseline, Service, Status};
-use crate::trials::endpoints::ProbeResult;
+use crate::trials::baseline::{Baseline, Service};
 use crate::trials::fault::crashes;
 use crate::trials::{edited, placement, proxy};
 use compose::value::text;
@@ -166,8 +168,9 @@ fn remarks(setup: &Setup, baseline: &Baseline, service: &Service) -> Vec<String>
 }
 
 fn unchecked_settings(setup: &Setup, baseline: &Baseline, service: &Service) -> Option<String> {
-    let mut settings = excuse::unchecked(setup, baseline, service, &(&service.spec).into());
-    if settings.is_empty() {
+    let lab = baseline.testbed.desk.lab();
+    let mut settings = limits::unchecked(lab, &service.spec, &(&service.spec).into());
+    if settings.is_empty() || setup.services[service.at].stand_in.is_some() {
         return None;
     }
     if settings.len() > MOST_NAMED {

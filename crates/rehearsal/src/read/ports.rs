@@ -15,9 +15,7 @@ pub(crate) fn side(service: &Declared, side: &str) -> Vec<u16> {
 
 /// The labels that tell Traefik a port, each with that port.
 pub(crate) fn labelled(service: &Declared) -> Vec<(String, u16)> {
-    let labels = deploy_labels(&service.body).into_iter();
-    let own = labels.filter(|(key, _)| key.to_lowercase().ends_with(".loadbalancer.server.port"));
-    own.filter_map(|(key, port)| Some((key, port.parse().ok()?))).collect()
+    crate::trials::proxy::labelled_ports(&deploy_labels(&service.body))
 }
 
 /// The ports to which requests from outside are led.

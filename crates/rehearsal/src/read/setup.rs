@@ -257,6 +257,12 @@ impl Declared {
         self.body.get("deploy").unwrap_or(&Value::Null)
     }
 
+    pub(crate) fn shared_network(&self, other: &Self) -> Option<String> {
+        let others = other.networks();
+        let mut own = self.networks().into_iter().map(|(name, _)| name);
+        own.find(|name| others.iter().any(|(other, _)| other == name))
+    }
+
     /// Its networks by their names in the swarm, each with whether it is external.
     pub(crate) fn networks(&self) -> Vec<(String, bool)> {
         let own = sub(&self.body, "networks").filter(|networks| !networks.is_empty());

@@ -18,6 +18,7 @@ pub enum Cause {
     RollbackOverlaps,
     IgnoredAddress,
     Unplaced,
+    NoAddress,
     MissingImage,
     OldApi,
     Rejected,
@@ -85,7 +86,7 @@ pub(crate) const CONDITION: Keys = &["deploy", "restart_policy", "condition"];
 pub(crate) const ATTEMPTS: Keys = &["deploy", "restart_policy", "max_attempts"];
 pub(crate) const DELAY: Keys = &["deploy", "restart_policy", "delay"];
 const UPDATE: Keys = &["deploy", "update_config"];
-const MEMORY: Keys = &["deploy", "resources", "limits", "memory"];
+pub(crate) const MEMORY: Keys = &["deploy", "resources", "limits", "memory"];
 
 impl Cause {
     /// The usual code and level of its findings, and the keys that they point at.
@@ -104,7 +105,7 @@ impl Cause {
             Self::Rejected | Self::Crashes => (Code::NeverStarts, Level::Serious, &[]),
             Self::OutOfMemory => (Code::NeverStarts, Level::Serious, MEMORY),
             Self::WrongCheckPort | Self::Unhealthy => (Code::NeverStarts, Level::Serious, CHECK),
-            Self::Unreached => (Code::NeverStarts, Level::Serious, &["networks"]),
+            Self::Unreached | Self::NoAddress => (Code::NeverStarts, Level::Serious, &["networks"]),
             Self::Ends => (Code::NeverStarts, Level::Serious, &["command"]),
             Self::OnWorker => (Code::NeedsManager, Level::Serious, CONSTRAINTS),
             Self::WrongPort => (Code::NoAnswer, Level::Serious, &["ports"]),
@@ -165,6 +166,7 @@ impl Cause {
             Self::Overlaps | Self::RollbackOverlaps => text!("rehearse.why.overlaps"),
             Self::IgnoredAddress => text!("rehearse.why.ignored-address"),
             Self::Unplaced => text!("rehearse.why.unplaced"),
+            Self::NoAddress => text!("rehearse.why.no-address"),
             Self::MissingImage => text!("rehearse.why.missing-image"),
             Self::OldApi => text!("rehearse.why.old-api"),
             Self::Rejected => text!("rehearse.why.rejected"),

@@ -1,24 +1,29 @@
 //! Chooses the lines of a log that a report quotes. No finding, level or cure depends on them.
 
+use crate::diagnosis::observation::{Observed, Status};
 use crate::report::cause::Cause;
 use crate::report::mask::Mask;
-use crate::trials::baseline::{Service, Status};
 
 /// The most characters of a service's last words.
 const LONGEST: usize = 300;
 
 /// The end of a service's log, or the output of its failed check.
-pub(crate) fn last_words(service: &Service, mask: &Mask) -> String {
-    let log = &service.traces.log;
-    let from = if matches!(service.status, Status::Fails(Cause::Unhealthy, _)) {
+pub(crate) fn last_words(service: &Observed, mask: &Mask) -> String {
+    let is_unhealthy = matches!(service.status, Status::Fails(Cause::Unhealthy, _));
+    let lines = last_lines(&service.traces.log, is_unhealthy, 2);
+    // A value that is cut in two would no longer be found.
+    mask.quoted(&lines.join(" ")).chars().take(LONGEST).collect()
+}
+
+/// A log from its last error on. That of an unhealthy container ends with the check's output.
+pub(crate) fn last_lines(log: &[String], is_unhealthy: bool, maximum: usize) -> Vec<String> {
+    let from = if is_unhealthy {
         log.len().saturating_sub(1)
     } else {
         let error = log.iter().rposition(|line| line.to_lowercase().starts_with("error"));
         error.unwrap_or(log.len().saturating_sub(2))
     };
-    let lines: Vec<_> = log[from..].iter().take(2).map(|line| plain(line)).collect();
-    // A value that is cut in two would no longer be found.
-    mask.quoted(&lines.join(" ")).chars().take(LONGEST).collect()
+    log[from..].iter().take(maximum).map(|line| plain(line)).collect()
 }
 
 /// Traefik's last complaint about a service. It does not name a service that it skips, so such a

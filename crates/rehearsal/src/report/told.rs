@@ -1,8 +1,9 @@
 //! Describes the deployment and each trial, whether or not they have found anything.
 
+use crate::diagnosis::observation::Status;
 use crate::read::setup::Setup;
 use crate::report::Tried;
-use crate::trials::baseline::{Baseline, Service, Status};
+use crate::trials::baseline::{Baseline, Service};
 use crate::trials::trial::{Seen, Trial};
 use api::SECOND_US;
 use locale::say;

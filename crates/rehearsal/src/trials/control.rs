@@ -1,8 +1,9 @@
 //! Control experiments for a service that crashes. Each changes one thing on a copy of the lab, to
 //! tell a mistake in the file from the effect of something that was made up.
 
-use super::baseline::{self, Baseline, Service, Status};
+use super::baseline::{self, Baseline, Service};
 use super::proxy;
+use crate::diagnosis::observation::Status;
 use crate::read::data::seems_file;
 use crate::read::file::pairs;
 use crate::read::setup::Setup;

@@ -4,7 +4,6 @@ pub(crate) mod baseline;
 pub(crate) mod control;
 pub(crate) mod deploy;
 pub(crate) mod edited;
-pub(crate) mod endpoints;
 pub(crate) mod fault;
 pub(crate) mod placement;
 pub(crate) mod proxy;

@@ -70,20 +70,50 @@ impl Router {
     }
 }
 
-/// The routers of a service that name a host or a path, also if their labels are misplaced.
+/// The two sets of labels in which people write a service's routers.
+pub(crate) struct RouterLabels {
+    of_service: api::Labels,
+    /// In a swarm, Traefik does not read these.
+    of_containers: api::Labels,
+}
+
+impl RouterLabels {
+    pub(crate) fn of(spec: &api::ServiceSpec) -> Self {
+        let of_containers = spec.task.container.labels.clone();
+        Self { of_service: spec.annotations.labels.clone(), of_containers }
+    }
+
+    pub(crate) fn declared(service: &Declared) -> Self {
+        let of_containers = labels(&service.body, "labels");
+        Self { of_service: deploy_labels(&service.body), of_containers }
+    }
+
+    /// The routers that name a host or a path, also if their labels are misplaced.
+    pub(crate) fn routers(&self) -> Vec<Router> {
+        let own = routers_in(&self.of_service);
+        if own.is_empty() { routers_in(&self.of_containers) } else { own }
+    }
+
+    /// Whether the routers stand only in the labels of the containers.
+    pub(crate) fn are_misplaced(&self) -> bool {
+        routers_in(&self.of_service).is_empty() && !routers_in(&self.of_containers).is_empty()
+    }
+}
+
 pub(crate) fn routers(service: &Declared) -> Vec<Router> {
-    let own = routers_in(deploy_labels(&service.body));
-    if own.is_empty() { routers_in(labels(&service.body, "labels")) } else { own }
+    RouterLabels::declared(service).routers()
 }
 
-/// Whether a service's routers stand only in the labels of its containers.
-pub(crate) fn has_labels_outside(service: &Declared) -> bool {
-    routers_in(deploy_labels(&service.body)).is_empty() && !routers(service).is_empty()
+/// The labels that tell Traefik a port, each with that port.
+pub(crate) fn labelled_ports(labels: &api::Labels) -> Vec<(String, u16)> {
+    let own =
+        labels.iter().filter(|(key, _)| key.to_lowercase().ends_with(".loadbalancer.server.port"));
+    own.filter_map(|(key, port)| Some((key.clone(), port.parse().ok()?))).collect()
 }
 
-fn routers_in(labels: api::Labels) -> Vec<Router> {
+fn routers_in(labels: &api::Labels) -> Vec<Router> {
     let labels: api::Labels =
-        labels.into_iter().map(|(key, value)| (key.to_lowercase(), value)).collect();
+        labels.iter().map(|(key, value)| (key.to_lowercase(), value.clone())).collect();
     if labels.get("traefik.enable").is_some_and(|value| value == "false") {
         return Vec::new();
     }
@@ -104,7 +134,10 @@ fn first_argument<'a>(rule: &'a str, matcher: &str) -> Option<&'a str> {
 
 /// The version that a service's image names, if it is Traefik's.
 pub(crate) fn version(service: &Declared) -> Option<TraefikVersion> {
-    let image = service.reference.as_ref()?;
+    version_of(service.reference.as_ref()?)
+}
+
+pub(crate) fn version_of(image: &api::Reference) -> Option<TraefikVersion> {
     let is_traefik = matches!(image.path.as_str(), "library/traefik" | "traefik/traefik");
     is_traefik.then(|| TraefikVersion::of(image.tag.as_deref().unwrap_or_default()))
 }

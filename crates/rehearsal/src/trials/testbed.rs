@@ -1,8 +1,6 @@
 //! A lab in which things are typed, with the inputs that lead to it.
 
-use api::{
-    ContainerId, ContainerState, ContainerStatusWord, SECOND_US, Task, TaskState, Timestamp,
-};
+use api::{ContainerId, ContainerStatusWord, SECOND_US, Task, TaskState, Timestamp};
 use lab::{MachineView, ServiceView, SwarmView};
 use shell::{Desk, DeskInput};
 
@@ -83,6 +81,10 @@ impl Testbed {
         self.swarm()?.service(name)
     }
 
+    pub(crate) fn spec(&self, name: &str) -> Option<&api::ServiceSpec> {
+        Some(&self.service(name)?.service.spec)
+    }
+
     /// All tasks of a service that the swarm remembers.
     pub(crate) fn tasks(&self, service: &str) -> impl Iterator<Item = &Task> {
         let all = self.swarm().into_iter().flat_map(|swarm| &swarm.tasks);
@@ -105,12 +107,6 @@ impl Testbed {
         }
         names.sort_unstable();
         names
-    }
-
-    /// The state of a task's container.
-    pub(crate) fn state_of(&self, task: &Task) -> Option<ContainerState> {
-        let engine = self.desk.lab().at(self.machine_of(task)?.machine)?.engine();
-        Some(engine.summary(task.status.container.as_ref()?.id)?.state)
     }
 
     /// The tasks of a service whose containers run, whatever the swarm says of them.
@@ -143,12 +139,7 @@ impl Testbed {
 
     /// Docker's words for a task of a service that no node takes.
     pub(crate) fn unplaced(&self, service: &str) -> Option<&str> {
-        let waits = |task: &&Task| {
-            task.status.state == TaskState::Pending && task.desired_state <= TaskState::Running
-        };
-        self.tasks(service)
-            .filter(waits)
-            .map(|task| task.status.err.as_str())
-            .find(|why| !why.is_empty())
+        let waiting = self.tasks(service).find(|task| crate::diagnosis::task::waits_for_node(task));
+        waiting.map(|task| task.status.err.as_str())
     }
 }

@@ -1,7 +1,7 @@
 //! One fault on a copy of the baseline, under steady requests, until the swarm has settled again.
 
+use crate::diagnosis::endpoints::Endpoint;
 use crate::trials::baseline::{Baseline, Service};
-use crate::trials::endpoints::Endpoint;
 use crate::trials::fault::{Fault, Outage, ServiceFault};
 use crate::trials::proxy::PROXY;
 use crate::trials::testbed::{Replay, Testbed};
@@ -225,7 +225,7 @@ pub(crate) fn replay(baseline: &Baseline, fault: &Fault) -> Replay {
     let routed = || {
         baseline
             .running()
-            .filter_map(Service::working_endpoint)
+            .filter_map(|service| service.working_endpoint())
             .filter(|endpoint| endpoint.is_routed)
     };
     let apps = baseline

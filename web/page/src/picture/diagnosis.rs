@@ -5,6 +5,7 @@ use api::{Task, TaskState, UpdateState};
 use course::error_page;
 use lab::{ServiceView, SwarmView};
 use locale::{Tongue, say};
+use rehearsal::diagnosis::task::{has_ended_badly, waits_for_node};
 use wire::tasks::{same_slot, tasks_of};
 
 /// One thing to know about a service.
@@ -18,11 +19,6 @@ pub(crate) struct Fact {
     pub(crate) page: Option<&'static str>,
 }
 
-const fn waits_for_node(task: &Task) -> bool {
-    matches!((task.status.state, task.desired_state), (TaskState::Pending, TaskState::Running))
-        && !task.status.err.is_empty()
-}
-
 fn is_paused(service: &ServiceView) -> bool {
     let state = service.service.update_status.as_ref().map(|update| update.state);
     matches!(state, Some(UpdateState::Paused | UpdateState::RollbackPaused))
@@ -30,16 +26,9 @@ fn is_paused(service: &ServiceView) -> bool {
 
 /// Whether a service needs attention: it lacks tasks for a known reason, or its update is paused.
 pub(crate) fn is_troubled(swarm: &SwarmView, service: &ServiceView) -> bool {
-    let is_fault = |task: &&Task| ends_badly(service, task) || waits_for_node(task);
+    let is_fault = |task: &&Task| has_ended_badly(task) || waits_for_node(task);
     let lacks = service.running + service.completed < service.desired;
     is_paused(service) || lacks && tasks_of(swarm, service).iter().any(is_fault)
-}
-
-/// Only a job's program is meant to end.
-fn ends_badly(service: &ServiceView, task: &Task) -> bool {
-    let state = task.status.state;
-    matches!(state, TaskState::Failed | TaskState::Rejected)
-        || state == TaskState::Complete && service.service.job_status.is_none()
 }
 
 /// The facts about a service, or about the slot of one of its tasks.
@@ -62,7 +51,7 @@ pub(crate) fn facts(
         let (count, why) = (waiting.len(), &task.status.err);
         facts.push(grave(say!(tongue => "page.diagnosis.no-node", count, why), ps.clone(), why));
     }
-    let ended: Vec<&Task> = tasks.iter().copied().filter(|it| ends_badly(service, it)).collect();
+    let ended: Vec<&Task> = tasks.iter().copied().filter(|it| has_ended_badly(it)).collect();
     if let Some(newest) = ended.first() {
         let limit = swarm.cluster.as_ref().map(|it| it.spec.task_history_retention_limit);
         let in_slot = tasks.iter().filter(|task| same_slot(newest, task)).count();

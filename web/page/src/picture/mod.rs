@@ -28,8 +28,8 @@ use diagnosis::is_troubled;
 use lab::tracing::Party;
 use lab::{Machine, SwarmView, View};
 use lesson::Show;
-use lesson::coaching::waiting::lacks_address;
 use litemap::LiteMap;
+use rehearsal::diagnosis::task::lacks_address;
 use wire::managers::Seat;
 use wire::{Election, Refusals, Survey};
 

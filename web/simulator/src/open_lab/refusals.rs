@@ -1,10 +1,11 @@
 //! Why each machine refuses a task, in words for its card.
 
 use super::OpenLab;
-use api::{Task, TaskState};
+use api::Task;
 use lab::Refusal;
 use lesson::Player;
 use locale::say;
+use rehearsal::diagnosis::task::waits_for_node;
 use wire::{Picked, Refusals};
 
 impl OpenLab {
@@ -14,10 +15,7 @@ impl OpenLab {
             return None;
         }
         let view = self.desk().view();
-        let waiting = view.swarm.as_ref()?.tasks.iter().filter(|task| {
-            (task.status.state, task.desired_state) == (TaskState::Pending, TaskState::Running)
-                && !task.status.err.is_empty()
-        });
+        let waiting = view.swarm.as_ref()?.tasks.iter().filter(|task| waits_for_node(task));
         let task = waiting.min_by_key(|task| (!self.is_picked(task), task.meta.created_at))?;
         let mut reasons = Vec::new();
         for (node, refusal) in self.desk().lab().refusals(task) {

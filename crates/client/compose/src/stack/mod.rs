@@ -19,7 +19,7 @@ pub(crate) mod short;
 pub(crate) mod template;
 mod wording;
 
-pub use self::template::{Mention, mentions};
+pub use self::template::{Mention, mentions, substitute};
 pub use config::config;
 pub use short::volume as volume_spec;
 

@@ -168,7 +168,7 @@ pub fn mentions(text: &str) -> impl Iterator<Item = Mention<'_>> {
 }
 
 /// The text with its variables replaced, or what is wrong.
-fn substitute(text: &str, vars: &Vars) -> Result<String, String> {
+pub fn substitute(text: &str, vars: &Vars) -> Result<String, String> {
     let mut out = String::with_capacity(text.len());
     let mut wrong = None;
     for piece in pieces(text) {

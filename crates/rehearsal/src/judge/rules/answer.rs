@@ -1,43 +1,8 @@
-//! Why a service that runs gives no good answer, and how sure the lab is of a failure.
+//! How sure the lab is of a failure that it has seen before any fault.
 
 use super::Ruling;
 use crate::report::cause::Cause;
 use crate::report::{Code, Level};
-use lab::tracing::Cause::{self as Obstacle, LoopbackOnly, NoCommonNetwork, NotListening};
-
-/// A request that got no good answer.
-#[derive(Clone, Copy, Debug, Default)]
-pub(crate) struct Request<'a> {
-    /// What stopped it, as its trace says.
-    pub(crate) obstacle: Option<&'a Obstacle>,
-    pub(crate) is_routed: bool,
-    /// It met a server's error or silence, and no refusal.
-    pub(crate) errs: bool,
-    /// The server has turned to another host, and may open its port once that has answered.
-    pub(crate) server_may_wait: bool,
-    pub(crate) has_port_label: bool,
-    /// The routers stand under `labels`, and not under `deploy`.
-    pub(crate) has_labels_outside: bool,
-}
-
-pub(crate) fn why_none(request: &Request<'_>) -> Cause {
-    if !request.is_routed {
-        let is_closed = matches!(request.obstacle, Some(NotListening(_) | LoopbackOnly));
-        return if is_closed && !request.server_may_wait { Cause::WrongPort } else { Cause::Errs };
-    }
-    if matches!(request.obstacle, Some(NoCommonNetwork(_))) {
-        return Cause::WrongNetwork;
-    }
-    let listens_elsewhere =
-        matches!(request.obstacle, Some(NotListening(ports)) if !ports.is_empty());
-    if listens_elsewhere && request.has_port_label {
-        return Cause::WrongPortLabel;
-    }
-    if request.errs {
-        return Cause::Errs;
-    }
-    if request.has_labels_outside { Cause::LabelsOutside } else { Cause::NotRouted }
-}
 
 /// What the lab has guessed around a service that fails.
 #[derive(Clone, Copy, Debug, Default)]
@@ -82,23 +47,6 @@ const fn may_be_routed_otherwise(cause: Cause, guesses: &Guesses) -> bool {
 mod tests {
     use super::*;
     use Cause::*;
-
-    #[test]
-    fn the_trace_tells_why_a_request_failed() {
-        let elsewhere = NotListening(vec![80]);
-        let direct = Request { obstacle: Some(&elsewhere), errs: true, ..Request::default() };
-        let routed = Request { is_routed: true, ..Request::default() };
-        for (seen, wanted) in [
-            (direct, WrongPort),
-            (Request { server_may_wait: true, ..direct }, Errs),
-            (Request { is_routed: true, ..direct }, Errs),
-            (Request { is_routed: true, has_port_label: true, ..direct }, WrongPortLabel),
-            (routed, NotRouted),
-            (Request { has_labels_outside: true, ..routed }, LabelsOutside),
-        ] {
-            assert_eq!(why_none(&seen), wanted, "{seen:?}");
-        }
-    }
 
     #[test]
     fn a_guess_makes_a_question_of_the_failures_that_it_bears_on() {

@@ -2,7 +2,6 @@
 //! of its cases stands below it. No rule sees a lab, a file or a log.
 
 pub(crate) mod answer;
-pub(crate) mod blame;
 pub(crate) mod data;
 pub(crate) mod outage;
 pub(crate) mod restart;

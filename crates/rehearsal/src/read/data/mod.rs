@@ -173,10 +173,20 @@ pub(crate) fn misstated(service: &Declared) -> Option<&str> {
 
 /// Whether a service starts its image's own server. A database's image also runs its backups.
 pub(crate) fn has_usual_command(service: &Declared) -> bool {
-    let usual = service.image.as_ref().and_then(|image| image.config.cmd.first());
-    let is_usual = |word: &String| word.starts_with('-') || Some(word) == usual;
-    words(&service.body, "entrypoint").is_empty()
-        && words(&service.body, "command").first().is_none_or(is_usual)
+    let (entrypoint, command) =
+        (words(&service.body, "entrypoint"), words(&service.body, "command"));
+    is_usual(service.image.as_deref(), &entrypoint, &command)
+}
+
+/// Whether an entry point and a command start an image's own program.
+pub(crate) fn is_usual(
+    image: Option<&lab::registry::ImageData>,
+    entrypoint: &[String],
+    command: &[String],
+) -> bool {
+    let usual = image.and_then(|image| image.config.cmd.first());
+    let is_own = |word: &String| word.starts_with('-') || Some(word) == usual;
+    entrypoint.is_empty() && command.first().is_none_or(is_own)
 }
 
 /// The places where a service keeps data or may do so. `serves` says that its image's server runs.

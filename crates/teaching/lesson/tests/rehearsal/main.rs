@@ -9,6 +9,7 @@ mod files;
 mod judged;
 mod marked;
 mod masked;
+mod planted;
 mod spread;
 
 use lesson::rehearse::{self, whole};

@@ -9,6 +9,7 @@ use crate::checks::eval::Scene;
 use crate::format::transcript::Action;
 use crate::player::judge::Judge;
 use api::{Note, Task, TaskState, Timestamp, UpdateState, note};
+use rehearsal::diagnosis::task::{self, FailedProbe};
 use shell::Desk;
 use shell::command_line;
 
@@ -85,6 +86,7 @@ fn failing_task(origin: &Origin, desk: &Desk) -> Option<(Note, Evidence)> {
             task.service_id == Some(service.id)
                 && task.spec == service.spec.task
                 && !task.status.err.is_empty()
+                && task::fault(desk.lab(), task).is_some()
         });
         if let Some(task) = failed.max_by_key(|task| task.status.timestamp) {
             let (service, error) =
@@ -119,12 +121,8 @@ fn failing_probe(origin: &Origin, desk: &Desk) -> Option<Note> {
 
 /// When a task's last probe ended, and what it printed, if it failed.
 fn last_probe(task: &Task, desk: &Desk) -> Option<(Timestamp, String)> {
-    let machine = desk.view().machines.iter().find(|own| own.node_id == task.node_id)?;
-    let container = machine.containers.iter().find(|own| own.task == Some(task.id))?;
-    let health = desk.lab().at(machine.machine)?.engine().summary(container.id)?.state.health?;
-    let (_, ended, code, output) = health.log.last().filter(|(_, _, code, _)| *code != 0)?;
-    let printed = output.lines().rfind(|line| !line.trim().is_empty());
-    Some((*ended, printed.map_or_else(|| format!("exit {code}"), |line| line.replace('`', "'"))))
+    let FailedProbe { ended, status, output } = task::failed_probe(desk.lab(), task)?;
+    Some((ended, output.map_or_else(|| format!("exit {status}"), |line| line.replace('`', "'"))))
 }
 
 /// A line asks for a stack's file, and she has changed the stack's service by a command.

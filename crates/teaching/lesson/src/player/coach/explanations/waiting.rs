@@ -3,6 +3,7 @@
 use api::{NodeRole, Note, Task, TaskState, Timestamp, Words, note};
 use lab::MachineView;
 use locale::Tongue;
+use rehearsal::{Cause, diagnosis};
 use shell::{Desk, command_line};
 
 /// A command that waits for so long gets an explanation.
@@ -169,7 +170,7 @@ fn stuck_service(desk: &Desk, line: &str, since: Timestamp) -> Option<Note> {
         let updates = view.service.update_status.is_some();
         let tasks = swarm.tasks.iter().filter(own);
         let mut tasks = tasks.filter(|task| !updates || task.status.state < TaskState::Running);
-        tasks.find_map(|task| trouble(task, since, desk.now()))
+        tasks.find_map(|task| trouble(desk, task, since))
     })?;
     let converges = |words: &[&str]| {
         matches!(words, ["docker", "service", "create" | "update" | "scale" | "rollback", ..])
@@ -178,28 +179,19 @@ fn stuck_service(desk: &Desk, line: &str, since: Timestamp) -> Option<Note> {
     any_command(line, converges).then_some(why)
 }
 
-fn trouble(task: &Task, since: Timestamp, now: Timestamp) -> Option<Note> {
-    let (name, error, state) =
-        (&task.service_annotations.name, &task.status.err, task.status.state);
-    let wanted = task.desired_state <= TaskState::Running;
-    let new = task.meta.created_at >= since;
-    if state == TaskState::Pending && wanted && !error.is_empty() {
-        Some(note!("coach.waiting.no-node", service = name, error))
-    } else if wanted && lacks_address(task, now) {
-        Some(note!("coach.waiting.no-address", service = name))
-    } else if new && matches!(state, TaskState::Failed | TaskState::Rejected) {
-        Some(note!("coach.waiting.task-failed", service = name, error))
-    } else if new && state == TaskState::Complete && task.job_iteration.is_none() {
-        Some(note!("coach.waiting.task-ends", service = name))
-    } else {
-        None
+fn trouble(desk: &Desk, task: &Task, since: Timestamp) -> Option<Note> {
+    let (service, error) = (&task.service_annotations.name, &task.status.err);
+    let cause = diagnosis::task::fault(desk.lab(), task)?;
+    if cause == Cause::Unplaced {
+        return Some(note!("coach.waiting.no-node", service, error));
     }
-}
-
-/// Whether a task waits for an IP address. A task that gets its addresses leaves `New` at once.
-#[must_use]
-pub fn lacks_address(task: &Task, now: Timestamp) -> bool {
-    task.status.state == TaskState::New && now.since_us(task.meta.created_at) > 2_000_000
+    if cause == Cause::NoAddress {
+        return Some(note!("coach.waiting.no-address", service));
+    }
+    (task.meta.created_at >= since).then(|| match task.status.state == TaskState::Complete {
+        true => note!("coach.waiting.task-ends", service),
+        false => note!("coach.waiting.task-failed", service, error),
+    })
 }
 
 #[cfg(test)]

@@ -7,7 +7,7 @@ use crate::read::inputs::Effect;
 use crate::report::cause::Cause;
 
 /// Something that the lab made up or lacks.
-#[derive(Clone, Copy, Debug)]
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub(crate) enum Gap {
     Input(Effect),
     /// A variable in the image's name.

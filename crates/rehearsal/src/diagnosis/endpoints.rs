@@ -1,14 +1,13 @@
 //! Where a service answers to the outside: through a router of Traefik, or at a published port.
 
-use crate::read::ports::targets;
-use crate::read::setup::{Declared, Setup};
-use crate::trials::proxy::{self, PROXY};
+use super::observation::{health_check, reference};
+use crate::trials::proxy::{self, PROXY, RouterLabels};
 use crate::trials::testbed::Testbed;
 use crate::trials::traffic::Address;
 use api::{PortConfig, Protocol, PublishMode, SECOND_US};
 use lab::os::tls::Hello;
 use lab::os::{HttpRequest, HttpResponse};
-use lab::tracing::{Cause, RequestTrace};
+use lab::tracing::{Cause, RequestTrace, Station};
 use lab::{HttpOutcome, HttpReply, RequestId};
 use shell::Desk;
 use shell::sh::quote;
@@ -28,11 +27,41 @@ pub(crate) struct Endpoint {
     pub(crate) fits_rule: bool,
     /// Why the first probe did not get through to the service, as its trace says.
     pub(crate) obstacle: Option<Cause>,
+    /// The failed call that a server made in order to answer that probe.
+    pub(crate) failed_call: Option<FailedCall>,
     is_secure: bool,
     /// The request's host name. If it is empty, the request names the machine.
     host: String,
-    port: u16,
+    pub(super) port: u16,
     path: String,
+}
+
+#[derive(Clone, Debug, PartialEq, Eq)]
+pub(crate) struct FailedCall {
+    /// The service that made it.
+    pub(crate) caller: Option<String>,
+    /// The service that it reached, or else the host that it asked for.
+    pub(crate) host: String,
+    pub(crate) port: u16,
+    pub(crate) cause: Cause,
+}
+
+impl FailedCall {
+    fn of(trace: &RequestTrace) -> Option<Self> {
+        let call = trace.culprit().filter(|culprit| culprit.id != trace.id)?;
+        // A proxy may have resolved the name when it started.
+        let reached = call.legs.iter().rev().find_map(|leg| match &leg.to {
+            Station::Container(party) => party.service.clone(),
+            Station::Balancer(balancer) => Some(balancer.service.clone()),
+            Station::Outside | Station::Machine(_) | Station::Port(_) => None,
+        });
+        Some(Self {
+            caller: call.caller.party().and_then(|party| party.service.clone()),
+            host: reached.unwrap_or_else(|| call.asked.host.clone()),
+            port: call.asked.port,
+            cause: call.cause()?.clone(),
+        })
+    }
 }
 
 /// The result of one request to an endpoint. The variants are ordered from best to worst.
@@ -143,11 +172,20 @@ impl Endpoint {
     }
 }
 
-/// Of the ports that a service's file or image names, those on which one of its tasks listens now.
-pub(super) fn listening(testbed: &Testbed, service: &Declared) -> Vec<u16> {
-    let exposed = service.image.iter().flat_map(|image| &image.config.ports).map(|(port, _)| *port);
-    let named = exposed.chain(targets(service)).chain(service.check.port());
-    named.filter(|port| testbed.listens(&service.full_name, *port)).collect()
+/// The ports on which one of a service's tasks listens now. A stand-in listens on any port, so
+/// those that the service names are tried too.
+pub(super) fn listening(testbed: &Testbed, name: &str) -> Vec<u16> {
+    let Some(spec) = testbed.spec(name) else { return Vec::new() };
+    let labelled = proxy::labelled_ports(&spec.annotations.labels);
+    let mut ports = Vec::from_iter(labelled.into_iter().map(|(_, port)| port));
+    ports.extend(spec.endpoint.ports.iter().map(|port| port.target_port));
+    ports.extend(health_check(spec).port());
+    ports.retain(|port| testbed.listens(name, *port));
+    for (_, machine, container) in testbed.alive(name) {
+        let node = testbed.desk.lab().at(machine.machine);
+        ports.extend(node.into_iter().flat_map(|node| node.engine().listened_ports(container)));
+    }
+    ports
 }
 
 /// The TCP ports that a service publishes, as endpoints.
@@ -160,6 +198,7 @@ fn ports(testbed: &Testbed, service: &str) -> Vec<Endpoint> {
         is_routed: false,
         fits_rule: true,
         obstacle: None,
+        failed_call: None,
         is_secure: false,
         host: String::new(),
         port: port.published_port,
@@ -172,12 +211,20 @@ fn ports(testbed: &Testbed, service: &str) -> Vec<Endpoint> {
         .collect()
 }
 
+/// The published ports of every Traefik.
+fn proxy_entries(testbed: &Testbed) -> Vec<Endpoint> {
+    let services = testbed.swarm().into_iter().flat_map(|swarm| &swarm.services);
+    let proxies = services
+        .map(|view| &view.service.spec)
+        .filter(|spec| reference(spec).is_some_and(|image| proxy::version_of(&image).is_some()));
+    proxies.flat_map(|spec| ports(testbed, &spec.annotations.name)).collect()
+}
+
 /// The addresses at which a service may answer. One that has routers is asked only through those.
-fn candidates(setup: &Setup, testbed: &Testbed, service: &Declared) -> Vec<Endpoint> {
-    let proxies = proxy::own(setup).map(|own| own.full_name.as_str()).chain([PROXY]);
-    let entries: Vec<Endpoint> = proxies.flat_map(|proxy| ports(testbed, proxy)).collect();
+fn candidates(testbed: &Testbed, entries: &[Endpoint], service: &str) -> Vec<Endpoint> {
+    let routers = testbed.spec(service).map(|spec| RouterLabels::of(spec).routers());
     let mut all = Vec::new();
-    for router in proxy::routers(service) {
+    for router in routers.unwrap_or_default() {
         for (entry, is_secure) in entries.iter().flat_map(|entry| [(entry, true), (entry, false)]) {
             all.push(Endpoint {
                 is_routed: true,
@@ -195,12 +242,12 @@ fn candidates(setup: &Setup, testbed: &Testbed, service: &Declared) -> Vec<Endpo
             || !matches!((endpoint.port, endpoint.is_secure), (80, true) | (443, false))
     });
     all.sort_by_key(|endpoint| endpoint.is_secure != (endpoint.port == 443));
-    if all.is_empty() { ports(testbed, &service.full_name) } else { all }
+    if all.is_empty() { ports(testbed, service) } else { all }
 }
 
 /// One request to one of the addresses at which a service may answer.
 struct Probe {
-    /// The service's place in the setup.
+    /// The service's place among those that are probed.
     service: usize,
     endpoint: Endpoint,
     request: RequestId,
@@ -225,27 +272,29 @@ impl Probe {
         let ended = self.reply.as_ref().and_then(|reply| reply.trace.as_ref());
         let trace = ended.or_else(|| testbed.desk.lab().request_trace(self.request));
         let obstacle = trace.and_then(|trace| self.endpoint.obstacle_in(trace));
-        (Endpoint { obstacle, ..self.endpoint.clone() }, self.result())
+        let failed_call = trace.and_then(|trace| FailedCall::of(trace));
+        (Endpoint { obstacle, failed_call, ..self.endpoint.clone() }, self.result())
     }
 }
 
 /// Probes all endpoints at once on a copy of the lab, and returns the best one of each service.
-pub(crate) fn find(setup: &Setup, testbed: &Testbed) -> Vec<Option<(Endpoint, ProbeResult)>> {
+pub(super) fn find(testbed: &Testbed, services: &[&str]) -> Vec<Option<(Endpoint, ProbeResult)>> {
     let mut testbed = testbed.clone();
-    let mut probes = send_probes(setup, &mut testbed);
+    let mut probes = send_probes(&mut testbed, services);
     await_replies(&mut probes, &mut testbed.desk);
     let mut best = Vec::new();
-    for service in 0..setup.services.len() {
+    for service in 0..services.len() {
         let own = probes.iter().filter(|probe| probe.service == service);
         best.push(own.min_by_key(|probe| probe.rank()).map(|probe| probe.outcome(&testbed)));
     }
     best
 }
 
-fn send_probes(setup: &Setup, testbed: &mut Testbed) -> Vec<Probe> {
+fn send_probes(testbed: &mut Testbed, services: &[&str]) -> Vec<Probe> {
+    let entries = proxy_entries(testbed);
     let mut probes = Vec::new();
-    for (service, declared) in setup.services.iter().enumerate() {
-        for endpoint in candidates(setup, testbed, declared) {
+    for (service, name) in services.iter().enumerate() {
+        for endpoint in candidates(testbed, &entries, name) {
             let machine = endpoint.only_at.as_ref().unwrap_or(&testbed.machines[0]);
             let request = endpoint.send(&mut testbed.desk, machine);
             probes.push(Probe { service, endpoint, request, reply: None });
