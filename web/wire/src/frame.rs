@@ -8,6 +8,7 @@ use lesson::coaching::file_error::FileError;
 use lesson::format::markdown::Block;
 use lesson::story::Story;
 use lesson::{LessonView, Show, StepView};
+use rehearsal::diagnosis::Diagnosis;
 use rehearsal::strip::Strip;
 use serde::{Deserialize, Serialize};
 use share::Rc;
@@ -58,6 +59,8 @@ pub struct Frame {
     /// The managers' last election, while it is recent.
     pub election: Option<Election>,
     pub refusals: Option<Refusals>,
+    /// Why services do not work, the gravest first.
+    pub diagnoses: Rc<Vec<Diagnosis>>,
     /// The latest changes of the swarm, the oldest first.
     pub narration: Rc<Vec<Narration>>,
     /// The tags of each machine's images, while there is no swarm.

@@ -35,6 +35,8 @@ pub struct Prognosis {
     /// The instant that the copy has reached.
     pub until: Timestamp,
     troubles: Vec<Trouble>,
+    /// The services that lack tasks because their programs have done their work.
+    idle: Vec<String>,
 }
 
 struct Trouble {
@@ -87,7 +89,9 @@ impl Examination {
                 evidence: None,
             })
         };
+        let idle = observed.iter().filter(|service| service.status == Status::Idle);
         Prognosis {
+            idle: idle.map(|service| service.full_name.clone()).collect(),
             until: testbed.desk.now(),
             troubles: observed.iter().filter_map(trouble).collect(),
         }
@@ -98,13 +102,19 @@ impl Prognosis {
     /// For a lab that cannot be examined. It holds until something is done to the lab.
     #[must_use]
     pub const fn of_nothing() -> Self {
-        Self { until: Timestamp(u64::MAX), troubles: Vec::new() }
+        Self { until: Timestamp(u64::MAX), troubles: Vec::new(), idle: Vec::new() }
     }
 
     /// Whether it has found a cause for a service.
     #[must_use]
     pub fn explains(&self, service: &str) -> bool {
         self.troubles.iter().any(|trouble| trouble.name() == service)
+    }
+
+    /// Whether a service is meant to have fewer tasks than replicas.
+    #[must_use]
+    pub fn is_idle(&self, service: &str) -> bool {
+        self.idle.iter().any(|name| name == service)
     }
 
     /// Keeps the evidence of the causes that still hold, so that a crash loop does not hide them
@@ -229,11 +239,10 @@ impl Trouble {
     ) -> Diagnosis {
         let Explanation { kind, sentence, value, .. } = &self.explanation;
         let (name, (_, advice)) = (self.name(), kind.row());
-        let inspection = match self.status {
-            Status::Fails(Cause::Unhealthy, _) | Status::Slow => "ps --no-trunc",
-            _ if self.has_log() => "logs --tail 20",
-            _ => "ps --no-trunc",
-        };
+        // Neither a failed check nor a slow start shows in the log.
+        let is_silent = matches!(self.status, Status::Fails(Cause::Unhealthy, _) | Status::Slow);
+        let inspection =
+            if self.has_log() && !is_silent { "logs --tail 20" } else { "ps --no-trunc" };
         let stand_in = value.as_ref().filter(|_| *kind == Kind::UnknownImage);
         let plain = Diagnosis {
             subject: name.to_owned(),

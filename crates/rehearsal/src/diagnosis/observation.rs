@@ -215,10 +215,8 @@ fn failure(testbed: &Testbed, task: &Task) -> Option<Status> {
 fn late_status(testbed: &Testbed, name: &str) -> Status {
     if let Some(status) = newest_failure(testbed, name).and_then(|task| failure(testbed, task)) {
         let is_scheduled = testbed.spec(name).is_some_and(is_meant_to_end);
-        return match status {
-            Status::Fails(Cause::Ends, _) if is_scheduled => Status::Idle,
-            failed => failed,
-        };
+        let has_ended = matches!(status, Status::Fails(Cause::Ends, _));
+        return if has_ended && is_scheduled { Status::Idle } else { status };
     }
     if fails_first_checks(testbed, name) {
         return Status::Fails(Cause::Unhealthy, "starting".into());

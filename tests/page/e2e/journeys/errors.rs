@@ -48,3 +48,25 @@ fn a_pasted_error_is_found_seen_and_cured() -> Result<()> {
     go_on(&journey)?;
     journey.see("[data-next-lesson][href*=constraints]")
 }
+
+#[test]
+fn the_free_lab_names_a_cause_and_its_command_removes_it() -> Result<()> {
+    let journey = Journey::start()?;
+    journey.viewport(1366, 650)?;
+    open(&journey, "?cluster=1 manager, 1 worker")?;
+    let line = "echo 'services: {db: {image: \"postgres:17\", environment: [POSTGRES_PASSWORD]}}' \
+                > s.yml; echo POSTGRES_PASSWORD=a > .env; docker stack deploy -c s.yml loja";
+    run(&journey, line, "Creating service")?;
+    journey.wait_for_text("[data-diagnosis=loja_db] summary", "não lê esse arquivo")?;
+    journey.see("[data-file-line='s.yml:1']")?;
+    journey.see("[data-diagnosis] a[href*=do-compose-para-a-stack]")?;
+
+    journey.click("[data-service=loja_db] button")?;
+    journey.wait_for_text("[data-cause]", "não lê esse arquivo")?;
+    journey.see(".side details:not([open]) > summary")?;
+    journey.click("[data-service=loja_db] button")?;
+
+    journey.click("[data-diagnosis] [data-command*='set -a'] button")?;
+    journey.type_into("#prompt", &ENTER.to_string())?;
+    journey.see("[data-pane=lesson]:not(:has([data-diagnoses]))")
+}

@@ -162,7 +162,7 @@ impl App {
         html! {
             <LessonPane context={self.prose()} lesson={shared.frame.lesson.clone()}
                 solved={learning.solved.clone()} progress={learning.progress.clone()}
-                source={teaching.source()} {forming}
+                source={teaching.source()} {forming} diagnoses={shared.frame.diagnoses.clone()}
                 second_guesses={learning.second_guesses.clone()}
                 stacks={shared.frame.stacks.clone()}
                 folded={self.state.is_folded()} student={shared.student.clone()}

@@ -18,12 +18,18 @@ impl App {
     pub(super) fn tabs(&self) -> Html {
         let shared = &self.state.shared;
         let tongue = shared.language;
+        // Only a free lab lists its diagnoses in that pane.
+        let problems = if shared.frame.lesson.is_none() { shared.frame.diagnoses.len() } else { 0 };
         let tab = |tab: Tab, icon_name: &'static str, label: &'static str| {
             html! {
                 <button type="button" role="tab" class="tab" data-open-tab={tab.name()}
                     aria-selected={yes(shared.tab == tab)}
                     onclick={send(&self.dispatch, Action::Tab(tab))}>
-                    { icon(icon_name, 14) }{ label }</button>
+                    { icon(icon_name, 14) }{ label }
+                    if tab == Tab::Lesson && problems > 0 {
+                        <b class="c-err" data-problems="">{ icon("warn", 12) }{ problems }</b>
+                    }
+                </button>
             }
         };
         html! {

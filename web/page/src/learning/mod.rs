@@ -2,6 +2,7 @@
 
 mod checks;
 mod coach;
+mod diagnoses;
 mod due;
 mod ending;
 mod free_lab;

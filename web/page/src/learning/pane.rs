@@ -2,7 +2,7 @@
 
 use super::due::{self, Behind};
 use super::question::Question;
-use super::{Action, free_lab, incident, preface, result, solution};
+use super::{Action, diagnoses, free_lab, incident, preface, result, solution};
 use crate::lessons::progress::Progress;
 use crate::platform::article;
 use crate::platform::dom::{self, Part};
@@ -11,6 +11,7 @@ use lesson::StepView;
 use lesson::format::markdown::plain_blocks;
 use locale::{say, text};
 use prose::Context;
+use rehearsal::diagnosis::Diagnosis;
 use share::Rc;
 use wire::{DuePart, LessonShown};
 use yew::prelude::*;
@@ -29,6 +30,7 @@ pub(crate) struct Props {
     pub(crate) source: Option<locale::Text>,
     pub(crate) forming: Option<free_lab::Forming>,
     pub(crate) stacks: Rc<Vec<wire::rehearsing::DeployedStack>>,
+    pub(crate) diagnoses: Rc<Vec<Diagnosis>>,
     /// The column of a free lab is folded away.
     pub(crate) folded: bool,
     pub(crate) student: lesson::work::Student,
@@ -153,7 +155,11 @@ fn free(props: &Props, pane: NodeRef) -> Html {
                 aria-label={text!(tongue => "page.free-lab")}>
                 <div class="lz">
                     <h1>{ text!(tongue => "page.free-lab") }</h1>
-                    { free_lab::suggestions(&props.context, props.forming.as_ref()) }
+                    if !props.diagnoses.is_empty() {
+                        { diagnoses::list(&props.context, &props.diagnoses) }
+                    } else if props.stacks.is_empty() {
+                        { free_lab::suggestions(&props.context, props.forming.as_ref()) }
+                    }
                     { rehearse::offers(&props.context, &props.stacks) }
                 </div>
                 <p class="lz c-2 small">{ text!(tongue => "page.simulated") }</p>

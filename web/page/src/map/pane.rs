@@ -18,6 +18,7 @@ use gloo_timers::callback::Timeout;
 use lab::{Fault, View};
 use lesson::story::Story;
 use locale::{Tongue, say, text};
+use rehearsal::diagnosis::Diagnosis;
 use share::Rc;
 use wire::{Because, Flights, Log, Narration, Picked, Traffic};
 use yew::prelude::*;
@@ -56,6 +57,7 @@ pub(crate) struct Props {
     /// It is empty while no slide is drawn.
     pub(crate) title: String,
     pub(crate) why: Rc<Vec<Because>>,
+    pub(crate) diagnoses: Rc<Vec<Diagnosis>>,
     pub(crate) narration: Rc<Vec<Narration>>,
     pub(crate) pointed: Option<Picked>,
     pub(crate) cut: Option<Cutting>,
@@ -94,6 +96,7 @@ impl super::State {
             is_projected: self.is_projected(shared),
             title: if has_slide { projector::title(frame) } else { String::new() },
             why: frame.why.clone(),
+            diagnoses: frame.diagnoses.clone(),
             narration: frame.narration.clone(),
             pointed: self.pointed.clone(),
             cut: self.cut,

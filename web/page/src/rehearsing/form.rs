@@ -93,7 +93,7 @@ fn machines(tongue: Tongue, state: &State, dispatch: &Callback<Action>) -> Html 
         (text!(tongue => "page.model-3-2"), (3, 5)),
     ];
     let Form { shape, lab, .. } = &state.form;
-    let chosen = Some(*shape).filter(|_| !lab.as_ref().is_some_and(|lab| lab.uses_nodes));
+    let chosen = lab.as_ref().is_none_or(|lab| !lab.uses_nodes).then_some(*shape);
     let button = |name: &str, shape: Option<(u32, u32)>| {
         html! {
             <button type="button" class="btn s" aria-pressed={yes(shape == chosen)}

@@ -2,6 +2,7 @@
 
 mod bench;
 mod course;
+mod diagnoses;
 mod election;
 mod handed;
 mod leads;

@@ -47,6 +47,7 @@ impl OpenLab {
         let requests = self.stories();
         let last_past_request = self.last_past_request();
         let traffic = self.traffic_shown();
+        let diagnoses = self.diagnoses();
         let ended = self.fleeting().ended.take();
         let customer = self.screen.customer.take();
         let Watcher { annals, fleeting, meanings, .. } = self.watcher();
@@ -93,7 +94,7 @@ impl OpenLab {
             hiding: names.filter(|name| self.desk().hides_input(name)).cloned().collect(),
             hang: self.hang(),
             undone: fleeting.undone.clone(),
-            is_searching: self.wants_to_search(),
+            is_searching: self.wants_to_search() || self.wants_to_diagnose(),
             stacks: match lesson.is_some() {
                 true => shared(Some(&old.stacks), Vec::new()),
                 false => shared(Some(&old.stacks), self.deployed_stacks()),
@@ -135,6 +136,7 @@ impl OpenLab {
             customer,
             election: annals.chronicle.shown(self.desk().lab()),
             refusals: self.refusals(),
+            diagnoses,
             narration,
             view,
             survey,
@@ -144,6 +146,7 @@ impl OpenLab {
         let same = Rc::ptr_eq(&frame.view, &old.view)
             && Rc::ptr_eq(&frame.survey, &old.survey)
             && Rc::ptr_eq(&frame.narration, &old.narration)
+            && Rc::ptr_eq(&frame.diagnoses, &old.diagnoses)
             && Rc::ptr_eq(&frame.terminals, &old.terminals)
             && Rc::ptr_eq(&frame.marks, &old.marks)
             && Rc::ptr_eq(&frame.meanings, &old.meanings)

@@ -1,6 +1,7 @@
 //! Starts a lab, and plays the work that was done in it, a piece for each picture: however long
 //! that takes, the page shows how far it is and can stop it.
 
+use super::diagnoses::Diagnoses;
 use super::{OpenLab, Source, playable};
 use crate::host;
 use api::Timestamp;
@@ -91,6 +92,7 @@ impl OpenLab {
     pub(crate) fn speak(&mut self, language: Tongue) {
         language.choose();
         self.screen.frame.why = Rc::default();
+        self.fleeting().diagnoses = Diagnoses::default();
         if let Some(reopening) = &mut self.reopening {
             reopening.owes_words = true;
             return;

@@ -3,6 +3,7 @@
 //! The place of a field says what undo does with it: [`Annals`] go back with the lab, [`Fleeting`]
 //! things are forgotten, and the rest stays.
 
+use super::diagnoses::Diagnoses;
 use super::election::Chronicle;
 use super::narrator::Narrator;
 use super::pace::Pace;
@@ -67,6 +68,7 @@ pub(super) struct Fleeting {
     /// The page has not seen the cluster that this request and those before it met.
     pub(super) unseen: Option<RequestId>,
     pub(super) forecast: Option<Forecast>,
+    pub(super) diagnoses: Diagnoses,
     /// Time hurries to this instant.
     pub(super) skip: Option<Timestamp>,
     /// The revision of the last frame's view. Another branch may come to the same number.
@@ -116,6 +118,7 @@ impl Witness for Watcher {
         self.annals.narrator.look(desk.lab(), &self.annals.chronicle, &self.annals.undiscovered);
         self.annals.narrator.follow_steps(playthrough.player(), desk.now());
         self.note_file_errors(desk, &happened.commands);
+        self.fleeting.diagnoses.see_commands(&happened.commands, desk.now());
         self.see_lines(playthrough, happened);
         self.words.extend(&happened.words);
         self.fleeting.is_lesson_shown &= !happened.has_lesson_changed;
@@ -169,7 +172,10 @@ impl Watcher {
 
     fn see_deed(&mut self, deed: &Deed, playthrough: &Playthrough) {
         match deed {
-            Deed::Input(input) => self.mark(input, playthrough.desk()),
+            Deed::Input(input) => {
+                self.mark(input, playthrough.desk());
+                self.fleeting.diagnoses.see_input(input, playthrough.desk().now());
+            }
             Deed::Answer { id, .. } => {
                 let message = self.new_message(playthrough.player());
                 self.fleeting.asked = message.map(|message| (id.clone(), message.number));

@@ -31,9 +31,12 @@ impl OpenLab {
         self.history.is_search_awaited() && !matches!(self.show, Some(Showing::Typing(_)))
     }
 
-    /// Plays one slice of the search.
+    /// Plays one slice of the search, or of a diagnosis, which the student is looking at.
     pub(crate) fn search(&mut self) -> Option<News> {
         let start = host::milliseconds();
+        if self.wants_to_diagnose() {
+            return self.diagnose_until(start + SLICE_MS).then_some(News::Searching);
+        }
         if !self.wants_to_search() {
             return None;
         }

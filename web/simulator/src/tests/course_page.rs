@@ -14,7 +14,7 @@ const JOIN: &str = "docker swarm join --token SWMTKN-1-1waduqjabmpmygpy6xicwtt1s
 const OTHER_IDS: &str = "Os IDs mudam a cada laboratório";
 
 impl Page {
-    fn free(managers: u32, machines: u32) -> Self {
+    pub(super) fn free(managers: u32, machines: u32) -> Self {
         let head = Head::free(7, (managers, machines), Release::NEWEST);
         Self::of(&Work::new("", head, Vec::new(), 0, 0))
     }

@@ -2,6 +2,7 @@
 
 mod agreement;
 mod course_page;
+mod diagnoses;
 mod hour;
 mod large_input;
 mod leads;

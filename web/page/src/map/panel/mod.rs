@@ -12,6 +12,7 @@ use crate::picture::Picture;
 use crate::widgets::{clock, prose};
 use lab::View;
 use locale::{Tongue, text};
+use rehearsal::diagnosis::Diagnosis;
 use share::Rc;
 use wire::{Because, Log, Narration};
 use yew::prelude::*;
@@ -22,6 +23,7 @@ struct Props {
     picture: Rc<Picture>,
     choice: Choice,
     why: Rc<Vec<Because>>,
+    diagnoses: Rc<Vec<Diagnosis>>,
     narration: Rc<Vec<Narration>>,
     view: Same<View>,
     log: Option<Rc<Log>>,
@@ -31,6 +33,10 @@ struct Props {
 }
 
 impl Props {
+    fn cause(&self, service: &str) -> Option<&Diagnosis> {
+        self.diagnoses.iter().find(|diagnosis| diagnosis.subject == service)
+    }
+
     /// Whether the view, the log and the decisions are about the chosen thing.
     fn is_followed(&self) -> bool {
         self.choice.picked(&self.picture).is_some()
@@ -50,6 +56,7 @@ pub(super) fn panel(props: &pane::Props) -> Option<Html> {
             <Panel {tongue} {choice} picture={props.picture.clone()}
                 hides_causes={props.tools.hides_causes} shows_all_faults={props.tools.is_all}
                 why={props.why.clone()} view={props.view.clone()} log={props.log.clone()}
+                diagnoses={props.diagnoses.clone()}
                 narration={props.narration.clone()} dispatch={props.dispatch.clone()} />
             { close_button(tongue, close) }
         </aside>
@@ -66,7 +73,7 @@ fn sections(props: &Props) -> Option<Html> {
     Some(match choice {
         Choice::Machine(name) => {
             let card = picture.cards.iter().find(|card| card.name == *name)?;
-            html! { <>{ thing::machine(props, card) }{ decisions(props) }</> }
+            html! { <>{ thing::machine(props, card) }{ decisions(props, None) }</> }
         }
         Choice::Service { swarm, name } => thing::service(props, picture.service(*swarm, name)?),
         Choice::Task(id) => {
@@ -84,19 +91,30 @@ fn sections(props: &Props) -> Option<Html> {
     })
 }
 
-fn decisions(props: &Props) -> Html {
+/// A diagnosis answers the question, so the events behind it are folded.
+fn decisions(props: &Props, cause: Option<&Diagnosis>) -> Html {
     let Props { tongue, why, .. } = props;
     if !props.is_followed() {
         return html! {};
     }
+    let events = html! {
+        <ol class="trace">{ for why.iter().map(|because| html! {
+            <li><span class="mono c-3">{ clock(because.at.0 / 1_000_000) }</span>
+                <span>{ prose::sentence(&because.text) }</span></li>
+        }) }</ol>
+    };
     html! {
         <section tabindex="0">
             <h3>{ text!(*tongue => "page.why") }</h3>
-            if why.is_empty() { <p>{ text!(*tongue => "page.why-none") }</p> }
-            <ol class="trace">{ for why.iter().map(|because| html! {
-                <li><span class="mono c-3">{ clock(because.at.0 / 1_000_000) }</span>
-                    <span>{ prose::sentence(&because.text) }</span></li>
-            }) }</ol>
+            if let Some(cause) = cause {
+                <p class="cause" data-cause="">{ prose::with_code(&cause.sentence) }</p>
+                <details>
+                    <summary>{ text!(*tongue => "page.why-events") }</summary>{ events }
+                </details>
+            } else {
+                if why.is_empty() { <p>{ text!(*tongue => "page.why-none") }</p> }
+                { events }
+            }
         </section>
     }
 }

@@ -164,12 +164,14 @@ fn sides(tongue: Tongue, picture: &Picture, card: &Card) -> Option<(&'static str
 pub(super) fn service(props: &Props, row: &ServiceRow) -> Html {
     let tongue = props.tongue;
     let mark = html! { <span class={["sw ", service_class(row.hue)].concat()}></span> };
+    let cause = props.cause(&row.name);
     html! {
         <>
             <section tabindex="0" data-picked-service={row.name.clone()}>
                 { title(mark, &row.name) }
+                if cause.is_some() { { decisions(props, cause) } }
                 { diagnosis(props, &row.name, None) }
-                { decisions(props) }
+                if cause.is_none() { { decisions(props, None) } }
                 <dl class="facts">
                     { fact(text!(tongue => "page.image"), &row.image) }
                     { listed(text!(tongue => "page.reaches"), &reached(props, row)) }
@@ -200,18 +202,20 @@ pub(super) fn task(props: &Props, card: Option<&Card>, unit: &Unit, task: &TaskF
         word(task.desired)
     );
     let mark = html! { <span class={["sw ", service_class(unit.hue)].concat()}></span> };
+    let cause = props.cause(&unit.family);
     let kill = Fault::KillContainer { service: unit.family.clone(), slot: unit.slot };
     html! {
         <>
         <section tabindex="0" data-picked-task={unit.name.clone()}>
             { title(mark, &unit.name) }
+            if cause.is_some() { { decisions(props, cause) } }
             { diagnosis(props, &unit.family, Some(unit)) }
             if task.state == TaskState::Running && unit.look.is_up() && props.is_followed() {
                 <div class="acts"><button type="button" class="btn s" data-fault="kill"
                     onclick={send(&props.dispatch, Action::Fault(kill))}>
                     { text!(tongue => "page.kill-task") }</button></div>
             }
-            { decisions(props) }
+            if cause.is_none() { { decisions(props, None) } }
             <dl class="facts">
                 { fact("ID", task.id.short()) }
                 { fact(text!(tongue => "page.state"), &state) }

@@ -143,8 +143,7 @@ fn reported(form: &Form, rehearsal: &Rehearsal, status: String) -> Stand {
 
 fn entry(entry: outline::Entry<'_>, has_several_files: bool) -> Entry {
     let outline::Entry { finding, mut title, mut sentences, cure } = entry;
-    let place =
-        Some(&finding.place).filter(|_| finding.is_open() && finding.level < Level::TradeOff);
+    let place = (finding.is_open() && finding.level < Level::TradeOff).then_some(&finding.place);
     match place {
         Some(place) if has_several_files => title = format!("{title} ({place})"),
         Some(place) => title = say!("rehearse.at-line", title, line = place.line),
