@@ -215,9 +215,11 @@ impl Lab {
             .find_map(|t| {
                 let container = t.status.container.as_ref()?.id;
                 let node = t.node_id?;
+                // A machine without power keeps its containers' last state.
                 let machine = self.all().find(|m| {
                     self.at(*m).is_some_and(|s| {
                         s.node_id() == Some(node)
+                            && s.is_powered()
                             && s.engine().summaries().iter().any(|c| {
                                 c.id == container && c.state.status == ContainerStatusWord::Running
                             })
