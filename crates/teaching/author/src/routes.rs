@@ -34,7 +34,7 @@ struct Topics {
 #[must_use]
 pub fn review(file: &str, text: &str, text_of: &dyn Fn(&str) -> Option<String>) -> Vec<Diagnostic> {
     let (course, mut found) = (Course::read(file, text, &|_| true).0, Findings::new(file));
-    // A route without a list is for people who know what comes before its first lesson.
+    // A route without a list follows the course, and skips nothing after its first lesson.
     let routes: Vec<&Route> = course.routes.iter().filter(|it| !it.further.is_empty()).collect();
     if routes.is_empty() {
         return Vec::new();
@@ -44,7 +44,10 @@ pub fn review(file: &str, text: &str, text_of: &dyn Fn(&str) -> Option<String>) 
     let all: BTreeMap<&str, Topics> = files().filter_map(read).collect();
     let mut links = (1..).zip(text.lines());
     for route in &course.routes {
-        let mut known = BTreeSet::new();
+        // A route that starts inside the course is for people who know the lessons before.
+        let start = course.lessons().position(|lesson| lesson == route.first).unwrap_or(0);
+        let earlier = course.lessons().take(start).filter_map(|lesson| all.get(lesson));
+        let mut known = BTreeSet::from_iter(earlier.flat_map(|topics| &topics.explained));
         for lesson in route.files() {
             let link = links.find(|(_, line)| line.contains(&format!("{lesson})")));
             let Some(topics) = all.get(lesson).filter(|_| routes.contains(&route)) else {
@@ -176,6 +179,11 @@ mod tests {
                 assert!(found.iter().any(|it| parts.iter().all(|p| it.contains(p))), "{found:?}");
             }
         }
+    }
+
+    #[test]
+    fn a_route_that_starts_inside_the_course_may_use_what_comes_before() {
+        assert_eq!(warnings("- [R](c.md)\n  - [A](a.md)\n"), [""; 0]);
     }
 
     #[test]
