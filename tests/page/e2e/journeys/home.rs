@@ -29,6 +29,10 @@ fn the_home_names_the_hours_lesson_and_has_no_filler() -> Result<()> {
     journey.goto("?tela=curso")?;
     journey.see("[data-simulator=here] .home")?;
     in_view(&journey, ".unit li:nth-child(5)")?;
+    journey.viewport(1366, 650)?;
+    for door in ["[data-free-lab]", "[data-draw-night='2']", "[data-rehearsal-door]"] {
+        in_view(&journey, door)?;
+    }
     for (width, height) in [(1366, 650), (360, 640)] {
         journey.viewport(width, height)?;
         in_view(&journey, "[data-go-on]")?;
@@ -114,6 +118,18 @@ fn a_lesson_is_found_by_keyboard_and_without_accents() -> Result<()> {
     journey.see("li:first-child > [data-open-lesson='perder-o-quorum.md']")?;
     journey.keys(&format!("{TAB}{ENTER}"))?;
     journey.wait_for_text("[data-pane=lesson] h1", "Perder e recuperar o quórum")
+}
+
+#[test]
+fn a_route_that_a_search_finds_is_chosen_with_its_lesson() -> Result<()> {
+    let journey = Journey::start()?;
+    journey.goto("?tela=curso")?;
+    journey.see("[data-simulator=here] .home")?;
+    journey.type_into("[data-search]", "herdei um swarm")?;
+    journey.press("[data-found-route] [data-open-lesson='o-servico-nao-sobe.md']")?;
+    journey.wait_for_text("[data-pane=lesson] h1", "O serviço não sobe")?;
+    journey.click("[data-lesson-menu]")?;
+    journey.wait_for_text(".route:has(:checked)", "Herdei um swarm")
 }
 
 #[test]

@@ -6,7 +6,7 @@ use crate::shared::{Intent, Keeping, Place};
 use crate::storage::Slot;
 use crate::storage::portfolio::Entry;
 use crate::storage::rule::Summary;
-use crate::widgets::{coloured, meter, send, unaided};
+use crate::widgets::{coloured, meter, prose, send, unaided};
 use locale::{say, text};
 use web_sys::Element;
 use wire::lessons::Listed;
@@ -38,9 +38,25 @@ pub(super) fn units(props: &Props, next: Option<&Listed>) -> Html {
     }
 }
 
-/// The lessons that fit a search, if any does.
+/// The route and the lessons that fit a search, if any does.
 pub(super) fn found(props: &Props, sought: &str) -> Option<Html> {
-    list(text!(props.tongue => "page.home.found"), None, rows(props, &search::lessons(sought)))
+    let search::Found { route, lessons } = search::find(sought);
+    let route = route.map(|place| found_route(props, place));
+    let lessons = list(text!(props.tongue => "page.home.found"), None, rows(props, &lessons));
+    (route.is_some() || lessons.is_some()).then(|| html! { <>{ route }{ lessons }</> })
+}
+
+/// Opening one of its lessons chooses the route, so that the next one follows.
+fn found_route(props: &Props, place: usize) -> Html {
+    let route = &course().routes[place];
+    html! {
+        <section class="unit" data-found-route="">
+            <h3>{ &route.label }</h3>
+            <p class="c-2">{ prose::sentence(&route.about) }</p>
+            <ol onclick={send(&props.dispatch, Intent::Route(place))}>
+                { for rows(props, &lessons::along(route)) }</ol>
+        </section>
+    }
 }
 
 /// How many of some lessons are done.

@@ -1,5 +1,5 @@
-//! The course's home: the next lesson, the choice of a route, and the current unit. The rest is
-//! folded, and the search finds it.
+//! The course's home: the next lesson, the other ways to practise, the choice of a route, and the
+//! current unit. The rest is folded, and the search finds it.
 
 mod lists;
 mod practice;
@@ -96,6 +96,7 @@ pub(crate) fn Home(props: &Props) -> Html {
         <main class="screen home"><div class="column">
             <div class="welcome">
                 { introduction(props, next) }
+                { practice::doors(props) }
                 { routes::choice(props, next, &choose) }
             </div>
             <div class="line over">
@@ -106,7 +107,6 @@ pub(crate) fn Home(props: &Props) -> Html {
             </div>
             <p role="status">{ listed.is_none().then(|| text!(tongue => "page.home.nothing")) }</p>
             { listed }
-            { practice::doors(props) }
             { works::former_labs(props) }
             { foot(props) }
         </div></main>
@@ -139,7 +139,7 @@ fn introduction(props: &Props, next: Option<&Listed>) -> Html {
                     { works::button(props, "bring", text!("page.works.bring"),
                         Custody::BringIntoCourse) }</p>
             }
-            <div class="acts">{ button }{ for routes::shortcuts(props, next) }</div>
+            <div class="acts">{ button }</div>
         </div>
     }
 }

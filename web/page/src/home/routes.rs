@@ -1,27 +1,11 @@
 //! The choice of a route.
 
 use super::{Props, lists};
-use crate::lessons::{self, Stretch, course};
-use crate::shared::{Intent, Place};
-use crate::widgets::{prose, send};
+use crate::lessons::{Stretch, course};
+use crate::widgets::prose;
 use locale::text;
 use wire::lessons::Listed;
 use yew::prelude::*;
-
-/// A link to each route's first lesson that no unit lists, such as the one-hour lesson.
-pub(super) fn shortcuts(props: &Props, next: Option<&Listed>) -> Vec<Html> {
-    let mut links = Vec::new();
-    for first in course().routes.iter().filter_map(|route| lessons::find(&route.first)) {
-        let Some(place) = lessons::only_route(first).filter(|_| next != Some(first)) else {
-            continue;
-        };
-        links.push(html! {
-            <a class="btn" data-door={first.file} href={Place::lesson(first.file).address()}
-                onclick={send(&props.dispatch, Intent::Route(place))}>{ first.title() }</a>
-        });
-    }
-    links
-}
 
 /// `choose` gets a place in the course's list of routes. The place behind it stands for no route.
 pub(super) fn choice(props: &Props, next: Option<&Listed>, choose: &Callback<usize>) -> Html {
@@ -49,8 +33,12 @@ pub(super) fn choice(props: &Props, next: Option<&Listed>, choose: &Callback<usi
             </label>
         }
     };
+    let heading = text!(props.tongue => "page.home.routes");
     html! {
-        <div class="doors" role="radiogroup" aria-label={text!(props.tongue => "page.routes")}>
-            { for all.into_iter().enumerate().map(card) }</div>
+        <>
+            <h3>{ heading }</h3>
+            <div class="doors" role="radiogroup" aria-label={heading}>
+                { for all.into_iter().enumerate().map(card) }</div>
+        </>
     }
 }

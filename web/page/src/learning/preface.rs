@@ -13,13 +13,14 @@ fn link(file: &str, title: &str) -> Html {
     html! { <a {href} data-open-lesson={file.to_owned()}>{ title }</a> }
 }
 
-/// A link to each other lesson with which a route begins, if that was not begun. Of routes with the
-/// same first lesson the last one stands for all, and the home has the whole choice.
+/// A link to each other lesson with which a newcomer's route begins, if that was not begun. Of
+/// routes with the same first lesson the last one stands for all. The home has the whole choice.
 pub(super) fn other_routes(props: &Props) -> Vec<Html> {
     let (mut firsts, mut links) = (vec![course::ENTRANCE], Vec::new());
     for (place, route) in lessons::course().routes.iter().enumerate().rev() {
         let Some(first) = lessons::find(&route.first) else { continue };
-        if props.progress.passed(first) > 0 || firsts.contains(&first.file) {
+        let is_advanced = lessons::course().lessons().skip(1).any(|file| file == first.file);
+        if is_advanced || props.progress.passed(first) > 0 || firsts.contains(&first.file) {
             continue;
         }
         firsts.push(first.file);

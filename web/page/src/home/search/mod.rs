@@ -1,8 +1,8 @@
-//! The search for a lesson by its title, its terms, its headings and its commands.
+//! The search for a lesson by its title, terms, headings and commands, and for a route by its name.
 
 use crate::lessons::{self, Stretch, course};
 use course::Topics;
-use lesson::format::course::Term;
+use lesson::format::course::{Route, Term};
 use lesson::format::unicode::without_accents;
 use wire::lessons::Listed;
 
@@ -17,17 +17,41 @@ const WHOLE_PHRASE: usize = 4;
 /// A shorter stem would begin too many words.
 const SHORTEST_STEM: usize = 3;
 
-/// The lessons that fit what was typed, the best first. A pasted error has only its own page.
-pub(super) fn lessons(sought: &str) -> Vec<&'static Listed> {
+pub(super) struct Found {
+    /// A place in the course's list of routes.
+    pub(super) route: Option<usize>,
+    /// The best first.
+    pub(super) lessons: Vec<&'static Listed>,
+}
+
+/// What fits the typed words. A pasted error has only its own page.
+pub(super) fn find(sought: &str) -> Found {
     let pasted = course::error_page(sought);
     if let Some(page) = lessons::errors().find(|page| Some(page.file) == pasted) {
-        return vec![page];
+        return Found { route: None, lessons: vec![page] };
     }
     let entry = |lesson: &'static Listed| {
         let unit = course().unit_of(lesson.file).map_or("", |unit| &unit.title);
         Entry::new(lesson, lesson.title(), unit, &lessons::topics(lesson))
     };
-    ranked(&Vec::from_iter(searched().into_iter().map(entry)), &course().glossary, sought)
+    let entries = Vec::from_iter(searched().into_iter().map(entry));
+    Found {
+        route: named_route(&course().routes, &entries, sought),
+        lessons: ranked(&entries, &course().glossary, sought),
+    }
+}
+
+/// The route with a list of its own that has this name, or a word of it which no lesson has.
+fn named_route(routes: &[Route], entries: &[Entry], sought: &str) -> Option<usize> {
+    let sought = plain(sought);
+    let words = sought.split_whitespace().filter(|word| word.len() > SHORTEST_STEM);
+    let mut patterns = Vec::from_iter(words.map(pattern_of));
+    patterns.retain(|pattern| entries.iter().all(|entry| entry.weight_of(pattern) == 0));
+    routes.iter().position(|route| {
+        let name = plain(&route.label);
+        let is_named = name == sought || patterns.iter().any(|pattern| name.contains(pattern));
+        is_named && !route.further.is_empty()
+    })
 }
 
 fn searched() -> Vec<&'static Listed> {

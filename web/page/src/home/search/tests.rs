@@ -1,6 +1,6 @@
 //! What a reader looks for finds its lesson among the first three results.
 
-use super::{Entry, ranked, searched};
+use super::{Entry, named_route, ranked, searched};
 use course::Topics;
 use lesson::Course;
 use locale::Tongue;
@@ -111,4 +111,19 @@ fn each_term_of_the_glossary_finds_its_lesson_in_each_language() {
         }
     }
     assert!(originals.len() > 60 && misses.is_empty(), "{}", misses.join("\n"));
+}
+
+#[test]
+fn somebody_who_has_inherited_a_swarm_finds_that_route_and_a_common_word_finds_none() {
+    for (tongue, sought) in [
+        (Tongue::Portuguese, "herdei um swarm"),
+        (Tongue::Portuguese, "Herdei"),
+        (Tongue::English, "inherited swarm"),
+        (Tongue::Spanish, "herede un swarm"),
+    ] {
+        let (routes, entries) = (&Course::ours(tongue).routes, entries(tongue));
+        let found = named_route(routes, &entries, sought).map(|place| &*routes[place].first);
+        assert_eq!(found, Some("o-servico-nao-sobe.md"), "{sought}");
+        assert_eq!(named_route(routes, &entries, "swarm"), None);
+    }
 }
