@@ -98,6 +98,8 @@ pub(super) fn play(number: usize) -> Option<Need> {
     }
     if is_due() {
         follow_a_link();
+    } else if is_due() {
+        watch_demo();
     } else if let Some(lines) = OTHERS.iter().find(|_| is_due()) {
         for (file, free) in [("", ALONE), (course::ENTRANCE, None)] {
             start(file, free);
@@ -145,6 +147,18 @@ fn look_into(file: &str) -> Need {
     }
     LOOKS.into_iter().for_each(run);
     Need::Start
+}
+
+/// Presses the first screen's button, and looks at the result.
+fn watch_demo() {
+    start(course::ENTRANCE, None);
+    pass(20);
+    let demo = WORKER.with_borrow(|worker| worker.lab.demo());
+    if let Some(wire::Demo { machine, .. }) = demo {
+        give(&Order::Input(DeskInput::Fault(lab::Fault::PowerOff(machine))));
+    }
+    pass(200);
+    run("docker node ls");
 }
 
 /// Opens somebody's work.

@@ -56,6 +56,7 @@ pub struct Frame {
     pub traffic: Option<Rc<Traffic>>,
     /// A customer whose way is to be shown. Only one frame has it.
     pub customer: Option<Customer>,
+    pub demo: Option<Demo>,
     /// The managers' last election, while it is recent.
     pub election: Option<Election>,
     pub refusals: Option<Refusals>,
@@ -131,14 +132,50 @@ pub enum Try {
     Latest,
 }
 
-/// A request that is shown though the learner has not just sent it.
+/// A request of a strip or of a link, with the cluster that it met.
 #[derive(Clone, Debug, PartialEq, Serialize, Deserialize)]
-pub enum Customer {
-    /// The one with which a first visit begins.
-    Greeting(Rc<Story>),
-    /// One of a strip or of a link, with the cluster that it met. No link leads to a try that was
-    /// undone, so its customers have no sight.
-    Recalled { story: Rc<Story>, view: Rc<View>, survey: Rc<Survey>, sight: Option<crate::Sight> },
+pub struct Customer {
+    pub story: Rc<Story>,
+    pub view: Rc<View>,
+    pub survey: Rc<Survey>,
+    /// No link leads to a try that was undone, so its customers have none.
+    pub sight: Option<crate::Sight>,
+}
+
+/// The demonstration that opens the first lesson, until the student works in its lab.
+#[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
+pub struct Demo {
+    /// The machine to power off.
+    pub machine: String,
+    /// The site's running tasks before the fault.
+    pub copies: usize,
+    pub stage: DemoStage,
+}
+
+impl Demo {
+    /// The speed "auto" during the repair, which takes about 20 seconds in a real swarm.
+    pub const SPEED: u64 = 4;
+}
+
+#[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
+pub enum DemoStage {
+    Calm,
+    /// The machine is off, and its task has no replacement yet.
+    Failing,
+    /// The replacement is starting on this machine.
+    Moving {
+        to: String,
+    },
+    /// The replacement began to run so long after the fault.
+    Recovered {
+        seconds: u64,
+    },
+}
+
+impl DemoStage {
+    pub const fn is_repairing(&self) -> bool {
+        matches!(self, Self::Failing | Self::Moving { .. })
+    }
 }
 
 /// A change of the swarm in a sentence, with its cause unless the lesson hides that.

@@ -91,16 +91,20 @@ fn a_link_opens_at_its_request_and_step_on_the_cluster_of_that_time() -> Result<
 }
 
 #[test]
-fn a_phones_first_visit_shows_its_request_and_then_rests() -> Result<()> {
+fn a_phones_first_visit_shows_a_failure_and_its_repair_and_then_rests() -> Result<()> {
     let journey = Journey::start()?;
-    journey.viewport(390, 844)?;
+    journey.viewport(360, 640)?;
     open(&journey, "")?;
-    journey.wait_for_text("[data-tab=lesson] [data-caption]", "3/4")?;
-    ensure!(!journey.has(".packet")?, "the tour shows addresses before the lesson has begun");
-    for part in [".lesson h1", "[data-caption]", ".canvas [data-machine=node5]"] {
+    journey.see("[data-tab=lesson] [data-demo=calm]")?;
+    for part in ["[data-caption]", "[data-demo-action]", ".canvas [data-machine=node5]"] {
         in_view(&journey, part)?;
     }
-    journey
-        .wait_until("!document.querySelector('[data-tour]') && !document.getAnimations().length")?;
+    journey.click("[data-demo-action]")?;
+    journey.wait_for_text("[data-demo=recovered] [data-demo-action]", "docker node ls")?;
+    journey.wait_until(
+        "!document.querySelector('[data-flowing]') && !document.getAnimations().length",
+    )?;
+    journey.click("[data-leave-demo]")?;
+    in_view(&journey, ".lesson h1")?;
     in_view(&journey, ".ticks li")
 }

@@ -77,6 +77,8 @@ pub(super) fn is_lively(State { shared, time, absence, .. }: &State) -> bool {
     let waits = frame.lesson.as_ref().is_some_and(|it| it.showing || !it.due.is_empty());
     let elects = shared.picture.election.as_ref().is_some_and(|election| !election.is_decided)
         && shared.picture.seats.iter().any(Seat::has_majority);
-    let is_watched = time.speed != Speed::Auto || shared.mode == Mode::Raft || frame.past || elects;
+    let repairs = frame.demo.as_ref().is_some_and(|demo| demo.stage.is_repairing());
+    let is_watched =
+        time.speed != Speed::Auto || shared.mode == Mode::Raft || frame.past || elects || repairs;
     frame.playing.is_some() || !time.paused && !absence.stands() && (runs || waits || is_watched)
 }

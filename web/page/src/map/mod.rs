@@ -59,6 +59,8 @@ pub(crate) struct State {
     customers: Rc<Vec<Caller>>,
     /// The request of the link that is being opened.
     awaited: Option<Sight>,
+    /// A phone's lesson tab no longer shares its room with the demonstration.
+    has_left_demo: bool,
     /// The stage's size in CSS pixels.
     size: Size,
     /// It is absent while no live lab is shown.
@@ -85,8 +87,9 @@ pub(crate) enum Action {
     /// A request is shown whole, or at one of its steps.
     Show(RequestId, Option<usize>),
     CloseRequest,
-    /// A first visit's request goes on to its next step.
-    Tour,
+    /// The demonstration's machine is powered off.
+    StartDemo,
+    LeaveDemo,
     Await(Sight),
     Size(Size),
     Page(Intent),
@@ -122,7 +125,14 @@ impl State {
             Action::SlowMotion => self.watch_at(Speed::Messages),
             Action::Show(id, step) => self.show(shared, id, step),
             Action::CloseRequest => and(self.close_request(), Effect::Focus),
-            Action::Tour => self.tour_on(),
+            Action::StartDemo => {
+                let Some(demo) = &shared.frame.demo else { return Vec::new() };
+                let fault = Action::Fault(Fault::PowerOff(demo.machine.clone()));
+                and(self.reduce(shared, fault), Effect::Focus)
+            }
+            Action::LeaveDemo => {
+                and(set(&mut self.has_left_demo, true), Effect::Reveal(Part::Lesson))
+            }
             Action::Await(sight) => set(&mut self.awaited, Some(sight)),
             Action::Size(size) => set(&mut self.size, size),
             Action::Page(intent) => vec![Effect::Ask(intent)],

@@ -3,7 +3,6 @@
 use super::bar::bar;
 use super::draw::{Canvas, slide_to_save};
 use super::focus::{escape, use_kept_focus};
-use super::layout::to_u32;
 use super::legend::legend;
 use super::panel::panel;
 use super::raft::raft_pane;
@@ -14,18 +13,14 @@ use crate::picture::Picture;
 use crate::platform::dom;
 use crate::shared::{Intent, Menu, Mode, Shared, Speed, Tab, Tool, Tools};
 use crate::widgets::{Dropdown, icon, machine_icon, send, to_come, use_size, yes};
-use gloo_timers::callback::Timeout;
 use lab::{Fault, View};
 use lesson::story::Story;
 use locale::{Tongue, say, text};
 use rehearsal::diagnosis::Diagnosis;
 use share::Rc;
-use wire::{Because, Flights, Log, Narration, Picked, Traffic};
+use wire::{Because, Demo, Flights, Log, Narration, Picked, Traffic, steps};
 use yew::prelude::*;
 
-/// A first visit's request stays so long at a step, and longer for each letter of its caption.
-const STEP_MS: u32 = 1500;
-const LETTER_MS: u32 = 40;
 /// A phone has room for so many machines in a row.
 const PHONE_ROW: usize = 3;
 /// A laptop has room for so many beside the small browser.
@@ -52,6 +47,11 @@ pub(crate) struct Props {
     /// The bar has room for the strips from the start, so that they do not move the map.
     pub(crate) expects_traffic: bool,
     pub(crate) customers: Same<Vec<Caller>>,
+    pub(crate) demo: Option<Demo>,
+    /// The machine and the command that follow the demonstration.
+    pub(crate) first_command: Option<(String, String)>,
+    /// A phone shows the map in the lesson's tab too.
+    pub(crate) leads: bool,
     /// The map is drawn as a slide.
     pub(crate) is_projected: bool,
     /// It is empty while no slide is drawn.
@@ -76,6 +76,7 @@ impl super::State {
     pub(crate) fn props(&self, shared: &Shared, dispatch: Callback<Action>) -> Props {
         let frame = &shared.frame;
         let has_slide = shared.projector || shared.menu == Some(Menu::Share);
+        let step = frame.demo.as_ref().and_then(|_| frame.lesson.as_ref()?.step());
         Props {
             tongue: shared.language,
             picture: shared.picture.clone(),
@@ -93,6 +94,9 @@ impl super::State {
             traffic: frame.traffic.clone().map(Same),
             expects_traffic: frame.lesson.as_ref().is_some_and(|lesson| lesson.has_traffic),
             customers: Same(self.customers.clone()),
+            demo: frame.demo.clone(),
+            first_command: step.and_then(|step| steps::first_command_in(&step.body)),
+            leads: frame.demo.is_some() && shared.mode == Mode::Map && !self.has_left_demo,
             is_projected: self.is_projected(shared),
             title: if has_slide { projector::title(frame) } else { String::new() },
             why: frame.why.clone(),
@@ -132,19 +136,6 @@ pub(super) fn use_measured(node: &NodeRef) -> Size {
     *size
 }
 
-/// Moves a first visit's request on, once the map has been in sight. Whether it still moves.
-#[hook]
-fn use_tour(props: &Props) -> bool {
-    let step = props.request.as_ref().and_then(|shown| shown.story.steps.get(shown.tour()?));
-    let (dispatch, caption) = (props.dispatch.clone(), step.map(|step| step.caption.clone()));
-    use_effect_with(caption.filter(|_| props.stage.width > 0), move |caption| {
-        let time = caption.as_ref().map(|caption| STEP_MS + LETTER_MS * to_u32(caption.len()));
-        let timer = time.map(|time| Timeout::new(time, move || dispatch.emit(Action::Tour)));
-        move || drop(timer)
-    });
-    step.is_some()
-}
-
 /// The pane, and beside it the panel.
 #[component]
 pub(crate) fn Map(props: &Props) -> Html {
@@ -154,12 +145,13 @@ pub(crate) fn Map(props: &Props) -> Html {
     let size = use_measured(&stage);
     use_effect_with(size, move |size| dispatch.emit(Action::Size(*size)));
     let still = props.still(&no_view);
-    let is_touring = use_tour(props);
     use_kept_focus(props.choice.clone());
     let (machines, services) = (props.picture.cards.len(), props.picture.services.len());
     let label = say!(tongue => "page.map-label", machines, services);
     let rows = if machines > ROW_BESIDE_BROWSER { 2 } else { 1 };
     let has_bar = props.mode != Mode::Files && !props.is_projected;
+    // The demonstration fits the usual bar, so its end does not move the map.
+    let has_strips = props.expects_traffic || props.traffic.is_some() && props.demo.is_none();
     let inside = match props.mode {
         Mode::Files => html! {},
         Mode::Map if props.is_projected => html! { <Canvas ..props.clone() /> },
@@ -172,8 +164,8 @@ pub(crate) fn Map(props: &Props) -> Html {
         <>
             <section class="map"
                 aria-label={text!(tongue => "page.map")} data-pane="map" onkeydown={escape(props)}
-                data-tour={is_touring.then_some("")}
-                data-strips={(props.expects_traffic || props.traffic.is_some()).then_some("")}
+                data-leads={props.leads.then_some("")}
+                data-strips={has_strips.then_some("")}
                 data-crowded={(machines > PHONE_ROW).then_some("")}>
                 { if props.is_projected { projector::tools(props) } else { head(props) } }
                 <div class="bench" data-rows={rows.to_string()}

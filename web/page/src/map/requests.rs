@@ -47,8 +47,6 @@ enum Sender {
     Link,
     /// A customer of the steady traffic.
     Customer,
-    /// The page, at a first visit.
-    Greeter,
 }
 
 /// Whether a request would find a spot the same on two cards of one machine.
@@ -93,16 +91,6 @@ impl Shown {
             is_past: false,
             lines_since: 0,
         }
-    }
-
-    /// A first visit's request only has a caption: a sheet would add seven controls to that view.
-    pub(crate) fn has_sheet(&self) -> bool {
-        self.sender != Sender::Greeter
-    }
-
-    /// The step at which a first visit's request stands, while it goes on by itself.
-    pub(crate) fn tour(&self) -> Option<usize> {
-        self.step.filter(|_| self.sender == Sender::Greeter && !self.is_chosen)
     }
 
     /// The caption of its step or of its whole way, for a screen reader.
@@ -205,15 +193,6 @@ impl State {
         set(&mut self.request, chosen)
     }
 
-    pub(super) fn tour_on(&mut self) -> Vec<Effect> {
-        if let Some(shown) = &mut self.request
-            && let Some(step) = shown.tour()
-        {
-            shown.step = Some(step + 1).filter(|next| *next < shown.story.steps.len());
-        }
-        Vec::new()
-    }
-
     /// What a link must say to open at the request and the step that are shown.
     pub(crate) fn sight(&self) -> Option<Sight> {
         let shown = self.request.as_ref()?;
@@ -264,11 +243,8 @@ impl State {
         let [was_decided, is_decided] =
             [before, frame].map(|own| Some(own.election.as_ref()?.is_decided));
         let has_news = is_decided.is_some() && is_decided != was_decided && !shown.is_chosen;
-        let is_over = if shown.sender == Sender::Greeter {
-            has_ended || is_stale
-        } else {
-            is_stale && frame.ended.as_ref().is_some_and(|ended| shown.precedes(&ended.line))
-        };
+        let is_over =
+            is_stale && frame.ended.as_ref().is_some_and(|ended| shown.precedes(&ended.line));
         if is_in_the_way || has_news || is_over {
             self.request = None;
         }
@@ -276,22 +252,14 @@ impl State {
 
     /// Shows the customer that a frame brings.
     pub(crate) fn take_customer(&mut self, shared: &Shared, hues: &Hues) {
-        let Some(customer) = &shared.frame.customer else { return };
-        self.request = Some(match customer {
-            Customer::Greeting(story) => Shown {
-                step: Some(0),
-                ..Shown::new(story, shared.picture.clone(), Sender::Greeter)
-            },
-            Customer::Recalled { story, view, survey, sight } => {
-                self.choice = None;
-                let met = Picture::of(view, survey, hues, shared.frame.shows());
-                let is_linked = sight.is_some_and(|sight| sight.request.is_some());
-                let sender = if is_linked { Sender::Link } else { Sender::Customer };
-                let step =
-                    sight.and_then(|sight| sight.step).filter(|step| *step < story.steps.len());
-                Shown { step, sight: *sight, ..Shown::new(story, Rc::new(met), sender) }
-            }
-        });
+        let Some(Customer { story, view, survey, sight }) = &shared.frame.customer else { return };
+        self.choice = None;
+        let met = Picture::of(view, survey, hues, shared.frame.shows());
+        let is_linked = sight.is_some_and(|sight| sight.request.is_some());
+        let sender = if is_linked { Sender::Link } else { Sender::Customer };
+        let step = sight.and_then(|sight| sight.step).filter(|step| *step < story.steps.len());
+        self.request =
+            Some(Shown { step, sight: *sight, ..Shown::new(story, Rc::new(met), sender) });
     }
 
     /// Follows the requests of a frame. A new one takes the map, unless the learner is stepping

@@ -183,6 +183,8 @@ pub(crate) fn reveal_end(element: &Element) {
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub(crate) enum Part {
     Title,
+    /// The lesson's text, where it was being read.
+    Lesson,
     Hint,
     Solution,
     /// The question at this place in the open step.
@@ -224,6 +226,7 @@ pub(crate) fn reveal(part: Part) {
     let pane = page.clone().or_else(|| find(".lesson .body"));
     let (css, share) = match part {
         Part::Title => return pane.iter().for_each(|pane| pane.set_scroll_top(0)),
+        Part::Lesson => return focus(find(".lesson .body")),
         Part::Screen => return focus(find(".screen h2, .class h2")),
         Part::Rehearsal => return focus(find("[data-rehearsal]")),
         Part::Address => return offer_address(),

@@ -50,6 +50,11 @@ pub(crate) enum Intent {
         machine: String,
         text: String,
     },
+    /// Like `Insert`, followed by Enter.
+    Run {
+        machine: String,
+        text: String,
+    },
     /// The pointer is at something of which these words speak; without words it is at nothing.
     Point(String),
     /// A file opens in the editor, perhaps at a line.

@@ -44,6 +44,10 @@ impl State {
             Intent::Speed(speed) => self.time.choose_speed(speed),
             Intent::Resume => set(&mut self.time.paused, false),
             Intent::Insert { machine, text } => self.terminal.insert(shared, machine, text),
+            Intent::Run { machine, text } => {
+                let enter = DeskInput::Key { machine: machine.clone(), key: shell::Key::Enter };
+                and(self.terminal.insert(shared, machine, text), Effect::Desk(Order::Input(enter)))
+            }
             Intent::RunPaste { machine, text } => {
                 shared.notices.retain(|notice| !notice.is_long_paste());
                 let paste = Order::ConfirmedPaste(shell::DeskInput::Text { machine, text });

@@ -26,13 +26,17 @@ async fn a_loop_is_counted_on_the_tasks_and_a_request_can_be_stepped_through() {
 }
 
 #[wasm_bindgen_test]
-async fn a_first_visit_explains_one_request_that_is_no_act() {
+async fn a_first_visit_powers_off_a_machine_and_ends_in_a_real_command() {
     open("").await;
-    see(".canvas:has([data-flow]) .client.good").await;
-    read("[data-tour] [data-caption]", "2/4 O balanceador").await;
-    assert_eq!(count(".packet, [data-request], [data-strip], [data-check-state=met]"), 0);
-    run("docker node ls").await;
-    read_all("[data-flow]", &[]).await;
+    see("[data-demo=calm] [data-answers]").await;
+    assert_eq!(count("[data-lost], [data-request], [data-check-state=met]"), 0);
+    press("[data-demo-action]").await;
+    see("[data-machine=node4][data-power=off]").await;
+    read("[data-demo=recovered] [data-caption]", "voltou sozinho a ter 3 cópias").await;
+    see("[data-demo] [data-lost]").await;
+    press("[data-demo-action]").await;
+    read(".log", "Down").await;
+    read_all("[data-demo], [data-strip]", &[]).await;
 }
 
 #[wasm_bindgen_test]

@@ -2,6 +2,7 @@
 
 mod bench;
 mod course;
+mod demo;
 mod diagnoses;
 mod election;
 mod handed;
@@ -67,9 +68,14 @@ struct Stored {
 
 impl OpenLab {
     fn new(source: Source, start: Playthrough) -> Self {
+        let mut watcher = Watcher::new(&source.file);
+        let (file, _) = locale::Tongue::of_file(&source.file);
+        if file == ::course::ENTRANCE && start.is_judged() {
+            watcher.start_demo(start.desk());
+        }
         Self {
             stored: Stored { reached: None, record: start.record().clone() },
-            history: History::with_witness(start, Watcher::new(&source.file)),
+            history: History::with_witness(start, watcher),
             source,
             reopening: None,
             past: past::Past::default(),

@@ -85,10 +85,12 @@ impl Watcher {
             return None;
         }
         let starts = |state| matches!(state, TaskState::Preparing | TaskState::Starting);
+        let demo = self.annals.demo.as_ref();
         let times = match desk.any_busy() && !followed {
             true if early(desk).any(starts) => 3,
             true if self.annals.traffic.is_on && !desk.lab().swarm_quiet() => 4,
             true => 10,
+            false if demo.is_some_and(|demo| demo.shown.stage.is_repairing()) => wire::Demo::SPEED,
             false => 1,
         };
         Some(u64::from(ms) * 1000 * times)

@@ -134,6 +134,7 @@ impl OpenLab {
             last_past_request,
             traffic,
             customer,
+            demo: self.demo(),
             election: annals.chronicle.shown(self.desk().lab()),
             refusals: self.refusals(),
             diagnoses,
@@ -158,7 +159,7 @@ impl OpenLab {
             && Rc::ptr_eq(&frame.page, &old.page)
             && Rc::ptr_eq(&frame.requests, &old.requests)
             && frame.last_past_request == old.last_past_request
-            && frame.traffic == old.traffic
+            && (&frame.traffic, &frame.demo) == (&old.traffic, &old.demo)
             && (&frame.election, &frame.refusals) == (&old.election, &old.refusals)
             && frame.customer.is_none()
             && frame.ended.is_none()

@@ -74,10 +74,6 @@ impl OpenLab {
             let findings = vec![author::proof::endless_setup(&file, place)];
             lab.out.push(News::Notice(Notice::LessonErrors { file, text, findings }));
         }
-        let (file, _) = Tongue::of_file(&work.lesson);
-        if file == ::course::ENTRANCE && !work.acts.iter().any(|act| act.deed.is_work()) {
-            lab.screen.customer = lab.greeting();
-        }
         if !work.acts.is_empty() || Timestamp(work.now) > lab.desk().now() {
             let again = Again::new(work);
             lab.watcher_mut().customers_from = Timestamp(again.end()).before_us(KEPT_US);
@@ -151,6 +147,8 @@ impl OpenLab {
 
     fn finish_reopening(&mut self) {
         let Some(Reopening { again, work, owes_words }) = self.take_reopening() else { return };
+        let now = self.desk().now();
+        self.watcher_mut().resume_demo_traffic(now);
         let had_lost = self.history.give_back(&work);
         if had_lost || again.is_retold() {
             // These acts hold today's names: the next replay starts from them.

@@ -66,6 +66,11 @@ impl Traffic {
         Some(self.customers.as_ref().filter(|_| self.is_on)?.due_from(earliest))
     }
 
+    /// Forgets the customers, as if none had ever called.
+    pub(super) fn clear(&mut self) {
+        (self.is_on, self.customers, self.earlier) = (false, None, None);
+    }
+
     pub(super) fn calling(&mut self) -> Option<&mut Customers> {
         self.customers.as_mut().filter(|_| self.is_on)
     }
@@ -220,23 +225,5 @@ impl OpenLab {
         let call = Call::play(&desk, &strip.address)?;
         let story = self.customer_story(call.desk.lab(), &call.trace);
         Some(self.recalled(story, desk.lab(), sight))
-    }
-
-    /// A request that crosses the mesh. It enters at a machine with a task, because the lesson will
-    /// ask what a machine without one does.
-    pub(super) fn greeting(&self) -> Option<Customer> {
-        self.player()?;
-        for machine in
-            self.desk().view().machines.iter().rev().filter(|own| !own.containers.is_empty())
-        {
-            let (host, port) = (machine.name.clone(), machine.ports.first()?.port);
-            let address = Address { is_secure: false, host, port, path: "/".into() };
-            let call = Call::play(self.desk(), &address)?;
-            if call.trace.last_station().machine() != Some(machine.machine) {
-                let story = self.customer_story(call.desk.lab(), &call.trace);
-                return Some(Customer::Greeting(story));
-            }
-        }
-        None
     }
 }

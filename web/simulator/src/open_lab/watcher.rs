@@ -3,6 +3,7 @@
 //! The place of a field says what undo does with it: [`Annals`] go back with the lab, [`Fleeting`]
 //! things are forgotten, and the rest stays.
 
+use super::demo::Demo;
 use super::diagnoses::Diagnoses;
 use super::election::Chronicle;
 use super::narrator::Narrator;
@@ -44,6 +45,7 @@ pub(super) struct Annals {
     /// All lines that have ended, for finding the passwords that were typed into them.
     pub(super) runs: Rc<Vec<Rc<FinishedLine>>>,
     pub(super) traffic: Traffic,
+    pub(super) demo: Option<Demo>,
     pub(super) chronicle: Chronicle,
     pub(super) narrator: Narrator,
     pub(super) undiscovered: Undiscovered,
@@ -108,8 +110,10 @@ impl Witness for Watcher {
     fn see(&mut self, playthrough: &Playthrough, happened: &Happened) {
         let desk = playthrough.desk();
         if let Some(act) = playthrough.acts().last().filter(|_| happened.cause == Cause::Act) {
+            self.show_deed_to_demo(&act.deed, desk.now());
             self.see_deed(&act.deed, playthrough);
         }
+        self.follow_demo(desk);
         self.mark_given_up_updates(desk);
         self.follow_traffic_blocks(playthrough.player());
         self.mark_commands(&happened.commands);

@@ -2,6 +2,7 @@
 
 mod agreement;
 mod course_page;
+mod demo;
 mod diagnoses;
 mod hour;
 mod large_input;

@@ -216,7 +216,7 @@ fn idle(view: &str) -> Result<f64> {
         let time = metrics.find(|it| it["name"] == "ProcessTime");
         time.and_then(|it| it["value"].as_f64()).context("no ProcessTime")
     };
-    journey.wait_until("!document.querySelector('[data-tour]')")?;
+    journey.wait_until("!document.querySelector('[data-flowing]')")?;
     let before = after(15)?;
     Ok((after(20)? - before) / 20.0 * 100.0)
 }

@@ -1,6 +1,7 @@
 //! The bar below the stage. Its height is fixed, and it has one caption and the strip.
 
 pub(super) mod changes;
+mod demo;
 pub(super) mod raft_line;
 pub(super) mod request;
 pub(super) mod strip;
@@ -16,6 +17,10 @@ use yew::prelude::*;
 
 /// The strips get the `still` properties, so that a heartbeat does not draw them again.
 pub(super) fn bar(props: &Props, still: Props) -> Html {
+    let is_free = props.mode == Mode::Map && props.request.is_none() && props.cut.is_none();
+    if let Some(demo) = props.demo.as_ref().filter(|_| is_free) {
+        return demo::view(props, demo, still);
+    }
     let caption = caption(props);
     let has_room = caption.is_none();
     let caption = caption.or_else(|| {
@@ -41,24 +46,13 @@ fn caption(props: &Props) -> Option<Html> {
     }
     let request =
         props.request.as_ref().filter(|_| matches!(props.mode, Mode::Map | Mode::Browser));
-    if let Some(shown) = request.filter(|shown| shown.has_sheet()) {
+    if let Some(shown) = request {
         return Some(request::sheet(props, shown));
-    }
-    if let Some((shown, place)) = request.and_then(|shown| Some((shown, shown.step?))) {
-        let steps = &shown.story.steps;
-        return Some(html! {
-            <div class="caption tour">
-                <p data-caption=""><b>{ format!("{}/{} ", place + 1, steps.len()) }</b>
-                    { &steps.get(place)?.caption }</p>
-                { close(props.tongue, &props.dispatch, Action::CloseRequest) }
-            </div>
-        });
     }
     let mut lines = Vec::from_iter(raft_line::view(props));
     for (kind, sentence) in remarks(props.tongue, &props.picture) {
         lines.push(html! { <p data-about={kind}>{ sentence }</p> });
     }
-    lines.extend(request.map(|greeting| html! { <p>{ &greeting.story.summary }</p> }));
     if lines.is_empty() {
         return None;
     }

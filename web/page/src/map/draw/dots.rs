@@ -53,16 +53,22 @@ impl Dots {
         let travellers = drawing.travellers();
         for (traveller, story) in &travellers {
             if !self.sent.contains(traveller) {
-                self.send(&drawing.way(story), *traveller, now);
+                let way = drawing.way(story);
+                // The demonstration has few losses, and its fast clock would skip most of them.
+                let is_urgent = way.is_lost && drawing.props.demo.is_some();
+                let wait = if is_urgent { 0.0 } else { self.wait_ms(now) };
+                self.send(&way, *traveller, now, wait);
             }
         }
         self.sent = travellers.iter().map(|(traveller, _)| *traveller).collect();
         self.running.iter().map(|dot| dot.element.clone()).collect()
     }
 
-    fn send(&mut self, way: &Way, traveller: Traveller, now: f64) {
-        let wait =
-            self.running.last().map_or(0.0, |last| (last.starts_ms + APART_MS - now).max(0.0));
+    fn wait_ms(&self, now: f64) -> f64 {
+        self.running.last().map_or(0.0, |last| (last.starts_ms + APART_MS - now).max(0.0))
+    }
+
+    fn send(&mut self, way: &Way, traveller: Traveller, now: f64, wait: f64) {
         // A customer's dot must show the cluster of its time, so it does not queue.
         let longest =
             if matches!(traveller, Traveller::Customer(_)) { APART_MS } else { LONGEST_WAIT_MS };

@@ -9,10 +9,6 @@ use yew::prelude::*;
 impl Drawing<'_> {
     /// It stays one element from step to step, so that it glides.
     pub(super) fn packet(&self) -> Option<Html> {
-        // A first visit's tour comes before the lesson has said what a node is.
-        if self.props.request.as_ref()?.tour().is_some() {
-            return None;
-        }
         let PacketCard { area, tether, envelope, outer, inner } = self.layout.packet_card()?;
         let class =
             if envelope.is_some_and(|own| own.is_stopped) { "envelope died" } else { "envelope" };

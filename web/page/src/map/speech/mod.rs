@@ -9,7 +9,7 @@ use super::State;
 use crate::shared::Shared;
 use api::{SECOND_US, Timestamp};
 use requests::{Losses, Requests};
-use wire::{Customer, Frame, Narration};
+use wire::{Frame, Narration};
 
 /// What has been said of the open lab.
 #[derive(Clone, Debug, PartialEq)]
@@ -59,7 +59,7 @@ impl State {
             self.speech = None;
         }
         let mut sentences = Vec::new();
-        if let Some(Customer::Recalled { .. }) = frame.customer {
+        if frame.customer.is_some() {
             sentences.extend(self.request.as_ref().map(super::Shown::spoken));
         }
         if frame.is_review && frame.election != before.election {

@@ -57,7 +57,7 @@ impl OpenLab {
     pub(super) fn recalled(&self, story: Rc<Story>, met: &Lab, sight: Option<Sight>) -> Customer {
         let view = Rc::new(met.view().clone());
         let survey = Rc::new(self.survey(met, self.screen.frame.lesson.as_deref()));
-        Customer::Recalled { story, view, survey, sight }
+        Customer { story, view, survey, sight }
     }
 
     /// The newest comes first.

@@ -56,6 +56,30 @@ pub(super) fn Strips(StripsProps { map: props, has_room }: &StripsProps) -> Html
     }
 }
 
+/// The latest strip with its two counts, and without the switch.
+#[component]
+pub(super) fn Outcomes(props: &Props) -> Html {
+    let node = use_node_ref();
+    let width = use_measured(&node).width.max(160) - 2;
+    let row = props.traffic.as_ref().map(|traffic| {
+        let images = &images(props, traffic);
+        let row = Row { props, strip: &traffic.latest, of: Try::Latest, images, width };
+        let count = row.strip.lost();
+        html! {
+            <>
+                <p>{ for images.iter().filter_map(|image| row.answers(image)) }
+                    if count > 0 {
+                        <b class="c-err" data-lost={count.to_string()}>
+                            { "× " }{ say!(props.tongue => "page.traffic.lost", count) }</b>
+                    }
+                </p>
+                { row.drawing() }
+            </>
+        }
+    });
+    html! { <div class="outcomes" ref={node}>{ row }</div> }
+}
+
 /// The strips as a drawing. The former one stands above the latest if there is room for both.
 pub(in crate::map) fn on_slide(props: &Props, traffic: &Traffic, room: Area) -> Html {
     const COUNTS: u32 = 20;
@@ -119,11 +143,15 @@ impl Row<'_> {
                         <span class="c-2">{ text!(self.props.tongue => "page.traffic.cut") }</span>
                     }
                 </p>
-                if traffic.is_on {
-                    <svg class="g" width={(self.width + 2).to_string()} aria-hidden="true"
-                        height={marks::HEIGHT.to_string()}>{ self.marks() }</svg>
-                }
+                if traffic.is_on { { self.drawing() } }
             </div>
+        }
+    }
+
+    fn drawing(&self) -> Html {
+        html! {
+            <svg class="g" width={(self.width + 2).to_string()} aria-hidden="true"
+                height={marks::HEIGHT.to_string()}>{ self.marks() }</svg>
         }
     }
 
