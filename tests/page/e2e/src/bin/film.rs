@@ -12,22 +12,14 @@ use std::time::Duration;
 const IMAGE: &str = "sposigor/app-flask-teste";
 const CREATE: &str = "docker service create -q --name web -p 5000:5000";
 
-/// A README, whose own lesson is filmed.
-struct Readme {
-    file: &'static str,
-    language: &'static str,
-    service: &'static str,
-    film: &'static str,
-}
-
-const READMES: [Readme; 3] = [
-    Readme { file: "README.md", language: "en", service: "site", film: "film.png" },
-    Readme { file: "docs/pt/README.md", language: "pt", service: "site", film: "film.pt.png" },
-    Readme { file: "docs/es/README.md", language: "es", service: "sitio", film: "film.es.png" },
-];
+/// The language and the picture of each README.
+const READMES: [(&str, &str); 3] =
+    [("en", "film.png"), ("pt", "film.pt.png"), ("es", "film.es.png")];
 
 fn main() -> Result<()> {
-    READMES.iter().try_for_each(film)?;
+    for (language, name) in READMES {
+        write(name, &first_screen(language)?)?;
+    }
     request()?;
     two_tries()
 }
@@ -85,51 +77,35 @@ fn request() -> Result<()> {
     write("request.png", &journey.saved_slide("png")?)
 }
 
-fn opened_lesson(readme: &Readme) -> Result<Journey> {
-    let text = fs::read_to_string(root().join(readme.file))?;
-    let (_, rest) = text.split_once("````markdown\n").context("the README has no lesson")?;
-    let (lesson, _) = rest.split_once("````").context("the README's lesson has no end")?;
+/// A visitor powers off a machine, watches the repair, and runs the first command.
+fn first_screen(language: &str) -> Result<Vec<u8>> {
     let journey = Journey::start()?;
-    journey.viewport(1200, 620)?;
-    journey.goto(&format!("?cluster=1 machine&lang={}", readme.language))?;
-    journey.see("[data-simulator=here]:has(.loading.off) #prompt")?;
-    journey.drop_file("site.md", lesson.as_bytes())?;
-    journey.see("[data-step-state=current]")?;
-    Ok(journey)
-}
-
-/// A student makes a mistake, reads the coach, and passes the step.
-fn film(readme: &Readme) -> Result<()> {
-    let journey = opened_lesson(readme)?;
-    let service = readme.service;
+    journey.viewport(1366, 650)?;
+    // A still picture shows the customers' ways as lines, which say more than a few dots.
+    journey.reduce_motion()?;
+    journey.goto(&format!("?lang={language}"))?;
     let mut pictures = Vec::new();
-    // The page gets a moment to end its movements.
-    let mut shoot = |shown_ms: u16| -> Result<()> {
-        sleep(Duration::from_millis(700));
+    let mut shoot = |awaited: &str, wait_ms: u64, shown_ms: u16| -> Result<()> {
+        journey.see(awaited)?;
+        sleep(Duration::from_millis(wait_ms));
         pictures.push((journey.picture()?, shown_ms));
         Ok(())
     };
-    journey.type_into("#prompt", &format!("docker run -d -q --name {service} nginx"))?;
-    shoot(3000)?;
-    journey.keys(&ENTER.to_string())?;
-    journey.see(".coach .note")?;
-    shoot(4500)?;
-    let create = format!("docker service create --name {service} --replicas 3 nginx");
-    journey.type_into("#prompt", &create)?;
-    shoot(2000)?;
-    journey.keys(&ENTER.to_string())?;
-    shoot(1200)?;
-    journey.see("[data-step-state=passed]")?;
-    run(&journey, "docker service ls")?;
-    shoot(4500)?;
+    shoot("[data-demo=calm]", 4000, 4000)?;
+    journey.click("[data-demo-action]")?;
+    shoot("[data-demo=failing] [data-lost]", 600, 3000)?;
+    shoot("[data-demo=moving]", 300, 3500)?;
+    shoot("[data-demo=recovered]", 700, 4000)?;
+    journey.click("[data-demo-action]")?;
+    shoot("[data-exit='0']", 700, 3500)?;
 
-    // Where nothing moves, the first picture stands alone, and the coach's says the most.
-    pictures.rotate_left(1);
+    // Where nothing moves, the first picture stands alone, and the repair's says the most.
+    pictures.rotate_left(2);
     let mut film = Film::default();
     for (picture, shown_ms) in pictures {
         film.add(&picture, shown_ms)?;
     }
-    write(readme.film, &film.finish())
+    Ok(film.finish())
 }
 
 /// Pictures of one size after each other, as an animated PNG (PNG specification, third edition):
