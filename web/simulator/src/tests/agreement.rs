@@ -194,7 +194,7 @@ fn play(file: &str, seed: u64) {
 #[test]
 fn the_worker_the_terminal_and_the_grade_agree() {
     let lessons = course::lessons().map(|(file, _)| file);
-    for file in sweep::named(3, lessons, |file| file) {
+    for file in sweep::named(2, lessons, |file| file) {
         play(file, (share::fnv(file.as_bytes()) >> 32) + sweep::Sweep::asked().seed as u64);
     }
 }

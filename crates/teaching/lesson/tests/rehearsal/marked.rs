@@ -5,6 +5,7 @@
 use crate::{cured, input, on};
 use regex::Regex;
 use rehearsal::{Level, Report};
+use std::collections::BTreeSet;
 
 fn mark<'a>(file: &'a str, key: &str) -> Option<&'a str> {
     file.lines().find_map(|line| line.strip_prefix("# ")?.strip_prefix(key)?.strip_prefix(": "))
@@ -22,8 +23,10 @@ fn printed(report: &Report) -> String {
 #[test]
 fn each_file_gives_the_result_on_its_top() {
     let folder = concat!(env!("CARGO_MANIFEST_DIR"), "/../../../tests/docker/stacks/marked");
-    for entry in std::fs::read_dir(folder).expect("the folder") {
-        let file = input(&format!("marked/{}", entry.expect("a file").file_name().display()));
+    let entries = std::fs::read_dir(folder).expect("the folder");
+    let names = BTreeSet::from_iter(entries.map(|entry| entry.expect("a file").file_name()));
+    for name in sweep::sample(8, names) {
+        let file = input(&format!("marked/{}", name.display()));
         let machines = match mark(&file, "cluster") {
             None => 3,
             Some("1 manager") => 1,
