@@ -36,6 +36,7 @@ pub(crate) fn all(setup: &Setup) -> Vec<Step> {
     let mut guide = Guide { setup, stack, steps: Vec::new() };
     guide.files();
     guide.bound_paths();
+    guide.volumes();
     guide.external();
     guide.nodes();
     let needs_login = guide.registries();
@@ -109,6 +110,14 @@ impl<'a> Guide<'a> {
                 let paths = code_list(paths);
                 self.add(say!("rehearse.step.paths", service = service.name, paths), []);
             }
+        }
+    }
+
+    /// A fix may have added a volume, and the report of the fixed file no longer says so.
+    fn volumes(&mut self) {
+        let names = &self.stack.project.volumes;
+        if !names.is_empty() {
+            self.add(say!("rehearse.step.volumes", volumes = code_list(names.keys())), []);
         }
     }
 

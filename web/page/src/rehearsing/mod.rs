@@ -23,6 +23,8 @@ pub(crate) struct State {
     open: String,
     reading: Reading,
     stand: Stand,
+    /// The form as a lab filled it in, before any fix or edit.
+    from_lab: Option<Form>,
 }
 
 impl Default for State {
@@ -85,6 +87,7 @@ impl State {
             open: String::new(),
             reading: Reading::default(),
             stand: Stand { kept, ..Stand::default() },
+            from_lab: None,
         }
     }
 
@@ -199,8 +202,13 @@ impl State {
                 others.into_iter().for_each(|file| self.put(file));
                 self.changed()
             }
+            // The lab has not changed, so the fixes and edits made here are the newer work.
+            Told::Filled(new) if form.lab.is_some() && self.from_lab.as_ref() == Some(&new) => {
+                vec![SHOW]
+            }
             Told::Filled(form) => {
-                *self = Self { form, ..Self::default() };
+                let from_lab = form.lab.is_some().then(|| form.clone());
+                *self = Self { form, from_lab, ..Self::default() };
                 [SHOW].into_iter().chain(self.start_anew()).collect()
             }
             Told::Needs(reading) => set(&mut self.reading, reading),
@@ -242,6 +250,27 @@ mod tests {
         state.reduce(&mut shared, Action::Start);
         state.reduce(&mut shared, told(None));
         assert_eq!((state.stand.status.as_str(), state.stand.progress), ("", Some((0, 1))));
+    }
+
+    #[test]
+    fn an_edit_outlasts_a_visit_to_the_lab_until_its_files_change() {
+        let (mut state, mut shared) = (State::default(), Shared::default());
+        let filled = |text: &str| {
+            let lab = wire::rehearsing::LabOrigin {
+                slot: String::new(),
+                docker: api::Release::NEWEST,
+                nodes: String::new(),
+                uses_nodes: true,
+                changed_services: Vec::new(),
+            };
+            Action::Heard(Told::Filled(Form { lab: Some(lab), ..Form::of(text.to_owned()) }))
+        };
+        for action in [filled("lab"), Action::Typed("fixed".into()), filled("lab")] {
+            state.reduce(&mut shared, action);
+        }
+        assert_eq!(state.form.stack[0].text, "fixed");
+        state.reduce(&mut shared, filled("changed"));
+        assert_eq!(state.form.stack[0].text, "changed");
     }
 
     #[test]

@@ -110,6 +110,7 @@ fn several_files_are_fixed_and_downloaded_without_their_secrets() {
         "(set -a && . ./.env && : \"${NODE_OF_DB:?}\" && \
          docker stack deploy -c stack.yml --with-registry-auth vendas)",
         "três gerentes",
+        "Um volume novo começa vazio",
     ] {
         assert!(html.contains(wanted), "{wanted}: {html}");
     }

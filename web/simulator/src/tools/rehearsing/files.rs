@@ -68,6 +68,7 @@ fn read(form: &Form) -> Result<Reading, String> {
         reading.warning = say!("rehearse.files.missing", count, files = missing.join("`, `"));
     }
     reading.notes.extend(plan.env_file.map(|file| say!("rehearse.files.env", file = file.path)));
+    reading.notes.extend(form.lab.as_ref().map(|_| say!("rehearse.files.copy")));
     if let Some(lab) = form.lab.as_ref().filter(|lab| !lab.changed_services.is_empty()) {
         reading
             .notes
