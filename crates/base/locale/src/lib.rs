@@ -138,7 +138,7 @@ pub fn comes_later(key: &str) -> bool {
         "coach.slip",
         "coach.waiting",
         "coach.weaker",
-        "diagnosis",
+        "diagnose",
         "draft",
         "embed",
         "enxame",

@@ -252,7 +252,7 @@ impl Trouble {
             inspection: Some(format!("docker service {inspection} {name}")),
             place: None,
             advice: advice.to_string(),
-            fix: stand_in.map(|image| say!("diagnosis.stand-in-command", image = quote(image))),
+            fix: stand_in.map(|image| say!("diagnose.stand-in-command", image = quote(image))),
             machine: manager.to_owned(),
         };
         let Some(source) = source else { return plain };
@@ -267,8 +267,8 @@ impl Trouble {
                 found
             }
         };
-        if source.is_edited() {
-            found.advice = format!("{} {}", say!("diagnosis.advice.edited"), found.advice);
+        if source.is_edited(&self.spec) {
+            found.advice = format!("{} {}", say!("diagnose.advice.edited"), found.advice);
         }
         found
     }

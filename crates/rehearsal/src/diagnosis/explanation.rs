@@ -34,10 +34,10 @@ impl Case<'_> {
         if matches!(self.service.status, Status::Slow | Status::Fails(..))
             && self.testbed.swarm()?.leader.is_none()
         {
-            return Some(Explanation::new(Kind::NoLeader, say!("diagnosis.no-leader")));
+            return Some(Explanation::new(Kind::NoLeader, say!("diagnose.no-leader")));
         }
         if self.service.status == Status::Slow {
-            return Some(Explanation::new(Kind::Unknown, say!("diagnosis.unknown.slow")));
+            return Some(Explanation::new(Kind::Unknown, say!("diagnose.unknown.slow")));
         }
         let cause = trouble::of(self.all, self.service, &|host| self.is_no_service(host))?;
         // The lab's request may not meet the conditions of the router.
@@ -118,18 +118,18 @@ impl Case<'_> {
         let plain = |kind, sentence| Some(Explanation::new(kind, sentence));
         match cause {
             Cause::Unplaced => Some(self.placement()),
-            Cause::NoAddress => plain(Kind::NoAddress, say!("diagnosis.no-address")),
+            Cause::NoAddress => plain(Kind::NoAddress, say!("diagnose.no-address")),
             Cause::MissingImage => image::explain(self.lab(), failed_task?),
             Cause::Rejected if failed_task?.status.err == EVICTED => Some(self.placement()),
-            Cause::Rejected => plain(Kind::Rejected, say!("diagnosis.rejected")),
+            Cause::Rejected => plain(Kind::Rejected, say!("diagnose.rejected")),
             Cause::OldApi => {
                 let refusal = service.traces.api_refusal.clone()?;
-                Some(Explanation::new(Kind::OldApi, say!("diagnosis.old-api")).shown_by(refusal))
+                Some(Explanation::new(Kind::OldApi, say!("diagnose.old-api")).shown_by(refusal))
             }
-            Cause::OutOfMemory => plain(Kind::OutOfMemory, say!("diagnosis.out-of-memory")),
+            Cause::OutOfMemory => plain(Kind::OutOfMemory, say!("diagnose.out-of-memory")),
             Cause::WrongCheckPort => {
                 let (port, ports) = (health_check(&service.spec).port()?, self.listened());
-                let sentence = say!("diagnosis.wrong-check-port", port, ports);
+                let sentence = say!("diagnose.wrong-check-port", port, ports);
                 Some(Explanation::new(Kind::WrongCheckPort, sentence).about(port))
             }
             Cause::Unhealthy => Some(self.unhealthy()),
@@ -140,19 +140,17 @@ impl Case<'_> {
             Cause::Crashes => {
                 let status = failed_task?.status.container.as_ref()?.exit_code;
                 self.call_to_itself()
-                    .or_else(|| plain(Kind::Crashes, say!("diagnosis.crashes", status)))
+                    .or_else(|| plain(Kind::Crashes, say!("diagnose.crashes", status)))
             }
-            Cause::Ends => plain(Kind::Ends, say!("diagnosis.ends")),
+            Cause::Ends => plain(Kind::Ends, say!("diagnose.ends")),
             Cause::WrongPort => self.wrong_port(),
             Cause::WrongPortLabel => {
                 let (port, ports) = (self.endpoint()?.failed_call.as_ref()?.port, self.listened());
-                let sentence = say!("diagnosis.wrong-port-label", port, ports);
+                let sentence = say!("diagnose.wrong-port-label", port, ports);
                 Some(Explanation::new(Kind::WrongPortLabel, sentence).about(format!("port={port}")))
             }
-            Cause::LabelsOutside => {
-                plain(Kind::MisplacedLabels, say!("diagnosis.misplaced-labels"))
-            }
-            Cause::WrongNetwork => plain(Kind::WrongProxyNetwork, say!("diagnosis.proxy-network")),
+            Cause::LabelsOutside => plain(Kind::MisplacedLabels, say!("diagnose.misplaced-labels")),
+            Cause::WrongNetwork => plain(Kind::WrongProxyNetwork, say!("diagnose.proxy-network")),
             Cause::NotRouted => self.not_routed(),
             Cause::Errs => {
                 let call = self.endpoint()?.failed_call.as_ref();
@@ -165,12 +163,12 @@ impl Case<'_> {
     fn unknown(&self) -> Explanation {
         let sentence = match &self.service.endpoint {
             Some((endpoint, ProbeResult::Error(status))) => {
-                say!("diagnosis.unknown.status", url = endpoint.shown(self.testbed), status)
+                say!("diagnose.unknown.status", url = endpoint.shown(self.testbed), status)
             }
             Some((endpoint, _)) if self.service.answers_badly() => {
-                say!("diagnosis.unknown.silent", url = endpoint.shown(self.testbed))
+                say!("diagnose.unknown.silent", url = endpoint.shown(self.testbed))
             }
-            _ => say!("diagnosis.unknown.fails"),
+            _ => say!("diagnose.unknown.fails"),
         };
         Explanation::new(Kind::Unknown, sentence)
     }
@@ -189,11 +187,11 @@ impl Case<'_> {
         };
         if let Some(rule) = placement.constraints.iter().find(|rule| !is_met(vec![(*rule).clone()]))
         {
-            return Explanation::new(Kind::Constraint, say!("diagnosis.constraint", rule))
+            return Explanation::new(Kind::Constraint, say!("diagnose.constraint", rule))
                 .about(rule);
         }
         if !is_met(placement.constraints.clone()) {
-            return Explanation::new(Kind::Constraint, say!("diagnosis.constraints"));
+            return Explanation::new(Kind::Constraint, say!("diagnose.constraints"));
         }
         let name = &self.service.full_name;
         let waiting = observation::waiting_task(self.testbed, name)
@@ -204,19 +202,19 @@ impl Case<'_> {
             nodes().any(|node| node.id == *id && lab::node_matches(placement, node))
         });
         let reasons = refusals.iter().filter_map(|(_, refusal)| match refusal {
-            Refusal::Memory => Some((Kind::Reservation, say!("diagnosis.reservation.memory"))),
-            Refusal::Cpus => Some((Kind::Reservation, say!("diagnosis.reservation.cpus"))),
-            Refusal::HostPort(port) => Some((Kind::HostPort, say!("diagnosis.host-port", port))),
+            Refusal::Memory => Some((Kind::Reservation, say!("diagnose.reservation.memory"))),
+            Refusal::Cpus => Some((Kind::Reservation, say!("diagnose.reservation.cpus"))),
+            Refusal::HostPort(port) => Some((Kind::HostPort, say!("diagnose.host-port", port))),
             Refusal::MaxReplicas(limit) => {
-                Some((Kind::NoNode, say!("diagnosis.max-replicas", limit)))
+                Some((Kind::NoNode, say!("diagnose.max-replicas", limit)))
             }
             Refusal::Resource | Refusal::Plugin | Refusal::Platform | Refusal::Constraint(_) => {
-                Some((Kind::NoNode, say!("diagnosis.no-node")))
+                Some((Kind::NoNode, say!("diagnose.no-node")))
             }
             Refusal::NotReady | Refusal::Drained | Refusal::Paused => None,
         });
         let (kind, sentence) =
-            reasons.min().unwrap_or_else(|| (Kind::NoNode, say!("diagnosis.nodes-unavailable")));
+            reasons.min().unwrap_or_else(|| (Kind::NoNode, say!("diagnose.nodes-unavailable")));
         Explanation::new(kind, sentence)
     }
 
@@ -237,7 +235,7 @@ impl Case<'_> {
             self.lab().view().machine(name).is_some_and(|machine| lacks(machine, &bind.source))
         });
         let (path, machines) = (&bind.source, machines.join(", "));
-        let sentence = say!("diagnosis.missing-path", path, machines);
+        let sentence = say!("diagnose.missing-path", path, machines);
         // The file may name the path from its own folder.
         let name = path.rsplit('/').next().unwrap_or(path);
         Some(Explanation::new(Kind::MissingPath, sentence).about(name))
@@ -247,21 +245,22 @@ impl Case<'_> {
         let failure = limits::failure(self.lab(), self.service, Cause::Unhealthy);
         match health_check(&self.service.spec).program {
             Some(program) if failure.checker == Checker::Missing && failure.is_inevitable => {
-                let sentence = say!("diagnosis.missing-check-program", program);
+                let sentence = say!("diagnose.missing-check-program", program);
                 Explanation::new(Kind::MissingCheckProgram, sentence).about(program)
             }
-            _ => Explanation::new(Kind::Unhealthy, say!("diagnosis.unhealthy")),
+            _ => Explanation::new(Kind::Unhealthy, say!("diagnose.unhealthy")),
         }
     }
 
     fn unreached(&self, host: &str) -> Explanation {
         match peers::named(self.all, self.service, host) {
             Some(at) => {
-                let sentence = say!("diagnosis.no-common-network", peer = self.all[at].full_name);
+                let sentence = say!("diagnose.no-common-network", peer = self.all[at].full_name);
                 Explanation::new(Kind::NoCommonNetwork, sentence)
             }
-            None => Explanation::new(Kind::UnknownHost, say!("diagnosis.unknown-host", host))
-                .about(host),
+            None => {
+                Explanation::new(Kind::UnknownHost, say!("diagnose.unknown-host", host)).about(host)
+            }
         }
     }
 
@@ -274,8 +273,8 @@ impl Case<'_> {
             return Some(loopback_only(port));
         }
         let sentence = match ports.is_empty() {
-            true => say!("diagnosis.no-port", port),
-            false => say!("diagnosis.wrong-port", port, ports),
+            true => say!("diagnose.no-port", port),
+            false => say!("diagnose.wrong-port", port, ports),
         };
         Some(Explanation::new(Kind::WrongPort, sentence).about(port))
     }
@@ -285,7 +284,7 @@ impl Case<'_> {
         let mut machines = self.testbed.alive(&proxy.full_name).map(|(_, machine, _)| machine);
         if let Some(worker) = machines.find(|machine| machine.role == Some(NodeRole::Worker)) {
             let sentence =
-                say!("diagnosis.proxy-on-worker", proxy = proxy.full_name, machine = worker.name);
+                say!("diagnose.proxy-on-worker", proxy = proxy.full_name, machine = worker.name);
             return Some(Explanation::new(Kind::ProxyOnWorker, sentence));
         }
         if let Some(note) = proxy.traces.notes.iter().find(|note| note.is_refusal()) {
@@ -299,7 +298,7 @@ impl Case<'_> {
         let stack_name = self.service.full_name.replace('_', "-");
         let mut said = names.chain([stack_name.as_str()]);
         let evidence = said.find_map(|name| quote::of_proxy(&proxy.traces.log, name, false));
-        let sentence = say!("diagnosis.not-routed", url);
+        let sentence = say!("diagnose.not-routed", url);
         Some(Explanation { evidence, ..Explanation::new(Kind::NotRouted, sentence) })
     }
 
@@ -317,7 +316,7 @@ impl Case<'_> {
                 Some(other) if !other.works() => Some(waits_for(other)),
                 Some(other) => Self { service: other, ..*self }.failed_call(call).map(|found| {
                     let (peer, sentence) = (&other.full_name, found.sentence);
-                    Explanation::new(found.kind, say!("diagnosis.behind", peer, sentence))
+                    Explanation::new(found.kind, say!("diagnose.behind", peer, sentence))
                 }),
                 None => (*cause == Obstacle::LoopbackOnly).then(|| loopback_only(*port)),
             };
@@ -331,11 +330,11 @@ impl Case<'_> {
             Obstacle::UnknownName | Obstacle::NoCommonNetwork(_) => self.unreached(host),
             Obstacle::NotListening(ports) if !ports.is_empty() => {
                 let ports = Vec::from_iter(ports.iter().map(u16::to_string)).join(", ");
-                let sentence = say!("diagnosis.wrong-upstream-port", host, port, ports);
+                let sentence = say!("diagnose.wrong-upstream-port", host, port, ports);
                 Explanation::new(Kind::WrongUpstreamPort, sentence).about(format!(":{port}"))
             }
             Obstacle::Rejected => {
-                Explanation::new(Kind::DatabaseRefuses, say!("diagnosis.database-refuses", host))
+                Explanation::new(Kind::DatabaseRefuses, say!("diagnose.database-refuses", host))
             }
             _ => return None,
         })
@@ -355,18 +354,18 @@ impl Case<'_> {
             hosts.extend(self.service.traces.sought.iter().cloned());
         }
         let host = hosts.into_iter().find(|host| OWN_ADDRESSES.contains(&host.as_str()))?;
-        Some(Explanation::new(Kind::CallsItself, say!("diagnosis.calls-itself", host)).about(host))
+        Some(Explanation::new(Kind::CallsItself, say!("diagnose.calls-itself", host)).about(host))
     }
 }
 
 fn waits_for(peer: &Observed) -> Explanation {
-    Explanation::new(Kind::WaitsForPeer, say!("diagnosis.waits-for-peer", peer = peer.full_name))
+    Explanation::new(Kind::WaitsForPeer, say!("diagnose.waits-for-peer", peer = peer.full_name))
 }
 
 fn not_modelled(what: &str) -> Explanation {
-    Explanation::new(Kind::NotModelled, say!("diagnosis.not-modelled", what))
+    Explanation::new(Kind::NotModelled, say!("diagnose.not-modelled", what))
 }
 
 fn loopback_only(port: u16) -> Explanation {
-    Explanation::new(Kind::LoopbackOnly, say!("diagnosis.loopback-only", port)).about("127.0.0.1")
+    Explanation::new(Kind::LoopbackOnly, say!("diagnose.loopback-only", port)).about("127.0.0.1")
 }

@@ -16,7 +16,7 @@ pub(super) fn explain(lab: &Lab, task: &Task) -> Option<Explanation> {
     // The client adds the digest, which the student has not written.
     let image = Reference { digest: None, ..reference.clone() }.familiar();
     if lab.is_unknown_image(&reference) && lab.gone_image(&reference).is_none() {
-        let sentence = say!("diagnosis.unknown-image", image);
+        let sentence = say!("diagnose.unknown-image", image);
         return Some(Explanation::new(Kind::UnknownImage, sentence).about(image));
     }
     let own = lab.view().machine_of(task.node_id?)?;
@@ -31,13 +31,13 @@ pub(super) fn explain(lab: &Lab, task: &Task) -> Option<Explanation> {
         _ => false,
     };
     let (kind, sentence) = if wants_login && container.registry_auth.is_empty() {
-        (Kind::MissingLogin, say!("diagnosis.missing-login", image))
+        (Kind::MissingLogin, say!("diagnose.missing-login", image))
     } else if is_absent && let Some(holder) = holder {
-        (Kind::LocalImage, say!("diagnosis.local-image", image, machine = holder.name))
+        (Kind::LocalImage, say!("diagnose.local-image", image, machine = holder.name))
     } else if is_absent {
-        (Kind::MissingImage, say!("diagnosis.missing-image", image))
+        (Kind::MissingImage, say!("diagnose.missing-image", image))
     } else {
-        (Kind::PullFails, say!("diagnosis.pull-fails", image, machine = own.name))
+        (Kind::PullFails, say!("diagnose.pull-fails", image, machine = own.name))
     };
     let gone = lab.gone_image(&reference).map(|note| note.worded(&Tongue::reader().wording()));
     let name = reference.familiar_name();

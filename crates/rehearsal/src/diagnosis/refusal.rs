@@ -25,11 +25,11 @@ pub fn of_refusal(desk: &Desk, refused: &RefusedDeployment) -> Option<Diagnosis>
     let plain = Diagnosis {
         subject,
         kind: Kind::Refused,
-        sentence: say!("diagnosis.refused"),
+        sentence: say!("diagnose.refused"),
         evidence: error.map(str::to_owned).into_iter().collect(),
         inspection: None,
         place: None,
-        advice: Kind::Refused.advice_after(&say!("diagnosis.advice.refused")),
+        advice: Kind::Refused.advice_after(&say!("diagnose.advice.refused")),
         fix: None,
         machine: refused.command.machine.clone(),
     };
@@ -46,6 +46,9 @@ pub fn of_refusal(desk: &Desk, refused: &RefusedDeployment) -> Option<Diagnosis>
             advice: advice.to_string(),
             ..plain
         });
+    }
+    if let Some(found) = error.and_then(|error| changed_contents(&source, error, &plain)) {
+        return Some(found);
     }
     let unset = source.unset(&[]);
     let is_named =
@@ -65,24 +68,41 @@ fn missing_object(
 ) -> Diagnosis {
     let quoted = quote(name);
     let (kind, section, sentence, step) = if noun == Noun::Secret {
-        let step = say!("diagnosis.advice.missing-secret", name = quoted);
-        (Kind::MissingSecret, "secrets", say!("diagnosis.missing-secret", name), step)
+        let step = say!("diagnose.advice.missing-secret", name = quoted);
+        (Kind::MissingSecret, "secrets", say!("diagnose.missing-secret", name), step)
     } else if noun == Noun::Config {
-        let step = say!("diagnosis.advice.missing-config", name = quoted);
-        (Kind::MissingConfig, "configs", say!("diagnosis.missing-config", name), step)
+        let step = say!("diagnose.advice.missing-config", name = quoted);
+        (Kind::MissingConfig, "configs", say!("diagnose.missing-config", name), step)
     } else {
-        let step = say!("diagnosis.advice.missing-network");
-        (Kind::MissingNetwork, "networks", say!("diagnosis.missing-network", name), step)
+        let step = say!("diagnose.advice.missing-network");
+        (Kind::MissingNetwork, "networks", say!("diagnose.missing-network", name), step)
     };
     let place = source.and_then(|source| {
         source.line_of_key(&[section, name]).or_else(|| source.line_with(&[section], name))
     });
     let found = Diagnosis { kind, sentence, place, ..plain };
     if exists(desk, noun, name) {
-        return Diagnosis { advice: say!("diagnosis.advice.created", name), ..found };
+        return Diagnosis { advice: say!("diagnose.advice.created", name), ..found };
     }
     let fix = (noun == Noun::Network).then(|| format!("docker network create -d overlay {quoted}"));
     Diagnosis { advice: kind.advice_after(&step), fix, ..found }
+}
+
+/// A config or a secret can only be replaced by one with another name.
+fn changed_contents(source: &Source<'_>, error: &str, plain: &Diagnosis) -> Option<Diagnosis> {
+    let failed = error.strip_suffix("only updates to Labels are allowed")?;
+    let (object, _) = failed.strip_prefix("failed to update ")?.split_once(':')?;
+    let (noun, name) = object.split_once(' ')?;
+    let section = format!("{noun}s");
+    let key = source.key_of(&section, name)?;
+    let kind = Kind::ChangedContents;
+    Some(Diagnosis {
+        kind,
+        sentence: say!("diagnose.changed-contents", name),
+        place: source.line_of_key(&[&section, key]),
+        advice: kind.advice_after(&say!("diagnose.advice.changed-contents", key, name)),
+        ..plain.clone()
+    })
 }
 
 fn exists(desk: &Desk, noun: Noun, name: &str) -> bool {

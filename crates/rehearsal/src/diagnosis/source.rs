@@ -4,6 +4,7 @@
 use super::FileLine;
 use crate::read::env_file;
 use crate::read::plan::Source as PlanFile;
+use api::{MountKind, ServiceSpec};
 use compose::Vars;
 use compose::stack::{mentions, substitute};
 use serde_json::Value;
@@ -63,12 +64,35 @@ impl<'a> Source<'a> {
         MachineFile { machine: self.deployment.machine.clone(), path }
     }
 
-    /// Whether a stack file has changed since it was deployed.
-    pub(super) fn is_edited(&self) -> bool {
-        self.deployment.files.iter().any(|file| {
-            let present = file.path.as_ref().and_then(|path| self.read(path));
-            present.is_some_and(|present| present != file.text)
+    /// Whether a stack file, or the file of a service's config, has changed since it was deployed.
+    pub(super) fn is_edited(&self, spec: &ServiceSpec) -> bool {
+        let files = self.deployment.files.iter();
+        let stacks = files.filter_map(|file| Some((file.path.clone()?, file.text.clone())));
+        let mut all = stacks.chain(self.configs(spec));
+        all.any(|(path, deployed)| self.read(&path).is_some_and(|present| present != deployed))
+    }
+
+    /// The key of the config or secret that has this name in the swarm.
+    pub(super) fn key_of(&self, section: &str, name: &str) -> Option<&str> {
+        let scalars = self.scalars(&[section]);
+        let named =
+            scalars.iter().find(|own| own.keys.get(2) == Some(&"name") && own.value == name);
+        let key = name.strip_prefix(&self.deployment.stack).and_then(|rest| rest.strip_prefix('_'));
+        let scoped = || scalars.iter().find(|own| own.keys.get(1).copied() == key);
+        named.or_else(scoped)?.keys.get(1).copied()
+    }
+
+    /// The path of each of a service's configs, with the text that the swarm has.
+    fn configs(&self, spec: &ServiceSpec) -> Vec<(String, String)> {
+        let kept = self.desk.view().swarm.iter().flat_map(|swarm| &swarm.configs);
+        let used = &spec.task.container.configs;
+        let own = kept.filter(|config| used.iter().any(|own| own.id == config.id.to_string()));
+        own.filter_map(|config| {
+            let key = self.key_of("configs", &config.spec.annotations.name)?;
+            let path = self.scalars(&["configs", key, "file"]).into_iter().next()?.value;
+            Some((path, String::from_utf8_lossy(&config.spec.data).into_owned()))
         })
+        .collect()
     }
 
     /// All texts below these keys.
@@ -183,20 +207,13 @@ impl<'a> Source<'a> {
     }
 
     /// The first line with a value in the configs and the bound files of a service.
-    pub(super) fn line_in_mounted(&self, spec: &api::ServiceSpec, value: &str) -> Option<FileLine> {
-        let container = &spec.task.container;
-        let mut configs = self.scalars(&["configs"]);
-        configs.retain(|scalar| match scalar.keys[..] {
-            [_, key, "file"] => container.configs.iter().any(|config| config.name.ends_with(key)),
-            _ => false,
-        });
-        let binds = container.mounts.iter().filter(|mount| mount.kind == api::MountKind::Bind);
-        let mut paths = configs.iter().map(|own| &own.value).chain(binds.map(|own| &own.source));
-        paths.find_map(|path| {
-            let text = self.read(path)?;
+    pub(super) fn line_in_mounted(&self, spec: &ServiceSpec, value: &str) -> Option<FileLine> {
+        let binds = spec.task.container.mounts.iter().filter(|own| own.kind == MountKind::Bind);
+        let bound = binds.filter_map(|bind| Some((bind.source.clone(), self.read(&bind.source)?)));
+        self.configs(spec).into_iter().chain(bound).find_map(|(path, text)| {
             let is_setting = |line: &str| !line.trim().starts_with('#') && has_word(line, value);
             let (number, _) = (1..).zip(text.lines()).find(|(_, line)| is_setting(line))?;
-            self.numbered(path, &text, number)
+            self.numbered(&path, &text, number)
         })
     }
 

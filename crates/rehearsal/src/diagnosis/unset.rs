@@ -21,16 +21,16 @@ pub(super) fn unset_variable(
     let found =
         Diagnosis { kind: Kind::UnsetVariable, place: source.line_of(&cause.scalar), ..plain };
     let Some(path) = &cause.env_file else {
-        let mut advice = found.kind.advice_after(&say!("diagnosis.advice.unset-variable", name));
+        let mut advice = found.kind.advice_after(&say!("diagnose.advice.unset-variable", name));
         advice.extend(listed(all.iter().filter(|other| other.name != name)));
-        let sentence = say!("diagnosis.unset-variable", name);
+        let sentence = say!("diagnose.unset-variable", name);
         return Diagnosis { sentence, advice, fix: None, ..found };
     };
-    let sentence = say!("diagnosis.ignored-env-file", name);
+    let sentence = say!("diagnose.ignored-env-file", name);
     let text = source.read(path).unwrap_or_default();
     // A shell would run such a line, or give its variable another value.
     if env_file::is_from_windows(&text) || !env_file::unsafe_lines(&text).is_empty() {
-        let advice = found.kind.advice_after(&say!("diagnosis.advice.unsafe-env-file", name));
+        let advice = found.kind.advice_after(&say!("diagnose.advice.unsafe-env-file", name));
         return Diagnosis { sentence, advice, fix: None, ..found };
     }
     let deploy = Vec::from_iter(deployment.words.iter().map(|word| quote(word))).join(" ");
@@ -44,7 +44,7 @@ pub(super) fn unset_variable(
     let has_files = deployment.files.iter().all(|file| file.path.is_some());
     Diagnosis {
         sentence,
-        advice: say!("diagnosis.advice.ignored-env-file"),
+        advice: say!("diagnose.advice.ignored-env-file"),
         fix: has_files.then_some(line),
         machine: deployment.machine.clone(),
         ..found
@@ -55,7 +55,7 @@ pub(super) fn unset_variable(
 pub(super) fn add_remark(found: &mut Diagnosis, unset: &[Unset<'_>]) {
     found.advice.extend(listed(unset.iter()));
     if unset.iter().any(|unset| unset.env_file.is_some()) {
-        found.advice.extend([" ", &say!("diagnosis.also-env-file")]);
+        found.advice.extend([" ", &say!("diagnose.also-env-file")]);
     }
 }
 
@@ -67,5 +67,5 @@ fn listed<'a>(unset: impl Iterator<Item = &'a Unset<'a>>) -> Option<String> {
         names.splice(MAX_NAMED.., ["…"]);
     }
     (count > 0)
-        .then(|| format!(" {}", say!("diagnosis.also-unset", count, names = names.join("`, `"))))
+        .then(|| format!(" {}", say!("diagnose.also-unset", count, names = names.join("`, `"))))
 }

@@ -67,7 +67,7 @@ const fn lesson_about(kind: Kind) -> Option<&'static str> {
     use Kind::*;
     Some(match kind {
         UnsetVariable | Refused => "do-compose-para-a-stack.md",
-        MissingSecret | MissingConfig => "secrets-e-configs.md",
+        MissingSecret | MissingConfig | ChangedContents => "secrets-e-configs.md",
         MissingNetwork => "erro-declared-as-external.md",
         NoLeader => "perder-o-quorum.md",
         Constraint => "constraints.md",

@@ -83,6 +83,45 @@ fn an_env_file_that_a_shell_would_misread_is_not_offered_for_loading() {
 }
 
 #[test]
+fn the_advice_leads_from_a_wrong_line_of_a_config_to_a_working_proxy() {
+    const PROXY: &str = "\
+services:
+  api: {image: nginx}
+  web:
+    image: nginx
+    ports: ['80:80']
+    configs: [{source: site, target: /etc/nginx/conf.d/default.conf}]
+configs:
+  site:
+    file: site.conf
+";
+    const DEPLOY: &str = "docker stack deploy -c stack.yml blog";
+    let mut page = Page::free(1, 1);
+    let line = |page: &Page| page.frame.diagnoses[0].place.clone().unwrap().text;
+    page.put("stack.yml", PROXY);
+    page.put("site.conf", "server { location / {\nproxy_pass http://api:8080;\n} }\n");
+    page.enter("node1", DEPLOY);
+    page.watch(25);
+    assert_eq!(page.causes(), [("blog_web", Kind::WrongUpstreamPort)]);
+
+    page.enter("node1", "sed -i s/8080/80/ site.conf");
+    page.watch(1);
+    assert_eq!(line(&page), "proxy_pass http://api:8080;");
+    assert!(page.frame.diagnoses[0].advice.contains("Você já mudou"));
+
+    page.enter("node1", DEPLOY);
+    page.watch(1);
+    assert_eq!(page.causes()[0], ("stack deploy blog", Kind::ChangedContents));
+    assert_eq!(line(&page), "site:");
+    assert!(page.frame.diagnoses[0].advice.contains("`name: blog_site_v2`"));
+
+    page.put("stack.yml", &format!("{PROXY}    name: blog_site_v2\n"));
+    page.enter("node1", DEPLOY);
+    page.watch(25);
+    assert_eq!(page.causes(), []);
+}
+
+#[test]
 fn a_command_that_still_waits_for_its_service_is_diagnosed() {
     let mut page = Page::free(1, 3);
     page.enter("node1", "docker service create --name a --constraint node.labels.ssd==sim nginx");

@@ -108,6 +108,8 @@ fn decisions(props: &Props, cause: Option<&Diagnosis>) -> Html {
             <h3>{ text!(*tongue => "page.why") }</h3>
             if let Some(cause) = cause {
                 <p class="cause" data-cause="">{ prose::with_code(&cause.sentence) }</p>
+                <p>{ prose::with_code(&cause.advice) }</p>
+                { cause.fix.clone().map(|line| thing::shows(props, &cause.machine, line)) }
                 <details>
                     <summary>{ text!(*tongue => "page.why-events") }</summary>{ events }
                 </details>
