@@ -278,8 +278,15 @@ impl Trouble {
         let Explanation { kind, value, .. } = &self.explanation;
         let (keys, _) = kind.row();
         let below_service = unset.scalar.keys.get(2..).unwrap_or_default();
-        let is_wrong_value = below_service.starts_with(keys)
-            && value.as_ref().is_some_and(|value| has_word(&unset.scalar.value, value));
+        // These texts are one value. Any other may have the variable beside the wrong word.
+        let is_whole = matches!(keys, ["image" | "volumes"]) || *kind == Kind::Constraint;
+        let depends = |value: &String| {
+            has_word(&unset.scalar.value, value)
+                && (is_whole || !has_word(&unset.value_if_set, value))
+        };
+        let is_wrong_value = !kind.is_lab_limit()
+            && below_service.starts_with(keys)
+            && value.as_ref().is_some_and(depends);
         let has_crashed = matches!(self.status, Status::Fails(Cause::Crashes, _));
         let mut last_words = self.log.iter().rev().take(LAST_LINES);
         is_wrong_value

@@ -35,6 +35,8 @@ pub(super) struct Unset<'a> {
     pub(super) scalar: Scalar<'a>,
     /// The setting that it gives a value to, such as `POSTGRES_PASSWORD` or `requirepass`.
     pub(super) setting: Option<&'a str>,
+    /// What the text would be if the variable had some value.
+    pub(super) value_if_set: String,
     /// The path of the `.env` that has it.
     pub(super) env_file: Option<String>,
 }
@@ -164,7 +166,10 @@ impl<'a> Source<'a> {
                     let env_file = env_file.map(|(path, _)| path.clone());
                     let scalar =
                         Scalar { keys: scalar.keys.clone(), value: scalar.value.clone(), ..scalar };
-                    all.push(Unset { name, scalar, setting, env_file });
+                    let mut variables = self.deployment.variables.clone();
+                    variables.insert(name.to_owned(), "x".to_owned());
+                    let value_if_set = substitute(scalar.written, &variables).unwrap_or_default();
+                    all.push(Unset { name, scalar, setting, value_if_set, env_file });
                 }
             }
         }
