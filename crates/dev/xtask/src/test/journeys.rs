@@ -14,9 +14,10 @@ use crate::{page, setup};
 
 /// The journeys of every run: keys, the mouse, a phone, links, kept work, a teacher's tools, and
 /// the page's safety. A journey that once failed only in `--all` joins them.
-const MAIN: [&str; 16] = [
+const MAIN: [&str; 17] = [
     "first_lesson::",
     "deployed_by_mouse",
+    "a_crashing_service_shows_its_cause",
     "a_phones_keyboard_runs",
     "when_the_simulator_is_late",
     "back_forward",

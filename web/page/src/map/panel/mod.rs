@@ -73,7 +73,7 @@ fn sections(props: &Props) -> Option<Html> {
     Some(match choice {
         Choice::Machine(name) => {
             let card = picture.cards.iter().find(|card| card.name == *name)?;
-            html! { <>{ thing::machine(props, card) }{ decisions(props, None) }</> }
+            html! { <>{ thing::machine(props, card) }{ decisions(props) }</> }
         }
         Choice::Service { swarm, name } => thing::service(props, picture.service(*swarm, name)?),
         Choice::Task(id) => {
@@ -91,32 +91,25 @@ fn sections(props: &Props) -> Option<Html> {
     })
 }
 
-/// A diagnosis answers the question, so the events behind it are folded.
-fn decisions(props: &Props, cause: Option<&Diagnosis>) -> Html {
+fn decisions(props: &Props) -> Html {
     let Props { tongue, why, .. } = props;
     if !props.is_followed() {
         return html! {};
     }
-    let events = html! {
+    html! {
+        <section tabindex="0">
+            <h3>{ text!(*tongue => "page.why") }</h3>
+            if why.is_empty() { <p>{ text!(*tongue => "page.why-none") }</p> }
+            { events(why) }
+        </section>
+    }
+}
+
+fn events(why: &[Because]) -> Html {
+    html! {
         <ol class="trace">{ for why.iter().map(|because| html! {
             <li><span class="mono c-3">{ clock(because.at.0 / 1_000_000) }</span>
                 <span>{ prose::sentence(&because.text) }</span></li>
         }) }</ol>
-    };
-    html! {
-        <section tabindex="0">
-            <h3>{ text!(*tongue => "page.why") }</h3>
-            if let Some(cause) = cause {
-                <p class="cause" data-cause="">{ prose::with_code(&cause.sentence) }</p>
-                <p>{ prose::with_code(&cause.advice) }</p>
-                { cause.fix.clone().map(|line| thing::shows(props, &cause.machine, line)) }
-                <details>
-                    <summary>{ text!(*tongue => "page.why-events") }</summary>{ events }
-                </details>
-            } else {
-                if why.is_empty() { <p>{ text!(*tongue => "page.why-none") }</p> }
-                { events }
-            }
-        </section>
     }
 }

@@ -1,7 +1,7 @@
 //! The panel of a machine, a service or a task that was clicked: what is wrong with it, its state,
 //! its log and its history, and what can be broken.
 
-use super::trouble::{diagnosis, log};
+use super::trouble::{diagnosis, explain, history, log};
 use super::{Props, decisions};
 use crate::map::Action;
 use crate::map::standing::{condition, contents_words, notes, standing_word, whole_state};
@@ -169,15 +169,16 @@ pub(super) fn service(props: &Props, row: &ServiceRow) -> Html {
         <>
             <section tabindex="0" data-picked-service={row.name.clone()}>
                 { title(mark, &row.name) }
-                if cause.is_some() { { decisions(props, cause) } }
+                { cause.map(|cause| explain(props, cause)) }
                 { diagnosis(props, &row.name, None) }
-                if cause.is_none() { { decisions(props, None) } }
+                if cause.is_none() { { decisions(props) } }
                 <dl class="facts">
                     { fact(text!(tongue => "page.image"), &row.image) }
                     { listed(text!(tongue => "page.reaches"), &reached(props, row)) }
                 </dl>
             </section>
             { log(props, &row.name) }
+            if cause.is_some() { { history(props) } }
         </>
     }
 }
@@ -208,14 +209,14 @@ pub(super) fn task(props: &Props, card: Option<&Card>, unit: &Unit, task: &TaskF
         <>
         <section tabindex="0" data-picked-task={unit.name.clone()}>
             { title(mark, &unit.name) }
-            if cause.is_some() { { decisions(props, cause) } }
+            { cause.map(|cause| explain(props, cause)) }
             { diagnosis(props, &unit.family, Some(unit)) }
             if task.state == TaskState::Running && unit.look.is_up() && props.is_followed() {
                 <div class="acts"><button type="button" class="btn s" data-fault="kill"
                     onclick={send(&props.dispatch, Action::Fault(kill))}>
                     { text!(tongue => "page.kill-task") }</button></div>
             }
-            if cause.is_none() { { decisions(props, None) } }
+            if cause.is_none() { { decisions(props) } }
             <dl class="facts">
                 { fact("ID", task.id.short()) }
                 { fact(text!(tongue => "page.state"), &state) }
@@ -236,6 +237,7 @@ pub(super) fn task(props: &Props, card: Option<&Card>, unit: &Unit, task: &TaskF
             </dl>
         </section>
         { log(props, &unit.family) }
+        if cause.is_some() { { history(props) } }
         </>
     }
 }

@@ -1,12 +1,38 @@
 //! The first parts of a service's or a task's panel: what is wrong, and the end of the log.
 
-use super::Props;
 use super::thing::{manager, shows};
+use super::{Props, events};
 use crate::picture::Unit;
 use crate::picture::diagnosis::{Fact, facts};
 use crate::widgets::{coloured, prose};
 use locale::{say, text};
+use rehearsal::diagnosis::Diagnosis;
 use yew::prelude::*;
+
+/// The cause of a service's trouble, and what to do about it.
+pub(super) fn explain(props: &Props, cause: &Diagnosis) -> Html {
+    html! {
+        <>
+            <h3>{ text!(props.tongue => "page.why") }</h3>
+            <p class="cause" data-cause="">{ prose::with_code(&cause.sentence) }</p>
+            <p>{ prose::with_code(&cause.advice) }</p>
+            { cause.fix.clone().map(|line| shows(props, &cause.machine, line)) }
+        </>
+    }
+}
+
+/// The events behind a diagnosis. They come last, so that the log stays in sight on a phone.
+pub(super) fn history(props: &Props) -> Html {
+    if !props.is_followed() {
+        return html! {};
+    }
+    html! {
+        <section><details>
+            <summary>{ text!(props.tongue => "page.why-events") }</summary>
+            { events(&props.why) }
+        </details></section>
+    }
+}
 
 /// The facts about a service, or about the slot of one of its tasks. For a task without a fault,
 /// the first fact is why it was put on its node.
