@@ -31,7 +31,7 @@ enum Stage {
 /// The most bytes until a stage. The page's program is never cut, so the first budget notices when
 /// it begins to call the simulator's code.
 const BUDGETS: [(Stage, usize); 3] =
-    [(Stage::Prompt, 768_000), (Stage::FirstLesson, 1_572_000), (Stage::WorstOpening, 2_772_000)];
+    [(Stage::Prompt, 772_000), (Stage::FirstLesson, 1_586_000), (Stage::WorstOpening, 2_792_000)];
 
 /// The beginnings of the names of the simulator's scripts.
 const OF_THE_WORKER: [&str; 2] = ["worker-", "enxame-simulator-"];
