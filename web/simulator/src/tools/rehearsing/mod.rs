@@ -78,8 +78,8 @@ impl Rehearser {
         told.map(News::Rehearsed).into_iter().collect()
     }
 
-    /// The rehearsal of a form in the reader's language. It begins anew after a new form or
-    /// language, a reload or a restart of the worker.
+    /// Reuses the last rehearsal if the form and the language are unchanged. Otherwise, and after a
+    /// reload or a restart of the worker, starts a new one.
     fn rehearsal_of(&mut self, form: &Form) -> Result<&mut Rehearsal, String> {
         let tongue = Tongue::reader();
         let begun = match self.last.take().filter(|it| it.tongue == tongue && it.form == *form) {
