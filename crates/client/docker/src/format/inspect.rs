@@ -498,6 +498,14 @@ pub(crate) fn task(task: &Task, all: &[Rc<Network>]) -> Value {
     let ports =
         Obj::new().opt("Ports", task.status.port_status.iter().map(port).collect::<Vec<_>>());
     let mut spec = task_spec(&task.spec).done();
+    if let Some(container) = task.spec.attachment {
+        spec = json!({
+            "NetworkAttachmentSpec": { "ContainerID": container.to_string() },
+            "Networks": spec["Networks"],
+            "ForceUpdate": 0,
+            "Runtime": "attachment",
+        });
+    }
     let container = &task.spec.container;
     if let Some(Value::Object(fields)) = spec.get_mut("ContainerSpec")
         && container.privileges
