@@ -183,13 +183,13 @@ pub enum Request {
         container: String,
         path: String,
     },
-    /// Files to copy to `path`: (path below it, content), without content a directory. An
-    /// existing directory gets them under `name`.
+    /// Copies the member [`COPIED`] of a tar archive, with all that is in it, to `path`. An
+    /// existing directory gets it under `name`.
     ContainerWriteFiles {
         container: String,
         path: String,
         name: String,
-        files: Vec<(String, Option<Vec<u8>>)>,
+        archive: Vec<u8>,
     },
     ResizeTty {
         container: String,
@@ -511,3 +511,6 @@ impl NodeRole {
         }
     }
 }
+
+/// The name under which a file or a directory travels to or from a container.
+pub const COPIED: &str = "copied";

@@ -39,7 +39,6 @@ pub enum Response {
         deleted: Vec<String>,
         reclaimed: u64,
     },
-    Files(Vec<(String, Vec<u8>)>),
     /// An archive.
     Bytes(Vec<u8>),
     Images(Vec<ImageSummary>),
@@ -191,6 +190,9 @@ pub struct SystemInfo {
     /// Hosts, then subnets.
     pub insecure_registries: Vec<String>,
     pub mirrors: Vec<String>,
+    /// Where the API is served without TLS, as `ADDRESS:PORT`.
+    #[serde(default)]
+    pub open_apis: Vec<String>,
     pub swarm: SwarmInfo,
 }
 

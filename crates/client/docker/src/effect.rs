@@ -36,7 +36,6 @@ pub(crate) enum Rule {
 /// The part of an effect that the lab leaves out.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub(crate) enum Part {
-    Permissions,
     Groups,
     Capabilities,
     DnsQueries,
@@ -49,7 +48,6 @@ pub(crate) enum Part {
 impl Part {
     fn phrase(self) -> Note {
         match self {
-            Self::Permissions => note!("note.docker.user"),
             Self::Groups => note!("note.docker.groups"),
             Self::Capabilities => note!("note.docker.capabilities"),
             Self::DnsQueries => note!("note.docker.dns"),
@@ -70,7 +68,6 @@ const LONGEST: usize = 60;
 pub(crate) const ANY: &Rule = &Rule::Unless(&["false"]);
 pub(crate) const LIMIT: &Rule = &Rule::Unless(&["0", "-1"]);
 pub(crate) const MEMORY: &Rule = &Rule::Memory;
-pub(crate) const USER: &Rule = &Rule::Part(Part::Permissions, &["root", "0", "root:root", "0:0"]);
 pub(crate) const GROUP: &Rule = &Rule::Part(Part::Groups, &[]);
 pub(crate) const CAPABILITY: &Rule = &Rule::Part(Part::Capabilities, &[]);
 pub(crate) const DNS: &Rule = &Rule::Part(Part::DnsQueries, &[]);

@@ -119,6 +119,12 @@ pub(crate) fn check(cx: &mut Cx<'_>, parsed: &Parsed) -> Flow {
         if let Err(why) = cx.read_file(&file)? {
             return unresolved(&format!("open {file}: {why}"));
         }
+        if address(parsed, &cx.env.vars).is_ok_and(|address| address.starts_with("tcp://")) {
+            return fail(api::not_modelled_but(
+                "--tlsverify",
+                api::note!("note.use", tool = "`-H ssh://…`"),
+            ));
+        }
     }
     Ok(())
 }

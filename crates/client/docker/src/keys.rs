@@ -5,7 +5,7 @@
 
 use crate::effect::{
     ANY, CAPABILITY, DNS, DNS_SEARCH, DOMAIN, GROUP, INTERNAL, LIMIT, LOG_DRIVER, MEMORY,
-    NETWORK_DRIVER, NOT_DEFAULT, NOT_PRIVATE, OPTION, PLATFORM, Rule, USER,
+    NETWORK_DRIVER, NOT_DEFAULT, NOT_PRIVATE, OPTION, PLATFORM, Rule,
 };
 use api::Words;
 use compose::Dict;
@@ -29,7 +29,6 @@ pub(crate) static SERVICE: &Keys = &[
     ("networks.*.driver_opts", OPTION),
     ("sysctls", ANY),
     ("ulimits", ANY),
-    ("user", USER),
 ];
 
 /// Keys of a service that only Compose obeys.
@@ -168,7 +167,7 @@ mod tests {
         external external_links extra_hosts healthcheck hostname image init ipam labels links \
         logging mac_address name network_mode networks ports profiles pull_policy read_only \
         restart runtime scale secrets shm_size stdin_open stop_grace_period stop_signal tmpfs tty \
-        uts volumes volumes_from working_dir";
+        user uts volumes volumes_from working_dir";
 
     /// Keys that change nothing that a learner could see on such a machine.
     const UNSEEN: &str = "annotations cgroupns_mode cpu_count cpu_percent develop mem_reservation \

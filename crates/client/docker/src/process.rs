@@ -87,7 +87,8 @@ pub enum Step {
     /// Contents of a file of the machine; with a `/` at the end the names in a directory.
     ReadFile(String),
     /// Everything in a directory of the machine, as a tar archive; answered like a file.
-    ReadTree(String),
+    /// The second text names it in the archive; without one, only its contents are packed.
+    ReadTree(String, String),
     /// New contents of a file of the machine; with a `/` at the end a directory to make.
     WriteFile(String, Vec<u8>),
     /// Wake up with [`Input::Timer`] after so many milliseconds.

@@ -389,8 +389,8 @@ impl Cx<'_> {
     }
 
     /// Reads a directory of the machine as a tar archive.
-    pub(crate) fn read_tree(&mut self, path: &str) -> Flow<Result<Vec<u8>, String>> {
-        self.read(Sub::ReadTree(path.to_owned()))
+    pub(crate) fn read_tree(&mut self, path: &str, name: &str) -> Flow<Result<Vec<u8>, String>> {
+        self.read(Sub::ReadTree(path.to_owned(), name.to_owned()))
     }
 
     fn read(&mut self, sub: Sub) -> Flow<Result<Vec<u8>, String>> {

@@ -68,7 +68,7 @@ pub(crate) enum Asked {
 pub(crate) enum Sub {
     Ask(Vec<Asked>),
     ReadFile(String),
-    ReadTree(String),
+    ReadTree(String, String),
     WriteFile(String, Vec<u8>),
     StdinAll,
     StdinLine { echo: bool },
@@ -124,8 +124,8 @@ impl Sub {
                 io.steps.push(Step::ReadFile(path.clone()));
                 None
             }
-            Self::ReadTree(path) => {
-                io.steps.push(Step::ReadTree(path.clone()));
+            Self::ReadTree(path, name) => {
+                io.steps.push(Step::ReadTree(path.clone(), name.clone()));
                 None
             }
             Self::WriteFile(path, bytes) => {
@@ -166,7 +166,7 @@ impl Sub {
                 *slot = Asked::Done(answer);
                 answers(asked)
             }
-            Self::ReadFile(_) | Self::ReadTree(_) | Self::WriteFile(..) => match input {
+            Self::ReadFile(_) | Self::ReadTree(..) | Self::WriteFile(..) => match input {
                 Input::File(result) => Some(Got::File(result.clone())),
                 _ => None,
             },
@@ -194,7 +194,7 @@ impl Sub {
             Self::Compose(work) => work.catches(),
             Self::Ask(_)
             | Self::ReadFile(_)
-            | Self::ReadTree(_)
+            | Self::ReadTree(..)
             | Self::WriteFile(..)
             | Self::StdinAll
             | Self::StdinLine { .. }
@@ -226,7 +226,7 @@ impl Sub {
             Self::CaRotation(rotation) => rotation.open_calls(),
             Self::Compose(work) => work.open_calls(),
             Self::ReadFile(_)
-            | Self::ReadTree(_)
+            | Self::ReadTree(..)
             | Self::WriteFile(..)
             | Self::StdinAll
             | Self::StdinLine { .. }

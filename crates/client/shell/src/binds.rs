@@ -12,7 +12,7 @@ const REPLACING_TOOLS: [&str; 6] = ["mv", "rm", "rmdir", "tar", "install", "dos2
 
 /// Whether a question takes the files that it changes away from their names.
 pub(crate) fn replaces(ask: &FileAsk) -> bool {
-    matches!(ask, FileAsk::Put { .. })
+    matches!(ask, FileAsk::Put { .. } | FileAsk::Replace { .. })
         || ask.tool().is_some_and(|tool| REPLACING_TOOLS.contains(&tool))
 }
 

@@ -131,7 +131,7 @@ impl TerminalView {
     /// yet; its size is unknown.
     #[must_use]
     pub fn fresh(machine: &str, address: &str) -> Self {
-        let prompt = vec![place(machine, address, "~"), MARK.to_owned()];
+        let prompt = vec![place(machine, "root", address, "~"), MARK.to_owned()];
         Self { machine: machine.to_owned(), prompt, ..Self::default() }
     }
 
@@ -146,6 +146,6 @@ impl TerminalView {
 pub(crate) const MARK: &str = "$ ";
 
 /// The prompt's upper line, as on Play with Docker.
-pub(crate) fn place(machine: &str, address: &str, dir: &str) -> String {
-    format!("[{machine}] (local) root@{address} {dir}")
+pub(crate) fn place(machine: &str, user: &str, address: &str, dir: &str) -> String {
+    format!("[{machine}] (local) {user}@{address} {dir}")
 }

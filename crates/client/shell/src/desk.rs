@@ -61,6 +61,8 @@ pub struct Desk {
     pub(crate) pending: Option<Pending>,
     pub(crate) browser: Browser,
     pub(crate) units: LiteMap<Machine, Units>,
+    /// The notes that a lab shows only once, and has shown.
+    pub(crate) shown_once: Vec<api::Note>,
     /// When cron next looks at its tables. That is no timer, since it leaves the desk quiet.
     pub(crate) next_minute: Timestamp,
     log: InputLog,
@@ -104,6 +106,7 @@ impl Desk {
             pending: None,
             browser: Browser::default(),
             units: LiteMap::new(),
+            shown_once: Vec::new(),
             next_minute: Timestamp(MINUTE_US),
             log: InputLog { config: lab.config().clone(), inputs: Vec::new() },
             client_order: Vec::new(),
@@ -131,14 +134,14 @@ impl Desk {
             let view = TerminalView { columns, rows, revision, ..TerminalView::default() };
             terminal.view = view;
             if !off {
-                self.open_session(machine, at, None, None);
+                self.open_session(machine, at);
             }
         }
     }
 
     fn add_terminal(&mut self, machine: Machine) {
         self.terminals.insert(machine, Terminal::new(machine));
-        self.open_session(machine, machine, None, None);
+        self.open_session(machine, machine);
     }
 
     /// The desk that a log leads to, at the time of its last input.

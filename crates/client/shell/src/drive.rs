@@ -3,6 +3,7 @@
 
 mod around;
 mod client;
+mod endpoint;
 mod jobs;
 mod kinds;
 mod newer;
@@ -56,6 +57,8 @@ pub(crate) enum Timer {
     Files(At, os::FileAsk, u64),
     /// A program has slept.
     Program(At),
+    /// A program gets an input that has taken its time.
+    Input(At, Box<In>),
     /// A machine that shuts down looks whether its daemon has ended.
     Shutdown { machine: Machine, reboots: bool, latest: api::Timestamp },
     /// A machine that reboots comes up.
@@ -66,7 +69,9 @@ impl Timer {
     /// The question or the program that waits for it.
     const fn owner(&self) -> Option<&At> {
         match self {
-            Self::Shell(at, _) | Self::Files(at, ..) | Self::Program(at) => Some(at),
+            Self::Shell(at, _) | Self::Files(at, ..) | Self::Program(at) | Self::Input(at, _) => {
+                Some(at)
+            }
             Self::Shutdown { .. } | Self::PowerOn(_) => None,
         }
     }
@@ -167,6 +172,13 @@ impl Desk {
 
     pub(crate) fn session(&self, terminal: Machine, session: u32) -> Option<&Session> {
         self.terminals.get(&terminal)?.sessions.get(&session)
+    }
+
+    /// Whose program it is.
+    pub(crate) fn user_at(&self, at: At) -> os::users::User {
+        let child =
+            self.session(at.terminal, at.session).and_then(|it| it.children.get(&at.ticket));
+        child.map(|child| child.user.clone()).unwrap_or_default()
     }
 
     pub(crate) fn child_mut(&mut self, at: At) -> Option<&mut Child> {
@@ -279,11 +291,12 @@ impl Desk {
         }
         let now = self.clock_of(at.terminal);
         let session = self.session(at.terminal, at.session);
-        let replaces = binds::replaces(&ask)
-            || session.is_some_and(|session| session.shell.asks_to_replace(at.ticket));
-        let before = if replaces { binds::Snapshot::of(&self.lab, on) } else { None };
-        let Some(answer) = self.lab.serve_files_at(on, &ask, now) else { return };
-        if let Some(note) = before.and_then(|before| before.note(&self.lab)) {
+        let user = session.map(|session| session.shell.user_of(at.ticket)).unwrap_or_default();
+        let before = if binds::replaces(&ask) { binds::Snapshot::of(&self.lab, on) } else { None };
+        let Some(answer) = self.lab.serve_files_as(on, &ask, &user, now) else { return };
+        let reading =
+            self.lab.files(on).and_then(|files| sh::note_on_reading(files, &ask, &answer, &user));
+        if let Some(note) = before.and_then(|before| before.note(&self.lab)).or(reading) {
             self.shell_notes(at.terminal, at.session, note);
         }
         let input = sh::Input::Answer(at.ticket, sh::Answer::File(answer));
@@ -326,6 +339,7 @@ impl Desk {
                 }
                 self.program_notes(at, note);
             }
+            None if !is_unattended(terminal) && self.is_repeated(&note) => {}
             None => {
                 if let Some(terminal) = self.terminals.get_mut(&terminal) {
                     let source = note.unfetched().and_then(os::github::Source::of_address);
@@ -336,6 +350,16 @@ impl Desk {
                 }
             }
         }
+    }
+
+    /// Whether a note that a lab shows only once has been shown. If not, it now counts as shown.
+    fn is_repeated(&mut self, note: &api::Note) -> bool {
+        if self.shown_once.contains(note) {
+            return true;
+        }
+        let once = [api::note!("note.net.localhost"), api::note!("note.sh.password")];
+        self.shown_once.extend(once.into_iter().filter(|it| it == note));
+        false
     }
 
     /// A note about a program. It goes through the program's shell, and so keeps its place among
@@ -433,7 +457,7 @@ impl Desk {
                 }
             }
         }
-        self.timers.retain(|_, t| !matches!(t, Timer::Program(a) if *a == at));
+        self.timers.retain(|_, t| !matches!(t, Timer::Program(a) | Timer::Input(a, _) if *a == at));
         if let Some(terminal) = self.terminals.get_mut(&at.terminal) {
             let me = (at.session, at.ticket);
             if terminal.reading.is_some_and(|r| (r.session, r.ticket) == me) {
@@ -498,6 +522,7 @@ impl Desk {
                 let input = sh::Input::Answer(at.ticket, answer);
                 self.actions.push_back(Action::Shell(at.terminal, at.session, input));
             }
+            Timer::Input(at, input) => self.actions.push_back(Action::Program(at, *input)),
             Timer::Program(at) => self.actions.push_back(Action::Program(at, In::Timer)),
         }
     }
@@ -541,7 +566,14 @@ impl Desk {
     fn replied(&mut self, id: world::RequestId, reply: HttpReply) {
         match self.requests.remove(&id) {
             Some(Asker::Tool { at, connect }) => {
-                let answer: NetAnswer = world::net_answer(&reply, connect);
+                let mut answer: NetAnswer = world::net_answer(&reply, connect);
+                let is_mesh = reply.path.iter().any(|hop| matches!(hop, lab::Hop::Ingress { .. }));
+                if let NetAnswer::Http { response, .. } = &mut answer
+                    && is_mesh
+                    && reply.host == "localhost"
+                {
+                    response.notes.push(api::note!("note.net.localhost"));
+                }
                 let input = sh::Input::Answer(at.ticket, sh::Answer::Net(answer));
                 self.actions.push_back(Action::Shell(at.terminal, at.session, input));
             }

@@ -7,6 +7,7 @@ pub(crate) mod cron;
 mod elsewhere;
 mod journal;
 pub(crate) mod nfs;
+mod privileged;
 mod processes;
 pub(crate) mod ssh;
 pub(crate) mod system;
@@ -38,8 +39,8 @@ pub(crate) enum Start {
     Sleeps(Program, u64),
     /// A script of the lab runs with these arguments in the program's place.
     Script { text: &'static str, args: Vec<String> },
-    /// The program waits for a session on the machine that it calls `host`.
-    LogsIn { machine: Machine, host: String, command: Option<String> },
+    /// The program waits for a session on another machine.
+    LogsIn(Box<ssh::RemoteSession>),
     /// The program's machine loses its power once its daemon has ended, or at `latest`.
     ShutsDown { reboots: bool, latest: api::Timestamp },
 }
@@ -196,6 +197,11 @@ impl Desk {
             return self.lab_word(at, word, argv);
         }
         let args: Vec<&str> = argv.iter().skip(1).map(String::as_str).collect();
+        if !exec.user.is_root()
+            && let Some(refusal) = privileged::refusal(&argv[0], &args)
+        {
+            return refusal;
+        }
         let started = self.with_system(at, on, |system| start_on(system, exec, &args, is_piped));
         if let Some(start) = started {
             return start;
@@ -317,7 +323,7 @@ impl Desk {
         if stat.dir {
             return failed(format!("bash: {name}: Is a directory\n"), 126);
         }
-        if stat.mode & 0o111 == 0 {
+        if stat.mode & 0o111 == 0 || !exec.user.may_enter(&stat) {
             return failed(format!("bash: {name}: Permission denied\n"), 126);
         }
         let path = os::absolute(&exec.cwd, name);

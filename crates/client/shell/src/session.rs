@@ -6,6 +6,7 @@ use crate::host::cron::Night;
 use crate::world::{CallId, Machine};
 use api::Timestamp;
 use litemap::LiteMap;
+use os::users::{Account, User};
 use serde::{Deserialize, Serialize};
 use std::collections::BTreeMap;
 
@@ -38,25 +39,21 @@ pub(crate) struct Launch {
     pub(crate) mode: sh::Mode,
     pub(crate) vars: BTreeMap<String, String>,
     pub(crate) cwd: String,
-    pub(crate) user: String,
+    pub(crate) user: User,
 }
 
 impl Launch {
-    /// `SHELL -c TEXT` for root, in its home.
-    pub(crate) fn command(shell: &str, text: String, vars: BTreeMap<String, String>) -> Self {
-        let mode = sh::Mode::Script { text, name: shell.into(), args: Vec::new(), is_file: false };
-        Self { kind: sh::Kind::on_debian(shell), mode, ..Self::prompt(vars) }
-    }
-
-    /// Like [`Self::command`], for a bash at which lines are typed.
-    pub(crate) fn prompt(vars: BTreeMap<String, String>) -> Self {
-        Self {
-            kind: sh::Kind::Bash,
-            mode: sh::Mode::Lines,
-            vars,
-            cwd: "/root".into(),
-            user: "root".into(),
-        }
+    /// An account's shell in its home: for `-c TEXT`, or else for typed lines.
+    pub(crate) fn of(
+        account: Account,
+        command: Option<String>,
+        vars: BTreeMap<String, String>,
+    ) -> Self {
+        let Account { user, home, shell } = account;
+        let kind = sh::Kind::on_debian(&shell);
+        let script =
+            |text| sh::Mode::Script { text, name: shell, args: Vec::new(), is_file: false };
+        Self { kind, mode: command.map_or(sh::Mode::Lines, script), vars, cwd: home, user }
     }
 }
 
@@ -65,6 +62,7 @@ impl Launch {
 pub(crate) struct Child {
     pub(crate) words: Vec<String>,
     pub(crate) cwd: String,
+    pub(crate) user: User,
     pub(crate) program: Program,
     /// The program's output, as a terminal of its own would show it.
     pub(crate) display: Display,
@@ -126,6 +124,7 @@ pub(crate) enum Program {
     /// `crontab -` reads a table.
     Crontab {
         on: Machine,
+        owner: String,
         text: Vec<u8>,
     },
     Night(Night),

@@ -25,7 +25,7 @@ impl Desk {
         let used = self.terminals.keys().filter(|key| key.0 % BESIDE == at.0).count();
         let key = Machine(at.0 + BESIDE * u32::try_from(used).ok()?);
         self.terminals.insert(key, Terminal::new(at));
-        self.open_session(key, at, None, None);
+        self.open_session(key, at);
         self.drive();
         Some(self.name(key))
     }
@@ -38,7 +38,7 @@ impl Desk {
         let at = open.machine;
         (open.reading, open.raw, open.full, open.view.screen) = (None, None, None, None);
         if !open.off {
-            self.open_session(key, at, None, None);
+            self.open_session(key, at);
         }
         self.drive();
     }

@@ -387,7 +387,8 @@ impl Desk {
         };
         let name = self.name(session.machine);
         let address = world::address_of(&self.lab, session.machine);
-        let mut out = vec![block::place(&name, &address, &shown)];
+        let user = session.shell.env().map_or("root", |env| &env.user().name);
+        let mut out = vec![block::place(&name, user, &address, &shown)];
         let mut mark = block::MARK;
         for line in session.more.split('\n').filter(|_| !session.more.is_empty()) {
             out.push(format!("{mark}{line}"));

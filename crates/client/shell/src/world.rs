@@ -90,6 +90,30 @@ fn address_for(lab: &Lab, from: Machine, host: &str) -> Option<String> {
     of_machine.or_else(|| Lab::outside(&host).map(str::to_owned))
 }
 
+/// What a program's new TCP connection to a host and port meets.
+pub(crate) enum Dialled {
+    UnknownName,
+    /// No machine answers at this address.
+    NoRoute(String),
+    Reached {
+        machine: Machine,
+        address: String,
+        state: lab::PortState,
+    },
+}
+
+pub(crate) fn dial(lab: &Lab, from: Machine, host: &str, port: u16) -> Dialled {
+    let Some(address) = address_for(lab, from, host) else { return Dialled::UnknownName };
+    let found = resolve(lab, from, &address);
+    let Some(machine) = found.filter(|to| round_trip_us(lab, from, *to).is_some()) else {
+        return Dialled::NoRoute(address);
+    };
+    // Linux takes the wildcard for the loopback.
+    let address = if address == "0.0.0.0" { "127.0.0.1".to_owned() } else { address };
+    let state = lab.port_state(from, machine, &address, port);
+    Dialled::Reached { machine, address, state }
+}
+
 /// Asks the network on behalf of a program on a machine.
 pub(crate) fn ask_net(lab: &mut Lab, from: Machine, request: &NetRequest) -> Way {
     let unknown = || NetAnswer::UnknownName { server: SERVER.into() };
@@ -107,6 +131,7 @@ pub(crate) fn ask_net(lab: &mut Lab, from: Machine, request: &NetRequest) -> Way
         NetRequest::Dns { name } if let Some(addr) = lab.look_up(name) => {
             Way::After(500, NetAnswer::Addresses { addrs: vec![addr], server: SERVER.into() })
         }
+        NetRequest::DnsAt { server, name } => Way::After(500, lab.ask_name_server(server, name)),
         NetRequest::Connect { host, port, .. } => {
             Way::Request(lab.probe_port(Origin::Machine(from), host, *port))
         }
@@ -227,6 +252,7 @@ pub(crate) fn facts(lab: &Lab, machine: Machine) -> Facts {
     Facts {
         hostname: hostname
             .map_or_else(|| view.name.clone(), |it| String::from_utf8_lossy(&it).trim().into()),
+        own_address: Some(view.ip.clone()),
         interfaces,
         default_route: Some(("192.168.0.1".into(), "eth0".into())),
         uptime_us: lab.now().0,
@@ -240,14 +266,14 @@ pub(crate) fn facts(lab: &Lab, machine: Machine) -> Facts {
 /// Open ports of a machine: those of its own programs, then those that dockerd publishes.
 fn listeners(lab: &Lab, machine: Machine, view: &MachineView) -> Vec<Listener> {
     let pid = |name: &str| if name == "dockerd" { DOCKERD_PID } else { 210 };
-    let own = lab.own_ports(machine).into_iter().map(|(port, udp, name)| Listener {
-        is_loopback_only: false,
-        port,
-        udp,
-        program: (pid(name), name.to_owned()),
+    let own = lab.own_ports(machine).into_iter().map(|own| Listener {
+        address: (own.address != "0.0.0.0").then(|| own.address.to_owned()),
+        port: own.port,
+        udp: own.protocol == Protocol::Udp,
+        program: (pid(own.server.program()), own.server.program().to_owned()),
     });
     let published = (DOCKERD_PID + 400..).zip(&view.ports).map(|(pid, p)| Listener {
-        is_loopback_only: false,
+        address: None,
         port: p.port,
         udp: p.protocol == Protocol::Udp,
         // a container's port has a program of its own

@@ -13,7 +13,7 @@ use std::{fmt, fs};
 
 /// The folders of the suites, and how many cases of each `cargo test` plays.
 const SUITES: [(&str, usize); 4] =
-    [("swarm", usize::MAX), ("engine", 6), ("manual", 4), ("reports", usize::MAX)];
+    [("swarm", usize::MAX), ("engine", 4), ("manual", 3), ("reports", usize::MAX)];
 
 #[derive(Default)]
 struct Counts {

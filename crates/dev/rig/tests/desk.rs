@@ -212,10 +212,10 @@ fn docker_asks_its_own_daemon() {
     let text = seat.line("node1", "docker node ls --format '{{.Hostname}}' | sort");
     assert_eq!(text, "node1\nnode2");
     // another machine's daemon
-    let text = seat.line("node2", "DOCKER_HOST=tcp://node1:2375 docker node ls -q | wc -l");
+    let text = seat.line("node2", "DOCKER_HOST=ssh://node1 docker node ls -q | wc -l");
     assert_eq!(text, "2");
     let text =
-        seat.line("node1", "docker -H tcp://node2 info --format '{{.Swarm.ControlAvailable}}'");
+        seat.line("node1", "docker -H ssh://node2 info --format '{{.Swarm.ControlAvailable}}'");
     assert_eq!(text, "false");
     let text = seat.line("node1", "docker -H tcp://node9:2375 ps");
     assert_eq!(

@@ -22,14 +22,20 @@ const HISTORY: &[(&str, u64)] = &[
     ("echo 'services: {db: {image: redis}}' > compose.yml", 1_000),
     ("docker-compose up -d", 1_818_088),
     ("docker swarm init --advertise-addr eth0", 101_000),
-    ("docker -H node2 swarm join --token $(docker swarm join-token -q manager) node1", 102_402),
-    ("docker -H node3 swarm join --token $(docker swarm join-token -q manager) node1", 100_073),
+    (
+        "docker -H ssh://node2 swarm join --token $(docker swarm join-token -q manager) node1",
+        102_402,
+    ),
+    (
+        "docker -H ssh://node3 swarm join --token $(docker swarm join-token -q manager) node1",
+        100_073,
+    ),
     ("docker network create -d overlay wide", 1_662),
     ("docker service create --name app --network wide --replicas 3 -p 80:80 nginx", 7_339_675),
     ("curl node2", 4_200),
     ("docker service update --force app", 17_053_644),
     ("docker node demote node3; sleep 5", 5_002_665),
-    ("docker -H node3 swarm leave --force", 601_702),
+    ("docker -H ssh://node3 swarm leave --force", 601_702),
     ("docker service scale app=4", 26_797_715),
     ("systemctl restart docker", 9_601_000),
 ];

@@ -159,6 +159,16 @@ impl Bench {
         self.answer(call)
     }
 
+    pub(crate) fn copied_file(&mut self, request: Request) -> Vec<u8> {
+        let Ok(Response::Bytes(archive)) = self.ask(request) else { panic!("no archive") };
+        match &os::tar::unpack(&archive).unwrap()[..] {
+            [(_, os::files::Entry { node: os::files::Node::File(content), .. })] => {
+                content.to_vec()
+            }
+            other => panic!("{other:?}"),
+        }
+    }
+
     pub(crate) fn refused(&mut self, request: Request) -> String {
         match self.ask(request) {
             Err(error) => error.message,

@@ -3,7 +3,7 @@
 use crate::event::Event;
 use crate::lab::Lab;
 use crate::trace::TraceEvent;
-use crate::{Answer, CallId, Machine};
+use crate::{Answer, CallId, Machine, Verdict};
 use api::{ClusterId, ContainerId, Timestamp};
 use engine::registry::Question;
 use node::mesh::Neighbour;
@@ -90,7 +90,11 @@ impl Lab {
 
     /// TCP sends again what a lossy link lost, each time later; a datagram stays lost.
     fn fate(&mut self, from: Machine, to: Machine, wire: &Wire) -> Fate {
-        if wire.is_call() && self.drops_calls(from, to) {
+        if wire.opens_session() {
+            self.close_session_connection(from);
+        }
+        let dials = matches!(wire, Wire::Join { proxied: false, .. });
+        if wire.is_call() && self.drops_calls(from, to) || dials && self.drops_new_call(from, to) {
             return Fate::Lost;
         }
         let (from, to) = (Host(from.0), Host(to.0));
@@ -187,6 +191,7 @@ impl World for Around<'_> {
     fn listens(&self, on: Machine, port: u16) -> bool {
         let swarm = self.lab.at(on).and_then(Node::swarm);
         swarm.is_none_or(|swarm| swarm.listen_port == port)
+            && self.lab.call_verdict(self.machine, on) != Verdict::Reject
     }
 
     fn reach(&self, to: Machine) -> Reach {

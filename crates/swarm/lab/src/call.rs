@@ -35,7 +35,8 @@ pub enum HttpOutcome {
         /// The task, if it is one.
         task: Option<TaskId>,
     },
-    /// A host outside the lab answered a machine. The reply has its response.
+    /// A server that is no container answered: a host outside the lab, or a machine's daemon. The
+    /// reply has its response.
     Outside,
     /// Nobody listens: refused at once.
     Refused,

@@ -1,6 +1,6 @@
 //! One datagram of UDP to a machine's port. [`os::NetRequest::datagram`] explains the answers.
 
-use crate::{Lab, Machine, Origin};
+use crate::{Lab, Machine, Origin, Verdict};
 use api::Protocol;
 use node::Node;
 use os::NetAnswer;
@@ -37,11 +37,12 @@ impl Lab {
         if crate::firewall::is_published(node, &addr, port, Protocol::Udp) {
             return at_container(addr);
         }
-        let listens = self.ports_of(node).iter().any(|(own, is_udp, _)| *own == port && *is_udp);
-        if listens || self.drops_packet(from, to, port, Protocol::Udp) {
-            return NetAnswer::NoAnswer { addr };
+        let listens = self.host_server(node, &addr, port, Protocol::Udp).is_some();
+        match self.verdict_between(from, to, port, Protocol::Udp) {
+            Verdict::Accept if listens => NetAnswer::NoAnswer { addr },
+            Verdict::Drop => NetAnswer::NoAnswer { addr },
+            Verdict::Accept | Verdict::Reject => NetAnswer::Refused { addr },
         }
-        NetAnswer::Refused { addr }
     }
 }
 

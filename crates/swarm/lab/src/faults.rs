@@ -155,6 +155,7 @@ impl Lab {
             return Err(FaultError::AlreadySo);
         }
         self.held.remove(&machine);
+        self.close_all_connections(machine);
         Ok(())
     }
 
@@ -192,6 +193,7 @@ impl Lab {
                 self.act(machine, |node, cx| node.hang_up(cx, other));
             }
         }
+        self.close_daemon_connections(machine);
     }
 
     fn daemon_start(&mut self, name: &str) -> Result<(), FaultError> {

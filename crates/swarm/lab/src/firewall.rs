@@ -10,14 +10,16 @@
 //! **Left out:** rules by protocol or by source; rules that reject, or that spare established
 //! connections; packets already on their way; the tables that a node with 7946 closed still
 //! exchanges over TCP connections of its own; the half minute that gossip may take to find a node
-//! again; ESP of encrypted overlays; `docker -H`.
+//! again; ESP of encrypted overlays.
 //!
 //! That firewall stands in front of the machine, as a provider's does, so it also holds for
-//! published ports. The machine's own one is [`Ufw`]. Both outlive a reboot.
+//! published ports. The machine's own one is [`Ufw`], which spares established connections. Both
+//! outlive a reboot.
 
+use crate::established::Purpose;
 use crate::lab::Lab;
 use crate::tracing::Firewall;
-use crate::{FaultError, Machine, Origin, Ufw};
+use crate::{FaultError, Machine, Origin, Ufw, Verdict};
 use api::Protocol;
 use node::Node;
 
@@ -25,10 +27,10 @@ use node::Node;
 pub(crate) const OUTSIDE: &str = "192.168.0.1";
 
 /// An address of the internet, from which anybody may come.
-const STRANGER: &str = "198.51.100.7";
+pub(crate) const STRANGER: &str = "198.51.100.7";
 
-const CONTROL: u16 = 2377;
-const GOSSIP: u16 = 7946;
+pub(crate) const CONTROL: u16 = 2377;
+pub(crate) const GOSSIP: u16 = 7946;
 const DATA: u16 = 4789;
 
 /// The ports that the nodes of a swarm use among themselves by default.
@@ -59,17 +61,12 @@ impl Lab {
     pub fn set_ufw(&mut self, machine: Machine, ufw: Ufw) {
         // A node that joined behind a closed port must be missed before it can be found.
         self.check_gossip();
+        self.record_established(machine);
         self.ufw.insert(machine, ufw);
         self.after_change();
     }
 
-    /// The ports on which a machine's `sshd` listens.
-    #[must_use]
-    pub fn sshd_ports(&self, machine: Machine) -> &[u16] {
-        self.sshd_ports.get(&machine).map_or(&[22], Vec::as_slice)
-    }
-
-    /// Sets [`Self::sshd_ports`].
+    /// Sets the ports on which a machine's `sshd` listens.
     pub fn set_sshd_ports(&mut self, machine: Machine, ports: Vec<u16>) {
         self.act(machine, |node, _| node.kernel_mut().set_sshd_ports(ports.clone()));
         self.sshd_ports.insert(machine, ports);
@@ -80,9 +77,8 @@ impl Lab {
         let closed = self.closed.iter().filter(|(of, _)| *of == machine).map(|(_, port)| *port);
         let mut ports: Vec<u16> = closed.collect();
         if self.ufw.contains_key(&machine) {
-            let is_shut = |port, protocol| {
-                self.all().any(|from| self.drops_packet(from, machine, port, protocol))
-            };
+            let is_shut =
+                |port, protocol| self.all().any(|from| self.blocks(from, machine, port, protocol));
             let own = [
                 (CONTROL, Protocol::Tcp),
                 (GOSSIP, Protocol::Tcp),
@@ -98,43 +94,73 @@ impl Lab {
         ports
     }
 
-    /// Whether `to` drops what `from` sends to that TCP port. A machine always reaches itself.
-    #[must_use]
-    pub fn drops(&self, from: Machine, to: Machine, port: u16) -> bool {
-        self.drops_packet(from, to, port, Protocol::Tcp)
+    pub(crate) fn address_of(&self, machine: Machine) -> &str {
+        self.config_of(machine).map_or("", |config| &config.ip)
     }
 
-    pub(crate) fn drops_packet(
+    /// What both firewalls do with a new connection for a program of the machine.
+    fn verdict(&self, sender: &str, to: Machine, port: u16, protocol: Protocol) -> Verdict {
+        if self.closed.contains(&(to, port)) {
+            return Verdict::Drop;
+        }
+        self.ufw(to).map_or(Verdict::Accept, |ufw| ufw.verdict(sender, port, protocol))
+    }
+
+    /// Like [`Self::verdict`] for any port of a node. Without a sender, the packet is its own.
+    /// `ufw` does not see those to ports that Docker publishes.
+    pub(crate) fn verdict_at(
+        &self,
+        sender: Option<&str>,
+        node: &Node,
+        address: &str,
+        port: u16,
+        protocol: Protocol,
+    ) -> Verdict {
+        let (to, Some(sender)) = (node.machine(), sender) else { return Verdict::Accept };
+        let verdict = self.verdict(sender, to, port, protocol);
+        let bypasses =
+            || !self.closed.contains(&(to, port)) && is_published(node, address, port, protocol);
+        if verdict == Verdict::Accept || bypasses() { Verdict::Accept } else { verdict }
+    }
+
+    /// The verdict on a new connection between two machines. A machine always reaches itself.
+    pub(crate) fn verdict_between(
         &self,
         from: Machine,
         to: Machine,
         port: u16,
         protocol: Protocol,
-    ) -> bool {
-        let by_ufw =
-            |ufw: &Ufw| self.config_of(from).is_some_and(|it| ufw.drops(&it.ip, port, protocol));
-        from != to && (self.closed.contains(&(to, port)) || self.ufw(to).is_some_and(by_ufw))
+    ) -> Verdict {
+        if from == to {
+            Verdict::Accept
+        } else {
+            self.verdict(self.address_of(from), to, port, protocol)
+        }
     }
 
-    /// The firewall that drops a web request to an address of a machine. `ufw` does not see those
-    /// to ports that Docker publishes.
+    fn blocks(&self, from: Machine, to: Machine, port: u16, protocol: Protocol) -> bool {
+        self.verdict_between(from, to, port, protocol) != Verdict::Accept
+    }
+
+    /// Whether a long-lived connection gets through to a port whatever `ufw` says.
+    pub(crate) fn spares(&self, from: Machine, to: Machine, port: u16, purpose: Purpose) -> bool {
+        self.is_established(from, to, purpose) && !self.closed.contains(&(to, port))
+    }
+
+    /// The firewall that stops a web request to an address of a machine, and how it does so.
     pub(crate) fn request_firewall(
         &self,
         from: Origin,
         to: Machine,
         address: &str,
         port: u16,
-    ) -> Option<Firewall> {
-        let by_ufw = |ufw: &Ufw| {
-            let sender = match from {
-                Origin::Machine(machine) => self.config_of(machine).map_or("", |it| &it.ip),
-                Origin::Outside => OUTSIDE,
-            };
-            ufw.drops(sender, port, Protocol::Tcp)
-                && !self.publishes(to, address, port, Protocol::Tcp)
+    ) -> Option<(Firewall, Verdict)> {
+        let sender = match from {
+            Origin::Machine(machine) => (machine != to).then(|| self.address_of(machine)),
+            Origin::Outside => Some(OUTSIDE),
         };
-        let drops = self.closed.contains(&(to, port)) || self.ufw(to).is_some_and(by_ufw);
-        (drops && from != Origin::Machine(to)).then(|| self.firewall_at(to, port))
+        let verdict = self.verdict_at(sender, self.at(to)?, address, port, Protocol::Tcp);
+        (verdict != Verdict::Accept).then(|| (self.firewall_at(to, port), verdict))
     }
 
     /// The firewall that closes a port. A packet meets the provider's first.
@@ -150,36 +176,6 @@ impl Lab {
         protocol: Protocol,
     ) -> bool {
         self.at(machine).is_some_and(|node| is_published(node, address, port, protocol))
-    }
-
-    /// Whether a sender reaches something that listens on a machine's port, past cables and both
-    /// firewalls. Without a machine, the sender is a stranger on the internet. The swarm's ports
-    /// count on every node, because a worker may be promoted.
-    #[must_use]
-    pub fn is_open(
-        &self,
-        from: Option<Machine>,
-        to: Machine,
-        port: u16,
-        protocol: Protocol,
-    ) -> bool {
-        let address = |machine| self.config_of(machine).map_or("", |it| it.ip.as_str());
-        let is_udp = protocol == Protocol::Udp;
-        let is_published = self.publishes(to, address(to), port, protocol);
-        let listens = is_published
-            || self.own_ports(to).iter().any(|own| (own.0, own.1) == (port, is_udp))
-            || self.at(to).is_some_and(|node| {
-                node.swarm().is_some() && [CONTROL, GOSSIP, self.data_port_of(to)].contains(&port)
-                    || !is_udp && node.engine().at_host_port(port).is_some()
-            });
-        let sender = from.map_or(STRANGER, address);
-        let by_ufw =
-            !is_published && self.ufw(to).is_some_and(|it| it.drops(sender, port, protocol));
-        let host = |machine: Machine| sim::Host(machine.0);
-        let has_way = from.map_or(!self.net.is_cut(host(to)), |from| {
-            self.is_on(from) && self.net.reachable(host(from), host(to))
-        });
-        self.is_on(to) && has_way && listens && !by_ufw && !self.closed.contains(&(to, port))
     }
 
     /// The UDP port that carries the overlays between the machines of the swarm in the view.
@@ -208,19 +204,40 @@ impl Lab {
         }
     }
 
+    fn control_port(&self, machine: Machine) -> u16 {
+        self.at(machine).and_then(Node::swarm).map_or(CONTROL, |swarm| swarm.listen_port)
+    }
+
+    /// The verdict on a node's calls to a manager, over the connection that it may have.
+    pub(crate) fn call_verdict(&self, from: Machine, to: Machine) -> Verdict {
+        if self.closed.is_empty() && self.ufw.is_empty() {
+            return Verdict::Accept;
+        }
+        let port = self.control_port(to);
+        if [Purpose::Session, Purpose::Raft].into_iter().any(|it| self.spares(from, to, port, it)) {
+            return Verdict::Accept;
+        }
+        self.verdict_between(from, to, port, Protocol::Tcp)
+    }
+
     pub(crate) fn drops_calls(&self, from: Machine, to: Machine) -> bool {
-        let port = || self.at(to).and_then(Node::swarm).map_or(CONTROL, |swarm| swarm.listen_port);
-        !(self.closed.is_empty() && self.ufw.is_empty()) && self.drops(from, to, port())
+        self.call_verdict(from, to) != Verdict::Accept
+    }
+
+    /// Like [`Self::drops_calls`], for a call that opens a connection of its own.
+    pub(crate) fn drops_new_call(&self, from: Machine, to: Machine) -> bool {
+        self.blocks(from, to, self.control_port(to), Protocol::Tcp)
     }
 
     pub(crate) fn drops_gossip(&self, from: Machine, to: Machine) -> bool {
-        self.drops(from, to, GOSSIP) || self.drops_packet(from, to, GOSSIP, Protocol::Udp)
+        [Protocol::Tcp, Protocol::Udp].into_iter().any(|it| self.blocks(from, to, GOSSIP, it))
+            && !self.spares(from, to, GOSSIP, Purpose::Gossip)
     }
 
     /// The firewall that drops an overlay's packets between two machines, there or back.
     pub(crate) fn overlay_firewall(&self, from: Machine, to: Machine) -> Option<Firewall> {
         let port = self.data_port_of(to);
-        let drops = |(from, to): &(_, _)| self.drops_packet(*from, *to, port, Protocol::Udp);
+        let drops = |(from, to): &(_, _)| self.blocks(*from, *to, port, Protocol::Udp);
         let (_, closed) = [(from, to), (to, from)].into_iter().find(drops)?;
         Some(self.firewall_at(closed, port))
     }

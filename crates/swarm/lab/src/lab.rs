@@ -40,6 +40,8 @@ pub struct Lab {
     pub(crate) closed: Vec<(Machine, u16)>,
     /// The machines' own firewalls.
     pub(crate) ufw: LiteMap<Machine, crate::Ufw>,
+    /// The connections that those firewalls spare.
+    pub(crate) established: BTreeSet<crate::established::Established>,
     /// The ports of each `sshd` that has read its files. Until then it listens on 22.
     pub(crate) sshd_ports: LiteMap<Machine, Vec<u16>>,
     /// The `--data-path-port` of each swarm.
@@ -131,6 +133,7 @@ impl Lab {
             net: Net::new(),
             closed: Vec::new(),
             ufw: LiteMap::new(),
+            established: BTreeSet::new(),
             downloads: Vec::new(),
             data_ports: LiteMap::new(),
             sshd_ports: LiteMap::new(),
@@ -460,18 +463,19 @@ impl Lab {
 
     /// Answers a program's question about the files of its machine.
     pub fn serve_files(&mut self, machine: Machine, ask: &os::FileAsk) -> Option<os::FileAnswer> {
-        self.serve_files_at(machine, ask, self.now())
+        self.serve_files_as(machine, ask, &os::users::User::root(), self.now())
     }
 
-    /// Like [`Self::serve_files`], for a program whose clock shows another time.
-    pub fn serve_files_at(
+    /// Like [`Self::serve_files`], for a user's program, whose clock may show another time.
+    pub fn serve_files_as(
         &mut self,
         machine: Machine,
         ask: &os::FileAsk,
+        user: &os::users::User,
         now: Timestamp,
     ) -> Option<os::FileAnswer> {
         let kept = self.swarm_states.len();
-        let answer = self.act(machine, |node, cx| node.serve_files(cx, ask, now));
+        let answer = self.act(machine, |node, cx| node.serve_files(cx, ask, user, now));
         if self.swarm_states.len() > kept {
             self.forget_swarm_states();
         }

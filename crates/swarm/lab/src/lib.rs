@@ -26,6 +26,7 @@ pub mod config;
 mod container_view;
 mod datagram;
 mod dns;
+mod established;
 mod event;
 pub mod fault;
 mod faults;
@@ -38,6 +39,7 @@ mod lab;
 mod named;
 mod network;
 mod outside;
+mod ports;
 mod proxies;
 mod quiet;
 mod registries;
@@ -76,11 +78,12 @@ pub use manager::{Constraint, NoRestart, Refusal, Trace as Decision, Unallocated
 pub use named::Named;
 pub use node::{Answer, CallId, Hardware, Machine, MachineConfig, Note};
 pub use os;
+pub use ports::{HostPort, HostServer, PortState};
 pub use proxies::ProxyRule;
 pub use sim::first_pace;
 pub use swarms::Swarm;
 pub use trace::{TraceEvent, TraceLine};
-pub use ufw::{Ufw, UfwAction, UfwRule};
+pub use ufw::{Ufw, UfwAction, UfwRule, Verdict};
 pub use view::{
     ContainerView, LinkView, MachineView, PortView, RaftRole, RaftView, RingView, ServiceView,
     SwarmView, View,

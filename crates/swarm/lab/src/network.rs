@@ -15,6 +15,16 @@ use os::{HttpRequest, NetAnswer, NetRequest};
 const EMBEDDED: &str = "127.0.0.11";
 /// The machine's own resolver.
 const OUTER: &str = "192.168.0.1";
+const PUBLIC_RESOLVERS: [&str; 8] = [
+    "1.0.0.1",
+    "1.1.1.1",
+    "8.8.4.4",
+    "8.8.8.8",
+    "9.9.9.9",
+    "208.67.222.222",
+    "dns.google",
+    "one.one.one.one",
+];
 /// A name server answers after so long.
 const DNS_US: u64 = 500;
 /// A server outside makes the request that a program has asked for after so long.
@@ -45,6 +55,14 @@ impl Lab {
         let (host, port, parent, http) = match request {
             NetRequest::Dns { name } => {
                 let answer = self.dns(node, container, &name);
+                self.answer_net(machine, ticket, answer, DNS_US);
+                return;
+            }
+            NetRequest::DnsAt { server, name } => {
+                let answer = match server == EMBEDDED && node.on_user_network(container) {
+                    true => self.dns(node, container, &name),
+                    false => self.ask_name_server(&server, &name),
+                };
                 self.answer_net(machine, ticket, answer, DNS_US);
                 return;
             }
@@ -254,16 +272,36 @@ impl Lab {
         if addrs.is_empty() && node::is_ipv4(&wanted) {
             addrs.push(wanted);
         } else if addrs.is_empty() {
-            let found = self.machine(&wanted).and_then(|machine| self.config_of(machine));
-            let found = found.map(|config| config.ip.as_str());
-            let outside =
-                || self.look_up(&wanted).or_else(|| Self::outside(&wanted).map(str::to_owned));
-            addrs.extend(found.map(str::to_owned).or_else(outside));
+            addrs.extend(self.machine_address(&wanted).or_else(|| self.public_address(&wanted)));
         }
         if addrs.is_empty() {
             NetAnswer::UnknownName { server }
         } else {
             NetAnswer::Addresses { addrs, server }
+        }
+    }
+
+    fn machine_address(&self, name: &str) -> Option<String> {
+        Some(self.config_of(self.machine(name)?)?.ip.clone())
+    }
+
+    fn public_address(&self, name: &str) -> Option<String> {
+        self.look_up(name).or_else(|| Self::outside(name).map(str::to_owned))
+    }
+
+    /// The answer of a name server other than Docker's, which knows no service or container.
+    #[must_use]
+    pub fn ask_name_server(&self, server: &str, name: &str) -> NetAnswer {
+        let wanted = name.trim_end_matches('.').to_ascii_lowercase();
+        let found = match server {
+            OUTER => self.machine_address(&wanted).or_else(|| self.public_address(&wanted)),
+            _ if PUBLIC_RESOLVERS.contains(&server) => self.public_address(&wanted),
+            _ => return NetAnswer::NoAnswer { addr: server.to_owned() },
+        };
+        let server = server.to_owned();
+        match found {
+            Some(address) => NetAnswer::Addresses { addrs: vec![address], server },
+            None => NetAnswer::UnknownName { server },
         }
     }
 

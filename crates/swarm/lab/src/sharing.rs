@@ -1,9 +1,12 @@
 //! NFS between the machines: whether a client reaches its server, and the files on their way.
 
+use crate::established::Purpose;
 use crate::lab::Lab;
-use crate::{Machine, Origin};
+use crate::{HostPort, HostServer, Machine, Origin, Verdict};
+use api::Protocol;
 use engine::Engine;
 use engine::nfs::{Client, Mount, Server, Share, Trouble, Version};
+use node::Node;
 use os::files::Entry;
 use share::Rc;
 
@@ -31,20 +34,40 @@ impl Lab {
     }
 
     /// The rows of [`Self::own_ports`] for a machine's server.
-    pub(crate) fn nfs_ports(&self, machine: Machine) -> Vec<(u16, bool, &'static str)> {
-        let ports =
-            [(RPCBIND, false, "rpcbind"), (NFS, false, "nfsd"), (MOUNTD, false, "rpc.mountd")];
+    pub(crate) fn nfs_ports(&self, machine: Machine) -> Vec<HostPort<'static>> {
+        let ports = [(RPCBIND, "rpcbind"), (NFS, "nfsd"), (MOUNTD, "rpc.mountd")]
+            .map(|(port, name)| HostPort::tcp(port, HostServer::Nfs(name)));
         self.running_server(machine).map(|_| ports.to_vec()).unwrap_or_default()
     }
 
-    fn reach_server(&self, from: Machine, host: &str, ports: &[u16]) -> Result<Machine, Trouble> {
+    fn find_server(&self, from: Machine, host: &str) -> Option<Machine> {
         let host = self.translated(Some(from), host);
-        let found = if is_loopback(&host) { Some(from) } else { self.route(Some(from), &host) };
-        let server = found
+        if is_loopback(&host) { Some(from) } else { self.route(Some(from), &host) }
+    }
+
+    pub(crate) fn has_working_mount(&self, client: &Node, server: Machine) -> bool {
+        client.engine().nfs().mounts.iter().any(|mount| {
+            mount.share.is_some()
+                && mount.trouble.is_none()
+                && self.find_server(client.machine(), &mount.wish.host) == Some(server)
+        })
+    }
+
+    fn reach_server(&self, from: Machine, host: &str, ports: &[u16]) -> Result<Machine, Trouble> {
+        let server = self
+            .find_server(from, host)
             .filter(|to| *to == from || self.obstacle(Origin::Machine(from), *to).is_none())
             .ok_or(Trouble::NoRoute)?;
-        if ports.iter().any(|port| self.drops(from, server, *port)) {
-            return Err(Trouble::TimedOut);
+        let is_mounted = || self.at(from).is_some_and(|node| self.has_working_mount(node, server));
+        for port in ports.iter().copied() {
+            match self.verdict_between(from, server, port, Protocol::Tcp) {
+                Verdict::Accept => {}
+                _ if port == NFS
+                    && self.spares(from, server, NFS, Purpose::Nfs)
+                    && is_mounted() => {}
+                Verdict::Drop => return Err(Trouble::TimedOut),
+                Verdict::Reject => return Err(Trouble::Refused),
+            }
         }
         Ok(server)
     }

@@ -3,7 +3,6 @@
 use crate::Machine;
 use crate::event::Event;
 use crate::lab::Lab;
-use api::dispatch::ToDispatcher;
 use api::{ClusterId, Timestamp};
 use node::wire::{Broken, Wire};
 use node::{Alarm, Node, RAFT_TIMEOUT_US};
@@ -98,12 +97,7 @@ impl Lab {
     pub(crate) fn give_up(&mut self, from: Machine, to: Machine, sent: Timestamp, wire: Wire) {
         let timeout = match &wire {
             // no new connection without a cable: the network is unreachable, said at once
-            Wire::Dispatch { proxied: false, message, .. }
-                if self.net.is_cut(Host(from.0))
-                    && matches!(**message, ToDispatcher::Session { .. }) =>
-            {
-                0
-            }
+            _ if wire.opens_session() && self.net.is_cut(Host(from.0)) => 0,
             Wire::Raft { .. }
             | Wire::RaftArrived { .. }
             | Wire::RaftRemoved { .. }
@@ -178,6 +172,7 @@ impl Lab {
     pub(crate) fn drain(&mut self, machine: Machine) {
         let news = self.act(machine, |node, cx| node.drain(cx)).unwrap_or_default();
         if news.joined {
+            self.close_daemon_connections(machine);
             self.introduce(machine);
         }
         if news.started {

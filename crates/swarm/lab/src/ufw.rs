@@ -1,8 +1,7 @@
 //! A machine's own firewall, as `ufw` sets it. It judges what comes in for the machine's own
 //! programs. Ports that Docker publishes never reach it, because Docker's rules come first.
 //!
-//! **Left out:** what goes out or is routed; IPv6; the answer of a rule that rejects, which drops
-//! here; connections that stood before a rule, which the real one spares.
+//! **Left out:** what goes out or is routed; IPv6.
 
 use api::Protocol;
 use os::net::Range;
@@ -13,8 +12,8 @@ use serde::{Deserialize, Serialize};
 pub struct Ufw {
     /// It was enabled.
     pub is_active: bool,
-    /// What no rule names may come in.
-    pub allows_others: bool,
+    /// What happens to a packet that no rule names.
+    pub policy: Verdict,
     /// The first rule that fits decides.
     pub rules: Vec<UfwRule>,
 }
@@ -49,17 +48,43 @@ pub enum UfwAction {
     Reject,
 }
 
-impl Ufw {
-    /// Whether it drops what an address sends to a port.
+/// What a firewall does with the first packet of a connection.
+#[derive(Clone, Copy, Debug, Default, PartialEq, Eq, Serialize, Deserialize)]
+pub enum Verdict {
+    /// It passes.
+    Accept,
+    /// The sender hears nothing.
+    #[default]
+    Drop,
+    /// The sender is refused at once.
+    Reject,
+}
+
+impl UfwAction {
+    /// Its effect on a packet.
     #[must_use]
-    pub fn drops(&self, from: &str, port: u16, protocol: Protocol) -> bool {
+    pub const fn verdict(self) -> Verdict {
+        match self {
+            Self::Allow | Self::Limit => Verdict::Accept,
+            Self::Deny => Verdict::Drop,
+            Self::Reject => Verdict::Reject,
+        }
+    }
+}
+
+impl Ufw {
+    /// What it does with a new connection from an address to a port.
+    #[must_use]
+    pub fn verdict(&self, from: &str, port: u16, protocol: Protocol) -> Verdict {
+        if !self.is_active {
+            return Verdict::Accept;
+        }
         let fits = |rule: &&UfwRule| {
             let has_port = rule.ports.iter().any(|(first, last)| (*first..=*last).contains(&port));
             (rule.ports.is_empty() || has_port)
                 && rule.protocol.is_none_or(|own| own == protocol)
                 && rule.from.as_ref().is_none_or(|(_, range)| range.has(from))
         };
-        let allows = |rule: &UfwRule| matches!(rule.action, UfwAction::Allow | UfwAction::Limit);
-        self.is_active && !self.rules.iter().find(fits).map_or(self.allows_others, allows)
+        self.rules.iter().find(fits).map_or(self.policy, |rule| rule.action.verdict())
     }
 }

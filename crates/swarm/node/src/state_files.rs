@@ -74,6 +74,7 @@ fn concerns(ask: &FileAsk) -> bool {
         FileAsk::Read(path)
         | FileAsk::Entry(path)
         | FileAsk::Write { path, .. }
+        | FileAsk::Replace { path, .. }
         | FileAsk::Unpack { path, .. }
         | FileAsk::Put { path, .. }
         | FileAsk::Stat(path) => named(path),
@@ -86,7 +87,13 @@ fn concerns(ask: &FileAsk) -> bool {
 
 impl Node {
     /// Answers a request for the machine's files, from somebody whose clock shows `now`.
-    pub fn serve_files(&mut self, cx: &mut dyn World, ask: &FileAsk, now: Timestamp) -> FileAnswer {
+    pub fn serve_files(
+        &mut self,
+        cx: &mut dyn World,
+        ask: &FileAsk,
+        user: &os::users::User,
+        now: Timestamp,
+    ) -> FileAnswer {
         if concerns(ask) {
             // The files are written late, so the first look at a stopped daemon may find none. If
             // they are missing at a later look, somebody has removed them.
@@ -100,7 +107,7 @@ impl Node {
             }
             self.swarm_files_left = !self.daemon_up();
         }
-        self.engine.serve_own_files(ask, now)
+        self.engine.serve_own_files(ask, user, now)
     }
 
     /// The numbers of all states that files of this machine name.

@@ -123,6 +123,13 @@ impl Wire {
         )
     }
 
+    /// Whether it is an agent's request for a session, which comes on a new connection.
+    #[must_use]
+    pub fn opens_session(&self) -> bool {
+        matches!(self, Self::Dispatch { proxied: false, message, .. }
+            if matches!(**message, ToDispatcher::Session { .. }))
+    }
+
     /// Whether it is sent only once, even if it is lost.
     #[must_use]
     pub const fn is_datagram(&self) -> bool {

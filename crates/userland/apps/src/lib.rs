@@ -152,7 +152,7 @@ pub enum Step {
     /// A question to the network; the number comes back with the answer.
     Net(u64, NetRequest),
     /// A question about the container's files.
-    File(u64, FileAsk),
+    File(u64, FileAsk, os::users::User),
     /// The program's user, host name and addresses.
     Facts(u64),
     /// A request to the machine's daemon, through its socket.
@@ -306,11 +306,15 @@ impl App {
         let mut all = Vec::new();
         for _ in 0..EXECS {
             let Self { kind, place, argv, asked, gate } = self;
-            let steps = Vec::new();
-            let mut cx = Cx { now, argv, place, files, steps, asked, room, next: None };
-            gate.resume(kind.program_mut(), &mut cx, input);
-            all.append(&mut cx.steps);
-            let Some((argv, place)) = cx.next else { return all };
+            let owner = os::users::User::of_container(files, &place.user).ids();
+            let next = files.as_model(owner, |files| {
+                let steps = Vec::new();
+                let mut cx = Cx { now, argv, place, files, steps, asked, room, next: None };
+                gate.resume(kind.program_mut(), &mut cx, input);
+                all.append(&mut cx.steps);
+                cx.next
+            });
+            let Some((argv, place)) = next else { return all };
             match launch(files, &argv, place, Starter::Shell) {
                 Ok(app) => *self = Self { asked: self.asked, ..app },
                 Err(error) => {

@@ -213,6 +213,15 @@ impl Cx<'_> {
         self.step(Step::Reply(number, outcome));
     }
 
+    /// The program's surroundings for another user, with that user's home.
+    pub(crate) fn place_for(&self, user: String) -> Place {
+        let mut place = Place { user, ..self.place.clone() };
+        for (_, home) in place.env.iter_mut().filter(|(name, _)| name == "HOME") {
+            *home = os::users::home_in_container(self.files, &place.user);
+        }
+        place
+    }
+
     /// Becomes another program when this resumption is over.
     pub(crate) fn exec(&mut self, argv: Vec<String>) {
         self.next = Some((argv, self.place.clone()));

@@ -18,7 +18,7 @@ use sh::Ticket;
 /// Tools that an image has only with a file of their name, or by its [`sh::Base`].
 const OPTIONAL: &[&str] = &[
     "curl", "dig", "envsubst", "gawk", "getent", "git", "host", "jq", "openssl", "ss", "tree",
-    "dos2unix", "file", "hexdump", "unix2dos", "xxd", "telnet", "ncat",
+    "dos2unix", "file", "hexdump", "unix2dos", "xxd", "telnet", "ncat", "sudo",
 ];
 
 /// Tools for accounts that every distribution has, but BusyBox has not.
@@ -251,7 +251,7 @@ impl Run {
             wget_prefers_ipv6,
             pid: if place.pid_one { 1 } else { 30 },
             seed: place.seed,
-            user: place.user.clone(),
+            user: os::users::User::of_container(files, &place.user),
         };
         let mut shell = sh::Shell::new(options).on_base(sh::Base::of_image(files));
         if place.stdin && !place.tty {
@@ -378,7 +378,7 @@ impl Run {
         let step = match ask {
             sh::Ask::Sleep(sh::FOREVER) => return,
             sh::Ask::Sleep(us) => Step::Sleep(us),
-            sh::Ask::File(ask) => Step::File(0, ask),
+            sh::Ask::File(ask) => Step::File(0, ask, self.shell.user_of(ticket)),
             sh::Ask::Net(request) => Step::Net(0, request),
             sh::Ask::Facts => Step::Facts(0),
         };
@@ -392,7 +392,7 @@ impl Run {
             return;
         }
         if let Step::Net(number, _)
-        | Step::File(number, _)
+        | Step::File(number, ..)
         | Step::Facts(number)
         | Step::Docker(number, ..) = &mut step
         {
@@ -407,7 +407,7 @@ impl Run {
         let mut place = Place {
             env: exec.vars.into_iter().collect(),
             cwd: exec.cwd,
-            user: exec.user,
+            user: exec.user.name,
             ..cx.place.clone()
         };
         let plain = exec.inherits_stdin && exec.inherits_stdout && exec.inherits_stderr;

@@ -1,7 +1,7 @@
 //! Programs without a state: entry scripts, a text, `env`, `kill`, `su`, `mount`, `busybox`.
 
 use super::program::{Cx, Program};
-use super::{Input, Place, Step};
+use super::{Input, Step};
 use os::{FileAnswer, FileAsk, signal};
 use serde::{Deserialize, Serialize};
 
@@ -43,7 +43,7 @@ impl Program for Small {
             (Self::BusyBox, Input::Start) => run_applet(cx),
             (Self::Mount, Input::Start) => {
                 let number = cx.number();
-                cx.step(Step::File(number, FileAsk::Read("/proc/mounts".to_owned())));
+                cx.step(Step::File(number, FileAsk::Read("/proc/mounts".to_owned()), cx.user()));
             }
             (Self::Mount, Input::File(_, table)) => list_mounts(cx, &table),
             (Self::Kill, Input::Start) => cx.steps = kill(cx.args()),
@@ -118,11 +118,14 @@ fn su(cx: &mut Cx<'_>) {
             _ => user.clone_from(word),
         }
     }
-    let users = cx.read("/etc/passwd").unwrap_or_default();
-    if !users.lines().any(|line| line.split(':').next() == Some(&user)) {
+    if os::users::Account::find(cx.files, &user).is_none() {
         return cx.fail(1, format!("su: user {user} does not exist\n"));
     }
-    cx.next = Some((argv, Place { user, ..cx.place.clone() }));
+    // The accounts of an image have no password.
+    if !cx.user().is_root() {
+        return cx.fail(1, "su: Authentication failure\n");
+    }
+    cx.next = Some((argv, cx.place_for(user)));
 }
 
 /// busybox's `kill`. Of a container's processes only the first can be reached, and the kernel

@@ -8,9 +8,9 @@
 //!
 //! A tree holds at most [`MOST`]. A change that needs more is refused with [`Errno::NoSpace`].
 //!
-//! **Left out:** links, owners other than a number, permissions as a barrier (a server looks at
-//! them itself), devices.
+//! **Left out:** links and devices. `access` says which permissions bind a user.
 
+mod access;
 mod ask;
 mod content;
 mod errno;
@@ -49,6 +49,8 @@ pub struct Entry {
     pub owner: (u32, u32),
     /// When it last changed.
     pub modified: Timestamp,
+    /// The lab does not know the real image's owner and mode, so they refuse nothing.
+    pub is_assumed: bool,
 }
 
 /// The answer of `stat`.
@@ -83,6 +85,9 @@ pub struct FileTree {
     /// What is mounted in it, while a program is served.
     #[serde(skip)]
     pub mounts: Vec<Mount>,
+    /// Who changes it, while a program is served.
+    #[serde(skip)]
+    actor: access::Actor,
 }
 
 impl Default for FileTree {
@@ -96,13 +101,13 @@ impl Entry {
     #[must_use]
     pub fn dir(at: Timestamp) -> Self {
         let node = Node::Dir(Rc::default());
-        Self { node, mode: 0o755, owner: (0, 0), modified: at }
+        Self { node, mode: 0o755, owner: (0, 0), modified: at, is_assumed: false }
     }
 
     /// A file.
     #[must_use]
     pub fn file(bytes: Vec<u8>, at: Timestamp) -> Self {
-        Self { node: Node::File(Rc::new(bytes.into())), mode: 0o644, owner: (0, 0), modified: at }
+        Self { node: Node::File(Rc::new(bytes.into())), mode: 0o644, ..Self::dir(at) }
     }
 
     fn below(&self, names: &[&str]) -> Result<&Self, Errno> {
@@ -174,7 +179,14 @@ impl FileTree {
     #[must_use]
     pub fn new() -> Self {
         let (root, reserved) = (Entry::dir(Timestamp(0)), Weight::default());
-        Self { root, read_only: false, full: false, reserved, mounts: Vec::new() }
+        Self {
+            root,
+            read_only: false,
+            full: false,
+            reserved,
+            mounts: Vec::new(),
+            actor: access::Actor::Root,
+        }
     }
 
     /// What it holds.
@@ -255,6 +267,21 @@ impl FileTree {
 
     /// New contents of a file, which is made if its directory exists.
     pub fn write(&mut self, path: &str, bytes: Vec<u8>, at: Timestamp) -> Result<(), Errno> {
+        self.overwrite(path, Entry::file(bytes, at), at)
+    }
+
+    /// Gives a file new contents under a new owner, as renaming a copy over it does (`sed -i`).
+    pub fn replace(&mut self, path: &str, bytes: Vec<u8>, at: Timestamp) -> Result<(), Errno> {
+        match self.find(path).map(|old| old.mode) {
+            Ok(mode) if self.user().is_some() => {
+                self.put(path, Entry { mode, ..Entry::file(bytes, at) }, at)
+            }
+            Ok(_) | Err(_) => self.write(path, bytes, at),
+        }
+    }
+
+    /// Like [`Self::write`], with the contents of `new`. A file that is made also gets its mode.
+    pub fn overwrite(&mut self, path: &str, new: Entry, at: Timestamp) -> Result<(), Errno> {
         if path.ends_with('/') {
             return Err(self.find(path).map_or(Errno::NoEnt, |_| Errno::IsDir));
         }
@@ -262,14 +289,15 @@ impl FileTree {
             return Err(Errno::IsDir);
         }
         let (names, old) = self.place(path)?;
-        let too_much = bytes.len() > MOST_BYTES || self.full && !bytes.is_empty();
-        let new = Entry::file(bytes, at);
+        let size = new.weight().bytes;
+        let too_much = size > MOST_BYTES as u64 || self.full && size > 0;
         let new = match old {
             Some(Entry { node: Node::Dir(_), .. }) => return Err(Errno::IsDir),
             _ if too_much => return Err(Errno::NoSpace),
-            Some(old) => Entry { mode: old.mode, owner: old.owner, ..new },
-            None => new,
+            Some(old) => Entry { node: new.node, modified: at, ..old.clone() },
+            None => self.authored(new),
         };
+        self.permit_write(&names)?;
         // an empty file needs no block
         self.without_blocks(|tree| tree.put_at(&names, new, at))
     }
@@ -289,6 +317,7 @@ impl FileTree {
             known => known?.len(),
         };
         let (names, _) = self.place(path)?;
+        self.permit_write(&names)?;
         if size + bytes.len() > MOST_BYTES {
             return Err(Errno::NoSpace);
         }
@@ -310,7 +339,7 @@ impl FileTree {
     pub fn mkdir(&mut self, path: &str, at: Timestamp) -> Result<(), Errno> {
         match self.place(path)? {
             (_, Some(_)) => Err(Errno::Exist),
-            (names, None) => self.put_at(&names, Entry::dir(at), at),
+            (names, None) => self.create(&names, Entry::dir(at), at),
         }
     }
 
@@ -325,7 +354,7 @@ impl FileTree {
                 Ok(Entry { node: Node::Dir(_), .. }) => {}
                 Ok(_) => return Err(Errno::NotDir),
                 Err(_) if self.is_locked(path) => return Err(Errno::ReadOnly),
-                Err(_) => self.put_at(way, Entry::dir(at), at)?,
+                Err(_) => self.create(way, Entry::dir(at), at)?,
             }
         }
         Ok(())
@@ -353,6 +382,7 @@ impl FileTree {
     pub fn remove_all(&mut self, path: &str, at: Timestamp) -> Result<(), Errno> {
         self.find(path)?;
         let (names, _) = self.place(path).map_err(root_is_busy)?;
+        self.permit_removal(&names)?;
         self.root.exchange(&names, at, &mut |_| None);
         Ok(())
     }
@@ -386,14 +416,16 @@ impl FileTree {
     pub fn set_mode(&mut self, path: &str, mode: u32, at: Timestamp) -> Result<(), Errno> {
         let mut entry = self.find(path)?.clone();
         entry.mode = mode;
-        self.put(path, entry, at)
+        self.permit_attributes(&parts(path))?;
+        self.store(path, entry, at)
     }
 
     /// Gives it to another user and group.
     pub fn set_owner(&mut self, path: &str, owner: (u32, u32), at: Timestamp) -> Result<(), Errno> {
         let mut entry = self.find(path)?.clone();
-        entry.owner = owner;
-        self.put(path, entry, at)
+        (entry.owner, entry.is_assumed) = (owner, false);
+        self.permit_owner(&parts(path), owner)?;
+        self.store(path, entry, at)
     }
 
     /// Marks it changed now; an empty file is made if need be (`touch`).
@@ -402,7 +434,9 @@ impl FileTree {
             Ok(entry) => {
                 let mut entry = entry.clone();
                 entry.modified = at;
-                if parts(path).is_empty() { Ok(()) } else { self.put(path, entry, at) }
+                let names = parts(path);
+                self.permit_attributes(&names).or_else(|_| self.permit_write(&names))?;
+                if names.is_empty() { Ok(()) } else { self.store(path, entry, at) }
             }
             Err(Errno::NoEnt) => self.write(path, Vec::new(), at),
             Err(other) => Err(other),
@@ -416,6 +450,22 @@ impl FileTree {
 
     /// Puts a whole file or directory there; the parent exists.
     pub fn put(&mut self, path: &str, entry: Entry, at: Timestamp) -> Result<(), Errno> {
+        if let Ok((names, old)) = self.place(path) {
+            match old.is_some_and(|old| old.stat().dir && entry.stat().dir) {
+                true => self.permit_emptying(&names).and_then(|()| self.permit_attributes(&names)),
+                false => self.permit_removal(&names),
+            }?;
+        }
+        self.store(path, self.authored(entry), at)
+    }
+
+    fn create(&mut self, names: &[&str], entry: Entry, at: Timestamp) -> Result<(), Errno> {
+        self.permit_relink(names)?;
+        self.put_at(names, self.authored(entry), at)
+    }
+
+    /// Like [`Self::put`], whoever asks.
+    fn store(&mut self, path: &str, entry: Entry, at: Timestamp) -> Result<(), Errno> {
         if parts(path).is_empty() {
             self.afford(self.weight(), entry.weight())?;
             self.root = entry;
@@ -473,7 +523,8 @@ impl FileTree {
             }
         }
         let (names, _) = self.place(to)?;
-        self.place(from).map_err(root_is_busy)?;
+        let (old_names, _) = self.place(from).map_err(root_is_busy)?;
+        self.permit_relink(&old_names).and_then(|()| self.permit_relink(&names))?;
         if self.mount_of(&source) != self.mount_of(&target) {
             // between two file systems it is copied before it is removed
             self.put_at(&names, entry, at)?;
@@ -482,7 +533,8 @@ impl FileTree {
             self.without_blocks(|tree| tree.afford(old, new))?;
             self.root.exchange(&names, at, &mut |_| Some(entry.clone()));
         }
-        self.remove_all(from, at)
+        self.root.exchange(&old_names, at, &mut |_| None);
+        Ok(())
     }
 
     /// Whether [`Self::walk`] comes to the end of what is there. The error is the lab's word.

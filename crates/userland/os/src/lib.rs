@@ -3,6 +3,7 @@
 //! | module | what it is |
 //! |---|---|
 //! | [`files`] | a tree of files, its mounts, globs, and questions about a host's tree |
+//! | [`users`] | accounts, and what a mode allows them |
 //! | [`tar`], [`gzip`] | archives |
 //! | [`net`] | what a program asks of the network, and what it is told |
 //! | [`tls`], [`pem`] | certificates, and their files |
@@ -26,6 +27,7 @@ pub mod signal;
 pub mod tar;
 pub mod texts;
 pub mod tls;
+pub mod users;
 
 pub use files::{Content, Errno, FileAnswer, FileAsk, FileTree, Medium, Mount, Stat, absolute};
 pub use net::{HttpOutcome, HttpRequest, HttpResponse, NetAnswer, NetRequest};

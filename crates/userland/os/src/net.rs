@@ -22,6 +22,13 @@ pub enum NetRequest {
         /// As typed.
         name: String,
     },
+    /// Like [`Self::Dns`], at a server that the user has named.
+    DnsAt {
+        /// Name or address.
+        server: String,
+        /// As typed.
+        name: String,
+    },
     /// Which name has this address?
     Reverse {
         /// IPv4, dotted.

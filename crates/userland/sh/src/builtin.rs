@@ -125,9 +125,12 @@ impl Shell {
                 };
                 complain(run, "nohup", &why)
             }
-            "sudo" => return self.sudo(id, thread, run),
+            "sudo" if !self.options.without.contains(name) => return self.sudo(id, thread, run),
             // every image lacks some tool, and has a `su` of its own
             "su" if self.options.without.is_empty() => return self.sudo(id, thread, run),
+            "newgrp" if self.options.without.is_empty() && !thread.env.user.is_root() => {
+                return self.sudo(id, thread, run);
+            }
             "timeout" => return self.timeout(id, thread, run),
             "export" | "declare" | "typeset" | "readonly" | "local" => {
                 declare::declare(thread, run, name, &args)

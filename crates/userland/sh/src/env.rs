@@ -74,8 +74,8 @@ pub struct Env {
     pub(crate) last_background: Option<u32>,
     /// `$$`
     pub(crate) pid: u32,
-    /// Name or number of whose shell it is.
-    pub(crate) user: String,
+    /// Whose shell it is.
+    pub(crate) user: os::users::User,
     /// Its network tools are busybox's too.
     pub(crate) busybox: bool,
     /// See [`crate::Options::wget_prefers_ipv6`].
@@ -192,6 +192,12 @@ impl Env {
     #[must_use]
     pub fn cwd(&self) -> &str {
         &self.cwd
+    }
+
+    /// Whose shell it is.
+    #[must_use]
+    pub const fn user(&self) -> &os::users::User {
+        &self.user
     }
 
     /// The home directory.

@@ -51,7 +51,7 @@ pub use base::Base;
 pub use edit::{Edited, Editor, Key, LineEdit};
 pub use env::{Env, Kind};
 pub use parse::{Call, Outline, ParseError, parse};
-pub use place::{Disk, serve, serve_with_groups};
+pub use place::{Disk, note_on_reading, serve, serve_user, unknown_owner};
 pub use shell::{CROWDED_US, Mode, Options, Shell, invoked};
 pub use step::{
     Answer, Ask, Child, Exec, FOREVER, Facts, Input, Interface, Listener, Ran, Step, Ticket,

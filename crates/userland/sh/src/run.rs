@@ -412,6 +412,12 @@ impl Shell {
         if on_machine && matches!(tool, Some("nohup" | "stty" | "su" | "sudo" | "timeout")) {
             return self.find_program(id, thread, run);
         }
+        if on_machine && is_beyond_path(&thread.env, &name) {
+            let (why, status) = unknown_command(thread, run);
+            run.complain(why);
+            run.next = Next::Flow(Flow::Exit(status));
+            return;
+        }
         let name = tool.unwrap_or(&name).to_owned();
         // A machine has its own `ps`, which sees into its containers.
         let is_of_host = on_machine && name == "ps" || self.options.without.contains(&name);
@@ -529,6 +535,15 @@ fn unknown_command(thread: &Thread, run: &Run) -> (Complaint, i32) {
         return (api::not_modelled(run.words.join(" ")).into(), 1);
     }
     (not_found(&thread.env, name).into(), 127)
+}
+
+/// Whether a machine has a program only in `/usr/sbin`, which cron and users lack in their `PATH`.
+fn is_beyond_path(env: &Env, name: &str) -> bool {
+    let has_sbin = |path: &str| path.split(':').any(|it| matches!(it, "/usr/sbin" | "/sbin"));
+    // Debian has `ip` in `/bin` too.
+    !env.get("PATH").is_none_or(has_sbin)
+        && name != "ip"
+        && Base::Machine.folder_of(name).is_some_and(|folder| folder.ends_with("sbin"))
 }
 
 fn not_found(env: &Env, name: &str) -> String {

@@ -13,7 +13,7 @@ use super::env::{Call, Env, Kind};
 use super::pipe::Pipe;
 use super::step::{Answer, Ask, Child, Input, Step, Ticket};
 use super::thread::{Fd, Frame, Job, Next, Prog, Thread, Wait};
-use super::tool::{Event, Flow, Tool};
+use super::tool::{Event, Flow};
 use crate::{Base, Terminals};
 use api::Timestamp;
 use litemap::LiteMap;
@@ -381,15 +381,17 @@ impl Shell {
         thread.is_some_and(|thread| thread.job.is_some() && thread.job != self.foreground)
     }
 
-    /// Whether a question comes from `sed -i`, which really puts a new file in the old one's place.
+    /// The user whose rights apply to a question about files. A write to an open descriptor needs
+    /// none, and neither does `sudo`'s look at the accounts.
     #[must_use]
-    pub fn asks_to_replace(&self, ticket: Ticket) -> bool {
+    pub fn user_of(&self, ticket: Ticket) -> os::users::User {
         let thread = self.owners.get(&ticket).and_then(|id| self.threads.get(id));
-        let Some(Frame::Run(run)) = thread.and_then(|thread| thread.frames.last()) else {
-            return false;
+        let needs_none = |frame: &Frame| {
+            let Frame::Run(run) = frame else { return false };
+            run.writing || matches!(run.prog, Prog::Starting)
         };
-        let Prog::Tool(tool) = &run.prog else { return false };
-        matches!(&**tool, Tool::Filter(filter) if filter.is_replacing())
+        let thread = thread.filter(|thread| !thread.frames.last().is_some_and(needs_none));
+        thread.map(|thread| thread.env.user.clone()).unwrap_or_default()
     }
 
     /// Asks the host something on behalf of a thread.

@@ -135,7 +135,7 @@ pub struct Exec {
     /// The seed of a shell that it starts, if this one has a seed.
     pub seed: Option<u64>,
     /// Whose program it is.
-    pub user: String,
+    pub user: os::users::User,
     /// Standard input is the shell's own; otherwise it is fed by [`Step::Feed`].
     pub inherits_stdin: bool,
     /// Standard output is the shell's own.
@@ -193,6 +193,8 @@ pub struct Interface {
 pub struct Facts {
     /// Host name.
     pub hostname: String,
+    /// The address that the host name resolves to.
+    pub own_address: Option<String>,
     /// In order of their numbers, `lo` among them.
     pub interfaces: Vec<Interface>,
     /// Address and interface of the default route, if there is one.
@@ -216,8 +218,8 @@ pub struct Listener {
     pub port: u16,
     /// `udp`, not `tcp`.
     pub udp: bool,
-    /// It is bound to `127.0.0.1`.
-    pub is_loopback_only: bool,
+    /// The one address that it is bound to, unless it takes all.
+    pub address: Option<String>,
     /// Process id and name of the program. A port of the kernel's has an empty name.
     pub program: (u32, String),
 }
@@ -241,12 +243,5 @@ impl Facts {
     pub fn old_name_stays() -> Note {
         let instead = api::note!("note.host.old-name");
         api::not_modelled_but(api::note!("note.host.new-name"), instead)
-    }
-
-    /// The first address that is not the loopback's, without its mask.
-    #[must_use]
-    pub fn address(&self) -> Option<&str> {
-        let first = self.interfaces.iter().find(|i| i.name != "lo")?;
-        first.cidr.split('/').next()
     }
 }

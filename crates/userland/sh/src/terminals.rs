@@ -11,11 +11,18 @@ pub struct Terminals {
     pub(crate) stdin: bool,
     stdout: bool,
     stderr: bool,
+    /// `/dev/tty` opens, as `sudo` needs for a password, wherever the descriptors lead.
+    pub(crate) controlling: bool,
 }
 
 impl Terminals {
     pub(crate) const fn of(options: &Options) -> Self {
-        Self { stdin: options.stdin_tty, stdout: options.stdout_tty, stderr: options.stdout_tty }
+        Self {
+            stdin: options.stdin_tty,
+            stdout: options.stdout_tty,
+            stderr: options.stdout_tty,
+            controlling: options.stdin_tty,
+        }
     }
 
     /// Those that a command keeps behind its pipes and redirections.
@@ -26,7 +33,7 @@ impl Terminals {
             Fd::Stderr => self.stderr,
             Fd::PipeIn(_) | Fd::PipeOut(_) | Fd::File(_) | Fd::Null => false,
         });
-        Self { stdin, stdout, stderr }
+        Self { stdin, stdout, stderr, ..self }
     }
 
     /// Whether the descriptor of that number is one.
@@ -48,6 +55,7 @@ impl Shell {
             stdin: self.terminals.stdin && exec.inherits_stdin,
             stdout: self.terminals.stdout && exec.inherits_stdout,
             stderr: self.terminals.stderr && exec.inherits_stderr,
+            ..self.terminals
         }
     }
 

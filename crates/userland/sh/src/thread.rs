@@ -149,7 +149,7 @@ pub(crate) enum Frame {
 #[derive(Clone, Debug, PartialEq, Serialize, Deserialize)]
 pub(crate) struct Caller {
     pub(crate) vars: LiteMap<String, Var>,
-    pub(crate) user: String,
+    pub(crate) user: os::users::User,
     pub(crate) cwd: String,
 }
 

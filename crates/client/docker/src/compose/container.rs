@@ -292,17 +292,21 @@ impl Run<'_> {
                 let target = compose::absolute(folder, &target);
                 let above =
                     target.match_indices('/').skip(1).filter_map(|(at, _)| target.get(1..at));
-                files.extend(above.map(|folder| (folder.to_owned(), None)));
-                files.push((target.trim_start_matches('/').to_owned(), Some(content.into())));
+                let (top, at) = (api::COPIED, api::Timestamp(0));
+                files.extend(
+                    above.map(|folder| (format!("{top}/{folder}"), os::files::Entry::dir(at))),
+                );
+                files.push((format!("{top}{target}"), os::files::Entry::file(content.into(), at)));
             }
         }
         let (container, path, name) = (container.to_owned(), "/".to_owned(), String::new());
-        Vec::from_iter((!files.is_empty()).then_some(Request::ContainerWriteFiles {
+        let request = || Request::ContainerWriteFiles {
             container,
             path,
             name,
-            files,
-        }))
+            archive: os::tar::pack(&files),
+        };
+        Vec::from_iter((!files.is_empty()).then(request))
     }
 
     /// Compose's labels: these, the project's and the version's.

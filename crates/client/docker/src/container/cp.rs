@@ -3,12 +3,12 @@
 //!
 //! Docker: `cli/command/container/cp.go`.
 //!
-//! **Left out:** tar streams (`-`) and file owners; directories come as their files.
+//! **Left out:** tar streams (`-`); the mode of a file that is copied over one of the machine.
 
 use crate::prelude::*;
-use os::files::{Entry, Node};
+use api::COPIED;
+use os::files::Entry;
 use os::tar;
-use std::collections::BTreeSet;
 
 static FLAGS: &[Flag] = &[
     short('a', "archive", Kind::Bool, "Archive mode (copy all uid/gid information)")
@@ -78,11 +78,21 @@ fn name_of(path: &str) -> &str {
 /// Docker's name for a missing container or a missing place in it.
 const PLACE: Noun = Noun::ContainerPath;
 
-/// The bytes of files with these sizes, and those of their tar archive. A directory has none.
-fn sizes(files: impl Iterator<Item = usize>) -> (u64, u64) {
+type Members = Vec<(String, Entry)>;
+
+/// The bytes of the files among the members, and those of their tar archive.
+fn sizes(members: &Members) -> (u64, u64) {
     let add =
         |(content, packed), size| (content + size, packed + 512 + u64::next_multiple_of(size, 512));
-    files.map(|size| size as u64).fold((0, 1024), add)
+    members.iter().map(|(_, entry)| entry.weight().bytes).fold((0, 1024), add)
+}
+
+fn unpack(archive: &[u8]) -> Flow<Members> {
+    tar::unpack(archive).or_else(|why| fail(why.go_text()))
+}
+
+fn is_directory(members: &Members) -> bool {
+    members.first().is_some_and(|(_, entry)| entry.stat().dir)
 }
 
 /// `told` asks for a last line about the sizes.
@@ -102,10 +112,11 @@ fn copy_out(cx: &mut Cx<'_>, container: &str, path: &str, target: &str, told: bo
     let request =
         Request::ContainerReadFile { container: container.to_owned(), path: path.to_owned() };
     let reference = format!("{container}:{path}");
-    let Response::Files(files) = cx.ask_for(PLACE, &reference, request)? else {
+    let Response::Bytes(archive) = cx.ask_for(PLACE, &reference, request)? else {
         return confused();
     };
-    let directory = !files.iter().any(|(name, _)| name == path);
+    let members = unpack(&archive)?;
+    let directory = is_directory(&members);
     // moby `pkg/archive/copy.go`, `PrepareArchiveCopy`
     let into = match cx.read_file(trimmed)? {
         Err(why) if why == DIRECTORY => format!("{trimmed}/{}", name_of(path)),
@@ -119,19 +130,15 @@ fn copy_out(cx: &mut Cx<'_>, container: &str, path: &str, target: &str, told: bo
         }
         Ok(_) | Err(_) => trimmed.to_owned(),
     };
-    let into = into.trim_end_matches('/');
-    let folders: BTreeSet<&str> = files
-        .iter()
-        .flat_map(|(name, _)| name.match_indices('/').filter_map(|(at, _)| name.get(..at)))
-        .filter(|folder| folder.len() >= path.trim_end_matches(['/', '.']).len())
-        .collect();
-    let folders = std::iter::repeat_n(0, if directory { folders.len().max(1) } else { 0 });
-    let (content, packed) = sizes(files.iter().map(|(_, content)| content.len()).chain(folders));
-    if directory {
-        write_folder(cx, path, files, into)?;
-    } else {
-        files.into_iter().try_for_each(|(_, content)| cx.write_file(into, content))?;
-    }
+    let (content, packed) = sizes(&members);
+    let into = compose::absolute(&cx.env.cwd, &into);
+    let (folder, name) = into.rsplit_once('/').unwrap_or_default();
+    let renamed = |(member, entry): (String, Entry)| (member.replacen(COPIED, name, 1), entry);
+    // a command is played again at each answer, so all files go in one question
+    cx.write_file(
+        &format!("{folder}/"),
+        tar::pack(&Vec::from_iter(members.into_iter().map(renamed))),
+    )?;
     if told {
         let slash = if trimmed == target { "" } else { "/" };
         let place = compose::absolute(&cx.env.cwd, target) + slash;
@@ -140,39 +147,22 @@ fn copy_out(cx: &mut Cx<'_>, container: &str, path: &str, target: &str, told: bo
     Ok(())
 }
 
-/// Writes the files below a container's `path` into a folder of the machine.
-fn write_folder(cx: &mut Cx<'_>, path: &str, files: Vec<(String, Vec<u8>)>, into: &str) -> Flow {
-    // a command is played again at each answer, so all files go in one question
-    let member = |(name, content): (String, Vec<u8>)| {
-        let below = name.strip_prefix(path).unwrap_or("").trim_start_matches('/');
-        (below.to_owned(), Entry::file(content, api::Timestamp(0)))
-    };
-    let members: Vec<_> = files.into_iter().map(member).collect();
-    cx.write_file(&format!("{into}/"), tar::pack(&members))
-}
-
 fn copy_in(cx: &mut Cx<'_>, path: &str, container: &str, target: &str, told: bool) -> Flow {
     let source = compose::absolute(&cx.env.cwd, path);
-    let files = match cx.read_file(&source)? {
-        Ok(_) if path.ends_with('/') => return fail("not a directory"),
-        Ok(content) => vec![(String::new(), Some(content))],
-        Err(why) if why == "is a directory" => {
-            let archive = cx.read_tree(&source)?.or_else(fail)?;
-            let members = tar::unpack(&archive).or_else(|why| fail(why.go_text()))?;
-            let file = |(below, entry): (String, Entry)| match entry.node {
-                Node::File(content) => (format!("/{below}"), Some(content.to_vec())),
-                Node::Dir(_) => (format!("/{below}"), None),
-            };
-            [(String::new(), None)].into_iter().chain(members.into_iter().map(file)).collect()
-        }
-        Err(why) => return fail(format!("lstat {source}: {why}")),
-    };
-    let (content, packed) = sizes(files.iter().map(|(_, file)| file.as_ref().map_or(0, Vec::len)));
+    if let Some(why) = cx.read_file(&source)?.err().filter(|why| why != "is a directory") {
+        return fail(format!("lstat {source}: {why}"));
+    }
+    let archive = cx.read_tree(&source, COPIED)?.or_else(fail)?;
+    let members = unpack(&archive)?;
+    if path.ends_with('/') && !is_directory(&members) {
+        return fail("not a directory");
+    }
+    let (content, packed) = sizes(&members);
     let request = Request::ContainerWriteFiles {
         container: container.to_owned(),
         path: target.to_owned(),
         name: name_of(path).to_owned(),
-        files,
+        archive,
     };
     // the client puts things into the directory above
     let above = target.trim_end_matches('/').rsplit_once('/').map_or("", |(above, _)| above);

@@ -17,8 +17,7 @@ static FLAGS: &[Flag] = &[
     short('i', "interactive", Kind::Bool, "Keep STDIN open even if not attached"),
     flag("privileged", Kind::Bool, "Give extended privileges to the command").noted(effect::ANY),
     short('t', "tty", Kind::Bool, "Allocate a pseudo-TTY"),
-    short('u', "user", Kind::Str, "Username or UID (format: <name|uid>[:<group|gid>])")
-        .noted(effect::USER),
+    short('u', "user", Kind::Str, "Username or UID (format: <name|uid>[:<group|gid>])"),
     short('w', "workdir", Kind::Str, "Working directory inside the container"),
 ];
 

@@ -207,8 +207,7 @@ const SHARED: &[Flag] = &[
     flag("use-api-socket", Kind::Bool, "Bind mount Docker API socket and required auth")
         .noted(effect::API_SOCKET)
         .since(Release::V29),
-    short('u', "user", Kind::Str, "Username or UID (format: <name|uid>[:<group|gid>])")
-        .noted(effect::USER),
+    short('u', "user", Kind::Str, "Username or UID (format: <name|uid>[:<group|gid>])"),
     flag("userns", Kind::Str, "User namespace to use").unseen(),
     flag("uts", Kind::Str, "UTS namespace to use"),
     short('v', "volume", Kind::List, "Bind mount a volume"),

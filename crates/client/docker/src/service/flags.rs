@@ -88,8 +88,7 @@ const SHARED: &[Flag] = &[
     ),
     flag("stop-signal", Kind::Str, "Signal to stop the container"),
     short('t', "tty", Kind::Bool, "Allocate a pseudo-TTY"),
-    short('u', "user", Kind::Str, "Username or UID (format: <name|uid>[:<group|gid>])")
-        .noted(effect::USER),
+    short('u', "user", Kind::Str, "Username or UID (format: <name|uid>[:<group|gid>])"),
     flag("with-registry-auth", Kind::Bool, "Send registry authentication details to swarm agents"),
     short('w', "workdir", Kind::Str, "Working directory inside the container"),
 ];

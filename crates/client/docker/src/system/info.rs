@@ -41,8 +41,8 @@ fn start(cx: &mut Cx<'_>, parsed: &Parsed) -> Flow {
         Ok(info) => {
             let login = logins::logins(cx.env).remove("docker.io");
             cx.out(text(release, &info, login.as_deref().and_then(logins::user)));
-            let warning = warnings(&info);
-            cx.err(warning);
+            let open_apis = info.open_apis.iter().map(|place| open_api_warning(release, place));
+            cx.err(String::from_iter(open_apis) + &warnings(&info));
             Ok(())
         }
         Err(why) if release >= Release::V29 => fail(why),
@@ -277,6 +277,23 @@ fn cluster_text(release: Release, cluster: &Cluster, managers: u32, nodes: u32) 
         spec.ca_force_rotate,
         spec.autolock,
         cluster.root_rotation.is_some()
+    )
+}
+
+fn open_api_warning(release: Release, place: &str) -> String {
+    let (label, outlook) = release.pick(
+        ("WARNING", ""),
+        (
+            "[DEPRECATION NOTICE]",
+            "In future versions this will be a hard failure preventing the daemon from starting! \
+             Learn more at: https://docs.docker.com/go/api-security/\n",
+        ),
+    );
+    format!(
+        "{label}: API is accessible on http://{place} without encryption.\n         Access to the \
+         remote API is equivalent to root access on the host. Refer\n         to the 'Docker \
+         daemon attack surface' section in the documentation for\n         more information: \
+         https://docs.docker.com/go/attack-surface/\n{outlook}"
     )
 }
 

@@ -81,8 +81,16 @@ pub enum Unreached {
     UnknownName(String),
     /// No way leads to this address with its port.
     NoRoute(String),
+    /// A firewall drops the packets for this address with its port.
+    TimedOut(String),
+    /// The daemon's port takes only TLS.
+    NeedsTls,
+    /// The user may not write to the daemon's socket.
+    SocketDenied,
     /// `ssh` has failed.
     Ssh {
+        /// Its exit status.
+        status: i32,
         /// The machine, as it was named.
         host: String,
         /// What `ssh` has said.
@@ -98,17 +106,35 @@ pub(crate) fn unreached(
     why: &Unreached,
 ) -> String {
     let lookup = |name| format!("lookup {name} on 192.168.0.1:53: no such host");
+    let lead = if matches!(why, Unreached::TimedOut(_)) { "" } else { "error during connect: " };
     let why = match (why, release) {
         (Unreached::UnknownName(name), Release::V20_10) => format!("dial tcp: {}", lookup(name)),
         (Unreached::UnknownName(name), _) => {
             return format!("failed to connect to the docker API at {address}: {}", lookup(name));
         }
         (Unreached::NoRoute(place), _) => format!("dial tcp {place}: connect: no route to host"),
-        (Unreached::Ssh { host, why }, _) => {
+        (Unreached::TimedOut(place), _) => format!("dial tcp {place}: i/o timeout"),
+        (Unreached::NeedsTls, _) => {
+            return "Error response from daemon: Client sent an HTTP request to an HTTPS server."
+                .to_owned();
+        }
+        (Unreached::SocketDenied, Release::V20_10) => {
+            return format!(
+                "permission denied while trying to connect to the Docker daemon socket at \
+                 {address}: {method} \"http://%2Fvar%2Frun%2Fdocker.sock/v1.24/{path}\": dial unix \
+                 /var/run/docker.sock: connect: permission denied"
+            );
+        }
+        (Unreached::SocketDenied, _) => {
+            return format!(
+                "permission denied while trying to connect to the docker API at {address}"
+            );
+        }
+        (Unreached::Ssh { status, host, why }, _) => {
             let (options, please) = release.pick(("", "please "), (" -o ConnectTimeout=30 -T", ""));
             format!(
                 "command [ssh{options} -- {host} docker system dial-stdio] has exited with exit \
-                 status 255, {please}make sure the URL is valid, and Docker 18.09 or later is \
+                 status {status}, {please}make sure the URL is valid, and Docker 18.09 or later is \
                  installed on the remote host: stderr={why}"
             )
         }
@@ -121,7 +147,7 @@ pub(crate) fn unreached(
         ("images/json" | "containers/create", _) => format!("Get \"http://{place}/_ping\""),
         _ => format!("{method} \"http://{place}/v{}/{path}\"", super::system::NEWEST_API),
     };
-    format!("error during connect: {call}: {why}")
+    format!("{lead}{call}: {why}")
 }
 
 /// The flags and variables name no daemon.

@@ -1,60 +1,13 @@
-//! The docker client: whose daemon it asks, and the steps it wants done.
+//! The docker client: the steps it wants done.
 
 #![expect(clippy::wildcard_enum_match_arm, reason = "only the client has calls")]
 
-use super::{Action, Desk, Do, In, Machine, Timer, world};
-use crate::host::ssh::{Login, log_in};
+use super::{Action, Desk, Do, In, Timer, world};
 use crate::offer::AfterOffer;
 use crate::session::{At, Child, Program, Reading, Target};
 use api::{ApiError, ApiVersion};
-use docker::Unreached;
 
 impl Desk {
-    /// The machine whose daemon a command asks. Each daemon also listens on port 2375, as on Play
-    /// with Docker.
-    pub(super) fn docker_host(&mut self, at: At, on: Machine, exec: &sh::Exec) -> Target {
-        let address = docker::daemon_address(&exec.argv, &exec.vars);
-        let Some((protocol, place)) = address.split_once("://") else { return Target::Nobody };
-        if protocol == "unix" {
-            let own = matches!(place, "/var/run/docker.sock" | "/run/docker.sock");
-            return if own { Target::Machine(on) } else { Target::Nobody };
-        }
-        let place = place.split('/').next().unwrap_or(place);
-        let (name, port) =
-            place.split_once(':').unwrap_or((place, if protocol == "ssh" { "22" } else { "2375" }));
-        let (target, name) = (name, name.rsplit('@').next().unwrap_or(name));
-        if protocol == "ssh" {
-            let host = name.to_owned();
-            let entered = self.with_system(at, on, |system| {
-                let mut login = Login::plain(system, target);
-                login.port = port;
-                log_in(system, &login)
-            });
-            return match entered {
-                Ok(machine) => Target::Machine(machine),
-                Err(it) => Target::Unreached(address, Unreached::Ssh { host, why: it.text }),
-            };
-        }
-        let found = match name {
-            "localhost" | "127.0.0.1" => Some(on),
-            _ => self.lab.route(Some(on), name),
-        };
-        let reached = found.filter(|to| world::round_trip_us(&self.lab, on, *to).is_some());
-        let ip = |to: Machine| world::address_of(&self.lab, to);
-        let why = match (protocol, found, reached) {
-            ("tcp", _, Some(_)) if port != "2375" => return Target::Nobody,
-            (_, _, Some(machine)) => return Target::Machine(machine),
-            (_, None, None) if !name.bytes().all(|b| b == b'.' || b.is_ascii_digit()) => {
-                Unreached::UnknownName(name.to_owned())
-            }
-            (_, found, None) => {
-                let ip = found.map_or_else(|| name.to_owned(), ip);
-                Unreached::NoRoute(format!("{ip}:{port}"))
-            }
-        };
-        Target::Unreached(address, why)
-    }
-
     /// The version of the API that a command's variable chooses. A daemon refuses it or answers as
     /// always, so a version that is served gets a note.
     pub(super) fn chosen_api(
@@ -104,6 +57,10 @@ impl Desk {
                         let text =
                             docker::unreached(self.lab.config().release, &address, &request, &why);
                         let input = In::Unreached(call, text);
+                        if let docker::Unreached::TimedOut(_) = why {
+                            let us = self.lab.config().release.pick(66_000_000, 32_000_000);
+                            return self.set_timer(us, Timer::Input(at, Box::new(input)));
+                        }
                         return self.actions.push_back(Action::Program(at, input));
                     }
                 };
@@ -137,8 +94,8 @@ impl Desk {
                 };
                 self.actions.push_back(Action::Program(at, In::File(read)));
             }
-            Do::ReadTree(path) => {
-                let read = self.read_tree(at, &path);
+            Do::ReadTree(path, name) => {
+                let read = self.read_tree(at, &path, &name);
                 self.actions.push_back(Action::Program(at, In::File(read)));
             }
             Do::WriteFile(path, bytes) => {
@@ -211,9 +168,9 @@ impl Desk {
     }
 
     /// Packs a directory that a program names.
-    fn read_tree(&mut self, at: At, path: &str) -> Result<Vec<u8>, String> {
+    fn read_tree(&mut self, at: At, path: &str, name: &str) -> Result<Vec<u8>, String> {
         match self.file(at, path, os::FileAsk::Entry) {
-            os::FileAnswer::Entry(entry) => match os::tar::members("", &entry) {
+            os::FileAnswer::Entry(entry) => match os::tar::members(name, &entry) {
                 Ok(members) => Ok(os::tar::pack(&members)),
                 Err(damage) => {
                     let why = damage.go_text();
@@ -240,7 +197,9 @@ impl Desk {
         ask: impl FnOnce(String) -> os::FileAsk,
     ) -> os::FileAnswer {
         let place = self.locate(at, path);
-        let answer = place.and_then(|(on, path)| self.lab.serve_files(on, &ask(path)));
+        let (user, now) = (self.user_at(at), self.now());
+        let answer =
+            place.and_then(|(on, path)| self.lab.serve_files_as(on, &ask(path), &user, now));
         answer.unwrap_or(os::FileAnswer::Failed(os::Errno::NoEnt))
     }
 

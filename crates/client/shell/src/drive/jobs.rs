@@ -69,10 +69,11 @@ impl Desk {
     }
 
     /// Returns the job's session.
-    fn start_job(&mut self, on: Machine, Job { command, input, vars }: Job) -> Option<u32> {
+    fn start_job(&mut self, on: Machine, Job { user, command, input, vars }: Job) -> Option<u32> {
         if !cron::cron_runs(&self.system(on)) {
             return None;
         }
+        let account = os::users::Account::find(self.lab.files(on)?, &user)?;
         let terminal = terminal_of(on);
         match self.terminals.get(&terminal) {
             Some(open) if open.sessions.len() >= MOST_SHELLS => {
@@ -83,12 +84,12 @@ impl Desk {
             Some(_) => {}
             None => self.terminals.insert(terminal, Terminal::new(on)),
         }
-        let id = self.open_shell(terminal, on, None, cron::launch(command.clone(), vars));
+        let id = self.open_shell(terminal, on, None, cron::launch(account, command.clone(), vars));
         self.session_mut(terminal, id)?.shell.set_piped();
         let input = (!input.is_empty()).then(|| sh::Input::Stdin(input.into_bytes()));
         let inputs = input.into_iter().chain([sh::Input::Eof]);
         self.actions.extend(inputs.map(|input| Action::Shell(terminal, id, input)));
-        self.log_job(on, Logged::Started(id, command));
+        self.log_job(on, Logged::Started { session: id, user, command });
         Some(id)
     }
 

@@ -12,6 +12,7 @@ use crate::host::cron::crontab::install_crontab;
 use crate::host::{self, Start};
 use crate::session::{At, Child, Inside, Launch, Program, Session};
 use lab::Printed;
+use os::users::Account;
 use std::collections::BTreeMap;
 
 /// Shells within shells of one terminal: a script that calls itself comes to an end.
@@ -47,6 +48,7 @@ impl Desk {
         let mut child = Child {
             words: exec.argv.clone(),
             cwd: exec.cwd.clone(),
+            user: exec.user.clone(),
             program: Program::Over,
             display: Display::default(),
             stdout: Vec::new(),
@@ -114,8 +116,9 @@ impl Desk {
                 let shell = self.run_script(at, on, exec, text, args);
                 self.begin(at, on, exec, piped, shell);
             }
-            Start::LogsIn { machine, host, command } => {
-                self.open_session(at.terminal, machine, Some((at.session, at.ticket)), command);
+            Start::LogsIn(remote) => {
+                let host = remote.host.clone();
+                self.open_remote(at, exec, *remote);
                 self.begin(at, on, exec, piped, Start::Runs(Program::Shell { host }));
             }
             Start::ShutsDown { reboots, latest } => {
@@ -230,7 +233,16 @@ impl Desk {
                     let on = self.session(at.terminal, at.session).map(|s| s.machine);
                     let Some(on) = on else { return };
                     let parent = Some((at.session, at.ticket));
-                    let launch = Launch::command("sh", command, self.login_vars(on));
+                    let user = self.user_at(at);
+                    let found =
+                        self.lab.files(on).and_then(|files| Account::find(files, &user.name));
+                    let account = Account { user, ..found.unwrap_or_else(Account::root) };
+                    let vars = self.login_vars(on, &account);
+                    let launch = Launch::of(
+                        Account { shell: "sh".to_owned(), ..account },
+                        Some(command),
+                        vars,
+                    );
                     let inner = self.open_shell(at.terminal, on, parent, launch);
                     if let Some(Child { program: Program::Watch(watch), .. }) = self.child_mut(at) {
                         watch.session = Some(inner);
@@ -267,7 +279,7 @@ impl Desk {
                 let err = std::mem::take(text);
                 self.end_with(at, Printed { err, status: 255, ..Printed::default() });
             }
-            Program::Crontab { on, text } => match input {
+            Program::Crontab { on, owner, text } => match input {
                 In::Stdin(bytes) if text.len() < host::cron::MOST_BYTES => text.extend(bytes),
                 In::Stdin(_) => {
                     let err = "crontab is too long\n".to_owned();
@@ -275,9 +287,10 @@ impl Desk {
                     self.end_with(at, Printed { err, status: 1, ..Printed::default() });
                 }
                 In::Eof => {
-                    let (on, text) = (*on, String::from_utf8_lossy(text).into_owned());
-                    let printed =
-                        self.with_system(at, on, |system| install_crontab(system, "-", &text));
+                    let (on, owner, text) =
+                        (*on, owner.clone(), String::from_utf8_lossy(text).into_owned());
+                    let printed = self
+                        .with_system(at, on, |system| install_crontab(system, &owner, "-", &text));
                     self.end_with(at, printed);
                 }
                 _ => {}

@@ -2,40 +2,56 @@
 
 use super::{Action, Desk, FinishedLine, Machine, Timer, world};
 use crate::desk::is_unattended;
+use crate::host::ssh::RemoteSession;
 use crate::session::{At, Launch, Program, Session};
 use crate::terminal::Terminal;
 use litemap::LiteMap;
+use os::users::Account;
 use std::collections::BTreeMap;
 
 impl Desk {
-    /// Opens a session; with a command it runs that and ends.
-    pub(crate) fn open_session(
-        &mut self,
-        terminal: Machine,
-        machine: Machine,
-        parent: Option<(u32, sh::Ticket)>,
-        command: Option<String>,
-    ) -> u32 {
-        let vars = self.login_vars(machine);
-        let launch = match command {
-            None => Launch::prompt(vars),
-            Some(text) => Launch::command("bash", text, vars),
-        };
-        self.open_shell(terminal, machine, parent, launch)
+    /// Opens root's session at a terminal.
+    pub(crate) fn open_session(&mut self, terminal: Machine, machine: Machine) -> u32 {
+        let vars = self.login_vars(machine, &Account::root());
+        self.open_shell(terminal, machine, None, Launch::of(Account::root(), None, vars))
     }
 
-    /// The variables with which root logs in.
-    pub(super) fn login_vars(&self, machine: Machine) -> BTreeMap<String, String> {
+    /// Opens the session for which `ssh` waits.
+    pub(super) fn open_remote(&mut self, at: At, exec: &sh::Exec, remote: RemoteSession) {
+        let RemoteSession { machine, mut account, command, original, has_terminal, .. } = remote;
+        let mut vars = self.login_vars(machine, &account);
+        vars.extend(original.map(|line| ("SSH_ORIGINAL_COMMAND".to_owned(), line)));
+        if !self.lab.files(machine).is_some_and(|files| files.is_dir(&account.home)) {
+            "/".clone_into(&mut account.home);
+        }
+        // The shell's errors name it without its folder.
+        account.shell = account.shell.rsplit('/').next().unwrap_or_default().to_owned();
+        let outer = self.session(at.terminal, at.session).filter(|_| has_terminal);
+        let terminals = outer.map(|session| session.shell.terminals_for(exec));
+        let parent = Some((at.session, at.ticket));
+        let inner =
+            self.open_shell(at.terminal, machine, parent, Launch::of(account, command, vars));
+        if let Some((terminals, inner)) = terminals.zip(self.session_mut(at.terminal, inner)) {
+            inner.shell.inherit_terminals(terminals);
+        }
+    }
+
+    /// The variables with which an account logs in.
+    pub(super) fn login_vars(
+        &self,
+        machine: Machine,
+        account: &Account,
+    ) -> BTreeMap<String, String> {
         let name = self.name(machine);
         let vars = [
-            ("HOME", "/root"),
-            ("HOSTNAME", name.as_str()),
-            ("LOGNAME", "root"),
-            ("PATH", "/usr/local/sbin:/usr/local/bin:/usr/sbin:/usr/bin:/sbin:/bin"),
-            ("PWD", "/root"),
-            ("SHELL", "/bin/bash"),
+            ("HOME", account.home.as_str()),
+            ("HOSTNAME", &name),
+            ("LOGNAME", &account.user.name),
+            ("PATH", account.path()),
+            ("PWD", &account.home),
+            ("SHELL", &account.shell),
             ("TERM", "xterm-256color"),
-            ("USER", "root"),
+            ("USER", &account.user.name),
         ];
         vars.iter().map(|(k, v)| ((*k).to_owned(), (*v).to_owned())).collect()
     }
@@ -126,7 +142,7 @@ impl Desk {
             // the terminal itself: a new login
             None => {
                 let at = open.machine;
-                self.open_session(terminal, at, None, None);
+                self.open_session(terminal, at);
             }
         }
     }
@@ -199,7 +215,7 @@ impl Desk {
             if terminal.off && on {
                 terminal.off = false;
                 if !is_unattended(machine) {
-                    self.open_session(machine, at, None, None);
+                    self.open_session(machine, at);
                 }
                 if machine == at {
                     self.boot(at);

@@ -15,8 +15,8 @@ const BOOT_US: u64 = 8_000_000;
 
 impl Desk {
     /// The system for what a machine does by itself. No terminal hears its reports.
-    pub(super) const fn system(&mut self, on: Machine) -> System<'_> {
-        System::new(&mut self.lab, &mut self.units, on, false)
+    pub(super) fn system(&mut self, on: Machine) -> System<'_> {
+        System::new(&mut self.lab, &mut self.units, on, os::users::User::root(), false)
     }
 
     /// Lets a terminal's program act on its machine, and passes its reports on.
@@ -27,7 +27,8 @@ impl Desk {
         program: impl FnOnce(&mut System<'_>) -> T,
     ) -> T {
         let is_attended = !is_unattended(at.terminal);
-        let mut system = System::new(&mut self.lab, &mut self.units, on, is_attended);
+        let user = self.user_at(at);
+        let mut system = System::new(&mut self.lab, &mut self.units, on, user, is_attended);
         let outcome = program(&mut system);
         for report in system.into_reports() {
             match report {

@@ -6,7 +6,7 @@
 mod mirror;
 pub(super) mod rsync;
 
-use super::ssh::{Login, Refusal, log_in};
+use super::ssh::{Admitted, Login, Refusal, log_in};
 use super::system::{Report, System};
 use super::{Start, failed};
 use crate::world::Machine;
@@ -21,9 +21,11 @@ const OPTIONS: &[Opt] = options! {
 const USAGE: &str =
     "usage: scp [-Cpqrv] [-i identity_file] [-o ssh_option] [-P port] source ... target\n";
 
-/// A file of a machine.
+/// A file of a machine, and the user who reads or writes it.
+#[derive(Clone)]
 struct MachineFile {
     machine: Machine,
+    user: os::users::User,
     path: String,
 }
 
@@ -66,18 +68,23 @@ fn place(
     word: &str,
 ) -> Result<MachineFile, Refusal> {
     let Some((target, path)) = remote(word) else {
-        return Ok(MachineFile { machine: system.machine(), path: os::absolute(cwd, word) });
+        let (machine, user) = (system.machine(), system.user().clone());
+        return Ok(MachineFile { machine, user, path: os::absolute(cwd, word) });
     };
-    let machine = log_in(system, &Login::new(system, target, args, cwd))?;
+    let Admitted { machine, account, .. } =
+        log_in(system, &Login::new(system, target, args, cwd))?.for_program("scp")?;
     let path = path.strip_prefix('~').map_or(path, |rest| rest.trim_start_matches('/'));
-    Ok(MachineFile { machine, path: os::absolute("/root", path) })
+    Ok(MachineFile { machine, user: account.user, path: os::absolute(&account.home, path) })
 }
 
-fn entry(
-    system: &mut System<'_>,
-    MachineFile { machine, path }: &MachineFile,
-) -> Result<Entry, Errno> {
-    match system.serve_files(*machine, &FileAsk::Entry(path.clone())) {
+impl MachineFile {
+    fn serve(&self, system: &mut System<'_>, ask: &FileAsk) -> Option<FileAnswer> {
+        system.as_user(&self.user, |system| system.serve_files(self.machine, ask))
+    }
+}
+
+fn entry(system: &mut System<'_>, file: &MachineFile) -> Result<Entry, Errno> {
+    match file.serve(system, &FileAsk::Entry(file.path.clone())) {
         Some(FileAnswer::Entry(entry)) => Ok(entry),
         Some(FileAnswer::Failed(why)) => Err(why),
         _ => Err(Errno::NoEnt),
@@ -105,8 +112,11 @@ fn copy(
     }
     let members = os::tar::members(&name, &entry)
         .map_err(|_| api::not_modelled(api::note!("note.host.large-copy")))?;
-    let archive = os::tar::pack(&members);
-    match system.serve_files(to.machine, &FileAsk::Unpack { path, archive }) {
+    let (archive, whole) = (os::tar::pack(&members), os::absolute(&path, &name));
+    match to.serve(system, &FileAsk::Unpack { path, archive }) {
+        Some(FileAnswer::Failed(Errno::Access)) => {
+            Err(format!("dest open \"{whole}\": {}", Errno::Access).into())
+        }
         Some(FileAnswer::Failed(why)) => Err(format!("{}: {why}", to.path).into()),
         _ => Ok(()),
     }

@@ -2,8 +2,7 @@
 //!
 //! This module says which jobs there are and keeps their log. `drive/jobs.rs` runs them.
 //!
-//! **Left out:** other users than root; mail; time zones; that cron's short `PATH` lacks
-//! `/usr/sbin`; jobs that were due on a frozen machine.
+//! **Left out:** mail; time zones; jobs that were due on a frozen machine.
 
 pub(crate) mod crontab;
 mod night;
@@ -14,6 +13,7 @@ use crate::session::Launch;
 use crate::world;
 use api::{Note, Timestamp};
 pub(crate) use night::Night;
+use os::users::{Account, ROOT_PATH};
 use serde::{Deserialize, Serialize};
 use std::collections::{BTreeMap, VecDeque};
 use table::Mistake;
@@ -25,7 +25,8 @@ const DAY_MINUTES: u64 = 24 * 60;
 pub(crate) const MOST_BYTES: usize = 1 << 16;
 const MOST_LOGGED: usize = 200;
 
-const ROOTS_TABLE: &str = "/var/spool/cron/crontabs/root";
+/// Each user's table has the user's name.
+const USER_TABLES: &str = "/var/spool/cron/crontabs";
 /// Debian runs the programs in these folders at these times.
 const FOLDERS: [(&str, &str); 4] = [
     ("/etc/cron.hourly", "17 * * * *"),
@@ -48,7 +49,7 @@ pub(crate) struct Cron {
 /// An entry of cron's log, about the job in a session.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
 pub(crate) enum Logged {
-    Started(u32, String),
+    Started { session: u32, user: String, command: String },
     Printed(u32),
 }
 
@@ -72,12 +73,21 @@ impl Cron {
 }
 
 /// The shell for a job's command, with cron's own variables where the table sets none.
-pub(crate) fn launch(command: String, mut vars: BTreeMap<String, String>) -> Launch {
-    for (name, value) in [("HOME", "/root"), ("LOGNAME", "root"), ("PATH", "/usr/bin:/bin")] {
+pub(crate) fn launch(
+    account: Account,
+    command: String,
+    mut vars: BTreeMap<String, String>,
+) -> Launch {
+    let own = [
+        ("HOME", account.home.as_str()),
+        ("LOGNAME", &account.user.name),
+        ("PATH", "/usr/bin:/bin"),
+    ];
+    for (name, value) in own {
         vars.entry(name.to_owned()).or_insert_with(|| value.to_owned());
     }
     let shell = vars.entry("SHELL".to_owned()).or_insert_with(|| "/bin/sh".to_owned()).clone();
-    Launch::command(&shell, command, vars)
+    Launch::of(Account { shell, ..account }, Some(command), vars)
 }
 
 /// A machine's tables, each with its file.
@@ -90,20 +100,31 @@ fn tables(system: &System<'_>) -> Vec<(String, Result<table::Jobs, Mistake>)> {
         let names = files.list(folder).into_iter().flatten();
         names.filter(move |it| it.chars().all(is_plain)).map(move |it| format!("{folder}/{it}"))
     };
-    let paths = [ROOTS_TABLE, "/etc/crontab"].map(str::to_owned).into_iter();
+    let is_user = |name: &str| Account::find(files, name).is_some();
+    let paths = within(USER_TABLES).chain(["/etc/crontab".to_owned()]).chain(within("/etc/cron.d"));
     let mut tables = Vec::new();
-    for path in paths.chain(within("/etc/cron.d")) {
-        let owner = (path == ROOTS_TABLE).then_some("root");
-        tables.extend(system.text_of(on, &path).map(|text| (path, table::read(&text, owner))));
+    for path in paths {
+        let jobs =
+            system.text_of(on, &path).map(|text| table::read(&text, owner_of(&path), &is_user));
+        tables.extend(jobs.map(|jobs| (path, jobs)));
     }
     for (folder, times) in FOLDERS {
         let may_run = |path: &String| files.stat(path).is_ok_and(|it| it.mode & 0o111 != 0);
         for path in within(folder).filter(may_run) {
-            let jobs = table::read(&format!("{times} root cd / && {path}\n"), None);
+            let jobs = table::read(
+                &format!("PATH={ROOT_PATH}\n{times} root cd / && {path}\n"),
+                None,
+                &is_user,
+            );
             tables.push((path, jobs));
         }
     }
     tables
+}
+
+/// The user whose own table a file is.
+fn owner_of(path: &str) -> Option<&str> {
+    path.strip_prefix(USER_TABLES)?.strip_prefix('/')
 }
 
 /// The machine's jobs, if its cron runs.
@@ -123,7 +144,9 @@ pub(crate) fn cron_runs(system: &System<'_>) -> bool {
 /// The lines of `journalctl -u cron`.
 pub(super) fn cron_journal(system: &System<'_>) -> Vec<(Timestamp, String)> {
     let line = |entry: &Logged| match entry {
-        Logged::Started(id, command) => format!("CRON[{}]: (root) CMD ({command})", 1000 + id),
+        Logged::Started { session, user, command } => {
+            format!("CRON[{}]: ({user}) CMD ({command})", 1000 + session)
+        }
         Logged::Printed(id) => {
             format!("CRON[{}]: (CRON) info (No MTA installed, discarding output)", 1000 + id)
         }
@@ -141,7 +164,7 @@ pub(super) fn cron_journal(system: &System<'_>) -> Vec<(Timestamp, String)> {
             }
         };
         let name = path.strip_prefix("/etc/cron.d/").unwrap_or_default();
-        let name = if path == ROOTS_TABLE { "root".into() } else { format!("*system*{name}") };
+        let name = owner_of(&path).map_or_else(|| format!("*system*{name}"), str::to_owned);
         say(format!("({name}) ERROR ({why}, this crontab file will be ignored)"));
     }
     lines

@@ -246,7 +246,10 @@ fn signal_all(
         // A server's workers follow their master.
         let follows =
             targets.iter().any(|other| other.pid == target.parent && other.name() == target.name());
-        if send(system, target.pid, number) {
+        if !system.user().is_root() {
+            printed.err += &format!("bash: kill: ({}) - Operation not permitted\n", target.pid);
+            printed.status = 1;
+        } else if send(system, target.pid, number) {
             system.report(Report::Changed);
         } else if !follows {
             let what = format!("kill -{} {} ({})", signal::name(number), target.pid, target.name());

@@ -4,28 +4,78 @@
 //! and a server that its machine knows.
 //!
 //! **Left out:** a host key that has changed; all of `~/.ssh/config` but `StrictHostKeyChecking`;
-//! the agent; servers in containers; the options in `authorized_keys`; the modes of key files.
-//! Every user gets root's shell.
+//! the agent; forwarding; servers in containers; whether an account has a password.
 
+mod authorized;
 pub(super) mod keys;
 pub(super) mod known;
 pub(super) mod server;
 
-use super::system::System;
+use super::system::{Report, System};
 use super::{Start, failed};
 use crate::session::Program;
-use crate::world::{self, Machine};
+use crate::world::{self, Dialled, Machine};
+use authorized::Restrictions;
 use keys::PrivateKey;
+use lab::{HostServer, PortState};
 use os::getopt::{Args, Opt, Style};
 use os::options;
+use os::users::Account;
 use server::{RootLogin, Server};
 
-pub(super) const OPTIONS: &[Opt] = options! { "-o": Value, "-p": Value, "-l": Value, "-i": Value };
-const USUAL_KEYS: [&str; 3] = ["/root/.ssh/id_ed25519", "/root/.ssh/id_ecdsa", "/root/.ssh/id_rsa"];
+pub(super) const OPTIONS: &[Opt] = options! {
+    "-o": Value, "-p": Value, "-l": Value, "-i": Value, "-L": Value, "-R": Value, "-D": Value,
+    "-J": Value,
+};
+const UNPROTECTED: &str = "\
+@@@@@@@@@@@@@@@@@@@@@@@@@@@@@@@@@@@@@@@@@@@@@@@@@@@@@@@@@@@
+@         WARNING: UNPROTECTED PRIVATE KEY FILE!          @
+@@@@@@@@@@@@@@@@@@@@@@@@@@@@@@@@@@@@@@@@@@@@@@@@@@@@@@@@@@@
+";
+
+fn usual_keys(system: &System<'_>) -> Vec<String> {
+    let home = system.home();
+    ["ed25519", "ecdsa", "rsa"].map(|kind| format!("{home}/.ssh/id_{kind}")).to_vec()
+}
+
+/// A login that has succeeded.
+pub(crate) struct Admitted {
+    pub(crate) machine: Machine,
+    pub(crate) account: Account,
+    restrictions: Restrictions,
+}
+
+/// The shell that `ssh` starts on the other machine.
+pub(crate) struct RemoteSession {
+    pub(crate) machine: Machine,
+    /// The machine, as it was named.
+    pub(crate) host: String,
+    pub(crate) account: Account,
+    pub(crate) command: Option<String>,
+    /// The command that was asked for, if the key forces another.
+    pub(crate) original: Option<String>,
+    /// `-t` gives a command the client's terminal.
+    pub(crate) has_terminal: bool,
+}
+
+impl Admitted {
+    /// Checks that the server would run `program`, with which a tool such as `scp` talks.
+    pub(crate) fn for_program(self, program: &str) -> Result<Self, Refusal> {
+        if let Some(text) = self.account.refusal() {
+            return Err(Refusal::at_once(text.to_owned()));
+        }
+        match self.restrictions.command.as_ref().filter(|forced| *forced != program) {
+            Some(forced) => {
+                Err(Refusal::noted(api::not_modelled(format!("command=\"{forced}\" + {program}"))))
+            }
+            None => Ok(self),
+        }
+    }
+}
 
 /// What a client asks for, and what it has to offer.
 pub(crate) struct Login<'a> {
-    user: &'a str,
+    user: String,
     host: &'a str,
     /// As it was typed.
     pub(crate) port: &'a str,
@@ -41,7 +91,7 @@ pub(crate) struct Login<'a> {
 
 /// What `ssh` prints when it does not get in, and after how long.
 pub(crate) struct Refusal {
-    pub(crate) text: String,
+    pub(super) text: String,
     after_us: u64,
     note: Option<api::Note>,
 }
@@ -49,6 +99,16 @@ pub(crate) struct Refusal {
 impl Refusal {
     const fn at_once(text: String) -> Self {
         Self { text, after_us: 0, note: None }
+    }
+
+    const fn noted(note: api::Note) -> Self {
+        Self { text: String::new(), after_us: 0, note: Some(note) }
+    }
+
+    /// The text, for a program that quotes it. The lab's note is reported apart.
+    pub(crate) fn into_text(self, system: &mut System<'_>) -> String {
+        self.note.into_iter().for_each(|note| system.report(Report::Note(note)));
+        self.text
     }
 }
 
@@ -67,8 +127,9 @@ impl From<Refusal> for Start {
 impl<'a> Login<'a> {
     /// The login of `ssh [USER@]HOST` without options.
     pub(crate) fn plain(system: &System<'_>, target: &'a str) -> Self {
-        let (user, host) = target.rsplit_once('@').unwrap_or(("root", target));
-        let (keys, may_ask) = (USUAL_KEYS.map(str::to_owned).to_vec(), system.is_attended());
+        let (user, host) = target.rsplit_once('@').unwrap_or(("", target));
+        let user = if user.is_empty() { &system.user().name } else { user }.to_owned();
+        let (keys, may_ask) = (usual_keys(system), system.is_attended());
         Self {
             user,
             host,
@@ -84,7 +145,7 @@ impl<'a> Login<'a> {
     /// Like [`Self::plain`], with the options of a command line.
     pub(super) fn new(system: &System<'_>, target: &'a str, args: &'a Args, cwd: &str) -> Self {
         let mut login = Self::plain(system, target);
-        login.user = args.value("-l").unwrap_or(login.user);
+        login.user = args.value("-l").map_or(login.user, str::to_owned);
         // `scp` has `-P` for the port, and a `-p` without a value.
         let mut ports = args.given.iter().filter(|option| matches!(&*option.name, "-p" | "-P"));
         login.port = ports.find_map(|option| option.value.as_deref()).unwrap_or(login.port);
@@ -96,7 +157,9 @@ impl<'a> Login<'a> {
             let (name, value) = option.split_once(['=', ' ']).unwrap_or_default();
             match (&*name.to_ascii_lowercase(), &*value.to_ascii_lowercase()) {
                 ("identityfile", _) => {
-                    login.keys.push(os::absolute(cwd, &value.replacen("~/", "/root/", 1)));
+                    login
+                        .keys
+                        .push(os::absolute(cwd, &value.replacen("~/", &(system.home() + "/"), 1)));
                 }
                 ("port", _) => login.port = value,
                 ("batchmode", "yes") => login.may_ask = false,
@@ -115,11 +178,6 @@ impl<'a> Login<'a> {
         }
         login
     }
-
-    fn authorized_keys(&self) -> String {
-        let homes = if self.user == "root" { "" } else { "/home" };
-        format!("{homes}/{}/.ssh/authorized_keys", self.user)
-    }
 }
 
 /// The machine whose `sshd` answers a login.
@@ -129,76 +187,100 @@ fn reach_sshd(system: &System<'_>, login: &Login<'_>) -> Result<Machine, Refusal
     let Some(port) = crate::port_number(login.port) else {
         return Err(Refusal::at_once(format!("Bad port '{}'\n", login.port)));
     };
-    let routed = || system.lab().route(Some(on), &system.lab().translated(Some(on), host));
-    let is_own = matches!(host, "localhost" | "127.0.0.1");
-    let Some(to) = (if is_own { Some(on) } else { routed() }) else {
-        if known::is_alias(system, host) {
-            let note = api::not_modelled(format!("Host {host} (~/.ssh/config)"));
-            return Err(Refusal { note: Some(note), ..Refusal::at_once(String::new()) });
-        }
-        let text = format!("ssh: Could not resolve hostname {host}: Name or service not known\n");
-        return Err(Refusal::at_once(text));
-    };
     let unreached = |why, after_us| {
-        Err(Refusal {
-            text: format!("ssh: connect to host {host} port {port}: {why}\n"),
-            after_us,
-            note: None,
-        })
+        let text = format!("ssh: connect to host {host} port {port}: {why}\n");
+        Err(Refusal { text, after_us, note: None })
     };
-    if world::round_trip_us(system.lab(), on, to).is_none() {
+    let (to, state) = match world::dial(system.lab(), on, host, port) {
+        Dialled::UnknownName if known::is_alias(system, host) => {
+            return Err(Refusal::noted(api::not_modelled(format!("Host {host} (~/.ssh/config)"))));
+        }
+        Dialled::UnknownName => {
+            let text =
+                format!("ssh: Could not resolve hostname {host}: Name or service not known\n");
+            return Err(Refusal::at_once(text));
+        }
         // Nothing answers ARP on the same network, and the kernel gives up after three seconds.
-        return unreached("No route to host", 3_000_000);
-    }
-    let listens = system.lab().sshd_ports(to).contains(&port);
-    if !listens && system.lab().is_open(Some(on), to, port, api::Protocol::Tcp) {
-        let note = api::not_modelled_but(
+        Dialled::NoRoute(_) => return unreached("No route to host", 3_000_000),
+        Dialled::Reached { machine, state, .. } => (machine, state),
+    };
+    match state {
+        PortState::Host(HostServer::Ssh) if sshd_of(system, to) != Server::Stopped => Ok(to),
+        PortState::Host(HostServer::Ssh) | PortState::Refused => unreached("Connection refused", 0),
+        PortState::Dropped => unreached("Connection timed out", login.timeout_us),
+        PortState::Host(_) | PortState::Container => Err(Refusal::noted(api::not_modelled_but(
             format!("ssh -p {port}"),
             api::note!("note.use", tool = "`docker exec`"),
-        );
-        return Err(Refusal { note: Some(note), ..Refusal::at_once(String::new()) });
+        ))),
     }
-    if system.lab().drops(on, to, port) {
-        return unreached("Connection timed out", login.timeout_us);
-    }
-    if !listens || sshd_of(system, to) == Server::Stopped {
-        return unreached("Connection refused", 0);
-    }
-    Ok(to)
 }
 
 fn sshd_of(system: &System<'_>, machine: Machine) -> Server {
-    system.units(machine).map(|units| units.ssh).unwrap_or_default()
+    system.units(machine).map(|units| units.ssh.clone()).unwrap_or_default()
 }
 
-/// The machine that a login gets into.
-pub(crate) fn log_in(system: &mut System<'_>, login: &Login<'_>) -> Result<Machine, Refusal> {
-    let Login { user, host, .. } = *login;
-    let to = reach_sshd(system, login)?;
-    let is_trusted = known::trusts_host(system, to, login);
-    let (Server::Runs { passwords, keys, root }, true) = (sshd_of(system, to), is_trusted) else {
+/// Tries the client's keys, and then a password.
+pub(crate) fn log_in(system: &mut System<'_>, login: &Login<'_>) -> Result<Admitted, Refusal> {
+    let Login { user, host, .. } = login;
+    let machine = reach_sshd(system, login)?;
+    let is_trusted = known::trusts_host(system, machine, login);
+    let (Server::Runs { passwords, keys, root, users }, true) =
+        (sshd_of(system, machine), is_trusted)
+    else {
         return Err(Refusal::at_once("Host key verification failed.\n".to_owned()));
     };
-    let allowed = if user == "root" { root } else { RootLogin::Yes };
-    if passwords && allowed == RootLogin::Yes && login.tries_password && login.may_ask
-        || keys && allowed != RootLogin::No && has_key(system, to, login)
-    {
-        return Ok(to);
-    }
+    let offered = usable_keys(system, login);
     let methods = [keys.then_some("publickey"), passwords.then_some("password")];
     let methods = methods.into_iter().flatten().collect::<Vec<_>>().join(",");
-    Err(Refusal::at_once(format!("{user}@{host}: Permission denied ({methods}).\n")))
+    let denied = || Refusal::at_once(format!("{user}@{host}: Permission denied ({methods}).\n"));
+    let files = system.lab().files(machine).ok_or_else(denied)?;
+    let account =
+        Account::find(files, user).filter(|it| users.admit(files, &it.user)).ok_or_else(denied)?;
+    let allowed = if account.user.is_root() { root } else { RootLogin::Yes };
+    let from = world::address_of(system.lab(), system.machine());
+    let by_key = offered.iter().find_map(|key| authorized::admit(files, &account, key, &from));
+    if let Some(restrictions) = by_key.filter(|it| keys && allowed.takes_key(it.command.is_some()))
+    {
+        return match &restrictions.unsupported {
+            Some(option) => {
+                Err(Refusal::noted(api::not_modelled(format!("{option} (authorized_keys)"))))
+            }
+            None => Ok(Admitted { machine, account, restrictions }),
+        };
+    }
+    if !(passwords && allowed == RootLogin::Yes && login.tries_password && login.may_ask) {
+        return Err(denied());
+    }
+    if !account.user.is_root() {
+        system.report(Report::Note(api::note!("note.sh.password")));
+    }
+    Ok(Admitted { machine, account, restrictions: Restrictions::default() })
 }
 
-fn has_key(system: &System<'_>, to: Machine, login: &Login<'_>) -> bool {
-    let known = system.text_of(to, &login.authorized_keys()).unwrap_or_default();
-    let lines = || known.lines().filter(|line| !line.trim_start().starts_with('#'));
-    let keys = login
-        .keys
-        .iter()
-        .filter_map(|file| PrivateKey::read(&system.text_of(system.machine(), file)?));
-    keys.filter(|key| login.may_ask || !key.has_passphrase)
-        .any(|key| lines().any(|line| line.contains(&key.public)))
+/// The public halves of the keys that the client can use. It warns of one that others may read.
+fn usable_keys(system: &mut System<'_>, login: &Login<'_>) -> Vec<String> {
+    let (on, mut usable) = (system.machine(), Vec::new());
+    for file in &login.keys {
+        let Some(stat) = system.lab().files(on).and_then(|files| files.stat(file).ok()) else {
+            continue;
+        };
+        let user = system.user();
+        if !user.may_read(&stat) {
+            system.report(Report::Stderr(format!("Load key \"{file}\": Permission denied\n")));
+        } else if stat.owner.0 == user.uid && stat.mode & 0o077 != 0 {
+            system.report(Report::Stderr(format!(
+                "{UNPROTECTED}Permissions {:04o} for '{file}' are too open.\nIt is required that \
+                 your private key files are NOT accessible by others.\nThis private key will be \
+                 ignored.\nLoad key \"{file}\": bad permissions\n",
+                stat.mode
+            )));
+        } else {
+            let key = system.text_of(on, file).and_then(|text| PrivateKey::read(&text));
+            usable
+                .extend(key.filter(|key| login.may_ask || !key.has_passphrase).map(|it| it.public));
+        }
+    }
+    usable
 }
 
 pub(super) fn ssh(system: &mut System<'_>, exec: &sh::Exec) -> Start {
@@ -209,14 +291,35 @@ pub(super) fn ssh(system: &mut System<'_>, exec: &sh::Exec) -> Start {
     // Options may also stand between the destination and the command.
     let behind = Args::read(rest, OPTIONS, Style::Posix);
     args.given.extend(behind.given);
+    if let Some(option) = ["-L", "-R", "-D", "-J"].into_iter().find(|option| args.has(option)) {
+        return Refusal::noted(api::not_modelled(format!("ssh {option}"))).into();
+    }
     let login = Login::new(system, target, &args, &exec.cwd);
-    let machine = match log_in(system, &login) {
-        Ok(machine) => machine,
+    let Admitted { machine, account, restrictions } = match log_in(system, &login) {
+        Ok(admitted) => admitted,
         Err(refusal) => return refusal.into(),
     };
-    let command = (!behind.rest.is_empty()).then(|| behind.rest.join(" "));
-    // Without a terminal, the other side's shell reads its commands from standard input.
-    let has_terminal = exec.inherits_stdin && system.is_attended();
-    let command = command.or_else(|| (!has_terminal).then(|| "bash".to_owned()));
-    Start::LogsIn { machine, host: login.host.to_owned(), command }
+    if let Some(text) = account.refusal() {
+        return super::systemd::told(text, 1);
+    }
+    let asked = (!behind.rest.is_empty()).then(|| behind.rest.join(" "));
+    let wants_terminal =
+        exec.inherits_stdin && system.is_attended() && (asked.is_none() || args.has_letter('t'));
+    if wants_terminal && restrictions.denies_terminal {
+        return failed("PTY allocation request failed on channel 0\n", 255);
+    }
+    let (command, original) = match restrictions.command {
+        Some(forced) => (Some(forced), asked),
+        // Without a terminal, the other side's shell reads its commands from standard input.
+        None => (asked.or_else(|| (!wants_terminal).then(|| "bash".to_owned())), None),
+    };
+    let (host, has_terminal) = (login.host.to_owned(), wants_terminal && command.is_some());
+    Start::LogsIn(Box::new(RemoteSession {
+        machine,
+        host,
+        account,
+        command,
+        original,
+        has_terminal,
+    }))
 }

@@ -10,6 +10,7 @@ use crate::world::{self, Fault, FaultError, Lab, Machine};
 use lab::{Ufw, nfs};
 use litemap::LiteMap;
 use os::files::FileTree;
+use os::users::{Account, User};
 use os::{Errno, FileAnswer, FileAsk};
 
 /// A machine's operating system, lent to a program for one instant.
@@ -17,6 +18,7 @@ pub(crate) struct System<'a> {
     lab: &'a mut Lab,
     units: &'a mut LiteMap<Machine, Units>,
     machine: Machine,
+    user: User,
     is_attended: bool,
     reports: Vec<Report>,
 }
@@ -49,9 +51,10 @@ impl<'a> System<'a> {
         lab: &'a mut Lab,
         units: &'a mut LiteMap<Machine, Units>,
         machine: Machine,
+        user: User,
         is_attended: bool,
     ) -> Self {
-        Self { lab, units, machine, is_attended, reports: Vec::new() }
+        Self { lab, units, machine, user, is_attended, reports: Vec::new() }
     }
 
     pub(crate) fn into_reports(self) -> Vec<Report> {
@@ -69,6 +72,28 @@ impl<'a> System<'a> {
     /// The machine on which the program runs.
     pub(super) const fn machine(&self) -> Machine {
         self.machine
+    }
+
+    /// Whose program it is.
+    pub(super) const fn user(&self) -> &User {
+        &self.user
+    }
+
+    pub(super) fn account(&self, machine: Machine, name: &str) -> Option<Account> {
+        Account::find(self.lab.files(machine)?, name)
+    }
+
+    /// The home of the program's user.
+    pub(super) fn home(&self) -> String {
+        self.account(self.machine, &self.user.name).unwrap_or_else(Account::root).home
+    }
+
+    /// Lets the program act as another user, as the other end of a login does.
+    pub(super) fn as_user<T>(&mut self, user: &User, act: impl FnOnce(&mut Self) -> T) -> T {
+        let own = std::mem::replace(&mut self.user, user.clone());
+        let outcome = act(self);
+        self.user = own;
+        outcome
     }
 
     /// Whether somebody is there to answer the program's questions.
@@ -92,7 +117,11 @@ impl<'a> System<'a> {
     pub(super) fn serve_files(&mut self, machine: Machine, ask: &FileAsk) -> Option<FileAnswer> {
         let before =
             if binds::replaces(ask) { binds::Snapshot::of(self.lab, machine) } else { None };
-        let answer = self.lab.serve_files(machine, ask);
+        let answer = self.lab.serve_files_as(machine, ask, &self.user, self.lab.now());
+        let seen = self.lab.files(machine).zip(answer.as_ref());
+        let reading =
+            seen.and_then(|(files, answer)| sh::note_on_reading(files, ask, answer, &self.user));
+        self.reports.extend(reading.map(Report::Note));
         self.reports.extend(before.and_then(|before| before.note(self.lab)).map(Report::Note));
         answer
     }
@@ -112,7 +141,8 @@ impl<'a> System<'a> {
     ) -> Result<(), Errno> {
         let now = self.lab.now();
         let folder = os::absolute(path, "..");
-        self.lab.files_mut(machine).ok_or(Errno::NoEnt)?.mkdir_all(&folder, now)?;
+        let files = self.lab.files_mut(machine).ok_or(Errno::NoEnt)?;
+        files.as_user(&self.user, |files| make_folder(files, &folder, now)).0?;
         let write = FileAsk::Write { path: path.to_owned(), bytes: text.into(), append: false };
         if let Some(FileAnswer::Failed(why)) = self.serve_files(machine, &write) {
             return Err(why);
@@ -165,4 +195,15 @@ impl<'a> System<'a> {
             }
         }
     }
+}
+
+/// Makes a folder with its parents. SSH's tools keep a new `.ssh` to its user.
+pub(super) fn make_folder(
+    files: &mut FileTree,
+    folder: &str,
+    now: api::Timestamp,
+) -> Result<(), Errno> {
+    let is_private = folder.ends_with("/.ssh") && !files.exists(folder);
+    files.mkdir_all(folder, now)?;
+    if is_private { files.set_mode(folder, 0o700, now) } else { Ok(()) }
 }

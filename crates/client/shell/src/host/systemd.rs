@@ -36,8 +36,15 @@ const LACKING: &[&str] = &[
 ];
 /// Options that change nothing in what the lab prints or does.
 const HARMLESS: [&str; 6] = ["--no-pager", "-l", "--full", "--system", "-f", "--force"];
-/// The file that `systemctl edit docker` would write.
-const DROP_IN: &str = "/etc/systemd/system/docker.service.d/override.conf";
+const UNIT_FILE: &str = "/lib/systemd/system/docker.service";
+const OWN_UNIT_FILE: &str = "/etc/systemd/system/docker.service";
+const DROP_INS: &str = "/etc/systemd/system/docker.service.d";
+/// `systemctl edit` reloads the unit when the editor ends.
+const EDIT: &str =
+    "mkdir -p $1 && ${VISUAL:-${EDITOR:-nano}} $1/override.conf && systemctl daemon-reload";
+const EDIT_FULL: &str = "cp -n $1 $2 && ${VISUAL:-${EDITOR:-nano}} $2 && systemctl daemon-reload";
+const CAT: &str = "unit=$1; [ -f $2 ] && unit=$2; echo \"# $unit\"; cat $unit; \
+    for file in $3/*.conf; do [ -f $file ] || continue; echo; echo \"# $file\"; cat $file; done";
 const STALE_UNIT: &str = "Warning: The unit file, source configuration file or drop-ins of \
     docker.service changed on disk. Run 'systemctl daemon-reload' to reload units.\n";
 
@@ -85,9 +92,12 @@ pub(super) fn systemctl(system: &mut System<'_>, args: &[&str]) -> Start {
             done("")
         }
         ("reset-failed", _) => done(""),
-        ("edit", Some("docker" | "docker.service")) => {
-            let instead = api::note!("note.use", tool = DROP_IN);
-            super::refused(api::not_modelled_but("systemctl edit", instead), 1)
+        ("edit", Some("docker" | "docker.service")) if args.contains(&"--full") => {
+            script(EDIT_FULL, &[UNIT_FILE, OWN_UNIT_FILE])
+        }
+        ("edit", Some("docker" | "docker.service")) => script(EDIT, &[DROP_INS]),
+        ("cat", Some("docker" | "docker.service")) => {
+            script(CAT, &[UNIT_FILE, OWN_UNIT_FILE, DROP_INS])
         }
         ("is-system-running", None) => done("running\n"),
         ("status", None) => lacking("systemctl status"),

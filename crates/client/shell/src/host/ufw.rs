@@ -82,7 +82,7 @@ fn carry_out(ufw: &mut Ufw, words: &[&str]) -> Result<String, Refusal> {
         ["default", policy @ ("allow" | "deny" | "reject"), way @ ..] => {
             let way = way.first().copied().unwrap_or("incoming");
             match (way, *policy) {
-                ("incoming", _) => ufw.allows_others = *policy == "allow",
+                ("incoming", _) => ufw.policy = action(policy)?.verdict(),
                 ("outgoing", "allow") => {}
                 _ => return Err(Refusal::NoEffect),
             }
@@ -153,13 +153,16 @@ fn add(ufw: &mut Ufw, rule: UfwRule, place: Option<usize>) -> Result<String, Ref
     Ok(text)
 }
 
+fn action(word: &str) -> Result<UfwAction, Refusal> {
+    let found = ACTIONS.iter().find(|(name, _)| *name == word);
+    found.map_or_else(|| error("Invalid syntax"), |(_, action)| Ok(*action))
+}
+
 /// Reads `allow 80/tcp`, or `allow from 10.0.0.0/8 to any port 2377 proto tcp`.
 fn rule(words: &[&str]) -> Result<UfwRule, Refusal> {
-    let Some((_, action)) = ACTIONS.iter().find(|(name, _)| words.first() == Some(name)) else {
-        return error("Invalid syntax");
-    };
+    let action = action(words.first().unwrap_or(&""))?;
     let (ports, profile, comment) = Default::default();
-    let mut rule = UfwRule { action: *action, ports, protocol: None, from: None, profile, comment };
+    let mut rule = UfwRule { action, ports, protocol: None, from: None, profile, comment };
     let mut rest = &words[1..];
     if rest.is_empty() {
         return error("Wrong number of arguments");
@@ -168,6 +171,8 @@ fn rule(words: &[&str]) -> Result<UfwRule, Refusal> {
         rest = match rest {
             [] => break,
             ["out", ..] => return Err(Refusal::NoEffect),
+            // That is the sender's port.
+            ["from", _, "port", ..] => return Err(Refusal::Lacking),
             ["in" | "log", more @ ..] | ["from" | "to", "any", more @ ..] => more,
             ["on" | "to", _, ..] => return Err(Refusal::Lacking),
             ["from", sender, more @ ..] => {
@@ -251,7 +256,8 @@ fn status(ufw: &Ufw, form: &str) -> String {
     }
     let mut text = "Status: active".to_owned();
     if form == "verbose" {
-        let policy = if ufw.allows_others { "allow" } else { "deny" };
+        let policy = ACTIONS.iter().find(|(_, action)| action.verdict() == ufw.policy);
+        let policy = policy.map_or("", |(name, _)| name);
         text += &format!(
             "\nLogging: on (low)\nDefault: {policy} (incoming), allow (outgoing), deny (routed)\n\
              New profiles: skip"

@@ -22,7 +22,7 @@ impl Agent {
         starting: bool,
     ) -> Result<(api::ContainerConfig, Vec<TaskFile>), String> {
         spec::check_mounts(&task.spec.container.mounts)?;
-        spec::check_platform(release, task, &self.networks)?;
+        spec::check_platform(release, task, &self.networks, starting)?;
         let mut config = spec::container_config(task, self.node, &self.description);
         spec::attach_networks(&mut config, task, &self.networks);
         let mut files = Vec::new();

@@ -1,6 +1,7 @@
 //! The container that a task's spec means (moby `daemon/cluster/executor/container/container.go`),
 //! and the templates a spec may hold.
 
+use crate::engine::SHARED_NAMESPACE;
 use api::{
     ContainerConfig, ContainerSpec, EndpointSettings, ErrorKind, GenericResource, HostConfig,
     Mount, MountKind, Network, NetworkId, NodeDescription, NodeId, PortBinding, PublishMode,
@@ -40,6 +41,7 @@ pub(super) fn check_platform(
     release: Release,
     task: &Task,
     networks: &BTreeMap<NetworkId, Rc<Network>>,
+    starting: bool,
 ) -> Result<(), String> {
     let isolation = &task.spec.container.isolation;
     if matches!(isolation.as_str(), "process" | "hyperv") {
@@ -48,10 +50,19 @@ pub(super) fn check_platform(
     let is_host = |id: &NetworkId| {
         networks.get(id).is_some_and(|n| n.predefined && n.spec.annotations.name == "host")
     };
-    if task.networks.len() > 1 && task.networks.iter().any(|on| is_host(&on.network)) {
-        return Err(ErrorKind::HostNetworkLater.worded(release));
+    if task.networks.len() < 2 || !task.networks.iter().any(|on| is_host(&on.network)) {
+        return Ok(());
     }
-    Ok(())
+    let is_host_first = task.networks.first().is_some_and(|on| is_host(&on.network));
+    match release {
+        Release::V20_10 if is_host_first => Err(SHARED_NAMESPACE.to_owned()),
+        Release::V20_10 => Err(ErrorKind::HostNetworkLater.worded(release)),
+        // Newer engines create the container, and connect it only when it starts.
+        Release::V29 | Release::V29_7 if starting => Err(format!(
+            "starting container failed: failed to set up container networking: {SHARED_NAMESPACE}"
+        )),
+        Release::V29 | Release::V29_7 => Ok(()),
+    }
 }
 
 /// Everything but its networks.

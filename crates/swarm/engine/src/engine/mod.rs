@@ -42,12 +42,14 @@ mod wording;
 
 pub use container::log::log_drivers;
 pub use container::store::Bookmark;
+pub use daemon::remote_api::ApiListener;
 pub use daemon::system::DOCKERD_PID;
 pub use network::subnet;
 pub use program::processes::MachineProcess;
 pub use steer::{Chore, ChoreKind};
 pub use timing::Pace;
 pub use volume::contents::VolumeContents;
+pub(crate) use wording::SHARED_NAMESPACE;
 
 pub(crate) use container::{Busy, Container, TaskFile};
 pub(crate) use network::attach::Attachment;

@@ -88,8 +88,8 @@ impl Engine {
                 let result = self.read_out(&container, &path);
                 self.tell_done(&container, "archive-path", result, now)
             }
-            R::ContainerWriteFiles { container, path, name, files } => {
-                let result = self.write_in(&container, &path, &name, files, now);
+            R::ContainerWriteFiles { container, path, name, archive } => {
+                let result = self.write_in(&container, &path, &name, &archive, now);
                 self.tell_done(&container, "extract-to-dir", result, now)
             }
             R::ResizeTty { container, .. } => self.find(&container).map(|_| Response::Done),

@@ -367,7 +367,10 @@ fn a_volume_outlives_its_container() {
         container: "vol1".into(),
         path: "/data/x".into(),
         name: "x".into(),
-        files: vec![(String::new(), Some(b"1".to_vec()))],
+        archive: os::tar::pack(&[(
+            api::COPIED.into(),
+            os::files::Entry::file(b"1".to_vec(), api::Timestamp(0)),
+        )]),
     };
     bench.ask(write).unwrap();
     assert!(matches!(
@@ -384,7 +387,7 @@ fn a_volume_outlives_its_container() {
     }
     let id = bench.run("vol2", with_volume);
     let read = Request::ContainerReadFile { container: "vol2".into(), path: "/data/x".into() };
-    assert_eq!(bench.ask(read), Ok(Response::Files(vec![("/data/x".into(), b"1".to_vec())])));
+    assert_eq!(bench.copied_file(read), b"1");
     let rm = Request::VolumeRemove { volume: "data".into(), force: false };
     assert_eq!(bench.refused(rm), format!("remove data: volume is in use - [{id}]"));
 }

@@ -113,3 +113,7 @@ pub(super) fn resolv_conf(release: Release, asked: &HostConfig, internal: bool) 
         ),
     )
 }
+
+/// Why a container in the host's or another container's network gets no second one.
+pub(crate) const SHARED_NAMESPACE: &str = "container sharing network namespace with another \
+    container or host cannot be connected to any other network";

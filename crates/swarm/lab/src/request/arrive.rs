@@ -1,10 +1,10 @@
 //! A request within a machine: at its port, at its balancer, and at a container.
 
 use super::causes::{party_of, party_of_record};
-use super::{REFUSAL_US, SecondTry, Target};
+use super::{REFUSAL_US, SecondTry, Target, docker_api};
 use crate::lab::Lab;
 use crate::tracing::{Balancer, Cause, Detail, Network, Place, Station};
-use crate::{Hop, HttpOutcome, Machine, Origin, RequestId, View};
+use crate::{Hop, HostServer, HttpOutcome, Machine, Origin, RequestId, View};
 use api::{ContainerId, ContainerStatusWord, NetworkId, Protocol, ServiceId, TaskId};
 use engine::EndpointRecord;
 use node::Node;
@@ -40,9 +40,8 @@ impl Lab {
             self.past_port(id, machine, container, inner);
         } else if let Some(container) = engine.at_host_port(port) {
             self.past_port(id, machine, container, port);
-        } else if self.own_ports(machine).iter().any(|(own, udp, _)| *own == port && !udp) {
-            // dockerd and sshd speak no HTTP.
-            self.back(id, HttpOutcome::Empty, REFUSAL_US);
+        } else if let Some(server) = self.host_server(node, &request.address, port, Protocol::Tcp) {
+            self.at_host_server(id, machine, server);
         } else if let Some(ingress) = node.mesh().unjoined_network_of(port).map(str::to_owned) {
             self.traces.add_detail(id, Some(Detail::OutsideIngress(ingress)));
             self.refuse(id, Cause::PortClosed);
@@ -54,30 +53,17 @@ impl Lab {
         }
     }
 
-    /// Ports that a machine's own programs listen on, whether it is udp, and the program: what a
-    /// firewall has to let through for a swarm. The kernel's port has no program's name.
-    #[must_use]
-    pub fn own_ports(&self, machine: Machine) -> Vec<(u16, bool, &'static str)> {
-        self.at(machine).map(|node| self.ports_of(node)).unwrap_or_default()
-    }
-
-    /// [`Self::own_ports`] of a node that may be acting.
-    pub(crate) fn ports_of(&self, node: &Node) -> Vec<(u16, bool, &'static str)> {
-        let (machine, data_port) = (node.machine(), self.data_port_at(node));
-        let mut ports =
-            Vec::from_iter(self.sshd_ports(machine).iter().map(|port| (*port, false, "sshd")));
-        ports.extend(self.nfs_ports(machine));
-        if let Some(node) = node.swarm().filter(|node| node.state == api::LocalNodeState::Active) {
-            if node.manager.is_some() {
-                ports.push((node.listen_port, false, "dockerd"));
-            }
-            ports.extend([
-                (7946, false, "dockerd"),
-                (data_port, true, ""),
-                (7946, true, "dockerd"),
-            ]);
+    fn at_host_server(&mut self, id: RequestId, machine: Machine, server: HostServer) {
+        let Some((node, request)) = self.at(machine).zip(self.requests.get(&id)) else { return };
+        let speaks_http = !request.connect_only && request.http.tls.is_none();
+        let (HostServer::DockerApi { has_tls }, true) = (server, speaks_http) else {
+            return self.back(id, HttpOutcome::Empty, REFUSAL_US);
+        };
+        let response = docker_api::response(node, &request.http, has_tls);
+        if let Some(request) = self.requests.get_mut(&id) {
+            request.response = Some(response);
         }
-        ports
+        self.back(id, HttpOutcome::Outside, REFUSAL_US);
     }
 
     /// Whether a program on the machine reaches a container of it at that address.

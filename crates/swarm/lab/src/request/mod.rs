@@ -4,6 +4,7 @@
 //! |---|---|
 //! | this one | the request sets out, and crosses the cables |
 //! | `arrive` | a machine's port, its balancer, and the container |
+//! | `docker_api` | the daemon's own answer on its TCP port |
 //! | `reply` | the answer, and the connection that may stay open |
 //! | `causes` | what stood in the way, for the request's [trace](crate::tracing) |
 //! | `details` | whom a failed request was meant for |
@@ -11,6 +12,7 @@
 mod arrive;
 mod causes;
 mod details;
+mod docker_api;
 mod reply;
 
 pub(crate) use causes::{answers_to, is_called, party_of, party_of_record};
@@ -18,7 +20,7 @@ pub(crate) use causes::{answers_to, is_called, party_of, party_of_record};
 use crate::event::Event;
 use crate::lab::Lab;
 use crate::tracing::{Asked, Cause, Leg, Network, Place, RequestTrace, Scheme, Station};
-use crate::{Hop, HttpOutcome, Machine, Origin, RequestId};
+use crate::{Hop, HttpOutcome, Machine, Origin, RequestId, Verdict};
 use api::{ContainerId, NetworkId, ServiceId, TaskId, Timestamp};
 use os::{HttpRequest, HttpResponse};
 use serde::{Deserialize, Serialize};
@@ -250,8 +252,12 @@ impl Lab {
                 self.find_no_host(id);
             }
             Target::Port(machine, port) => {
-                let firewall = self.request_firewall(from, machine, &address, port);
-                self.travel(id, from, machine, firewall.map(Cause::Dropped));
+                match self.request_firewall(from, machine, &address, port) {
+                    Some((firewall, Verdict::Reject)) if self.obstacle(from, machine).is_none() => {
+                        self.refuse(id, Cause::FirewallRejected(firewall));
+                    }
+                    stop => self.travel(id, from, machine, stop.map(|(it, _)| Cause::Dropped(it))),
+                }
             }
             Target::Container { machine, .. } => self.travel_inside(id, from, machine),
             Target::Back(HttpOutcome::NoAnswer) => self.wait_out(id),

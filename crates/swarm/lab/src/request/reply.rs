@@ -143,7 +143,9 @@ impl Lab {
         trace.has_no_route =
             *outcome == HttpOutcome::Unreachable && trace.seen(self.now) == Seen::Waiting;
         let cause = match seen {
-            Seen::Status(500..) if *outcome == HttpOutcome::Outside => Some(Cause::LeavesTheLab),
+            Seen::Status(500..) if *outcome == HttpOutcome::Outside => {
+                Self::outside(&request.host).map(|_| Cause::LeavesTheLab)
+            }
             Seen::Status(status @ 500..) => Some(Cause::ServerError(status)),
             Seen::Rejected => Some(Cause::Rejected),
             Seen::BadTls => Some(Cause::BadTls),

@@ -86,6 +86,8 @@ pub enum Cause {
     Split(Machine),
     /// A firewall drops connections to the port that was called.
     Dropped(Firewall),
+    /// A firewall refuses connections to the port that was called.
+    FirewallRejected(Firewall),
     /// A firewall drops the overlay's packets between two nodes.
     OverlayDropped(Firewall),
     /// Nothing listens on the machine's port.

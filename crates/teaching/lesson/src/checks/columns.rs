@@ -288,7 +288,7 @@ pub fn closed_ports<'p>(ports: impl IntoIterator<Item = &'p u16>) -> String {
 
 /// The column `open`: the ports that anybody on the internet reaches.
 fn open_ports(lab: &Lab, machine: &MachineView) -> String {
-    let own = lab.own_ports(machine.machine).into_iter().map(|it| it.0);
+    let own = lab.own_ports(machine.machine).into_iter().map(|it| it.port);
     let hosted =
         lab.at(machine.machine).into_iter().flat_map(|it| it.engine().host_network_ports());
     let all =

@@ -87,11 +87,13 @@ pub(crate) fn of_machines(lab: &Lab) -> Vec<Safety> {
     let mut all = Vec::new();
     for machine in &lab.view().machines {
         let firewall = lab.ufw(machine.machine).filter(|ufw| ufw.is_active);
-        let drops =
-            |port, protocol| firewall.is_some_and(|ufw| ufw.drops(STRANGER, port, protocol));
+        let drops = |port, protocol| {
+            firewall
+                .is_some_and(|ufw| ufw.verdict(STRANGER, port, protocol) != lab::Verdict::Accept)
+        };
         let is_shut = |port| drops(port, Protocol::Tcp) && drops(port, Protocol::Udp);
         let table = [
-            (Protection::Firewall, firewall.is_some_and(|ufw| !ufw.allows_others)),
+            (Protection::Firewall, firewall.is_some_and(|ufw| ufw.policy != lab::Verdict::Accept)),
             (Protection::SwarmPorts, lab::SWARM_PORTS.into_iter().all(is_shut)),
         ];
         all.push(Safety::new(Kind::Machine, &machine.name, &table));

@@ -13,6 +13,7 @@ const fn machine(cause: &Cause) -> Option<Machine> {
     | Cause::Unplugged(machine)
     | Cause::Split(machine)
     | Cause::Dropped(Firewall { machine, .. })
+    | Cause::FirewallRejected(Firewall { machine, .. })
     | Cause::OverlayDropped(Firewall { machine, .. })) = cause
     else {
         return None;
@@ -104,6 +105,9 @@ impl Teller<'_> {
             Cause::Dropped(rule) => {
                 say!(tongue => "story.cause.dropped", machine, port, kind = kind(rule))
             }
+            Cause::FirewallRejected(_) => {
+                say!(tongue => "story.cause.firewall-rejected", machine, port)
+            }
             Cause::OverlayDropped(rule) => {
                 let (port, kind) = (rule.port, kind(rule));
                 say!(tongue => "story.cause.overlay", machine, port, kind, server)
@@ -164,6 +168,7 @@ impl Teller<'_> {
             Cause::Dropped(rule) | Cause::OverlayDropped(rule) if rule.is_ufw => {
                 (rule.machine, "ufw status verbose".to_owned())
             }
+            Cause::FirewallRejected(rule) => (rule.machine, "ufw status verbose".to_owned()),
             Cause::Dropped(rule) => match self.beside(culprit, rule.machine) {
                 Some(other) => (other, format!("nc -zv -w 2 {} {port}", self.ip(rule.machine)?)),
                 None => (rule.machine, format!("tcpdump -ni eth0 tcp port {port}")),

@@ -460,7 +460,12 @@ pub fn seen(desk: &Desk) -> u64 {
 /// Whether earlier releases gave the same answer without this note. If its row counted, their works
 /// would seem to end otherwise, and a teacher would read a remark about each.
 fn is_newer_note(note: &api::Note) -> bool {
-    [api::note!("note.docker.update-pins"), api::note!("note.net.hidden-task")].contains(note)
+    [
+        api::note!("note.docker.update-pins"),
+        api::note!("note.net.hidden-task"),
+        api::note!("note.net.localhost"),
+    ]
+    .contains(note)
 }
 
 /// What was typed as a shell script: each command under the machine it was typed on, what it

@@ -150,6 +150,14 @@ fn add(
         || words.value("--only").is_some_and(|only| only.starts_with("prod"))
         || (cx.env("NODE_ENV") == "production" && !words.has("--include"));
     let (target, mut count) = (if is_global { "/usr/local/lib" } else { folder }, 0);
+    let (modules, now) = (format!("{target}/node_modules"), cx.now);
+    let is_needed = !named.is_empty() || manifest["dependencies"].is_object();
+    if is_needed && !cx.user().is_root() {
+        let made = cx.change_as_user(|files| files.mkdir_all(&modules, now));
+        if is_global || made == Err(os::Errno::Access) {
+            return end(cx, printed!("npm-lacks-access", modules));
+        }
+    }
     for kind in
         ["dependencies", "devDependencies"].into_iter().take(2 - usize::from(for_production))
     {

@@ -167,6 +167,8 @@ fn add(cx: &mut Cx<'_>, version: &str, words: &Args, present: &[Library]) -> Sta
     let prefix = match words.value("--prefix") {
         Some(folder) => whole(cx, folder),
         None if words.has("--user") => users_prefix(cx),
+        // pip turns to the user's own folder when it cannot write to the system's.
+        None if !cx.user().is_root() && prefix(cx) == "/usr/local" => users_prefix(cx),
         None => prefix(cx),
     };
     let site = words.value("-t").map_or_else(|| site(&prefix, version), |it| whole(cx, it));

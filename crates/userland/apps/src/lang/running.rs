@@ -359,7 +359,10 @@ impl Running {
                     self.complain(reader.cx, [&file, &line, &error]);
                     reply = read::Reply { status: Some(500), ..read::Reply::default() };
                 }
-                let response = pages::of_reply(reader.cx, self, (request, &path), reply);
+                let cookie =
+                    reply.drops_cookie.then(|| api::without_effect(api::note!("note.lang.cookie")));
+                let mut response = pages::of_reply(reader.cx, self, (request, &path), reply);
+                response.notes.extend(cookie);
                 self.respond(reader.cx, (*number, request), response);
             }
             (Err(Stop::Raise(error)), _) => {

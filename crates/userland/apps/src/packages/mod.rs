@@ -223,8 +223,7 @@ impl<'a> Job<'a> {
 fn run_as(cx: &mut Cx<'_>) {
     match cx.args() {
         [user, command @ ..] if !command.is_empty() => {
-            let place = Place { user: user.clone(), ..cx.place.clone() };
-            cx.next = Some((command.to_vec(), place));
+            cx.next = Some((command.to_vec(), cx.place_for(user.clone())));
         }
         _ => cx.fail(1, format!("Usage: {} user-spec command [args]\n", cx.argv.concat())),
     }

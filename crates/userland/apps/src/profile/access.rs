@@ -1,28 +1,29 @@
 //! Whether a program's user may write at a place of its container.
 
 use crate::program::Cx;
+use os::users::User;
 use os::{Errno, absolute};
 
-/// The numbers of `USER` or `USER:GROUP` among these files.
-#[must_use]
-pub fn ids_of(who: &str, files: &os::FileTree) -> (u32, u32) {
-    let field = |list: &str, who: &str, at: usize| {
-        let text = String::from_utf8(files.read(list).ok()?).ok()?;
-        let mut rows = text.lines().map(|line| line.split(':').collect::<Vec<_>>());
-        rows.find(|row| row[0] == who || row.get(2) == Some(&who))?.get(at)?.parse().ok()
-    };
-    let number = |list, who: &str| who.parse().ok().or_else(|| field(list, who, 2));
-    let (user, group) = match who.split_once(':') {
-        Some((user, group)) => (user, number("/etc/group", group)),
-        None => (who, field("/etc/passwd", who, 3)),
-    };
-    (number("/etc/passwd", user).unwrap_or(0), group.unwrap_or(0))
-}
-
 impl Cx<'_> {
+    pub(crate) fn user(&self) -> User {
+        User::of_container(self.files, &self.place.user)
+    }
+
     /// The numbers of the program's user and group.
     pub(crate) fn ids(&self) -> (u32, u32) {
-        ids_of(&self.place.user, self.files)
+        self.user().ids()
+    }
+
+    /// Changes files with the rights of the program's user, as a shell's tool does.
+    pub(crate) fn change_as_user(
+        &mut self,
+        change: impl FnOnce(&mut os::FileTree) -> Result<(), Errno>,
+    ) -> Result<(), Errno> {
+        let (outcome, doubt) = self.files.as_user(&self.user(), change);
+        if let Some(path) = doubt {
+            self.complain(sh::unknown_owner(&path));
+        }
+        outcome
     }
 
     /// Whether the program could write to a file or into a folder, or else make it.
@@ -43,13 +44,7 @@ impl Cx<'_> {
         while !self.files.exists(&path) {
             path = absolute(&path, "..");
         }
-        let (there, (user, group)) = (self.files.stat(&path)?, self.ids());
-        let right = match there.owner {
-            (owner, _) if owner == user => 0o200,
-            (_, owners) if owners == group => 0o020,
-            _ => 0o002,
-        };
-        if user == 0 || there.mode & right != 0 { Ok(()) } else { Err(Errno::Access) }
+        if self.user().may_write(&self.files.stat(&path)?) { Ok(()) } else { Err(Errno::Access) }
     }
 }
 

@@ -1,6 +1,6 @@
 //! The conditions of the tables: about a program's version, variables, options and files.
 
-use super::{Capability, access};
+use super::Capability;
 use crate::Place;
 use os::FileTree;
 
@@ -109,8 +109,7 @@ impl Situation<'_> {
 
     /// The number of the program's user.
     fn user(&self) -> u32 {
-        let (user, _) = access::ids_of(&self.place.user, self.files);
-        user
+        os::users::User::of_container(self.files, &self.place.user).uid
     }
 
     fn has_account(&self) -> bool {

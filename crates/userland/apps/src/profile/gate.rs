@@ -127,7 +127,7 @@ fn judge(fact: &Fact, cx: &mut Cx<'_>, version: &str, input: Input, tries: &mut 
         },
         (Fact::OneWriter(folder, _), Input::Start | Input::Timer) => {
             let (ask, number) = (FileAsk::Lock(at.place_of(*folder)), cx.number());
-            cx.step(Step::File(number, ask));
+            cx.step(Step::File(number, ask, cx.user()));
             Outcome::Waits
         }
         (Fact::OneWriter(..), Input::File(_, FileAnswer::Done)) => Outcome::Passes,

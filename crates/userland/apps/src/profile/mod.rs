@@ -12,7 +12,7 @@
 //! obeys it or it cannot stop the real server, because a listed one gets no note. In the fact's
 //! transcript (`tests/docker/transcripts/public`) the server fails, and runs once it is cured.
 //!
-//! **Left out:** a user's further groups, the rights of the files inside a folder and of the
+//! **Left out:** the rights of the files inside a folder and of the
 //! folders above it, and locks between machines.
 
 pub(crate) mod access;
@@ -26,7 +26,6 @@ mod traits;
 mod unchecked;
 mod usage;
 
-pub use access::ids_of;
 pub use capability::Capability;
 pub use check::{Asked, HealthCheck};
 pub use furnish::{Variant, furnish_everyday};

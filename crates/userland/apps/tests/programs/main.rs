@@ -180,7 +180,7 @@ impl World {
             Step::Facts(number) => {
                 self.inputs.push_back((id, Input::Facts(number, Box::default())))
             }
-            Step::File(number, ask) => {
+            Step::File(number, ask, _) => {
                 let files = &mut self.hosts[process.host].files;
                 let answer = sh::serve(files, &ask, sh::Disk::default(), Timestamp(self.now));
                 self.inputs.push_back((id, Input::File(number, answer)));
@@ -210,7 +210,7 @@ impl World {
         let (own, server) = (self.processes[id].host, String::new());
         let (name, port, mut request) = match request {
             NetRequest::Http { host, port, request } => (host, port, request),
-            NetRequest::Dns { name } => {
+            NetRequest::Dns { name } | NetRequest::DnsAt { name, .. } => {
                 return Some(match self.host(&name) {
                     Some(host) => NetAnswer::Addresses { addrs: vec![address(host)], server },
                     None => NetAnswer::UnknownName { server },

@@ -13,6 +13,8 @@ pub enum FileAsk {
     Entry(String),
     /// Answered by [`FileAnswer::Done`].
     Write { path: String, bytes: Vec<u8>, append: bool },
+    /// Renames a new file over the old one. Answered likewise.
+    Replace { path: String, bytes: Vec<u8> },
     /// Puts a file or a directory in the place of what is there. Answered likewise.
     Put { path: String, entry: Entry },
     /// Makes a directory, and writes into it what a tar archive holds. Answered likewise.
@@ -62,6 +64,7 @@ impl FileAsk {
             Self::Read(path)
             | Self::Entry(path)
             | Self::Write { path, .. }
+            | Self::Replace { path, .. }
             | Self::Unpack { path, .. }
             | Self::Put { path, .. }
             | Self::Lock(path)
@@ -88,6 +91,7 @@ impl FileAsk {
             Self::Read(path)
             | Self::Entry(path)
             | Self::Write { path, .. }
+            | Self::Replace { path, .. }
             | Self::Unpack { path, .. }
             | Self::Put { path, .. }
             | Self::Lock(path)

@@ -103,6 +103,15 @@ impl Entry {
         }
     }
 
+    /// Changes the attributes of the entry and of all that is in it. `path` is its own.
+    pub(super) fn change_each(&mut self, path: &str, change: &dyn Fn(&str, &mut Self)) {
+        change(path, self);
+        let Node::Dir(dir) = &mut self.node else { return };
+        for (name, entry) in &mut Rc::make_mut(dir).entries {
+            entry.change_each(&format!("{path}/{name}"), change);
+        }
+    }
+
     fn placed(&self, name: &str) -> Weight {
         self.weight().at(&[name])
     }

@@ -58,7 +58,7 @@ pub struct Options {
     /// knew no seed, on which stored work may rest.
     pub seed: Option<u64>,
     /// The user of the shell.
-    pub user: String,
+    pub user: os::users::User,
     /// The first text at a terminal.
     pub greeting: String,
     /// `PS1` of a shell that prompts by itself; `\\w` stands for the working directory.
@@ -80,7 +80,7 @@ impl Default for Options {
             dash_has_pipefail: false,
             pid: 1000,
             seed: None,
-            user: "root".into(),
+            user: os::users::User::root(),
             greeting: String::new(),
             prompt: "\\w # ".into(),
         }

@@ -190,7 +190,10 @@ impl Filter {
             self.current = path.clone();
             ctx.changed = true;
             let path = ctx.path(&path);
-            return Some(Flow::Ask(Ask::File(FileAsk::Write { path, bytes, append })));
+            return Some(Flow::Ask(Ask::File(match self.kind {
+                Kind::Sed(_) if !append => FileAsk::Replace { path, bytes },
+                _ => FileAsk::Write { path, bytes, append },
+            })));
         }
         if self.ending {
             return Some(Flow::Exit(self.status));
@@ -210,10 +213,6 @@ impl Filter {
             "/dev/zero" | "/dev/urandom" | "/dev/random" => self.zeros(ctx),
             _ => Some(Flow::Ask(Ask::File(FileAsk::Read(ctx.path(&file))))),
         }
-    }
-
-    pub(crate) fn is_replacing(&self) -> bool {
-        matches!(self.kind, Kind::Sed(_)) && self.state == State::Writing
     }
 
     /// The next part of what was read.

@@ -212,12 +212,15 @@ pub(crate) fn noise(now: api::Timestamp, count: usize) -> Vec<u8> {
 fn in_busybox_words(err: &str) -> String {
     let mut text = String::new();
     for line in err.lines() {
-        text += &match line.split_once(": cannot access '") {
+        let parts =
+            [": cannot access '", ": changing permissions of '", ": changing ownership of '"];
+        text += &match parts.into_iter().find_map(|part| line.split_once(part)) {
             Some((tool, rest)) => format!("{tool}: {}", rest.replacen("': ", ": ", 1)),
             None => line
                 .replace(": cannot ", ": can't ")
                 .replace("can't statx", "can't stat")
                 .replace("mv: can't stat", "mv: can't rename")
+                .replace("create regular file", "create")
                 .replace("rmdir: failed to remove ", "rmdir: "),
         };
         text.push('\n');
@@ -255,7 +258,7 @@ fn files_tool(ctx: &mut Ctx<'_>, input: &mut Content, event: Event) -> Flow {
             cwd: ctx.env.cwd.clone(),
             columns: ctx.stdout_tty.then_some(ctx.columns),
             caller: Some(Box::new(Caller {
-                user: ctx.env.user.clone(),
+                user: ctx.env.user.name.clone(),
                 dash_prefix: ctx.is_of_dash.then(|| ctx.env.prefix()),
                 stdin: (event == Event::Eof).then(|| std::mem::take(input)),
             })),

@@ -157,7 +157,8 @@ impl<'a> Parser<'a> {
         Ok(match operator {
             "-z" => argument.is_empty(),
             "-n" => !argument.is_empty(),
-            "-e" | "-r" | "-w" | "-a" => stat.is_ok(),
+            "-e" | "-r" | "-a" => stat.is_ok(),
+            "-w" => stat.is_ok_and(|s| self.tree.user().is_none_or(|user| user.may_write(&s))),
             "-f" => stat.is_ok_and(|s| !s.dir),
             "-d" => stat.is_ok_and(|s| s.dir),
             "-s" => stat.is_ok_and(|s| s.size > 0),

@@ -172,7 +172,9 @@ fn net(request: NetRequest) -> Option<NetAnswer> {
         NetRequest::Dns { name } if name == "web" => {
             NetAnswer::Addresses { addrs: vec!["10.0.1.2".into()], server }
         }
-        NetRequest::Dns { .. } | NetRequest::Reverse { .. } => NetAnswer::UnknownName { server },
+        NetRequest::Dns { .. } | NetRequest::DnsAt { .. } | NetRequest::Reverse { .. } => {
+            NetAnswer::UnknownName { server }
+        }
     })
 }
 
@@ -194,6 +196,7 @@ fn facts() -> Facts {
             interface("eth1", 3, "172.18.0.13/16"),
         ],
         default_route: Some(("192.168.0.1".into(), "eth0".into())),
+        own_address: Some("192.168.0.13".into()),
         cpus: 2,
         ..Facts::default()
     }

@@ -75,7 +75,7 @@ fn folder(cx: &mut Cx<'_>, source: &str, place: &str) -> Flow<Members> {
         }
         Ok(_) => return unprepared(format!("context must be a directory: {place}")),
     }
-    let packed = cx.read_tree(place)?.or_else(unprepared)?;
+    let packed = cx.read_tree(place, "")?.or_else(unprepared)?;
     tar::unpack(&packed).or_else(|why| unprepared(why.go_text()))
 }
 

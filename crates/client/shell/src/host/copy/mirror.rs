@@ -138,6 +138,7 @@ impl Mirror<'_> {
         let usual_owner = old.map_or((0, 0), |old| old.owner);
         Entry {
             node,
+            is_assumed: false,
             mode: if self.keeps("-p") { source.mode } else { usual_mode },
             owner: if self.keeps("-o") { source.owner } else { usual_owner },
             modified: if self.keeps("-t") { source.modified } else { self.now },

@@ -104,7 +104,7 @@ pub(in crate::host) fn rsync(system: &mut System<'_>, exec: &sh::Exec) -> Start 
     if let Some(answer) = answer_without_transfer(&args) {
         return answer;
     }
-    let shell = args.value("-e").unwrap_or("ssh").replace("~/", "/root/");
+    let shell = args.value("-e").unwrap_or("ssh").replace("~/", &(system.home() + "/"));
     let login =
         Args::new(&Vec::from_iter(shell.split_whitespace().map(str::to_owned)), ssh::OPTIONS);
     if login.rest != ["ssh"] {
@@ -131,16 +131,11 @@ pub(in crate::host) fn rsync(system: &mut System<'_>, exec: &sh::Exec) -> Start 
 }
 
 /// Adds what a word names. The other machine's shell expands the patterns of a remote one.
-fn find_sources(
-    system: &mut System<'_>,
-    word: &str,
-    MachineFile { machine, path }: MachineFile,
-    sources: &mut Sources,
-) {
-    let mut paths = vec![path];
+fn find_sources(system: &mut System<'_>, word: &str, file: MachineFile, sources: &mut Sources) {
+    let mut paths = vec![file.path.clone()];
     let glob = FileAsk::Glob { cwd: "/".to_owned(), patterns: paths.clone() };
     if remote(word).is_some()
-        && let Some(FileAnswer::Paths(found)) = system.serve_files(machine, &glob)
+        && let Some(FileAnswer::Paths(found)) = file.serve(system, &glob)
     {
         paths = found.into_iter().find(|list| !list.is_empty()).unwrap_or(paths);
     }
@@ -149,7 +144,7 @@ fn find_sources(
         let name = if means_contents { "" } else { path.rsplit('/').next().unwrap_or_default() };
         let call = if means_contents { "change_dir" } else { "link_stat" };
         let complaint = |why| format!("rsync: [sender] {call} \"{path}\" failed: {why}");
-        match entry(system, &MachineFile { machine, path: path.clone() }) {
+        match entry(system, &MachineFile { path: path.clone(), ..file.clone() }) {
             Ok(entry) if means_contents && !entry.stat().dir => {
                 sources.missing.push(complaint(Errno::NotDir))
             }
@@ -201,7 +196,7 @@ fn write_destination(
         return Err((Code::Selection, why.to_owned()));
     }
     let above = os::absolute(&to.path, "..");
-    if let Err(why) = entry(system, &MachineFile { machine: to.machine, path: above.clone() })
+    if let Err(why) = entry(system, &MachineFile { path: above.clone(), ..to.clone() })
         && !args.has("--mkpath")
     {
         let (code, call, path) = match into_folder {
@@ -239,7 +234,7 @@ fn write_destination(
     {
         let make_way = FileAsk::Unpack { path: above, archive: os::tar::pack(&[]) };
         for ask in [make_way, FileAsk::Put { path: to.path.clone(), entry }] {
-            if let Some(FileAnswer::Failed(why)) = system.serve_files(to.machine, &ask) {
+            if let Some(FileAnswer::Failed(why)) = to.serve(system, &ask) {
                 return Err(unwritten(why));
             }
         }

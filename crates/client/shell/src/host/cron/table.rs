@@ -7,6 +7,7 @@ use std::collections::BTreeMap;
 /// A command with all that cron gives it.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
 pub(crate) struct Job {
+    pub(crate) user: String,
     pub(crate) command: String,
     /// What follows the command's first bare `%`.
     pub(crate) input: String,
@@ -131,7 +132,11 @@ fn take_word<'t>(line: &mut &'t str) -> &'t str {
 }
 
 /// Reads a table. Without an `owner`, each line names its user.
-pub(super) fn read(text: &str, owner: Option<&str>) -> Result<Jobs, Mistake> {
+pub(super) fn read(
+    text: &str,
+    owner: Option<&str>,
+    is_user: &dyn Fn(&str) -> bool,
+) -> Result<Jobs, Mistake> {
     let (mut jobs, mut vars) = (Vec::new(), BTreeMap::new());
     for (number, line) in text.split_inclusive('\n').map(str::trim_start).enumerate() {
         if line.is_empty() || line.starts_with('#') {
@@ -150,14 +155,19 @@ pub(super) fn read(text: &str, owner: Option<&str>) -> Result<Jobs, Mistake> {
             let is_at_end = rest.is_empty() && !last.contains(['/', '.']);
             Mistake::Bad { line: number + usize::from(is_at_end), part }
         })?;
-        // The machines have no other user.
-        if owner.unwrap_or_else(|| take_word(&mut rest)) != "root" {
+        let user = owner.unwrap_or_else(|| take_word(&mut rest));
+        if !is_user(user) {
             return Err(Mistake::Bad { line: number, part: "username" });
         }
         let parts: Vec<_> = rest.split("\\%").map(|part| part.replace('%', "\n")).collect();
         let whole = parts.join("%") + "\n";
         let (command, input) = whole.split_once('\n').unwrap_or_default();
-        let job = Job { command: command.into(), input: input.into(), vars: vars.clone() };
+        let job = Job {
+            user: user.into(),
+            command: command.into(),
+            input: input.into(),
+            vars: vars.clone(),
+        };
         jobs.push((schedule, job));
     }
     Ok(jobs)
@@ -169,7 +179,7 @@ mod tests {
 
     /// The lab begins at noon on Thursday, 1 January.
     fn runs_in_ten_days(times: &str) -> usize {
-        let schedule = read(&format!("{times} true\n"), Some("root")).unwrap()[0].0;
+        let schedule = read(&format!("{times} true\n"), Some("root"), &|_| true).unwrap()[0].0;
         let minutes = (1..=14_400).map(|it| Civil::at(api::Timestamp(it * 60_000_000)));
         minutes.filter(|at| schedule.is_due(at)).count()
     }
@@ -206,8 +216,12 @@ mod tests {
             ("* * * * sunday x\n", 0, "day-of-week"),
             ("@foo x\n", 0, "time specifier"),
         ] {
-            assert_eq!(read(text, Some("root")), Err(Mistake::Bad { line, part }), "{text}");
+            assert_eq!(
+                read(text, Some("root"), &|_| true),
+                Err(Mistake::Bad { line, part }),
+                "{text}"
+            );
         }
-        assert_eq!(read("* * * * * x", Some("root")), Err(Mistake::NoLastNewline));
+        assert_eq!(read("* * * * * x", Some("root"), &|_| true), Err(Mistake::NoLastNewline));
     }
 }

@@ -1,6 +1,6 @@
 //! `ssh-keygen` and `ssh-copy-id`. The keys are the lab's own, and open no real server.
 
-use super::{Login, USUAL_KEYS, log_in};
+use super::{Login, authorized, log_in, usual_keys};
 use crate::host::system::{Report, System};
 use crate::host::{Start, done, failed, lacking, refused};
 use crate::world;
@@ -53,7 +53,8 @@ pub(in crate::host) fn ssh_keygen(system: &mut System<'_>, exec: &sh::Exec) -> S
         "ecdsa" => "ecdsa-sha2-nistp256 AAAAE2VjZHNhLXNoYTItbmlzdHAyNTYA",
         _ => return failed(format!("unknown key type {kind}\n"), 255),
     };
-    let file = args.value("-f").map_or_else(|| format!("/root/.ssh/id_{kind}"), str::to_owned);
+    let file =
+        args.value("-f").map_or_else(|| format!("{}/.ssh/id_{kind}", system.home()), str::to_owned);
     let path = os::absolute(&exec.cwd, &file);
     if system.text_of(on, &path).is_some() {
         return failed(format!("{file} already exists.\nOverwrite (y/n)? n\n"), 1);
@@ -68,7 +69,7 @@ pub(in crate::host) fn ssh_keygen(system: &mut System<'_>, exec: &sh::Exec) -> S
         public: [start, &STANDARD.encode(bytes)].concat(),
         has_passphrase: args.value("-N").is_some_and(|it| !it.is_empty()),
     };
-    let owner = format!("root@{}", world::facts(system.lab(), on).hostname);
+    let owner = format!("{}@{}", system.user().name, world::facts(system.lab(), on).hostname);
     let public = format!("{} {}\n", key.public, args.value("-C").unwrap_or(&owner));
     let saved = system
         .put_text(on, &path, &key.text(), 0o600)
@@ -96,31 +97,35 @@ pub(in crate::host) fn ssh_copy_id(system: &mut System<'_>, exec: &sh::Exec) -> 
         return failed("Usage: ssh-copy-id [-f] [-i identity_file] [user@]hostname\n", 1);
     };
     let said = |text: &str| format!("/usr/bin/ssh-copy-id: {text}\n");
-    let files = args.value("-i").map_or(USUAL_KEYS.to_vec(), |file| vec![file]);
+    let files = args.value("-i").map_or_else(|| usual_keys(system), |file| vec![file.to_owned()]);
     let public = |file: &str| {
         let path = os::absolute(&exec.cwd, file.trim_end_matches(".pub")) + ".pub";
         Some((system.text_of(system.machine(), &path)?, path))
     };
-    let Some((key, path)) = files.into_iter().find_map(public) else {
+    let Some((key, path)) = files.iter().map(String::as_str).find_map(public) else {
         return failed(said("ERROR: No identities found"), 1);
     };
     let mut login = Login::new(system, target, &args, &exec.cwd);
-    login.keys = USUAL_KEYS.map(str::to_owned).to_vec();
-    login.keys.push(path.trim_end_matches(".pub").to_owned());
-    let server = match log_in(system, &login) {
+    login.keys = usual_keys(system);
+    let private = path.trim_end_matches(".pub").to_owned();
+    login.keys.retain(|file| *file != private);
+    login.keys.push(private);
+    let server = match log_in(system, &login).and_then(|it| it.for_program("ssh-copy-id")) {
         Ok(server) => server,
         Err(refusal) => return refusal.into(),
     };
+    let list = authorized::path(&server.account);
     let source = said(&format!("INFO: Source of key(s) to be installed: \"{path}\""));
     system.report(Report::Stderr(source));
-    let known = system.text_of(server, &login.authorized_keys()).unwrap_or_default();
+    let known = system.text_of(server.machine, &list).unwrap_or_default();
     if known.lines().any(|line| line == key.trim_end()) {
         let err =
             said("WARNING: All keys were skipped because they already exist on the remote system.");
         return failed(err, 0);
     }
     let all: String = known.lines().chain(key.lines()).flat_map(|it| [it, "\n"]).collect();
-    if let Err(why) = system.put_text(server, &login.authorized_keys(), &all, 0o600) {
+    let write = |system: &mut System<'_>| system.put_text(server.machine, &list, &all, 0o600);
+    if let Err(why) = system.as_user(&server.account.user, write) {
         return failed(format!("cat: write error: {why}\n"), 1);
     }
     let out = format!(

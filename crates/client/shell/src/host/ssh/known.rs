@@ -3,7 +3,7 @@
 //! The lab says `yes` for a person who meets a new server. Nobody does that for a job of cron.
 
 use super::{Login, reach_sshd};
-use crate::host::system::System;
+use crate::host::system::{System, make_folder};
 use crate::host::{Start, done, failed, lacking};
 use crate::world::Machine;
 use base64::Engine as _;
@@ -12,11 +12,13 @@ use os::FileAsk;
 use os::getopt::{Args, Opt};
 use os::options;
 
-const FOLDER: &str = "/root/.ssh";
-const OWN_HOSTS: &str = "/root/.ssh/known_hosts";
 const SYSTEMS_HOSTS: &str = "/etc/ssh/ssh_known_hosts";
-const CONFIG: &str = "/root/.ssh/config";
 const KEYSCAN: &[Opt] = options! { "-H", "-4", "-t": Value, "-T": Value, "-p": Value };
+
+/// The path of a file in the user's `~/.ssh`.
+fn own_file(system: &System<'_>, name: &str) -> String {
+    format!("{}/.ssh/{name}", system.home())
+}
 
 /// Whether an option of `ssh` lets it trust a new server without asking.
 pub(super) fn trusts_strangers(option: &str) -> bool {
@@ -27,7 +29,7 @@ pub(super) fn trusts_strangers(option: &str) -> bool {
 
 /// Whether `~/.ssh/config` has a `Host` section of this name.
 pub(super) fn is_alias(system: &System<'_>, host: &str) -> bool {
-    let config = system.text_of(system.machine(), CONFIG).unwrap_or_default();
+    let config = system.text_of(system.machine(), &own_file(system, "config")).unwrap_or_default();
     config.lines().any(|line| {
         let mut words = line.split_whitespace();
         words.next().is_some_and(|key| key.eq_ignore_ascii_case("host"))
@@ -51,20 +53,23 @@ pub(super) fn trusts_host(system: &mut System<'_>, to: Machine, login: &Login<'_
     if knows_host(system, &login.known_as()) {
         return true;
     }
-    let config = system.text_of(on, CONFIG).unwrap_or_default();
+    let config = system.text_of(on, &own_file(system, "config")).unwrap_or_default();
     if !(login.may_ask || login.trusts_strangers || config.lines().any(trusts_strangers)) {
         return false;
     }
     let (now, bytes) = (system.lab().now(), host_line(system, to, login).into_bytes());
     // The real client also goes on when it cannot write the file.
-    let _made = system.files_mut().map(|files| files.mkdir_all(FOLDER, now));
-    let write = FileAsk::Write { path: OWN_HOSTS.to_owned(), bytes, append: true };
+    let (folder, user) = (system.home() + "/.ssh", system.user().clone());
+    let _made =
+        system.files_mut().map(|files| files.as_user(&user, |it| make_folder(it, &folder, now)));
+    let write = FileAsk::Write { path: own_file(system, "known_hosts"), bytes, append: true };
     let _written = system.serve_files(on, &write);
     true
 }
 
 fn knows_host(system: &System<'_>, name: &str) -> bool {
-    let texts = [OWN_HOSTS, SYSTEMS_HOSTS].map(|path| system.text_of(system.machine(), path));
+    let texts = [&own_file(system, "known_hosts"), SYSTEMS_HOSTS]
+        .map(|path| system.text_of(system.machine(), path));
     let lines = texts.iter().flatten().flat_map(|text| text.lines());
     let lists = lines.filter_map(|line| line.split_whitespace().next());
     lists.flat_map(|names| names.split(',')).any(|known| known == name)

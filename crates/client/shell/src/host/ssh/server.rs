@@ -1,4 +1,4 @@
-//! `sshd`: its files, and the four settings in them that decide who gets in.
+//! `sshd`: its files, and the settings in them that decide who gets in.
 
 use crate::host::system::{Change, Report, System};
 use crate::host::{Start, done, failed, lacking, noted};
@@ -10,13 +10,13 @@ const FOLDER: &str = "/etc/ssh/sshd_config.d";
 /// The other keywords of OpenSSH 9.2. They get a note, and any word beyond them is a mistake.
 #[rustfmt::skip] // one name a line would fill two pages
 const WITHOUT_EFFECT: &[&str] = &[
-    "AddressFamily", "AllowAgentForwarding", "AllowGroups", "AllowStreamLocalForwarding",
-    "AllowTcpForwarding", "AllowUsers", "AuthenticationMethods", "AuthorizedKeysCommand",
+    "AddressFamily", "AllowAgentForwarding", "AllowStreamLocalForwarding",
+    "AllowTcpForwarding", "AuthenticationMethods", "AuthorizedKeysCommand",
     "AuthorizedKeysCommandUser", "AuthorizedKeysFile", "AuthorizedPrincipalsCommand",
     "AuthorizedPrincipalsCommandUser", "AuthorizedPrincipalsFile", "Banner",
     "CASignatureAlgorithms", "ChallengeResponseAuthentication", "ChannelTimeout", "ChrootDirectory",
     "Ciphers", "ClientAliveCountMax", "ClientAliveInterval", "Compression", "DebianBanner",
-    "DenyGroups", "DenyUsers", "DisableForwarding", "ExposeAuthInfo", "FingerprintHash",
+    "DisableForwarding", "ExposeAuthInfo", "FingerprintHash",
     "ForceCommand", "GSSAPIAuthentication", "GSSAPICleanupCredentials", "GSSAPIKexAlgorithms",
     "GSSAPIKeyExchange", "GSSAPIStoreCredentialsOnRekey", "GSSAPIStrictAcceptorCheck",
     "GatewayPorts", "HostCertificate", "HostKey", "HostKeyAgent", "HostKeyAlgorithms",
@@ -35,7 +35,7 @@ const WITHOUT_EFFECT: &[&str] = &[
 ];
 
 /// A machine's server.
-#[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, Deserialize)]
+#[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
 pub(crate) enum Server {
     Stopped,
     /// The settings are those that it read when it was last started or reloaded.
@@ -43,13 +43,19 @@ pub(crate) enum Server {
         passwords: bool,
         keys: bool,
         root: RootLogin,
+        users: UserLists,
     },
 }
 
 impl Default for Server {
     /// A rented server begins by taking root's password.
     fn default() -> Self {
-        Self::Runs { passwords: true, keys: true, root: RootLogin::Yes }
+        Self::Runs {
+            passwords: true,
+            keys: true,
+            root: RootLogin::Yes,
+            users: UserLists::default(),
+        }
     }
 }
 
@@ -58,7 +64,63 @@ impl Default for Server {
 pub(crate) enum RootLogin {
     Yes,
     KeyOnly,
+    ForcedCommandsOnly,
     No,
+}
+
+impl RootLogin {
+    pub(super) const fn takes_key(self, forces_command: bool) -> bool {
+        match self {
+            Self::Yes | Self::KeyOnly => true,
+            Self::ForcedCommandsOnly => forces_command,
+            Self::No => false,
+        }
+    }
+}
+
+/// `AllowUsers`, `DenyUsers`, `AllowGroups` and `DenyGroups`.
+#[derive(Clone, Debug, Default, PartialEq, Eq, Serialize, Deserialize)]
+pub(crate) struct UserLists {
+    allowed_users: Vec<String>,
+    denied_users: Vec<String>,
+    allowed_groups: Vec<String>,
+    denied_groups: Vec<String>,
+}
+
+impl UserLists {
+    pub(super) fn admit(&self, files: &os::FileTree, user: &os::users::User) -> bool {
+        let names_user = |list: &[String]| list.iter().any(|it| os::files::matches(it, &user.name));
+        let is_own =
+            |group: &String| os::users::group_id(files, group).is_some_and(|id| user.is_in(id));
+        (self.allowed_users.is_empty() || names_user(&self.allowed_users))
+            && (self.allowed_groups.is_empty() || self.allowed_groups.iter().any(is_own))
+            && !names_user(&self.denied_users)
+            && !self.denied_groups.iter().any(is_own)
+    }
+
+    /// The lines of `sshd -T`.
+    fn lines(&self) -> String {
+        let lists = [
+            ("allowusers", &self.allowed_users),
+            ("denyusers", &self.denied_users),
+            ("allowgroups", &self.allowed_groups),
+            ("denygroups", &self.denied_groups),
+        ];
+        let lines = |(key, list): (&'static str, &Vec<String>)| {
+            String::from_iter(list.iter().map(|name| format!("{key} {name}\n")))
+        };
+        lists.map(lines).concat()
+    }
+
+    fn list(&mut self, keyword: &str) -> Option<&mut Vec<String>> {
+        Some(match keyword {
+            "allowusers" => &mut self.allowed_users,
+            "denyusers" => &mut self.denied_users,
+            "allowgroups" => &mut self.allowed_groups,
+            "denygroups" => &mut self.denied_groups,
+            _ => return None,
+        })
+    }
 }
 
 /// What the files say. Of each keyword, the first value counts.
@@ -67,6 +129,7 @@ pub(crate) struct Config {
     passwords: Option<bool>,
     keys: Option<bool>,
     root: Option<RootLogin>,
+    users: UserLists,
     /// Every `Port` counts.
     ports: Vec<u16>,
     ignored: Vec<String>,
@@ -78,6 +141,7 @@ impl Config {
             passwords: self.passwords.unwrap_or(true),
             keys: self.keys.unwrap_or(true),
             root: self.root.unwrap_or(RootLogin::KeyOnly),
+            users: self.users.clone(),
         }
     }
 }
@@ -102,6 +166,14 @@ fn read_sshd_file(system: &System<'_>, file: &str, config: &mut Config) -> Resul
         let Some(value) = words.next() else {
             return Err(ended(format!(" line {number}: no argument after keyword \"{key}\"")));
         };
+        if let Some(list) = config.users.list(&key.to_ascii_lowercase()) {
+            for pattern in [value].into_iter().chain(words).take_while(|it| !it.starts_with('#')) {
+                let (name, host) = pattern.split_once('@').unwrap_or((pattern, ""));
+                list.push(name.to_owned());
+                config.ignored.extend((!host.is_empty()).then(|| format!("{key} …@{host}")));
+            }
+            continue;
+        }
         match (&*key.to_ascii_lowercase(), &*value.to_ascii_lowercase()) {
             ("include", pattern) if file == FILE && pattern == format!("{FOLDER}/*.conf") => {
                 let names = system.lab().files(on).and_then(|files| files.list(FOLDER).ok());
@@ -119,7 +191,10 @@ fn read_sshd_file(system: &System<'_>, file: &str, config: &mut Config) -> Resul
             ("permitrootlogin", "prohibit-password" | "without-password") => {
                 config.root = config.root.or(Some(RootLogin::KeyOnly));
             }
-            ("permitrootlogin", "no" | "forced-commands-only") => {
+            ("permitrootlogin", "forced-commands-only") => {
+                config.root = config.root.or(Some(RootLogin::ForcedCommandsOnly));
+            }
+            ("permitrootlogin", "no") => {
                 config.root = config.root.or(Some(RootLogin::No));
             }
             ("passwordauthentication" | "pubkeyauthentication" | "permitrootlogin", _) => {
@@ -176,18 +251,20 @@ pub(in crate::host) fn sshd(system: &mut System<'_>, args: &[&str]) -> Start {
     };
     let server = config.server();
     system.report(Report::Ignored(config.ignored));
-    let (["-T"], Server::Runs { passwords, keys, root }) = (args, server) else {
+    let (["-T"], Server::Runs { passwords, keys, root, users }) = (args, server) else {
         return done("");
     };
     let [passwords, keys] = [passwords, keys].map(|it| if it { "yes" } else { "no" });
     let root = match root {
         RootLogin::Yes => "yes",
         RootLogin::KeyOnly => "without-password",
+        RootLogin::ForcedCommandsOnly => "forced-commands-only",
         RootLogin::No => "no",
     };
     let ports: String = config.ports.iter().map(|port| format!("port {port}\n")).collect();
     done(format!(
         "{ports}permitrootlogin {root}\npubkeyauthentication {keys}\n\
-         passwordauthentication {passwords}\nkbdinteractiveauthentication no\n"
+         passwordauthentication {passwords}\nkbdinteractiveauthentication no\n{}",
+        users.lines()
     ))
 }

@@ -1,4 +1,4 @@
-//! Log drivers: which options they take, and how much `json-file` keeps.
+//! Log drivers: which options they take, and how much `json-file` and `local` keep.
 
 use api::dispatch::LogLine;
 use api::{ErrorKind, HostConfig, Release};
@@ -95,6 +95,13 @@ pub(in crate::engine) fn start(host: &HostConfig) -> Result<(), ErrorKind> {
         Some((_, Ok(count))) => count,
         None => 1,
     };
+    let option = |name| host.log_options.get(name).map(String::as_str);
+    if host.log_driver == "local"
+        && option("max-file") == Some("1")
+        && option("compress") != Some("false")
+    {
+        return failed("compression cannot be enabled when max file count is 1".to_owned());
+    }
     let compress = host.log_options.get("compress").is_some_and(|word| word == "true");
     if compress && host.log_driver != "local" && (files < 2 || limit.is_none()) {
         let why = "compress cannot be true when max-file is less than 2 or max-size is not set";
@@ -124,14 +131,23 @@ fn size(text: &str) -> Option<u64> {
 
 /// Bytes of a log's file, and how many files are kept.
 pub(in crate::engine) fn limits(host: &HostConfig) -> Option<(u64, usize)> {
-    let own = matches!(host.log_driver.as_str(), "" | "json-file");
-    let size = host.log_options.get("max-size").filter(|_| own).and_then(|text| size(text))?;
-    let files = host.log_options.get("max-file").and_then(|text| text.parse().ok()).unwrap_or(1);
-    Some((size, files))
+    let usual_files = match host.log_driver.as_str() {
+        "" | "json-file" => 1,
+        "local" => 5,
+        _ => return None,
+    };
+    let size = host.log_options.get("max-size").and_then(|text| size(text))?;
+    let files = host.log_options.get("max-file").and_then(|text| text.parse().ok());
+    Some((size, files.unwrap_or(usual_files)))
 }
 
-/// What a line takes in the file: its text and stream, and the time, in JSON.
-pub(in crate::engine) fn bytes(line: &LogLine) -> u64 {
+/// What a line takes in the file: its text, its stream and the time.
+pub(in crate::engine) fn bytes(host: &HostConfig, line: &LogLine) -> u64 {
+    /// `local` writes Protocol Buffers, with the length before and behind each entry.
+    const AROUND_LOCAL: usize = 28;
+    if host.log_driver == "local" {
+        return (AROUND_LOCAL + line.text.len()) as u64;
+    }
     const AROUND: usize =
         r#"{"log":"\n","stream":"stdout","time":"2026-01-01T12:00:00.123456789Z"}"#.len() + 1;
     let escaped = line.text.chars().filter(|c| matches!(c, '"' | '\\' | '\t')).count();

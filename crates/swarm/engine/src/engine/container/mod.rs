@@ -311,7 +311,7 @@ impl Container {
 
     /// The bytes of its log on the disk.
     fn log_size(&self) -> u64 {
-        self.log.iter().map(log::bytes).sum()
+        self.log.iter().map(|line| log::bytes(&self.config.host, line)).sum()
     }
 
     /// (path, `A`, `C` or `D`, bytes) against the image's files, in order of paths.
@@ -485,7 +485,7 @@ impl Container {
                 }
                 if let Some((count, bytes)) = self.log_files.last_mut() {
                     *count += 1;
-                    *bytes += log::bytes(line);
+                    *bytes += log::bytes(&self.config.host, line);
                 }
             }
             let old = self.log_files.len().saturating_sub(files);

@@ -478,10 +478,12 @@ impl Engine {
 /// Variables of a program in a container (moby `container/env.go`: PATH, HOSTNAME, TERM, then the
 /// container's own and those of an exec, HOME last).
 pub(in crate::engine) fn environment(
-    config: &api::ContainerConfig,
+    container: &crate::engine::Container,
+    user: &str,
     tty: bool,
     more: &[String],
 ) -> Vec<(String, String)> {
+    let config = &container.config;
     let mut env: Vec<(String, String)> = vec![
         ("PATH".into(), "/usr/local/sbin:/usr/local/bin:/usr/sbin:/usr/bin:/sbin:/bin".into()),
         ("HOSTNAME".into(), config.hostname.clone()),
@@ -499,10 +501,9 @@ pub(in crate::engine) fn environment(
             None => env.push((key.to_owned(), value.to_owned())),
         }
     }
-    let root = matches!(config.user.split(':').next(), None | Some("" | "0" | "root"));
     if !env.iter().any(|(key, _)| key == "HOME") {
-        let home = if root { "/root" } else { "/" };
-        env.push(("HOME".into(), home.into()));
+        let files = container.files.as_ref().unwrap_or(&container.image.files);
+        env.push(("HOME".into(), os::users::home_in_container(files, user)));
     }
     env
 }
@@ -515,7 +516,7 @@ pub(in crate::engine) fn place_of(
 ) -> Place {
     let config = &container.config;
     Place {
-        env: environment(config, config.tty, &[]),
+        env: environment(container, &config.user, config.tty, &[]),
         hostname: config.hostname.clone(),
         cwd: if config.working_dir.is_empty() { "/".into() } else { config.working_dir.clone() },
         user: if config.user.is_empty() { "root".to_owned() } else { config.user.clone() },

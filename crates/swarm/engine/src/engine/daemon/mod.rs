@@ -4,6 +4,7 @@
 mod directives;
 mod events;
 mod generic_resources;
+pub(crate) mod remote_api;
 pub(super) mod settings;
 pub(super) mod system;
 pub(super) mod unit;

@@ -4,6 +4,7 @@
 //! options of `json-file`. A note names the others. Mirrors are shown and never asked.
 
 use super::directives::Directives;
+use super::remote_api::Hosts;
 use super::unit::Unit;
 use super::validate;
 use crate::engine::container::log;
@@ -17,8 +18,15 @@ pub(super) const FILE: &str = "/etc/docker/daemon.json";
 const LOOPBACK: &str = "127.0.0.0/8";
 
 /// The keys that the lab obeys.
-const OBEYED: [&str; 4] =
-    ["insecure-registries", "labels", "min-api-version", "node-generic-resources"];
+const OBEYED: [&str; 7] = [
+    "hosts",
+    "insecure-registries",
+    "labels",
+    "min-api-version",
+    "node-generic-resources",
+    "tls",
+    "tlsverify",
+];
 
 /// Keys with the value, as JSON, that asks for what a machine of the lab does anyway. For all
 /// other keys that value is `false` or an empty one.
@@ -137,6 +145,7 @@ pub(crate) struct Settings {
     least_api: Option<ApiVersion>,
     log_options: api::Labels,
     pub(in crate::engine) addressing: Addressing,
+    pub(super) hosts: Hosts,
     live_restore: bool,
     needs_nftables: bool,
 }
@@ -166,6 +175,7 @@ impl Settings {
                 file.text("bip"),
                 release,
             ),
+            hosts: Hosts::read(file, unit)?,
             live_restore: *file.get("live-restore") == true,
             needs_nftables: file.text("firewall-backend") == Some("nftables")
                 && *file.get("iptables") != false

@@ -1,5 +1,6 @@
 //! `docker version`, `docker info`, `docker system df`, and the machine's own files.
 
+use super::unit::{PACKAGED_TEXT, PACKAGED_UNITS};
 use crate::engine::{Container, Engine};
 use api::{ContainerStatusWord, Digest, DiskUsage, Release, SystemInfo, Timestamp, VersionInfo};
 use os::files::{Entry, FileTree};
@@ -52,9 +53,26 @@ pub(in crate::engine) fn layers_folder(release: Release) -> &'static str {
 }
 
 /// Debian's file without most of its comments, from a provider that lets root use a password.
-const SSHD_CONFIG: &str = "Include /etc/ssh/sshd_config.d/*.conf\n\nPermitRootLogin yes\n\
-    #PubkeyAuthentication yes\n#PasswordAuthentication yes\nKbdInteractiveAuthentication no\n\
-    UsePAM yes\n";
+const SSHD_CONFIG: &str = "Include /etc/ssh/sshd_config.d/*.conf\n\n#Port 22\n#LoginGraceTime 2m\n\
+    PermitRootLogin yes\n#StrictModes yes\n#MaxAuthTries 6\n#PubkeyAuthentication yes\n\
+    #PasswordAuthentication yes\n#PermitEmptyPasswords no\nKbdInteractiveAuthentication no\n\
+    UsePAM yes\nX11Forwarding yes\n";
+
+const USERS: &str = "root:x:0:0:root:/root:/bin/bash\n\
+    www-data:x:33:33:www-data:/var/www:/usr/sbin/nologin\n\
+    nobody:x:65534:65534:nobody:/nonexistent:/usr/sbin/nologin\n";
+const SUDOERS: &str =
+    "root\tALL=(ALL:ALL) ALL\n%sudo\tALL=(ALL:ALL) ALL\n@includedir /etc/sudoers.d\n";
+
+/// The files that differ from root's usual ones, with their modes and groups.
+const MODES: [(&str, u32, u32); 6] = [
+    ("/etc/sudoers", 0o440, 0),
+    ("/root", 0o700, 0),
+    ("/tmp", 0o1777, 0),
+    ("/var/lib/docker", 0o710, 0),
+    ("/var/run/docker.sock", 0o660, 999),
+    ("/var/tmp", 0o1777, 0),
+];
 
 /// A Debian machine's files, as far as a terminal looks at them.
 pub(in crate::engine) fn machine_files(release: Release, hostname: &str) -> FileTree {
@@ -70,8 +88,10 @@ pub(in crate::engine) fn machine_files(release: Release, hostname: &str) -> File
         "/etc/cron.daily",
         "/etc/docker",
         "/etc/ssh/sshd_config.d",
+        "/etc/sudoers.d",
+        "/etc/systemd/system",
         "/home",
-        "/lib",
+        "/lib/systemd/system",
         "/media",
         "/mnt",
         "/opt",
@@ -83,6 +103,7 @@ pub(in crate::engine) fn machine_files(release: Release, hostname: &str) -> File
         "/sys",
         "/tmp",
         "/usr/bin",
+        "/usr/lib/systemd/system",
         "/usr/local/bin",
         "/usr/share/keyrings",
         "/var/lib/docker/containers",
@@ -92,12 +113,14 @@ pub(in crate::engine) fn machine_files(release: Release, hostname: &str) -> File
         "/var/lib/docker/volumes",
         "/var/log",
         "/var/run",
+        "/var/tmp",
     ] {
         let made = tree.mkdir_all(dir, at);
         assert!(made.is_ok(), "a machine cannot get its folder {dir}");
     }
     for (path, text) in [
-        ("/etc/passwd", "root:x:0:0:root:/root:/bin/bash\n"),
+        ("/etc/passwd", USERS),
+        ("/etc/sudoers", SUDOERS),
         ("/etc/group", &format!("{}docker:x:999:\n", crate::registry::DEBIAN_GROUPS)),
         ("/etc/hosts", "127.0.0.1\tlocalhost\n::1\tlocalhost ip6-localhost ip6-loopback\n"),
         ("/etc/hostname", &format!("{hostname}\n")),
@@ -109,9 +132,15 @@ pub(in crate::engine) fn machine_files(release: Release, hostname: &str) -> File
         ("/etc/timezone", "Etc/UTC\n"),
         ("/etc/localtime", "TZif2\nUTC0\n"),
         ("/var/run/docker.sock", ""),
+        (PACKAGED_UNITS[0], PACKAGED_TEXT),
+        (PACKAGED_UNITS[1], PACKAGED_TEXT),
     ] {
         let written = tree.write(path, text.into(), at);
         assert!(written.is_ok(), "a machine cannot get its file {path}");
+    }
+    for (path, mode, group) in MODES {
+        let set = tree.set_mode(path, mode, at).and_then(|()| tree.set_owner(path, (0, group), at));
+        assert!(set.is_ok(), "a machine's {path} cannot get its mode");
     }
     load_hostname(&mut tree);
     write_pid_file(&mut tree, at);
@@ -119,7 +148,9 @@ pub(in crate::engine) fn machine_files(release: Release, hostname: &str) -> File
 }
 
 impl Engine {
-    pub(in crate::engine) fn version(&self) -> VersionInfo {
+    /// The server's part of `docker version`.
+    #[must_use]
+    pub fn version(&self) -> VersionInfo {
         let component = |name: &str, version: &str, commit: &str| {
             (name.to_owned(), version.to_owned(), commit.to_owned())
         };
@@ -177,7 +208,9 @@ impl Engine {
             insecure_registries
                 .insert(insecure_registries.len().saturating_sub(1), "::1/128".to_owned());
         }
+        let unencrypted = self.api_listeners().iter().filter(|api| !api.has_tls);
         SystemInfo {
+            open_apis: unencrypted.map(|api| format!("{}:{}", api.address, api.port)).collect(),
             id: self.engine_id(),
             containers: all,
             containers_running: running,

@@ -362,7 +362,7 @@ impl Engine {
     }
 
     /// The address of a name in a container's `/etc/hosts`.
-    pub fn in_hosts_file(&mut self, container: ContainerId, name: &str) -> Option<String> {
+    pub fn in_hosts_file(&self, container: ContainerId, name: &str) -> Option<String> {
         let bytes = self.view_of(container)?.read("/etc/hosts").ok()?;
         String::from_utf8_lossy(&bytes).lines().find_map(|line| {
             let mut words = line.split('#').next()?.split_whitespace();

@@ -86,6 +86,7 @@ impl Engine {
     fn has_server(&self, port: u16) -> bool {
         let serves_nfs = self.nfs().server.as_ref().is_some_and(|server| server.runs);
         self.listeners.sshd.contains(&port)
+            || self.api_listeners().iter().any(|api| api.port == port)
             || serves_nfs && NFS.contains(&port)
             || self.at_host_port(port).is_some()
     }

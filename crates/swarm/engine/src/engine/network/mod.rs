@@ -429,8 +429,7 @@ impl Engine {
         let conflict = if name == "host" && mode != "host" {
             return Err(self.error(400, ErrorKind::HostNetworkLater));
         } else if joins("host") || mode.starts_with("container:") {
-            "container sharing network namespace with another container or host cannot be \
-             connected to any other network"
+            super::SHARED_NAMESPACE
         } else if joins("none") {
             "container cannot be connected to multiple networks with one of the networks in \
              private (none) mode"

@@ -4,7 +4,7 @@
 //! **Left out:** a walk that begins above a mount does not wait; a refused change is dropped whole;
 //! the owners and modes of files bind the tools of a shell, and no server.
 
-use super::rights::{Owner, ROOT};
+use super::rights::Owner;
 use super::{Mount, Trouble};
 use crate::engine::Engine;
 use crate::engine::program::files::refusal;
@@ -15,8 +15,7 @@ use os::{Errno, FileAnswer, FileAsk};
 /// Who asks about files.
 #[derive(Clone, Copy)]
 pub(in crate::engine) enum Program {
-    /// Every program of a machine has root's rights in the lab.
-    OfMachine,
+    OfMachine(Owner),
     InContainer(ContainerId, Owner),
 }
 
@@ -85,7 +84,7 @@ impl Engine {
         serve: &dyn Fn(&mut Self) -> FileAnswer,
     ) -> FileAnswer {
         let (container, user) = match program {
-            Program::OfMachine => (None, ROOT),
+            Program::OfMachine(user) => (None, user),
             Program::InContainer(id, user) => (Some(id), user),
         };
         if let Some(mount) = self.troubled(container, ask) {

@@ -107,7 +107,7 @@ pub struct Mount {
     /// What the server gave last. It is absent until the mount has succeeded.
     pub share: Option<Share>,
     /// Why the server gives nothing now.
-    trouble: Option<Trouble>,
+    pub trouble: Option<Trouble>,
     /// The machine's own folder, which the mount covers.
     covered: Option<Entry>,
     asked: Timestamp,

@@ -4,7 +4,7 @@ use os::files::{Dir, Entry, Errno, FileTree, Node};
 use serde::{Deserialize, Serialize};
 
 /// The numbers of a user and a group.
-pub(super) type Owner = (u32, u32);
+pub(in crate::engine) type Owner = (u32, u32);
 pub(super) const ROOT: Owner = (0, 0);
 pub(super) const NOBODY: Owner = (65_534, 65_534);
 

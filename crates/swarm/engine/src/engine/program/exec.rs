@@ -159,13 +159,13 @@ impl Engine {
             return self.exec_ended(name, 137, now);
         };
         let mut place = run::place_of(container, false, seed);
-        place.env = run::environment(&container.config, config.tty, &config.env);
         if !config.working_dir.is_empty() {
             place.cwd.clone_from(&config.working_dir);
         }
         if !config.user.is_empty() {
             place.user.clone_from(&config.user);
         }
+        place.env = run::environment(container, &place.user, config.tty, &config.env);
         place.tty = config.tty;
         place.stdin = config.attach_stdin;
         let started = |why: String| format!("unable to start container process: {why}");

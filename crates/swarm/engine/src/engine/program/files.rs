@@ -5,6 +5,7 @@ use crate::engine::volume::mount_table;
 use crate::engine::{Engine, Job, Key};
 use api::{ContainerId, Timestamp};
 use apps::Input;
+use os::users::User;
 use os::{Errno, FileAnswer, FileAsk};
 use serde::{Deserialize, Serialize};
 use sim::Streams;
@@ -18,6 +19,7 @@ pub(crate) struct Question {
     /// The program's own number for the question.
     number: u64,
     ask: FileAsk,
+    user: User,
     since: Timestamp,
 }
 
@@ -27,15 +29,15 @@ impl Engine {
         &mut self,
         key: &Key,
         number: u64,
-        ask: FileAsk,
+        (ask, user): (FileAsk, User),
         now: Timestamp,
     ) -> Option<Input> {
         let id = self.container_of(key)?;
         if self.nfs.mounts.is_empty() {
-            return Some(Input::File(number, self.serve_files(key, id, &ask, now)));
+            return Some(Input::File(number, self.serve_files(key, id, &ask, &user, now)));
         }
         let pid = self.process_mut(key)?.pid;
-        self.ask_beside_nfs(Question { key: key.clone(), pid, number, ask, since: now }, now)
+        self.ask_beside_nfs(Question { key: key.clone(), pid, number, ask, user, since: now }, now)
     }
 
     pub(in crate::engine) fn ask_files_again(
@@ -51,20 +53,16 @@ impl Engine {
     }
 
     fn ask_beside_nfs(&mut self, question: Question, now: Timestamp) -> Option<Input> {
-        let Question { key, pid, number, ask, since } = &question;
+        let Question { key, pid, number, ask, user, since } = &question;
         let id = self.container_of(key)?;
-        let process = self.process_mut(key).filter(|process| process.pid == *pid)?;
-        let user = process.app.place().user.clone();
+        self.process_mut(key).filter(|process| process.pid == *pid)?;
         if self.awaited_server(Some(id), ask, now.since_us(*since)).is_some() {
             self.after(now, RETRY_US, Job::Files(Box::new(question)));
             return None;
         }
-        let program = Program::InContainer(
-            id,
-            apps::profile::ids_of(&user, &self.container(id)?.own_files()),
-        );
-        let answer =
-            self.within_exports(program, ask, &|engine| engine.serve_files(key, id, ask, now));
+        let program = Program::InContainer(id, user.ids());
+        let answer = self
+            .within_exports(program, ask, &|engine| engine.serve_files(key, id, ask, user, now));
         Some(Input::File(*number, answer))
     }
 
@@ -73,6 +71,7 @@ impl Engine {
         key: &Key,
         id: ContainerId,
         ask: &FileAsk,
+        user: &User,
         now: Timestamp,
     ) -> FileAnswer {
         if let Some(answer) = self.serve_kernel_files(id, ask, now) {
@@ -90,8 +89,18 @@ impl Engine {
         let disk = self.disk_for(ask);
         let host = self.container(id).map(|container| &container.config.host);
         let groups = host.map(|host| host.group_add.clone()).unwrap_or_default();
-        self.change_view(id, |tree| sh::serve_with_groups(tree, ask, disk, &groups, now))
-            .unwrap_or_else(|error| refusal(ask, error))
+        let served = self.change_view(id, |tree| {
+            let (answer, doubt) = sh::serve_user(tree, ask, disk, (user, &groups), now);
+            // An added group may be what lets the user read.
+            let reading =
+                sh::note_on_reading(tree, ask, &answer, user).filter(|_| groups.is_empty());
+            (answer, doubt.or(reading))
+        });
+        let (answer, note) = served.unwrap_or_else(|error| (refusal(ask, error), None));
+        if let Some(note) = note {
+            self.note(key, note, now);
+        }
+        answer
     }
 }
 

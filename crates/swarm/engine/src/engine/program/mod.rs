@@ -27,7 +27,7 @@ fn listeners(app: &apps::App) -> impl Iterator<Item = sh::Listener> {
     let listener = move |port| sh::Listener {
         port,
         udp: false,
-        is_loopback_only: app.is_loopback_only(port),
+        address: app.is_loopback_only(port).then(|| "127.0.0.1".to_owned()),
         program: (1, name.clone()),
     };
     app.ports().into_iter().map(listener)
@@ -135,7 +135,7 @@ impl Engine {
                 Step::Net(number, request) => self
                     .ask_net(key, number, request, now, rng)
                     .map(|answer| Input::Net(number, answer)),
-                Step::File(number, ask) => self.ask_files(key, number, ask, now),
+                Step::File(number, ask, user) => self.ask_files(key, number, (ask, user), now),
                 Step::Facts(number) => {
                     Some(Input::Facts(number, Box::new(self.facts_of(key, now))))
                 }
@@ -147,6 +147,9 @@ impl Engine {
                         self.after(now, 20_000, Job::Signal { id, run, number });
                     }
                     None
+                }
+                Step::Docker(number, ..) if let Some(error) = self.socket_refusal(key) => {
+                    Some(Input::Docker(number, Box::new(Err(error))))
                 }
                 Step::Docker(number, spoken, request) => match self.api_refusal(spoken) {
                     Some(error) => {
@@ -193,16 +196,21 @@ impl Engine {
         }
         let networked = self.network_owner(container.id).unwrap_or(container);
         let interfaces = self.interfaces_of(networked);
-        // the bridge of those on overlay networks comes last
-        let last = interfaces.last().map(|i| i.name.clone()).unwrap_or_default();
+        let on_bridge =
+            self.gateway_of(networked.id).map(|(own, _)| format!("{}/", own.ip_address));
+        let bridge = interfaces
+            .iter()
+            .find(|it| on_bridge.as_ref().is_some_and(|own| it.cidr.starts_with(own)));
+        let bridge = bridge.map(|interface| interface.name.clone()).unwrap_or_default();
         let leads_out = networked.endpoints.values().find(|e| !e.gateway.is_empty());
         let gateway = match leads_out {
             Some(own) => Some((own.gateway.clone(), "eth0".to_owned())),
-            None => self.gateway_of(networked.id).map(|(_, gateway)| (gateway, last)),
+            None => self.gateway_of(networked.id).map(|(_, gateway)| (gateway, bridge)),
         };
         let servers = self.sharing_ports(container.id).filter_map(|c| c.process.as_ref());
         sh::Facts {
             hostname: container.config.hostname.clone(),
+            own_address: self.address_of_hostname(container),
             interfaces,
             default_route: gateway,
             uptime_us: now.0,
@@ -213,7 +221,15 @@ impl Engine {
         }
     }
 
-    /// `lo`, then one for each network, in order of their names, then `docker_gwbridge`'s.
+    fn address_of_hostname(&self, container: &super::Container) -> Option<String> {
+        if self.shares_host(container.id) {
+            return self.facts.addresses.first().map(|(_, address)| address.clone());
+        }
+        self.in_hosts_file(container.id, &container.config.hostname)
+    }
+
+    /// `lo`, then one for each network. Engine 28 attaches the ingress network first, and
+    /// `docker_gwbridge` right after the first network. 20.10 has no fixed order.
     fn interfaces_of(&self, container: &super::Container) -> Vec<sh::Interface> {
         let mut all = vec![sh::Interface {
             name: "lo".to_owned(),
@@ -224,10 +240,17 @@ impl Engine {
             up: true,
             mtu: 65_536,
         }];
-        let own = container.endpoints.values().map(|endpoint| &**endpoint);
-        let endpoints = own
-            .filter(|e| !e.ip_address.is_empty())
-            .chain(self.gateway_of(container.id).map(|(endpoint, _)| endpoint));
+        let mut own =
+            Vec::from_iter(container.endpoints.iter().filter(|(_, it)| !it.ip_address.is_empty()));
+        let is_ordered = self.release() >= api::Release::V29;
+        if is_ordered {
+            own.sort_by_key(|(network, _)| container.ingress.as_ref() != Some(*network));
+        }
+        let mut endpoints = Vec::from_iter(own.into_iter().map(|(_, endpoint)| &**endpoint));
+        if let Some((bridge, _)) = self.gateway_of(container.id) {
+            let place = if is_ordered { endpoints.len().min(1) } else { endpoints.len() };
+            endpoints.insert(place, bridge);
+        }
         for (k, endpoint) in (0_u32..).zip(endpoints) {
             let (ip, bits) = (&endpoint.ip_address, endpoint.ip_prefix_len);
             let network = self.networks.get(&endpoint.network_id);
@@ -379,27 +402,16 @@ impl Engine {
         }
     }
 
-    /// Contents of a file of a container or all files of a directory of it.
+    /// A file or a directory of a container, as a tar archive.
     pub(super) fn read_out(&mut self, reference: &str, path: &str) -> Result<Response, ApiError> {
         let id = self.find(reference)?;
-        let missing = || {
+        let entry = self.view_of(id).and_then(|files| files.get(&os::absolute("/", path)).ok());
+        let entry = entry.ok_or_else(|| {
             ApiError::new(404, format!("Could not find the file {path} in container {reference}"))
-        };
-        let files = self.view_of(id).ok_or_else(missing)?;
-        let inner = os::files::absolute("/", path);
-        if let Ok(bytes) = files.read(&inner) {
-            return Ok(Response::Files(vec![(path.to_owned(), bytes)]));
-        }
-        if !files.is_dir(&inner) {
-            return Err(missing());
-        }
-        files.can_walk(&inner).map_err(|why| ApiError::new(500, why))?;
-        let found = files.walk(&inner).into_iter().filter(|(_, stat)| !stat.dir);
-        let read = found.filter_map(|(below, _)| {
-            let bytes = files.read(&format!("{inner}{below}")).ok()?;
-            Some((format!("{path}{below}"), bytes))
-        });
-        Ok(Response::Files(read.collect()))
+        })?;
+        let members = os::tar::members(api::COPIED, &entry)
+            .map_err(|why| ApiError::new(500, why.go_text()))?;
+        Ok(Response::Bytes(os::tar::pack(&members)))
     }
 
     pub(super) fn write_in(
@@ -407,7 +419,7 @@ impl Engine {
         reference: &str,
         path: &str,
         name: &str,
-        files: Vec<(String, Option<Vec<u8>>)>,
+        archive: &[u8],
         now: Timestamp,
     ) -> Result<Response, ApiError> {
         let id = self.find(reference)?;
@@ -417,7 +429,8 @@ impl Engine {
         }
         let mut top = os::files::absolute("/", path);
         // moby `pkg/archive/copy.go`, `PrepareArchiveCopy`: the client looks before it copies
-        let directory = files.first().is_some_and(|(_, content)| content.is_none());
+        let members = os::tar::unpack(archive).map_err(|why| ApiError::new(500, why.go_text()))?;
+        let directory = members.first().is_some_and(|(_, entry)| entry.stat().dir);
         let there = self.view_of(id).map_or(Err(Errno::NoEnt), |tree| tree.stat(path));
         let wants_directory = path.is_empty() || path.ends_with(['/', '.']);
         match there {
@@ -433,12 +446,13 @@ impl Engine {
             if tree.is_dir(&top) && !name.is_empty() {
                 top = format!("{}/{name}", top.trim_end_matches('/'));
             }
-            files.into_iter().try_for_each(|(below, content)| {
-                let place = format!("{top}{below}");
-                match content {
-                    Some(content) => tree.write(&place, content, now),
-                    None if tree.is_dir(&place) => Ok(()),
-                    None => tree.mkdir(&place, now),
+            members.into_iter().try_for_each(|(member, entry)| {
+                let place =
+                    format!("{top}{}", member.strip_prefix(api::COPIED).unwrap_or_default());
+                match (tree.is_dir(&place), entry.stat().dir) {
+                    (true, true) => Ok(()),
+                    (true, false) => Err(Errno::IsDir),
+                    (false, _) => tree.put(&place, entry, now),
                 }
             })
         });

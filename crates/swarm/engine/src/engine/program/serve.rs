@@ -72,6 +72,7 @@ impl Engine {
                 .own_address(container, host)
                 .filter(|address| self.ingress_towards(container, address).is_none()),
             NetRequest::Dns { .. }
+            | NetRequest::DnsAt { .. }
             | NetRequest::Reverse { .. }
             | NetRequest::FromOutside { .. } => None,
         };
@@ -164,6 +165,19 @@ impl Engine {
     pub(super) fn ask_docker(&mut self, key: &Key, number: u64, request: Box<Request>) {
         let call = self.note_question(key, number) | PROGRAM_CALLS;
         self.effects.push(EngineEffect::Docker { call, request });
+    }
+
+    /// The error of a program whose user may not write to the daemon's socket that it has mounted.
+    pub(super) fn socket_refusal(&self, key: &Key) -> Option<ApiError> {
+        let container = self.container(self.container_of(key)?)?;
+        let socket = container.mounts.iter().find(|it| it.source.ends_with("/docker.sock"))?;
+        let (files, config) = (&container.image.files, &container.config);
+        let mut user = os::users::User::of_container(files, &config.user);
+        let added = config.host.group_add.iter().filter_map(|it| os::users::group_id(files, it));
+        user.groups.extend(added);
+        let why = "permission denied while trying to connect to the Docker daemon socket";
+        let is_denied = !user.may_write(&self.files.stat(&socket.source).ok()?);
+        is_denied.then(|| ApiError::new(500, format!("{why} at unix://{}", socket.destination)))
     }
 
     /// The daemon's answer to a [`EngineEffect::Docker`].

@@ -94,7 +94,7 @@ fn exec_sees_the_containers_files_and_name() {
     let call = exec(&mut bench, "web", &["sh", "-c", &format!("echo new > {page}")], false);
     bench.answer(call).unwrap();
     let read = Request::ContainerReadFile { container: "web".into(), path: page.into() };
-    assert_eq!(bench.ask(read), Ok(Response::Files(vec![(page.into(), b"new\n".to_vec())])));
+    assert_eq!(bench.copied_file(read), b"new\n");
     let call = exec(&mut bench, "web", &["curl", "-s", "http://localhost/"], false);
     bench.answer(call).unwrap();
     assert_eq!(bench.outputs(call), "new\n");

@@ -12,18 +12,19 @@ use crate::engine::image::layers;
 use crate::engine::nfs::Program;
 use api::Timestamp;
 use os::files::{Entry, FileTree};
+use os::users::User;
 use os::{FileAnswer, FileAsk};
 
 const VOLUMES: &str = "/var/lib/docker/volumes";
 
 impl Engine {
     /// Answers a question about the machine's files by a program outside of all containers.
-    pub fn serve_own_files(&mut self, ask: &FileAsk, now: Timestamp) -> FileAnswer {
+    pub fn serve_own_files(&mut self, ask: &FileAsk, user: &User, now: Timestamp) -> FileAnswer {
         if self.nfs.mounts.is_empty() {
-            return self.serve_disk(ask, now);
+            return self.serve_disk(ask, user, now);
         }
-        // `df` lists the mounts of the tree that it is given.
-        for mount in self.nfs.mounted().filter(|_| ask.tool() == Some("df")) {
+        // `df` lists the mounts of the tree that it is given, and a server judges its own.
+        for mount in self.nfs.mounted().filter(|_| ask.tool() == Some("df") || !user.is_root()) {
             let (place, share) = (mount.wish.place.clone(), Some(mount.wish.device()));
             self.files.mounts.push(os::Mount {
                 place,
@@ -32,21 +33,22 @@ impl Engine {
                 share,
             });
         }
-        let answer =
-            self.within_exports(Program::OfMachine, ask, &|engine| engine.serve_disk(ask, now));
+        let answer = self.within_exports(Program::OfMachine(user.ids()), ask, &|engine| {
+            engine.serve_disk(ask, user, now)
+        });
         self.files.mounts.clear();
         answer
     }
 
-    fn serve_disk(&mut self, ask: &FileAsk, now: Timestamp) -> FileAnswer {
+    fn serve_disk(&mut self, ask: &FileAsk, user: &User, now: Timestamp) -> FileAnswer {
         if ask.may_reach(VOLUMES) || ask.may_reach(layers_folder(self.release())) {
-            return self.serve_root_dir(ask, now);
+            return self.serve_root_dir(ask, user, now);
         }
         let disk = self.disk_for(ask);
-        sh::serve(&mut self.files, ask, disk, now)
+        sh::serve_user(&mut self.files, ask, disk, (user, &[]), now).0
     }
 
-    fn serve_root_dir(&mut self, ask: &FileAsk, now: Timestamp) -> FileAnswer {
+    fn serve_root_dir(&mut self, ask: &FileAsk, user: &User, now: Timestamp) -> FileAnswer {
         let mut view = self.files.clone();
         let shows_volumes = view.is_dir(VOLUMES);
         for volume in self.volumes.values().filter(|_| shows_volumes) {
@@ -59,7 +61,7 @@ impl Engine {
             self.show_layers(&mut view, now);
         }
         let before = view.clone();
-        let answer = sh::serve(&mut view, ask, self.disk_for(ask), now);
+        let answer = sh::serve_user(&mut view, ask, self.disk_for(ask), (user, &[]), now).0;
         if view == before {
             return answer;
         }

@@ -83,8 +83,10 @@ pub(super) fn base(id: &str, version: &str) -> FileTree {
     for tool in ["ifconfig", "netstat"].into_iter().filter(|_| bash) {
         put(&mut tree, &format!("/sbin/{tool}"), &format!("tool {tool}"));
     }
-    let opened = tree.set_mode("/tmp", 0o1777, Timestamp(0));
-    assert!(opened.is_ok(), "an image has no /tmp");
+    for folder in ["/tmp", "/var/tmp"] {
+        let opened = tree.set_mode(folder, 0o1777, Timestamp(0));
+        assert!(opened.is_ok(), "an image has no {folder}");
+    }
     let shell = if bash { "bash" } else { "sh" };
     let web = if id == "alpine" { "" } else { "www-data:x:33:33:www-data:/var/www:/bin/false\n" };
     let users = format!(
@@ -157,6 +159,13 @@ fn identify(tree: &mut FileTree, id: &str, name: &str, version: &str) {
     }
 }
 
+/// Whether the real image leaves a path to root, if it is built on `base` and runs as root. Its
+/// software may have given any other one to a user of its own.
+pub(super) fn is_left_to_root(base: &FileTree, path: &str) -> bool {
+    const SYSTEM: [&str; 6] = ["/bin", "/etc", "/lib", "/root", "/sbin", "/usr"];
+    path.is_empty() || base.exists(path) && SYSTEM.iter().any(|it| os::files::is_within(path, it))
+}
+
 /// Adds `NAME:NUMBER` as a user with a group of its own, unless the name is taken.
 pub(super) fn add_user(tree: &mut FileTree, account: &str) {
     let Some((name, id)) = account.split_once(':') else { return };
@@ -167,5 +176,7 @@ pub(super) fn add_user(tree: &mut FileTree, account: &str) {
             write(tree, file, &(text + &line));
         }
     }
-    add_folder(tree, &format!("/home/{name}"));
+    let (home, id) = (format!("/home/{name}"), id.parse().unwrap_or(0));
+    add_folder(tree, &home);
+    let _given = tree.set_owner(&home, (id, id), Timestamp(0));
 }

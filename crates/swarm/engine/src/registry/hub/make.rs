@@ -149,7 +149,8 @@ impl Recipe<'_> {
 
     /// Gives an image its files and its configuration.
     pub(super) fn fill(&self, image: ImageData) -> ImageData {
-        let mut files = self.base();
+        let base = self.base();
+        let mut files = base.clone();
         let is = self.field("is");
         match is.split_once('=').unwrap_or((&is, self.tagged.version)) {
             ("", _) => {}
@@ -166,13 +167,19 @@ impl Recipe<'_> {
             put(&mut files, &format!("/usr/bin/{program}"), &format!("packages check {check}"));
         }
         let (user, working_dir) = (self.field("user"), self.field("dir"));
-        for account in words(&format!("{user} {}", self.field("users"))) {
-            files::add_user(&mut files, &account);
-        }
         for dir in words(&format!("{working_dir} {}", self.field("dirs"))) {
             let _made = files.mkdir_all(&dir, Timestamp(0));
         }
         let (entrypoint, cmd, has_page) = self.start(&mut files, &working_dir);
+        let is_distribution = first_word(self.row.field("on")).0.ends_with('=');
+        if !is_distribution && is != "hello" {
+            let runs_as_root =
+                user.is_empty() && is != "stand-in" && self.furnish(&mut files.clone()).is_none();
+            files.assume_attributes(&|path| runs_as_root && files::is_left_to_root(&base, path));
+        }
+        for account in words(&format!("{user} {}", self.field("users"))) {
+            files::add_user(&mut files, &account);
+        }
         let user = self.furnish(&mut files).unwrap_or(&user);
         let origin = (!matches!(&*is, "stand-in" | "hello")).then(|| Origin {
             repository: self.name.to_owned(),

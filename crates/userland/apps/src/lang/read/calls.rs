@@ -47,6 +47,10 @@ impl Reader<'_, '_> {
     /// Calls what the names of `path` lead to; `held` are the arguments given on the way.
     pub(super) fn library(&mut self, path: &str, held: &Entries, given: Entries) -> Read {
         let name = path.rsplit('.').next().unwrap_or(path);
+        self.reply.drops_cookie |= has(
+            "cookie clearCookie set_cookie delete_cookie SetCookie setcookie session_start",
+            name,
+        );
         let areas = [Self::web, Self::store, Self::printing, Self::system, Self::conversion];
         for area in areas {
             if let Some(value) = area(self, (path, name), held, &given)? {
@@ -271,11 +275,12 @@ impl Reader<'_, '_> {
         let whole = absolute(&self.cx.place.cwd, file);
         let change = |this: &mut Self, text: Option<&str>, appends: bool| {
             let failure = this.once(&mut |cx| {
-                let done = match text {
-                    None => cx.files.mkdir_all(&whole, cx.now),
-                    Some(text) if appends => cx.files.append(&whole, text.as_bytes(), cx.now),
-                    Some(text) => cx.files.write(&whole, text.into(), cx.now),
-                };
+                let now = cx.now;
+                let done = cx.change_as_user(|files| match text {
+                    None => files.mkdir_all(&whole, now),
+                    Some(text) if appends => files.append(&whole, text.as_bytes(), now),
+                    Some(text) => files.write(&whole, text.into(), now),
+                });
                 done.err().map(|why| why.text().to_owned()).unwrap_or_default()
             })?;
             if failure.is_empty() { Ok(()) } else { Err(this.file_error(file, &failure)) }
@@ -314,7 +319,10 @@ impl Reader<'_, '_> {
 
     fn file_error(&self, file: &str, why: &str) -> Stop {
         let (is_missing, small) = (why == os::Errno::NoEnt.text(), why.to_ascii_lowercase());
+        let is_denied = why == os::Errno::Access.text();
         Stop::Raise(match self.language {
+            Python if is_denied => format!("PermissionError: [Errno 13] {why}: '{file}'"),
+            Node if is_denied => format!("Error: EACCES: {small}, open '{file}'"),
             Python if is_missing => format!("FileNotFoundError: [Errno 2] {why}: '{file}'"),
             Python => format!("OSError: {why}: '{file}'"),
             Node if is_missing => format!("Error: ENOENT: {small}, open '{file}'"),

@@ -20,6 +20,8 @@ pub(in super::super) struct Reply {
     pub(in super::super) file: Option<String>,
     /// Only running the route would tell the answer.
     pub(in super::super) is_unknown: bool,
+    /// The route sets a cookie through its framework, which the lab does not send.
+    pub(in super::super) drops_cookie: bool,
     /// The file and line to blame for that, as a note names them.
     pub(in super::super) place: Option<String>,
 }

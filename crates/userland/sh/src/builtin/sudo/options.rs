@@ -13,6 +13,12 @@ pub(super) struct Wish {
     /// The command begins in the user's home.
     pub(super) login: bool,
     pub(super) sets_home: bool,
+    /// `su -s`: the account's own shell does not count.
+    pub(super) names_shell: bool,
+    /// `sudo -n`: a password is an error.
+    pub(super) never_asks: bool,
+    /// `sudo -S`: a password needs no terminal.
+    pub(super) reads_password: bool,
     pub(super) keeps_all: bool,
     pub(super) kept: Vec<String>,
     pub(super) assigned: Vec<(String, String)>,
@@ -96,7 +102,8 @@ impl Wish {
                 ('H', _) => wish.sets_home = true,
                 ('i', _) => wish.login = true,
                 ('s', _) => in_shell = true,
-                // the others are about the password, for which root is not asked
+                ('n', _) => wish.never_asks = true,
+                ('S', _) => wish.reads_password = true,
                 (letter, _) => may_be_alone |= "Kkv".contains(letter),
             }
         }
@@ -130,7 +137,9 @@ impl Wish {
             for option in SU.read(&mut words)? {
                 match option {
                     ('c', Some(text)) => wish.command.extend(["-c".to_owned(), text]),
-                    ('s', Some(path)) if path.ends_with("/sh") || path.ends_with("/bash") => {}
+                    ('s', Some(path)) if path.ends_with("/sh") || path.ends_with("/bash") => {
+                        wish.names_shell = true
+                    }
                     ('s', Some(path)) => return api::lacking(format!("su -s {path}")),
                     ('w', Some(names)) => wish.kept.extend(names.split(',').map(str::to_owned)),
                     ('l', _) => wish.login = true,

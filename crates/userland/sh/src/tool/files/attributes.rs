@@ -64,8 +64,9 @@ impl Job<'_> {
             return;
         }
 
-        let whose = [args.value("-o").unwrap_or("0"), args.value("-g").unwrap_or("0")].join(":");
-        let Some(owner) = self.owner(&whose, (0, 0)) else { return };
+        let whose = ["-o", "-g"].map(|option| args.value(option).unwrap_or_default()).join(":");
+        let own = self.tree.user().map_or((0, 0), os::users::User::ids);
+        let Some(owner) = self.owner(&whose, own) else { return };
         let Some(mode) = new_mode(0, args.value("-m").unwrap_or("755")) else {
             return self.error(format!("invalid mode '{}'", args.value("-m").unwrap_or_default()));
         };
@@ -102,6 +103,10 @@ impl Job<'_> {
     /// `user:group` as numbers; what is left out stays as it is.
     fn owner(&mut self, whose: &str, old: (u32, u32)) -> Option<(u32, u32)> {
         let (user, group) = whose.split_once([':', '.']).unwrap_or((whose, ""));
+        // `deploy:` means that user's own group.
+        let account = os::users::Account::find(self.tree, user)
+            .filter(|_| whose.ends_with(':') && self.name == "chown");
+        let old = (old.0, account.map_or(old.1, |account| account.user.gid));
         let id = |list, name: &str, old| {
             if name.is_empty() { Some(old) } else { self.id_of(list, name) }
         };

@@ -82,8 +82,10 @@ impl Job<'_> {
                 continue;
             }
             let keeps = args.has("-n");
+            let entry =
+                if args.has("-a") || args.has("-p") { entry } else { entry.owned_by((0, 0)) };
             if let Err(error) = merge(self.tree, entry, &to, keeps, self.now) {
-                let shown = if target.ends_with('/') { to } else { target.clone() };
+                let shown = self.shown(&target, &to);
                 self.error(format!(
                     "cannot create {} '{shown}': {error}",
                     if is_dir { "directory" } else { "regular file" }
@@ -147,6 +149,7 @@ pub(super) fn merge(
         Node::File(_) if keeps && tree.exists(to) => Ok(()),
         Node::Dir(_) if tree.exists(to) => Err(Errno::Exist),
         Node::File(_) if tree.is_dir(to) => Err(Errno::IsDir),
+        Node::File(_) if tree.user().is_some() => tree.overwrite(to, entry, now),
         Node::Dir(_) | Node::File(_) => tree.put(to, entry, now),
     }
 }

@@ -66,11 +66,15 @@ impl Job<'_> {
             return self.error(format!("'{user}': no such user"));
         };
         let gid = self.id_of("group", if group.is_empty() { field(&row, 3) } else { group });
+        let process = self.tree.user().filter(|_| args.rest.is_empty()).cloned();
+        let gid = process.as_ref().map(|process| process.gid).or(gid);
         let mut groups = vec![gid.unwrap_or(0)];
         // a group that is given with the user is the only one
         for line in self.rows("group").iter().filter(|_| group.is_empty() && !row.is_empty()) {
-            let is_member = field(line, 3).split(',').any(|name| name == field(&row, 0));
-            groups.extend(field(line, 2).parse().ok().filter(|id| is_member && gid != Some(*id)));
+            let is_listed = field(line, 3).split(',').any(|name| name == field(&row, 0));
+            // A process keeps the groups of its login.
+            let has = |id: &u32| process.as_ref().map_or(is_listed, |process| process.is_in(*id));
+            groups.extend(field(line, 2).parse().ok().filter(|id| has(id) && gid != Some(*id)));
         }
         let is_supplemented = args.rest.is_empty() && !self.groups.is_empty();
         if is_supplemented {
@@ -126,6 +130,9 @@ impl Job<'_> {
         if let Some(option) = args.unknown() {
             return Err((api::not_modelled(&option.name).into(), 2));
         }
+        if self.tree.user().is_some() {
+            return Err((self.only_for_root().into(), 1));
+        }
         let value = |names: &[&'static str]| names.iter().find_map(|name| args.value(name));
         let (system, busybox) = (args.has("-r"), self.name == "adduser");
         let name = match (self.name, args.rest.as_slice()) {
@@ -158,6 +165,12 @@ impl Job<'_> {
                         new.unwrap_or(&old.clone()).clone_into(old);
                     }
                 })?;
+                if let Some(groups) = value(others).filter(|_| !args.has("-a")) {
+                    groups
+                        .split_terminator(',')
+                        .try_for_each(|it| self.known("group", it).map(drop))?;
+                    self.leave_groups(name)?;
+                }
             }
             _ => {
                 let uid = self.free_id("passwd", name, args.value("-u"), system, args.has("-o"))?;
@@ -174,7 +187,12 @@ impl Job<'_> {
                 };
                 let home =
                     value(&["-d", "-h"]).map_or_else(|| format!("/home/{name}"), str::to_owned);
-                let shell = if busybox && system { "/sbin/nologin" } else { "/bin/sh" };
+                let is_debians = busybox && !system && self.tree.is_dir("/etc/apt");
+                let shell = match (busybox, system) {
+                    (true, true) => "/sbin/nologin",
+                    _ if is_debians => "/bin/bash",
+                    _ => "/bin/sh",
+                };
                 let (about, shell) =
                     (value(about).unwrap_or(""), args.value("-s").unwrap_or(shell));
                 self.add_row("passwd", &format!("{name}:x:{uid}:{gid}:{about}:{home}:{shell}"))?;
@@ -187,10 +205,39 @@ impl Job<'_> {
                         (format!("cannot create directory {home}: {error}").into(), 12)
                     })?;
                 }
+                if is_debians {
+                    self.finish_as_debian(name, &home, args.has("-D"))?;
+                }
             }
         }
         let mut groups = value(others).unwrap_or("").split_terminator(',');
         groups.try_for_each(|group| self.join(name, group))
+    }
+
+    /// Debian's `adduser` also closes the home, adds the group `users`, and asks for a password.
+    fn finish_as_debian(&mut self, user: &str, home: &str, skips_password: bool) -> Done {
+        if self.tree.stat(home).is_ok_and(|stat| stat.entries == 0) {
+            let _closed = self.tree.set_mode(home, 0o700, self.now);
+        }
+        self.notes.extend((!skips_password).then(|| api::note!("note.sh.password")));
+        self.join(user, "users")
+    }
+
+    fn only_for_root(&self) -> String {
+        if self.name.starts_with("add") {
+            return "Only root may add a user or group to the system.".to_owned();
+        }
+        let list = if self.name == "groupadd" { "group" } else { "passwd" };
+        format!("Permission denied.\n{}: cannot lock /etc/{list}; try again later.", self.name)
+    }
+
+    /// Takes a user out of all supplementary groups.
+    fn leave_groups(&mut self, user: &str) -> Done {
+        let mut rows = self.rows("group");
+        for members in rows.iter_mut().filter_map(|row| row.get_mut(3)) {
+            *members = Vec::from_iter(members.split(',').filter(|it| *it != user)).join(",");
+        }
+        self.put_rows("group", &rows)
     }
 
     /// `gpasswd -a USER GROUP` and `gpasswd -d USER GROUP`.

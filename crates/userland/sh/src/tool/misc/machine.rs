@@ -15,9 +15,13 @@ pub(super) fn tell(ctx: &mut Ctx<'_>, facts: &Facts) -> Flow {
                 ctx.line(facts.hostname.split('.').next().unwrap_or_default())
             }
             None | Some("-f" | "--fqdn") => ctx.print(format!("{}\n", facts.hostname)),
-            Some("-i" | "--ip-address") => {
-                ctx.print(format!("{}\n", facts.address().unwrap_or("127.0.0.1")))
-            }
+            Some("-i" | "--ip-address") => match &facts.own_address {
+                Some(address) => ctx.line(address),
+                None if ctx.env.busybox => {
+                    return ctx.fail(format!("{}: Unknown host", facts.hostname));
+                }
+                None => return ctx.fail("Name or service not known"),
+            },
             Some("-I" | "--all-ip-addresses") => {
                 let all = facts.interfaces.iter().filter(|i| i.name != "lo");
                 let all: Vec<&str> = all.filter_map(|i| i.cidr.split('/').next()).collect();
@@ -79,7 +83,7 @@ fn uname(ctx: &mut Ctx<'_>, facts: &Facts, words: &[String]) -> Flow {
 
 fn set_hostname(ctx: &mut Ctx<'_>, name: &str) -> Flow {
     // only a container lacks tools, so that tells it from a machine
-    if !ctx.lacks.is_empty() {
+    if !ctx.lacks.is_empty() || !ctx.env.user.is_root() {
         return ctx.fail(if ctx.env.busybox {
             "sethostname: Operation not permitted"
         } else {

@@ -1,31 +1,80 @@
 //! `nslookup`, `getent`, `dig` and `host`: one question to the network each.
+//!
+//! **Left out:** records other than A and PTR.
 
 use super::super::{Ctx, Event, Flow};
 use crate::step::{Answer, Ask};
 use os::net::{NetAnswer, NetRequest};
 
+#[rustfmt::skip] // one name a line would fill half a page
+const RECORD_TYPES: [&str; 14] = [
+    "A", "AAAA", "ANY", "AXFR", "CAA", "CNAME", "DNSKEY", "DS", "MX", "NS", "PTR", "SOA", "SRV",
+    "TXT",
+];
+
+/// What a command line asks.
+#[derive(Default)]
+struct Query {
+    name: Option<String>,
+    server: Option<String>,
+    /// In capitals.
+    record: Option<String>,
+}
+
+impl Query {
+    fn read(tool: &str, words: Vec<String>) -> Self {
+        let (mut query, mut operands) = (Self::default(), Vec::new());
+        let mut words = words.into_iter();
+        while let Some(word) = words.next() {
+            let capitals = word.to_ascii_uppercase();
+            let is_type = RECORD_TYPES.contains(&capitals.as_str());
+            match capitals.split_once('=') {
+                Some(("-TYPE" | "-Q" | "-QUERY" | "-QUERYTYPE", record)) => {
+                    query.record = Some(record.to_owned());
+                }
+                _ if word == "-t" => query.record = words.next().map(|it| it.to_ascii_uppercase()),
+                _ if word.starts_with(['-', '+']) => {}
+                _ if let Some(server) = word.strip_prefix('@') => {
+                    query.server = Some(server.into())
+                }
+                _ if tool == "dig" && is_type => query.record = Some(capitals),
+                _ => operands.push(word),
+            }
+        }
+        let mut operands = operands.into_iter().skip(usize::from(tool == "getent"));
+        query.name = operands.next();
+        if matches!(tool, "nslookup" | "host") {
+            query.server = operands.next();
+        }
+        query
+    }
+}
+
 /// `nslookup`, `dig`, `host`, `getent`.
 pub(super) fn lookup(ctx: &mut Ctx<'_>, event: Event) -> Flow {
-    let words: Vec<String> =
-        ctx.args().into_iter().filter(|w| !w.starts_with(['-', '+', '@'])).collect();
-    let getent = ctx.name() == "getent";
-    let name = if getent { words.get(1) } else { words.first() };
-    let Some(name) = name.cloned() else {
+    let Query { name, server, record } = Query::read(ctx.name(), ctx.args());
+    let Some(name) = name else {
         let usage = format!("Usage: {} [HOST]", ctx.name());
         ctx.complain(usage);
         return Flow::Exit(1);
     };
-    match event {
-        Event::Answer(Answer::Net(answer)) => match ctx.name() {
-            "getent" => getent_tell(ctx, &name, words.first().map_or("", String::as_str), answer),
-            "dig" => dig_tell(ctx, &name, answer),
-            "host" => host_tell(ctx, &name, answer),
-            _ => nslookup_tell(ctx, &name, answer),
-        },
-        _ if is_address(&name) && !getent => {
-            Flow::Ask(Ask::Net(NetRequest::Reverse { addr: name }))
-        }
-        _ => Flow::Ask(Ask::Net(NetRequest::Dns { name })),
+    let is_reverse = is_address(&name) && ctx.name() != "getent";
+    if let Some(record) = record.as_ref().filter(|it| *it != if is_reverse { "PTR" } else { "A" }) {
+        ctx.complain(api::not_modelled(api::note!("note.net.dns-record", record)));
+        return Flow::Exit(1);
+    }
+    let Event::Answer(Answer::Net(answer)) = event else {
+        return Flow::Ask(Ask::Net(match server {
+            _ if is_reverse => NetRequest::Reverse { addr: name },
+            Some(server) => NetRequest::DnsAt { server, name },
+            None => NetRequest::Dns { name },
+        }));
+    };
+    match ctx.name() {
+        "getent" => getent_tell(ctx, &name, ctx.words.get(1).map_or("", String::as_str), answer),
+        "dig" => dig_tell(ctx, &name, answer),
+        "host" => host_tell(ctx, &name, answer),
+        _ => nslookup_tell(ctx, &name, answer, record.is_none()),
     }
 }
 
@@ -40,7 +89,8 @@ fn zone(addr: &str) -> String {
     format!("{}.in-addr.arpa", parts.join("."))
 }
 
-fn nslookup_tell(ctx: &mut Ctx<'_>, name: &str, answer: NetAnswer) -> Flow {
+/// Without a type, `nslookup` also asks for AAAA records.
+fn nslookup_tell(ctx: &mut Ctx<'_>, name: &str, answer: NetAnswer, asks_twice: bool) -> Flow {
     let server = match &answer {
         NetAnswer::Addresses { server, .. }
         | NetAnswer::Name { server, .. }
@@ -57,7 +107,7 @@ fn nslookup_tell(ctx: &mut Ctx<'_>, name: &str, answer: NetAnswer) -> Flow {
             for addr in addrs {
                 ctx.print(format!("Name:\t{name}\nAddress: {addr}\n"));
             }
-            ctx.print("\nNon-authoritative answer:\n\n");
+            ctx.print(if asks_twice { "\nNon-authoritative answer:\n\n" } else { "\n" });
             Flow::Exit(0)
         }
         NetAnswer::Name { name: found, .. } => {
@@ -70,9 +120,8 @@ fn nslookup_tell(ctx: &mut Ctx<'_>, name: &str, answer: NetAnswer) -> Flow {
             Flow::Exit(1)
         }
         _ => {
-            ctx.print(format!(
-                "** server can't find {name}: NXDOMAIN\n\n** server can't find {name}: NXDOMAIN\n\n"
-            ));
+            let line = format!("** server can't find {name}: NXDOMAIN\n\n");
+            ctx.print(line.repeat(1 + usize::from(asks_twice)));
             Flow::Exit(1)
         }
     }

@@ -46,12 +46,9 @@ pub(super) fn list(ctx: &mut Ctx<'_>, facts: &Facts) {
 }
 
 /// The address of a socket that takes IPv4 alone.
-const fn ipv4_address(listener: &Listener) -> Option<&'static str> {
+fn ipv4_address(listener: &Listener) -> Option<&str> {
     let (_, name) = &listener.program;
-    if listener.is_loopback_only {
-        return Some("127.0.0.1");
-    }
-    if name.is_empty() { Some("0.0.0.0") } else { None }
+    listener.address.as_deref().or(name.is_empty().then_some("0.0.0.0"))
 }
 
 fn netstat_row(listener: &Listener, columns: Columns) -> String {

@@ -55,6 +55,9 @@ impl Fetch {
         if ctx.stdout_tty && ctx.words.iter().any(|word| word == "--retry") {
             ctx.complain(api::without_effect("curl --retry"));
         }
+        if let Some(file) = args.values("-b").find(|value| !value.contains('=')) {
+            ctx.complain(api::without_effect(format!("curl -b {file}")));
+        }
         let has = |name| args.has(name);
         if has("-6") {
             ctx.complain(super::no_ipv6("curl -6"));
@@ -125,7 +128,7 @@ impl Fetch {
             "header" => self.sent.push(value),
             "user-agent" => self.sent.push(format!("User-Agent: {value}")),
             "referer" => self.sent.push(format!("Referer: {value}")),
-            "cookie" => self.sent.push(format!("Cookie: {value}")),
+            "cookie" if value.contains('=') => self.sent.push(format!("Cookie: {value}")),
             "user" => self.sent.push(format!("Authorization: Basic {}", STANDARD.encode(value))),
             "json" => {
                 let own =
