@@ -16,6 +16,9 @@ use shell::Desk;
 const MAX_CHECKPOINTS: usize = 48;
 /// The [`share::effort`] after which there is another one, so that no instant is far from one.
 const EFFORT_BETWEEN: u64 = 5_000;
+/// After a checkpoint each machine is copied when it next changes, with all its tasks. So a large
+/// lab has this effort between them for each task, and their share of the time stays the same.
+const EFFORT_PER_TASK: u64 = 150;
 
 pub(super) struct Checkpoint<M> {
     moment: Moment,
@@ -181,6 +184,11 @@ impl<W: Witness> Keeper<W> {
     }
 }
 
+fn effort_between(desk: &Desk) -> u64 {
+    let tasks = desk.view().swarm.as_ref().map_or(0, |swarm| swarm.tasks.len());
+    EFFORT_BETWEEN.max(EFFORT_PER_TASK * tasks as u64)
+}
+
 /// If there are too many checkpoints, the place of the one whose neighbours are closest in effort.
 /// The first and the last stay, and among equals the older one goes.
 fn spare(efforts: &[u64]) -> Option<usize> {
@@ -221,7 +229,7 @@ impl<W: Witness> Listener for Keeper<W> {
             self.step_start = Some(self.checkpoint(playthrough));
         }
         let last_effort = self.checkpoints.last().map_or(0, |last| last.moment.effort);
-        if playthrough.effort() > last_effort + EFFORT_BETWEEN {
+        if playthrough.effort() > last_effort + effort_between(playthrough.desk()) {
             self.add_checkpoint(playthrough);
         }
     }
