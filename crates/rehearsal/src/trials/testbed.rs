@@ -3,6 +3,7 @@
 use api::{ContainerId, ContainerStatusWord, SECOND_US, Task, TaskState, Timestamp};
 use lab::{MachineView, ServiceView, SwarmView};
 use shell::{Desk, DeskInput};
+use std::collections::BTreeMap;
 
 /// How long a typed command may run.
 const LINE_US: u64 = 120 * SECOND_US;
@@ -15,6 +16,9 @@ pub struct Replay {
     /// The instant that the lab has reached.
     pub now: Timestamp,
 }
+
+/// A task whose container runs, with its machine and that container.
+pub(crate) type Alive<'t> = (&'t Task, &'t MachineView, ContainerId);
 
 #[derive(Clone)]
 pub(crate) struct Testbed {
@@ -110,16 +114,25 @@ impl Testbed {
     }
 
     /// The tasks of a service whose containers run, whatever the swarm says of them.
-    pub(crate) fn alive(
-        &self,
-        service: &str,
-    ) -> impl Iterator<Item = (&Task, &MachineView, ContainerId)> {
-        self.tasks(service).filter_map(|task| {
-            let machine = self.machine_of(task).filter(|machine| machine.powered)?;
-            let own =
-                machine.containers.iter().find(|container| container.task == Some(task.id))?;
-            (own.status == ContainerStatusWord::Running).then_some((task, machine, own.id))
-        })
+    pub(crate) fn alive(&self, service: &str) -> impl Iterator<Item = Alive<'_>> {
+        self.tasks(service).filter_map(|task| self.if_alive(task))
+    }
+
+    /// Like [`Self::alive`], for all services in one pass.
+    pub(crate) fn alive_by_service(&self) -> BTreeMap<&str, Vec<Alive<'_>>> {
+        let mut all = BTreeMap::<_, Vec<_>>::new();
+        for task in self.swarm().into_iter().flat_map(|swarm| &swarm.tasks) {
+            all.entry(task.service_annotations.name.as_str())
+                .or_default()
+                .extend(self.if_alive(task));
+        }
+        all
+    }
+
+    fn if_alive<'t>(&'t self, task: &'t Task) -> Option<Alive<'t>> {
+        let machine = self.machine_of(task).filter(|machine| machine.powered)?;
+        let own = machine.containers.iter().find(|container| container.task == Some(task.id))?;
+        (own.status == ContainerStatusWord::Running).then_some((task, machine, own.id))
     }
 
     /// The tasks of a service that serve: the swarm says so, and their containers really run.

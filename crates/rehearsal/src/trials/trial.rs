@@ -4,7 +4,7 @@ use crate::diagnosis::endpoints::Endpoint;
 use crate::trials::baseline::{Baseline, Service};
 use crate::trials::fault::{Fault, Outage, ServiceFault};
 use crate::trials::proxy::PROXY;
-use crate::trials::testbed::{Replay, Testbed};
+use crate::trials::testbed::{Alive, Replay, Testbed};
 use crate::trials::traffic::{End, PATIENCE_US, SLOW_US, TICK_US, Traffic, Watch};
 use api::{SECOND_US, TaskId, TaskState, UpdateState};
 
@@ -70,8 +70,7 @@ impl<'a> Seen<'a> {
         Self { service, traffic, running: 0, away_us: 0, doubled: Vec::new() }
     }
 
-    fn count(&mut self, testbed: &Testbed) {
-        let alive: Vec<_> = testbed.alive(&self.service.full_name).collect();
+    fn count(&mut self, alive: &[Alive<'_>]) {
         self.running =
             alive.iter().filter(|(task, ..)| task.status.state == TaskState::Running).count();
         for (at, data) in self.service.data.iter().enumerate().filter(|_| alive.len() > 1) {
@@ -106,9 +105,12 @@ impl<'a> Trial<'a> {
             let replies = testbed.desk.take_replies();
             let now = testbed.desk.now();
             let has_changed = revision.replace(testbed.desk.view().revision) != revision;
+            let alive = has_changed.then(|| testbed.alive_by_service());
             for seen in seen.iter_mut() {
-                if has_changed {
-                    seen.count(testbed);
+                if let Some(alive) = &alive {
+                    seen.count(
+                        alive.get(seen.service.full_name.as_str()).map_or(&[], Vec::as_slice),
+                    );
                 }
                 seen.traffic.iter_mut().for_each(|traffic| traffic.hear(&replies, now));
                 seen.away_us += if seen.running == 0 { TICK_US } else { 0 };

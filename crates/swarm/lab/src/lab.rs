@@ -511,10 +511,10 @@ impl Lab {
         Rc::make_mut(&mut self.catalog).set_layer_us(us);
     }
 
-    /// The image that a pull finds.
+    /// The image that a pull finds, to be read and not stored in a lab.
     #[must_use]
     pub fn image(&self, reference: &Reference) -> Option<Rc<engine::registry::ImageData>> {
-        let reply = self.catalog.fetch(&reference.clone().with_default_tag());
+        let reply = self.catalog.peek(&reference.clone().with_default_tag());
         if let engine::FetchReply::Found { image, .. } = reply { Some(image) } else { None }
     }
 

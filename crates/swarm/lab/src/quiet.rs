@@ -4,7 +4,7 @@ use crate::lab::Lab;
 use crate::request::WebRequest;
 use api::{LocalNodeState, NodeState, TaskState, UpdateState};
 use node::Node;
-use std::collections::BTreeSet;
+use std::collections::{BTreeMap, BTreeSet};
 
 /// How long the leader's loops take to see a change, at most.
 const SEEN_US: u64 = 500_000;
@@ -60,17 +60,22 @@ impl Lab {
                 }
             }
         });
+        if !tasks {
+            return false;
+        }
+        let mut places = BTreeMap::<_, BTreeSet<_>>::new();
+        for task in &swarm.tasks {
+            let place = (task.slot, task.node_id.filter(|_| task.slot == 0));
+            places.entry(task.service_id).or_default().insert(place);
+        }
         let services = swarm.services.iter().all(|s| {
-            let of_service = swarm.tasks.iter().filter(|t| t.service_id == Some(s.service.id));
-            let places: BTreeSet<_> = of_service
-                .map(|task| (task.slot, task.node_id.filter(|_| task.slot == 0)))
-                .collect();
+            let made = places.get(&Some(s.service.id)).map_or(0, BTreeSet::len);
             let updated = s.service.update_status.as_ref().is_none_or(|update| {
                 !matches!(update.state, UpdateState::Updating | UpdateState::RollbackStarted)
             });
             // the loops have seen it, and every place has had a task
             let seen = self.now.since_us(s.service.meta.updated_at) >= SEEN_US;
-            updated && seen && u64::try_from(places.len()).is_ok_and(|made| made >= s.desired)
+            updated && seen && u64::try_from(made).is_ok_and(|made| made >= s.desired)
         });
         let leader = self.view.machines.iter().find(|m| m.leads);
         let nodes = swarm.nodes.iter().all(|node| {
@@ -91,6 +96,6 @@ impl Lab {
                 NodeState::Unknown | NodeState::Disconnected => false,
             }
         });
-        tasks && services && nodes
+        services && nodes
     }
 }

@@ -386,6 +386,17 @@ impl Engine {
         self.newest_first().map(Container::unsized_summary).collect()
     }
 
+    /// The containers of a task with their states, newest first.
+    pub fn containers_of(
+        &self,
+        task: api::TaskId,
+    ) -> impl Iterator<Item = (ContainerId, api::ContainerStatusWord)> {
+        let task = task.to_string();
+        self.newest_first()
+            .filter(move |it| it.config.labels.get("com.docker.swarm.task.id") == Some(&task))
+            .map(|it| (it.id, it.state.status))
+    }
+
     /// The ids of all containers, newest first.
     pub fn container_ids(&self) -> impl Iterator<Item = ContainerId> {
         self.order.iter().rev().copied()

@@ -23,6 +23,9 @@ pub struct Catalog {
     pub(super) pushed: Pushed,
 }
 
+/// [`hub::find`], with or without its cache.
+type Finder = fn(Release, &Reference) -> hub::cache::Found;
+
 impl Catalog {
     /// Docker Hub as far as a course needs it, on the day of a release.
     #[must_use]
@@ -101,6 +104,17 @@ impl Catalog {
     /// A public registry's answer to a pull of `reference`.
     #[must_use]
     pub fn fetch(&self, reference: &Reference) -> FetchReply {
+        self.answer(reference, |release, it| Some(hub::find(release, it)?.map(Rc::new)))
+    }
+
+    /// Like [`Self::fetch`], for an image that is only read. It may come from a cache, so no lab
+    /// may store it: a saved lab's bytes tell which values are shared.
+    #[must_use]
+    pub fn peek(&self, reference: &Reference) -> FetchReply {
+        self.answer(reference, hub::cache::find)
+    }
+
+    fn answer(&self, reference: &Reference, find: Finder) -> FetchReply {
         if self.pushed.has(&reference.host, &reference.path) {
             return FetchReply::Pushed;
         }
@@ -113,12 +127,12 @@ impl Catalog {
             Some((_, image)) => {
                 FetchReply::Found { image: Rc::clone(image), layer_us: self.layer_us }
             }
-            None => self.look_up(reference),
+            None => self.look_up(reference, find),
         }
     }
 
     /// The answer for an image that needs the tables.
-    fn look_up(&self, reference: &Reference) -> FetchReply {
+    fn look_up(&self, reference: &Reference, find: Finder) -> FetchReply {
         if let Some(gone) = self.hub.and_then(|release| hub::Gone::of(release, reference)) {
             let is_denied = gone.lacks == hub::Lacks::Repository;
             return FetchReply::Gone { is_denied, note: gone.note(reference) };
@@ -126,8 +140,8 @@ impl Catalog {
         let tags = self.recorded(reference);
         let image = match tags.and_then(|tags| tags.get(&hub::full_tag(self.hub?, reference)?)) {
             Some(image) => Rc::clone(image),
-            None => match (self.hub.and_then(|release| hub::find(release, reference)), tags) {
-                (Some(Some(image)), _) => Rc::new(image),
+            None => match (self.hub.and_then(|release| find(release, reference)), tags) {
+                (Some(Some(image)), _) => image,
                 _ if let Some(stand_ins) = self.stand_ins.get(&reference.familiar_name()) => {
                     Rc::new(stand_ins.image(reference))
                 }

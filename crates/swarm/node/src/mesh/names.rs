@@ -2,7 +2,7 @@
 //! (libnetwork `resolver.go`, `sandbox.go`).
 
 use crate::{Machine, Node};
-use api::{ContainerId, ContainerStatusWord, ContainerSummary, NetworkId, ServiceId, TaskId};
+use api::{ContainerId, ContainerStatusWord, NetworkId, ServiceId, TaskId};
 use engine::EndpointRecord;
 use sim::Streams;
 
@@ -32,11 +32,6 @@ pub enum Owner {
 #[must_use]
 pub fn bare(cidr: &str) -> &str {
     cidr.split('/').next().unwrap_or(cidr)
-}
-
-fn is_of(task: TaskId) -> impl Fn(&ContainerSummary) -> bool {
-    let task = task.to_string();
-    move |container| container.labels.get("com.docker.swarm.task.id") == Some(&task)
 }
 
 impl Node {
@@ -165,7 +160,7 @@ impl Node {
     /// The container behind a record: that of the task, else a plain one with that address.
     #[must_use]
     pub fn container_of(&self, task: TaskId, address: &str) -> Option<ContainerId> {
-        let found = self.engine.summaries().into_iter().find(is_of(task)).map(|c| c.id);
+        let found = self.engine.containers_of(task).next().map(|(id, _)| id);
         found.or_else(|| self.engine.container_at(address).map(|(id, _)| id))
     }
 
@@ -173,8 +168,7 @@ impl Node {
     #[must_use]
     pub fn running(&self, task: TaskId) -> Option<ContainerId> {
         let alive = [ContainerStatusWord::Running, ContainerStatusWord::Paused];
-        let mut own = self.engine.summaries().into_iter().filter(is_of(task));
-        own.find(|container| alive.contains(&container.state.status)).map(|container| container.id)
+        self.engine.containers_of(task).find(|(_, status)| alive.contains(status)).map(|(id, _)| id)
     }
 
     /// Takes a turn of a service's ring on a network, as IPVS does. Returns the task with its

@@ -10,6 +10,7 @@
 //! looks like a version is there even if it was never published, and a repository has `latest`
 //! unless a day says otherwise. Bitnami's images have the programs and files of the official ones.
 
+pub(super) mod cache;
 mod day;
 mod files;
 mod make;
