@@ -111,7 +111,7 @@ impl Run {
         self.report.trials.push(told::deployment(setup, &seen).masked(&setup.mask));
         self.deployed = Some(seen.testbed.replay());
         seen.remove_others()?;
-        self.faults = fault::all(setup, &seen, self.scope);
+        self.faults = fault::all(setup, &seen, &self.scope);
         self.baseline = Some(seen);
         Ok(found)
     }

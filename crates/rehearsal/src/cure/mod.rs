@@ -2,11 +2,15 @@
 //!
 //! **Invariant:** with a cure its finding is gone, its service works, every answer is still there,
 //! and whatever is new is less grave. That also holds when all cures of a report are applied.
+//!
+//! Candidates for different services share one rehearsal, a [`round`]. Two for the same service
+//! never do, because one could hide what the other lacks.
 
 mod candidates;
 mod draft;
 mod pin;
 mod proof;
+mod round;
 mod together;
 
 use crate::read::plan::Source;
@@ -14,12 +18,16 @@ use crate::report::{Cure, JointCure};
 use crate::run::Run;
 use crate::trials::fault::Scope;
 use draft::Draft;
+use round::Round;
 use together::Together;
 
 /// The searches for all cures of a report: one for each finding, then the trial of all together,
 /// and then one for each cause that several services have.
 pub(crate) struct Cures {
     searches: Vec<Search>,
+    round: Option<Round>,
+    /// The files that have passed a whole round, with the findings that they fixed there.
+    passed: Vec<Passed>,
     together: Option<Together>,
     has_joined: bool,
 }
@@ -36,19 +44,26 @@ struct Search {
     targets: Vec<Target>,
     /// The last one is tried first.
     candidates: Vec<Cure>,
-    proof: Option<Run>,
+    /// That one needs a round of its own.
+    goes_alone: bool,
+}
+
+struct Passed {
+    files: Vec<Source>,
+    findings: Vec<usize>,
 }
 
 impl Cures {
     pub(crate) fn new(run: &Run) -> Self {
         let searches = targets(run).into_iter().filter_map(|target| Search::single(run, target));
-        Self { searches: searches.collect(), together: None, has_joined: false }
+        let searches = searches.collect();
+        Self { searches, round: None, passed: Vec::new(), together: None, has_joined: false }
     }
 
     /// Does the next piece of a proof. Returns false when none was left.
     pub(crate) fn advance(&mut self, run: &mut Run) -> bool {
         if !self.has_joined && self.searches.iter().all(Search::is_over) {
-            let together = self.together.get_or_insert_with(|| Together::new(run));
+            let together = self.together.get_or_insert_with(|| Together::new(run, &self.passed));
             if together.advance(run) {
                 return true;
             }
@@ -62,18 +77,22 @@ impl Cures {
                 }
             }
         }
-        let Some(search) = self.searches.iter_mut().find(|search| !search.is_over()) else {
+        if self.searches.iter().all(Search::is_over) {
             return false;
-        };
-        if let Some(cure) = search.advance(run) {
-            search.record(cure, run);
+        }
+        let round = self.round.get_or_insert_with(|| Round::begin(run, &self.searches));
+        round.advance(run, &mut self.searches);
+        if let Some(round) = self.round.take_if(|round| round.is_over()) {
+            self.passed.push(round.finish(run, &mut self.searches));
         }
         true
     }
 
+    /// A search counts as finished in the proportion that its round is.
     pub(crate) fn progress(&self) -> crate::Progress {
         let done = self.searches.iter().filter(|search| search.is_over()).count();
-        crate::Progress::Cures(done, self.searches.len())
+        let in_round = self.round.as_ref().map_or(0, Round::progress);
+        crate::Progress::Cures(done + in_round, self.searches.len())
     }
 }
 
@@ -111,14 +130,33 @@ fn groups(run: &Run) -> Vec<Vec<Target>> {
     groups
 }
 
-/// The cures of some findings of one stack as one change.
-fn joined(run: &Run, targets: &[Target]) -> Option<Cure> {
+/// The cures of some services of one stack as one change.
+fn joined(run: &Run, cures: &[(usize, &Cure)]) -> Option<Cure> {
     let release = run.setup.plan.docker;
-    let mut draft = Draft::new(&run.setup.services[targets.first()?.service]);
-    for target in targets {
-        draft = draft.join(run.report.findings[target.finding].cure.as_ref()?, release)?;
+    let mut draft = Draft::new(&run.setup.services[cures.first()?.0]);
+    for (_, cure) in cures {
+        draft = draft.join(cure, release)?;
     }
     draft.finish(release)
+}
+
+/// The files of all stacks that the cures of these services change.
+fn changed_files(run: &Run, cures: &[(usize, &Cure)]) -> Option<Vec<Source>> {
+    let mut all = Vec::new();
+    for stack in &run.setup.stacks {
+        let mut own = cures.to_vec();
+        own.retain(|(service, _)| run.setup.services[*service].stack.name == stack.name);
+        if !own.is_empty() {
+            all.extend(joined(run, &own)?.sources);
+        }
+    }
+    Some(all)
+}
+
+/// The service and the recorded cure of each target.
+fn recorded<'r>(run: &'r Run, targets: &[Target]) -> Vec<(usize, &'r Cure)> {
+    let of = |it: &Target| Some((it.service, run.report.findings[it.finding].cure.as_ref()?));
+    targets.iter().filter_map(of).collect()
 }
 
 /// A rehearsal of changed files, with the same stand-ins.
@@ -131,14 +169,6 @@ fn begin_proof(before: &Run, changed: &[Source], scope: Scope) -> Option<Run> {
     Some(run)
 }
 
-/// That rehearsal one piece further, unless this speaks against the cure of a target.
-fn advance_proof(before: &Run, mut after: Run, targets: &[Target]) -> Option<Run> {
-    after.advance().ok()?;
-    let gravest =
-        targets.iter().map(|target| before.report.findings[target.finding].level).min()?;
-    targets.iter().all(|target| proof::holds(before, &after, *target, gravest)).then_some(after)
-}
-
 impl Search {
     fn single(run: &Run, target: Target) -> Option<Self> {
         let cause = run.report.findings[target.finding].cause;
@@ -146,42 +176,22 @@ impl Search {
             candidates::of(&run.setup, run.baseline.as_ref()?, target.service, cause);
         candidates.dedup();
         candidates.reverse();
-        (!candidates.is_empty()).then(|| Self { targets: vec![target], candidates, proof: None })
+        let search = Self { targets: vec![target], candidates, goes_alone: false };
+        (!search.is_over()).then_some(search)
     }
 
     fn joint(run: &Run, targets: Vec<Target>) -> Option<Self> {
-        Some(Self { candidates: vec![joined(run, &targets)?], targets, proof: None })
+        let candidates = vec![joined(run, &recorded(run, &targets))?];
+        Some(Self { candidates, targets, goes_alone: true })
     }
 
     const fn is_over(&self) -> bool {
         self.candidates.is_empty()
     }
 
-    /// Does the next piece of a candidate's rehearsal. Returns the candidate once it has passed.
-    fn advance(&mut self, before: &Run) -> Option<Cure> {
-        let Some(after) = self.step(before) else {
-            self.candidates.pop();
-            return None;
-        };
-        if after.is_over() {
-            return std::mem::take(&mut self.candidates).pop();
-        }
-        self.proof = Some(after);
-        None
-    }
-
-    /// The candidate's rehearsal one piece further, unless that speaks against the candidate.
-    fn step(&mut self, before: &Run) -> Option<Run> {
-        let after = self.proof.take().or_else(|| self.begin(before))?;
-        advance_proof(before, after, &self.targets)
-    }
-
-    fn begin(&self, before: &Run) -> Option<Run> {
-        let scope = match self.targets.as_slice() {
-            [only] => Scope::Around(only.service),
-            _ => Scope::Machines,
-        };
-        begin_proof(before, &self.candidates.last()?.sources, scope)
+    /// The candidate whose turn it is.
+    fn candidate(&self) -> Option<&Cure> {
+        self.candidates.last()
     }
 
     fn record(&self, cure: Cure, Run { report, setup, .. }: &mut Run) {

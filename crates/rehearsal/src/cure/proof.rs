@@ -8,32 +8,57 @@ use crate::report::{Code, Finding, Level};
 use crate::run::Run;
 use crate::trials::baseline::{Baseline, Service};
 
-/// Whether nothing that `after` has shown so far speaks against the cure of a service's finding.
-/// Whatever is new must be less grave than `gravest`.
-pub(super) fn holds(before: &Run, after: &Run, target: Target, gravest: Level) -> bool {
-    let Target { finding, service } = target;
+/// What a rehearsal has shown so far about the cure of some findings.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub(super) enum Verdict {
+    Holds,
+    /// Their own services speak against it.
+    Fails,
+    /// Something else has got worse, which another change in the same files may have caused.
+    HarmsOthers,
+}
+
+/// Whatever is new must be less grave than the gravest target.
+pub(super) fn verdict(before: &Run, after: &Run, targets: &[Target]) -> Verdict {
     let (Some(old), Some(new)) = (&before.baseline, &after.baseline) else {
         // A stand-in would work whatever the file says.
-        return !is_replaced(before, after, service);
+        let has_stand_in = targets.iter().any(|target| is_replaced(before, after, target.service));
+        return if has_stand_in { Verdict::Fails } else { Verdict::Holds };
     };
-    let cured = &new.services[service];
-    let stays_silent = old.services[service].answers_badly() && cured.working_endpoint().is_none();
-    if !cured.works() || stays_silent {
-        return false;
+    let finding = |target: &Target| &before.report.findings[target.finding];
+    let is_cured = |target: &Target| {
+        let service = target.service;
+        let cured = &new.services[service];
+        let stays_silent =
+            old.services[service].answers_badly() && cured.working_endpoint().is_none();
+        let has_new_check = before.setup.services[service].body.get("healthcheck")
+            != after.setup.services[service].body.get("healthcheck");
+        cured.works()
+            && !stays_silent
+            && (!has_new_check || excuse::knows_check(&after.setup, new, cured))
+            && !after.report.findings.iter().any(|found| remains(finding(target), found))
+    };
+    if !targets.iter().all(is_cured) {
+        return Verdict::Fails;
     }
-    let has_new_check = before.setup.services[service].body.get("healthcheck")
-        != after.setup.services[service].body.get("healthcheck");
-    if has_new_check && !excuse::knows_check(&after.setup, new, cured) {
-        return false;
+    let Some(gravest) = targets.iter().map(|target| finding(target).level).min() else {
+        return Verdict::Holds;
+    };
+    let mut worse = Vec::new();
+    for (old, new) in old.services.iter().zip(&new.services) {
+        if is_harmed(old, new, is_replaced(before, after, old.at)) {
+            worse.push(&before.setup.services[old.at].name);
+        }
     }
-    let mut services = old.services.iter().zip(&new.services);
-    if services.any(|(old, new)| is_harmed(old, new, is_replaced(before, after, old.at))) {
-        return false;
+    for found in &after.report.findings {
+        if !is_tolerable(&side_effect(before, old, found), gravest) {
+            worse.push(&found.service);
+        }
     }
-    let target = &before.report.findings[finding];
-    after.report.findings.iter().all(|found| {
-        !remains(target, found) && is_tolerable(&side_effect(before, old, found), gravest)
-    })
+    if targets.iter().any(|target| worse.contains(&&finding(target).service)) {
+        return Verdict::Fails;
+    }
+    if worse.is_empty() { Verdict::Holds } else { Verdict::HarmsOthers }
 }
 
 fn is_replaced(before: &Run, after: &Run, service: usize) -> bool {

@@ -3,7 +3,8 @@
 //! If that fails, they are added one by one, the gravest first. A cure that does not pass beside
 //! the earlier ones is taken from the report.
 
-use super::{Target, advance_proof, begin_proof, joined, targets};
+use super::proof::{Verdict, verdict};
+use super::{Passed, Target, begin_proof, changed_files, recorded, targets};
 use crate::read::plan::Source;
 use crate::run::Run;
 use crate::trials::fault::Scope;
@@ -32,11 +33,16 @@ enum Outcome {
 }
 
 impl Together {
-    pub(super) fn new(run: &Run) -> Self {
+    /// Nothing is left to do if one of the `rounds` had all the cures.
+    pub(super) fn new(run: &Run, rounds: &[Passed]) -> Self {
         let mut cured = targets(run);
         cured.retain(|target| run.report.findings[target.finding].cure.is_some());
-        let passed = cured.len().min(1);
-        let passed_files = changed_files(run, &cured[..passed]).unwrap_or_default();
+        let has_all = |round: &Passed| {
+            cured.iter().all(|target| round.findings.contains(&target.finding))
+                && files_with(run, &cured).is_some_and(|files| files == round.files)
+        };
+        let passed = if rounds.iter().any(has_all) { cured.len() } else { cured.len().min(1) };
+        let passed_files = files_with(run, &cured[..passed]).unwrap_or_default();
         Self { cured, passed, passed_files, goes_one_by_one: false, proof: None }
     }
 
@@ -69,14 +75,16 @@ impl Together {
     /// Does the next piece of the rehearsal with the first `count` cures.
     fn try_first(&mut self, count: usize, before: &Run) -> Outcome {
         let targets = &self.cured[..count];
-        let Some(Proof { files, after }) = self.proof.take().or_else(|| begin(before, targets))
+        let Some(Proof { files, mut after }) = self.proof.take().or_else(|| begin(before, targets))
         else {
             return Outcome::Failed;
         };
         if self.has_passed(&files) {
             return Outcome::Passed(files);
         }
-        let Some(after) = advance_proof(before, after, targets) else { return Outcome::Failed };
+        if after.advance().is_err() || verdict(before, &after, targets) != Verdict::Holds {
+            return Outcome::Failed;
+        }
         if after.is_over() {
             return Outcome::Passed(files);
         }
@@ -86,31 +94,18 @@ impl Together {
 }
 
 fn begin(before: &Run, targets: &[Target]) -> Option<Proof> {
-    let files = changed_files(before, targets)?;
+    let files = files_with(before, targets)?;
     Some(Proof { after: begin_proof(before, &files, scope(before, targets))?, files })
 }
 
-fn changed_files(run: &Run, targets: &[Target]) -> Option<Vec<Source>> {
-    let mut all = Vec::new();
-    for stack in &run.setup.stacks {
-        let mut own = targets.to_vec();
-        own.retain(|target| run.setup.services[target.service].stack.name == stack.name);
-        if !own.is_empty() {
-            all.extend(joined(run, &own)?.sources);
-        }
-    }
-    Some(all)
+fn files_with(run: &Run, targets: &[Target]) -> Option<Vec<Source>> {
+    changed_files(run, &recorded(run, targets))
 }
 
 /// A service with one change has passed its own faults with it already.
 fn scope(run: &Run, targets: &[Target]) -> Scope {
     let changes =
         Vec::from_iter(targets.iter().filter(|own| !run.report.repeats_cure(own.finding)));
-    let mut changed_twice = Vec::from_iter(0..run.setup.services.len());
-    changed_twice.retain(|at| changes.iter().filter(|change| change.service == *at).count() > 1);
-    match changed_twice.as_slice() {
-        [] => Scope::Machines,
-        [only] => Scope::Around(*only),
-        _ => Scope::All,
-    }
+    let is_changed_twice = |at: &usize| changes.iter().filter(|it| it.service == *at).count() > 1;
+    Scope::Around((0..run.setup.services.len()).filter(is_changed_twice).collect())
 }

@@ -61,29 +61,26 @@ pub(crate) enum Outage {
 }
 
 /// Which faults a run tries.
-#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+#[derive(Clone, Debug, PartialEq, Eq)]
 pub(crate) enum Scope {
     All,
     /// Those that can show a [basic](crate::Code::is_basic) code.
     Basic,
-    /// Those of the machines, and those of the service at this place.
-    Around(usize),
-    /// Those of the machines, for cures that have each passed their service's faults already.
-    Machines,
+    /// Those of the machines, and those of the services at these places.
+    Around(Vec<usize>),
 }
 
 impl Scope {
-    const fn includes(self, service: &Service) -> bool {
+    fn includes(&self, service: &Service) -> bool {
         match self {
             Self::All | Self::Basic => true,
-            Self::Around(at) => at == service.at,
-            Self::Machines => false,
+            Self::Around(places) => places.contains(&service.at),
         }
     }
 }
 
 /// The faults to try. A machine that runs no task of the stacks is spared.
-pub(crate) fn all(setup: &Setup, baseline: &Baseline, scope: Scope) -> Vec<Fault> {
+pub(crate) fn all(setup: &Setup, baseline: &Baseline, scope: &Scope) -> Vec<Fault> {
     let services: Vec<_> = baseline.running().filter(|service| scope.includes(service)).collect();
     let homes: Vec<_> = baseline.running().flat_map(Service::machines).collect();
     let mut machines = setup.machines.clone();
@@ -97,7 +94,7 @@ pub(crate) fn all(setup: &Setup, baseline: &Baseline, scope: Scope) -> Vec<Fault
         all.push(Fault::Machine(machine.clone(), outage));
     }
     all.extend(services.iter().map(|service| Fault::Service(service.at, ServiceFault::Update)));
-    if scope == Scope::Basic {
+    if *scope == Scope::Basic {
         return all;
     }
     for service in services {
@@ -107,6 +104,13 @@ pub(crate) fn all(setup: &Setup, baseline: &Baseline, scope: Scope) -> Vec<Fault
     all.extend(on_each(&machines, Outage::DaemonRestart));
     machines.retain(|machine| !holds_quorum(setup, machine));
     all.extend(on_each(&machines, Outage::Reboot));
+    if let Scope::Around(_) = scope {
+        // A cure that fails mostly does so in a fault of its service, and those cost least.
+        all.sort_by_key(|fault| match fault {
+            Fault::Service(at, _) => *at,
+            Fault::Machine(..) => usize::MAX,
+        });
+    }
     all
 }
 

@@ -213,3 +213,15 @@ fn services_with_one_cause_stand_together_with_one_diff() {
     assert_eq!(cure.text, entry.finding.cure.as_ref().expect("a cure").text);
     assert_eq!(crate::weighty(&on((1, 1), &cure.sources[0].text)).count(), 0, "{}", cure.diff);
 }
+
+#[test]
+fn fixes_for_different_services_share_one_rehearsal() {
+    let service = "{image: alpine, command: sleep 1d, \
+        deploy: {restart_policy: {delay: 10m}, update_config: {failure_action: rollback}}}";
+    let mut rehearsal = on((1, 1), &format!("services:\n  a: {service}\n  b: {service}\n"));
+    let trials = rehearsal.report().trials.len();
+    let pieces = std::iter::from_fn(|| rehearsal.try_cures().then_some(())).count();
+    let fixed = rehearsal.report().findings.iter().filter(|it| it.cure.is_some());
+    assert_eq!(Vec::from_iter(fixed.map(|it| it.service.as_str())), ["a", "b"]);
+    assert!(pieces <= trials + 4, "{pieces} pieces after {trials} trials");
+}
