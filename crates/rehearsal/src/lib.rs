@@ -37,6 +37,7 @@ pub use trials::testbed::Replay;
 pub use trials::traffic;
 
 use cure::Cures;
+use locale::say;
 use run::Run;
 use shell::Desk;
 use trials::fault::Scope;
@@ -57,6 +58,18 @@ pub enum Progress {
     Trials(usize, usize),
     /// The findings are complete, and their cures are being tried.
     Cures(usize, usize),
+}
+
+impl Progress {
+    /// A sentence for a status line.
+    #[must_use]
+    pub fn status(self) -> String {
+        match self {
+            Self::Deploying => say!("rehearse.status.deploying"),
+            Self::Trials(done, all) => say!("rehearse.status.trials", done, all),
+            Self::Cures(done, all) => say!("rehearse.status.cures", done, all),
+        }
+    }
 }
 
 impl Rehearsal {

@@ -1,6 +1,7 @@
 //! `enxame check`: reads, lints and proves lesson files, compares translations, and prints every
 //! finding with its place.
 
+use crate::progress::ProgressLine;
 use crate::report::{Format, Report};
 use crate::teach::{attached, is_namesake, read};
 use crate::words::{self, Translation};
@@ -16,7 +17,7 @@ use lesson::{Diagnostic, Lesson, Place, Severity};
 use locale::say;
 use rayon::prelude::*;
 use std::fs;
-use std::io::{self, IsTerminal, Write};
+use std::io::Write;
 use std::path::{Path, PathBuf};
 
 /// Checks files, and every `.md` with an `id` under folders. Whether no error was found.
@@ -127,22 +128,14 @@ fn checked(file: &Path, text: &str, extent: Extent) -> (Vec<Diagnostic>, String)
 
 /// Validates a lesson, and shows on a terminal how far that is.
 fn prove(name: &str, lesson: &Lesson, extent: Extent) -> Vec<Diagnostic> {
-    const CLEAR_LINE: &str = "\r\x1b[K";
     let mut prover = Prover::new(name, lesson, extent);
-    let mut terminal = io::stderr();
-    if !terminal.is_terminal() {
-        return prover.finish();
-    }
-    let steps = lesson.steps.len();
+    let (line, steps) = (ProgressLine::new(), lesson.steps.len());
     for step in 1.. {
-        let progress = say!("enxame.check.progress", id = lesson.id, step = steps.min(step), steps);
-        // A progress line that cannot be written changes no result.
-        let _ = write!(terminal, "{CLEAR_LINE}{progress}");
+        line.show(&say!("enxame.check.progress", id = lesson.id, step = steps.min(step), steps));
         if !prover.step() {
             break;
         }
     }
-    let _ = write!(terminal, "{CLEAR_LINE}");
     prover.finish()
 }
 

@@ -24,6 +24,7 @@ pub mod export;
 pub mod grade;
 mod page_folder;
 pub mod play;
+mod progress;
 pub mod publish;
 pub mod real;
 pub mod rehearse;

@@ -3,6 +3,7 @@
 mod print;
 
 use crate::destination::{self, Replace};
+use crate::progress::ProgressLine;
 use crate::teach::{parse_cluster, parse_release, read};
 use anyhow::{Context, Error, Result, ensure};
 use api::Release;
@@ -171,7 +172,7 @@ const MOST_BYTES: u64 = 1000 << 10;
 fn rehearse(mut plan: Plan, options: &Options) -> Result<Rehearsal> {
     let mut former = Vec::new();
     loop {
-        let mut rehearsal = lesson::rehearse::whole(plan.clone()).map_err(Error::msg)?;
+        let mut rehearsal = find(plan.clone()).map_err(Error::msg)?;
         if options.no_cures {
             return Ok(rehearsal);
         }
@@ -188,6 +189,17 @@ fn rehearse(mut plan: Plan, options: &Options) -> Result<Rehearsal> {
     }
 }
 
+/// Rehearses a plan until its findings are complete.
+fn find(plan: Plan) -> Result<Rehearsal, String> {
+    let (mut rehearsal, line) = (lesson::rehearse::begin(plan)?, ProgressLine::new());
+    loop {
+        line.show(&rehearsal.progress().status());
+        if !rehearsal.advance()? {
+            return Ok(rehearsal);
+        }
+    }
+}
+
 /// Proves cures until one is to be written, and returns it with its finding's title. A cure that
 /// leads back to a former plan is passed over, or two cures could undo each other for ever.
 fn next_to_write(
@@ -195,7 +207,12 @@ fn next_to_write(
     options: &Options,
     former: &[Plan],
 ) -> Option<(String, Cure)> {
+    let line = ProgressLine::new();
+    if former.is_empty() {
+        line.show(&print::headlines(rehearsal.report()));
+    }
     while rehearsal.try_cures() {
+        line.show(&rehearsal.progress().status());
         for finding in &rehearsal.report().findings {
             if options.write
                 && let Some(cure) = &finding.cure

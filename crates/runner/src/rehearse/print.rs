@@ -26,11 +26,19 @@ pub(super) fn text(out: &mut impl Write, report: &Report, options: &Options) -> 
     writeln!(out, "\n{}", report.coverage())
 }
 
-fn entry(
-    out: &mut impl Write,
-    Entry { finding, title, sentences, cure }: &Entry<'_>,
-) -> Result<()> {
-    let head = format!("{}: {title} [{}]", finding.place, finding.code.name());
+/// One line for each finding that may get a fix, to read while the fixes are tested.
+pub(super) fn headlines(report: &Report) -> String {
+    let entries = report.sections().into_iter().flat_map(|section| section.entries);
+    let open = entries.filter(|it| it.finding.is_open() && it.finding.level < Level::TradeOff);
+    open.map(|entry| headline(&entry) + "\n").collect()
+}
+
+fn headline(Entry { finding, title, .. }: &Entry<'_>) -> String {
+    format!("{}: {title} [{}]", finding.place, finding.code.name())
+}
+
+fn entry(out: &mut impl Write, entry: &Entry<'_>) -> Result<()> {
+    let (Entry { finding, title, sentences, cure }, head) = (entry, headline(entry));
     match finding.level {
         Level::Untested if title.is_empty() => writeln!(out, "  - {}", sentences.join(" "))?,
         Level::Untested => writeln!(out, "  - {title}: {}", sentences.join(" "))?,

@@ -116,10 +116,10 @@ fn next(form: &Form, rehearsal: &mut Rehearsal) -> Result<Stand, String> {
     if !rehearsal.advance()? && !rehearsal.try_cures() {
         return Ok(reported(form, rehearsal, say!("rehearse.status.done")));
     }
-    let (status, done, all) = match rehearsal.progress() {
-        Progress::Deploying => (say!("rehearse.status.deploying"), 0, 1),
-        Progress::Trials(done, all) => (say!("rehearse.status.trials", done, all), done, all),
-        Progress::Cures(done, all) => (say!("rehearse.status.cures", done, all), done, all),
+    let status = rehearsal.progress().status();
+    let (done, all) = match rehearsal.progress() {
+        Progress::Deploying => (0, 1),
+        Progress::Trials(done, all) | Progress::Cures(done, all) => (done, all),
     };
     // A reload stops the rehearsal, so what is kept says that.
     Ok(Stand { status, progress: Some((done, all)), ..stopped(form, rehearsal) })
