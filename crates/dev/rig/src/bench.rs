@@ -2,7 +2,10 @@
 
 #![allow(clippy::disallowed_types, reason = "a benchmark measures the simulation from outside")]
 
-use ::bench::Piece;
+mod features;
+mod inputs;
+
+use ::bench::{Figure, Piece};
 use anyhow::{Context, Result, bail};
 use std::io::Write;
 use std::process::Command;
@@ -16,16 +19,15 @@ use std::time::Instant;
 pub(crate) fn run(out: &mut impl Write, names: &[String]) -> Result<()> {
     let mut all: Vec<Piece> = Vec::new();
     for name in names {
-        let pieces = ::bench::pieces(name);
+        let pieces = [::bench::pieces(name), features::pieces(name)].concat();
         if pieces.is_empty() {
-            bail!("no benchmark is called `{name}`; there are: {}", ::bench::BENCHES.join(", "));
+            let known = ::bench::BENCHES.join(", ");
+            bail!("no benchmark is called `{name}`; there are: {known}, {}", features::NAME);
         }
         all.extend(pieces);
     }
     if let [piece] = all.as_slice() {
-        let start = Instant::now();
-        let clock = || u64::try_from(start.elapsed().as_nanos()).unwrap_or(u64::MAX);
-        let figures = ::bench::run(piece, &clock, &peak);
+        let figures = measure(piece)?;
         if figures.is_empty() {
             bail!("{}/{}: the lab did not finish its work", piece.bench, piece.workload);
         }
@@ -45,6 +47,15 @@ pub(crate) fn run(out: &mut impl Write, names: &[String]) -> Result<()> {
         }
     }
     Ok(())
+}
+
+fn measure(piece: &Piece) -> Result<Vec<Figure>> {
+    if piece.bench == features::NAME {
+        return features::run(&piece.workload);
+    }
+    let start = Instant::now();
+    let clock = || u64::try_from(start.elapsed().as_nanos()).unwrap_or(u64::MAX);
+    Ok(::bench::run(piece, &clock, &peak))
 }
 
 /// The most memory this process ever had, as Linux tells it (`proc(5)`, `VmHWM`).

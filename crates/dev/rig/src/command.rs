@@ -56,7 +56,8 @@ A transcript has commands as `node1$ docker node ls`, their output below, and ve
     },
     /// Measure the simulation; one object a figure on stdout
     Bench {
-        /// `scheduler`, `idle`, `scale`, `save`, `growth`, or one piece as `scheduler/WORKLOAD`
+        /// `scheduler`, `idle`, `scale`, `save`, `growth`, `features`, or one piece as
+        /// `scheduler/WORKLOAD`
         #[arg(required = true)]
         names: Vec<String>,
     },

@@ -102,13 +102,11 @@ xflags::xflags! {
             /// Only transcripts whose names contain this text.
             optional text: String
         }
-        /// Benchmarks the simulation.
+        /// Benchmarks the simulation, or with `features` the commands of `enxame`.
         cmd bench {
             repeated name: String
             /// Runs in wasm, under Node.
             optional --wasm
-            /// Runs natively and in wasm, and updates docs/dev/figures.md.
-            optional --write
         }
         /// Installs the tools. No other command installs system packages.
         cmd setup {

@@ -129,8 +129,8 @@ pub(super) fn names() -> impl Iterator<Item = String> {
 /// The figures of both sizes; none if the work was not done.
 pub(super) fn run(workload: &str, clock: Clock<'_>) -> Vec<Figure> {
     let Some(job) = JOBS.iter().find(|job| job.name == workload) else { return Vec::new() };
-    let sizes = [job.size, 10 * job.size].into_iter();
-    sizes.map(|size| measure(job, size, clock)).collect::<Option<_>>().unwrap_or_default()
+    let both = measure(job, job.size, clock).zip(measure(job, 10 * job.size, clock));
+    both.map(|(usual, tenfold)| Figure::compared(usual, tenfold)).unwrap_or_default()
 }
 
 fn measure(job: &Job, size: u32, clock: Clock<'_>) -> Option<Figure> {

@@ -37,10 +37,15 @@ pub struct Figure {
     /// Size of what came out, where that matters, in bytes.
     #[serde(skip_serializing_if = "Option::is_none")]
     pub bytes: Option<usize>,
+    /// For a tenfold input, its time over that of the usual one.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    pub times_usual: Option<f64>,
 }
 
 impl Figure {
-    fn new(bench: &str, workload: &str, what: &str, runs_ns: Vec<u64>) -> Self {
+    /// A figure without further fields.
+    #[must_use]
+    pub fn new(bench: &str, workload: &str, what: &str, runs_ns: Vec<u64>) -> Self {
         Self {
             bench: bench.to_owned(),
             workload: workload.to_owned(),
@@ -51,7 +56,15 @@ impl Figure {
             runs_ns,
             times_real: None,
             bytes: None,
+            times_usual: None,
         }
+    }
+
+    /// The figures of a usual input and of a tenfold one, the second with their ratio.
+    #[must_use]
+    pub fn compared(usual: Self, tenfold: Self) -> Vec<Self> {
+        let tenths = u32::try_from(10 * tenfold.best_ns / usual.best_ns.max(1)).ok();
+        vec![usual, Self { times_usual: tenths.map(|it| f64::from(it) / 10.0), ..tenfold }]
     }
 }
 
