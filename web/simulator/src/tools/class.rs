@@ -14,6 +14,8 @@ use wire::{ClassInput, Counted, Export, News, Notice, lessons};
 
 /// Real milliseconds of counting after which the simulator takes other orders.
 const PIECE_MS: f64 = 40.0;
+/// Most steps are one event, which takes little longer than a look at the clock.
+const STEPS_PER_LOOK: usize = 16;
 
 /// The class that is shown, and the works for a certificate.
 #[derive(Default)]
@@ -120,15 +122,18 @@ impl Grading {
         news: fn(Counted) -> News,
         work: impl Fn() -> bool,
     ) -> bool {
+        let mut told = None;
         while self.run.get() == run {
             let start = host::milliseconds();
             while host::milliseconds() - start < PIECE_MS {
-                if !work() {
+                if !(0..STEPS_PER_LOOK).all(|_| work()) {
                     return true;
                 }
             }
             let (done, all) = self.class.borrow().progress();
-            host::tell(news(Counted::Running(done, all)));
+            if told.replace((done, all)) != Some((done, all)) {
+                host::tell(news(Counted::Running(done, all)));
+            }
             TimeoutFuture::new(0).await;
         }
         false
