@@ -16,10 +16,13 @@ use locale::Tongue;
 use shell::{DeskInput, Key};
 use wire::{Order, lessons, steps};
 
+/// The first lesson begins with it, and so do most people in a free lab.
+const FIRST_COMMAND: &str = "docker node ls";
+
 /// How people look around in any lab. `sleep` stands for a command that is still running when the
 /// next picture is due, as any command may be. In most labs the last line is a mistake.
 const LOOKS: [&str; 5] =
-    ["sleep 1", "docker node ls", "docker service ls", "docker ps", "docker service ps site"];
+    ["sleep 1", FIRST_COMMAND, "docker service ls", "docker ps", "docker service ps site"];
 
 /// A night's seed chooses values such as its images, and another image runs other code.
 const NIGHT_SEEDS: [u64; 3] = [1, 2, 3];
@@ -74,7 +77,8 @@ pub(super) enum Need {
     Later = 2,
 }
 
-/// Plays the opening of a number, if there is one. The first one is never cut.
+/// Plays the opening of a number, if there is one. The first one makes the first part, and the
+/// second one begins the next.
 pub(super) fn play(number: usize) -> Option<Need> {
     give(&Order::Language(Tongue::default()));
     let all = || lessons::list().iter().map(|lesson| lesson.file);
@@ -82,7 +86,13 @@ pub(super) fn play(number: usize) -> Option<Need> {
     let mut numbers = 0..;
     let mut is_due = || numbers.next() == Some(number);
     if is_due() {
-        enter();
+        enter(&[&[FIRST_COMMAND]], &[SWARM]);
+        return Some(Need::Start);
+    }
+    if is_due() {
+        // The coach takes `sleep` for an attempt, and treats a look differently after one.
+        let [_sleep, only_looks @ ..] = LOOKS;
+        enter(&[&LOOKS, &only_looks], &[SWARM, ALONE]);
         return Some(Need::Start);
     }
     if let Some(file) = all().find(|_| is_due()) {
@@ -113,20 +123,20 @@ pub(super) fn play(number: usize) -> Option<Need> {
     Some(Need::Command)
 }
 
-/// Looks around in two free labs and in the first lesson.
-fn enter() {
+/// Types each list of lines in these free labs, and in the first lesson.
+fn enter(sessions: &[&[&str]], free_labs: &[Option<(u32, u32)>]) {
     // Another language runs functions that Portuguese does not, and needs them as early.
     let entrances = Tongue::ALL.iter().map(|it| (*it, it.file(course::ENTRANCE), None));
-    let free_labs = [SWARM, ALONE].map(|free| (Tongue::default(), String::new(), free));
-    for (tongue, file, free) in free_labs.into_iter().chain(entrances) {
+    let free_labs = free_labs.iter().map(|free| (Tongue::default(), String::new(), *free));
+    for (tongue, file, free) in free_labs.chain(entrances) {
         give(&Order::Language(tongue));
-        // The coach takes `sleep` for an attempt, and treats a look differently after one.
-        let [_sleep, only_looks @ ..] = LOOKS;
-        for lines in [&LOOKS[..], &only_looks] {
-            start(&file, free);
-            // Somebody reads first, and meanwhile the forecast comes to its end.
-            pass(100);
-            lines.iter().copied().for_each(run);
+        // Somebody types at once, or reads first while the forecast comes to its end.
+        for reading in [0, 100] {
+            for lines in sessions {
+                start(&file, free);
+                pass(reading);
+                lines.iter().copied().for_each(run);
+            }
         }
     }
 }
@@ -136,7 +146,7 @@ fn look_into(file: &str) -> Need {
     if course::is_night(file) {
         for seed in NIGHT_SEEDS {
             start_with_seed(file, None, seed);
-            run("docker node ls");
+            run(FIRST_COMMAND);
         }
     }
     start(file, None);
@@ -158,7 +168,7 @@ fn watch_demo() {
         give(&Order::Input(DeskInput::Fault(lab::Fault::PowerOff(machine))));
     }
     pass(200);
-    run("docker node ls");
+    run(FIRST_COMMAND);
 }
 
 /// Opens somebody's work.
@@ -226,6 +236,8 @@ fn run_at(machine: &str, line: &str) {
         give(&Order::Input(DeskInput::Text { machine: machine(), text: text.into() }));
     }
     [Key::Backspace, Key::Enter].into_iter().for_each(press);
+    // The next picture may be due while the command still runs.
+    give(&Order::Auto(1));
     let is_busy = || WORKER.with_borrow(|worker| worker.lab.desk().any_busy());
     (0..100).take_while(|_| is_busy()).for_each(|_| pass(1));
     pass(5);

@@ -34,13 +34,14 @@ for (;;) {
   tick = 0.25;
   // A first answer may want a text that the line has not brought, and then runs other code too.
   hasLaterTexts = false;
-  if (!openings.length) simulator.play_opening(0);
+  const isEntrance = openings.length < 2;
+  if (isEntrance) simulator.play_opening(openings.length);
   hasLaterTexts = true;
   const need = simulator.play_opening(openings.length);
   if (need === undefined) break;
   // A slow processor stops in the middle of a command and copies the lab, which runs other code.
   tick = 60;
-  if (!openings.length || need === COMMAND) simulator.play_opening(openings.length);
+  if (isEntrance || need === COMMAND) simulator.play_opening(openings.length);
   const notes = new Uint8Array(memory.buffer, 0, Number(functions));
   openings.push([need, [...notes.keys()].filter((number) => notes[number])]);
 }

@@ -16,7 +16,7 @@ use wasmparser::{FunctionBody, Parser};
 use super::read::{Coded, Module, Unsplit};
 use xtask::common::output;
 
-/// Bytes of code that the starts of other lessons may add to the first opening in the first part.
+/// Bytes of code that the starts of other lessons may add to the second opening in its part.
 const SPARE: usize = 50_000;
 /// Bytes of code in a part that first commands need. A command waits for all of its part.
 const SMALL: usize = 320_000;
@@ -56,27 +56,36 @@ pub(crate) fn play_openings(
     serde_json::from_str(&output(&mut node)?).context("the openings printed no lists")
 }
 
-/// The part of each function, given their sizes. The first part has the first opening, and the
-/// starts that fit beside it. Behind it come the other starts and the first commands, then the
-/// later openings, and last what never ran. Among equals, the next one is always the one that needs
-/// the fewest further bytes. Without any opening the program stays whole.
+/// The part of each function, given their sizes. The first part has only the first opening. Without
+/// any opening the program stays whole.
 pub(super) fn parts(sizes: &[usize], openings: &[Opening], by_name: &[u32]) -> Vec<usize> {
-    let mut parts = vec![0; sizes.len()];
-    let Some(((_, first), others)) = openings.split_first() else { return parts };
+    let [(_, first), (_, second), others @ ..] = openings else { return vec![0; sizes.len()] };
+    let mut parts = later_parts(sizes, &(first | second), others, by_name);
+    for function in first {
+        parts[*function as usize] = 0;
+    }
+    parts
+}
+
+/// The second part has the functions of `entrance`, and the starts that fit beside them. Behind it
+/// come the other starts and the first commands, then the later openings, and last what never ran.
+/// Among equals, the next one is always the one that needs the fewest further bytes.
+fn later_parts(sizes: &[usize], entrance: &Ran, others: &[Opening], by_name: &[u32]) -> Vec<usize> {
+    let mut parts = vec![1; sizes.len()];
     let bytes = |ran: &Ran| ran.iter().map(|it| sizes[*it as usize]).sum::<usize>();
-    let mut left: Vec<Opening> = others.iter().map(|(need, ran)| (*need, ran - first)).collect();
-    let ran: Ran = left.iter().flat_map(|(_, ran)| ran).chain(first).copied().collect();
+    let mut left: Vec<Opening> = others.iter().map(|(need, ran)| (*need, ran - entrance)).collect();
+    let ran: Ran = left.iter().flat_map(|(_, ran)| ran).chain(entrance).copied().collect();
     let mut never_ran = by_name.iter().filter(|function| !ran.contains(function));
-    let (mut part, mut room) = (0, SPARE);
+    let (mut part, mut room) = (1, SPARE);
     loop {
         let rank = |at: &usize| {
             let (need, bytes) = (left[*at].0, bytes(&left[*at].1));
-            (if part == 0 && bytes <= room { need } else { need.max(COMMAND) }, bytes)
+            (if part == 1 && bytes <= room { need } else { need.max(COMMAND) }, bytes)
         };
         let next = (0..left.len()).min_by_key(rank).map(|at| left.remove(at));
         let next = next.or_else(|| Some((u8::MAX, Ran::from([*never_ran.next()?]))));
         let Some((need, new)) = next else { return parts };
-        if bytes(&new) > room || part == 0 && need != START && !new.is_empty() {
+        if bytes(&new) > room || part == 1 && need != START && !new.is_empty() {
             (part, room) = (part + 1, if need <= COMMAND { SMALL } else { LARGE });
         }
         room = room.saturating_sub(bytes(&new));
@@ -119,16 +128,17 @@ mod tests {
 
     #[test]
     fn cheap_openings_come_first_and_what_never_ran_comes_last() {
-        let sizes = [10 * LARGE, SMALL, SPARE, LARGE / 2, LARGE / 2];
-        let openings = [Ran::from([0]), Ran::from([0, 1]), Ran::from([0, 2])].map(|it| (START, it));
-        assert_eq!(parts(&sizes, &openings, &[4, 3, 2, 1, 0]), [0, 1, 0, 2, 2]);
+        let sizes = [10 * LARGE, SMALL, SPARE, LARGE / 2, LARGE / 2, 1];
+        let openings = [[5, 5], [0, 5], [0, 1], [0, 2]].map(|it| (START, Ran::from(it)));
+        assert_eq!(parts(&sizes, &openings, &[5, 4, 3, 2, 1, 0]), [1, 2, 1, 3, 3, 0]);
     }
 
     #[test]
     fn a_command_comes_behind_a_light_start_and_before_a_heavy_one_and_what_can_wait() {
-        let needs = [START, COMMAND + 1, START, COMMAND, START];
+        let needs = [START, START, COMMAND + 1, START, COMMAND, START];
         let openings: Vec<_> = needs.into_iter().zip((0..).map(|it| Ran::from([it]))).collect();
-        assert_eq!(parts(&[9, 1, SMALL, 2, 9], &openings, &[0, 1, 2, 3, 4]), [0, 3, 2, 1, 0]);
-        assert_eq!(parts_for_first_answers(&[0, 3, 2, 1, 0], &openings), 3);
+        let found = parts(&[9, 9, 1, SMALL, 2, 9], &openings, &[0, 1, 2, 3, 4, 5]);
+        assert_eq!(found, [0, 1, 4, 3, 2, 1]);
+        assert_eq!(parts_for_first_answers(&found, &openings), 4);
     }
 }
