@@ -166,8 +166,34 @@ async function start() {
   await stored;
   if (items.isUnread) strip("unread", say("script.unread"), say("script.reload"), () => location.reload());
   await article.close();
-  await bindings.default({ module_or_path: program });
+  deferred.first = bindings.default({ module_or_path: program });
+  await deferred.first;
 }
+
+// The deferred part of the page's program (web/page/src/platform/deferred.rs). Only a published
+// page has one.
+globalThis.deferred = {
+  // The program calls this before each deferred function, and only once they are all there.
+  wait: { 1() {} },
+  load() {
+    return this.loading ??= this.link(document.querySelector("link.deferred"));
+  },
+  async link(file) {
+    if (!file) return;
+    root.dataset.loading = "";
+    try {
+      const program = await outlastGaps(() => transfer.program(downloadOf(file), {}));
+      await WebAssembly.instantiate(program, { 0: await this.first });
+    } catch (error) {
+      const reason = error instanceof transfer.Absent ? say("page.simulator-gone") : say("script.not-opened") + " " + error;
+      strip("gone", reason, say("page.reload"), () => location.reload());
+      // The waiting actions cannot run in this page.
+      await new Promise(() => {});
+    } finally {
+      delete root.dataset.loading;
+    }
+  },
+};
 
 // A browser does not ask again for a module that has failed, so each attempt has its own address.
 let imports = 0;

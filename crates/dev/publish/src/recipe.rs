@@ -1,4 +1,4 @@
-//! How the published files are made: as small as they can be, and the simulator in parts.
+//! How the published files are made: as small as they can be, and both programs in parts.
 //!
 //! The compiler is told to leave this machine's folders out of a program, so the same source gives
 //! the same page anywhere.
@@ -33,7 +33,7 @@ impl Published {
     fn compile(&self, index: &Path, mark: &Mark<'_>, profile: &str) -> Result<()> {
         let mut compile = compiler(&self.tools, mark.get("data-bin"), profile);
         compile.arg("--manifest-path").arg(index.with_file_name("").join(mark.get("href")));
-        if mark.is_worker() {
+        if mark.is_worker() || is_packed(mark) {
             compile.arg("--").args(split::LINKER_FLAGS);
         }
         run(&mut compile)
@@ -70,9 +70,6 @@ impl Recipe for Published {
         fs::write(&file, &program.wasm)?;
         shrink(&self.tools, &file, mark)?;
         program.wasm = imports::numbered(&fs::read(&file)?, &mut program.script)?;
-        if mark.get("data-packed") == "true" {
-            program.wasm = xz::pack(&program.wasm)?;
-        }
         Ok(program)
     }
 
@@ -84,7 +81,16 @@ impl Recipe for Published {
         slim::style(source)
     }
 
-    fn parts(&self, simulator: &Program, page: &Path) -> Result<Parts> {
+    fn page_parts(&self, program: &Program, mark: &Mark<'_>) -> Result<Parts> {
+        let script = self.script(&program.script);
+        if !is_packed(mark) {
+            return Ok(Parts { script, ..Parts::whole(program) });
+        }
+        let modules = packed(&split::split_deferred(&program.linked, &program.wasm)?)?;
+        Ok(Parts { script: waiting(&script, "deferred")?, modules })
+    }
+
+    fn simulator_parts(&self, simulator: &Program, page: &Path) -> Result<Parts> {
         let openings = if find("node").is_some() {
             let folder = target_dir().join("openings");
             split::profile::play_openings(&simulator.wasm, &simulator.script, &folder, page)?
@@ -94,18 +100,28 @@ impl Recipe for Published {
         };
         let parts = split::split(&simulator.linked, &simulator.wasm, &openings)?;
         self.opening_parts.set(parts.for_openings);
-        let modules = parts.modules.iter().map(|part| xz::pack(part)).collect::<Result<_>>()?;
-        Ok(Parts { script: waiting(&slim::lines(&simulator.script))?, modules })
+        let script = waiting(&slim::lines(&simulator.script), "host")?;
+        Ok(Parts { script, modules: packed(&parts.modules)? })
     }
 }
 
-/// The simulator's script, which also gives its first part a way to wait for the later ones.
-fn waiting(script: &str) -> Result<String> {
+/// Whether the document's scripts can unpack this program, and link its parts.
+fn is_packed(mark: &Mark<'_>) -> bool {
+    mark.get("data-packed") == "true"
+}
+
+fn packed(modules: &[Vec<u8>]) -> Result<Vec<Vec<u8>>> {
+    modules.iter().map(|module| xz::pack(module)).collect()
+}
+
+/// A program's script, which also gives its first part a way to wait for the later ones: the
+/// `wait` of the global object `host`.
+fn waiting(script: &str, host: &str) -> Result<String> {
     const IMPORTS: &str = "const imports = __wbg_get_imports();";
     if !script.contains(IMPORTS) {
         bail!("wasm-bindgen's script has another form: no {IMPORTS}");
     }
-    Ok(script.replace(IMPORTS, &format!("{IMPORTS}\nimports.wait = host.wait;")))
+    Ok(script.replace(IMPORTS, &format!("{IMPORTS}\nimports.wait = {host}.wait;")))
 }
 
 /// Runs `wasm-opt` over a program with the options that the page gives.

@@ -24,14 +24,14 @@ enum Stage {
     FirstLesson,
     /// Every lesson, night and error does.
     WorstOpening,
-    /// The whole simulator is there.
+    /// Both programs are whole.
     Whole,
 }
 
-/// The most bytes until a stage. The page's program is never cut, so the first budget notices when
-/// it begins to call the simulator's code.
+/// The most bytes until a stage. The first budget notices when the page's program begins to call
+/// the simulator's code, or deferred code.
 const BUDGETS: [(Stage, usize); 3] =
-    [(Stage::Prompt, 772_000), (Stage::FirstLesson, 1_586_000), (Stage::WorstOpening, 2_792_000)];
+    [(Stage::Prompt, 725_000), (Stage::FirstLesson, 1_470_000), (Stage::WorstOpening, 2_785_000)];
 
 /// The beginnings of the names of the simulator's scripts.
 const OF_THE_WORKER: [&str; 2] = ["worker-", "enxame-simulator-"];
@@ -42,7 +42,7 @@ impl Stage {
             Self::Prompt => "the prompt",
             Self::FirstLesson => "the first lesson's answer",
             Self::WorstOpening => "the worst opening's answer",
-            Self::Whole => "the whole simulator",
+            Self::Whole => "both whole programs",
         }
     }
 }
@@ -100,7 +100,7 @@ fn programs(folder: &Path) -> Result<Vec<Weight>> {
             continue;
         }
         let stage = stage_of(&name, opening_parts);
-        if stage == Stage::Prompt
+        if page::part_number(&name).is_none()
             && name.ends_with(".wasm")
             && let Some(key) = texts::later_key_in(&xz::unpack(&fs::read(folder.join(&name))?)?)?
         {
@@ -116,6 +116,7 @@ fn stage_of(name: &str, opening_parts: usize) -> Stage {
         Some(0) => Stage::FirstLesson,
         Some(number) if number < opening_parts => Stage::WorstOpening,
         Some(_) => Stage::Whole,
+        None if name.starts_with(page::DEFERRED) => Stage::Whole,
         None if OF_THE_WORKER.iter().any(|begin| name.starts_with(begin)) => Stage::FirstLesson,
         None => Stage::Prompt,
     }

@@ -16,7 +16,9 @@ const ROWS: &str = "[role=log] .row:not(.wrap)";
 const FIRST: &str = "/simulator.0-";
 const SECOND: &str = "/simulator.1-";
 /// Common commands of the client need only the small parts before this one.
-const BEHIND_COMMANDS: &str = "/simulator.6-";
+const BEHIND_COMMANDS: &str = "/simulator.7-";
+/// The deferred part of the page's own program.
+const DEFERRED: &str = "/deferred-";
 
 /// No opening of the course runs this, so it needs a later part.
 const RARE: &str = "echo '[6,7]' | jq -c 'map(. * 11)'";
@@ -55,6 +57,27 @@ fn a_page_whose_scripts_are_refused_says_so() -> Result<()> {
     journey.block(&[]);
     open_node1(&journey)?;
     ensure!(!journey.has("#late")?, "the sentence stays though the program is there");
+    Ok(())
+}
+
+#[test]
+fn the_lab_goes_on_while_a_teachers_screen_waits_for_its_code() -> Result<()> {
+    let journey = Journey::start()?;
+    journey.block(&[DEFERRED]);
+    open_node1(&journey)?;
+    journey.click("[data-lesson-menu]")?;
+    journey.click("[data-teachers]")?;
+    journey.see(".no-network")?;
+    journey.click("[data-to-lab]")?;
+    run(&journey, "echo $((6 * 7))", "42")?;
+    journey.block(&[]);
+    journey.wait_until("!document.querySelector('.no-network, [data-loading]')")?;
+    journey.settle();
+    ensure!(journey.has(FIELD)?, "the late screen has replaced the lab");
+    journey.click("[data-lesson-menu]")?;
+    journey.click("[data-teachers]")?;
+    journey.see("[data-teach=write]")?;
+    ensure!(!journey.has(".crash")?, "{}", journey.text(".crash")?);
     Ok(())
 }
 

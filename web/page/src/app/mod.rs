@@ -5,6 +5,7 @@ mod history;
 mod screens;
 mod small;
 mod voice;
+mod waiting;
 mod welcome;
 
 pub(crate) use welcome::Welcome;
@@ -19,7 +20,6 @@ use crate::shared::{Effect, Intent, Place, Screen, Tab};
 use crate::state::layout::Bars;
 use crate::state::{Action, Panes, State, TYPE_ANYWHERE, reduce};
 use crate::teaching::building::Building;
-use crate::teaching::hand_out::HandOutDialog;
 use crate::widgets::{send, yes};
 use crate::{
     certificate, editing, learning, map, rehearsing, storage, teaching, terminal, timeline,
@@ -32,6 +32,7 @@ use locale::{Tongue, text};
 use share::Rc;
 use std::collections::VecDeque;
 use voice::Voice;
+use waiting::Waiting;
 use wasm_bindgen::JsCast;
 use web_sys::Element;
 use yew::prelude::*;
@@ -44,6 +45,7 @@ pub(crate) struct App {
     to: Senders,
     clock: Clock,
     history: History,
+    waiting: Waiting,
     /// Real time that the simulator has not been given, because it was behind.
     owed_ms: u32,
     /// The cursor goes to the prompt when the page is drawn: before that, the prompt may be
@@ -129,6 +131,7 @@ impl Component for App {
             history: History::new(dispatch.clone(), &actions),
             dispatch,
             clock: Clock::default(),
+            waiting: Waiting::default(),
             aim: true,
             aim_again: false,
             reveal: Vec::new(),
@@ -237,9 +240,7 @@ impl Component for App {
                     stands={state.absence.stands() && shared.screen == Screen::Lab}
                     simulator={state.simulator.clone()} dispatch={self.dispatch.clone()} />
                 { self.screen(seconds) }
-                if let Some(dialog) = state.teaching.dialog.clone() {
-                    <HandOutDialog {tongue} {dialog} dispatch={&self.to.teaching} />
-                }
+                { self.hand_out_dialog() }
                 <Voice spoken={shared.spoken.clone()} />
             </div>
         }
@@ -280,13 +281,15 @@ fn kept_panes() -> Option<Panes> {
 impl App {
     /// Reduces actions and runs their effects until nothing follows. Whether something changed.
     fn apply(&mut self, actions: Vec<Action>) -> bool {
-        let mut queue = VecDeque::from(actions);
+        let mut queue = VecDeque::from(self.waiting.release());
+        queue.extend(actions);
         let (mut changed, mut stirs) = (false, false);
         let shared = &self.state.shared;
         let before = (shared.picture.clone(), shared.frame.terminals.clone());
         let spoken = shared.sentences_spoken();
         let stood = self.state.absence.stands();
         while let Some(action) = queue.pop_front() {
+            let Some(action) = self.waiting.admit(action, &self.dispatch) else { continue };
             let is_time = matches!(action, Action::Tick(_) | Action::Rested(_) | Action::Heard(_));
             changed |= !is_time;
             // The simulator sends a frame for each tick, and only its parts tell what is new.
@@ -315,7 +318,8 @@ impl App {
         if stirs || clock::is_lively(&self.state) {
             self.clock.stir(&self.dispatch);
         }
-        if changed {
+        // Until the waiting actions have run, a reload needs the address that led to them.
+        if changed && self.waiting.is_empty() {
             self.history.name(self.place(), self.effects.coming().is_some());
         }
         changed

@@ -10,10 +10,11 @@ use crate::home::Home;
 use crate::learning::{Coach, Forming, LessonPane, countdown, gate};
 use crate::lessons;
 use crate::map::Map;
-use crate::platform::frame;
+use crate::platform::{deferred, frame};
 use crate::rehearsing::rehearsal;
 use crate::shared::{Mode, Place, Screen, Tab};
 use crate::state::State;
+use crate::teaching::hand_out::HandOutDialog;
 use crate::teaching::writer::writer_pane;
 use crate::teaching::{builder, class_pane, recorder_pane, teachers};
 use crate::terminal::Terminals;
@@ -37,16 +38,28 @@ impl App {
                     lab={Place::Lab(self.effects.slot())}
                     is_used={self.effects.has_work()} is_unfolded={learning.is_course_unfolded} />
             },
-            Screen::Teachers => teachers(tongue, &to.teaching),
-            Screen::Rehearsal => rehearsal(tongue, &self.state.rehearsing, &to.rehearsing),
-            Screen::Builder => builder(tongue, &teaching.building, &to.teaching),
+            Screen::Teachers => deferred::run(|| teachers(tongue, &to.teaching)),
+            Screen::Rehearsal => {
+                deferred::run(|| rehearsal(tongue, &self.state.rehearsing, &to.rehearsing))
+            }
+            Screen::Builder => deferred::run(|| builder(tongue, &teaching.building, &to.teaching)),
             Screen::Gate => gate(tongue, &learning.gate, &shared.student, &to.learning),
-            Screen::Class => class_pane(tongue, &teaching.counted, &to.teaching),
-            Screen::Certificate => html! {
-                <CertificateScreen context={self.prose()} name={shared.student.name.clone()}
-                    certificate={self.state.certificate.clone()} dispatch={&to.certificate} />
-            },
+            Screen::Class => deferred::run(|| class_pane(tongue, &teaching.counted, &to.teaching)),
+            Screen::Certificate => deferred::run(|| self.certificate()),
         }
+    }
+
+    fn certificate(&self) -> Html {
+        html! {
+            <CertificateScreen context={self.prose()} name={self.state.shared.student.name.clone()}
+                certificate={self.state.certificate.clone()} dispatch={&self.to.certificate} />
+        }
+    }
+
+    pub(super) fn hand_out_dialog(&self) -> Option<Html> {
+        let (tongue, dialog) = (self.state.shared.language, self.state.teaching.dialog.as_ref()?);
+        let (dialog, dispatch) = (dialog.clone(), &self.to.teaching);
+        Some(deferred::run(|| html! { <HandOutDialog {tongue} {dialog} {dispatch} /> }))
     }
 
     /// The editor or the browser, where the map's pane has one.
@@ -153,10 +166,10 @@ impl App {
     fn lesson(&self) -> Html {
         let State { shared, learning, teaching, .. } = &self.state;
         if let Some(draft) = teaching.open_draft() {
-            return writer_pane(shared.language, draft, &self.to.teaching);
+            return deferred::run(|| writer_pane(shared.language, draft, &self.to.teaching));
         }
         if let Some(recorder) = teaching.open_recorder() {
-            return recorder_pane(&self.prose(), recorder, &self.to.teaching);
+            return deferred::run(|| recorder_pane(&self.prose(), recorder, &self.to.teaching));
         }
         let forming = Forming::of(&shared.frame.view).filter(|_| shared.frame.lesson.is_none());
         html! {

@@ -11,9 +11,9 @@ use crate::teaching::hand_out::{Dialog, Own};
 use crate::{lessons, teaching};
 use lesson::{Lesson, Mode};
 use locale::{Tongue, say};
-use wire::Order;
 use wire::files::Read;
 use wire::hand_out::HandOut;
+use wire::{ClassInput, Order};
 
 impl Effects {
     /// One of our lessons goes by its address, and any other with its text.
@@ -71,6 +71,15 @@ impl Effects {
         }
     }
 
+    pub(super) fn grade(&mut self, mut input: ClassInput) {
+        storage::answers::keep(&input.answers);
+        if input.is_new_class {
+            input.own.extend(files_to_grade());
+            input.answers = storage::answers::all();
+        }
+        self.link.give(Order::Count(input));
+    }
+
     fn show_dialog(&mut self, dialog: Dialog) {
         self.out.push(Action::Teach(teaching::Action::Dialog(Some(dialog))));
     }
@@ -86,7 +95,7 @@ fn evicted_files(receipt: &Receipt) -> impl Iterator<Item = String> {
 }
 
 /// The handed-out lessons as the teacher's own files among those of a class.
-pub(super) fn files_to_grade() -> Vec<Read> {
+fn files_to_grade() -> Vec<Read> {
     let all = handed_out::all();
     all.iter().map(|version| Read::of_text(&file_of(version), &version.text)).collect()
 }

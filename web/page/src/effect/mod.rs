@@ -33,7 +33,7 @@ mod works;
 
 use crate::files::{self, sort_out};
 use crate::platform::worker::Said;
-use crate::platform::{dom, frame, location, report, texts, web_view, worker};
+use crate::platform::{deferred, dom, frame, location, report, texts, web_view, worker};
 use crate::shared::{Custody, Effect, Intent, Keeping, Menu, Mode, Notice, Place, Reopen};
 use crate::state::Action;
 use crate::storage::drafts::{Draft, Writer};
@@ -206,33 +206,31 @@ impl Effects {
                     let tell = |told| vec![Action::Notice(Notice::files(told))];
                     let actions = match files::read::read(handed).await {
                         Some(files) if files.is_empty() => tell(Told::Empty),
-                        Some(files) => sort_out(target, files),
+                        Some(files) => {
+                            deferred::load().await;
+                            deferred::run(|| sort_out(target, files))
+                        }
                         None => tell(Told::TooMany),
                     };
                     actions.into_iter().for_each(|action| dispatch.emit(action));
                 });
             }
-            Effect::Look(file, text) => self.edit_draft(Draft { file, text }),
-            Effect::ReplaceDraft(file, text) => self.replace_draft(Draft { file, text }),
-            Effect::Draft(origin) => self.open_draft(origin),
+            Effect::Look(file, text) => deferred::run(|| self.edit_draft(Draft { file, text })),
+            Effect::ReplaceDraft(file, text) => {
+                deferred::run(|| self.replace_draft(Draft { file, text }))
+            }
+            Effect::Draft(origin) => deferred::run(|| self.open_draft(origin)),
             Effect::LeaveRecorder => recording::leave_recorder(),
-            Effect::OpenRecording(then) => self.open_recording(then),
+            Effect::OpenRecording(then) => deferred::run(|| self.open_recording(then)),
             Effect::KeepRecordedLab => self.keep_recorded_lab(),
             Effect::KeepCourse(text) => self.keep_course(&text),
-            Effect::KeepVersions(texts) => self.keep_versions(&texts),
+            Effect::KeepVersions(texts) => deferred::run(|| self.keep_versions(&texts)),
             Effect::KeepHomework { id, is_homework } => {
                 storage::handed_out::set_homework(&id, is_homework)
             }
             Effect::ForgetExams => storage::handed_out::forget_exams(),
-            Effect::HandOutOpenLesson => self.hand_out_open_lesson(),
-            Effect::Count(mut input) => {
-                storage::answers::keep(&input.answers);
-                if input.is_new_class {
-                    input.own.extend(hand_out::files_to_grade());
-                    input.answers = storage::answers::all();
-                }
-                self.link.give(Order::Count(input));
-            }
+            Effect::HandOutOpenLesson => deferred::run(|| self.hand_out_open_lesson()),
+            Effect::Count(input) => deferred::run(|| self.grade(input)),
             Effect::Rehearse(stack) => {
                 let asked = wire::rehearsing::Asked::FromLab { stack, slot: self.slot().key() };
                 self.link.give(Order::Rehearse(asked));
@@ -290,9 +288,11 @@ impl Effects {
             News::Keep(change) => return self.keep_change(change),
             News::All(student, work, purpose) => return self.gather(student, Some(&work), purpose),
             News::Archive(name, bytes) => return self.out.extend(download(&name, bytes)),
-            News::OneFile(link) => return offer_one_file(link, self.dispatch.clone()),
+            News::OneFile(link) => {
+                return deferred::run(|| offer_one_file(link, self.dispatch.clone()));
+            }
             News::Fetch(addresses) => return fetch::ask_github(addresses, self.dispatch.clone()),
-            News::HandOut(hand_out) => return self.take_hand_out(hand_out),
+            News::HandOut(hand_out) => return deferred::run(|| self.take_hand_out(hand_out)),
             News::Built(built) => Action::Teach(teaching::Action::Build(Build::Heard(built))),
             News::Download(name, text) => return self.out.extend(download(&name, &text)),
             News::Outside(end) => return dom::open_tab(&(location::base() + &end)),

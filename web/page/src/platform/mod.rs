@@ -2,6 +2,7 @@
 
 pub(crate) mod article;
 pub(crate) mod crash;
+pub(crate) mod deferred;
 pub(crate) mod dom;
 pub(crate) mod focus;
 pub(crate) mod frame;

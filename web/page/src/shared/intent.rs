@@ -81,6 +81,12 @@ pub(crate) enum Intent {
 }
 
 impl Intent {
+    /// Whether it leads to [deferred code](crate::platform::deferred).
+    pub(crate) const fn is_deferred(&self) -> bool {
+        matches!(self, Self::Screen(screen) if screen.is_deferred())
+            || matches!(self, Self::ShowDraft(_) | Self::Certificate | Self::HandOut)
+    }
+
     /// This intent, once the name that a form has given is taken.
     pub(crate) fn signed_by(self, student: Student) -> Self {
         Self::Custody(Custody::Sign(student, self.into()))

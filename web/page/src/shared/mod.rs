@@ -103,6 +103,13 @@ pub(crate) enum Screen {
     Gate,
 }
 
+impl Screen {
+    /// Whether its view is [deferred code](crate::platform::deferred).
+    pub(crate) const fn is_deferred(self) -> bool {
+        !matches!(self, Self::Lab | Self::Home | Self::Gate)
+    }
+}
+
 /// What the menu Share can act on.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub(crate) struct Shareable {

@@ -1,6 +1,7 @@
 //! What follows from an [`Intent`], in all the features that it concerns.
 
 use super::{State, add_notice};
+use crate::platform::deferred;
 use crate::platform::dom::Part;
 use crate::shared::{
     Arrival, Custody, DropTarget, Effect, Intent, Keeping, Menu, Mode, Notice, Screen, Speed, Tab,
@@ -64,10 +65,14 @@ impl State {
                 self.time.paused = false;
                 and(self.open_browser(), Effect::Desk(Order::Input(DeskInput::Browse(how))))
             }
-            Intent::ShowDraft(is_shown) => self.teaching.show_source(shared, is_shown),
-            Intent::Certificate => self.certificate.reduce(shared, certificate::Action::Open),
+            Intent::ShowDraft(is_shown) => {
+                deferred::run(|| self.teaching.show_source(shared, is_shown))
+            }
+            Intent::Certificate => {
+                deferred::run(|| self.certificate.reduce(shared, certificate::Action::Open))
+            }
             Intent::Read(target, handed) => vec![Effect::Read(self.direct_files(target), handed)],
-            Intent::HandOut => self.hand_out(),
+            Intent::HandOut => deferred::run(|| self.hand_out()),
             Intent::Share(form) => {
                 shared.menu = None;
                 let sight = self.map.sight().filter(|_| matches!(form, Form::Link));

@@ -11,6 +11,7 @@ mod sharing;
 
 use crate::home;
 use crate::picture::Hues;
+use crate::platform::deferred;
 use crate::platform::dom::Part;
 use crate::platform::viewport::Viewport;
 use crate::platform::worker::{Said, Simulator};
@@ -128,6 +129,8 @@ pub(crate) enum Action {
     Stuck(bool),
     /// Work that is played again goes no further; what is left of it is put beside.
     StopHere,
+    /// The deferred code has been loaded.
+    Loaded,
     Reload,
     Notice(Notice),
     Dismiss(usize),
@@ -143,16 +146,24 @@ impl Action {
     pub(crate) const fn custody(order: Custody) -> Self {
         Self::Page(Intent::Custody(order))
     }
+
+    /// Whether it must wait for the [deferred code](deferred).
+    pub(crate) const fn is_deferred(&self) -> bool {
+        matches!(self, Self::Page(intent) if intent.is_deferred())
+            || matches!(self, Self::Teach(_) | Self::Certify(_) | Self::Rehearse(_))
+    }
 }
 
 /// Changes the state for an action, and says what is to be done.
 pub(crate) fn reduce(state: &mut State, action: Action) -> Vec<Effect> {
     let mut effects = Vec::new();
     for effect in state.follow(action) {
-        if let Effect::Ask(intent) = effect {
-            effects.extend(reduce(state, Action::Page(intent)));
-        } else {
-            effects.push(effect);
+        let must_wait = matches!(&effect, Effect::Ask(intent) if intent.is_deferred());
+        match effect {
+            Effect::Ask(intent) if !must_wait || deferred::is_loaded() => {
+                effects.extend(reduce(state, Action::Page(intent)));
+            }
+            effect => effects.push(effect),
         }
     }
     effects
@@ -180,9 +191,9 @@ impl State {
             Action::Edit(action) => self.editing.reduce(shared, action),
             Action::Learn(action) => self.learning.reduce(shared, action),
             Action::Time(action) => self.time.reduce(shared, action),
-            Action::Teach(action) => self.teaching.reduce(shared, action),
-            Action::Certify(action) => self.certificate.reduce(shared, action),
-            Action::Rehearse(action) => self.rehearsing.reduce(shared, action),
+            Action::Teach(action) => deferred::run(|| self.teaching.reduce(shared, action)),
+            Action::Certify(action) => deferred::run(|| self.certificate.reduce(shared, action)),
+            Action::Rehearse(action) => deferred::run(|| self.rehearsing.reduce(shared, action)),
             Action::Attend => set(&mut self.absence, timeline::Absence::default()),
             Action::Tick(_) | Action::Rested(_) if self.absence.stands() => Vec::new(),
             Action::Tick(ms) => self.time.tick(shared, ms),
@@ -250,6 +261,7 @@ impl State {
             Action::Heard(said) => Vec::from_iter(said.of_present_worker().map(Effect::Hear)),
             Action::Stuck(stuck) => set(&mut shared.stuck, stuck),
             Action::StopHere => vec![Effect::Desk(Order::StopHere)],
+            Action::Loaded => Vec::new(),
             Action::Reload => vec![Effect::Reload],
             Action::Notice(notice) => add_notice(&mut shared.notices, notice),
             Action::Dismiss(index) => dismiss(&mut shared.notices, index),

@@ -1,9 +1,9 @@
-//! Cuts the simulator's program into parts, so that a student on a slow line has a first answer
-//! before all of it has come.
+//! Cuts the two programs into parts, so that a student on a slow line has a first answer before all
+//! of them has come.
 //!
-//! The first part holds what runs in most of the course's openings ([`profile`]). A call of a
+//! The simulator's first part holds what runs until a first answer ([`profile`]). A call of a
 //! function that has not come yet makes the worker wait for its part (`web/worker.js`), so a wrong
-//! guess costs time and nothing else.
+//! guess costs time and nothing else. The page cannot wait, so its cut is exact ([`deferred`]).
 //!
 //! Data travel with the first part whose functions refer to them. That is read from the module as
 //! the linker wrote it, with its list of references and one data segment a symbol
@@ -18,6 +18,7 @@
     reason = "WebAssembly's hundreds of instructions and sections are not listed for the few meant"
 )]
 
+mod deferred;
 mod links;
 mod plan;
 pub(crate) mod profile;
@@ -50,7 +51,7 @@ pub(crate) struct Split {
     pub(crate) for_openings: usize,
 }
 
-/// Cuts a program into its parts. The program is given as it was linked and as it is to be
+/// Cuts the simulator into its parts. The program is given as it was linked and as it is to be
 /// shipped, both with their names.
 ///
 /// # Errors
@@ -64,6 +65,12 @@ pub(crate) fn split(linked: &[u8], wasm: &[u8], openings: &[profile::Opening]) -
     let wanted = profile::parts(&sizes, openings, &by_name);
     let modules = cut(&Module::read(linked)?, &module, &wanted)?;
     Ok(Split { modules, for_openings: profile::parts_for_first_answers(&wanted, openings) })
+}
+
+/// Like [`split`], for the page's program. Gives its first part and its deferred one.
+pub(crate) fn split_deferred(linked: &[u8], wasm: &[u8]) -> Result<Vec<Vec<u8>>> {
+    let (linked, module) = (Module::read(linked)?, Module::read(wasm)?);
+    cut(&linked, &module, &deferred::parts(&linked, &module, deferred::ENTRY)?)
 }
 
 /// The modules of a program whose own functions are wanted in these parts.

@@ -73,8 +73,8 @@ impl Plan {
     }
 }
 
-/// The functions that the worker's script calls.
-fn exported(module: &Module<'_>) -> Result<Vec<u32>> {
+/// The functions that the program's script calls.
+pub(super) fn exported(module: &Module<'_>) -> Result<Vec<u32>> {
     let exports = module.exports.clone().into_iter().collect::<Result<Vec<_>, _>>()?;
     let functions = exports.iter().filter(|export| export.kind == ExternalKind::Func);
     Ok(functions.map(|export| export.index).chain(module.start).collect())
@@ -118,7 +118,7 @@ fn first_to_refer(links: &Links, referred: Vec<Vec<Part>>) -> HashMap<Part, usiz
 }
 
 /// A function's name without the numbers that differ from build to build.
-fn plain(name: &str) -> String {
+pub(super) fn plain(name: &str) -> String {
     let name = demangle(name).to_string();
     // wasm-bindgen counts functions of one name.
     let counted = name.strip_suffix(']').and_then(|name| name.rsplit_once('['));

@@ -7,8 +7,8 @@ use wasm_encoder::{
 };
 use wasmparser::{DataKind, ElementKind, Operator, Parser, Payload};
 
-use super::cut;
 use super::read::{Module, constant};
+use super::{cut, deferred};
 
 /// Where the data stand; `LEFT`, `SMALL` and `RIGHT` are neighbours.
 const LEFT: u32 = 1024;
@@ -176,6 +176,15 @@ fn a_call_of_a_later_function_waits_for_its_part_and_goes_through_the_table() {
     assert_eq!((filled(&parts[1]), filled(&parts[2])), (vec![4], vec![5]));
     assert!(asks(&parts[0], 0) && !asks(&parts[0], 1), "the first part waits for the second alone");
     assert!(asks(&parts[1], 0) && !asks(&parts[2], 0));
+}
+
+#[test]
+fn an_entry_and_what_only_it_reaches_are_deferred() {
+    let (linked, shipped) = (program(true), program(false));
+    let (linked, module) = (Module::read(&linked).unwrap(), Module::read(&shipped).unwrap());
+    assert_eq!(deferred::parts(&linked, &module, "second").unwrap(), [0, 1, 1]);
+    assert_eq!(deferred::parts(&linked, &module, "third").unwrap(), [0, 0, 1]);
+    assert!(deferred::parts(&linked, &module, "fourth").is_err());
 }
 
 #[test]

@@ -9,7 +9,7 @@ use serde_json::{Map, Value};
 
 use super::{Files, SITE};
 use crate::languages::{needs, of_a_start};
-use crate::page::{fingerprint, named, part_number};
+use crate::page::{DEFERRED, fingerprint, named, part_number};
 use crate::texts;
 
 /// The name of the document, whose address is that of its folder.
@@ -21,7 +21,7 @@ pub(super) const DOCUMENT: &str = "";
 pub(super) enum Kind {
     /// The page cannot open and answer without it.
     Page,
-    /// It holds the later parts of the simulator.
+    /// It holds the later parts of the simulator, and then the deferred part of the page's program.
     Simulator,
     /// It holds the scripts that are fetched when they are used.
     Tools,
@@ -55,7 +55,7 @@ pub(super) fn of(files: &Files) -> Vec<Group> {
     let others = files.iter().map(|(name, bytes)| (name.as_str(), Some(bytes)));
     let mut all = Vec::from_iter(others.chain(rewritten));
     // Part 10 is needed after part 2, although its name comes first.
-    all.sort_by_key(|(name, _)| part_number(name));
+    all.sort_by_key(|(name, _)| (name.starts_with(DEFERRED), part_number(name)));
     for (name, bytes) in all {
         for reader in readers(name) {
             let (kind, language) = (kind_of(name, reader), reader.map(Tongue::short));
@@ -79,7 +79,8 @@ fn readers(name: &str) -> Vec<Option<Tongue>> {
 
 fn kind_of(name: &str, reader: Option<Tongue>) -> Kind {
     let is_edition = name.strip_prefix("lessons/").is_some_and(|rest| rest.starts_with(EDITIONS));
-    let is_later_part = part_number(name).is_some_and(|number| number > 0);
+    let is_later_part =
+        name.starts_with(DEFERRED) || part_number(name).is_some_and(|number| number > 0);
     match reader {
         _ if is_edition || name == SITE => Kind::Extras,
         Some(tongue) if of_a_start(tongue).contains(&name.to_owned()) => Kind::Page,

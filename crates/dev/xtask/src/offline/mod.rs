@@ -136,7 +136,11 @@ mod tests {
     const KEPT: [&[&str]; 7] = [
         &["web-00000000000000aa.wasm", DOCUMENT, "simulator.0-00000000000000aa.wasm"],
         &["lessons/visita-guiada.es.md", "texts/es.txt"],
-        &["simulator.2-00000000000000aa.wasm", "simulator.10-00000000000000aa.wasm"],
+        &[
+            "simulator.2-00000000000000aa.wasm",
+            "simulator.10-00000000000000aa.wasm",
+            "deferred-00000000000000aa.wasm",
+        ],
         &["editor.js", "icon.svg"],
         &["lessons/jobs.es.md", "lessons/é 100%.md", "texts/es.later.txt", "texts/pt.txt"],
         &[SITE],

@@ -7,7 +7,7 @@ use std::path::Path;
 use anyhow::{Result, ensure};
 
 use super::marks::marks;
-use super::{ONE_FILE, PART, STYLE, is_lesson_page, named};
+use super::{DEFERRED, ONE_FILE, PART, STYLE, is_lesson_page, named};
 use crate::common::root;
 use crate::offline;
 
@@ -49,7 +49,8 @@ fn differing(html: &str, built: &[String]) -> Vec<String> {
     };
     // Trunk's page has no pages for its lessons, and names them by `?licao=`.
     let shared = |name: &String| {
-        !ONLY_OURS.contains(&name.as_str()) && !name.starts_with(PART) && !is_lesson_page(name)
+        let is_part = name.starts_with(PART) || name.starts_with(DEFERRED);
+        !ONLY_OURS.contains(&name.as_str()) && !is_part && !is_lesson_page(name)
     };
     let built: BTreeSet<String> = built.iter().map(plain).filter(shared).collect();
     built.symmetric_difference(&marked).cloned().collect()

@@ -49,18 +49,30 @@ pub trait Recipe {
         source.to_owned()
     }
 
+    /// The page's program as the page gets it: whole, or with a deferred part behind it.
+    fn page_parts(&self, program: &Program, _mark: &Mark<'_>) -> Result<Parts> {
+        Ok(Parts::whole(program))
+    }
+
     /// The simulator as the page gets it. The lessons stand in the page's folder already.
-    fn parts(&self, simulator: &Program, _page: &Path) -> Result<Parts> {
-        Ok(Parts { script: simulator.script.clone(), modules: vec![simulator.wasm.clone()] })
+    fn simulator_parts(&self, simulator: &Program, _page: &Path) -> Result<Parts> {
+        Ok(Parts::whole(simulator))
     }
 }
 
-/// The files of the simulator.
+/// The files of a program.
 pub struct Parts {
     /// The script that starts the first module.
     pub script: String,
     /// The modules, in the order in which they are fetched.
     pub modules: Vec<Vec<u8>>,
+}
+
+impl Parts {
+    /// A program that is not split.
+    pub fn whole(program: &Program) -> Self {
+        Self { script: program.script.clone(), modules: vec![program.wasm.clone()] }
+    }
 }
 
 /// Writes a document and the files that its marks name. Gives back the uncut simulator, if any.
@@ -102,11 +114,11 @@ pub fn bundle(recipe: &dyn Recipe, index: &Path, out: &Path) -> Result<Option<Pr
             }
             "rust" if mark.is_worker() => {
                 let program = simulator.insert(recipe.program(index, mark)?);
-                files.simulator(mark.get("data-bin"), &recipe.parts(program, out)?)
+                files.simulator(mark.get("data-bin"), &recipe.simulator_parts(program, out)?)
             }
             "rust" => {
                 let program = recipe.program(index, mark)?;
-                files.program(mark.get("data-bin"), &recipe.script(&program.script), &program.wasm)
+                files.program(mark.get("data-bin"), &recipe.page_parts(&program, mark)?)
             }
             "" => {
                 let script = recipe.script(&read(mark.get("src"))?);
@@ -135,6 +147,9 @@ pub const LATER: [&str; 3] = ["editor.js", "browser.js", "report.js"];
 /// The name of each part of the simulator begins so, and goes on with its number.
 pub const PART: &str = "simulator.";
 
+/// The name of the deferred part of the page's program begins so.
+pub const DEFERRED: &str = "deferred";
+
 /// The number in the name of a part of the simulator.
 pub fn part_number(name: &str) -> Option<usize> {
     let (number, _) = name.strip_prefix(PART)?.split_once('-')?;
@@ -162,15 +177,20 @@ impl Files {
     }
 
     /// The page's program with its script; the elements that name them.
-    fn program(&mut self, name: &str, script: &str, wasm: &[u8]) -> String {
+    fn program(&mut self, name: &str, Parts { script, modules }: &Parts) -> String {
         let script = self.named(&format!("{name}.js"), script.as_bytes());
-        let program = self.named(&format!("{name}.wasm"), wasm);
-        format!(
+        let program = self.named(&format!("{name}.wasm"), &modules[0]);
+        let mut elements = format!(
             "<link rel=\"modulepreload\" href=\"./{script}\" crossorigin=\"anonymous\">\
              <link rel=\"preload\" href=\"./{program}\" crossorigin=\"anonymous\" as=\"fetch\" \
              type=\"application/wasm\" data-bytes=\"{}\">",
-            wasm.len()
-        )
+            modules[0].len()
+        );
+        if let Some(part) = modules.get(1) {
+            let file = self.named(&format!("{DEFERRED}.wasm"), part);
+            elements += &alternate(DEFERRED, &file, part.len());
+        }
+        elements
     }
 
     /// Like [`Self::program`], for the simulator.
@@ -201,7 +221,7 @@ impl Files {
     }
 }
 
-/// An element that tells `web/boot.js` of a file for the worker, and makes no browser fetch it.
+/// An element that tells `web/boot.js` of a file, and makes no browser fetch it.
 fn alternate(class: &str, name: &str, bytes: usize) -> String {
     format!("<link class=\"{class}\" rel=\"alternate\" href=\"./{name}\" data-bytes=\"{bytes}\">")
 }
