@@ -5,10 +5,32 @@ use crate::shared::Notice;
 use crate::state::Action;
 use crate::storage::drafts::{self, Draft, Written};
 use crate::teaching::draft::{Former, Write};
+use gloo::events::EventListener;
+use gloo::utils::window;
+use gloo_timers::callback::Timeout;
 use locale::say;
 use wire::{Order, Origin};
 
+const PAUSE_MS: u32 = 400;
+
+/// The wait for a pause in the typing. Dropping it cancels it.
+pub(super) struct Pause {
+    _timer: Timeout,
+    _leaving: [EventListener; 2],
+}
+
 impl Effects {
+    pub(super) fn await_pause(&mut self) {
+        let paused = self.dispatch.reform(|()| write(Write::Paused));
+        // A phone may end a hidden page without any further event.
+        let leaving = ["visibilitychange", "pagehide"].map(|event| {
+            let paused = paused.clone();
+            EventListener::new(&window(), event, move |_| paused.emit(()))
+        });
+        let timer = Timeout::new(PAUSE_MS, move || paused.emit(()));
+        self.pause = Some(Pause { _timer: timer, _leaving: leaving });
+    }
+
     pub(super) fn open_draft(&mut self, origin: Origin) {
         match drafts::current().filter(|_| origin == Origin::Last) {
             Some(Draft { file, text }) => self.out.push(write(Write::Text(file, text.into()))),

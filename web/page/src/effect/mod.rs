@@ -90,6 +90,7 @@ pub(crate) struct Effects {
     open_slots: std::rc::Rc<RefCell<Vec<Slot>>>,
     listing: Listing,
     drafts: Writer,
+    pause: Option<drafts::Pause>,
     /// The works of a file, until the student says whose they are.
     unclaimed: Vec<Work>,
     /// The works as they were when the student downloaded them to leave.
@@ -134,6 +135,7 @@ impl Effects {
             open_slots: std::rc::Rc::default(),
             listing: Listing::NeverMade,
             drafts: Writer::default(),
+            pause: None,
             unclaimed: Vec::new(),
             downloaded: Vec::new(),
             awaits_file: None,
@@ -216,6 +218,7 @@ impl Effects {
                 });
             }
             Effect::Look(file, text) => deferred::run(|| self.edit_draft(Draft { file, text })),
+            Effect::AwaitPause => deferred::run(|| self.await_pause()),
             Effect::ReplaceDraft(file, text) => {
                 deferred::run(|| self.replace_draft(Draft { file, text }))
             }

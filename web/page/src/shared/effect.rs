@@ -53,6 +53,8 @@ pub(crate) enum Effect {
     Draft(Origin),
     /// A lesson's text is to be kept and read: its file, the text.
     Look(String, String),
+    /// The editor is to be told when the typing pauses.
+    AwaitPause,
     /// The lab of the kept recording is to open, and then the recording. This is asked next.
     OpenRecording(Option<wire::recording::Asked>),
     /// The open lab is that of the recording from now on.

@@ -21,6 +21,8 @@ pub(crate) struct Draft {
     /// Findings of the reader, then those of the proof.
     pub(crate) findings: Rc<Vec<Diagnostic>>,
     pub(crate) proof: Proof,
+    /// The text has changed since it was stored and read, which waits for a pause in the typing.
+    is_pending: bool,
     /// The browser has no room for it.
     pub(crate) lost: bool,
     /// The drafts that were replaced, the latest first.
@@ -49,6 +51,17 @@ impl Draft {
     pub(super) fn with_final_id(&self) -> String {
         with_id_of_title(&self.text).unwrap_or_else(|| self.text.to_string())
     }
+
+    /// Has a pending text stored and read.
+    pub(super) fn flush(&mut self) -> Option<Effect> {
+        let is_pending = std::mem::take(&mut self.is_pending);
+        is_pending.then(|| Effect::Look(self.file.clone(), self.text.to_string()))
+    }
+
+    fn change(&mut self, text: String) -> Vec<Effect> {
+        (self.text, self.proof, self.is_pending) = (text.into(), Proof::None, true);
+        Vec::from_iter(self.flush())
+    }
 }
 
 /// The changes of a draft.
@@ -60,6 +73,8 @@ pub(crate) enum Write {
     Text(String, AttrValue),
     /// The author changed the text.
     Typed(String),
+    /// The author has stopped typing for a moment, or is leaving the page.
+    Paused,
     /// A recipe's step is wanted.
     AddStep(Recipe),
     /// The text with that step, and its place.
@@ -86,6 +101,13 @@ pub(crate) enum Write {
     Close,
 }
 
+impl Write {
+    /// Whether a pending text can stay so. Anything else may use the stored draft, or close it.
+    pub(super) const fn continues_typing(&self) -> bool {
+        matches!(self, Self::Typed(_) | Self::Found(..) | Self::Kept(_) | Self::Former(_))
+    }
+}
+
 pub(super) fn reduce(open: &mut Option<Draft>, shared: &mut Shared, write: Write) -> Vec<Effect> {
     if let Write::From(origin) = write {
         shared.menu = None;
@@ -102,22 +124,23 @@ pub(super) fn reduce(open: &mut Option<Draft>, shared: &mut Shared, write: Write
     if matches!(write, Write::Copy | Write::Download | Write::HandOut)
         && let Some(text) = with_id_of_title(&draft.text)
     {
-        let mut effects = reduce(open, shared, Write::Typed(text));
+        let mut effects = draft.change(text);
         effects.extend(reduce(open, shared, write));
         return effects;
     }
     match write {
+        // The validation of the former text must stop at once.
+        Write::Typed(text) if draft.proof != Proof::None => draft.change(text),
         Write::Typed(text) => {
-            draft.text = text.into();
-            draft.proof = Proof::None;
-            vec![Effect::Look(draft.file.clone(), draft.text.to_string())]
+            (draft.text, draft.is_pending) = (text.into(), true);
+            vec![Effect::AwaitPause]
         }
         Write::AddStep(recipe) => {
             vec![Effect::Desk(Order::AddStep(recipe, draft.text.to_string()))]
         }
         Write::StepAdded(text, place) => {
             let cursor = Effect::Cursor(offset(&text, place));
-            and(reduce(open, shared, Write::Typed(text)), cursor)
+            and(draft.change(text), cursor)
         }
         Write::Kept(kept) => {
             draft.lost = !kept;
@@ -157,7 +180,7 @@ pub(super) fn reduce(open: &mut Option<Draft>, shared: &mut Shared, write: Write
             *open = None;
             Vec::new()
         }
-        Write::From(_) | Write::Text(..) => Vec::new(),
+        Write::From(_) | Write::Text(..) | Write::Paused => Vec::new(),
     }
 }
 
@@ -170,6 +193,7 @@ pub(super) fn file_name(draft: &Draft) -> String {
 #[cfg(test)]
 mod tests {
     use super::*;
+    use crate::teaching::{Action, State};
     use lesson::Severity;
 
     fn at(line: u32, column: u32) -> Diagnostic {
@@ -192,5 +216,20 @@ mod tests {
         let late = Write::Found("um".into(), Rc::new(vec![at(1, 1)]));
         reduce(&mut draft, &mut shared, late);
         assert!(draft.is_some_and(|draft| draft.findings.is_empty()));
+    }
+
+    #[test]
+    fn typing_is_stored_once_at_a_pause_or_before_any_other_action() {
+        for next in [Write::Paused, Write::Close, Write::Prove, Write::Text("b".into(), "".into())]
+        {
+            let (mut state, mut shared) = (State::default(), Shared::default());
+            let mut send = |write| state.reduce(&mut shared, Action::Write(write));
+            send(Write::Text("a.md".into(), "".into()));
+            for text in ["u", "um"] {
+                assert_eq!(send(Write::Typed(text.into())), [Effect::AwaitPause]);
+            }
+            assert_eq!(send(next)[0], Effect::Look("a.md".into(), "um".into()));
+            assert_eq!(send(Write::Paused), []);
+        }
     }
 }

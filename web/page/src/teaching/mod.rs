@@ -58,6 +58,12 @@ pub(crate) enum Action {
 
 impl State {
     pub(crate) fn reduce(&mut self, shared: &mut Shared, action: Action) -> Vec<Effect> {
+        let is_typing = matches!(&action, Action::Write(write) if write.continues_typing());
+        let flushed = self.draft.as_mut().filter(|_| !is_typing).and_then(Draft::flush);
+        flushed.into_iter().chain(self.follow(shared, action)).collect()
+    }
+
+    fn follow(&mut self, shared: &mut Shared, action: Action) -> Vec<Effect> {
         if matches!(action, Action::Count(_) | Action::ClearClass | Action::Export(_)) {
             // The advice for an earlier download no longer applies.
             shared.notices.retain(|it| !matches!(it, Notice::Common(wire::Notice::Plain(_))));
