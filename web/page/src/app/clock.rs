@@ -1,5 +1,6 @@
-//! When the page gives the simulator more time: for each picture while something moves, and twice
-//! a second while nothing does. A hidden page draws no picture, so its time stands still.
+//! When the page gives the simulator more time: for each picture while something moves in view,
+//! less often for a crash loop, and otherwise twice a second. A hidden page draws no picture, so
+//! its time stands still.
 
 use crate::platform::dom;
 use crate::shared::{Mode, Speed};
@@ -18,6 +19,10 @@ const QUIET_MS: f64 = 1000.0;
 /// The length of one rest.
 const REST_MS: u32 = 500;
 
+/// The pause between two ticks of a crash loop. With the wait for a picture it stays within the
+/// time that the simulator's pace counts for one.
+const LOOP_MS: u32 = 33;
+
 /// The events that only a person causes. `scroll` is none, since new output scrolls a terminal too.
 const INPUTS: [&str; 6] = ["keydown", "input", "pointerdown", "click", "wheel", "touchmove"];
 
@@ -28,6 +33,8 @@ pub(super) struct Clock {
     rest: Option<Timeout>,
     wound_ms: f64,
     stirred_ms: f64,
+    /// When a picture with a crash loop last changed.
+    looped_ms: f64,
 }
 
 impl Clock {
@@ -40,6 +47,16 @@ impl Clock {
         }
     }
 
+    /// Only the map has changed, and it has a crash loop, which may go on for ever.
+    pub(super) fn stir_slowly(&mut self, dispatch: &Callback<Action>) {
+        let now = dom::milliseconds();
+        let was_quiet = now - std::mem::replace(&mut self.looped_ms, now) > QUIET_MS;
+        if was_quiet && self.rest.is_some() {
+            self.wound_ms = now;
+            self.wind(dispatch);
+        }
+    }
+
     /// Asks for the next tick.
     pub(super) fn wind(&mut self, dispatch: &Callback<Action>) {
         let now = dom::milliseconds();
@@ -48,11 +65,14 @@ impl Clock {
         let with_next_picture = move |action: Action| {
             picture.set(Some(request_animation_frame(move |_| dispatch.emit(action))));
         };
-        self.rest = if now - self.stirred_ms > QUIET_MS {
-            Some(Timeout::new(REST_MS, move || with_next_picture(Action::Rested(REST_MS))))
-        } else {
-            with_next_picture(Action::Tick(passed.clamp(0.0, 10_000.0) as u32));
+        let tick = Action::Tick(passed.clamp(0.0, 10_000.0) as u32);
+        self.rest = if now - self.stirred_ms <= QUIET_MS {
+            with_next_picture(tick);
             None
+        } else if now - self.looped_ms <= QUIET_MS {
+            Some(Timeout::new(LOOP_MS, move || with_next_picture(tick)))
+        } else {
+            Some(Timeout::new(REST_MS, move || with_next_picture(Action::Rested(REST_MS))))
         };
     }
 }

@@ -314,8 +314,14 @@ impl App {
             changed = true;
         }
         let shared = &self.state.shared;
-        stirs |= !Rc::ptr_eq(&before.0, &shared.picture) || before.1 != shared.frame.terminals;
-        if stirs || clock::is_lively(&self.state) {
+        // Behind another screen nobody sees the lab move, and a teacher's tool needs the processor.
+        let is_seen = shared.screen == Screen::Lab;
+        let has_new_picture = is_seen && !Rc::ptr_eq(&before.0, &shared.picture);
+        stirs = is_seen && (stirs || before.1 != shared.frame.terminals)
+            || clock::is_lively(&self.state);
+        if has_new_picture && !stirs && shared.picture.has_crash_loop() {
+            self.clock.stir_slowly(&self.dispatch);
+        } else if has_new_picture || stirs {
             self.clock.stir(&self.dispatch);
         }
         // Until the waiting actions have run, a reload needs the address that led to them.

@@ -210,6 +210,10 @@ impl Picture {
         self.cards.iter().flat_map(|card| card.units.iter().map(move |unit| (card, unit)))
     }
 
+    pub(crate) fn has_crash_loop(&self) -> bool {
+        self.placed().any(|(_, unit)| unit.task.as_ref().is_some_and(|task| task.is_in_crash_loop))
+    }
+
     fn units_mut(&mut self) -> impl Iterator<Item = &mut Unit> {
         self.cards.iter_mut().flat_map(|card| &mut card.units).chain(&mut self.waiting)
     }

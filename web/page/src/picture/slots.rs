@@ -183,6 +183,12 @@ fn failure_before(task: &Task, slot: &[&Task]) -> Option<TaskId> {
     has_failed(last).then_some(last.id)
 }
 
+fn is_in_crash_loop(slot: &[&Task], now: Timestamp) -> bool {
+    let recent = || slot.iter().take_while(|task| !has_settled(task, now));
+    recent().any(|task| task.desired_state <= TaskState::Running)
+        && recent().filter(|task| has_failed(task)).count() > 1
+}
+
 /// A task as the store has it. It runs only once its machine says so.
 fn task_unit(swarm: &SwarmView, task: &Task, slot: &[&Task], now: Timestamp) -> Unit {
     let (service, state) = (&task.service_annotations.name, task.status.state);
@@ -220,6 +226,7 @@ fn task_unit(swarm: &SwarmView, task: &Task, slot: &[&Task], now: Timestamp) -> 
             desired: task.desired_state,
             error: task.status.err.clone(),
             after_failure,
+            is_in_crash_loop: is_in_crash_loop(slot, now),
             follows: None,
             addresses,
         }),

@@ -57,6 +57,8 @@ pub(crate) struct TaskFacts {
     pub(crate) error: String,
     /// The task of its slot that ended last before it on its node, if that one has failed.
     pub(crate) after_failure: Option<TaskId>,
+    /// Its slot has failed more than once since it last ran steadily, and is tried again.
+    pub(crate) is_in_crash_loop: bool,
     /// The task on the map whose place it is taking.
     pub(crate) follows: Option<TaskId>,
     pub(crate) addresses: Vec<Address>,

@@ -62,6 +62,7 @@ pub(super) fn Canvas(props: &Props) -> Html {
     let dots = dots.borrow_mut().follow(&drawing);
     html! {
         <div class="canvas" tabindex={(size.height > props.stage.height).then_some("0")}
+            data-crash-loop={drawing.layout.scene.picture.has_crash_loop().then_some("")}
             data-cutting={props.cut.map(|_| "")}
             data-looks-back={drawing.looks_back().then_some("")}>
             <svg class="g" viewBox={view_box(size)} width={drawn(size.width)}

@@ -233,3 +233,17 @@ fn a_manager_that_is_cut_off_keeps_its_seat_on_a_low_phone() {
     let layout = Scene::of(&picture, Tongue::Portuguese).place(CROWDED_PHONE);
     assert_eq!(layout.all_tiles().filter(|tile| matches!(tile.kind, Kind::Seat(_))).count(), 3);
 }
+
+#[test]
+fn one_failure_is_no_crash_loop_and_a_repaired_service_has_none() {
+    let mut cluster = Cluster::of(1, 1);
+    cluster.run(&format!("{CREATE} --name site nginx"));
+    cluster.run("docker kill $(docker ps -q)");
+    assert!(!cluster.picture().has_crash_loop());
+    cluster.run(&format!("{CREATE} -d --name cai alpine false"));
+    cluster.pass(20);
+    assert!(cluster.picture().has_crash_loop());
+    cluster.run("docker service update -d --args 'sleep 1d' cai");
+    cluster.pass(60);
+    assert!(!cluster.picture().has_crash_loop());
+}
