@@ -12,9 +12,10 @@ use std::{env, fs, process};
 const FIELD: &str = "[data-terminal-input=node1]";
 const ROWS: &str = "[role=log] .row:not(.wrap)";
 
-/// In the addresses of the simulator's first part, and of the one behind it.
+/// In the addresses of the simulator's first part, and of the two behind it.
 const FIRST: &str = "/simulator.0-";
 const SECOND: &str = "/simulator.1-";
+const THIRD: &str = "/simulator.2-";
 /// Common commands of the client need only the small parts before this one.
 const BEHIND_COMMANDS: &str = "/simulator.7-";
 /// The deferred part of the page's own program.
@@ -114,6 +115,7 @@ fn first_commands_need_only_the_first_parts_and_a_rare_one_waits_for_its_own() -
     journey.block(&[SECOND, ".later.txt"]);
     open(&journey, "")?;
     run(&journey, "docker node ls", "MANAGER STATUS")?;
+    journey.block(&[THIRD, ".later.txt"]);
     run(&journey, "docker service ls", "REPLICAS")?;
     journey.block(&[BEHIND_COMMANDS, ".later.txt"]);
     run(&journey, "docker service inspect --pretty site", "Service Mode:")?;
