@@ -26,7 +26,7 @@ use together::Together;
 pub(crate) struct Cures {
     searches: Vec<Search>,
     round: Option<Round>,
-    /// The files that have passed a whole round, with the findings that they fixed there.
+    /// The files of each finished round, with the findings that they fixed there.
     passed: Vec<Passed>,
     together: Option<Together>,
     has_joined: bool,

@@ -208,10 +208,7 @@ impl Effects {
                     let tell = |told| vec![Action::Notice(Notice::files(told))];
                     let actions = match files::read::read(handed).await {
                         Some(files) if files.is_empty() => tell(Told::Empty),
-                        Some(files) => {
-                            deferred::load().await;
-                            deferred::run(|| sort_out(target, files))
-                        }
+                        Some(files) => sort_out(target, files),
                         None => tell(Told::TooMany),
                     };
                     actions.into_iter().for_each(|action| dispatch.emit(action));
