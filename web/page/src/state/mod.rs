@@ -158,12 +158,12 @@ impl Action {
 pub(crate) fn reduce(state: &mut State, action: Action) -> Vec<Effect> {
     let mut effects = Vec::new();
     for effect in state.follow(action) {
-        let must_wait = matches!(&effect, Effect::Ask(intent) if intent.is_deferred());
-        match effect {
-            Effect::Ask(intent) if !must_wait || deferred::is_loaded() => {
-                effects.extend(reduce(state, Action::Page(intent)));
-            }
-            effect => effects.push(effect),
+        let must_wait = matches!(&effect, Effect::Ask(intent) if intent.is_deferred())
+            && !deferred::is_loaded();
+        if !must_wait && let Effect::Ask(intent) = effect {
+            effects.extend(reduce(state, Action::Page(intent)));
+        } else {
+            effects.push(effect);
         }
     }
     effects
