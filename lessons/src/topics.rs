@@ -2,7 +2,6 @@
 
 /// The phrases of a lesson that say what it teaches.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
-#[non_exhaustive]
 pub struct Topics<'t> {
     /// What its prose sets in bold, as it does with the terms that it explains.
     pub explained: Vec<&'t str>,

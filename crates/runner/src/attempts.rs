@@ -8,8 +8,9 @@ use crate::words::read_or_translate;
 use anyhow::{Context, Result, bail};
 use author::proof::play;
 use author::translation;
-use lesson::format::transcript::{Action, parse_verb};
+use lesson::format::transcript::parse_verb;
 use lesson::playthrough::{Way, WayBack};
+use lesson::script::transcript::Action;
 use lesson::work::Deed;
 use lesson::{History, Lesson, Player, Playthrough, Script, Severity, ready_desk};
 use locale::say;
@@ -154,7 +155,6 @@ pub fn run_lines<'t>(
 }
 
 /// An attempt that was played to its end.
-#[non_exhaustive]
 pub struct Played {
     /// Whether the step at which it began has passed.
     pub has_passed: bool,
@@ -194,7 +194,7 @@ impl Played {
         let mut new = Vec::from_iter(player.said_after(said));
         new.retain(|message| !hidden.contains(&message.number));
         let messages = new.iter().map(|message| plain(&message.text)).collect();
-        let diagnoses = new.iter().map(|message| player.diagnosis_of(message).to_vec()).collect();
+        let diagnoses = new.iter().map(|message| message.diagnosis.clone()).collect();
         Ok(Self { has_passed: player.current() > step, messages, diagnoses, history })
     }
 }
@@ -216,7 +216,7 @@ fn way_back(mut history: History) -> Option<Value> {
     let kind = match way {
         Way::Repair(_) => "repair",
         Way::Return => "return",
-        Way::Unknown | _ => "unknown",
+        Way::Unknown => "unknown",
     };
     Some(json!({
         "kind": kind,

@@ -11,7 +11,6 @@ use std::io::Write;
 
 /// The forms that findings can be printed in.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq, ValueEnum)]
-#[expect(missing_docs, reason = "the catalogue holds the help texts")]
 pub enum Format {
     #[default]
     #[value(help = say!("enxame.help.format.human"))]

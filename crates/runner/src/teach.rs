@@ -19,7 +19,6 @@ use std::path::{Path, PathBuf};
 
 /// What a teacher can ask for.
 #[derive(Subcommand)]
-#[expect(missing_docs, reason = "the catalogue holds the help texts")]
 pub enum Teach {
     #[command(about = say!("enxame.help.new"), after_help = say!("enxame.help.new.more"))]
     New {
@@ -273,7 +272,7 @@ pub(crate) fn lesson_of(work: &Work, lessons: &Path) -> Result<Lesson> {
     if text.is_some_and(|text| work.head.names_another(&for_students(&text))) {
         writeln!(std::io::stderr(), "{}: {}", work.lesson, say!("work.missing-edition"))?;
     }
-    Ok(lesson::work::lesson_of(work, &ours)?)
+    Ok(lesson::playthrough::replay::lesson_of(work, &ours)?)
 }
 
 /// A file that a work names, from a folder or the course.

@@ -121,7 +121,10 @@ fn a_first_draft_passes_after_one_round_of_the_lines_that_its_findings_give() {
 fn an_election_that_traps_a_hasty_student_is_found_and_its_cure_frees_her() {
     let works = lesson::work::all_from_text(&text("../teacher/leader-stuck.json")).unwrap();
     let steps_passed = |lesson: &Lesson| {
-        lesson::work::replay(&works[0], lesson, &mut |_, _| {}).unwrap().player.current()
+        lesson::playthrough::replay::replay(&works[0], lesson, &mut |_, _| {})
+            .unwrap()
+            .player
+            .current()
     };
     let recorded = text("../teacher/leader.md");
     let mut lesson = Lesson::parse("", &recorded).unwrap();

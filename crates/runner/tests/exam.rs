@@ -7,9 +7,10 @@ use author::archive;
 use author::class::{Choice, Class, Report, Row};
 use lesson::Lesson;
 use lesson::format::edition::for_students;
-use lesson::format::transcript::Action;
 use lesson::format::{draw, exam};
-use lesson::work::{Act, Date, Deed, Head, Record, Student, Work, replay};
+use lesson::playthrough::replay::replay;
+use lesson::script::transcript::Action;
+use lesson::work::{Act, Date, Deed, Head, Record, Student, Work};
 use rayon::prelude::*;
 use shell::DeskInput;
 use std::fs;
@@ -36,7 +37,7 @@ fn sits(text: &str, k: u64, minutes: u32) -> Work {
         if lesson.is_exam() { exam::seed_of(&lesson.id, student.identity()) } else { 1000 + k };
     let lesson = lesson.for_seed(seed);
     let entries = lesson.steps.iter().flat_map(|step| &step.solutions[0].entries);
-    let act = |(n, entry): (u64, &lesson::format::transcript::Entry)| {
+    let act = |(n, entry): (u64, &lesson::script::transcript::Entry)| {
         let deed = match entry.action.clone() {
             Action::Command { machine, text } => {
                 Deed::Input(DeskInput::Line { machine, line: text })
@@ -265,7 +266,7 @@ fn an_exam_that_was_kept_just_before_its_end_and_is_opened_later_stays_punctual(
     work.acts.truncate(last + 1);
     work.now = work.acts[last].at;
     work.passed = Some(1);
-    let lesson = lesson::work::lesson_of(&work, &|_| None).unwrap();
+    let lesson = lesson::playthrough::replay::lesson_of(&work, &|_| None).unwrap();
     let mut played = replay(&work, &lesson, &mut |_, _| {}).unwrap();
     assert_eq!(played.player.current(), 1);
 

@@ -2,7 +2,7 @@
 //! translations are sweeps. No question of the course can be won by the position of a choice.
 
 use author::proof::{Extent, play};
-use lesson::format::transcript::Action;
+use lesson::script::transcript::Action;
 use lesson::{Ask, Lesson, Player, Playthrough, Step, ready_desk};
 use libtest_mimic::{Arguments, Failed, Trial};
 use locale::Tongue;

@@ -5,7 +5,7 @@
 
 use author::proof::play;
 use docker::MessageKind;
-use lesson::format::transcript::Action;
+use lesson::script::transcript::Action;
 use lesson::{Lesson, Player, Playthrough, ready_desk};
 use libtest_mimic::{Arguments, Failed, Trial};
 use runner::attempts::Played;
@@ -53,7 +53,7 @@ fn played(line: &str) -> Played {
 /// Those messages of a step that are about a mistake, a line for each.
 fn reproaches(player: &Player, step: &str) -> String {
     let reviewed = fs::read_to_string(root().join(REVIEWED)).unwrap();
-    let names_a_cause = |said| player.diagnosis_of(said).iter().any(|name| name != "line");
+    let names_a_cause = |said: &lesson::Message| said.diagnosis.iter().any(|name| name != "line");
     let mut found = String::new();
     for said in player.messages().iter().filter(|said| said.step == step && names_a_cause(said)) {
         let line = format!("{step}: {}\n", said.text.replace('\n', " "));

@@ -3,7 +3,7 @@
 
 mod common;
 
-use lesson::format::transcript::Action;
+use lesson::script::transcript::Action;
 use lesson::work::{Act, Deed, Head, Work};
 use lesson::{Course, Lesson};
 use locale::Tongue;

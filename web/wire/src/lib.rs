@@ -6,8 +6,6 @@
 //!
 //! **Invariant:** nothing here knows the page's state or the simulator's desk.
 
-#![allow(missing_docs, reason = "each message is described as a whole")]
-
 pub mod browser;
 pub mod files;
 mod frame;

@@ -2,7 +2,7 @@
 
 use crate::{DuePart, LessonShown, Todo};
 use lesson::format::markdown::Block;
-use lesson::format::transcript::{self, Entry, Verb};
+use lesson::script::transcript::{Action, Entry, Verb};
 use lesson::{Ask, Lesson, StepView};
 use locale::Tongue;
 
@@ -150,14 +150,14 @@ fn only_command(block: &Block, place: usize) -> Block {
 /// A step's first way through, as a person reads it.
 pub fn solution(step: &StepView, fill: &dyn Fn(&str) -> String) -> Vec<Todo> {
     let entry = |entry: &Entry| match &entry.action {
-        transcript::Action::Command { machine, text } => {
+        Action::Command { machine, text } => {
             Some(Todo::Command { machine: fill(machine), line: fill(text) })
         }
-        transcript::Action::Answer { id, value } => {
+        Action::Answer { id, value } => {
             let ask = step.asks.iter().find(|(ask, _)| ask.id == *id);
             Some(Todo::Answer(ask.map_or_else(|| fill(value), |(ask, _)| ask.worded(&fill(value)))))
         }
-        transcript::Action::Verb(verb) => match verb {
+        Action::Verb(verb) => match verb {
             Verb::Wait { ms } => Some(Todo::Wait(ms.div_ceil(1000))),
             Verb::Kill { service, slot } => {
                 Some(Todo::Kill([&fill(service), ".", &slot.to_string()].concat()))

@@ -56,7 +56,6 @@ pub struct BuildWarning {
 
 /// How a step of a build ended.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
-#[allow(missing_docs, reason = "BuildKit's words")]
 pub enum StepEnd {
     Done,
     Cached,
@@ -116,7 +115,6 @@ impl CacheKind {
 
 /// A record of the build cache.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
-#[allow(missing_docs, reason = "the API's own field names")]
 pub struct CacheRecord {
     pub id: String,
     pub kind: CacheKind,

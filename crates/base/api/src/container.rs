@@ -7,7 +7,6 @@ use std::collections::{BTreeMap, BTreeSet};
 
 /// A container as `docker run` and `docker create` ask for it.
 #[derive(Clone, Debug, Default, PartialEq, Eq, Serialize, Deserialize)]
-#[allow(missing_docs, reason = "the API's own field names")]
 pub struct ContainerConfig {
     pub image: String,
     /// Empty: the image's.
@@ -37,7 +36,6 @@ pub struct ContainerConfig {
 
 /// The part of a container that concerns its machine.
 #[derive(Clone, Debug, Default, PartialEq, Eq, Serialize, Deserialize)]
-#[allow(missing_docs, reason = "the API's own field names")]
 pub struct HostConfig {
     pub binds: Vec<String>,
     pub mounts: Vec<Mount>,
@@ -103,7 +101,6 @@ pub struct HostConfig {
 
 /// What `docker update` changes in a [`HostConfig`]. What is absent stays as it is.
 #[derive(Clone, Debug, Default, PartialEq, Eq, Serialize, Deserialize)]
-#[allow(missing_docs, reason = "the API's own field names")]
 pub struct HostUpdate {
     /// The policy and its most retries.
     pub restart: Option<(String, u32)>,
@@ -132,7 +129,6 @@ pub struct PortBinding {
 
 /// How a container stands on a network.
 #[derive(Clone, Debug, Default, PartialEq, Eq, Serialize, Deserialize)]
-#[allow(missing_docs, reason = "the API's own field names")]
 pub struct EndpointSettings {
     pub network_id: String,
     pub endpoint_id: String,
@@ -148,7 +144,6 @@ pub struct EndpointSettings {
 
 /// The engine's word for what a container does.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq, Serialize, Deserialize)]
-#[allow(missing_docs, reason = "Docker's names")]
 pub enum ContainerStatusWord {
     #[default]
     Created,
@@ -178,7 +173,6 @@ impl ContainerStatusWord {
 
 /// Health as probed.
 #[derive(Clone, Debug, Default, PartialEq, Eq, Serialize, Deserialize)]
-#[allow(missing_docs, reason = "the API's own field names")]
 pub struct Health {
     /// `starting`, `healthy` or `unhealthy`.
     pub status: String,
@@ -189,7 +183,6 @@ pub struct Health {
 
 /// State of a container.
 #[derive(Clone, Debug, Default, PartialEq, Eq, Serialize, Deserialize)]
-#[allow(missing_docs, reason = "the API's own field names")]
 pub struct ContainerState {
     pub status: ContainerStatusWord,
     pub oom_killed: bool,
@@ -203,7 +196,6 @@ pub struct ContainerState {
 
 /// A port of a container as bound now.
 #[derive(Clone, Debug, PartialEq, Eq, PartialOrd, Ord, Serialize, Deserialize)]
-#[allow(missing_docs, reason = "the API's own field names")]
 pub struct BoundPort {
     pub private_port: u16,
     pub protocol: Protocol,
@@ -213,7 +205,6 @@ pub struct BoundPort {
 
 /// A row of `docker ps`.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
-#[allow(missing_docs, reason = "the API's own field names")]
 pub struct ContainerSummary {
     pub id: ContainerId,
     /// Without the leading slash.
@@ -234,7 +225,6 @@ pub struct ContainerSummary {
 
 /// `docker inspect` of a container.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
-#[allow(missing_docs, reason = "the API's own field names")]
 pub struct ContainerInspect {
     pub summary: ContainerSummary,
     pub image_manifest: Digest,
@@ -251,7 +241,6 @@ pub struct ContainerInspect {
 
 /// A mount as made.
 #[derive(Clone, Debug, Default, PartialEq, Eq, Serialize, Deserialize)]
-#[allow(missing_docs, reason = "the API's own field names")]
 pub struct MountPoint {
     pub kind: String,
     pub name: String,
@@ -274,7 +263,6 @@ pub struct ImageContent {
 
 /// An image as an engine keeps it.
 #[derive(Clone, Debug, Default, PartialEq, Eq, Serialize, Deserialize)]
-#[allow(missing_docs, reason = "the API's own field names")]
 pub struct ImageSummary {
     pub id: Digest,
     /// Present if containerd keeps the image.
@@ -296,7 +284,6 @@ pub struct ImageSummary {
 
 /// `docker image inspect`.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
-#[allow(missing_docs, reason = "the API's own field names")]
 pub struct ImageInspect {
     pub summary: ImageSummary,
     /// As JSON.
@@ -317,7 +304,6 @@ pub struct ImageInspect {
 
 /// A row of `docker history`.
 #[derive(Clone, Debug, Default, PartialEq, Eq, Serialize, Deserialize)]
-#[allow(missing_docs, reason = "the API's own field names")]
 pub struct ImageHistoryItem {
     /// Absent: `<missing>`.
     pub id: Option<Digest>,
@@ -331,7 +317,6 @@ pub struct ImageHistoryItem {
 
 /// A network, the engine's own or the swarm's, as `docker network ls/inspect` shows it.
 #[derive(Clone, Debug, Default, PartialEq, Eq, Serialize, Deserialize)]
-#[allow(missing_docs, reason = "the API's own field names")]
 pub struct NetworkResource {
     /// 64 hex digits for local networks, 25 characters for the swarm's.
     pub id: String,
@@ -360,7 +345,6 @@ pub struct NetworkResource {
 
 /// A service on an overlay network, as a node's gossip has it.
 #[derive(Clone, Debug, Default, PartialEq, Eq, Serialize, Deserialize)]
-#[allow(missing_docs, reason = "the API's own field names")]
 pub struct NetworkService {
     /// Empty: its name stands for the tasks.
     pub vip: String,
@@ -373,7 +357,6 @@ pub struct NetworkService {
 
 /// A task there.
 #[derive(Clone, Debug, Default, PartialEq, Eq, Serialize, Deserialize)]
-#[allow(missing_docs, reason = "the API's own field names")]
 pub struct NetworkTask {
     pub name: String,
     pub endpoint_id: crate::ContainerId,
@@ -384,7 +367,6 @@ pub struct NetworkTask {
 
 /// A volume.
 #[derive(Clone, Debug, Default, PartialEq, Eq, Serialize, Deserialize)]
-#[allow(missing_docs, reason = "the API's own field names")]
 pub struct VolumeResource {
     pub name: String,
     pub driver: String,

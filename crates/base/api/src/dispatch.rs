@@ -72,7 +72,6 @@ pub enum ToDispatcher {
 
 /// One line that a container wrote.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
-#[allow(missing_docs, reason = "what the words say")]
 pub struct LogLine {
     /// For service logs: whose line it is.
     pub task: Option<TaskId>,
@@ -137,7 +136,6 @@ pub enum ToAgent {
 
 /// A set of assignments, whole or as a difference to what was sent before.
 #[derive(Clone, Debug, Default, PartialEq, Serialize, Deserialize)]
-#[allow(missing_docs, reason = "what the words say")]
 pub struct Assignments {
     /// True: this is everything, forget what is not here.
     pub complete: bool,
@@ -153,7 +151,6 @@ pub struct Assignments {
 
 /// A certificate as the model keeps it: who, in which role, of which swarm and root.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
-#[allow(missing_docs, reason = "what the words say")]
 pub struct Certificate {
     pub node: NodeId,
     pub role: NodeRole,

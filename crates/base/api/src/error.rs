@@ -5,7 +5,6 @@ use serde::{Deserialize, Serialize};
 
 /// gRPC's code names, as they stand in `rpc error: code = …` texts.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, Deserialize)]
-#[allow(missing_docs, reason = "gRPC's own names")]
 pub enum Code {
     Unknown,
     InvalidArgument,

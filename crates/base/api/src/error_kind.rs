@@ -13,7 +13,6 @@ use std::fmt;
 
 /// What kind of object a name was meant to be.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, Deserialize)]
-#[allow(missing_docs, reason = "Docker's own nouns")]
 pub enum Noun {
     Config,
     Container,
@@ -60,7 +59,6 @@ impl fmt::Display for Noun {
 
 /// What went wrong, with the values that its sentence names.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
-#[allow(missing_docs, reason = "the sentence in `worded` explains each kind and its values")]
 #[rustfmt::skip]
 pub enum ErrorKind {
     NoDaemon { address: String },

@@ -7,7 +7,6 @@ use serde::{Deserialize, Serialize};
 ///
 /// A stream that fails after its beginning ends with [`crate::Response::Exit`].
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
-#[allow(missing_docs, reason = "the API's own field names")]
 pub enum ImageWork {
     /// *Stream* of [`crate::Item::Output`] and [`crate::Item::Pull`], or for BuildKit
     /// [`crate::Item::Build`]; then the image's id.
@@ -32,7 +31,6 @@ pub enum ImageWork {
 
 /// What `docker build` asks for.
 #[derive(Clone, Debug, Default, PartialEq, Eq, Serialize, Deserialize)]
-#[allow(missing_docs, reason = "the API's own field names")]
 pub struct BuildOptions {
     /// A tar archive, which may be gzipped.
     pub context: Vec<u8>,

@@ -18,7 +18,6 @@ pub struct Version(pub u64);
 
 /// Version and times of an object.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq, Serialize, Deserialize)]
-#[allow(missing_docs, reason = "the API's own field names")]
 pub struct Meta {
     pub version: Version,
     pub created_at: Timestamp,
@@ -27,7 +26,6 @@ pub struct Meta {
 
 /// State of a node as the dispatcher sees it.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq, Serialize, Deserialize)]
-#[allow(missing_docs, reason = "Docker's names")]
 pub enum NodeState {
     #[default]
     Unknown,
@@ -38,7 +36,6 @@ pub enum NodeState {
 
 /// A node's state, why, and its address.
 #[derive(Clone, Debug, Default, PartialEq, Eq, Serialize, Deserialize)]
-#[allow(missing_docs, reason = "the API's own field names")]
 pub struct NodeStatus {
     pub state: NodeState,
     pub message: String,
@@ -47,7 +44,6 @@ pub struct NodeStatus {
 
 /// A machine's description by its agent.
 #[derive(Clone, Debug, Default, PartialEq, Eq, Serialize, Deserialize)]
-#[allow(missing_docs, reason = "the API's own field names")]
 pub struct NodeDescription {
     pub hostname: String,
     pub platform: Platform,
@@ -94,7 +90,6 @@ pub enum Issuance {
 
 /// Standing of a manager in raft, filled in when read.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, Deserialize)]
-#[allow(missing_docs, reason = "Docker's names")]
 pub enum Reachability {
     Unknown,
     Unreachable,
@@ -103,7 +98,6 @@ pub enum Reachability {
 
 /// A manager's place in raft; never stored.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
-#[allow(missing_docs, reason = "the API's own field names")]
 pub struct ManagerStatus {
     pub raft_id: u64,
     pub addr: String,
@@ -136,7 +130,6 @@ pub struct Node {
 
 /// A virtual address of a service.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
-#[allow(missing_docs, reason = "the API's own field names")]
 pub struct VirtualIp {
     pub network: NetworkId,
     /// CIDR.
@@ -145,7 +138,6 @@ pub struct VirtualIp {
 
 /// A service's endpoint as allocated.
 #[derive(Clone, Debug, Default, PartialEq, Eq, Serialize, Deserialize)]
-#[allow(missing_docs, reason = "the API's own field names")]
 pub struct Endpoint {
     pub spec: Rc<EndpointSpec>,
     pub ports: Rc<Vec<PortConfig>>,
@@ -154,7 +146,6 @@ pub struct Endpoint {
 
 /// Where an update stands.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, Deserialize)]
-#[allow(missing_docs, reason = "SwarmKit's own names")]
 pub enum UpdateState {
     Updating,
     Paused,
@@ -181,7 +172,6 @@ impl UpdateState {
 
 /// Progress of an update.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
-#[allow(missing_docs, reason = "the API's own field names")]
 pub struct UpdateStatus {
     pub state: UpdateState,
     pub started_at: Option<Timestamp>,
@@ -191,7 +181,6 @@ pub struct UpdateStatus {
 
 /// Which run of a job this is.
 #[derive(Clone, Debug, Default, PartialEq, Eq, Serialize, Deserialize)]
-#[allow(missing_docs, reason = "the API's own field names")]
 pub struct JobStatus {
     pub job_iteration: u64,
     pub last_execution: Option<Timestamp>,
@@ -248,7 +237,6 @@ impl Network {
 
 /// A secret.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
-#[allow(missing_docs, reason = "id, meta, spec as everywhere")]
 pub struct Secret {
     pub id: SecretId,
     pub meta: Meta,
@@ -257,7 +245,6 @@ pub struct Secret {
 
 /// A config.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
-#[allow(missing_docs, reason = "id, meta, spec as everywhere")]
 pub struct Config {
     pub id: ConfigId,
     pub meta: Meta,
@@ -304,7 +291,6 @@ impl Cluster {
 
 /// Any object of the store.
 #[derive(Clone, Debug, PartialEq, Serialize, Deserialize)]
-#[allow(missing_docs, reason = "one arm per table")]
 pub enum Object {
     Cluster(Rc<Cluster>),
     Node(Rc<Node>),
@@ -317,7 +303,6 @@ pub enum Object {
 
 /// Names an object of the store.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Serialize, Deserialize)]
-#[allow(missing_docs, reason = "one arm per table")]
 pub enum ObjectId {
     Cluster(ClusterId),
     Node(NodeId),

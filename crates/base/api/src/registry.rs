@@ -5,7 +5,6 @@ use serde::{Deserialize, Serialize};
 
 /// A push, a login or a search. `auth` is `USER:PASSWORD` in base 64, and empty for nobody.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
-#[allow(missing_docs, reason = "the API's own field names")]
 pub enum RegistryCall {
     /// *Stream* of [`crate::Item::Pull`].
     Push { image: String, all_tags: bool, auth: String },

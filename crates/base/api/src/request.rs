@@ -16,7 +16,6 @@ pub type Filters = BTreeMap<String, BTreeSet<String>>;
 
 /// Which lines of logs.
 #[derive(Clone, Debug, Default, PartialEq, Eq, Serialize, Deserialize)]
-#[allow(missing_docs, reason = "the API's own field names")]
 pub struct LogOptions {
     pub stdout: bool,
     pub stderr: bool,
@@ -31,7 +30,6 @@ pub struct LogOptions {
 
 /// How `docker swarm init` sets the cluster up.
 #[derive(Clone, Debug, Default, PartialEq, Eq, Serialize, Deserialize)]
-#[allow(missing_docs, reason = "the API's own field names")]
 pub struct SwarmInit {
     pub listen_addr: String,
     pub advertise_addr: String,
@@ -46,7 +44,6 @@ pub struct SwarmInit {
 
 /// How `docker swarm join` joins.
 #[derive(Clone, Debug, Default, PartialEq, Eq, Serialize, Deserialize)]
-#[allow(missing_docs, reason = "the API's own field names")]
 pub struct SwarmJoin {
     pub listen_addr: String,
     pub advertise_addr: String,
@@ -58,7 +55,6 @@ pub struct SwarmJoin {
 
 /// One request to a daemon.
 #[derive(Clone, Debug, PartialEq, Serialize, Deserialize)]
-#[allow(missing_docs, reason = "the API's own names; what needs saying is said")]
 pub enum Request {
     Version,
     Info,
@@ -392,7 +388,6 @@ pub enum Request {
 
 /// A program to run in a living container.
 #[derive(Clone, Debug, Default, PartialEq, Eq, Serialize, Deserialize)]
-#[allow(missing_docs, reason = "the API's own field names")]
 pub struct ExecConfig {
     pub cmd: Vec<String>,
     pub env: Vec<String>,
@@ -409,7 +404,6 @@ pub struct ExecConfig {
 /// Which control-API call a daemon passes to the leader, once references are resolved
 /// and specs converted (SwarmKit `api/control.proto`).
 #[derive(Clone, Debug, PartialEq, Serialize, Deserialize)]
-#[allow(missing_docs, reason = "SwarmKit's own names")]
 pub enum ControlRequest {
     GetCluster,
     UpdateCluster {

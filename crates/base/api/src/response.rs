@@ -10,7 +10,6 @@ use share::Rc;
 
 /// The answer to a [`crate::Request`].
 #[derive(Clone, Debug, PartialEq, Serialize, Deserialize)]
-#[allow(missing_docs, reason = "one arm per kind of answer")]
 pub enum Response {
     /// Done, nothing to say.
     Done,
@@ -75,7 +74,6 @@ pub enum Response {
 
 /// An image or a tag that went.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
-#[allow(missing_docs, reason = "Docker's words")]
 pub enum ImageDeletion {
     Untagged(String),
     Deleted(String),
@@ -83,7 +81,6 @@ pub enum ImageDeletion {
 
 /// Task counts of a service (moby `ServiceStatus`).
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq, Serialize, Deserialize)]
-#[allow(missing_docs, reason = "the API's own field names")]
 pub struct ServiceStatus {
     pub running_tasks: u64,
     pub desired_tasks: u64,
@@ -92,7 +89,6 @@ pub struct ServiceStatus {
 
 /// One piece of a stream.
 #[derive(Clone, Debug, PartialEq, Serialize, Deserialize)]
-#[allow(missing_docs, reason = "one arm per kind of stream")]
 pub enum Item {
     Pull(PullItem),
     Log(crate::dispatch::LogLine),
@@ -110,7 +106,6 @@ pub enum Item {
 
 /// Progress of a pull, in the order the engine tells it.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
-#[allow(missing_docs, reason = "Docker's words")]
 pub enum PullItem {
     /// A line of its own: `1: Pulling from library/nginx`, `Digest: …`, `Status: …`.
     Line(String),
@@ -120,7 +115,6 @@ pub enum PullItem {
 
 /// An event of the daemon or the swarm.
 #[derive(Clone, Debug, Default, PartialEq, Eq, Serialize, Deserialize)]
-#[allow(missing_docs, reason = "the API's own field names")]
 pub struct Event {
     pub at: Timestamp,
     pub kind: String,
@@ -133,7 +127,6 @@ pub struct Event {
 
 /// One sample of `docker stats`.
 #[derive(Clone, Debug, Default, PartialEq, Eq, Serialize, Deserialize)]
-#[allow(missing_docs, reason = "what the columns say")]
 pub struct Stats {
     pub id: String,
     pub name: String,
@@ -150,7 +143,6 @@ pub struct Stats {
 
 /// `docker version`, the server's half.
 #[derive(Clone, Debug, Default, PartialEq, Eq, Serialize, Deserialize)]
-#[allow(missing_docs, reason = "the API's own field names")]
 pub struct VersionInfo {
     pub version: String,
     pub api_version: String,
@@ -171,7 +163,6 @@ pub struct VersionInfo {
 
 /// `docker info`, the server's half.
 #[derive(Clone, Debug, Default, PartialEq, Eq, Serialize, Deserialize)]
-#[allow(missing_docs, reason = "the API's own field names")]
 pub struct SystemInfo {
     pub id: String,
     pub containers: u32,
@@ -198,7 +189,6 @@ pub struct SystemInfo {
 
 /// The daemon's word for its place in a swarm.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq, Serialize, Deserialize)]
-#[allow(missing_docs, reason = "Docker's names")]
 pub enum LocalNodeState {
     #[default]
     Inactive,
@@ -224,7 +214,6 @@ impl LocalNodeState {
 
 /// The swarm part of `docker info`.
 #[derive(Clone, Debug, Default, PartialEq, Eq, Serialize, Deserialize)]
-#[allow(missing_docs, reason = "the API's own field names")]
 pub struct SwarmInfo {
     pub node_id: String,
     pub node_addr: String,
@@ -241,7 +230,6 @@ pub struct SwarmInfo {
 
 /// `docker system df`.
 #[derive(Clone, Debug, Default, PartialEq, Eq, Serialize, Deserialize)]
-#[allow(missing_docs, reason = "the API's own field names")]
 pub struct DiskUsage {
     pub images: Vec<ImageSummary>,
     pub containers: Vec<ContainerSummary>,
@@ -252,7 +240,6 @@ pub struct DiskUsage {
 
 /// The leader's answer to a [`crate::ControlRequest`].
 #[derive(Clone, Debug, PartialEq, Serialize, Deserialize)]
-#[allow(missing_docs, reason = "one arm per kind of answer")]
 pub enum ControlResponse {
     Done,
     Cluster(Rc<Cluster>),
@@ -275,7 +262,6 @@ pub enum ControlResponse {
 
 /// A manager's answer to a [`crate::JoinRequest`].
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
-#[allow(missing_docs, reason = "one arm per kind of answer")]
 pub enum JoinResponse {
     Certificate(crate::dispatch::Certificate),
     /// Member of raft now: own raft id and all members (raft id, node, address).

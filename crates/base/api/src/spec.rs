@@ -107,7 +107,6 @@ pub struct TaskSpec {
 
 /// A container as a service declares it. Docker's `--entrypoint` is `command`, CMD is `args`.
 #[derive(Clone, Debug, Default, PartialEq, Eq, Serialize, Deserialize)]
-#[allow(missing_docs, reason = "the API's own field names")]
 pub struct ContainerSpec {
     pub image: String,
     /// The login with which nodes pull the image (`--with-registry-auth`). No inspection shows it.
@@ -148,7 +147,6 @@ pub struct ContainerSpec {
 
 /// A resource limit of a process.
 #[derive(Clone, Debug, Default, PartialEq, Eq, Serialize, Deserialize)]
-#[allow(missing_docs, reason = "the API's own field names")]
 pub struct Ulimit {
     pub name: String,
     pub hard: i64,
@@ -157,7 +155,6 @@ pub struct Ulimit {
 
 /// DNS settings.
 #[derive(Clone, Debug, Default, PartialEq, Eq, Serialize, Deserialize)]
-#[allow(missing_docs, reason = "the API's own field names")]
 pub struct DnsConfig {
     pub nameservers: Vec<String>,
     pub search: Vec<String>,
@@ -166,7 +163,6 @@ pub struct DnsConfig {
 
 /// A mount of a container.
 #[derive(Clone, Debug, Default, PartialEq, Eq, Serialize, Deserialize)]
-#[allow(missing_docs, reason = "the API's own field names")]
 pub struct Mount {
     pub kind: MountKind,
     pub source: String,
@@ -184,7 +180,6 @@ pub struct Mount {
 
 /// The kind of a mount.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq, Serialize, Deserialize)]
-#[allow(missing_docs, reason = "the API's own names")]
 pub enum MountKind {
     Bind,
     #[default]
@@ -195,7 +190,6 @@ pub enum MountKind {
 
 /// A secret or config that a container gets as a file.
 #[derive(Clone, Debug, Default, PartialEq, Eq, Serialize, Deserialize)]
-#[allow(missing_docs, reason = "the API's own field names")]
 pub struct FileReference {
     /// The secret's or config's id, as text.
     pub id: String,
@@ -208,7 +202,6 @@ pub struct FileReference {
 
 /// A health check.
 #[derive(Clone, Debug, Default, PartialEq, Eq, Serialize, Deserialize)]
-#[allow(missing_docs, reason = "the API's own field names")]
 pub struct HealthConfig {
     /// `["NONE"]`, `["CMD", …]`, `["CMD-SHELL", line]` or empty (the image's).
     pub test: Vec<String>,
@@ -265,7 +258,6 @@ pub enum RestartCondition {
 
 /// The restart policy of a service.
 #[derive(Clone, Debug, Default, PartialEq, Eq, Serialize, Deserialize)]
-#[allow(missing_docs, reason = "the API's own field names")]
 pub struct RestartPolicy {
     pub condition: RestartCondition,
     /// Absent: 5 s.
@@ -290,7 +282,6 @@ pub struct Placement {
 
 /// An architecture (`x86_64`) and an operating system.
 #[derive(Clone, Debug, Default, PartialEq, Eq, Serialize, Deserialize)]
-#[allow(missing_docs, reason = "the API's own field names")]
 pub struct Platform {
     pub architecture: String,
     pub os: String,
@@ -298,7 +289,6 @@ pub struct Platform {
 
 /// A network a task is attached to.
 #[derive(Clone, Debug, Default, PartialEq, Eq, Serialize, Deserialize)]
-#[allow(missing_docs, reason = "the API's own field names")]
 pub struct NetworkAttachmentConfig {
     /// The network's id (the client resolves names first).
     pub target: String,
@@ -310,7 +300,6 @@ pub struct NetworkAttachmentConfig {
 
 /// A log driver and its options.
 #[derive(Clone, Debug, Default, PartialEq, Eq, Serialize, Deserialize)]
-#[allow(missing_docs, reason = "the API's own field names")]
 pub struct LogDriver {
     pub name: String,
     pub options: Labels,
@@ -318,7 +307,6 @@ pub struct LogDriver {
 
 /// An update's reaction to failing tasks.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq, Serialize, Deserialize)]
-#[allow(missing_docs, reason = "the API's own names")]
 pub enum FailureAction {
     #[default]
     Pause,
@@ -328,7 +316,6 @@ pub enum FailureAction {
 
 /// Whether the old task stops before or after the new one starts.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq, Serialize, Deserialize)]
-#[allow(missing_docs, reason = "the API's own names")]
 pub enum UpdateOrder {
     #[default]
     StopFirst,
@@ -337,7 +324,6 @@ pub enum UpdateOrder {
 
 /// How an update is rolled out.
 #[derive(Clone, Debug, PartialEq, Serialize, Deserialize)]
-#[allow(missing_docs, reason = "the API's own field names")]
 pub struct UpdateConfig {
     /// 0: all at once.
     pub parallelism: u64,
@@ -375,7 +361,6 @@ pub enum EndpointMode {
 
 /// Published ports and resolution mode.
 #[derive(Clone, Debug, Default, PartialEq, Eq, Serialize, Deserialize)]
-#[allow(missing_docs, reason = "the API's own field names")]
 pub struct EndpointSpec {
     pub mode: EndpointMode,
     pub ports: Vec<PortConfig>,
@@ -385,7 +370,6 @@ pub struct EndpointSpec {
 #[derive(
     Clone, Copy, Debug, Default, PartialEq, Eq, PartialOrd, Ord, Hash, Serialize, Deserialize,
 )]
-#[allow(missing_docs, reason = "protocol names")]
 pub enum Protocol {
     #[default]
     Tcp,
@@ -419,7 +403,6 @@ pub enum PublishMode {
 
 /// One published port.
 #[derive(Clone, Debug, Default, PartialEq, Eq, Serialize, Deserialize)]
-#[allow(missing_docs, reason = "the API's own field names")]
 pub struct PortConfig {
     pub name: String,
     pub protocol: Protocol,
@@ -431,7 +414,6 @@ pub struct PortConfig {
 
 /// Role of a node.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq, Serialize, Deserialize)]
-#[allow(missing_docs, reason = "Docker's names")]
 pub enum NodeRole {
     #[default]
     Worker,
@@ -440,7 +422,6 @@ pub enum NodeRole {
 
 /// Availability of a node.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq, Serialize, Deserialize)]
-#[allow(missing_docs, reason = "Docker's names")]
 pub enum Availability {
     #[default]
     Active,
@@ -464,7 +445,6 @@ pub struct NodeSpec {
 
 /// A network as declared.
 #[derive(Clone, Debug, Default, PartialEq, Eq, Serialize, Deserialize)]
-#[allow(missing_docs, reason = "the API's own field names")]
 pub struct NetworkSpec {
     pub annotations: Annotations,
     pub driver: String,
@@ -479,7 +459,6 @@ pub struct NetworkSpec {
 
 /// One address range of a network.
 #[derive(Clone, Debug, Default, PartialEq, Eq, Serialize, Deserialize)]
-#[allow(missing_docs, reason = "the API's own field names")]
 pub struct IpamConfig {
     pub subnet: String,
     pub range: String,
@@ -488,7 +467,6 @@ pub struct IpamConfig {
 
 /// A secret as declared.
 #[derive(Clone, Debug, Default, PartialEq, Eq, Serialize, Deserialize)]
-#[allow(missing_docs, reason = "the API's own field names")]
 pub struct SecretSpec {
     pub annotations: Annotations,
     pub data: Vec<u8>,
@@ -498,7 +476,6 @@ pub struct SecretSpec {
 
 /// A config as declared.
 #[derive(Clone, Debug, Default, PartialEq, Eq, Serialize, Deserialize)]
-#[allow(missing_docs, reason = "the API's own field names")]
 pub struct ConfigSpec {
     pub annotations: Annotations,
     pub data: Vec<u8>,
@@ -507,7 +484,6 @@ pub struct ConfigSpec {
 
 /// The cluster as declared (`docker swarm update`).
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
-#[allow(missing_docs, reason = "the API's own field names")]
 pub struct ClusterSpec {
     pub annotations: Annotations,
     pub task_history_retention_limit: i64,

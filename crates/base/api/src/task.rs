@@ -12,7 +12,6 @@ use std::borrow::Cow;
 #[derive(
     Clone, Copy, Debug, Default, PartialEq, Eq, PartialOrd, Ord, Hash, Serialize, Deserialize,
 )]
-#[allow(missing_docs, reason = "SwarmKit's own names")]
 pub enum TaskState {
     #[default]
     New = 0,
@@ -79,7 +78,6 @@ pub struct TaskStatus {
 
 /// The container behind a task.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
-#[allow(missing_docs, reason = "the API's own field names")]
 pub struct ContainerStatus {
     pub id: ContainerId,
     pub pid: u32,

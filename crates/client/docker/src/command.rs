@@ -13,7 +13,6 @@ use serde::{Deserialize, Serialize};
 
 /// How many arguments a command takes (docker/cli `cli/required.go`).
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, Deserialize)]
-#[allow(missing_docs, reason = "cobra's own names")]
 pub enum Args {
     None,
     Exactly(usize),

@@ -10,7 +10,6 @@ use api::{Release, Releases};
 
 /// Names that only a daemon knows.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-#[allow(missing_docs, reason = "kinds of objects")]
 pub enum Names {
     Containers,
     Images,

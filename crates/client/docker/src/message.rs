@@ -14,7 +14,6 @@ pub(crate) const FROM_DAEMON: &str = "Error response from daemon: ";
 
 /// What a sentence of the client means, with the values that it names.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
-#[allow(missing_docs, reason = "the sentence in `worded` explains each kind's values")]
 pub enum MessageKind {
     /// An error of the daemon, or one that the client finds by the daemon's rules.
     Daemon(ErrorKind),

@@ -9,7 +9,6 @@ use serde::{Deserialize, Serialize};
 
 /// A lab word that is meant for the lesson, and not for a machine. The desk's owner carries it out.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, Deserialize)]
-#[non_exhaustive]
 pub enum LabWord {
     /// List what can be typed.
     Help,

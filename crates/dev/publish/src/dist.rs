@@ -91,8 +91,3 @@ pub(crate) fn opening_parts(folder: &Path) -> Result<usize> {
     let document = fs::read_to_string(folder.join(INDEX))?;
     Ok(one_file::between(&document, OPENING_PARTS, "\"")?.parse()?)
 }
-
-/// Builds the page that does nothing, by the same means.
-pub(crate) fn build_floor(out: &Path) -> Result<()> {
-    bundle(&Published::new()?, &root().join("tests/page/floor/index.html"), out).map(drop)
-}

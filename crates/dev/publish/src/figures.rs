@@ -1,7 +1,6 @@
-//! What only a person can judge: `figures` prints what the page costs, measured in a browser beside
-//! the budgets, and the same of a page that does nothing, as the floor; `film` makes the READMEs'
-//! moving pictures; `walk` plays all lessons. Nothing fails for being slow: that is no mistake of
-//! the page.
+//! What only a person can judge: `figures` prints the page's times in a browser beside the budgets,
+//! `film` makes the READMEs' moving pictures, and `walk` plays all lessons. Nothing fails for being
+//! slow.
 
 use std::fs;
 use std::process::Command;
@@ -16,8 +15,6 @@ use crate::{dist, size};
 pub(crate) fn figures() -> Result<()> {
     let mut figures = driving("figures")?;
     let weight = size::hold(&page::scratch())?;
-    let floor = page::scratch().with_file_name("floor");
-    dist::build_floor(&floor)?;
     say(&weight);
     let packed = page::scratch().with_file_name("packed");
     if packed.exists() {
@@ -25,7 +22,7 @@ pub(crate) fn figures() -> Result<()> {
     }
     folder::copy(&page::scratch(), &packed, &|_| true)?;
     server::pack(&packed)?;
-    run(figures.env("ENXAME_FLOOR", floor).env("ENXAME_PACKED", packed))
+    run(figures.env("ENXAME_PACKED", packed))
 }
 
 /// `cargo xtask film`

@@ -33,10 +33,7 @@ impl Published {
     fn compile(&self, index: &Path, mark: &Mark<'_>, profile: &str) -> Result<()> {
         let mut compile = compiler(&self.tools, mark.get("data-bin"), profile);
         compile.arg("--manifest-path").arg(index.with_file_name("").join(mark.get("href")));
-        if mark.is_worker() || is_packed(mark) {
-            compile.arg("--").args(split::LINKER_FLAGS);
-        }
-        run(&mut compile)
+        run(compile.arg("--").args(split::LINKER_FLAGS))
     }
 }
 
@@ -81,13 +78,9 @@ impl Recipe for Published {
         slim::style(source)
     }
 
-    fn page_parts(&self, program: &Program, mark: &Mark<'_>) -> Result<Parts> {
-        let script = self.script(&program.script);
-        if !is_packed(mark) {
-            return Ok(Parts { script, ..Parts::whole(program) });
-        }
+    fn page_parts(&self, program: &Program) -> Result<Parts> {
         let modules = packed(&split::split_deferred(&program.linked, &program.wasm)?)?;
-        Ok(Parts { script: waiting(&script, "deferred")?, modules })
+        Ok(Parts { script: waiting(&self.script(&program.script), "deferred")?, modules })
     }
 
     fn simulator_parts(&self, simulator: &Program, page: &Path) -> Result<Parts> {
@@ -103,11 +96,6 @@ impl Recipe for Published {
         let script = waiting(&slim::lines(&simulator.script), "host")?;
         Ok(Parts { script, modules: packed(&parts.modules)? })
     }
-}
-
-/// Whether the document's scripts can unpack this program, and link its parts.
-fn is_packed(mark: &Mark<'_>) -> bool {
-    mark.get("data-packed") == "true"
 }
 
 fn packed(modules: &[Vec<u8>]) -> Result<Vec<Vec<u8>>> {

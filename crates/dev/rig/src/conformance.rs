@@ -31,7 +31,6 @@ struct Command {
 }
 
 /// What the play of a case showed.
-#[non_exhaustive]
 pub struct Outcome {
     /// The commands with the lab's answers.
     pub session: String,

@@ -1,6 +1,6 @@
 //! What a kept work comes to when it is opened, so that two releases can be compared.
 
-use lesson::work::Played;
+use lesson::playthrough::replay::Played;
 use regex::Regex;
 use serde::{Deserialize, Serialize};
 use std::collections::{BTreeMap, BTreeSet};

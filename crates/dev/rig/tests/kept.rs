@@ -10,8 +10,8 @@
 #![allow(clippy::unwrap_used, clippy::panic, reason = "a test says what went wrong by failing")]
 
 use course::editions::Released;
+use lesson::playthrough::replay::{Played, lesson_of, replay};
 use lesson::work::seen;
-use lesson::work::{Played, lesson_of, replay};
 use lesson::{Lesson, Work};
 use libtest_mimic::{Arguments, Trial};
 use rig::kept::Outcome;

@@ -5,7 +5,8 @@
 #![allow(clippy::unwrap_used, reason = "a test says what went wrong by failing")]
 
 use lesson::Work;
-use lesson::work::{lesson_of, replay, seen};
+use lesson::playthrough::replay::{lesson_of, replay};
+use lesson::work::seen;
 use std::path::Path;
 
 fn text_of(path: &str) -> String {

@@ -1,7 +1,5 @@
 //! The chores and their flags. The comments are the help that `cargo xtask help` prints.
 
-#![allow(missing_docs, reason = "the macro turns the comments into help, not into docs")]
-
 use std::path::PathBuf;
 
 xflags::xflags! {

@@ -7,7 +7,6 @@ use serde::{Deserialize, Serialize};
 /// The cause of a [`Diagnosis`](super::Diagnosis). A list shows the causes in this order, so one
 /// that follows from another comes after it.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Serialize, Deserialize)]
-#[allow(missing_docs, reason = "the texts of `diagnose.*` describe each")]
 pub enum Kind {
     Refused,
     MissingSecret,

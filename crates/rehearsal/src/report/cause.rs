@@ -7,7 +7,6 @@ use serde::Serialize;
 /// The cause of a finding. Within a level, the order is that of the report.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Serialize)]
 #[serde(rename_all = "kebab-case")]
-#[allow(missing_docs, reason = "the text of `explanation` describes each")]
 pub enum Cause {
     Unmounted,
     Moves,

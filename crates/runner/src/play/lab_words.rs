@@ -77,7 +77,6 @@ impl Obeying<'_> {
                 self.after_jump()
             }
             LabWord::Share => self.note(text!("enxame.play.only-in-the-page")),
-            _ => self.note(HELP),
         }
     }
 

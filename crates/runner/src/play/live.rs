@@ -13,7 +13,7 @@ use super::session::Session;
 use anyhow::{Result, bail};
 use crossterm::event::{self, Event, KeyCode, KeyEvent, KeyEventKind, KeyModifiers};
 use crossterm::terminal;
-use lesson::format::transcript::{Action, Verb};
+use lesson::script::transcript::{Action, Verb};
 use lesson::work::Deed;
 use locale::say;
 use shell::{Block, DeskInput, Key};

@@ -3,7 +3,8 @@
 
 use super::recording::Wish;
 use super::session::find_machine;
-use lesson::format::transcript::{Verb, parse_verb};
+use lesson::format::transcript::parse_verb;
+use lesson::script::transcript::Verb;
 
 /// What a line asks of the program.
 #[derive(Clone, Debug, PartialEq, Eq)]

@@ -1,13 +1,12 @@
 //! A session without a terminal: each line of the input is typed when the one before has ended.
 
-use super::lab_words;
 use super::notes::Notes;
 use super::own::{self, Own};
 use super::prose::Row;
-use super::recording;
 use super::session::Session;
+use super::{lab_words, recording};
 use anyhow::Result;
-use lesson::format::transcript::{Action, Verb};
+use lesson::script::transcript::{Action, Verb};
 use lesson::work::Deed;
 use locale::{Tongue, say};
 use std::io::{BufRead, Write};

@@ -10,7 +10,7 @@ use crate::teach::{find_lesson, parse_lesson};
 use anyhow::{Context, Result, bail};
 use lesson::LabWord;
 use lesson::checks::world::World;
-use lesson::format::transcript::Action;
+use lesson::script::transcript::Action;
 use locale::{Text, say, text};
 use std::collections::BTreeSet;
 use std::io::{IsTerminal, Write};

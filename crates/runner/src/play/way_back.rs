@@ -2,8 +2,8 @@
 
 use super::prose::{Row, Style, said};
 use super::session::{Session, written};
-use lesson::format::transcript::Transcript;
 use lesson::playthrough::WayBack;
+use lesson::script::transcript::Transcript;
 use lesson::{Forecast, History, Next, Playthrough, Script};
 use locale::say;
 

@@ -9,7 +9,7 @@ use super::{Options, Plan, files, skips, typing};
 use anyhow::{Context, Result, ensure};
 use lesson::Player;
 use lesson::checks::world::World;
-use lesson::format::transcript::{Action, Verb};
+use lesson::script::transcript::{Action, Verb};
 use locale::say;
 use shell::Finished;
 use std::collections::BTreeMap;

@@ -45,7 +45,6 @@ use locale::{say, text};
 /// How real machines are reached, and what may be done to them.
 #[derive(Clone, Debug, clap::Args)]
 #[command(next_help_heading = text!("enxame.help.heading.real").read())]
-#[expect(missing_docs, reason = "the catalogue holds the help texts")]
 pub struct Options {
     #[arg(long, value_name = "COMMAND", help = text!("enxame.help.real.on").read())]
     pub on: Option<String>,

@@ -7,7 +7,7 @@ use super::{Options, typing};
 use anyhow::{Result, ensure};
 use lab::LabConfig;
 use lesson::Lesson;
-use lesson::format::transcript::{Action, Entry};
+use lesson::script::transcript::{Action, Entry};
 use locale::say;
 use std::collections::BTreeSet;
 use std::io::{self, IsTerminal, Write};
@@ -28,7 +28,7 @@ pub(crate) struct Plan<'a> {
 impl<'a> Plan<'a> {
     /// Fails with every line of `file` that needs the simulator.
     pub(crate) fn new(file: &str, lesson: &'a Lesson, solutions: Vec<&'a Entry>) -> Result<Self> {
-        let mut setup = lesson::player::script::swarm(&lesson.cluster);
+        let mut setup = lesson::script::setup::swarm(&lesson.cluster);
         setup.extend_from_slice(&lesson.setup.entries);
         let lab = LabConfig::with_names(1, lesson.machines());
         let mut scanner = Scanner::new(lesson);

@@ -2,7 +2,8 @@
 
 use lesson::Lesson;
 use lesson::format::edition::for_students;
-use lesson::work::{Act, Date, Deed, Head, Owned, Record, Work, replay};
+use lesson::playthrough::replay::replay;
+use lesson::work::{Act, Date, Deed, Head, Owned, Record, Work};
 
 const EXAM: &str = "---\nid: p\ntitle: P\ncluster: 1 machine\nexam: yes\n---\n## Um\n\n\
     ```ask\nid cor\nQual é a cor?\n- azul: Azul.\n- verde: Verde.\n```\n\n\

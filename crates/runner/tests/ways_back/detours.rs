@@ -2,7 +2,7 @@
 
 use crate::student::Student;
 use lesson::Step;
-use lesson::format::transcript::{Action, Entry, Verb};
+use lesson::script::transcript::{Action, Entry, Verb};
 use lesson::work::Deed;
 use shell::DeskInput;
 

@@ -2,7 +2,7 @@
 
 use crate::student::Student;
 use crate::{files, read, root};
-use lesson::format::transcript::Transcript;
+use lesson::script::transcript::Transcript;
 use lesson::{History, Playthrough, Script};
 use rayon::prelude::*;
 use runner::attempts::Played;

@@ -1,8 +1,8 @@
 //! When a way back is offered and when it is not, in a lesson of files, which costs little.
 
 use api::SECOND_US;
-use lesson::format::transcript::Action;
 use lesson::playthrough::Way;
+use lesson::script::transcript::Action;
 use lesson::work::Deed;
 use lesson::{Forecast, History, Lesson, Playthrough, Script};
 use shell::DeskInput;

@@ -3,7 +3,8 @@
 use crate::rules::{after, asked, begin, enter, text};
 use api::SECOND_US;
 use lesson::playthrough::Way;
-use lesson::work::{Deed, Head, replay, seen};
+use lesson::playthrough::replay::replay;
+use lesson::work::{Deed, Head, seen};
 use lesson::{History, Script, Work};
 use shell::{DeskInput, Key};
 

@@ -3,8 +3,8 @@
 use api::SECOND_US;
 use lesson::checks::claim::Kind;
 use lesson::checks::facts::facts;
-use lesson::format::transcript::{Action, Transcript, Verb};
 use lesson::playthrough::WayBack;
+use lesson::script::transcript::{Action, Transcript, Verb};
 use lesson::{History, Player, Script};
 use shell::Desk;
 use std::collections::BTreeSet;

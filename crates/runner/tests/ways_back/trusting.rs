@@ -5,8 +5,8 @@ use crate::student::Student;
 use crate::{detours, read};
 use lesson::checks::claim::Kind;
 use lesson::checks::facts::facts;
-use lesson::format::transcript::{Action, Entry, Transcript, Verb};
 use lesson::playthrough::WayBack;
+use lesson::script::transcript::{Action, Entry, Transcript, Verb};
 use lesson::{History, Playthrough, Script, Step};
 use rayon::prelude::*;
 

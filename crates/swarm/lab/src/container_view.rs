@@ -8,7 +8,6 @@ use serde::{Deserialize, Serialize};
 
 /// A volume on its machine.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
-#[non_exhaustive]
 pub struct VolumeView {
     /// Two machines' volumes of one name are two volumes.
     pub machine: Machine,

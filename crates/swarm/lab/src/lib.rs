@@ -59,7 +59,7 @@ pub use container_view::VolumeView;
 pub use dns::{MOST_DOMAINS, is_domain};
 pub use engine::apps::distribution::htpasswd_on_machine as htpasswd;
 pub use engine::apps::packages;
-pub use engine::apps::profile::{HealthCheck, ImageTraits, Kept, Nature, Usage, Writers};
+pub use engine::apps::profile::{HealthCheck, ImageTraits, Kept, Usage, Writers};
 pub use engine::apps::program;
 pub use engine::apps::unknown::Behaviour;
 pub use engine::apps::{Printed, TraefikVersion, Wanted};

@@ -11,7 +11,6 @@ use serde::{Deserialize, Serialize};
 
 /// One rule of a running proxy.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
-#[non_exhaustive]
 pub struct ProxyRule {
     /// The proxy's container.
     pub proxy: ContainerId,

@@ -12,7 +12,6 @@ use share::Rc;
 
 /// One swarm of the lab.
 #[derive(Clone, Debug, PartialEq, Serialize, Deserialize)]
-#[non_exhaustive]
 pub struct Swarm {
     /// The machines that belong to it by their own disks, also when off, locked or removed.
     pub machines: Vec<Machine>,

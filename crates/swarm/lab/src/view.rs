@@ -138,7 +138,6 @@ pub struct LinkView {
 
 /// One container of a machine.
 #[derive(Clone, Debug, PartialEq, Serialize, Deserialize)]
-#[allow(missing_docs, reason = "the engine's own field names")]
 pub struct ContainerView {
     pub id: ContainerId,
     pub name: String,
@@ -174,7 +173,6 @@ pub struct PortView {
 
 /// A manager's role in raft.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, Deserialize)]
-#[allow(missing_docs, reason = "raft's own names")]
 pub enum RaftRole {
     Follower,
     Candidate,
@@ -183,7 +181,6 @@ pub enum RaftRole {
 
 /// A manager's raft, by its own belief.
 #[derive(Clone, Debug, PartialEq, Serialize, Deserialize)]
-#[allow(missing_docs, reason = "raft's own names")]
 pub struct RaftView {
     pub raft_id: u64,
     pub role: RaftRole,
@@ -260,7 +257,6 @@ impl SwarmView {
 
 /// A service with its counts as `docker service ls` shows them.
 #[derive(Clone, Debug, PartialEq, Serialize, Deserialize)]
-#[allow(missing_docs, reason = "the API's own field names")]
 pub struct ServiceView {
     pub service: Rc<Service>,
     pub running: u64,

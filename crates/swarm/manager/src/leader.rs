@@ -62,7 +62,6 @@ pub struct Proposal {
 
 /// Which parts of the leader run: all, but in tests of one alone.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, Deserialize)]
-#[allow(missing_docs, reason = "the words say it")]
 pub struct Parts {
     pub loops: Enabled,
     pub allocator: bool,

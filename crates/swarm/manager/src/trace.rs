@@ -10,7 +10,6 @@ use std::fmt;
 
 /// Which loop decided.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Serialize, Deserialize)]
-#[allow(missing_docs, reason = "SwarmKit's own names")]
 pub enum Source {
     Leader,
     ControlApi,
@@ -116,7 +115,6 @@ impl fmt::Display for TaskLabel {
 
 /// One decision.
 #[derive(Clone, Debug, PartialEq, Serialize, Deserialize)]
-#[allow(missing_docs, reason = "the sentences of Display say what each field is")]
 pub enum Trace {
     /// This manager leads now.
     Elected { node: NodeId },

@@ -7,7 +7,6 @@ use serde::{Deserialize, Serialize};
 
 /// A timer of a node, named by what is to be done when it rings.
 #[derive(Clone, Debug, PartialEq, Serialize, Deserialize)]
-#[allow(missing_docs, reason = "each alarm is described as a whole")]
 pub enum Alarm {
     /// Raft's clock ticks.
     Tick,

@@ -13,7 +13,6 @@ use std::collections::BTreeSet;
 
 /// A machine's part in a swarm.
 #[derive(Clone, Debug, PartialEq, Serialize, Deserialize)]
-#[allow(missing_docs, reason = "the words say it")]
 pub struct SwarmNode {
     /// Its address as others reach it, with port.
     pub addr: String,
@@ -85,7 +84,6 @@ pub(crate) struct Entering {
 
 /// The manager part of a node.
 #[derive(Clone, Debug, PartialEq, Serialize, Deserialize)]
-#[allow(missing_docs, reason = "the words say it")]
 pub struct Manager {
     /// Its member of raft; absent before the node was let in, and while it is locked.
     pub raft: Option<Raft>,
@@ -126,7 +124,6 @@ pub struct Manager {
 
 /// A manager's connection to another member.
 #[derive(Clone, Debug, PartialEq, Serialize, Deserialize)]
-#[allow(missing_docs, reason = "the words say it")]
 pub struct Peer {
     /// The address at which it was last reached, kept so that a removed member can still be told.
     pub addr: String,

@@ -50,7 +50,6 @@ pub enum Broken {
 
 /// A message from one machine's daemon to another's.
 #[derive(Clone, Debug, PartialEq, Serialize, Deserialize)]
-#[allow(missing_docs, reason = "each message is described as a whole")]
 pub enum Wire {
     /// A message between members of raft. `node` is the sender's node, by its certificate. With
     /// `answer` the sender asks for a receipt.

@@ -5,9 +5,9 @@ use crate::draft::id::own_id;
 use crate::draft::write;
 use lesson::Lesson;
 use lesson::format::exam::plain_identity;
+use lesson::format::language::tongue_of;
 use lesson::format::saved::as_meant;
 use lesson::format::skim::Skimmed;
-use lesson::work::tongue_of;
 use passage::lines::{At, lines};
 use serde::{Deserialize, Serialize};
 

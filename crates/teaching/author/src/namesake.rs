@@ -2,9 +2,10 @@
 
 use crate::class::Course;
 use crate::draft::id::{is_taken, own_id};
-use lesson::format::diagnostic::{Diagnostic, Findings, Place};
+use lesson::Place;
+use lesson::format::diagnostic::{Diagnostic, Findings};
+use lesson::format::language::tongue_of;
 use lesson::format::saved::as_meant;
-use lesson::work::tongue_of;
 use locale::{Tongue, say};
 use passage::header::key_of;
 use passage::lines::{At, lines};

@@ -5,7 +5,6 @@ use locale::say;
 
 /// Why a file was not taken.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-#[non_exhaustive]
 pub enum Reason {
     /// It is above the limit for one file.
     TooLarge {

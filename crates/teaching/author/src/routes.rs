@@ -7,7 +7,7 @@
 use lesson::format::course::{Route, Term};
 use lesson::format::diagnostic::Findings;
 use lesson::format::markdown::{Mention, mentions};
-use lesson::format::transcript::Action;
+use lesson::script::transcript::Action;
 use lesson::{Course, Diagnostic, Lesson, Place};
 use locale::say;
 use passage::lines::{At, lines};
@@ -73,7 +73,7 @@ pub fn review(file: &str, text: &str, text_of: &dyn Fn(&str) -> Option<String>) 
 
 impl Topics {
     fn of(file: &str, text: &str, glossary: &[Term]) -> Self {
-        let ours = &Course::ours(lesson::work::tongue_of(text)).glossary;
+        let ours = &Course::ours(lesson::format::language::tongue_of(text)).glossary;
         let forms = |term: &Term| {
             let topic = Topic::Term(term.words.first().cloned().unwrap_or_default());
             term.words.iter().map(|form| (spaced(form), topic.clone())).collect::<Vec<_>>()

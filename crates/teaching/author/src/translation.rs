@@ -2,7 +2,8 @@
 //! played may not, but for the words that the translation `renames`. One that holds only words
 //! ([`passage`]) cannot differ.
 
-use lesson::format::diagnostic::{Diagnostic, Findings, Place};
+use lesson::Place;
+use lesson::format::diagnostic::{Diagnostic, Findings};
 use locale::say;
 use passage::lines::{At, is_condition, is_outcome, lines, split_message, strip_comment};
 

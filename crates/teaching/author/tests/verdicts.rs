@@ -3,7 +3,7 @@
 #![allow(clippy::unwrap_used, reason = "a lesson that cannot be read is a failed test")]
 
 use author::proof;
-use lesson::format::transcript::Action;
+use lesson::script::transcript::Action;
 use lesson::{Lesson, Player, ready_desk};
 use share::Rc;
 use shell::{Browse, DeskInput};

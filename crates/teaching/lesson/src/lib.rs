@@ -46,9 +46,10 @@
 //! | folder | job |
 //! |---|---|
 //! | [`story`] | tells the way of a request |
-//! | `script` | turns a transcript into inputs and waits |
+//! | [`script`] | turns a transcript into inputs and waits |
 //! | [`checks`] | what a check can claim, and whether that is true of a world |
 //! | [`format`](mod@format) | reads a lesson's file into a [`Lesson`], or says what is wrong |
+//! | [`coaching`] | explains errors, waits and check lines, with or without a lesson |
 //! | [`player`] | follows a lesson beside a desk: which step, what is met, what to say |
 //! | [`work`] | what a learner did, as a file or a link |
 //! | [`playthrough`] | moves a desk and its player on, back, and through a kept work |
@@ -57,30 +58,33 @@
 //! **Invariant:** the player only looks. A playthrough alone changes the learner's desk.
 
 pub mod checks;
+pub mod coaching;
 pub mod format;
 mod place;
 pub mod player;
 pub mod playthrough;
 pub mod rehearse;
-mod script;
+pub mod script;
 pub mod story;
 pub mod work;
 
 pub use checks::columns::closed_ports;
+pub use coaching::source::MessageFrom;
+pub use coaching::why::{fault_done, no_node, why};
 pub use format::ask::Ask;
-pub use format::cluster::Cluster;
 pub use format::course::Course;
-pub use format::diagnostic::{Diagnostic, Place, Severity};
+pub use format::diagnostic::{Diagnostic, Severity};
 pub use format::lesson::{Lesson, Step};
 pub use format::show::Show;
 pub use format::traffic::Switch;
 pub use passage::header::Mode;
-pub use player::coach::explanations as coaching;
-pub use player::coach::explanations::why::{fault_done, no_node, why};
-pub use player::script::{Next, Script, lab_config, ready_desk};
+pub use place::Place;
+pub use player::script::{lab_config, ready_desk};
 pub use player::view::{CheckView, Comparison, LessonView, StepView};
-pub use player::{Message, MessageFrom, Player, State};
+pub use player::{Message, Player, State};
 pub use playthrough::forecast::Forecast;
 pub use playthrough::{Happened, History, Playthrough};
+pub use script::setup::Cluster;
+pub use script::{Next, Script};
 pub use shell::LabWord;
 pub use work::Work;

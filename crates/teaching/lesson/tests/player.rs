@@ -4,8 +4,9 @@
 #![allow(clippy::disallowed_types, reason = "what is measured is real time")]
 
 use api::Timestamp;
-use lesson::format::transcript::{Action, Entry, Transcript, parse_verb};
-use lesson::player::script;
+use lesson::format::transcript::parse_verb;
+use lesson::script;
+use lesson::script::transcript::{Action, Entry, Transcript};
 use lesson::{Forecast, Lesson, MessageFrom, Next, Place, Player, Script, State, ready_desk};
 use share::Rc;
 use shell::{Desk, DeskInput};

@@ -4,8 +4,9 @@
 
 use api::Release;
 use lesson::coaching::common::of_line;
-use lesson::player::script;
-use lesson::work::{Head, lesson_of};
+use lesson::playthrough::replay::lesson_of;
+use lesson::script;
+use lesson::work::Head;
 use lesson::{Lesson, Work, ready_desk};
 use locale::Tongue;
 use shell::{Desk, DeskInput};

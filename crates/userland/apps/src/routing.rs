@@ -2,7 +2,6 @@
 
 /// One rule of a proxy, with the servers that get its requests.
 #[derive(Clone, Debug, PartialEq, Eq)]
-#[non_exhaustive]
 pub struct Routing {
     /// The rule's short form, such as `example.com/api` or `:80`.
     pub rule: String,
@@ -12,7 +11,6 @@ pub struct Routing {
 
 /// A server behind a proxy.
 #[derive(Clone, Debug, PartialEq, Eq)]
-#[non_exhaustive]
 pub struct Destination {
     /// The proxy's own name for it, if it has one.
     pub name: Option<String>,

@@ -4,7 +4,6 @@ use api::{EPOCH_UNIX_S, Timestamp};
 
 /// A moment in the civil calendar.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-#[allow(missing_docs, reason = "the words say it")]
 pub struct Civil {
     pub year: i64,
     pub month: u32,

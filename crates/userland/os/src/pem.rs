@@ -12,7 +12,6 @@ pub const LINE_BYTES: usize = 48;
 
 /// What a block of a file holds.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-#[non_exhaustive]
 pub enum Label {
     /// A private key.
     Key,
@@ -58,7 +57,6 @@ pub fn public_key(file: &str) -> Option<String> {
 
 /// The owner or the signer of a certificate.
 #[derive(Clone, Debug, Default, PartialEq, Eq, Serialize, Deserialize)]
-#[non_exhaustive]
 pub struct Identity {
     /// See [`public_key`].
     pub key: String,
@@ -77,7 +75,6 @@ impl Identity {
 
 /// What a certificate, or a request for one, says.
 #[derive(Clone, Debug, Default, PartialEq, Eq, Serialize, Deserialize)]
-#[non_exhaustive]
 pub struct Claims {
     /// Its owner.
     pub subject: Identity,

@@ -19,7 +19,6 @@ const MACHINE: &str = include_str!("base/machine.txt");
 
 /// The system on which a shell runs.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, Deserialize)]
-#[non_exhaustive]
 pub enum Base {
     /// The image `busybox`.
     BusyBox,

@@ -9,7 +9,6 @@ use serde::{Deserialize, Serialize};
 
 /// A key as the page or a native terminal names it.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Serialize, Deserialize)]
-#[allow(missing_docs, reason = "the names on the keys")]
 pub enum Key {
     /// Text, as typed.
     Char(char),

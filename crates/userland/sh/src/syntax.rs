@@ -99,7 +99,6 @@ impl Simple {
 
 /// Commands made of commands.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
-#[allow(missing_docs, reason = "the shell's own words")]
 pub enum Compound {
     Group(Rc<List>),
     Subshell(Rc<List>),
@@ -244,7 +243,6 @@ pub enum Matches {
 
 /// The operations of `${…}`.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
-#[allow(missing_docs, reason = "each arm shows its syntax")]
 pub enum ParamOp {
     /// `$NAME`
     Plain,

@@ -1,11 +1,10 @@
 //! One person with one browser on the built page.
 
-use std::env;
-use std::fs;
 use std::path::{Path, PathBuf};
 use std::sync::Arc;
 use std::thread::{self, sleep};
 use std::time::{Duration, Instant};
+use std::{env, fs};
 
 use anyhow::{Context, Error, Result, bail};
 use base64::Engine as _;
@@ -49,7 +48,7 @@ impl Journey {
         Self::begin(page()?)
     }
 
-    /// The same with another page: the floor that ours is measured against.
+    /// The same with the page in another folder.
     ///
     /// # Errors
     /// As [`Journey::start`].

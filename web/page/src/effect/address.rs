@@ -45,7 +45,7 @@ pub(super) fn stack() -> Vec<Action> {
             (Some(address), _) => {
                 Some(Action::Notice(Notice::AskStack { address: address.to_owned() }))
             }
-            (None, Some(packed)) => Some(match lesson::work::unpack(&own_part(packed)) {
+            (None, Some(packed)) => Some(match lesson::format::link::unpack(&own_part(packed)) {
                 Ok(text) => Action::Rehearse(rehearsing::Action::Text(text)),
                 Err(why) => Action::Notice(Notice::plain(why.to_string())),
             }),

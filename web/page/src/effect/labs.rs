@@ -212,7 +212,8 @@ impl Effects {
     /// that was only looked at in another language is begun anew.
     fn text_of(&mut self, begin: &mut Begin, today: Option<String>) -> Option<String> {
         begin.work.take_if(|work| {
-            let is_other = |today: &String| work::tongue_of(today) != work.head.tongue();
+            let is_other =
+                |today: &String| lesson::format::language::tongue_of(today) != work.head.tongue();
             let is_used = work.acts.iter().any(|act| act.deed.is_work());
             !is_used && work.head.text.is_some() && today.as_ref().is_some_and(is_other)
         });

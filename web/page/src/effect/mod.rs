@@ -448,6 +448,5 @@ fn action_of(word: LabWord, step: Option<String>) -> Option<Action> {
         LabWord::Restart => Action::labs(Keeping::Restart),
         LabWord::Share => Action::Page(Intent::Share(Form::Link)),
         LabWord::Help => Action::Page(Intent::Menu(Some(Menu::Help))),
-        _ => return None,
     })
 }

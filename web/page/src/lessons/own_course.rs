@@ -10,9 +10,9 @@ use crate::storage::{self, Seat};
 use author::identity::Label;
 use lesson::format::bundle::{Bundle, LINK, META, file_name, kept_as};
 use lesson::format::course::FILE;
+use lesson::format::link::WorkError;
 use lesson::format::skim::Skimmed;
-use lesson::work::{self, WorkError};
-use lesson::{Course, Lesson};
+use lesson::{Course, Lesson, work};
 use std::sync::OnceLock;
 use wire::lessons::Listed;
 

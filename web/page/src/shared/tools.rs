@@ -3,7 +3,7 @@
 use super::Mode;
 use lesson::format::markdown::Block;
 use lesson::format::open::Opened;
-use lesson::format::transcript::{Action, Verb};
+use lesson::script::transcript::{Action, Verb};
 use lesson::{Show, StepView};
 use wire::LessonShown;
 

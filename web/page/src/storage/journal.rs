@@ -11,8 +11,9 @@ use super::part::Part;
 use super::rule::{Note, Standing};
 use super::{Seat, Slot, device, json, read};
 use lesson::Work;
+use lesson::format::link::WorkError;
 use lesson::work::stored::StoredHead;
-use lesson::work::{self, Act, Deed, Head, Record, WorkError};
+use lesson::work::{self, Act, Deed, Head, Record};
 use serde::{Deserialize, Serialize};
 
 /// Acts in one piece.

@@ -3,7 +3,7 @@
 
 use super::OpenLab;
 use api::Timestamp;
-use lesson::player::script::{Next, Script};
+use lesson::script::{Next, Script};
 use lesson::work::Deed;
 use shell::{DeskInput, Key};
 use wire::{News, Order};

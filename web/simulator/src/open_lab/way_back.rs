@@ -8,7 +8,7 @@ use super::OpenLab;
 use super::show::Showing;
 use crate::host;
 use lesson::StepView;
-use lesson::format::transcript::{Action, Verb};
+use lesson::script::transcript::{Action, Verb};
 use wire::{Keep, News, Offer, SolutionState, Todo};
 
 /// The real milliseconds of one slice, which is the longest that an order should wait for it.

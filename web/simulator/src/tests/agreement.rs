@@ -3,8 +3,9 @@
 
 use super::{Page, begun};
 use author::class::Class;
-use lesson::format::transcript::{Action, Transcript, Verb};
-use lesson::work::{Student, lesson_of, replay, seen};
+use lesson::playthrough::replay::{lesson_of, replay};
+use lesson::script::transcript::{Action, Transcript, Verb};
+use lesson::work::{Student, seen};
 use lesson::{Next, Playthrough, Script, Work};
 use shell::DeskInput;
 use std::fs;

@@ -2,7 +2,8 @@
 
 use super::{Page, begun};
 use api::Release;
-use lesson::work::{Head, unpack};
+use lesson::format::link::unpack;
+use lesson::work::Head;
 use lesson::{Work, rehearse};
 use rehearsal::Plan;
 use shell::{DeskInput, Key};

@@ -78,7 +78,6 @@ pub(crate) fn no_swarm_to_unlock(release: Release) -> &'static str {
 
 /// What is wrong with the long form of `--publish`.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
-#[allow(missing_docs, reason = "the sentence in `bad_port` explains each")]
 pub enum BadPort {
     /// A field has no `=`.
     Field(String),

@@ -6,7 +6,7 @@ use crate::transcript::keys;
 use api::{SECOND_US, Timestamp};
 use lab::Fault;
 use lesson::Work;
-use lesson::work::replay;
+use lesson::playthrough::replay::replay;
 use lesson::work::{Act, Deed, Head, seen};
 use shell::{Browse, Desk, DeskInput, Key};
 

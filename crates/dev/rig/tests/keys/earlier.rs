@@ -2,7 +2,8 @@
 
 use crate::MACHINE;
 use crate::editors::file;
-use lesson::work::{Deed, Head, replay};
+use lesson::playthrough::replay::replay;
+use lesson::work::{Deed, Head};
 use lesson::{History, Playthrough, Work};
 use shell::{DeskInput, Key};
 

@@ -2,7 +2,7 @@
 
 use crate::{MACHINE, desk, press, view};
 use lesson::Lesson;
-use lesson::format::transcript::Action;
+use lesson::script::transcript::Action;
 use shell::{Desk, DeskInput};
 use std::collections::BTreeSet;
 

@@ -50,7 +50,7 @@ pub trait Recipe {
     }
 
     /// The page's program as the page gets it: whole, or with a deferred part behind it.
-    fn page_parts(&self, program: &Program, _mark: &Mark<'_>) -> Result<Parts> {
+    fn page_parts(&self, program: &Program) -> Result<Parts> {
         Ok(Parts::whole(program))
     }
 
@@ -70,7 +70,7 @@ pub struct Parts {
 
 impl Parts {
     /// A program that is not split.
-    pub fn whole(program: &Program) -> Self {
+    fn whole(program: &Program) -> Self {
         Self { script: program.script.clone(), modules: vec![program.wasm.clone()] }
     }
 }
@@ -118,7 +118,7 @@ pub fn bundle(recipe: &dyn Recipe, index: &Path, out: &Path) -> Result<Option<Pr
             }
             "rust" => {
                 let program = recipe.program(index, mark)?;
-                files.program(mark.get("data-bin"), &recipe.page_parts(&program, mark)?)
+                files.program(mark.get("data-bin"), &recipe.page_parts(&program)?)
             }
             "" => {
                 let script = recipe.script(&read(mark.get("src"))?);

@@ -20,10 +20,6 @@ pub(super) const JOURNEYS: &str = "e2e/journeys";
 /// The program that starts tests in wasm.
 pub(super) const WASM_RUNNER: &str = "enxame-wasm-runner";
 
-/// `--program` also takes the released names of the suites that this program holds.
-const CLIENT: &str = "rig/client";
-const IN_CLIENT: [&str; 3] = ["docker/progress", "docker/run", "docker/tables"];
-
 /// A program that was built.
 pub(super) struct Program {
     /// A test is called `rig/transcripts` after its folder and its file, or `rig` if it is the
@@ -103,7 +99,6 @@ impl Program {
 /// The stage `native`.
 pub(super) fn all(run: &Run) -> Result<Done> {
     let asked = run.program.as_deref();
-    let asked = asked.map(|name| if IN_CLIENT.contains(&name) { CLIENT } else { name });
     test(run, &|program| asked.is_none_or(|name| name == program.name))
 }
 

@@ -193,7 +193,6 @@ const OURS: &[(&str, &[&str])] = &[
     ("enxame-e2e", &["enxame-course", "enxame-xtask"]),
     ("enxame-same", &["enxame-shell", "enxame-cases", "enxame-lab", "enxame-sim", "enxame-api"]),
     ("enxame-unpacker", &[]),
-    ("enxame-floor", &[]),
     ("enxame-wasm-runner", &[]),
     (
         "enxame-bench",
@@ -234,7 +233,7 @@ const SIMULATION: &[&str] = &[
 /// Packages of others that only some of ours may name outside of tests, and why.
 const RESERVED: [(&[&str], &[&str], &str); 7] = [
     (&["rand", "rand_pcg", "rand_core"], &["enxame-sim"], "streams come from `sim`"),
-    (&["yew", "gloo", "web-sys"], &["enxame-page", "enxame-floor"], "only a page has a document"),
+    (&["yew", "gloo", "web-sys"], &["enxame-page"], "only a page has a document"),
     (
         &["gloo-timers", "js-sys", "wasm-bindgen", "wasm-bindgen-futures"],
         &[
@@ -242,7 +241,6 @@ const RESERVED: [(&[&str], &[&str], &str); 7] = [
             "enxame-simulator",
             "enxame-wire",
             "enxame-unpacker",
-            "enxame-floor",
             "enxame-bench",
             "enxame-lesson",
         ],

@@ -17,8 +17,6 @@ pub(super) struct Layers {
     /// The top-level modules, from the lowest layer up. A module may import only from lower
     /// layers, so the modules of one layer do not know each other.
     pub(super) modules: &'static [&'static [&'static str]],
-    /// Whether a `pub use` may point upward, to keep a released path alive for other crates.
-    pub(super) keeps_public_paths: bool,
 }
 
 /// A name that a `pub use` offers.
@@ -46,7 +44,6 @@ impl Layers {
     /// Finds each path that leads to another top-level module than a lower one.
     pub(super) fn findings(&self, sources: &[Source<'_>]) -> Vec<Finding> {
         let exports = Vec::from_iter(sources.iter().flat_map(exports));
-        let upward = Vec::from_iter(exports.iter().filter(|export| self.points_upward(export)));
         let mut findings = Vec::new();
         for source in sources {
             let file = [self.folder, source.file].concat();
@@ -57,8 +54,7 @@ impl Layers {
                 continue;
             }
             for path in &source.paths {
-                let refusal = self.wrong_way(source, path, &exports);
-                if let Some(text) = refusal.or_else(|| detour(source, path, &upward)) {
+                if let Some(text) = self.wrong_way(source, path, &exports) {
                     findings.push(Finding::error(format!("{file}:{}", path.line), text));
                 }
             }
@@ -73,7 +69,7 @@ impl Layers {
         path: &Path<'_>,
         exports: &[Export<'_>],
     ) -> Option<String> {
-        if !path.is_absolute || (self.keeps_public_paths && path.exported_as.is_some()) {
+        if !path.is_absolute {
             return None;
         }
         let (own, first) = (source.module.first()?, *path.names.first()?);
@@ -84,10 +80,6 @@ impl Layers {
             return None;
         }
         Some(format!("`{own}` must not import `{other}`, which is in no lower layer"))
-    }
-
-    fn points_upward(&self, export: &Export<'_>) -> bool {
-        export.module.first().is_some_and(|own| !self.may_import(own, export.home))
     }
 
     fn may_import(&self, own: &str, other: &str) -> bool {
@@ -105,31 +97,4 @@ fn exports<'a>(source: &'a Source<'a>) -> impl Iterator<Item = Export<'a>> {
     from_root.filter_map(|path| {
         Some(Export { module: &source.module, name: path.exported_as?, home: path.names.first()? })
     })
-}
-
-/// The refusal of a path through a `pub use` that points upward, which could hide a circle.
-fn detour(source: &Source<'_>, path: &Path<'_>, upward: &[&Export<'_>]) -> Option<String> {
-    let Export { module, name, home } =
-        upward.iter().find(|export| export.is_named(source, path))?;
-    let module = module.join("::");
-    Some(format!("`{module}::{name}` is kept only for other crates; the item lives in `{home}`"))
-}
-
-impl Export<'_> {
-    /// Whether a path of a file names this: behind its module, within that, or after a `*` of it.
-    fn is_named(&self, source: &Source<'_>, path: &Path<'_>) -> bool {
-        if self.name_behind_module(path) == Some(self.name) {
-            return true;
-        }
-        if path.is_absolute || path.names.first() != Some(&self.name) {
-            return false;
-        }
-        source.module == self.module
-            || source.paths.iter().any(|import| self.name_behind_module(import) == Some("*"))
-    }
-
-    fn name_behind_module<'p>(&self, path: &Path<'p>) -> Option<&'p str> {
-        let next = path.names.get(self.module.len())?;
-        path.names.starts_with(self.module).then_some(*next)
-    }
 }

@@ -1,19 +1,16 @@
 //! The structure of the crate `lesson`: which of its modules may import which.
-//!
-//! A `pub use` that keeps a released path alive may point against that order, but nothing inside
-//! the crate may import through it.
 
 use super::layers::Layers;
 
 pub(super) const LAYERS: Layers = Layers {
     folder: "crates/teaching/lesson/src/",
     declared_in: file!(),
-    keeps_public_paths: true,
     modules: &[
         &["place", "story"],
         &["script"],
         &["checks"],
         &["format"],
+        &["coaching"],
         &["player"],
         &["work"],
         &["playthrough"],
@@ -27,10 +24,9 @@ mod tests {
     use crate::tidy::paths::Source;
 
     const ROOT: &str = "pub use format::lesson::Lesson;\npub use player::{Player, State as Met};";
-    const WORK: &str = "pub use crate::playthrough::replay::{Played, replay};";
 
     fn said(file: &str, text: &str) -> Vec<String> {
-        let files = [("lib.rs", ROOT), ("work/mod.rs", WORK), (file, text)];
+        let files = [("lib.rs", ROOT), (file, text)];
         let findings = LAYERS.findings(&files.map(|(file, text)| Source::read(file, text)));
         findings.into_iter().map(|finding| finding.text).collect()
     }
@@ -56,25 +52,10 @@ mod tests {
             "use super::super::Player;",
             "use super::{token, super::player};",
             "fn a() { B { ..crate::Player::new() } }",
-            "pub(crate) use crate::player::Player;",
+            "pub use crate::player::Player;",
         ] {
             let refusal = "`format` must not import `player`, which is in no lower layer";
             assert_eq!(said("format/ask.rs", text), [refusal], "{text}");
-        }
-    }
-
-    #[test]
-    fn nothing_imports_through_a_path_that_is_only_kept_alive() {
-        for (file, text) in [
-            ("work/again.rs", "use super::{Act, Played};"),
-            ("work/tests.rs", "use super::*;\nfn a(played: Played) {}"),
-            ("work/mod.rs", "fn a(played: Played) {}"),
-            ("rehearse.rs", "use crate::work::Played;"),
-            ("rehearse.rs", "use crate::work;\nfn a(played: work::Played) {}"),
-            ("lib.rs", "pub use work::Played;"),
-        ] {
-            let said = said(file, text);
-            assert!(said.len() == 1 && said[0].starts_with("`work::Played` is kept"), "{text}");
         }
     }
 }

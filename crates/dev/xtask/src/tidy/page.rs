@@ -12,7 +12,6 @@ use crate::common::{WASM, cargo, output};
 const LAYERS: Layers = Layers {
     folder: "web/page/src/",
     declared_in: file!(),
-    keeps_public_paths: false,
     modules: &[
         &["platform"],
         &["storage"],

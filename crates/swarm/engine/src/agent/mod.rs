@@ -52,7 +52,6 @@ use std::collections::BTreeMap;
 /// What gossip tells other nodes about a task on an overlay network (libnetwork's endpoint
 /// record): a service's task joined, left, or gets no new connections.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
-#[allow(missing_docs, reason = "what the words say")]
 pub struct EndpointRecord {
     pub network: NetworkId,
     /// Absent for a plain container.

@@ -9,7 +9,6 @@ use share::Rc;
 
 /// An image's configuration, for containers made of it.
 #[derive(Clone, Debug, Default, PartialEq, Eq, Serialize, Deserialize)]
-#[allow(missing_docs, reason = "the image format's own field names")]
 pub struct ImageConfig {
     pub env: Vec<String>,
     pub cmd: Vec<String>,

@@ -15,7 +15,6 @@ pub struct Failure {
 
 /// What an onlooker of all machines can add to a [`Failure`].
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
-#[non_exhaustive]
 pub enum Detail {
     /// The request was sent to a task of another machine, to which its node knows no way.
     Stranded {

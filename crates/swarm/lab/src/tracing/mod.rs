@@ -61,7 +61,6 @@ pub struct RequestTrace {
 
 /// The address of a request, as its caller wrote it.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
-#[allow(missing_docs, reason = "the parts of a URL")]
 pub struct Asked {
     pub scheme: Scheme,
     pub host: String,
@@ -143,7 +142,6 @@ pub struct Balancer {
 
 /// A proxy's rule and its servers, as a request met them.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
-#[non_exhaustive]
 pub struct Relay {
     /// The proxy.
     pub proxy: Party,
@@ -157,7 +155,6 @@ pub struct Relay {
 
 /// One server of a proxy's rule.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
-#[non_exhaustive]
 pub struct Backend {
     /// The proxy's own name for it, or else that of its task, service, container or machine.
     pub label: String,

@@ -12,7 +12,6 @@ use share::Rc;
 
 /// Which of them run: all, but in tests of one alone.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, Deserialize)]
-#[allow(missing_docs, reason = "the words say it")]
 pub struct Enabled {
     pub orchestrators: bool,
     pub reaper: bool,

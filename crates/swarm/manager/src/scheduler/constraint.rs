@@ -7,7 +7,6 @@ use std::net::IpAddr;
 
 /// A constraint taken apart.
 #[derive(Clone, Debug, PartialEq, Eq)]
-#[non_exhaustive]
 pub struct Constraint {
     /// `node.role`, `node.labels.zone`, …
     pub key: String,

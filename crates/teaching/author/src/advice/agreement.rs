@@ -3,10 +3,10 @@
 
 use lesson::checks::claim::{Claim, Cmp, Kind, Line, Select, Value, Where};
 use lesson::checks::eval::glob;
-use lesson::format::diagnostic::{Findings, Place, distance, nearest};
+use lesson::format::diagnostic::{Findings, distance, nearest};
 use lesson::format::names::IMAGES;
-use lesson::format::transcript::{Action, Entry};
-use lesson::{Lesson, Step};
+use lesson::script::transcript::{Action, Entry};
+use lesson::{Lesson, Place, Step};
 use locale::say;
 use passage::lines::{At, is_condition, lines, split_message};
 use std::collections::BTreeSet;

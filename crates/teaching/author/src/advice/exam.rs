@@ -2,13 +2,13 @@
 
 use super::line_at;
 use lesson::checks::subject::Subject;
-use lesson::format::diagnostic::{Diagnostic, Findings, Place, Severity, distance};
+use lesson::format::diagnostic::{Diagnostic, Findings, Severity, distance};
 use lesson::format::draw::Draw;
 use lesson::format::header::KEYS;
 use lesson::format::markdown::false_hiders;
 use lesson::format::saved::as_meant;
 use lesson::format::{attached, edition};
-use lesson::{Lesson, Mode};
+use lesson::{Lesson, Mode, Place};
 use locale::say;
 use passage::header::{Entry, Header};
 

@@ -11,12 +11,12 @@ mod text;
 
 pub use exam::{LEAK, edition_errors};
 
-use lesson::Lesson;
 use lesson::format::attached;
-use lesson::format::diagnostic::{Diagnostic, Findings, Place, Severity};
+use lesson::format::diagnostic::{Diagnostic, Findings, Severity};
 use lesson::format::draw::filled;
 use lesson::format::markdown::{Block, Inline, Mention, blocks, links, mentions};
 use lesson::format::saved::as_meant;
+use lesson::{Lesson, Place};
 use locale::say;
 use passage::header::key_of;
 use passage::lines::{At, is_outcome, lines};

@@ -1,9 +1,9 @@
 //! Commands and pieces of commands that a learner reads, held against those that a proof plays.
 
 use super::agreement::parts;
-use lesson::format::diagnostic::{Findings, Place, distance};
-use lesson::format::transcript::Action;
-use lesson::{Lesson, Step};
+use lesson::format::diagnostic::{Findings, distance};
+use lesson::script::transcript::Action;
+use lesson::{Lesson, Place, Step};
 use locale::say;
 use passage::lines::{At, lines};
 use std::collections::BTreeSet;

@@ -2,8 +2,8 @@
 
 use super::agreement::parts;
 use docker::Coverage;
-use lesson::Lesson;
-use lesson::format::diagnostic::{Findings, Place, distance};
+use lesson::format::diagnostic::{Findings, distance};
+use lesson::{Lesson, Place};
 use locale::say;
 use passage::lines::{At, lines};
 use std::collections::BTreeSet;

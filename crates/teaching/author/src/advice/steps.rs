@@ -6,10 +6,11 @@ use lesson::checks::claim::{
 };
 use lesson::checks::eval::bare;
 use lesson::format::ask::Ask;
-use lesson::format::diagnostic::{Findings, Place, meant_or_all};
+use lesson::format::diagnostic::{Findings, meant_or_all};
 use lesson::format::names::{machine_help, question_help};
-use lesson::format::transcript::{Action, Entry, FORMS, Verb};
-use lesson::{Lesson, Step};
+use lesson::format::transcript::FORMS;
+use lesson::script::transcript::{Action, Entry, Verb};
+use lesson::{Lesson, Place, Step};
 use locale::{say, text};
 use passage::lines::{At, lines};
 

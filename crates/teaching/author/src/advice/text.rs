@@ -2,11 +2,11 @@
 //! nothing, messages and choices that are read otherwise than meant.
 
 use lesson::checks::claim::{Claim, Kind, Reference};
+use lesson::checks::reference::parse_reference;
 use lesson::checks::{capture, columns};
 use lesson::format::attached::is_figure;
-use lesson::format::diagnostic::{Findings, Place, meant_or_all, nearest};
-use lesson::format::token::parse_reference;
-use lesson::{Lesson, Step};
+use lesson::format::diagnostic::{Findings, meant_or_all, nearest};
+use lesson::{Lesson, Place, Step};
 use locale::{Text, say, text};
 use passage::lines::{At, FENCES, is_outcome, lines, split_message};
 

@@ -4,7 +4,8 @@
 use super::Trail;
 use super::recount::End;
 use lesson::player::{Failure, Player};
-use lesson::work::{self, Date, Deed, Played, Work};
+use lesson::playthrough::replay::Played;
+use lesson::work::{self, Date, Deed, Work};
 use serde::{Deserialize, Serialize};
 
 /// The grade of a work.
@@ -202,8 +203,8 @@ fn other_count(work: &Work, player: &Player) -> Option<Remark> {
 mod tests {
     use super::*;
     use crate::skeleton;
+    use lesson::playthrough::replay::{lesson_of, replay};
     use lesson::work::{Act, Head};
-    use lesson::work::{lesson_of, replay};
     use shell::DeskInput;
 
     fn work(lines: &[(u64, &str)]) -> Work {

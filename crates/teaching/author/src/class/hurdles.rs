@@ -7,7 +7,6 @@ use std::cmp::Reverse;
 
 /// A step at which students stopped or stumbled.
 #[derive(Clone, Debug, Default)]
-#[non_exhaustive]
 pub struct Hurdle<'r> {
     /// The step's heading.
     pub heading: &'r str,

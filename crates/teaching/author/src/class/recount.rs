@@ -7,7 +7,8 @@ use super::tail::{Tail, Wait};
 use api::{SECOND_US, Timestamp};
 use lesson::Lesson;
 use lesson::playthrough::StepJournal;
-use lesson::work::{Replay, ReplayError, Work};
+use lesson::playthrough::replay::{Replay, ReplayError};
+use lesson::work::Work;
 use serde::{Deserialize, Serialize};
 
 /// Where a replay has ended.

@@ -3,7 +3,8 @@
 
 use api::{SECOND_US, Timestamp};
 use lesson::Player;
-use lesson::work::{Played, Work};
+use lesson::playthrough::replay::Played;
+use lesson::work::Work;
 
 /// So long a replay goes on when neither a step nor a command is awaited.
 const SHORT_WAIT_US: u64 = 5 * 60 * SECOND_US;

@@ -2,8 +2,9 @@
 
 use super::Row;
 use super::report::plain;
+use lesson::playthrough::replay::Played;
 use lesson::playthrough::{OpenCheck, StepJournal, TypedLine};
-use lesson::work::{Deed, Played, Work};
+use lesson::work::{Deed, Work};
 use locale::{Tongue, say};
 use serde::{Deserialize, Serialize};
 
@@ -52,7 +53,6 @@ impl Trail {
 
 /// The part of a trail that belongs to one step, ready to be shown.
 #[derive(Clone, Debug, PartialEq, Eq)]
-#[non_exhaustive]
 pub struct TrailStep {
     /// The step's heading. It is empty in a free lab.
     pub heading: String,
@@ -62,7 +62,6 @@ pub struct TrailStep {
 
 /// A line of a [`TrailStep`].
 #[derive(Clone, Debug, PartialEq, Eq)]
-#[non_exhaustive]
 pub struct TrailLine {
     /// The text, behind a sign or an indentation.
     pub text: String,

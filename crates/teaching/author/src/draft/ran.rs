@@ -4,7 +4,7 @@ use super::changes::{Statement, Weight};
 use super::stage::Shown;
 use super::write::quoted;
 use api::NodeRole;
-use lesson::format::transcript::{Action, Entry};
+use lesson::script::transcript::{Action, Entry};
 use locale::say;
 use shell::{Desk, Finished, command_line};
 

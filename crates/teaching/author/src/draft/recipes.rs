@@ -7,7 +7,7 @@ use super::write::{self, fence, labelled};
 use super::{Step, paragraphs};
 use lesson::checks::claim::{Claim, Kind};
 use lesson::format::attached;
-use lesson::format::transcript::{Action, Verb};
+use lesson::script::transcript::{Action, Verb};
 use lesson::{Cluster, Lesson, Place, ready_desk};
 use locale::{Text, say, text};
 use passage::lines::{At, lines};
@@ -16,7 +16,6 @@ use std::collections::BTreeSet;
 
 /// A kind of step.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, Deserialize)]
-#[expect(missing_docs, reason = "each has its title")]
 pub enum Recipe {
     Service,
     Scale,

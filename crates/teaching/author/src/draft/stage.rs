@@ -1,11 +1,11 @@
 //! A lesson's lab on which commands are tried out while the lesson is being written.
 
-use lesson::Lesson;
-use lesson::format::transcript::{Action, Entry, Verb};
 use lesson::player::Player;
-use lesson::player::script::{Next, Script, ready_desk, step};
+use lesson::player::script::ready_desk;
+use lesson::script::transcript::{Action, Entry, Verb};
+use lesson::script::{Next, Script, step};
 use lesson::work::Deed;
-use lesson::{Place, Playthrough};
+use lesson::{Lesson, Place, Playthrough};
 use share::Rc;
 use shell::{Desk, DeskInput, Finished};
 

@@ -3,7 +3,7 @@
 use lesson::Cluster;
 use lesson::checks::facts::Fact;
 pub(crate) use lesson::format::transcript::command;
-use lesson::format::transcript::{Action, Entry};
+use lesson::script::transcript::{Action, Entry};
 
 /// Beginnings of a line that a transcript does not take for output.
 const SIGNS: [&str; 6] = ["root@", "@", "answer ", "> ", "# ", "```"];

@@ -1,15 +1,14 @@
 //! Tries a command of the page in the lab: on which machine, and after which wait, it does what the
 //! page shows.
 
-use super::Maker;
 use super::beside::Copied;
 use super::checks::longest_word;
-use super::effects;
+use super::{Maker, effects};
 use crate::draft::shape;
 use crate::draft::stage::{INTERRUPTED, Shown, Stage, command, wait};
 use crate::foreign::words::{self, docker};
 use crate::foreign::{Quoted, Translator, Typed, programs};
-use lesson::format::transcript::Entry;
+use lesson::script::transcript::Entry;
 use locale::say;
 use shell::{Desk, Finished};
 

@@ -27,15 +27,14 @@ use crate::foreign::programs::docker_commands;
 use crate::foreign::{Quoted, Translator};
 use api::Release;
 use beside::Beside;
-use lesson::format::diagnostic::{Diagnostic, Findings, Place};
+use lesson::format::diagnostic::{Diagnostic, Findings};
 use lesson::format::lesson::UNRESOLVED;
-use lesson::format::transcript::{Action, Entry};
 use lesson::format::{FENCES, outline};
-use lesson::{Cluster, Lesson};
+use lesson::script::transcript::{Action, Entry};
+use lesson::{Cluster, Lesson, Place};
 use locale::{Tongue, say};
 use script::Item;
-use shell::Desk;
-use shell::command_line;
+use shell::{Desk, command_line};
 use std::collections::BTreeMap;
 
 /// A lesson, and what of its page is not in it.

@@ -80,7 +80,6 @@ pub trait Candidate {
 
 /// A file that a person has handed in: alone, in a folder or in a ZIP.
 #[derive(Clone, Debug, PartialEq, Eq)]
-#[non_exhaustive]
 pub struct Handed {
     /// Its path, as a keyboard types it.
     pub path: String,

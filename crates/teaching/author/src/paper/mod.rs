@@ -10,8 +10,8 @@ use crate::draft::stage::{Stage, wait};
 use lesson::Lesson;
 use lesson::format::ask::Ask;
 use lesson::format::markdown::{Block, Inline, blocks};
-use lesson::format::transcript::Action;
 use lesson::player::view::StepView;
+use lesson::script::transcript::Action;
 use locale::{say, text};
 use std::collections::BTreeMap;
 

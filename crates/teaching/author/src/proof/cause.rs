@@ -3,7 +3,6 @@
 use super::origin::Origins;
 use super::{Run, play};
 use crate::advice::guesses::{faults, replace_by};
-use lesson::Step;
 use lesson::checks::claim::{
     Claim, Cmp, End, Kind, Line, Object, Response, Rule, Select, Sight, Value, Where,
 };
@@ -11,10 +10,12 @@ use lesson::checks::eval::{Scene, glob, typed};
 use lesson::checks::notes::noted;
 use lesson::coaching::common;
 use lesson::coaching::waiting::INTERRUPTED;
-use lesson::format::diagnostic::{Place, meant_or_all, nearest};
+use lesson::format::diagnostic::{meant_or_all, nearest};
 use lesson::format::names::image_help;
-use lesson::format::transcript::{Action, Entry, FORMS, Transcript, VERBS, Verb, matches};
+use lesson::format::transcript::{FORMS, VERBS, matches};
 use lesson::player::Player;
+use lesson::script::transcript::{Action, Entry, Transcript, Verb};
+use lesson::{Place, Step};
 use locale::{Tongue, say};
 use shell::{Desk, Finished, FinishedLine};
 

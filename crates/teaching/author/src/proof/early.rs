@@ -5,7 +5,7 @@ use super::cause::{Cause, Ended};
 use super::run::Solved;
 use super::typed;
 use lesson::Step;
-use lesson::format::transcript::{Action, Entry, Transcript, Verb};
+use lesson::script::transcript::{Action, Entry, Transcript, Verb};
 use locale::say;
 use shell::Desk;
 

@@ -10,13 +10,12 @@ use super::run::Solved;
 use dependence::Dependence;
 use lesson::checks::claim::{Claim, Line};
 use lesson::format::diagnostic::Findings;
-use lesson::format::transcript::{Action, Entry, Transcript, Verb};
 use lesson::player::Player;
-use lesson::player::script::{Next, Script};
+use lesson::script::transcript::{Action, Entry, Transcript, Verb};
+use lesson::script::{Next, Script};
 use lesson::{Playthrough, Step};
 use locale::say;
-use shell::FinishedLine;
-use shell::command_line;
+use shell::{FinishedLine, command_line};
 
 /// The verbs of `docker service` that wait for the tasks unless they get `-d`.
 const WAITING_COMMANDS: [&str; 4] = [

@@ -3,12 +3,12 @@
 //! reported with their odds.
 
 use super::{Run, WRONG_MS, harm, play};
-use lesson::format::diagnostic::{Findings, Place};
+use lesson::format::diagnostic::Findings;
 use lesson::format::draw::{self, Among};
-use lesson::format::transcript::{Action, Transcript};
 use lesson::player::Player;
 use lesson::player::script::ready_desk;
-use lesson::{Lesson, Playthrough, Step};
+use lesson::script::transcript::{Action, Transcript};
+use lesson::{Lesson, Place, Playthrough, Step};
 use locale::say;
 use share::Rc;
 

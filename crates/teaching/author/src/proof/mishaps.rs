@@ -4,7 +4,7 @@
 use super::typed;
 use lesson::checks::claim::Kind;
 use lesson::checks::facts::{Fact, facts};
-use lesson::format::transcript::{Action, Entry, Verb};
+use lesson::script::transcript::{Action, Entry, Verb};
 use shell::Desk;
 
 /// For each volume with a name, the command that removes it and the containers that use it.

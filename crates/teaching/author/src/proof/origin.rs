@@ -2,12 +2,11 @@
 //! `setup` or of a solution, the `cluster` key.
 
 use super::cause::{Cause, Ended};
-use lesson::Lesson;
 use lesson::checks::claim::{Claim, Kind};
-use lesson::format::cluster::Cluster;
-use lesson::format::diagnostic::{Place, nearest};
+use lesson::format::diagnostic::nearest;
 use lesson::format::names::{image_help, machine_help};
-use lesson::format::transcript::{Action, Transcript};
+use lesson::script::transcript::{Action, Transcript};
+use lesson::{Cluster, Lesson, Place};
 use locale::say;
 use shell::{Desk, command_line};
 

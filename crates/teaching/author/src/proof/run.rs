@@ -4,11 +4,10 @@
 use super::cause::Ended;
 use super::needed::Alone;
 use api::Timestamp;
-use lesson::format::diagnostic::Place;
-use lesson::format::transcript::{Entry, Transcript};
-use lesson::player::script::{Next, Script};
 use lesson::player::{Message, Player};
-use lesson::{Happened, Playthrough};
+use lesson::script::transcript::{Entry, Transcript};
+use lesson::script::{Next, Script};
+use lesson::{Happened, Place, Playthrough};
 use shell::{Desk, DeskInput, is_fault};
 use std::collections::BTreeSet;
 

@@ -3,11 +3,11 @@
 use super::Solved;
 use super::cause::{self, Cause, Ended};
 use super::origin::Origins;
-use lesson::format::diagnostic::{Findings, Place};
-use lesson::format::transcript::{Action, Entry, Transcript};
+use lesson::format::diagnostic::Findings;
 use lesson::player::Player;
 use lesson::player::script::{lab_config, prepare_watching};
-use lesson::{Lesson, Step};
+use lesson::script::transcript::{Action, Entry, Transcript};
+use lesson::{Lesson, Place, Step};
 use locale::say;
 use shell::Desk;
 

@@ -17,8 +17,8 @@ pub(super) mod variants;
 use super::{Run, Solved, unseen};
 use lesson::Step;
 use lesson::format::diagnostic::Findings;
-use lesson::format::transcript::{Action, Entry, Transcript, Verb};
 use lesson::player::Player;
+use lesson::script::transcript::{Action, Entry, Transcript, Verb};
 use shell::Desk;
 
 /// A derived way gets so much more time than the solution needed.

@@ -31,7 +31,6 @@ pub(super) struct Cursor {
 
 /// A lab cannot be brought beyond a step whose solution no longer passes.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-#[non_exhaustive]
 pub struct Unsolved {
     /// The place of that step.
     pub step: usize,

@@ -2,7 +2,7 @@
 
 use lesson::Lesson;
 use lesson::format::draw::Drawn;
-use lesson::format::transcript::{Action, Entry};
+use lesson::script::transcript::{Action, Entry};
 
 /// The draws that a step may mean, longest value first. Most commands name a machine, so a drawn
 /// one counts only where the step has spoken of it.

@@ -24,7 +24,6 @@ pub(super) struct Aside {
 
 /// Why the recorder cannot open a file. A text editor can.
 #[derive(Clone, Debug, PartialEq)]
-#[non_exhaustive]
 pub enum Unopened {
     /// A step has no solution that could bring a lab beyond it.
     NoSolutions,

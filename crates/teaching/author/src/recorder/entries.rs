@@ -2,7 +2,7 @@
 
 use crate::draft::stage::{INTERRUPTED, command, entry};
 use lab::Fault;
-use lesson::format::transcript::{Action, Entry, Verb};
+use lesson::script::transcript::{Action, Entry, Verb};
 use shell::command_line::{self, Call};
 use shell::sh::quote;
 use shell::{Desk, Finished, FinishedLine};

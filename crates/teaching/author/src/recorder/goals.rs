@@ -7,13 +7,12 @@ use super::steps::{bindings, is_beyond_recording, name_draws};
 use super::{Offer, Recording, Take, drawn, recovery};
 use crate::draft::stage::Stage;
 use crate::draft::write;
-use lesson::format::transcript::Action;
+use lesson::script::transcript::Action;
 use lesson::{Cluster, Playthrough};
 use serde::{Deserialize, Serialize};
 
 /// A value that a ticked line demands, and that the student's text never names.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
-#[non_exhaustive]
 pub struct Unnamed {
     /// The line's place among the offers of its step.
     pub offer: usize,

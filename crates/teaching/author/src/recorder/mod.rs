@@ -48,8 +48,9 @@ use edits::Aside;
 use lesson::format::diagnostic::Findings;
 use lesson::format::draw::Drawn;
 use lesson::format::grammar::Lines;
-use lesson::format::transcript::{Entry, transcript};
-use lesson::work::ReplayError;
+use lesson::format::transcript::transcript;
+use lesson::playthrough::replay::ReplayError;
+use lesson::script::transcript::Entry;
 use lesson::{Diagnostic, Lesson, Work};
 use locale::{say, text};
 use rest::Rest;
@@ -175,7 +176,7 @@ impl std::fmt::Display for Refusal {
 impl std::error::Error for Refusal {}
 
 /// Makes a lesson of a whole work, with the suggested checks. `lesson` is the one that it was done
-/// in ([`lesson::work::lesson_of`]); the new one begins as that one did.
+/// in ([`lesson::playthrough::replay::lesson_of`]); the new one begins as that one did.
 ///
 /// # Errors
 /// When the work cannot be played.

@@ -14,7 +14,7 @@ use crate::proof::ANY_REPAIR;
 use lab::tracing::{Asked, RequestTrace, Scheme, Seen};
 use lesson::State;
 use lesson::checks::claim::{Claim, Cmp, Line, Object, Select, Value};
-use lesson::format::transcript::{Action, Entry};
+use lesson::script::transcript::{Action, Entry};
 use locale::say;
 use shell::{Desk, Finished};
 use std::collections::BTreeSet;

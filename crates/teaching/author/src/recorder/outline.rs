@@ -45,7 +45,6 @@ pub struct Offer {
 
 /// A text that the teacher writes. Steps are counted from 0.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, Deserialize)]
-#[expect(missing_docs, reason = "the fields of the outline have the same names")]
 pub enum Field {
     Title,
     Intro,
@@ -59,7 +58,6 @@ pub enum Edit {
     /// A field gets this text.
     Write(Field, String),
     /// A sentence gets its tick, or loses it.
-    #[expect(missing_docs, reason = "both are places in their lists")]
     Toggle { step: usize, offer: usize },
 }
 

@@ -9,7 +9,6 @@ use std::collections::BTreeSet;
 
 /// What follows from a recording.
 #[derive(Clone, Debug, Default, PartialEq, Serialize, Deserialize)]
-#[non_exhaustive]
 pub struct Overview {
     /// The introduction as a student sees it.
     pub intro: Vec<Block>,
@@ -29,7 +28,6 @@ pub struct Overview {
 
 /// What follows from one step.
 #[derive(Clone, Debug, Default, PartialEq, Serialize, Deserialize)]
-#[non_exhaustive]
 pub struct StepOverview {
     /// The id, which no edit changes.
     pub id: String,

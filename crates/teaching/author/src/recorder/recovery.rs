@@ -10,7 +10,7 @@ use crate::draft::write::{self, value};
 use lab::tracing::{Asked, Scheme};
 use lesson::checks::claim::Kind;
 use lesson::checks::facts::{Fact, facts};
-use lesson::format::transcript::Entry;
+use lesson::script::transcript::Entry;
 use locale::say;
 use std::collections::BTreeSet;
 

@@ -2,8 +2,8 @@
 
 use crate::draft::stage::{settle, wait};
 use api::SECOND_US;
-use lesson::format::transcript::Entry;
-use lesson::player::script::step;
+use lesson::script::step;
+use lesson::script::transcript::Entry;
 use shell::Desk;
 
 /// A lab counts as at rest when it has been calm for so long. It also looks calm in the instant

@@ -9,10 +9,9 @@ use crate::draft::stage::{Shown, Stage, command, settle, wait};
 use crate::draft::write;
 use api::SECOND_US;
 use lesson::format::diagnostic::distance;
-use lesson::format::transcript::{Action, Entry};
+use lesson::script::transcript::{Action, Entry};
 use locale::say;
-use shell::Desk;
-use shell::command_line;
+use shell::{Desk, command_line};
 
 /// A transcript breaks off a command that has run for so long.
 const ENDLESS_US: u64 = 120 * SECOND_US;

@@ -10,7 +10,7 @@ use crate::draft::stage::Stage;
 use crate::draft::write;
 use lesson::checks::claim::Line;
 use lesson::format::draw::{self, Drawn};
-use lesson::format::transcript::{Action, Entry};
+use lesson::script::transcript::{Action, Entry};
 use locale::say;
 
 impl Recording {

@@ -6,7 +6,7 @@ use crate::draft::shape;
 use crate::draft::stage::{Shown, Stage, wait_for_step};
 use crate::proof;
 use lesson::Script;
-use lesson::format::transcript::{Action, Entry, Transcript, Verb};
+use lesson::script::transcript::{Action, Entry, Transcript, Verb};
 
 /// A change that only a later step needs stays, and the proof then tells that a student could leave
 /// it out.

@@ -7,7 +7,7 @@ use lesson::Course;
 use lesson::format::attached::{is_figure, missing_figures};
 use lesson::format::bundle::Bundle;
 use lesson::format::course::{FILE, Route};
-use lesson::work::tongue_of;
+use lesson::format::language::tongue_of;
 use locale::Tongue;
 use std::collections::BTreeSet;
 

@@ -6,7 +6,7 @@ use author::proof::Extent;
 use author::recorder::{Edit, Field, Recording, Refusal, Unopened};
 use lesson::format::edition::for_students;
 use lesson::format::markdown::plain_blocks;
-use lesson::work::{lesson_of, replay};
+use lesson::playthrough::replay::{lesson_of, replay};
 use lesson::{Lesson, Work};
 use rand::{RngExt, SeedableRng};
 use rand_pcg::Pcg32;

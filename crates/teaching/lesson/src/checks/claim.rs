@@ -378,7 +378,6 @@ pub enum Select {
 
 /// Kinds of object.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Serialize, Deserialize)]
-#[allow(missing_docs, reason = "the lesson format's words")]
 pub enum Kind {
     Node,
     Service,
@@ -448,7 +447,6 @@ impl Kind {
 
 /// Comparisons.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, Deserialize)]
-#[allow(missing_docs, reason = "what the signs say")]
 pub enum Cmp {
     Eq,
     Ne,

@@ -17,7 +17,7 @@ pub mod flags;
 pub(crate) mod follows;
 pub(crate) mod hashed_answer;
 pub mod notes;
-pub(crate) mod reference;
+pub mod reference;
 pub(crate) mod safety;
 pub(crate) mod sight;
 pub mod subject;

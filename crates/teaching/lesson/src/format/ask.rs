@@ -1,9 +1,10 @@
 //! A question of a lesson: an `ask` block as a value.
 
+use crate::Place;
 use crate::checks::claim::{Check, Claim, Rule, Value};
 use crate::checks::eval::bare;
 use crate::checks::hashed_answer;
-use crate::format::diagnostic::{Findings, Place};
+use crate::format::diagnostic::Findings;
 use crate::format::draw::mixed;
 use crate::format::grammar::{Lines, outcomes};
 use locale::say;

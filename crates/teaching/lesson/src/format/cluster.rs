@@ -1,6 +1,6 @@
 //! Reads which machines a lab has, with or without a lesson.
 
-pub use crate::script::setup::Cluster;
+use crate::script::setup::Cluster;
 
 use crate::Lesson;
 use lab::{MOST_MACHINES, machine_names};

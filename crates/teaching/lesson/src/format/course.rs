@@ -3,7 +3,8 @@
 //!
 //! The file is plain Markdown, so a site that shows it shows an index whose links work.
 
-use crate::format::diagnostic::{Diagnostic, Findings, Place};
+use crate::Place;
+use crate::format::diagnostic::{Diagnostic, Findings};
 use locale::{Tongue, say};
 use std::sync::{LazyLock, OnceLock};
 

@@ -1,6 +1,6 @@
 //! What the linter says of a lesson file: a place, a code, a sentence, a way out.
 
-pub use crate::place::Place;
+use crate::place::Place;
 
 use locale::say;
 use serde::{Deserialize, Serialize};

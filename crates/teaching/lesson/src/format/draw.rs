@@ -5,8 +5,9 @@
 //!
 //! **Invariant:** a seed gives the same values in every release, as a work holds only its seed.
 
+use crate::Place;
 use crate::checks::capture;
-use crate::format::diagnostic::{Findings, Place, meant_or_all};
+use crate::format::diagnostic::{Findings, meant_or_all};
 use crate::format::lesson::FREE;
 use locale::say;
 use passage::header::list;

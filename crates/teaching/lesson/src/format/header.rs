@@ -1,10 +1,10 @@
 //! The header of a lesson file: its keys and their values.
 
-use crate::format::cluster::Cluster;
-use crate::format::diagnostic::{Findings, Place, meant_or_all, nearest};
+use crate::format::diagnostic::{Findings, meant_or_all, nearest};
 use crate::format::draw::Draw;
 use crate::format::lesson::Lesson;
 use crate::format::show::Show;
+use crate::{Cluster, Place};
 use api::Release;
 use locale::say;
 use passage::header::{Entry, Header, HeaderError, Mode, list, unquoted};

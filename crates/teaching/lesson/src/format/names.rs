@@ -1,14 +1,15 @@
 //! Names that a lesson uses must be defined: steps once, and variables, questions and machines.
 
+use crate::Place;
 use crate::checks::capture;
 use crate::checks::claim::{
     Claim, End, Loss, Object, Reference, Response, Select, Server, Sight, Value, Visit, Where,
 };
 use crate::checks::subject::Subject;
 use crate::format::ask::Ask;
-use crate::format::diagnostic::{Findings, Place, meant_or_all, nearest};
+use crate::format::diagnostic::{Findings, meant_or_all, nearest};
 use crate::format::lesson::{FREE, Lesson};
-use crate::format::transcript::Action;
+use crate::script::transcript::Action;
 use locale::say;
 use std::collections::BTreeSet;
 

@@ -1,7 +1,8 @@
 //! Mistakes in the outline of a lesson file: a block that stays open, a fence under another name, a
 //! heading that begins no step. One of them brings many other findings, so it is reported alone.
 
-use crate::format::diagnostic::{Findings, Place, nearest};
+use crate::Place;
+use crate::format::diagnostic::{Findings, nearest};
 use locale::say;
 use passage::lines::{At, FENCES, Placed as Line, TRANSCRIPTS, lines};
 

@@ -1,11 +1,12 @@
 //! `step` lines in `feedback` and `wrong` blocks, which say for which steps the lines below are.
 //! With them such blocks can stand at the file's end, and one rule can serve several steps.
 
+use crate::Place;
 use crate::checks::claim::Rule;
-use crate::format::diagnostic::{Findings, Place, meant_or_all};
+use crate::format::diagnostic::{Findings, meant_or_all};
 use crate::format::grammar::Lines;
 use crate::format::lesson::Step;
-use crate::format::transcript::Transcript;
+use crate::script::transcript::Transcript;
 use locale::say;
 use passage::lines::strip_comment;
 

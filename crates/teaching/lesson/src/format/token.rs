@@ -1,8 +1,9 @@
 //! Cuts a line of a `check` block into tokens, each with its column.
 
-pub use crate::checks::reference::parse_reference;
+use crate::checks::reference::parse_reference;
 
-use super::diagnostic::{Findings, Place};
+use super::diagnostic::Findings;
+use crate::Place;
 use crate::checks::claim::{Cmp, Reference};
 use locale::{say, text};
 use std::ops::Range;

@@ -1,8 +1,9 @@
 //! Executable transcripts: `console`, `setup`, `solution` and `wrong` blocks as lists of entries.
 
-pub use crate::script::transcript::{Action, Entry, Transcript, Verb};
+use crate::script::transcript::{Action, Entry, Transcript, Verb};
 
-use crate::format::diagnostic::{Findings, Place, meant_or_all};
+use crate::Place;
+use crate::format::diagnostic::{Findings, meant_or_all};
 use crate::format::grammar::{Lines, parse_duration_ms};
 use locale::{Text, say, text};
 

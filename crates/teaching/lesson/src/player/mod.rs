@@ -13,14 +13,14 @@ pub mod script;
 mod unpassed;
 pub mod view;
 
-pub use crate::player::coach::explanations::source::MessageFrom;
+use crate::coaching::source::MessageFrom;
 pub use unpassed::Failure;
 
 use crate::checks::claim::Line;
 use crate::checks::eval::Scene;
 use crate::checks::world::World;
+use crate::coaching::explain::Reason;
 use crate::format::lesson::{Lesson, Step};
-use crate::player::coach::explanations::explain::Reason;
 use api::Timestamp;
 use coach::{Coach, reason};
 use judge::Judge;
@@ -54,6 +54,9 @@ pub struct Message {
     pub from: MessageFrom,
     /// Markdown with its references filled in.
     pub text: String,
+    /// The names of its cause and its fix, which are the same in every language and wording:
+    /// `slip.no-docker`, `rule 2`, `line`.
+    pub diagnosis: Vec<String>,
 }
 
 /// A lesson being played. A value: kept and undone with the desk.
@@ -229,13 +232,6 @@ impl Player {
     #[must_use]
     pub fn told_reason(&self, index: usize, world: &dyn World) -> Option<Reason> {
         self.coach.reason_on_request(&self.judge, index, world)
-    }
-
-    /// The names of the cause and the cure in a message, which are the same in every language and
-    /// wording: `slip.no-docker`, `rule 2`, `line`. A message that was forgotten has none.
-    #[must_use]
-    pub fn diagnosis_of(&self, message: &Message) -> &[String] {
-        self.coach.names_in(message.number)
     }
 
     /// Whether a message, or one after it, tells what is wrong and not only what is still open.

@@ -1,10 +1,11 @@
 //! Takes what has happened to the judge first, and then to the coach.
 
+use super::Player;
 use super::judge::{Attempt, Before};
-use super::{MessageFrom, Player};
+use crate::MessageFrom;
 use crate::checks::world::World;
-use crate::player::coach::explanations::common;
-use crate::player::coach::explanations::misread::misread;
+use crate::coaching::common;
+use crate::coaching::misread::misread;
 use api::Timestamp;
 use shell::{Desk, DeskInput, Finished};
 

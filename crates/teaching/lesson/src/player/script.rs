@@ -1,7 +1,6 @@
 //! Scripts for a lesson: the one that prepares its desk, and those that a player fills in.
 
-pub use crate::script::setup::swarm;
-pub use crate::script::{Next, Script, step};
+use crate::script::{Next, Script};
 
 use crate::player::Player;
 use crate::script::setup::{self, tokens};

@@ -5,7 +5,6 @@ use std::ops::Range;
 
 /// Why the player has looked at the lab.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
-#[non_exhaustive]
 pub enum Cause {
     /// Only time has passed.
     #[default]
@@ -18,7 +17,6 @@ pub enum Cause {
 
 /// All that one call has brought about. Each list is in the order of its events.
 #[derive(Clone, Debug, Default, PartialEq)]
-#[non_exhaustive]
 pub struct Happened {
     /// The cause of the last look.
     pub cause: Cause,

@@ -2,8 +2,8 @@
 
 use super::Happened;
 use super::replay::Played;
+use crate::coaching::failure;
 use crate::player::Player;
-use crate::player::coach::explanations::failure;
 use crate::script::transcript::Action;
 use api::Timestamp;
 use locale::Tongue;
@@ -16,7 +16,6 @@ const INTERRUPTED: i32 = 130;
 
 /// What a learner did while one step was open, or after the last step.
 #[derive(Clone, Debug, Default, PartialEq, Eq, Serialize, Deserialize)]
-#[non_exhaustive]
 pub struct StepJournal {
     /// The lines that were typed, in the order of their ends.
     pub commands: Vec<TypedLine>,
@@ -26,7 +25,6 @@ pub struct StepJournal {
 
 /// A line that a learner typed, and what came of it.
 #[derive(Clone, Debug, Default, PartialEq, Eq, Serialize, Deserialize)]
-#[non_exhaustive]
 pub struct TypedLine {
     /// The terminal at which it was typed.
     pub terminal: String,
@@ -42,7 +40,6 @@ pub struct TypedLine {
 
 /// A check line that keeps its step from passing.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
-#[non_exhaustive]
 pub struct OpenCheck {
     /// The line's place among the lines of its step.
     pub index: usize,

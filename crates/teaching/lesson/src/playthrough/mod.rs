@@ -16,7 +16,7 @@ mod guide;
 mod happened;
 mod history;
 mod journal;
-pub(crate) mod replay;
+pub mod replay;
 mod trail;
 mod way_back;
 mod witness;

@@ -1,8 +1,8 @@
 //! A script plays a transcript, such as a setup or a solution. It proposes one input at a time,
 //! and its caller gives that to the desk and lets time pass.
 
-pub(crate) mod setup;
-pub(crate) mod transcript;
+pub mod setup;
+pub mod transcript;
 
 use crate::place::Place;
 use api::Timestamp;

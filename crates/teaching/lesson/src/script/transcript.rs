@@ -47,7 +47,6 @@ pub enum Action {
 
 /// The `@verb`s of transcripts.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
-#[allow(missing_docs, reason = "the lesson format's words")]
 pub enum Verb {
     Wait { ms: u64 },
     Settle,

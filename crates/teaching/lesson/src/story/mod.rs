@@ -10,7 +10,7 @@ mod page;
 mod relay;
 mod teller;
 
-pub use lab::tracing::{Backend, Relay};
+use lab::tracing::Relay;
 pub use packet::{Envelope, Header, Packet};
 
 use lab::tracing::{Asked, Cause, Occasion, Party, RequestTrace, Scheme, Seen, Station};
@@ -106,7 +106,6 @@ pub enum Fate {
 
 /// A place on the map.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
-#[allow(missing_docs, reason = "each variant explains its fields")]
 pub enum Spot {
     /// The client.
     Client,

@@ -9,7 +9,6 @@ use serde::{Deserialize, Serialize};
 
 /// A request on the way of one step.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
-#[non_exhaustive]
 pub struct Packet {
     /// The addresses with which it travels.
     pub arriving: Header,
@@ -21,7 +20,6 @@ pub struct Packet {
 
 /// The source and the destination of a packet.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
-#[non_exhaustive]
 pub struct Header {
     /// The sender's address.
     pub source: String,
@@ -33,7 +31,6 @@ pub struct Header {
 
 /// The UDP packet of VXLAN.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
-#[non_exhaustive]
 pub struct Envelope {
     /// The addresses of the two machines, and the swarm's data port.
     pub header: Header,

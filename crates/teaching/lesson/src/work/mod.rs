@@ -16,9 +16,8 @@ mod record;
 mod sense;
 pub mod stored;
 
-pub use crate::format::language::tongue_of;
-pub use crate::format::link::{WorkError, pack, unpack};
-pub use crate::playthrough::replay::{Played, Replay, ReplayError, lesson_of, replay};
+use crate::format::language::tongue_of;
+use crate::format::link::{WorkError, pack, unpack};
 pub use again::{Again, Turn};
 pub use build::Build;
 pub use owned::{Owned, settled};

@@ -4,10 +4,9 @@ use crate::samples::samples;
 use api::Release;
 use dice::Dice;
 use lesson::Work;
+use lesson::format::link::WorkError;
 use lesson::work::stored::{FORMAT, StoredHead};
-use lesson::work::{
-    Act, Date, Head, Record, Sense, Student, WorkError, all_from_text, all_to_text,
-};
+use lesson::work::{Act, Date, Head, Record, Sense, Student, all_from_text, all_to_text};
 
 const TEXTS: [&str; 5] = ["a", "pão \"de\" queijo", "\\u0000 </script>", "🐝", "<keys>"];
 

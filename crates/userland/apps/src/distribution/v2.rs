@@ -113,7 +113,6 @@ fn of_blob(status: u16, content_type: &str, blob: Digest, bytes: Vec<u8>) -> Htt
 
 /// The API's errors (`api/v2/errors.go`, `api/errcode`).
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-#[allow(missing_docs, reason = "they are the API's codes")]
 pub enum Code {
     DigestInvalid,
     ManifestBlobUnknown,

@@ -29,7 +29,7 @@ mod usage;
 pub use capability::Capability;
 pub use check::{Asked, HealthCheck};
 pub use furnish::{Variant, furnish_everyday};
-pub use traits::{ImageTraits, Kept, Nature, Writers};
+pub use traits::{ImageTraits, Kept, Writers};
 pub use unchecked::Origin;
 pub use usage::Usage;
 

@@ -50,9 +50,6 @@ pub struct ImageTraits {
     any_word: Vec<&'static str>,
 }
 
-/// The name by which other programs may know [`ImageTraits`].
-pub type Nature = ImageTraits;
-
 impl ImageTraits {
     /// Looks a server up. `env` has the service's variables, and then those of the image.
     #[must_use]

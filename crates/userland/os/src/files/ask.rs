@@ -5,7 +5,6 @@ use serde::{Deserialize, Serialize};
 
 /// A question about files. Paths are absolute except where a `cwd` stands beside them.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
-#[allow(missing_docs, reason = "the words say it")]
 pub enum FileAsk {
     /// Answered by [`FileAnswer::Bytes`].
     Read(String),
@@ -119,7 +118,6 @@ pub struct Caller {
 
 /// The answer to a [`FileAsk`].
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
-#[allow(missing_docs, reason = "the words say it")]
 pub enum FileAnswer {
     Bytes(Content),
     Entry(Entry),

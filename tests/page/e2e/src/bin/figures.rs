@@ -98,13 +98,9 @@ const UNTIL_SHOWN: &str = "return (async () => { const took = []; \
 
 fn main() -> Result<()> {
     under_traffic()?;
-    let floor = env::var_os("ENXAME_FLOOR").map(PathBuf::from).context("no ENXAME_FLOOR")?;
-    let least = ready(&Journey::start_on(&floor)?)?;
     let journey = Journey::start()?;
     let ours = ready(&journey)?;
-    say("prompt ready, a page that does nothing", &least, "");
     say("prompt ready", &ours, "0.6 × 720 ms");
-    println!("{:<44} {:>7.1} ×", "  against the floor", middle(&ours) / middle(&least));
 
     drop(journey);
     let packed = env::var_os("ENXAME_PACKED").map(PathBuf::from).context("no ENXAME_PACKED")?;

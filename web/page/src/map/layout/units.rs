@@ -7,8 +7,8 @@ use super::{Ink, Kind, Scene, Tile, Word, letters_in};
 use crate::map::choice::Choice;
 use crate::map::standing::{belief_words, state_word};
 use crate::picture::{Card, Look, Unit, shorten};
-use lab::tracing::Party;
-use lesson::story::{Backend, Spot};
+use lab::tracing::{Backend, Party};
+use lesson::story::Spot;
 use locale::text;
 
 /// How much a tile says beside its name.

@@ -99,7 +99,7 @@ impl Rehearser {
 }
 
 fn link(stack: &str) -> Link {
-    let pack = |text: &str| lesson::work::pack(LINK, text);
+    let pack = |text: &str| lesson::format::link::pack(LINK, text);
     let (replaced, secrets) = passwords::replace_in_stack(stack);
     let redacted = replaced.as_deref().filter(|_| !secrets.is_empty()).map(pack);
     Link { end: pack(stack), secrets: labels(&secrets), redacted }

@@ -9,8 +9,8 @@ mod machines;
 mod questions;
 
 use crate::draft::write;
-use lesson::Lesson;
-use lesson::format::diagnostic::{Code, Diagnostic, Findings, Place, Severity};
+use lesson::format::diagnostic::{Code, Diagnostic, Findings, Severity};
+use lesson::{Lesson, Place};
 use locale::say;
 use passage::lines::{At, lines, runs};
 

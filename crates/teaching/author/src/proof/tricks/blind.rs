@@ -7,7 +7,7 @@ use super::{Ground, leader, verb};
 use lesson::checks::claim::Kind;
 use lesson::checks::facts::{Fact, facts};
 use lesson::format::diagnostic::Findings;
-use lesson::format::transcript::{Action, Entry, Verb};
+use lesson::script::transcript::{Action, Entry, Verb};
 use locale::{Text, say, text};
 
 impl Ground<'_> {

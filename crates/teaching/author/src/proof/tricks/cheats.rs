@@ -7,7 +7,7 @@ use super::{Ground, command, verb};
 use lesson::checks::claim::Claim;
 use lesson::checks::comparison::Comparison;
 use lesson::format::diagnostic::Findings;
-use lesson::format::transcript::{Entry, Verb};
+use lesson::script::transcript::{Entry, Verb};
 use locale::say;
 use shell::command_line;
 

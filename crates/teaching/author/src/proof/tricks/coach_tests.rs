@@ -8,7 +8,7 @@ use super::super::{Run, Solved, play, with_noise};
 use super::line::commands;
 use super::variants::{self, Change};
 use super::{Ground, command, failures};
-use lesson::format::transcript::{Entry, Transcript};
+use lesson::script::transcript::{Entry, Transcript};
 use lesson::{Lesson, MessageFrom, Playthrough};
 use std::collections::{BTreeMap, BTreeSet};
 
@@ -49,7 +49,7 @@ struct Mistake {
 /// The causes and cures that a run has heard in its step, apart from its open checks.
 fn diagnoses(run: &Run, step: &str) -> BTreeSet<String> {
     let own = run.messages.iter().filter(|message| message.step == step);
-    let names = own.flat_map(|message| run.player.diagnosis_of(message));
+    let names = own.flat_map(|message| &message.diagnosis);
     names.filter(|name| *name != "line").cloned().collect()
 }
 

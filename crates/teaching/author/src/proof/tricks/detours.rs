@@ -3,12 +3,13 @@
 
 use super::super::{typed, unseen};
 use super::{Ground, command, failures, leader, verb};
+use lesson::MessageFrom;
 use lesson::checks::claim::Kind;
 use lesson::checks::comparison::Comparison;
 use lesson::checks::facts::facts;
 use lesson::format::diagnostic::Findings;
-use lesson::format::transcript::{Entry, Transcript, Verb};
-use lesson::player::{MessageFrom, State};
+use lesson::player::State;
+use lesson::script::transcript::{Entry, Transcript, Verb};
 use locale::{Text, say, text};
 use shell::command_line;
 

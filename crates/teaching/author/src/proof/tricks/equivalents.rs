@@ -11,7 +11,7 @@ use docker::{GivenFlag, LineParts};
 use lesson::checks::claim::{Claim, Cmp, Kind, Line, Select, Value};
 use lesson::checks::comparison::Comparison;
 use lesson::format::diagnostic::Findings;
-use lesson::format::transcript::Entry;
+use lesson::script::transcript::Entry;
 use locale::say;
 use shell::command_line;
 

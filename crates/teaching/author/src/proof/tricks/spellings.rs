@@ -7,7 +7,7 @@ use docker::{GivenFlag, LineParts};
 use lesson::checks::claim::{Claim, Kind};
 use lesson::checks::facts::facts;
 use lesson::format::diagnostic::Findings;
-use lesson::format::transcript::{Action, Entry};
+use lesson::script::transcript::{Action, Entry};
 use locale::say;
 use shell::Desk;
 

@@ -7,7 +7,7 @@ use super::variants::{self, Change, Variant};
 use super::{Ground, command, failures};
 use lesson::checks::claim::Line;
 use lesson::format::diagnostic::Findings;
-use lesson::format::transcript::Transcript;
+use lesson::script::transcript::Transcript;
 use locale::say;
 use std::collections::BTreeSet;
 

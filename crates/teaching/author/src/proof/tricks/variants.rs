@@ -11,8 +11,8 @@ use super::{command, is_of_cluster, leader, verb, with_commands};
 use lesson::Step;
 use lesson::checks::claim::Kind;
 use lesson::checks::facts::facts;
-use lesson::format::transcript::{Action, Entry, Verb};
 use lesson::player::Player;
+use lesson::script::transcript::{Action, Entry, Verb};
 use shell::Desk;
 use std::collections::BTreeSet;
 

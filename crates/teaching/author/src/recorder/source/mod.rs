@@ -11,7 +11,7 @@ use super::{Offer, Outline, OutlineStep};
 use lesson::format::attached;
 use lesson::format::markdown::Block;
 use lesson::format::saved::as_meant;
-use lesson::format::transcript::Transcript;
+use lesson::script::transcript::Transcript;
 use lesson::{Lesson, Step};
 use passage::lines::{At, Placed, is_choice, is_rule, lines, runs, split_message, strip_comment};
 use std::ops::Range;

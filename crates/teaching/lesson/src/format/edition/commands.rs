@@ -3,7 +3,8 @@
 
 use crate::format::diagnostic::Findings;
 use crate::format::grammar::Lines;
-use crate::format::transcript::{Action, Entry, command, transcript};
+use crate::format::transcript::{command, transcript};
+use crate::script::transcript::{Action, Entry};
 use shell::sh::parse::without_comments;
 
 /// Only validation reads the expected output of a setup, which may show what is broken.

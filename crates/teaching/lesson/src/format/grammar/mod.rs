@@ -7,8 +7,9 @@ mod rules;
 
 pub(crate) use rules::{feedback_block, outcomes};
 
+use crate::Place;
 use crate::checks::claim::{Check, Claim, Drill, Line};
-use crate::format::diagnostic::{Findings, Place};
+use crate::format::diagnostic::Findings;
 use crate::format::token::{Cure, Slip, tokens};
 use locale::{say, text};
 use passage::lines::{split_message, strip_comment};

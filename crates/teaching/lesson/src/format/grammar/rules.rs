@@ -2,8 +2,9 @@
 
 use super::reader::Reader;
 use super::{Lines, count};
+use crate::Place;
 use crate::checks::claim::{Claim, Rule};
-use crate::format::diagnostic::{Findings, Place, nearest};
+use crate::format::diagnostic::{Findings, nearest};
 use crate::format::token::{Slip, tokens};
 use locale::say;
 use passage::lines::{split_message, strip_comment};

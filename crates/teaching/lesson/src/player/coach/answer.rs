@@ -7,7 +7,7 @@ use super::timer::{FORGOTTEN_MS, STUCK_MS};
 use super::{Coach, Ground, command};
 use crate::checks::eval::Done;
 use crate::checks::world::World;
-use crate::player::coach::explanations::failure::is_refused;
+use crate::coaching::failure::is_refused;
 use crate::player::judge::{Attempt, Before, Judge};
 use api::Timestamp;
 use serde::{Deserialize, Serialize};

@@ -2,8 +2,8 @@
 
 use super::reason::{self, is_secret};
 use super::rules::Fit;
+use crate::MessageFrom;
 use crate::checks::world::World;
-use crate::player::MessageFrom;
 use crate::player::judge::Judge;
 use api::Note;
 use serde::{Deserialize, Serialize};
@@ -122,7 +122,7 @@ impl Diagnosis {
 }
 
 impl Part {
-    /// See [`Player::diagnosis_of`](crate::Player::diagnosis_of).
+    /// See [`Message::diagnosis`](crate::Message::diagnosis).
     pub(super) fn name(&self, judge: &Judge) -> String {
         match self {
             Self::Phrase(phrase) => phrase.key().trim_start_matches("coach.").to_owned(),

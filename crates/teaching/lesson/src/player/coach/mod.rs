@@ -19,7 +19,6 @@ mod command;
 mod comparison;
 mod detectors;
 mod diagnosis;
-pub mod explanations;
 mod followed;
 mod ground;
 mod late;
@@ -32,8 +31,9 @@ mod terminals;
 mod timer;
 mod warnings;
 
+use super::Message;
 use super::judge::Judge;
-use super::{Message, MessageFrom};
+use crate::MessageFrom;
 use crate::checks::world::World;
 use answer::Answered;
 use comparison::Origin;
@@ -63,8 +63,6 @@ pub(super) struct Coach {
     /// The number of the last message in which an open line came with a cause.
     pub(super) last_cause: u64,
     pub(super) messages: Vec<Message>,
-    /// The names of each message's parts, by its number.
-    names: Vec<(u64, Vec<String>)>,
     /// The diagnosis of the newest message.
     newest: Option<Diagnosis>,
     /// Whether the newest message is the reply to an answer.
@@ -95,12 +93,6 @@ impl Coach {
 
     pub(crate) fn forget_messages(&mut self) {
         self.messages.drain(..self.messages.len().saturating_sub(RECENT));
-        self.names.drain(..self.names.len().saturating_sub(RECENT));
-    }
-
-    pub(crate) fn names_in(&self, message: u64) -> &[String] {
-        let names = self.names.iter().rfind(|(number, _)| *number == message);
-        names.map_or(&[], |(_, names)| names)
     }
 
     pub(crate) fn open_hint(&mut self, judge: &Judge) -> u32 {
@@ -176,7 +168,9 @@ impl Coach {
         if found.kind != Kind::Plain {
             self.last_cause = number;
         }
-        self.names.push((number, found.parts().map(|part| part.name(judge)).collect()));
+        if let Some(message) = self.messages.last_mut() {
+            message.diagnosis = found.parts().map(|part| part.name(judge)).collect();
+        }
         self.newest = Some(found);
         true
     }
@@ -184,7 +178,7 @@ impl Coach {
     fn add_message(&mut self, judge: &Judge, from: MessageFrom, text: String) -> u64 {
         let number = self.last_said() + 1;
         let step = judge.step().map(|s| s.check.id.clone()).unwrap_or_default();
-        self.messages.push(Message { number, step, from, text });
+        self.messages.push(Message { number, step, from, text, diagnosis: Vec::new() });
         (self.newest, self.is_about_answer) = (None, false);
         number
     }

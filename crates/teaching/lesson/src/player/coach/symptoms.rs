@@ -6,12 +6,11 @@ use super::diagnosis::Diagnosis;
 use super::reason::{hides_causes, line_to_explain};
 use crate::checks::claim::{Claim, End, Kind, Line, Server, Visit, Where};
 use crate::checks::eval::Scene;
-use crate::format::transcript::Action;
 use crate::player::judge::Judge;
+use crate::script::transcript::Action;
 use api::{Note, Task, TaskState, Timestamp, UpdateState, note};
 use rehearsal::diagnosis::task::{self, FailedProbe};
-use shell::Desk;
-use shell::command_line;
+use shell::{Desk, command_line};
 
 /// The first symptom of the line that the coach would explain.
 pub(super) fn first(origin: &Origin, judge: &Judge, desk: &Desk) -> Option<(Diagnosis, Evidence)> {

@@ -4,12 +4,11 @@
 use super::diagnosis::{Diagnosis, Kind};
 use super::reason::hides_request;
 use super::{Coach, Ground};
-use crate::player::coach::explanations::waiting::{why_it_hangs, with_way_out};
+use crate::coaching::waiting::{why_it_hangs, with_way_out};
 use crate::player::judge::Judge;
 use api::{Note, Words, note};
 use lab::MachineView;
-use shell::Desk;
-use shell::command_line;
+use shell::{Desk, command_line};
 
 /// An application has held a terminal for so long that one looks for the prompt.
 const HELD_US: u64 = 10_000_000;

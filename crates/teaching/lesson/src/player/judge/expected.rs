@@ -7,7 +7,8 @@ use crate::checks::eval::{Done, Scene, glob};
 use crate::checks::world::World;
 use crate::format::lesson::Step;
 use crate::format::markdown::Block;
-use crate::format::transcript::{Action, Entry, Transcript, matches};
+use crate::format::transcript::matches;
+use crate::script::transcript::{Action, Entry, Transcript};
 use share::Rc;
 use shell::{Finished, command_line};
 

@@ -4,8 +4,8 @@ use super::cure::Cure;
 use super::omission::Extent;
 use super::quotation::quotation;
 use super::repair::Pointer;
+use crate::coaching::why::fault_done;
 use crate::player::Player;
-use crate::player::coach::explanations::why::fault_done;
 use crate::playthrough::trail::{Doing, Move};
 use crate::script::transcript::Action;
 use locale::{Tongue, say};
@@ -17,7 +17,6 @@ const LONGEST_NAME: usize = 58;
 
 /// The kind of a way back.
 #[derive(Clone, Debug, PartialEq, Eq)]
-#[non_exhaustive]
 pub enum Way {
     /// After these commands, three at most, a copy of the lab has ended the lesson.
     Repair(Vec<Action>),
@@ -30,7 +29,6 @@ pub enum Way {
 
 /// What the lab offers when the solutions no longer end the lesson.
 #[derive(Clone, Debug, PartialEq, Eq)]
-#[non_exhaustive]
 pub struct WayBack {
     /// What the learner can do.
     pub way: Way,

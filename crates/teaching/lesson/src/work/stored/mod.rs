@@ -21,7 +21,8 @@ mod upgrade;
 pub(super) use act::StoredAct;
 pub(super) use record::StoredRecord;
 
-use super::{Act, Build, Head, Work, WorkError, edition};
+use super::{Act, Build, Head, Work, edition};
+use crate::format::link::WorkError;
 use api::{Legacy, Quirk, Release};
 use input::StoredInput;
 use serde::de::{DeserializeOwned, IgnoredAny};

@@ -8,7 +8,7 @@ use crate::proof::typed;
 use docker::{GivenFlag, LineParts};
 use lesson::checks::claim::Kind;
 use lesson::checks::facts::facts;
-use lesson::format::transcript::Entry;
+use lesson::script::transcript::Entry;
 
 /// Flags of a service that students take for each other.
 const SIBLINGS: [(&str, &str); 13] = [

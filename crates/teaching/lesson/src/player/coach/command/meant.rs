@@ -2,7 +2,7 @@
 
 use crate::checks::eval::Scene;
 use crate::format::lesson::Step;
-use crate::format::transcript::{Action, Verb};
+use crate::script::transcript::{Action, Verb};
 use shell::command_line::{self, Call};
 
 /// Options that change only how a command reports.

@@ -2,13 +2,12 @@
 
 use super::meant::{Meant, commands, difference, simple, split};
 use crate::checks::eval::Scene;
+use crate::coaching::slip::{PATHS, path_of};
 use crate::format::diagnostic::distance;
 use crate::player::coach::comparison::StepText;
-use crate::player::coach::explanations::slip::{PATHS, path_of};
 use crate::player::judge::Judge;
 use api::{Note, note};
-use shell::Finished;
-use shell::command_line;
+use shell::{Finished, command_line};
 
 /// A longer word is a token or a whole file, and no message repeats it.
 const LONGEST: usize = 48;

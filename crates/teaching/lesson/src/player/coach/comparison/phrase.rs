@@ -7,10 +7,10 @@ use crate::checks::claim::Kind;
 use crate::checks::eval::{NUMBERS, Scene};
 use crate::checks::facts::Fact;
 use crate::checks::flags::{self, Setting};
+use crate::coaching::explain;
 use crate::format::lesson::Step;
 use crate::format::markdown::plain_blocks;
 use crate::player::coach::diagnosis::{Diagnosis, Part};
-use crate::player::coach::explanations::explain;
 use api::{Note, note};
 use shell::Desk;
 
