@@ -27,7 +27,7 @@ jobs:
       - uses: actions/checkout@v6
         with:
           persist-credentials: false
-      - run: cargo install --locked --path crates/runner
-      - run: enxame fuzz-compose --from "$FROM" --seeds 10000
-      - run: enxame fuzz-dockerfile --from "$FROM" --seeds 10000
-      - run: enxame fuzz-lessons --from "$FROM" --count 10000
+      - run: cargo install --locked --path crates/dev/fuzz
+      - run: enxame-fuzz compose --from "$FROM" --seeds 10000
+      - run: enxame-fuzz dockerfile --from "$FROM" --seeds 10000
+      - run: enxame-fuzz lessons --from "$FROM" --count 10000

@@ -2,7 +2,7 @@
 
 use crate::bounded;
 use anyhow::{Context, Result, ensure};
-use author::class::is_work;
+use grading::is_work;
 use lesson::Lesson;
 use lesson::format::encoding::decode_lossy;
 use lesson::format::{course, saved};

@@ -21,7 +21,7 @@ fn main() {
     files.sort();
     assert!(!files.is_empty());
     files.push(root().join("tests/lessons/without-rules/attempts.jsonl"));
-    let trials = sweep::each(files.iter().flat_map(|file| trials(file)));
+    let trials = test_support::sweep::each(files.iter().flat_map(|file| trials(file)));
     libtest_mimic::run(&Arguments::from_args(), trials).exit();
 }
 

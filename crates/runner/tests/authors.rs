@@ -61,7 +61,7 @@ fn each_case_has_its_right_result() {
 /// A row: a good lesson, a line's number, its new text, the line of the finding, words of the cure.
 #[test]
 fn each_mistake_is_found_at_its_line_with_a_cure() {
-    let missed = sweep::each(rows("mistakes.tsv")).into_par_iter().map(|row| {
+    let missed = test_support::sweep::each(rows("mistakes.tsv")).into_par_iter().map(|row| {
         let good = text(&row[0]);
         let mut lines: Vec<&str> = good.lines().collect();
         lines[row[1].parse::<usize>().unwrap() - 1] = &row[2];

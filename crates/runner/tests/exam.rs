@@ -4,7 +4,7 @@
 mod common;
 
 use author::archive;
-use author::class::{Choice, Class, Report, Row};
+use grading::{Choice, Class, Report, Row};
 use lesson::Lesson;
 use lesson::format::edition::for_students;
 use lesson::format::{draw, exam};
@@ -110,7 +110,7 @@ fn thirty_students_pass_their_own_exam_and_nobody_elses() {
     for row in rows(&text, &works) {
         assert_eq!((&*row.mark, &row.remarks[..], &row.notes[..]), ("10,0", &[][..], &[][..]));
     }
-    let victims = sweep::sample(2, &works);
+    let victims = test_support::sweep::sample(2, &works);
     let passed = victims.par_iter().map(|victim| {
         let lesson = exam::keyed("prova.md", &text, victim.head.seed);
         let passes = |other: &&Work| {

@@ -3,8 +3,8 @@
 
 mod common;
 
-use author::class::{Class, Task};
 use author::skeleton;
+use grading::{Class, Task};
 use lesson::work::{Act, Deed, Head, Student, Work};
 use serde_json::Value;
 use shell::DeskInput;

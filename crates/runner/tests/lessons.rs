@@ -133,10 +133,10 @@ fn main() {
             }
         }
     }
-    let mut trials = sweep::named(2, draws, Trial::name);
-    trials.extend(sweep::each(originals));
-    trials.extend(sweep::named(10, translations, Trial::name));
-    trials.extend(sweep::named(1, guesses(), Trial::name));
+    let mut trials = test_support::sweep::named(2, draws, Trial::name);
+    trials.extend(test_support::sweep::each(originals));
+    trials.extend(test_support::sweep::named(10, translations, Trial::name));
+    trials.extend(test_support::sweep::named(1, guesses(), Trial::name));
     trials.push(Trial::test("no position of a choice wins too often", no_position_wins_too_often));
     libtest_mimic::run(&Arguments::from_args(), trials).exit();
 }

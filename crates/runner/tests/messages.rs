@@ -167,9 +167,9 @@ fn main() {
     let right = of_lines("verdicts", "right", right_attempt_hears_of_no_mistake);
     let mut wrong = of_lines("verdicts", "wrong", advice_is_accepted);
     wrong.extend(of_lines("attempts", "", advice_is_accepted));
-    let mut trials = sweep::each(of_lines("messages", "student", says_nothing_false));
-    trials.extend(sweep::named(1, solutions, Trial::name));
-    trials.extend(sweep::named(2, right, Trial::name));
-    trials.extend(sweep::named(4, wrong, Trial::name));
+    let mut trials = test_support::sweep::each(of_lines("messages", "student", says_nothing_false));
+    trials.extend(test_support::sweep::named(1, solutions, Trial::name));
+    trials.extend(test_support::sweep::named(2, right, Trial::name));
+    trials.extend(test_support::sweep::named(4, wrong, Trial::name));
     libtest_mimic::run(&Arguments::from_args(), trials).exit();
 }

@@ -22,7 +22,7 @@ fn noted(file: &str, text: &str) -> Vec<String> {
 
 #[test]
 fn no_solution_gets_a_note_about_an_image() {
-    let lessons = sweep::share(course::lessons());
+    let lessons = test_support::sweep::share(course::lessons());
     let all: Vec<_> = lessons.par_iter().flat_map(|(file, text)| noted(file, text)).collect();
     assert!(all.is_empty(), "{all:#?}");
 }

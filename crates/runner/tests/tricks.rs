@@ -19,5 +19,9 @@ fn main() {
             })
         })
     });
-    libtest_mimic::run(&Arguments::from_args(), sweep::named(10, trials, Trial::name)).exit();
+    libtest_mimic::run(
+        &Arguments::from_args(),
+        test_support::sweep::named(10, trials, Trial::name),
+    )
+    .exit();
 }

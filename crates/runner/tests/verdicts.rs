@@ -49,8 +49,8 @@ fn attempts(beginning: &str) -> Vec<(PathBuf, usize, String)> {
 
 /// Every run plays the attempts of `KIND.jsonl`. Those of `KIND-*.jsonl` are a sweep.
 fn assert_verdicts(kind: &str, passes: bool) {
-    let mut chosen = sweep::each(attempts(&format!("{kind}.")));
-    chosen.extend(sweep::sample(SAMPLE, attempts(&format!("{kind}-"))));
+    let mut chosen = test_support::sweep::each(attempts(&format!("{kind}.")));
+    chosen.extend(test_support::sweep::sample(SAMPLE, attempts(&format!("{kind}-"))));
     let misjudged = chosen.into_par_iter().filter_map(|(file, number, line)| {
         let played = Played::line(&root().join("lessons"), &line, &mut |_| {}).unwrap();
         let is_misjudged = played.has_passed != passes;
@@ -84,7 +84,7 @@ fn a_static_page_wins_no_night() {
     let lines = fs::read_to_string(input("night-with-no-data.txt")).unwrap();
     let place = |line: &str| if line.starts_with('@') { "⚡" } else { "node1" };
     let acts = Vec::from_iter(lines.lines().chain(["@settle"]).map(|line| [place(line), line]));
-    for night in sweep::each(nights) {
+    for night in test_support::sweep::each(nights) {
         let attempt =
             json!({"lesson": night.trim_end_matches(".md"), "step": "plantao", "do": acts});
         let played =

@@ -6,7 +6,7 @@ use std::cell::RefCell;
 use wasm_bindgen::prelude::wasm_bindgen;
 use wire::{Answer, End, News};
 
-pub(super) use wire::browser::now as date;
+pub(super) use web_common::browser::now as date;
 
 #[wasm_bindgen]
 extern "C" {

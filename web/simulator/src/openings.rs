@@ -14,7 +14,8 @@ use lesson::format::attached::attach;
 use lesson::work::Head;
 use locale::Tongue;
 use shell::{DeskInput, Key};
-use wire::{Order, lessons, steps};
+use web_common::{lessons, steps};
+use wire::Order;
 
 /// The first lesson begins with it, and so do most people in a free lab.
 const FIRST_COMMAND: &str = "docker node ls";

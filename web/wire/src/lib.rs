@@ -1,23 +1,17 @@
 //! What the page and the simulator say to each other: [`Order`]s go there, and [`News`] come back.
 //!
 //! Both programs are built from this source, so the bytes need no version. The simulator carries
-//! out orders one after the other, and ends each with an [`Answer`] that is `done`. The modules
-//! hold the little that both programs need to know alike.
+//! out orders one after the other, and ends each with an [`Answer`] that is `done`.
 //!
 //! **Invariant:** nothing here knows the page's state or the simulator's desk.
 
-pub mod browser;
 pub mod files;
 mod frame;
 pub mod hand_out;
-pub mod lessons;
-pub mod managers;
 pub mod recording;
 pub mod rehearsing;
 mod sight;
-pub mod steps;
 mod survey;
-pub mod tasks;
 
 pub use author::Recipe;
 pub use frame::*;
@@ -26,9 +20,9 @@ pub use sight::Sight;
 pub use survey::Survey;
 
 use api::Timestamp;
-use author::class::{Answers, Report};
 use author::intake::github::Reply;
 use files::Read;
+use grading::{Answers, Report};
 use lesson::format::bundle::Bundle;
 use lesson::work::{Act, Record, Student};
 use lesson::{Diagnostic, LabWord, Switch, Work};
@@ -380,7 +374,7 @@ pub enum Origin {
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
 pub enum Export {
     /// With another decimal sign than that of the language, if one is given.
-    Works(Option<author::class::Decimal>),
+    Works(Option<grading::Decimal>),
     /// With the maximum grade, as the teacher typed it.
     Moodle(String),
     /// With today's date, as it is to be read.

@@ -103,7 +103,7 @@ impl<E> Queue<E> {
 fn count(ticket: Ticket) {
     const BATCH: u64 = 64;
     if ticket.number.is_multiple_of(BATCH) {
-        sweep::budget::spend(BATCH);
+        test_support::sweep::budget::spend(BATCH);
     }
 }
 

@@ -14,9 +14,9 @@ pub use address::Address;
 
 use crate::desk::Desk;
 use crate::drive::Asker;
-use crate::world::{HttpOutcome, HttpReply, Origin, RequestId};
 use api::Timestamp;
 use lab::tracing::{Occasion, RequestTrace, Station};
+use lab::{HttpOutcome, HttpReply, Origin, RequestId};
 use os::connection::Pool;
 pub use os::tls::Flaw;
 use os::tls::Hello;

@@ -1,9 +1,9 @@
 //! Tab: commands, flags, names of the lab's objects, files.
 
 use crate::desk::Desk;
-use crate::host;
 use crate::words;
-use crate::world::Machine;
+use host;
+use lab::Machine;
 
 /// The programs that run the rest of their line, each with its options that take a value.
 const RUNNERS: [(&str, [&str; 2]); 2] =

@@ -9,17 +9,16 @@ use crate::browser::Browser;
 use crate::deployments::Deployments;
 use crate::drive::{Action, Asker, Timer};
 use crate::finished::{DeskEvent, Finished, FinishedLine, MachineFile};
-use crate::host::cron::MINUTE_US;
-use crate::host::units::Units;
 use crate::input::{DeskInput, InputLog, Key, Logged};
 use crate::pending::Pending;
 use crate::session::At;
 use crate::terminal::Terminal;
 use crate::terminals::Terminals;
-use crate::world::{
-    self, CallId, Fault, FaultError, HttpReply, Lab, LabConfig, Machine, Origin, RequestId, View,
-};
 use api::Timestamp;
+use host::cron::MINUTE_US;
+use host::machine;
+use host::units::Units;
+use lab::{CallId, Fault, FaultError, HttpReply, Lab, LabConfig, Machine, Origin, RequestId, View};
 use litemap::LiteMap;
 use serde::{Deserialize, Serialize};
 use std::collections::{BTreeMap, VecDeque};
@@ -225,7 +224,7 @@ impl Desk {
             DeskInput::Tidy => self.tidy(),
             DeskInput::AddMachine { name } => {
                 let machines = self.lab.machines().count();
-                if self.lab.machine(&name).is_none() && machines < world::MOST_MACHINES as usize {
+                if self.lab.machine(&name).is_none() && machines < lab::MOST_MACHINES as usize {
                     let machine = self.lab.add_machine(&name);
                     self.add_terminal(machine);
                 }
@@ -491,7 +490,7 @@ impl Desk {
 
     /// Name of a machine, or of a terminal on one.
     pub(crate) fn name(&self, machine: Machine) -> String {
-        let name = world::name_of(&self.lab, Machine(machine.0 % BESIDE));
+        let name = machine::name_of(&self.lab, Machine(machine.0 % BESIDE));
         match machine.0 / BESIDE {
             0 => name,
             place => format!("{name}#{}", place + 1),

@@ -1,9 +1,10 @@
 //! Names for docker's completion, as that machine's daemon would give them.
 
 use crate::desk::Desk;
-use crate::world::{self, Machine};
 use api::NodeRole;
 use docker::Names;
+use host::machine;
+use lab::Machine;
 
 impl Desk {
     /// Completions for the last word of a docker command.
@@ -18,7 +19,7 @@ impl Desk {
     }
 
     fn names_of(&self, place: Machine, names: Names, current: &str) -> Vec<String> {
-        let Some(view) = world::view_of(&self.lab, place) else { return Vec::new() };
+        let Some(view) = machine::view_of(&self.lab, place) else { return Vec::new() };
         if !view.daemon {
             return Vec::new();
         }

@@ -14,18 +14,17 @@ mod system;
 mod unchecked;
 mod watching;
 
-use crate::binds;
 use crate::desk::{Desk, is_unattended};
 use crate::finished::{Finished, FinishedLine};
-use crate::host::nfs::mount::note_on_waiting;
 use crate::input::Key;
 use crate::session::{At, Child, Inside, Program, Session};
-use crate::world::{
-    self, Answer, Fault, HttpOutcome, HttpReply, Machine, NetAnswer, NetRequest, Way,
-};
 use api::Timestamp;
 use docker::{Input as In, Step as Do};
+use host::binds;
+use host::machine::{self, NetAnswer, NetRequest, Way};
+use host::nfs::mount::note_on_waiting;
 use lab::nfs::RETRY_US;
+use lab::{Answer, Fault, HttpOutcome, HttpReply, Machine};
 use serde::{Deserialize, Serialize};
 
 /// One thing to do at this instant.
@@ -256,7 +255,7 @@ impl Desk {
             sh::Ask::File(ask) => return self.ask_files(at, ask, 0),
             sh::Ask::Net(request) => {
                 let connect = matches!(request, NetRequest::Connect { .. });
-                match world::ask_net(&mut self.lab, on, &request) {
+                match machine::ask_net(&mut self.lab, on, &request) {
                     Way::After(us, answer) => {
                         self.set_timer(us, Timer::Shell(at, sh::Answer::Net(answer)));
                     }
@@ -270,7 +269,7 @@ impl Desk {
                 }
                 return;
             }
-            sh::Ask::Facts => sh::Answer::Facts(Box::new(world::facts(&self.lab, on))),
+            sh::Ask::Facts => sh::Answer::Facts(Box::new(machine::facts(&self.lab, on))),
         };
         let input = sh::Input::Answer(at.ticket, answer);
         self.actions.push_back(Action::Shell(at.terminal, at.session, input));
@@ -529,7 +528,7 @@ impl Desk {
 
     /// Tells each tool whose time limit is over that it was connected, which changes curl's error.
     fn report_silent_servers(&mut self) {
-        let timed_out = |(id, asker): (&world::RequestId, &Asker)| match asker {
+        let timed_out = |(id, asker): (&lab::RequestId, &Asker)| match asker {
             Asker::Tool { at, .. } => self.lab.timed_out_after_connecting(*id).then_some(*at),
             Asker::Map { .. } | Asker::Browser { .. } => None,
         };
@@ -543,10 +542,10 @@ impl Desk {
 
     fn awake(&self, at: At) -> bool {
         let session = self.session(at.terminal, at.session);
-        session.is_none_or(|s| world::is_awake(&self.lab, s.machine))
+        session.is_none_or(|s| machine::is_awake(&self.lab, s.machine))
     }
 
-    fn answered(&mut self, id: world::CallId, answer: Answer) {
+    fn answered(&mut self, id: lab::CallId, answer: Answer) {
         let Some((at, call)) = self.calls.get(&id).copied() else { return };
         let input = match answer {
             Answer::Item(item) => In::Item(call, item),
@@ -563,10 +562,10 @@ impl Desk {
         self.actions.push_back(Action::Program(at, input));
     }
 
-    fn replied(&mut self, id: world::RequestId, reply: HttpReply) {
+    fn replied(&mut self, id: lab::RequestId, reply: HttpReply) {
         match self.requests.remove(&id) {
             Some(Asker::Tool { at, connect }) => {
-                let mut answer: NetAnswer = world::net_answer(&reply, connect);
+                let mut answer: NetAnswer = machine::net_answer(&reply, connect);
                 let is_mesh = reply.path.iter().any(|hop| matches!(hop, lab::Hop::Ingress { .. }));
                 if let NetAnswer::Http { response, .. } = &mut answer
                     && is_mesh

@@ -2,8 +2,8 @@
 
 use crate::browser::Browse;
 use crate::offer::Supply;
-use crate::world::{Fault, LabConfig};
 use api::Timestamp;
+use lab::{Fault, LabConfig};
 use serde::{Deserialize, Serialize};
 pub use sh::{Key, LineEdit};
 

@@ -26,7 +26,6 @@
 //! **Invariant:** the desk is a value: the same configuration and the same [`InputLog`] give the
 //! same desk, byte for byte.
 
-mod binds;
 pub mod block;
 pub mod browser;
 pub mod command_line;
@@ -39,20 +38,18 @@ mod drive;
 mod editor_program;
 pub mod finished;
 mod history;
-mod host;
 pub mod input;
 mod interpreter;
+mod launch;
 mod limits;
 mod offer;
 mod pending;
-mod save;
 mod session;
 mod steer;
 mod terminal;
 mod terminals;
 mod typing;
 mod words;
-pub mod world;
 
 pub use block::{Block, Line, TerminalView};
 pub use browser::Browse;
@@ -61,10 +58,9 @@ pub use desk::Desk;
 pub use docker::StackFile;
 pub use editor_program::CARET;
 pub use finished::{DeskEvent, Finished, FinishedLine, MachineFile};
-pub use host::is_program;
 pub use input::{DeskInput, InputLog, Key, LineEdit, Logged};
 pub use limits::{MAX_LINE_CHARACTERS, MAX_UNASKED_COMMANDS};
 pub use offer::{AfterOffer, Offer, Supply};
 pub use os::absolute;
 pub use sh;
-pub use words::{LabWord, is_fault, lesson_word, port_number, spellings, typed_fault};
+pub use words::{LabWord, is_fault, lesson_word, spellings, typed_fault};

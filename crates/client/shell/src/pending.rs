@@ -9,7 +9,7 @@ use crate::editor_program::Nano;
 use crate::input::{DeskInput, Key};
 use crate::session::Program;
 use crate::terminal::Terminal;
-use crate::world::Machine;
+use lab::Machine;
 use serde::{Deserialize, Serialize};
 
 /// The last input was a text for this terminal, which should now look like this.

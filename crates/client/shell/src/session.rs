@@ -2,11 +2,10 @@
 
 use crate::display::Display;
 use crate::editor_program::Nano;
-use crate::host::cron::Night;
-use crate::world::{CallId, Machine};
 use api::Timestamp;
+use lab::{CallId, Machine};
 use litemap::LiteMap;
-use os::users::{Account, User};
+use os::users::User;
 use serde::{Deserialize, Serialize};
 use std::collections::BTreeMap;
 
@@ -31,30 +30,6 @@ pub(crate) struct Session {
     pub(crate) interactive: bool,
     /// Lines typed before, kept by machine.
     pub(crate) more: String,
-}
-
-/// How a shell begins.
-pub(crate) struct Launch {
-    pub(crate) kind: sh::Kind,
-    pub(crate) mode: sh::Mode,
-    pub(crate) vars: BTreeMap<String, String>,
-    pub(crate) cwd: String,
-    pub(crate) user: User,
-}
-
-impl Launch {
-    /// An account's shell in its home: for `-c TEXT`, or else for typed lines.
-    pub(crate) fn of(
-        account: Account,
-        command: Option<String>,
-        vars: BTreeMap<String, String>,
-    ) -> Self {
-        let Account { user, home, shell } = account;
-        let kind = sh::Kind::on_debian(&shell);
-        let script =
-            |text| sh::Mode::Script { text, name: shell, args: Vec::new(), is_file: false };
-        Self { kind, mode: command.map_or(sh::Mode::Lines, script), vars, cwd: home, user }
-    }
 }
 
 /// A program the host runs.
@@ -109,26 +84,9 @@ pub(crate) enum Program {
     Shell {
         host: String,
     },
-    /// Waits before it says that nobody answers.
-    SshFails {
-        text: String,
-    },
     Watch(Box<Watch>),
-    /// Waits until dockerd runs, or does not.
-    Daemon {
-        running: bool,
-        then_start: bool,
-        tries: u32,
-    },
     Nano(Box<Nano>),
-    /// `crontab -` reads a table.
-    Crontab {
-        on: Machine,
-        owner: String,
-        text: Vec<u8>,
-    },
-    Night(Night),
-    Mount(crate::host::nfs::mount::Mounting),
+    Host(host::Program),
     /// All output is there; the program's exit is on the way.
     Over,
 }

@@ -3,8 +3,8 @@
 use crate::block::{Block, TerminalView};
 use crate::display::Display;
 use crate::session::{Reading, Session};
-use crate::world::Machine;
 use api::{Note, Timestamp, Words};
+use lab::Machine;
 use litemap::LiteMap;
 use serde::{Deserialize, Serialize};
 use share::Rc;

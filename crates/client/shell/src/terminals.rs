@@ -4,7 +4,7 @@
 //! and none is forgotten.
 
 use crate::terminal::Terminal;
-use crate::world::Machine;
+use lab::Machine;
 use litemap::LiteMap;
 use serde::{Deserialize, Serialize};
 use std::collections::BTreeSet;

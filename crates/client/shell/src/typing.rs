@@ -1,17 +1,16 @@
 //! From keys to lines: editing, type-ahead, continuation, history, what reads what is typed.
 
-use crate::block;
 use crate::desk::Desk;
 use crate::display::Display;
 use crate::drive::Action;
-use crate::editor_program;
 use crate::finished::Finished;
-use crate::history;
 use crate::input::{Key, LineEdit};
 use crate::session::{At, Child, Inside};
 use crate::terminal::{Running, Terminal};
-use crate::world::{self, Machine};
+use crate::{block, editor_program, history};
 use docker::Input as In;
+use host::machine;
+use lab::Machine;
 use sh::Edited;
 
 /// A command that is longer is given up: each line more takes longer to read than the one before.
@@ -242,7 +241,7 @@ impl Desk {
         if terminal.off {
             return;
         }
-        let awake = world::is_awake(&self.lab, terminal.place());
+        let awake = machine::is_awake(&self.lab, terminal.place());
         if terminal.busy() && terminal.reads() {
             self.feed(machine, &line);
         } else if terminal.busy() || !terminal.ahead.is_empty() || !awake {
@@ -295,7 +294,7 @@ impl Desk {
                 continue;
             }
             let (busy, reads) = (terminal.busy(), terminal.reads());
-            if (busy && !reads) || !world::is_awake(&self.lab, terminal.place()) {
+            if (busy && !reads) || !machine::is_awake(&self.lab, terminal.place()) {
                 continue;
             }
             let line = self.terminals.get_mut(&machine).and_then(|t| t.ahead.pop_front());
@@ -386,7 +385,7 @@ impl Desk {
             _ => cwd.to_owned(),
         };
         let name = self.name(session.machine);
-        let address = world::address_of(&self.lab, session.machine);
+        let address = machine::address_of(&self.lab, session.machine);
         let user = session.shell.env().map_or("root", |env| &env.user().name);
         let mut out = vec![block::place(&name, user, &address, &shown)];
         let mut mark = block::MARK;

@@ -3,8 +3,9 @@
 //! These words are part of the lab's state, so they do not depend on the reader's language: every
 //! spelling works for everybody. They answer with notes.
 
-use crate::world::Fault;
 use api::{Note, note};
+use host::port_number;
+use lab::Fault;
 use serde::{Deserialize, Serialize};
 
 /// A lab word that is meant for the lesson, and not for a machine. The desk's owner carries it out.
@@ -142,12 +143,6 @@ pub fn is_fault(argv: &[String]) -> bool {
 pub fn typed_fault(argv: &[String]) -> Option<Fault> {
     let Word::Fault(fault) = find(argv)? else { return None };
     Some(fault)
-}
-
-/// A port that can be closed: 1 to 65535.
-#[must_use]
-pub fn port_number(text: &str) -> Option<u16> {
-    text.parse().ok().filter(|port| *port > 0)
 }
 
 /// The meaning of a typed line, if it is a lab word.

@@ -2,8 +2,8 @@
 
 #![allow(clippy::panic, reason = "a test says what went wrong by failing")]
 
+use lab::LabConfig;
 use shell::browser::{Content, Failure, Flaw, Page};
-use shell::world::LabConfig;
 use shell::{Browse, Desk, DeskInput};
 
 /// The most bytes of a page that the browser keeps.

@@ -5,8 +5,8 @@
 mod features;
 mod inputs;
 
-use ::bench::{Figure, Piece};
 use anyhow::{Context, Result, bail};
+use scenarios::bench::{Figure, Piece};
 use std::io::Write;
 use std::process::Command;
 use std::time::Instant;
@@ -19,9 +19,9 @@ use std::time::Instant;
 pub(crate) fn run(out: &mut impl Write, names: &[String]) -> Result<()> {
     let mut all: Vec<Piece> = Vec::new();
     for name in names {
-        let pieces = [::bench::pieces(name), features::pieces(name)].concat();
+        let pieces = [scenarios::bench::pieces(name), features::pieces(name)].concat();
         if pieces.is_empty() {
-            let known = ::bench::BENCHES.join(", ");
+            let known = scenarios::bench::BENCHES.join(", ");
             bail!("no benchmark is called `{name}`; there are: {known}, {}", features::NAME);
         }
         all.extend(pieces);
@@ -55,7 +55,7 @@ fn measure(piece: &Piece) -> Result<Vec<Figure>> {
     }
     let start = Instant::now();
     let clock = || u64::try_from(start.elapsed().as_nanos()).unwrap_or(u64::MAX);
-    Ok(::bench::run(piece, &clock, &peak))
+    Ok(scenarios::bench::run(piece, &clock, &peak))
 }
 
 /// The most memory this process ever had, as Linux tells it (`proc(5)`, `VmHWM`).

@@ -15,10 +15,10 @@ pub(crate) fn run(out: &mut impl Write, json: bool, files: &[PathBuf]) -> Result
     for path in files {
         let name = path.display().to_string();
         let text = fs::read_to_string(path).with_context(|| name.clone())?;
-        let cases = cases::parse(&text).with_context(|| name.clone())?;
+        let cases = scenarios::cases::parse(&text).with_context(|| name.clone())?;
         ensure!(!cases.is_empty(), "no case in {name}");
         for case in &cases {
-            let outcome = cases::play(case);
+            let outcome = scenarios::cases::play(case);
             all += 1;
             well += usize::from(outcome.ok);
             if json {

@@ -1,6 +1,6 @@
 //! The rig's subcommands, as one group that the program `enxame` mounts.
 
-use crate::{bench, cases, fuzz, replay, transcript};
+use crate::{bench, cases, replay, transcript};
 use anyhow::Result;
 use clap::Subcommand;
 use std::io::Write;
@@ -45,9 +45,6 @@ A transcript has commands as `node1$ docker node ls`, their output below, and ve
         #[arg(required = true)]
         files: Vec<PathBuf>,
     },
-    /// The fuzzers.
-    #[command(flatten)]
-    Fuzz(fuzz::command::Command),
     /// The docker commands and flags: modelled, without effect (accepted, noted), or not modelled
     Coverage {
         /// One object a row on stdout
@@ -56,16 +53,10 @@ A transcript has commands as `node1$ docker node ls`, their output below, and ve
     },
     /// Measure the simulation; one object a figure on stdout
     Bench {
-        /// `scheduler`, `idle`, `scale`, `save`, `growth`, `features`, or one piece as
+        /// `scheduler`, `idle`, `scale`, `growth`, `features`, or one piece as
         /// `scheduler/WORKLOAD`
         #[arg(required = true)]
         names: Vec<String>,
-    },
-    /// Digests of whole runs, to compare platforms
-    Digest {
-        /// How many seeds
-        #[arg(long, default_value_t = 4)]
-        seeds: u64,
     },
 }
 
@@ -80,15 +71,8 @@ pub fn run(out: &mut impl Write, command: Command) -> Result<bool> {
         }
         Command::Transcript { write, files } => transcript::run(out, write, &files),
         Command::Cases { json, files } => cases::run(out, json, &files),
-        Command::Fuzz(command) => fuzz::command::run(out, command),
         Command::Coverage { json } => coverage(out, json),
         Command::Bench { names } => bench::run(out, &names).map(|()| true),
-        Command::Digest { seeds } => {
-            for seed in 1..=seeds {
-                writeln!(out, "{seed} {:016x}", ::cases::selftest::digest(seed))?;
-            }
-            Ok(true)
-        }
     }
 }
 

@@ -5,7 +5,6 @@
 //! | [`replay`] | recordings of a real Docker, played on a desk and compared |
 //! | [`transcript`] | terminal sessions, played again with the lab's answers |
 //! | [`conformance`] | Docker's own tests as typed commands, played and judged |
-//! | [`fuzz`] | random faults, lines, files and works, then invariants |
 //! | [`kept`] | what kept works come to |
 //! | `cases` | facts about a swarm, played |
 //! | `bench` | benchmarks, run here |
@@ -17,7 +16,6 @@ mod bench;
 mod cases;
 mod command;
 pub mod conformance;
-pub mod fuzz;
 pub mod kept;
 pub mod replay;
 pub mod transcript;

@@ -3,10 +3,9 @@
 
 pub mod releases;
 
-use std::fmt;
-use std::fs;
 use std::io::{self, Write};
 use std::path::PathBuf;
+use std::{fmt, fs};
 
 use anyhow::{Context, Result, bail};
 use api::{Release, SECOND_US};
@@ -126,7 +125,7 @@ fn duration_us(text: &str) -> Option<u64> {
 impl Player {
     fn new(words: &[&str], release: Release) -> Self {
         if let Some(seed) = number(words, "fuzz") {
-            let desk = crate::fuzz::first_desk(release, seed);
+            let desk = scenarios::seeded::SeededSwarm::new(release, seed).desk;
             let names = desk.view().machines.iter().map(|it| it.name.clone()).collect();
             return Self { traced: desk.lab().trace().position(), desk, names };
         }
@@ -456,6 +455,18 @@ fn play_one(unnamed: Release, text: &str, misses: &mut Vec<Miss>) -> Result<Stri
 }
 
 /// A `#` with a digit behind it begins a line of BuildKit's plain progress, which is output.
+/// The lab behind a `@lab` line and the verbs that follow it, as a failed seed prints them.
+///
+/// # Errors
+/// A verb is unknown.
+pub fn desk_after(lines: &[String]) -> Result<Desk> {
+    let mut player = Player::new(&Vec::from_iter(lines[0].split(' ')), Release::NEWEST);
+    for line in lines[1..].iter().filter(|line| !is_comment(line)) {
+        player.verb(line, &mut Vec::new())?;
+    }
+    Ok(player.desk)
+}
+
 fn is_comment(line: &str) -> bool {
     line.strip_prefix('#').is_some_and(|rest| !rest.starts_with(|c: char| c.is_ascii_digit()))
 }
@@ -471,18 +482,6 @@ fn prompt<'l>(line: &'l str, player: &Option<Player>) -> Option<(&'l str, &'l st
 #[cfg(test)]
 mod tests {
     use super::*;
-
-    #[test]
-    fn the_transcript_of_a_seed_leads_to_the_same_lab() {
-        for seed in 1..=2 {
-            let (story, desk) = crate::fuzz::story_and_desk(seed);
-            let mut player = Player::new(&Vec::from_iter(story[0].split(' ')), Release::NEWEST);
-            for line in story[1..].iter().filter(|line| !is_comment(line)) {
-                player.verb(line, &mut Vec::new()).unwrap();
-            }
-            assert_eq!(player.desk.lab().digest(), desk.lab().digest(), "seed {seed}");
-        }
-    }
 
     #[test]
     fn a_mistyped_fault_is_refused() {

@@ -53,7 +53,7 @@ impl Counts {
 }
 
 fn check(case: &Case, shows_session: bool) -> Result<(), Failed> {
-    let outcome = case.play(sweep::Sweep::asked().seed as u64 + 1)?;
+    let outcome = case.play(test_support::sweep::Sweep::asked().seed as u64 + 1)?;
     if !outcome.faults.is_empty() {
         return Err(format!("{}\n\n{}", outcome.faults.join("\n"), outcome.session).into());
     }
@@ -94,7 +94,7 @@ fn main() -> Result<()> {
         }
         total += trials.len();
         summary.push(format!("{suite}: {counts}"));
-        chosen.extend(sweep::named(sample, trials, Trial::name));
+        chosen.extend(test_support::sweep::named(sample, trials, Trial::name));
     }
     let generated = stand_ins::trials();
     total += generated.len();

@@ -6,10 +6,10 @@
 #![allow(clippy::unwrap_used, reason = "a test says what went wrong by failing")]
 
 use api::Timestamp;
-use shell::world::{Fault, LabConfig};
+use lab::{Fault, LabConfig};
 use shell::{Desk, DeskEvent, DeskInput, Finished, FinishedLine, Key};
 // The crate `bench` has compiled the code of a save. A test that names it reuses that code.
-use ::bench as _;
+use fuzz::snapshot;
 
 struct Seat {
     desk: Desk,
@@ -485,10 +485,10 @@ fn a_log_gives_the_same_desk_again() {
     again.take_replies();
     assert_eq!(again.lab().digest(), seat.desk.lab().digest());
     assert_eq!(again.terminal("node1"), seat.desk.terminal("node1"));
-    let saved = seat.desk.save().unwrap();
-    assert!(Desk::load(&saved).unwrap() == seat.desk);
+    let saved = snapshot::save(&seat.desk).unwrap();
+    assert!(snapshot::load(&saved).unwrap() == seat.desk);
     for cut in [0, 1, saved.len() / 2, saved.len() - 1] {
-        assert!(Desk::load(&saved[..cut]).is_err(), "{cut} bytes are no desk");
+        assert!(snapshot::load(&saved[..cut]).is_err(), "{cut} bytes are no desk");
     }
 }
 
@@ -507,7 +507,7 @@ fn a_saved_desk_goes_on() {
     for line in moments {
         seat.text("node1", &format!("{line}\n"));
         seat.wait(2_500_000);
-        let mut saved = Desk::load(&seat.desk.save().unwrap()).unwrap();
+        let mut saved = snapshot::load(&snapshot::save(&seat.desk).unwrap()).unwrap();
         assert!(saved == seat.desk, "another desk after {line}");
         for desk in [&mut seat.desk, &mut saved] {
             desk.advance(60_000_000);
@@ -553,7 +553,7 @@ fn the_deepest_and_the_longest_lines_can_be_saved() {
     assert_eq!(seat.line("node1", &deep).trim(), "a");
     seat.line("node1", "eval \"g() { $(printf 'true && %.0s' {1..9999}) true; }\"");
     assert_eq!(seat.last().exit, 0);
-    assert!(Desk::load(&seat.desk.save().unwrap()).unwrap() == seat.desk.clone());
+    assert!(snapshot::load(&snapshot::save(&seat.desk).unwrap()).unwrap() == seat.desk.clone());
 }
 
 #[test]

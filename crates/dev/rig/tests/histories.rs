@@ -156,5 +156,6 @@ fn main() -> Result<()> {
         let history: History = serde_json::from_str(line)?;
         trials.push(Trial::test(history.name.clone(), move || Ok(history.check()?)));
     }
-    libtest_mimic::run(&Arguments::from_args(), sweep::named(6, trials, Trial::name)).exit();
+    libtest_mimic::run(&Arguments::from_args(), test_support::sweep::named(6, trials, Trial::name))
+        .exit();
 }

@@ -14,7 +14,7 @@ fn put(desk: &mut Desk, text: &str) {
 
 #[test]
 fn strings_are_typed_as_names_labels_and_lines() {
-    let strings = include_str!("../src/fuzz/lessons/strings.jsonl");
+    let strings = include_str!("../../fuzz/src/lessons/strings.jsonl");
     let config = lab::LabConfig::with_names(1, ["node1"]);
     let mut desk = Desk::new(lab::LabConfig { release: api::Release::NEWEST, ..config });
     put(&mut desk, "docker swarm init --advertise-addr 192.168.0.13\n");

@@ -1,7 +1,7 @@
 //! Generated cases: the name of the ingress network changes nothing but that name.
 
 use anyhow::Result;
-use dice::Dice;
+use test_support::dice::Dice;
 
 /// The names have one length, so that tables keep their widths. They sort before and after `loja`.
 const USUAL: &str = "ingress";
@@ -51,7 +51,7 @@ node1$ B=$(docker inspect $task | grep -o '10.0.[0-9.]*/24' | sed -n 2p | cut -d
 
 #[test]
 fn renaming_the_ingress_network_changes_nothing_but_its_name() -> Result<()> {
-    for seed in sweep::sample(3, 0..60) {
+    for seed in test_support::sweep::sample(3, 0..60) {
         let history = history(seed);
         let usual = rig::transcript::play(&history.replace("NAME", USUAL))?;
         assert!(usual.contains("\nat 10.0."), "seed {seed} has no task on ingress:\n{usual}");

@@ -63,8 +63,8 @@ fn main() {
     take_changes(&mut works);
     let works: &[Kept] = works.leak();
     let opening = |kept| trial(kept, "opens", opens);
-    let mut trials = sweep::each(works[..newest].iter().map(opening));
-    trials.extend(sweep::named(10, works[newest..].iter().map(opening), Trial::name));
+    let mut trials = test_support::sweep::each(works[..newest].iter().map(opening));
+    trials.extend(test_support::sweep::named(10, works[newest..].iter().map(opening), Trial::name));
     trials.extend(saving_again(works));
     let here = libtest_mimic::run(&arguments, trials);
     sim::alter(true);
@@ -79,7 +79,7 @@ fn saving_again(works: &'static [Kept]) -> Vec<Trial> {
         trials.push(trial(kept, "file", |kept| is_saved_again(&kept.file, kept)));
         trials.push(trial(kept, "link", |kept| is_saved_again(&kept.link, kept)));
     }
-    sweep::named(4, trials, Trial::name)
+    test_support::sweep::named(4, trials, Trial::name)
 }
 
 /// Puts the changed outcomes in the place of those that the releases wrote.

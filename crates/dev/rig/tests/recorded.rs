@@ -21,7 +21,7 @@ fn folder() -> PathBuf {
 /// Each recording's name, with the steps that a rule excludes.
 fn listed() -> Result<BTreeMap<String, BTreeSet<usize>>, Failed> {
     let mut all = BTreeMap::new();
-    for row in sweep::rows("docker/recorded/recordings.txt") {
+    for row in test_support::sweep::rows("docker/recorded/recordings.txt") {
         let mut words = row.split_whitespace();
         let name = words.next().ok_or("recordings.txt has an empty row")?;
         all.insert(name.to_owned(), words.map(str::parse).collect::<Result<_, _>>()?);
@@ -74,7 +74,7 @@ fn every_listed_recording_exists() -> Result<(), Failed> {
 }
 
 fn main() {
-    let mut trials: Vec<Trial> = sweep::each(common::files(&folder(), "jsonl"))
+    let mut trials: Vec<Trial> = test_support::sweep::each(common::files(&folder(), "jsonl"))
         .into_iter()
         .map(|path| {
             let name = path.file_stem().unwrap_or_default().to_string_lossy().into_owned();

@@ -179,7 +179,7 @@ fn assert_loss_has_fault(trace: &RequestTrace, faults: &[Fault]) {
 #[test]
 fn traces_are_true_in_random_clusters_under_faults() {
     let mut causes = Vec::new();
-    for seed in sweep::sample(8, 0..120) {
+    for seed in test_support::sweep::sample(8, 0..120) {
         let random = &mut Stream::new(seed, "traces");
         let machines = one_of(random, &[2, 3, 4]);
         let (mut desk, mut faults) = (random_cluster(seed, machines, random), Vec::new());

@@ -72,12 +72,12 @@ fn main() -> anyhow::Result<()> {
         }
     }
     // The run for changed files comes after one that has played these.
-    if std::env::var_os(sweep::CHANGED).is_some() {
+    if std::env::var_os(test_support::sweep::CHANGED).is_some() {
         trials.clear();
     }
     // Blessing plays every release of a file in one trial.
     if std::env::var_os("ENXAME_BLESS").is_none() {
-        trials.extend(sweep::named(24, older, Trial::name));
+        trials.extend(test_support::sweep::named(24, older, Trial::name));
     }
     libtest_mimic::run(&Arguments::from_args(), trials).exit()
 }

@@ -4,11 +4,11 @@
 #![allow(clippy::unwrap_used, reason = "a test says what went wrong by failing")]
 
 use api::{ClusterSpec, Request, ServiceMode, ServiceSpec, Timestamp};
-use dice::Dice;
+use test_support::dice::Dice;
 // The crate `bench` has compiled the code of a save. A test that names it reuses that code.
-use ::bench as _;
-use cases::selftest;
+use fuzz as _;
 use lab::{Fault, Lab, Machine};
+use scenarios::selftest;
 
 const SEEDS: u64 = 12;
 const INPUTS: usize = 40;
@@ -76,7 +76,7 @@ fn reload(lab: &Lab) -> Lab {
 
 #[test]
 fn a_save_of_any_reached_state_loads_to_an_equal_one() {
-    for seed in sweep::sample(2, 1..=SEEDS) {
+    for seed in test_support::sweep::sample(2, 1..=SEEDS) {
         let mut lab = start(seed);
         let mut draws = Dice::new(seed);
         for number in 1..=INPUTS {
@@ -89,7 +89,7 @@ fn a_save_of_any_reached_state_loads_to_an_equal_one() {
 
 #[test]
 fn replaying_the_inputs_reaches_an_equal_state() {
-    for seed in sweep::sample(2, 1..=SEEDS) {
+    for seed in test_support::sweep::sample(2, 1..=SEEDS) {
         let mut lab = start(seed);
         let mut draws = Dice::new(seed);
         let mut log = Vec::new();

@@ -48,7 +48,7 @@ fn bench_module() -> Result<PathBuf> {
         "rustc",
         "--profile=speed",
         "--package",
-        "enxame-bench",
+        "enxame-scenarios",
         "--lib",
         "--target",
         WASM,
@@ -57,9 +57,9 @@ fn bench_module() -> Result<PathBuf> {
     let target = target_dir();
     let into = target.join("bench");
     let mut bindgen = Bindgen::new();
-    bindgen.input_path(target.join(WASM).join("speed/bench.wasm"));
+    bindgen.input_path(target.join(WASM).join("speed/scenarios.wasm"));
     bindgen.nodejs(true)?.generate(&into)?;
-    Ok(into.join("bench.js"))
+    Ok(into.join("scenarios.js"))
 }
 
 /// Calls a function of the module with one text and prints what it gives.

@@ -6,7 +6,7 @@ use crate::destination;
 use crate::teach::{parse_lesson, read};
 use crate::words::{self, Translation};
 use anyhow::{Context, Result, ensure};
-use author::class::{Class, MoodleSheet, has_ending, is_visible, may_hold_work};
+use grading::{Class, MoodleSheet, has_ending, is_visible, may_hold_work};
 use lesson::format::course;
 use lesson::format::encoding::{FIRST_BYTES, is_binary};
 use locale::say;

@@ -1,4 +1,4 @@
-//! `enxame grade`: has [`author::class`] grade a class's files, and writes the result.
+//! `enxame grade`: has [`grading`] grade a class's files, and writes the result.
 
 mod input;
 mod table;
@@ -7,9 +7,8 @@ use crate::bounded::{self, MAX_TEXT_MB};
 use crate::clock;
 use crate::destination::{self, Destination, Replace};
 use anyhow::{Context, Result, bail, ensure};
-use author::Graded;
-use author::class::{Decimal, Maximum, MoodleSheet, Report, Row, Task};
 use clap::builder::{PossibleValuesParser, TypedValueParser};
+use grading::{Decimal, Graded, Maximum, MoodleSheet, Report, Row, Task};
 use lesson::format::exam::plain_identity;
 use locale::say;
 use rayon::prelude::*;

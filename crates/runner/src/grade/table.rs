@@ -1,8 +1,7 @@
 //! Prints a graded class for a person to read.
 
 use anyhow::Result;
-use author::Graded;
-use author::class::{Change, Hurdle, Line, Question, Report, Row};
+use grading::{Change, Graded, Hurdle, Line, Question, Report, Row};
 use locale::{Tongue, say};
 use std::io::Write;
 

@@ -170,7 +170,7 @@ impl<'a> Scanner<'a> {
                 (Mode::Lines | Mode::Stdin { .. } | Mode::Program(_), None) => Ok(()),
             },
             "source" | "." => arguments.first().map_or(Ok(()), |path| self.script(path)),
-            _ if shell::is_program(program) => Ok(()),
+            _ if host::is_program(program) => Ok(()),
             _ => self.script(program),
         }
     }
@@ -192,7 +192,7 @@ impl<'a> Scanner<'a> {
 fn wrapped(arguments: &[String]) -> &[String] {
     let starts_command = |word: &String| {
         let name = word.split_whitespace().next().unwrap_or_default();
-        name.starts_with("./") || shell::is_program(file_name(name)) || is_lab_word(name)
+        name.starts_with("./") || host::is_program(file_name(name)) || is_lab_word(name)
     };
     &arguments[arguments.iter().position(starts_command).unwrap_or(arguments.len())..]
 }

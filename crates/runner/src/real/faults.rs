@@ -87,7 +87,7 @@ impl Fault<'_> {
             "poweroff" | "poweron" => seen.off = *verb == "poweroff",
             "freeze" | "thaw" => seen.frozen = *verb == "freeze",
             "cut" | "heal" => seen.cut = *verb == "cut",
-            "close" => seen.closed.extend(shell::port_number(value)),
+            "close" => seen.closed.extend(host::port_number(value)),
             "open" => seen.closed.retain(|port| port.to_string() != *value),
             _ => {}
         }

@@ -2,7 +2,7 @@
 
 use crate::moodle::on_disk;
 use crate::{LESSON, Sitting, answered, asked, class_of, count, enxame, file, sheet_rows};
-use author::class::{Change, Class};
+use grading::{Change, Class};
 use lesson::work::{self, Work};
 
 /// The first step refuses `pwd`, which is the right answer.

@@ -3,9 +3,9 @@
 
 use crate::systems::System;
 use crate::{File, LESSON, Sitting, answered, class_of, second_version, sheet_rows, sheets};
-use author::class::{Decimal, Report};
-use dice::Dice;
+use grading::{Decimal, Report};
 use lesson::work::{Student, Work};
+use test_support::dice::Dice;
 
 /// So few names give most classes some namesakes.
 const FIRST_NAMES: [&str; 3] = ["Ana", "João", "Cecília"];
@@ -148,7 +148,7 @@ fn sorted_spreadsheet(report: &Report) -> Vec<String> {
 
 #[test]
 fn nobody_is_missing_and_no_order_of_files_changes_a_grade() {
-    for seed in sweep::sample(20, 0..400) {
+    for seed in test_support::sweep::sample(20, 0..400) {
         let mut dice = Dice::new(seed);
         let mut pupils = Vec::new();
         for number in 1..=8 {

@@ -19,7 +19,7 @@ mod systems;
 mod terms;
 mod versions;
 
-use author::class::{Class, MoodleSheet, Question, Report};
+use grading::{Class, MoodleSheet, Question, Report};
 use lesson::format::edition::for_students;
 use lesson::format::exam;
 use lesson::work::{Act, Date, Deed, Head, Record, Student, Work};

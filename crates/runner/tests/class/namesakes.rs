@@ -1,8 +1,8 @@
 //! A teacher's lesson with the name of one of ours grades only its own students.
 
 use crate::{File, LESSON, Sitting, answered, asked, class_of, common, count, file, teachers};
-use author::class::{Edition, Report};
 use author::namesake::is_namesake;
+use grading::{Edition, Report};
 use lesson::Lesson;
 use lesson::work::Work;
 use std::fs;
@@ -93,7 +93,7 @@ fn a_copy_with_our_checks_is_our_lesson_under_any_name() {
 #[test]
 fn each_lesson_of_the_course_is_told_from_a_namesake_and_gives_its_id_to_no_new_one() {
     let course = |file: &str| course::text(file).map(str::to_owned);
-    for (name, text) in sweep::sample(10, course::lessons()) {
+    for (name, text) in test_support::sweep::sample(10, course::lessons()) {
         let Lesson { id, title, .. } = Lesson::header(text);
         let new = author::skeleton(&id, &title);
         assert_eq!(Lesson::header(&new).id, format!("aula-{id}"));

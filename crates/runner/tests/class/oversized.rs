@@ -2,7 +2,7 @@
 
 use crate::moodle::on_disk;
 use crate::{Sitting, counted, file, graded, remarks};
-use author::class::is_same_student;
+use grading::is_same_student;
 use lesson::work::{Head, Student, Work};
 use std::fs;
 use std::path::Path;

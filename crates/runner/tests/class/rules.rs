@@ -1,8 +1,10 @@
 //! The teacher's file decides every rule, whatever text a student brings.
 
-use crate::{LESSON, Sitting, answered, as_exam, class_of, count, counted, file};
-use crate::{graded_after, graded_in, remarks, submitted};
-use author::class::Edition;
+use crate::{
+    LESSON, Sitting, answered, as_exam, class_of, count, counted, file, graded_after, graded_in,
+    remarks, submitted,
+};
+use grading::Edition;
 use lesson::work::Student;
 use std::fs;
 use std::path::Path;

@@ -2,10 +2,10 @@
 //! each grade, and it answers the questions as a truthful teacher would.
 
 use crate::{File, Sitting, asked, class_of, count, file, interviewed, sheets};
-use author::class::{Change, Class, Question, Report};
-use dice::Dice;
+use grading::{Change, Class, Question, Report};
 use lesson::work::{Work, all_to_text};
 use std::collections::{BTreeMap, BTreeSet};
+use test_support::dice::Dice;
 
 const STEPS: usize = 3;
 const LESSONS: usize = 3;
@@ -271,5 +271,5 @@ fn assert_invariants(seed: u64) {
 #[test]
 fn each_grade_of_a_term_is_true_or_withheld() {
     // In term 177, one student hands in three files and never gives a name.
-    [177].into_iter().chain(sweep::sample(6, 0..2000)).for_each(assert_invariants);
+    [177].into_iter().chain(test_support::sweep::sample(6, 0..2000)).for_each(assert_invariants);
 }

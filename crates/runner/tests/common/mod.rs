@@ -8,6 +8,6 @@ use std::process::Command;
 /// Windows and macOS, so a test cannot rely on that one.
 pub(crate) fn program() -> Command {
     let mut program = Command::new(env!("CARGO_BIN_EXE_enxame"));
-    program.envs(sweep::budget::shared()).env("ENXAME_LANG", "pt");
+    program.envs(test_support::sweep::budget::shared()).env("ENXAME_LANG", "pt");
     program
 }

@@ -25,8 +25,8 @@ fn steps_behind_loops_count_as_far_as_the_allowance_goes() {
         (with_loops(ECHO, 1, HOUR), 1),
         (with_loops(ECHO, 500, 5), 1),
     ];
-    let mut cases = sweep::sample(1, cases);
-    if sweep::Sweep::asked().tier == sweep::Tier::All {
+    let mut cases = test_support::sweep::sample(1, cases);
+    if test_support::sweep::Sweep::asked().tier == test_support::sweep::Tier::All {
         // These requests are more events than the budget of any sample has.
         cases.push((with_loops(CURL, 1, 300), 2));
     }

@@ -8,7 +8,7 @@ mod loops;
 mod tails;
 
 use api::SECOND_US;
-use author::class::{Class, Report, Row};
+use grading::{Class, Report, Row};
 use lesson::work::{Act, Deed, Head, Sense, Work};
 use shell::DeskInput;
 use std::path::{Path, PathBuf};

@@ -28,7 +28,7 @@ fn a_dead_end_passes_or_gets_a_way_back_that_works() {
 #[test]
 fn an_offer_leads_out_where_a_rule_was_deleted() {
     let attempts = input("ways-back/replaced-rules.jsonl");
-    sweep::sample(1, attempts.lines()).into_par_iter().for_each(|line| {
+    test_support::sweep::sample(1, attempts.lines()).into_par_iter().for_each(|line| {
         let mut student = played(line);
         assert!(student.finish() && student.offers.len() == 1, "{line}\n{:#?}", student.diary);
     });
@@ -73,7 +73,7 @@ fn check_offer(line: &str) {
 #[test]
 fn a_students_detours_get_the_offers_that_a_teacher_would_make() {
     let attempts = input("ways-back/student-offers.jsonl");
-    sweep::sample(2, attempts.lines()).into_par_iter().for_each(check_offer);
+    test_support::sweep::sample(2, attempts.lines()).into_par_iter().for_each(check_offer);
 }
 
 #[test]

@@ -57,8 +57,8 @@ fn print_figures(title: &str, runs: &[&Run]) {
 
 #[test]
 fn every_mess_ends_its_lesson() {
-    let first = sweep::Sweep::asked().seed * RUNS;
-    let numbers = sweep::sample(SAMPLE, first..first + RUNS);
+    let first = test_support::sweep::Sweep::asked().seed * RUNS;
+    let numbers = test_support::sweep::sample(SAMPLE, first..first + RUNS);
     let runs: Vec<Run> = numbers.into_par_iter().map(play).collect();
     let (asking, going_on): (Vec<_>, Vec<_>) = runs.iter().partition(|run| run.asks_at_once);
     print_figures("asking at once", &asking);

@@ -71,9 +71,9 @@ fn right_attempts() -> Vec<String> {
 
 #[test]
 fn right_ways_get_next_to_no_offer() {
-    let lessons = sweep::named(3, files(), |file| file);
+    let lessons = test_support::sweep::named(3, files(), |file| file);
     let ways: Vec<_> = lessons.into_par_iter().flat_map(offers_in).collect();
-    let attempts = sweep::sample(3, right_attempts());
+    let attempts = test_support::sweep::sample(3, right_attempts());
     let attempts: Vec<_> = attempts.par_iter().map(|line| offer_in_attempt(line)).collect();
     let offers = Vec::from_iter(ways.iter().chain(&attempts).flatten());
     println!(
@@ -101,7 +101,7 @@ fn trouble_at_any_pace(file: &str, seed: u64) -> Option<String> {
 #[test]
 fn the_shown_solutions_work_at_any_pace() {
     let runs = (0..PACES).flat_map(|seed| files().into_iter().map(move |file| (file, seed)));
-    let runs = sweep::sample(2, runs).into_par_iter();
+    let runs = test_support::sweep::sample(2, runs).into_par_iter();
     let trouble: String = runs.filter_map(|(file, seed)| trouble_at_any_pace(file, seed)).collect();
     assert!(trouble.is_empty(), "{trouble}");
 }

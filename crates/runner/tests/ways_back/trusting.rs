@@ -252,7 +252,7 @@ fn play_lesson(file: &str) -> Tally {
     let mut tally = Tally::default();
     for start in guided_steps(file, usize::MAX - 1) {
         let seed = share::fnv(format!("{file} {}", start.player().current()).as_bytes());
-        let seed = seed ^ sweep::Sweep::asked().seed as u64;
+        let seed = seed ^ test_support::sweep::Sweep::asked().seed as u64;
         let mut careful = Reader::new(&start, seed);
         let result = careful.read_up_to(careful.commands.len()).and_then(|()| careful.trust());
         tally.steps += 1;
@@ -281,7 +281,7 @@ fn play_lesson(file: &str) -> Tally {
 
 #[test]
 fn the_highlight_and_the_offers_finish_each_guided_step_after_a_slip() {
-    let files = sweep::named(1, course::lessons().map(|(file, _)| file), |file| file);
+    let files = test_support::sweep::named(1, course::lessons().map(|(file, _)| file), |file| file);
     let tallies: Vec<Tally> = files.into_par_iter().map(play_lesson).collect();
     let sum = |count: fn(&Tally) -> usize| tallies.iter().map(count).sum::<usize>();
     println!(

@@ -11,7 +11,7 @@
 //! | Raft | members agree on the leader of a term and on the committed entries |
 //!
 //! The rules are written again from SwarmKit's `design/` and share no code with the manager.
-//! `enxame fuzz` checks them, and so does every lab that is built with the feature `watched`.
+//! `enxame-fuzz swarm` checks them, and so does every lab that is built with the feature `watched`.
 
 use crate::SwarmView;
 use api::{

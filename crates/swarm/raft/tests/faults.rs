@@ -14,12 +14,12 @@ mod support;
 
 use std::collections::{BTreeMap, BTreeSet};
 
-use dice::Dice;
 use raft::{
     Body, ConfChange, Config, Disk, Entry, Id, Index, Membership, Message, Payload, Raft, Refused,
     Role, Term,
 };
 use support::{draw, seeds};
+use test_support::dice::Dice;
 
 /// The application: a chain over everything applied, so equal digests mean equal histories.
 #[derive(Clone, Copy, Debug, Default, PartialEq, serde::Serialize, serde::Deserialize)]

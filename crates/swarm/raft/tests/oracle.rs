@@ -24,14 +24,15 @@ use share::Rc;
 use std::cell::RefCell;
 use std::collections::{BTreeMap, VecDeque};
 
-use dice::Dice;
 use raft::{
     Body, ConfChange, Config, Disk, Dropped, Entry, Id, Index, Membership, Message, Payload,
     ProgressState, Raft, Refused, Reject, Role, Snapshot, Term,
 };
-use raft_oracle::eraftpb;
-use raft_oracle::{GetEntriesContext, NO_LIMIT, RaftState, RawNode, StateRole, StorageError};
+use raft_oracle::{
+    GetEntriesContext, NO_LIMIT, RaftState, RawNode, StateRole, StorageError, eraftpb,
+};
 use support::{draw, seeds};
+use test_support::dice::Dice;
 
 type Ours = Raft<u64, u64>;
 type Letter = Message<u64, u64>;

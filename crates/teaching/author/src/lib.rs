@@ -12,7 +12,6 @@
 //! | `import` | a page of a course | a lesson, and what could not become one: [`Importer`] |
 //! | `foreign` | a command of a course's page | the same for this lab's names: [`Translator`] |
 //! | `paper` | a lesson | the same to read on paper: [`markdown`], [`html`]; or as [`pages`] |
-//! | [`class`] | a class's works | the steps that each work passes when replayed |
 //! | [`identity`] | two texts | whether they are versions of one lesson |
 //! | [`namesake`] | a lesson that is named like one of ours | whether it is another lesson |
 //! | [`publish`] | a course's file and its lessons | what students get of them |
@@ -29,15 +28,14 @@
 
 pub mod advice;
 pub mod archive;
-pub mod class;
-mod draft;
+pub mod draft;
 mod foreign;
 pub mod identity;
 mod import;
 pub mod intake;
 pub mod namesake;
 pub mod omission;
-mod paper;
+pub mod paper;
 pub mod proof;
 pub mod publish;
 pub mod recorder;
@@ -48,7 +46,6 @@ pub mod site;
 pub mod translation;
 pub mod validation;
 
-pub use class::grade::{Graded, Remark, StepGrade};
 pub use draft::recipes::Recipe;
 pub use draft::skeleton;
 pub use foreign::words::opens_shell;

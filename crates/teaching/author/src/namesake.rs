@@ -1,6 +1,5 @@
 //! Tells a lesson that only shares its name with one of our course from an adaptation of ours.
 
-use crate::class::Course;
 use crate::draft::id::{is_taken, own_id};
 use lesson::Place;
 use lesson::format::diagnostic::{Diagnostic, Findings};
@@ -9,6 +8,9 @@ use lesson::format::saved::as_meant;
 use locale::{Tongue, say};
 use passage::header::key_of;
 use passage::lines::{At, lines};
+
+/// Gives a file of the built-in course, former editions too.
+pub type Course<'c> = &'c dyn Fn(&str) -> Option<String>;
 
 /// Two authors may choose the same title, and one heading too, but hardly anything more.
 const MOST_BY_CHANCE: usize = 2;
@@ -52,7 +54,7 @@ pub fn warning(file: &str, text: &str) -> Option<Diagnostic> {
 }
 
 /// All texts that a file of the course has had, beginning with today's.
-pub(crate) fn editions(file: &str, course: Course<'_>) -> impl Iterator<Item = String> {
+pub fn editions(file: &str, course: Course<'_>) -> impl Iterator<Item = String> {
     let former = (1..).map_while(move |number| course(&course::editions::name(file, number)));
     course(file).into_iter().chain(former)
 }

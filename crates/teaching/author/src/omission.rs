@@ -82,7 +82,7 @@ impl Reason {
     }
 
     /// The sentence for a teacher whose ZIP holds the file.
-    pub(crate) fn advice_for_zip(self) -> String {
+    pub fn advice_for_zip(self) -> String {
         if self == Self::Damaged {
             return say!("class.file.damaged");
         }

@@ -140,7 +140,7 @@ fn topic(words: &[&str]) -> Option<String> {
         return Some(format!("docker {name}"));
     }
     let first = *words.first().filter(|first| **first != "docker")?;
-    let is_of_machine = shell::is_program(first) && !shell::sh::names().contains(&first);
+    let is_of_machine = host::is_program(first) && !shell::sh::names().contains(&first);
     (is_of_machine || !shell::spellings(first).is_empty()).then(|| first.to_owned())
 }
 

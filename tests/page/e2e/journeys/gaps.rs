@@ -11,7 +11,7 @@ use serde_json::json;
 use std::path::{Path, PathBuf};
 use std::time::Duration;
 use std::{env, fs, process, thread};
-use sweep::Sweep;
+use test_support::sweep::Sweep;
 use xtask::page::{named, part_number};
 
 pub(crate) const READY: &str = "[data-keeping=ready]";

@@ -68,7 +68,7 @@ fn a_laptop_shows_the_whole_story_and_task_on_opening() -> Result<()> {
     lessons.sort();
     ensure!(lessons.len() >= 28, "{lessons:?}");
     let mut cut = Vec::new();
-    for name in sweep::sample(3, lessons) {
+    for name in test_support::sweep::sample(3, lessons) {
         journey.goto(&format!("?licao={name}"))?;
         journey.see(".now [data-ask]")?;
         ensure!(!journey.has(".choice, .onward")?, "{name} begins with its causes");

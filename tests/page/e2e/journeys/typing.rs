@@ -165,7 +165,9 @@ fn compare_lines(is_late: bool) -> Result<()> {
         journey.script(DELAY, &json!([]))?;
     }
     let first = if is_late { 100 } else { 0 };
-    for (lines_run, seed) in sweep::sample(3, first..first + 12).into_iter().enumerate() {
+    for (lines_run, seed) in
+        test_support::sweep::sample(3, first..first + 12).into_iter().enumerate()
+    {
         compare(&journey, seed, lines_run)?;
     }
     Ok(())

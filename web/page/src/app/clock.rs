@@ -10,7 +10,7 @@ use gloo::render::{AnimationFrame, request_animation_frame};
 use gloo_timers::callback::Timeout;
 use std::cell::Cell;
 use std::rc::Rc;
-use wire::managers::Seat;
+use web_common::managers::Seat;
 use yew::Callback;
 
 /// The page rests when nothing has stirred for so many milliseconds.

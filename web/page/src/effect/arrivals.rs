@@ -147,7 +147,7 @@ impl Effects {
         let may_be_another = frame::can_be_shared()
             && (seat.has_work() || !present.identity().is_empty())
             && (arrival == Arrival::File || !signer.identity().is_empty())
-            && !author::class::is_same_student(&signer, &present);
+            && !grading::is_same_student(&signer, &present);
         self.out.push(Action::Notice(Notice::Whose { arrival, signer, present, may_be_another }));
     }
 

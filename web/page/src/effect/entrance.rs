@@ -9,8 +9,8 @@ use crate::shared::{Gate, Keeping, Notice};
 use crate::state::Action;
 use crate::storage::arrivals::Entrance;
 use crate::storage::{Attempts, Journal, Open, Seat, Slot};
-use author::class::is_same_student;
 use author::identity::Label;
+use grading::is_same_student;
 use lesson::format::exam;
 use lesson::format::skim::Skimmed;
 use lesson::work::{self, Head, Record, Student};
@@ -81,7 +81,7 @@ impl Effects {
         }
         let journal = Journal::of(&slot);
         let seed = exam::seed_of(&Lesson::header(&text).id, student.identity());
-        let record = Record::of_exam(student, wire::browser::now());
+        let record = Record::of_exam(student, web_common::browser::now());
         let work = Work::new("", Head { seed, ..Head::default() }, Vec::new(), 0, 0);
         let (text, work) = (Some(text), Some(work.with_record(record)));
         self.start(Begin { slot, journal, text, work, foreign: true });

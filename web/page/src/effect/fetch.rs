@@ -7,9 +7,9 @@ use lesson::work;
 use locale::Tongue;
 use std::collections::BTreeMap;
 use wasm_bindgen::prelude::{JsValue, wasm_bindgen};
-use wire::browser::{bytes_of, reason, reply_of, with_figures};
+use web_common::browser::{bytes_of, reason, reply_of, with_figures};
+use web_common::lessons::{fetch, fetch_editions, file_today};
 use wire::files::refused;
-use wire::lessons::{fetch, fetch_editions, file_today};
 use yew::Callback;
 
 /// Brings a lesson from beside the page, in a language. If it does not come, `own` will do, which
@@ -153,7 +153,7 @@ fn file_name(address: &str) -> String {
 #[cfg(test)]
 mod tests {
     use super::*;
-    use wire::lessons::list;
+    use web_common::lessons::list;
 
     #[test]
     fn a_lesson_from_elsewhere_is_a_file_of_its_own() {

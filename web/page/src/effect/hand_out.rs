@@ -20,7 +20,7 @@ impl Effects {
     pub(super) fn hand_out_open_lesson(&mut self) {
         let work = &self.open_lab().work;
         let (file, text) = (work.lesson.clone(), work.head.text.clone());
-        match wire::lessons::ours(&file) {
+        match web_common::lessons::ours(&file) {
             Some(ours) => self.hand_out_ours(ours),
             None => text.into_iter().for_each(|text| self.link.give(Order::HandOut(text))),
         }

@@ -15,8 +15,8 @@ use lesson::work::{self, Head};
 use lesson::{Lesson, Work};
 use locale::Tongue;
 use shell::DeskInput;
+use web_common::steps::commands;
 use wire::files::Read;
-use wire::steps::commands;
 use wire::{Keep, Order};
 
 /// The beginning of a lab.
@@ -145,7 +145,7 @@ impl Effects {
 
     /// A lesson's text came: one of ours, or a file that was dropped.
     pub(super) fn read(&mut self, slot: Slot, text: String) {
-        if !author::class::has_ending(slot.file(), "md") {
+        if !grading::has_ending(slot.file(), "md") {
             self.out.push(Action::Notice(Notice::NotMarkdown { file: slot.key() }));
             self.open_something();
             return;

@@ -32,8 +32,8 @@ mod students;
 mod works;
 
 use crate::files::{self, sort_out};
-use crate::platform::worker::Said;
-use crate::platform::{deferred, dom, frame, location, report, texts, web_view, worker};
+use crate::platform::worker::{self, Said};
+use crate::platform::{deferred, dom, frame, location, report, texts, web_view};
 use crate::shared::{Custody, Effect, Intent, Keeping, Menu, Mode, Notice, Place, Reopen};
 use crate::state::Action;
 use crate::storage::drafts::{Draft, Writer};
@@ -46,10 +46,9 @@ use crate::teaching::recording::Record;
 use crate::teaching::{self, writer};
 use crate::{certificate, learning, lessons, rehearsing, terminal};
 use gloo::events::EventListener;
-use lesson::LabWord;
-use lesson::Work;
 use lesson::format::bundle::in_document;
 use lesson::work::Student;
+use lesson::{LabWord, Work};
 use link::Link;
 use locale::{Tongue, say, text};
 use share::Rc;
@@ -418,7 +417,7 @@ fn bring_language(tongue: Tongue, dispatch: Callback<Action>) {
 /// Offers the page as one document, which `cargo xtask` writes beside it, with a course in it.
 fn offer_one_file(link: String, dispatch: Callback<Action>) {
     wasm_bindgen_futures::spawn_local(async move {
-        let page = wire::browser::file_of_page("enxame.html").await;
+        let page = web_common::browser::file_of_page("enxame.html").await;
         let with_course = |page: Vec<u8>| in_document(&String::from_utf8_lossy(&page), &link);
         dispatch.emit(match page.and_then(|page| with_course(page).ok_or_else(String::new)) {
             Ok(text) => Action::Page(Intent::Download {

@@ -11,7 +11,8 @@ use lesson::work::Head;
 use lesson::{Lesson, LessonView};
 use share::Rc;
 use shell::TerminalView;
-use wire::{Frame, LessonShown, Wait, steps};
+use web_common::steps;
+use wire::{Frame, LessonShown, Wait};
 
 /// The lesson of a lab with this beginning. A free lab gets its shape here, if it has none yet.
 pub(super) fn plan(slot: &Slot, head: &mut Head) -> Skimmed {

@@ -11,8 +11,8 @@ use crate::state::Action;
 use crate::teaching::building::Build;
 use crate::teaching::recording::Record;
 use crate::{rehearsing, teaching};
-use author::class::{self, has_ending, is_visible};
 use author::intake::is_zip_of_repository;
+use grading::{has_ending, is_visible};
 use lesson::format::attached::{attach, missing_figures};
 use lesson::format::bundle::file_name;
 use lesson::format::encoding::{document, is_binary};
@@ -25,7 +25,7 @@ use wire::recording::Asked;
 fn is_work(file: &Read) -> bool {
     // The reason why a ZIP is no text takes a search through all of it.
     !file.bytes.as_deref().is_ok_and(is_binary)
-        && file.text().is_ok_and(|text| class::is_work(&text))
+        && file.text().is_ok_and(|text| grading::is_work(&text))
 }
 
 /// Notepad and Word put `.txt` behind the name of a lesson.
@@ -117,7 +117,7 @@ fn open_or_put(machine: String, files: Vec<Read>, is_recording: bool) -> Vec<Act
                 if is_recording && has_ending(&file.path, "md") && is_lesson(&text) {
                     let asked = Asked::File { name: file.path, text };
                     Action::Teach(teaching::Action::Record(Record::Ask(asked)))
-                } else if class::is_work(&text) {
+                } else if grading::is_work(&text) {
                     Action::custody(Custody::Receive(text))
                 } else if all.len() > 1 && has_ending(&file.path, "md") && !is_lesson(&text) {
                     Action::labs(Keeping::page(&file.path, text, all.clone()))

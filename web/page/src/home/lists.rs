@@ -8,8 +8,8 @@ use crate::storage::portfolio::Entry;
 use crate::storage::rule::Summary;
 use crate::widgets::{coloured, meter, prose, send, unaided};
 use locale::{say, text};
+use web_common::lessons::Listed;
 use web_sys::Element;
-use wire::lessons::Listed;
 use yew::prelude::*;
 
 /// The unit or the route of the next lesson, and below it all the others in a fold.

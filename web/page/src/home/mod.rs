@@ -21,8 +21,8 @@ use crate::widgets::{chooser, icon, prose, send, student, to_certificate};
 use lesson::work::Student;
 use locale::{Tongue, say, text};
 use share::Rc;
+use web_common::lessons::Listed;
 use web_sys::HtmlInputElement;
-use wire::lessons::Listed;
 use yew::prelude::*;
 
 /// What the storage holds, as the home lists it.

@@ -4,7 +4,7 @@ use super::{Props, lists};
 use crate::lessons::{Stretch, course};
 use crate::widgets::prose;
 use locale::text;
-use wire::lessons::Listed;
+use web_common::lessons::Listed;
 use yew::prelude::*;
 
 /// `choose` gets a place in the course's list of routes. The place behind it stands for no route.

@@ -3,8 +3,9 @@
 use super::incident;
 use crate::platform::dom;
 use crate::widgets::{icon, prose};
+use web_common::steps;
 use web_sys::Element;
-use wire::{DuePart, LessonShown, steps};
+use wire::{DuePart, LessonShown};
 use yew::prelude::*;
 
 const PANE: &str = ".lesson .body";

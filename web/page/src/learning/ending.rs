@@ -12,8 +12,8 @@ use crate::widgets::{
 };
 use lesson::{Ask, Comparison, StepView};
 use locale::{say, text};
+use web_common::lessons::Listed;
 use wire::LessonShown;
-use wire::lessons::Listed;
 use yew::prelude::*;
 
 /// What follows a lesson.

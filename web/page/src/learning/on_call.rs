@@ -3,8 +3,8 @@
 use course::is_night;
 use litemap::LiteMap;
 use serde::{Deserialize, Serialize};
+use web_common::lessons::list;
 use wire::LessonShown;
-use wire::lessons::list;
 
 /// How the last night with a cause went.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, Deserialize)]

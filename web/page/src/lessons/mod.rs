@@ -6,7 +6,7 @@
 pub(crate) mod own_course;
 pub(crate) mod progress;
 
-pub(crate) use wire::lessons::{Listed, known, list};
+pub(crate) use web_common::lessons::{Listed, known, list};
 
 use crate::storage::{self, Attempts, Slot};
 use course::{ENTRANCE, Topics, is_error, is_night};
@@ -14,7 +14,7 @@ use lesson::Course;
 use lesson::format::course::{Route, Unit, our_file};
 use lesson::work::Head;
 use locale::Tongue;
-use wire::lessons::{editions, file_today, ours};
+use web_common::lessons::{editions, file_today, ours};
 
 /// The units in which the lessons are taken.
 pub(crate) fn course() -> &'static Course {

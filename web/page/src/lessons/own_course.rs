@@ -14,7 +14,7 @@ use lesson::format::link::WorkError;
 use lesson::format::skim::Skimmed;
 use lesson::{Course, Lesson, work};
 use std::sync::OnceLock;
-use wire::lessons::Listed;
+use web_common::lessons::Listed;
 
 static OWN: OnceLock<Own> = OnceLock::new();
 

@@ -9,8 +9,8 @@ use crate::storage::portfolio::Entry;
 use crate::storage::rule::Summary;
 use lesson::format::course::Route;
 use litemap::LiteMap;
+use web_common::lessons::Listed;
 use wire::LessonShown;
-use wire::lessons::Listed;
 
 /// What a learner has done, which counts on every route, and the route that they have chosen.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]

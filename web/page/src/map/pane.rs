@@ -18,7 +18,8 @@ use lesson::story::Story;
 use locale::{Tongue, say, text};
 use rehearsal::diagnosis::Diagnosis;
 use share::Rc;
-use wire::{Because, Demo, Flights, Log, Narration, Picked, Traffic, steps};
+use web_common::steps;
+use wire::{Because, Demo, Flights, Log, Narration, Picked, Traffic};
 use yew::prelude::*;
 
 /// A phone has room for so many machines in a row.

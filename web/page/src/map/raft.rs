@@ -6,7 +6,7 @@ use api::NodeRole;
 use lab::{MachineView, RaftRole, RaftView, SwarmView, View};
 use locale::{Tongue, say, text};
 use share::Rc;
-use wire::managers::managers_up;
+use web_common::managers::managers_up;
 use yew::prelude::*;
 
 #[derive(Properties, PartialEq)]

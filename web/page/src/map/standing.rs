@@ -5,7 +5,7 @@ use crate::picture::{Belief, Card, Look, Picture, ShelfKind, Standing, Unit, Vol
 use api::{Availability, NodeState};
 use lab::{RaftRole, VolumeContents};
 use locale::{Tongue, say, text};
-use wire::managers::{Seat, Timer};
+use web_common::managers::{Seat, Timer};
 
 pub(super) fn standing_word(tongue: Tongue, card: &Card) -> &'static str {
     match card.standing {

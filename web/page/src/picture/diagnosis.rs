@@ -6,7 +6,7 @@ use course::error_page;
 use lab::{ServiceView, SwarmView};
 use locale::{Tongue, say};
 use rehearsal::diagnosis::task::{has_ended_badly, waits_for_node};
-use wire::tasks::{same_slot, tasks_of};
+use web_common::tasks::{same_slot, tasks_of};
 
 /// One thing to know about a service.
 #[derive(Clone, Debug, PartialEq, Eq)]

@@ -30,7 +30,7 @@ use lab::{Machine, SwarmView, View};
 use lesson::Show;
 use litemap::LiteMap;
 use rehearsal::diagnosis::task::lacks_address;
-use wire::managers::Seat;
+use web_common::managers::Seat;
 use wire::{Election, Refusals, Survey};
 
 /// The colours for services. Any further service is grey, so that a colour means one service.

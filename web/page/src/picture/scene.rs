@@ -109,7 +109,7 @@ impl Scene {
 mod tests {
     use super::*;
     use crate::picture::{Belief, Card, Look, Standing};
-    use wire::managers::managers_up;
+    use web_common::managers::managers_up;
 
     #[test]
     fn loose_machines_are_cards_outside_any_swarm() {

@@ -6,7 +6,7 @@ use super::{Belief, Card, Look, Picture, TaskFacts, Unit, plain_image, word};
 use api::{Availability, NodeId, NodeState, Task, TaskId, TaskState, Timestamp};
 use lab::{MachineView, SwarmView, View};
 use litemap::LiteMap;
-use wire::tasks::{Shape, shape};
+use web_common::tasks::{Shape, shape};
 
 /// A task is tied to the one before it until it has run for so long.
 const TIED_US: u64 = 6_000_000;

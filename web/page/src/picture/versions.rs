@@ -2,7 +2,7 @@
 
 use super::{plain_image, squeeze};
 use lab::{ServiceView, SwarmView};
-use wire::tasks::tasks_of;
+use web_common::tasks::tasks_of;
 
 /// One image among those of a service.
 #[derive(Clone, Debug, PartialEq, Eq)]

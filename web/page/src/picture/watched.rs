@@ -2,8 +2,8 @@
 
 use super::{Hues, Picture};
 use lab::{Machine, RaftRole};
+use web_common::managers::{Seat, seats};
 use wire::Frame;
-use wire::managers::{Seat, seats};
 
 impl Picture {
     /// The picture of a frame: its view, and what the simulator has added to that.

@@ -40,7 +40,7 @@ pub(crate) fn note_build() {
 /// Notes the lab that opens. Its record stays out, because it may name a student.
 pub(crate) fn note_lab(work: &Work, docker: Release) {
     let empty = Work::new(&work.lesson, work.head.clone(), Vec::new(), 0, 0);
-    let empty = if wire::lessons::known(&work.lesson) { empty.without_text() } else { empty };
+    let empty = if web_common::lessons::known(&work.lesson) { empty.without_text() } else { empty };
     note("lesson", &empty.lesson);
     note("docker", &["Docker ", docker.title()].concat());
     note("work", &empty.to_text());

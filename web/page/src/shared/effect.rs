@@ -196,7 +196,7 @@ impl Keeping {
 
 /// A file from outside never opens among the attempts at one of our lessons.
 pub(crate) fn slot_of_file(name: &str) -> Slot {
-    let name = if wire::lessons::known(name) { namesake::kept_as(name) } else { name.into() };
+    let name = if web_common::lessons::known(name) { namesake::kept_as(name) } else { name.into() };
     Slot::from_key(&name)
 }
 

@@ -3,7 +3,7 @@
 //! Codes and choices are hashes, so a student at this browser learns no name from them.
 
 use super::{json, set_setting, setting};
-use author::class::Answers;
+use grading::Answers;
 
 const SETTING: &str = "grading-answers";
 

@@ -6,7 +6,7 @@
 use super::part::Part;
 use super::rule::{self, Attempt, Note, Standing, Summary};
 use super::{Journal, Seat, Slot, device, json, read, tab};
-use author::class::is_same_student;
+use grading::is_same_student;
 use lesson::Work;
 use lesson::work::{Deed, Record};
 

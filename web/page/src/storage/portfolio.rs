@@ -5,7 +5,7 @@ use super::attempts::IsOpen;
 use super::part::Part;
 use super::rule::{Note, Standing, Summary};
 use super::{Attempts, Journal, Open, Seat, Slot, Unread};
-use author::class::is_same_student;
+use grading::is_same_student;
 use lesson::Work;
 use lesson::work::Student;
 use wire::recording::LAB_FILE;

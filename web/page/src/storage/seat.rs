@@ -5,7 +5,7 @@
 
 use super::part::Part;
 use super::{Journal, Slot, device};
-use author::class::is_same_student;
+use grading::is_same_student;
 use lesson::format::exam::plain_identity;
 use lesson::work::Student;
 use std::cell::Cell;

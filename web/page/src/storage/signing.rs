@@ -5,7 +5,7 @@ use super::part::Part;
 use super::portfolio::{Entry, InHand};
 use super::rule::{Note, Summary};
 use super::{Journal, Seat, device, json, tab};
-use author::class::is_same_student;
+use grading::is_same_student;
 use lesson::format::exam::plain_identity;
 use lesson::work::Student;
 

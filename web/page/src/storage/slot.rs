@@ -75,7 +75,7 @@ impl Slot {
     /// Whether its lesson came by itself, as a link or a file, and belongs to no course.
     pub(crate) fn is_loose(&self) -> bool {
         let file = self.file();
-        !file.is_empty() && !wire::lessons::known(file) && !file.contains(COURSE_SEPARATOR)
+        !file.is_empty() && !web_common::lessons::known(file) && !file.contains(COURSE_SEPARATOR)
     }
 
     /// Where this lab begins once more while its work cannot be read.

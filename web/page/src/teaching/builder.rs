@@ -1,8 +1,7 @@
 //! The screen in which a teacher makes her course and hands it out.
 
-use super::Action;
 use super::building::{Answer, Build, Building, Clash, title};
-use super::hand_out;
+use super::{Action, hand_out};
 use crate::platform::location;
 use crate::shared::{DropTarget, Intent, Place, Screen};
 use crate::widgets::text_editor::{Language, TextEditor, mark};
@@ -10,8 +9,8 @@ use crate::widgets::{chooser, finding, send};
 use lesson::Severity;
 use lesson::format::course::FILE;
 use locale::{Tongue, say, text};
+use web_common::lessons::list;
 use wire::Way;
-use wire::lessons::list;
 use yew::prelude::*;
 
 /// The screen.

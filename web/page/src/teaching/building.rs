@@ -3,8 +3,8 @@
 //! **Invariant:** nothing here touches the browser. The simulator checks and packs the course.
 
 use crate::shared::{Effect, Intent, Screen, Shared, and};
-use author::class::has_ending;
 use author::identity::Label;
+use grading::has_ending;
 use lesson::format::attached::{attach, is_figure, joined, split};
 use lesson::format::bundle::{Bundle, file_name};
 use lesson::format::course::FILE;
@@ -13,8 +13,8 @@ use lesson::format::skim::Skimmed;
 use lesson::work::edition;
 use lesson::{Course, Diagnostic};
 use locale::text;
+use web_common::lessons::Listed;
 use wire::files::{Read, figures, refused};
-use wire::lessons::Listed;
 use wire::{Built, Order, Way};
 
 /// The course as it stands.

@@ -6,8 +6,8 @@ use crate::lessons;
 use crate::shared::{Effect, Shared, input};
 use share::Rc;
 use shell::{DeskInput, Key, TerminalView};
+use web_common::steps::first_command_in;
 use wire::Order;
-use wire::steps::first_command_in;
 
 impl State {
     pub(super) fn typed(&mut self, shared: &Shared, mut edits: Vec<Edit>) -> Vec<Effect> {

@@ -16,7 +16,7 @@ impl Lab {
     /// The lesson at the beginning of a step.
     async fn at(step: &str) -> Self {
         start_afresh().await;
-        let text = Some(wire::lessons::fetch(FILE).await.unwrap());
+        let text = Some(web_common::lessons::fetch(FILE).await.unwrap());
         let head = Head { text, ..Head::default() }.in_this_build();
         let mut lab = Self::start(Work::new(FILE, head, Vec::new(), 0, 0)).await;
         while lab.step().id != step {

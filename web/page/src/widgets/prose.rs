@@ -9,8 +9,8 @@ use lesson::format::markdown::{Block, Inline};
 use lesson::format::open::Opened;
 use locale::{Tongue, say, text};
 use shell::Browse;
+use web_common::steps::commands;
 use wire::Path;
-use wire::steps::commands;
 use yew::prelude::*;
 
 /// The context that makes prose clickable.

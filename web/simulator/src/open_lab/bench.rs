@@ -8,8 +8,8 @@ use lesson::coaching::file_error::FileError;
 use lesson::work::{Act, Deed};
 use share::Rc;
 use shell::{Desk, DeskInput, Finished};
+use web_common::tasks::{same_slot, tasks_of};
 use wire::files::{FOR_MACHINE, Told};
-use wire::tasks::{same_slot, tasks_of};
 use wire::{Content, Log, News, Notice, Opened, Path, Picked};
 
 /// The most names of a folder that are listed.

@@ -7,7 +7,7 @@ use lab::{Lab, Machine, RaftRole, View};
 use locale::say;
 use rehearsal::strip::EventKind;
 use shell::Desk;
-use wire::managers::{Seat, seats};
+use web_common::managers::{Seat, seats};
 
 /// An election that has a winner stays on the map for so long.
 const SHOWN_US: u64 = 120_000_000;

@@ -1,8 +1,8 @@
 //! Puts files that a person has handed in on a machine.
 
 use super::OpenLab;
-use author::class::has_ending;
 use author::intake::{self, Handed};
+use grading::has_ending;
 use lesson::work::Deed;
 use locale::say;
 use shell::DeskInput;

@@ -4,7 +4,7 @@ use super::watcher::Watcher;
 use api::TaskState;
 use lesson::coaching::waiting::is_followed;
 use shell::Desk;
-use wire::tasks::{Shape, shape};
+use web_common::tasks::{Shape, shape};
 
 /// Real milliseconds for which the clock stands when tasks reach an early state.
 const LINGER_MS: u32 = 600;

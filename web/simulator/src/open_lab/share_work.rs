@@ -4,7 +4,8 @@ use super::{OpenLab, labels};
 use lesson::{Work, work};
 use locale::text;
 use rehearsal::passwords::{Secret, mask};
-use wire::{Form, Link, News, Purpose, Sight, lessons};
+use web_common::lessons;
+use wire::{Form, Link, News, Purpose, Sight};
 
 impl OpenLab {
     pub(crate) fn work(&self) -> Work {

@@ -8,7 +8,8 @@ use lesson::format::attached::{attach, split};
 use lesson::work::Head;
 use lesson::{Lesson, Work};
 use locale::Tongue;
-use wire::{Notice, lessons};
+use web_common::lessons;
+use wire::Notice;
 
 #[derive(Clone, Default)]
 pub(crate) struct Source {

@@ -51,7 +51,10 @@ impl OpenLab {
             }
         };
         if work.acts.is_empty() {
-            host::tell(News::Preview(Box::new(wire::steps::beginning(&source.file, &lesson))));
+            host::tell(News::Preview(Box::new(web_common::steps::beginning(
+                &source.file,
+                &lesson,
+            ))));
         }
         Self::open(source, work, &lesson)
     }

@@ -9,7 +9,8 @@ use lesson::format::markdown::blocks;
 use lesson::{Forecast, Message, MessageFrom, Player};
 use locale::{Tongue, say};
 use share::Rc;
-use wire::{LessonShown, MarkKind, News, steps};
+use web_common::steps;
+use wire::{LessonShown, MarkKind, News};
 
 /// Real milliseconds of a picture that may go into looking ahead.
 const FORECAST_MS: f64 = 3.0;

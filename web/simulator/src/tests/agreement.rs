@@ -2,7 +2,7 @@
 //! the work stands, the worker, `enxame play` and the grade reach the same desk and the same steps.
 
 use super::{Page, begun};
-use author::class::Class;
+use grading::Class;
 use lesson::playthrough::replay::{lesson_of, replay};
 use lesson::script::transcript::{Action, Transcript, Verb};
 use lesson::work::{Student, seen};
@@ -195,7 +195,10 @@ fn play(file: &str, seed: u64) {
 #[test]
 fn the_worker_the_terminal_and_the_grade_agree() {
     let lessons = course::lessons().map(|(file, _)| file);
-    for file in sweep::named(2, lessons, |file| file) {
-        play(file, (share::fnv(file.as_bytes()) >> 32) + sweep::Sweep::asked().seed as u64);
+    for file in test_support::sweep::named(2, lessons, |file| file) {
+        play(
+            file,
+            (share::fnv(file.as_bytes()) >> 32) + test_support::sweep::Sweep::asked().seed as u64,
+        );
     }
 }

@@ -102,7 +102,7 @@ fn the_demo_survives_a_reload_and_an_undo_but_no_other_change() {
 
 #[test]
 fn the_solutions_finish_the_lesson_after_the_demo_with_its_machine_off_or_on_again() {
-    for is_on_again in sweep::sample(1, [false, true]) {
+    for is_on_again in test_support::sweep::sample(1, [false, true]) {
         let mut page = Page::first_visit();
         page.power_off("node4");
         page.watch_repair();

@@ -82,7 +82,7 @@ fn repair(file: &str) -> [usize; 2] {
 #[test]
 fn in_every_incident_what_is_shown_as_present_is_so() {
     let incidents = course::lessons().map(|(file, _)| file).filter(|file| course::is_night(file));
-    for file in sweep::sample(1, incidents) {
+    for file in test_support::sweep::sample(1, incidents) {
         let [present, past] = repair(file);
         println!("{file}: {present} present, {past} past");
         assert!(present > 0, "{file}");

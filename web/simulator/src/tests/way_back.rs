@@ -1,7 +1,7 @@
 //! The search for a way back runs only when the page has time for it, and "Mostre-me" heeds it.
 
 use super::Page;
-use author::class::Class;
+use grading::Class;
 use lesson::Work;
 use lesson::format::markdown::plain_blocks;
 use lesson::work::Head;

@@ -10,8 +10,9 @@ use lesson::format::bundle::Bundle;
 use lesson::format::course::FILE;
 use lesson::{Course, Lesson, Severity};
 use locale::{Tongue, say};
-use wire::browser::{file_of_page, files_of_page};
-use wire::{Built, News, Notice, Way, lessons};
+use web_common::browser::{file_of_page, files_of_page};
+use web_common::lessons;
+use wire::{Built, News, Notice, Way};
 
 /// The simulator answers the page after it has packed so many bytes, or it would count as stuck.
 const AT_ONCE: usize = 200_000;

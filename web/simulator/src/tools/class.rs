@@ -2,15 +2,16 @@
 
 use crate::host;
 use author::archive;
-use author::class::{Class, Decimal, MoodleSheet, Report};
 use gloo_timers::future::TimeoutFuture;
+use grading::{Class, Decimal, MoodleSheet, Report};
 use locale::{say, text};
 use std::cell::{Cell, RefCell};
 use std::collections::{BTreeMap, VecDeque};
 use std::rc::Rc;
 use wasm_bindgen_futures::spawn_local;
+use web_common::lessons;
 use wire::files::{Read, refused};
-use wire::{ClassInput, Counted, Export, News, Notice, lessons};
+use wire::{ClassInput, Counted, Export, News, Notice};
 
 /// Real milliseconds of counting after which the simulator takes other orders.
 const PIECE_MS: f64 = 40.0;

@@ -12,8 +12,9 @@ use lesson::Diagnostic;
 use locale::text;
 use share::Rc;
 use std::cell::Cell;
+use web_common::lessons;
 use wire::files::Read;
-use wire::{News, Notice, Origin, Proof, Recipe, lessons};
+use wire::{News, Notice, Origin, Proof, Recipe};
 
 /// Brings a text to write on.
 pub(crate) fn draft(origin: Origin, open: &Source) -> News {

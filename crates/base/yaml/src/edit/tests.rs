@@ -2,8 +2,8 @@
 
 use super::{line_of, rewrite};
 use crate::Dialect;
-use dice::Dice;
 use serde_json::{Value, json};
+use test_support::dice::Dice;
 
 const DIALECTS: [Dialect; 2] = [Dialect::Stack, Dialect::Stack29];
 

@@ -1,11 +1,11 @@
 //! The lab's words for what lies around the machines: `dominio` and `substituir`.
 
 use crate::desk::Desk;
-use crate::host::{Start, done, refused};
+use crate::launch::Start;
 use crate::session::At;
 use crate::words::{already_so, unknown_machine};
-use crate::world;
 use api::{Complaint, Note, note};
+use host::{done, machine, refused};
 use lab::registry::Reference;
 use lab::{Behaviour, Printed};
 
@@ -25,7 +25,7 @@ impl Desk {
                 if lab::is_domain(name) && self.lab.domains().count() < lab::MOST_DOMAINS =>
             {
                 let of_machine =
-                    self.lab.machine(target).map(|it| world::address_of(&self.lab, it));
+                    self.lab.machine(target).map(|it| machine::address_of(&self.lab, it));
                 let typed = target.parse::<std::net::Ipv4Addr>().ok().map(|it| it.to_string());
                 let Some(address) = of_machine.or(typed) else {
                     return refused(unknown_machine(target), 1);
@@ -34,7 +34,7 @@ impl Desk {
                 done("")
             }
             _ => {
-                let machine = world::name_of(&self.lab, world::Machine(0));
+                let machine = machine::name_of(&self.lab, lab::Machine(0));
                 refused(note!("note.word.no-domain", word, machine), 2)
             }
         }
@@ -43,7 +43,7 @@ impl Desk {
     fn domain_list(&self) -> String {
         let width = self.lab.domains().map(|(name, _)| name.len()).max().unwrap_or(0);
         let line = |(name, address): (&str, &str)| {
-            let machine = self.lab.resolve(address).map(|it| world::name_of(&self.lab, it));
+            let machine = self.lab.resolve(address).map(|it| machine::name_of(&self.lab, it));
             format!("{name:width$}  A  {address}  {}", machine.unwrap_or_default())
                 .trim_end()
                 .to_owned()

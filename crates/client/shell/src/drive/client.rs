@@ -2,7 +2,7 @@
 
 #![expect(clippy::wildcard_enum_match_arm, reason = "only the client has calls")]
 
-use super::{Action, Desk, Do, In, Timer, world};
+use super::{Action, Desk, Do, In, Timer};
 use crate::offer::AfterOffer;
 use crate::session::{At, Child, Program, Reading, Target};
 use api::{ApiError, ApiVersion};
@@ -145,7 +145,7 @@ impl Desk {
         }
     }
 
-    fn call_of(&mut self, at: At, call: docker::Call) -> Option<world::CallId> {
+    fn call_of(&mut self, at: At, call: docker::Call) -> Option<lab::CallId> {
         match &self.child_mut(at)?.program {
             Program::Docker { calls, .. } => calls.get(&call).copied(),
             _ => None,

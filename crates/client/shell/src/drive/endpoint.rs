@@ -1,11 +1,11 @@
 //! The daemon that a docker command reaches: through its socket, a TCP port or `ssh`.
 
 use crate::desk::Desk;
-use crate::host::ssh::{Login, log_in};
 use crate::session::{At, Target};
-use crate::world::{self, Dialled, Machine};
 use docker::Unreached;
-use lab::{HostServer, PortState};
+use host::machine::{self, Dialled};
+use host::ssh::{Login, log_in};
+use lab::{HostServer, Machine, PortState};
 use os::users::User;
 
 const SOCKET: &str = "/var/run/docker.sock";
@@ -42,8 +42,8 @@ impl Desk {
 
     fn connect_tcp(&self, on: Machine, authority: &str) -> Result<Target, Unreached> {
         let (host, port) = authority.split_once(':').unwrap_or((authority, "2375"));
-        let Some(port) = crate::port_number(port) else { return Ok(Target::Nobody) };
-        let (machine, address, state) = match world::dial(&self.lab, on, host, port) {
+        let Some(port) = host::port_number(port) else { return Ok(Target::Nobody) };
+        let (machine, address, state) = match machine::dial(&self.lab, on, host, port) {
             Dialled::UnknownName => return Err(Unreached::UnknownName(host.to_owned())),
             Dialled::NoRoute(address) => {
                 return Err(Unreached::NoRoute(format!("{address}:{port}")));

@@ -4,12 +4,12 @@
 
 use super::{Action, Timer};
 use crate::desk::{Desk, UNATTENDED};
-use crate::host::Start;
-use crate::host::cron::{self, Cron, Job, Logged, MINUTE_US, Night, Schedule};
+use crate::launch::Start;
 use crate::session::{At, Program};
 use crate::terminal::Terminal;
-use crate::world::Machine;
 use api::{Timestamp, note};
+use host::cron::{self, Cron, Job, Logged, MINUTE_US, Night, Schedule};
+use lab::Machine;
 use os::date::Civil;
 
 /// `madrugada` looks so often whether its job has ended.
@@ -108,10 +108,10 @@ impl Desk {
 
     pub(crate) fn begin_night(&mut self, at: At, argv: &[String]) -> Start {
         let start = Night::begin(argv, self.next_minute, self.scheduled());
-        if matches!(start, Start::Sleeps(..)) {
+        if matches!(start, host::Start::Sleeps(..)) {
             self.count_as_change(at);
         }
-        start
+        start.map(Program::Host)
     }
 
     /// Starts a night's next job once the last one has ended.
@@ -135,7 +135,7 @@ impl Desk {
             self.cron_mut(on).ahead_us = night.ahead_us;
             self.program_notes(at, told);
         }
-        self.set_program(at, Program::Night(night));
+        self.set_program(at, Program::Host(host::Program::Night(night)));
         self.set_timer(LOOK_US, Timer::Program(at));
     }
 }

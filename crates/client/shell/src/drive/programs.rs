@@ -6,11 +6,14 @@
 )]
 
 use super::client::failed;
-use super::{Action, Desk, Fault, In, Key, Machine, Timer, world};
+use super::{Action, Desk, Fault, In, Key, Machine, Timer};
 use crate::display::Display;
-use crate::host::cron::crontab::install_crontab;
-use crate::host::{self, Start};
-use crate::session::{At, Child, Inside, Launch, Program, Session};
+use crate::launch::Start;
+use crate::session::{At, Child, Inside, Program, Session};
+use host;
+use host::Launch;
+use host::cron::crontab::install_crontab;
+use host::machine;
 use lab::Printed;
 use os::users::Account;
 use std::collections::BTreeMap;
@@ -267,19 +270,19 @@ impl Desk {
                     self.actions.push_back(Action::Shell(at.terminal, inner, input));
                 }
             }
-            Program::SshFails { .. }
-            | Program::Crontab { .. }
-            | Program::Night(_)
-            | Program::Mount(_)
+            Program::Host(host::Program::SshFails { .. })
+            | Program::Host(host::Program::Crontab { .. })
+            | Program::Host(host::Program::Night(_))
+            | Program::Host(host::Program::Mount(_))
                 if input == In::Interrupt =>
             {
                 self.actions.push_back(Action::End(at, 130));
             }
-            Program::SshFails { text } if input == In::Timer => {
+            Program::Host(host::Program::SshFails { text }) if input == In::Timer => {
                 let err = std::mem::take(text);
                 self.end_with(at, Printed { err, status: 255, ..Printed::default() });
             }
-            Program::Crontab { on, owner, text } => match input {
+            Program::Host(host::Program::Crontab { on, owner, text }) => match input {
                 In::Stdin(bytes) if text.len() < host::cron::MOST_BYTES => text.extend(bytes),
                 In::Stdin(_) => {
                     let err = "crontab is too long\n".to_owned();
@@ -295,15 +298,15 @@ impl Desk {
                 }
                 _ => {}
             },
-            Program::Mount(mounting) if input == In::Timer => {
+            Program::Host(host::Program::Mount(mounting)) if input == In::Timer => {
                 let mounting = mounting.clone();
                 self.resume_mount(at, mounting);
             }
-            Program::Night(night) if input == In::Timer => {
+            Program::Host(host::Program::Night(night)) if input == In::Timer => {
                 let night = night.clone();
                 self.go_on_with_night(at, night);
             }
-            Program::Daemon { running, then_start, tries } => match input {
+            Program::Host(host::Program::Daemon { running, then_start, tries }) => match input {
                 In::Interrupt => self.actions.push_back(Action::End(at, 130)),
                 In::Timer => {
                     let (running, then_start) = (*running, *then_start);
@@ -313,23 +316,26 @@ impl Desk {
                 }
                 _ => {}
             },
-            Program::SshFails { .. } | Program::Night(_) | Program::Mount(_) | Program::Over => {}
+            Program::Host(host::Program::SshFails { .. })
+            | Program::Host(host::Program::Night(_))
+            | Program::Host(host::Program::Mount(_))
+            | Program::Over => {}
         }
     }
 
     fn wait_for_daemon(&mut self, at: At, running: bool, then_start: bool, tired: bool) {
         let Some(on) = self.session(at.terminal, at.session).map(|s| s.machine) else { return };
-        if running && self.lab.start_refusal(on).is_some() && !world::daemon_runs(&self.lab, on) {
+        if running && self.lab.start_refusal(on).is_some() && !machine::daemon_runs(&self.lab, on) {
             self.program_writes(at, host::failed_job("docker").into(), true);
             return self.actions.push_back(Action::End(at, 1));
         }
         let runs = if running {
-            world::daemon_runs(&self.lab, on)
+            machine::daemon_runs(&self.lab, on)
         } else {
             // systemd waits for the daemon's end.
             let config = self.lab.config();
             let waits = !then_start && !config.legacy.stops_daemon_abruptly(config.release);
-            world::view_of(&self.lab, on).is_some_and(|m| m.daemon)
+            machine::view_of(&self.lab, on).is_some_and(|m| m.daemon)
                 || waits && self.lab.at(on).is_some_and(|node| node.engine().is_stopping())
         };
         if runs != running && !tired {
@@ -339,7 +345,14 @@ impl Desk {
         if then_start {
             let name = self.name(on);
             let _ = self.fault(&Fault::DaemonStart(name));
-            self.set_program(at, Program::Daemon { running: true, then_start: false, tries: 600 });
+            self.set_program(
+                at,
+                Program::Host(host::Program::Daemon {
+                    running: true,
+                    then_start: false,
+                    tries: 600,
+                }),
+            );
             self.set_timer(100_000, Timer::Program(at));
             return;
         }

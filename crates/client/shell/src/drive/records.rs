@@ -104,7 +104,7 @@ impl Desk {
             (None, 80) => format!("http://{named}{path}"),
             (None, _) => format!("http://{named}:{port}{path}"),
         };
-        let answer = crate::world::net_answer(reply, false);
+        let answer = host::machine::net_answer(reply, false);
         let failure = sh::curl_failure(&answer, (named, *port), hello, reply.took_us / 1000);
         let (exit, body, stderr) = match (failure, &reply.outcome) {
             (Some((code, why)), _) => (code, String::new(), format!("curl: ({code}) {why}\n")),

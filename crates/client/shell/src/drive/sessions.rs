@@ -1,10 +1,12 @@
 //! Sessions: opened by a login, `ssh` or `watch`; closed by `exit` or by the power.
 
-use super::{Action, Desk, FinishedLine, Machine, Timer, world};
+use super::{Action, Desk, FinishedLine, Machine, Timer};
 use crate::desk::is_unattended;
-use crate::host::ssh::RemoteSession;
-use crate::session::{At, Launch, Program, Session};
+use crate::session::{At, Program, Session};
 use crate::terminal::Terminal;
+use host::Launch;
+use host::machine;
+use host::ssh::RemoteSession;
 use litemap::LiteMap;
 use os::users::Account;
 use std::collections::BTreeMap;
@@ -200,9 +202,9 @@ impl Desk {
             }
         }
         let as_it_was = |terminal: &Terminal| {
-            let on = world::is_on(&self.lab, terminal.machine);
+            let on = machine::is_on(&self.lab, terminal.machine);
             on != terminal.off
-                && (!on || terminal.sessions.values().all(|s| world::is_on(&self.lab, s.machine)))
+                && (!on || terminal.sessions.values().all(|s| machine::is_on(&self.lab, s.machine)))
         };
         if self.terminals.values().all(as_it_was) {
             return changed;
@@ -211,7 +213,7 @@ impl Desk {
         for machine in machines {
             let Some(terminal) = self.terminals.get_mut(&machine) else { continue };
             let at = terminal.machine;
-            let on = world::is_on(&self.lab, at);
+            let on = machine::is_on(&self.lab, at);
             if terminal.off && on {
                 terminal.off = false;
                 if !is_unattended(machine) {
@@ -282,7 +284,7 @@ impl Desk {
     /// Sessions on other machines whose power is gone.
     fn lose_sessions(&mut self, terminal: Machine) -> bool {
         let Some(open) = self.terminals.get(&terminal) else { return false };
-        let lost = open.sessions.iter().find(|(_, s)| !world::is_on(&self.lab, s.machine));
+        let lost = open.sessions.iter().find(|(_, s)| !machine::is_on(&self.lab, s.machine));
         let Some(session) = lost.map(|(id, _)| *id) else { return false };
         let now = self.now();
         if let Some(open) = self.terminals.get_mut(&terminal) {

@@ -2,13 +2,14 @@
 
 use super::Timer;
 use crate::desk::{Desk, is_unattended};
-use crate::host::nfs::mount::{Attempt, Mounting, go_on_mounting};
-use crate::host::system::{Report, System};
-use crate::host::units::boot_units;
 use crate::session::{At, Program};
-use crate::world::{self, Fault, Machine};
 use api::Timestamp;
+use host::machine;
+use host::nfs::mount::{Attempt, Mounting, go_on_mounting};
+use host::system::{Report, System};
+use host::units::boot_units;
 use lab::nfs::RETRY_US;
+use lab::{Fault, Machine};
 
 /// A machine that reboots is off for so long.
 const BOOT_US: u64 = 8_000_000;
@@ -59,7 +60,8 @@ impl Desk {
         let is_stopping = self.lab.at(on).is_some_and(|node| node.engine().is_stopping());
         if is_stopping && self.now() < latest {
             self.set_timer(100_000, Timer::Shutdown { machine: on, reboots, latest });
-        } else if self.fault(&Fault::PowerOff(world::name_of(self.lab(), on))).is_ok() && reboots {
+        } else if self.fault(&Fault::PowerOff(machine::name_of(self.lab(), on))).is_ok() && reboots
+        {
             self.set_timer(BOOT_US, Timer::PowerOn(on));
         }
     }
@@ -69,7 +71,7 @@ impl Desk {
             Attempt::Ended(said) => self.end_with(at, said),
             Attempt::Waits(said, mounting) => {
                 self.print(at, said);
-                self.set_program(at, Program::Mount(mounting));
+                self.set_program(at, Program::Host(host::Program::Mount(mounting)));
                 self.set_timer(RETRY_US, Timer::Program(at));
             }
         }

@@ -36,7 +36,7 @@ impl Desk {
     ) -> Option<CallId> {
         let follows =
             matches!(request, Request::ExecStart { .. } | Request::ContainerAttach { .. });
-        let call = crate::world::call(&mut self.lab, from, to, request)?;
+        let call = host::machine::call(&mut self.lab, from, to, request)?;
         if follows && let Some(occasion) = self.occasion(at) {
             self.lab.watch_call(call, occasion);
         }

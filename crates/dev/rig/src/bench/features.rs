@@ -1,8 +1,8 @@
 //! The benchmark `features`: each command of `enxame` as a process, on a usual and a tenfold input.
 
 use super::inputs::{self, Files};
-use ::bench::{Figure, Piece};
 use anyhow::{Context, Result, ensure};
+use scenarios::bench::{Figure, Piece};
 use std::fs::{self, File};
 use std::path::Path;
 use std::process::{Command, Stdio};

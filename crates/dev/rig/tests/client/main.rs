@@ -16,4 +16,4 @@ mod run;
 mod tables;
 
 // The crate `bench` has compiled the code of a save. A test that names it reuses that code.
-use ::bench as _;
+use fuzz as _;

@@ -6,7 +6,7 @@ mod earlier;
 mod editors;
 mod recall;
 
-use shell::world::LabConfig;
+use lab::LabConfig;
 use shell::{Desk, DeskInput, TerminalView};
 
 const MACHINE: &str = "node1";

@@ -66,11 +66,13 @@ fn any_command_of_a_solution_is_recalled_as_it_was_run() {
         commands_of_solutions().into_iter().partition(|command| command.contains('\n'));
     println!("{} commands of several lines, {} of one", long.len(), short.len());
     let fresh = desk();
-    for command in [sweep::sample(20, long), sweep::sample(20, short)].concat() {
+    for command in
+        [test_support::sweep::sample(20, long), test_support::sweep::sample(20, short)].concat()
+    {
         let mut desk = fresh.clone();
         paste(&mut desk, &command);
         // The command may still run, or may have turned its machine off.
-        desk.input(DeskInput::Fault(shell::world::Fault::PowerOn(MACHINE.into())));
+        desk.input(DeskInput::Fault(lab::Fault::PowerOn(MACHINE.into())));
         desk.hang_up(MACHINE);
         run_again(&desk, &command);
     }

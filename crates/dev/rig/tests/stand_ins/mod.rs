@@ -1,8 +1,8 @@
 //! Generated cases: whenever a stand-in comes, the swarm ends as if the image had been there.
 
-use dice::Dice;
 use libtest_mimic::Trial;
 use rig::conformance::Case;
+use test_support::dice::Dice;
 
 fn case(seed: u64) -> String {
     let mut dice = Dice::new(seed);
@@ -48,7 +48,7 @@ docker: {release}
 }
 
 pub(crate) fn trials() -> Vec<Trial> {
-    sweep::sample(2, 0..60).into_iter().map(trial).collect()
+    test_support::sweep::sample(2, 0..60).into_iter().map(trial).collect()
 }
 
 fn trial(seed: u64) -> Trial {

@@ -2,7 +2,7 @@
 //! plays at most as many of them as its sample has.
 
 use anyhow::{Result, ensure};
-use sweep::Tier;
+use test_support::sweep::Tier;
 
 use super::Run;
 use super::stage::{Done, counted};
@@ -22,7 +22,9 @@ pub(super) fn test(run: &Run) -> Result<Done> {
     }
     let mut passed = 0;
     for program in PROGRAMS {
-        let count = counted(run.command(program)?.env(sweep::CHANGED, &names).arg("--quiet"))?;
+        let count = counted(
+            run.command(program)?.env(test_support::sweep::CHANGED, &names).arg("--quiet"),
+        )?;
         if !count.is_success {
             run.repeat(&format!("native --program {program}"), Tier::All, &count.failed);
         }
@@ -32,7 +34,7 @@ pub(super) fn test(run: &Run) -> Result<Done> {
     Ok(Done(format!("{passed} tests")))
 }
 
-/// The changed files of some folders, in the form of [`sweep::CHANGED`].
+/// The changed files of some folders, in the form of [`test_support::sweep::CHANGED`].
 pub(super) fn names_in(run: &Run, folders: &[&str]) -> Result<String> {
     match files(run.since.as_deref()) {
         Ok(files) => Ok(names(&files, folders)),

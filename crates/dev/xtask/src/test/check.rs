@@ -6,7 +6,7 @@ use std::collections::BTreeSet;
 use std::path::Path;
 
 use anyhow::Result;
-use sweep::{Sweep, Tier};
+use test_support::sweep::{Sweep, Tier};
 
 use super::programs::{self, Program};
 use super::{Run, changed, chosen, lessons, scripts, wasm};

@@ -4,7 +4,7 @@ use std::path::{Path, PathBuf};
 use std::process::Command;
 
 use anyhow::{Result, ensure};
-use sweep::Tier;
+use test_support::sweep::Tier;
 
 use super::programs::JOURNEYS;
 use super::stage::{Done, counted};
@@ -131,7 +131,7 @@ fn chosen<'n>(run: &Run, mut all: Vec<&'n str>) -> Result<Vec<&'n str>> {
     let (main, published) = (among(&all, &MAIN), among(&all, &NEED_PUBLISHED));
     all.retain(|name| !main.contains(name) && !published.contains(name));
     let files = changed::names_in(run, &["tests/page/e2e/journeys/"])?;
-    Ok([main, sweep::of_changed_files(CHANGED, all, |name| name, &files)].concat())
+    Ok([main, test_support::sweep::of_changed_files(CHANGED, all, |name| name, &files)].concat())
 }
 
 /// The names that hold one of these texts.

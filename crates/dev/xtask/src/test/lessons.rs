@@ -5,7 +5,7 @@ use std::path::{Path, PathBuf};
 
 use anyhow::{Result, ensure};
 use locale::Tongue;
-use sweep::Tier;
+use test_support::sweep::Tier;
 
 use super::Run;
 use super::stage::{Done, quiet};

@@ -22,7 +22,7 @@ use std::process::Command;
 use std::time::{Duration, Instant};
 
 use anyhow::{Context, Result, bail, ensure};
-use sweep::{Sweep, Tier};
+use test_support::sweep::{Sweep, Tier};
 
 use crate::common::{WASM, cargo, say, target_dir};
 use crate::{flags, page, publish, setup, tidy};

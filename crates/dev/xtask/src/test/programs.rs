@@ -8,7 +8,7 @@ use std::time::Instant;
 
 use anyhow::{Context, Result, bail, ensure};
 use serde::Deserialize;
-use sweep::budget;
+use test_support::sweep::budget;
 
 use super::stage::{Count, Done, counted};
 use super::{FEATURES, Run};

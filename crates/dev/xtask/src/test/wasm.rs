@@ -57,7 +57,7 @@ pub(super) fn browser(run: &Run) -> Result<Done> {
 
 /// What the history leads to natively. The test in wasm gets that when it is compiled.
 fn digests(run: &Run) -> Result<String> {
-    output(&mut run.command("enxame-same")?)
+    output(&mut run.command("enxame-digests")?)
 }
 
 fn command(run: &Run) -> Result<Command> {
@@ -67,7 +67,7 @@ fn command(run: &Run) -> Result<Command> {
     command.args(["test", "--target", WASM, "--profile=dev", "--no-fail-fast"]);
     command.args(["--config", &format!("target.{WASM}.runner={runner}")]);
     // With the page's packages, the libraries have the features with which they are built already.
-    command.args(page::PACKAGES.map(|name| format!("-p{name}"))).arg("-penxame-same");
+    command.args(page::PACKAGES.map(|name| format!("-p{name}"))).arg("-penxame-scenarios");
     Ok(command)
 }
 

@@ -10,262 +10,201 @@ use crate::workspace::{Kind, Package, Workspace};
 
 /// Every package of ours, and all of ours it may name. A package missing here is an error.
 const OURS: &[(&str, &[&str])] = &[
-    ("enxame-share", &[]),
-    ("enxame-sweep", &[]),
-    ("enxame-dice", &[]),
-    ("enxame-server", &[]),
-    ("enxame-locale", &[]),
-    ("enxame-template", &[]),
-    ("enxame-sim", &["enxame-sweep"]),
-    ("enxame-raft", &[]),
-    ("enxame-api", &[]),
-    ("enxame-manager", &["enxame-api", "enxame-sim", "enxame-template"]),
-    ("enxame-os", &["enxame-api", "enxame-sim"]),
-    ("enxame-sh", &["enxame-os", "enxame-api", "enxame-sim"]),
-    ("enxame-apps", &["enxame-yaml", "enxame-sh", "enxame-os", "enxame-api"]),
+    ("share", &[]),
+    ("test-support", &[]),
+    ("server", &[]),
+    ("locale", &[]),
+    ("template", &[]),
+    ("sim", &["test-support"]),
+    ("raft", &[]),
+    ("api", &[]),
+    ("manager", &["api", "sim", "template"]),
+    ("os", &["api", "sim"]),
+    ("sh", &["os", "api", "sim"]),
+    ("apps", &["yaml", "sh", "os", "api"]),
+    ("engine", &["apps", "sh", "os", "api", "sim", "template"]),
+    ("node", &["manager", "engine", "os", "raft", "api", "sim"]),
+    ("lab", &["node", "manager", "engine", "os", "raft", "api", "sim"]),
+    ("scenarios", &["shell", "lab", "node", "manager", "raft", "api", "sim"]),
+    ("yaml", &["api", "template"]),
+    ("compose", &["yaml", "api", "template"]),
+    ("docker", &["yaml", "compose", "api", "os", "template"]),
+    ("host", &["lab", "sh", "os", "api"]),
+    ("shell", &["host", "docker", "compose", "lab", "sh", "os", "api"]),
+    ("passage", &["locale"]),
+    ("course", &["passage", "locale"]),
     (
-        "enxame-engine",
-        &["enxame-apps", "enxame-sh", "enxame-os", "enxame-api", "enxame-sim", "enxame-template"],
-    ),
-    (
-        "enxame-node",
+        "lesson",
         &[
-            "enxame-manager",
-            "enxame-engine",
-            "enxame-os",
-            "enxame-raft",
-            "enxame-api",
-            "enxame-sim",
+            "host",
+            "passage",
+            "os",
+            "rehearsal",
+            "course",
+            "shell",
+            "docker",
+            "lab",
+            "api",
+            "locale",
+        ],
+    ),
+    ("rehearsal", &["shell", "compose", "yaml", "lab", "api", "locale"]),
+    (
+        "author",
+        &["host", "passage", "course", "lesson", "shell", "docker", "lab", "api", "locale", "yaml"],
+    ),
+    ("grading", &["author", "passage", "course", "lesson", "shell", "lab", "api", "locale"]),
+    // Only its tests name `fuzz`, for the code that saves a lab.
+    (
+        "rig",
+        &[
+            "author",
+            "course",
+            "rehearsal",
+            "lesson",
+            "shell",
+            "docker",
+            "scenarios",
+            "lab",
+            "api",
+            "sim",
+            "locale",
+            "fuzz",
         ],
     ),
     (
-        "enxame-lab",
+        "fuzz",
         &[
-            "enxame-node",
-            "enxame-manager",
-            "enxame-engine",
-            "enxame-os",
-            "enxame-raft",
-            "enxame-api",
-            "enxame-sim",
+            "rig",
+            "scenarios",
+            "author",
+            "lesson",
+            "shell",
+            "docker",
+            "compose",
+            "lab",
+            "api",
+            "sim",
+            "locale",
+            "host",
         ],
     ),
     (
-        "enxame-cases",
-        &["enxame-lab", "enxame-node", "enxame-manager", "enxame-raft", "enxame-api", "enxame-sim"],
-    ),
-    ("enxame-yaml", &["enxame-api", "enxame-template"]),
-    ("enxame-compose", &["enxame-yaml", "enxame-api", "enxame-template"]),
-    (
-        "enxame-docker",
-        &["enxame-yaml", "enxame-compose", "enxame-api", "enxame-os", "enxame-template"],
-    ),
-    (
-        "enxame-shell",
-        &["enxame-docker", "enxame-compose", "enxame-lab", "enxame-sh", "enxame-os", "enxame-api"],
-    ),
-    ("enxame-passage", &["enxame-locale"]),
-    ("enxame-course", &["enxame-passage", "enxame-locale"]),
-    (
-        "enxame-lesson",
+        "runner",
         &[
-            "enxame-passage",
-            "enxame-os",
-            "enxame-rehearsal",
-            "enxame-course",
-            "enxame-shell",
-            "enxame-docker",
-            "enxame-lab",
-            "enxame-api",
-            "enxame-locale",
+            "grading",
+            "server",
+            "passage",
+            "rehearsal",
+            "rig",
+            "author",
+            "locale",
+            "course",
+            "lesson",
+            "shell",
+            "docker",
+            "lab",
+            "api",
+            "host",
+        ],
+    ),
+    ("wire", &["grading", "rehearsal", "author", "locale", "lesson", "shell", "lab", "api"]),
+    ("web-common", &["wire", "author", "course", "lesson", "shell", "lab", "api", "locale"]),
+    // Only its tests can name `runner`, which does not compile for a browser.
+    (
+        "simulator",
+        &[
+            "web-common",
+            "grading",
+            "runner",
+            "docker",
+            "wire",
+            "passage",
+            "rehearsal",
+            "course",
+            "author",
+            "locale",
+            "lesson",
+            "shell",
+            "lab",
+            "api",
         ],
     ),
     (
-        "enxame-rehearsal",
+        "page",
         &[
-            "enxame-shell",
-            "enxame-compose",
-            "enxame-yaml",
-            "enxame-lab",
-            "enxame-api",
-            "enxame-locale",
+            "web-common",
+            "grading",
+            "wire",
+            "rehearsal",
+            "course",
+            "author",
+            "locale",
+            "lesson",
+            "shell",
+            "lab",
+            "api",
         ],
     ),
-    (
-        "enxame-author",
-        &[
-            "enxame-passage",
-            "enxame-course",
-            "enxame-lesson",
-            "enxame-shell",
-            "enxame-docker",
-            "enxame-lab",
-            "enxame-api",
-            "enxame-locale",
-            "enxame-yaml",
-        ],
-    ),
-    (
-        "enxame-rig",
-        &[
-            "enxame-course",
-            "enxame-rehearsal",
-            "enxame-author",
-            "enxame-lesson",
-            "enxame-shell",
-            "enxame-docker",
-            "enxame-compose",
-            "enxame-cases",
-            "enxame-lab",
-            "enxame-api",
-            "enxame-sim",
-            "enxame-locale",
-            "enxame-bench",
-        ],
-    ),
-    (
-        "enxame-runner",
-        &[
-            "enxame-server",
-            "enxame-passage",
-            "enxame-rehearsal",
-            "enxame-rig",
-            "enxame-author",
-            "enxame-locale",
-            "enxame-course",
-            "enxame-lesson",
-            "enxame-shell",
-            "enxame-docker",
-            "enxame-lab",
-            "enxame-api",
-        ],
-    ),
-    (
-        "enxame-wire",
-        &[
-            "enxame-rehearsal",
-            "enxame-course",
-            "enxame-author",
-            "enxame-locale",
-            "enxame-lesson",
-            "enxame-shell",
-            "enxame-lab",
-            "enxame-api",
-        ],
-    ),
-    (
-        "enxame-simulator",
-        &[
-            // Only the tests can name it, since it does not compile for a browser.
-            "enxame-runner",
-            "enxame-docker",
-            "enxame-wire",
-            "enxame-passage",
-            "enxame-rehearsal",
-            "enxame-course",
-            "enxame-author",
-            "enxame-locale",
-            "enxame-lesson",
-            "enxame-shell",
-            "enxame-lab",
-            "enxame-api",
-        ],
-    ),
-    (
-        "enxame-page",
-        &[
-            "enxame-wire",
-            "enxame-rehearsal",
-            "enxame-course",
-            "enxame-author",
-            "enxame-locale",
-            "enxame-lesson",
-            "enxame-shell",
-            "enxame-lab",
-            "enxame-api",
-        ],
-    ),
-    (
-        "enxame-xtask",
-        &["enxame-server", "enxame-sweep", "enxame-course", "enxame-passage", "enxame-locale"],
-    ),
-    ("enxame-publish", &["enxame-xtask", "enxame-server", "enxame-course", "enxame-locale"]),
-    ("enxame-e2e", &["enxame-course", "enxame-xtask"]),
-    ("enxame-same", &["enxame-shell", "enxame-cases", "enxame-lab", "enxame-sim", "enxame-api"]),
-    ("enxame-unpacker", &[]),
-    ("enxame-wasm-runner", &[]),
-    (
-        "enxame-bench",
-        &["enxame-shell", "enxame-cases", "enxame-lab", "enxame-manager", "enxame-api"],
-    ),
+    ("xtask", &["server", "test-support", "course", "passage", "locale"]),
+    ("publish", &["xtask", "server", "course", "locale"]),
+    ("e2e", &["course", "xtask"]),
+    ("unpacker", &[]),
+    ("wasm-runner", &[]),
 ];
 
 /// Anyone may name it, as anyone may name `std`.
-const COMMON: &str = "enxame-share";
+const COMMON: &str = "share";
 
-/// Any tests may name these.
-const FOR_TESTS: [&str; 2] = ["enxame-sweep", DICE];
+/// Any tests may name it.
+const FOR_TESTS: &str = "test-support";
 
-/// It is not published, so it is named without a version.
-const DICE: &str = "enxame-dice";
+/// Only tests name it and it is not published, so it has no version.
+const FUZZ: &str = "fuzz";
+
+/// The tables leave this out of the names of our packages.
+const PREFIX: &str = "enxame-";
 
 /// What is simulated: its outcome depends on inputs and seeds alone.
 const SIMULATION: &[&str] = &[
-    "enxame-share",
-    "enxame-template",
-    "enxame-sim",
-    "enxame-raft",
-    "enxame-api",
-    "enxame-manager",
-    "enxame-os",
-    "enxame-sh",
-    "enxame-apps",
-    "enxame-engine",
-    "enxame-node",
-    "enxame-lab",
-    "enxame-docker",
-    "enxame-shell",
-    "enxame-lesson",
-    "enxame-rehearsal",
-    "enxame-author",
+    "share",
+    "template",
+    "sim",
+    "raft",
+    "api",
+    "manager",
+    "os",
+    "sh",
+    "apps",
+    "engine",
+    "node",
+    "lab",
+    "docker",
+    "host",
+    "shell",
+    "lesson",
+    "rehearsal",
+    "author",
+    "grading",
 ];
 
 /// Packages of others that only some of ours may name outside of tests, and why.
 const RESERVED: [(&[&str], &[&str], &str); 7] = [
-    (&["rand", "rand_pcg", "rand_core"], &["enxame-sim"], "streams come from `sim`"),
-    (&["yew", "gloo", "web-sys"], &["enxame-page"], "only a page has a document"),
+    (&["rand", "rand_pcg", "rand_core"], &["sim"], "streams come from `sim`"),
+    (&["yew", "gloo", "web-sys"], &["page"], "only a page has a document"),
     (
         &["gloo-timers", "js-sys", "wasm-bindgen", "wasm-bindgen-futures"],
-        &[
-            "enxame-page",
-            "enxame-simulator",
-            "enxame-wire",
-            "enxame-unpacker",
-            "enxame-bench",
-            "enxame-lesson",
-        ],
+        &["page", "simulator", "web-common", "unpacker", "scenarios", "lesson"],
         "only the page's programs may touch a browser; a benchmark asks it for the time, and \
          `lesson` for Unicode normalization",
     ),
-    (&["pulldown-cmark"], &["enxame-lesson"], "only lessons are Markdown"),
+    (&["pulldown-cmark"], &["lesson"], "only lessons are Markdown"),
     (
         &["anyhow"],
-        &[
-            "enxame-runner",
-            "enxame-rig",
-            "enxame-xtask",
-            "enxame-publish",
-            "enxame-e2e",
-            "enxame-server",
-            "enxame-wasm-runner",
-        ],
+        &["runner", "rig", "fuzz", "xtask", "publish", "e2e", "server", "wasm-runner"],
         "a library's errors are types",
     ),
-    (
-        &["clap", "libtest-mimic"],
-        &["enxame-runner", "enxame-rig"],
-        "only the native program has flags",
-    ),
+    (&["clap", "libtest-mimic"], &["runner", "rig", "fuzz"], "only the native program has flags"),
     (&["raft"], &[], "raft-rs is an oracle for tests, too heavy to ship"),
 ];
 
@@ -283,14 +222,15 @@ pub(super) fn check() -> Result<Vec<Finding>> {
     }
     let mut tree = cargo();
     tree.args(["tree", "--target", WASM, "--edges=normal", "--prefix=none"]);
-    tree.args(SIMULATION.iter().flat_map(|name| ["--package", name]));
+    tree.args(SIMULATION.iter().flat_map(|name| ["--package".to_owned(), [PREFIX, name].concat()]));
     carried(&output(&mut tree)?, &mut findings);
     Ok(findings)
 }
 
 /// The dependencies that one of our packages names.
 fn direct(Package { name, dependencies, .. }: &Package, findings: &mut Vec<Finding>) {
-    let Some((_, allowed)) = OURS.iter().find(|(ours, _)| ours == name) else {
+    let own = name.trim_start_matches(PREFIX);
+    let Some((_, allowed)) = OURS.iter().find(|(ours, _)| *ours == own) else {
         let text = "is not in the table of packages (crates/dev/xtask/src/tidy/dependencies.rs)";
         findings.push(Finding::error(name, text));
         return;
@@ -298,17 +238,18 @@ fn direct(Package { name, dependencies, .. }: &Package, findings: &mut Vec<Findi
     for dependency in dependencies {
         let other = dependency.name.as_str();
         let for_tests = dependency.kind == Some(Kind::Dev);
-        let is_free = other == name || other == COMMON || (for_tests && FOR_TESTS.contains(&other));
-        if other.starts_with("enxame-") && !is_free && !allowed.contains(&other) {
+        let ours = other.strip_prefix(PREFIX);
+        let is_free = |ours| ours == own || ours == COMMON || (for_tests && ours == FOR_TESTS);
+        if ours.is_some_and(|ours| !is_free(ours) && !allowed.contains(&ours)) {
             let text = format!("must not know {other}; it may know: {}", allowed.join(" "));
             findings.push(Finding::error(name, text));
         }
-        if other.starts_with("enxame-") && other != DICE && !dependency.req.starts_with('=') {
+        if ours.is_some_and(|ours| ours != FUZZ) && !dependency.req.starts_with('=') {
             let text = format!("must name the exact version of {other}, for `cargo package`");
             findings.push(Finding::error(name, text));
         }
         for (theirs, users, why) in RESERVED {
-            if theirs.contains(&other) && !users.contains(&name.as_str()) && !for_tests {
+            if theirs.contains(&other) && !users.contains(&own) && !for_tests {
                 findings.push(Finding::error(name, format!("must not name {other}: {why}")));
             }
         }
@@ -360,7 +301,7 @@ mod tests {
     fn each_rule_is_found() {
         for (name, other, words) in [
             ("enxame-sim", "enxame-lab", "must not know enxame-lab"),
-            ("enxame-lab", "enxame-sweep", "must not know enxame-sweep"),
+            ("enxame-lab", "enxame-test-support", "must not know enxame-test-support"),
             ("enxame-api", "getrandom", "carries getrandom"),
             ("enxame-lab", "rand", "must not name rand"),
             ("enxame-new", "serde", "not in the table"),

@@ -5,7 +5,7 @@ mod names;
 mod read;
 
 pub use names::is_system_file;
-pub(crate) use read::{Entry, Room, entries};
+pub use read::{Entry, Room, entries};
 
 use crate::omission::Reason;
 use miniz_oxide::deflate::compress_to_vec;
@@ -13,7 +13,7 @@ use rawzip::{CompressionMethod, DataDescriptorOutput, ZipArchiveWriter};
 use std::io::Write;
 
 /// The most bytes that one file of an archive unpacks to.
-pub(crate) const MOST_EACH: usize = 32_000_000;
+pub const MOST_EACH: usize = 32_000_000;
 
 /// A file's path, and its bytes or why they cannot be read.
 pub type Unpacked = (String, Result<Vec<u8>, String>);

@@ -11,12 +11,12 @@ use rawzip::{CompressionMethod, ZipArchive, ZipFileHeaderRecord, ZipSliceArchive
 const MOST_GROWTH: usize = 256_000_000;
 
 /// The bytes that may still be read from an archive, so that a small one cannot fill the memory.
-pub(crate) struct Room {
+pub struct Room {
     left: usize,
 }
 
 impl Room {
-    pub(crate) const fn of(archive: &[u8]) -> Self {
+    pub const fn of(archive: &[u8]) -> Self {
         Self { left: archive.len().saturating_add(MOST_GROWTH) }
     }
 
@@ -27,9 +27,9 @@ impl Room {
 }
 
 /// A file or a folder of an archive.
-pub(crate) struct Entry<'z> {
+pub struct Entry<'z> {
     /// A folder's path ends in a slash.
-    pub(crate) path: String,
+    pub path: String,
     packed: Result<Packed<'z>, Reason>,
 }
 
@@ -43,7 +43,7 @@ struct Packed<'z> {
 }
 
 /// The entries of an archive, or a sentence if its directory cannot be read.
-pub(crate) fn entries(bytes: &[u8]) -> Result<Vec<Entry<'_>>, String> {
+pub fn entries(bytes: &[u8]) -> Result<Vec<Entry<'_>>, String> {
     let damaged = |_| say!("class.file.bad-zip");
     let archive = ZipArchive::from_slice(bytes).map_err(damaged)?;
     let mut entries = Vec::new();
@@ -86,12 +86,12 @@ impl<'z> Packed<'z> {
 
 impl Entry<'_> {
     /// The bytes that it takes in the archive.
-    pub(crate) fn packed_size(&self) -> usize {
+    pub fn packed_size(&self) -> usize {
         self.packed.map_or(0, |packed| packed.bytes.len())
     }
 
     /// The [`FIRST_BYTES`] of a longer file, if they can be read. No checksum covers them.
-    pub(crate) fn first_bytes(&self) -> Option<Vec<u8>> {
+    pub fn first_bytes(&self) -> Option<Vec<u8>> {
         let Packed { bytes, is_deflated, .. } = self.packed.ok()?;
         if !is_deflated {
             return bytes.get(..FIRST_BYTES).map(<[u8]>::to_vec);
@@ -103,7 +103,7 @@ impl Entry<'_> {
     }
 
     /// The whole file, unless it has more than `most` bytes.
-    pub(crate) fn read(&self, most: usize, room: &mut Room) -> Result<Vec<u8>, Reason> {
+    pub fn read(&self, most: usize, room: &mut Room) -> Result<Vec<u8>, Reason> {
         let Packed { bytes, is_deflated, size, checksum } = self.packed?;
         if size > most {
             return Err(Reason::TooLarge { most });

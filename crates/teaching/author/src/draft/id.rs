@@ -14,7 +14,7 @@ pub(crate) fn own_id(title: &str) -> String {
 }
 
 /// Whether a file of our course has or had this name. Each of our lessons is named after its id.
-pub(crate) fn is_taken(file: &str) -> bool {
+pub fn is_taken(file: &str) -> bool {
     if is_file_name(file) || is_common(file) {
         return true;
     }

@@ -2,13 +2,13 @@
 //! proves.
 
 pub(crate) mod changes;
-pub(crate) mod id;
+pub mod id;
 pub(crate) mod names;
 pub(crate) mod ran;
 pub(crate) mod recipes;
 pub(crate) mod shape;
 pub(crate) mod stage;
-pub(crate) mod write;
+pub mod write;
 
 use crate::proof;
 use api::Release;

@@ -110,7 +110,7 @@ pub(crate) fn short_line(text: &str) -> Option<&str> {
 }
 
 /// A word for a lesson's or a step's id: small letters, figures and `-`.
-pub(crate) fn id(text: &str) -> String {
+pub fn id(text: &str) -> String {
     let mut out = String::new();
     for c in lesson::checks::eval::bare(text).to_lowercase().chars() {
         if c.is_ascii_alphanumeric() {

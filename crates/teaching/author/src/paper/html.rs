@@ -11,7 +11,7 @@ pub fn page(title: &str, lang: &str, all: &[Block]) -> String {
 }
 
 /// A page with more style than the usual one, around a body that is HTML already.
-pub(crate) fn document(title: &str, lang: &str, style: &str, body: &str) -> String {
+pub fn document(title: &str, lang: &str, style: &str, body: &str) -> String {
     let lang = if lang.is_empty() { locale::Tongue::default().tag() } else { lang };
     format!(
         "<!doctype html>\n<html lang=\"{}\">\n<head>\n<meta charset=\"utf-8\">\n\
@@ -22,7 +22,7 @@ pub(crate) fn document(title: &str, lang: &str, style: &str, body: &str) -> Stri
     )
 }
 
-pub(crate) fn blocks(all: &[Block]) -> String {
+pub fn blocks(all: &[Block]) -> String {
     all.iter().map(block).collect()
 }
 

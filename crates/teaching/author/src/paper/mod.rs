@@ -2,7 +2,7 @@
 //! hints and solutions. The lab plays it once, so names and ids in the text are real ones.
 
 mod article;
-pub(crate) mod html;
+pub mod html;
 mod markdown;
 pub(crate) mod pages;
 
@@ -134,7 +134,7 @@ fn remark(text: String) -> Block {
     Block::Paragraph(vec![Inline::Emphasis(vec![Inline::Text(text)])])
 }
 
-pub(crate) fn heading(level: u8, text: &str) -> Block {
+pub fn heading(level: u8, text: &str) -> Block {
     Block::Heading(level, vec![Inline::Text(text.to_owned())])
 }
 

@@ -67,7 +67,9 @@ fn every_lesson_comes_out_as_it_went_in() {
 
 #[test]
 fn a_reworded_lesson_differs_in_those_lines_alone() {
-    let ours = sweep::sample(2, course::lessons()).into_iter().map(|(_, text)| text.to_owned());
+    let ours = test_support::sweep::sample(2, course::lessons())
+        .into_iter()
+        .map(|(_, text)| text.to_owned());
     for text in ours.chain(savings(&by_hand())) {
         for step in 0..ids(&text).len() {
             let mut recording = Recording::open(&text).unwrap();
@@ -90,7 +92,9 @@ fn a_reworded_lesson_differs_in_those_lines_alone() {
 
 #[test]
 fn a_step_moves_and_goes_with_all_that_is_its_own() {
-    let ours = sweep::sample(2, course::lessons()).into_iter().map(|(_, text)| text.to_owned());
+    let ours = test_support::sweep::sample(2, course::lessons())
+        .into_iter()
+        .map(|(_, text)| text.to_owned());
     for text in ours.chain(savings(&by_hand())).filter(|text| ids(text).len() > 1) {
         let shape = |text: &str| {
             let (lesson, found) = Lesson::read("", text);
@@ -168,7 +172,7 @@ fn a_step_is_added_to_each_night() {
 
 /// The solutions bring a lab to the end of each file.
 fn add_a_step_to(files: impl Iterator<Item = (&'static str, &'static str)>) {
-    for (file, text) in sweep::sample(1, files) {
+    for (file, text) in test_support::sweep::sample(1, files) {
         let mut recording = Recording::open(text).unwrap();
         let mut teacher = Teacher::in_work(recording.insert_step(usize::MAX).expect(file));
         let machine = teacher.desk.view().machines.iter().find(|machine| machine.powered);
@@ -292,7 +296,7 @@ impl Editor {
 
 #[test]
 fn random_edits_lose_no_typed_field() {
-    for seed in sweep::sample(3, 0..100_u64) {
+    for seed in test_support::sweep::sample(3, 0..100_u64) {
         let mut teacher = Teacher::new(0, 1);
         let mut recording = teacher.start_after("");
         teacher.step(&mut recording, &script("docker volume create v")).unwrap();

@@ -332,7 +332,7 @@ fn exercises_take_other_right_ways_and_refuse_wrong_ones() {
         quorum,
         broken_stack,
     ];
-    for exercise in sweep::sample(1, exercises) {
+    for exercise in test_support::sweep::sample(1, exercises) {
         exercise();
     }
 }
@@ -358,7 +358,7 @@ fn a_value_is_named_in_the_words_of_any_language() {
 #[test]
 fn every_line_of_the_course_can_be_freed() {
     let mut count = 0;
-    for (file, text) in sweep::sample(3, course::lessons()) {
+    for (file, text) in test_support::sweep::sample(3, course::lessons()) {
         let lesson = Lesson::parse(file, text).unwrap();
         let lines = lesson.steps.iter().flat_map(|step| &step.check.lines);
         let claims = Vec::from_iter(lines.map(|line| line.source.as_str()));

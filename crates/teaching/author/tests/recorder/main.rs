@@ -88,7 +88,11 @@ fn proven(text: &str, extent: Extent) -> Lesson {
 
 /// Only the whole sweep has time to try the tricks on a lesson whose tasks keep failing.
 fn affordable_extent() -> Extent {
-    if sweep::Sweep::asked().tier == sweep::Tier::All { Extent::Whole } else { Extent::OneDraw }
+    if test_support::sweep::Sweep::asked().tier == test_support::sweep::Tier::All {
+        Extent::Whole
+    } else {
+        Extent::OneDraw
+    }
 }
 
 /// Whether a way passes a lesson's first step.

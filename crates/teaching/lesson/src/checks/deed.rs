@@ -37,7 +37,7 @@ fn is_quoted(words: &[String], pattern: &str) -> bool {
         return false;
     };
     let program = program.rsplit('/').next().unwrap_or(program);
-    match rest.split_once(' ').map(|(first, _)| first).filter(|first| shell::is_program(first)) {
+    match rest.split_once(' ').map(|(first, _)| first).filter(|first| host::is_program(first)) {
         Some(meant) if meant == program => false,
         Some(meant) if CARRIERS.contains(&program) => {
             let mut inner = words.iter().flat_map(|word| word.split(' '));

@@ -26,8 +26,9 @@ pub(crate) fn noted_error(command: &Finished) -> Option<String> {
 #[cfg(test)]
 mod tests {
     use super::*;
+    use lab::LabConfig;
     use shell::browser::Content;
-    use shell::{Browse, Desk, DeskInput, world::LabConfig};
+    use shell::{Browse, Desk, DeskInput};
 
     const WORDS: &str = "a etapa foi pulada: qual imagem? / which image?";
 

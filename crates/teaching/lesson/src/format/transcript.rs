@@ -115,7 +115,7 @@ pub fn parse_verb(text: &str) -> Result<Verb, BadVerb> {
     };
     let port = |make: fn(String, u16) -> Verb| {
         if let [machine, port] = args.as_slice()
-            && let Some(port) = shell::port_number(port)
+            && let Some(port) = host::port_number(port)
         {
             return Ok(make((*machine).to_owned(), port));
         }

@@ -89,7 +89,7 @@ fn neither_a_lesson_nor_an_exam_remarks() {
 fn no_solution_of_our_nights_gets_a_remark() {
     let nights =
         course::lessons().filter(|(_, text)| course::field(text, "clues").as_deref() == Some("no"));
-    for (file, text) in sweep::named(1, nights, |(file, _)| file) {
+    for (file, text) in test_support::sweep::named(1, nights, |(file, _)| file) {
         let night = Lesson::parse(file, text).unwrap();
         for seed in night.setups() {
             solves_without_remark(&Playthrough::new(&night, seed), file);

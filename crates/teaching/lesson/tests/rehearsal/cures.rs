@@ -2,8 +2,8 @@
 //! does not do, and the writers are counted from the cured text alone.
 
 use crate::{cured, on};
-use dice::Dice;
 use rehearsal::Code;
+use test_support::dice::Dice;
 
 const SITES: &[&str] = &["nginx:1.27", "nginx:1.27-alpine", "httpd:2.4", "ana/loja"];
 
@@ -87,7 +87,7 @@ fn ways_to_two_writers(text: &str) -> usize {
 fn no_cure_makes_anything_worse() {
     let mut proven = 0;
     // Every run plays the first two seeds, so the range begins at a cheap pair.
-    let seeds = sweep::sample(2, 2..62);
+    let seeds = test_support::sweep::sample(2, 2..62);
     for &seed in &seeds {
         let mut dice = Dice::new(seed);
         let (text, shape) = (file(&mut dice), dice.pick(&[(1, 1), (1, 2), (1, 3)]));

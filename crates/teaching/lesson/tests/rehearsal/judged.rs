@@ -52,7 +52,7 @@ const FILES: [Row; 17] = [
 
 #[test]
 fn each_file_has_its_findings_and_their_cures() {
-    for (name, shape, fails, wanted) in sweep::each(FILES) {
+    for (name, shape, fails, wanted) in test_support::sweep::each(FILES) {
         let rehearsal = cured(on(shape, &stack(&format!("judged/{name}"))));
         let all = &rehearsal.report().findings;
         assert_eq!(all.iter().any(|it| it.fails(Level::Serious)), fails, "{name}");

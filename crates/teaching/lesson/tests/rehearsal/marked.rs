@@ -25,7 +25,7 @@ fn each_file_gives_the_result_on_its_top() {
     let folder = concat!(env!("CARGO_MANIFEST_DIR"), "/../../../tests/docker/stacks/marked");
     let entries = std::fs::read_dir(folder).expect("the folder");
     let names = BTreeSet::from_iter(entries.map(|entry| entry.expect("a file").file_name()));
-    for name in sweep::sample(8, names) {
+    for name in test_support::sweep::sample(8, names) {
         let file = input(&format!("marked/{}", name.display()));
         let machines = match mark(&file, "cluster") {
             None => 3,

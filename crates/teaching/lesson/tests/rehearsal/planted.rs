@@ -104,7 +104,7 @@ fn diagnoses(desk: &mut Desk) -> Vec<Diagnosis> {
 
 #[test]
 fn a_working_stack_gets_no_complaint() {
-    for (name, ..) in sweep::sample(4, STACKS) {
+    for (name, ..) in test_support::sweep::sample(4, STACKS) {
         let mut desk = lab(api::Release::NEWEST, &stack(name));
         run(&mut desk, "docker stack deploy -c stack.yml loja");
         assert_eq!(diagnoses(&mut desk), [], "{name}");
@@ -117,7 +117,7 @@ fn a_planted_fault_is_named_at_its_line_and_nothing_else_is_blamed() {
     for (number, fault) in faults(&input("faults.txt")).iter().enumerate() {
         let mut stacks = STACKS;
         stacks.rotate_left(number % STACKS.len());
-        for (name, service) in sweep::sample(1, stacks) {
+        for (name, service) in test_support::sweep::sample(1, stacks) {
             let release = api::Release::ALL[(number + count) % api::Release::ALL.len()];
             let mut text = stack(name);
             if fault.kind == Unhealthy {

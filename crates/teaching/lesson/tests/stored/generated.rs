@@ -2,11 +2,11 @@
 
 use crate::samples::samples;
 use api::Release;
-use dice::Dice;
 use lesson::Work;
 use lesson::format::link::WorkError;
 use lesson::work::stored::{FORMAT, StoredHead};
 use lesson::work::{Act, Date, Head, Record, Sense, Student, all_from_text, all_to_text};
+use test_support::dice::Dice;
 
 const TEXTS: [&str; 5] = ["a", "pão \"de\" queijo", "\\u0000 </script>", "🐝", "<keys>"];
 
@@ -55,7 +55,7 @@ fn work(dice: &mut Dice) -> Work {
 
 #[test]
 fn generated_works_come_back_from_a_file_and_from_browser_storage() {
-    for seed in sweep::sample(100, 0..2000) {
+    for seed in test_support::sweep::sample(100, 0..2000) {
         let mut dice = Dice::new(seed);
         let works = vec![work(&mut dice), work(&mut dice)];
         assert_eq!(all_from_text(&all_to_text(works.clone())).as_ref(), Ok(&works), "{seed}");
@@ -72,7 +72,7 @@ fn generated_works_come_back_from_a_file_and_from_browser_storage() {
 
 #[test]
 fn truncated_damaged_and_future_works_are_refused() {
-    for seed in sweep::sample(100, 0..2000) {
+    for seed in test_support::sweep::sample(100, 0..2000) {
         let mut dice = Dice::new(seed);
         let text = all_to_text(vec![work(&mut dice)]);
         let cut = text.floor_char_boundary(dice.index(text.len()));

@@ -1,8 +1,8 @@
 //! Quoting and outlining a line agree with the shell that runs it.
 
 use crate::host::Host;
-use dice::Dice;
 use sh::{Options, Outline, quote};
+use test_support::dice::Dice;
 
 const SIGNS: &str = "ab1 \t'\"\\$`|&;<>()*?[]{},~#!=-çã🐳";
 

@@ -4,7 +4,7 @@ use crate::lessons::{self, Stretch, course};
 use course::Topics;
 use lesson::format::course::{Route, Term};
 use lesson::format::unicode::without_accents;
-use wire::lessons::Listed;
+use web_common::lessons::Listed;
 
 const MOST_RESULTS: usize = 10;
 

@@ -7,7 +7,7 @@ use crate::shared::{Mode, Speed};
 use crate::widgets::{coloured, icon, send};
 use lab::{Flight, RaftSays, SwarmView, View};
 use locale::{Tongue, say, text};
-use wire::managers::{manager_groups, managers_up};
+use web_common::managers::{manager_groups, managers_up};
 use yew::prelude::*;
 
 pub(super) struct RaftLine {

@@ -13,8 +13,8 @@ use api::{Availability, Protocol};
 use lab::RaftRole;
 use locale::say;
 use shell::DeskInput;
+use web_common::managers::{Seat, Timer};
 use wire::Picked;
-use wire::managers::{Seat, Timer};
 use yew::prelude::*;
 
 /// The signs that the machines have on their terminals' tabs too.

@@ -5,7 +5,7 @@ use crate::map::pane::Props;
 use crate::map::shapes::{circle, group, path, rect, starred, text};
 use lab::{Flight, Machine, RaftRole, RaftSays};
 use locale::text;
-use wire::managers::Seat;
+use web_common::managers::Seat;
 use yew::prelude::*;
 
 /// The way of a message from one card's upper edge to another's.

@@ -2,7 +2,7 @@
 
 use super::{Area, Ink, Word, to_u32};
 use crate::picture::{Lane, Port, Shelf, Unit, Volume};
-use wire::managers::Seat;
+use web_common::managers::Seat;
 
 /// The height of a line of words.
 pub(super) const LINE: u32 = 14;

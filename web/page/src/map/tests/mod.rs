@@ -42,7 +42,7 @@ const ROUNDS: usize = 5;
 
 #[test]
 fn any_cluster_is_legible_and_true() {
-    for seed in sweep::sample(6, 0..300) {
+    for seed in test_support::sweep::sample(6, 0..300) {
         println!("seed {seed}");
         let mut cluster = Cluster::drawn(seed);
         for _ in 0..ROUNDS {

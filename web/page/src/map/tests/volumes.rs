@@ -67,7 +67,7 @@ fn change_something(cluster: &mut Cluster, machines: u32) {
 
 #[test]
 fn the_drawn_volumes_agree_with_docker_volume_ls_on_each_machine() {
-    for seed in sweep::sample(2, 0..60) {
+    for seed in test_support::sweep::sample(2, 0..60) {
         let machines = [3, 2, 6, 9][seed as usize % 4];
         let mut cluster = Cluster::of(1, machines).seeded(seed);
         cluster.run(DATABASE);

@@ -16,7 +16,7 @@ mod teacher;
 use super::device::{BROWSER, Browser};
 use super::portfolio::{InHand, Owner};
 use super::{Attempts, Journal, Open, Save, Seat, Slot};
-use author::class::{Choice, Class, Report};
+use grading::{Choice, Class, Report};
 use lab::at_once;
 use lesson::work::{self, Student};
 use lesson::{Lesson, Work};
@@ -437,7 +437,7 @@ fn play(seed: u64) -> Term {
 fn the_home_shows_what_is_handed_in_and_no_grade_falls_or_becomes_anothers() {
     // In term 1663, a full storage has room for the acts but not for the record. In term 209,
     // a student leaves a fork in which he has undone everything.
-    for seed in [1663, 209].into_iter().chain(sweep::sample(20, 0..2000)) {
+    for seed in [1663, 209].into_iter().chain(test_support::sweep::sample(20, 0..2000)) {
         play(seed);
     }
 }
@@ -464,7 +464,7 @@ fn truthfully_graded(mut class: Class) -> Report {
 #[test]
 fn the_real_grader_counts_what_the_home_shows() {
     let mut steps = 0;
-    for seed in sweep::sample(3, 0..60) {
+    for seed in test_support::sweep::sample(3, 0..60) {
         let term = play(seed);
         let Some(seat) = Seat::of(&student(0)) else { continue };
         let mut class = Class::default();

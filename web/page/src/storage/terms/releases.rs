@@ -65,7 +65,7 @@ fn every_release_keeps_its_steps_wherever_the_sorting_is_cut_short() {
         BROWSER.with_borrow_mut(|browser| browser.writes_left = Some(u32::MAX));
         at_once(seat.tidy(&|_| false));
         let writes = u32::MAX - BROWSER.with_borrow(|browser| browser.writes_left.unwrap());
-        for cut in sweep::sample(4, 0..=writes) {
+        for cut in test_support::sweep::sample(4, 0..=writes) {
             BROWSER.set(browser.clone());
             for writes_left in [Some(cut), None] {
                 BROWSER.with_borrow_mut(|browser| browser.writes_left = writes_left);

@@ -2,8 +2,7 @@
 
 use super::tags::{SCROLLS, folded, of, tag, text, with};
 use crate::shared::ONLY_LOOK;
-use author::Graded;
-use author::class::{Row, TrailLine};
+use grading::{Graded, Row, TrailLine};
 use lesson::player::Failure;
 use locale::{Tongue, say, text};
 use yew::prelude::*;

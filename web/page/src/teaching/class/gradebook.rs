@@ -3,7 +3,7 @@
 use super::attempt::attempt;
 use super::tags::{of, table, tag, text, tr, with};
 use crate::widgets::yes;
-use author::class::{Cell, Report, StudentRow};
+use grading::{Cell, Report, StudentRow};
 use locale::{Tongue, text};
 use share::Rc;
 use std::collections::BTreeSet;

@@ -8,7 +8,7 @@ mod tags;
 use super::Action;
 use crate::shared::{DropTarget, Intent, Screen};
 use crate::widgets::{chooser, on_submit, send};
-use author::class::{Decimal, InputFile, Report, Row, Sheet};
+use grading::{Decimal, InputFile, Report, Row, Sheet};
 use locale::{Tongue, say, text};
 use share::Rc;
 use tags::{folded, of, tag, text, with};

@@ -3,7 +3,7 @@
 use super::tags::{SCROLLS, folded, tag, text};
 use crate::teaching::Action;
 use crate::widgets::{send, yes};
-use author::class::{Change, Choice, Question};
+use grading::{Change, Choice, Question};
 use locale::{Tongue, say, text};
 use wire::ClassInput;
 use yew::prelude::*;

@@ -8,7 +8,7 @@ use super::tasks::{demand, is_wanted, service_of};
 use crate::open_lab::election::leader;
 use api::{Node, NodeState, Task, TaskState};
 use lab::{Lab, SwarmView, View, VolumeContents};
-use wire::managers::{Seat, managers_up, seats};
+use web_common::managers::{Seat, managers_up, seats};
 
 pub(crate) fn holds(change: &Change, lab: &Lab) -> bool {
     let view = lab.view();

@@ -29,7 +29,7 @@ use journal::{Change, Event, Journal};
 use lab::{Lab, Machine, Note, SwarmView, TraceEvent};
 use lesson::Player;
 use share::Rc;
-use wire::managers::Seat;
+use web_common::managers::Seat;
 use wire::{LessonShown, Narration, Picked, Prominence};
 
 /// The page lists so many changes.

@@ -302,7 +302,7 @@ fn play(seed: u64) -> usize {
 
 #[test]
 fn every_sentence_agrees_with_docker_and_every_moved_task_has_one() {
-    let seeds = sweep::sample(1, 0..60);
+    let seeds = test_support::sweep::sample(1, 0..60);
     let checked: usize = seeds.into_iter().map(play).sum();
     assert!(checked > ACTS, "only {checked} tasks moved");
 }

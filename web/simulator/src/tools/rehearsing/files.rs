@@ -1,7 +1,7 @@
 //! From the files that a person hands in to a plan.
 
-use author::class::has_ending;
 use author::intake::{self, Handed};
+use grading::has_ending;
 use lesson::format::encoding::decode;
 use locale::say;
 use rehearsal::{Plan, Source, folder};

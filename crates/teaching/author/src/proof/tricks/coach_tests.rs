@@ -169,7 +169,7 @@ fn judge_lesson(lesson: &Lesson, tally: &mut Tally) {
 
 /// The rows of the list for the lessons that were played, each without its first word.
 fn known_misses(first_word: &str, played: &[String]) -> Vec<String> {
-    let rows = sweep::rows("lessons/coach-misses.txt");
+    let rows = test_support::sweep::rows("lessons/coach-misses.txt");
     let own = rows.iter().filter_map(|row| row.strip_prefix(first_word)?.strip_prefix(' '));
     let is_played = |row: &&str| played.iter().any(|id| row.split(' ').next() == Some(id));
     own.filter(is_played).map(str::to_owned).collect()
@@ -178,7 +178,7 @@ fn known_misses(first_word: &str, played: &[String]) -> Vec<String> {
 fn judge_course(keeps_rules: bool) {
     let (mut tally, mut played) = (Tally::new(), Vec::new());
     let lessons = course::lessons().filter(|(file, _)| !course::is_night(file));
-    for (file, text) in sweep::named(1, lessons, |(file, _)| file) {
+    for (file, text) in test_support::sweep::named(1, lessons, |(file, _)| file) {
         let mut lesson = Lesson::parse(file, text).unwrap();
         if !keeps_rules {
             lesson.steps.iter_mut().for_each(|step| step.feedback.clear());

@@ -1,0 +1,188 @@
+//! A class's files become a [`Report`]. The caller reads the files and drives the replays, so the
+//! page can answer between two of their events.
+//!
+//! Texts and students are compared exactly. Where that leaves a doubt, the teacher gets a
+//! [`Question`], and the grades that it could change wait for the answer.
+
+mod archives;
+mod certificate;
+mod copies;
+mod count;
+mod family;
+mod former_edition;
+pub(crate) mod grade;
+mod gradebook;
+mod handed;
+mod hurdles;
+mod identity;
+mod inputs;
+mod keys;
+mod limit;
+mod moodle;
+mod names;
+mod owners;
+mod people;
+mod questions;
+mod recount;
+mod remarks;
+mod report;
+mod row;
+mod settled;
+mod sources;
+mod spreadsheet;
+mod tail;
+mod text;
+mod trail;
+
+pub use count::{Replayed, Task};
+pub use grade::{Graded, Remark, StepGrade};
+pub use handed::{has_ending, is_visible, may_hold_work};
+pub use hurdles::Hurdle;
+pub use identity::is_same_student;
+pub use inputs::is_work;
+pub use moodle::{Maximum, MoodleSheet};
+pub use questions::{Answers, Change, Choice, Question};
+pub use report::{Cell, Column, InputFile, Report, Sheet, StudentRow};
+pub use row::Row;
+pub use sources::Edition;
+pub use spreadsheet::{Decimal, Line};
+pub use trail::{Trail, TrailLine, TrailStep};
+
+use author::namesake::Course;
+use count::{Job, Results, Running};
+use inputs::Inputs;
+use locale::Tongue;
+use settled::Settled;
+use text::{Origin, Text};
+
+/// A class that is being graded. It keeps its replays when files or answers are added.
+#[derive(Debug, Default)]
+pub struct Class {
+    inputs: Inputs,
+    answers: Answers,
+    /// The files that the teacher has named as current versions.
+    current: Vec<String>,
+    /// None after a change.
+    settled: Option<Settled>,
+    results: Results,
+    /// The replays that are still to be made. The last one comes next.
+    queue: Vec<Job>,
+    running: Option<(Job, Running)>,
+}
+
+impl Class {
+    /// Takes a file among the submissions, or an archive of such files. A lesson among them grades
+    /// only once the teacher has confirmed it.
+    pub fn add(&mut self, file: &str, bytes: Result<&[u8], &str>) {
+        self.change().add_within(0, file, bytes);
+    }
+
+    /// Takes one of the teacher's own lessons, or the file of the course.
+    pub fn add_own(&mut self, file: &str, bytes: Result<&[u8], &str>) {
+        self.change().add_own(file, bytes);
+    }
+
+    /// Like [`Self::add_own`], for the version that counts wherever it is better than a work's own.
+    pub fn add_current(&mut self, file: &str, text: &str) {
+        self.add_own(file, Ok(text.as_bytes()));
+        self.current.push(report::plain(file));
+    }
+
+    /// Takes a translation of the teacher's lesson in the file `original`.
+    pub fn add_translation(&mut self, file: &str, text: String, original: &str) {
+        let mut text = Text::new(file, text, Origin::Teacher);
+        text.original = Some(handed::base(original).to_owned());
+        self.change().add_text(text);
+    }
+
+    /// Answers a [`Question`]. An answer that fits no question changes nothing.
+    pub fn answer(&mut self, code: &str, choice: &str) {
+        self.change();
+        self.answers.insert(code.to_owned(), choice.to_owned());
+    }
+
+    fn change(&mut self) -> &mut Inputs {
+        (self.settled, self.running) = (None, None);
+        self.queue.clear();
+        &mut self.inputs
+    }
+
+    /// The built-in files that grading asks for: that of each work, and ours with the id of any
+    /// work's text. Each comes in its own language and in the reader's.
+    pub fn lessons(&self) -> impl Iterator<Item = String> + use<> {
+        let mut files = std::collections::BTreeSet::new();
+        for work in self.inputs.submissions.iter().filter_map(|it| it.work.as_ref().ok()) {
+            files.insert(work.file_in_its_language());
+            files.extend(work.head.text.as_deref().and_then(sources::our_file));
+        }
+        files.into_iter().flat_map(|file| {
+            let (original, _) = Tongue::of_file(&file);
+            [file, Tongue::reader().file(&original)]
+        })
+    }
+
+    /// The replays that are made, and those that are known to be needed.
+    #[must_use]
+    pub fn progress(&self) -> (usize, usize) {
+        let left = self.queue.len() + usize::from(self.running.is_some());
+        (self.results.len(), self.results.len() + left)
+    }
+
+    /// Whether nobody has handed in anything.
+    #[must_use]
+    pub fn is_empty(&self) -> bool {
+        !self.inputs.has_submissions()
+    }
+
+    fn missing_jobs(&mut self, course: Course<'_>) -> Vec<Job> {
+        let settled = self.settled.get_or_insert_with(|| {
+            self.inputs.refuse_folders_without_work();
+            Settled::new(&self.inputs, &self.answers, &self.current, course)
+        });
+        settled.missing_jobs(&self.inputs, &self.results)
+    }
+
+    fn work_of(&self, job: &Job) -> lesson::Work {
+        self.inputs.submissions[job.place].work.clone().unwrap_or_default()
+    }
+
+    /// Plays one event of one lab, and says whether there is more to play.
+    pub fn step(&mut self, course: Course<'_>) -> bool {
+        if let Some((job, running)) = &mut self.running {
+            if let Some(result) = running.step() {
+                self.results.insert(job.key.clone(), result);
+                self.running = None;
+            }
+            return true;
+        }
+        if self.queue.is_empty() {
+            self.queue = self.missing_jobs(course);
+        }
+        let Some(job) = self.queue.pop() else { return false };
+        match Running::new(&job, self.work_of(&job)) {
+            Ok(running) => self.running = Some((job, running)),
+            Err(why) => _ = self.results.insert(job.key, Err(why)),
+        }
+        true
+    }
+
+    /// Makes the missing replays in the caller's way, which may use many threads.
+    pub fn replay_by(&mut self, course: Course<'_>, run_all: impl Fn(Vec<Task>) -> Vec<Replayed>) {
+        loop {
+            let jobs = self.missing_jobs(course);
+            if jobs.is_empty() {
+                return;
+            }
+            let task = |job: Job| Task { work: self.work_of(&job).to_text(), job };
+            let replayed = run_all(jobs.into_iter().map(task).collect());
+            self.results.extend(replayed.into_iter().map(|it| (it.key, it.result)));
+        }
+    }
+
+    /// Makes the replays that are still missing, and grades the class.
+    pub fn report(&mut self, course: Course<'_>) -> Report {
+        while self.step(course) {}
+        let report = |settled: &Settled| settled.report(&self.inputs, &self.results, course);
+        self.settled.as_ref().map(report).unwrap_or_default()
+    }
+}
