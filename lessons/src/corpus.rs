@@ -10,8 +10,8 @@
 //! - `scorm.json` holds what a learning platform knew of a student.
 
 use crate::{lessons, ours, text};
+use lesson_text::stamp;
 use locale::Tongue;
-use passage::stamp;
 
 const MARK: &str = "<edition ";
 

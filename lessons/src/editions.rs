@@ -9,8 +9,8 @@
 //! `NAME.1.md` or `NAME.en.1.md`. A work of form 1 means the first release's text.
 
 use crate::folder::{Folder, translated};
+use lesson_text::{SHARED_NAMES, stamp, words_file};
 use locale::Tongue;
-use passage::{SHARED_NAMES, stamp, words_file};
 use std::collections::BTreeSet;
 use std::io;
 use std::sync::OnceLock;

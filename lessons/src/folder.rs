@@ -2,8 +2,8 @@
 
 use crate::editions::{self, Released};
 use crate::{FILE, differences, field, formerly, sources};
+use lesson_text::{Words, translate};
 use locale::Tongue;
-use passage::{Words, translate};
 use std::collections::BTreeMap;
 use std::path::Path;
 use std::sync::OnceLock;
@@ -58,7 +58,7 @@ impl Folder {
         let (mut translations, mut renamed) = (BTreeMap::new(), BTreeMap::new());
         for (name, text) in sources.iter().filter(|(name, _)| !name.contains('/')) {
             let has_words =
-                |it: &&Tongue| sources.contains_key(&passage::words_file(name, it.short()));
+                |it: &&Tongue| sources.contains_key(&lesson_text::words_file(name, it.short()));
             let tongues = Tongue::ALL.iter().filter(has_words);
             translations.extend(tongues.map(|tongue| (tongue.file(name), OnceLock::new())));
             let today = name.trim_end_matches(".md");

@@ -20,7 +20,7 @@ pub use folder::{Folder, Sources};
 pub use listed::{Listed, TABLE, listed, table};
 pub use topics::Topics;
 
-use passage::header::{self, Mode};
+use lesson_text::header::{self, Mode};
 use std::io;
 use std::sync::LazyLock;
 

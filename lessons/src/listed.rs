@@ -78,7 +78,7 @@ impl Folder {
                 editions: counted.filter(|(_, count)| *count > 0).collect(),
                 tongues,
                 formerly: formerly(text).iter().map(former).collect(),
-                before: passage::header::list(&required).filter_map(place).collect(),
+                before: lesson_text::header::list(&required).filter_map(place).collect(),
             }
         };
         all.iter().map(listed).collect()

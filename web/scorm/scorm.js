@@ -1,4 +1,4 @@
-// Plays the page inside a learning platform (crates/teaching/author/src/scorm). The page stands in a
+// Plays the page inside a learning platform (crates/teaching/authoring/src/scorm). The page stands in a
 // frame of its own and knows nothing of SCORM: this script watches the storage that it lends it.
 import { Outbox } from "./scorm-outbox.js";
 import { PROBE, Session, findApi, serverAnswers } from "./scorm-platform.js";

@@ -13,9 +13,9 @@ use lab::os::HttpRequest;
 use lab::os::tls::Hello;
 use lab::tracing::{RequestTrace, Seen};
 use lab::{HttpReply, RequestId};
-use share::Rc;
-use shell::Desk;
-use shell::browser::Address;
+use support::Rc;
+use terminal::Desk;
+use terminal::browser::Address;
 
 /// A customer comes at every multiple of this time.
 pub const INTERVAL_US: u64 = SLOW_US / 2;

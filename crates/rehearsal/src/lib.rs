@@ -39,7 +39,7 @@ pub use trials::traffic;
 use cure::Cures;
 use locale::say;
 use run::Run;
-use shell::Desk;
+use terminal::Desk;
 use trials::fault::Scope;
 
 /// A rehearsal that is under way. It goes on in pieces, so that a page can show how far it is.

@@ -14,7 +14,7 @@ use crate::trials::trial::{self, Trial};
 use crate::trials::{deploy, proxy};
 
 use locale::say;
-use shell::Desk;
+use terminal::Desk;
 
 pub(crate) struct Run {
     pub(crate) setup: Setup,

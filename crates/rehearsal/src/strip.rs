@@ -3,8 +3,8 @@
 use crate::customers::INTERVAL_US;
 use api::Timestamp;
 use serde::{Deserialize, Serialize};
-use share::Rc;
-use shell::browser::Address;
+use support::Rc;
+use terminal::browser::Address;
 
 /// A new try begins with so many customers from before its command.
 const LEAD: usize = 4;

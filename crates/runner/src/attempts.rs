@@ -6,23 +6,23 @@
 use crate::teach::read;
 use crate::words::read_or_translate;
 use anyhow::{Context, Result, bail};
-use author::proof::play;
-use author::translation;
+use authoring::proof::play;
+use authoring::translation;
 use lesson::format::transcript::parse_verb;
 use lesson::playthrough::{Way, WayBack};
 use lesson::script::transcript::Action;
 use lesson::work::Deed;
 use lesson::{History, Lesson, Player, Playthrough, Script, Severity, ready_desk};
+use lesson_text::lines::is_rule;
 use locale::say;
-use passage::lines::is_rule;
 use serde::Deserialize;
 use serde_json::{Value, json};
-use share::Rc;
-use shell::DeskInput;
 use std::collections::BTreeMap;
 use std::fs;
 use std::io::Write;
 use std::path::Path;
+use support::Rc;
+use terminal::DeskInput;
 
 /// How long an earlier step may take to pass after its solution.
 const PATIENCE_MS: u64 = 90_000;

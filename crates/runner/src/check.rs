@@ -7,8 +7,8 @@ use crate::teach::{attached, is_namesake, read};
 use crate::words::{self, Translation};
 use crate::{bounded, course_file};
 use anyhow::{Context, Result, ensure};
-use author::proof::{Extent, Prover};
-use author::{advice, namesake, routes, translation};
+use authoring::proof::{Extent, Prover};
+use authoring::{advice, namesake, routes, translation};
 use lesson::coaching::common;
 use lesson::format::course::{self, Course};
 use lesson::format::path::from_link;
@@ -141,7 +141,7 @@ fn prove(name: &str, lesson: &Lesson, extent: Extent) -> Vec<Diagnostic> {
 
 /// The line and the value of a lesson's `id`.
 fn id(text: &str) -> Option<(u32, String)> {
-    passage::header::find(text, "id")
+    lesson_text::header::find(text, "id")
 }
 
 /// Only a translation shares the `id` of a lesson in its folder.
@@ -201,7 +201,7 @@ fn translated(file: &Path, text: &str) -> Vec<Diagnostic> {
         return vec![finding(Severity::Error, "E122", message, String::new())];
     };
     let mut found = translation::compare((&source, &original), (&name, text));
-    let now = passage::stamp(&original);
+    let now = lesson_text::stamp(&original);
     if !common && stamp != now {
         let message = say!("enxame.check.original-changed", source);
         let help = say!("enxame.check.original-changed.help", source, now);

@@ -5,7 +5,7 @@ use crate::destination::{self, Replace};
 use crate::teach::read;
 use crate::words;
 use anyhow::Result;
-use author::translation;
+use authoring::translation;
 use lesson::format::course::{FILE, Route, is_file_name};
 use lesson::format::diagnostic::Findings;
 use lesson::format::path::from_link;

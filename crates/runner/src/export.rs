@@ -3,8 +3,8 @@
 use crate::destination::{Destination, Replace};
 use crate::teach::{find_lesson, parse_lesson, tell, with_our_figures};
 use anyhow::Result;
-use author::advice;
-use author::validation::Validation;
+use authoring::advice;
+use authoring::validation::Validation;
 use lesson::format::edition::{for_students, in_mode};
 use lesson::{Diagnostic, Lesson, Mode, Severity};
 use locale::{Tongue, say};
@@ -55,7 +55,7 @@ impl Options {
             return Ok(None);
         }
         let printed = self.printed(&name, &text)?;
-        Ok(Some(if self.html { author::html(&printed) } else { author::markdown(&printed) }))
+        Ok(Some(if self.html { authoring::html(&printed) } else { authoring::markdown(&printed) }))
     }
 
     fn book(&self) -> Result<String> {
@@ -64,7 +64,7 @@ impl Options {
             let text = course::text(&Tongue::reader().file(name)).unwrap_or(text);
             lessons.push(self.printed(name, &with_our_figures(text))?);
         }
-        Ok(author::book(&say!("enxame.export.book-title"), &lessons, self.html))
+        Ok(authoring::book(&say!("enxame.export.book-title"), &lessons, self.html))
     }
 
     /// The lesson that a printout shows.

@@ -12,7 +12,7 @@
 //! | [`attempts`] | what learners do wrong, and what they are told |
 //!
 //! It may touch files and the real clock, and must not know any rule of Swarm. The commands for
-//! developers come from the crate `rig`.
+//! developers come from the crate `harness`.
 
 pub mod attempts;
 mod bounded;

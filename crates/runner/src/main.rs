@@ -61,7 +61,7 @@ enum Command {
         file: PathBuf,
     },
     #[command(flatten)]
-    Rig(rig::Command),
+    Harness(harness::Command),
     #[command(about = say!("enxame.help.man"))]
     Man {
         #[arg(help = say!("enxame.help.man.command"))]
@@ -173,7 +173,7 @@ fn run(out: &mut impl Write, cli: Cli) -> Result<bool> {
     match cli.command {
         Command::Teach(command) => teach::run(out, command),
         Command::Attempts { json, lessons, file } => attempts::run(out, json, &lessons, &file),
-        Command::Rig(command) => rig::run(out, command),
+        Command::Harness(command) => harness::run(out, command),
         Command::Man { command } => manual(out, command.as_deref()).map(|()| true),
     }
 }

@@ -1,12 +1,12 @@
 //! Reads files below the folder of a course page, without following any symbolic link.
 
-use author::intake::{Handed, LEFT_OUT, MOST_EACH};
-use author::omission::Reason;
+use authoring::intake::{Handed, LEFT_OUT, MOST_EACH};
+use authoring::omission::Reason;
 use std::fs;
 use std::path::Path;
 
 /// The folder in which this page lies.
-pub(crate) fn of(page: &Path) -> author::Folder {
+pub(crate) fn of(page: &Path) -> authoring::Folder {
     let root = page.parent().unwrap_or(page).to_owned();
     Box::new(move |path| {
         // On Windows these characters could name a drive or a folder further up.

@@ -6,7 +6,7 @@ use crate::words::{self, read_or_translate};
 use crate::{bounded, check, course_file, export, grade, play, publish, real};
 use anyhow::{Context, Result};
 use api::Release;
-use author::proof::Extent;
+use authoring::proof::Extent;
 use clap::Subcommand;
 use lesson::format::attached::attach;
 use lesson::format::course::FILE as COURSE_FILE;
@@ -140,7 +140,7 @@ pub fn run(out: &mut impl Write, command: Teach) -> Result<bool> {
         Teach::New { id, title, output, force } => {
             let id = id.strip_suffix(".md").unwrap_or(&id);
             let name = id.rsplit(['/', '\\']).next().unwrap_or(id);
-            let text = author::skeleton(name, &title);
+            let text = authoring::skeleton(name, &title);
             let mut file = PathBuf::from(format!("{id}.md"));
             if course::text(&format!("{name}.md")).is_some() {
                 let id = Lesson::header(&text).id;
@@ -173,7 +173,7 @@ pub fn run(out: &mut impl Write, command: Teach) -> Result<bool> {
             // A refusal after the session would lose the recording.
             to.check(Replace::Nothing)?;
             let recorded = match work {
-                Some(work) => author::record(&work, &lesson_of(&work, &lessons)?, &title)?,
+                Some(work) => authoring::record(&work, &lesson_of(&work, &lessons)?, &title)?,
                 None => play::record(out, &cluster, docker, &title)?,
             };
             return deliver_recorded(out, &to, recorded);
@@ -185,7 +185,7 @@ pub fn run(out: &mut impl Write, command: Teach) -> Result<bool> {
                 None => None,
             };
             let (file, folder) = (page.display().to_string(), crate::page_folder::of(&page));
-            let imported = author::import(&file, &text, folder, cluster.as_ref(), docker);
+            let imported = authoring::import(&file, &text, folder, cluster.as_ref(), docker);
             if imported.steps > 0 {
                 to.deliver(out, &imported.text, Replace::Nothing)?;
             }
@@ -239,7 +239,8 @@ pub(crate) fn with_our_figures(text: &str) -> String {
 
 /// A lesson's text with the figures that lie beside its file, and the terms of the course there.
 pub(crate) fn attached(file: &Path, text: &str) -> String {
-    let translated = passage::tagged(COURSE_FILE, &course::field(text, "lang").unwrap_or_default());
+    let translated =
+        lesson_text::tagged(COURSE_FILE, &course::field(text, "lang").unwrap_or_default());
     let beside = |name: &str| read_or_translate(&file.with_file_name(name)).ok();
     let course =
         beside(&translated).or_else(|| read(&course_file::beside(file)).ok()).unwrap_or_default();
@@ -288,14 +289,14 @@ fn lesson_text(file: &str, lessons: &Path) -> Option<String> {
 
 /// Whether a lesson has nothing but this name in common with one of the course.
 pub(crate) fn is_namesake(name: &str, text: &str) -> bool {
-    author::namesake::is_namesake(name, text, &|file| course::text(file).map(str::to_owned))
+    authoring::namesake::is_namesake(name, text, &|file| course::text(file).map(str::to_owned))
 }
 
 /// Writes a recorded lesson, and tells its findings under its name. Whether none is an error.
 pub(crate) fn deliver_recorded(
     out: &mut impl Write,
     to: &Destination,
-    mut recorded: author::Recorded,
+    mut recorded: authoring::Recorded,
 ) -> Result<bool> {
     to.deliver(out, &recorded.text, Replace::Nothing)?;
     if let Some(file) = to.file() {

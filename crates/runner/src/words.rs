@@ -6,8 +6,8 @@ use crate::teach::read;
 use anyhow::{Context, Result, anyhow, ensure};
 use lesson::format::diagnostic::Findings;
 use lesson::{Diagnostic, Place};
+use lesson_text::{Names, SHARED_NAMES, Translated, Words, code_spans, passages};
 use locale::say;
-use passage::{Names, SHARED_NAMES, Translated, Words, code_spans, passages};
 use std::collections::BTreeSet;
 use std::fs;
 use std::io::Write;
@@ -86,11 +86,11 @@ impl Translation {
     /// The path that the translation would have as a whole file beside its original.
     pub(crate) fn whole_file(&self) -> PathBuf {
         let name = self.original.file_name().unwrap_or_default().to_string_lossy();
-        self.original.with_file_name(passage::tagged(&name, &self.tag))
+        self.original.with_file_name(lesson_text::tagged(&name, &self.tag))
     }
 
     pub(crate) fn translated(&self) -> Translated {
-        passage::translate(&self.source, &self.tag, &self.words, &self.names)
+        lesson_text::translate(&self.source, &self.tag, &self.words, &self.names)
     }
 
     /// The passages that lack a translation, at their lines in the original, and those whose code
@@ -98,7 +98,7 @@ impl Translation {
     pub(crate) fn findings(&self) -> Vec<Diagnostic> {
         let mut found = Findings::new(&self.original.display().to_string());
         let (file, all, mut seen) = (self.file.display(), passages(&self.source), BTreeSet::new());
-        let (original, tag) = (shell::sh::quote(&self.original.to_string_lossy()), &self.tag);
+        let (original, tag) = (terminal::sh::quote(&self.original.to_string_lossy()), &self.tag);
         for passage in all.iter().filter(|passage| seen.insert(passage.key())) {
             let (place, key) = (Place::of(passage.line), passage.key());
             let Some(text) = self.words.of(passage) else {
@@ -150,7 +150,7 @@ pub(crate) fn run(
     for original in originals {
         let source = read(original)?;
         let name = original.file_name().unwrap_or_default().to_string_lossy();
-        let file = original.with_file_name(passage::words_file(&name, tag));
+        let file = original.with_file_name(lesson_text::words_file(&name, tag));
         if print {
             // Without this, a missing translation would print the original under the new language.
             read(&file)?;

@@ -7,8 +7,8 @@
 
 mod common;
 
-use author::advice;
-use author::proof::{Extent, Prover};
+use authoring::advice;
+use authoring::proof::{Extent, Prover};
 use lesson::Lesson;
 use lesson::format::encoding;
 use rayon::prelude::*;
@@ -131,7 +131,7 @@ fn an_election_that_traps_a_hasty_student_is_found_and_its_cure_frees_her() {
     assert_eq!(steps_passed(&lesson), 1);
     // The later steps would cost more than these two.
     lesson.steps.truncate(2);
-    let found = author::proof::try_tricks("", &lesson, 1);
+    let found = authoring::proof::try_tricks("", &lesson, 1);
     assert_eq!(codes(&found), ["W222"]);
     let line = recorded.lines().nth(found[0].place.line as usize - 1).unwrap();
     assert!(line.contains("swarm leader changed"), "{line}");
@@ -139,7 +139,7 @@ fn an_election_that_traps_a_hasty_student_is_found_and_its_cure_frees_her() {
 
     let mended = recorded.replace("leader changed", "leader != manager1");
     let mended = Lesson::parse("", &mended).unwrap();
-    assert_eq!(author::proof::try_haste("", &mended, 1), []);
+    assert_eq!(authoring::proof::try_haste("", &mended, 1), []);
     assert_eq!(steps_passed(&mended), 2);
 }
 
@@ -250,7 +250,7 @@ fn the_offered_checks_correct_the_verdicts_that_a_teachers_lessons_got_wrong() {
         let written = text(&format!("../without-rules/{file}"));
         let mut lesson = Lesson::parse("", &written).unwrap();
         lesson.steps.truncate(steps);
-        let found = author::proof::try_tricks("", &lesson, 1);
+        let found = authoring::proof::try_tricks("", &lesson, 1);
         fs::write(folder.join(file), with_offered_checks(&written, &found)).unwrap();
     }
     let is_right = |lessons: &Path, line: &str| {
@@ -268,7 +268,7 @@ fn tricks_of(task: &str, check: &str, solution: &str) -> Vec<lesson::Diagnostic>
         "---\nid: x\ncluster: 1 manager, 2 workers\n---\n## A\n{task}\n\
          ```check\nstep a\n{check}\n```\n```solution\nroot@node1 $ {solution}\n```\n"
     );
-    author::proof::try_tricks("", &Lesson::parse("", &text).unwrap(), 1)
+    authoring::proof::try_tricks("", &Lesson::parse("", &text).unwrap(), 1)
 }
 
 #[test]

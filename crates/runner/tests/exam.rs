@@ -3,7 +3,7 @@
 
 mod common;
 
-use author::archive;
+use authoring::archive;
 use grading::{Choice, Class, Report, Row};
 use lesson::Lesson;
 use lesson::format::edition::for_students;
@@ -12,11 +12,11 @@ use lesson::playthrough::replay::replay;
 use lesson::script::transcript::Action;
 use lesson::work::{Act, Date, Deed, Head, Record, Student, Work};
 use rayon::prelude::*;
-use shell::DeskInput;
 use std::fs;
 use std::io::Write;
 use std::path::{Path, PathBuf};
 use std::process::Stdio;
+use terminal::DeskInput;
 
 const BEGUN: Date = Date { ms: 1_798_336_800_000, zone: -180 };
 
@@ -52,7 +52,7 @@ fn sits(text: &str, k: u64, minutes: u32) -> Work {
     let work = Work::new("prova.md", head, acts, 85_000_000, 0);
     let begun = Date { ms: BEGUN.ms + i64::try_from(k).unwrap(), ..BEGUN };
     let mut record = Record::of_exam(student.clone(), begun);
-    let player = lesson::Player::new(share::Rc::new(lesson));
+    let player = lesson::Player::new(support::Rc::new(lesson));
     record.note_ended(0..2, &player, begun.after(minutes));
     work.with_record(record).signed(student, 2)
 }

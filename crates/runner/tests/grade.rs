@@ -3,13 +3,13 @@
 
 mod common;
 
-use author::skeleton;
+use authoring::skeleton;
 use grading::{Class, Task};
 use lesson::work::{Act, Deed, Head, Student, Work};
 use serde_json::Value;
-use shell::DeskInput;
 use std::fs;
 use std::path::Path;
+use terminal::DeskInput;
 
 const CREATE: &str = "docker service create --name site --replicas 3 nginx";
 
@@ -115,7 +115,7 @@ fn every_folder_of_moodles_archive_gets_a_row() {
     let files = [
         ("lessons/aula.md", text.clone().into()),
         ("figuras/rede.png", "PNG".into()),
-        ("turma.zip", author::archive::pack(&packed).unwrap()),
+        ("turma.zip", authoring::archive::pack(&packed).unwrap()),
     ];
     let sheet = "\u{feff}ID number,Nome,Três (0-10)\r\n,Ana,10.0\r\n,Bia,10.0\r\n,Caio,10.0\r\n\
                  ,Davi,10.0\r\n";

@@ -1,15 +1,15 @@
 //! Every lesson of the course is proven in one draw. The other draws of the nights and the
 //! translations are sweeps. No question of the course can be won by the position of a choice.
 
-use author::proof::{Extent, play};
+use authoring::proof::{Extent, play};
 use lesson::script::transcript::Action;
 use lesson::{Ask, Lesson, Player, Playthrough, Step, ready_desk};
 use libtest_mimic::{Arguments, Failed, Trial};
 use locale::Tongue;
 use runner::report::Format;
-use share::Rc;
 use std::collections::BTreeMap;
 use std::path::Path;
+use support::Rc;
 
 /// By so many standard deviations a position's wins may differ from an even share.
 const DEVIATIONS: f64 = 2.0;
@@ -127,7 +127,8 @@ fn main() {
         if is_drawn(&files[file]) {
             draws.push(proof(format!("{file} in every draw"), file, Extent::WithoutTricks));
         }
-        for words in Tongue::ALL.iter().map(|tongue| passage::words_file(file, tongue.short())) {
+        for words in Tongue::ALL.iter().map(|tongue| lesson_text::words_file(file, tongue.short()))
+        {
             if files.contains_key(&words) {
                 translations.push(proof(words.clone(), &words, Extent::Translation));
             }

@@ -3,17 +3,17 @@
 
 #![allow(clippy::unwrap_used, reason = "a missing input is a failed test")]
 
-use author::proof::play;
+use authoring::proof::play;
 use docker::MessageKind;
 use lesson::script::transcript::Action;
 use lesson::{Lesson, Player, Playthrough, ready_desk};
 use libtest_mimic::{Arguments, Failed, Trial};
 use runner::attempts::Played;
 use serde_json::Value;
-use share::Rc;
-use shell::{Desk, DeskInput, Finished};
 use std::fs;
 use std::path::{Path, PathBuf};
+use support::Rc;
+use terminal::{Desk, DeskInput, Finished};
 
 /// The messages that a way which passes may hear.
 const REVIEWED: &str = "tests/lessons/messages/reviewed.txt";

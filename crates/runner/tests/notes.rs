@@ -12,7 +12,7 @@ fn noted(file: &str, text: &str) -> Vec<String> {
     let mut player = Player::new(lesson.clone().into());
     player.observe(&desk, &[]);
     for solution in lesson.steps.iter().filter_map(|step| step.solutions.first()) {
-        let run = author::proof::play(&desk, &player, solution, PATIENCE_MS);
+        let run = authoring::proof::play(&desk, &player, solution, PATIENCE_MS);
         (desk, player) = (run.desk, run.player);
     }
     let terminals = desk.view().machines.iter().filter_map(|it| desk.terminal(&it.name));

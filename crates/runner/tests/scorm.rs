@@ -74,7 +74,7 @@ fn scorm(folder: &Path, args: &[&str]) -> String {
 fn unpacked(folder: &Path) -> BTreeMap<String, String> {
     let zip = fs::read(folder.join("scorm.zip")).expect("a package");
     let mut texts = BTreeMap::new();
-    for (path, bytes) in author::archive::unpack(&zip, |_| true).expect("an archive") {
+    for (path, bytes) in authoring::archive::unpack(&zip, |_| true).expect("an archive") {
         texts.insert(path, String::from_utf8(bytes.expect("a whole file")).expect("text"));
     }
     texts

@@ -598,7 +598,7 @@ fn a_package_counts_the_lessons_of_its_course_its_route_or_one_alone() {
     let counted = |args: &[&str]| {
         good(&folder, &[&["scorm"], args].concat(), "");
         let zip = fs::read(folder.join("scorm.zip")).unwrap();
-        let files = author::archive::unpack(&zip, |_| true).unwrap();
+        let files = authoring::archive::unpack(&zip, |_| true).unwrap();
         let text = |name| {
             let (_, bytes) = files.iter().find(|it| it.0 == name).unwrap();
             String::from_utf8(bytes.clone().unwrap()).unwrap()
@@ -618,7 +618,7 @@ fn a_package_counts_the_lessons_of_its_course_its_route_or_one_alone() {
 #[test]
 fn the_labs_words_act_in_a_pipe() {
     let folder = folder("words");
-    fs::write(folder.join("aula.md"), author::skeleton("aula", "Aula")).expect("the lesson");
+    fs::write(folder.join("aula.md"), authoring::skeleton("aula", "Aula")).expect("the lesson");
     let play = |lines: &str| good(&folder, &["play", "aula.md"], lines);
     for (words, passed) in [("undo", 0), ("restart", 0), ("undo\nredo", 1), ("ls\ndesfazer", 1)] {
         let told = play(&format!("{CREATE}{words}\n"));
@@ -638,7 +638,7 @@ fn the_labs_words_act_in_a_pipe() {
 fn a_printed_solution_can_be_typed() {
     let folder = folder("solution");
     let more = "```solution\n@poweroff node2\n@wait 20s\nroot@node1 $ cat > a <<E\n> b\n> E\n";
-    let text = author::skeleton("aula", "Aula").replace("```solution\n", more);
+    let text = authoring::skeleton("aula", "Aula").replace("```solution\n", more);
     fs::write(folder.join("aula.md"), text).expect("the lesson");
     let told = good(&folder, &["play", "aula.md"], "solution\n");
     let (_, printed) = told.split_once("$ solution\n").expect("the word");

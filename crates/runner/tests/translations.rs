@@ -6,12 +6,12 @@ mod common;
 use lesson::script::transcript::Action;
 use lesson::work::{Act, Deed, Head, Work};
 use lesson::{Course, Lesson};
+use lesson_text::{Words, passages, translate};
 use locale::Tongue;
-use passage::{Words, passages, translate};
-use shell::DeskInput;
 use std::collections::BTreeSet;
 use std::fs;
 use std::path::{Path, PathBuf};
+use terminal::DeskInput;
 
 fn translations() -> impl Iterator<Item = Tongue> {
     Tongue::ALL.iter().copied().filter(|tongue| *tongue != Tongue::default())
@@ -151,7 +151,7 @@ fn each_language_has_the_same_course_and_all_its_terms() {
 fn a_mended_check_holds_in_a_translation_and_a_changed_sentence_is_named() {
     let folder = folder("stale");
     let original = folder.join("aula.md");
-    let text = author::skeleton("aula", "Três");
+    let text = authoring::skeleton("aula", "Três");
     fs::write(&original, &text).unwrap();
     assert_eq!(enxame(&folder, "translate aula.md --to es --print"), "");
     enxame(&folder, "translate aula.md --to es");

@@ -13,7 +13,7 @@ fn main() {
             let name = format!("{}/draw {seed:02}", file.trim_end_matches(".md"));
             Trial::test(name, move || {
                 let (lesson, _) = lesson::Lesson::read(file, text);
-                let found = author::proof::try_tricks(file, &lesson, seed);
+                let found = authoring::proof::try_tricks(file, &lesson, seed);
                 let said: Vec<_> = found.iter().map(ToString::to_string).collect();
                 if said.is_empty() { Ok(()) } else { Err(said.join("\n").into()) }
             })

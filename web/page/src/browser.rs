@@ -5,9 +5,9 @@ use crate::shared::Intent;
 use crate::widgets::prose::with_code;
 use crate::widgets::{icon, on_submit, send, yes};
 use locale::{Tongue, say, text};
-use share::Rc;
-use shell::Browse;
-use shell::browser::{Content, Failure, Flaw, Page};
+use support::Rc;
+use terminal::Browse;
+use terminal::browser::{Content, Failure, Flaw, Page};
 use web_sys::{Element, HtmlInputElement};
 use yew::prelude::*;
 

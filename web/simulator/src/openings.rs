@@ -13,7 +13,7 @@ use lesson::Work;
 use lesson::format::attached::attach;
 use lesson::work::Head;
 use locale::Tongue;
-use shell::{DeskInput, Key};
+use terminal::{DeskInput, Key};
 use web_common::{lessons, steps};
 use wire::Order;
 
@@ -209,7 +209,7 @@ fn machine() -> String {
 }
 
 fn start(file: &str, free: Option<(u32, u32)>) {
-    start_with_seed(file, free, share::fnv(file.as_bytes()));
+    start_with_seed(file, free, support::fnv(file.as_bytes()));
 }
 
 fn start_with_seed(file: &str, free: Option<(u32, u32)>, seed: u64) {

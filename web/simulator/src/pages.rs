@@ -15,7 +15,7 @@ extern "C" {
 }
 
 pub(super) fn write_all(shell: &str, address: &str) {
-    match author::pages(shell, address, &|file| figure(file)) {
+    match authoring::pages(shell, address, &|file| figure(file)) {
         Ok(files) => files.iter().for_each(|(name, text)| write(name, text)),
         Err(reason) => host::failed(&reason),
     }

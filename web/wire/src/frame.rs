@@ -11,9 +11,9 @@ use lesson::{LessonView, Show, StepView};
 use rehearsal::diagnosis::Diagnosis;
 use rehearsal::strip::Strip;
 use serde::{Deserialize, Serialize};
-use share::Rc;
-use shell::browser::Page;
-use shell::{FinishedLine, TerminalView};
+use support::Rc;
+use terminal::browser::Page;
+use terminal::{FinishedLine, TerminalView};
 
 /// The present picture of the desk.
 #[derive(Clone, Debug, Default, PartialEq, Serialize, Deserialize)]

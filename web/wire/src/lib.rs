@@ -13,14 +13,14 @@ pub mod rehearsing;
 mod sight;
 mod survey;
 
-pub use author::Recipe;
+pub use authoring::Recipe;
 pub use frame::*;
 pub use lab::{ProxyRule, Swarm};
 pub use sight::Sight;
 pub use survey::Survey;
 
 use api::Timestamp;
-use author::intake::github::Reply;
+use authoring::intake::github::Reply;
 use files::Read;
 use grading::{Answers, Report};
 use lesson::format::bundle::Bundle;
@@ -29,9 +29,9 @@ use lesson::{Diagnostic, LabWord, Switch, Work};
 use locale::Tongue;
 use rehearsing::{Asked, Told};
 use serde::{Deserialize, Serialize};
-use share::Rc;
-use share::scope::Lasting;
-use shell::DeskInput;
+use support::Rc;
+use support::scope::Lasting;
+use terminal::DeskInput;
 
 /// Something that the simulator is to do.
 #[derive(Clone, Debug, PartialEq, Serialize, Deserialize)]

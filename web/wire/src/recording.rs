@@ -1,6 +1,6 @@
 //! What the page and the simulator say to each other about a lesson that is being recorded.
 
-pub use author::recorder::{
+pub use authoring::recorder::{
     Edit, Field, LAB_FILE, Offer, Outline, OutlineStep, Overview, StepOverview,
 };
 

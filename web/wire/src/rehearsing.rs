@@ -4,7 +4,7 @@ use crate::files::Read;
 use api::Release;
 use rehearsal::{Needs, Source};
 use serde::{Deserialize, Serialize};
-use share::Rc;
+use support::Rc;
 
 /// The beginning of a link that holds a stack file.
 pub const LINK: &str = "#s1.";

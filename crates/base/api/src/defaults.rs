@@ -1,7 +1,7 @@
 //! What a service that says nothing gets (SwarmKit `api/defaults/service.go`).
 
 use crate::{RestartPolicy, SECOND_NS, Service, UpdateConfig};
-use share::Rc;
+use support::Rc;
 
 /// Between a task's end and the start of its successor.
 pub const RESTART_DELAY_NS: i64 = 5 * SECOND_NS;

@@ -6,7 +6,7 @@ use crate::{
     TaskId, TaskStatus,
 };
 use serde::{Deserialize, Serialize};
-use share::Rc;
+use support::Rc;
 
 /// From an agent to the dispatcher of a manager (who passes it to the leader).
 #[derive(Clone, Debug, PartialEq, Serialize, Deserialize)]

@@ -6,7 +6,7 @@ use crate::{
     VolumeResource,
 };
 use serde::{Deserialize, Serialize};
-use share::Rc;
+use support::Rc;
 
 /// The answer to a [`crate::Request`].
 #[derive(Clone, Debug, PartialEq, Serialize, Deserialize)]

@@ -2,8 +2,8 @@
 //! (SwarmKit `api/specs.proto`, `api/types.proto`). Durations are nanoseconds, as in the API.
 
 use serde::{Deserialize, Serialize};
-use share::Rc;
 use std::collections::BTreeMap;
+use support::Rc;
 
 /// Labels and other string maps.
 pub type Labels = BTreeMap<String, String>;

@@ -5,8 +5,8 @@ use crate::{
     ServiceId, TaskId, TaskSpec, Timestamp, Version, VirtualIp,
 };
 use serde::{Deserialize, Serialize};
-use share::Rc;
 use std::borrow::Cow;
+use support::Rc;
 
 /// States in their order; observed and desired state never go back.
 #[derive(

@@ -7,7 +7,7 @@
 use std::fmt;
 
 use serde::ser::{self, Serialize, Serializer};
-use share::Fnv;
+use support::Fnv;
 
 /// A serializer that writes into a hash.
 struct Hasher(Fnv);
@@ -36,7 +36,7 @@ impl Hasher {
 /// differs from every value that does not refuse.
 pub fn digest<T: Serialize + ?Sized>(value: &T) -> u64 {
     let mut hash = Hasher(Fnv::new());
-    if let Err(Refused(text)) = share::plainly(|| value.serialize(&mut hash)) {
+    if let Err(Refused(text)) = support::plainly(|| value.serialize(&mut hash)) {
         hash.text(b'!', text.as_bytes());
     }
     hash.0.finish()

@@ -46,7 +46,7 @@ pub struct Net {
     /// Side of each host while the network is split; a host on no side reaches no side.
     split: Option<BTreeMap<Host, u32>>,
     /// When the last message on each directed link arrives.
-    #[serde(with = "share::entries")]
+    #[serde(with = "support::entries")]
     arrivals: BTreeMap<(Host, Host), Time>,
 }
 

@@ -27,7 +27,7 @@ impl Ticket {
 #[derive(Clone, Debug, PartialEq, Serialize, Deserialize)]
 pub struct Queue<E> {
     #[serde(
-        with = "share::entries",
+        with = "support::entries",
         bound(serialize = "E: Serialize", deserialize = "E: Deserialize<'de>")
     )]
     events: BTreeMap<Ticket, E>,

@@ -15,7 +15,7 @@ use rand_pcg::Pcg32;
 use serde::{Deserialize, Serialize};
 
 use crate::former::{Former, Use};
-use share::Fnv;
+use support::Fnv;
 
 /// All generators of one run.
 #[derive(Clone, Debug, PartialEq, Serialize, Deserialize)]

@@ -3,7 +3,7 @@
 use crate::format::inspect;
 use api::{Config, Network, Node, Secret, Service, Task};
 use serde_json::Value;
-use share::Rc;
+use support::Rc;
 
 /// An object of the swarm that can be inspected.
 #[derive(Clone, Copy, Debug)]

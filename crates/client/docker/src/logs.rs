@@ -10,8 +10,8 @@ use crate::script::{Got, NO_DAEMON, error_text};
 use crate::sub::{Io, answer_of};
 use api::{ApiError, Item, LogDetails, Request, Response, Task, dispatch::LogLine};
 use serde::{Deserialize, Serialize};
-use share::Rc;
 use std::collections::{BTreeMap, VecDeque};
+use support::Rc;
 
 /// A stream of lines under way.
 #[derive(Clone, Debug, PartialEq, Serialize, Deserialize)]

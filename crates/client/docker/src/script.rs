@@ -17,9 +17,9 @@ use crate::process::{Call, DeployEvent, Env, Input, Now, Step};
 use crate::sub::{Io, Sub};
 use api::{ApiError, ErrorKind, Note, Noun, Release, Request, Response, Timestamp, Words};
 use serde::{Deserialize, Serialize};
-use share::{Derived, Rc};
 use std::any::Any;
 use std::collections::BTreeMap;
+use support::{Derived, Rc};
 
 /// A running client command.
 #[derive(Clone, Debug, PartialEq, Serialize, Deserialize)]

@@ -27,7 +27,7 @@ pub fn name_of(lab: &Lab, machine: Machine) -> String {
 }
 
 pub fn view_of(lab: &Lab, machine: Machine) -> Option<&MachineView> {
-    lab.view().machines.get(machine.0 as usize).map(share::Rc::as_ref)
+    lab.view().machines.get(machine.0 as usize).map(support::Rc::as_ref)
 }
 
 /// Whether the machine has power.

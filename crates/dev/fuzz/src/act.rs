@@ -2,7 +2,7 @@
 
 use super::{MACHINES, World};
 use lab::Fault;
-use shell::DeskInput;
+use terminal::DeskInput;
 
 impl World {
     /// Does one thing. What cannot happen now is none.

@@ -163,7 +163,7 @@ pub fn run(out: &mut impl Write, command: Command) -> Result<bool> {
             Ok(true)
         }
         Command::Reader { reader, seeds, from, .. } => {
-            let play = |desk: &shell::Desk, batch: Range<u64>, at: &Mutex<Typed>| {
+            let play = |desk: &terminal::Desk, batch: Range<u64>, at: &Mutex<Typed>| {
                 reader.run(desk, from + batch.start..from + batch.end, at)
             };
             let report = batches(seeds, readers::BATCH, || reader.desk(), play, lines::Report::add);
@@ -219,7 +219,7 @@ fn batches<S, R: Default + Clone + Send + std::fmt::Display>(
 
 /// Types lines, a batch on each copy of the desk.
 fn fuzz_lines(count: u64, from: u64) -> lines::Report {
-    let play = |desk: &shell::Desk, batch: Range<u64>, at: &Mutex<Typed>| {
+    let play = |desk: &terminal::Desk, batch: Range<u64>, at: &Mutex<Typed>| {
         lines::batch(desk, from + batch.start / lines::BATCH, batch.end - batch.start, at)
     };
     batches(count, lines::BATCH, lines::desk, play, lines::Report::add)

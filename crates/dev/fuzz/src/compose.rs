@@ -10,9 +10,9 @@ use super::clock::Clock;
 use api::{ClusterSpec, Release, SECOND_US, Timestamp};
 use compose::project::Program;
 use files::Sort;
-use shell::{Desk, DeskInput};
 use std::fmt;
 use std::panic::{AssertUnwindSafe, catch_unwind};
+use terminal::{Desk, DeskInput};
 
 /// Every so many mutated and hostile files one is deployed; sound ones all are.
 const ODD_DEPLOYED_EVERY: u64 = 100;

@@ -6,8 +6,8 @@ use super::clock::Clock;
 use super::compose::Files;
 use api::{Release, SECOND_US, Timestamp};
 use scenarios::seeded::Draws;
-use shell::{Desk, DeskInput};
 use std::panic::{AssertUnwindSafe, catch_unwind};
+use terminal::{Desk, DeskInput};
 
 /// Of so many files one is built. It is no multiple of three, so each sort has its turn.
 const BUILT_EVERY: u64 = 100;

@@ -7,14 +7,14 @@ pub use text::lesson;
 
 use super::clock::Clock;
 use super::lines::Typed;
-use author::{advice, proof, translation};
+use authoring::{advice, proof, translation};
 use lesson::player::script::prepare;
 use lesson::{Diagnostic, Lesson, Player, Severity};
-use share::Rc;
 use std::fmt;
 use std::panic::catch_unwind;
 use std::sync::{Mutex, PoisonError};
 use std::time::Duration;
+use support::Rc;
 
 /// Lessons that one worker takes at once.
 pub const BATCH: u64 = 250;

@@ -42,10 +42,10 @@ use api::{ClusterSpec, Release, SECOND_US, Timestamp};
 use lab::Fault;
 use scenarios::audit::Audit;
 use scenarios::seeded::{Draws, SeededSwarm};
-use shell::{Desk, DeskInput};
 use std::collections::{BTreeMap, BTreeSet};
 use std::fmt;
 use std::panic::AssertUnwindSafe;
+use terminal::{Desk, DeskInput};
 use topics::Topic;
 use watch::Watch;
 
@@ -441,7 +441,7 @@ mod tests {
             let mut world = World::new(Release::NEWEST, seed, Topic::of_seed(seed));
             assert_eq!(world.play(None), Ok(()));
             world.tell("# the end".to_owned());
-            let played = rig::transcript::desk_after(&world.story).unwrap();
+            let played = harness::transcript::desk_after(&world.story).unwrap();
             assert_eq!(played.lab().digest(), world.desk.lab().digest(), "seed {seed}");
         }
     }

@@ -9,11 +9,11 @@
 use super::clock::Clock;
 use super::words::Writer;
 use api::SECOND_US;
-use shell::{Desk, DeskInput, Key};
 use std::fmt;
 use std::panic::{AssertUnwindSafe, catch_unwind};
 use std::sync::{Mutex, PoisonError};
 use std::time::Duration;
+use terminal::{Desk, DeskInput, Key};
 
 /// Lines typed at one desk.
 pub const BATCH: u64 = 250;

@@ -5,7 +5,7 @@ use super::{HEALED_S, PROBE_S, World, names, settled};
 use api::{LocalNodeState, NodeRole, NodeState, SECOND_US, ServiceMode};
 use lab::{MachineView, RaftRole};
 use scenarios::audit::Audit;
-use share::Rc;
+use support::Rc;
 
 /// Options that undo every way in which a topic breaks a service.
 const REPAIR: &str = "--force --image nginx:1.25 --no-healthcheck --restart-max-attempts 0 \

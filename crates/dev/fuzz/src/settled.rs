@@ -6,9 +6,9 @@ use api::{
     ServiceMode, Task, TaskId, TaskSpec, TaskState, UpdateState,
 };
 use lab::{RaftRole, ServiceView, SwarmView, View};
-use share::Rc;
-use shell::Desk;
 use std::collections::{BTreeMap, BTreeSet};
+use support::Rc;
+use terminal::Desk;
 
 /// The term of a fresh swarm's first leader.
 const FIRST_TERM: u64 = 2;

@@ -3,7 +3,7 @@
 //! These functions are not generic, so serde's code for the model is compiled once, here.
 
 use anyhow::Result;
-use shell::Desk;
+use terminal::Desk;
 
 /// Equal labs have the same bytes.
 pub fn save(desk: &Desk) -> Result<Vec<u8>> {

@@ -1,7 +1,7 @@
 //! The lab is a value: what was saved loads to the same desk, and the inputs lead to it again.
 
 use crate::snapshot;
-use shell::{Desk, InputLog};
+use terminal::{Desk, InputLog};
 
 /// A save of this desk loads to an equal one, and the two save to the same bytes.
 ///

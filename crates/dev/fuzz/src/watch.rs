@@ -5,8 +5,8 @@
 
 use api::TaskId;
 use lab::{SwarmView, View, invariants};
-use share::Rc;
 use std::collections::BTreeSet;
+use support::Rc;
 
 #[derive(Default)]
 pub(super) struct Watch {

@@ -207,7 +207,7 @@ impl Writer {
         for row in docker::commands() {
             by_command.entry(row.command).or_default().push(row);
         }
-        let mut tools = shell::sh::names();
+        let mut tools = terminal::sh::names();
         tools.extend(["ssh", "watch", "systemctl", "nano", "reboot", "kill", "sudo"]);
         Self { draws: Draws(seed), commands: by_command.into_values().collect(), tools }
     }

@@ -2,13 +2,13 @@
 //! and from what a browser stores.
 
 use api::{SECOND_US, Timestamp};
+use harness::transcript::keys;
 use lab::Fault;
 use lesson::Work;
 use lesson::playthrough::replay::replay;
 use lesson::work::{Act, Deed, Head, seen};
-use rig::transcript::keys;
 use scenarios::seeded::Draws;
-use shell::{Browse, Desk, DeskInput, Key};
+use terminal::{Browse, Desk, DeskInput, Key};
 
 const MACHINES: [&str; 2] = ["node1", "node2"];
 /// Things done in one work.
@@ -106,7 +106,7 @@ impl Person {
             18 => self.act(DeskInput::Interrupt { machine }),
             _ => {
                 let text = "s -".to_owned();
-                let edit = shell::LineEdit { move_before: -1, deleted: 2, text, move_after: 1 };
+                let edit = terminal::LineEdit { move_before: -1, deleted: 2, text, move_after: 1 };
                 let inputs = [
                     DeskInput::Eof { machine: machine.clone() },
                     DeskInput::Insert { machine: machine.clone(), text: "docker info".to_owned() },
@@ -252,7 +252,7 @@ fn looks(desk: &Desk) -> Vec<String> {
         let Some(terminal) = desk.terminal(name) else { continue };
         let blocks = terminal.blocks.iter().map(|b| (&b.command, &b.lines, b.status, b.ended));
         all.push(format!("{:?}", blocks.collect::<Vec<_>>()));
-        let shell::TerminalView { prompt, line, cursor, busy, screen, choices, .. } = terminal;
+        let terminal::TerminalView { prompt, line, cursor, busy, screen, choices, .. } = terminal;
         all.push(format!("{:?}", (prompt, line, cursor, busy, screen, choices)));
         let files = desk.lab().machine(name).and_then(|machine| desk.lab().files(machine));
         let read = |path| files.map(|files| files.read(path));

@@ -17,8 +17,8 @@ use lab::Lab;
 use node::Manager;
 use node::wire::{Command, Raft};
 use raft::{Disk, Entry, Id, Index, Payload, Role, Term};
-use share::Rc;
 use std::collections::BTreeMap;
+use support::Rc;
 
 type LabDisk = Disk<Command, manager::Store>;
 

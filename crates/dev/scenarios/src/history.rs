@@ -8,7 +8,7 @@
 
 use api::SECOND_US;
 use lab::{Fault, LabConfig};
-use shell::{Desk, DeskInput};
+use terminal::{Desk, DeskInput};
 
 /// What is done, in order.
 const HISTORY: [Act; 11] = [

@@ -2,7 +2,7 @@
 
 use crate::selftest;
 use api::{ClusterSpec, Release};
-use shell::Desk;
+use terminal::Desk;
 
 pub struct SeededSwarm {
     pub desk: Desk,

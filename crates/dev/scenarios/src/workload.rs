@@ -9,8 +9,8 @@ use api::{
     ServiceId, TaskId, TaskSpec,
 };
 use manager::testing::{self, Scheduling};
-use share::Rc;
 use sim::Stream;
+use support::Rc;
 
 /// How large the swarm is and what waits in it.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]

@@ -68,7 +68,7 @@ fn add(sources: &mut Sources, release: &str, past: &Past<'_>) -> Result<()> {
         for file in Tongue::ALL.iter().map(|tongue| tongue.file(file)) {
             let mut texts = made.iter().chain([&then]).filter_map(|it| it.sources().get(&file));
             list.extend(
-                texts.next().map(|it| format!("{release} {file} {}\n", passage::stamp(it))),
+                texts.next().map(|it| format!("{release} {file} {}\n", lesson_text::stamp(it))),
             );
         }
     }
@@ -151,7 +151,7 @@ mod tests {
     /// A course of one lesson with one sentence, in two languages.
     fn course(file: &str, portuguese: &str, english: &str) -> Sources {
         let text = format!("---\nid: a\nformerly: [old]\nlang: pt-BR\n---\n\n{portuguese}\n");
-        let words = format!("{} = {english}\n", passage::passages(&text)[0].key());
+        let words = format!("{} = {english}\n", lesson_text::passages(&text)[0].key());
         [(format!("{file}.md"), text), (format!("en/{file}.txt"), words)].into()
     }
 

@@ -34,7 +34,7 @@ xflags::xflags! {
             optional --seed seed: usize
             /// Uses the files changed since this commit, as `check` does.
             optional --since commit: String
-            /// Runs only this test binary of the `native` stage, such as rig/transcripts.
+            /// Runs only this test binary of the `native` stage, such as harness/transcripts.
             optional --program program: String
             /// Runs only the tests or lessons whose names contain this text.
             optional --only text: String

@@ -7,8 +7,8 @@ use std::path::Path;
 use anyhow::{Result, bail};
 use course::editions::EDITIONS;
 use course::{Folder, project};
+use lesson_text::{Words, reworded_file, stamp, translate, words_file};
 use locale::Tongue;
-use passage::{Words, reworded_file, stamp, translate, words_file};
 
 use crate::common::{root, say};
 use crate::texts;

@@ -9,8 +9,8 @@ use lab::os::tls::Hello;
 use lab::os::{HttpRequest, HttpResponse};
 use lab::tracing::{Cause, RequestTrace, Station};
 use lab::{HttpOutcome, HttpReply, RequestId};
-use shell::Desk;
-use shell::sh::quote;
+use terminal::Desk;
+use terminal::sh::quote;
 
 /// How long a probe waits for its answer. The lab gives a request from outside the same time.
 const PATIENCE_US: u64 = 11 * SECOND_US;

@@ -15,8 +15,8 @@ use crate::report::quote;
 use crate::trials::testbed::Testbed;
 use api::{LocalNodeState, ServiceSpec, Timestamp, UpdateState};
 use locale::say;
-use shell::sh::quote;
-use shell::{Deployment, Desk};
+use terminal::sh::quote;
+use terminal::{Deployment, Desk};
 
 const QUOTED_LINES: usize = 3;
 

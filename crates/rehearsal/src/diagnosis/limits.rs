@@ -8,7 +8,7 @@ use crate::report::cause::Cause;
 use api::ServiceSpec;
 use lab::registry::ImageData;
 use lab::{Lab, Usage};
-use share::Rc;
+use support::Rc;
 
 /// The programs of which the lab's facts say whether an image has them.
 #[rustfmt::skip]

@@ -64,7 +64,7 @@ pub struct Diagnosis {
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
 pub struct FileLine {
     /// The file.
-    pub file: shell::MachineFile,
+    pub file: terminal::MachineFile,
     /// The line's number, from 1.
     pub number: u32,
     /// The line, without its indentation.

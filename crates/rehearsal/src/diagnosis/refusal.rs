@@ -10,8 +10,8 @@ use api::{Noun, Reference};
 use compose::value::{sub, text, words};
 use compose::{Dict, Vars};
 use locale::say;
-use shell::sh::quote;
-use shell::{Desk, RefusedDeployment};
+use terminal::sh::quote;
+use terminal::{Desk, RefusedDeployment};
 
 /// `None` for a `service create` with a mistake in its line, which the terminal explains.
 #[must_use]

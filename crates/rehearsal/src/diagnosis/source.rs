@@ -8,7 +8,7 @@ use api::{MountKind, ServiceSpec};
 use compose::Vars;
 use compose::stack::{mentions, substitute};
 use serde_json::Value;
-use shell::{Deployment, Desk, MachineFile, StackFile};
+use terminal::{Deployment, Desk, MachineFile, StackFile};
 
 pub(super) struct Source<'a> {
     pub(super) desk: &'a Desk,

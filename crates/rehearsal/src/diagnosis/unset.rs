@@ -5,8 +5,8 @@ use super::kind::Kind;
 use super::source::{Source, Unset};
 use crate::read::env_file;
 use locale::say;
-use shell::sh::quote;
 use std::collections::BTreeSet;
+use terminal::sh::quote;
 
 const MAX_NAMED: usize = 6;
 

@@ -2,7 +2,7 @@
 
 use super::names::{self, file_name, is_in};
 use super::{Finder, text};
-use shell::sh::syntax::{
+use terminal::sh::syntax::{
     Command, Compound, List, ParamOp, Part, Pipeline, Redirect, RedirectKind, Word,
 };
 
@@ -115,7 +115,7 @@ impl Finder {
 
     /// Reads a script and returns its outermost calls, or `None` if it does not parse.
     fn calls(&mut self, text: &str) -> Option<Vec<Call>> {
-        let list = shell::sh::parse(text).ok()?;
+        let list = terminal::sh::parse(text).ok()?;
         // The parser drops comments.
         text.lines().filter_map(|line| line.split_once('#')).for_each(|(_, it)| self.scan(it));
         Some(self.commands(&list))

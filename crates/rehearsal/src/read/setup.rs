@@ -12,7 +12,7 @@ use lab::registry::ImageData;
 use lab::{HealthCheck, ImageTraits, Lab};
 use locale::say;
 use serde_json::Value;
-use share::Rc;
+use support::Rc;
 
 /// The folder in which a rehearsal puts the files that it deploys.
 pub const HOME: &str = "/ensaio/";

@@ -10,8 +10,8 @@ use crate::trials::placement::HOSTNAME;
 use compose::stack::mentions;
 use locale::say;
 use serde_json::Value;
-use shell::sh::quote;
 use std::collections::BTreeSet;
+use terminal::sh::quote;
 
 /// The variables that every login exports.
 const OF_SESSION: [&str; 3] = ["HOME", "PWD", "USER"];

@@ -9,7 +9,7 @@ use crate::read::file::pairs;
 use crate::read::setup::Setup;
 use crate::report::cause::Cause;
 use compose::value::{flag, maps, text};
-use shell::sh::quote;
+use terminal::sh::quote;
 
 /// Whether the service would crash whatever its made-up inputs held.
 pub(crate) fn crashes_regardless(setup: &Setup, baseline: &Baseline, service: &Service) -> bool {

@@ -5,9 +5,9 @@ use crate::read::file::{Stack, binds};
 use crate::read::setup::Setup;
 use crate::trials::testbed::Testbed;
 use crate::trials::{edited, placement, proxy};
-use shell::Desk;
-use shell::sh::quote;
 use std::collections::BTreeMap;
+use terminal::Desk;
+use terminal::sh::quote;
 
 /// What stands in a secret that the lab has made up.
 const MADE_UP: &str = "exemplo";

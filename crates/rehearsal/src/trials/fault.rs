@@ -6,7 +6,7 @@ use crate::trials::testbed::Testbed;
 use api::{ContainerId, SECOND_US, TaskState};
 use lab::registry::STAND_IN;
 use locale::say;
-use shell::DeskInput;
+use terminal::DeskInput;
 
 /// The most crashes in a row that are tried.
 const MOST_CRASHES: u64 = 21;

@@ -5,8 +5,8 @@ use crate::read::setup::{Declared, Setup};
 use crate::trials::testbed::Testbed;
 use compose::value::labels;
 use lab::TraefikVersion;
-use shell::sh::quote;
 use std::collections::BTreeSet;
+use terminal::sh::quote;
 
 /// The name of the lab's own Traefik in the swarm.
 pub(crate) const PROXY: &str = "traefik-do-ensaio";

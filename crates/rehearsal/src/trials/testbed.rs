@@ -2,8 +2,8 @@
 
 use api::{ContainerId, ContainerStatusWord, SECOND_US, Task, TaskState, Timestamp};
 use lab::{MachineView, ServiceView, SwarmView};
-use shell::{Desk, DeskInput};
 use std::collections::BTreeMap;
+use terminal::{Desk, DeskInput};
 
 /// How long a typed command may run.
 const LINE_US: u64 = 120 * SECOND_US;

@@ -3,7 +3,7 @@
 
 use api::{SECOND_US, Timestamp};
 use lab::{HttpReply, RequestId};
-use shell::Desk;
+use terminal::Desk;
 
 /// A request that takes longer counts as lost.
 pub const PATIENCE_US: u64 = 3 * SECOND_US;

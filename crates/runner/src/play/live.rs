@@ -10,13 +10,13 @@ use super::own::{self, Own};
 use super::prose::{Row, Style, said};
 use super::recording;
 use super::session::Session;
+use ::terminal::{Block, DeskInput, Key};
 use anyhow::{Result, bail};
 use crossterm::event::{self, Event, KeyCode, KeyEvent, KeyEventKind, KeyModifiers};
 use crossterm::terminal;
 use lesson::script::transcript::{Action, Verb};
 use lesson::work::Deed;
 use locale::say;
-use shell::{Block, DeskInput, Key};
 use std::collections::BTreeMap;
 use std::io::Write;
 use std::time::{Duration, Instant};
@@ -325,7 +325,7 @@ fn block_rows(block: &Block, printed: u64) -> Vec<Row> {
     }
     let noted =
         |note: &api::Note| Row::new(note.worded(&locale::Tongue::reader().wording()), Style::Note);
-    let row = |line: &shell::Line| {
+    let row = |line: &::terminal::Line| {
         line.note.as_deref().map_or_else(|| Row::new(line.text.clone(), Style::Plain), noted)
     };
     all.extend(block.lines.iter().map(row));

@@ -33,8 +33,8 @@ use crate::teach::{
     deliver_recorded, find_lesson, is_namesake, parse_cluster, parse_lesson, read_work,
 };
 use anyhow::{Result, bail, ensure};
-use author::namesake;
-use author::recorder::{Recorded, Recording};
+use authoring::namesake;
+use authoring::recorder::{Recorded, Recording};
 use lesson::Lesson;
 use lesson::Work;
 use lesson::format::edition::for_students;

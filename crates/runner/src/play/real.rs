@@ -93,8 +93,10 @@ impl Seat {
                         writeln!(out, "{line}")?;
                     }
                     text.extend([line.as_str(), "\n"]);
-                    let open =
-                        matches!(shell::sh::parse(&text), Err(shell::sh::ParseError::Incomplete));
+                    let open = matches!(
+                        terminal::sh::parse(&text),
+                        Err(terminal::sh::ParseError::Incomplete)
+                    );
                     if !open && !line.ends_with('\\') {
                         return Ok(Some(text.trim().to_owned()));
                     }

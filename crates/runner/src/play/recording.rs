@@ -2,7 +2,7 @@
 
 use super::session::Session;
 use anyhow::{Context, Result, ensure};
-use author::recorder::{OutlineStep, Recording};
+use authoring::recorder::{OutlineStep, Recording};
 use locale::say;
 
 /// What a line that begins with `record` asks for.

@@ -2,7 +2,7 @@
 
 use crate::clock;
 use anyhow::{Context, Result, bail, ensure};
-use author::recorder::Recording;
+use authoring::recorder::Recording;
 use lesson::checks::world::World;
 use lesson::playthrough::replay::ReplayError;
 use lesson::script::transcript::{Action, Transcript, Verb};
@@ -10,7 +10,7 @@ use lesson::story::Story;
 use lesson::work::Deed;
 use lesson::{History, LabWord, Lesson, Player, Playthrough, Script, StepView, Work};
 use locale::{Tongue, say};
-use shell::{Desk, DeskInput};
+use terminal::{Desk, DeskInput};
 
 pub(super) struct Session {
     pub(super) history: History,

@@ -2,7 +2,7 @@
 
 use crate::destination::Replace;
 use anyhow::{Context, Result, ensure};
-use author::site::Files;
+use authoring::site::Files;
 use clap::Args;
 use course::project::{self, VERSION};
 use lesson::{Course, Lesson};
@@ -53,7 +53,7 @@ impl Init {
             text.replace("{language}", Tongue::reader().short()).replace("{title}", &title)
         };
         let id = say!("page.file.my-lesson");
-        let (file, lesson) = (format!("{id}.md"), author::skeleton(&id, ""));
+        let (file, lesson) = (format!("{id}.md"), authoring::skeleton(&id, ""));
         let (about, unit) = (say!("page.build.new.about"), say!("page.build.new.unit"));
         let course = format!("# {title}\n\n{about}\n\n## {unit}\n");
         let course = Course::listing(&course, &Lesson::header(&lesson).title, &file);

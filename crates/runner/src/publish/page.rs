@@ -2,7 +2,7 @@
 
 use crate::destination::protect_input;
 use anyhow::{Context, Error, Result, bail};
-use author::site::{Files, Host, LIST, Site, lacks};
+use authoring::site::{Files, Host, LIST, Site, lacks};
 use course::project::{self, VERSION};
 use flate2::read::GzDecoder;
 use lesson::format::bundle::Bundle;

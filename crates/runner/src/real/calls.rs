@@ -4,9 +4,9 @@
 //! What a variable or a substitution expands to is unknown.
 
 use lesson::Lesson;
-use shell::sh::syntax::{Command, Compound, List, Part, Redirect, RedirectKind, Word};
-use shell::sh::{self, Mode, ParseError};
 use std::collections::{BTreeMap, BTreeSet};
+use terminal::sh::syntax::{Command, Compound, List, Part, Redirect, RedirectKind, Word};
+use terminal::sh::{self, Mode, ParseError};
 
 /// The directory in which each machine's shell starts.
 const HOME: &str = "/root";
@@ -148,7 +148,7 @@ impl<'a> Scanner<'a> {
         match file_name(program) {
             "cd" => {
                 let path = arguments.last().map_or(HOME, String::as_str);
-                let directory = shell::absolute(self.directory(), path);
+                let directory = terminal::absolute(self.directory(), path);
                 self.directories.insert(self.machine.clone(), directory);
                 Ok(())
             }
@@ -199,7 +199,7 @@ fn wrapped(arguments: &[String]) -> &[String] {
 
 /// Whether the lab's terminal takes this word for itself, which it does in any letter case.
 pub(super) fn is_lab_word(word: &str) -> bool {
-    !shell::spellings(&word.to_lowercase()).is_empty()
+    !terminal::spellings(&word.to_lowercase()).is_empty()
 }
 
 /// A script without a `#!` line is run by the shell too.

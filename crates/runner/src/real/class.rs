@@ -11,11 +11,11 @@ use lesson::Player;
 use lesson::checks::world::World;
 use lesson::script::transcript::{Action, Verb};
 use locale::say;
-use shell::Finished;
 use std::collections::BTreeMap;
 use std::io::Write;
 use std::sync::mpsc::Receiver;
 use std::time::{Duration, Instant};
+use terminal::Finished;
 
 /// The pause between two looks.
 const PAUSE: Duration = Duration::from_secs(1);
@@ -60,7 +60,7 @@ impl Class {
         let lesson = plan.lesson;
         let mut class = Self {
             site: Site::open(lesson, text, options)?,
-            player: Player::new(share::Rc::new(lesson.clone())),
+            player: Player::new(support::Rc::new(lesson.clone())),
             keys: link::lines(std::io::stdin()),
             shells: BTreeMap::new(),
             begun: false,

@@ -7,10 +7,10 @@ use anyhow::{Context, Result, ensure};
 use lesson::checks::claim::Kind;
 use lesson::checks::world::{Outside, Row};
 use locale::{Text, say, text};
-use shell::sh::quote;
 use std::io::Write;
 use std::process::Stdio;
 use std::sync::mpsc::Receiver;
+use terminal::sh::quote;
 
 /// Each fault under its verb, with the sentence to a person.
 const FAULTS: [(&str, Text); 12] = [
@@ -48,7 +48,7 @@ impl Fault<'_> {
     /// The fault behind a typed word of the lab, such as `desligar node2`.
     pub(super) fn typed(words: &[String]) -> Option<Self> {
         use lab::Fault::{Close, Cut, Freeze, Heal, Open, PowerOff, PowerOn, Thaw};
-        let (fault, machine) = (shell::typed_fault(words)?, words.get(1)?);
+        let (fault, machine) = (terminal::typed_fault(words)?, words.get(1)?);
         if let Close(_, port) | Open(_, port) = &fault {
             let verb = if matches!(fault, Close(..)) { "close" } else { "open" };
             return Some(Self { verb, machine: Some(machine.clone()), value: port.to_string() });

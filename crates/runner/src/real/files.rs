@@ -5,8 +5,8 @@ use super::hosts::{Host, Hosts};
 use super::plan::Plan;
 use anyhow::{Context, Result, ensure};
 use locale::say;
-use shell::sh::quote;
 use std::collections::BTreeMap;
+use terminal::sh::quote;
 
 /// The only directories in which a file may be replaced.
 const REPLACEABLE: [&str; 2] = ["/root/", "/tmp/"];
@@ -33,7 +33,7 @@ pub(super) fn outputs(call: &Call) -> Vec<Output> {
     if let Some((program, arguments)) = call.words.split_first() {
         paths.extend(output_operands(file_name(program), arguments));
     }
-    let paths = paths.iter().map(|path| shell::absolute(&call.directory, path));
+    let paths = paths.iter().map(|path| terminal::absolute(&call.directory, path));
     let files = paths.filter(|path| !path.starts_with("/dev/"));
     files.map(|path| Output { machine: call.machine.clone(), path }).collect()
 }
@@ -62,7 +62,7 @@ pub(super) fn validate(plan: &Plan<'_>, hosts: &Hosts, reset: bool) -> Result<Ve
     // As in the simulator, the last block of a path counts.
     let mut blocks = BTreeMap::new();
     for (machine, path, content) in &plan.lesson.files {
-        blocks.insert((machine, shell::absolute("/", path)), content);
+        blocks.insert((machine, terminal::absolute("/", path)), content);
     }
     let mut uploads = Vec::new();
     for ((machine, path), content) in blocks {

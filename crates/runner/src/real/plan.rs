@@ -99,7 +99,7 @@ fn line_problem(line: &str, calls: &[Call], lab: &LabConfig) -> Option<String> {
 
 fn call_problem(words: &[String], lab: &LabConfig) -> Option<String> {
     let program = words.first()?;
-    if shell::is_fault(words) {
+    if terminal::is_fault(words) {
         return Some(say!("enxame.real.one-fault-a-line", line = words.join(" ")));
     }
     if is_lab_word(program) {

@@ -11,9 +11,9 @@ use lesson::format::transcript::matches;
 use lesson::script::transcript::Entry;
 use lesson::{Diagnostic, Place, Severity, State, Step};
 use locale::say;
-use shell::Finished;
 use std::io::{Write, stderr};
 use std::path::PathBuf;
+use terminal::Finished;
 
 /// The time that a step gets if none of its lines names one.
 const PATIENCE_MS: u64 = 60_000;

@@ -11,10 +11,10 @@ use lesson::Lesson;
 use lesson::checks::claim::{Claim, Kind, Line, Select, Value};
 use lesson::checks::world::{Outside, Page, Reply, Row, Source, World};
 use locale::say;
-use shell::sh::quote;
 use std::cell::RefCell;
 use std::collections::BTreeMap;
 use std::time::Instant;
+use terminal::sh::quote;
 
 /// The kinds that machines hold, each with the question that must have been answered.
 const LOCAL: [(Kind, &str); 6] = [
@@ -92,7 +92,7 @@ impl Site {
         }
         let leader = self.rows(Kind::Swarm).and_then(|rows| rows.first()?.field("leader"));
         for (machine, seen) in self.view.machines.iter_mut().zip(&self.seen) {
-            let machine = share::Rc::make_mut(machine);
+            let machine = support::Rc::make_mut(machine);
             machine.powered = !seen.off;
             machine.role = seen.role();
             machine.node_id = api::NodeId::parse(&seen.info("/Swarm/NodeID"));

@@ -5,9 +5,9 @@ use super::hosts::{Host, Hosts};
 use super::link::Job;
 use anyhow::Result;
 use serde_json::Value;
-use shell::sh::quote;
 use std::collections::BTreeMap;
 use std::collections::BTreeSet;
+use terminal::sh::quote;
 
 /// The questions for every daemon. A manager without a leader hangs at the last two.
 const LOCAL: [&str; 5] = ["containers/json?all=1", "images/json", "volumes", "info", "networks"];

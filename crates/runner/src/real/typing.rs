@@ -9,9 +9,9 @@ use api::Timestamp;
 use base64::Engine;
 use lesson::checks::claim::{Claim, Value};
 use lesson::checks::subject::Subject;
-use shell::Finished;
-use shell::sh::quote;
 use std::collections::BTreeSet;
+use terminal::Finished;
+use terminal::sh::quote;
 
 /// Stands between a line's output and the notes about it.
 pub(super) const NOTES: &str = "\u{1e}notes";
@@ -129,7 +129,7 @@ fn command(note: &str, whole: &Finished, hosts: &Hosts) -> Finished {
     let canonical = docker::canonical(&words).filter(|_| is_docker).map(|line| line.to_string());
     let screen = format!("{stdout}{stderr}").trim_end().to_owned();
     Finished {
-        canonical: canonical.or_else(|| shell::finished::curl_canonical(&words, machine)),
+        canonical: canonical.or_else(|| terminal::finished::curl_canonical(&words, machine)),
         changes_state: is_docker && docker::changes_state(&words),
         exit: status(&exit),
         kinds: kinds::of(&words, &screen),

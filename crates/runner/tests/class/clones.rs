@@ -1,8 +1,8 @@
 //! A class shares GitHub's limits, so a clone may come in part. GitHub is a mock.
 
-use author::intake::Handed;
-use author::intake::github::{Failure, Fetching, Reply, completed_by_zip};
-use author::omission::Reason;
+use authoring::intake::Handed;
+use authoring::intake::github::{Failure, Fetching, Reply, completed_by_zip};
+use authoring::omission::Reason;
 use lab::os::github::Source;
 use serde_json::json;
 

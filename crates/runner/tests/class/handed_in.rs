@@ -1,9 +1,9 @@
 //! ZIPs as each system writes them reach terminals and grades, and what stays out says why.
 
 use crate::{Sitting, graded, remarks, sheet_rows};
-use author::archive::{pack, unpack};
-use author::intake::{Handed, MOST_ALL, MOST_EACH, MOST_FILES, choose_with_reasons};
-use author::omission::{Omissions, Reason};
+use authoring::archive::{pack, unpack};
+use authoring::intake::{Handed, MOST_ALL, MOST_EACH, MOST_FILES, choose_with_reasons};
+use authoring::omission::{Omissions, Reason};
 use lesson::format::encoding::{FIRST_BYTES, decode, is_binary};
 use std::io::Read;
 
@@ -91,9 +91,9 @@ fn unicode_path(raw: &str, path: &str) -> Vec<u8> {
 }
 
 fn noise(seed: usize, length: usize) -> Vec<u8> {
-    let mut state = share::fnv(&long(seed));
+    let mut state = support::fnv(&long(seed));
     let next = || {
-        state = share::fnv(&state.to_le_bytes());
+        state = support::fnv(&state.to_le_bytes());
         state.to_le_bytes()[4]
     };
     std::iter::repeat_with(next).take(length).collect()

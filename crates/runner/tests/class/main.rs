@@ -24,9 +24,9 @@ use lesson::format::edition::for_students;
 use lesson::format::exam;
 use lesson::work::{Act, Date, Deed, Head, Record, Student, Work};
 use lesson::{Lesson, Player};
-use shell::DeskInput;
 use std::fs;
 use std::path::Path;
+use terminal::DeskInput;
 
 /// A lesson without a swarm, so that a replay costs next to nothing.
 const LESSON: &str = "---\nid: aula\ntitle: Aula\ncluster: 1 machine\nlimit: 10\n---\n\
@@ -69,7 +69,7 @@ impl Sitting<'_> {
         let begun = Date { ms: self.number.into(), zone: 0 };
         let mut record = Record::of_exam(student.clone(), begun);
         let ended = begun.after(self.minutes);
-        record.note_ended(0..self.steps, &Player::new(share::Rc::new(lesson)), ended);
+        record.note_ended(0..self.steps, &Player::new(support::Rc::new(lesson)), ended);
         record.note_date(ended);
         let head = Head { seed, text: Some(for_students(self.text)), ..Head::default() };
         let work = Work::new("aula.md", head, acts, 4_000_000, 0).with_record(record);

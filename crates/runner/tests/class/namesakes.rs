@@ -1,7 +1,7 @@
 //! A teacher's lesson with the name of one of ours grades only its own students.
 
 use crate::{File, LESSON, Sitting, answered, asked, class_of, common, count, file, teachers};
-use author::namesake::is_namesake;
+use authoring::namesake::is_namesake;
 use grading::{Edition, Report};
 use lesson::Lesson;
 use lesson::work::Work;
@@ -95,7 +95,7 @@ fn each_lesson_of_the_course_is_told_from_a_namesake_and_gives_its_id_to_no_new_
     let course = |file: &str| course::text(file).map(str::to_owned);
     for (name, text) in test_support::sweep::sample(10, course::lessons()) {
         let Lesson { id, title, .. } = Lesson::header(text);
-        let new = author::skeleton(&id, &title);
+        let new = authoring::skeleton(&id, &title);
         assert_eq!(Lesson::header(&new).id, format!("aula-{id}"));
         assert!(is_namesake(name, &new, &course), "{name}");
         let adapted = text.replace("\nstep ", "\nstep meu-").replace(&title, "Minha");

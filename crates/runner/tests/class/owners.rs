@@ -2,7 +2,7 @@
 
 use crate::{Sitting, as_exam, asked, file, graded, graded_after, graded_in};
 use crate::{remarks, sheet_rows, submitted};
-use author::archive::pack;
+use authoring::archive::pack;
 use lesson::work::Student;
 
 #[test]

@@ -1,7 +1,7 @@
 //! A class's ZIP as different systems write it.
 
 use crate::File;
-use author::archive::pack;
+use authoring::archive::pack;
 
 /// The accented letters of the tests' names: each in code page 850, and decomposed.
 const LETTERS: [(char, u8, &str); 5] = [

@@ -2,7 +2,7 @@
 
 use crate::{File, LESSON, Sitting, answered, asked, class_of, count, file};
 use crate::{remarks, second_version, sheet_rows, sheets};
-use author::archive::pack;
+use authoring::archive::pack;
 use lesson::work::Work;
 
 fn lesson(path: &str, text: &str) -> File {

@@ -26,7 +26,7 @@ fn modelled() -> Vec<Covered> {
 fn is_modelled(line: &str, modelled: &[Covered]) -> bool {
     let words: Vec<&str> = line.split([' ', '=']).collect();
     let ["docker", arguments @ ..] = &words[..] else {
-        return !shell::spellings(words[0]).is_empty();
+        return !terminal::spellings(words[0]).is_empty();
     };
     let flags: Vec<&str> = modelled
         .iter()

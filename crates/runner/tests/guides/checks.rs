@@ -1,7 +1,7 @@
 //! The page of check words has the parser's words, columns and kinds of errors.
 
 use crate::page::{Page, code_spans};
-use author::reference;
+use authoring::reference;
 use lesson::checks::errors;
 
 #[test]

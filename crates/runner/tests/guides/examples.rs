@@ -1,8 +1,8 @@
 //! The lessons that the guides show can be read, and every step of them is proven.
 
 use crate::page::read;
-use author::advice;
-use author::proof::{Extent, Prover};
+use authoring::advice;
+use authoring::proof::{Extent, Prover};
 use lesson::{Diagnostic, Severity};
 
 const GUIDES: [&str; 4] = [

@@ -24,7 +24,7 @@ fn faults(portuguese: &[Page], english: &[Page]) -> Vec<String> {
     let mut faults = Vec::new();
     for original in portuguese {
         let (file, mark) = (&original.file, mark(original));
-        let now = passage::stamp(&original.written().concat());
+        let now = lesson_text::stamp(&original.written().concat());
         match english.iter().find(|page| page.text.starts_with(&mark)) {
             None => faults.push(format!("no page of docs/en begins with {mark}{now} -->")),
             Some(page) if !page.text[mark.len()..].starts_with(&now) => {
@@ -52,7 +52,7 @@ fn a_lone_page_and_an_outdated_translation_are_faults() {
     let original = |text: &str| {
         [Page { file: "a.md".into(), text: text.into(), language: Tongue::Portuguese }]
     };
-    let text = format!("<!-- translates: a.md@{} -->", passage::stamp("Oi"));
+    let text = format!("<!-- translates: a.md@{} -->", lesson_text::stamp("Oi"));
     let translation = [Page { file: "b.md".into(), text, language: Tongue::English }];
     assert_eq!(faults(&original("Oi"), &translation).len(), 0);
     assert_eq!(faults(&original("Olá"), &translation).len(), 1);

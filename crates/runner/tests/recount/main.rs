@@ -10,8 +10,8 @@ mod tails;
 use api::SECOND_US;
 use grading::{Class, Report, Row};
 use lesson::work::{Act, Deed, Head, Sense, Work};
-use shell::DeskInput;
 use std::path::{Path, PathBuf};
+use terminal::DeskInput;
 
 const HOUR: u64 = 3_600;
 const WEEK: u64 = 7 * 24 * HOUR;

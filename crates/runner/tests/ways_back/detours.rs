@@ -4,7 +4,7 @@ use crate::student::Student;
 use lesson::Step;
 use lesson::script::transcript::{Action, Entry, Verb};
 use lesson::work::Deed;
-use shell::DeskInput;
+use terminal::DeskInput;
 
 /// Takes a detour, or does nothing where the lab has no such detour.
 type Detour = fn(&mut Student) -> Option<()>;

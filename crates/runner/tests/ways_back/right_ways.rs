@@ -38,7 +38,7 @@ fn offers_in(file: &str) -> Vec<Option<String>> {
     let mut offers = Vec::new();
     for step in &lesson.steps {
         let mut after_first = None;
-        for way in author::proof::right_ways(start.desk(), start.player()) {
+        for way in authoring::proof::right_ways(start.desk(), start.player()) {
             let mut student = Student::new(History::new(start.clone()), 1);
             let offer = offer_on(&way, &mut student);
             offers.push(offer.map(|text| format!("{file}, {}: {text}", step.check.id)));

@@ -5,7 +5,7 @@ use lesson::playthrough::Way;
 use lesson::script::transcript::Action;
 use lesson::work::Deed;
 use lesson::{Forecast, History, Lesson, Playthrough, Script};
-use shell::DeskInput;
+use terminal::DeskInput;
 
 /// The second step needs the file `base`, and a note under the name that the first one suggests.
 const STEPS: &str = "\

@@ -6,7 +6,7 @@ use lesson::playthrough::Way;
 use lesson::playthrough::replay::replay;
 use lesson::work::{Deed, Head, seen};
 use lesson::{History, Script, Work};
-use shell::{DeskInput, Key};
+use terminal::{DeskInput, Key};
 
 fn press(history: &mut History, text: &str, keys: &[Key]) {
     for letter in text.chars() {

@@ -6,8 +6,8 @@ use lesson::checks::facts::facts;
 use lesson::playthrough::WayBack;
 use lesson::script::transcript::{Action, Transcript, Verb};
 use lesson::{History, Player, Script};
-use shell::Desk;
 use std::collections::BTreeSet;
+use terminal::Desk;
 
 /// The most solutions and offers that a student follows. A run that needs more goes in circles.
 const MOST_TURNS: usize = 30;
@@ -31,7 +31,7 @@ impl Student {
     }
 
     pub(crate) fn roll(&mut self, sides: usize) -> usize {
-        self.dice = share::fnv(&self.dice.to_le_bytes());
+        self.dice = support::fnv(&self.dice.to_le_bytes());
         usize::try_from(self.dice >> 32).unwrap() % sides
     }
 

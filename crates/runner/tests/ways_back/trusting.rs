@@ -251,7 +251,7 @@ impl Tally {
 fn play_lesson(file: &str) -> Tally {
     let mut tally = Tally::default();
     for start in guided_steps(file, usize::MAX - 1) {
-        let seed = share::fnv(format!("{file} {}", start.player().current()).as_bytes());
+        let seed = support::fnv(format!("{file} {}", start.player().current()).as_bytes());
         let seed = seed ^ test_support::sweep::Sweep::asked().seed as u64;
         let mut careful = Reader::new(&start, seed);
         let result = careful.read_up_to(careful.commands.len()).and_then(|()| careful.trust());

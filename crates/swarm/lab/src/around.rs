@@ -10,8 +10,8 @@ use node::mesh::Neighbour;
 use node::wire::{Broken, Wire};
 use node::{Alarm, Node, Note, Reach, SwarmNode, World};
 use os::NetRequest;
-use share::Rc;
 use sim::{Fate, Host, Span, Time};
+use support::Rc;
 
 /// Times that TCP sends again before it gives up (Linux `tcp_retries2`).
 const RESENDS: u32 = 15;

@@ -9,10 +9,10 @@ use engine::Bookmark;
 use manager::Store;
 use node::Manager;
 use node::wire::Raft;
-use share::Rc;
 use sim::Host;
 use std::collections::BTreeMap;
 use std::mem::take;
+use support::Rc;
 
 /// The part of a machine that the view of the swarm is built from.
 #[derive(Clone, Debug, PartialEq)]

@@ -4,7 +4,7 @@ use crate::tracing::RequestTrace;
 use api::{ContainerId, ServiceId, TaskId};
 use node::Machine;
 use serde::{Deserialize, Serialize};
-use share::Rc;
+use support::Rc;
 
 /// A web request that was made with [`crate::Lab::request`].
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Serialize, Deserialize)]

@@ -5,7 +5,7 @@ use api::Timestamp;
 use os::files::{Entry, FileTree};
 use os::github::{Download, HOST, Source};
 use os::{HttpRequest, HttpResponse};
-use share::Rc;
+use support::Rc;
 
 /// A repository as the archive that the lab's `git` takes for a clone. A stranger's work may hold
 /// any path, and none leads out of a tree.

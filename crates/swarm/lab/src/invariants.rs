@@ -18,8 +18,8 @@ use api::{
     Availability, NetworkId, Node, NodeRole, NodeState, PortConfig, Protocol, PublishMode,
     SECOND_US, Service, ServiceId, ServiceMode, Task, TaskId, TaskState, UpdateState,
 };
-use share::Rc;
 use std::collections::BTreeMap;
+use support::Rc;
 
 /// Compares two states of one store. `before` is the earlier one.
 ///

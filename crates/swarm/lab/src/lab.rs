@@ -16,11 +16,11 @@ use litemap::LiteMap;
 use node::{Node, SwarmNode};
 use os::FileTree;
 use serde::{Deserialize, Deserializer, Serialize, Serializer};
-use share::{Derived, Rc};
 use sim::{Net, Queue, Streams, Ticket, Time, Trace};
 use std::collections::{BTreeMap, BTreeSet};
+use support::{Derived, Rc};
 
-/// The [`share::effort`] of one event.
+/// The [`support::effort`] of one event.
 const EVENT_EFFORT: u64 = 3;
 
 /// Lines that the trace keeps.
@@ -80,7 +80,7 @@ pub struct Lab {
     /// How long a daemon takes for its start, microseconds, if that is not drawn.
     pub(crate) daemon_start_us: Option<u64>,
     /// States of nodes that files stand for, by the number in them.
-    #[serde(with = "share::entries")]
+    #[serde(with = "support::entries")]
     pub(crate) swarm_states: BTreeMap<u64, Rc<SwarmNode>>,
 }
 
@@ -392,7 +392,7 @@ impl Lab {
         match self.queue.pop_due(Time(until.0)) {
             Some((at, event)) => {
                 self.now = self.now.max(Timestamp(at.0));
-                share::effort::spend(EVENT_EFFORT);
+                support::effort::spend(EVENT_EFFORT);
                 self.handle(event);
                 self.refresh_view();
                 true

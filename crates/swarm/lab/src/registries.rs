@@ -11,8 +11,8 @@ use engine::apps::unknown::{Behaviour, is_stand_in};
 use engine::registry::{Question, Reference, is_public};
 use manager::LateImage;
 use node::Node;
-use share::Rc;
 use sim::Host;
+use support::Rc;
 
 /// A public registry answers after so long.
 const PUBLIC_US: u64 = 30_000;

@@ -8,7 +8,7 @@ use engine::Engine;
 use engine::nfs::{Client, Mount, Server, Share, Trouble, Version};
 use node::Node;
 use os::files::Entry;
-use share::Rc;
+use support::Rc;
 
 const NFS: u16 = 2049;
 const RPCBIND: u16 = 111;

@@ -8,7 +8,7 @@ use api::NodeRole;
 use node::Node;
 use raft::Membership;
 use serde::{Deserialize, Serialize};
-use share::Rc;
+use support::Rc;
 
 /// One swarm of the lab.
 #[derive(Clone, Debug, PartialEq, Serialize, Deserialize)]

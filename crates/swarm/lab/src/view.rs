@@ -9,7 +9,7 @@ use api::{
     NodeRole, Protocol, Release, Secret, Service, ServiceId, Task, TaskId, Timestamp,
 };
 use serde::{Deserialize, Serialize};
-use share::Rc;
+use support::Rc;
 
 /// The world at one instant.
 #[derive(Clone, Debug, Default, PartialEq, Serialize, Deserialize)]

@@ -7,7 +7,7 @@ use crate::scheduler::Scheduler;
 use crate::store::Draft;
 use api::{Platform, Service, TaskState};
 use serde::{Deserialize, Serialize};
-use share::Rc;
+use support::Rc;
 
 /// An image that no node could pull until now.
 #[derive(Clone, Debug, PartialEq, Serialize, Deserialize)]

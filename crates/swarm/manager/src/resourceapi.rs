@@ -16,7 +16,7 @@ use api::{
     Code, ContainerId, Meta, Network, NetworkAttachmentConfig, NodeId, Task, TaskId, TaskSpec,
     TaskState, TaskStatus,
 };
-use share::Rc;
+use support::Rc;
 
 /// Makes the change that an agent asks for; what it is to hear once that is committed.
 pub(crate) fn write(message: ToDispatcher, draft: &mut Draft<'_>) -> Option<(NodeId, ToAgent)> {

@@ -14,8 +14,8 @@ use api::{
     NodeState, NodeStatus, Object, Placement, Service, ServiceId, ServiceSpec, StoreAction, Task,
     TaskId, TaskSpec, TaskState, TaskStatus, Timestamp, Version,
 };
-use share::Rc;
 use sim::Streams;
+use support::Rc;
 
 /// Finds the mistake in the specification of a new service.
 ///

@@ -5,8 +5,8 @@ use api::{
     TaskState, UpdateState,
 };
 use serde::{Deserialize, Serialize};
-use share::Rc;
 use std::fmt;
+use support::Rc;
 
 /// Which loop decided.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Serialize, Deserialize)]

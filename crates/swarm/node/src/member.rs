@@ -18,8 +18,8 @@ use api::{ApiError, ControlResponse, JoinResponse, NodeId, Timestamp, Version};
 use manager::{Leader, Members};
 use raft::{Body, ConfChange, Payload};
 use serde::{Deserialize, Serialize};
-use share::Rc;
 use sim::Streams;
+use support::Rc;
 
 /// The length of one tick of raft.
 pub(crate) const TICK_US: u64 = 1_000_000;

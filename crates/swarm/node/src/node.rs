@@ -11,8 +11,8 @@ use engine::{Engine, FetchReply, MachineFacts};
 use litemap::LiteMap;
 use os::{FileTree, HttpRequest, NetAnswer};
 use serde::{Deserialize, Serialize};
-use share::Rc;
 use sim::Streams;
+use support::Rc;
 
 /// The most rounds that [`Node::drain`] may take at one instant; more are a bug.
 const MAX_ROUNDS: u32 = 10_000;

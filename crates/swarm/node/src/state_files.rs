@@ -13,7 +13,7 @@ use crate::state::SwarmNode;
 use crate::{Node, World, address, host_of};
 use api::Timestamp;
 use os::{FileAnswer, FileAsk, FileTree};
-use share::Rc;
+use support::Rc;
 
 const FOLDER: &str = "/var/lib/docker/swarm";
 const NUMBER: &str = "raft-dek: ";

@@ -6,7 +6,7 @@
 use crate::{Machine, Node, host_of};
 use api::{NodeId, Timestamp};
 use engine::registry::{ImageData, Reference};
-use share::Rc;
+use support::Rc;
 
 impl Node {
     /// Sets the process id of the next container's program. On a real host it depends on what else

@@ -372,7 +372,7 @@ impl Node {
     fn leave_mesh(&mut self, cx: &mut dyn World) {
         self.gossip_leave(cx);
         self.agent_via = None;
-        self.mesh = share::Rc::default();
+        self.mesh = support::Rc::default();
         self.engine.set_ingress_ports(std::collections::BTreeSet::new());
         self.engine.drop_ingress_sandbox(cx.now());
     }

@@ -13,7 +13,7 @@ use api::{
 use engine::EndpointRecord;
 use manager::Store;
 use serde::{Deserialize, Serialize};
-use share::Rc;
+use support::Rc;
 
 /// One entry of the replicated log: a transaction of the leader.
 #[derive(Clone, Debug, PartialEq, Serialize, Deserialize)]

@@ -7,7 +7,7 @@ use api::{ApiError, ClusterId, ContainerId, Item, Response, Timestamp};
 use engine::registry::Question;
 use os::{HttpOutcome, NetRequest};
 use serde::{Deserialize, Serialize};
-use share::Rc;
+use support::Rc;
 
 /// A machine of the world, by its number.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Serialize, Deserialize)]

@@ -1,7 +1,7 @@
 //! What survives a power cut: the hard state, the log, the newest snapshot.
 
-use share::Rc;
 use std::collections::{BTreeMap, BTreeSet};
+use support::Rc;
 
 use serde::{Deserialize, Serialize};
 

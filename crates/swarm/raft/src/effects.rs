@@ -1,6 +1,6 @@
 //! Effects that a member asks for after an input, and its reasons to refuse an input.
 
-use share::Rc;
+use support::Rc;
 
 use serde::{Deserialize, Serialize};
 

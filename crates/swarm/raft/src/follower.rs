@@ -1,6 +1,6 @@
 //! What a follower does with its leader's messages.
 
-use share::Rc;
+use support::Rc;
 
 use crate::{Body, Draw, Entry, Id, Index, Raft, Reject, Snapshot, Term};
 

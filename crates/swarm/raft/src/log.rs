@@ -4,8 +4,8 @@
 //! behind `Rc` make the clone a few pointers and the next append a copy of one chunk. They
 //! are cut at fixed indexes, so equal logs have equal chunks.
 
-use share::Rc;
 use std::collections::VecDeque;
+use support::Rc;
 
 use serde::{Deserialize, Serialize};
 

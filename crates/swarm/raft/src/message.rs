@@ -1,6 +1,6 @@
 //! What members say to each other.
 
-use share::Rc;
+use support::Rc;
 
 use serde::{Deserialize, Serialize};
 

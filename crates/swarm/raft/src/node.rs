@@ -1,7 +1,7 @@
 //! One member: its state, its inputs, its clock of ticks.
 
-use share::Rc;
 use std::collections::BTreeMap;
+use support::Rc;
 
 use serde::{Deserialize, Serialize};
 

@@ -20,7 +20,7 @@
 
 mod support;
 
-use share::Rc;
+use ::support::Rc;
 use std::cell::RefCell;
 use std::collections::{BTreeMap, VecDeque};
 

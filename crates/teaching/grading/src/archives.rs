@@ -2,8 +2,8 @@
 
 use super::inputs::Inputs;
 use super::{has_ending, is_visible, may_hold_work};
-use author::archive::{self, Entry, MOST_EACH, Room, is_system_file};
-use author::omission::Reason;
+use authoring::archive::{self, Entry, MOST_EACH, Room, is_system_file};
+use authoring::omission::Reason;
 use lesson::format::encoding::is_binary;
 use locale::say;
 

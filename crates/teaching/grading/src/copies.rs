@@ -147,7 +147,7 @@ fn is_same_log(one: &[Act], other: &[Act]) -> bool {
 mod tests {
     use super::*;
     use lesson::work::Deed;
-    use shell::DeskInput;
+    use terminal::DeskInput;
 
     fn log(instants: &[u64]) -> Vec<Act> {
         let typed = |at: &u64| {

@@ -8,7 +8,7 @@ use lesson::format::hidden::Hidden;
 use lesson::format::lesson::Summary;
 use lesson::format::saved::as_meant;
 use lesson::format::token::spans;
-use passage::lines::{At, is_outcome, lines, runs, split_message, strip_comment};
+use lesson_text::lines::{At, is_outcome, lines, runs, split_message, strip_comment};
 
 pub(crate) fn of(text: &str, mode: Mode) -> String {
     match mode {

@@ -136,7 +136,7 @@ impl Graded {
                 }
             })
             .collect();
-        let own = |deed: &Deed| !matches!(deed, Deed::Input(shell::DeskInput::Resize { .. }));
+        let own = |deed: &Deed| !matches!(deed, Deed::Input(terminal::DeskInput::Resize { .. }));
         let mut instants = work.acts.iter().filter(|act| own(&act.deed)).map(|act| act.at);
         let first = instants.next();
         let last = instants.next_back().or(first);
@@ -202,10 +202,10 @@ fn other_count(work: &Work, player: &Player) -> Option<Remark> {
 #[cfg(test)]
 mod tests {
     use super::*;
-    use author::skeleton;
+    use authoring::skeleton;
     use lesson::playthrough::replay::{lesson_of, replay};
     use lesson::work::{Act, Head};
-    use shell::DeskInput;
+    use terminal::DeskInput;
 
     fn work(lines: &[(u64, &str)]) -> Work {
         let typed = |(at, line): &(u64, &str)| {

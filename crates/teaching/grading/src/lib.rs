@@ -48,7 +48,7 @@ pub use sources::Edition;
 pub use spreadsheet::{Decimal, Line};
 pub use trail::{Trail, TrailLine, TrailStep};
 
-use author::namesake::Course;
+use authoring::namesake::Course;
 use count::{Job, Results, Running};
 use inputs::Inputs;
 use locale::Tongue;

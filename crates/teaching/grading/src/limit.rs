@@ -7,7 +7,7 @@
 
 use api::{SECOND_US, Timestamp};
 
-/// The [`share::effort`] that one replay may cost; the rest of the class does not wait for it.
+/// The [`support::effort`] that one replay may cost; the rest of the class does not wait for it.
 const MAX_EFFORT: u64 = 10_000_000;
 /// The pace of a lab is measured in stretches of this length.
 const STRETCH_US: u64 = 15 * 60 * SECOND_US;

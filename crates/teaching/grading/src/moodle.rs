@@ -8,7 +8,7 @@
 use super::keys::KeyKind;
 use super::spreadsheet::cell;
 use super::{Report, Row, StudentRow};
-use author::draft::write;
+use authoring::draft::write;
 use locale::{say, text};
 use std::cmp::Reverse;
 use std::collections::BTreeSet;

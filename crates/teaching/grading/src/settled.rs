@@ -12,7 +12,7 @@ use super::report::{Report, plain};
 use super::row::Row;
 use super::sources::{Edition, Source, Sources};
 use super::text::Origin;
-use author::namesake::Course;
+use authoring::namesake::Course;
 use lesson::Lesson;
 use locale::Tongue;
 use std::collections::{BTreeMap, BTreeSet};

@@ -2,8 +2,8 @@
 
 use super::handed::base;
 use super::text::{Origin, Text, comparable};
-use author::draft::id::is_taken;
-use author::namesake::{Course, editions};
+use authoring::draft::id::is_taken;
+use authoring::namesake::{Course, editions};
 use lesson::Lesson;
 use lesson::format::attached;
 use lesson::format::language::tongue_of;

@@ -3,7 +3,7 @@
 use super::former_edition;
 use super::questions::{Change, digest};
 use super::report::{plain, plain_label};
-use author::translation;
+use authoring::translation;
 use lesson::format::attached;
 use lesson::format::edition::{for_students, in_mode};
 use lesson::format::saved::as_meant;
@@ -11,8 +11,8 @@ use lesson::format::skim::Skimmed;
 use lesson::format::token::spans;
 use lesson::work::{self, Head};
 use lesson::{Lesson, Mode};
-use passage::header::key_of;
-use passage::lines::{At, is_outcome, lines, split_message, strip_comment};
+use lesson_text::header::key_of;
+use lesson_text::lines::{At, is_outcome, lines, split_message, strip_comment};
 use similar::{Algorithm, ChangeTag};
 use std::sync::OnceLock;
 

@@ -8,9 +8,9 @@ use lesson::format::transcript::parse_verb;
 use lesson::script;
 use lesson::script::transcript::{Action, Entry, Transcript};
 use lesson::{Forecast, Lesson, MessageFrom, Next, Place, Player, Script, State, ready_desk};
-use share::Rc;
-use shell::{Desk, DeskInput};
 use std::time::Instant;
+use support::Rc;
+use terminal::{Desk, DeskInput};
 
 const HEAD: &str = "---\nid: x\ntitle: X\nseed: 1\ncluster: 3 managers, 1 worker as node\n";
 

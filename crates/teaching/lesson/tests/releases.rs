@@ -9,7 +9,7 @@ use lesson::script;
 use lesson::work::Head;
 use lesson::{Lesson, Work, ready_desk};
 use locale::Tongue;
-use shell::{Desk, DeskInput};
+use terminal::{Desk, DeskInput};
 
 const SETUP: [&str; 3] = [
     "docker service create -q --name web -p 8080:80 nginx",

@@ -5,7 +5,7 @@ use super::small::Small;
 use super::{App, Kind, Place, data, distribution, lang, packages, shell, web};
 use os::files::{Dir, Entry, FileTree, Node, Stat, absolute};
 use serde::{Deserialize, Serialize};
-use share::Rc;
+use support::Rc;
 
 /// Folders of programs. Distributions differ in which one holds what, so each stands for all.
 const FOLDERS: [&str; 5] = ["/usr/local/bin", "/usr/sbin", "/usr/bin", "/sbin", "/bin"];

@@ -64,7 +64,7 @@ use program::{Cx, Program};
 use routing::Routing;
 use serde::{Deserialize, Serialize};
 use sh::Facts;
-use share::{Fnv, Rc};
+use support::{Fnv, Rc};
 
 /// Processes of a container that are shells and servers: a script that calls itself, or a fork
 /// bomb, comes to an end. The smallest tools run within their shells and do not count.

@@ -27,7 +27,7 @@ pub use room::{Dir, MOST, Weight};
 
 use api::{Complaint, Timestamp};
 use serde::{Deserialize, Serialize};
-use share::Rc;
+use support::Rc;
 
 /// A file or a directory.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]

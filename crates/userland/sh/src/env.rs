@@ -5,8 +5,8 @@ use super::syntax::Command;
 use api::Timestamp;
 use litemap::LiteMap;
 use serde::{Deserialize, Serialize};
-use share::Rc;
 use std::collections::BTreeMap;
+use support::Rc;
 
 /// Which shell it is: its name, its error texts.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq, Serialize, Deserialize)]

@@ -12,8 +12,8 @@ use super::env::Env;
 use super::syntax::{List, ParamOp, Part, Word};
 use api::Complaint;
 use serde::{Deserialize, Serialize};
-use share::Rc;
 use std::collections::VecDeque;
+use support::Rc;
 
 /// A character and whether it was quoted: quoted ones are no pattern and do not split.
 type Glyph = (char, bool);

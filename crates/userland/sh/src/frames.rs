@@ -24,8 +24,8 @@ pub(crate) use leave::{Leave, leave, restore, unwind};
 use os::{FileAnswer, FileAsk};
 use prepare::{check_memory, prepare};
 pub(crate) use script::{enter_source, push_script};
-use share::Rc;
 use std::collections::BTreeMap;
+use support::Rc;
 
 /// Frames that one thread may have.
 const DEEPEST: usize = 2_000;

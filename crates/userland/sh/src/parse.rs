@@ -15,8 +15,8 @@ use super::env::Kind;
 use super::syntax::{
     Command, Compound, Connector, Item, List, Part, Pipeline, Redirect, RedirectKind, Simple, Word,
 };
-use share::Rc;
 use std::collections::BTreeMap;
+use support::Rc;
 
 /// Why a text is no list of commands.
 #[derive(Clone, Debug, PartialEq, Eq)]

@@ -12,8 +12,8 @@ use super::tool::{Ctx, Event, Flow, Tool};
 use crate::Base;
 use api::Complaint;
 use os::FileAnswer;
-use share::Rc;
 use std::collections::VecDeque;
+use support::Rc;
 
 /// Simulated time that starting any program costs, so that no loop is free.
 const START_US: u64 = 1_000;

@@ -19,7 +19,7 @@ use api::Timestamp;
 use litemap::LiteMap;
 use os::{Errno, FileAnswer};
 use serde::{Deserialize, Serialize};
-use share::Rc;
+use support::Rc;
 
 /// One shell with everything it runs.
 #[derive(Clone, Debug, PartialEq, Serialize, Deserialize)]
@@ -460,7 +460,7 @@ impl Shell {
                 let ticket = Ticket(self.new_id());
                 self.resting = Some(ticket);
                 let us = STEPS_US.max(std::mem::take(&mut self.owed_us));
-                share::effort::spend(us * u64::from(STEPS) / STEPS_US);
+                support::effort::spend(us * u64::from(STEPS) / STEPS_US);
                 self.steps.push(Step::Ask(ticket, Ask::Sleep(us)));
                 break;
             }

@@ -11,8 +11,8 @@ use super::tool::{Flow, Tool};
 use api::Timestamp;
 use litemap::LiteMap;
 use serde::{Deserialize, Serialize};
-use share::Rc;
 use std::collections::{BTreeMap, VecDeque};
+use support::Rc;
 
 /// Where one of a command's three streams goes.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]

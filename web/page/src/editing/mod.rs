@@ -14,7 +14,7 @@ pub(crate) use pane::FilesPane;
 use crate::shared::{Effect, Intent, Mode, Notice, Shared, Tab, set};
 use crate::storage::{Edit, Unsaved};
 use locale::say;
-use shell::DeskInput;
+use terminal::DeskInput;
 use wire::{Content, Opened, Order, Path};
 
 /// The editor's state.
@@ -156,7 +156,7 @@ impl State {
 }
 
 fn hash(text: &str) -> u64 {
-    share::fnv(text.as_bytes())
+    support::fnv(text.as_bytes())
 }
 
 fn save_file(machine: &str, path: &str, text: &str) -> Effect {
@@ -167,7 +167,7 @@ fn save_file(machine: &str, path: &str, text: &str) -> Effect {
 #[cfg(test)]
 mod tests {
     use super::*;
-    use share::Rc;
+    use support::Rc;
 
     const FILE: &str = "/root/a.yml";
 

@@ -9,7 +9,7 @@ use crate::widgets::{chooser, coloured, icon, on_submit, rehearse, send, to_come
 use lesson::Place;
 use lesson::coaching::file_error::FileError;
 use locale::{Tongue, say, text};
-use share::Rc;
+use support::Rc;
 use web_sys::HtmlSelectElement;
 use wire::{Content, Opened, Path};
 use yew::prelude::*;
@@ -69,7 +69,7 @@ fn list(props: &Props, Opened { at, folder, entries, .. }: &Opened) -> Html {
     let new = new.filter(|name| entries.iter().all(|(own, _)| own != name));
     let all = up.into_iter().chain(entries.clone()).chain(new.map(|name| (name.into(), false)));
     let row = |(name, is_folder): (String, bool)| {
-        let path = Path { machine: machine.to_owned(), path: shell::absolute(folder, &name) };
+        let path = Path { machine: machine.to_owned(), path: terminal::absolute(folder, &name) };
         html! {
             <li><button type="button" class="item" data-file={name.clone()}
                 aria-current={(path == *at).then_some("true")}
@@ -88,7 +88,7 @@ fn list(props: &Props, Opened { at, folder, entries, .. }: &Opened) -> Html {
     });
     let (on, inside) = (machine.to_owned(), folder.clone());
     let create = on_submit(&props.dispatch, move |name| {
-        let at = Path { machine: on.clone(), path: shell::absolute(&inside, &name) };
+        let at = Path { machine: on.clone(), path: terminal::absolute(&inside, &name) };
         Action::Open(at, Some(1))
     });
     let upload = |label: String, folder| {

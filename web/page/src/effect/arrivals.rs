@@ -11,7 +11,7 @@ use crate::storage::arrivals::{Move, in_version, is_untouched_lesson};
 use crate::storage::portfolio::{InHand, Owner, signer, with_beginner};
 use crate::storage::rule::{Standing, Summary};
 use crate::storage::{self, Attempts, Journal, Open, Seat, Slot};
-use author::identity::Label;
+use authoring::identity::Label;
 use lesson::format::link::WorkError;
 use lesson::work::{self, LESSON_LINK, Student};
 use lesson::{Lesson, Work};

@@ -3,9 +3,9 @@
 //! The keys go into the line editor that the desk uses. What a line leads to is not guessed: an
 //! entered one stands there as a command that runs. The desk gets every key and has the last word.
 
-use share::Rc;
-use shell::sh::{Edited, Editor};
-use shell::{Block, DeskInput, Key, TerminalView};
+use support::Rc;
+use terminal::sh::{Edited, Editor};
+use terminal::{Block, DeskInput, Key, TerminalView};
 use wire::{Frame, Order};
 
 /// Adds the effect of these orders on the prompts to a picture.
@@ -139,7 +139,7 @@ impl Seat {
 #[cfg(test)]
 mod tests {
     use super::*;
-    use shell::Desk;
+    use terminal::Desk;
 
     fn key(key: Key) -> DeskInput {
         DeskInput::Key { machine: "node1".into(), key }
@@ -171,7 +171,7 @@ mod tests {
             key(Key::Delete),
             DeskInput::Edit {
                 machine: "node1".into(),
-                edit: shell::LineEdit {
+                edit: terminal::LineEdit {
                     move_before: 0,
                     deleted: 1,
                     text: "8 ".into(),

@@ -9,7 +9,7 @@ use crate::shared::{Gate, Keeping, Notice};
 use crate::state::Action;
 use crate::storage::arrivals::Entrance;
 use crate::storage::{Attempts, Journal, Open, Seat, Slot};
-use author::identity::Label;
+use authoring::identity::Label;
 use grading::is_same_student;
 use lesson::format::exam;
 use lesson::format::skim::Skimmed;

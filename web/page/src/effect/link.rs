@@ -9,9 +9,9 @@
 use super::echo;
 use lesson::work::Deed;
 use locale::Tongue;
-use share::Rc;
-use shell::{DeskInput, TerminalView};
 use std::collections::VecDeque;
+use support::Rc;
+use terminal::{DeskInput, TerminalView};
 use wire::{Answer, End, Frame, Keep, LessonShown, News, Order, Wait};
 
 /// Real milliseconds without a word after which a simulator that has an order counts as stuck.

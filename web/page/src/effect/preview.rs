@@ -9,8 +9,8 @@ use lesson::format::markdown::Block;
 use lesson::format::skim::{Section, Skimmed};
 use lesson::work::Head;
 use lesson::{Lesson, LessonView};
-use share::Rc;
-use shell::TerminalView;
+use support::Rc;
+use terminal::TerminalView;
 use web_common::steps;
 use wire::{Frame, LessonShown, Wait};
 

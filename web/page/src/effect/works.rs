@@ -13,7 +13,7 @@ use gloo_timers::future::TimeoutFuture;
 use lesson::Work;
 use lesson::work::{self, Student};
 use locale::{say, text};
-use share::Rc;
+use support::Rc;
 use wasm_bindgen_futures::spawn_local;
 use wire::Purpose;
 

@@ -20,7 +20,7 @@ use crate::storage::{Seat, Slot};
 use crate::widgets::{chooser, icon, prose, send, student, to_certificate};
 use lesson::work::Student;
 use locale::{Tongue, say, text};
-use share::Rc;
+use support::Rc;
 use web_common::lessons::Listed;
 use web_sys::HtmlInputElement;
 use yew::prelude::*;

@@ -5,7 +5,7 @@ use crate::platform::dom::Part;
 use crate::widgets::{coloured, icon, prose, send, use_size, yes};
 use lesson::{CheckView, State, StepView};
 use locale::{Tongue, say, text};
-use share::Rc;
+use support::Rc;
 use web_sys::Element;
 use wire::{Lead, LessonShown};
 use yew::prelude::*;

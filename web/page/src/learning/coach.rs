@@ -9,7 +9,7 @@ use crate::widgets::{icon, send, use_size};
 use lesson::format::markdown::Block;
 use lesson::{State, StepView};
 use locale::{Tongue, say, text};
-use share::Rc;
+use support::Rc;
 use wire::{DuePart, LessonShown};
 use yew::prelude::*;
 

@@ -33,7 +33,7 @@ use api::Timestamp;
 use lesson::Ask;
 use lesson::work::Student;
 use on_call::OnCall;
-use share::Rc;
+use support::Rc;
 use wire::{Frame, LessonShown, Order};
 
 #[derive(Clone, Debug, Default, PartialEq)]

@@ -12,7 +12,7 @@ use lesson::format::markdown::plain_blocks;
 use locale::{say, text};
 use prose::Context;
 use rehearsal::diagnosis::Diagnosis;
-use share::Rc;
+use support::Rc;
 use wire::{DuePart, LessonShown};
 use yew::prelude::*;
 

@@ -7,7 +7,7 @@ use lesson::format::markdown::Block;
 use lesson::format::open::Opened;
 use lesson::{CheckView, Comparison, LessonView, State, StepView};
 use locale::{Tongue, say, text};
-use shell::Browse;
+use terminal::Browse;
 use yew::prelude::*;
 
 /// The result of a step that the learner has not left yet.

@@ -7,7 +7,7 @@
 use crate::platform::{dom, frame, location};
 use crate::storage::rule::Summary;
 use crate::storage::{self, Seat};
-use author::identity::Label;
+use authoring::identity::Label;
 use lesson::format::bundle::{Bundle, LINK, META, file_name, kept_as};
 use lesson::format::course::FILE;
 use lesson::format::link::WorkError;
@@ -160,7 +160,7 @@ mod tests {
     fn own_lessons_are_kept_under_the_name_of_their_course() {
         let course = "# Redes 2\n- [R](jobs.md)\n  - [A](aulas/a.v1.md)\n\
                       ## Um\n- [A](aulas/a.v1.md)\n- [N](replicas-e-scale.md)\n";
-        let lessons = vec![("a.v1.md".to_owned(), author::skeleton("a", "Três"))];
+        let lessons = vec![("a.v1.md".to_owned(), authoring::skeleton("a", "Três"))];
         let own = Own::of(&Bundle { course: course.into(), lessons }, None);
         assert!(own.course.lessons().eq(["redes-2--aulas-a-v1.md", "replicas-e-scale.md"]));
         assert!(own.course.routes[0].files().eq(["jobs.md", "redes-2--aulas-a-v1.md"]));

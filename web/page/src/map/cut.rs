@@ -4,7 +4,7 @@ use super::State;
 use super::layout::{Area, Grid};
 use crate::shared::{Effect, Intent, Mode, Shared, input};
 use lab::Fault;
-use shell::DeskInput;
+use terminal::DeskInput;
 
 /// A shorter line was a click.
 const SHORTEST: i32 = 40;
@@ -83,7 +83,7 @@ mod tests {
     use super::*;
     use crate::map::Size;
     use crate::picture::scene::Scene;
-    use share::Rc;
+    use support::Rc;
 
     const STAGE: Size = Size { width: 1000, height: 306 };
 

@@ -39,8 +39,8 @@ use lab::{Fault, RequestId};
 use layout::Slide;
 use lesson::Switch;
 use requests::{Caller, Shown};
-use share::Rc;
-use shell::DeskInput;
+use support::Rc;
+use terminal::DeskInput;
 use wire::{Frame, Order, Picked, Sight, Try};
 
 #[derive(Clone, Debug, Default, PartialEq)]

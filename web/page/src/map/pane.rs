@@ -17,7 +17,7 @@ use lab::{Fault, View};
 use lesson::story::Story;
 use locale::{Tongue, say, text};
 use rehearsal::diagnosis::Diagnosis;
-use share::Rc;
+use support::Rc;
 use web_common::steps;
 use wire::{Because, Demo, Flights, Log, Narration, Picked, Traffic};
 use yew::prelude::*;

@@ -5,7 +5,7 @@ use crate::widgets::{coloured, icon, machine_icon, send};
 use api::NodeRole;
 use lab::{MachineView, RaftRole, RaftView, SwarmView, View};
 use locale::{Tongue, say, text};
-use share::Rc;
+use support::Rc;
 use web_common::managers::managers_up;
 use yew::prelude::*;
 

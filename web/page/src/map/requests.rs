@@ -6,8 +6,8 @@ use crate::shared::{Effect, Intent, Mode, Shared, Tab, set};
 use api::{ContainerId, Timestamp};
 use lab::RequestId;
 use lesson::story::{Spot, Story};
-use share::Rc;
-use shell::{DeskInput, FinishedLine};
+use support::Rc;
+use terminal::{DeskInput, FinishedLine};
 use wire::{Customer, Frame, Order, Sight};
 
 /// A still picture of the traffic has the customers of this much time.

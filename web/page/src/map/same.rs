@@ -1,7 +1,7 @@
 //! A property that is too large to be compared.
 
-use share::Rc;
 use std::ops::Deref;
+use support::Rc;
 
 /// A value that equals only itself. The lab's view changes with every heartbeat, so comparing all
 /// its tasks would find a difference anyway.

@@ -7,7 +7,7 @@ use super::pane::use_measured;
 use crate::picture::{Picture, ServiceRow, shorten};
 use crate::widgets::{icon, send, service_class, yes};
 use locale::{Tongue, say, text};
-use share::Rc;
+use support::Rc;
 use yew::prelude::*;
 
 /// The measures of `.legend` in the style sheet, in letters and in pixels.

@@ -5,7 +5,7 @@ use super::{Action, Choice};
 use crate::picture::{Card, Picture, Port, ServiceRow, Unit, Volume, word};
 use crate::widgets::{machine_icon, send, service_class};
 use locale::{Tongue, text};
-use share::Rc;
+use support::Rc;
 use yew::prelude::*;
 
 #[derive(Properties, PartialEq)]

@@ -1,7 +1,7 @@
 //! The same thing in two places: a task or machine on the map, its row in a table of a terminal.
 
 use super::{Card, Picture, Unit};
-use shell::TerminalView;
+use terminal::TerminalView;
 use wire::Picked;
 
 /// What a row of a terminal, or a mark on the map, speaks of: the first word that names a task or

@@ -3,8 +3,8 @@
 
 use gloo::events::EventListener;
 use js_sys::{Array, Reflect, Uint8Array};
-use shell::Browse;
-use shell::browser::File;
+use terminal::Browse;
+use terminal::browser::File;
 use wasm_bindgen::prelude::*;
 use web_sys::Element;
 

@@ -4,7 +4,7 @@
 use super::{Custody, Keeping, Menu, Mode, Screen, Speed, Tool};
 use lesson::work::Student;
 use locale::Tongue;
-use shell::Browse;
+use terminal::Browse;
 use wasm_bindgen::JsValue;
 use wire::{Form, Path};
 

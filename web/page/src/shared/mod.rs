@@ -20,8 +20,8 @@ pub(crate) use tools::{Tool, Tools};
 use crate::picture::Picture;
 use lesson::work::Student;
 use locale::Tongue;
-use share::Rc;
-use shell::TerminalView;
+use support::Rc;
+use terminal::TerminalView;
 use wire::Frame;
 
 /// So many paragraphs are remembered, because several may be made before the page is drawn again.

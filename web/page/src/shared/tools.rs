@@ -82,7 +82,7 @@ fn solving(step: &StepView) -> impl Iterator<Item = Tool> {
         Action::Verb(verb) => verb.typed(locale::Tongue::default()).map(|_| Tool::Faults),
         Action::Command { text, .. } => {
             let words: Vec<String> = text.split_whitespace().map(str::to_owned).collect();
-            shell::is_fault(&words).then_some(Tool::Faults)
+            terminal::is_fault(&words).then_some(Tool::Faults)
         }
         Action::Answer { .. } => None,
     })

@@ -3,7 +3,7 @@
 use super::State;
 use crate::picture::{self, Picture};
 use crate::shared::{Effect, Intent, Mode};
-use share::Rc;
+use support::Rc;
 use wire::Frame;
 
 impl State {

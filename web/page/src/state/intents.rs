@@ -8,7 +8,7 @@ use crate::shared::{
     Tool, Tools, and, set,
 };
 use crate::{certificate, editing, terminal, timeline};
-use shell::DeskInput;
+use ::terminal::DeskInput;
 use wire::{Form, Order, Path};
 
 impl State {
@@ -46,12 +46,13 @@ impl State {
             Intent::Resume => set(&mut self.time.paused, false),
             Intent::Insert { machine, text } => self.terminal.insert(shared, machine, text),
             Intent::Run { machine, text } => {
-                let enter = DeskInput::Key { machine: machine.clone(), key: shell::Key::Enter };
+                let enter =
+                    DeskInput::Key { machine: machine.clone(), key: ::terminal::Key::Enter };
                 and(self.terminal.insert(shared, machine, text), Effect::Desk(Order::Input(enter)))
             }
             Intent::RunPaste { machine, text } => {
                 shared.notices.retain(|notice| !notice.is_long_paste());
-                let paste = Order::ConfirmedPaste(shell::DeskInput::Text { machine, text });
+                let paste = Order::ConfirmedPaste(::terminal::DeskInput::Text { machine, text });
                 vec![Effect::Desk(paste), Effect::Focus]
             }
             Intent::Point(words) => self.map.point(shared, &words),

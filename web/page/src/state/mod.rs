@@ -20,7 +20,7 @@ use crate::storage::{Save, Slot};
 use crate::{certificate, editing, learning, map, rehearsing, teaching, terminal, timeline};
 use lesson::work::Student;
 use locale::Tongue;
-use share::Rc;
+use support::Rc;
 use wire::files::Read;
 use wire::{Frame, Order};
 

@@ -64,7 +64,7 @@ fn a_solution_opens_and_closes() {
 #[test]
 fn a_draft_is_saved_under_its_id_and_tried_at_its_own_machine() {
     let write = |write| Action::Teach(teaching::Action::Write(write));
-    let (mut state, text) = (State::default(), author::skeleton("redes", "Redes"));
+    let (mut state, text) = (State::default(), authoring::skeleton("redes", "Redes"));
     state.terminal.open = "node2".into();
     reduce(&mut state, write(Write::Text("minha-licao.md".into(), text.clone().into())));
     let saved = reduce(&mut state, write(Write::Download));

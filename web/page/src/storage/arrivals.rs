@@ -4,7 +4,7 @@ use super::attempts::IsOpen;
 use super::portfolio::InHand;
 use super::rule::{Standing, Summary, matters};
 use super::{Attempts, Journal, Seat, Slot, Unread};
-use author::identity::Label;
+use authoring::identity::Label;
 use lesson::format::attached;
 use lesson::work::{Act, Deed, Head, Owned};
 use lesson::{Lesson, Work};

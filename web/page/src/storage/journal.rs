@@ -387,7 +387,7 @@ impl Journal {
     /// A piece is complete: the database shall have it.
     fn shelve(&mut self, k: usize, text: &str) {
         self.shelved.truncate(k);
-        self.shelved.push(share::fnv(text.as_bytes()));
+        self.shelved.push(support::fnv(text.as_bytes()));
         let key = self.key(Part::Piece(k));
         if device::get(&key).is_some() {
             device::shelve_piece(&self.seat.shelf_of(&self.slot), k, &key, text);
@@ -490,7 +490,7 @@ impl Journal {
 
     fn rewrite(&mut self, acts: &[Act]) {
         let is_unchanged =
-            |(chunk, digest): &(&[Act], &u64)| share::fnv(json(*chunk).as_bytes()) == **digest;
+            |(chunk, digest): &(&[Act], &u64)| support::fnv(json(*chunk).as_bytes()) == **digest;
         let unchanged = acts.chunks(CHUNK).zip(&self.shelved).take_while(is_unchanged).count();
         let (former_last, last) = (self.last(), acts.len().saturating_sub(1) / CHUNK);
         self.shelved.truncate(unchanged);

@@ -55,7 +55,7 @@ use lesson::work::stored;
 use part::Part;
 use serde::de::DeserializeOwned;
 use serde::{Deserialize, Serialize};
-use shell::DeskInput;
+use terminal::DeskInput;
 use wire::Path;
 
 /// The editor's texts that differ from their files.

@@ -156,7 +156,7 @@ impl Seat {
     }
 
     fn digest(self) -> Option<String> {
-        Some(share::fnv(plain_identity(self.student()?.identity()).as_bytes()).to_string())
+        Some(support::fnv(plain_identity(self.student()?.identity()).as_bytes()).to_string())
     }
 
     /// Who studies here, once that is known.

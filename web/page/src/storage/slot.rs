@@ -61,7 +61,7 @@ impl Slot {
     /// instants tell them apart. Where a work does not say what it showed, its acts count.
     pub(crate) fn beside(work: &Work) -> Self {
         let done = || serde_json::to_string(&(work.head.free, &work.acts)).unwrap_or_default();
-        let seen = if work.seen == 0 { share::fnv(done().as_bytes()) } else { work.seen };
+        let seen = if work.seen == 0 { support::fnv(done().as_bytes()) } else { work.seen };
         Self::from_key(&format!("{}@{:x}-{:x}-{seen:x}", work.lesson, work.head.seed, work.now))
     }
 

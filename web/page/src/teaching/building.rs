@@ -3,7 +3,7 @@
 //! **Invariant:** nothing here touches the browser. The simulator checks and packs the course.
 
 use crate::shared::{Effect, Intent, Screen, Shared, and};
-use author::identity::Label;
+use authoring::identity::Label;
 use grading::has_ending;
 use lesson::format::attached::{attach, is_figure, joined, split};
 use lesson::format::bundle::{Bundle, file_name};
@@ -230,7 +230,7 @@ mod tests {
 
     #[test]
     fn a_lesson_is_listed_once_and_keeps_a_figure_that_came_before_it() {
-        let lesson = author::skeleton("a", "Três") + "\n![Um nó](no.svg)\n";
+        let lesson = authoring::skeleton("a", "Três") + "\n![Um nó](no.svg)\n";
         let (mut building, mut shared) = (Building::default(), Shared::default());
         for (name, text) in [("no.svg", "<svg/>"), ("a.md", &lesson), ("a.md", &lesson)] {
             reduce(&mut building, &mut shared, Build::Files(vec![Read::of_text(name, text)]));
@@ -254,7 +254,7 @@ mod tests {
 
     #[test]
     fn another_lesson_with_a_taken_file_name_waits_for_the_teachers_answer() {
-        let [first, second] = ["Semana 1", "Semana 2"].map(|title| author::skeleton("a", title));
+        let [first, second] = ["Semana 1", "Semana 2"].map(|title| authoring::skeleton("a", title));
         let mut building = Building::default();
         assert!(add(&mut building, &first).is_empty() && add(&mut building, &second).is_empty());
         assert_eq!(building.own.lessons, [("aula.md".to_owned(), first.clone())]);

@@ -5,9 +5,9 @@
 use crate::shared::{Effect, Intent, Keeping, Screen, Shared, Tab, and, set};
 use crate::storage::drafts;
 use crate::widgets::text_editor::offset;
-use author::identity::with_id_of_title;
+use authoring::identity::with_id_of_title;
 use lesson::{Diagnostic, Lesson, Place};
-use share::Rc;
+use support::Rc;
 use wire::{Order, Origin, Proof, Recipe};
 use yew::AttrValue;
 

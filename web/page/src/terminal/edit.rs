@@ -1,7 +1,7 @@
 //! What a key means at the prompt, and the edits that the lab gets.
 
 use crate::widgets::text_editor::straight_quote;
-use shell::{Key, LineEdit};
+use terminal::{Key, LineEdit};
 
 /// One thing to send to a terminal.
 #[derive(Clone, Debug, PartialEq, Eq)]

@@ -4,7 +4,7 @@
 use super::Action;
 use super::edit::Edit;
 use crate::platform::dom;
-use shell::{CARET, Key};
+use terminal::{CARET, Key};
 use web_sys::Element;
 use yew::prelude::*;
 

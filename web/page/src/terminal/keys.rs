@@ -6,7 +6,7 @@ use super::field::Field;
 use super::view::Props;
 use crate::widgets::icon;
 use locale::text;
-use shell::Key;
+use terminal::Key;
 use yew::prelude::*;
 
 /// The row under a terminal; an editor that fills the screen has keys of its own.

@@ -9,8 +9,8 @@ use crate::platform::dom;
 use crate::widgets::prose;
 use gloo_timers::callback::Timeout;
 use locale::{Tongue, say, text};
-use share::Rc;
-use shell::{Block, Line};
+use support::Rc;
+use terminal::{Block, Line};
 use yew::prelude::*;
 
 /// The rows of a command; those with the word `sign` are marked, as is the `focus`.

@@ -26,7 +26,7 @@ pub(crate) use pane::Terminals;
 use crate::platform::dom::Part;
 use crate::shared::{Effect, Intent, Keeping, Shared, Tab, and, input};
 use litemap::LiteMap;
-use shell::DeskInput;
+use terminal::DeskInput;
 use wire::{Frame, Order};
 use yew::{AttrValue, Callback};
 
@@ -80,7 +80,7 @@ pub(crate) enum Action {
     /// An offer under a block of the open terminal is accepted.
     Accept(u64, wire::Offered),
     /// GitHub has answered these addresses.
-    Fetched(Vec<String>, Vec<author::intake::github::Reply>),
+    Fetched(Vec<String>, Vec<authoring::intake::github::Reply>),
     Page(Intent),
 }
 

@@ -3,7 +3,7 @@
 use super::Action;
 use crate::widgets::send;
 use locale::{Tongue, say};
-use shell::Block;
+use terminal::Block;
 use wire::Offered;
 use yew::prelude::*;
 

@@ -10,8 +10,8 @@ use crate::widgets::{icon, machine_icon, send, use_size, yes};
 use lab::tracing::Occasion;
 use lesson::coaching::file_error::FileError;
 use locale::{Tongue, say, text};
-use share::Rc;
-use shell::{Browse, TerminalView};
+use support::Rc;
+use terminal::{Browse, TerminalView};
 use wire::Meaning;
 use yew::prelude::*;
 

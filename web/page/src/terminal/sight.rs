@@ -9,7 +9,7 @@
 use crate::platform::dom;
 use crate::widgets::use_size;
 use gloo::events::EventListener;
-use shell::TerminalView;
+use terminal::TerminalView;
 use wasm_bindgen::JsCast;
 use web_sys::Element;
 use yew::prelude::*;

@@ -3,7 +3,7 @@
 
 use super::columns;
 use crate::picture::pointed::names_column;
-use shell::Line;
+use terminal::Line;
 use yew::AttrValue;
 
 /// A folded table has room for so many characters more than a line, since its letters are smaller.

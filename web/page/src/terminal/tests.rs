@@ -1,8 +1,8 @@
 //! The terminals' reducer: what follows from what.
 
 use super::*;
-use share::Rc;
-use shell::{Key, TerminalView};
+use support::Rc;
+use terminal::{Key, TerminalView};
 use wire::Order;
 
 /// `node1`, whose terminal is open and looks so.
@@ -19,7 +19,7 @@ fn effects(view: TerminalView, action: Action) -> Vec<Effect> {
 
 #[test]
 fn a_change_is_one_input_at_the_prompt_and_keys_for_a_program() {
-    let edit = shell::LineEdit { deleted: 2, ..Default::default() };
+    let edit = terminal::LineEdit { deleted: 2, ..Default::default() };
     let sent = |view| effects(view, Action::Edits(vec![Edit::Change(edit.clone())]));
     let (machine, order) = (|| "node1".to_owned(), |input| Effect::Desk(Order::Input(input)));
     let whole = DeskInput::Edit { machine: machine(), edit: edit.clone() };

@@ -4,7 +4,7 @@
 //! cursor in the field. So only the field's state is read.
 
 use super::edit::{Edit, straight};
-use shell::{CARET, LineEdit, TerminalView};
+use terminal::{CARET, LineEdit, TerminalView};
 
 /// A field's text, and its cursor in characters.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
@@ -190,8 +190,8 @@ fn length(text: &str) -> u32 {
 #[cfg(test)]
 mod tests {
     use super::*;
-    use shell::Key;
-    use shell::sh::Editor;
+    use terminal::Key;
+    use terminal::sh::Editor;
 
     fn at_end(text: &str) -> Contents {
         Contents { text: text.into(), cursor: length(text) }

@@ -4,8 +4,8 @@ use super::edit::Edit;
 use super::{State, paste};
 use crate::lessons;
 use crate::shared::{Effect, Shared, input};
-use share::Rc;
-use shell::{DeskInput, Key, TerminalView};
+use support::Rc;
+use terminal::{DeskInput, Key, TerminalView};
 use web_common::steps::first_command_in;
 use wire::Order;
 

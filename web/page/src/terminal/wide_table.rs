@@ -7,8 +7,8 @@ use super::lines::{note_row, with_ids};
 use super::table::{Focus, Role, Table, unbroken};
 use crate::widgets::yes;
 use locale::{Tongue, text};
-use share::Rc;
-use shell::{Block, Line};
+use support::Rc;
+use terminal::{Block, Line};
 use yew::prelude::*;
 
 /// A terminal with fewer characters in a line has no room for all columns, even folded.

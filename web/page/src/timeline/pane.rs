@@ -7,7 +7,7 @@ use crate::storage::Save;
 use crate::widgets::{icon, send, yes};
 use api::Timestamp;
 use locale::{Tongue, text};
-use share::Rc;
+use support::Rc;
 use wire::{Form, Mark};
 use yew::prelude::*;
 

@@ -4,7 +4,7 @@ use super::mounted::{count, mount_frame, read, read_all, see};
 use super::ordered::Lab;
 use super::traffic::{called, traffic};
 use lab::{Fault, RaftSays};
-use shell::DeskInput;
+use terminal::DeskInput;
 use wasm_bindgen_test::wasm_bindgen_test;
 use wire::Order;
 

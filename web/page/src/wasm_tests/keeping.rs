@@ -5,7 +5,7 @@ use super::ordered::Lab;
 use super::{eventually, small_storage, start_afresh};
 use crate::storage::{self, Found, Journal, Open, Save, Seat, Slot};
 use lesson::work::{Act, Build, Deed, Head, Work};
-use shell::{DeskInput, Key};
+use terminal::{DeskInput, Key};
 use wasm_bindgen_test::wasm_bindgen_test;
 use wire::Order;
 

@@ -5,10 +5,10 @@ use crate::platform::worker;
 use api::{Release, SECOND_US};
 use lab::SwarmView;
 use lesson::work::{Head, Work};
-use shell::{DeskInput, FinishedLine};
 use std::cell::RefCell;
 use std::collections::VecDeque;
 use std::rc::Rc;
+use terminal::{DeskInput, FinishedLine};
 use wire::{End, Frame, Keep, News, Order};
 use yew::Callback;
 

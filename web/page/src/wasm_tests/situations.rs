@@ -11,7 +11,7 @@ use lab::{Lab, Machine};
 use lesson::story::Story;
 use lesson::work::Head;
 use locale::Tongue;
-use shell::{Desk, DeskInput};
+use terminal::{Desk, DeskInput};
 use wasm_bindgen_test::wasm_bindgen_test;
 
 const NETWORKS: &str =

@@ -4,7 +4,7 @@
 use super::ordered::Lab;
 use crate::shared::{Effect, Shared};
 use crate::terminal::{self, Action, Edit};
-use shell::Key;
+use ::terminal::Key;
 use wasm_bindgen_test::wasm_bindgen_test;
 use wire::{Ended, Frame, Order};
 

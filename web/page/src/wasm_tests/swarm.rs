@@ -3,8 +3,8 @@
 use super::ordered::Lab;
 use api::TaskState;
 use lab::Fault;
-use shell::DeskInput;
 use std::collections::BTreeSet;
+use terminal::DeskInput;
 use wasm_bindgen_test::wasm_bindgen_test;
 use wire::Order;
 

@@ -8,7 +8,7 @@ use lesson::coaching::explain::UNKNOWN;
 use lesson::format::markdown::{Block, Inline};
 use lesson::format::open::Opened;
 use locale::{Tongue, say, text};
-use shell::Browse;
+use terminal::Browse;
 use web_common::steps::commands;
 use wire::Path;
 use yew::prelude::*;

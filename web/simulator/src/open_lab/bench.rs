@@ -6,8 +6,8 @@ use super::watcher::Watcher;
 use api::{Task, TaskState};
 use lesson::coaching::file_error::FileError;
 use lesson::work::{Act, Deed};
-use share::Rc;
-use shell::{Desk, DeskInput, Finished};
+use support::Rc;
+use terminal::{Desk, DeskInput, Finished};
 use web_common::tasks::{same_slot, tasks_of};
 use wire::files::{FOR_MACHINE, Told};
 use wire::{Content, Log, News, Notice, Opened, Path, Picked};
@@ -32,7 +32,8 @@ impl OpenLab {
         let Some(files) = machine.and_then(|it| self.desk().lab().files(it.machine)) else {
             return Opened { at: at.clone(), content: Content::Off, ..Opened::default() };
         };
-        let path = shell::absolute(self.desk().directory(&at.machine).unwrap_or("/root"), &at.path);
+        let path =
+            terminal::absolute(self.desk().directory(&at.machine).unwrap_or("/root"), &at.path);
         let content = match files.stat(&path) {
             Ok(stat) if stat.dir => Content::Folder,
             Ok(stat) if stat.size > FOR_MACHINE as u64 => Content::Unfit,
@@ -42,10 +43,11 @@ impl OpenLab {
             }
             Err(_) => Content::New,
         };
-        let folder = if content == Content::Folder { path } else { shell::absolute(&path, "..") };
+        let folder =
+            if content == Content::Folder { path } else { terminal::absolute(&path, "..") };
         let names = files.list(&folder).unwrap_or_default().into_iter().take(ENTRIES);
         let entry = |name: String| {
-            let is_folder = files.is_dir(&shell::absolute(&folder, &name));
+            let is_folder = files.is_dir(&terminal::absolute(&folder, &name));
             (name, is_folder)
         };
         let mut entries: Vec<_> = names.map(entry).collect();

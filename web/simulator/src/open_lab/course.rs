@@ -2,10 +2,10 @@
 //! the one before it has ended, because it may name what that one creates.
 
 use super::OpenLab;
-use author::{Quoted, Translator, Typed, opens_shell};
+use authoring::{Quoted, Translator, Typed, opens_shell};
 use lesson::work::Deed;
-use shell::DeskInput;
 use std::collections::VecDeque;
+use terminal::DeskInput;
 use wire::News;
 
 /// A command that only watches is interrupted for the next one after so many microseconds.
@@ -60,7 +60,7 @@ impl OpenLab {
     fn is_ready(&mut self, course: &Course) -> bool {
         let Some((line, since)) = self.desk().running(&course.terminal) else { return true };
         let us = self.desk().now().since_us(since);
-        let edits = shell::command_line::commands(line)
+        let edits = terminal::command_line::commands(line)
             .iter()
             .flat_map(|command| &command.words)
             .any(|word| matches!(&**word, "nano" | "vi" | "vim"));

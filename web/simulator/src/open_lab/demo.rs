@@ -10,9 +10,9 @@ use api::{NodeRole, SECOND_US, Task, TaskState, Timestamp};
 use lab::{Fault, MachineView, SwarmView};
 use lesson::Switch;
 use lesson::work::Deed;
-use share::Rc;
-use shell::browser::Address;
-use shell::{Desk, DeskInput};
+use support::Rc;
+use terminal::browser::Address;
+use terminal::{Desk, DeskInput};
 use wire::DemoStage;
 
 /// Customers stop after so long without news, so that an abandoned page becomes idle.

@@ -9,8 +9,8 @@ use api::{SECOND_US, ServiceId, Timestamp, Version};
 use lab::SwarmView;
 use lesson::coaching::file_error::FileError;
 use rehearsal::diagnosis::{Diagnosis, Examination, FileLine, Prognosis, of_refusal, task};
-use share::Rc;
-use shell::{Desk, DeskInput, Finished, MachineFile};
+use support::Rc;
+use terminal::{Desk, DeskInput, Finished, MachineFile};
 use wire::Picked;
 
 /// Tasks that start without a fault are left alone for so long, since a copy repeats their work.

@@ -6,7 +6,7 @@ use api::Timestamp;
 use lab::{Lab, Machine, RaftRole, View};
 use locale::say;
 use rehearsal::strip::EventKind;
-use shell::Desk;
+use terminal::Desk;
 use web_common::managers::{Seat, seats};
 
 /// An election that has a winner stays on the map for so long.
@@ -76,7 +76,7 @@ pub(super) struct Chronicle {
 
 /// A number that changes with the seats, and is cheap enough to be made after every event.
 fn stamp(lab: &Lab) -> u64 {
-    let mut hash = share::Fnv::default();
+    let mut hash = support::Fnv::default();
     for raft in lab.view().machines.iter().filter_map(|machine| machine.raft.as_ref()) {
         hash.write(&raft.term.to_le_bytes());
         hash.write(&raft.members.len().to_le_bytes());

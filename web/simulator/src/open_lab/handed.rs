@@ -1,11 +1,11 @@
 //! Puts files that a person has handed in on a machine.
 
 use super::OpenLab;
-use author::intake::{self, Handed};
+use authoring::intake::{self, Handed};
 use grading::has_ending;
 use lesson::work::Deed;
 use locale::say;
-use shell::DeskInput;
+use terminal::DeskInput;
 use wire::files::{Read, Told, refused};
 use wire::{News, Notice};
 

@@ -3,7 +3,7 @@
 use lesson::checks::claim::Line;
 use lesson::checks::subject::Subject;
 use lesson::{CheckView, Player, State, StepView};
-use shell::Desk;
+use terminal::Desk;
 use wire::Lead;
 
 /// The leads of the open step by their lines' places. `has_run` says that a command ran in it.

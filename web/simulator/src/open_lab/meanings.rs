@@ -6,8 +6,8 @@ use lesson::coaching::common;
 use lesson::coaching::waiting::INTERRUPTED;
 use lesson::{Happened, Message, MessageFrom, Player, Playthrough};
 use locale::Tongue;
-use share::Rc;
-use shell::FinishedLine;
+use support::Rc;
+use terminal::FinishedLine;
 use wire::Meaning;
 
 /// A link to an error's page, or a marked row, would solve an exam or an incident exercise.

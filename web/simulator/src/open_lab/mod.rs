@@ -35,7 +35,7 @@ pub(crate) use source::{Source, playable};
 use crate::host;
 use lesson::work::{Act, Deed, Record};
 use lesson::{History, LabWord, Player, Playthrough};
-use shell::{Desk, DeskInput};
+use terminal::{Desk, DeskInput};
 use watcher::{Annals, Fleeting, Watcher};
 use wire::{Keep, MarkKind, News, Notice, Order};
 
@@ -136,7 +136,7 @@ impl OpenLab {
     /// Carries out new input, unless it is too large or needs the student's confirmation.
     pub(crate) fn take_input(&mut self, input: DeskInput) {
         if self.desk().would_exceed_line_limit(&input) {
-            let refusal = locale::say!("page.line-too-long", count = shell::MAX_LINE_CHARACTERS);
+            let refusal = locale::say!("page.line-too-long", count = terminal::MAX_LINE_CHARACTERS);
             return self.out.push(News::Notice(Notice::Plain(refusal)));
         }
         if let DeskInput::Text { machine, text } = &input

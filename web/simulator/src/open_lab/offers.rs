@@ -1,13 +1,13 @@
 //! The offers under a line, once the learner accepts one: stand-ins, or files from GitHub.
 
 use super::OpenLab;
-use author::intake::Handed;
-use author::intake::github::{Fetching, Reply, completed_by_zip, of_zip_with_reasons};
+use authoring::intake::Handed;
+use authoring::intake::github::{Fetching, Reply, completed_by_zip, of_zip_with_reasons};
 use lab::os::github::Download;
 use lesson::work::Deed;
 use locale::say;
-use share::Rc;
-use shell::{AfterOffer, Block, DeskInput, Supply};
+use support::Rc;
+use terminal::{AfterOffer, Block, DeskInput, Supply};
 use wire::{News, Notice, Offered};
 
 /// A line that lacks something.

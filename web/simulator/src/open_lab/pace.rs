@@ -3,7 +3,7 @@
 use super::watcher::Watcher;
 use api::TaskState;
 use lesson::coaching::waiting::is_followed;
-use shell::Desk;
+use terminal::Desk;
 use web_common::tasks::{Shape, shape};
 
 /// Real milliseconds for which the clock stands when tasks reach an early state.

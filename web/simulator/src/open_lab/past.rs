@@ -90,7 +90,7 @@ impl OpenLab {
         if self.history.choose(branch) {
             self.past.undone = None;
             // The two branches may end at the same instant.
-            self.screen.frame.others = share::Rc::default();
+            self.screen.frame.others = support::Rc::default();
             self.keep_all();
             self.catch_up();
         }

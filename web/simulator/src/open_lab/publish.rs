@@ -5,8 +5,8 @@ use super::{OpenLab, past, requests, subjects};
 use api::{SECOND_US, Timestamp};
 use lesson::Player;
 use lesson::coaching::waiting::end_of_sleep;
-use share::Rc;
-use shell::TerminalView;
+use support::Rc;
+use terminal::TerminalView;
 use wire::rehearsing::DeployedStack;
 use wire::{Because, Customer, Flights, Frame, LessonShown, Mark, News, Path, Picked, Survey};
 
@@ -183,7 +183,7 @@ impl OpenLab {
     }
 
     fn deployed_stacks(&self) -> Vec<DeployedStack> {
-        let stack = |deployment: &shell::Deployment| {
+        let stack = |deployment: &terminal::Deployment| {
             let paths = deployment.files.iter().filter_map(|file| file.path.clone());
             let files = paths.map(|path| wire::Path { machine: deployment.machine.clone(), path });
             DeployedStack { name: deployment.stack.clone(), files: files.collect() }

@@ -5,9 +5,9 @@ use api::Timestamp;
 use lesson::format::encoding::decode_lossy;
 use lesson::work::{Act, Deed, Owned};
 use rehearsal::passwords::{Finder, Secret, is_word_of};
-use shell::sh::{Edited, Editor};
-use shell::{Browse, DeskInput, Key, LineEdit};
 use std::collections::{BTreeMap, BTreeSet};
+use terminal::sh::{Edited, Editor};
+use terminal::{Browse, DeskInput, Key, LineEdit};
 
 /// The simulated swarm makes these tokens itself.
 const LAB_TOKENS: [&str; 2] = ["SWMTKN-", "SWMKEY-"];

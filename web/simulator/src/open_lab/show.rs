@@ -5,7 +5,7 @@ use super::OpenLab;
 use api::Timestamp;
 use lesson::script::{Next, Script};
 use lesson::work::Deed;
-use shell::{DeskInput, Key};
+use terminal::{DeskInput, Key};
 use wire::{News, Order};
 
 /// A line stands in the prompt so long before Enter: time to read it.

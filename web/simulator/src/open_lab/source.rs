@@ -75,7 +75,7 @@ impl Source {
         let language = self.wanted_language()?;
         let (own, _) = split(self.head.text.as_deref()?);
         let beside = |file: &str| host::file(&["lessons/", file].concat());
-        let file = passage::reworded_file(&passage::stamp(own), language.short());
+        let file = lesson_text::reworded_file(&lesson_text::stamp(own), language.short());
         let text = beside(&file)?;
         Some(attach(&text, &|figure| beside(figure).map(String::into_bytes), &[]))
     }

@@ -9,8 +9,8 @@ use lesson::work::{self, Again};
 use lesson::{Lesson, Player, Playthrough, Work};
 use locale::Tongue;
 use rehearsal::customers::KEPT_US;
-use share::Rc;
-use shell::Desk;
+use support::Rc;
+use terminal::Desk;
 use wire::recording::LAB_FILE;
 use wire::{Keep, News, Notice};
 
@@ -74,7 +74,7 @@ impl OpenLab {
         let mut lab = Self::new(source, start);
         if let Some(place) = endless {
             let (file, text) = (work.lesson.clone(), work.head.text.clone().unwrap_or_default());
-            let findings = vec![author::proof::endless_setup(&file, place)];
+            let findings = vec![authoring::proof::endless_setup(&file, place)];
             lab.out.push(News::Notice(Notice::LessonErrors { file, text, findings }));
         }
         if !work.acts.is_empty() || Timestamp(work.now) > lab.desk().now() {

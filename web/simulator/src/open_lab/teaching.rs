@@ -8,7 +8,7 @@ use lesson::coaching::waiting::hang;
 use lesson::format::markdown::blocks;
 use lesson::{Forecast, Message, MessageFrom, Player};
 use locale::{Tongue, say};
-use share::Rc;
+use support::Rc;
 use web_common::steps;
 use wire::{LessonShown, MarkKind, News};
 

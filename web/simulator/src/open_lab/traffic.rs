@@ -13,9 +13,9 @@ use lesson::{Player, Switch};
 use locale::{Tongue, say};
 use rehearsal::customers::{Call, Customers, INTERVAL_US, KEPT_US};
 use rehearsal::strip::{Event, EventKind, Strip};
-use share::Rc;
-use shell::Finished;
-use shell::browser::Address;
+use support::Rc;
+use terminal::Finished;
+use terminal::browser::Address;
 use wire::{Customer, Sight, Try};
 
 /// The traffic of one way through the lab. Undo takes it back with the desk.
@@ -44,7 +44,8 @@ const CHANGERS: [&str; 6] = ["systemctl", "service", "ufw", "reboot", "poweroff"
 
 fn changes_host(words: &[String]) -> bool {
     let Some((program, args)) = words.split_first() else { return false };
-    let points_domain = shell::spellings("dominio").contains(&program.as_str()) && !args.is_empty();
+    let points_domain =
+        terminal::spellings("dominio").contains(&program.as_str()) && !args.is_empty();
     points_domain || CHANGERS.contains(&program.as_str()) && args.iter().all(|arg| arg != "status")
 }
 
@@ -76,11 +77,11 @@ impl Traffic {
     }
 
     /// The customers so far, with the commands that have not ended yet.
-    fn strip(&self, desk: &shell::Desk) -> Option<Strip> {
+    fn strip(&self, desk: &terminal::Desk) -> Option<Strip> {
         let mut strip = self.customers.as_ref()?.strip.clone();
         let running = desk.view().machines.iter().filter_map(|own| desk.running(&own.name));
         for (line, at) in running.filter(|_| self.is_on) {
-            let commands = shell::command_line::commands(line);
+            let commands = terminal::command_line::commands(line);
             let changes = commands.iter().any(|command| docker::changes_state(&command.words));
             if changes && strip.events.iter().all(|own| own.at != at) {
                 strip.note(Event { at, kind: EventKind::Command, label: line.to_owned() });
@@ -131,14 +132,14 @@ impl Watcher {
         for command in finished.iter().filter(|command| !command.from_map) {
             if command.changes_state || changes_host(&command.words) {
                 self.mark_on_strip(command.started, EventKind::Command, command.text());
-            } else if shell::is_fault(&command.words) && !command.failed() {
+            } else if terminal::is_fault(&command.words) && !command.failed() {
                 self.mark_on_strip(command.started, EventKind::Fault, command.text());
             }
         }
     }
 
     /// Marks the instant at which the swarm pauses an update, or begins to roll it back.
-    pub(super) fn mark_given_up_updates(&mut self, desk: &shell::Desk) {
+    pub(super) fn mark_given_up_updates(&mut self, desk: &terminal::Desk) {
         use UpdateState::{Paused, RollbackPaused, RollbackStarted};
         let Some(swarm) = desk.view().swarm.clone() else { return };
         let known = std::mem::take(&mut self.annals.traffic.given_up);

@@ -4,7 +4,7 @@
 use api::{LocalNodeState, Noun, Reachability};
 use lab::View;
 use locale::say;
-use shell::Finished;
+use terminal::Finished;
 
 /// The note below a command that Docker has refused, if there is a better one than the common one.
 pub(super) fn note(view: &View, command: &Finished) -> Option<String> {

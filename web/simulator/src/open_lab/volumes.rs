@@ -5,8 +5,8 @@ use super::{OpenLab, subjects};
 use api::{ContainerId, ContainerStatusWord};
 use lab::{ContainerView, Lab, Machine, VolumeContents, VolumeView};
 use lesson::{Player, Show};
-use share::Rc;
-use shell::Finished;
+use support::Rc;
+use terminal::Finished;
 use wire::LessonShown;
 
 /// The volumes of a lesson's setup that no service or Compose project uses, until the student

@@ -18,8 +18,8 @@ use lesson::playthrough::{Cause, Witness};
 use lesson::work::{Act, Deed};
 use lesson::{Forecast, Happened, LabWord, Playthrough};
 use rehearsal::strip::EventKind;
-use share::Rc;
-use shell::{Desk, DeskInput, FinishedLine};
+use support::Rc;
+use terminal::{Desk, DeskInput, FinishedLine};
 use wire::{Ended, Keep, Mark, MarkKind, Meaning, News};
 
 #[derive(Default)]

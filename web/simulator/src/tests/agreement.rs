@@ -7,9 +7,9 @@ use lesson::playthrough::replay::{lesson_of, replay};
 use lesson::script::transcript::{Action, Transcript, Verb};
 use lesson::work::{Student, seen};
 use lesson::{Next, Playthrough, Script, Work};
-use shell::DeskInput;
 use std::fs;
 use std::path::Path;
+use terminal::DeskInput;
 use wire::{Form, Order};
 
 const ROUNDS: usize = 2;
@@ -32,7 +32,7 @@ struct Learner {
 
 impl Learner {
     fn roll(&mut self, sides: usize) -> usize {
-        self.dice = share::fnv(&self.dice.to_le_bytes());
+        self.dice = support::fnv(&self.dice.to_le_bytes());
         usize::try_from(self.dice >> 32).unwrap() % sides
     }
 
@@ -198,7 +198,7 @@ fn the_worker_the_terminal_and_the_grade_agree() {
     for file in test_support::sweep::named(2, lessons, |file| file) {
         play(
             file,
-            (share::fnv(file.as_bytes()) >> 32) + test_support::sweep::Sweep::asked().seed as u64,
+            (support::fnv(file.as_bytes()) >> 32) + test_support::sweep::Sweep::asked().seed as u64,
         );
     }
 }

@@ -5,7 +5,7 @@ use super::Page;
 use api::Release;
 use lesson::Work;
 use lesson::work::Head;
-use shell::{DeskInput, FinishedLine};
+use terminal::{DeskInput, FinishedLine};
 use wire::{News, Order};
 
 const CREATE: &str = "docker service create -p 5000:5000 sposigor/app-flask-teste:1";

@@ -3,7 +3,7 @@
 
 use super::{Page, begun};
 use lab::Fault;
-use shell::DeskInput;
+use terminal::DeskInput;
 use wire::{DemoStage, Order};
 
 impl Page {

@@ -2,7 +2,7 @@
 
 use super::{Page, begun};
 use rehearsal::diagnosis::Kind;
-use shell::DeskInput;
+use terminal::DeskInput;
 use wire::{Order, Picked};
 
 const STACK: &str = "\

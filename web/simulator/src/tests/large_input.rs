@@ -4,7 +4,7 @@ use super::Page;
 use api::Release;
 use lesson::Work;
 use lesson::work::{Act, Deed, Head};
-use shell::{DeskInput, LineEdit, MAX_LINE_CHARACTERS};
+use terminal::{DeskInput, LineEdit, MAX_LINE_CHARACTERS};
 use wire::{News, Notice, Order};
 
 fn free_lab(acts: Vec<Act>) -> Page {
@@ -67,7 +67,7 @@ fn a_paste_of_many_commands_runs_only_when_it_is_confirmed() {
     assert_eq!(page.stored.acts, []);
     page.give(Order::ConfirmedPaste(text(&paste)));
     page.wait(1);
-    let log = shell::MachineFile { machine: "node1".into(), path: "/root/log".into() };
+    let log = terminal::MachineFile { machine: "node1".into(), path: "/root/log".into() };
     assert_eq!(page.worker.lab.desk().file_text(&log), Some("x\n".repeat(101)));
 }
 

@@ -6,7 +6,7 @@ use lesson::format::link::unpack;
 use lesson::work::Head;
 use lesson::{Work, rehearse};
 use rehearsal::Plan;
-use shell::{DeskInput, Key};
+use terminal::{DeskInput, Key};
 use wire::rehearsing::{Asked, LINK};
 use wire::{Form, Link, News, Order};
 
@@ -111,7 +111,7 @@ fn a_password_that_one_edit_has_typed_and_another_has_erased_is_listed() {
     let mut page = free_lab();
     page.paste("x");
     for (deleted, text) in [(1, "docker login -u ana -p Tr0ub4dor-3"), (40, "ls")] {
-        let edit = shell::LineEdit { deleted, text: text.into(), ..Default::default() };
+        let edit = terminal::LineEdit { deleted, text: text.into(), ..Default::default() };
         page.give(Order::Input(DeskInput::Edit { machine: "node1".into(), edit }));
     }
     assert_eq!(page.secrets().len(), 1);

@@ -21,7 +21,7 @@ use crate::worker::Worker;
 use api::SECOND_US;
 use lesson::work::Head;
 use lesson::{LabWord, Work};
-use shell::{DeskInput, Key};
+use terminal::{DeskInput, Key};
 use wire::{Frame, Keep, News, Order};
 
 /// The page's side: it keeps what it is told to keep, and passes typed lab words back as orders.

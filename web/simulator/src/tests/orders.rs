@@ -4,7 +4,7 @@ use super::{Page, begun};
 use api::{Release, SECOND_US};
 use lesson::work::Head;
 use lesson::{Switch, Work};
-use shell::DeskInput;
+use terminal::DeskInput;
 use wire::recording::{Asked, Change, Edit, Field, Told};
 use wire::{News, Order};
 
@@ -49,7 +49,7 @@ fn a_recording_that_makes_way_for_a_file_is_kept_and_comes_back_after_a_reload()
     let mut page = Page::of(&free_lab());
     page.record(Asked::Start);
     page.record(Asked::Change(Change::Edit(Edit::Write(Field::Title, "Só minha".into()))));
-    let text = author::skeleton("outra", "Outra");
+    let text = authoring::skeleton("outra", "Outra");
     let both = page.record(Asked::File { name: "outra.md".into(), text }).unwrap();
     assert!(both.lines().map(|line| line.contains("Só minha")).eq([false, true]));
     let mut reloaded = Page::of(&free_lab());
@@ -157,7 +157,7 @@ fn an_upload_keeps_each_text_that_it_replaces() {
     }
     let texts = ["", "~", "~~", "~~~"].map(|end| {
         let file =
-            shell::MachineFile { machine: "node1".into(), path: format!("/root/a.yml{end}") };
+            terminal::MachineFile { machine: "node1".into(), path: format!("/root/a.yml{end}") };
         page.worker.lab.desk().file_text(&file).unwrap_or_default()
     });
     assert_eq!(texts, ["second", "edited", "first", ""]);

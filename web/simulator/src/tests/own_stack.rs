@@ -69,7 +69,7 @@ fn download(stand: &Stand) -> BTreeMap<String, String> {
     let news = Page::default().give(Order::Rehearse(Asked::Download(stand.kept.clone())));
     let zip = |news| if let News::Archive(_, bytes) = news { Some(bytes) } else { None };
     let files =
-        author::archive::unpack(&news.into_iter().find_map(zip).unwrap(), |_| true).unwrap();
+        authoring::archive::unpack(&news.into_iter().find_map(zip).unwrap(), |_| true).unwrap();
     files
         .into_iter()
         .map(|(path, bytes)| (path, String::from_utf8(bytes.unwrap()).unwrap()))

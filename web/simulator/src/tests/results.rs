@@ -5,7 +5,7 @@ use super::{Page, begun};
 use api::SECOND_US;
 use lab::tracing::{Scheme, Seen};
 use lesson::story::Story;
-use shell::{Browse, DeskInput};
+use terminal::{Browse, DeskInput};
 use wire::{Order, Todo};
 
 /// Longer than a repetition's pause after this much calm.

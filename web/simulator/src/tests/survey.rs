@@ -43,7 +43,7 @@ fn a_survey_is_shared_at_rest_and_has_rules_only_where_clues_are_given() {
         let survey = page.frame.survey.clone();
         assert_eq!((survey.swarms.len(), survey.rules.len()), (1, rules));
         page.wait(3);
-        assert!(share::Rc::ptr_eq(&survey, &page.frame.survey));
+        assert!(support::Rc::ptr_eq(&survey, &page.frame.survey));
     }
 }
 

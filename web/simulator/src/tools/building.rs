@@ -2,9 +2,9 @@
 
 use super::hand_out;
 use crate::host;
-use author::archive::Packer;
-use author::site::{self, Files, Host, Site};
-use author::{publish, scorm};
+use authoring::archive::Packer;
+use authoring::site::{self, Files, Host, Site};
+use authoring::{publish, scorm};
 use gloo_timers::future::TimeoutFuture;
 use lesson::format::bundle::Bundle;
 use lesson::format::course::FILE;

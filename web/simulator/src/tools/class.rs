@@ -1,7 +1,7 @@
 //! Grades the works of a class, or those of one student for a certificate.
 
 use crate::host;
-use author::archive;
+use authoring::archive;
 use gloo_timers::future::TimeoutFuture;
 use grading::{Class, Decimal, MoodleSheet, Report};
 use locale::{say, text};
@@ -36,7 +36,7 @@ struct Grading {
     /// Counts the runs. One that finds another number here has been replaced.
     run: Cell<u32>,
     /// The result of the last run that came to its end.
-    report: RefCell<share::Rc<Report>>,
+    report: RefCell<support::Rc<Report>>,
 }
 
 impl Folder {
@@ -95,7 +95,7 @@ impl Grading {
     /// None for a file that was given before. Two students may hand in files of one name.
     fn with_own_path(&self, mut file: Read) -> Option<Read> {
         let mut known = self.known.borrow_mut();
-        let print = (file.path.clone(), share::fnv(bytes_of(&file).unwrap_or_default()));
+        let print = (file.path.clone(), support::fnv(bytes_of(&file).unwrap_or_default()));
         if known.contains(&print) {
             return None;
         }
@@ -153,7 +153,7 @@ impl Grading {
         }
         let course = |file: &str| texts.get(file).cloned();
         if self.in_pieces(run, news, || self.class.borrow_mut().step(&course)).await {
-            let report = share::Rc::new(self.class.borrow_mut().report(&course));
+            let report = support::Rc::new(self.class.borrow_mut().report(&course));
             self.report.replace(report.clone());
             host::tell(news(Counted::Done(report)));
         }

@@ -2,9 +2,9 @@
 
 use crate::host;
 use crate::open_lab::playable;
-use author::advice::edition_errors;
-use author::identity::with_id_of_title;
-use author::validation::Validation;
+use authoring::advice::edition_errors;
+use authoring::identity::with_id_of_title;
+use authoring::validation::Validation;
 use gloo_timers::future::TimeoutFuture;
 use lesson::format::edition::{for_students, in_mode};
 use lesson::{Diagnostic, Lesson, Mode, work};

@@ -8,7 +8,7 @@ use super::hand_out::hand_out;
 use super::writing::Proofs;
 use crate::host;
 use crate::open_lab::OpenLab;
-use author::recorder::{Recording, Unsolved, worded};
+use authoring::recorder::{Recording, Unsolved, worded};
 use lesson::{Diagnostic, Lesson, Severity, Work};
 use locale::say;
 use wire::recording::{Asked, Change, Finding, Made, Told};
@@ -41,7 +41,7 @@ impl Recorder {
         }
         let text = self.text_to_keep();
         if may_erase || !text.is_empty() {
-            self.told.push(share::fnv(text.as_bytes()));
+            self.told.push(support::fnv(text.as_bytes()));
             tell(Told::Keep(text));
         }
         let overview = self.open.as_ref().map(Recording::overview).unwrap_or_default();
@@ -124,7 +124,7 @@ impl Recorder {
     }
 
     fn resume(&mut self, kept: &str) -> Result<(), String> {
-        if kept.is_empty() || self.told.contains(&share::fnv(kept.as_bytes())) {
+        if kept.is_empty() || self.told.contains(&support::fnv(kept.as_bytes())) {
             return Ok(());
         }
         let read =
@@ -132,7 +132,7 @@ impl Recorder {
         let mut lines = kept.lines();
         let open = lines.next().filter(|line| !line.is_empty()).map(read).transpose()?;
         let others = lines.map(read).collect::<Result<_, _>>()?;
-        *self = Self { open, others, told: vec![share::fnv(kept.as_bytes())] };
+        *self = Self { open, others, told: vec![support::fnv(kept.as_bytes())] };
         Ok(())
     }
 }

@@ -2,16 +2,16 @@
 
 use crate::host;
 use crate::open_lab::Source;
-use author::identity::ID_OF_TITLE;
-use author::intake::Handed;
-use author::omission::Reason;
-use author::proof::Prover;
-use author::{advice, namesake};
+use authoring::identity::ID_OF_TITLE;
+use authoring::intake::Handed;
+use authoring::omission::Reason;
+use authoring::proof::Prover;
+use authoring::{advice, namesake};
 use gloo_timers::future::TimeoutFuture;
 use lesson::Diagnostic;
 use locale::text;
-use share::Rc;
 use std::cell::Cell;
+use support::Rc;
 use web_common::lessons;
 use wire::files::Read;
 use wire::{News, Notice, Origin, Proof, Recipe};
@@ -26,7 +26,7 @@ pub(crate) fn draft(origin: Origin, open: &Source) -> News {
     let (file, text) = found.unwrap_or_else(|| {
         let id = text!("page.file.my-lesson").read();
         let follows = format!("id: {ID_OF_TITLE}  # {}\n", text!("draft.id-follows-title"));
-        let text = author::skeleton(id, text!("page.my-lesson").read());
+        let text = authoring::skeleton(id, text!("page.my-lesson").read());
         let text = text.replacen(&format!("id: {id}\n"), &follows, 1);
         ([id, ".md"].concat(), text)
     });
@@ -48,7 +48,7 @@ pub(crate) fn add_step(recipe: Recipe, text: &str) -> News {
 }
 
 /// The files that were dropped together with a page, as that page's folder.
-fn dropped_folder(files: Vec<Read>) -> author::Folder {
+fn dropped_folder(files: Vec<Read>) -> authoring::Folder {
     Box::new(move |path| {
         let handed = files.iter().filter(|file| !file.path.ends_with('/')).filter_map(|file| {
             let rest = file.path.strip_prefix(path)?;
@@ -99,7 +99,7 @@ impl Proofs {
             return tell(Proof::None, findings);
         }
         let steps = lesson.steps.len();
-        let mut prover = Prover::new(file, &lesson, author::proof::Extent::Whole);
+        let mut prover = Prover::new(file, &lesson, authoring::proof::Extent::Whole);
         let turns = self.stop_proving();
         let turn = turns.get();
         wasm_bindgen_futures::spawn_local(async move {
@@ -121,7 +121,8 @@ impl Proofs {
 
     /// A page of a course becomes a lesson, a piece at a time, and opens then.
     pub(crate) fn import(&self, name: String, text: &str, beside: Vec<Read>) {
-        let mut importer = author::Importer::new(&name, text, dropped_folder(beside), None, None);
+        let mut importer =
+            authoring::Importer::new(&name, text, dropped_folder(beside), None, None);
         let turns = self.stop_proving();
         let turn = turns.get();
         wasm_bindgen_futures::spawn_local(async move {

@@ -11,7 +11,7 @@ use api::{
 use base64::Engine as _;
 use base64::engine::general_purpose::STANDARD;
 use serde_json::{Map, Value, json};
-use share::Rc;
+use support::Rc;
 
 /// A JSON object built field by field; empty values may be left out, as Go's `omitempty` does.
 #[derive(Default)]

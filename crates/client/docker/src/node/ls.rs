@@ -23,7 +23,7 @@ pub(crate) const COMMAND: Command = Command {
 };
 
 /// Row contexts of nodes (`cli/command/node/formatter.go`).
-fn rows(nodes: &[share::Rc<Node>], self_id: &str, wanted: Option<TlsInfo>) -> Vec<Row> {
+fn rows(nodes: &[support::Rc<Node>], self_id: &str, wanted: Option<TlsInfo>) -> Vec<Row> {
     let tls = |node: &Node| {
         let own = node.description.as_ref().and_then(|about| about.tls.as_deref().copied());
         match own.zip(wanted) {

@@ -14,8 +14,8 @@ use api::{
     Placement, PortConfig, Release, Request, Resources, Response, RestartCondition, RestartPolicy,
     ServiceMode, ServiceSpec, TaskSpec, Ulimit, UpdateConfig, UpdateOrder,
 };
-use share::Rc;
 use std::collections::BTreeSet;
+use support::Rc;
 
 /// The environment of a container: without the variables that have no value.
 pub(crate) fn environment(cx: &mut Cx<'_>, parsed: &Parsed, flag: &str) -> Flow<Vec<String>> {
@@ -576,7 +576,7 @@ fn converge(cx: &mut Cx<'_>, service: &str, quiet: bool) -> Flow<(i32, Message)>
 }
 
 /// Inspects a service; a 404 gives docker's words for services.
-pub(crate) fn find(cx: &mut Cx<'_>, name: &str) -> Flow<share::Rc<api::Service>> {
+pub(crate) fn find(cx: &mut Cx<'_>, name: &str) -> Flow<support::Rc<api::Service>> {
     let request = Request::ServiceInspect { service: name.to_owned(), insert_defaults: false };
     match cx.ask_for(Noun::Service, name, request)? {
         Response::Service(service) => Ok(service),
@@ -588,7 +588,7 @@ pub(crate) fn find(cx: &mut Cx<'_>, name: &str) -> Flow<share::Rc<api::Service>>
 pub(crate) fn try_find(
     cx: &mut Cx<'_>,
     name: &str,
-) -> Flow<Result<share::Rc<api::Service>, Message>> {
+) -> Flow<Result<support::Rc<api::Service>, Message>> {
     let request = Request::ServiceInspect { service: name.to_owned(), insert_defaults: false };
     match cx.try_ask(request)? {
         Ok(Response::Service(service)) => Ok(Ok(service)),

@@ -13,8 +13,8 @@ use api::{
     ApiError, Filters, NodeId, NodeState, Request, Response, Service, Task, Timestamp, UpdateState,
 };
 use serde::{Deserialize, Serialize};
-use share::Rc;
 use std::collections::BTreeSet;
+use support::Rc;
 
 /// Between two polls.
 const POLL_MS: u64 = 200;

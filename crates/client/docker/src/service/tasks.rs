@@ -7,7 +7,7 @@ use crate::format::units;
 use crate::objects::{self, Names};
 use crate::script::{Cx, Flow};
 use api::{PortConfig, Task};
-use share::Rc;
+use support::Rc;
 
 /// Prints tasks: by name, newest first, older ones of a slot indented in tables. `whole` ids are
 /// what `-q` gives.

@@ -9,7 +9,7 @@ use api::{
     ServiceMode, ServiceSpec, TaskSpec, Ulimit, UpdateConfig, UpdateOrder,
 };
 use serde_json::Value;
-use share::Rc;
+use support::Rc;
 use template::types::{Field, Type, swarm_29};
 
 fn text() -> String {

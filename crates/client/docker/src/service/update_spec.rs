@@ -8,8 +8,8 @@ use crate::format::inspect::publish_mode;
 use crate::objects::labels_from;
 use crate::script::{Cx, Flow, fail};
 use api::{GenericResource, Labels, LogDriver, PortConfig, ServiceMode, ServiceSpec};
-use share::Rc;
 use std::collections::BTreeSet;
+use support::Rc;
 
 /// Changes the spec in docker's order of checks.
 pub(crate) fn update(cx: &mut Cx<'_>, parsed: &Parsed, spec: &mut ServiceSpec) -> Flow {

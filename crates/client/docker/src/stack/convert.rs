@@ -21,7 +21,7 @@ use compose::stack::Project;
 use compose::stack::{Host, Place};
 use compose::value::{flag, labels, maps, number, scoped, sub, text, words};
 use serde_json::Value;
-use share::Rc;
+use support::Rc;
 
 /// The label that keeps an image's name as the file has it.
 pub(crate) const IMAGE: &str = "com.docker.stack.image";

@@ -104,7 +104,7 @@ struct Prepared {
     /// One for each name.
     specs: Vec<convert::Service>,
     /// Those that the stack has already.
-    old: Vec<share::Rc<api::Service>>,
+    old: Vec<support::Rc<api::Service>>,
 }
 
 /// Makes the networks, secrets and configs, and the specs of the services that use them.
@@ -149,7 +149,7 @@ fn failed<T>(what: &str, name: &str, error: &ApiError) -> Flow<T> {
 }
 
 /// The services of a stack that are there.
-fn services(cx: &mut Cx<'_>, stack: &str) -> Flow<Vec<share::Rc<api::Service>>> {
+fn services(cx: &mut Cx<'_>, stack: &str) -> Flow<Vec<support::Rc<api::Service>>> {
     let request = Request::ServiceList { filters: own(stack), status: false };
     match cx.ask(request)? {
         Response::Services(list) => Ok(list.into_iter().map(|(service, _)| service).collect()),
@@ -342,7 +342,7 @@ fn of_service<T>(name: &str, result: Result<T, impl Into<Message>>) -> Flow<T> {
 /// Creates a service or updates the one of its name, and gives its id.
 fn deploy(
     cx: &mut Cx<'_>,
-    old: &[share::Rc<api::Service>],
+    old: &[support::Rc<api::Service>],
     service: &convert::Service,
     resolve: &str,
 ) -> Flow<String> {

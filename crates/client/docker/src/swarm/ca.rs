@@ -129,7 +129,7 @@ fn trust_root(cx: &mut Cx<'_>, cluster: &api::Cluster) -> Flow {
 pub(crate) struct Rotation {
     quiet: bool,
     call: Option<Call>,
-    cluster: Option<share::Rc<api::Cluster>>,
+    cluster: Option<support::Rc<api::Cluster>>,
     done: bool,
     drawn: Vec<String>,
 }
@@ -186,7 +186,7 @@ impl Rotation {
     }
 
     /// `cli/command/swarm/progress/root_rotation.go`, `updateProgress`.
-    fn draw(&mut self, nodes: &[share::Rc<api::Node>], io: &mut Io<'_>) {
+    fn draw(&mut self, nodes: &[support::Rc<api::Node>], io: &mut Io<'_>) {
         let Some(cluster) = &self.cluster else { return };
         let wanted = cluster.tls();
         let tls = nodes.iter().filter_map(|node| node.description.as_ref()?.tls.as_deref());

@@ -13,7 +13,7 @@ use crate::flags::Parsed;
 use crate::script::{Cx, Flow, confused, fail};
 use crate::wording::swarm as wording;
 use api::{Availability, Cluster, ClusterSpec, Request, Response};
-use share::Rc;
+use support::Rc;
 
 /// Where a manager listens unless it is told (docker/cli: `defaultListenAddr`).
 const DEFAULT_LISTEN_ADDR: &str = "0.0.0.0:2377";

@@ -62,7 +62,7 @@ pub(crate) fn ssh_keygen(system: &mut System<'_>, exec: &sh::Exec) -> Start {
     let made = &mut system.units_mut().keys_made;
     *made += 1;
     let (made, seed) = (*made, system.lab().config().seed);
-    let part = |part| share::fnv(format!("{part} {made} {} {seed} {path}", on.0).as_bytes());
+    let part = |part| support::fnv(format!("{part} {made} {} {seed} {path}", on.0).as_bytes());
     let bytes: Vec<u8> = (0..5).flat_map(|it| part(it).to_be_bytes()).take(33).collect();
     let key = PrivateKey {
         public: [start, &STANDARD.encode(bytes)].concat(),

@@ -77,7 +77,7 @@ fn knows_host(system: &System<'_>, name: &str) -> bool {
 /// A server's line of `known_hosts`.
 fn host_line(system: &System<'_>, server: Machine, login: &Login<'_>) -> String {
     let seed = system.lab().config().seed;
-    let part = |number| share::fnv(format!("{number} {seed} Machine({})", server.0).as_bytes());
+    let part = |number| support::fnv(format!("{number} {seed} Machine({})", server.0).as_bytes());
     let bytes: Vec<u8> = (0..5).map(part).flat_map(u64::to_be_bytes).take(33).collect();
     let key = STANDARD.encode(bytes);
     format!("{} ssh-ed25519 AAAAC3NzaC1lZDI1NTE5AAAA{key}\n", login.known_as())

@@ -14,9 +14,9 @@ use super::lines::{Report, Typed, type_line};
 use api::SECOND_US;
 use lab::LabConfig;
 use scenarios::seeded::Draws;
-use shell::{Desk, DeskInput};
 use std::panic::{AssertUnwindSafe, catch_unwind};
 use std::sync::{Mutex, PoisonError};
+use terminal::{Desk, DeskInput};
 
 /// Seeds that one thread takes at a time.
 pub const BATCH: u64 = 250;

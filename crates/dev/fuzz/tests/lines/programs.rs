@@ -2,9 +2,9 @@
 
 #![allow(clippy::unwrap_used, reason = "a case that cannot be played is a failed test")]
 
-use rig::conformance::Case;
-use shell::sh::{self, Base};
+use harness::conformance::Case;
 use std::collections::BTreeSet;
+use terminal::sh::{self, Base};
 
 const IMAGES: [(&str, Base); 4] = [
     ("busybox", Base::BusyBox),

@@ -2,7 +2,7 @@
 
 use crate::bench::labs::{line, swarm, until_quiet};
 use crate::bench::{Clock, Figure, time};
-use shell::Desk;
+use terminal::Desk;
 
 /// Simulated seconds that one line may take.
 const PATIENCE_S: u64 = 36_000;

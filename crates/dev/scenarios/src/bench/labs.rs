@@ -3,7 +3,7 @@
 use crate::bench::{Clock, Figure, time};
 use api::SECOND_US;
 use lab::{Fault, LabConfig, MachineConfig};
-use shell::{Desk, DeskInput};
+use terminal::{Desk, DeskInput};
 
 const HOUR_US: u64 = 3_600 * SECOND_US;
 

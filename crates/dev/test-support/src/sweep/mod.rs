@@ -127,7 +127,7 @@ pub type Name<T> = fn(&T) -> &str;
 
 /// A hash that is far from those of similar names. One round of FNV leaves them close.
 fn scattered(name: &str) -> u64 {
-    share::fnv(&share::fnv(name.as_bytes()).to_le_bytes())
+    support::fnv(&support::fnv(name.as_bytes()).to_le_bytes())
 }
 
 /// Each listed case costs an event, so that a list without an end fails its budget too.

@@ -13,7 +13,7 @@ const FOLDERS: [&str; 2] = ["lessons/", "tests/"];
 
 /// The programs that have such cases.
 const PROGRAMS: [&str; 5] =
-    ["rig/kept", "rig/transcripts", "runner/attempts", "runner/lessons", "runner/tricks"];
+    ["harness/kept", "harness/transcripts", "runner/attempts", "runner/lessons", "runner/tricks"];
 
 pub(super) fn test(run: &Run) -> Result<Done> {
     let names = names_in(run, &FOLDERS)?;

@@ -17,9 +17,9 @@ use crate::workspace::{Kind, Package, Workspace};
 /// Files outside of any package, by the beginning of their paths, and the packages that read them
 /// in their tests. A file that has no row here, and lies in no package, may concern them all.
 const READERS: [(&str, &[&str]); 9] = [
-    ("tests/docker/", &["enxame-rig", "enxame-docker", "enxame-cases", "enxame-lesson"]),
-    ("tests/hostile/", &["enxame-rig"]),
-    ("tests/lessons/", &["enxame-rig", "enxame-runner"]),
+    ("tests/docker/", &["enxame-harness", "enxame-docker", "enxame-cases", "enxame-lesson"]),
+    ("tests/hostile/", &["enxame-harness"]),
+    ("tests/lessons/", &["enxame-harness", "enxame-runner"]),
     ("tests/page/", &[]),
     ("docs/", &["enxame-runner"]),
     ("web/", &["enxame-xtask"]),
@@ -126,7 +126,11 @@ mod tests {
         let has = |touched: &Touched, name: &str| touched.packages.contains(name);
 
         let client = of("crates/client/docker/src/lib.rs");
-        assert!(["docker", "shell", "rig"].iter().all(|it| has(&client, &format!("enxame-{it}"))));
+        assert!(
+            ["docker", "terminal", "harness"]
+                .iter()
+                .all(|it| has(&client, &format!("enxame-{it}")))
+        );
         assert!(!has(&client, "enxame-raft") && !client.page && client.lessons.is_empty());
 
         let words = of("lessons/en/jobs.txt");
@@ -134,8 +138,8 @@ mod tests {
         assert!(has(&words, "enxame-runner") && !has(&words, "enxame-docker"));
 
         let script = of("web/embed.js");
-        assert!(script.page && script.scripts && !has(&script, "enxame-rig"));
-        assert!(has(&of("tests/docker/transcripts/a.txt"), "enxame-rig"));
+        assert!(script.page && script.scripts && !has(&script, "enxame-harness"));
+        assert!(has(&of("tests/docker/transcripts/a.txt"), "enxame-harness"));
         assert_eq!(of("Cargo.lock").packages.len(), workspace.packages.len());
         assert_eq!(of("CONTRIBUTING.md"), Touched::default());
     }

@@ -270,7 +270,7 @@ fn hold_choice(names: &[String], has_program: bool, has_only: bool) -> Result<()
 /// `cargo xtask bless`: the transcripts get the output that the lab prints now. The difference is
 /// then read like any other change.
 pub(crate) fn bless(only: Option<String>) -> Result<()> {
-    let mut transcripts = Run::default().command("rig/transcripts")?;
+    let mut transcripts = Run::default().command("harness/transcripts")?;
     tested(transcripts.args(only).env("ENXAME_BLESS", "1")).map(drop)
 }
 

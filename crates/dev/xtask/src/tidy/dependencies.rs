@@ -10,7 +10,7 @@ use crate::workspace::{Kind, Package, Workspace};
 
 /// Every package of ours, and all of ours it may name. A package missing here is an error.
 const OURS: &[(&str, &[&str])] = &[
-    ("share", &[]),
+    ("support", &[]),
     ("test-support", &[]),
     ("server", &[]),
     ("locale", &[]),
@@ -25,44 +25,58 @@ const OURS: &[(&str, &[&str])] = &[
     ("engine", &["apps", "sh", "os", "api", "sim", "template"]),
     ("node", &["manager", "engine", "os", "raft", "api", "sim"]),
     ("lab", &["node", "manager", "engine", "os", "raft", "api", "sim"]),
-    ("scenarios", &["shell", "lab", "node", "manager", "raft", "api", "sim"]),
+    ("scenarios", &["terminal", "lab", "node", "manager", "raft", "api", "sim"]),
     ("yaml", &["api", "template"]),
     ("compose", &["yaml", "api", "template"]),
     ("docker", &["yaml", "compose", "api", "os", "template"]),
     ("host", &["lab", "sh", "os", "api"]),
-    ("shell", &["host", "docker", "compose", "lab", "sh", "os", "api"]),
-    ("passage", &["locale"]),
-    ("course", &["passage", "locale"]),
+    ("terminal", &["host", "docker", "compose", "lab", "sh", "os", "api"]),
+    ("lesson-text", &["locale"]),
+    ("course", &["lesson-text", "locale"]),
     (
         "lesson",
         &[
             "host",
-            "passage",
+            "lesson-text",
             "os",
             "rehearsal",
             "course",
-            "shell",
+            "terminal",
             "docker",
             "lab",
             "api",
             "locale",
         ],
     ),
-    ("rehearsal", &["shell", "compose", "yaml", "lab", "api", "locale"]),
+    ("rehearsal", &["terminal", "compose", "yaml", "lab", "api", "locale"]),
     (
-        "author",
-        &["host", "passage", "course", "lesson", "shell", "docker", "lab", "api", "locale", "yaml"],
+        "authoring",
+        &[
+            "host",
+            "lesson-text",
+            "course",
+            "lesson",
+            "terminal",
+            "docker",
+            "lab",
+            "api",
+            "locale",
+            "yaml",
+        ],
     ),
-    ("grading", &["author", "passage", "course", "lesson", "shell", "lab", "api", "locale"]),
+    (
+        "grading",
+        &["authoring", "lesson-text", "course", "lesson", "terminal", "lab", "api", "locale"],
+    ),
     // Only its tests name `fuzz`, for the code that saves a lab.
     (
-        "rig",
+        "harness",
         &[
-            "author",
+            "authoring",
             "course",
             "rehearsal",
             "lesson",
-            "shell",
+            "terminal",
             "docker",
             "scenarios",
             "lab",
@@ -75,11 +89,11 @@ const OURS: &[(&str, &[&str])] = &[
     (
         "fuzz",
         &[
-            "rig",
+            "harness",
             "scenarios",
-            "author",
+            "authoring",
             "lesson",
-            "shell",
+            "terminal",
             "docker",
             "compose",
             "lab",
@@ -94,22 +108,22 @@ const OURS: &[(&str, &[&str])] = &[
         &[
             "grading",
             "server",
-            "passage",
+            "lesson-text",
             "rehearsal",
-            "rig",
-            "author",
+            "harness",
+            "authoring",
             "locale",
             "course",
             "lesson",
-            "shell",
+            "terminal",
             "docker",
             "lab",
             "api",
             "host",
         ],
     ),
-    ("wire", &["grading", "rehearsal", "author", "locale", "lesson", "shell", "lab", "api"]),
-    ("web-common", &["wire", "author", "course", "lesson", "shell", "lab", "api", "locale"]),
+    ("wire", &["grading", "rehearsal", "authoring", "locale", "lesson", "terminal", "lab", "api"]),
+    ("web-common", &["wire", "authoring", "course", "lesson", "terminal", "lab", "api", "locale"]),
     // Only its tests can name `runner`, which does not compile for a browser.
     (
         "simulator",
@@ -119,13 +133,13 @@ const OURS: &[(&str, &[&str])] = &[
             "runner",
             "docker",
             "wire",
-            "passage",
+            "lesson-text",
             "rehearsal",
             "course",
-            "author",
+            "authoring",
             "locale",
             "lesson",
-            "shell",
+            "terminal",
             "lab",
             "api",
         ],
@@ -138,15 +152,15 @@ const OURS: &[(&str, &[&str])] = &[
             "wire",
             "rehearsal",
             "course",
-            "author",
+            "authoring",
             "locale",
             "lesson",
-            "shell",
+            "terminal",
             "lab",
             "api",
         ],
     ),
-    ("xtask", &["server", "test-support", "course", "passage", "locale"]),
+    ("xtask", &["server", "test-support", "course", "lesson-text", "locale"]),
     ("publish", &["xtask", "server", "course", "locale"]),
     ("e2e", &["course", "xtask"]),
     ("unpacker", &[]),
@@ -154,7 +168,7 @@ const OURS: &[(&str, &[&str])] = &[
 ];
 
 /// Anyone may name it, as anyone may name `std`.
-const COMMON: &str = "share";
+const COMMON: &str = "support";
 
 /// Any tests may name it.
 const FOR_TESTS: &str = "test-support";
@@ -167,7 +181,7 @@ const PREFIX: &str = "enxame-";
 
 /// What is simulated: its outcome depends on inputs and seeds alone.
 const SIMULATION: &[&str] = &[
-    "share",
+    "support",
     "template",
     "sim",
     "raft",
@@ -181,10 +195,10 @@ const SIMULATION: &[&str] = &[
     "lab",
     "docker",
     "host",
-    "shell",
+    "terminal",
     "lesson",
     "rehearsal",
-    "author",
+    "authoring",
     "grading",
 ];
 
@@ -201,10 +215,14 @@ const RESERVED: [(&[&str], &[&str], &str); 7] = [
     (&["pulldown-cmark"], &["lesson"], "only lessons are Markdown"),
     (
         &["anyhow"],
-        &["runner", "rig", "fuzz", "xtask", "publish", "e2e", "server", "wasm-runner"],
+        &["runner", "harness", "fuzz", "xtask", "publish", "e2e", "server", "wasm-runner"],
         "a library's errors are types",
     ),
-    (&["clap", "libtest-mimic"], &["runner", "rig", "fuzz"], "only the native program has flags"),
+    (
+        &["clap", "libtest-mimic"],
+        &["runner", "harness", "fuzz"],
+        "only the native program has flags",
+    ),
     (&["raft"], &[], "raft-rs is an oracle for tests, too heavy to ship"),
 ];
 

@@ -8,9 +8,9 @@ use api::{
     ApiError, ContainerStatus, ContainerStatusWord, ErrorKind, Network, NetworkId, PortConfig,
     PublishMode, Release, Request, Response, TaskId, TaskState, Timestamp,
 };
-use share::Rc;
 use sim::Streams;
 use std::collections::BTreeMap;
+use support::Rc;
 
 /// Time for gossip to take a task out of everybody's rings before it is stopped
 /// (`defaultGossipConvergeDelay`).
@@ -97,7 +97,7 @@ impl Agent {
         let Some(worker) = self.workers.get(&id) else {
             return;
         };
-        let task = share::Rc::clone(&worker.task);
+        let task = support::Rc::clone(&worker.task);
         let call = self.new_call(Purpose::Task(id));
         self.set_doing(id, Doing::Creating { call });
         match self.container_of(engine.release(), &task, false) {

@@ -45,9 +45,9 @@ use api::{
 };
 use litemap::LiteMap;
 use serde::{Deserialize, Serialize};
-use share::{Derived, Rc};
 use sim::Streams;
 use std::collections::BTreeMap;
+use support::{Derived, Rc};
 
 /// What gossip tells other nodes about a task on an overlay network (libnetwork's endpoint
 /// record): a service's task joined, left, or gets no new connections.

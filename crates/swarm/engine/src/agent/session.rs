@@ -4,8 +4,8 @@ use super::Agent;
 use api::dispatch::ToDispatcher;
 use api::{Node, NodeId, SessionId, Timestamp, TlsInfo};
 use serde::{Deserialize, Serialize};
-use share::Rc;
 use sim::Streams;
+use support::Rc;
 
 /// Each failure doubles the back-off and adds this (`initialSessionFailureBackoff`).
 const BACKOFF_US: u64 = 100_000;

@@ -8,8 +8,8 @@ use api::{
     Release, Task,
 };
 use serde_json::{Value, json};
-use share::Rc;
 use std::collections::BTreeMap;
+use support::Rc;
 
 /// Checks a task's mounts (moby `daemon/cluster/executor/container/validate.go`).
 pub(super) fn check_mounts(mounts: &[Mount]) -> Result<(), String> {

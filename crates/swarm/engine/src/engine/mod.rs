@@ -227,7 +227,7 @@ pub struct Engine {
     images: image::store::Images,
     networks: LiteMap<String, network::Network>,
     #[serde(skip)]
-    leases: share::Derived<network::leases::Leases>,
+    leases: support::Derived<network::leases::Leases>,
     volumes: LiteMap<String, volume::Volume>,
     execs: LiteMap<String, program::exec::Exec>,
     pulls: LiteMap<u64, image::pull::Pull>,
@@ -239,7 +239,7 @@ pub struct Engine {
     events: VecDeque<Event>,
     ingress_ports: BTreeSet<(u16, Protocol)>,
     listeners: network::listeners::Listeners,
-    #[serde(with = "share::entries")]
+    #[serde(with = "support::entries")]
     jobs: BTreeMap<(Timestamp, u64), Job>,
     /// Numbers jobs, tickets and programs.
     next: u64,
@@ -285,7 +285,7 @@ impl Engine {
             order: Vec::new(),
             images: image::store::Images::default(),
             networks: LiteMap::new(),
-            leases: share::Derived::default(),
+            leases: support::Derived::default(),
             volumes: LiteMap::new(),
             execs: LiteMap::new(),
             pulls: LiteMap::new(),

@@ -62,8 +62,8 @@ impl Engine {
 
     /// The lines a container has logged.
     #[must_use]
-    pub fn log_of(&self, id: ContainerId) -> share::Rc<Vec<api::dispatch::LogLine>> {
-        self.containers.get(&id).map(|c| share::Rc::clone(&c.log)).unwrap_or_default()
+    pub fn log_of(&self, id: ContainerId) -> support::Rc<Vec<api::dispatch::LogLine>> {
+        self.containers.get(&id).map(|c| support::Rc::clone(&c.log)).unwrap_or_default()
     }
 
     /// The lab's last note about a container's health check.

@@ -5,8 +5,8 @@ use super::{FetchReply, ImageData, Reference, hub};
 use api::Release;
 use apps::unknown::Behaviour;
 use serde::{Deserialize, Serialize};
-use share::Rc;
 use std::collections::BTreeMap;
+use support::Rc;
 
 /// Microseconds that a layer takes unless the world says otherwise.
 pub(crate) const LAYER_US: u64 = 900_000;

@@ -5,7 +5,7 @@ pub(crate) use apps::made_up;
 use api::{ContainerId, Digest, Labels, Protocol, Timestamp};
 use os::files::FileTree;
 use serde::{Deserialize, Serialize};
-use share::Rc;
+use support::Rc;
 
 /// An image's configuration, for containers made of it.
 #[derive(Clone, Debug, Default, PartialEq, Eq, Serialize, Deserialize)]

@@ -23,7 +23,7 @@ pub use limit::{Download, Pulls};
 
 use os::{HttpRequest, NetAnswer};
 use serde::{Deserialize, Serialize};
-use share::Rc;
+use support::Rc;
 
 /// An engine's question to a registry.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]

@@ -9,8 +9,8 @@ use api::{Digest, Timestamp};
 use apps::distribution::{Api, Code, Route, Store, digest, refusal, repository, tag_list};
 use os::{FileTree, HttpRequest, HttpResponse, NetAnswer};
 use serde::{Deserialize, Serialize};
-use share::Rc;
 use std::collections::BTreeMap;
+use support::Rc;
 
 /// All that has been pushed.
 #[derive(Clone, Debug, Default, PartialEq, Eq, Serialize, Deserialize)]

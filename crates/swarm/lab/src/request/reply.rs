@@ -10,7 +10,7 @@ use api::{ContainerId, ContainerStatusWord, Timestamp};
 use node::Node;
 use os::connection::{Connection, KeepAlive};
 use os::{HttpResponse, NetAnswer};
-use share::Rc;
+use support::Rc;
 
 /// An answer travels back for so long.
 const RETURN_US: u64 = 600;

@@ -4,7 +4,7 @@ use super::{Cause, Detail, Failure, Leg, Place, Relay, RequestTrace, Seen};
 use crate::{CallId, Lab, Machine, RequestId};
 use api::Timestamp;
 use serde::{Deserialize, Serialize};
-use share::Rc;
+use support::Rc;
 
 /// A lab keeps the traces of so many requests that a person has sent.
 pub const MOST_WATCHED: usize = 100;

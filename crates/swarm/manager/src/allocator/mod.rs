@@ -30,8 +30,8 @@ use ipam::{Pool, Subnet};
 use needs::{is_dead, is_service_allocated, lacks_ingress, networks_of_node, virtual_networks};
 use ports::Ports;
 use serde::{Deserialize, Serialize};
-use share::Rc;
 use std::collections::{BTreeMap, BTreeSet};
+use support::Rc;
 
 /// The option that carries an overlay's VXLAN id.
 const VXLAN_OPTION: &str = "com.docker.network.driver.overlay.vxlanid_list";

@@ -7,7 +7,7 @@ use crate::orchestrator::after;
 use crate::store::Draft;
 use crate::{Store, ca};
 use api::{ApiError, Cluster, ClusterSpec, Code, ControlResponse, SECOND_NS, Timestamp, Version};
-use share::Rc;
+use support::Rc;
 
 /// The shortest life of a certificate.
 const MIN_EXPIRY_NS: i64 = 3600 * SECOND_NS;

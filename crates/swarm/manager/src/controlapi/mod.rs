@@ -26,7 +26,7 @@ pub(crate) use spec::validate as validate_service;
 use crate::store::Draft;
 use crate::{Members, Store};
 use api::{ApiError, Code, ControlRequest, ControlResponse};
-use share::Rc;
+use support::Rc;
 
 /// An answer of the API.
 pub(crate) type Answer = Result<ControlResponse, ApiError>;

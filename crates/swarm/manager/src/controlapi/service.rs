@@ -12,8 +12,8 @@ use api::{
     NetworkId, PortConfig, Protocol, PublishMode, SecretId, Service, ServiceId, ServiceMode,
     ServiceSpec, UpdateState, UpdateStatus, Version,
 };
-use share::Rc;
 use std::collections::BTreeSet;
+use support::Rc;
 
 pub(super) fn create(draft: &mut Draft<'_>, spec: &ServiceSpec) -> Answer {
     validate(draft, spec)?;

@@ -28,9 +28,9 @@ use api::{
 use assignments::Sent;
 use litemap::LiteMap;
 use serde::{Deserialize, Serialize};
-use share::Rc;
 use sim::Streams;
 use std::collections::BTreeMap;
+use support::Rc;
 use writes::{orphan, write_node, write_task};
 
 /// Heartbeats that may be missed.

@@ -21,8 +21,8 @@ use crate::store::{Draft, StoreEvent};
 use crate::{Source, Store};
 use api::{Availability, Node, NodeId, Object, Service, ServiceId, Task, TaskId, TaskState};
 use serde::{Deserialize, Serialize};
-use share::Rc;
 use std::collections::{BTreeMap, BTreeSet};
+use support::Rc;
 
 /// Forgotten when leadership is lost.
 #[derive(Clone, Debug, Default, PartialEq, Serialize, Deserialize)]

@@ -8,7 +8,7 @@ use crate::Store;
 use crate::store::{Draft, StoreEvent};
 use api::{Service, ServiceId, TaskState, Timestamp};
 use serde::{Deserialize, Serialize};
-use share::Rc;
+use support::Rc;
 
 /// Which of them run: all, but in tests of one alone.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, Deserialize)]

@@ -19,7 +19,7 @@ use api::{
     Availability, Meta, Node, NodeId, NodeState, Service, ServiceId, ServiceMode, Task, TaskId,
     TaskSpec, TaskState, TaskStatus, Timestamp,
 };
-use share::Rc;
+use support::Rc;
 
 /// A duration of the API in the model's microseconds; negative ones count as none.
 pub(crate) fn micros(ns: i64) -> u64 {

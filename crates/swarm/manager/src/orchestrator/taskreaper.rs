@@ -14,8 +14,8 @@ use crate::store::{Draft, StoreEvent};
 use crate::{Store, TaskLabel, Trace};
 use api::{NodeId, Object, Service, ServiceId, ServiceMode, Task, TaskId, TaskState, Timestamp};
 use serde::{Deserialize, Serialize};
-use share::Rc;
 use std::collections::{BTreeMap, BTreeSet};
+use support::Rc;
 
 /// Pause between the first event and the work.
 const BATCHING_US: u64 = 250_000;

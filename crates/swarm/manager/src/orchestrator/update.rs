@@ -26,8 +26,8 @@ use api::{
 };
 use litemap::LiteMap;
 use serde::{Deserialize, Serialize};
-use share::Rc;
 use std::collections::{BTreeMap, BTreeSet};
+use support::Rc;
 
 /// Most waiting slots that the trace lists.
 const TOLD: usize = 16;

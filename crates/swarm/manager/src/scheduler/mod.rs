@@ -38,11 +38,11 @@ use nodeinfo::{NodeInfo, VersionedService};
 use nodeset::Kept;
 pub(crate) use nodeset::NodeSet;
 use serde::{Deserialize, Serialize};
-use share::Rc;
 use sim::Stream;
 use single::Best;
 use spread::{Spread, Tie};
 use std::collections::{BTreeMap, BTreeSet};
+use support::Rc;
 
 /// Pause after a commit before the next pass.
 const DEBOUNCE_US: u64 = 50_000;
@@ -65,7 +65,7 @@ pub(crate) struct Scheduler {
     preassigned: BTreeSet<TaskId>,
     /// Tasks whose node was preset: their failures say nothing about the choice.
     was_preassigned: BTreeSet<TaskId>,
-    #[serde(with = "share::entries")]
+    #[serde(with = "support::entries")]
     failures: BTreeMap<(VersionedService, NodeId), Vec<Timestamp>>,
     #[serde(skip)]
     nodes: Kept,
@@ -596,8 +596,8 @@ mod tests {
 
     #[test]
     fn a_nodes_failures_add_up_until_they_are_too_old() {
-        let service = share::Rc::new(testing::service(ServiceId::LOWEST, 1));
-        let mut task = testing::task(TaskId::LOWEST, Some(&service), &share::Rc::default());
+        let service = support::Rc::new(testing::service(ServiceId::LOWEST, 1));
+        let mut task = testing::task(TaskId::LOWEST, Some(&service), &support::Rc::default());
         task.node_id = Some(NodeId::LOWEST);
         let mut scheduler = Scheduler::elected(&Store::new(), Timestamp(0));
         for (at_us, remembered) in [(0, 1), (1, 2), (2, 3), (FAILURE_MEMORY_US + 1, 2)] {

@@ -13,7 +13,7 @@ use api::{
     StoreAction, Task,
 };
 use litemap::LiteMap;
-use share::Rc;
+use support::Rc;
 
 /// How good a node is for a task of a service, smaller is better: failures if they count at
 /// all, active tasks of the service, all active tasks.

@@ -14,10 +14,10 @@ use super::nodeinfo::NodeInfo;
 use super::nodeset::{NodeSet, Rank};
 use api::{ServiceId, Task};
 use litemap::LiteMap;
-use share::Rc;
 use sim::Streams;
 use std::collections::BTreeMap;
 use std::ops::Range;
+use support::Rc;
 
 /// A draw between more nodes than this does not list them.
 const LISTED: u32 = 16;

@@ -5,9 +5,9 @@
 //! **Invariant:** an index says nothing that the table does not say.
 
 use api::{NodeId, ServiceId, Task, TaskId, TaskState};
-use share::Rc;
 use std::cell::OnceCell;
 use std::collections::BTreeSet;
+use support::Rc;
 
 /// Where a task stands among those of its service.
 pub(super) fn by_slot(task: &Task) -> (Option<ServiceId>, u64, TaskId) {

@@ -31,8 +31,8 @@ use api::{
 use index::{Index, by_node, by_slot, is_spent};
 use journal::Journal;
 use serde::{Deserialize, Serialize};
-use share::{Derived, Rc};
 use std::collections::{BTreeMap, BTreeSet};
+use support::{Derived, Rc};
 
 /// A table: objects by id, in id order.
 type Table<I, T> = Rc<BTreeMap<I, Rc<T>>>;

@@ -3,8 +3,8 @@
 use super::index::{by_node, by_slot, is_spent};
 use super::{Store, StoreEvent, Table};
 use api::{Config, Network, Node, Object, ObjectId, Secret, Service, StoreAction, Task};
-use share::Rc;
 use std::collections::BTreeMap;
+use support::Rc;
 
 impl Store {
     /// Applies one change. Removing what is not there changes nothing.

@@ -16,9 +16,9 @@ use api::{
     UpdateConfig, UpdateState, Version,
 };
 use manager::{Leader, Member, Members, RaftRequest, Store};
-use share::Rc;
 use sim::Streams;
 use std::collections::BTreeMap;
+use support::Rc;
 
 struct Agent {
     session: Option<SessionId>,

@@ -33,7 +33,7 @@ use api::{
 };
 use engine::{EngineAnswer, EngineEffect};
 use serde::{Deserialize, Serialize};
-use share::Rc;
+use support::Rc;
 
 /// Everything that a swarm call has learned so far.
 #[derive(Clone, Debug, Default, PartialEq, Serialize, Deserialize)]

@@ -10,7 +10,7 @@ use super::{Learned, Next, filter, texts};
 use api::{
     ApiError, ControlRequest, Filters, Network, NetworkResource, Noun, Release, Request, Response,
 };
-use share::Rc;
+use support::Rc;
 
 /// Removes the swarm's networks that nothing uses, one by one, then the machine's own (moby
 /// `daemon/prune.go`, `NetworksPrune`). A network that cannot be removed is skipped silently.

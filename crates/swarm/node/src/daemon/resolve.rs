@@ -3,7 +3,7 @@
 
 use super::texts::invalid;
 use api::{ApiError, Config, Network, Node, Noun, Secret, Service, Task};
-use share::Rc;
+use support::Rc;
 
 /// Something that people refer to by id or name.
 pub(crate) trait Named {

@@ -13,7 +13,7 @@ use api::{
     Reachability, Release, Request, Response, Service, ServiceMode, ServiceStatus, Task, TaskState,
 };
 use engine::registry::Reference;
-use share::Rc;
+use support::Rc;
 
 /// Whether a request is the swarm's business (at least in part).
 pub(crate) fn concerns_swarm(request: &Request, active_manager: bool) -> bool {

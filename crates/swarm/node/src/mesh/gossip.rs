@@ -6,8 +6,8 @@ use crate::wire::Wire;
 use crate::{Alarm, Machine, Node, Reach, World};
 use api::Timestamp;
 use engine::{Agent, EndpointRecord};
-use share::Rc;
 use std::collections::BTreeSet;
+use support::Rc;
 
 /// A node that still hears other peers gives a silent one up after this time.
 const GIVE_UP_US: u64 = 5_000_000;

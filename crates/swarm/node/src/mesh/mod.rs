@@ -26,8 +26,8 @@ use api::{NetworkId, NodeId, Protocol, ServiceId, TaskId, Timestamp};
 use engine::EndpointRecord;
 use litemap::LiteMap;
 use serde::{Deserialize, Serialize};
-use share::Derived;
 use std::collections::{BTreeMap, BTreeSet};
+use support::Derived;
 
 /// The mark of a node's first ring (libnetwork `service_common.go`).
 const FIRST_MARK: u32 = 256;

@@ -6,7 +6,7 @@ use crate::checks::eval::Scene;
 use crate::checks::trial::Tried;
 use api::SECOND_US;
 use lab::Fault;
-use shell::{Desk, DeskInput};
+use terminal::{Desk, DeskInput};
 
 /// A machine stays off so long, which is enough for the swarm to move its tasks.
 const OFF_US: u64 = 30 * SECOND_US;

@@ -335,7 +335,7 @@ fn yes(is_so: bool) -> String {
 
 /// A text without its `#` comments and its empty lines.
 fn without_comments(text: &str) -> String {
-    let lines = text.lines().map(|line| passage::lines::strip_comment(line).trim_end());
+    let lines = text.lines().map(|line| lesson_text::lines::strip_comment(line).trim_end());
     lines.filter(|line| !line.is_empty()).collect::<Vec<_>>().join("\n")
 }
 
@@ -354,7 +354,7 @@ fn running(view: &ServiceView, swarm: &SwarmView) -> String {
 
 /// How many images answer for a service. A task that is being stopped gets no more requests.
 fn versions(service: &api::Service, swarm: &SwarmView) -> usize {
-    let answers = |task: &&share::Rc<api::Task>| {
+    let answers = |task: &&support::Rc<api::Task>| {
         let running = api::TaskState::Running;
         task.service_id == Some(service.id)
             && [task.desired_state, task.status.state] == [running; 2]

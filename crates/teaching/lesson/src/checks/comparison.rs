@@ -4,8 +4,8 @@
 use super::claim::Kind;
 use super::facts::{Fact, facts};
 use super::flags::Setting;
-use shell::Desk;
 use std::collections::BTreeMap;
+use terminal::Desk;
 
 /// The columns that hold all that people set. Tasks are the swarm's own business.
 const SET_BY_HAND: [(Kind, &[&str]); 11] = [

@@ -1,7 +1,7 @@
 //! Tells whether a command did what a pattern names, or only had the pattern's words in its line.
 
 use crate::checks::eval::{glob, typed};
-use shell::Finished;
+use terminal::Finished;
 
 /// Programs that only print their own words.
 const ECHOES: [&str; 2] = ["echo", "printf"];

@@ -10,7 +10,7 @@ use crate::checks::trial::Tried;
 use crate::checks::world::Page;
 use locale::say;
 use rehearsal::traffic::{PATIENCE_US, Traffic};
-use shell::{Desk, DeskInput, FinishedLine};
+use terminal::{Desk, DeskInput, FinishedLine};
 
 /// The interval between two requests of a `keep` line.
 const TICK_US: u64 = 1_000_000;

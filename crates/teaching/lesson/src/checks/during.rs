@@ -6,7 +6,7 @@ use crate::checks::trial::Tried;
 use crate::checks::world::Page;
 use lab::{Fault, HttpReply, RequestId};
 use rehearsal::traffic::{Address, End, SLOW_US, TICK_US, Traffic, Watch};
-use shell::{Desk, DeskInput};
+use terminal::{Desk, DeskInput};
 
 /// A proxy takes up to 15 s to read the labels that a learner has just deployed.
 pub(super) const PROXY_US: u64 = 16_000_000;

@@ -21,10 +21,10 @@ use lab::MachineView;
 use litemap::LiteMap;
 use locale::Tongue;
 use serde::{Deserialize, Serialize};
-use share::Rc;
-use shell::Finished;
 use std::borrow::Cow;
 use std::collections::BTreeMap;
+use support::Rc;
+use terminal::Finished;
 
 /// The object behind a variable, by id, with its fields as last seen.
 #[derive(Clone, Debug, PartialEq, Serialize, Deserialize)]
@@ -465,7 +465,7 @@ pub fn typed(finished: &Finished, pattern: &str) -> bool {
     let text = finished.text();
     let word = text.split(' ').next().unwrap_or_default();
     glob(pattern, &text)
-        || shell::spellings(word).iter().any(|it| glob(pattern, &text.replacen(word, it, 1)))
+        || terminal::spellings(word).iter().any(|it| glob(pattern, &text.replacen(word, it, 1)))
         || finished.canonical.as_deref().is_some_and(|line| glob(pattern, line))
 }
 

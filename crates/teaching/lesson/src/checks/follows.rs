@@ -2,9 +2,9 @@
 
 use crate::checks::trial::after_typing;
 use api::ServiceSpec;
-use share::Rc;
-use shell::Desk;
 use std::collections::BTreeMap;
+use support::Rc;
+use terminal::Desk;
 
 pub(crate) const STACK_LABEL: &str = "com.docker.stack.namespace";
 

@@ -5,7 +5,7 @@
 
 use api::Note;
 use locale::Tongue;
-use shell::Finished;
+use terminal::Finished;
 
 /// A text that a command printed, followed by its notes, if it has any.
 #[must_use]
@@ -27,8 +27,8 @@ pub(crate) fn noted_error(command: &Finished) -> Option<String> {
 mod tests {
     use super::*;
     use lab::LabConfig;
-    use shell::browser::Content;
-    use shell::{Browse, Desk, DeskInput};
+    use terminal::browser::Content;
+    use terminal::{Browse, Desk, DeskInput};
 
     const WORDS: &str = "a etapa foi pulada: qual imagem? / which image?";
 

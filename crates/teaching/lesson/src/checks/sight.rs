@@ -7,7 +7,7 @@ use crate::checks::claim::{Kind, Object, Sight, Value};
 use crate::checks::deed::{is_deed, repeats_itself};
 use crate::checks::eval::{Scene, glob};
 use crate::checks::facts::Fact;
-use shell::Finished;
+use terminal::Finished;
 
 /// The length of an id in Docker's tables.
 pub(crate) const SHORT_ID: usize = 12;

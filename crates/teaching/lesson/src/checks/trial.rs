@@ -9,7 +9,7 @@ use docker::MessageKind;
 use locale::{Tongue, say};
 use rehearsal::{Code, Plan, Rehearsal};
 use serde::{Deserialize, Serialize};
-use shell::{Desk, DeskInput};
+use terminal::{Desk, DeskInput};
 
 /// The longest time that the command of a `try` may take.
 const COMMAND_US: u64 = 20_000_000;
@@ -80,7 +80,7 @@ pub(crate) fn grounds(line: &Line, scene: &Scene<'_>) -> u64 {
         return scene.changes.unsigned_abs();
     };
     let plan = scene.world.desk().and_then(|desk| plan(desk, machine, path));
-    plan.map_or(0, |plan| share::fnv(serde_json::to_string(&plan).unwrap_or_default().as_bytes()))
+    plan.map_or(0, |plan| support::fnv(serde_json::to_string(&plan).unwrap_or_default().as_bytes()))
 }
 
 /// Runs the trial of a line.

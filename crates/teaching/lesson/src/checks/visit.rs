@@ -6,7 +6,7 @@ use crate::checks::world::{Reply, World};
 use lab::tracing::{Cause, RequestTrace, Scheme, Seen, Station};
 use lab::{Machine, RequestId};
 use serde::{Deserialize, Serialize};
-use shell::{Desk, Finished};
+use terminal::{Desk, Finished};
 
 /// The exit status of a `curl` whose connection was refused.
 const CURL_REFUSED: i32 = 7;
@@ -50,7 +50,7 @@ impl Requests {
 }
 
 fn ended(desk: &Desk) -> impl Iterator<Item = &RequestTrace> {
-    let watched = desk.lab().watched_requests().map(share::Rc::as_ref);
+    let watched = desk.lab().watched_requests().map(support::Rc::as_ref);
     watched.filter(|trace| trace.seen(desk.now()) != Seen::Waiting)
 }
 

@@ -7,13 +7,13 @@ use lab::os::tls::Hello;
 use lab::tracing::Cause;
 use lab::{HttpOutcome, HttpReply, Lab, Origin, View};
 use serde::{Deserialize, Serialize};
-use shell::{Desk, DeskInput};
+use terminal::{Desk, DeskInput};
 
 /// How long a copy of the lab is given to answer: longer than any connect time-out a lesson
 /// waits for, as "no answer" is neither a status nor a refusal.
 const HTTP_PATIENCE_US: u64 = 5_000_000;
 
-/// The [`share::effort`] of copying a lab and of serving a page, beside that of the events.
+/// The [`support::effort`] of copying a lab and of serving a page, beside that of the events.
 const VISIT_EFFORT: u64 = 100;
 
 /// All that a player asks of the machines.
@@ -186,7 +186,7 @@ impl Row {
 
 /// Makes a request from outside, and lets the lab run until the reply.
 fn visit(lab: &mut Lab, host: &str, page: Page<'_>) -> Reply {
-    share::effort::spend(VISIT_EFFORT);
+    support::effort::spend(VISIT_EFFORT);
     let id = lab.request_with(Origin::Outside, host, page.port, page.request(host));
     let until = Timestamp(lab.now().0 + HTTP_PATIENCE_US);
     loop {

@@ -14,8 +14,8 @@ use crate::format::diagnostic::{Diagnostic, Findings};
 use crate::format::lesson::feedback_of;
 use docker::MessageKind;
 use locale::{Tongue, say};
-use shell::{Desk, Finished, FinishedLine};
 use std::sync::OnceLock;
+use terminal::{Desk, Finished, FinishedLine};
 
 /// The rules in a language, in the order in which they are tried. A language without a file of its
 /// own has the course's, and a browser that can fetch neither has its reader's.

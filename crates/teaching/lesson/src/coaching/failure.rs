@@ -4,7 +4,7 @@ use crate::checks::errors;
 use api::{NodeRole, Note, Words, note};
 use lab::View;
 use locale::Tongue;
-use shell::Finished;
+use terminal::Finished;
 
 /// What was accepted wrote a name or an ID, even if it ended badly.
 pub(crate) fn is_refused(command: &Finished) -> bool {

@@ -4,7 +4,7 @@
 //! value, and those are looked up in the file.
 
 use serde::{Deserialize, Serialize};
-use shell::{Desk, Finished};
+use terminal::{Desk, Finished};
 
 /// The files that Compose reads when none is named, in its order.
 const COMPOSE: [&str; 4] =
@@ -38,7 +38,7 @@ impl FileError {
         let files = desk.lab().files(desk.lab().machine(&command.machine)?)?;
         let folder = desk.directory(&command.terminal).filter(|_| command.failed())?;
         named(&command.words).into_iter().find_map(|name| {
-            let path = shell::absolute(folder, &name);
+            let path = terminal::absolute(folder, &name);
             let text = String::from_utf8(files.read(&path).ok()?).ok()?;
             let line = numbered(said, message).or_else(|| looked_up(&text, message))?;
             let line = line.clamp(1, u32::try_from(text.lines().count()).ok()?.max(1));

@@ -3,7 +3,7 @@
 
 use crate::coaching::slip::{TABLE, path_of, swapped};
 use api::{Note, note};
-use shell::Finished;
+use terminal::Finished;
 
 /// What a constraint can ask of a node, without the `node.` that goes before it.
 const OF_NODE: &[&str] = &["role", "hostname", "id", "ip"];

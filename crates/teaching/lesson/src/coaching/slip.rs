@@ -7,8 +7,8 @@ use crate::checks::errors;
 use crate::format::diagnostic::distance;
 use api::{Note, Noun, Release, note};
 use docker::{Args, Coverage, MessageKind};
-use shell::{Finished, command_line};
 use std::sync::LazyLock;
+use terminal::{Finished, command_line};
 
 /// The commands of all releases, with a row for each of their options.
 pub static TABLE: LazyLock<Vec<Coverage>> = LazyLock::new(docker::commands);
@@ -214,7 +214,7 @@ fn refused(words: &[&str], kinds: &[MessageKind], release: Release) -> Option<No
     if let Some(sign) = words.iter().find(|word| ["=", "==", "!="].contains(word)) {
         return Some(note!("coach.slip.spaces-around-sign", sign));
     }
-    if let Some(word) = words.first().filter(|word| shell::is_fault(&[(**word).to_owned()])) {
+    if let Some(word) = words.first().filter(|word| terminal::is_fault(&[(**word).to_owned()])) {
         return Some(note!("coach.slip.lab-word", word));
     }
     if let Some(word) = words.first().filter(|word| PROGRAMS.contains(word)) {

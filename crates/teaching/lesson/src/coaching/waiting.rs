@@ -4,7 +4,7 @@ use api::{NodeRole, Note, Task, TaskState, Timestamp, Words, note};
 use lab::MachineView;
 use locale::Tongue;
 use rehearsal::{Cause, diagnosis};
-use shell::{Desk, command_line};
+use terminal::{Desk, command_line};
 
 /// A command that waits for so long gets an explanation.
 const HANGS_US: u64 = 4_000_000;
@@ -62,7 +62,7 @@ fn sleep_us(line: &str) -> u64 {
     let mut total = 0_u64;
     for words in commands(line).filter(|words| words.first().is_some_and(|name| name == "sleep")) {
         for word in &words[1..] {
-            total = total.saturating_add(shell::sh::duration_us(word).unwrap_or_default());
+            total = total.saturating_add(terminal::sh::duration_us(word).unwrap_or_default());
         }
     }
     total
@@ -165,7 +165,7 @@ fn stuck_service(desk: &Desk, line: &str, since: Timestamp) -> Option<Note> {
         service.meta.created_at >= since || named(&service.spec.annotations.name)
     });
     let why = changed.find_map(|view| {
-        let own = |task: &&share::Rc<Task>| task.service_id == Some(view.service.id);
+        let own = |task: &&support::Rc<Task>| task.service_id == Some(view.service.id);
         // An update that meets a failure pauses or rolls back, and its command ends.
         let updates = view.service.update_status.is_some();
         let tasks = swarm.tasks.iter().filter(own);

@@ -7,8 +7,8 @@ use crate::checks::hashed_answer;
 use crate::format::diagnostic::Findings;
 use crate::format::draw::mixed;
 use crate::format::grammar::{Lines, outcomes};
+use lesson_text::lines::{is_outcome, picked};
 use locale::say;
-use passage::lines::{is_outcome, picked};
 use serde::{Deserialize, Serialize};
 
 /// A question.
@@ -77,7 +77,7 @@ impl Ask {
         let is_named = |choice: &str| {
             check.lines.iter().flat_map(|line| &line.claims).any(|it| names(it, &self.id, choice))
         };
-        let lot = |value: &str| mixed(mixed(seed) ^ share::fnv(value.as_bytes()));
+        let lot = |value: &str| mixed(mixed(seed) ^ support::fnv(value.as_bytes()));
         while self.choices.len() > count && self.choices.iter().any(|it| is_named(&it.0)) {
             let others = self.choices.iter().enumerate().filter(|(_, it)| !is_named(&it.0));
             let Some((at, _)) = others.max_by_key(|(_, it)| lot(&it.0)) else { break };

@@ -9,9 +9,9 @@ use crate::Place;
 use crate::checks::capture;
 use crate::format::diagnostic::{Findings, meant_or_all};
 use crate::format::lesson::FREE;
+use lesson_text::header::list;
+use lesson_text::lines::{At, Placed, lines, runs};
 use locale::say;
-use passage::header::list;
-use passage::lines::{At, Placed, lines, runs};
 use serde::{Deserialize, Serialize};
 
 /// A name with its drawn value.
@@ -71,7 +71,7 @@ impl Draw {
 
     /// Which of its values a seed gives.
     fn index(&self, seed: u64) -> u64 {
-        mixed(mixed(seed) ^ share::fnv(self.name.as_bytes())) % self.count()
+        mixed(mixed(seed) ^ support::fnv(self.name.as_bytes())) % self.count()
     }
 
     fn value(&self, index: u64) -> String {

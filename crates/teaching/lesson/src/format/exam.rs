@@ -70,7 +70,7 @@ fn accented(text: &mut String, accent: char) -> Option<char> {
 #[must_use]
 pub fn seed_of(lesson_id: &str, who: &str) -> u64 {
     // A browser's numbers hold 53 bits.
-    mixed(share::fnv(format!("{lesson_id}\n{}", plain_identity(who)).as_bytes())) >> 11
+    mixed(support::fnv(format!("{lesson_id}\n{}", plain_identity(who)).as_bytes())) >> 11
 }
 
 #[cfg(test)]

@@ -6,8 +6,8 @@ use crate::format::lesson::Lesson;
 use crate::format::show::Show;
 use crate::{Cluster, Place};
 use api::Release;
+use lesson_text::header::{Entry, Header, HeaderError, Mode, list, unquoted};
 use locale::say;
-use passage::header::{Entry, Header, HeaderError, Mode, list, unquoted};
 
 /// Keys that note-taking programs and site generators add.
 const FOREIGN: [&str; 9] = [

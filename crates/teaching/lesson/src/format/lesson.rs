@@ -18,9 +18,9 @@ use crate::format::{exam, names, outline};
 use crate::script::transcript::{Action, Entry, Transcript, Verb};
 use crate::{Cluster, Place};
 use api::Release;
+use lesson_text::header::Mode;
+use lesson_text::lines::FENCES;
 use locale::say;
-use passage::header::Mode;
-use passage::lines::FENCES;
 use serde::{Deserialize, Serialize};
 use std::collections::BTreeSet;
 

@@ -17,8 +17,8 @@ pub use source::false_hiders;
 use crate::format::attached::{Attached, is_figure};
 use pulldown_cmark::{CodeBlockKind, Event, LinkType, Options, Parser, Tag, TagEnd};
 use serde::{Deserialize, Serialize};
-use share::Rc;
 use std::ops::Range;
+use support::Rc;
 
 /// A block of a page.
 #[derive(Clone, Debug, PartialEq, Serialize, Deserialize)]

@@ -30,4 +30,4 @@ pub mod traffic;
 pub mod transcript;
 pub mod unicode;
 
-pub use passage::lines::FENCES;
+pub use lesson_text::lines::FENCES;

@@ -3,8 +3,8 @@
 
 use crate::Place;
 use crate::format::diagnostic::{Findings, nearest};
+use lesson_text::lines::{At, FENCES, Placed as Line, TRANSCRIPTS, lines};
 use locale::say;
-use passage::lines::{At, FENCES, Placed as Line, TRANSCRIPTS, lines};
 
 /// The line of a mistake, the mistake, and its cure.
 type Cause = (u32, String, String);

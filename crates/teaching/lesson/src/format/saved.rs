@@ -4,8 +4,8 @@
 //! Every line keeps its number. `file` blocks keep their blanks, since Docker judges those.
 
 use super::unicode::composed;
-use passage::header::key_of;
-use passage::lines::{At, TRANSCRIPTS, is_condition, is_outcome, lines};
+use lesson_text::header::key_of;
+use lesson_text::lines::{At, TRANSCRIPTS, is_condition, is_outcome, lines};
 
 /// Signs of a check line as word processors replace them. U+F0E0 is the arrow of Wingdings.
 const SIGNS: [(&str, &str); 12] = [

@@ -7,8 +7,8 @@ use crate::format::diagnostic::{Findings, meant_or_all};
 use crate::format::grammar::Lines;
 use crate::format::lesson::Step;
 use crate::script::transcript::Transcript;
+use lesson_text::lines::strip_comment;
 use locale::say;
-use passage::lines::strip_comment;
 
 /// The steps that a `step` line names.
 #[derive(Debug, Default)]

@@ -7,7 +7,7 @@ use crate::format::hidden::Hidden;
 use crate::format::lesson::Lesson;
 use crate::format::markdown::Mention;
 use crate::format::saved::as_meant;
-use passage::lines::{At, lines};
+use lesson_text::lines::{At, lines};
 
 /// A lesson at a glance.
 #[derive(Debug)]

@@ -1,7 +1,7 @@
 //! The switch of steady traffic, which a learner or a lesson's `traffic` block sets.
 
 use serde::{Deserialize, Serialize};
-use shell::browser::Address;
+use terminal::browser::Address;
 
 /// Whether customers keep calling, and where.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]

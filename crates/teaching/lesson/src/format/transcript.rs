@@ -244,7 +244,7 @@ mod tests {
         for verb in verbs.map(|verb| parse_verb(verb).unwrap()) {
             let fault = |tongue: &Tongue| {
                 let words: Vec<_> = verb.typed(*tongue)?.split(' ').map(str::to_owned).collect();
-                shell::typed_fault(&words)
+                terminal::typed_fault(&words)
             };
             let all: Vec<_> = Tongue::ALL.iter().map(fault).collect();
             assert!(all.iter().all(|it| it.is_some() && *it == all[0]), "{all:?}");

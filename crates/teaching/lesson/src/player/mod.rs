@@ -25,9 +25,9 @@ use api::Timestamp;
 use coach::{Coach, reason};
 use judge::Judge;
 use serde::{Deserialize, Serialize};
-use share::Rc;
-use shell::Desk;
 use std::collections::BTreeMap;
+use support::Rc;
+use terminal::Desk;
 
 /// Where a line stands.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq, Serialize, Deserialize)]
@@ -167,7 +167,7 @@ impl Player {
 
     /// The rows of output with which a line that has just ended met the step's `shown` checks.
     #[must_use]
-    pub fn evidence_of(&self, line: &shell::FinishedLine) -> &[String] {
+    pub fn evidence_of(&self, line: &terminal::FinishedLine) -> &[String] {
         self.judge.evidence_of(line)
     }
 

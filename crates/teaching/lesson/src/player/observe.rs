@@ -7,7 +7,7 @@ use crate::checks::world::World;
 use crate::coaching::common;
 use crate::coaching::misread::misread;
 use api::Timestamp;
-use shell::{Desk, DeskInput, Finished};
+use terminal::{Desk, DeskInput, Finished};
 
 impl Player {
     /// Looks at the desk after an event, with the commands that ended in it.

@@ -6,7 +6,7 @@ use crate::player::Player;
 use crate::script::setup::{self, tokens};
 use crate::{Lesson, Place};
 use lab::LabConfig;
-use shell::{Desk, DeskInput};
+use terminal::{Desk, DeskInput};
 
 impl Script {
     /// The preparation of a lesson's machines: its files, its swarm, its `setup`.

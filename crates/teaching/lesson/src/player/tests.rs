@@ -3,8 +3,8 @@
 use super::Player;
 use super::script::ready_desk;
 use crate::format::lesson::Lesson;
-use share::Rc;
-use shell::{Desk, DeskInput};
+use support::Rc;
+use terminal::{Desk, DeskInput};
 
 const LESSON: &str = "---\nid: x\ntitle: X\ncluster: 1 machine\n---\n\n## A\n\n\
     ```ask\nid q\nQual?\n```\n\n```check\nstep a\nfile[path == /root/a] exists -> Falta a.\n\

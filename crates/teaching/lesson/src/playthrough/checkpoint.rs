@@ -9,12 +9,12 @@ use super::way_back::search::Past;
 use super::{Happened, Moment, Playthrough, Witness};
 use crate::work::Act;
 use api::Timestamp;
-use share::Rc;
-use shell::Desk;
+use support::Rc;
+use terminal::Desk;
 
 /// Beyond this number of checkpoints, the one that saves the least effort goes.
 const MAX_CHECKPOINTS: usize = 48;
-/// The [`share::effort`] after which there is another one, so that no instant is far from one.
+/// The [`support::effort`] after which there is another one, so that no instant is far from one.
 const EFFORT_BETWEEN: u64 = 5_000;
 /// After a checkpoint each machine is copied when it next changes, with all its tasks. So a large
 /// lab has this effort between them for each task, and their share of the time stays the same.
@@ -71,7 +71,7 @@ impl<M> Branch<M> {
 
     /// All typed lines that have ended, with what they showed.
     #[must_use]
-    pub fn lines(&self) -> Vec<shell::FinishedLine> {
+    pub fn lines(&self) -> Vec<terminal::FinishedLine> {
         self.desk_from(self.start(), self.desk().now()).take_lines()
     }
 
@@ -254,7 +254,7 @@ mod tests {
             for number in 0..2_000_u16 {
                 // A command makes a checkpoint after any effort, and a wait after the most.
                 let drawn =
-                    share::fnv(format!("{seed} {number}").as_bytes()) % (2 * EFFORT_BETWEEN);
+                    support::fnv(format!("{seed} {number}").as_bytes()) % (2 * EFFORT_BETWEEN);
                 total += drawn.min(EFFORT_BETWEEN);
                 efforts.push(total);
                 if let Some(place) = spare(&efforts) {

@@ -4,8 +4,8 @@ use super::{Cause, Happened, Playthrough, Purpose};
 use crate::script::{Next, Script, next_instant};
 use crate::work::{Act, Deed, Owned, Turn};
 use api::Timestamp;
-use share::effort::Meter;
-use shell::Desk;
+use support::effort::Meter;
+use terminal::Desk;
 
 /// Hears of each single act and look. The visits are those of a [`super::Witness`].
 pub(super) trait Listener {

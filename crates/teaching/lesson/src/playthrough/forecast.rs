@@ -6,7 +6,7 @@ use crate::checks::claim::Line;
 use crate::player::Player;
 use api::Timestamp;
 use locale::{Tongue, say};
-use shell::Desk;
+use terminal::Desk;
 
 /// The least and the most that a forecast looks ahead. The step's lines choose between them.
 const AHEAD_MS: (u64, u64) = (30_000, 600_000);

@@ -1,7 +1,7 @@
 //! What a playthrough says after an act, or after some time.
 
-use shell::{Finished, FinishedLine, LabWord, MachineFile};
 use std::ops::Range;
+use terminal::{Finished, FinishedLine, LabWord, MachineFile};
 
 /// Why the player has looked at the lab.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]

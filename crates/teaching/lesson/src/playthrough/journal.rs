@@ -8,8 +8,8 @@ use crate::script::transcript::Action;
 use api::Timestamp;
 use locale::Tongue;
 use serde::{Deserialize, Serialize};
-use shell::{Finished, FinishedLine};
 use std::collections::{BTreeMap, BTreeSet};
+use terminal::{Finished, FinishedLine};
 
 /// The shell's status after Ctrl+C.
 const INTERRUPTED: i32 = 130;

@@ -36,11 +36,11 @@ use crate::script::{Next, Script};
 use crate::work::{Act, Date, Deed, Head, Record, Turn, Work, seen};
 use api::Timestamp;
 use driver::Driver;
-use share::Rc;
-use share::effort::Meter;
-use shell::{Desk, DeskEvent, LabWord};
+use support::Rc;
+use support::effort::Meter;
+use terminal::{Desk, DeskEvent, LabWord};
 
-/// The [`share::effort`] of a command, beside that of its events.
+/// The [`support::effort`] of a command, beside that of its events.
 const COMMAND_EFFORT: u64 = 250;
 /// Each event costs one more unit for so many containers.
 const CONTAINERS_PER_UNIT: usize = 4;
@@ -182,7 +182,7 @@ impl Playthrough {
         &self.moment.passed_at
     }
 
-    /// The [`share::effort`] that has led here from the start, with that of the checks.
+    /// The [`support::effort`] that has led here from the start, with that of the checks.
     #[must_use]
     pub const fn effort(&self) -> u64 {
         self.moment.effort

@@ -8,9 +8,9 @@ use crate::script::Next;
 use crate::work::{Act, Again, Deed, Record, Turn, Work, text_of};
 use api::Timestamp;
 use locale::say;
-use shell::{Desk, Finished, FinishedLine, MachineFile};
+use terminal::{Desk, Finished, FinishedLine, MachineFile};
 
-/// A work that costs more [`share::effort`] is given up. A lab of five machines has lived for some
+/// A work that costs more [`support::effort`] is given up. A lab of five machines has lived for some
 /// weeks then.
 pub(super) const MAX_EFFORT: u64 = 400_000_000;
 
@@ -142,7 +142,7 @@ impl Replay {
         Ok(true)
     }
 
-    /// The [`share::effort`] of the replay so far.
+    /// The [`support::effort`] of the replay so far.
     #[must_use]
     pub const fn effort(&self) -> u64 {
         self.playthrough.effort()

@@ -2,7 +2,7 @@
 
 use super::*;
 use api::SECOND_US;
-use shell::DeskInput;
+use terminal::DeskInput;
 
 /// Nothing but time passes the first step, in a lab that has no events of its own.
 const LESSON: &str = "---\nid: x\ntitle: X\ncluster: 1 machine\n---\n\n## A\n\n\

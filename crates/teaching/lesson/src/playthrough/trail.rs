@@ -7,8 +7,8 @@ use crate::work::{Act, Deed};
 use api::Timestamp;
 use lab::Fault;
 use os::files::Entry;
-use share::Rc;
-use shell::{Desk, DeskInput, Finished, LabWord};
+use support::Rc;
+use terminal::{Desk, DeskInput, Finished, LabWord};
 
 /// These programs change nothing, unless their output goes into a file.
 const READERS: [&str; 24] = [
@@ -87,7 +87,7 @@ impl Move {
 
     /// Whether it is this line, blanks aside.
     pub(super) fn types(&self, line: &str) -> bool {
-        self.line().is_some_and(|text| shell::command_line::is_same(text, line))
+        self.line().is_some_and(|text| terminal::command_line::is_same(text, line))
     }
 }
 
@@ -231,7 +231,7 @@ fn only_looks(command: &Finished) -> bool {
 
 /// Whether a line is known to change nothing.
 pub(super) fn line_reads(line: &str) -> bool {
-    let commands = shell::command_line::commands(line);
+    let commands = terminal::command_line::commands(line);
     !commands.is_empty() && commands.iter().all(|it| it.writes.is_empty() && reads(&it.words))
 }
 

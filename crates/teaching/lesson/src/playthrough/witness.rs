@@ -3,7 +3,7 @@
 use super::{Happened, Playthrough};
 use crate::work::Act;
 use api::Timestamp;
-use shell::Desk;
+use terminal::Desk;
 
 /// Sees all that happens in a [`History`](super::History), also while undo plays a stretch again.
 pub trait Witness {

@@ -8,7 +8,7 @@ use crate::place::Place;
 use api::Timestamp;
 use lab::Fault;
 use serde::{Deserialize, Serialize};
-use shell::{Desk, DeskInput};
+use terminal::{Desk, DeskInput};
 use transcript::{Action, Entry, Transcript, Verb};
 
 /// The next thing to do.

@@ -6,7 +6,7 @@ use crate::place::Place;
 use lab::{LabConfig, MOST_MACHINES, machine_names};
 use rehearsal::Plan;
 use serde::{Deserialize, Serialize};
-use shell::{Desk, DeskInput};
+use terminal::{Desk, DeskInput};
 
 /// The most that a `setup` may cost, because a page waits for it.
 const MOST_SETUP: u64 = 60_000;

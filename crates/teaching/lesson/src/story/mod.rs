@@ -17,8 +17,8 @@ use lab::tracing::{Asked, Cause, Occasion, Party, RequestTrace, Scheme, Seen, St
 use lab::{Lab, Machine, RequestId};
 use locale::{Tongue, say, text};
 use serde::{Deserialize, Serialize};
-use shell::DeskInput;
 use teller::Teller;
+use terminal::DeskInput;
 
 /// One request, in the reader's language.
 #[derive(Clone, Debug, PartialEq, Serialize, Deserialize)]

@@ -12,8 +12,8 @@ use super::sense::{Former, is_met, retold, way_back_to_prompt};
 use super::{Act, Deed, Sense, Work};
 use crate::Player;
 use api::{Quirk, Timestamp};
-use shell::Desk;
 use std::collections::VecDeque;
+use terminal::Desk;
 
 /// Simulated microseconds that an act waits for a lab that does not come as far.
 const PATIENCE_US: u64 = 60_000_000;
@@ -167,7 +167,7 @@ fn is_asked(act: &Act, player: &Player) -> bool {
 mod tests {
     use super::*;
     use crate::work::Head;
-    use shell::DeskInput;
+    use terminal::DeskInput;
 
     #[test]
     fn a_work_is_as_far_as_its_acts_and_its_time() {

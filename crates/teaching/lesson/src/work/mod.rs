@@ -32,8 +32,8 @@ use api::{Legacy, Release};
 use lab::LabConfig;
 use locale::Tongue;
 use serde::{Deserialize, Serialize};
-use shell::{Desk, DeskInput, FinishedLine, Key};
 use stored::{StoredAct, StoredWork};
+use terminal::{Desk, DeskInput, FinishedLine, Key};
 
 /// The beginning of a work's link, behind the page's address.
 pub const LINK: &str = "#v1.";
@@ -423,7 +423,7 @@ pub fn text_of(
 
 /// A hash of texts, below 2^53: a browser's numbers hold it.
 #[derive(Default)]
-struct Number(share::Fnv);
+struct Number(support::Fnv);
 
 impl Number {
     fn add(&mut self, text: &str) {

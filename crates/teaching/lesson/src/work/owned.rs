@@ -5,7 +5,7 @@
 
 use super::{Act, Deed, Work, seen};
 use crate::Player;
-use shell::{Desk, DeskInput, MachineFile};
+use terminal::{Desk, DeskInput, MachineFile};
 
 /// A longer text was not typed, and would only swell the work.
 const MOST_BYTES: usize = 100_000;

@@ -4,9 +4,9 @@
 use super::{Act, Deed, in_lines};
 use lab::Named;
 use litemap::LiteMap;
-use shell::{Desk, DeskInput, Key, TerminalView};
 use std::cell::OnceCell;
 use std::collections::{BTreeMap, BTreeSet};
+use terminal::{Desk, DeskInput, Key, TerminalView};
 
 /// From so many letters on a word may be a drawn name wherever it stands. Where docker expects one,
 /// a single letter is enough.

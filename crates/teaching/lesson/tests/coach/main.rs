@@ -12,7 +12,7 @@ mod warnings;
 use api::SECOND_US;
 use lesson::work::Deed;
 use lesson::{Lesson, Playthrough, Script};
-use shell::DeskInput;
+use terminal::DeskInput;
 
 const MANAGER: &str = "cluster: 1 manager";
 const PAIR: &str = "cluster: 1 manager, 1 worker as node";

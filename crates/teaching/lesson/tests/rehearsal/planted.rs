@@ -7,7 +7,7 @@ use api::SECOND_US;
 use lesson::Lesson;
 use rehearsal::diagnosis::Kind::{self, *};
 use rehearsal::diagnosis::{Diagnosis, Examination, of_refusal};
-use shell::{Desk, DeskInput, Supply};
+use terminal::{Desk, DeskInput, Supply};
 
 /// Stacks that work, each with the service that gets the faults.
 const STACKS: [(&str, &str); 16] = [

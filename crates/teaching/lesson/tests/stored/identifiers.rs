@@ -4,7 +4,7 @@ use api::Release;
 use lesson::format::exam::seed_of;
 use lesson::ready_desk;
 use lesson::work::Head;
-use shell::{Desk, DeskInput};
+use terminal::{Desk, DeskInput};
 
 /// It sets every field of an image's configuration, and uses each kind of mount that builds.
 const DOCKERFILE: &str = "FROM alpine:3.20

@@ -5,8 +5,8 @@ use lesson::work::stored::FORMAT;
 use lesson::work::{Deed, Owned};
 use lesson::{Switch, Work};
 use os::github::{Body, Download, File, Skipped, Source};
-use shell::browser::Address;
-use shell::{Browse, DeskInput, Key, LineEdit, MachineFile, Supply};
+use terminal::browser::Address;
+use terminal::{Browse, DeskInput, Key, LineEdit, MachineFile, Supply};
 
 pub(crate) struct Sample {
     /// The tests read it in this format and in all later ones.

@@ -52,7 +52,7 @@ pub fn htpasswd_on_machine(
     files: &mut FileTree,
     now: api::Timestamp,
 ) -> crate::Printed {
-    let kind = Kind::Distribution(share::Rc::new(Distribution::Htpasswd(Default::default())));
+    let kind = Kind::Distribution(support::Rc::new(Distribution::Htpasswd(Default::default())));
     let mut app = App::new(kind, Place { hostname, cwd, ..Place::default() }, argv.to_vec());
     crate::Printed::by(&app.resume(now, Input::Start, files))
 }

@@ -13,7 +13,7 @@ use os::files::{FileTree, absolute};
 use os::net::{Headers, HttpOutcome, HttpRequest, HttpResponse, NetAnswer, NetRequest};
 use os::tls::{Certificate, Hello};
 use serde::{Deserialize, Serialize};
-use share::Rc;
+use support::Rc;
 
 pub(super) const HTML: &str = "text/html";
 pub(super) const TEXT: &str = "text/plain; charset=utf-8";

@@ -43,7 +43,7 @@ use busybox_httpd::BusyBoxHttpd;
 use front::Front;
 use os::{FileTree, HttpRequest};
 use serde::{Deserialize, Serialize};
-use share::Rc;
+use support::Rc;
 use unknown::Unknown;
 
 /// A running web server.

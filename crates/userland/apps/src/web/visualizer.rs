@@ -9,7 +9,7 @@ use crate::{Input, Reaction, Step};
 use api::{ApiError, Filters, Node, NodeState, Request, Response, Task, TaskState};
 use os::net::{HttpRequest, HttpResponse};
 use serde::{Deserialize, Serialize};
-use share::Rc;
+use support::Rc;
 
 const SOCKET: &str = "/var/run/docker.sock";
 

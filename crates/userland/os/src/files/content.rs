@@ -5,7 +5,7 @@
 
 use serde::ser::SerializeSeq;
 use serde::{Deserialize, Deserializer, Serialize, Serializer};
-use share::Rc;
+use support::Rc;
 
 /// Bytes of a whole piece.
 const PIECE: usize = 16 * 1024;

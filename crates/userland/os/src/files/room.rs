@@ -6,9 +6,9 @@
 
 use super::{Entry, Node};
 use serde::{Deserialize, Deserializer, Serialize, Serializer};
-use share::Rc;
 use std::collections::BTreeMap;
 use std::ops::Deref;
+use support::Rc;
 
 /// What a machine holds at most, and likewise a container with all that is mounted in it.
 pub const MOST: Weight = Weight { files: 50_000, bytes: 64 << 20, paths: 8 << 20, depth: 100 };
@@ -166,7 +166,7 @@ mod tests {
 
     #[test]
     fn the_sums_are_those_of_a_walk() {
-        let (mut tree, mut hash) = (FileTree::new(), share::Fnv::new());
+        let (mut tree, mut hash) = (FileTree::new(), support::Fnv::new());
         let draw = |count: u32| {
             hash.write(&count.to_le_bytes());
             hash.finish().to_le_bytes()[4]

@@ -11,8 +11,8 @@ use crate::step::{Answer, Ask, Step, Ticket};
 use crate::syntax::{Command, RedirectKind};
 use crate::thread::{Expansion, Fd, Frame, Opening, Thread, Wait, WordGroup};
 use os::{FileAnswer, FileAsk};
-use share::Rc;
 use std::collections::VecDeque;
+use support::Rc;
 
 impl Shell {
     /// A command's first act: its substitutions.

@@ -3,7 +3,7 @@
 use super::{Kind, ParseError, Parsed, Parser, is_meta, is_name, is_name_start};
 use crate::syntax::{Command, List, Param, ParamOp, Part, RedirectKind, Word};
 use crate::tool::misc::unescape;
-use share::Rc;
+use support::Rc;
 
 impl Parser {
     /// One word, or `None` where no word starts.

@@ -12,7 +12,7 @@ use crate::widgets::service_class;
 use api::{Availability, Protocol};
 use lab::RaftRole;
 use locale::say;
-use shell::DeskInput;
+use terminal::DeskInput;
 use web_common::managers::{Seat, Timer};
 use wire::Picked;
 use yew::prelude::*;

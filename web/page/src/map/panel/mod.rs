@@ -13,7 +13,7 @@ use crate::widgets::{clock, prose};
 use lab::View;
 use locale::{Tongue, text};
 use rehearsal::diagnosis::Diagnosis;
-use share::Rc;
+use support::Rc;
 use wire::{Because, Log, Narration};
 use yew::prelude::*;
 

@@ -6,7 +6,7 @@ use api::{SECOND_US, Timestamp};
 use lab::tracing::{Occasion, Seen};
 use lesson::story::Story;
 use locale::say;
-use share::Rc;
+use support::Rc;
 use wire::Frame;
 
 /// One command's requests get so many different sentences.

@@ -6,8 +6,8 @@ use lab::Fault;
 use lesson::story::Story;
 use lesson::work::Head;
 use locale::Tongue;
-use share::Rc;
-use shell::{Desk, DeskInput};
+use support::Rc;
+use terminal::{Desk, DeskInput};
 use wire::{Frame, Survey};
 
 const MOST_TASKS: u32 = 40;
@@ -183,7 +183,7 @@ impl Cluster {
     }
 
     pub(super) fn roll(&mut self, sides: u32) -> u32 {
-        self.dice = share::fnv(&self.dice.to_le_bytes());
+        self.dice = support::fnv(&self.dice.to_le_bytes());
         u32::try_from(self.dice >> 32).unwrap() % sides
     }
 

@@ -22,7 +22,7 @@ use crate::picture::Picture;
 use cluster::Cluster;
 use lesson::story::Story;
 use locale::Tongue;
-use share::Rc;
+use support::Rc;
 
 /// The stages of a laptop, without and with the timeline, of a large screen, and of a phone.
 const LAPTOP: Size = Size { width: 982, height: 246 };

@@ -8,8 +8,8 @@ use crate::picture::{Belief, Card, Look, Picture, Standing, Unit};
 use crate::shared::Shared;
 use lab::Fault;
 use locale::Tongue;
-use share::Rc;
-use shell::DeskInput;
+use support::Rc;
+use terminal::DeskInput;
 
 const CREATE: &str = "docker service create -q";
 

@@ -4,8 +4,8 @@ use super::Cluster;
 use crate::map::State;
 use crate::shared::Shared;
 use lesson::story::Story;
-use share::Rc;
-use shell::DeskInput;
+use support::Rc;
+use terminal::DeskInput;
 use wire::{Narration, Prominence};
 
 struct Listener {

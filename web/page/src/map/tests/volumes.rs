@@ -5,7 +5,7 @@ use crate::map::layout::{Kind, Scene};
 use crate::picture::Picture;
 use lab::{Fault, VolumeContents};
 use locale::Tongue;
-use shell::DeskInput;
+use terminal::DeskInput;
 
 const DATABASE: &str = "docker service create -d --name db -e POSTGRES_PASSWORD=x \
     --constraint node.role==worker --mount src=pgdata,dst=/var/lib/postgresql/data postgres:17";

@@ -5,12 +5,12 @@
 //! storage.
 
 use super::{Help, Slot};
-use author::identity::Label;
+use authoring::identity::Label;
 use lesson::Work;
 use lesson::format::skim::Skimmed;
 use lesson::work::{self, Act, Deed, Head, Record};
 use serde::{Deserialize, Serialize};
-use shell::DeskInput;
+use terminal::DeskInput;
 
 /// How a kept work stands to the student at whose seat it is.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq, Serialize, Deserialize)]

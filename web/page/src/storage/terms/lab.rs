@@ -4,9 +4,9 @@ use crate::storage::{Found, Journal, Open, Seat, Slot, device};
 use api::SECOND_US;
 use lesson::Work;
 use lesson::work::{Act, Date, Deed, Head, Sense};
-use shell::{DeskInput, Key};
 use std::pin::pin;
 use std::task::{Context, Poll, Waker};
+use terminal::{DeskInput, Key};
 
 pub(super) const STEPS: u32 = 3;
 

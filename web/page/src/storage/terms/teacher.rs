@@ -3,7 +3,7 @@
 use super::lab::{self, at_once};
 use crate::storage::arrivals::{Entrance, Move, in_version, is_untouched_lesson};
 use crate::storage::{Journal, Open, Seat, Slot};
-use author::identity::Label;
+use authoring::identity::Label;
 use lesson::Work;
 
 /// The titles of her lessons.

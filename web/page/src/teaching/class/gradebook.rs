@@ -5,8 +5,8 @@ use super::tags::{of, table, tag, text, tr, with};
 use crate::widgets::yes;
 use grading::{Cell, Report, StudentRow};
 use locale::{Tongue, text};
-use share::Rc;
 use std::collections::BTreeSet;
+use support::Rc;
 use yew::prelude::*;
 
 pub(super) fn gradebook(tongue: Tongue, report: &Rc<Report>) -> Html {

@@ -10,7 +10,7 @@ use crate::shared::{DropTarget, Intent, Screen};
 use crate::widgets::{chooser, on_submit, send};
 use grading::{Decimal, InputFile, Report, Row, Sheet};
 use locale::{Tongue, say, text};
-use share::Rc;
+use support::Rc;
 use tags::{folded, of, tag, text, with};
 use wire::{Counted, Export};
 use yew::prelude::*;

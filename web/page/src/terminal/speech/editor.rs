@@ -4,7 +4,7 @@
 use crate::shared::joined;
 use crate::terminal::editor_screen::numbered;
 use locale::{Tongue, say};
-use shell::{CARET, TerminalView};
+use terminal::{CARET, TerminalView};
 
 struct Cursor<'v> {
     row: usize,

@@ -12,8 +12,8 @@ use super::lines::as_block;
 use crate::shared::{Shared, joined};
 use litemap::LiteMap;
 use locale::{Tongue, say};
-use share::Rc;
-use shell::{Block, Key, TerminalView};
+use support::Rc;
+use terminal::{Block, Key, TerminalView};
 use wire::{Ended, Frame};
 
 /// Output rests when it has not changed for so long.

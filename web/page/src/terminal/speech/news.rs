@@ -2,7 +2,7 @@
 
 use crate::terminal::columns;
 use crate::terminal::lines::bar_in;
-use shell::{Block, Line};
+use terminal::{Block, Line};
 
 /// The units in which Docker gives an age or a countdown.
 const UNITS: [&str; 4] = ["second", "minute", "hour", "day"];

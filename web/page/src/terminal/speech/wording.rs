@@ -5,7 +5,7 @@ use super::news;
 use crate::shared::joined;
 use crate::terminal::table::{Focus, Table};
 use locale::{Tongue, say};
-use shell::Line;
+use terminal::Line;
 
 /// An answer with more lines or rows is a long one, and so is one with more bytes.
 const MOST_LINES: usize = 8;

@@ -4,7 +4,7 @@ use api::{
     Availability, Node, NodeRole, SECOND_US, Task, TaskId, TaskState, Timestamp, UpdateState,
 };
 use lab::Machine;
-use share::Rc;
+use support::Rc;
 
 /// Changes that are no further apart are gathered.
 const GATHERED_US: u64 = 30 * SECOND_US;

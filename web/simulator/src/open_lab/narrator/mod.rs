@@ -28,7 +28,7 @@ use api::{ServiceId, Timestamp};
 use journal::{Change, Event, Journal};
 use lab::{Lab, Machine, Note, SwarmView, TraceEvent};
 use lesson::Player;
-use share::Rc;
+use support::Rc;
 use web_common::managers::Seat;
 use wire::{LessonShown, Narration, Picked, Prominence};
 

@@ -44,7 +44,7 @@ fn distance(refusal: &Refusal) -> u8 {
 }
 
 /// Names a constraint that no node meets, or else all, if no node meets them together.
-fn unmet_constraints(placement: &Placement, nodes: &[share::Rc<Node>]) -> Option<String> {
+fn unmet_constraints(placement: &Placement, nodes: &[support::Rc<Node>]) -> Option<String> {
     let is_unmet = |constraints: &&[String]| {
         let placement = Placement { constraints: constraints.to_vec(), ..Placement::default() };
         !nodes.iter().any(|node| lab::node_matches(&placement, node))

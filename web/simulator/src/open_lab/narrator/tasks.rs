@@ -6,7 +6,7 @@ use super::journal::{Event, Fate, Journal, Move, Reason, shares_slot};
 use super::store::{hostname, serves, update_state};
 use api::{Availability, NodeId, NodeState, Service, ServiceMode, Task, TaskState, UpdateState};
 use lab::{Lab, SwarmView};
-use share::Rc;
+use support::Rc;
 
 /// The tasks of services that differ between two states of the store.
 #[derive(Default)]

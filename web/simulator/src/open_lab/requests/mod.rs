@@ -11,7 +11,7 @@ use lab::tracing::{RequestTrace, Seen};
 use lesson::Player;
 use lesson::story::Story;
 use locale::Tongue;
-use share::Rc;
+use support::Rc;
 use wire::{Customer, News, Notice, Sight, Try};
 
 /// The learner can choose among so many requests.

@@ -4,7 +4,7 @@ use super::{IDLE_STEP, Page, lab};
 use crate::open_lab::narrator::condition::holds;
 use crate::open_lab::narrator::journal::{Change, Event, Fate, Move, Reason};
 use api::{Availability, NodeRole, SECOND_US};
-use shell::DeskInput;
+use terminal::DeskInput;
 
 const WORKERS: [&str; 3] = ["node2", "node3", "node4"];
 const JOIN: &str = "docker swarm join --token $(docker swarm join-token -q worker) node1:2377";
@@ -95,7 +95,7 @@ impl Listing {
 }
 
 fn draw_line(seed: u64, act: usize) -> String {
-    let mut drawn = share::fnv(format!("{seed} {act} line").as_bytes()) >> 24;
+    let mut drawn = support::fnv(format!("{seed} {act} line").as_bytes()) >> 24;
     let mut below = |bound: u64| {
         let value = drawn % bound;
         drawn /= bound;

@@ -21,7 +21,7 @@ pub(super) fn page(rehearsal: &Rehearsal) -> String {
     ];
     blocks.extend(risks(report));
     blocks.extend(outages(report));
-    author::html_page(&title, Tongue::reader().tag(), &blocks)
+    authoring::html_page(&title, Tongue::reader().tag(), &blocks)
 }
 
 pub(super) fn archive(rehearsal: &Rehearsal, page: String) -> Result<News, String> {
@@ -32,7 +32,7 @@ pub(super) fn archive(rehearsal: &Rehearsal, page: String) -> Result<News, Strin
         name.insert(0, '_');
     }
     files.push((name, page.into_bytes()));
-    Ok(News::Archive(format!("{}.zip", rehearsal.name()), author::archive::pack(&files)?))
+    Ok(News::Archive(format!("{}.zip", rehearsal.name()), authoring::archive::pack(&files)?))
 }
 
 fn heading(level: u8, text: String) -> Block {

@@ -1,6 +1,6 @@
 //! From the files that a person hands in to a plan.
 
-use author::intake::{self, Handed};
+use authoring::intake::{self, Handed};
 use grading::has_ending;
 use lesson::format::encoding::decode;
 use locale::say;

@@ -3,11 +3,11 @@
 
 use super::files::{plan, text_of};
 use api::{Availability, NodeRole};
-use author::intake::{MOST_ALL, MOST_EACH, MOST_FILES};
+use authoring::intake::{MOST_ALL, MOST_EACH, MOST_FILES};
 use lab::os::absolute;
 use rehearsal::{Source, folder};
 use serde_json::{Value, json};
-use shell::{Deployment, Desk};
+use terminal::{Deployment, Desk};
 use wire::rehearsing::{Form, LabOrigin};
 
 pub(super) fn form(desk: &Desk, stack: &str, slot: String) -> Option<Form> {

@@ -11,8 +11,8 @@ use lesson::rehearse;
 use locale::{Tongue, say};
 use rehearsal::{Level, Progress, Rehearsal, Step, outline, passwords};
 use serde::{Deserialize, Serialize};
-use share::Rc;
-use shell::Desk;
+use support::Rc;
+use terminal::Desk;
 use wire::rehearsing::{Asked, Entry, Form, LINK, Section, Stand, Told};
 use wire::{Link, News, Notice};
 

@@ -10,7 +10,7 @@ use api::{
 };
 use manager::testing;
 use serde_json::{Value, json};
-use share::Rc;
+use support::Rc;
 
 pub(super) struct Play {
     world: World,

@@ -11,8 +11,8 @@ use api::{
     UpdateState, Version,
 };
 use serde_json::Value;
-use share::Rc;
 use std::collections::BTreeMap;
+use support::Rc;
 
 /// The case's names of ids.
 #[derive(Debug, Default)]

@@ -7,8 +7,8 @@ use api::dispatch::{ToAgent, ToDispatcher};
 use api::{NodeDescription, NodeId, Object, SessionId, TaskState, TaskStatus};
 use manager::testing::Parts;
 use serde_json::{Value, json};
-use share::Rc;
 use std::collections::BTreeMap;
+use support::Rc;
 
 const PARTS: Parts = Parts { dispatcher: true, ..NOTHING };
 /// Longer than any node may be silent.

@@ -8,8 +8,8 @@ use api::{
 };
 use manager::testing::{Enabled, Parts, is_job};
 use serde_json::{Value, json};
-use share::Rc;
 use std::collections::BTreeMap;
+use support::Rc;
 
 pub(super) struct Play {
     world: World,

@@ -6,7 +6,7 @@ use crate::cases::{Player, error_value, list, strings, text};
 use api::{ApiError, ControlRequest, NodeRole, NodeSpec, Object, Timestamp};
 use manager::{CANNOT_REMOVE, Member, Members};
 use serde_json::{Value, json};
-use share::Rc;
+use support::Rc;
 
 pub(super) struct Play {
     world: World,

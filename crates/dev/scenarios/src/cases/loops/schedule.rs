@@ -6,8 +6,8 @@ use crate::cases::{Player, array, each, list, number, strings, text};
 use api::{Object, ObjectId, Service, Task, TaskState, Version};
 use manager::testing::Parts;
 use serde_json::{Value, json};
-use share::Rc;
 use std::collections::BTreeMap;
+use support::Rc;
 
 pub(super) struct Play {
     world: World,

@@ -4,9 +4,9 @@ use super::build::Names;
 use api::{Meta, NodeId, Object, ObjectId, StoreAction, Task, TaskState, Timestamp, Version};
 use manager::testing::{Enabled, Parts};
 use manager::{Leader, Members, Store};
-use share::Rc;
 use sim::Streams;
 use std::collections::BTreeSet;
+use support::Rc;
 
 /// A case is settled when nothing has happened for so long.
 const QUIET_US: u64 = 100_000;

@@ -6,7 +6,7 @@ use crate::engine::Engine;
 use crate::engine::image::containerd::config_digest;
 use crate::registry::{Committed, ImageData, Reference, Step, made_up};
 use api::{BuildItem, Complaint, Digest, Response, StepEnd, Timestamp};
-use share::Rc;
+use support::Rc;
 
 impl Engine {
     /// Stores the last stage as an image. The same layers and rows make the same image again.

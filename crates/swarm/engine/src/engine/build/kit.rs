@@ -18,8 +18,8 @@ use api::{
     Request, Response, StepEnd, Timestamp,
 };
 use serde::{Deserialize, Serialize};
-use share::Rc;
 use std::collections::{BTreeMap, BTreeSet};
+use support::Rc;
 
 /// The comment of each row that BuildKit adds to a history.
 pub(in crate::engine) const COMMENT: &str = "buildkit.dockerfile.v0";

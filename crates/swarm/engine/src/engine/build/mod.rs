@@ -38,8 +38,8 @@ use arguments::Arguments;
 use kit::Kit;
 use os::files::{Errno, FileTree};
 use serde::{Deserialize, Serialize};
-use share::Rc;
 use sim::Streams;
+use support::Rc;
 
 /// Numbers of a build's own calls have this bit set, beside twice the build's number.
 pub(super) const BUILD_CALLS: u64 = 1 << 62;

@@ -13,7 +13,7 @@ use crate::engine::image::layers;
 use crate::registry::{ImageConfig, ImageData, Layer, Step, made_up};
 use api::{BuildItem, CacheKind, Complaint, ContainerId, Digest, Request, StepEnd, Timestamp};
 use os::files::{Entry, FileTree};
-use share::Rc;
+use support::Rc;
 
 /// The host name of each step's container.
 const SANDBOX: &str = "buildkitsandbox";

@@ -11,7 +11,7 @@ use crate::engine::image::layers::Making;
 use crate::registry::{Committed, ImageConfig, ImageData, Reference};
 use api::{Complaint, ContainerConfig, HealthConfig, Release, Request, Timestamp};
 use os::files::FileTree;
-use share::Rc;
+use support::Rc;
 
 pub(super) const PATH: &str = "PATH=/usr/local/sbin:/usr/local/bin:/usr/sbin:/usr/bin:/sbin:/bin";
 const NO_PLATFORM: &str = "failed to parse platform : \"\" is an invalid component of \"\": \

@@ -11,8 +11,8 @@ use api::{
 };
 use litemap::LiteMap;
 use serde::{Deserialize, Serialize};
-use share::Rc;
 use sim::Streams;
+use support::Rc;
 
 /// Tries for a free generated name (moby `daemon/names.go`).
 const NAME_TRIES: u32 = 6;

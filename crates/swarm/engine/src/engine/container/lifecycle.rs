@@ -10,8 +10,8 @@ use api::{
 };
 use apps::{Input, Reaction};
 use os::signal;
-use share::Rc;
 use sim::Streams;
+use support::Rc;
 
 type Answer = Option<Result<Response, ApiError>>;
 

@@ -24,8 +24,8 @@ use apps::App;
 use litemap::LiteMap;
 use os::files::{Entry, FileTree};
 use serde::{Deserialize, Serialize};
-use share::Rc;
 use std::collections::BTreeSet;
+use support::Rc;
 
 /// Log lines kept for one container; older ones are forgotten.
 const LOG_LINES: usize = 5_000;

@@ -9,10 +9,10 @@
 use crate::engine::{Container, Engine};
 use api::ContainerId;
 use serde::{Deserialize, Serialize};
-use share::Derived;
 use std::cell::OnceCell;
 use std::collections::{BTreeMap, VecDeque};
 use std::ops::Deref;
+use support::Derived;
 
 /// Changes that are remembered. A reader that is further behind looks at all containers.
 const REMEMBERED: usize = 32;

@@ -2,8 +2,8 @@
 
 use crate::engine::Engine;
 use api::{ContainerId, Event, Timestamp};
-use share::Rc;
 use std::collections::BTreeMap;
+use support::Rc;
 
 /// Events that the daemon remembers.
 const EVENTS_KEPT: usize = 256;

@@ -6,7 +6,7 @@ use super::layers::Making;
 use crate::engine::Engine;
 use crate::registry::{Committed, ImageConfig, Reference};
 use api::{ApiError, ContainerStatusWord, Release, Response, Timestamp};
-use share::Rc;
+use support::Rc;
 
 impl Engine {
     pub(in crate::engine) fn commit(

@@ -14,8 +14,8 @@ use super::{Image, in_full};
 use crate::engine::Engine;
 use crate::registry::{ImageData, Layer, Reference, made_up};
 use api::{ApiError, Digest, ImageContent, ImageDeletion, ImageSummary, Release, Timestamp};
-use share::Rc;
 use std::collections::BTreeSet;
+use support::Rc;
 
 /// An image of a public registry as a release keeps it. Those images are indexes.
 pub(super) fn as_stored(release: Release, image: Rc<ImageData>) -> Rc<ImageData> {

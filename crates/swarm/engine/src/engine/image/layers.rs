@@ -7,7 +7,7 @@ use crate::engine::Engine;
 use crate::registry::{Committed, ImageConfig, ImageData, Layer, Step, made_up};
 use api::{Complaint, ContainerId, Digest, Timestamp};
 use os::files::{Entry, FileTree, Node};
-use share::Rc;
+use support::Rc;
 
 /// Paths, each with its file or an empty directory. Parents come first.
 pub(in crate::engine) type Members = Vec<(String, Entry)>;

@@ -18,9 +18,9 @@ use api::{
     Timestamp,
 };
 use serde::{Deserialize, Serialize};
-use share::Rc;
 use std::cmp::Reverse;
 use std::collections::BTreeSet;
+use support::Rc;
 
 /// The image of a build's containers while it has none of its own: no files, no configuration.
 pub(super) const SCRATCH: &str = "sha256:";

@@ -11,8 +11,8 @@ use apps::distribution::{blobs_of, digest};
 use os::NetAnswer;
 use serde::{Deserialize, Serialize};
 use serde_json::Value;
-use share::Rc;
 use sim::Streams;
+use support::Rc;
 
 /// Layers fetched at the same time (`max-concurrent-downloads`).
 const AT_ONCE: usize = 3;

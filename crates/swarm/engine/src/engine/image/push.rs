@@ -118,7 +118,7 @@ impl Engine {
         Ok(())
     }
 
-    fn image_to_push(&self, talk: &Talk) -> Result<share::Rc<ImageData>, ApiError> {
+    fn image_to_push(&self, talk: &Talk) -> Result<support::Rc<ImageData>, ApiError> {
         let name = talk.reference.familiar();
         self.find_image(&name).map_err(|_| failure(format!("tag does not exist: {name}")))
     }

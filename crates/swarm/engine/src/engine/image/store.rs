@@ -5,9 +5,9 @@ use crate::registry::ImageData;
 use api::{Digest, Timestamp};
 use litemap::LiteMap;
 use serde::{Deserialize, Deserializer, Serialize, Serializer};
-use share::Rc;
 use std::collections::BTreeSet;
 use std::ops::Deref;
+use support::Rc;
 
 /// A save holds the images alone; a load makes the indexes again.
 #[derive(Clone, Debug, Default, PartialEq)]

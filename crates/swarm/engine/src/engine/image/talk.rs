@@ -19,8 +19,8 @@ use os::tls::{Certificate, Hello, Issuer};
 use os::{HttpRequest, HttpResponse, NetAnswer};
 use serde::{Deserialize, Serialize};
 use serde_json::Value;
-use share::Rc;
 use sim::Streams;
+use support::Rc;
 
 /// The most results of a search.
 const MOST_HITS: u32 = 100;

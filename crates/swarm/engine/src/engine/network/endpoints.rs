@@ -56,7 +56,7 @@ impl Engine {
         let Some(container) = self.containers.get(&id) else {
             return Ok(());
         };
-        let config = share::Rc::clone(&container.config);
+        let config = support::Rc::clone(&container.config);
         let mode = config.host.network_mode.as_str();
         if let Some(other) = mode.strip_prefix("container:") {
             return self.join_container(id, other);

@@ -443,7 +443,7 @@ impl Engine {
             self.join(id, network, &endpoint, now, rng)?;
         }
         if let Some(target) = self.containers.get_mut(&id) {
-            let config = share::Rc::make_mut(&mut target.config);
+            let config = support::Rc::make_mut(&mut target.config);
             // From now on the endpoints decide what a start joins, so the bridge needs one too.
             if config.host.network_mode == "default" && config.endpoints.is_empty() && !has_left_all
             {
@@ -477,7 +477,7 @@ impl Engine {
         if name == "host" && target.is_running() && target.config.host.network_mode == "host" {
             return Err(ApiError::new(400, super::wording::stays_on_host(target.release)));
         }
-        let config = share::Rc::make_mut(&mut target.config);
+        let config = support::Rc::make_mut(&mut target.config);
         let planned = config.endpoints.remove(&name).is_some();
         target.attachments.retain(|_, place| place.network != id_of_network);
         let Some(endpoint) = target.endpoints.remove(&name) else {

@@ -9,7 +9,7 @@
 use crate::engine::{Container, Engine, wording};
 use api::{ApiError, ContainerConfig, ContainerId, ErrorKind};
 use serde::{Deserialize, Serialize};
-use share::Rc;
+use support::Rc;
 
 /// A network namespace: the container that made it, and in which of its runs.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, Deserialize)]

@@ -14,7 +14,7 @@ use apps::{App, Input, Stage};
 use os::Medium;
 use os::files::{Entry, FileTree, Node};
 use serde::{Deserialize, Serialize};
-use share::Rc;
+use support::Rc;
 
 /// What a volume holds, as far as the lab knows.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]

@@ -2,9 +2,9 @@
 
 use crate::registry::{ImageData, Reference};
 use api::Release;
-use share::Rc;
 use std::cell::RefCell;
 use std::collections::VecDeque;
+use support::Rc;
 
 const MAX_IMAGES: usize = 32;
 

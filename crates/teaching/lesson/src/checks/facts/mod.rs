@@ -17,10 +17,10 @@ use docker::Inspected;
 use lab::registry::ImageData;
 use lab::{ContainerView, Lab, MachineView, ServiceView, SwarmView, View};
 use os::files::FileTree;
-use share::Rc;
-use shell::Desk;
 use std::cell::OnceCell;
 use std::collections::BTreeMap;
+use support::Rc;
+use terminal::Desk;
 
 /// What Docker shows as the tag of an image that has none.
 pub(crate) const NO_TAG: &str = "<none>";

@@ -5,8 +5,8 @@ use crate::checks::claim::{Cmp, Kind};
 use crate::checks::hashed_answer::{KEYWORD, hash};
 use crate::format::hidden::Hidden;
 use crate::format::token::{Token, spans, tokens};
-use passage::header::Mode;
-use passage::lines::{is_condition, is_outcome, split_message, strip_comment};
+use lesson_text::header::Mode;
+use lesson_text::lines::{is_condition, is_outcome, split_message, strip_comment};
 use std::ops::Range;
 
 /// An `answer ID CMP VALUE` within a line.

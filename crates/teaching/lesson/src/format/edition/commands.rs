@@ -5,7 +5,7 @@ use crate::format::diagnostic::Findings;
 use crate::format::grammar::Lines;
 use crate::format::transcript::{command, transcript};
 use crate::script::transcript::{Action, Entry};
-use shell::sh::parse::without_comments;
+use terminal::sh::parse::without_comments;
 
 /// Only validation reads the expected output of a setup, which may show what is broken.
 pub(super) fn setup(text: &str) -> String {

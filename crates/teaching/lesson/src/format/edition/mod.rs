@@ -12,7 +12,7 @@ use crate::format::header::KEYS;
 use crate::format::lesson::{Lesson, Summary, fence_word, is_fence};
 use crate::format::markdown::{Block, plain, source_blocks, write};
 use crate::format::saved::as_meant;
-use passage::header::{Header, Mode};
+use lesson_text::header::{Header, Mode};
 
 /// The text that a student plays and hands in.
 #[must_use]

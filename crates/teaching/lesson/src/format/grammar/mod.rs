@@ -11,8 +11,8 @@ use crate::Place;
 use crate::checks::claim::{Check, Claim, Drill, Line};
 use crate::format::diagnostic::Findings;
 use crate::format::token::{Cure, Slip, tokens};
+use lesson_text::lines::{split_message, strip_comment};
 use locale::{say, text};
-use passage::lines::{split_message, strip_comment};
 use reader::Reader;
 
 /// The line of a check block that makes its step hide causes.

@@ -6,8 +6,8 @@ use crate::Place;
 use crate::checks::claim::{Claim, Rule};
 use crate::format::diagnostic::{Findings, nearest};
 use crate::format::token::{Slip, tokens};
+use lesson_text::lines::{split_message, strip_comment};
 use locale::say;
-use passage::lines::{split_message, strip_comment};
 
 /// A message with all the conditions that lead to it.
 struct Entry {

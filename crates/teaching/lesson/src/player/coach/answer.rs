@@ -11,8 +11,8 @@ use crate::coaching::failure::is_refused;
 use crate::player::judge::{Attempt, Before, Judge};
 use api::Timestamp;
 use serde::{Deserialize, Serialize};
-use shell::Finished;
-use shell::command_line::{commands, name};
+use terminal::Finished;
+use terminal::command_line::{commands, name};
 
 /// A command of a line that a message answers.
 #[derive(Clone, Debug, PartialEq, Serialize, Deserialize)]
@@ -170,7 +170,7 @@ impl Coach {
 fn has_changed_lab(judge: &Judge, by: Attempt<'_>) -> bool {
     let Some(Done { finished, .. }) = judge.command_of(by) else { return by == Attempt::Fault };
     let is_systemctl = name(&finished.words) == "systemctl";
-    let acts = finished.changes_state || is_systemctl || shell::is_fault(&finished.words);
+    let acts = finished.changes_state || is_systemctl || terminal::is_fault(&finished.words);
     finished.changed_files || acts && !is_refused(finished)
 }
 

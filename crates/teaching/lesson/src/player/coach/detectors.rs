@@ -277,7 +277,7 @@ fn patience(situation: &Situation<'_>) -> Option<Advice> {
     let (index, line) = situation.open_line()?;
     let is_answer = matches!(situation.by, Attempt::Answer(_));
     let is_fault = situation.by == Attempt::Fault
-        || situation.command.is_some_and(|command| shell::is_fault(&command.words));
+        || situation.command.is_some_and(|command| terminal::is_fault(&command.words));
     let progress = situation.judge.lines.get(index);
     let has_broken = progress.is_some_and(|progress| progress.state == State::Broken);
     let is_quiet = situation.world.desk().is_some_and(|desk| desk.lab().quiet());

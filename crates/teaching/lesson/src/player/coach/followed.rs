@@ -3,7 +3,7 @@
 use crate::checks::claim::{Claim, Line, Value};
 use crate::checks::eval::{Done, Scene};
 use crate::checks::subject::Subject;
-use shell::command_line;
+use terminal::command_line;
 
 /// Whether the student has tried what a line waits for or its text quotes, with every word that the
 /// text quotes, and nothing else has changed the lab since.

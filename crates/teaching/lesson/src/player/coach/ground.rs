@@ -10,8 +10,8 @@ use crate::player::judge::{Before, Judge, Whole};
 use crate::player::{Message, State};
 use api::Timestamp;
 use serde::{Deserialize, Serialize};
-use shell::Finished;
-use shell::command_line::{name, path};
+use terminal::Finished;
+use terminal::command_line::{name, path};
 
 /// The reason for a message. All its parts must still hold.
 #[derive(Clone, Debug, Default, PartialEq, Serialize, Deserialize)]

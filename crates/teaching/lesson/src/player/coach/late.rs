@@ -7,7 +7,7 @@ use super::{Coach, reason, symptoms};
 use crate::checks::world::World;
 use crate::coaching::explain::Reason;
 use crate::player::judge::{Attempt, Judge};
-use shell::Desk;
+use terminal::Desk;
 
 impl Coach {
     /// Says what has become due. Whether the standing message may have changed.

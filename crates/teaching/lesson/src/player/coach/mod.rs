@@ -41,8 +41,8 @@ use diagnosis::{Diagnosis, Kind, Part};
 use ground::Ground;
 use review::Review;
 use serde::{Deserialize, Serialize};
-use share::{Derived, Rc};
 use std::collections::BTreeMap;
+use support::{Derived, Rc};
 use timer::Timer;
 use warnings::Warning;
 

@@ -10,7 +10,7 @@ use crate::player::State;
 use crate::player::judge::Judge;
 use lab::tracing::{RequestTrace, Seen};
 use locale::say;
-use shell::Desk;
+use terminal::Desk;
 
 /// The line that the coach explains when it knows nothing better.
 pub(super) fn line_to_explain<'j>(

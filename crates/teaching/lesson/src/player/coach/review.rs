@@ -8,8 +8,8 @@ use crate::format::lesson::Lesson;
 use crate::player::judge::Judge;
 use locale::{Tongue, say};
 use serde::{Deserialize, Serialize};
-use share::Rc;
 use std::collections::BTreeMap;
+use support::Rc;
 
 /// MySQL and MariaDB, PostgreSQL, Redis, MongoDB.
 const DATABASE_PORTS: [u16; 4] = [3306, 5432, 6379, 27017];

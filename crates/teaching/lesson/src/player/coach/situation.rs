@@ -13,8 +13,8 @@ use crate::format::lesson::Step;
 use crate::player::State;
 use crate::player::judge::{Attempt, Before, Judge};
 use locale::Tongue;
-use shell::Finished;
 use std::cell::OnceCell;
+use terminal::Finished;
 
 /// What the coach is to do about an attempt.
 pub(super) enum Advice {

@@ -10,7 +10,7 @@ use crate::player::judge::Judge;
 use crate::script::transcript::Action;
 use api::{Note, Task, TaskState, Timestamp, UpdateState, note};
 use rehearsal::diagnosis::task::{self, FailedProbe};
-use shell::{Desk, command_line};
+use terminal::{Desk, command_line};
 
 /// The first symptom of the line that the coach would explain.
 pub(super) fn first(origin: &Origin, judge: &Judge, desk: &Desk) -> Option<(Diagnosis, Evidence)> {

@@ -8,7 +8,7 @@ use crate::coaching::waiting::{why_it_hangs, with_way_out};
 use crate::player::judge::Judge;
 use api::{Note, Words, note};
 use lab::MachineView;
-use shell::{Desk, command_line};
+use terminal::{Desk, command_line};
 
 /// An application has held a terminal for so long that one looks for the prompt.
 const HELD_US: u64 = 10_000_000;
@@ -94,7 +94,7 @@ fn lacks_semicolon(text: &str) -> bool {
 }
 
 fn open_quote(text: &str) -> bool {
-    shell::sh::Outline::of(text).ends_in_quotes
+    terminal::sh::Outline::of(text).ends_in_quotes
 }
 
 #[cfg(test)]

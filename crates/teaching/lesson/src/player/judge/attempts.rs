@@ -8,8 +8,8 @@ use crate::checks::subject::Subject;
 use crate::checks::world::World;
 use api::Timestamp;
 use serde::{Deserialize, Serialize};
-use shell::Finished;
 use std::collections::{BTreeMap, BTreeSet};
+use terminal::Finished;
 
 /// The kind of an attempt.
 #[derive(Clone, Copy, PartialEq)]
@@ -95,7 +95,7 @@ impl Judge {
         let Some(last) = self.done.last() else { return false };
         let f = &last.finished;
         let machine =
-            shell::is_fault(&f.words) || f.words.first().is_some_and(|w| w == "systemctl");
+            terminal::is_fault(&f.words) || f.words.first().is_some_and(|w| w == "systemctl");
         if f.failed() || f.changes_state || f.changed_files || machine {
             return true;
         }

@@ -7,9 +7,9 @@ use crate::checks::columns;
 use crate::checks::eval::Binding;
 use crate::checks::facts::facts;
 use crate::checks::world::World;
-use share::Rc;
-use shell::Finished;
 use std::collections::BTreeMap;
+use support::Rc;
+use terminal::Finished;
 
 impl Judge {
     /// Binds variables to their newest match and refreshes what was seen of bound objects.

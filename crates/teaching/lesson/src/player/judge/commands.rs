@@ -6,8 +6,8 @@ use crate::checks::eval::Done;
 use crate::checks::world::World;
 use api::{NodeRole, Timestamp};
 use serde::{Deserialize, Serialize};
-use share::Rc;
-use shell::{Finished, FinishedLine};
+use support::Rc;
+use terminal::{Finished, FinishedLine};
 
 /// Nobody writes a program's name this often on one line.
 const LOOP_TURNS: usize = 20;
@@ -70,7 +70,7 @@ impl Judge {
 
     fn record(&mut self, command: &Finished, world: &dyn World) -> Done {
         let (role, led) = self.role_at(world, &command.machine, command.started);
-        let is_fault = !command.failed() && shell::is_fault(&command.words);
+        let is_fault = !command.failed() && terminal::is_fault(&command.words);
         let counts = command.changes_state || command.changed_files || is_fault;
         Done {
             finished: command.clone(),

@@ -9,8 +9,8 @@ use crate::format::lesson::Step;
 use crate::format::markdown::Block;
 use crate::format::transcript::matches;
 use crate::script::transcript::{Action, Entry, Transcript};
-use share::Rc;
-use shell::{Finished, command_line};
+use support::Rc;
+use terminal::{Finished, command_line};
 
 impl Judge {
     /// Whether the last command belongs to the step before, which ended before the learner had
@@ -86,7 +86,7 @@ impl Judge {
 
 fn is_typed(entry: &Entry, command: &Finished, scene: &Scene<'_>) -> bool {
     let Action::Command { text, .. } = &entry.action else { return false };
-    shell::command_line::is_same(&scene.fill(text), &command.line)
+    terminal::command_line::is_same(&scene.fill(text), &command.line)
 }
 
 /// The entry of a step's text that has a command's line and its terminal.

@@ -7,7 +7,7 @@ use crate::checks::subject::Cost;
 use crate::checks::trial::{grounds, trial};
 use crate::checks::world::{Source, World};
 use api::Timestamp;
-use share::{Derived, Rc};
+use support::{Derived, Rc};
 
 impl Judge {
     /// Judges each line that is due. The result says whether a trial has just failed in a way that

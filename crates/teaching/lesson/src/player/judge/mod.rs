@@ -36,8 +36,8 @@ use litemap::LiteMap;
 use locale::Tongue;
 use rest::Rest;
 use serde::{Deserialize, Serialize};
-use share::{Derived, Rc};
 use std::collections::{BTreeMap, BTreeSet};
+use support::{Derived, Rc};
 
 /// The judge's memory of a line.
 #[derive(Clone, Debug, Default, PartialEq, Serialize, Deserialize)]

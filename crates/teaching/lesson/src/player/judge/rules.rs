@@ -9,8 +9,8 @@ use crate::checks::facts::facts;
 use crate::checks::subject::Subject;
 use crate::checks::world::World;
 use serde::{Deserialize, Serialize};
-use shell::Finished;
 use std::borrow::Cow;
+use terminal::Finished;
 
 /// Losses that a swarm can suffer.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, Deserialize)]

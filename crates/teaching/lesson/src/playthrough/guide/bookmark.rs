@@ -3,7 +3,7 @@
 use super::route::{commands, is_line};
 use crate::playthrough::trail::line_reads;
 use crate::playthrough::{Happened, Playthrough};
-use shell::{FinishedLine, command_line};
+use terminal::{FinishedLine, command_line};
 
 #[derive(Clone, Debug, Default)]
 pub(in crate::playthrough) struct Bookmark {

@@ -4,7 +4,7 @@
 use crate::format::lesson::Step;
 use crate::playthrough::way_back::probe::{may_change, tail};
 use crate::script::transcript::{Action, Entry, Transcript};
-use shell::command_line;
+use terminal::command_line;
 
 /// What a command of the text has in the place of a word that the student must find.
 const GAP: &str = "___";

@@ -6,7 +6,7 @@ use crate::playthrough::way_back::omission::Sequel;
 use crate::playthrough::{Happened, WayBack, Witness};
 use crate::script::transcript::Transcript;
 use crate::work::Deed;
-use shell::{DeskInput, MachineFile};
+use terminal::{DeskInput, MachineFile};
 
 impl<W: Witness> History<W> {
     /// Notes that the learner wants help, so a way back is offered if there is damage. A hint, a

@@ -13,7 +13,7 @@ use super::{Happened, Playthrough, Witness};
 use crate::script::Script;
 use crate::work::{Act, Again, Deed, Turn, Work, settled};
 use api::Timestamp;
-use shell::DeskInput;
+use terminal::DeskInput;
 
 /// The number of left branches that stay reachable.
 const MAX_BRANCHES: usize = 8;

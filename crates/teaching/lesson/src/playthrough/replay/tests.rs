@@ -3,7 +3,7 @@
 
 use super::*;
 use crate::work::{Deed, Head, Owned, Sense, seen, settled};
-use shell::DeskInput;
+use terminal::DeskInput;
 
 const LESSON: &str = "---\nid: x\ntitle: X\ncluster: 1 machine\nseed: 1\n---\n\
     ## A\nA.\n```check\nstep a\nvolume va exists\n```\n\

@@ -3,8 +3,8 @@
 use super::omission::{Extent, Sequel};
 use super::repair::{Candidates, Mend, Pointer, Repair};
 use crate::playthrough::trail::Move;
-use share::Rc;
 use std::collections::VecDeque;
+use support::Rc;
 
 /// So many later moves are suspected of a second damage.
 const MAX_SUSPECTS: usize = 3;

@@ -2,7 +2,7 @@
 
 use crate::work::Owned;
 use os::files::FileTree;
-use shell::{Desk, MachineFile};
+use terminal::{Desk, MachineFile};
 
 /// People keep their files below these folders.
 const PERSONAL: [&str; 6] = ["/root", "/home", "/etc", "/srv", "/opt", "/tmp"];

@@ -14,8 +14,8 @@ use crate::playthrough::guide::Guide;
 use crate::playthrough::trail::{Move, Trail};
 use crate::script::transcript::{Action, Transcript};
 use api::{SECOND_US, Timestamp};
-use shell::{Finished, LabWord, TerminalView};
 use std::ops::ControlFlow::Break;
+use terminal::{Finished, LabWord, TerminalView};
 
 /// After so many attempts without progress, an offer comes unasked.
 const VAIN_ATTEMPTS: usize = 2;

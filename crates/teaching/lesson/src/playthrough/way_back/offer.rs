@@ -9,8 +9,8 @@ use crate::player::Player;
 use crate::playthrough::trail::{Doing, Move};
 use crate::script::transcript::Action;
 use locale::{Tongue, say};
-use shell::command_line;
 use std::ops::Range;
+use terminal::command_line;
 
 /// A button does not repeat a longer quotation.
 const LONGEST_NAME: usize = 58;
@@ -141,7 +141,7 @@ fn blamed(culprit: &Move, player: &Player, tongue: Tongue) -> Option<String> {
             let line = quotation(text, &player.lesson().steps[culprit.step].solutions);
             // A lab word such as `desligar node2` names its machine itself.
             let is_lab_word =
-                command_line::single(text).is_some_and(|it| shell::is_fault(&it.words));
+                command_line::single(text).is_some_and(|it| terminal::is_fault(&it.words));
             if is_lab_word || player.lesson().machines().len() == 1 {
                 return Some(line);
             }

@@ -9,9 +9,9 @@ use crate::playthrough::trail::Move;
 use crate::script::PATIENCE_US;
 use crate::work::{Act, Again, Deed, Head, Owned, Sense, Turn, Work};
 use api::{SECOND_US, Timestamp};
-use share::Rc;
-use shell::DeskInput;
 use std::collections::{BTreeSet, VecDeque};
+use support::Rc;
+use terminal::DeskInput;
 
 /// A longer pause is cut to this, because going back has to live through it at once.
 const LONGEST_PAUSE_US: u64 = 150 * SECOND_US;

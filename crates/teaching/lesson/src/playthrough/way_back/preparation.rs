@@ -5,8 +5,8 @@ use crate::script::transcript::Action;
 use crate::script::{PATIENCE_US, Script};
 use crate::work::{Act, Deed, Turn};
 use api::{SECOND_US, Timestamp};
-use shell::DeskInput;
 use std::collections::VecDeque;
+use terminal::DeskInput;
 
 /// A person is slower than a script, so what is under way may take this long to show its effect.
 const CALM_SECONDS: u32 = 30;

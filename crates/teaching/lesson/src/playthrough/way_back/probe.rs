@@ -8,8 +8,8 @@ use crate::playthrough::trail::{Move, line_reads};
 use crate::script::Script;
 use crate::script::transcript::{Action, Entry, Transcript, Verb};
 use api::Timestamp;
-use share::Rc;
 use std::collections::VecDeque;
+use support::Rc;
 
 /// A lab in a mess may need longer than the step's own lines allow.
 const LEAST_PATIENCE_MS: u64 = 45_000;

@@ -10,12 +10,12 @@ use super::probe::{End, Probe, Tails, Verdict};
 use super::repair::{self, Candidates, Deploy, Mend, Repair};
 use crate::playthrough::Playthrough;
 use crate::playthrough::trail::{Move, Trail};
-use share::Rc;
-use share::effort::Meter;
 use std::collections::BTreeMap;
 use std::ops::ControlFlow::{self, Break, Continue};
+use support::Rc;
+use support::effort::Meter;
 
-/// The [`share::effort`] after which a search gives up. Our longest lesson takes a tenth of it.
+/// The [`support::effort`] after which a search gives up. Our longest lesson takes a tenth of it.
 const MAX_EFFORT: u64 = 800_000;
 /// With less than this left, no further repair is tried.
 const RESERVE_EFFORT: u64 = 300_000;

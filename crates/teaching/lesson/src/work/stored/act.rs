@@ -5,9 +5,9 @@ use super::is_default;
 use crate::Switch;
 use crate::work::{Act, Deed, Owned, Sense};
 use serde::{Deserialize, Serialize};
-use shell::MachineFile;
-use shell::browser::Address;
 use std::collections::BTreeMap;
+use terminal::MachineFile;
+use terminal::browser::Address;
 
 #[derive(Serialize, Deserialize)]
 pub(in crate::work) struct StoredAct {

@@ -4,7 +4,7 @@ use super::fault::StoredFault;
 use super::key::StoredKey;
 use super::supply::StoredSupply;
 use serde::{Deserialize, Serialize};
-use shell::{Browse, DeskInput, LineEdit};
+use terminal::{Browse, DeskInput, LineEdit};
 
 #[derive(Serialize, Deserialize)]
 pub(super) enum StoredInput {

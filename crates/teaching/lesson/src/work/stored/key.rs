@@ -1,7 +1,7 @@
 //! A key press as it is stored.
 
 use serde::{Deserialize, Serialize};
-use shell::Key;
+use terminal::Key;
 
 #[derive(Serialize, Deserialize)]
 pub(super) enum StoredKey {

@@ -27,7 +27,7 @@ use api::{Legacy, Quirk, Release};
 use input::StoredInput;
 use serde::de::{DeserializeOwned, IgnoredAny};
 use serde::{Deserialize, Serialize};
-use shell::DeskInput;
+use terminal::DeskInput;
 
 /// The format that this program writes. Any new stored name or [`Quirk`] needs the next number.
 pub const FORMAT: u32 = 7;

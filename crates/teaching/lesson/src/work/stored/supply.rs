@@ -3,7 +3,7 @@
 use super::converted;
 use os::github::{Body, Download, File, Skipped, Source};
 use serde::{Deserialize, Serialize};
-use shell::Supply;
+use terminal::Supply;
 
 #[derive(Serialize, Deserialize)]
 pub(super) enum StoredSupply {

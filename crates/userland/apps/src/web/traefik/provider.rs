@@ -52,7 +52,7 @@ pub(super) struct Provider {
 struct Round {
     /// Numbers of the questions without an answer.
     open: Vec<u64>,
-    #[serde(with = "share::entries")]
+    #[serde(with = "support::entries")]
     networks: BTreeMap<NetworkId, String>,
     /// The services whose tasks are wanted.
     services: Vec<(ServiceId, Item)>,

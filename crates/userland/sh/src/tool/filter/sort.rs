@@ -121,7 +121,7 @@ pub(super) fn sorted(
 
 /// `-R` sorts by a digest of each key.
 fn shuffled(key: &str) -> i128 {
-    let digest = share::fnv(key.as_bytes());
+    let digest = support::fnv(key.as_bytes());
     i128::from(digest ^ digest >> 32)
 }
 

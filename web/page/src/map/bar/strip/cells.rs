@@ -83,7 +83,7 @@ fn folded<'a>(visits: &'a [Visit], news: &[usize], margin: usize) -> Vec<Cell<'a
 mod tests {
     use super::*;
     use api::Timestamp;
-    use shell::browser::Address;
+    use terminal::browser::Address;
 
     fn strip(count: u64, is_lost: impl Fn(u64) -> bool) -> Strip {
         let visit = |k| Visit {

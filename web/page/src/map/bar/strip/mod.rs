@@ -13,7 +13,7 @@ use crate::widgets::{coloured, send, yes};
 use lesson::Switch;
 use locale::{say, text};
 use rehearsal::strip::{Strip, Visit};
-use shell::browser::Address;
+use terminal::browser::Address;
 use wire::{Traffic, Try};
 use yew::prelude::*;
 

@@ -11,7 +11,7 @@ use crate::registry::{ImageData, Layer, Reference, Step, made_up};
 use api::{Complaint, Digest, Item, PullItem, Timestamp};
 use os::files::{FileTree, Node};
 use serde_json::Value;
-use share::Rc;
+use support::Rc;
 
 /// Where the daemon unpacks an archive, as its errors name it.
 const PLACE: &str = "/var/lib/docker/tmp/docker-import";

@@ -25,7 +25,7 @@ use json::object;
 use os::files::{Entry, FileTree};
 use os::tar::{self, Damage};
 use serde_json::{Map, Value};
-use share::Rc;
+use support::Rc;
 
 /// Bytes that are read or written for one archive. Images may name one layer again and again.
 const MOST_WORK: u64 = 64 << 20;

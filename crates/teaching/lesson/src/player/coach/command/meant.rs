@@ -3,7 +3,7 @@
 use crate::checks::eval::Scene;
 use crate::format::lesson::Step;
 use crate::script::transcript::{Action, Verb};
-use shell::command_line::{self, Call};
+use terminal::command_line::{self, Call};
 
 /// Options that change only how a command reports.
 const HARMLESS: [&str; 6] = ["-d", "--detach", "-q", "--quiet", "-s", "sudo"];

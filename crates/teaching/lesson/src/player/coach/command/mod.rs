@@ -11,7 +11,7 @@ use crate::checks::world::World;
 use crate::player::judge::Judge;
 use crate::script::transcript::Action;
 use api::{Note, note};
-use shell::Finished;
+use terminal::Finished;
 use typo::Pair;
 
 /// A longer command is quoted by its name alone.
@@ -19,7 +19,7 @@ const MAX_QUOTED_BYTES: usize = 60;
 
 pub(super) fn quoted(words: &[String]) -> String {
     let line = words.join(" ");
-    if line.len() <= MAX_QUOTED_BYTES { line } else { shell::command_line::name(words) }
+    if line.len() <= MAX_QUOTED_BYTES { line } else { terminal::command_line::name(words) }
 }
 
 /// Why a command has an error, if a line of a solution is nearly the same.

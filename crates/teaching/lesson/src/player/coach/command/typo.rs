@@ -7,7 +7,7 @@ use crate::format::diagnostic::distance;
 use crate::player::coach::comparison::StepText;
 use crate::player::judge::Judge;
 use api::{Note, note};
-use shell::{Finished, command_line};
+use terminal::{Finished, command_line};
 
 /// A longer word is a token or a whole file, and no message repeats it.
 const LONGEST: usize = 48;
@@ -238,7 +238,7 @@ impl<'a> Pair<'a> {
         let here = &self.last.machine;
         let is_local = match self.last.words.as_slice() {
             [program, group, ..] if program == "docker" => !OF_CLUSTER.contains(&group.as_str()),
-            [program, ..] => program != "curl" && shell::spellings(program).is_empty(),
+            [program, ..] => program != "curl" && terminal::spellings(program).is_empty(),
             [] => false,
         };
         let there = same.iter().map(|meant| &meant.machine).find(|own| self.text.has(own))?;

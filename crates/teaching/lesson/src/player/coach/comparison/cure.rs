@@ -5,7 +5,7 @@ use super::mismatch::{Mismatch, What};
 use crate::checks::claim::Kind;
 use crate::script::{Script, setup};
 use api::{Note, note};
-use shell::{Desk, DeskInput};
+use terminal::{Desk, DeskInput};
 
 /// The advice for a mismatch. A command is advised only if Docker accepts it on a copy of the lab.
 pub(super) fn of(mismatch: &Mismatch<'_>, desk: &Desk) -> Option<Note> {

@@ -9,7 +9,7 @@ use crate::checks::eval::Scene;
 use crate::checks::facts::{Fact, facts};
 use crate::checks::flags;
 use crate::player::judge::Judge;
-use shell::Desk;
+use terminal::Desk;
 
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
 pub(in crate::player::coach) enum Evidence {

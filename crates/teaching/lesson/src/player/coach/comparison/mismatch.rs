@@ -5,7 +5,7 @@ use crate::checks::comparison::{Identity, Pair};
 use crate::checks::facts::{Fact, NO_TAG, facts, files_below};
 use crate::checks::flags::Setting;
 use crate::format::diagnostic::distance;
-use shell::Desk;
+use terminal::Desk;
 
 /// In the order in which their mismatches matter.
 const KINDS: [Kind; 10] = [

@@ -24,9 +24,9 @@ use crate::player::judge::Judge;
 use crate::script::transcript::{Action, Transcript, Verb};
 use crate::script::{Next, Script, step};
 use api::Service;
-use share::Rc;
-use shell::{Desk, DeskInput, Finished};
 use std::cell::OnceCell;
+use support::Rc;
+use terminal::{Desk, DeskInput, Finished};
 
 /// The lab and the judge as a step began.
 #[derive(Debug)]
@@ -71,7 +71,7 @@ impl Origin {
         let commands = scene.done.iter().map(|done| &done.finished);
         let mut changes = commands.filter(|own| {
             own.started >= judge.began
-                && (own.changes_state || own.changed_files || shell::is_fault(&own.words))
+                && (own.changes_state || own.changed_files || terminal::is_fault(&own.words))
         });
         changes.all(is_given) && !inputs.any(|logged| is_by_mouse(&logged.input))
     }

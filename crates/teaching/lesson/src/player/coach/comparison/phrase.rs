@@ -12,7 +12,7 @@ use crate::format::lesson::Step;
 use crate::format::markdown::plain_blocks;
 use crate::player::coach::diagnosis::{Diagnosis, Part};
 use api::{Note, note};
-use shell::Desk;
+use terminal::Desk;
 
 /// A longer value is a list or a program, which no sentence should repeat.
 const MAX_VALUE_BYTES: usize = 90;

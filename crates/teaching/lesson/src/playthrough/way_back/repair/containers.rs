@@ -5,7 +5,7 @@ use crate::checks::claim::Kind;
 use api::ContainerStatusWord;
 use lab::{ContainerView, MachineView};
 use locale::say;
-use shell::Desk;
+use terminal::Desk;
 
 /// What a program writes below these folders is nobody's data.
 const SCRATCH: [&str; 4] = ["/run/", "/var/cache/", "/var/log/", "/var/run/"];

@@ -9,8 +9,8 @@ use crate::checks::flags::Setting;
 use crate::script::transcript::{Action, Verb};
 use api::{Availability, LocalNodeState, Node, NodeRole};
 use lab::MachineView;
-use shell::Desk;
-use shell::sh::quote;
+use terminal::Desk;
+use terminal::sh::quote;
 
 impl<'a> Fixer<'a> {
     /// Each machine as it was and as it is. Machines are only ever added, at the end.

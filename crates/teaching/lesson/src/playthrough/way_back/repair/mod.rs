@@ -22,8 +22,8 @@ use crate::script::transcript::Action;
 use docker::LineParts;
 use lab::{SwarmView, View};
 use locale::Tongue;
-use share::Rc;
-use shell::Desk;
+use support::Rc;
+use terminal::Desk;
 
 const MAX_COMMANDS: usize = 3;
 const MAX_CANDIDATES: usize = 8;
@@ -192,7 +192,7 @@ fn earlier_lines(labs: &Labs<'_>) -> Vec<EarlierLine> {
 
 fn earlier_line(machine: &str, text: &str) -> Option<EarlierLine> {
     // Any other command in the same line might delete something.
-    let parts = docker::parts(&shell::command_line::single(text)?.words)?;
+    let parts = docker::parts(&terminal::command_line::single(text)?.words)?;
     Some(EarlierLine { machine: machine.to_owned(), text: text.to_owned(), parts })
 }
 

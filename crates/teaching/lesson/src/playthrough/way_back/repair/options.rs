@@ -3,7 +3,7 @@
 use crate::checks::comparison::Pair;
 use crate::checks::facts::Fact;
 use crate::checks::flags::{Setting, default_value, is_switch};
-use shell::sh::quote;
+use terminal::sh::quote;
 
 /// The settings that `service update` has no flag of this name for.
 const NOT_UPDATED: [&str; 2] = ["mode", "command"];

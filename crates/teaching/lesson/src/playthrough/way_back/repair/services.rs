@@ -8,8 +8,8 @@ use crate::checks::facts::{Fact, hostname};
 use crate::checks::follows::STACK_LABEL;
 use api::{Service, ServiceSpec, TaskState};
 use lab::SwarmView;
-use shell::Desk;
 use std::collections::BTreeSet;
+use terminal::Desk;
 
 impl Fixer<'_> {
     pub(super) fn extra_services(&mut self, swarms: Swarms<'_>) {

@@ -3,8 +3,8 @@
 use super::services::of_stack;
 use super::{EarlierLine, Labs, Mend, Pointer, command, earlier_line};
 use crate::playthrough::trail::Move;
-use shell::MachineFile;
-use shell::sh::quote;
+use terminal::MachineFile;
+use terminal::sh::quote;
 
 /// With more changed lines than this, the file was rewritten and has no single slip.
 const MAX_LINES: usize = 3;

@@ -1,0 +1,156 @@
+//! Copies the files that a command reads from the page's folder into the lab.
+//!
+//! **Invariant:** students can read every copied file, so none that may hold a secret is copied.
+
+use super::script::is_compose;
+use crate::draft::stage::Stage;
+use crate::foreign::inputs::{Input, Role, inputs};
+use crate::intake::{Handed, choose_with_reasons};
+use lesson::format::encoding::{decode, is_binary};
+use locale::say;
+use std::collections::{BTreeSet, VecDeque};
+use terminal::{Desk, MachineFile, absolute};
+
+/// The directory of the lab that stands for the page's folder.
+const HOME: &str = "/root";
+
+/// Words in a path that suggest a secret.
+const SECRET_WORDS: [&str; 9] = [
+    "secret",
+    "segredo",
+    "passw",
+    "senha",
+    "contrase",
+    "token",
+    "credential",
+    "credencia",
+    "id_rsa",
+];
+const SECRET_ENDINGS: [&str; 4] = [".env", ".key", ".pem", ".tfvars"];
+
+/// The page's folder. For a path below it, returns that file or all files in that folder.
+pub type Folder = Box<dyn Fn(&str) -> Vec<Handed>>;
+
+/// The page's folder, and what the page says about its files.
+pub(super) struct Beside {
+    folder: Folder,
+    /// The names of the files that some command uses as a secret.
+    secrets: BTreeSet<String>,
+}
+
+/// What was copied for one command.
+#[derive(Default)]
+pub(super) struct Copied {
+    /// Machine, path and content, as a `file` block has them.
+    pub(super) files: Vec<(String, String, String)>,
+    /// A sentence for each file that was left out of a copied folder.
+    pub(super) skipped: Vec<String>,
+}
+
+impl Beside {
+    pub(super) fn new<'l>(folder: Folder, lines: impl Iterator<Item = &'l str>) -> Self {
+        let mut beside = Self { folder, secrets: BTreeSet::new() };
+        lines.for_each(|line| beside.note_secrets(&inputs(line)));
+        beside
+    }
+
+    fn note_secrets(&mut self, inputs: &[Input]) {
+        let secrets = inputs.iter().filter(|input| input.role == Role::Secret);
+        self.secrets.extend(secrets.map(|input| file_name(&input.path).to_owned()));
+    }
+
+    /// Whether a folder lies beside the page and not yet on the machine.
+    pub(super) fn has_new_folder(&self, path: &str, machine: &str, desk: &Desk) -> bool {
+        relative(path, machine, desk).is_some_and(|path| {
+            !path.is_empty() && !exists(&path, machine, desk) && !(self.folder)(&path).is_empty()
+        })
+    }
+
+    /// Puts the files that a line reads and the machine lacks on that machine.
+    ///
+    /// # Errors
+    /// When the line needs a file that must not or cannot be copied: a sentence says why.
+    pub(super) fn copy(
+        &mut self,
+        line: &str,
+        machine: &str,
+        stage: &mut Stage,
+    ) -> Result<Copied, String> {
+        let (mut copied, mut seen) = (Copied::default(), BTreeSet::new());
+        let mut queue = VecDeque::from(inputs(line));
+        while let Some(input) = queue.pop_front() {
+            let path = relative(&input.path, machine, stage.desk());
+            // The whole folder also holds the rest of the course, perhaps with its exams.
+            let Some(path) = path.filter(|path| !path.is_empty()) else { continue };
+            let is_folder_read = input.role == Role::Tree;
+            if !seen.insert((path.clone(), is_folder_read)) {
+                continue;
+            }
+            let mut files = (self.folder)(&path);
+            files.retain(|file| is_folder_read || file.path == path);
+            files.retain(|file| !exists(&file.path, machine, stage.desk()));
+            let is_copied = !files.is_empty();
+            for (name, text) in self.texts(files) {
+                match text {
+                    Ok(text) => copied.files.push(stage.put_file(machine, &in_lab(&name), &text)),
+                    Err(why) if name == path => return Err(say!("import.not-copied", name, why)),
+                    Err(why) => copied.skipped.push(say!("import.not-copied", name, why)),
+                }
+            }
+            let file = MachineFile { machine: machine.to_owned(), path: in_lab(&path) };
+            let references = input.references(&stage.desk().file_text(&file).unwrap_or_default());
+            let is_whole_folder = |other: &Input| {
+                relative(&other.path, machine, stage.desk()).is_some_and(|path| path.is_empty())
+            };
+            if is_copied && references.iter().any(is_whole_folder) {
+                return Err(say!("import.whole-folder", name = path));
+            }
+            self.note_secrets(&references);
+            queue.extend(references);
+        }
+        Ok(copied)
+    }
+
+    /// Each file's path, with its text or with the reason why it stays out of the lesson.
+    fn texts(&self, files: Vec<Handed>) -> Vec<(String, Result<String, String>)> {
+        let (chosen, omissions) = choose_with_reasons(files);
+        let omitted = omissions.iter().map(|(path, reason)| (path.to_owned(), Err(reason.told())));
+        chosen.iter().map(|file| (file.path.clone(), self.text(file))).chain(omitted).collect()
+    }
+
+    fn text(&self, file: &Handed) -> Result<String, String> {
+        let bytes = file.bytes.as_ref().map_err(|reason| reason.told())?;
+        let text = decode(bytes)
+            .map_err(|why| if is_binary(bytes) { say!("import.not-copied.binary") } else { why })?;
+        let path = file.path.to_lowercase();
+        // A lesson about secrets has stack files with that word in their names.
+        let has_secret_word = SECRET_WORDS.iter().any(|word| path.contains(word));
+        let is_secret = self.secrets.contains(file_name(&file.path))
+            || path.split('/').any(|name| name.starts_with('.'))
+            || SECRET_ENDINGS.iter().any(|ending| path.ends_with(ending))
+            || has_secret_word && !is_compose(&text)
+            || text.contains("PRIVATE KEY");
+        if is_secret { Err(say!("import.not-copied.secret")) } else { Ok(text) }
+    }
+}
+
+/// The place in the page's folder of a relative path that is typed on a machine.
+fn relative(path: &str, machine: &str, desk: &Desk) -> Option<String> {
+    if path.starts_with(['/', '~']) {
+        return None;
+    }
+    let path = absolute(desk.directory(machine).unwrap_or(HOME), path) + "/";
+    Some(path.strip_prefix(&in_lab(""))?.trim_end_matches('/').to_owned())
+}
+
+fn in_lab(path: &str) -> String {
+    format!("{HOME}/{path}")
+}
+
+fn exists(path: &str, machine: &str, desk: &Desk) -> bool {
+    crate::foreign::has_file(desk, machine, &in_lab(path))
+}
+
+fn file_name(path: &str) -> &str {
+    path.rsplit('/').next().unwrap_or(path)
+}
