@@ -11,7 +11,7 @@
 
 use crate::{lessons, ours, text};
 use lesson_text::stamp;
-use locale::Tongue;
+use locale::Language;
 
 const MARK: &str = "<edition ";
 
@@ -24,7 +24,7 @@ fn escaped(text: &str) -> String {
 /// JSON in which each of today's lessons is only named.
 #[must_use]
 pub fn shortened(json: &str) -> String {
-    let files = lessons().flat_map(|(file, _)| Tongue::ALL.iter().map(|it| it.file(file)));
+    let files = lessons().flat_map(|(file, _)| Language::ALL.iter().map(|it| it.file(file)));
     let texts = files.filter_map(|file| Some((text(&file)?, file)));
     texts.fold(json.to_owned(), |json, (text, file)| {
         json.replace(&escaped(text), &format!("{MARK}{file} {}>", stamp(text)))

@@ -10,7 +10,7 @@
 
 use crate::folder::{Folder, translated};
 use lesson_text::{SHARED_NAMES, stamp, words_file};
-use locale::Tongue;
+use locale::Language;
 use std::collections::BTreeSet;
 use std::io;
 use std::sync::OnceLock;
@@ -65,8 +65,8 @@ impl Released {
     /// The files of which a translation is made: its original, its words and the shared names.
     #[must_use]
     pub fn parts(&self) -> Vec<String> {
-        let (original, Some(tongue)) = Tongue::of_file(&self.file) else { return Vec::new() };
-        let tag = tongue.short();
+        let (original, Some(language)) = Language::of_file(&self.file) else { return Vec::new() };
+        let tag = language.short();
         vec![words_file(&original, tag), format!("{tag}/{SHARED_NAMES}"), original]
     }
 }

@@ -60,8 +60,8 @@ mod tests {
     #[test]
     fn the_page_for_all_exit_codes_names_none_in_its_title() {
         let printed = "task: non-zero exit (137)";
-        for tongue in locale::Tongue::ALL {
-            let page = text(&tongue.file(error_page(printed).unwrap())).unwrap();
+        for language in locale::Language::ALL {
+            let page = text(&language.file(error_page(printed).unwrap())).unwrap();
             assert!(printed.contains(field(page, "title").unwrap().as_str()));
         }
         assert_eq!(error_page("Exited (137)"), None);
@@ -77,7 +77,7 @@ mod tests {
         for (file, _) in lessons() {
             let own = links(file);
             assert!(own.iter().all(|it| lesson(it).is_some()), "{file}: {own:?}");
-            assert!(locale::Tongue::ALL.iter().all(|it| links(&it.file(file)) == own), "{file}");
+            assert!(locale::Language::ALL.iter().all(|it| links(&it.file(file)) == own), "{file}");
         }
     }
 }

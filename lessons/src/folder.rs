@@ -3,7 +3,7 @@
 use crate::editions::{self, Released};
 use crate::{FILE, differences, field, formerly, sources};
 use lesson_text::{Words, translate};
-use locale::Tongue;
+use locale::Language;
 use std::collections::BTreeMap;
 use std::path::Path;
 use std::sync::OnceLock;
@@ -30,7 +30,7 @@ impl Folder {
     /// When a file cannot be read, or a line of a file of words or of the releases has no sense.
     pub fn read(folder: &Path) -> io::Result<Self> {
         let sources = Self::files(folder)?;
-        let has_words = |name: &str| name.split('/').next().and_then(Tongue::known).is_some();
+        let has_words = |name: &str| name.split('/').next().and_then(Language::known).is_some();
         for (name, text) in sources.iter().filter(|it| has_words(it.0) && it.0.ends_with(".txt")) {
             Words::named(name, text)?;
         }
@@ -58,9 +58,9 @@ impl Folder {
         let (mut translations, mut renamed) = (BTreeMap::new(), BTreeMap::new());
         for (name, text) in sources.iter().filter(|(name, _)| !name.contains('/')) {
             let has_words =
-                |it: &&Tongue| sources.contains_key(&lesson_text::words_file(name, it.short()));
-            let tongues = Tongue::ALL.iter().filter(has_words);
-            translations.extend(tongues.map(|tongue| (tongue.file(name), OnceLock::new())));
+                |it: &&Language| sources.contains_key(&lesson_text::words_file(name, it.short()));
+            let languages = Language::ALL.iter().filter(has_words);
+            translations.extend(languages.map(|language| (language.file(name), OnceLock::new())));
             let today = name.trim_end_matches(".md");
             renamed.extend(formerly(text).into_iter().map(|former| (former, today.to_owned())));
         }
@@ -134,9 +134,9 @@ pub(crate) fn translated<'s>(
     name: &str,
     source: &dyn Fn(&str) -> Option<&'s str>,
 ) -> Option<String> {
-    let (original, tongue) = Tongue::of_file(name);
-    let tongue = tongue?;
+    let (original, language) = Language::of_file(name);
+    let language = language?;
     let read = |path: &str| source(path).map(str::to_owned);
-    let words = Words::among(&read, &original, tongue.short()).ok()??;
-    Some(translate(source(&original)?, tongue.tag(), &words, &words.names).text)
+    let words = Words::among(&read, &original, language.short()).ok()??;
+    Some(translate(source(&original)?, language.tag(), &words, &words.names).text)
 }

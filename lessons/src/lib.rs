@@ -95,9 +95,9 @@ pub fn lesson(called: &str) -> Option<(&'static str, &'static str)> {
     today.or_else(|| places().min_by_key(|(place, _)| *place).map(|(_, lesson)| lesson))
 }
 
-/// Whether a lesson's file is a night on call, which the page draws among all of its kind.
+/// Whether a lesson's file is an incident on call, which the page draws among all of its kind.
 #[must_use]
-pub fn is_night(file: &str) -> bool {
+pub fn is_incident(file: &str) -> bool {
     file.starts_with("plantao-")
 }
 
@@ -173,11 +173,18 @@ mod tests {
 
     #[test]
     fn the_course_has_sixty_lessons_at_most_and_no_number_in_a_name() {
-        let (nights, others): (Vec<_>, Vec<_>) =
-            lessons().filter(|(name, _)| !is_error(name)).partition(|(name, _)| is_night(name));
-        assert!(others.len() <= 60 && nights.len() >= 20, "{} {}", others.len(), nights.len());
+        let (incidents, others): (Vec<_>, Vec<_>) =
+            lessons().filter(|(name, _)| !is_error(name)).partition(|(name, _)| is_incident(name));
+        assert!(
+            others.len() <= 60 && incidents.len() >= 20,
+            "{} {}",
+            others.len(),
+            incidents.len()
+        );
         assert!(lessons().all(|(name, _)| !name.contains(|c: char| c.is_ascii_digit())));
-        assert!(nights.iter().all(|(_, text)| !in_sequence(text) && field(text, "seed").is_none()));
+        assert!(
+            incidents.iter().all(|(_, text)| !in_sequence(text) && field(text, "seed").is_none())
+        );
         let first = others.iter().find(|(_, text)| in_sequence(text));
         assert_eq!(first.map(|(name, _)| *name), Some("conteineres.md"));
     }

@@ -4,7 +4,7 @@
 //! table comes within the catalogue of the reader's language, which the page needs anyway.
 
 use crate::{Folder, field, formerly, in_sequence, ours};
-use locale::Tongue;
+use locale::Language;
 use std::sync::OnceLock;
 
 /// The key of the [`table`] in a published catalogue.
@@ -21,10 +21,10 @@ pub struct Listed {
     pub minutes: u32,
     /// A lesson outside the sequence is reached by its address.
     pub in_sequence: bool,
-    /// A night on call of level 2 has two causes. Any other lesson is of level 1.
+    /// An incident on call of level 2 has two causes. Any other lesson is of level 1.
     pub level: u32,
     /// The languages in which it has a file.
-    pub tongues: Vec<Tongue>,
+    pub languages: Vec<Language>,
     /// Those of its files that have editions, each with their number.
     pub editions: Vec<(String, usize)>,
     /// The files that it had before, each with the number of steps that it had last.
@@ -44,7 +44,7 @@ pub fn listed() -> &'static [Listed] {
         if !locale::FETCHED {
             return ours().listed();
         }
-        let all = locale::find(Tongue::reader(), TABLE).and_then(read).unwrap_or_default();
+        let all = locale::find(Language::reader(), TABLE).and_then(read).unwrap_or_default();
         assert!(!all.is_empty(), "the catalogue lists no lessons");
         all
     })
@@ -64,10 +64,10 @@ impl Folder {
                 let last = editions.iter().rfind(|it| field(it, "id").as_ref() == Some(stem));
                 (format!("{stem}.md"), steps(last.unwrap_or(text)))
             };
-            let tongues = Tongue::ALL.iter().filter(|it| self.text(&it.file(file)).is_some());
-            let tongues: Vec<Tongue> = tongues.copied().collect();
+            let languages = Language::ALL.iter().filter(|it| self.text(&it.file(file)).is_some());
+            let languages: Vec<Language> = languages.copied().collect();
             let counted =
-                tongues.iter().map(|it| (it.file(file), self.editions(&it.file(file)).len()));
+                languages.iter().map(|it| (it.file(file), self.editions(&it.file(file)).len()));
             let required = field(text, "requires").unwrap_or_default();
             Listed {
                 file: (*file).to_owned(),
@@ -76,7 +76,7 @@ impl Folder {
                 in_sequence: in_sequence(text),
                 level: field(text, "level").and_then(|it| it.parse().ok()).unwrap_or(1),
                 editions: counted.filter(|(_, count)| *count > 0).collect(),
-                tongues,
+                languages,
                 formerly: formerly(text).iter().map(former).collect(),
                 before: lesson_text::header::list(&required).filter_map(place).collect(),
             }
@@ -94,10 +94,10 @@ pub fn table(all: &[Listed]) -> String {
     let line = |it: &Listed| {
         let Listed { file, steps, minutes, in_sequence, level, .. } = it;
         let before: String = it.before.iter().map(|place| format!("{place},")).collect();
-        let tongues: String = it.tongues.iter().map(|it| format!("{},", it.short())).collect();
+        let languages: String = it.languages.iter().map(|it| format!("{},", it.short())).collect();
         let (editions, formerly) = (pairs(&it.editions), pairs(&it.formerly));
         format!(
-            "{file}|{steps}|{minutes}|{in_sequence}|{level}|{editions}|{formerly}|{tongues}|\
+            "{file}|{steps}|{minutes}|{in_sequence}|{level}|{editions}|{formerly}|{languages}|\
              {before}\n"
         )
     };
@@ -117,11 +117,11 @@ fn read(table: &str) -> Option<Vec<Listed>> {
             level: fields.next()?.parse().ok()?,
             editions: pairs(fields.next()?)?,
             formerly: pairs(fields.next()?)?,
-            tongues: Vec::new(),
+            languages: Vec::new(),
             before: Vec::new(),
         };
         for tag in fields.next()?.split_terminator(',') {
-            lesson.tongues.push(Tongue::known(tag)?);
+            lesson.languages.push(Language::known(tag)?);
         }
         for place in fields.next()?.split_terminator(',') {
             lesson.before.push(place.parse().ok()?);

@@ -1,6 +1,6 @@
 //! The pages that stand beside the published laboratory: one for each lesson in each language.
 
-use locale::Tongue;
+use locale::Language;
 
 /// The laboratory's own document. It and its translations list all other pages.
 pub const INDEX: &str = "index.html";
@@ -17,8 +17,8 @@ const END: &str = "<!--/pages-->";
 
 /// The page of a lesson's file in a language.
 #[must_use]
-pub fn name(file: &str, tongue: Tongue) -> String {
-    tongue.file(&[file.trim_end_matches(".md"), ".html"].concat())
+pub fn name(file: &str, language: Language) -> String {
+    language.file(&[file.trim_end_matches(".md"), ".html"].concat())
 }
 
 /// Marks a piece of a document as one that [`bare`] takes out.

@@ -14,7 +14,7 @@ pub const COMMIT_KEY: &str = "commit";
 #[must_use]
 pub fn commit() -> Option<String> {
     if locale::FETCHED {
-        return locale::find(locale::Tongue::reader(), COMMIT_KEY).map(str::to_owned);
+        return locale::find(locale::Language::reader(), COMMIT_KEY).map(str::to_owned);
     }
     if cfg!(inside) {
         return option_env!("ENXAME_COMMIT").map(str::to_owned);

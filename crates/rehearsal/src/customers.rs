@@ -4,7 +4,7 @@
 //! So a customer takes the real path, and yet leaves no log line, no row of data and no turn of a
 //! balancer behind. A past customer can be played again on the lab as it was at that time.
 //!
-//! **Invariant:** a desk is the same with customers and without them.
+//! **Invariant:** a workbench is the same with customers and without them.
 
 use crate::strip::{Strip, Version, Visit};
 use crate::trials::traffic::{self, PATIENCE_US, SLOW_US, Traffic};
@@ -14,7 +14,7 @@ use lab::os::tls::Hello;
 use lab::tracing::{RequestTrace, Seen};
 use lab::{HttpReply, RequestId};
 use support::Rc;
-use terminal::Desk;
+use terminal::Workbench;
 use terminal::browser::Address;
 
 /// A customer comes at every multiple of this time.
@@ -24,14 +24,14 @@ pub const INTERVAL_US: u64 = SLOW_US / 2;
 pub const KEPT_US: u64 = 600 * SLOW_US;
 
 impl traffic::Address for &Address {
-    fn send(&self, desk: &mut Desk, host: &str) -> RequestId {
+    fn send(&self, workbench: &mut Workbench, host: &str) -> RequestId {
         let request = HttpRequest {
             tls: self.is_secure.then(|| Hello::new(host, true)),
-            customer: Some(desk.now().0 / INTERVAL_US),
+            customer: Some(workbench.now().0 / INTERVAL_US),
             patience_us: Some(PATIENCE_US),
             ..HttpRequest::get(host, self.port, &self.path)
         };
-        desk.probe(host, self.port, request)
+        workbench.probe(host, self.port, request)
     }
 
     /// A 404 is a loss too: it is what Traefik says of a service that is gone.
@@ -43,37 +43,38 @@ impl traffic::Address for &Address {
 
 /// One customer's request, played to its end.
 pub struct Call {
-    /// The copy of the desk on which the request was played.
-    pub desk: Desk,
+    /// The copy of the workbench on which the request was played.
+    pub workbench: Workbench,
     /// The way that the request took.
     pub trace: Rc<RequestTrace>,
     is_served: bool,
 }
 
 impl Call {
-    /// Plays the customer of the desk's instant.
+    /// Plays the customer of the workbench's instant.
     #[must_use]
-    pub fn play(desk: &Desk, address: &Address) -> Option<Self> {
-        let mut desk = desk.scratch_copy();
+    pub fn play(workbench: &Workbench, address: &Address) -> Option<Self> {
+        let mut workbench = workbench.scratch_copy();
         let mut traffic = Traffic::new(address, address.host.clone(), INTERVAL_US);
-        traffic.send(&mut desk);
+        traffic.send(&mut workbench);
         let id = traffic.awaited()?;
-        let deadline = desk.now().after_us(PATIENCE_US);
+        let deadline = workbench.now().after_us(PATIENCE_US);
         let mut replies = Vec::new();
         while traffic.awaited().is_some() {
-            desk.step(deadline);
-            replies = desk.take_replies();
-            traffic.hear(&replies, desk.now());
+            workbench.step(deadline);
+            replies = workbench.take_replies();
+            traffic.hear(&replies, workbench.now());
         }
         let ended = replies.into_iter().find_map(|(own, reply)| reply.trace.filter(|_| own == id));
-        let trace = ended.or_else(|| desk.lab().request_trace(id).cloned())?;
-        Some(Self { desk, trace, is_served: traffic.lost == 0 })
+        let trace = ended.or_else(|| workbench.lab().request_trace(id).cloned())?;
+        Some(Self { workbench, trace, is_served: traffic.lost == 0 })
     }
 
     /// The service and the image of the container that made the page.
     fn version(&self) -> Option<Version> {
         let party = behind_proxies(&self.trace).last_station().party()?;
-        let machine = self.desk.view().machines.iter().find(|own| own.machine == party.machine)?;
+        let machine =
+            self.workbench.view().machines.iter().find(|own| own.machine == party.machine)?;
         let container = machine.containers.iter().find(|own| Some(own.id) == party.container)?;
         let image = container.image.split('@').next().unwrap_or_default().to_owned();
         Some(Version { service: party.service.clone(), image })
@@ -110,18 +111,18 @@ impl Customers {
         Self { strip, latest: None, services: Vec::new(), next: Timestamp::default() }
     }
 
-    /// Like [`Desk::step`], with the customers that come on the way. One calls when time leaves its
-    /// instant, so it makes no difference in what pieces time passes.
-    pub fn step(&mut self, desk: &mut Desk, until: Timestamp) -> bool {
+    /// Like [`Workbench::step`], with the customers that come on the way. One calls when time
+    /// leaves its instant, so it makes no difference in what pieces time passes.
+    pub fn step(&mut self, workbench: &mut Workbench, until: Timestamp) -> bool {
         loop {
-            let due = self.due_from(desk.now());
+            let due = self.due_from(workbench.now());
             if due >= until {
-                return desk.step(until);
+                return workbench.step(until);
             }
-            if desk.step(due) {
+            if workbench.step(due) {
                 return true;
             }
-            self.serve(desk);
+            self.serve(workbench);
         }
     }
 
@@ -132,13 +133,13 @@ impl Customers {
     }
 
     /// Lets the customer who is due call a copy of the lab.
-    pub fn serve(&mut self, desk: &Desk) {
-        let at = desk.now();
-        let call = Call::play(desk, &self.strip.address);
+    pub fn serve(&mut self, workbench: &Workbench) {
+        let at = workbench.now();
+        let call = Call::play(workbench, &self.strip.address);
         self.next = at.after_us(INTERVAL_US);
         let served = call.as_ref().filter(|call| call.is_served);
         let answer = served.map(|call| self.shared(call.version().unwrap_or_default()));
-        self.strip.visits.push(Visit { at, answer, is_at_rest: desk.lab().swarm_quiet() });
+        self.strip.visits.push(Visit { at, answer, is_at_rest: workbench.lab().swarm_quiet() });
         self.strip.forget_before(self.next.before_us(KEPT_US));
         self.latest = call.map(|call| call.trace);
         if let Some(trace) = &self.latest {

@@ -5,7 +5,7 @@
 //! | 1 | `read` | reads the files as Docker does, with what is known of their images |
 //! | 2 | `trials` | deploys them, and tries each fault under steady requests |
 //! | 3 | `judge` | turns what was observed into findings, by the rules in `judge/rules` |
-//! | 4 | `cure` | changes the files, and proves each change by another run |
+//! | 4 | `fix` | changes the files, and proves each change by another run |
 //! | 5 | [`report`] | holds the findings, as data and for a reader |
 //!
 //! `run` takes a plan through the first three steps. [`customers`] and [`strip`] give the page the
@@ -15,9 +15,9 @@
 //! **Invariant:** every finding was seen in a lab, and has the inputs that show it again. What the
 //! lab had to make up or to leave out is a finding of its own, [`Code::NotTested`].
 
-mod cure;
 pub mod customers;
 pub mod diagnosis;
+mod fix;
 mod judge;
 pub mod passwords;
 mod read;
@@ -32,21 +32,21 @@ pub use read::plan::{self, Deployment, Needs, Plan, Source};
 pub use read::setup::HOME;
 pub use report::cause::Cause;
 pub use report::steps::Step;
-pub use report::{Accept, Code, Cure, Finding, Level, Report, outline};
+pub use report::{Accept, Code, Finding, Fix, Level, Report, outline};
 pub use trials::testbed::Replay;
 pub use trials::traffic;
 
-use cure::Cures;
+use fix::Fixes;
 use locale::say;
 use run::Run;
-use terminal::Desk;
+use terminal::Workbench;
 use trials::fault::Scope;
 
 /// A rehearsal that is under way. It goes on in pieces, so that a page can show how far it is.
 pub struct Rehearsal {
     run: Run,
-    /// It is `None` until the first cure is looked for.
-    cures: Option<Cures>,
+    /// It is `None` until the first fix is looked for.
+    fixes: Option<Fixes>,
 }
 
 /// How far a rehearsal is. The numbers are those of the finished pieces, and of all.
@@ -56,8 +56,8 @@ pub enum Progress {
     Deploying,
     /// The faults are being tried.
     Trials(usize, usize),
-    /// The findings are complete, and their cures are being tried.
-    Cures(usize, usize),
+    /// The findings are complete, and their fixes are being tried.
+    Fixes(usize, usize),
 }
 
 impl Progress {
@@ -67,7 +67,7 @@ impl Progress {
         match self {
             Self::Deploying => say!("rehearse.status.deploying"),
             Self::Trials(done, all) => say!("rehearse.status.trials", done, all),
-            Self::Cures(done, all) => say!("rehearse.status.cures", done, all),
+            Self::Fixes(done, all) => say!("rehearse.status.cures", done, all),
         }
     }
 }
@@ -77,8 +77,8 @@ impl Rehearsal {
     ///
     /// # Errors
     /// Docker's words for a file that it refuses, or ours for a mistake in what a file states.
-    pub fn new(plan: Plan, swarm: Desk) -> Result<Self, String> {
-        Ok(Self { run: Run::new(plan, swarm, Scope::All)?, cures: None })
+    pub fn new(plan: Plan, swarm: Workbench) -> Result<Self, String> {
+        Ok(Self { run: Run::new(plan, swarm, Scope::All)?, fixes: None })
     }
 
     /// Leaves out the faults that are not needed to find these codes.
@@ -110,17 +110,17 @@ impl Rehearsal {
         Ok(self)
     }
 
-    /// Does the next piece of a cure's proof, once the findings are complete. Returns false when
-    /// none was left.
-    pub fn try_cures(&mut self) -> bool {
-        self.cures.get_or_insert_with(|| Cures::new(&self.run)).advance(&mut self.run)
+    /// Does the next piece of a fix's verification, once the findings are complete. Returns false
+    /// when none was left.
+    pub fn try_fixes(&mut self) -> bool {
+        self.fixes.get_or_insert_with(|| Fixes::new(&self.run)).advance(&mut self.run)
     }
 
     /// How far it is.
     #[must_use]
     pub fn progress(&self) -> Progress {
-        match (&self.cures, self.run.report.trials.len()) {
-            (Some(cures), _) => cures.progress(),
+        match (&self.fixes, self.run.report.trials.len()) {
+            (Some(fixes), _) => fixes.progress(),
             (None, 0) => Progress::Deploying,
             (None, done) => Progress::Trials(done - 1, self.run.faults.len()),
         }

@@ -14,12 +14,12 @@ use crate::trials::trial::{self, Trial};
 use crate::trials::{deploy, proxy};
 
 use locale::say;
-use terminal::Desk;
+use terminal::Workbench;
 
 pub(crate) struct Run {
     pub(crate) setup: Setup,
     /// The plan's swarm, with nothing in it.
-    pub(crate) swarm: Desk,
+    pub(crate) swarm: Workbench,
     pub(crate) scope: Scope,
     /// The lab before any fault. It is `None` until the last deployment is done.
     pub(crate) baseline: Option<Baseline>,
@@ -30,7 +30,7 @@ pub(crate) struct Run {
 }
 
 impl Run {
-    pub(crate) fn new(plan: Plan, swarm: Desk, scope: Scope) -> Result<Self, String> {
+    pub(crate) fn new(plan: Plan, swarm: Workbench, scope: Scope) -> Result<Self, String> {
         let mut setup = Setup::read(plan)?;
         for service in &mut setup.services {
             service.look_up(swarm.lab());

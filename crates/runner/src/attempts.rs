@@ -6,13 +6,13 @@
 use crate::teach::read;
 use crate::words::read_or_translate;
 use anyhow::{Context, Result, bail};
-use authoring::proof::play;
 use authoring::translation;
+use authoring::validation::play;
 use lesson::format::transcript::parse_verb;
-use lesson::playthrough::{Way, WayBack};
+use lesson::playthrough::{Recovery, Way};
 use lesson::script::transcript::Action;
-use lesson::work::Deed;
-use lesson::{History, Lesson, Player, Playthrough, Script, Severity, ready_desk};
+use lesson::work::UserInput;
+use lesson::{History, Lesson, Player, Playthrough, Script, Severity, ready_workbench};
 use lesson_text::lines::is_rule;
 use locale::say;
 use serde::Deserialize;
@@ -22,7 +22,7 @@ use std::fs;
 use std::io::Write;
 use std::path::Path;
 use support::Rc;
-use terminal::DeskInput;
+use terminal::WorkbenchInput;
 
 /// How long an earlier step may take to pass after its solution.
 const PATIENCE_MS: u64 = 90_000;
@@ -39,13 +39,13 @@ struct Attempt {
     step: String,
     /// Where (a machine, `answer` or `⚡`) and what.
     #[serde(rename = "do")]
-    acts: Vec<(String, String)>,
+    inputs: Vec<(String, String)>,
     #[serde(default)]
     cause: String,
     /// Words that a message must hold, where the file's author wants them kept.
     #[serde(default)]
     says: String,
-    /// The name of a cause or a cure that a message must have, or the beginning of such names.
+    /// The name of a cause or a fix that a message must have, or the beginning of such names.
     expects: Option<String>,
     /// Words that no message may hold.
     never_says: Option<String>,
@@ -70,7 +70,7 @@ impl Attempt {
         if let Some(words) = self.never_says.as_ref().filter(|words| is_said(words)) {
             return Some(format!("never_says: {words}"));
         }
-        let is_helped = self.passes == Some(true) || played.history.way_back().is_some();
+        let is_helped = self.passes == Some(true) || played.history.recovery().is_some();
         let needs_words = !self.says.is_empty() || !is_helped;
         (needs_words && !is_said(&self.says)).then(|| self.says.clone())
     }
@@ -114,7 +114,7 @@ pub fn run_lines<'t>(
             }
         };
         let played = start(&mut begun, lessons, &attempt)
-            .and_then(|start| Played::of(start.clone(), &attempt.acts, &mut search));
+            .and_then(|start| Played::of(start.clone(), &attempt.inputs, &mut search));
         let missing = played.as_ref().map_or(Some(String::new()), |played| attempt.missing(played));
         let (error, passed, messages, diagnoses, history) = match played {
             Ok(Played { has_passed, messages, diagnoses, history }) => {
@@ -131,7 +131,7 @@ pub fn run_lines<'t>(
                 "n": n, "lesson": lesson, "step": step, "passed": passed, "messages": messages,
                 "diagnoses": diagnoses, "error": error,
                 "passed_steps": history.as_ref().map(passed_steps).unwrap_or_default(),
-                "way_back": history.and_then(way_back),
+                "way_back": history.and_then(recovery),
             });
             writeln!(out, "{line}")?;
             continue;
@@ -160,32 +160,32 @@ pub struct Played {
     pub has_passed: bool,
     /// What the coach has said, without its marks. A message that an offer replaces is left out.
     pub messages: Vec<String>,
-    /// For each message, the names of its cause and its cure.
+    /// For each message, the names of its cause and its fix.
     pub diagnoses: Vec<Vec<String>>,
     /// The lab from the beginning of that step on.
     pub history: History,
 }
 
 impl Played {
-    /// Plays one line of a file of attempts, and calls `watch` after each of its acts.
+    /// Plays one line of a file of attempts, and calls `watch` after each of its inputs.
     ///
     /// # Errors
     /// When the line is no attempt at a lesson of the folder or of the course.
     pub fn line(lessons: &Path, line: &str, watch: &mut dyn FnMut(&mut History)) -> Result<Self> {
         let attempt: Attempt = serde_json::from_str(line)?;
-        Self::of(begin([lessons; 2], &attempt.lesson, &attempt.step)?, &attempt.acts, watch)
+        Self::of(begin([lessons; 2], &attempt.lesson, &attempt.step)?, &attempt.inputs, watch)
     }
 
     fn of(
         start: Playthrough,
-        acts: &[(String, String)],
+        inputs: &[(String, String)],
         watch: &mut dyn FnMut(&mut History),
     ) -> Result<Self> {
         let step = start.player().current();
         let mut history = History::new(start);
         let said = history.playthrough().player().last_said();
         let mut hidden = Vec::new();
-        attempts(&mut history, acts, &mut |history| {
+        attempts(&mut history, inputs, &mut |history| {
             watch(history);
             hidden.extend(history.objection_to_repair());
         })?;
@@ -206,11 +206,11 @@ fn passed_steps(history: &History) -> Vec<String> {
 }
 
 /// What the lab offers to a learner who now asks for help.
-fn way_back(mut history: History) -> Option<Value> {
+fn recovery(mut history: History) -> Option<Value> {
     history.ask_for_help();
     history.search_at_once();
-    let offer = history.way_back()?;
-    let WayBack { way, blocked, culprit, lost, text, .. } = &offer;
+    let offer = history.recovery()?;
+    let Recovery { way, blocked, culprit, lost, text, .. } = &offer;
     let steps = &history.playthrough().player().lesson().steps;
     let id = |step: usize| &steps[step].check.id;
     let kind = match way {
@@ -254,15 +254,15 @@ fn start<'b>(
 fn begin(lessons: [&Path; 2], id: &str, step: &str) -> Result<Playthrough> {
     let lesson = Rc::new(find(lessons, id).or_else(|error| former(id, step).ok_or(error))?);
     let mut playthrough =
-        Playthrough::trial(ready_desk(&lesson, 1), Player::new(Rc::clone(&lesson)));
+        Playthrough::trial(ready_workbench(&lesson, 1), Player::new(Rc::clone(&lesson)));
     for before in &lesson.steps {
         if before.check.id == step {
             return Ok(playthrough);
         }
         let solution =
             before.solutions.first().with_context(|| say!("enxame.error.no-solution"))?;
-        let run = play(playthrough.desk(), playthrough.player(), solution, PATIENCE_MS);
-        playthrough = Playthrough::trial(run.desk, run.player);
+        let run = play(playthrough.workbench(), playthrough.player(), solution, PATIENCE_MS);
+        playthrough = Playthrough::trial(run.workbench, run.player);
     }
     bail!(say!("enxame.error.no-step", id, step))
 }
@@ -325,19 +325,19 @@ fn through_header(text: &str) -> &str {
 /// Does what a learner did, and waits for what the coach has held back.
 fn attempts(
     history: &mut History,
-    acts: &[(String, String)],
+    inputs: &[(String, String)],
     watch: &mut dyn FnMut(&mut History),
 ) -> Result<()> {
     let old_token =
-        history.playthrough().player().fill("{worker_token}", history.playthrough().desk());
-    for (k, (place, text)) in acts.iter().enumerate() {
+        history.playthrough().player().fill("{worker_token}", history.playthrough().workbench());
+    for (k, (place, text)) in inputs.iter().enumerate() {
         let text = placeholders(text, &old_token, history.playthrough());
         let place = placeholders(place, &old_token, history.playthrough());
         match place.as_str() {
             "answer" => {
                 let (id, value) =
                     text.split_once('=').with_context(|| say!("enxame.error.answer-form"))?;
-                history.act(Deed::Answer { id: id.trim().into(), value: value.trim().into() });
+                history.act(UserInput::Answer { id: id.trim().into(), value: value.trim().into() });
             }
             "⚡" => {
                 let verb = parse_verb(text.trim_start_matches('@')).map_err(anyhow::Error::msg)?;
@@ -345,9 +345,9 @@ fn attempts(
             }
             machine if text == "^C" => interrupt(history, machine),
             machine => {
-                let line = DeskInput::Line { machine: machine.to_owned(), line: text };
-                history.act(Deed::Input(line));
-                let next = acts.get(k + 1);
+                let line = WorkbenchInput::Line { machine: machine.to_owned(), line: text };
+                history.act(UserInput::Workbench(line));
+                let next = inputs.get(k + 1);
                 let broken_off = next.is_some_and(|(at, text)| {
                     placeholders(at, &old_token, history.playthrough()) == machine && text == "^C"
                 });
@@ -367,7 +367,7 @@ fn attempts(
 }
 
 fn interrupt(history: &mut History, machine: &str) {
-    history.act(Deed::Input(DeskInput::Interrupt { machine: machine.to_owned() }));
+    history.act(UserInput::Workbench(WorkbenchInput::Interrupt { machine: machine.to_owned() }));
     wait(history, machine, STUCK_US);
 }
 
@@ -379,16 +379,16 @@ fn plain(text: &str) -> String {
 /// Lets time pass while a terminal is busy, at most so long; whether it still is.
 fn wait(history: &mut History, machine: &str, us: u64) -> bool {
     let until = history.playthrough().now().after_us(us);
-    while history.playthrough().desk().busy(machine) && history.step(until).is_some() {}
-    history.playthrough().desk().busy(machine)
+    while history.playthrough().workbench().busy(machine) && history.step(until).is_some() {}
+    history.playthrough().workbench().busy(machine)
 }
 
 /// What stands for something of the lab: variables, drawn values, tokens, the container by itself.
 fn placeholders(text: &str, old_token: &str, playthrough: &Playthrough) -> String {
-    let (desk, player) = (playthrough.desk(), playthrough.player());
-    let token = player.fill("{worker_token}", desk);
+    let (workbench, player) = (playthrough.workbench(), playthrough.player());
+    let token = player.fill("{worker_token}", workbench);
     let cut = token.get(..token.len().saturating_sub(6)).unwrap_or_default();
-    let mut containers = desk.view().machines.iter().flat_map(|machine| &machine.containers);
+    let mut containers = workbench.view().machines.iter().flat_map(|machine| &machine.containers);
     let alone = containers.find(|container| container.task.is_none());
     let alone = alone.map(|container| container.id.short()).unwrap_or_default();
     let mut text =
@@ -396,5 +396,5 @@ fn placeholders(text: &str, old_token: &str, playthrough: &Playthrough) -> Strin
     for (name, value) in &player.lesson().drawn {
         text = text.replace(&format!("{{{name}}}"), value);
     }
-    player.fill(&text.replace("{container.id}", &alone), desk)
+    player.fill(&text.replace("{container.id}", &alone), workbench)
 }

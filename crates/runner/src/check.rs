@@ -7,13 +7,13 @@ use crate::teach::{attached, is_namesake, read};
 use crate::words::{self, Translation};
 use crate::{bounded, course_file};
 use anyhow::{Context, Result, ensure};
-use authoring::proof::{Extent, Prover};
+use authoring::validation::{Extent, Validator};
 use authoring::{advice, namesake, routes, translation};
 use lesson::coaching::common;
 use lesson::format::course::{self, Course};
 use lesson::format::path::from_link;
 use lesson::format::saved;
-use lesson::{Diagnostic, Lesson, Place, Severity};
+use lesson::{Diagnostic, Lesson, Position, Severity};
 use locale::say;
 use rayon::prelude::*;
 use std::fs;
@@ -38,7 +38,7 @@ pub fn run(
     }
     files.sort();
     ensure!(!files.is_empty(), say!("enxame.error.no-lesson-files", paths = format!("{paths:?}")));
-    // One proof may take a hundred times as long as another, so each is a job of its own.
+    // One validation may take a hundred times as long as another, so each is a job of its own.
     let checked =
         files.par_iter().with_max_len(1).map(|(file, text)| match words::original_of(file) {
             Some(_) => Translation::read(file).map(|words| checked_words(&words)),
@@ -111,8 +111,8 @@ fn checked(file: &Path, text: &str, extent: Extent) -> (Vec<Diagnostic>, String)
             return (found, say!("enxame.check.students"));
         }
         if advice::is_playable(&found) {
-            let proven = prove(&name, &lesson, extent);
-            found = advice::with_proof(&found, &proven);
+            let proven = validate(&name, &lesson, extent);
+            found = advice::with_validation(&found, &proven);
         }
         found.extend(advice::unattached(&name, text));
         if is_namesake(&format!("{}.md", lesson.id), text) {
@@ -127,16 +127,16 @@ fn checked(file: &Path, text: &str, extent: Extent) -> (Vec<Diagnostic>, String)
 }
 
 /// Validates a lesson, and shows on a terminal how far that is.
-fn prove(name: &str, lesson: &Lesson, extent: Extent) -> Vec<Diagnostic> {
-    let mut prover = Prover::new(name, lesson, extent);
+fn validate(name: &str, lesson: &Lesson, extent: Extent) -> Vec<Diagnostic> {
+    let mut validator = Validator::new(name, lesson, extent);
     let (line, steps) = (ProgressLine::new(), lesson.steps.len());
     for step in 1.. {
         line.show(&say!("enxame.check.progress", id = lesson.id, step = steps.min(step), steps));
-        if !prover.step() {
+        if !validator.step() {
             break;
         }
     }
-    prover.finish()
+    validator.finish()
 }
 
 /// The line and the value of a lesson's `id`.
@@ -158,7 +158,7 @@ fn same_id(file: &Path, text: &str, files: &[(PathBuf, String)]) -> Option<Diagn
     })?;
     Some(Diagnostic {
         file: file.display().to_string(),
-        place: Place::of(line),
+        place: Position::of(line),
         severity: Severity::Warning,
         code: "W407",
         message: say!("enxame.check.same-id", name, other = other.display()),
@@ -192,7 +192,7 @@ fn translated(file: &Path, text: &str) -> Vec<Diagnostic> {
         return Vec::new();
     };
     let finding = |severity, code, message, help| {
-        let (file, place) = (name.clone(), Place { line, column: 1 });
+        let (file, place) = (name.clone(), Position { line, column: 1 });
         Diagnostic { file, place, severity, code, message, help }
     };
     let path = file.with_file_name(&source);

@@ -9,7 +9,7 @@ use authoring::translation;
 use lesson::format::course::{FILE, Route, is_file_name};
 use lesson::format::diagnostic::Findings;
 use lesson::format::path::from_link;
-use lesson::{Course, Diagnostic, Lesson, Place};
+use lesson::{Course, Diagnostic, Lesson, Position};
 use locale::say;
 use std::fs;
 use std::io::Write;
@@ -59,7 +59,7 @@ pub(crate) fn omitted(file: &Path, course: &Course) -> Vec<Diagnostic> {
         {
             let item = Course::listing("", &title, &name);
             let help = say!("enxame.check.omitted.help", item = item.trim());
-            found.warn(Place::of(1), "W416", say!("enxame.check.omitted", name), help);
+            found.warn(Position::of(1), "W416", say!("enxame.check.omitted", name), help);
         }
     }
     found.finish()
@@ -72,7 +72,7 @@ fn title_to_list(file: &Path) -> Option<String> {
     }
     let text = read(file).ok()?;
     let Lesson { id, title, cluster, .. } = Lesson::header(&text);
-    // Our nights on call and pages of errors come with the page.
+    // Our incidents on call and pages of errors come with the page.
     let is_ours = !course::in_sequence(&text) && course::text(&name_of(file)).is_some();
     if cluster.machines.is_empty() || is_ours || translation::source_of(&text).is_some() {
         return None;

@@ -4,10 +4,10 @@ use crate::destination::{Destination, Replace};
 use crate::teach::{find_lesson, parse_lesson, tell, with_our_figures};
 use anyhow::Result;
 use authoring::advice;
-use authoring::validation::Validation;
+use authoring::readiness::Readiness;
 use lesson::format::edition::{for_students, in_mode};
 use lesson::{Diagnostic, Lesson, Mode, Severity};
-use locale::{Tongue, say};
+use locale::{Language, say};
 use std::io::Write;
 use std::path::{Path, PathBuf};
 
@@ -47,7 +47,7 @@ impl Options {
         let (name, (_, text)) = (file.display().to_string(), find_lesson(file)?);
         let lesson = parse_lesson(&name, &text)?;
         if self.students && !self.html && !self.markdown {
-            let mut validation = Validation::new(&name, &text);
+            let mut validation = Readiness::new(&name, &text);
             while validation.step() {}
             return Ok(tell(&validation.errors())?.then(|| for_students(&text)));
         }
@@ -61,7 +61,7 @@ impl Options {
     fn book(&self) -> Result<String> {
         let mut lessons = Vec::new();
         for (name, text) in course::lessons().filter(|(_, text)| course::in_sequence(text)) {
-            let text = course::text(&Tongue::reader().file(name)).unwrap_or(text);
+            let text = course::text(&Language::reader().file(name)).unwrap_or(text);
             lessons.push(self.printed(name, &with_our_figures(text))?);
         }
         Ok(authoring::book(&say!("enxame.export.book-title"), &lessons, self.html))

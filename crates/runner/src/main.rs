@@ -7,7 +7,7 @@ use anyhow::{Context, Result};
 use clap::error::{ContextKind, ErrorKind};
 use clap::{CommandFactory, FromArgMatches, Parser, Subcommand};
 use course::project::{self, VERSION};
-use locale::{Tongue, say};
+use locale::{Language, say};
 use output::Output;
 use runner::attempts;
 use runner::teach::{self, Teach};
@@ -23,28 +23,32 @@ struct Cli {
     command: Command,
     #[arg(long, global = true, value_name = "TAG", value_parser = language)]
     #[arg(help = say!("enxame.help.lang"))]
-    lang: Option<Tongue>,
+    lang: Option<Language>,
 }
 
-fn language(tag: &str) -> Result<Tongue, String> {
-    let all = || Tongue::ALL.iter().map(|it| it.short()).collect::<Vec<_>>().join(", ");
-    Tongue::known(tag).ok_or_else(|| say!("enxame.error.no-language", all = all()))
+fn language(tag: &str) -> Result<Language, String> {
+    let all = || Language::ALL.iter().map(|it| it.short()).collect::<Vec<_>>().join(", ");
+    Language::known(tag).ok_or_else(|| say!("enxame.error.no-language", all = all()))
 }
 
 /// The language that `--lang` or `ENXAME_LANG` asks for. It is needed before clap reads the
 /// arguments, because the help is written in it.
-fn asked_language() -> Option<Tongue> {
+fn asked_language() -> Option<Language> {
     let args: Vec<_> = env::args_os().map(|it| it.to_string_lossy().into_owned()).collect();
     let mut words = args.iter().flat_map(|it| it.splitn(2, '='));
     let option = words.find(|it| *it == "--lang").and_then(|_| words.next()).map(str::to_owned);
-    Tongue::known(&option.or_else(|| env::var("ENXAME_LANG").ok())?)
+    Language::known(&option.or_else(|| env::var("ENXAME_LANG").ok())?)
 }
 
 /// The system's language. One that names none, as a container or a CI job does, gets the course's.
-fn system_language() -> Tongue {
+fn system_language() -> Language {
     let names_one = |tag: &String| !["C", "POSIX", ""].contains(&tag.as_str());
     let tags: Vec<String> = sys_locale::get_locales().filter(names_one).collect();
-    if tags.is_empty() { Tongue::default() } else { Tongue::preferred(tags.iter().map(|it| &**it)) }
+    if tags.is_empty() {
+        Language::default()
+    } else {
+        Language::preferred(tags.iter().map(|it| &**it))
+    }
 }
 
 #[derive(Subcommand)]

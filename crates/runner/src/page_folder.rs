@@ -1,6 +1,6 @@
 //! Reads files below the folder of a course page, without following any symbolic link.
 
-use authoring::intake::{Handed, LEFT_OUT, MOST_EACH};
+use authoring::intake::{Handed, LEFT_OUT, MAX_EACH};
 use authoring::omission::Reason;
 use std::fs;
 use std::path::Path;
@@ -35,7 +35,7 @@ fn files_at(root: &Path, path: &str) -> Vec<Handed> {
             return entries.flatten().flat_map(|entry| files_at(root, &below(entry))).collect();
         }
         Err(_) if !metadata.is_file() => Err(Reason::Unreadable),
-        Err(_) if metadata.len() > MOST_EACH as u64 => Err(Reason::TooLarge { most: MOST_EACH }),
+        Err(_) if metadata.len() > MAX_EACH as u64 => Err(Reason::TooLarge { most: MAX_EACH }),
         Err(_) => fs::read(&place).map_err(|_| Reason::Unreadable),
     };
     vec![Handed::new(path, bytes)]

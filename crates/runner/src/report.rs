@@ -157,12 +157,12 @@ fn uri(path: &str) -> String {
 #[cfg(test)]
 mod tests {
     use super::*;
-    use lesson::Place;
+    use lesson::Position;
 
     fn printed(format: Format) -> String {
         let finding = |severity, code, message: &str, help: &str| Diagnostic {
             file: "lições/a,b.md".into(),
-            place: Place { line: 3, column: 7 },
+            place: Position { line: 3, column: 7 },
             severity,
             code,
             message: message.into(),

@@ -6,14 +6,14 @@ use crate::words::{self, read_or_translate};
 use crate::{bounded, check, course_file, export, grade, play, publish, real};
 use anyhow::{Context, Result};
 use api::Release;
-use authoring::proof::Extent;
+use authoring::validation::Extent;
 use clap::Subcommand;
 use lesson::format::attached::attach;
 use lesson::format::course::FILE as COURSE_FILE;
 use lesson::format::edition::for_students;
 use lesson::work::Student;
 use lesson::{Cluster, Course, Lesson, Severity, Work};
-use locale::{Tongue, say};
+use locale::{Language, say};
 use std::io::Write;
 use std::path::{Path, PathBuf};
 
@@ -222,12 +222,12 @@ pub(crate) fn find_lesson(file: &Path) -> Result<(String, String)> {
         Err(_) => {}
     }
     let called = file.to_string_lossy();
-    let (called, tongue) = match called.trim_end_matches(".md").rsplit_once('.') {
-        Some((stem, tag)) => (stem, Tongue::known(tag)),
-        None => (&*called, Some(Tongue::reader())),
+    let (called, language) = match called.trim_end_matches(".md").rsplit_once('.') {
+        Some((stem, tag)) => (stem, Language::known(tag)),
+        None => (&*called, Some(Language::reader())),
     };
-    let known = course::lesson(called).zip(tongue).and_then(|((name, _), tongue)| {
-        let name = tongue.file(name);
+    let known = course::lesson(called).zip(language).and_then(|((name, _), language)| {
+        let name = language.file(name);
         Some((name.clone(), with_our_figures(course::text(&name)?)))
     });
     known.with_context(|| say!("enxame.error.no-lesson", file = file.display()))

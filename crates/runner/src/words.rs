@@ -5,7 +5,7 @@ use crate::destination::{self, Replace};
 use crate::teach::read;
 use anyhow::{Context, Result, anyhow, ensure};
 use lesson::format::diagnostic::Findings;
-use lesson::{Diagnostic, Place};
+use lesson::{Diagnostic, Position};
 use lesson_text::{Names, SHARED_NAMES, Translated, Words, code_spans, passages};
 use locale::say;
 use std::collections::BTreeSet;
@@ -100,7 +100,7 @@ impl Translation {
         let (file, all, mut seen) = (self.file.display(), passages(&self.source), BTreeSet::new());
         let (original, tag) = (terminal::sh::quote(&self.original.to_string_lossy()), &self.tag);
         for passage in all.iter().filter(|passage| seen.insert(passage.key())) {
-            let (place, key) = (Place::of(passage.line), passage.key());
+            let (place, key) = (Position::of(passage.line), passage.key());
             let Some(text) = self.words.of(passage) else {
                 let help = say!("translation.stale.help", original, tag);
                 found.warn(place, "W406", say!("translation.stale", file), help);
@@ -121,7 +121,7 @@ impl Translation {
     /// Moves a finding about the translated text to its line in the original.
     pub(crate) fn placed(&self, translated: &Translated, mut found: Diagnostic) -> Diagnostic {
         let line = translated.origins.get((found.place.line as usize).saturating_sub(1));
-        found.place = Place::of(line.copied().unwrap_or(1));
+        found.place = Position::of(line.copied().unwrap_or(1));
         found.file = self.original.display().to_string();
         found.message = format!("({}) {}", self.tag, found.message);
         found

@@ -1,4 +1,4 @@
-//! Mistakes of authors are reported at their line with a cure, and files are read as meant.
+//! Mistakes of authors are reported at their line with a fix, and files are read as meant.
 //!
 //! The inputs are in `tests/lessons/authors`. `casos.tsv` gives each command and its right result
 //! in words, and `results.tsv` the exit status and the texts that show this result.
@@ -8,7 +8,7 @@
 mod common;
 
 use authoring::advice;
-use authoring::proof::{Extent, Prover};
+use authoring::validation::{Extent, Validator};
 use lesson::Lesson;
 use lesson::format::encoding;
 use rayon::prelude::*;
@@ -36,8 +36,9 @@ fn findings(text: &str) -> Vec<lesson::Diagnostic> {
 fn findings_within(extent: Extent, text: &str) -> Vec<lesson::Diagnostic> {
     let (lesson, found) = advice::review("", text, &|_| false);
     let is_playable = advice::is_playable(&found);
-    let proven = if is_playable { Prover::new("", &lesson, extent).finish() } else { Vec::new() };
-    advice::with_proof(&found, &proven)
+    let proven =
+        if is_playable { Validator::new("", &lesson, extent).finish() } else { Vec::new() };
+    advice::with_validation(&found, &proven)
 }
 
 #[test]
@@ -58,9 +59,9 @@ fn each_case_has_its_right_result() {
     assert_eq!(findings(&text("c08-cabecalho-sem-fecho.md")).len(), 1);
 }
 
-/// A row: a good lesson, a line's number, its new text, the line of the finding, words of the cure.
+/// A row: a good lesson, a line's number, its new text, the line of the finding, words of the fix.
 #[test]
-fn each_mistake_is_found_at_its_line_with_a_cure() {
+fn each_mistake_is_found_at_its_line_with_a_fix() {
     let missed = test_support::sweep::each(rows("mistakes.tsv")).into_par_iter().map(|row| {
         let good = text(&row[0]);
         let mut lines: Vec<&str> = good.lines().collect();
@@ -83,11 +84,11 @@ fn each_mistake_is_found_at_its_line_with_a_cure() {
 
 /// The text after an author has copied each line that a finding gives.
 fn with_given_lines(text: &str, found: &[lesson::Diagnostic]) -> String {
-    let cure = regex::Regex::new("(troque|acima|abaixo) d?esta linha[^«]*«(.*)»$").unwrap();
+    let fix = regex::Regex::new("(troque|acima|abaixo) d?esta linha[^«]*«(.*)»$").unwrap();
     let mut lines: Vec<String> = text.lines().map(str::to_owned).collect();
     for finding in found {
-        let Some(cure) = cure.captures(&finding.help) else { continue };
-        let (_, [how, given]) = cure.extract();
+        let Some(fix) = fix.captures(&finding.help) else { continue };
+        let (_, [how, given]) = fix.extract();
         let line = &mut lines[finding.place.line as usize - 1];
         *line = match how {
             "acima" => format!("{given}\n{line}"),
@@ -118,7 +119,7 @@ fn a_first_draft_passes_after_one_round_of_the_lines_that_its_findings_give() {
 }
 
 #[test]
-fn an_election_that_traps_a_hasty_student_is_found_and_its_cure_frees_her() {
+fn an_election_that_traps_a_hasty_student_is_found_and_its_fix_frees_her() {
     let works = lesson::work::all_from_text(&text("../teacher/leader-stuck.json")).unwrap();
     let steps_passed = |lesson: &Lesson| {
         lesson::playthrough::replay::replay(&works[0], lesson, &mut |_, _| {})
@@ -131,7 +132,7 @@ fn an_election_that_traps_a_hasty_student_is_found_and_its_cure_frees_her() {
     assert_eq!(steps_passed(&lesson), 1);
     // The later steps would cost more than these two.
     lesson.steps.truncate(2);
-    let found = authoring::proof::try_tricks("", &lesson, 1);
+    let found = authoring::validation::try_tricks("", &lesson, 1);
     assert_eq!(codes(&found), ["W222"]);
     let line = recorded.lines().nth(found[0].place.line as usize - 1).unwrap();
     assert!(line.contains("swarm leader changed"), "{line}");
@@ -139,7 +140,7 @@ fn an_election_that_traps_a_hasty_student_is_found_and_its_cure_frees_her() {
 
     let mended = recorded.replace("leader changed", "leader != manager1");
     let mended = Lesson::parse("", &mended).unwrap();
-    assert_eq!(authoring::proof::try_haste("", &mended, 1), []);
+    assert_eq!(authoring::validation::try_haste("", &mended, 1), []);
     assert_eq!(steps_passed(&mended), 2);
 }
 
@@ -181,8 +182,8 @@ fn saved(text: &str) -> Vec<(&'static str, Vec<u8>)> {
     let curled = |line: &str| {
         let marks = ["”", "“"].iter().cycle().skip(1);
         let curled: String = line.split('"').zip(marks).flat_map(|(a, b)| [a, b]).collect();
-        let claim = line.starts_with("when ") || line.contains(" as \"");
-        if claim {
+        let condition = line.starts_with("when ") || line.contains(" as \"");
+        if condition {
             curled.trim_end_matches('“').replace("->", "→") + "\n"
         } else {
             format!("{line}\n")
@@ -250,7 +251,7 @@ fn the_offered_checks_correct_the_verdicts_that_a_teachers_lessons_got_wrong() {
         let written = text(&format!("../without-rules/{file}"));
         let mut lesson = Lesson::parse("", &written).unwrap();
         lesson.steps.truncate(steps);
-        let found = authoring::proof::try_tricks("", &lesson, 1);
+        let found = authoring::validation::try_tricks("", &lesson, 1);
         fs::write(folder.join(file), with_offered_checks(&written, &found)).unwrap();
     }
     let is_right = |lessons: &Path, line: &str| {
@@ -268,7 +269,7 @@ fn tricks_of(task: &str, check: &str, solution: &str) -> Vec<lesson::Diagnostic>
         "---\nid: x\ncluster: 1 manager, 2 workers\n---\n## A\n{task}\n\
          ```check\nstep a\n{check}\n```\n```solution\nroot@node1 $ {solution}\n```\n"
     );
-    authoring::proof::try_tricks("", &Lesson::parse("", &text).unwrap(), 1)
+    authoring::validation::try_tricks("", &Lesson::parse("", &text).unwrap(), 1)
 }
 
 #[test]

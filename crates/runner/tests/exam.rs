@@ -10,13 +10,13 @@ use lesson::format::edition::for_students;
 use lesson::format::{draw, exam};
 use lesson::playthrough::replay::replay;
 use lesson::script::transcript::Action;
-use lesson::work::{Act, Date, Deed, Head, Record, Student, Work};
+use lesson::work::{Date, Head, Student, TimedInput, UserInput, Work, WorkMetadata};
 use rayon::prelude::*;
 use std::fs;
 use std::io::Write;
 use std::path::{Path, PathBuf};
 use std::process::Stdio;
-use terminal::DeskInput;
+use terminal::WorkbenchInput;
 
 const BEGUN: Date = Date { ms: 1_798_336_800_000, zone: -180 };
 
@@ -38,20 +38,20 @@ fn sits(text: &str, k: u64, minutes: u32) -> Work {
     let lesson = lesson.for_seed(seed);
     let entries = lesson.steps.iter().flat_map(|step| &step.solutions[0].entries);
     let act = |(n, entry): (u64, &lesson::script::transcript::Entry)| {
-        let deed = match entry.action.clone() {
+        let input = match entry.action.clone() {
             Action::Command { machine, text } => {
-                Deed::Input(DeskInput::Line { machine, line: text })
+                UserInput::Workbench(WorkbenchInput::Line { machine, line: text })
             }
-            Action::Answer { id, value } => Deed::Answer { id, value },
+            Action::Answer { id, value } => UserInput::Answer { id, value },
             Action::Verb(verb) => panic!("{verb:?}"),
         };
-        Act { at: n * 25_000_000 + k * 70_000, deed, sense: None, continues: false }
+        TimedInput { at: n * 25_000_000 + k * 70_000, input, bindings: None, continues: false }
     };
-    let acts: Vec<Act> = (1..).zip(entries).map(act).collect();
+    let inputs: Vec<TimedInput> = (1..).zip(entries).map(act).collect();
     let head = Head { seed, text: Some(for_students(text)), ..Head::default() };
-    let work = Work::new("prova.md", head, acts, 85_000_000, 0);
+    let work = Work::new("prova.md", head, inputs, 85_000_000, 0);
     let begun = Date { ms: BEGUN.ms + i64::try_from(k).unwrap(), ..BEGUN };
-    let mut record = Record::of_exam(student.clone(), begun);
+    let mut record = WorkMetadata::of_exam(student.clone(), begun);
     let player = lesson::Player::new(support::Rc::new(lesson));
     record.note_ended(0..2, &player, begun.after(minutes));
     work.with_record(record).signed(student, 2)
@@ -130,7 +130,7 @@ fn thirty_students_pass_their_own_exam_and_nobody_elses() {
 fn neither_the_edition_nor_a_work_holds_a_solution() {
     let text = full();
     let mut begun = sits(&text, 1, 20);
-    begun.acts.clear();
+    begun.inputs.clear();
     for given in [for_students(&text), begun.to_text()] {
         for secret in ["SEGREDO", "--publish", "--image", "--constraint-rm", "== {defeito}"] {
             assert!(text.contains(secret) && !given.contains(secret), "{secret} in {given}");
@@ -146,15 +146,15 @@ fn each_cheat_in_an_exam_is_named() {
     let of = |k| sits(&text, k, 20);
     let colleagues = of(0).signed(Student::new("Caio", "77"), 2);
     let mut idle = of(1);
-    idle.acts.clear();
+    idle.inputs.clear();
     let mut eased = of(2);
-    eased.acts.truncate(1);
+    eased.inputs.truncate(1);
     let easy = for_students(&text).replace("replicas == 1/1", "exists");
     eased.head.text = Some(easy.replace("answer causa ~ \"*\"\n", ""));
     let mut undated = of(4);
     undated.record.begun = None;
     let mut guessed = of(5);
-    guessed.acts[2].deed = Deed::Answer { id: "causa".into(), value: "memoria".into() };
+    guessed.inputs[2].input = UserInput::Answer { id: "causa".into(), value: "memoria".into() };
     let works = [of(0), colleagues, idle, eased, sits(&text, 3, 57), undated, guessed];
     let rows = rows(&text, &works);
     assert!(rows[0].remarks.is_empty() && rows[0].notes[0].contains("01.json"), "{:?}", rows[0]);
@@ -172,14 +172,14 @@ fn each_cheat_in_homework_is_named_and_no_honest_work() {
     let text = full().replace("exam: yes\nlimit: 50\n", "");
     let of = |k| sits(&text, k, 20);
     let mut moved = of(0).signed("Beto", 2);
-    moved.record = Record::default();
-    moved.acts[0].at += 1;
+    moved.record = WorkMetadata::default();
+    moved.inputs[0].at += 1;
     let mut retyped = of(1).signed("Caio", 2);
-    retyped.acts.iter_mut().for_each(|act| act.at += 500_000);
+    retyped.inputs.iter_mut().for_each(|act| act.at += 500_000);
     let mut shown = of(2);
     let (mut begun, lesson) = (shown.clone(), Lesson::parse("prova.md", &text).unwrap());
-    for acts in [1, 0] {
-        begun.acts.truncate(acts);
+    for inputs in [1, 0] {
+        begun.inputs.truncate(inputs);
         let played = replay(&begun, &lesson, &mut |_, _| {}).unwrap();
         shown.record.note_solution(&played.player);
     }
@@ -261,10 +261,10 @@ fn teachers_text(file: &str) -> String {
 #[test]
 fn an_exam_that_was_kept_just_before_its_end_and_is_opened_later_stays_punctual() {
     let mut work = Work::from_text(&teachers_text("exam-in-class.json")).unwrap();
-    // The platform had the record of the finished exam, and the clock of its last act.
-    let last = work.acts.iter().rposition(|act| act.deed.runs()).unwrap();
-    work.acts.truncate(last + 1);
-    work.now = work.acts[last].at;
+    // The platform had the record of the finished exam, and the clock of its last input.
+    let last = work.inputs.iter().rposition(|act| act.input.runs()).unwrap();
+    work.inputs.truncate(last + 1);
+    work.now = work.inputs[last].at;
     work.passed = Some(1);
     let lesson = lesson::playthrough::replay::lesson_of(&work, &|_| None).unwrap();
     let mut played = replay(&work, &lesson, &mut |_, _| {}).unwrap();
@@ -273,7 +273,7 @@ fn an_exam_that_was_kept_just_before_its_end_and_is_opened_later_stays_punctual(
     played.settle();
     assert!(played.player.finished());
     work.record.note_ended(1..2, &played.player, work.record.begun.unwrap().after(17));
-    work.now = played.desk.now().0;
+    work.now = played.workbench.now().0;
     let row = &rows(&teachers_text("exam.md"), &[work.signed("", 2)])[0];
     assert_eq!([&row.mark, &row.remarks.concat()], ["10,0", ""]);
 }
@@ -300,9 +300,13 @@ fn an_exam_in_the_terminal_refuses_a_slip_takes_a_correction_and_gives_no_advice
     assert!(said.contains("pular") && said.contains("«memorai» não é uma das opções"), "{said}");
     assert!(!said.lines().any(|line| line.starts_with('»')), "{said}");
     let work = Work::from_text(&fs::read_to_string(&file).unwrap()).unwrap();
-    let answers = work.acts.iter().filter_map(|act| match &act.deed {
-        Deed::Answer { value, .. } => Some(value.as_str()),
-        Deed::Input(_) | Deed::Hint | Deed::Skip | Deed::Own(_) | Deed::Traffic(_) => None,
+    let answers = work.inputs.iter().filter_map(|act| match &act.input {
+        UserInput::Answer { value, .. } => Some(value.as_str()),
+        UserInput::Workbench(_)
+        | UserInput::Hint
+        | UserInput::Skip
+        | UserInput::Own(_)
+        | UserInput::Traffic(_) => None,
     });
     assert_eq!(Vec::from_iter(answers), ["imagem", "memoria", "memoria"]);
 

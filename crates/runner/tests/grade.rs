@@ -5,18 +5,23 @@ mod common;
 
 use authoring::skeleton;
 use grading::{Class, Task};
-use lesson::work::{Act, Deed, Head, Student, Work};
+use lesson::work::{Head, Student, TimedInput, UserInput, Work};
 use serde_json::Value;
 use std::fs;
 use std::path::Path;
-use terminal::DeskInput;
+use terminal::WorkbenchInput;
 
 const CREATE: &str = "docker service create --name site --replicas 3 nginx";
 
 fn work(file: &str, text: &str, lines: &[&str]) -> Work {
     let typed = |(k, line): (u64, &&str)| {
-        let input = DeskInput::Line { machine: "node1".into(), line: (*line).into() };
-        Act { at: k * 10_000_000, deed: Deed::Input(input), sense: None, continues: false }
+        let input = WorkbenchInput::Line { machine: "node1".into(), line: (*line).into() };
+        TimedInput {
+            at: k * 10_000_000,
+            input: UserInput::Workbench(input),
+            bindings: None,
+            continues: false,
+        }
     };
     let head = Head { seed: 3, text: Some(text.into()), ..Head::default() };
     Work::new(file, head, (3..).zip(lines).map(typed).collect(), 70_000_000, 0)

@@ -1,11 +1,11 @@
-//! Every lesson of the course is proven in one draw. The other draws of the nights and the
+//! Every lesson of the course is proven in one draw. The other draws of the incidents and the
 //! translations are sweeps. No question of the course can be won by the position of a choice.
 
-use authoring::proof::{Extent, play};
+use authoring::validation::{Extent, play};
 use lesson::script::transcript::Action;
-use lesson::{Ask, Lesson, Player, Playthrough, Step, ready_desk};
+use lesson::{Ask, Lesson, Player, Playthrough, Step, ready_workbench};
 use libtest_mimic::{Arguments, Failed, Trial};
-use locale::Tongue;
+use locale::Language;
 use runner::report::Format;
 use std::collections::BTreeMap;
 use std::path::Path;
@@ -15,7 +15,7 @@ use support::Rc;
 const DEVIATIONS: f64 = 2.0;
 
 /// Does to a file of the course what `enxame check` does.
-fn proof(name: String, file: &str, extent: Extent) -> Trial {
+fn validation(name: String, file: &str, extent: Extent) -> Trial {
     let file = Path::new(env!("CARGO_MANIFEST_DIR")).join("../../lessons").join(file);
     Trial::test(name, move || {
         let mut said = Vec::new();
@@ -35,8 +35,8 @@ fn has_fixed_choices(ask: &Ask) -> bool {
     !ask.choices.is_empty() && !ask.several && ask.pick.is_none()
 }
 
-/// What a step's first solution answers. The proof holds it to be right for a graded question, and
-/// [`solutions_guess_right`] for a guess.
+/// What a step's first solution answers. The validation holds it to be right for a graded question,
+/// and [`solutions_guess_right`] for a guess.
 fn solved_answer<'s>(step: &'s Step, ask: &Ask) -> Option<&'s str> {
     step.solutions.first()?.entries.iter().rev().find_map(|entry| {
         let Action::Answer { id, value } = &entry.action else { return None };
@@ -88,16 +88,16 @@ fn no_position_wins_too_often() -> Result<(), Failed> {
 fn solutions_guess_right(file: &str, text: &str) -> Result<(), Failed> {
     let (lesson, _) = Lesson::read(file, text);
     let lesson = Rc::new(lesson);
-    let start = Playthrough::trial(ready_desk(&lesson, 1), Player::new(Rc::clone(&lesson)));
-    let (mut desk, mut player) = start.into_parts();
+    let start = Playthrough::trial(ready_workbench(&lesson, 1), Player::new(Rc::clone(&lesson)));
+    let (mut workbench, mut player) = start.into_parts();
     for step in &lesson.steps {
         let solution = step.solutions.first().ok_or("a step has no solution")?;
-        let run = play(&desk, &player, solution, step.patience_ms());
+        let run = play(&workbench, &player, solution, step.patience_ms());
         for ask in step.asks.iter().filter(|ask| has_fixed_choices(ask) && !ask.outcomes.is_empty())
         {
             assert_eq!(solved_answer(step, ask), run.player.happened(&ask.id), "{}", ask.id);
         }
-        (desk, player) = (run.desk, run.player);
+        (workbench, player) = (run.workbench, run.player);
     }
     Ok(())
 }
@@ -122,15 +122,16 @@ fn main() {
     let mut translations = Vec::new();
     for file in files.keys().filter(|file| !file.contains('/') && *file != "README.md") {
         if file.ends_with(".md") {
-            originals.push(proof(file.clone(), file, Extent::OneDraw));
+            originals.push(validation(file.clone(), file, Extent::OneDraw));
         }
         if is_drawn(&files[file]) {
-            draws.push(proof(format!("{file} in every draw"), file, Extent::WithoutTricks));
+            draws.push(validation(format!("{file} in every draw"), file, Extent::WithoutTricks));
         }
-        for words in Tongue::ALL.iter().map(|tongue| lesson_text::words_file(file, tongue.short()))
+        for words in
+            Language::ALL.iter().map(|language| lesson_text::words_file(file, language.short()))
         {
             if files.contains_key(&words) {
-                translations.push(proof(words.clone(), &words, Extent::Translation));
+                translations.push(validation(words.clone(), &words, Extent::Translation));
             }
         }
     }

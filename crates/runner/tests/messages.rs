@@ -3,17 +3,17 @@
 
 #![allow(clippy::unwrap_used, reason = "a missing input is a failed test")]
 
-use authoring::proof::play;
+use authoring::validation::play;
 use docker::MessageKind;
 use lesson::script::transcript::Action;
-use lesson::{Lesson, Player, Playthrough, ready_desk};
+use lesson::{Lesson, Player, Playthrough, ready_workbench};
 use libtest_mimic::{Arguments, Failed, Trial};
 use runner::attempts::Played;
 use serde_json::Value;
 use std::fs;
 use std::path::{Path, PathBuf};
 use support::Rc;
-use terminal::{Desk, DeskInput, Finished};
+use terminal::{Finished, Workbench, WorkbenchInput};
 
 /// The messages that a way which passes may hear.
 const REVIEWED: &str = "tests/lessons/messages/reviewed.txt";
@@ -66,15 +66,16 @@ fn reproaches(player: &Player, step: &str) -> String {
 
 fn solutions_hear_of_no_mistake(file: &str, text: &str) -> Result<(), Failed> {
     let lesson = Rc::new(Lesson::parse(file, text).unwrap());
-    let start = Playthrough::trial(ready_desk(&lesson, 1), Player::new(Rc::clone(&lesson)));
-    let (mut desk, mut player) = start.into_parts();
+    let start = Playthrough::trial(ready_workbench(&lesson, 1), Player::new(Rc::clone(&lesson)));
+    let (mut workbench, mut player) = start.into_parts();
     let mut said = String::new();
     for step in &lesson.steps {
-        let ways = step.solutions.iter().map(|way| play(&desk, &player, way, step.patience_ms()));
+        let ways =
+            step.solutions.iter().map(|way| play(&workbench, &player, way, step.patience_ms()));
         let mut runs = Vec::from_iter(ways);
         said.extend(runs.iter().map(|run| reproaches(&run.player, &step.check.id)));
         let first = runs.swap_remove(0);
-        (desk, player) = (first.desk, first.player);
+        (workbench, player) = (first.workbench, first.player);
     }
     if said.is_empty() { Ok(()) } else { Err(said.into()) }
 }
@@ -96,12 +97,12 @@ fn says_nothing_false(line: &str) -> Result<(), Failed> {
 }
 
 /// Runs a line, and gives its last command if Docker has refused that.
-fn refusal(desk: &mut Desk, machine: &str, line: &str) -> Option<Finished> {
-    desk.input(DeskInput::Line { machine: machine.into(), line: line.into() });
-    let until = desk.now().after_us(PATIENCE_US);
-    while desk.busy(machine) && desk.step(until) {}
-    let last = desk.take_finished().pop();
-    desk.input(DeskInput::Interrupt { machine: machine.into() });
+fn refusal(workbench: &mut Workbench, machine: &str, line: &str) -> Option<Finished> {
+    workbench.input(WorkbenchInput::Line { machine: machine.into(), line: line.into() });
+    let until = workbench.now().after_us(PATIENCE_US);
+    while workbench.busy(machine) && workbench.step(until) {}
+    let last = workbench.take_finished().pop();
+    workbench.input(WorkbenchInput::Interrupt { machine: machine.into() });
     last.filter(|last| last.failed() && last.stdout.trim().is_empty())
 }
 
@@ -117,11 +118,12 @@ fn is_whole_command(code: &str) -> bool {
 /// Runs the commands of the last message in their order, each on the first machine that takes it.
 fn advice_is_accepted(line: &str) -> Result<(), Failed> {
     let Played { has_passed, history, .. } = played(line);
-    let (mut desk, player) = (history.playthrough().desk().clone(), history.playthrough().player());
+    let (mut workbench, player) =
+        (history.playthrough().workbench().clone(), history.playthrough().player());
     // The text of an earlier release cannot be mended.
     let is_today = course::lesson(&player.lesson().id)
         .is_some_and(|(file, _)| *file == format!("{}.md", player.lesson().id));
-    let Some(said) = player.view(&desk).message.filter(|_| !has_passed && is_today) else {
+    let Some(said) = player.view(&workbench).message.filter(|_| !has_passed && is_today) else {
         return Ok(());
     };
     // A step may ask for a refusal, and its solution then shows the error.
@@ -129,7 +131,7 @@ fn advice_is_accepted(line: &str) -> Result<(), Failed> {
     let mut refused_on_purpose = Vec::new();
     for entry in entries.filter(|entry| !entry.expected.is_empty()) {
         if let Action::Command { text, .. } = &entry.action {
-            refused_on_purpose.push(player.fill(text, &desk));
+            refused_on_purpose.push(player.fill(text, &workbench));
         }
     }
     let pieces: Vec<&str> = said.text.split('`').collect();
@@ -137,7 +139,7 @@ fn advice_is_accepted(line: &str) -> Result<(), Failed> {
         let code = code.replace('\n', " ");
         let is_quoted = QUOTING.iter().any(|words| before.ends_with(words));
         if is_whole_command(&code) && !is_quoted && !refused_on_purpose.contains(&code) {
-            desk = accepting(&desk, &code).map_err(|why| {
+            workbench = accepting(&workbench, &code).map_err(|why| {
                 format!("{}/{}: {}\n{code}: {why}", player.lesson().id, said.step, said.text)
             })?;
         }
@@ -146,10 +148,12 @@ fn advice_is_accepted(line: &str) -> Result<(), Failed> {
 }
 
 /// The lab after some machine has accepted a line, or else the first refusal.
-fn accepting(desk: &Desk, line: &str) -> Result<Desk, String> {
+fn accepting(workbench: &Workbench, line: &str) -> Result<Workbench, String> {
     let mut first = None;
-    for machine in desk.view().machines.iter().filter(|own| own.powered && !desk.busy(&own.name)) {
-        let mut copy = desk.clone();
+    for machine in
+        workbench.view().machines.iter().filter(|own| own.powered && !workbench.busy(&own.name))
+    {
+        let mut copy = workbench.clone();
         let Some(refused) = refusal(&mut copy, &machine.name, line) else { return Ok(copy) };
         if refused.kinds.iter().any(|kind| matches!(kind, MessageKind::Arity { .. })) {
             // The message has only named the beginning of a command.
@@ -157,7 +161,7 @@ fn accepting(desk: &Desk, line: &str) -> Result<Desk, String> {
         }
         first.get_or_insert(refused.stderr);
     }
-    first.map_or_else(|| Ok(desk.clone()), Err)
+    first.map_or_else(|| Ok(workbench.clone()), Err)
 }
 
 fn main() {

@@ -119,8 +119,8 @@ fn a_work_that_replays_otherwise_goes_on_and_its_teacher_gets_both_results() {
     good(&folder, &play, CREATE);
     // An earlier build took a flag that this one refuses.
     let text = fs::read_to_string(folder.join("ana.json")).unwrap();
-    let (head, acts) = text.split_once("\"acts\"").unwrap();
-    let text = [head, &acts.replace("--name", "--once")].join("\"acts\"");
+    let (head, inputs) = text.split_once("\"acts\"").unwrap();
+    let text = [head, &inputs.replace("--name", "--once")].join("\"acts\"");
     let mut work = lesson::Work::from_text(&text).unwrap();
     assert_eq!(work.head.build.take(), Some(lesson::work::Build::this()));
     fs::write(folder.join("ana.json"), work.to_text()).unwrap();
@@ -141,8 +141,8 @@ fn attempts_find_the_lesson_beside_them_and_the_course() {
     let folder = folder("attempts");
     good(&folder, &["new", "aula"], "");
     let attempt = |lesson: &str, step: &str| {
-        let acts = r#"[["node2", "docker service create nginx"]]"#;
-        format!("{{\"lesson\": \"{lesson}\", \"step\": \"{step}\", \"do\": {acts}}}\n")
+        let inputs = r#"[["node2", "docker service create nginx"]]"#;
+        format!("{{\"lesson\": \"{lesson}\", \"step\": \"{step}\", \"do\": {inputs}}}\n")
     };
     let lines =
         [attempt("aula", "tres-replicas"), attempt("01-primeiro-servico", "o-trabalhador-recusa")];
@@ -521,7 +521,7 @@ fn no_format_of_a_report_has_the_value_of_a_variable() {
 }
 
 #[test]
-fn a_cure_is_written_into_the_file_that_has_the_mistake() {
+fn a_fix_is_written_into_the_file_that_has_the_mistake() {
     let folder = folder("cure");
     let sound = fs::read_to_string(concat!(
         env!("CARGO_MANIFEST_DIR"),

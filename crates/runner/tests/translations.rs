@@ -4,22 +4,22 @@
 mod common;
 
 use lesson::script::transcript::Action;
-use lesson::work::{Act, Deed, Head, Work};
+use lesson::work::{Head, TimedInput, UserInput, Work};
 use lesson::{Course, Lesson};
 use lesson_text::{Words, passages, translate};
-use locale::Tongue;
+use locale::Language;
 use std::collections::BTreeSet;
 use std::fs;
 use std::path::{Path, PathBuf};
-use terminal::DeskInput;
+use terminal::WorkbenchInput;
 
-fn translations() -> impl Iterator<Item = Tongue> {
-    Tongue::ALL.iter().copied().filter(|tongue| *tongue != Tongue::default())
+fn translations() -> impl Iterator<Item = Language> {
+    Language::ALL.iter().copied().filter(|language| *language != Language::default())
 }
 
-fn words(file: &str, tongue: Tongue) -> Words {
+fn words(file: &str, language: Language) -> Words {
     let folder = Path::new(env!("CARGO_MANIFEST_DIR")).join("../../lessons");
-    Words::load(&folder, file, tongue.short()).unwrap().unwrap_or_default()
+    Words::load(&folder, file, language.short()).unwrap().unwrap_or_default()
 }
 
 fn folder(name: &str) -> PathBuf {
@@ -65,9 +65,9 @@ fn every_passage_of_the_course_is_translated_and_none_is_stale() {
     let mut wrong = Vec::new();
     for (file, text) in course::ours().sources().iter().filter(|(name, _)| is_original(name)) {
         let all = passages(text);
-        for (tongue, words) in translations().map(|tongue| (tongue, words(file, tongue))) {
+        for (language, words) in translations().map(|language| (language, words(file, language))) {
             if all.iter().any(|it| words.of(it).is_none()) || words.stale(&all).next().is_some() {
-                wrong.push(format!("enxame translate lessons/{file} --to {}", tongue.short()));
+                wrong.push(format!("enxame translate lessons/{file} --to {}", language.short()));
             }
         }
     }
@@ -90,13 +90,13 @@ fn quoted_commands(text: &str) -> BTreeSet<[&str; 2]> {
     commands
 }
 
-/// A proof plays the solutions, so it misses a wrong command in a hint or a message.
+/// A validation plays the solutions, so it misses a wrong command in a hint or a message.
 #[test]
 fn a_translated_passage_quotes_only_commands_of_its_original() {
     let mut wrong = Vec::new();
     for (file, text) in course::lessons() {
-        for tongue in translations() {
-            let words = words(file, tongue);
+        for language in translations() {
+            let words = words(file, language);
             for passage in passages(text) {
                 let Some(translated) = words.of(&passage) else { continue };
                 let original = quoted_commands(&passage.text);
@@ -117,17 +117,18 @@ fn other_words_never_change_a_lab_or_its_steps() {
     let played = |lesson: Lesson| {
         let setup: Vec<_> = lesson.setup.entries.into_iter().map(|it| it.action).collect();
         let steps = lesson.steps.into_iter().map(|step| {
-            let claims: Vec<_> = step.check.lines.into_iter().map(|line| line.claims).collect();
+            let conditions: Vec<_> =
+                step.check.lines.into_iter().map(|line| line.conditions).collect();
             let asks: Vec<_> = step.asks.iter().map(|ask| ask.choices.len()).collect();
-            (step.check.id, claims, asks, step.hints.len(), step.feedback.len())
+            (step.check.id, conditions, asks, step.hints.len(), step.feedback.len())
         });
         (lesson.files, setup, steps.collect::<Vec<_>>())
     };
     for (file, original) in course::lessons() {
-        for begun in Tongue::ALL {
+        for begun in Language::ALL {
             let names = words(file, *begun).names;
             let own = Lesson::parse(file, course::text(&begun.file(file)).unwrap()).unwrap();
-            for read in Tongue::ALL {
+            for read in Language::ALL {
                 let text = translate(original, read.tag(), &words(file, *read), &names).text;
                 let reworded = Lesson::parse(file, &text).unwrap();
                 assert!(played(reworded) == played(own.clone()), "{file}: {begun:?} in {read:?}");
@@ -138,7 +139,7 @@ fn other_words_never_change_a_lab_or_its_steps() {
 
 #[test]
 fn each_language_has_the_same_course_and_all_its_terms() {
-    let own = Course::ours(Tongue::default());
+    let own = Course::ours(Language::default());
     for course in translations().map(Course::ours) {
         assert!(course.lessons().eq(own.lessons()) && course.title != own.title);
         let routes = course.routes.iter().map(|it| course.along(it));
@@ -200,31 +201,36 @@ fn a_first_lesson_is_proven_in_each_language() {
 #[test]
 fn a_class_of_three_languages_has_one_sheet_in_the_teachers() {
     let (folder, file) = (folder("class"), "visita-guiada.md");
-    for tongue in Tongue::ALL {
-        let text = course::text(&tongue.file(file)).unwrap();
+    for language in Language::ALL {
+        let text = course::text(&language.file(file)).unwrap();
         let lesson = Lesson::parse(file, text).unwrap();
-        let deed = |action: Action| match action {
+        let input = |action: Action| match action {
             Action::Command { machine, text } => {
-                Some(Deed::Input(DeskInput::Line { machine, line: text }))
+                Some(UserInput::Workbench(WorkbenchInput::Line { machine, line: text }))
             }
             Action::Answer { id, value } => {
-                Some(Deed::Answer { id, value: value.replace("{swarm.leader}", "node1") })
+                Some(UserInput::Answer { id, value: value.replace("{swarm.leader}", "node1") })
             }
             Action::Verb(_) => None,
         };
-        let deeds =
-            lesson.steps[0].solutions[0].entries.iter().filter_map(|it| deed(it.action.clone()));
-        let act =
-            |(k, deed): (u64, _)| Act { at: k * 60_000_000, deed, sense: None, continues: false };
-        let acts = (1..).zip(deeds).map(act);
+        let inputs =
+            lesson.steps[0].solutions[0].entries.iter().filter_map(|it| input(it.action.clone()));
+        let act = |(k, input): (u64, _)| TimedInput {
+            at: k * 60_000_000,
+            input,
+            bindings: None,
+            continues: false,
+        };
+        let inputs = (1..).zip(inputs).map(act);
         let head = Head { seed: 3, text: Some(text.into()), ..Head::default() };
-        let work = Work::new(file, head, acts.collect(), 400_000_000, 0).signed(tongue.name(), 1);
+        let work =
+            Work::new(file, head, inputs.collect(), 400_000_000, 0).signed(language.name(), 1);
         // A link holds no text.
-        let work = if *tongue == Tongue::Spanish { work.without_text() } else { work };
-        fs::write(folder.join(format!("{}.json", tongue.short())), work.to_text()).unwrap();
+        let work = if *language == Language::Spanish { work.without_text() } else { work };
+        fs::write(folder.join(format!("{}.json", language.short())), work.to_text()).unwrap();
     }
     let sheet = enxame(&folder, "grade . --csv --lang en");
-    let title = Lesson::header(course::text(&Tongue::English.file(file)).unwrap()).title;
+    let title = Lesson::header(course::text(&Language::English.file(file)).unwrap()).title;
     assert!(sheet.starts_with("\u{feff}name,lesson,passed,"), "{sheet}");
     assert_eq!(sheet.matches(&format!(",{title},1,")).count(), 3, "{sheet}");
     assert_eq!(sheet.matches(".json,2.0,").count(), 3, "{sheet}");

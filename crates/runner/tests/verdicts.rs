@@ -71,7 +71,7 @@ fn every_unusual_right_attempt_passes() {
 }
 
 #[test]
-fn a_night_passes_a_repair_that_opens_its_database_and_remarks_on_it() {
+fn a_incident_passes_a_repair_that_opens_its_database_and_remarks_on_it() {
     let line = fs::read_to_string(input("remarked.jsonl")).unwrap();
     let played = Played::line(&root().join("lessons"), &line, &mut |_| {}).unwrap();
     let last = played.messages.last().unwrap();
@@ -79,17 +79,17 @@ fn a_night_passes_a_repair_that_opens_its_database_and_remarks_on_it() {
 }
 
 #[test]
-fn a_static_page_wins_no_night() {
-    let nights = course::lessons().map(|it| it.0).filter(|it| it.starts_with("plantao-fila"));
+fn a_static_page_wins_no_incident() {
+    let incidents = course::lessons().map(|it| it.0).filter(|it| it.starts_with("plantao-fila"));
     let lines = fs::read_to_string(input("night-with-no-data.txt")).unwrap();
     let place = |line: &str| if line.starts_with('@') { "⚡" } else { "node1" };
-    let acts = Vec::from_iter(lines.lines().chain(["@settle"]).map(|line| [place(line), line]));
-    for night in test_support::sweep::each(nights) {
+    let inputs = Vec::from_iter(lines.lines().chain(["@settle"]).map(|line| [place(line), line]));
+    for incident in test_support::sweep::each(incidents) {
         let attempt =
-            json!({"lesson": night.trim_end_matches(".md"), "step": "plantao", "do": acts});
+            json!({"lesson": incident.trim_end_matches(".md"), "step": "plantao", "do": inputs});
         let played =
             Played::line(&root().join("lessons"), &attempt.to_string(), &mut |_| {}).unwrap();
-        assert!(!played.has_passed, "{night}: {:?}", played.messages);
+        assert!(!played.has_passed, "{incident}: {:?}", played.messages);
     }
 }
 

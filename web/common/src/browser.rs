@@ -1,6 +1,6 @@
 //! What both programs ask of the browser: the date, and files by their addresses.
 
-use authoring::intake::github::{MOST_READ, Reply};
+use authoring::intake::github::{MAX_READ, Reply};
 use lesson::format::attached::{attach, missing_figures};
 use wasm_bindgen::prelude::*;
 use wasm_bindgen_futures::JsFuture;
@@ -82,5 +82,5 @@ pub async fn reply_of(answer: js_sys::Promise) -> Reply {
     }
     let Ok(buffer) = JsFuture::from(answer.array_buffer()).await else { return Reply::Nothing };
     let bytes = js_sys::Uint8Array::new(&buffer);
-    if bytes.length() as usize > MOST_READ { Reply::TooLarge } else { Reply::Body(bytes.to_vec()) }
+    if bytes.length() as usize > MAX_READ { Reply::TooLarge } else { Reply::Body(bytes.to_vec()) }
 }

@@ -3,7 +3,7 @@
 
 use crate::browser::{fetch_beside, file_of_page, with_figures};
 use lesson::format::skim::Skimmed;
-use locale::Tongue;
+use locale::Language;
 use std::collections::BTreeMap;
 use std::sync::OnceLock;
 
@@ -15,10 +15,10 @@ pub struct Listed {
     /// The title of a teacher's lesson. Ours have theirs in the catalogues.
     title: &'static str,
     /// The languages in which it has a file; none for a teacher's lesson.
-    pub tongues: &'static [Tongue],
+    pub languages: &'static [Language],
     /// A lesson outside the sequence is reached by its address.
     pub in_sequence: bool,
-    /// How hard a night on call is, from 1.
+    /// How hard an incident on call is, from 1.
     pub level: u32,
     pub steps: usize,
     pub minutes: u32,
@@ -34,7 +34,7 @@ pub fn list() -> &'static [Listed] {
     let of = |it: &'static course::Listed| Listed {
         file: &it.file,
         title: "",
-        tongues: &it.tongues,
+        languages: &it.languages,
         in_sequence: it.in_sequence,
         level: it.level,
         steps: it.steps,
@@ -51,7 +51,7 @@ impl Listed {
         Self {
             file: file.to_owned().leak(),
             title: lesson.header.title.clone().leak(),
-            tongues: &[],
+            languages: &[],
             in_sequence: true,
             level: 1,
             steps: lesson.steps.len(),
@@ -64,12 +64,12 @@ impl Listed {
     /// Its title in the reader's language.
     pub fn title(&self) -> &'static str {
         let [key, _] = locale::lesson_keys(self.file);
-        locale::find(Tongue::reader(), &key).unwrap_or(self.title)
+        locale::find(Language::reader(), &key).unwrap_or(self.title)
     }
 
     /// This language if the lesson has it, and else the course's own.
-    pub fn nearest(&self, tongue: Tongue) -> Tongue {
-        if self.tongues.contains(&tongue) { tongue } else { Tongue::default() }
+    pub fn nearest(&self, language: Language) -> Language {
+        if self.languages.contains(&language) { language } else { Language::default() }
     }
 
     /// Turns the progress in some text of this lesson, `passed` of `steps`, into steps of today's
@@ -80,7 +80,7 @@ impl Listed {
 
     /// Like [`Self::scaled`], for progress that was kept under `file`, which may be a former name.
     pub fn worth(&self, file: &str, passed: usize) -> usize {
-        let former = self.formerly.iter().find(|(own, _)| *own == Tongue::of_file(file).0);
+        let former = self.formerly.iter().find(|(own, _)| *own == Language::of_file(file).0);
         self.scaled(passed, former.map_or(self.steps, |(_, steps)| *steps))
     }
 
@@ -96,10 +96,10 @@ impl Listed {
 
 /// Our lesson of this file, in whatever language and under whatever former name.
 pub fn ours(file: &str) -> Option<&'static Listed> {
-    let (original, named) = Tongue::of_file(file);
-    list()
-        .iter()
-        .find(|it| it.is(&original) && named.is_none_or(|tongue| it.tongues.contains(&tongue)))
+    let (original, named) = Language::of_file(file);
+    list().iter().find(|it| {
+        it.is(&original) && named.is_none_or(|language| it.languages.contains(&language))
+    })
 }
 
 /// Whether a file is one of ours.
@@ -107,11 +107,11 @@ pub fn known(file: &str) -> bool {
     ours(file).is_some()
 }
 
-/// Today's file beside the page for a lesson that may have had another name. It is in `tongue`,
+/// Today's file beside the page for a lesson that may have had another name. It is in `language`,
 /// unless `file` names a language.
-pub fn file_today(file: &str, tongue: Tongue) -> String {
-    let tongue = Tongue::of_file(file).1.unwrap_or(tongue);
-    ours(file).map_or_else(|| file.to_owned(), |it| it.nearest(tongue).file(it.file))
+pub fn file_today(file: &str, language: Language) -> String {
+    let language = Language::of_file(file).1.unwrap_or(language);
+    ours(file).map_or_else(|| file.to_owned(), |it| it.nearest(language).file(it.file))
 }
 
 /// How many former texts a lesson's file has.
@@ -128,7 +128,7 @@ pub async fn fetch_editions(
     if texts.contains_key(file) {
         return Ok(());
     }
-    let today = file_today(file, Tongue::default());
+    let today = file_today(file, Language::default());
     for number in 1..=editions(&today) {
         let text = fetch(&course::editions::name(&today, number)).await?;
         texts.insert(course::editions::name(file, number), text);
@@ -171,7 +171,7 @@ mod tests {
 
     #[test]
     fn a_lesson_without_a_translation_is_read_in_portuguese() {
-        let only = Listed { tongues: &[Tongue::Portuguese], ..list()[0] };
-        assert_eq!(only.nearest(Tongue::Spanish), Tongue::Portuguese);
+        let only = Listed { languages: &[Language::Portuguese], ..list()[0] };
+        assert_eq!(only.nearest(Language::Spanish), Language::Portuguese);
     }
 }

@@ -3,7 +3,7 @@
 use lesson::format::markdown::Block;
 use lesson::script::transcript::{Action, Entry, Verb};
 use lesson::{Ask, Lesson, StepView};
-use locale::Tongue;
+use locale::Language;
 use wire::{DuePart, LessonShown, Todo};
 
 /// A lesson as it begins, before it has a lab.
@@ -171,7 +171,7 @@ pub fn solution(step: &StepView, fill: &dyn Fn(&str) -> String) -> Vec<Todo> {
             | Verb::Close(..)
             | Verb::Open(..)
             | Verb::Freeze(_)
-            | Verb::Thaw(_) => verb.typed(Tongue::reader()).map(|line| Todo::Words(fill(&line))),
+            | Verb::Thaw(_) => verb.typed(Language::reader()).map(|line| Todo::Words(fill(&line))),
             // no lesson asks for these in a solution: they set the scene
             Verb::Settle
             | Verb::Slow { .. }

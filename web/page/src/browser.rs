@@ -4,7 +4,7 @@ use crate::platform::later;
 use crate::shared::Intent;
 use crate::widgets::prose::with_code;
 use crate::widgets::{icon, on_submit, send, yes};
-use locale::{Tongue, say, text};
+use locale::{Language, say, text};
 use support::Rc;
 use terminal::Browse;
 use terminal::browser::{Content, Failure, Flaw, Page};
@@ -13,7 +13,7 @@ use yew::prelude::*;
 
 #[derive(Properties, PartialEq)]
 pub(crate) struct Props {
-    pub(crate) tongue: Tongue,
+    pub(crate) language: Language,
     pub(crate) page: Rc<Page>,
     /// The machine that is meant when only a port is typed.
     pub(crate) machine: String,
@@ -23,7 +23,7 @@ pub(crate) struct Props {
 /// The pane.
 #[component]
 pub(crate) fn Browser(props: &Props) -> Html {
-    let (tongue, page) = (props.tongue, &props.page);
+    let (language, page) = (props.language, &props.page);
     let field = use_node_ref();
     {
         // The address is set only when a page changes, so that a redraw keeps what is being typed.
@@ -49,14 +49,14 @@ pub(crate) fn Browser(props: &Props) -> Html {
                 { icon(name, 14) }</button>
         }
     };
-    let example = say!(tongue => "page.browser.example", machine = props.machine);
+    let example = say!(language => "page.browser.example", machine = props.machine);
     let (status, inside) = match &page.content {
         Content::Blank => (
             String::new(),
-            html! { <p class="empty">{ text!(tongue => "page.browser.blank") }</p> },
+            html! { <p class="empty">{ text!(language => "page.browser.blank") }</p> },
         ),
         Content::Failed(failure) => {
-            let why = why(tongue, *failure, &props.machine);
+            let why = why(language, *failure, &props.machine);
             (
                 String::new(),
                 html! {
@@ -65,7 +65,7 @@ pub(crate) fn Browser(props: &Props) -> Html {
                             <br /><button type="button" class="btn s" data-browse="trust"
                                 onclick={send(&props.dispatch,
                                     Intent::Browse(Browse::Trust))}>
-                                { text!(tongue => "page.browser.trust") }</button>
+                                { text!(language => "page.browser.trust") }</button>
                         }
                     </p>
                 },
@@ -74,33 +74,33 @@ pub(crate) fn Browser(props: &Props) -> Html {
         Content::Document { status, .. } => (
             status.to_string(),
             html! {
-                <Document {tongue} page={page.clone()} dispatch={props.dispatch.clone()} />
+                <Document {language} page={page.clone()} dispatch={props.dispatch.clone()} />
             },
         ),
     };
     html! {
-        <section class="browser" aria-label={text!(tongue => "page.browser")}
+        <section class="browser" aria-label={text!(language => "page.browser")}
             aria-busy={yes(page.loading)}>
             <form class="line" {onsubmit}>
-                { button("back", text!(tongue => "page.browser.back"), Browse::Back,
+                { button("back", text!(language => "page.browser.back"), Browse::Back,
                     page.has_back) }
-                { button("reload", text!(tongue => "page.reload"), Browse::Reload,
+                { button("reload", text!(language => "page.reload"), Browse::Reload,
                     !page.address.is_empty()) }
                 <label class="field grow"><span class="vh">
-                    { text!(tongue => "page.address") }</span>
+                    { text!(language => "page.address") }</span>
                     <input id="address" ref={field} required=true inputmode="url" autocomplete="off"
                         autocapitalize="off" spellcheck="false" placeholder={example}
                         autocorrect="off" data-offer={offer} /></label>
                 <span class="tn small" role="status" data-page-status="">
                     { if page.loading { "…".to_owned() } else { status } }</span>
-                <button type="submit" class="btn s">{ text!(tongue => "page.browser.go") }</button>
+                <button type="submit" class="btn s">{ text!(language => "page.browser.go") }</button>
             </form>
             { inside }
             if page.stays_with_task {
-                <p class="noted" data-kept="">{ text!(tongue => "page.browser.kept") }{ " " }
+                <p class="noted" data-kept="">{ text!(language => "page.browser.kept") }{ " " }
                     <button type="button" class="btn s" data-browse="reconnect"
                         onclick={send(&props.dispatch, Intent::Browse(Browse::Reconnect))}>
-                        { text!(tongue => "page.browser.reconnect") }</button></p>
+                        { text!(language => "page.browser.reconnect") }</button></p>
             }
         </section>
     }
@@ -111,25 +111,27 @@ fn port_of(text: &str) -> Option<&str> {
     text.split('/').next().filter(|port| port.parse::<u16>().is_ok())
 }
 
-fn why(tongue: Tongue, failure: Failure, machine: &str) -> String {
+fn why(language: Language, failure: Failure, machine: &str) -> String {
     match failure {
-        Failure::NoAddress => say!(tongue => "page.browser.no-address", machine),
-        Failure::Outside => say!(tongue => "page.browser.outside", machine),
-        Failure::NoTls => say!(tongue => "page.browser.no-tls"),
-        Failure::Certificate(Flaw::SelfSigned) => say!(tongue => "page.browser.self-signed"),
-        Failure::Certificate(Flaw::UnknownIssuer) => say!(tongue => "page.browser.unknown-issuer"),
-        Failure::Certificate(Flaw::OtherName) => say!(tongue => "page.browser.other-name"),
-        Failure::Refused => say!(tongue => "page.browser.refused"),
-        Failure::NoAnswer => say!(tongue => "page.no-answer"),
-        Failure::Empty => say!(tongue => "page.empty-reply"),
-        Failure::Loops => say!(tongue => "page.browser.loops"),
-        Failure::TooLarge => say!(tongue => "page.browser.too-large"),
+        Failure::NoAddress => say!(language => "page.browser.no-address", machine),
+        Failure::Outside => say!(language => "page.browser.outside", machine),
+        Failure::NoTls => say!(language => "page.browser.no-tls"),
+        Failure::Certificate(Flaw::SelfSigned) => say!(language => "page.browser.self-signed"),
+        Failure::Certificate(Flaw::UnknownIssuer) => {
+            say!(language => "page.browser.unknown-issuer")
+        }
+        Failure::Certificate(Flaw::OtherName) => say!(language => "page.browser.other-name"),
+        Failure::Refused => say!(language => "page.browser.refused"),
+        Failure::NoAnswer => say!(language => "page.no-answer"),
+        Failure::Empty => say!(language => "page.empty-reply"),
+        Failure::Loops => say!(language => "page.browser.loops"),
+        Failure::TooLarge => say!(language => "page.browser.too-large"),
     }
 }
 
 #[derive(Properties, PartialEq)]
 struct DocumentProps {
-    tongue: Tongue,
+    language: Language,
     page: Rc<Page>,
     dispatch: Callback<Intent>,
 }
@@ -137,7 +139,7 @@ struct DocumentProps {
 /// The element in which `web/browser.js` draws. The style sheet shows the notes that it asks for.
 #[component]
 fn Document(props: &DocumentProps) -> Html {
-    let tongue = props.tongue;
+    let language = props.language;
     let host = use_node_ref();
     let (listened, dispatch) = (host.clone(), props.dispatch.clone());
     use_effect_with((), move |()| {
@@ -157,12 +159,12 @@ fn Document(props: &DocumentProps) -> Html {
     };
     html! {
         <>
-            <div class="served" ref={host} data-title={text!(tongue => "page.browser.page")}></div>
+            <div class="served" ref={host} data-title={text!(language => "page.browser.page")}></div>
             { for notes.iter().map(|note| html! {
-                <p class="noted" data-note="">{ with_code(&note.worded(&tongue.wording())) }</p>
+                <p class="noted" data-note="">{ with_code(&note.worded(&language.wording())) }</p>
             }) }
-            <p class="left-out">{ text!(tongue => "page.browser.left-out") }</p>
-            <p class="missing">{ text!(tongue => "page.browser.missing") }</p>
+            <p class="left-out">{ text!(language => "page.browser.left-out") }</p>
+            <p class="missing">{ text!(language => "page.browser.missing") }</p>
         </>
     }
 }

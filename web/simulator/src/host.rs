@@ -4,7 +4,7 @@
 
 use std::cell::RefCell;
 use wasm_bindgen::prelude::wasm_bindgen;
-use wire::{Answer, End, News};
+use wire::{Answer, End, FromWorker};
 
 pub(super) use web_common::browser::now as date;
 
@@ -35,7 +35,7 @@ thread_local! {
 }
 
 /// Tells the page at once, whatever the simulator goes on to do.
-pub(super) fn tell(news: News) {
+pub(super) fn tell(news: FromWorker) {
     send(&Answer { done: false, news: vec![news] });
 }
 

@@ -1,7 +1,7 @@
-//! The simulator's program: it owns the desk, and runs in a worker beside the page.
+//! The simulator's program: it owns the workbench, and runs in a worker beside the page.
 //!
-//! An [`Order`] comes in, and [`wire::News`] go out. It has no storage and no document. What the
-//! learner does is told to the page, which keeps it, before the desk hears of it.
+//! An [`ToWorker`] comes in, and [`wire::FromWorker`] go out. It has no storage and no document.
+//! What the learner does is told to the page, which keeps it, before the workbench hears of it.
 
 #[cfg_attr(test, path = "tests/host.rs")]
 mod host;
@@ -15,7 +15,7 @@ mod worker;
 
 use std::cell::RefCell;
 use wasm_bindgen::prelude::wasm_bindgen;
-use wire::{Answer, Order};
+use wire::{Answer, ToWorker};
 use worker::Worker;
 
 thread_local! {
@@ -30,7 +30,7 @@ fn main() {
 /// Carries out an order of the page, and answers it. `web/worker.js` calls it.
 #[wasm_bindgen]
 pub fn hear(order: &[u8]) {
-    let news = WORKER.with_borrow_mut(|worker| worker.run(Order::from_bytes(order)));
+    let news = WORKER.with_borrow_mut(|worker| worker.run(ToWorker::from_bytes(order)));
     host::send(&Answer { done: true, news });
 }
 

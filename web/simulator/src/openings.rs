@@ -2,8 +2,8 @@
 //! and the functions that they run come to a browser before the others.
 //!
 //! They are everyday commands in each language, each lesson's start and first step, four draws of
-//! each night, and every command of the client. The clock is made up, so the same source gives the
-//! same parts. Commands are played again with a slow clock, because a slow processor runs other
+//! each incident, and every command of the client. The clock is made up, so the same source gives
+//! the same parts. Commands are played again with a slow clock, because a slow processor runs other
 //! code. An edit of a lesson may change the parts, which browsers then fetch again.
 
 use super::{WORKER, hear, host};
@@ -12,10 +12,10 @@ use docker::Coverage;
 use lesson::Work;
 use lesson::format::attached::attach;
 use lesson::work::Head;
-use locale::Tongue;
-use terminal::{DeskInput, Key};
+use locale::Language;
+use terminal::{Key, WorkbenchInput};
 use web_common::{lessons, steps};
-use wire::Order;
+use wire::ToWorker;
 
 /// The first lesson begins with it, and so do most people in a free lab.
 const FIRST_COMMAND: &str = "docker node ls";
@@ -25,8 +25,8 @@ const FIRST_COMMAND: &str = "docker node ls";
 const LOOKS: [&str; 5] =
     ["sleep 1", FIRST_COMMAND, "docker service ls", "docker ps", "docker service ps site"];
 
-/// A night's seed chooses values such as its images, and another image runs other code.
-const NIGHT_SEEDS: [u64; 3] = [1, 2, 3];
+/// An incident's seed chooses values such as its images, and another image runs other code.
+const INCIDENT_SEEDS: [u64; 3] = [1, 2, 3];
 
 /// The managers and the machines of two free labs.
 const SWARM: Option<(u32, u32)> = Some((3, 5));
@@ -81,7 +81,7 @@ pub(super) enum Need {
 /// Plays the opening of a number, if there is one. The first one makes the first part, and the
 /// second one begins the next.
 pub(super) fn play(number: usize) -> Option<Need> {
-    give(&Order::Language(Tongue::default()));
+    give(&ToWorker::Language(Language::default()));
     let all = || lessons::list().iter().map(|lesson| lesson.file);
     // The client's table comes last: an opening that asks for it brings all of it along.
     let mut numbers = 0..;
@@ -100,10 +100,10 @@ pub(super) fn play(number: usize) -> Option<Need> {
         return Some(look_into(file));
     }
     if let Some(file) =
-        all().find(|file| !course::is_error(file) && !course::is_night(file) && is_due())
+        all().find(|file| !course::is_error(file) && !course::is_incident(file) && is_due())
     {
         start(file, None);
-        give(&Order::ShowMe);
+        give(&ToWorker::ShowMe);
         pass(100);
         return Some(Need::Later);
     }
@@ -127,10 +127,10 @@ pub(super) fn play(number: usize) -> Option<Need> {
 /// Types each list of lines in these free labs, and in the first lesson.
 fn enter(sessions: &[&[&str]], free_labs: &[Option<(u32, u32)>]) {
     // Another language runs functions that Portuguese does not, and needs them as early.
-    let entrances = Tongue::ALL.iter().map(|it| (*it, it.file(course::ENTRANCE), None));
-    let free_labs = free_labs.iter().map(|free| (Tongue::default(), String::new(), *free));
-    for (tongue, file, free) in free_labs.chain(entrances) {
-        give(&Order::Language(tongue));
+    let entrances = Language::ALL.iter().map(|it| (*it, it.file(course::ENTRANCE), None));
+    let free_labs = free_labs.iter().map(|free| (Language::default(), String::new(), *free));
+    for (language, file, free) in free_labs.chain(entrances) {
+        give(&ToWorker::Language(language));
         // Somebody types at once, or reads first while the forecast comes to its end.
         for reading in [0, 100] {
             for lines in sessions {
@@ -142,10 +142,10 @@ fn enter(sessions: &[&[&str]], free_labs: &[Option<(u32, u32)>]) {
     }
 }
 
-/// Looks around in a lesson or a night. In the lab of an error, the failing command is typed.
+/// Looks around in a lesson or an incident. In the lab of an error, the failing command is typed.
 fn look_into(file: &str) -> Need {
-    if course::is_night(file) {
-        for seed in NIGHT_SEEDS {
+    if course::is_incident(file) {
+        for seed in INCIDENT_SEEDS {
             start_with_seed(file, None, seed);
             run(FIRST_COMMAND);
         }
@@ -166,7 +166,7 @@ fn watch_demo() {
     pass(20);
     let demo = WORKER.with_borrow(|worker| worker.lab.demo());
     if let Some(wire::Demo { machine, .. }) = demo {
-        give(&Order::Input(DeskInput::Fault(lab::Fault::PowerOff(machine))));
+        give(&ToWorker::Input(WorkbenchInput::Fault(lab::Fault::PowerOff(machine))));
     }
     pass(200);
     run(FIRST_COMMAND);
@@ -177,8 +177,8 @@ fn follow_a_link() {
     start(course::ENTRANCE, None);
     LOOKS.into_iter().for_each(run);
     let work = WORKER.with_borrow(|worker| worker.lab.whole_work());
-    give(&Order::Check(work.lesson.clone(), work.head.text.clone().unwrap_or_default()));
-    give(&Order::Start { work: work.into(), foreign: true });
+    give(&ToWorker::Check(work.lesson.clone(), work.head.text.clone().unwrap_or_default()));
+    give(&ToWorker::Start { work: work.into(), foreign: true });
     pass(10);
 }
 
@@ -194,18 +194,18 @@ fn try_out(rows: &[Coverage]) {
             ["docker", row.command, &row.flag].into_iter().chain(arguments).collect();
         run(&words.join(" "));
         // Some commands go on until they are stopped.
-        give(&Order::Input(DeskInput::Interrupt { machine: machine() }));
+        give(&ToWorker::Input(WorkbenchInput::Interrupt { machine: machine() }));
         pass(5);
     }
 }
 
-fn give(order: &Order) {
+fn give(order: &ToWorker) {
     hear(&order.to_bytes());
 }
 
 /// The lab's first machine.
 fn machine() -> String {
-    WORKER.with_borrow(|worker| worker.lab.desk().view().machines[0].name.clone())
+    WORKER.with_borrow(|worker| worker.lab.workbench().view().machines[0].name.clone())
 }
 
 fn start(file: &str, free: Option<(u32, u32)>) {
@@ -218,9 +218,9 @@ fn start_with_seed(file: &str, free: Option<(u32, u32)>, seed: u64) {
     let text = beside(file).map(|text| attach(&text, &figure, &[]));
     let head = Head { seed, text, free, docker: Release::NEWEST, ..Head::default() };
     // The head must be like the page's, or the code that reads it comes in a later part.
-    let work = Work::new(&Tongue::of_file(file).0, head.in_this_build(), Vec::new(), 0, 0);
-    give(&Order::Start { work: work.into(), foreign: false });
-    give(&Order::Input(DeskInput::Resize { machine: machine(), columns: 100, rows: 20 }));
+    let work = Work::new(&Language::of_file(file).0, head.in_this_build(), Vec::new(), 0, 0);
+    give(&ToWorker::Start { work: work.into(), foreign: false });
+    give(&ToWorker::Input(WorkbenchInput::Resize { machine: machine(), columns: 100, rows: 20 }));
 }
 
 fn run(line: &str) {
@@ -230,21 +230,21 @@ fn run(line: &str) {
 /// Types a line as a person does, with a slip and its correction, and waits for its answer.
 fn run_at(machine: &str, line: &str) {
     let machine = || machine.to_owned();
-    let press = |key| give(&Order::Input(DeskInput::Key { machine: machine(), key }));
-    give(&Order::Input(DeskInput::Insert { machine: machine(), text: line.into() }));
+    let press = |key| give(&ToWorker::Input(WorkbenchInput::Key { machine: machine(), key }));
+    give(&ToWorker::Input(WorkbenchInput::Insert { machine: machine(), text: line.into() }));
     [Key::Escape, Key::Up, Key::Left, Key::End, Key::Ctrl('u')].into_iter().for_each(press);
     for text in [line, "x"] {
-        give(&Order::Input(DeskInput::Text { machine: machine(), text: text.into() }));
+        give(&ToWorker::Input(WorkbenchInput::Text { machine: machine(), text: text.into() }));
     }
     [Key::Backspace, Key::Enter].into_iter().for_each(press);
     // The next picture may be due while the command still runs.
-    give(&Order::Auto(1));
-    let is_busy = || WORKER.with_borrow(|worker| worker.lab.desk().any_busy());
+    give(&ToWorker::Auto(1));
+    let is_busy = || WORKER.with_borrow(|worker| worker.lab.workbench().any_busy());
     (0..100).take_while(|_| is_busy()).for_each(|_| pass(1));
     pass(5);
 }
 
 /// Lets the time of so many slow pictures pass.
 fn pass(pictures: u32) {
-    (0..pictures).for_each(|_| give(&Order::Auto(100)));
+    (0..pictures).for_each(|_| give(&ToWorker::Auto(100)));
 }

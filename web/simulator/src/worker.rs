@@ -3,8 +3,8 @@
 use crate::host;
 use crate::open_lab::OpenLab;
 use crate::tools::{Tools, building, writing};
-use lesson::work::Deed;
-use wire::{News, Order};
+use lesson::work::UserInput;
+use wire::{FromWorker, ToWorker};
 
 /// Everything behind the page.
 #[derive(Default)]
@@ -17,7 +17,7 @@ pub(crate) struct Worker {
 
 impl Worker {
     /// Carries an order out, and gives its answer.
-    pub(crate) fn run(&mut self, order: Order) -> Vec<News> {
+    pub(crate) fn run(&mut self, order: ToWorker) -> Vec<FromWorker> {
         let mut news = Vec::new();
         if self.lab.is_reopening() && order.is_time() {
             self.lab.reopen_on();
@@ -29,65 +29,67 @@ impl Worker {
         news
     }
 
-    fn carry_out(&mut self, order: Order, news: &mut Vec<News>) {
+    fn carry_out(&mut self, order: ToWorker, news: &mut Vec<FromWorker>) {
         let Self { lab, tools } = self;
         match order {
-            Order::Start { work, foreign } => *lab = OpenLab::start(&work, foreign),
-            Order::StopHere => lab.stop_here(),
-            Order::Language(language) => lab.speak(language),
+            ToWorker::Start { work, foreign } => *lab = OpenLab::start(&work, foreign),
+            ToWorker::StopHere => lab.stop_here(),
+            ToWorker::Language(language) => lab.speak(language),
 
-            Order::Advance(us) => lab.pass_steadily(us),
-            Order::Auto(ms) => lab.pass_automatically(ms),
-            Order::Follow(ms) => lab.follow(u64::from(ms)),
-            Order::Skip(to) => lab.hurry_to(to),
-            Order::NextEvent => lab.next_event(),
+            ToWorker::Advance(us) => lab.pass_steadily(us),
+            ToWorker::Auto(ms) => lab.pass_automatically(ms),
+            ToWorker::Follow(ms) => lab.follow(u64::from(ms)),
+            ToWorker::Skip(to) => lab.hurry_to(to),
+            ToWorker::NextEvent => lab.next_event(),
 
-            Order::Input(input) => lab.take_input(input),
-            Order::ConfirmedPaste(input) => lab.act(Deed::Input(input)),
-            Order::Traffic(switch) => lab.act(Deed::Traffic(switch)),
-            Order::Answer { id, value } => lab.act(Deed::Answer { id, value }),
-            Order::Hint => lab.act(Deed::Hint),
-            Order::SkipStep => lab.act(Deed::Skip),
-            Order::Solution => lab.note_solution(),
-            Order::ShowMe => lab.show_me(),
-            Order::TurnPage => lab.turn_page(),
-            Order::Quote(message, open) => lab.quote(&message, open),
-            Order::Put(machine, files) => lab.put_files(&machine, files),
-            Order::Accept { terminal, block, what } => lab.accept(terminal, block, what),
-            Order::Fetched(addresses, replies) => lab.fetched(&addresses, replies),
+            ToWorker::Input(input) => lab.take_input(input),
+            ToWorker::ConfirmedPaste(input) => lab.act(UserInput::Workbench(input)),
+            ToWorker::Traffic(switch) => lab.act(UserInput::Traffic(switch)),
+            ToWorker::Answer { id, value } => lab.act(UserInput::Answer { id, value }),
+            ToWorker::Hint => lab.act(UserInput::Hint),
+            ToWorker::SkipStep => lab.act(UserInput::Skip),
+            ToWorker::Solution => lab.note_solution(),
+            ToWorker::ShowMe => lab.show_me(),
+            ToWorker::TurnPage => lab.turn_page(),
+            ToWorker::Quote(message, open) => lab.quote(&message, open),
+            ToWorker::Put(machine, files) => lab.put_files(&machine, files),
+            ToWorker::Accept { terminal, block, what } => lab.accept(terminal, block, what),
+            ToWorker::Fetched(addresses, replies) => lab.fetched(&addresses, replies),
 
-            Order::Undo => lab.undo(),
-            Order::Redo => lab.redo(),
-            Order::StepStart => lab.back_to_step(),
-            Order::Search => news.extend(lab.search()),
-            Order::GoBack => lab.go_back(),
-            Order::RecoverFiles => lab.recover_files(),
-            Order::Travel(to) => lab.travel(to),
-            Order::Choose(branch) => lab.choose(branch),
-            Order::Review => lab.begin_review(),
+            ToWorker::Undo => lab.undo(),
+            ToWorker::Redo => lab.redo(),
+            ToWorker::StepStart => lab.back_to_step(),
+            ToWorker::Search => news.extend(lab.search()),
+            ToWorker::GoBack => lab.go_back(),
+            ToWorker::RecoverFiles => lab.recover_files(),
+            ToWorker::Travel(to) => lab.travel(to),
+            ToWorker::Choose(branch) => lab.choose(branch),
+            ToWorker::Review => lab.begin_review(),
 
-            Order::Customer(of, at) => lab.show_customer(of, at),
-            Order::Why(picked) => lab.screen.pick(picked),
-            Order::Open(path) => lab.screen.open = path,
-            Order::Pack(folder) => host::tell(lab.packed(&folder)),
-            Order::Recall(sight) => lab.recall(sight),
-            Order::ShareSight(sight) => lab.share_sight(sight),
-            Order::Share(form) => lab.share(form),
-            Order::Outside => lab.outside(),
+            ToWorker::Customer(of, at) => lab.show_customer(of, at),
+            ToWorker::Why(picked) => lab.screen.pick(picked),
+            ToWorker::Open(path) => lab.screen.open = path,
+            ToWorker::Pack(folder) => host::tell(lab.packed(&folder)),
+            ToWorker::Recall(sight) => lab.recall(sight),
+            ToWorker::ShareSight(sight) => lab.share_sight(sight),
+            ToWorker::Share(form) => lab.share(form),
+            ToWorker::Outside => lab.outside(),
 
-            Order::Count(input) => tools.class.count(input),
-            Order::Export(export) => news.extend(tools.class.export(&export)),
-            Order::HandOut(text) => tools.last_opened.hand_out(&text),
-            Order::Certify(input) => tools.class.certify(input),
-            Order::Build(own, way) => building::build(&own, way),
-            Order::Draft(origin) => news.push(writing::draft(origin, &lab.source)),
-            Order::AddStep(recipe, text) => news.push(writing::add_step(recipe, &text)),
-            Order::Check(file, text) => news.extend(tools.last_opened.check(&file, text)),
-            Order::Look(file, text) => news.push(tools.proofs.look(&file, text)),
-            Order::Prove(file, text) => tools.proofs.prove(&file, text),
-            Order::Import(file, text, beside) => tools.proofs.import(file, &text, beside),
-            Order::Record(asked) => tools.recorder.answer(asked, lab, &tools.proofs),
-            Order::Rehearse(asked) => news.extend(tools.rehearser.answer(asked, lab.desk())),
+            ToWorker::Count(input) => tools.class.count(input),
+            ToWorker::Export(export) => news.extend(tools.class.export(&export)),
+            ToWorker::HandOut(text) => tools.last_opened.hand_out(&text),
+            ToWorker::Certify(input) => tools.class.certify(input),
+            ToWorker::Build(own, way) => building::build(&own, way),
+            ToWorker::Draft(origin) => news.push(writing::draft(origin, &lab.source)),
+            ToWorker::AddStep(recipe, text) => news.push(writing::add_step(recipe, &text)),
+            ToWorker::Check(file, text) => news.extend(tools.last_opened.check(&file, text)),
+            ToWorker::Look(file, text) => news.push(tools.validations.look(&file, text)),
+            ToWorker::Validate(file, text) => tools.validations.validate(&file, text),
+            ToWorker::Import(file, text, beside) => tools.validations.import(file, &text, beside),
+            ToWorker::Record(asked) => tools.recorder.answer(asked, lab, &tools.validations),
+            ToWorker::Rehearse(asked) => {
+                news.extend(tools.rehearser.answer(asked, lab.workbench()))
+            }
         }
     }
 }

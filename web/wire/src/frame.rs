@@ -15,7 +15,7 @@ use support::Rc;
 use terminal::browser::Page;
 use terminal::{FinishedLine, TerminalView};
 
-/// The present picture of the desk.
+/// The present picture of the workbench.
 #[derive(Clone, Debug, Default, PartialEq, Serialize, Deserialize)]
 pub struct Frame {
     pub now: Timestamp,
@@ -29,7 +29,7 @@ pub struct Frame {
     pub hang: Option<String>,
     /// The command that was just taken back; empty for an answer or a fault.
     pub undone: Option<String>,
-    /// Whether the simulator wants [`Order::Search`](crate::Order::Search).
+    /// Whether the simulator wants [`ToWorker::Search`](crate::ToWorker::Search).
     pub is_searching: bool,
     pub lesson: Option<Rc<LessonShown>>,
     pub marks: Rc<Vec<Mark>>,
@@ -344,7 +344,7 @@ pub enum SolutionState {
     Fails,
 }
 
-/// A way back from a dead end. Its texts may have code between backticks.
+/// A recovery from a dead end. Its texts may have code between backticks.
 #[derive(Clone, Debug, PartialEq, Serialize, Deserialize)]
 pub struct Offer {
     pub text: String,
@@ -398,7 +398,7 @@ pub struct LessonShown {
     pub solution: Vec<Todo>,
     pub solution_state: SolutionState,
     pub offer: Option<Offer>,
-    /// The paths of the edited files that a way back has taken away.
+    /// The paths of the edited files that a recovery has taken away.
     pub left_files: Vec<String>,
     /// The question whose answer the message is about.
     pub asked: Option<String>,

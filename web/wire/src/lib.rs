@@ -1,9 +1,10 @@
-//! What the page and the simulator say to each other: [`Order`]s go there, and [`News`] come back.
+//! What the page and the simulator say to each other: [`ToWorker`]s go there, and [`FromWorker`]
+//! come back.
 //!
 //! Both programs are built from this source, so the bytes need no version. The simulator carries
 //! out orders one after the other, and ends each with an [`Answer`] that is `done`.
 //!
-//! **Invariant:** nothing here knows the page's state or the simulator's desk.
+//! **Invariant:** nothing here knows the page's state or the simulator's workbench.
 
 pub mod files;
 mod frame;
@@ -24,18 +25,18 @@ use authoring::intake::github::Reply;
 use files::Read;
 use grading::{Answers, Report};
 use lesson::format::bundle::Bundle;
-use lesson::work::{Act, Record, Student};
+use lesson::work::{Student, TimedInput, WorkMetadata};
 use lesson::{Diagnostic, LabWord, Switch, Work};
-use locale::Tongue;
+use locale::Language;
 use rehearsing::{Asked, Told};
 use serde::{Deserialize, Serialize};
 use support::Rc;
 use support::scope::Lasting;
-use terminal::DeskInput;
+use terminal::WorkbenchInput;
 
 /// Something that the simulator is to do.
 #[derive(Clone, Debug, PartialEq, Serialize, Deserialize)]
-pub enum Order {
+pub enum ToWorker {
     /// Another lab begins, and this work is played in it.
     Start {
         #[serde(with = "json")]
@@ -44,7 +45,7 @@ pub enum Order {
         foreign: bool,
     },
     /// The reader's language is another one.
-    Language(Tongue),
+    Language(Language),
     /// Simulated microseconds go by.
     Advance(u64),
     /// Real milliseconds go by at the speed "auto".
@@ -54,9 +55,9 @@ pub enum Order {
     Skip(Timestamp),
     TurnPage,
     NextEvent,
-    Input(DeskInput),
+    Input(WorkbenchInput),
     /// The answer to [`Notice::LongPaste`]: the student wants all of it to run.
-    ConfirmedPaste(DeskInput),
+    ConfirmedPaste(WorkbenchInput),
     Traffic(Switch),
     /// The way of the customer of that instant is wanted.
     Customer(Try, Timestamp),
@@ -65,9 +66,9 @@ pub enum Order {
     /// The last election is played again, slowly.
     Review,
     StepStart,
-    /// The simulator has nothing else to do, and may play one slice of its search for a way back.
+    /// The simulator has nothing else to do, and may play one slice of its search for a recovery.
     Search,
-    /// The learner takes the way back that is offered.
+    /// The learner takes the recovery that is offered.
     GoBack,
     /// The learner wants the files that this has taken away.
     RecoverFiles,
@@ -114,7 +115,7 @@ pub enum Order {
         block: u64,
         what: Offered,
     },
-    /// The addresses of a [`News::Fetch`], and their replies.
+    /// The addresses of a [`FromWorker::Fetch`], and their replies.
     Fetched(Vec<String>, Vec<Reply>),
     /// The class is graded with these additions.
     Count(ClassInput),
@@ -123,7 +124,7 @@ pub enum Order {
     /// A lesson's text is to be read: its file, the text.
     Look(String, String),
     /// Its solutions and wrong ways are to be played.
-    Prove(String, String),
+    Validate(String, String),
     /// A lesson is to be read before it opens, and its errors said: its file, the text.
     Check(String, String),
     /// A page of a course is to become a lesson: its file, the text, the files beside it.
@@ -134,7 +135,7 @@ pub enum Order {
     Rehearse(Asked),
 }
 
-impl Order {
+impl ToWorker {
     /// Whether the order only lets the time of one picture pass.
     pub const fn is_time(&self) -> bool {
         matches!(self, Self::Advance(_) | Self::Auto(_) | Self::Follow(_))
@@ -165,9 +166,9 @@ impl Order {
         self.is_time() || !self.needs_lab() || matches!(self, Self::Start { .. } | Self::StopHere)
     }
 
-    /// What it does to the desk, if it is an input.
+    /// What it does to the workbench, if it is an input.
     #[must_use]
-    pub const fn input(&self) -> Option<&DeskInput> {
+    pub const fn input(&self) -> Option<&WorkbenchInput> {
         let (Self::Input(input) | Self::ConfirmedPaste(input)) = self else { return None };
         Some(input)
     }
@@ -185,14 +186,14 @@ impl Order {
 
 /// Something that the page is to know.
 #[derive(Clone, Debug, PartialEq, Serialize, Deserialize)]
-pub enum News {
-    /// The lab of the next [`Order::Start`] has begun: what is kept from here on belongs to it.
+pub enum FromWorker {
+    /// The lab of the next [`ToWorker::Start`] has begun: what is kept from here on belongs to it.
     Begun,
     /// That lab's lesson as it begins, to be read while its machines are set up.
     Preview(Box<LessonShown>),
-    /// The answer to [`Order::Check`]: the text and, if it can be played, its student edition.
+    /// The answer to [`ToWorker::Check`]: the text and, if it can be played, its student edition.
     Checked(String, Option<String>),
-    /// The search for a way back can take its next slice at once.
+    /// The search for a recovery can take its next slice at once.
     Searching,
     Keep(Keep),
     Frame(Box<Frame>),
@@ -211,7 +212,7 @@ pub enum News {
         step: Option<String>,
     },
     Notice(Notice),
-    /// These addresses of GitHub are to be asked. Only an [`Order::Accept`] leads to this.
+    /// These addresses of GitHub are to be asked. Only an [`ToWorker::Accept`] leads to this.
     Fetch(Vec<String>),
     /// A text is offered as a file: its name, the text.
     Download(String, String),
@@ -240,11 +241,11 @@ pub enum News {
     /// A text to write on: its file, the text.
     Draft(String, String),
     /// The text with a recipe's step, and the place of that step.
-    StepAdded(String, lesson::Place),
+    StepAdded(String, lesson::Position),
     Recorded(recording::Told),
     /// The findings for this text.
     Found(String, Vec<Diagnostic>),
-    Proof(Proof, Vec<Diagnostic>),
+    Validation(ValidationState, Vec<Diagnostic>),
     /// The lesson that a page of a course became: its file, the text.
     Imported(String, String),
 }
@@ -347,9 +348,9 @@ pub struct Built {
     pub handed_out: Vec<String>,
 }
 
-/// How far the proof of this text is.
+/// How far the validation of this text is.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq, Serialize, Deserialize)]
-pub enum Proof {
+pub enum ValidationState {
     /// Not asked for since the text changed.
     #[default]
     None,
@@ -393,19 +394,19 @@ pub enum Purpose {
 /// A change of the work, which the page keeps.
 #[derive(Clone, Debug, PartialEq, Serialize, Deserialize)]
 pub enum Keep {
-    /// One more act. It is told before the desk hears of it.
-    Act(#[serde(with = "json")] Act),
-    /// These acts, and no others. They lead to this instant and pass so many steps.
-    Acts {
+    /// One more act. It is told before the workbench hears of it.
+    Act(#[serde(with = "json")] TimedInput),
+    /// These inputs, and no others. They lead to this instant and pass so many steps.
+    Inputs {
         #[serde(with = "json")]
-        acts: Vec<Act>,
+        inputs: Vec<TimedInput>,
         now: u64,
         passed: u32,
     },
     /// The instant reached, the steps passed and the last command.
     Reached(u64, u32, String),
     /// The record as it is now.
-    Record(#[serde(with = "json")] Record),
+    Record(#[serde(with = "json")] WorkMetadata),
     /// The work is about to lose its end, so all of it is to be kept beside it.
     Beside,
 }
@@ -415,7 +416,7 @@ pub enum Keep {
 pub struct Answer {
     /// The oldest order that was still open is carried out.
     pub done: bool,
-    pub news: Vec<News>,
+    pub news: Vec<FromWorker>,
 }
 
 /// Bytes of answers after which both ends forget the shared values that they know.
@@ -487,21 +488,21 @@ mod tests {
     use lesson::work::Head;
 
     fn framed(frame: &Frame) -> Answer {
-        Answer { done: true, news: vec![News::Frame(Box::new(frame.clone()))] }
+        Answer { done: true, news: vec![FromWorker::Frame(Box::new(frame.clone()))] }
     }
 
     #[test]
     fn a_frame_arrives_whole_and_only_its_new_parts_travel_again() {
-        let mut desk =
-            lesson::ready_desk(&Head::free(7, (3, 5), api::Release::NEWEST).free_lab(), 7);
-        let machine = desk.view().machines[0].name.clone();
+        let mut workbench =
+            lesson::ready_workbench(&Head::free(7, (3, 5), api::Release::NEWEST).free_lab(), 7);
+        let machine = workbench.view().machines[0].name.clone();
         let text = "docker service create --name web --replicas 10 -p 80:80 nginx
 "
         .into();
-        desk.input(DeskInput::Text { machine, text });
-        desk.advance(20_000_000);
-        assert_eq!(desk.view().swarm.as_ref().unwrap().tasks.len(), 10);
-        let frame = Frame { view: Rc::new(desk.view().clone()), ..Frame::default() };
+        workbench.input(WorkbenchInput::Text { machine, text });
+        workbench.advance(20_000_000);
+        assert_eq!(workbench.view().swarm.as_ref().unwrap().tasks.len(), 10);
+        let frame = Frame { view: Rc::new(workbench.view().clone()), ..Frame::default() };
         let (mut simulator, mut page) = (End::default(), End::default());
         let first = simulator.write(&framed(&frame));
         assert_eq!(page.read(&first), framed(&frame));
@@ -513,7 +514,7 @@ mod tests {
     #[test]
     fn a_record_arrives_although_it_leaves_out_empty_fields() {
         let record = serde_json::from_str(r#"{"steps":[{"id":"a","hints":1}]}"#).unwrap();
-        let answer = Answer { done: true, news: vec![News::Keep(Keep::Record(record))] };
+        let answer = Answer { done: true, news: vec![FromWorker::Keep(Keep::Record(record))] };
         assert_eq!(End::default().read(&End::default().write(&answer)), answer);
     }
 
@@ -522,8 +523,8 @@ mod tests {
         let unread = Read { path: "b".into(), bytes: Err("no".into()) };
         let submissions = vec![Read::of_text("a", "pão"), unread];
         let sent = ClassInput { submissions, ..ClassInput::default() };
-        let arrived = Order::from_bytes(&Order::Certify(sent.clone()).to_bytes());
-        assert!(matches!(arrived, Order::Certify(files) if files == sent));
+        let arrived = ToWorker::from_bytes(&ToWorker::Certify(sent.clone()).to_bytes());
+        assert!(matches!(arrived, ToWorker::Certify(files) if files == sent));
     }
 
     #[test]

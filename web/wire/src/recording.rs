@@ -25,7 +25,7 @@ pub enum Asked {
     Change(Change),
     /// The lesson is to be written and proven.
     Finish,
-    /// The lesson is wanted as a file, without a proof.
+    /// The lesson is wanted as a file, without a validation.
     Download,
     /// The lesson is to be handed to a class, and keeps its id from now on.
     HandOut,
@@ -83,7 +83,7 @@ pub enum Told {
     Made(Made),
 }
 
-/// A finished lesson, after its proof.
+/// A finished lesson, after its validation.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
 pub struct Made {
     pub file: String,
@@ -93,7 +93,7 @@ pub struct Made {
     pub errors: usize,
 }
 
-/// Something that the proof has found.
+/// Something that the validation has found.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
 pub struct Finding {
     /// The place of its step in the outline.

@@ -136,8 +136,9 @@ pub struct Stand {
     pub progress: Option<(usize, usize)>,
     /// It is empty until the findings are complete.
     pub report: Rc<Vec<Section>>,
-    /// The stack files that change if all cures are applied.
-    pub all_cured: Vec<Source>,
+    /// The stack files that change if all fixes are applied.
+    #[serde(rename = "all_cured")]
+    pub all_fixed: Vec<Source>,
     /// The form and the report as a text that only the simulator reads.
     pub kept: String,
 }
@@ -164,8 +165,9 @@ pub struct Entry {
     pub commands: String,
     /// The file and the line that the editor marks.
     pub line: Option<(String, u32)>,
-    /// The diff of a proven cure, and the files that it changes.
-    pub cure: Option<(String, Vec<Source>)>,
+    /// The diff of a proven fix, and the files that it changes.
+    #[serde(rename = "cure")]
+    pub fix: Option<(String, Vec<Source>)>,
     /// The trial that shows it.
     pub replay: Option<usize>,
 }

@@ -43,7 +43,7 @@ pub enum Words {
     Phrase(Note),
 }
 
-/// Gives the text of a key with these values in one language, as `locale::Tongue::wording` does.
+/// Gives the text of a key with these values in one language, as `locale::Language::wording` does.
 pub type Wording<'a> = &'a dyn Fn(&str, &[(&str, &dyn Display)]) -> String;
 
 impl<T: Display> From<T> for Words {

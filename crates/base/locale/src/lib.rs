@@ -6,20 +6,20 @@
 //! programs print is not here: it is the same in every language. The lab's notes about it are here,
 //! and `api::note!` names them.
 //!
-//! Portuguese is the source of every text. No language can be added, because [`Tongue`] is public
+//! Portuguese is the source of every text. No language can be added, because [`Language`] is public
 //! and exhaustive.
 
 pub mod format;
 
+mod language;
 mod missing;
-mod tongue;
 
 use std::collections::BTreeMap;
 use std::fmt::Display;
 use std::sync::OnceLock;
 
+pub use language::Language;
 pub use missing::repeated_key;
-pub use tongue::Tongue;
 
 /// A text with its placeholders filled, as a `String`: `say!("key", name, count = list.len())` in
 /// the reader's language, and `say!(tongue => "key", name)` in another one. When `count` is 1 and
@@ -27,11 +27,11 @@ pub use tongue::Tongue;
 #[macro_export]
 macro_rules! say {
     ($key:literal $($values:tt)*) => {
-        $crate::say!($crate::Tongue::reader() => $key $($values)*)
+        $crate::say!($crate::Language::reader() => $key $($values)*)
     };
-    ($tongue:expr => $key:literal $(, $name:ident $(= $value:expr)?)* $(,)?) => {
+    ($language:expr => $key:literal $(, $name:ident $(= $value:expr)?)* $(,)?) => {
         $crate::Text($key)
-            .fill($tongue, &[$((stringify!($name), &$crate::say!(@ $name $($value)?))),*])
+            .fill($language, &[$((stringify!($name), &$crate::say!(@ $name $($value)?))),*])
     };
     (@ $name:ident) => { $name };
     (@ $name:ident $value:expr) => { $value };
@@ -41,8 +41,8 @@ macro_rules! say {
 /// `text!(tongue => "key")` says it at once, as a `&'static str`.
 #[macro_export]
 macro_rules! text {
-    ($tongue:expr => $key:literal) => {
-        $crate::Text($key).of($tongue)
+    ($language:expr => $key:literal) => {
+        $crate::Text($key).of($language)
     };
     ($key:literal) => {
         $crate::Text($key)
@@ -84,33 +84,33 @@ pub struct Text(#[doc(hidden)] pub &'static str);
 impl Text {
     /// The text in a language. A key that no catalogue has stands for itself.
     #[must_use]
-    pub fn of(self, tongue: Tongue) -> &'static str {
+    pub fn of(self, language: Language) -> &'static str {
         let Self(key) = self;
-        missing::nearest(tongue, key, find).map_or(key, |(_, text)| text)
+        missing::nearest(language, key, find).map_or(key, |(_, text)| text)
     }
 
     /// The text in the reader's language.
     #[must_use]
     pub fn read(self) -> &'static str {
-        self.of(Tongue::reader())
+        self.of(Language::reader())
     }
 
     /// The text in a language, with its placeholders filled. [`say!`] is the short way to it.
     #[must_use]
-    pub fn fill(self, tongue: Tongue, values: &[(&str, &dyn Display)]) -> String {
-        tongue.wording()(self.0, values)
+    pub fn fill(self, language: Language, values: &[(&str, &dyn Display)]) -> String {
+        language.wording()(self.0, values)
     }
 }
 
-impl Tongue {
+impl Language {
     /// Gives the text of a key with its placeholders filled. The lab's notes are worded with this,
     /// since their keys are data.
     pub fn wording(self) -> impl Fn(&str, &[(&str, &dyn Display)]) -> String {
         move |key, values| {
-            let (tongue, text) = missing::nearest(self, key, find).unwrap_or((self, key));
+            let (language, text) = missing::nearest(self, key, find).unwrap_or((self, key));
             let one =
                 values.iter().any(|(name, value)| *name == "count" && value.to_string() == "1");
-            let singular = one.then(|| find(tongue, &format!("{key}.one"))).flatten();
+            let singular = one.then(|| find(language, &format!("{key}.one"))).flatten();
             format::fill(singular.unwrap_or(text), values)
         }
     }
@@ -161,8 +161,8 @@ pub fn comes_later(key: &str) -> bool {
 
 /// The path of that file beside the page.
 #[must_use]
-pub fn later_file(tongue: Tongue) -> String {
-    ["texts/", tongue.short(), ".later.txt"].concat()
+pub fn later_file(language: Language) -> String {
+    ["texts/", language.short(), ".later.txt"].concat()
 }
 
 /// The keys under which a published page's catalogue has the title of a lesson and its topics,
@@ -176,19 +176,19 @@ type Read = OnceLock<BTreeMap<&'static str, String>>;
 
 /// A language's own text of a key.
 #[must_use]
-pub fn find(tongue: Tongue, key: &str) -> Option<&'static str> {
-    static READ: [[Read; 2]; Tongue::ALL.len()] =
-        [const { [const { OnceLock::new() }; 2] }; Tongue::ALL.len()];
+pub fn find(language: Language, key: &str) -> Option<&'static str> {
+    static READ: [[Read; 2]; Language::ALL.len()] =
+        [const { [const { OnceLock::new() }; 2] }; Language::ALL.len()];
     if FETCHED
-        && tongue != Tongue::reader()
-        && let Some(repeated) = repeated_key(tongue, key)
+        && language != Language::reader()
+        && let Some(repeated) = repeated_key(language, key)
     {
-        return find(Tongue::reader(), &repeated);
+        return find(Language::reader(), &repeated);
     }
-    let [main, later] = &READ[tongue as usize];
-    find_in(main, key, &|| tongue.catalogue()).or_else(|| {
+    let [main, later] = &READ[language as usize];
+    find_in(main, key, &|| language.catalogue()).or_else(|| {
         let is_apart = FETCHED && comes_later(key);
-        is_apart.then(|| find_in(later, key, &|| fetch(&later_file(tongue))))?
+        is_apart.then(|| find_in(later, key, &|| fetch(&later_file(language))))?
     })
 }
 

@@ -7,17 +7,17 @@ use std::collections::{BTreeMap, BTreeSet};
 use std::fs;
 use std::path::{Path, PathBuf};
 
-use locale::Tongue;
+use locale::Language;
 use locale::format::{placeholders, read};
 
 /// Each key of a language, with the placeholders of its text.
-fn catalogue(tongue: Tongue) -> BTreeMap<&'static str, BTreeSet<String>> {
-    let texts = read(tongue.catalogue().unwrap());
-    assert!(texts.is_ok(), "{}: line {texts:?} has no key", tongue.short());
+fn catalogue(language: Language) -> BTreeMap<&'static str, BTreeSet<String>> {
+    let texts = read(language.catalogue().unwrap());
+    assert!(texts.is_ok(), "{}: line {texts:?} has no key", language.short());
     let mut keys = BTreeMap::new();
     for (key, text) in texts.unwrap() {
         let names = placeholders(&text).map(str::to_owned).collect();
-        assert!(keys.insert(key, names).is_none(), "{}: `{key}` stands twice", tongue.short());
+        assert!(keys.insert(key, names).is_none(), "{}: `{key}` stands twice", language.short());
     }
     keys
 }
@@ -96,7 +96,7 @@ fn arguments(source: &str) -> Vec<&str> {
 
 #[test]
 fn the_source_and_the_portuguese_catalogue_name_the_same_keys_and_placeholders() {
-    let texts = catalogue(Tongue::Portuguese);
+    let texts = catalogue(Language::Portuguese);
     let uses = uses();
     let mut wrong = Vec::new();
     for Use { file, key, values } in &uses {
@@ -120,12 +120,12 @@ fn the_source_and_the_portuguese_catalogue_name_the_same_keys_and_placeholders()
 
 #[test]
 fn a_translation_has_the_keys_and_placeholders_of_its_source() {
-    let source = catalogue(Tongue::Portuguese);
+    let source = catalogue(Language::Portuguese);
     let mut wrong = Vec::new();
-    for tongue in Tongue::ALL {
-        let own = catalogue(*tongue);
+    for language in Language::ALL {
+        let own = catalogue(*language);
         let lacking = source.keys().filter(|key| !key.ends_with(".one") && !own.contains_key(*key));
-        wrong.extend(lacking.map(|key| format!("{}: `{key}` is missing", tongue.short())));
+        wrong.extend(lacking.map(|key| format!("{}: `{key}` is missing", language.short())));
         for (key, names) in own {
             // A language may need a singular where Portuguese needs none, and may spell out the 1.
             let plural = key.trim_end_matches(".one");
@@ -136,7 +136,7 @@ fn a_translation_has_the_keys_and_placeholders_of_its_source() {
                 let expected = source.get(key);
                 wrong.push(format!(
                     "{}: `{key}` has {names:?}, and pt {expected:?}",
-                    tongue.short()
+                    language.short()
                 ));
             }
         }

@@ -8,7 +8,7 @@ use serde_json::Value;
 
 /// The most bytes that one execution may make or write. Loops within loops and values that double
 /// would otherwise fill the page's memory, or never end.
-pub(crate) const MOST_BYTES: usize = 16_000_000;
+pub(crate) const MAX_BYTES: usize = 16_000_000;
 
 /// What a command or a round of a loop counts for, beside its text.
 const STEP_BYTES: usize = 64;
@@ -21,7 +21,7 @@ struct Eval<'a> {
     out: String,
     /// A loop is being left: for good, or for its next round.
     leaving: Option<bool>,
-    /// Counts towards [`MOST_BYTES`], as the output does.
+    /// Counts towards [`MAX_BYTES`], as the output does.
     spent: usize,
 }
 
@@ -123,7 +123,7 @@ impl Eval<'_> {
 
     fn spend(&mut self, bytes: usize) -> Result<(), String> {
         self.spent += STEP_BYTES + bytes;
-        if self.spent + self.out.len() > MOST_BYTES {
+        if self.spent + self.out.len() > MAX_BYTES {
             return Err(self.error(None, TOO_LARGE));
         }
         Ok(())

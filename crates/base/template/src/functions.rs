@@ -1,6 +1,6 @@
 //! The functions of a template: Go's own, those of docker's client, and SwarmKit's.
 
-use crate::eval::{MOST_BYTES, TOO_LARGE};
+use crate::eval::{MAX_BYTES, TOO_LARGE};
 use crate::printf::{print, printf, println};
 use crate::types::{self, Type};
 use crate::value::{Val, truth};
@@ -419,7 +419,7 @@ fn elements(value: &Val) -> Result<Vec<String>, String> {
 }
 
 fn join(parts: &[String], separator: &str) -> Result<Val, String> {
-    if parts.len().saturating_mul(separator.len()) > MOST_BYTES {
+    if parts.len().saturating_mul(separator.len()) > MAX_BYTES {
         return Err(TOO_LARGE.to_owned());
     }
     Ok(Val::new(parts.join(separator)))
@@ -436,7 +436,7 @@ fn blanks(count: i64) -> Result<String, String> {
     if count < 0 {
         return Err("strings: negative Repeat count".to_owned());
     }
-    let count = usize::try_from(count).ok().filter(|count| *count <= MOST_BYTES);
+    let count = usize::try_from(count).ok().filter(|count| *count <= MAX_BYTES);
     Ok(" ".repeat(count.ok_or(TOO_LARGE)?))
 }
 

@@ -1,6 +1,6 @@
 //! Go's `fmt`, for a template's `print`, `println` and `printf`.
 
-use crate::eval::{MOST_BYTES, TOO_LARGE};
+use crate::eval::{MAX_BYTES, TOO_LARGE};
 use crate::types::{self, Type};
 use crate::value::Val;
 use serde_json::Value;
@@ -81,7 +81,7 @@ pub(crate) fn unmodelled(mut format: &str) -> Option<String> {
 
 fn append(out: &mut String, text: &str) -> Result<(), String> {
     out.push_str(text);
-    if out.len() > MOST_BYTES { Err(TOO_LARGE.to_owned()) } else { Ok(()) }
+    if out.len() > MAX_BYTES { Err(TOO_LARGE.to_owned()) } else { Ok(()) }
 }
 
 fn with_type(value: &Val) -> String {

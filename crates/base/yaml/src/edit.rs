@@ -19,8 +19,8 @@ use style::{Part, Style, block_scalar, indented, parts};
 use text::{BLANKS, Text};
 
 /// The most rounds, and the most bytes that they read together, so that a page never hangs.
-const MOST_ROUNDS: usize = 1000;
-const MOST_READ: usize = 5 * crate::MOST_BYTES;
+const MAX_ROUNDS: usize = 1000;
+const MAX_READ: usize = 5 * crate::MAX_BYTES;
 
 const BOM: char = '\u{feff}';
 
@@ -36,7 +36,7 @@ pub fn rewrite(text: &str, wanted: &Value, dialect: Dialect) -> Option<String> {
     let bom = text.strip_suffix(body)?;
     let style = Text(body).style(&Outline::of(body)?.top, &first, wanted);
     let (mut text, mut have) = (body.to_owned(), first.clone());
-    for _ in 0..MOST_ROUNDS.min(MOST_READ / text.len().max(1)) {
+    for _ in 0..MAX_ROUNDS.min(MAX_READ / text.len().max(1)) {
         let outline = &Outline::of(&text)?;
         let round = Round { text: Text(&text), outline, style: &style, dialect };
         text = round.map(&outline.top, &have, wanted).filter(|next| *next != text)?;

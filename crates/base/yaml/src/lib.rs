@@ -25,7 +25,7 @@ pub mod write;
 use api::{Complaint, Release};
 use go::go_syntax;
 use keys::Keys;
-pub use limits::{MOST_BYTES, short_enough};
+pub use limits::{MAX_BYTES, short_enough};
 use resolve::resolve;
 use scan::{Mark, Scanner, Token};
 use serde_json::{Map, Value};
@@ -107,10 +107,10 @@ pub fn read_tagged(
 
 /// What a value weighs beside its text, and what all values of a file may weigh.
 const NODE_WEIGHT: usize = 24;
-const MOST_WEIGHT: usize = 3 * MOST_BYTES;
+const MAX_WEIGHT: usize = 3 * MAX_BYTES;
 
 /// The most `!reset` and `!override` tags of a file.
-const MOST_TAGS: usize = 200;
+const MAX_TAGS: usize = 200;
 
 const NO_MAPPING: &str = "top-level object must be a mapping";
 
@@ -332,8 +332,8 @@ impl Reader {
             if self.path.contains('[') || anchor.is_some() {
                 self.later(api::not_modelled(api::note!("note.compose.tag", tag = &tag)));
             }
-            if self.replaced.len() >= MOST_TAGS {
-                return api::lacking(api::note!("note.compose.tags", most = MOST_TAGS));
+            if self.replaced.len() >= MAX_TAGS {
+                return api::lacking(api::note!("note.compose.tags", most = MAX_TAGS));
             }
             self.replaced.push(self.path.clone());
             if std::mem::take(&mut tag) == "!reset" {
@@ -365,8 +365,8 @@ impl Reader {
     /// Docker counts nodes only: a long text with many aliases would fill the page's memory.
     fn weigh(&mut self, weight: usize) -> Read<()> {
         self.weight += weight;
-        if self.weight > MOST_WEIGHT {
-            return api::lacking(api::note!("note.compose.values", most = MOST_WEIGHT));
+        if self.weight > MAX_WEIGHT {
+            return api::lacking(api::note!("note.compose.values", most = MAX_WEIGHT));
         }
         Ok(())
     }

@@ -28,7 +28,7 @@ pub mod value;
 
 use serde_json::{Map, Value};
 use std::collections::BTreeMap;
-pub use yaml::MOST_BYTES;
+pub use yaml::MAX_BYTES;
 use yaml::short_enough;
 
 /// A mapping of the file.

@@ -90,14 +90,14 @@ pub fn port_spec(raw: &str) -> Result<Vec<PortMapping>, Complaint> {
 /// How many ports a service or a container may publish here. A swarm refuses a service that does
 /// not fit into one entry of its log (1.5 MB), but takes minutes over one with tens of thousands;
 /// an engine starts a proxy for each.
-const MOST_PORTS: usize = 5000;
+const MAX_PORTS: usize = 5000;
 
 /// Refuses more ports than the lab takes.
 pub fn few_ports(count: usize) -> Result<(), Complaint> {
-    if count <= MOST_PORTS {
+    if count <= MAX_PORTS {
         return Ok(());
     }
-    api::lacking(api::note!("note.compose.ports", most = MOST_PORTS))
+    api::lacking(api::note!("note.compose.ports", most = MAX_PORTS))
 }
 
 /// The words of a command line, quoted as in a shell (google/shlex).

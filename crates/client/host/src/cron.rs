@@ -21,8 +21,8 @@ pub use table::{Job, Schedule};
 pub const MINUTE_US: u64 = 60_000_000;
 const DAY_MINUTES: u64 = 24 * 60;
 /// `crontab -` stops reading here.
-pub const MOST_BYTES: usize = 1 << 16;
-const MOST_LOGGED: usize = 200;
+pub const MAX_BYTES: usize = 1 << 16;
+const MAX_LOGGED: usize = 200;
 
 /// Each user's table has the user's name.
 const USER_TABLES: &str = "/var/spool/cron/crontabs";
@@ -56,12 +56,12 @@ impl Cron {
     pub fn log(&mut self, now: Timestamp, entry: Logged) {
         if self.log.iter().all(|(_, logged)| *logged != entry) {
             self.log.push_back((now, entry));
-            self.log.drain(..self.log.len().saturating_sub(MOST_LOGGED));
+            self.log.drain(..self.log.len().saturating_sub(MAX_LOGGED));
         }
     }
 
     pub fn keep_note(&mut self, note: Note) {
-        if !self.notes.contains(&note) && self.notes.len() < MOST_LOGGED {
+        if !self.notes.contains(&note) && self.notes.len() < MAX_LOGGED {
             self.notes.push(note);
         }
     }

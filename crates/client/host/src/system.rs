@@ -1,4 +1,4 @@
-//! [`System`]: all that cron, SSH, NFS, systemd and their like get of the desk.
+//! [`System`]: all that cron, SSH, NFS, systemd and their like get of the workbench.
 //!
 //! A program may look at the whole lab and reach any machine's files. It changes all else on its
 //! own machine only. It has no terminal, session or timer, and asks for those with the
@@ -22,7 +22,7 @@ pub struct System<'a> {
     reports: Vec<Report>,
 }
 
-/// What a program tells the desk on its way, before its own output.
+/// What a program tells the workbench on its way, before its own output.
 pub enum Report {
     /// It has changed a machine, so a lesson's trials must run again.
     Changed,

@@ -10,7 +10,7 @@ use lab::{Ufw, UfwAction, UfwRule};
 use os::net::Range;
 
 /// The most rules of a machine.
-const MOST_RULES: usize = 200;
+const MAX_RULES: usize = 200;
 
 const ACTIONS: [(&str, UfwAction); 4] = [
     ("allow", UfwAction::Allow),
@@ -144,7 +144,7 @@ fn add(ufw: &mut Ufw, rule: UfwRule, place: Option<usize>) -> Result<String, Ref
             ufw.rules[at] = rule.clone();
             changed(ufw, &rule, "Rule updated")
         }
-        None if ufw.rules.len() == MOST_RULES => return Err(Refusal::Lacking),
+        None if ufw.rules.len() == MAX_RULES => return Err(Refusal::Lacking),
         None => {
             ufw.rules.insert(place.unwrap_or(ufw.rules.len()), rule.clone());
             changed(ufw, &rule, if place.is_some() { "Rule inserted" } else { "Rule added" })

@@ -127,7 +127,7 @@ impl TerminalView {
         rows.find(|row| *row != crate::editor_program::SHORTCUTS).map(|row| row.trim())
     }
 
-    /// The terminal of a machine where nothing has been typed yet. For those who have no desk
+    /// The terminal of a machine where nothing has been typed yet. For those who have no workbench
     /// yet; its size is unknown.
     #[must_use]
     pub fn fresh(machine: &str, address: &str) -> Self {

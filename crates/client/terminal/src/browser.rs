@@ -1,7 +1,7 @@
 //! The learner's small browser: its page, its way back and its cookies.
 //!
 //! It stands outside the cluster, and every request that it makes is one of the lab. It is part of
-//! the desk, so undo, a reload and a link bring its page back.
+//! the workbench, so undo, a reload and a link bring its page back.
 //!
 //! **Invariant:** it asks only the lab's machines.
 //!
@@ -12,8 +12,8 @@ mod parts;
 
 pub use address::Address;
 
-use crate::desk::Desk;
 use crate::drive::Asker;
+use crate::workbench::Workbench;
 use api::Timestamp;
 use lab::tracing::{Occasion, RequestTrace, Station};
 use lab::{HttpOutcome, HttpReply, Origin, RequestId};
@@ -30,7 +30,7 @@ const REDIRECTIONS: u32 = 10;
 /// The most pages that "back" leads to.
 const BEHIND: usize = 20;
 /// The most bytes of a page, or of one of its parts, that are kept.
-const MOST: usize = 512 * 1024;
+const MAX: usize = 512 * 1024;
 
 /// Chromium keeps an idle connection for so many seconds (`kUsedIdleSocketTimeout`).
 const IDLE_S: u32 = 300;
@@ -165,7 +165,7 @@ fn stays_with_task(trace: &RequestTrace) -> bool {
     trace.is_reused && trace.legs.iter().any(|leg| has_choice(&leg.to))
 }
 
-impl Desk {
+impl Workbench {
     /// What the small browser shows.
     #[must_use]
     pub const fn page(&self) -> &Rc<Page> {
@@ -269,7 +269,7 @@ impl Desk {
             HttpOutcome::NoAnswer | HttpOutcome::Unreachable => Err(Failure::NoAnswer),
             HttpOutcome::UnknownHost | HttpOutcome::Outside => Err(Failure::Outside),
         };
-        let fits = |response: &&HttpResponse| response.body.len() <= MOST;
+        let fits = |response: &&HttpResponse| response.body.len() <= MAX;
         let response = response.and_then(|it| Some(it).filter(fits).ok_or(Failure::TooLarge));
         match awaited.remove(place).1 {
             Awaited::Document(redirections) => {

@@ -1,7 +1,7 @@
 //! Tab: commands, flags, names of the lab's objects, files.
 
-use crate::desk::Desk;
 use crate::words;
+use crate::workbench::Workbench;
 use host;
 use lab::Machine;
 
@@ -26,7 +26,7 @@ impl Completion {
     }
 }
 
-impl Desk {
+impl Workbench {
     /// Completes the word before the cursor; a second Tab lists the choices.
     pub(crate) fn complete(&mut self, machine: Machine, again: bool) {
         let Some(completion) = self.completion(machine) else { return };

@@ -3,9 +3,9 @@
 //! A swarm forgets the files, and the shell's variables change. The lab keeps both as the client
 //! saw them, so that a diagnosis can point at a line.
 
-use crate::desk::Desk;
 use crate::finished::Finished;
 use crate::session::At;
+use crate::workbench::Workbench;
 use api::{ErrorKind, Noun, Request};
 use docker::{DeployEvent, MessageKind, StackFile};
 use serde::{Deserialize, Serialize};
@@ -56,7 +56,7 @@ pub(crate) struct Deploying {
     missing: Option<(Noun, String)>,
 }
 
-impl Desk {
+impl Workbench {
     /// The last accepted deployment of each stack that still has a service, the newest last.
     pub fn deployments(&self) -> impl DoubleEndedIterator<Item = &Deployment> {
         let all = self.deployments.accepted.iter().map(|deployment| &**deployment);

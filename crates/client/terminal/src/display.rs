@@ -13,10 +13,10 @@ const WIDEST: u32 = 1000;
 const LONGEST: u32 = 64 * 1024;
 
 /// Most lines one block keeps; a quarter goes at once when it is full.
-const MOST_LINES: usize = 4_000;
+const MAX_LINES: usize = 4_000;
 
 /// Most notes in a row that a new one is compared with.
-const MOST_NOTES: usize = 64;
+const MAX_NOTES: usize = 64;
 
 /// The lines a command printed, and where the next character goes.
 #[derive(Clone, Debug, Default, PartialEq, Eq, Serialize, Deserialize)]
@@ -69,7 +69,7 @@ impl Display {
     pub(crate) fn note(&mut self, note: Note) {
         let row = (self.row as usize).min(self.lines.len());
         let mut above = self.lines.iter().take(row).rev().map_while(|line| line.note.as_deref());
-        let is_new = above.by_ref().take(MOST_NOTES).all(|said| *said != note);
+        let is_new = above.by_ref().take(MAX_NOTES).all(|said| *said != note);
         if is_new {
             self.changes(self.row);
             self.lines.insert(row, Line { note: Some(note.into()), ..Line::default() });
@@ -158,10 +158,10 @@ impl Display {
     /// Lines that would be gone again before anybody saw them are only counted. Gives the rest.
     fn scroll<'t>(&mut self, text: &'t str) -> &'t str {
         let at_end = self.row as usize + 1 >= self.lines.len();
-        if text.len() <= MOST_LINES || !at_end || text.contains('\x1b') {
+        if text.len() <= MAX_LINES || !at_end || text.contains('\x1b') {
             return text;
         }
-        let Some((end, _)) = text.rmatch_indices('\n').nth(MOST_LINES) else { return text };
+        let Some((end, _)) = text.rmatch_indices('\n').nth(MAX_LINES) else { return text };
         let (gone, rest) = text.split_at(end + 1);
         self.dropped += u64::from(self.row) + gone.matches('\n').count() as u64;
         self.lines.clear();
@@ -193,8 +193,8 @@ impl Display {
     }
 
     fn make_room(&mut self) {
-        if self.lines.len() > MOST_LINES {
-            let gone = MOST_LINES / 4;
+        if self.lines.len() > MAX_LINES {
+            let gone = MAX_LINES / 4;
             self.lines.drain(..gone);
             self.dropped += gone as u64;
             let gone = u32::try_from(gone).unwrap_or(0);

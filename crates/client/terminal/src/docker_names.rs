@@ -1,12 +1,12 @@
 //! Names for docker's completion, as that machine's daemon would give them.
 
-use crate::desk::Desk;
+use crate::workbench::Workbench;
 use api::NodeRole;
 use docker::Names;
 use host::machine;
 use lab::Machine;
 
-impl Desk {
+impl Workbench {
     /// Completions for the last word of a docker command.
     pub(crate) fn docker_choices(&self, place: Machine, words: &[String]) -> Vec<String> {
         let completion = docker::complete(self.lab.config().release, words);

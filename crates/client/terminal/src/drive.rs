@@ -14,10 +14,10 @@ mod system;
 mod unchecked;
 mod watching;
 
-use crate::desk::{Desk, is_unattended};
 use crate::finished::{Finished, FinishedLine};
 use crate::input::Key;
 use crate::session::{At, Child, Inside, Program, Session};
+use crate::workbench::{Workbench, is_unattended};
 use api::Timestamp;
 use docker::{Input as In, Step as Do};
 use host::binds;
@@ -90,7 +90,7 @@ pub(crate) enum Asker {
 /// How much of a program's output is remembered.
 const REMEMBERED: usize = 256 * 1024;
 
-impl Desk {
+impl Workbench {
     /// Does everything that is due at this instant; true: there was something.
     pub(crate) fn drive(&mut self) -> bool {
         let mut anything = false;

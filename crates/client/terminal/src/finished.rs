@@ -1,4 +1,4 @@
-//! What has been done at a desk: records for lessons, replays and the page.
+//! What has been done at a workbench: records for lessons, replays and the page.
 
 use api::Timestamp;
 use serde::{Deserialize, Serialize};
@@ -7,7 +7,7 @@ use serde::{Deserialize, Serialize};
 /// shell itself refused gives one without words.
 #[derive(Clone, Debug, Default, PartialEq, Serialize, Deserialize)]
 pub struct Finished {
-    /// Counts up over the whole desk, from 1, in the order of ending.
+    /// Counts up over the whole workbench, from 1, in the order of ending.
     pub number: u64,
     /// The machine it ran on (after `ssh node2`: node2).
     pub machine: String,
@@ -97,7 +97,7 @@ pub struct MachineFile {
 
 /// Things that the shell cannot do itself and hands to its owner.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
-pub enum DeskEvent {
+pub enum WorkbenchEvent {
     /// A lab word that concerns the lesson or the page: `ajuda`, `dica`, `passo`, `desfazer`,
     /// `refazer`, `reiniciar`, `solucao`, `compartilhar`. The canonical Portuguese word, without
     /// accents, whatever language was typed.

@@ -1,4 +1,4 @@
-//! What a person does to a desk, and the log of it.
+//! What a person does to a workbench, and the log of it.
 
 use crate::browser::Browse;
 use crate::offer::Supply;
@@ -9,7 +9,7 @@ pub use sh::{Key, LineEdit};
 
 /// One act of a person (or of a lesson that plays one).
 #[derive(Clone, Debug, PartialEq, Serialize, Deserialize)]
-pub enum DeskInput {
+pub enum WorkbenchInput {
     /// One key in the terminal of a machine.
     Key {
         /// The terminal's machine.
@@ -116,10 +116,10 @@ pub struct Logged {
     /// Simulated time.
     pub at: Timestamp,
     /// The input itself.
-    pub input: DeskInput,
+    pub input: WorkbenchInput,
 }
 
-/// Everything that made a desk what it is: replaying it gives an equal desk.
+/// Everything that made a workbench what it is: replaying it gives an equal workbench.
 #[derive(Clone, Debug, PartialEq, Serialize, Deserialize)]
 pub struct InputLog {
     /// The lab at its start.

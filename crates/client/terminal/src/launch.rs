@@ -1,19 +1,19 @@
 //! Starts a program that a shell does not have itself: one of the host's, or one that needs the
 //! terminal, such as an editor, `watch` or another shell.
 
-use crate::desk::{Desk, is_unattended};
 use crate::editor_program::Nano;
-use crate::finished::DeskEvent;
+use crate::finished::WorkbenchEvent;
 use crate::interpreter::interpreter;
 use crate::session::{At, Program, Watch};
-use crate::words::{self, Word, World};
+use crate::words::{self, OutsideWord, Word};
+use crate::workbench::{Workbench, is_unattended};
 use host::{Launch, complaining, daemon, done, failed, lacking, refused, script};
 use lab::{Fault, FaultError, Machine};
 use os::Errno;
 
 pub(crate) type Start = host::Start<Program>;
 
-impl Desk {
+impl Workbench {
     /// Starts a program of the host on a machine.
     pub(crate) fn start_host_program(
         &mut self,
@@ -67,13 +67,13 @@ impl Desk {
     fn lab_word(&mut self, at: At, word: Word, argv: &[String]) -> Start {
         match word {
             Word::Usage(note) => refused(note, 2),
-            Word::World(World::Domain) => self.domain(&argv[0], &argv[1..]),
-            Word::World(World::StandIn) => self.stand_in(at, &argv[0], &argv[1..]),
-            Word::World(World::Night) => self.begin_night(at, argv),
+            Word::World(OutsideWord::Domain) => self.domain(&argv[0], &argv[1..]),
+            Word::World(OutsideWord::StandIn) => self.stand_in(at, &argv[0], &argv[1..]),
+            Word::World(OutsideWord::Night) => self.begin_night(at, argv),
             Word::Lesson(word) => {
                 let machine = host::machine::name_of(self.lab(), at.terminal);
                 let args = argv.iter().skip(1).cloned().collect();
-                self.push_event(DeskEvent::Word { machine, word: word.to_owned(), args });
+                self.push_event(WorkbenchEvent::Word { machine, word: word.to_owned(), args });
                 done("")
             }
             Word::Fault(fault) => {

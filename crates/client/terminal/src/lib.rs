@@ -1,12 +1,12 @@
 //! PROMPT: what a person types into and reads from.
 //!
 //! Line editor, job control, history, completion; lends `sh` the programs
-//! that only a machine's terminal has (docker, ssh, watch, systemctl, nano). [`Desk`] is the one
-//! object the page, the runner and the lessons hold: the lab and its terminals.
+//! that only a machine's terminal has (docker, ssh, watch, systemctl, nano). [`Workbench`] is the
+//! one object the page, the runner and the lessons hold: the lab and its terminals.
 //!
 //! | module | what it is |
 //! |---|---|
-//! | [`desk`] | the desk: inputs, time, what is taken out |
+//! | [`workbench`] | the workbench: inputs, time, what is taken out |
 //! | `drive` | the queue of actions that resumes shells and programs |
 //! | `typing`, `history`, `complete` | from keys to lines |
 //! | [`command_line`] | a typed line as its commands, without running it |
@@ -16,22 +16,21 @@
 //! | `host`, `editor_program`, `words` | the host's programs and the lab words |
 //! | [`browser`] | the learner's small browser |
 //! | `terminals`, `terminal`, `session`, `display` | all of them, and what one holds |
-//! | `save` | the desk as bytes |
+//! | `save` | the workbench as bytes |
 //! | `steer` | what only a replay of a recording does |
 //! | [`block`], [`finished`], [`input`] | what others read and write |
 //! | [`world`] | the lab as a machine's programs see it |
 //!
 //! This crate must not know how a browser draws, nor any rule of Swarm.
 //!
-//! **Invariant:** the desk is a value: the same configuration and the same [`InputLog`] give the
-//! same desk, byte for byte.
+//! **Invariant:** the workbench is a value: the same configuration and the same [`InputLog`] give
+//! the same workbench, byte for byte.
 
 pub mod block;
 pub mod browser;
 pub mod command_line;
 mod complete;
 mod deployments;
-pub mod desk;
 mod display;
 mod docker_names;
 mod drive;
@@ -50,17 +49,18 @@ mod terminal;
 mod terminals;
 mod typing;
 mod words;
+pub mod workbench;
 
 pub use block::{Block, Line, TerminalView};
 pub use browser::Browse;
 pub use deployments::{Deployment, RefusedDeployment};
-pub use desk::Desk;
 pub use docker::StackFile;
 pub use editor_program::CARET;
-pub use finished::{DeskEvent, Finished, FinishedLine, MachineFile};
-pub use input::{DeskInput, InputLog, Key, LineEdit, Logged};
+pub use finished::{Finished, FinishedLine, MachineFile, WorkbenchEvent};
+pub use input::{InputLog, Key, LineEdit, Logged, WorkbenchInput};
 pub use limits::{MAX_LINE_CHARACTERS, MAX_UNASKED_COMMANDS};
 pub use offer::{AfterOffer, Offer, Supply};
 pub use os::absolute;
 pub use sh;
 pub use words::{LabWord, is_fault, lesson_word, spellings, typed_fault};
+pub use workbench::Workbench;

@@ -1,24 +1,24 @@
 //! Limits on new input. A replay never asks for them, since earlier work may exceed them.
 
-use crate::desk::Desk;
-use crate::input::DeskInput;
+use crate::input::WorkbenchInput;
 use crate::terminal::Terminal;
 use crate::typing::is_too_long;
+use crate::workbench::Workbench;
 
 /// The characters that a line in a terminal may have.
 pub const MAX_LINE_CHARACTERS: usize = 200_000;
 /// A paste of more commands is most likely a log or a file, so its student is asked first.
 pub const MAX_UNASKED_COMMANDS: usize = 100;
 
-impl Desk {
+impl Workbench {
     /// Whether an input would make a line longer than [`MAX_LINE_CHARACTERS`].
     #[must_use]
-    pub fn would_exceed_line_limit(&self, input: &DeskInput) -> bool {
-        let (kept, text) = if let DeskInput::Text { machine, text } = input {
+    pub fn would_exceed_line_limit(&self, input: &WorkbenchInput) -> bool {
+        let (kept, text) = if let WorkbenchInput::Text { machine, text } = input {
             (self.line_length(machine), text)
-        } else if let DeskInput::Edit { machine, edit } = input {
+        } else if let WorkbenchInput::Edit { machine, edit } = input {
             (self.line_length(machine).saturating_sub(edit.deleted as usize), &edit.text)
-        } else if let DeskInput::Insert { text, .. } = input {
+        } else if let WorkbenchInput::Insert { text, .. } = input {
             (0, text)
         } else {
             return false;

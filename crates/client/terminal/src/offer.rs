@@ -2,8 +2,8 @@
 //! does not know, and files from GitHub.
 
 use crate::block::Block;
-use crate::desk::Desk;
 use crate::session::At;
+use crate::workbench::Workbench;
 use api::{Note, Reference, Request};
 use lab::Behaviour;
 use os::github::{Download, Source};
@@ -11,7 +11,7 @@ use serde::{Deserialize, Serialize};
 use support::Rc;
 
 /// The most images, and the most addresses, that one line is offered.
-const MOST: usize = 64;
+const MAX: usize = 64;
 
 /// What a line lacked.
 #[derive(Clone, Debug, Default, PartialEq, Eq, Serialize, Deserialize)]
@@ -60,14 +60,14 @@ impl Offer {
     }
 
     pub(crate) fn add_source(&mut self, source: Source) {
-        if self.sources.len() < MOST && !self.sources.contains(&source) {
+        if self.sources.len() < MAX && !self.sources.contains(&source) {
             self.sources.push(source);
         }
         self.after = AfterOffer::Repeat;
     }
 
     fn add_image(&mut self, image: &String, after: AfterOffer) {
-        if self.images.len() < MOST && !self.images.contains(image) {
+        if self.images.len() < MAX && !self.images.contains(image) {
             self.images.push(image.clone());
         }
         self.after = self.after.max(after);
@@ -78,7 +78,7 @@ fn is_unknown(lab: &lab::Lab, image: &str) -> bool {
     Reference::parse(image).is_ok_and(|reference| lab.is_unknown_image(&reference))
 }
 
-impl Desk {
+impl Workbench {
     /// Looks at a service on its way to the daemon.
     pub(crate) fn offer_for_service(&mut self, at: At, request: &Request) {
         if let Some(image) = self.wanted_image(request) {
@@ -121,8 +121,7 @@ impl Desk {
         match supply {
             Supply::Files(download) => self.lab.add_download(*download),
             Supply::StandIns(images) => {
-                for reference in images.iter().take(MOST).flat_map(|image| Reference::parse(image))
-                {
+                for reference in images.iter().take(MAX).flat_map(|image| Reference::parse(image)) {
                     self.lab.add_stand_in(&reference, Behaviour::Serves);
                 }
             }

@@ -4,11 +4,11 @@
 //! but stand there. nano acts on the `n` of "Save modified buffer?" at once, and a machine that
 //! restarts forgets its line.
 
-use crate::desk::Desk;
 use crate::editor_program::Nano;
-use crate::input::{DeskInput, Key};
+use crate::input::{Key, WorkbenchInput};
 use crate::session::Program;
 use crate::terminal::Terminal;
+use crate::workbench::Workbench;
 use lab::Machine;
 use serde::{Deserialize, Serialize};
 
@@ -60,20 +60,20 @@ impl Terminal {
     }
 }
 
-impl Desk {
+impl Workbench {
     /// Whether the lab would be the same if the pending text came now, together with this input.
     #[must_use]
-    pub fn continues(&self, input: &DeskInput) -> bool {
+    pub fn continues(&self, input: &WorkbenchInput) -> bool {
         let Some(Pending { terminal, look }) = &self.pending else { return false };
         let Some(seat) = self.terminals.get(terminal) else { return false };
-        let machine = if let DeskInput::Key { machine, key: Key::Backspace } = input {
+        let machine = if let WorkbenchInput::Key { machine, key: Key::Backspace } = input {
             // A letter and its Backspace cancel out only at the prompt. After a Tab they do not,
             // because the Backspace makes the next Tab a first one again.
             (matches!(look, Look::Line(_)) && !seat.tabbed).then_some(machine)
-        } else if let DeskInput::Key { machine, key: Key::Enter } = input {
+        } else if let WorkbenchInput::Key { machine, key: Key::Enter } = input {
             // The end of a line in a text is a pasted one, which an editor does not indent.
             seat.nano().is_none_or(|nano| nano.indentation().is_empty()).then_some(machine)
-        } else if let DeskInput::Text { machine, text } = input {
+        } else if let WorkbenchInput::Text { machine, text } = input {
             // A paste of several lines stops at the first one that is given up.
             (!text.contains(['\r', '\n'])).then_some(machine)
         } else {
@@ -96,10 +96,14 @@ impl Desk {
     }
 
     /// Carries an input out through `act`, and notes whether it leaves text pending.
-    pub(crate) fn noting_pending(&mut self, input: DeskInput, act: fn(&mut Self, DeskInput)) {
-        let typed = if let DeskInput::Text { machine, text } = &input {
+    pub(crate) fn noting_pending(
+        &mut self,
+        input: WorkbenchInput,
+        act: fn(&mut Self, WorkbenchInput),
+    ) {
+        let typed = if let WorkbenchInput::Text { machine, text } = &input {
             (!text.contains(char::is_control)).then_some((machine, text.as_str()))
-        } else if let DeskInput::Key { machine, key: Key::Backspace } = &input {
+        } else if let WorkbenchInput::Key { machine, key: Key::Backspace } = &input {
             self.continues(&input).then_some((machine, ""))
         } else {
             None

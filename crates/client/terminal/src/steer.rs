@@ -1,13 +1,13 @@
-//! What a replay of a recording does at a desk and no person can: the one door for all of it.
+//! What a replay of a recording does at a workbench and no person can: the one door for all of it.
 //!
 //! Nothing done here is in the log of inputs.
 
-use crate::Desk;
-use crate::desk::BESIDE;
+use crate::Workbench;
 use crate::terminal::Terminal;
+use crate::workbench::BESIDE;
 use lab::{Lab, Machine};
 
-impl Desk {
+impl Workbench {
     /// The lab, to answer its draws (see `steer` in crate `lab`).
     pub fn lab_mut(&mut self) -> &mut Lab {
         &mut self.lab

@@ -11,10 +11,10 @@ use std::collections::VecDeque;
 use support::Rc;
 
 /// Most blocks kept.
-const MOST_BLOCKS: usize = 500;
+const MAX_BLOCKS: usize = 500;
 
 /// Most things that one note names.
-const MOST_NOTED: usize = 64;
+const MAX_NOTED: usize = 64;
 
 /// A terminal on a machine.
 #[derive(Clone, Debug, PartialEq, Serialize, Deserialize)]
@@ -145,7 +145,7 @@ impl Terminal {
             ..Block::default()
         };
         self.view.blocks.push(Rc::new(block));
-        if self.view.blocks.len() > MOST_BLOCKS {
+        if self.view.blocks.len() > MAX_BLOCKS {
             self.view.blocks.remove(0);
             self.view.dropped += 1;
         }
@@ -247,7 +247,7 @@ impl Terminal {
 /// Adds the things that a note's list lacks, while it has room.
 fn add_new(list: &mut Vec<Words>, things: Vec<Words>) {
     for thing in things {
-        if list.len() < MOST_NOTED && !list.contains(&thing) {
+        if list.len() < MAX_NOTED && !list.contains(&thing) {
             list.push(thing);
         }
     }

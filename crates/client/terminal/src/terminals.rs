@@ -1,4 +1,4 @@
-//! The desk's terminals by name, and which of them may look different than they were drawn.
+//! The workbench's terminals by name, and which of them may look different than they were drawn.
 //!
 //! **Invariant:** [`Terminals::get_mut`] is the only way to change one, so none is drawn in vain
 //! and none is forgotten.
@@ -14,8 +14,8 @@ use std::collections::BTreeSet;
 #[serde(transparent)]
 pub(crate) struct Terminals {
     map: LiteMap<Machine, Terminal>,
-    /// Views are brought up to date before a desk is given away: neither a save nor a comparison
-    /// needs any of this.
+    /// Views are brought up to date before a workbench is given away: neither a save nor a
+    /// comparison needs any of this.
     #[serde(skip)]
     touched: BTreeSet<Machine>,
 }

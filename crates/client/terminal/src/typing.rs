@@ -1,12 +1,12 @@
 //! From keys to lines: editing, type-ahead, continuation, history, what reads what is typed.
 
-use crate::desk::Desk;
 use crate::display::Display;
 use crate::drive::Action;
 use crate::finished::Finished;
 use crate::input::{Key, LineEdit};
 use crate::session::{At, Child, Inside};
 use crate::terminal::{Running, Terminal};
+use crate::workbench::Workbench;
 use crate::{block, editor_program, history};
 use docker::Input as In;
 use host::machine;
@@ -14,16 +14,16 @@ use lab::Machine;
 use sh::Edited;
 
 /// A command that is longer is given up: each line more takes longer to read than the one before.
-const MOST_BYTES: usize = 64 << 10;
-const MOST_LINES: usize = 1000;
+const MAX_BYTES: usize = 64 << 10;
+const MAX_LINES: usize = 1000;
 /// A few stored bytes can stand for billions of keys, and a program takes them one at a time.
 const MAX_KEYS_OF_EDIT: usize = 1000;
 
 pub(crate) fn is_too_long(command: &str) -> bool {
-    command.len() > MOST_BYTES || command.split('\n').nth(MOST_LINES).is_some()
+    command.len() > MAX_BYTES || command.split('\n').nth(MAX_LINES).is_some()
 }
 
-impl Desk {
+impl Workbench {
     /// One key.
     pub(crate) fn key(&mut self, machine: Machine, key: Key) {
         let Some(terminal) = self.terminals.get_mut(&machine) else { return };
@@ -80,7 +80,8 @@ impl Desk {
         let text = text.replace("\r\n", "\n").replace('\r', "\n");
         let raw = self.terminals.get(&machine).is_some_and(|t| t.raw.is_some() || t.full.is_some());
         if raw {
-            let edits = |desk: &Self| desk.terminals.get(&machine).is_some_and(Terminal::edits);
+            let edits =
+                |workbench: &Self| workbench.terminals.get(&machine).is_some_and(Terminal::edits);
             let in_editor = edits(self);
             for (at, c) in text.char_indices() {
                 if in_editor && !edits(self) {

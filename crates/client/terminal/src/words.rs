@@ -8,7 +8,8 @@ use host::port_number;
 use lab::Fault;
 use serde::{Deserialize, Serialize};
 
-/// A lab word that is meant for the lesson, and not for a machine. The desk's owner carries it out.
+/// A lab word that is meant for the lesson, and not for a machine. The workbench's owner carries it
+/// out.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, Deserialize)]
 pub enum LabWord {
     /// List what can be typed.
@@ -48,14 +49,14 @@ enum Meaning {
     /// It takes a machine and a port.
     Port(fn(String, u16) -> Fault),
     /// It reads its own arguments.
-    World(World),
+    World(OutsideWord),
     /// It goes to the lesson or the page, under its first spelling.
     Lesson(LabWord),
 }
 
 /// A word that changes what lies around the machines.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub(crate) enum World {
+pub(crate) enum OutsideWord {
     /// The names of the public DNS.
     Domain,
     /// The images that have a stand-in.
@@ -74,9 +75,9 @@ const WORDS: &[(&[&str], Meaning)] = &[
     (&["religar", "replug", "reconectar"], Meaning::Machine(Fault::Heal)),
     (&["fechar", "closeport", "cerrar"], Meaning::Port(Fault::Close)),
     (&["abrir", "openport"], Meaning::Port(Fault::Open)),
-    (&["dominio", "domínio", "domain"], Meaning::World(World::Domain)),
-    (&["substituir", "standin", "sustituir"], Meaning::World(World::StandIn)),
-    (&["madrugada", "overnight"], Meaning::World(World::Night)),
+    (&["dominio", "domínio", "domain"], Meaning::World(OutsideWord::Domain)),
+    (&["substituir", "standin", "sustituir"], Meaning::World(OutsideWord::StandIn)),
+    (&["madrugada", "overnight"], Meaning::World(OutsideWord::Night)),
     (&["ajuda", "helpme", "ayuda"], Meaning::Lesson(LabWord::Help)),
     (&["dica", "hint", "pista"], Meaning::Lesson(LabWord::Hint)),
     (&["passo", "step", "paso"], Meaning::Lesson(LabWord::Step)),
@@ -96,7 +97,7 @@ pub(crate) enum Word {
     /// Something happens to a machine.
     Fault(Fault),
     /// Something around the machines changes.
-    World(World),
+    World(OutsideWord),
     /// A word for the lesson or the page, under this name.
     Lesson(&'static str),
     /// The machine's name or the port is missing.

@@ -1,10 +1,10 @@
 //! One random fault or typed command.
 
-use super::{MACHINES, World};
+use super::{MACHINES, SeedRun};
 use lab::Fault;
-use terminal::DeskInput;
+use terminal::WorkbenchInput;
 
-impl World {
+impl SeedRun {
     /// Does one thing. What cannot happen now is none.
     pub(super) fn act(&mut self) -> Result<(), String> {
         if let Some((machine, line)) = self.topic_command() {
@@ -15,10 +15,10 @@ impl World {
             return self.fault(fault);
         }
         let machine = self.machine();
-        if self.desk.busy(&machine) {
+        if self.workbench.busy(&machine) {
             if self.draws.below(2) == 0 {
                 self.tell(format!("@ctrl-c {machine}"));
-                self.desk.input(DeskInput::Interrupt { machine });
+                self.workbench.input(WorkbenchInput::Interrupt { machine });
                 return self.look();
             }
             return Ok(());
@@ -29,7 +29,7 @@ impl World {
 
     /// Any machine, the leader more often than others.
     pub(super) fn machine(&mut self) -> String {
-        let swarm = self.desk.view().swarm.clone();
+        let swarm = self.workbench.view().swarm.clone();
         let leader = swarm.and_then(|s| s.leader).filter(|_| self.draws.below(3) == 0);
         let number = leader.map_or_else(|| self.draws.below(MACHINES), |m| u64::from(m.0));
         format!("node{}", number + 1)

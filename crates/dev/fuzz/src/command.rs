@@ -163,10 +163,11 @@ pub fn run(out: &mut impl Write, command: Command) -> Result<bool> {
             Ok(true)
         }
         Command::Reader { reader, seeds, from, .. } => {
-            let play = |desk: &terminal::Desk, batch: Range<u64>, at: &Mutex<Typed>| {
-                reader.run(desk, from + batch.start..from + batch.end, at)
+            let play = |workbench: &terminal::Workbench, batch: Range<u64>, at: &Mutex<Typed>| {
+                reader.run(workbench, from + batch.start..from + batch.end, at)
             };
-            let report = batches(seeds, readers::BATCH, || reader.desk(), play, lines::Report::add);
+            let report =
+                batches(seeds, readers::BATCH, || reader.workbench(), play, lines::Report::add);
             writeln!(out, "{report}")?;
             Ok(report.failures.is_empty())
         }
@@ -217,12 +218,12 @@ fn batches<S, R: Default + Clone + Send + std::fmt::Display>(
     lock(&sum).clone()
 }
 
-/// Types lines, a batch on each copy of the desk.
+/// Types lines, a batch on each copy of the workbench.
 fn fuzz_lines(count: u64, from: u64) -> lines::Report {
-    let play = |desk: &terminal::Desk, batch: Range<u64>, at: &Mutex<Typed>| {
-        lines::batch(desk, from + batch.start / lines::BATCH, batch.end - batch.start, at)
+    let play = |workbench: &terminal::Workbench, batch: Range<u64>, at: &Mutex<Typed>| {
+        lines::batch(workbench, from + batch.start / lines::BATCH, batch.end - batch.start, at)
     };
-    batches(count, lines::BATCH, lines::desk, play, lines::Report::add)
+    batches(count, lines::BATCH, lines::workbench, play, lines::Report::add)
 }
 
 /// Reads damaged lessons and plays some.
@@ -247,15 +248,16 @@ fn fuzz_works(out: &mut impl Write, seeds: Range<u64>) -> Result<bool> {
     Ok(whole == seeds.len())
 }
 
-/// Types lines at the desk that the generated ones get.
+/// Types lines at the workbench that the generated ones get.
 fn typed_lines(out: &mut impl Write, lines: &[String]) -> Result<bool> {
-    let mut desk = crate::lines::desk();
+    let mut workbench = crate::lines::workbench();
     let mut all = true;
     for line in lines {
-        let from = desk.now();
-        let end = crate::lines::type_line(&mut desk, &line.replace('␤', "\n"));
-        let (took, simulated) = (end.took.as_secs_f64() * 1e3, desk.now().since_us(from) / 1_000);
-        writeln!(out, "$ {line}\n{}", desk.screen("node1"))?;
+        let from = workbench.now();
+        let end = crate::lines::type_line(&mut workbench, &line.replace('␤', "\n"));
+        let (took, simulated) =
+            (end.took.as_secs_f64() * 1e3, workbench.now().since_us(from) / 1_000);
+        writeln!(out, "$ {line}\n{}", workbench.screen("node1"))?;
         writeln!(out, "[{:?}, {took:.1} ms; simulated: {simulated} ms]", end.status)?;
         all &= end.status.is_some();
     }

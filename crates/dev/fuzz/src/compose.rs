@@ -12,7 +12,7 @@ use compose::project::Program;
 use files::Sort;
 use std::fmt;
 use std::panic::{AssertUnwindSafe, catch_unwind};
-use terminal::{Desk, DeskInput};
+use terminal::{Workbench, WorkbenchInput};
 
 /// Every so many mutated and hostile files one is deployed; sound ones all are.
 const ODD_DEPLOYED_EVERY: u64 = 100;
@@ -52,7 +52,7 @@ impl Files {
         self.wrong.extend(other.wrong);
     }
 
-    fn try_one(&mut self, seed: u64, desk: &Desk) -> Result<(), String> {
+    fn try_one(&mut self, seed: u64, workbench: &Workbench) -> Result<(), String> {
         let (sort, text) = (Sort::of(seed), file(seed));
         let clock = Clock::start();
         let loaded = catch_unwind(|| docker::check_stack(&text, files::release(seed)));
@@ -74,16 +74,16 @@ impl Files {
             Err(why) if sort == Sort::Sound => return Err(format!("is refused: {}", why.plain())),
             Err(_) => {}
         }
-        let desk = AssertUnwindSafe(desk);
+        let workbench = AssertUnwindSafe(workbench);
         // the remainders that pick a voice meet all three sorts
         if let Some(compose) = UP.get(usize::try_from(seed % ODD_DEPLOYED_EVERY).unwrap_or(0)) {
             let compose = format!("timeout 20 {compose} -f f.yml");
             let line = format!("{compose} up -d </dev/null; {compose} ps; {compose} down -v -t 0");
-            catch_unwind(|| play(desk.clone(), text.clone(), line))
+            catch_unwind(|| play(workbench.clone(), text.clone(), line))
                 .map_err(|_| "broke Compose")??;
         }
         if sort == Sort::Sound || seed.is_multiple_of(ODD_DEPLOYED_EVERY) {
-            let (screen, exit) = catch_unwind(|| play(desk.clone(), text, DEPLOY.to_owned()))
+            let (screen, exit) = catch_unwind(|| play(workbench.clone(), text, DEPLOY.to_owned()))
                 .map_err(|_| "broke the lab")??;
             self.deployed += u64::from(exit == 0);
             if sort == Sort::Sound && exit != 0 {
@@ -113,21 +113,22 @@ impl fmt::Display for Files {
     }
 }
 
-/// A desk with a swarm of two, to deploy to.
-fn desk(release: Release) -> Desk {
-    let mut desk = Desk::new(lab::LabConfig { release, ..scenarios::selftest::config(1) });
-    scenarios::selftest::form(desk.lab_mut(), 1, ClusterSpec::default());
-    desk.advance(SECOND_US);
-    desk
+/// A workbench with a swarm of two, to deploy to.
+fn workbench(release: Release) -> Workbench {
+    let mut workbench =
+        Workbench::new(lab::LabConfig { release, ..scenarios::selftest::config(1) });
+    scenarios::selftest::form(workbench.lab_mut(), 1, ClusterSpec::default());
+    workbench.advance(SECOND_US);
+    workbench
 }
 
 /// Tries the files of some seeds.
 pub fn run(seeds: impl Iterator<Item = u64>) -> Files {
-    let [old, new] = [Release::V20_10, Release::NEWEST].map(desk);
+    let [old, new] = [Release::V20_10, Release::NEWEST].map(workbench);
     let mut files = Files::default();
     for seed in seeds {
-        let desk = files::release(seed).pick(&old, &new);
-        if let Err(why) = files.try_one(seed, desk) {
+        let workbench = files::release(seed).pick(&old, &new);
+        if let Err(why) = files.try_one(seed, workbench) {
             files.wrong.push((seed, why));
         }
     }
@@ -135,19 +136,19 @@ pub fn run(seeds: impl Iterator<Item = u64>) -> Files {
 }
 
 /// Runs a line where the file is `f.yml`: what was shown, and the status.
-fn play(mut desk: Desk, content: Vec<u8>, line: String) -> Result<(String, i32), String> {
+fn play(mut workbench: Workbench, content: Vec<u8>, line: String) -> Result<(String, i32), String> {
     let machine = "node1".to_owned();
     for (name, content) in [("f.yml", content), ("vars.env", b"A=1\n".to_vec())] {
         let path = format!("/root/{name}");
-        desk.input(DeskInput::PutFile { machine: machine.clone(), path, content });
+        workbench.input(WorkbenchInput::PutFile { machine: machine.clone(), path, content });
     }
-    desk.input(DeskInput::Line { machine, line });
-    let until = Timestamp(desk.now().0 + DEPLOY_S * SECOND_US);
+    workbench.input(WorkbenchInput::Line { machine, line });
+    let until = Timestamp(workbench.now().0 + DEPLOY_S * SECOND_US);
     loop {
-        if let Some(done) = desk.take_lines().pop() {
+        if let Some(done) = workbench.take_lines().pop() {
             return Ok((done.screen, done.exit));
         }
-        if !desk.step(until) {
+        if !workbench.step(until) {
             return Err("its deployment does not end".to_owned());
         }
     }

@@ -7,7 +7,7 @@ use super::compose::Files;
 use api::{Release, SECOND_US, Timestamp};
 use scenarios::seeded::Draws;
 use std::panic::{AssertUnwindSafe, catch_unwind};
-use terminal::{Desk, DeskInput};
+use terminal::{Workbench, WorkbenchInput};
 
 /// Of so many files one is built. It is no multiple of three, so each sort has its turn.
 const BUILT_EVERY: u64 = 100;
@@ -136,20 +136,20 @@ pub fn file(seed: u64) -> Vec<u8> {
 }
 
 /// Types a line: what was shown, and the status, if it ends.
-fn type_line(desk: &mut Desk, line: &str) -> Option<(String, i32)> {
-    desk.input(DeskInput::Line { machine: "node1".to_owned(), line: line.to_owned() });
-    let until = Timestamp(desk.now().0 + BUILD_S * SECOND_US);
+fn type_line(workbench: &mut Workbench, line: &str) -> Option<(String, i32)> {
+    workbench.input(WorkbenchInput::Line { machine: "node1".to_owned(), line: line.to_owned() });
+    let until = Timestamp(workbench.now().0 + BUILD_S * SECOND_US);
     loop {
-        if let Some(done) = desk.take_lines().pop() {
+        if let Some(done) = workbench.take_lines().pop() {
             return Some((done.screen, done.exit));
         }
-        if !desk.step(until) {
+        if !workbench.step(until) {
             return None;
         }
     }
 }
 
-fn try_one(files: &mut Files, seed: u64, [old, new]: &[Desk; 2]) -> Result<(), String> {
+fn try_one(files: &mut Files, seed: u64, [old, new]: &[Workbench; 2]) -> Result<(), String> {
     let (content, clock) = (file(seed), Clock::start());
     files.ran += 1;
     let check = |release| lab::check_dockerfile(release, &content);
@@ -162,10 +162,10 @@ fn try_one(files: &mut Files, seed: u64, [old, new]: &[Desk; 2]) -> Result<(), S
         Err(_) => {}
     }
     if seed.is_multiple_of(BUILT_EVERY) {
-        let mut desk = if seed.is_multiple_of(2 * BUILT_EVERY) { old } else { new }.clone();
+        let mut workbench = if seed.is_multiple_of(2 * BUILT_EVERY) { old } else { new }.clone();
         let (machine, path) = ("node1".to_owned(), "/root/Dockerfile".to_owned());
-        desk.input(DeskInput::PutFile { machine, path, content });
-        let build = AssertUnwindSafe(|| type_line(&mut desk, "docker build -t f ."));
+        workbench.input(WorkbenchInput::PutFile { machine, path, content });
+        let build = AssertUnwindSafe(|| type_line(&mut workbench, "docker build -t f ."));
         match catch_unwind(build).map_err(|_| "broke the lab")? {
             Some((_, 0)) => files.deployed += 1,
             other if is_sound(seed) => return Err(format!("is not built: {other:?}")),
@@ -180,15 +180,16 @@ fn try_one(files: &mut Files, seed: u64, [old, new]: &[Desk; 2]) -> Result<(), S
 /// Tries the files of some seeds. Those that were built count as deployed.
 pub fn run(seeds: impl Iterator<Item = u64>) -> Files {
     let context = "docker pull alpine; mkdir sub; echo a > a.txt; echo b > sub/b; tar cf a.tar sub";
-    let desks = [Release::V20_10, Release::NEWEST].map(|release| {
-        let mut desk = Desk::new(lab::LabConfig { release, ..scenarios::selftest::config(1) });
-        let ready = type_line(&mut desk, context);
+    let workbenches = [Release::V20_10, Release::NEWEST].map(|release| {
+        let mut workbench =
+            Workbench::new(lab::LabConfig { release, ..scenarios::selftest::config(1) });
+        let ready = type_line(&mut workbench, context);
         assert!(matches!(ready, Some((_, 0))), "no context to build in: {ready:?}");
-        desk
+        workbench
     });
     let mut files = Files::default();
     for seed in seeds {
-        if let Err(why) = try_one(&mut files, seed, &desks) {
+        if let Err(why) = try_one(&mut files, seed, &workbenches) {
             files.wrong.push((seed, why));
         }
     }

@@ -7,7 +7,7 @@ pub use text::lesson;
 
 use super::clock::Clock;
 use super::lines::Typed;
-use authoring::{advice, proof, translation};
+use authoring::{advice, translation, validation};
 use lesson::player::script::prepare;
 use lesson::{Diagnostic, Lesson, Player, Severity};
 use std::fmt;
@@ -140,15 +140,15 @@ pub fn read(text: &str) -> Result<Option<Lesson>, String> {
 /// Starts a lesson and takes the first way through each step, as far as that leads.
 pub fn play(lesson: Lesson) {
     let lesson = Rc::new(lesson);
-    let (desk, endless) = prepare(&lesson, 1);
-    let start = lesson::Playthrough::trial(desk, Player::new(Rc::clone(&lesson)));
-    let (mut desk, mut player) = start.into_parts();
+    let (workbench, endless) = prepare(&lesson, 1);
+    let start = lesson::Playthrough::trial(workbench, Player::new(Rc::clone(&lesson)));
+    let (mut workbench, mut player) = start.into_parts();
     for step in lesson.steps.iter().filter(|_| endless.is_none()) {
         for way in step.wrong.iter().chain(&step.solutions).take(2) {
-            let run = proof::play(&desk, &player, way, PATIENCE_MS);
-            let _ = run.player.view(&run.desk);
+            let run = validation::play(&workbench, &player, way, PATIENCE_MS);
+            let _ = run.player.view(&run.workbench);
             if run.passed.is_some() {
-                (desk, player) = (run.desk, run.player);
+                (workbench, player) = (run.workbench, run.player);
                 break;
             }
         }

@@ -1,4 +1,4 @@
-//! Random faults and commands at a desk; invariants after each event; then all is healed, and
+//! Random faults and commands at a workbench; invariants after each event; then all is healed, and
 //! the swarm must converge, answer and clean up.
 //!
 //! | module | what it is |
@@ -45,7 +45,7 @@ use scenarios::seeded::{Draws, SeededSwarm};
 use std::collections::{BTreeMap, BTreeSet};
 use std::fmt;
 use std::panic::AssertUnwindSafe;
-use terminal::{Desk, DeskInput};
+use terminal::{Workbench, WorkbenchInput};
 use topics::Topic;
 use watch::Watch;
 
@@ -56,7 +56,7 @@ const HEALED_S: u64 = 300;
 const PROBE_S: u64 = 60;
 /// More events at one instant are a loop that never ends.
 const MAX_EVENTS_AT_ONCE: u64 = 10_000;
-/// Every so many acts the desk is saved and loaded; every so many seeds are played again.
+/// Every so many inputs the workbench is saved and loaded; every so many seeds are played again.
 const SAVED_EVERY: u64 = 5;
 const REPLAYED_EVERY: u64 = 4;
 
@@ -123,18 +123,18 @@ pub fn run(seed: u64, trace: bool) -> Result<Tally, String> {
 /// # Errors
 /// Like [`run`].
 pub fn run_as(release: Release, seed: u64, trace: bool) -> Result<Tally, String> {
-    run_world(World::new(release, seed, Topic::of_seed(seed)), seed, trace)
+    run_world(SeedRun::new(release, seed, Topic::of_seed(seed)), seed, trace)
 }
 
-fn run_world(mut world: World, seed: u64, trace: bool) -> Result<Tally, String> {
-    let start = seed.is_multiple_of(REPLAYED_EVERY).then(|| world.desk.clone());
+fn run_world(mut world: SeedRun, seed: u64, trace: bool) -> Result<Tally, String> {
+    let start = seed.is_multiple_of(REPLAYED_EVERY).then(|| world.workbench.clone());
     // An assertion of the model fails its seed, and needs a transcript like any other failure.
     let played = std::panic::catch_unwind(AssertUnwindSafe(|| world.play(start.as_ref())));
     played.unwrap_or_else(|_| Err("the model panicked".to_owned())).map_err(|wrong| {
         world.tell("# the failure".to_owned());
         let mut story = format!("{wrong}\n{}", world.story.join("\n"));
         if trace {
-            for (at, line) in world.desk.lab().trace().since(0) {
+            for (at, line) in world.workbench.lab().trace().since(0) {
                 let machine = line.machine.map_or_else(String::new, |m| format!("node{}", m.0 + 1));
                 story.push_str(&format!("\n# {at} {machine} {}", line.what));
             }
@@ -145,8 +145,8 @@ fn run_world(mut world: World, seed: u64, trace: bool) -> Result<Tally, String> 
     Ok(Tally { elections, committed, tasks: world.watch.tasks(), ..world.tally })
 }
 
-struct World {
-    desk: Desk,
+struct SeedRun {
+    workbench: Workbench,
     draws: Draws,
     watch: Watch,
     audit: Audit,
@@ -165,9 +165,9 @@ struct World {
     may_be_forked: bool,
 }
 
-impl World {
+impl SeedRun {
     fn new(release: Release, seed: u64, topics: Vec<Topic>) -> Self {
-        let SeededSwarm { desk, managers, spec, draws } = SeededSwarm::new(release, seed);
+        let SeededSwarm { workbench, managers, spec, draws } = SeededSwarm::new(release, seed);
         let mut story = vec![
             format!("@lab fuzz={seed} docker={}", release.name()),
             format!("# {managers} managers; topics: {topics:?}"),
@@ -176,9 +176,9 @@ impl World {
             let (every, keep) = (spec.snapshot_interval, spec.log_entries_for_slow_followers);
             story.push(format!("# a snapshot every {every} entries, {keep} kept behind it"));
         }
-        let told = desk.now().0;
+        let told = workbench.now().0;
         Self {
-            desk,
+            workbench,
             draws,
             watch: Watch::default(),
             audit: Audit::new(),
@@ -193,7 +193,7 @@ impl World {
         }
     }
 
-    fn play(&mut self, start: Option<&Desk>) -> Result<(), String> {
+    fn play(&mut self, start: Option<&Workbench>) -> Result<(), String> {
         self.pass(3 * SECOND_US)?;
         for line in self.topic_setup() {
             self.line("node1", line)?;
@@ -204,11 +204,11 @@ impl World {
             self.line("node1", &line)?;
             self.pass(3 * SECOND_US)?;
         }
-        let acts = 6 + self.draws.below(14);
-        for act in 0..acts {
+        let inputs = 6 + self.draws.below(14);
+        for act in 0..inputs {
             self.act()?;
             if act % SAVED_EVERY == 0 {
-                value::saves(&self.desk)?;
+                value::saves(&self.workbench)?;
             }
             // mostly things come thick and fast, sometimes they may settle
             let us = match self.draws.below(4) {
@@ -219,26 +219,26 @@ impl World {
             self.pass(us)?;
         }
         if let Some(start) = start {
-            value::replays(start, &self.desk)?;
+            value::replays(start, &self.workbench)?;
         }
         self.heal()?;
         self.story.push("# healed".into());
         self.recover()?;
-        let healed = self.desk.now().0;
+        let healed = self.workbench.now().0;
         if let Err(wrong) = self.until(HEALED_S, Self::well) {
             if !self.rescue()? {
                 return Err(wrong);
             }
             self.until(HEALED_S, Self::well)?;
         }
-        self.tally.healing_s += (self.desk.now().0 - healed) / SECOND_US;
+        self.tally.healing_s += (self.workbench.now().0 - healed) / SECOND_US;
         self.probe()?;
         self.clear()
     }
 
     fn well(&self) -> Result<(), String> {
-        settled::settled(&self.desk)?;
-        settled::idle(&self.desk, &self.typed)
+        settled::settled(&self.workbench)?;
+        settled::idle(&self.workbench, &self.typed)
     }
 
     /// What those who run a real swarm must mend by hand; returns whether there was anything.
@@ -250,7 +250,7 @@ impl World {
     /// to ask where the leader lives: it hears and cannot answer (SwarmKit `raft/transport`:
     /// `sendUnknownMessage`, `longestActive`). Starting its daemon again helps.
     fn restart_the_lost(&mut self) -> Result<bool, String> {
-        let lost = settled::lost(&self.desk);
+        let lost = settled::lost(&self.workbench);
         for name in &lost {
             self.fault(Fault::DaemonKill(name.clone()))?;
             self.fault(Fault::DaemonStart(name.clone()))?;
@@ -262,17 +262,17 @@ impl World {
     /// list is on their disk and nobody knocks at a worker's door (SwarmKit `node/node.go`,
     /// `remotes`). One who looks at `docker info` there makes one of those a manager again.
     fn promote_the_known(&mut self) -> Result<bool, String> {
-        let managers = settled::managers(&self.desk);
+        let managers = settled::managers(&self.workbench);
         let first = managers.first().cloned().ok_or("no manager")?;
         let mut any = false;
-        for name in settled::cut_off(&self.desk) {
+        for name in settled::cut_off(&self.workbench) {
             self.interrupt(name.clone());
             let format = "{{range .Swarm.RemoteManagers}}{{.Addr}} {{end}}";
             let known = self.ask(&name, &format!("docker info --format '{format}'"), true)?;
             let known: Vec<&str> = known.split_whitespace().collect();
             let ips: Vec<&str> =
                 known.iter().filter_map(|at| Some(at.rsplit_once(':')?.0)).collect();
-            let machines = self.desk.view().machines.iter();
+            let machines = self.workbench.view().machines.iter();
             let asked: Vec<String> =
                 machines.filter(|m| ips.contains(&m.ip.as_str())).map(|m| m.name.clone()).collect();
             if asked.iter().any(|m| managers.contains(m)) {
@@ -288,19 +288,19 @@ impl World {
     }
 
     fn interrupt(&mut self, machine: String) {
-        if self.desk.busy(&machine) {
+        if self.workbench.busy(&machine) {
             self.tell(format!("@ctrl-c {machine}"));
-            self.desk.input(DeskInput::Interrupt { machine });
+            self.workbench.input(WorkbenchInput::Interrupt { machine });
         }
     }
 
     /// Lets time pass, looking after each event.
     fn pass(&mut self, us: u64) -> Result<(), String> {
-        let until = Timestamp(self.desk.now().0 + us);
-        let (mut instant, mut events) = (self.desk.now(), 0);
-        while self.desk.step(until) {
-            events = if self.desk.now() == instant { events + 1 } else { 0 };
-            instant = self.desk.now();
+        let until = Timestamp(self.workbench.now().0 + us);
+        let (mut instant, mut events) = (self.workbench.now(), 0);
+        while self.workbench.step(until) {
+            events = if self.workbench.now() == instant { events + 1 } else { 0 };
+            instant = self.workbench.now();
             if events > MAX_EVENTS_AT_ONCE {
                 return Err("the clock does not advance".to_owned());
             }
@@ -312,15 +312,15 @@ impl World {
 
     fn look(&mut self) -> Result<(), String> {
         // the view is kept up piece by piece; now and then it is compared with one made anew
-        if self.tally.events.is_multiple_of(16) && !self.desk.lab().view_is_current() {
+        if self.tally.events.is_multiple_of(16) && !self.workbench.lab().view_is_current() {
             return Err("the view is not what the world looks like".to_owned());
         }
         if self.may_be_forked {
             self.watch.forget_history();
             return Ok(());
         }
-        self.audit.look(self.desk.lab())?;
-        self.watch.look(self.desk.view())
+        self.audit.look(self.workbench.lab())?;
+        self.watch.look(self.workbench.view())
     }
 
     /// Passes time until `what` holds, at most so many seconds; the last reason against it is
@@ -340,7 +340,7 @@ impl World {
     }
 
     fn tell(&mut self, line: String) {
-        let now = self.desk.now().0;
+        let now = self.workbench.now().0;
         if now > self.told {
             self.story.push(format!("@wait {}us", now - self.told));
         }
@@ -351,7 +351,7 @@ impl World {
     fn fault(&mut self, fault: Fault) -> Result<(), String> {
         self.tell(act::verb(&fault));
         self.tally.faults += 1;
-        self.desk.input(DeskInput::Fault(fault));
+        self.workbench.input(WorkbenchInput::Fault(fault));
         self.look()
     }
 
@@ -359,13 +359,14 @@ impl World {
         self.tell(format!("@type {machine} {line}"));
         self.tally.commands += 1;
         // what is typed at a machine that stands still waits for its thaw
-        let frozen = self.desk.view().machines.iter().any(|m| m.name == machine && m.frozen);
+        let frozen = self.workbench.view().machines.iter().any(|m| m.name == machine && m.frozen);
         let typed = self.typed.entry(machine.to_owned()).or_default();
-        if !frozen && !self.desk.busy(machine) {
+        if !frozen && !self.workbench.busy(machine) {
             typed.clear();
         }
         typed.push(line.to_owned());
-        self.desk.input(DeskInput::Line { machine: machine.to_owned(), line: line.to_owned() });
+        self.workbench
+            .input(WorkbenchInput::Line { machine: machine.to_owned(), line: line.to_owned() });
         self.look()
     }
 
@@ -384,10 +385,10 @@ impl World {
 
     /// A line that must succeed (or fail) soon; what it showed.
     fn ask(&mut self, machine: &str, line: &str, well: bool) -> Result<String, String> {
-        self.desk.take_lines();
+        self.workbench.take_lines();
         self.line(machine, line)?;
         for _ in 0..PROBE_S {
-            let mut ended = self.desk.take_lines().into_iter();
+            let mut ended = self.workbench.take_lines().into_iter();
             // a command that was interrupted may end after this one was typed
             if let Some(done) = ended.find(|l| l.terminal == machine && l.line == line) {
                 if (done.exit == 0) == well {
@@ -397,13 +398,13 @@ impl World {
             }
             self.pass(SECOND_US / 2)?;
         }
-        Err(format!("{machine}$ {line}: no end\n{}", self.desk.screen(machine)))
+        Err(format!("{machine}$ {line}: no end\n{}", self.workbench.screen(machine)))
     }
 
     /// A whole swarm answers everywhere.
     fn probe(&mut self) -> Result<(), String> {
         names().for_each(|name| self.interrupt(name));
-        let managers = settled::managers(&self.desk);
+        let managers = settled::managers(&self.workbench);
         let first = managers.first().cloned().ok_or("no manager")?;
         let create = "docker service create -q --name probe --replicas 3 -p 9999:80 nginx:1.25";
         self.ask(&first, create, true)?;
@@ -420,10 +421,10 @@ impl World {
 
     /// All services are removed: nothing may be left of them.
     fn clear(&mut self) -> Result<(), String> {
-        let managers = settled::managers(&self.desk);
+        let managers = settled::managers(&self.workbench);
         let last = managers.last().cloned().ok_or("no manager")?;
         self.ask(&last, "docker service rm $(docker service ls -q)", true)?;
-        self.until(PROBE_S, |world| settled::empty(&world.desk))
+        self.until(PROBE_S, |world| settled::empty(&world.workbench))
     }
 }
 
@@ -438,11 +439,11 @@ mod tests {
     #[test]
     fn the_transcript_of_a_seed_leads_to_the_same_lab() {
         for seed in 1..=2 {
-            let mut world = World::new(Release::NEWEST, seed, Topic::of_seed(seed));
+            let mut world = SeedRun::new(Release::NEWEST, seed, Topic::of_seed(seed));
             assert_eq!(world.play(None), Ok(()));
             world.tell("# the end".to_owned());
-            let played = harness::transcript::desk_after(&world.story).unwrap();
-            assert_eq!(played.lab().digest(), world.desk.lab().digest(), "seed {seed}");
+            let played = harness::transcript::workbench_after(&world.story).unwrap();
+            assert_eq!(played.lab().digest(), world.workbench.lab().digest(), "seed {seed}");
         }
     }
 }

@@ -1,8 +1,8 @@
 //! Generated command lines typed at a living lab: nothing may break down, everything must end,
 //! with a status, and soon.
 //!
-//! Lines come in batches of [`BATCH`], each on a copy of one prepared desk and drawn from a seed
-//! of its own, so that any of them can be played again by itself.
+//! Lines come in batches of [`BATCH`], each on a copy of one prepared workbench and drawn from a
+//! seed of its own, so that any of them can be played again by itself.
 
 #![allow(clippy::disallowed_types, reason = "how long a command takes is real time")]
 
@@ -13,9 +13,9 @@ use std::fmt;
 use std::panic::{AssertUnwindSafe, catch_unwind};
 use std::sync::{Mutex, PoisonError};
 use std::time::Duration;
-use terminal::{Desk, DeskInput, Key};
+use terminal::{Key, Workbench, WorkbenchInput};
 
-/// Lines typed at one desk.
+/// Lines typed at one workbench.
 pub const BATCH: u64 = 250;
 /// Simulated seconds after which somebody presses keys to end a command.
 const PATIENCE_S: u64 = 6;
@@ -116,15 +116,16 @@ fn ms(time: Duration) -> f64 {
 
 /// A swarm of two with one object of each kind, for lines to act upon.
 #[must_use]
-pub fn desk() -> Desk {
-    desk_of(api::Release::NEWEST)
+pub fn workbench() -> Workbench {
+    workbench_of(api::Release::NEWEST)
 }
 
-/// Like [`desk`], with the Docker of a release.
+/// Like [`workbench`], with the Docker of a release.
 #[must_use]
-pub fn desk_of(release: api::Release) -> Desk {
+pub fn workbench_of(release: api::Release) -> Workbench {
     let names = ["node1", "node2"];
-    let mut desk = Desk::new(lab::LabConfig { release, ..lab::LabConfig::with_names(1, names) });
+    let mut workbench =
+        Workbench::new(lab::LabConfig { release, ..lab::LabConfig::with_names(1, names) });
     for line in [
         "docker swarm init --advertise-addr 192.168.0.13",
         "$(docker swarm join-token worker | grep join | sed 's/docker/docker -H node2/')",
@@ -140,10 +141,10 @@ pub fn desk_of(release: api::Release) -> Desk {
         "docker service update --label-add a=b web",
         "docker stack deploy -c compose.yml st",
     ] {
-        type_line(&mut desk, line);
+        type_line(&mut workbench, line);
     }
-    desk.advance(10 * SECOND_US);
-    desk
+    workbench.advance(10 * SECOND_US);
+    workbench
 }
 
 /// How a line ended.
@@ -157,48 +158,48 @@ pub struct End {
 }
 
 /// Types a line at the first machine and sees it to its end.
-pub fn type_line(desk: &mut Desk, line: &str) -> End {
+pub fn type_line(workbench: &mut Workbench, line: &str) -> End {
     let machine = || "node1".to_owned();
-    desk.take_lines();
+    workbench.take_lines();
     let mut from = Clock::start();
     let (mut sum, mut longest) = (Duration::ZERO, Duration::ZERO);
-    desk.input(DeskInput::Line { machine: machine(), line: line.to_owned() });
+    workbench.input(WorkbenchInput::Line { machine: machine(), line: line.to_owned() });
     let (mut patience, mut pressed) = (PATIENCE_S, 0);
     loop {
-        let until = api::Timestamp(desk.now().0 + SECOND_US);
-        while desk.busy("node1") && desk.step(until) {}
+        let until = api::Timestamp(workbench.now().0 + SECOND_US);
+        while workbench.busy("node1") && workbench.step(until) {}
         longest = longest.max(from.elapsed());
         sum += from.elapsed();
         from = Clock::start();
-        let view = desk.terminal("node1");
+        let view = workbench.terminal("node1");
         let home = view.is_none_or(|v| v.off || (v.machine == "node1" && v.prompt.len() < 3));
-        if !desk.busy("node1") && home {
+        if !workbench.busy("node1") && home {
             // a line that ran has a status; one that the prompt itself answered has none
-            let status = Some(desk.take_lines().last().map_or(0, |line| line.exit));
+            let status = Some(workbench.take_lines().last().map_or(0, |line| line.exit));
             return End { status, took: if pressed == 0 { sum } else { longest } };
         }
         // nobody watches a screen for long that runs over
         let flood = view.and_then(|v| v.blocks.last()).is_some_and(|block| block.dropped > 0);
-        patience = if flood || !desk.busy("node1") { 0 } else { patience.saturating_sub(1) };
+        patience = if flood || !workbench.busy("node1") { 0 } else { patience.saturating_sub(1) };
         if pressed == WAYS_OUT {
             return End { status: None, took: longest };
         }
         if patience == 0 {
-            press(desk, pressed);
+            press(workbench, pressed);
             pressed += 1;
         }
     }
 }
 
 /// What somebody tries, one after the other, to get the prompt back.
-fn press(desk: &mut Desk, way: u64) {
+fn press(workbench: &mut Workbench, way: u64) {
     let machine = "node1".to_owned();
     match way % 4 {
-        0 | 1 => desk.input(DeskInput::Interrupt { machine }),
-        2 => desk.input(DeskInput::Eof { machine }),
+        0 | 1 => workbench.input(WorkbenchInput::Interrupt { machine }),
+        2 => workbench.input(WorkbenchInput::Eof { machine }),
         _ => {
             for key in [Key::Ctrl('x'), Key::Char('n'), Key::Enter] {
-                desk.input(DeskInput::Key { machine: machine.clone(), key });
+                workbench.input(WorkbenchInput::Key { machine: machine.clone(), key });
             }
         }
     }
@@ -206,15 +207,15 @@ fn press(desk: &mut Desk, way: u64) {
 
 /// Plays the lines of one seed, at most `count`, telling which one it is at.
 #[must_use]
-pub fn batch(start: &Desk, seed: u64, count: u64, at: &Mutex<Typed>) -> Report {
+pub fn batch(start: &Workbench, seed: u64, count: u64, at: &Mutex<Typed>) -> Report {
     let tell = |now| *at.lock().unwrap_or_else(PoisonError::into_inner) = now;
     let mut report = Report::default();
     let mut writer = Writer::new(seed);
-    let mut desk = start.clone();
+    let mut workbench = start.clone();
     let mut typed: Vec<String> = Vec::new();
     for _ in 0..count {
-        if desk.terminal("node1").is_none_or(|view| view.off) {
-            desk = start.clone();
+        if workbench.terminal("node1").is_none_or(|view| view.off) {
+            workbench = start.clone();
             typed.clear();
         }
         let line = writer.line();
@@ -222,7 +223,7 @@ pub fn batch(start: &Desk, seed: u64, count: u64, at: &Mutex<Typed>) -> Report {
         tell(Typed::now(format!("seed {seed}: {line:?}")));
         report.lines += 1;
         let started = Clock::start();
-        let end = catch_unwind(AssertUnwindSafe(|| type_line(&mut desk, &line)));
+        let end = catch_unwind(AssertUnwindSafe(|| type_line(&mut workbench, &line)));
         report.costs(started.elapsed(), &line);
         let mut took = end.as_ref().map_or(Duration::ZERO, |end| end.took);
         let wrong = match end.map(|end| end.status) {
@@ -233,7 +234,7 @@ pub fn batch(start: &Desk, seed: u64, count: u64, at: &Mutex<Typed>) -> Report {
         };
         if let Some(wrong) = wrong {
             report.failures.push(format!("seed {seed}: {wrong}: {line:?}"));
-            desk = start.clone();
+            workbench = start.clone();
             typed.clear();
             continue;
         }
@@ -249,11 +250,11 @@ pub fn batch(start: &Desk, seed: u64, count: u64, at: &Mutex<Typed>) -> Report {
 }
 
 /// How long the last line takes when all are typed again.
-fn again(start: &Desk, typed: &[String]) -> Duration {
-    let mut desk = start.clone();
+fn again(start: &Workbench, typed: &[String]) -> Duration {
+    let mut workbench = start.clone();
     let mut took = Duration::ZERO;
     for line in typed {
-        took = type_line(&mut desk, line).took;
+        took = type_line(&mut workbench, line).took;
     }
     took
 }

@@ -1,7 +1,7 @@
 //! What an operator does by hand after the seed's topics, so that the swarm can converge.
 
 use super::topics::Topic;
-use super::{HEALED_S, PROBE_S, World, names, settled};
+use super::{HEALED_S, PROBE_S, SeedRun, names, settled};
 use api::{LocalNodeState, NodeRole, NodeState, SECOND_US, ServiceMode};
 use lab::{MachineView, RaftRole};
 use scenarios::audit::Audit;
@@ -11,7 +11,7 @@ use support::Rc;
 const REPAIR: &str = "--force --image nginx:1.25 --no-healthcheck --restart-max-attempts 0 \
                       --update-failure-action continue";
 
-impl World {
+impl SeedRun {
     /// Makes one swarm of the five machines again, and repairs the broken services.
     pub(super) fn recover(&mut self) -> Result<(), String> {
         let changes_members =
@@ -23,9 +23,9 @@ impl World {
         if self.broken.is_empty() {
             return Ok(());
         }
-        if self.until(HEALED_S, |world| settled::members(&world.desk)).is_err() {
+        if self.until(HEALED_S, |world| settled::members(&world.workbench)).is_err() {
             self.rescue()?;
-            self.until(HEALED_S, |world| settled::members(&world.desk))?;
+            self.until(HEALED_S, |world| settled::members(&world.workbench))?;
         }
         self.finish_commands()?;
         self.repair_services()
@@ -41,9 +41,9 @@ impl World {
     }
 
     fn repair_services(&mut self) -> Result<(), String> {
-        let manager = settled::managers(&self.desk).pop().ok_or("no manager")?;
+        let manager = settled::managers(&self.workbench).pop().ok_or("no manager")?;
         for name in std::mem::take(&mut self.broken) {
-            let swarm = self.desk.view().swarm.as_ref();
+            let swarm = self.workbench.view().swarm.as_ref();
             let Some(found) = swarm.and_then(|swarm| swarm.service(&name)) else { continue };
             let line = match found.service.spec.mode {
                 ServiceMode::Replicated { .. } | ServiceMode::Global => format!(
@@ -64,7 +64,7 @@ impl World {
 
     /// Follows Docker's guide to disaster recovery, and joins the machines that are outside.
     fn reunite(&mut self) -> Result<(), String> {
-        let machines = self.desk.view().machines.clone();
+        let machines = self.workbench.view().machines.clone();
         let leads = |it: &&Rc<MachineView>| {
             it.raft.as_ref().is_some_and(|raft| raft.role == RaftRole::Leader)
         };
@@ -101,7 +101,7 @@ impl World {
     }
 
     fn is_member(&self, machine: &MachineView) -> bool {
-        let swarm = self.desk.view().swarm.as_ref();
+        let swarm = self.workbench.view().swarm.as_ref();
         let node = machine.node_id.and_then(|id| swarm?.node(id));
         machine.swarm == LocalNodeState::Active
             && node.is_some_and(|node| node.status.state == NodeState::Ready)
@@ -112,7 +112,7 @@ impl World {
     }
 
     fn remove_absent_nodes(&mut self, manager: &str) -> Result<(), String> {
-        let view = self.desk.view();
+        let view = self.workbench.view();
         let nodes = view.swarm.iter().flat_map(|swarm| &swarm.nodes);
         let absent =
             nodes.filter(|node| view.machines.iter().all(|it| it.node_id != Some(node.id)));

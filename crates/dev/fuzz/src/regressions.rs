@@ -1,7 +1,7 @@
 //! Seeds without topics that once failed, because the model was wrong or because the fuzzer asked
 //! for more than a real swarm gives.
 
-use super::{World, run_world};
+use super::{SeedRun, run_world};
 use api::Release;
 use rayon::prelude::*;
 
@@ -35,7 +35,7 @@ const FAILED: [(u64, &str); 23] = [
 #[test]
 fn the_seeds_that_failed_pass() {
     FAILED.into_par_iter().for_each(|(seed, fault)| {
-        let result = run_world(World::new(Release::V20_10, seed, Vec::new()), seed, false);
+        let result = run_world(SeedRun::new(Release::V20_10, seed, Vec::new()), seed, false);
         assert_eq!(result.err(), None, "{fault}");
     });
 }

@@ -8,20 +8,20 @@ use api::{
 use lab::{RaftRole, ServiceView, SwarmView, View};
 use std::collections::{BTreeMap, BTreeSet};
 use support::Rc;
-use terminal::Desk;
+use terminal::Workbench;
 
 /// The term of a fresh swarm's first leader.
 const FIRST_TERM: u64 = 2;
 
 /// Names of the machines that are managers.
-pub(super) fn managers(desk: &Desk) -> Vec<String> {
-    let machines = desk.view().machines.iter();
+pub(super) fn managers(workbench: &Workbench) -> Vec<String> {
+    let machines = workbench.view().machines.iter();
     machines.filter(|m| m.role == Some(NodeRole::Manager)).map(|m| m.name.clone()).collect()
 }
 
 /// Names of the managers whose leader is no member they know.
-pub(super) fn lost(desk: &Desk) -> Vec<String> {
-    let machines = desk.view().machines.iter();
+pub(super) fn lost(workbench: &Workbench) -> Vec<String> {
+    let machines = workbench.view().machines.iter();
     machines
         .filter(|m| {
             m.raft.as_ref().is_some_and(|r| r.leader.is_some_and(|id| !r.members.contains(&id)))
@@ -31,8 +31,8 @@ pub(super) fn lost(desk: &Desk) -> Vec<String> {
 }
 
 /// Names of the machines that find no manager.
-pub(super) fn cut_off(desk: &Desk) -> Vec<String> {
-    let view = desk.view();
+pub(super) fn cut_off(workbench: &Workbench) -> Vec<String> {
+    let view = workbench.view();
     let node = |id| view.swarm.as_ref().and_then(|swarm| swarm.node(id));
     let down = |id| node(id).is_some_and(|node| node.status.state == NodeState::Down);
     let machines = view.machines.iter();
@@ -44,9 +44,9 @@ pub(super) fn cut_off(desk: &Desk) -> Vec<String> {
 
 /// All nodes are there, all managers agree, all services run as declared.
 /// The error says what is not so.
-pub(super) fn settled(desk: &Desk) -> Result<(), String> {
-    members(desk)?;
-    let view = desk.view();
+pub(super) fn settled(workbench: &Workbench) -> Result<(), String> {
+    members(workbench)?;
+    let view = workbench.view();
     let swarm = view.swarm.as_ref().ok_or("no swarm is left")?;
     for service in &swarm.services {
         runs(service, swarm)?;
@@ -57,13 +57,13 @@ pub(super) fn settled(desk: &Desk) -> Result<(), String> {
 }
 
 /// All nodes are there, and all managers agree.
-pub(super) fn members(desk: &Desk) -> Result<(), String> {
-    let view = desk.view();
+pub(super) fn members(workbench: &Workbench) -> Result<(), String> {
+    let view = workbench.view();
     let swarm = view.swarm.as_ref().ok_or("no swarm is left")?;
-    if !desk.lab().connections_stand() {
+    if !workbench.lab().connections_stand() {
         return Err("a manager waits for TCP to send again".to_owned());
     }
-    if let Some(machine) = view.machines.iter().find(|m| !desk.lab().answers(m.machine)) {
+    if let Some(machine) = view.machines.iter().find(|m| !workbench.lab().answers(m.machine)) {
         return Err(format!("{} does not answer yet", machine.name));
     }
     agree(view, swarm)?;
@@ -73,10 +73,13 @@ pub(super) fn members(desk: &Desk) -> Result<(), String> {
 /// All prompts are back, but those of clients that rightly wait for a service: for tasks that
 /// no node can take, for an update that waits in vain or gave up unsaid, or for a node that a
 /// global service has left since (the real client counts its task for ever).
-pub(super) fn idle(desk: &Desk, typed: &BTreeMap<String, Vec<String>>) -> Result<(), String> {
-    let view = desk.view();
+pub(super) fn idle(
+    workbench: &Workbench,
+    typed: &BTreeMap<String, Vec<String>>,
+) -> Result<(), String> {
+    let view = workbench.view();
     let swarm = view.swarm.as_ref().ok_or("no swarm is left")?;
-    for machine in view.machines.iter().filter(|m| desk.busy(&m.name)) {
+    for machine in view.machines.iter().filter(|m| workbench.busy(&m.name)) {
         let held = |s: &ServiceView| {
             !is_replicated(s) || starves(s, swarm) || waits_in_vain(s, swarm) || unsaid(s, swarm)
         };
@@ -87,7 +90,7 @@ pub(super) fn idle(desk: &Desk, typed: &BTreeMap<String, Vec<String>>) -> Result
                 && words.find_map(|word| swarm.service(word)).is_some_and(held)
         };
         if !typed.get(&machine.name).is_some_and(|lines| lines.iter().any(waits)) {
-            return Err(format!("{} is busy:\n{}", machine.name, desk.screen(&machine.name)));
+            return Err(format!("{} is busy:\n{}", machine.name, workbench.screen(&machine.name)));
         }
     }
     Ok(())
@@ -139,8 +142,8 @@ fn unsaid(service: &ServiceView, swarm: &SwarmView) -> bool {
 }
 
 /// No task is left, nor a container of one, nor a port.
-pub(super) fn empty(desk: &Desk) -> Result<(), String> {
-    let view = desk.view();
+pub(super) fn empty(workbench: &Workbench) -> Result<(), String> {
+    let view = workbench.view();
     let swarm = view.swarm.as_ref().ok_or("no swarm is left")?;
     if let Some(task) = swarm.tasks.first() {
         return Err(format!("{} is left: {:?}", task.name(), task.status.state));

@@ -3,14 +3,14 @@
 //! These functions are not generic, so serde's code for the model is compiled once, here.
 
 use anyhow::Result;
-use terminal::Desk;
+use terminal::Workbench;
 
 /// Equal labs have the same bytes.
-pub fn save(desk: &Desk) -> Result<Vec<u8>> {
-    Ok(postcard::to_vec(desk)?)
+pub fn save(workbench: &Workbench) -> Result<Vec<u8>> {
+    Ok(postcard::to_vec(workbench)?)
 }
 
 /// Only the build that saved the bytes can load them.
-pub fn load(bytes: &[u8]) -> Result<Desk> {
+pub fn load(bytes: &[u8]) -> Result<Workbench> {
     Ok(postcard::from_bytes(bytes)?)
 }

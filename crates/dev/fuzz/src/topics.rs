@@ -1,6 +1,6 @@
 //! What students do beyond scaling and updating a healthy nginx. Each seed draws its own subset.
 
-use super::{World, settled};
+use super::{SeedRun, settled};
 use api::{LocalNodeState, Node, NodeRole};
 use scenarios::seeded::Draws;
 
@@ -71,7 +71,7 @@ const RESTART_POLICIES: [&str; 3] = [
 const FAILING_COMMAND: &str = "sh -c 'sleep 2; exit 3'";
 const FAILING_PROBE: &str = "--health-cmd false --health-interval 2s --health-retries 1";
 
-impl World {
+impl SeedRun {
     /// One of the seed's topics, half of the time.
     fn topic(&mut self) -> Option<Topic> {
         if self.topics.is_empty() || self.draws.below(2) == 0 {
@@ -127,7 +127,7 @@ impl World {
     /// A machine, and a command for it.
     pub(super) fn topic_command(&mut self) -> Option<(String, String)> {
         let topic = self.topic()?;
-        let managers = settled::managers(&self.desk);
+        let managers = settled::managers(&self.workbench);
         let machine = self.machine();
         let manager = if managers.is_empty() { &machine } else { self.draws.pick(&managers) };
         let service = self.service();
@@ -162,7 +162,7 @@ impl World {
     }
 
     fn membership_command(&mut self, manager: String, machine: String) -> Option<(String, String)> {
-        let machines = &self.desk.view().machines;
+        let machines = &self.workbench.view().machines;
         if let Some(outsider) = machines.iter().find(|it| it.swarm == LocalNodeState::Inactive) {
             let role = *self.draws.pick(&[NodeRole::Worker, NodeRole::Manager]);
             return Some((outsider.name.clone(), self.join(&manager, role)?));
@@ -181,7 +181,7 @@ impl World {
     }
 
     pub(super) fn address(&self, machine: &str) -> String {
-        let found = self.desk.view().machines.iter().find(|it| it.name == machine);
+        let found = self.workbench.view().machines.iter().find(|it| it.name == machine);
         found.map(|it| it.ip.clone()).unwrap_or_default()
     }
 
@@ -190,7 +190,7 @@ impl World {
     }
 
     pub(super) fn join(&self, manager: &str, role: NodeRole) -> Option<String> {
-        let cluster = self.desk.view().swarm.as_ref()?.cluster.as_ref()?;
+        let cluster = self.workbench.view().swarm.as_ref()?.cluster.as_ref()?;
         let token = match role {
             NodeRole::Manager => &cluster.manager_token,
             NodeRole::Worker => &cluster.worker_token,

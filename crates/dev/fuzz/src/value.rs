@@ -1,16 +1,16 @@
-//! The lab is a value: what was saved loads to the same desk, and the inputs lead to it again.
+//! The lab is a value: what was saved loads to the same workbench, and the inputs lead to it again.
 
 use crate::snapshot;
-use terminal::{Desk, InputLog};
+use terminal::{InputLog, Workbench};
 
-/// A save of this desk loads to an equal one, and the two save to the same bytes.
+/// A save of this workbench loads to an equal one, and the two save to the same bytes.
 ///
 /// # Errors
 /// What is not the same.
-pub(super) fn saves(desk: &Desk) -> Result<(), String> {
-    let saved = snapshot::save(desk).map_err(|e| format!("the desk is not saved: {e}"))?;
+pub(super) fn saves(workbench: &Workbench) -> Result<(), String> {
+    let saved = snapshot::save(workbench).map_err(|e| format!("the desk is not saved: {e}"))?;
     let loaded = snapshot::load(&saved).map_err(|e| format!("the save is not loaded: {e}"))?;
-    if loaded != *desk {
+    if loaded != *workbench {
         return Err("what was saved loads to another desk".to_owned());
     }
     let again = snapshot::save(&loaded).map_err(|e| format!("the desk is not saved: {e}"))?;
@@ -20,18 +20,23 @@ pub(super) fn saves(desk: &Desk) -> Result<(), String> {
     Ok(())
 }
 
-/// The inputs of `desk`, given to the desk as it was at the start, lead to the same desk.
+/// The inputs of `workbench`, given to the workbench as it was at the start, lead to the same
+/// workbench.
 ///
 /// # Errors
 /// If they do not.
-pub(super) fn replays(start: &Desk, desk: &Desk) -> Result<(), String> {
+pub(super) fn replays(start: &Workbench, workbench: &Workbench) -> Result<(), String> {
     let mut again = start.clone();
     let known = start.log().inputs.len();
-    let InputLog { inputs, .. } = desk.log();
+    let InputLog { inputs, .. } = workbench.log();
     for logged in inputs.iter().skip(known) {
         again.advance(logged.at.since_us(again.now()));
         again.input(logged.input.clone());
     }
-    again.advance(desk.now().since_us(again.now()));
-    if again == *desk { Ok(()) } else { Err("the same inputs lead to another desk".to_owned()) }
+    again.advance(workbench.now().since_us(again.now()));
+    if again == *workbench {
+        Ok(())
+    } else {
+        Err("the same inputs lead to another desk".to_owned())
+    }
 }

@@ -6,9 +6,9 @@ use harness::transcript::keys;
 use lab::Fault;
 use lesson::Work;
 use lesson::playthrough::replay::replay;
-use lesson::work::{Act, Deed, Head, seen};
+use lesson::work::{Head, TimedInput, UserInput, seen};
 use scenarios::seeded::Draws;
-use terminal::{Browse, Desk, DeskInput, Key};
+use terminal::{Browse, Key, Workbench, WorkbenchInput};
 
 const MACHINES: [&str; 2] = ["node1", "node2"];
 /// Things done in one work.
@@ -65,10 +65,10 @@ const PASTED: &[&str] = &[
 /// Somebody at the terminals of a free lab.
 struct Person {
     draws: Draws,
-    desk: Desk,
-    acts: Vec<Act>,
-    /// The lab before each act that ran something, and the number of acts until then.
-    points: Vec<(Desk, usize)>,
+    workbench: Workbench,
+    inputs: Vec<TimedInput>,
+    /// The lab before each input that ran something, and the number of inputs until then.
+    points: Vec<(Workbench, usize)>,
     machine: String,
 }
 
@@ -85,33 +85,36 @@ impl Person {
             }
             13 => {
                 let text = (*self.draws.pick(PASTED)).to_owned();
-                self.act(DeskInput::Text { machine, text });
+                self.act(WorkbenchInput::Text { machine, text });
             }
             14 => {
                 let fault = self.draws.pick(&[Fault::PowerOff, Fault::Freeze, Fault::Cut])(machine);
-                self.act(DeskInput::Fault(fault));
+                self.act(WorkbenchInput::Fault(fault));
             }
             15 => {
                 for mend in [Fault::PowerOn, Fault::Thaw, Fault::Heal] {
-                    self.act(DeskInput::Fault(mend(machine.clone())));
+                    self.act(WorkbenchInput::Fault(mend(machine.clone())));
                 }
             }
             16 => {
-                if let Some((desk, acts)) = self.points.pop() {
-                    self.desk = desk;
-                    self.acts.truncate(acts);
+                if let Some((workbench, inputs)) = self.points.pop() {
+                    self.workbench = workbench;
+                    self.inputs.truncate(inputs);
                 }
             }
             17 => self.machine = (*self.draws.pick(&MACHINES)).to_owned(),
-            18 => self.act(DeskInput::Interrupt { machine }),
+            18 => self.act(WorkbenchInput::Interrupt { machine }),
             _ => {
                 let text = "s -".to_owned();
                 let edit = terminal::LineEdit { move_before: -1, deleted: 2, text, move_after: 1 };
                 let inputs = [
-                    DeskInput::Eof { machine: machine.clone() },
-                    DeskInput::Insert { machine: machine.clone(), text: "docker info".to_owned() },
-                    DeskInput::Edit { machine: machine.clone(), edit },
-                    DeskInput::Resize { machine, columns: 60, rows: 12 },
+                    WorkbenchInput::Eof { machine: machine.clone() },
+                    WorkbenchInput::Insert {
+                        machine: machine.clone(),
+                        text: "docker info".to_owned(),
+                    },
+                    WorkbenchInput::Edit { machine: machine.clone(), edit },
+                    WorkbenchInput::Resize { machine, columns: 60, rows: 12 },
                 ];
                 let input = self.draws.pick(&inputs).clone();
                 self.act(input);
@@ -126,15 +129,15 @@ impl Person {
         let (machine, path) = (self.machine.clone(), "/root/a.txt".to_owned());
         let serve = "docker run -d -p 80:80 nginx:alpine\n".to_owned();
         let inputs = [
-            DeskInput::Text { machine: machine.clone(), text: serve },
-            DeskInput::Browse(Browse::Open(machine.clone())),
-            DeskInput::Browse(Browse::Follow("outra.html".to_owned())),
-            DeskInput::Browse(Browse::Post { to: "/".to_owned(), form: "a=b".to_owned() }),
-            DeskInput::Browse(Browse::Reload),
-            DeskInput::Browse(Browse::Reconnect),
-            DeskInput::Browse(Browse::Back),
-            DeskInput::Key { machine: machine.clone(), key: Key::Click(1, 3) },
-            DeskInput::SaveFile { machine, path, text: "a:\n  b: ç\n".to_owned() },
+            WorkbenchInput::Text { machine: machine.clone(), text: serve },
+            WorkbenchInput::Browse(Browse::Open(machine.clone())),
+            WorkbenchInput::Browse(Browse::Follow("outra.html".to_owned())),
+            WorkbenchInput::Browse(Browse::Post { to: "/".to_owned(), form: "a=b".to_owned() }),
+            WorkbenchInput::Browse(Browse::Reload),
+            WorkbenchInput::Browse(Browse::Reconnect),
+            WorkbenchInput::Browse(Browse::Back),
+            WorkbenchInput::Key { machine: machine.clone(), key: Key::Click(1, 3) },
+            WorkbenchInput::SaveFile { machine, path, text: "a:\n  b: ç\n".to_owned() },
         ];
         let input = self.draws.pick(&inputs).clone();
         self.act(input);
@@ -145,10 +148,12 @@ impl Person {
     /// Presses a key. A letter comes as text, as it does from the page.
     fn press(&mut self, key: Key) {
         let machine = self.machine.clone();
-        let searches = self.desk.terminal(&machine).is_some_and(|view| view.searches());
+        let searches = self.workbench.terminal(&machine).is_some_and(|view| view.searches());
         self.act(match (key, searches) {
-            (Key::Char(letter), false) => DeskInput::Text { machine, text: letter.to_string() },
-            (key, _) => DeskInput::Key { machine, key },
+            (Key::Char(letter), false) => {
+                WorkbenchInput::Text { machine, text: letter.to_string() }
+            }
+            (key, _) => WorkbenchInput::Key { machine, key },
         });
         let us = self.draws.below(SECOND_US / 5);
         self.wait(us);
@@ -156,22 +161,22 @@ impl Person {
 
     /// Lets time pass. Now and then the clock stands, or goes to the next event as its button does.
     fn wait(&mut self, us: u64) {
-        let until = match (self.draws.below(8), self.desk.next_event()) {
-            (0, _) => self.desk.now(),
+        let until = match (self.draws.below(8), self.workbench.next_event()) {
+            (0, _) => self.workbench.now(),
             (1, Some(next)) => next,
-            _ => Timestamp(self.desk.now().0 + us),
+            _ => Timestamp(self.workbench.now().0 + us),
         };
-        while self.desk.step(until) {}
+        while self.workbench.step(until) {}
     }
 
-    fn act(&mut self, input: DeskInput) {
-        self.desk.advance(0);
-        let act = Act::new(&self.desk, Deed::Input(input.clone()));
-        if act.deed.runs() {
-            self.points.push((self.desk.clone(), self.acts.len()));
+    fn act(&mut self, input: WorkbenchInput) {
+        self.workbench.advance(0);
+        let act = TimedInput::new(&self.workbench, UserInput::Workbench(input.clone()));
+        if act.input.runs() {
+            self.points.push((self.workbench.clone(), self.inputs.len()));
         }
-        self.acts.push(act);
-        self.desk.input(input);
+        self.inputs.push(act);
+        self.workbench.input(input);
     }
 }
 
@@ -196,23 +201,23 @@ pub fn run_as(release: api::Release, seed: u64) -> Result<(), String> {
         head.legacy = old.map_err(|error| error.to_string())?.head.legacy;
     }
     let lesson = head.free_lab();
-    let (desk, _) = Work::new("", head.clone(), Vec::new(), 0, 0).prepare(&lesson);
+    let (workbench, _) = Work::new("", head.clone(), Vec::new(), 0, 0).prepare(&lesson);
     let machine = MACHINES[0].to_owned();
     let mut person =
-        Person { draws: Draws(seed), desk, acts: Vec::new(), points: Vec::new(), machine };
+        Person { draws: Draws(seed), workbench, inputs: Vec::new(), points: Vec::new(), machine };
     for _ in 0..TURNS {
         person.turn();
         if seed.is_multiple_of(2) {
             person.use_the_page();
         }
     }
-    let Person { mut desk, acts, .. } = person;
-    desk.advance(0);
-    let work = Work::new("", head.clone(), acts, desk.now().0, seen(&desk));
-    // A browser stores the acts alone, and knows no digest.
-    let stored = serde_json::to_string(&work.acts).and_then(|text| serde_json::from_str(&text));
+    let Person { mut workbench, inputs, .. } = person;
+    workbench.advance(0);
+    let work = Work::new("", head.clone(), inputs, workbench.now().0, seen(&workbench));
+    // A browser stores the inputs alone, and knows no digest.
+    let stored = serde_json::to_string(&work.inputs).and_then(|text| serde_json::from_str(&text));
     let stored = Work::new("", head, stored.map_err(|error| error.to_string())?, work.now, 0);
-    let expected = told(desk);
+    let expected = told(workbench);
     for (way, opened) in [
         ("link", Work::from_link(&work.to_link())),
         ("file", Work::from_text(&work.to_text())),
@@ -220,7 +225,7 @@ pub fn run_as(release: api::Release, seed: u64) -> Result<(), String> {
     ] {
         let opened = opened.map_err(|error| format!("its {way} is not read: {error}"))?;
         let played = replay(&opened, &lesson, &mut |_, _| {}).map_err(|error| error.to_string())?;
-        let found = told(played.desk);
+        let found = told(played.workbench);
         if let Some((was, is)) = expected.iter().zip(&found).find(|(was, is)| was != is) {
             return Err(format!("its {way} is another lab\n- {was}\n+ {is}\n{}", work.to_text()));
         }
@@ -230,31 +235,33 @@ pub fn run_as(release: api::Release, seed: u64) -> Result<(), String> {
 
 /// All that a person can find out about a lab: as it is, and after some more typing has brought
 /// out what an editor, a history or a random stream held.
-fn told(mut desk: Desk) -> Vec<String> {
-    let mut all = looks(&desk);
+fn told(mut workbench: Workbench) -> Vec<String> {
+    let mut all = looks(&workbench);
     for machine in MACHINES {
         for key in keys("<Tab><Up><Ctrl-Z><Ctrl-X><Enter><Ctrl-C>docker volume create<Enter>") {
-            desk.input(DeskInput::Key { machine: machine.to_owned(), key });
-            desk.advance(SECOND_US / 100);
+            workbench.input(WorkbenchInput::Key { machine: machine.to_owned(), key });
+            workbench.advance(SECOND_US / 100);
         }
     }
-    desk.advance(SECOND_US);
-    all.extend(looks(&desk));
+    workbench.advance(SECOND_US);
+    all.extend(looks(&workbench));
     all
 }
 
 /// Terminals, files and the view, without the counters that only tell the page what to draw again.
-fn looks(desk: &Desk) -> Vec<String> {
-    let view = desk.view();
-    let mut all = vec![format!("{:?}", (desk.now(), desk.page())), format!("{:?}", view.swarm)];
+fn looks(workbench: &Workbench) -> Vec<String> {
+    let view = workbench.view();
+    let mut all =
+        vec![format!("{:?}", (workbench.now(), workbench.page())), format!("{:?}", view.swarm)];
     for (name, machine) in MACHINES.into_iter().zip(&view.machines) {
         assert_eq!(name, machine.name, "what is typed reaches no machine");
-        let Some(terminal) = desk.terminal(name) else { continue };
+        let Some(terminal) = workbench.terminal(name) else { continue };
         let blocks = terminal.blocks.iter().map(|b| (&b.command, &b.lines, b.status, b.ended));
         all.push(format!("{:?}", blocks.collect::<Vec<_>>()));
         let terminal::TerminalView { prompt, line, cursor, busy, screen, choices, .. } = terminal;
         all.push(format!("{:?}", (prompt, line, cursor, busy, screen, choices)));
-        let files = desk.lab().machine(name).and_then(|machine| desk.lab().files(machine));
+        let files =
+            workbench.lab().machine(name).and_then(|machine| workbench.lab().files(machine));
         let read = |path| files.map(|files| files.read(path));
         all.push(format!("{:?}", ["/root/a.txt", "/root/b.txt"].map(read)));
         all.push(format!("{machine:?}"));

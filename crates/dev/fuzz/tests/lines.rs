@@ -18,7 +18,7 @@ const SLOW_MS: u128 = 500;
 
 #[test]
 fn random_lines_end_with_a_status() {
-    let [older, newer] = [api::Release::V20_10, api::Release::NEWEST].map(lines::desk_of);
+    let [older, newer] = [api::Release::V20_10, api::Release::NEWEST].map(lines::workbench_of);
     let mut sum = lines::Report::default();
     let of_older =
         test_support::sweep::sample(1, SEEDS).into_iter().chain(FAILED).map(|seed| (&older, seed));
@@ -33,12 +33,12 @@ fn random_lines_end_with_a_status() {
 #[test]
 fn lines_that_found_something_are_well_now() {
     let text = include_str!("lines.txt");
-    let starts = api::Release::ALL.map(lines::desk_of);
+    let starts = api::Release::ALL.map(lines::workbench_of);
     for line in text.lines().filter(|line| !line.starts_with("# ")) {
         // `␤` stands for a line end within
         let line = line.replace('␤', "\n");
-        for mut desk in starts.clone() {
-            assert!(lines::type_line(&mut desk, &line).status.is_some(), "no end: {line}");
+        for mut workbench in starts.clone() {
+            assert!(lines::type_line(&mut workbench, &line).status.is_some(), "no end: {line}");
         }
     }
 }
@@ -47,7 +47,7 @@ fn lines_that_found_something_are_well_now() {
 /// learner could see the difference: `unseen`, or `noted`.
 #[test]
 fn the_table_of_what_is_modelled_is_true() {
-    let starts = api::Release::ALL.map(|release| (release, lines::desk_of(release)));
+    let starts = api::Release::ALL.map(|release| (release, lines::workbench_of(release)));
     let mut writer = Writer::new(7);
     let _from_before = docker::asked::take();
     for (release, start) in starts {

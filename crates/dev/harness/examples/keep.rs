@@ -1,8 +1,8 @@
 //! Plays some lessons and free labs as a person would, with mistakes and detours, and writes what a
 //! page keeps of them.
 //!
-//! `cargo run -p enxame-harness --example keep -- tests/lessons/kept/NAME` is run once for a release;
-//! later releases must open what it wrote (`crates/dev/harness/tests/kept.rs`).
+//! `cargo run -p enxame-harness --example keep -- tests/lessons/kept/NAME` is run once for a
+//! release; later releases must open what it wrote (`crates/dev/harness/tests/kept.rs`).
 
 use anyhow::{Context, Error, Result, ensure};
 use api::{Release, Timestamp};
@@ -14,13 +14,13 @@ use lesson::format::bundle::Bundle;
 use lesson::format::exam;
 use lesson::playthrough::replay::replay;
 use lesson::script::transcript::{Action, Entry, Transcript, Verb};
-use lesson::work::{Date, Deed, Head, Record, Student, Work};
+use lesson::work::{Date, Head, Student, UserInput, Work, WorkMetadata};
 use lesson::{History, Lesson, Player, Playthrough, Script, Step, Switch, rehearse};
 use rayon::prelude::*;
 use rehearsal::Plan;
 use std::fs;
 use std::path::Path;
-use terminal::{Browse, Desk, DeskInput, Key, Offer, Supply};
+use terminal::{Browse, Key, Offer, Supply, Workbench, WorkbenchInput};
 
 /// Simulated microseconds between two keys.
 const KEY_US: u64 = 120_000;
@@ -39,7 +39,7 @@ const LESSONS: [&str; 11] = [
     // Translations.
     "visita-guiada.en.md",
     "primeira-stack.es.md",
-    // Docker 20.10, and so form 3.
+    // Docker 20.10, and so format 3.
     "primeiro-servico.md",
     // Faults, guesses and answers.
     "eleicao-do-lider.md",
@@ -47,7 +47,7 @@ const LESSONS: [&str; 11] = [
     // SSH keys, and cron.
     "deploy-de-outra-maquina.md",
     "saber-antes-do-cliente.md",
-    // A hard night, and the page of an error.
+    // A hard incident, and the page of an error.
     "plantao-fila-casa-cheia.md",
     "erro-no-suitable-node.md",
 ];
@@ -223,7 +223,7 @@ fn our_lessons() -> Result<Vec<Kept>> {
 fn our_lesson(name: &str, seed: u64) -> Result<Kept> {
     let text = course::text(name).with_context(|| format!("there is no {name}"))?;
     let text = attach(text, &|figure| course::text(figure).map(Into::into), &[]);
-    let (original, _) = locale::Tongue::of_file(name);
+    let (original, _) = locale::Language::of_file(name);
     let kept = solved(name, &original, text, seed)?;
     // The page leaves the text of its own lessons out of a link.
     Ok(Kept { link: kept.work.clone().without_text().to_link(), ..kept })
@@ -262,11 +262,11 @@ fn teachers_course() -> Result<Vec<Kept>> {
         let lesson = parsed("prova.md", &text("prova.md")?)?;
         let begun = Work::new("", Head { seed, ..Head::default() }, Vec::new(), 0, 0);
         let mut person =
-            Person::after(&begun.with_record(Record::of_exam(student, BEGUN)), &lesson)?;
+            Person::after(&begun.with_record(WorkMetadata::of_exam(student, BEGUN)), &lesson)?;
         // Only the teacher's text has the solutions.
         person.solves(&parsed("prova.md", &full)?.for_seed(seed).steps[..steps])?;
         if steps < lesson.steps.len() {
-            person.act(Deed::Skip);
+            person.act(UserInput::Skip);
         }
         person.line("node1", "docker service ls");
         let head = Head { seed, text: Some(text("prova.md")?), ..Head::default() };
@@ -318,7 +318,7 @@ fn follows_a_tutorial(person: &mut Person) {
         ];
         let skipped = Skipped { named: vec!["aula.mp4".into()], more: 0 };
         let download = Download { source, files, skipped };
-        person.act(Deed::Input(DeskInput::Supply(Supply::Files(download.into()))));
+        person.act(UserInput::Workbench(WorkbenchInput::Supply(Supply::Files(download.into()))));
     }
     person.types(&[
         (machine, CLONE),
@@ -327,7 +327,7 @@ fn follows_a_tutorial(person: &mut Person) {
         (machine, "docker stack deploy -c aula/stack.yml aula"),
     ]);
     let images = person.offer(machine).images;
-    person.act(Deed::Input(DeskInput::Supply(Supply::StandIns(images))));
+    person.act(UserInput::Workbench(WorkbenchInput::Supply(Supply::StandIns(images))));
     person.line(machine, "sleep 30; docker service ls; cat aula/stack.yml; wc -c aula/logo.png");
 }
 
@@ -336,12 +336,12 @@ fn updates_under_traffic(person: &mut Person) {
     let machine = &person.first_machine();
     person.line(machine, "docker service create --name web -p 80:80 --replicas 2 nginx");
     if let Some(switch) = Switch::of(machine) {
-        person.act(Deed::Traffic(switch));
+        person.act(UserInput::Traffic(switch));
     }
     person.line(machine, "docker service update -q --image nginx:alpine web");
-    person.act(Deed::Traffic(Switch::Off));
+    person.act(UserInput::Traffic(Switch::Off));
     for click in [Browse::Open(machine.clone()), Browse::Reconnect] {
-        person.act(Deed::Input(DeskInput::Browse(click)));
+        person.act(UserInput::Workbench(WorkbenchInput::Browse(click)));
         person.pass(3_000_000);
     }
     person.line(machine, "docker service ls; docker service logs web 2>&1 | grep -o 'GET / '");
@@ -352,12 +352,12 @@ fn updates_under_traffic(person: &mut Person) {
 fn serves_a_site(person: &mut Person) {
     let saves = |person: &mut Person, path: &str, text: &str| {
         let (machine, path, text) = ("node1".to_owned(), path.to_owned(), text.to_owned());
-        person.act(Deed::Input(DeskInput::SaveFile { machine, path, text }));
+        person.act(UserInput::Workbench(WorkbenchInput::SaveFile { machine, path, text }));
         person.pass(2_000_000);
     };
     let browses = |person: &mut Person, clicks: &[Browse]| {
         for click in clicks {
-            person.act(Deed::Input(DeskInput::Browse(click.clone())));
+            person.act(UserInput::Workbench(WorkbenchInput::Browse(click.clone())));
             person.pass(3_000_000);
         }
     };
@@ -388,9 +388,9 @@ fn parsed(file: &str, text: &str) -> Result<Lesson> {
 fn solved(name: &str, file: &str, text: String, seed: u64) -> Result<Kept> {
     let lesson = parsed(file, &text)?;
     let mut person = Person::new(&lesson, seed);
-    person.act(Deed::Hint);
+    person.act(UserInput::Hint);
     person.solves(&lesson.for_seed(seed).steps).with_context(|| name.to_owned())?;
-    let machines = &person.desk().view().machines;
+    let machines = &person.workbench().view().machines;
     let leads = machines.iter().find(|machine| machine.leads && machine.powered);
     let machine = leads.or(machines.first()).map(|m| m.name.clone()).unwrap_or_default();
     for line in AFTERWARDS {
@@ -427,8 +427,8 @@ impl Person {
         Self { playthrough: playthrough.with_calendar(date), typed: 0, shown: Vec::new() }
     }
 
-    const fn desk(&self) -> &Desk {
-        self.playthrough.desk()
+    const fn workbench(&self) -> &Workbench {
+        self.playthrough.workbench()
     }
 
     const fn player(&self) -> &Player {
@@ -441,12 +441,12 @@ impl Person {
     }
 
     fn first_machine(&self) -> String {
-        self.desk().view().machines[0].name.clone()
+        self.workbench().view().machines[0].name.clone()
     }
 
     /// What the lab offers under the last line of a terminal.
     fn offer(&self, machine: &str) -> Offer {
-        let last = self.desk().terminal(machine).and_then(|view| view.blocks.last());
+        let last = self.workbench().terminal(machine).and_then(|view| view.blocks.last());
         last.map(|block| block.offer.clone()).unwrap_or_default()
     }
 
@@ -454,8 +454,8 @@ impl Person {
         self.playthrough.wait(us);
     }
 
-    fn act(&mut self, deed: Deed) {
-        self.playthrough.act(deed);
+    fn act(&mut self, input: UserInput) {
+        self.playthrough.act(input);
     }
 
     /// Does the steps from the current one on. Each gets a slip, a wrong way and its last solution,
@@ -475,7 +475,7 @@ impl Person {
     /// The person after a detour through the current step, if the step passes that way.
     fn after_detour(&self, step: &Step, wrong: Option<&Transcript>) -> Option<Self> {
         let mut person = self.clone();
-        let machine = self.desk().view().machines.iter().find(|machine| machine.powered)?;
+        let machine = self.workbench().view().machines.iter().find(|machine| machine.powered)?;
         person.line(&machine.name, "docker servic ls");
         for entry in wrong.into_iter().flat_map(|way| &way.entries) {
             person.follows(entry);
@@ -494,8 +494,8 @@ impl Person {
         for entry in &way.entries {
             self.follows(entry);
         }
-        let until = self.desk().now().0 + PATIENCE_US;
-        while self.player().current() == step && self.desk().now().0 < until {
+        let until = self.workbench().now().0 + PATIENCE_US;
+        while self.player().current() == step && self.workbench().now().0 < until {
             self.pass(1_000_000);
         }
         self.player().current() > step
@@ -516,16 +516,19 @@ impl Person {
     /// Does one entry of a solution, a command with its ids as the screen shows them.
     fn follows(&mut self, entry: &Entry) {
         if let Action::Command { machine, text } = &entry.action {
-            let (machine, text) =
-                (self.player().fill(machine, self.desk()), self.player().fill(text, self.desk()));
+            let (machine, text) = (
+                self.player().fill(machine, self.workbench()),
+                self.player().fill(text, self.workbench()),
+            );
             let text = self.looked_up(&machine, text);
             self.line(&machine, &text);
             return;
         }
         if entry.action == Action::Verb(Verb::CtrlC) {
-            let machine = self.playthrough.acts().iter().rev().find_map(|act| act.deed.terminal());
+            let machine =
+                self.playthrough.inputs().iter().rev().find_map(|act| act.input.terminal());
             let machine = machine.unwrap_or_default().to_owned();
-            return self.act(Deed::Input(DeskInput::Interrupt { machine }));
+            return self.act(UserInput::Workbench(WorkbenchInput::Interrupt { machine }));
         }
         self.playthrough.play(&mut Script::of(entry.action.clone()));
         self.pass(2_000_000);
@@ -538,7 +541,8 @@ impl Person {
         let Some((inner, _)) = inner.filter(|_| !text.contains('\n')) else { return text };
         let (inner, whole) = (format!("docker {inner}"), format!("$(docker {inner})"));
         self.line(machine, &inner);
-        let ids: Vec<String> = self.desk().screen(machine).lines().map(str::to_owned).collect();
+        let ids: Vec<String> =
+            self.workbench().screen(machine).lines().map(str::to_owned).collect();
         text.replace(&whole, &ids.join(" "))
     }
 
@@ -563,10 +567,10 @@ impl Person {
     fn presses(&mut self, machine: &str, keys: Vec<Key>) {
         for key in keys {
             let machine = machine.to_owned();
-            self.act(Deed::Input(if let Key::Char(letter) = key {
-                DeskInput::Text { machine, text: letter.to_string() }
+            self.act(UserInput::Workbench(if let Key::Char(letter) = key {
+                WorkbenchInput::Text { machine, text: letter.to_string() }
             } else {
-                DeskInput::Key { machine, key }
+                WorkbenchInput::Key { machine, key }
             }));
             self.pass(KEY_US);
         }
@@ -575,8 +579,10 @@ impl Person {
     /// Types a line in one of the ways in which lines come, and waits for its end.
     fn line(&mut self, machine: &str, line: &str) {
         let machine = machine.to_owned();
-        let text = |text: String| Deed::Input(DeskInput::Text { machine: machine.clone(), text });
-        let in_container = self.desk().terminal(&machine).is_some_and(|view| view.raw);
+        let text = |text: String| {
+            UserInput::Workbench(WorkbenchInput::Text { machine: machine.clone(), text })
+        };
+        let in_container = self.workbench().terminal(&machine).is_some_and(|view| view.raw);
         self.typed += 1;
         match self.typed % 4 {
             0 => {
@@ -587,7 +593,7 @@ impl Person {
             }
             1 if !line.contains('\n') && !in_container => {
                 let (machine, text) = (machine.clone(), line.to_owned());
-                self.act(Deed::Input(DeskInput::Insert { machine, text }));
+                self.act(UserInput::Workbench(WorkbenchInput::Insert { machine, text }));
                 self.pass(5 * KEY_US);
             }
             _ => {
@@ -595,23 +601,30 @@ impl Person {
                 self.pass(5 * KEY_US);
             }
         }
-        self.act(Deed::Input(DeskInput::Key { machine: machine.clone(), key: Key::Enter }));
-        let until = self.desk().now().0 + PATIENCE_US;
+        self.act(UserInput::Workbench(WorkbenchInput::Key {
+            machine: machine.clone(),
+            key: Key::Enter,
+        }));
+        let until = self.workbench().now().0 + PATIENCE_US;
         // The next line may be for a shell inside a container.
-        let reads = |desk: &Desk| desk.terminal(&machine).is_some_and(|view| view.raw);
-        while self.desk().busy(&machine) && !reads(self.desk()) && self.desk().now().0 < until {
+        let reads =
+            |workbench: &Workbench| workbench.terminal(&machine).is_some_and(|view| view.raw);
+        while self.workbench().busy(&machine)
+            && !reads(self.workbench())
+            && self.workbench().now().0 < until
+        {
             self.pass(100_000);
         }
-        if self.desk().busy(&machine) && !reads(self.desk()) {
-            self.act(Deed::Input(DeskInput::Interrupt { machine: machine.clone() }));
+        if self.workbench().busy(&machine) && !reads(self.workbench()) {
+            self.act(UserInput::Workbench(WorkbenchInput::Interrupt { machine: machine.clone() }));
         }
         // A person reads the answer and watches the map before typing on.
-        let until = self.desk().now().0 + WATCHES_US;
+        let until = self.workbench().now().0 + WATCHES_US;
         self.pass(2_000_000 + u64::from(self.typed % 3) * 1_500_000);
-        while !self.desk().lab().quiet() && self.desk().now().0 < until {
+        while !self.workbench().lab().quiet() && self.workbench().now().0 < until {
             self.pass(500_000);
         }
-        self.shown.push((machine.clone(), self.desk().screen(&machine)));
+        self.shown.push((machine.clone(), self.workbench().screen(&machine)));
     }
 }
 

@@ -150,7 +150,7 @@ impl Command {
     }
 
     fn missing_notes(&self, answer: &Answer) -> Vec<String> {
-        let notes = api::with_notes("", &answer.notes, &locale::Tongue::Portuguese.wording());
+        let notes = api::with_notes("", &answer.notes, &locale::Language::Portuguese.wording());
         let missing = self.admissions.iter().filter(|pattern| !pattern.is_match(&notes));
         missing.map(|pattern| format!("no note has `{pattern}` under: {}", self.line)).collect()
     }

@@ -2,7 +2,7 @@
 //!
 //! | module | what it is |
 //! |---|---|
-//! | [`replay`] | recordings of a real Docker, played on a desk and compared |
+//! | [`replay`] | recordings of a real Docker, played on a workbench and compared |
 //! | [`transcript`] | terminal sessions, played again with the lab's answers |
 //! | [`conformance`] | Docker's own tests as typed commands, played and judged |
 //! | [`kept`] | what kept works come to |

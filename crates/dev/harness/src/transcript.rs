@@ -11,7 +11,7 @@ use anyhow::{Context, Result, bail};
 use api::{Release, SECOND_US};
 use lab::{Fault, FaultError, LabConfig};
 use lesson::format::transcript::parse_verb;
-use terminal::{Desk, DeskInput, Key};
+use terminal::{Key, Workbench, WorkbenchInput};
 
 /// How long a command may take before it gets Ctrl+C.
 const PATIENCE: u64 = 90 * SECOND_US;
@@ -52,7 +52,7 @@ impl Answer {
 }
 
 pub(crate) struct Player {
-    desk: Desk,
+    workbench: Workbench,
     names: Vec<String>,
     /// Where the trace was read last.
     traced: u64,
@@ -125,9 +125,9 @@ fn duration_us(text: &str) -> Option<u64> {
 impl Player {
     fn new(words: &[&str], release: Release) -> Self {
         if let Some(seed) = number(words, "fuzz") {
-            let desk = scenarios::seeded::SeededSwarm::new(release, seed).desk;
-            let names = desk.view().machines.iter().map(|it| it.name.clone()).collect();
-            return Self { traced: desk.lab().trace().position(), desk, names };
+            let workbench = scenarios::seeded::SeededSwarm::new(release, seed).workbench;
+            let names = workbench.view().machines.iter().map(|it| it.name.clone()).collect();
+            return Self { traced: workbench.lab().trace().position(), workbench, names };
         }
         let managers = number(words, "managers").unwrap_or(0);
         let workers = number(words, "workers").unwrap_or(0);
@@ -147,11 +147,11 @@ impl Player {
 
     /// A player whose first machines are a swarm's managers, and the others its workers.
     pub(crate) fn of_lab(config: LabConfig, names: Vec<String>, managers: u64) -> Self {
-        let mut player = Self { desk: Desk::new(config), names, traced: 0 };
+        let mut player = Self { workbench: Workbench::new(config), names, traced: 0 };
         if managers > 0 {
             player.swarm(managers);
         }
-        player.traced = player.desk.lab().trace().position();
+        player.traced = player.workbench.lab().trace().position();
         player
     }
 
@@ -159,7 +159,7 @@ impl Player {
         let names = self.names.clone();
         let Some((first, others)) = names.split_first() else { return };
         self.run(first, "docker swarm init --advertise-addr 192.168.0.13");
-        let swarm = self.desk.view().swarm.clone();
+        let swarm = self.workbench.view().swarm.clone();
         let Some(cluster) = swarm.and_then(|s| s.cluster.clone()) else { return };
         for (name, k) in others.iter().zip(2..) {
             let token = if k <= managers { &cluster.manager_token } else { &cluster.worker_token };
@@ -170,35 +170,41 @@ impl Player {
     }
 
     fn pass(&mut self, us: u64) {
-        let until = api::Timestamp(self.desk.now().0 + us);
-        while self.desk.step(until) {}
+        let until = api::Timestamp(self.workbench.now().0 + us);
+        while self.workbench.step(until) {}
     }
 
     /// The number of the block drawn last, and whether its command has ended.
     fn last_block(&self, machine: &str) -> Option<(u64, bool)> {
-        let block = self.desk.terminal(machine)?.blocks.last()?;
+        let block = self.workbench.terminal(machine)?.blocks.last()?;
         Some((block.id, block.ended.is_some()))
     }
 
     pub(crate) fn run(&mut self, machine: &str, line: &str) -> Answer {
         // Commands that `@type` began may have ended meanwhile.
-        self.desk.take_lines();
+        self.workbench.take_lines();
         let before = self.last_block(machine);
-        let input = DeskInput::Line { machine: machine.to_owned(), line: line.to_owned() };
-        self.desk.input(input);
-        let mut until = api::Timestamp(self.desk.now().0 + PATIENCE);
+        let input = WorkbenchInput::Line { machine: machine.to_owned(), line: line.to_owned() };
+        self.workbench.input(input);
+        let mut until = api::Timestamp(self.workbench.now().0 + PATIENCE);
         let mut interrupted = false;
         loop {
-            if let Some(done) = self.desk.take_lines().into_iter().find(|l| l.terminal == machine) {
+            if let Some(done) =
+                self.workbench.take_lines().into_iter().find(|l| l.terminal == machine)
+            {
                 return Answer { screen: done.screen, notes: done.notes, exit: done.exit };
             }
             let block = self.last_block(machine);
-            if !self.desk.busy(machine) && block != before && block.is_some_and(|(_, over)| over) {
+            if !self.workbench.busy(machine)
+                && block != before
+                && block.is_some_and(|(_, over)| over)
+            {
                 // The prompt itself answered, without running a command.
-                let (screen, notes) = (self.desk.screen(machine), self.desk.notes(machine));
+                let (screen, notes) =
+                    (self.workbench.screen(machine), self.workbench.notes(machine));
                 return Answer { screen, notes, exit: 0 };
             }
-            if !self.desk.step(until) {
+            if !self.workbench.step(until) {
                 if interrupted {
                     return Answer {
                         screen: "(it did not end)".into(),
@@ -208,8 +214,10 @@ impl Player {
                 }
                 interrupted = true;
                 until.0 += PATIENCE;
-                self.desk
-                    .input(DeskInput::Key { machine: machine.to_owned(), key: Key::Ctrl('c') });
+                self.workbench.input(WorkbenchInput::Key {
+                    machine: machine.to_owned(),
+                    key: Key::Ctrl('c'),
+                });
             }
         }
     }
@@ -228,10 +236,11 @@ impl Player {
             }
             ["@type", machine, ..] => {
                 let typed = line.splitn(3, ' ').nth(2).context("no command")?.to_owned();
-                self.desk.input(DeskInput::Line { machine: (*machine).to_owned(), line: typed });
+                self.workbench
+                    .input(WorkbenchInput::Line { machine: (*machine).to_owned(), line: typed });
             }
             ["@ctrl-c", machine] => {
-                self.desk.input(DeskInput::Interrupt { machine: (*machine).to_owned() });
+                self.workbench.input(WorkbenchInput::Interrupt { machine: (*machine).to_owned() });
             }
             words => {
                 if let Some(fault) = fault_outside_lessons(words) {
@@ -249,49 +258,49 @@ impl Player {
     fn settle(&mut self) {
         for _ in 0..600 {
             self.pass(SECOND_US);
-            if self.desk.lab().quiet() {
+            if self.workbench.lab().quiet() {
                 break;
             }
         }
     }
 
     fn cause(&mut self, fault: Fault, line: &str, misses: &mut Vec<Miss>) {
-        // A desk does not say what became of an input, so a copy of its lab is asked.
-        let tried = self.desk.lab().clone().fault(&fault);
+        // A workbench does not say what became of an input, so a copy of its lab is asked.
+        let tried = self.workbench.lab().clone().fault(&fault);
         if let Err(why @ (FaultError::NoSuchMachine(_) | FaultError::NoSuchTask(_))) = tried {
             let miss = Miss::Target { line: line.to_owned(), why };
             if !misses.contains(&miss) {
                 misses.push(miss);
             }
         }
-        self.desk.input(DeskInput::Fault(fault));
+        self.workbench.input(WorkbenchInput::Fault(fault));
     }
 
     fn keys(&mut self, machine: &str, typed: &str) -> Result<Vec<String>> {
         for key in keys(typed) {
-            self.desk.input(DeskInput::Key { machine: machine.to_owned(), key });
+            self.workbench.input(WorkbenchInput::Key { machine: machine.to_owned(), key });
             if key == Key::Enter {
                 // A person reads the answer before typing on.
                 self.pass(SECOND_US / 2);
             }
         }
         for _ in 0..20 {
-            if self.desk.busy(machine) {
+            if self.workbench.busy(machine) {
                 self.pass(SECOND_US / 4);
             }
         }
         let mut out = Vec::new();
-        for done in self.desk.take_lines() {
+        for done in self.workbench.take_lines() {
             out.extend(shown(&done.screen, &done.notes).lines().map(str::to_owned));
             if done.exit != 0 {
                 out.push(format!("[exit {}]", done.exit));
             }
         }
-        let view = self.desk.terminal(machine).context("no such machine")?;
+        let view = self.workbench.terminal(machine).context("no such machine")?;
         if let Some(screen) = &view.screen {
             out.extend(screen.iter().filter(|l| !l.trim().is_empty()).cloned());
         } else if view.busy {
-            let screen = shown(&self.desk.screen(machine), &self.desk.notes(machine));
+            let screen = shown(&self.workbench.screen(machine), &self.workbench.notes(machine));
             out.extend(screen.lines().map(str::to_owned));
         } else if !view.line.is_empty() {
             let at = view.line.char_indices().nth(view.cursor as usize);
@@ -303,7 +312,7 @@ impl Player {
     }
 
     fn trace(&mut self, source: &str) -> Vec<String> {
-        let trace = self.desk.lab().trace();
+        let trace = self.workbench.lab().trace();
         let lines = trace
             .since(self.traced)
             .filter(|(_, line)| line.what.source() == source)
@@ -345,7 +354,7 @@ pub fn keys(typed: &str) -> Vec<Key> {
 /// An output with the lab's notes below it, in Portuguese.
 fn shown(screen: &str, notes: &[api::Note]) -> String {
     let marked: Vec<_> = notes.iter().map(|note| note.clone().behind("[note] ")).collect();
-    api::with_notes(screen, &marked, &locale::Tongue::Portuguese.wording())
+    api::with_notes(screen, &marked, &locale::Language::Portuguese.wording())
 }
 
 /// `Tab`, `Ctrl-A`, `Alt-b`.
@@ -459,12 +468,12 @@ fn play_one(unnamed: Release, text: &str, misses: &mut Vec<Miss>) -> Result<Stri
 ///
 /// # Errors
 /// A verb is unknown.
-pub fn desk_after(lines: &[String]) -> Result<Desk> {
+pub fn workbench_after(lines: &[String]) -> Result<Workbench> {
     let mut player = Player::new(&Vec::from_iter(lines[0].split(' ')), Release::NEWEST);
     for line in lines[1..].iter().filter(|line| !is_comment(line)) {
         player.verb(line, &mut Vec::new())?;
     }
-    Ok(player.desk)
+    Ok(player.workbench)
 }
 
 fn is_comment(line: &str) -> bool {

@@ -10,7 +10,7 @@ use rehearsal::customers::{Customers, INTERVAL_US, KEPT_US};
 use rehearsal::strip::{Event, EventKind, Strip, Visit};
 use std::collections::BTreeMap;
 use terminal::browser::Address;
-use terminal::{Desk, DeskInput};
+use terminal::{Workbench, WorkbenchInput};
 
 const WEB: &str = "docker service create -d --name web -p 80:5000 --replicas 3 \
                    sposigor/app-flask-teste:1";
@@ -18,29 +18,29 @@ const UPDATE: &str = "docker service update -d --image sposigor/app-flask-teste:
 const START_FIRST: &str = "docker service update -d --force --update-order start-first web";
 const ONE_REPLICA: &str = "docker service scale -d web=1";
 
-fn types(desk: &mut Desk, machine: &str, line: &str) {
-    desk.input(DeskInput::Line { machine: machine.into(), line: line.into() });
+fn types(workbench: &mut Workbench, machine: &str, line: &str) {
+    workbench.input(WorkbenchInput::Line { machine: machine.into(), line: line.into() });
 }
 
 /// Types a line on node1, and lets the swarm carry it out.
-fn after(mut desk: Desk, line: &str) -> Desk {
-    types(&mut desk, "node1", line);
-    desk.advance(30 * SECOND_US);
-    assert_eq!(desk.take_lines().pop().unwrap().exit, 0, "{}", desk.screen("node1"));
-    desk
+fn after(mut workbench: Workbench, line: &str) -> Workbench {
+    types(&mut workbench, "node1", line);
+    workbench.advance(30 * SECOND_US);
+    assert_eq!(workbench.take_lines().pop().unwrap().exit, 0, "{}", workbench.screen("node1"));
+    workbench
 }
 
-fn swarm(seed: u64) -> Desk {
-    lesson::ready_desk(&Head::free(seed, (1, 3), api::Release::NEWEST).free_lab(), seed)
+fn swarm(seed: u64) -> Workbench {
+    lesson::ready_workbench(&Head::free(seed, (1, 3), api::Release::NEWEST).free_lab(), seed)
 }
 
 fn customers_of(address: &str) -> Customers {
     Customers::new(Address::of(&Address::typed(address), None).unwrap())
 }
 
-fn pass(customers: &mut Customers, desk: &mut Desk, us: u64) {
-    let until = desk.now().after_us(us);
-    while customers.step(desk, until) {}
+fn pass(customers: &mut Customers, workbench: &mut Workbench, us: u64) {
+    let until = workbench.now().after_us(us);
+    while customers.step(workbench, until) {}
 }
 
 /// What a client notices. A single refusal in a race is nothing.
@@ -100,10 +100,10 @@ fn a_gap_opens_exactly_where_one_was_recorded() {
         (&three, "node2", "docker swarm leave", "node2", Outage),
     ];
     for (before, machine, line, entry, recorded) in rows {
-        let (mut desk, mut customers) = (before.clone(), customers_of(entry));
-        types(&mut desk, machine, line);
-        pass(&mut customers, &mut desk, 55 * SECOND_US);
-        assert_eq!(desk.take_lines().pop().unwrap().exit, 0, "{line}");
+        let (mut workbench, mut customers) = (before.clone(), customers_of(entry));
+        types(&mut workbench, machine, line);
+        pass(&mut customers, &mut workbench, 55 * SECOND_US);
+        assert_eq!(workbench.take_lines().pop().unwrap().exit, 0, "{line}");
         assert_eq!(noticed(&customers.strip), recorded, "{line}, entering at {entry}");
     }
 }
@@ -112,21 +112,21 @@ fn a_gap_opens_exactly_where_one_was_recorded() {
 fn the_port_of_a_killed_daemon_answers_until_the_daemon_starts_again() {
     let three = after(swarm(1), WEB);
     for (entry, at_the_start) in [("node1", Noticed::Nothing), ("node2", Noticed::Gap)] {
-        let (mut desk, mut customers) = (three.clone(), customers_of(entry));
-        desk.input(DeskInput::Fault(lab::Fault::DaemonKill("node2".into())));
-        pass(&mut customers, &mut desk, 30 * SECOND_US);
+        let (mut workbench, mut customers) = (three.clone(), customers_of(entry));
+        workbench.input(WorkbenchInput::Fault(lab::Fault::DaemonKill("node2".into())));
+        pass(&mut customers, &mut workbench, 30 * SECOND_US);
         assert_eq!(noticed(&customers.strip), Noticed::Nothing, "{entry}");
-        desk.input(DeskInput::Fault(lab::Fault::DaemonStart("node2".into())));
-        pass(&mut customers, &mut desk, 40 * SECOND_US);
+        workbench.input(WorkbenchInput::Fault(lab::Fault::DaemonStart("node2".into())));
+        pass(&mut customers, &mut workbench, 40 * SECOND_US);
         assert_eq!(noticed(&customers.strip), at_the_start, "{entry}");
     }
 }
 
 /// The tag that answers an ordinary request, sent in the lab itself.
-fn real_answer(desk: &mut Desk) -> Option<String> {
-    let id = desk.probe("node1", 80, HttpRequest::get("node1", 80, "/"));
-    desk.advance(INTERVAL_US);
-    let (_, reply) = desk.take_replies().into_iter().find(|(own, _)| *own == id)?;
+fn real_answer(workbench: &mut Workbench) -> Option<String> {
+    let id = workbench.probe("node1", 80, HttpRequest::get("node1", 80, "/"));
+    workbench.advance(INTERVAL_US);
+    let (_, reply) = workbench.take_replies().into_iter().find(|(own, _)| *own == id)?;
     let page = String::from_utf8(reply.response?.body).unwrap();
     Some(page.strip_prefix("Hello, v")?.split(' ').next()?.to_owned())
 }
@@ -134,11 +134,11 @@ fn real_answer(desk: &mut Desk) -> Option<String> {
 #[test]
 fn each_mark_is_what_a_real_request_of_that_instant_gets() {
     for seed in 1..=4 {
-        let mut desk = after(swarm(seed), &WEB.replace("--replicas 3", ""));
+        let mut workbench = after(swarm(seed), &WEB.replace("--replicas 3", ""));
         let line = format!("{UPDATE}; sleep 25; desligar node1");
-        types(&mut desk, "node1", &line);
-        let (mut twin, mut customers) = (desk.clone(), customers_of("node1"));
-        pass(&mut customers, &mut desk, 30 * SECOND_US);
+        types(&mut workbench, "node1", &line);
+        let (mut twin, mut customers) = (workbench.clone(), customers_of("node1"));
+        pass(&mut customers, &mut workbench, 30 * SECOND_US);
         for Visit { at, answer, .. } in &customers.strip.visits {
             twin.advance(at.since_us(twin.now()));
             let tag = answer.as_ref().and_then(|version| version.image.rsplit(':').next());
@@ -180,13 +180,13 @@ fn customers_take_turns_of_their_own_behind_every_proxy() {
         $make -p 83:80 --constraint node.role==manager \
         --mount type=bind,src=/var/run/docker.sock,dst=/var/run/docker.sock \
         traefik --providers.swarm --providers.swarm.network=a --entrypoints.w.address=:80";
-    let mut desk = after(after(swarm(3), site), proxies);
+    let mut workbench = after(after(swarm(3), site), proxies);
     for address in ["node1:81/vip", "node1:81", "node1:82", "node1:83"] {
         let (mut customers, mut answers) = (customers_of(address), BTreeMap::new());
         for _ in 0..9 {
-            pass(&mut customers, &mut desk, INTERVAL_US);
+            pass(&mut customers, &mut workbench, INTERVAL_US);
             let trace = customers.latest.as_ref().unwrap();
-            assert_eq!(trace.seen(desk.now()), Seen::Status(200), "{address}");
+            assert_eq!(trace.seen(workbench.now()), Seen::Status(200), "{address}");
             *answers.entry(last_server(trace).to_owned()).or_insert(0) += 1;
         }
         assert!(answers.values().eq(&[3; 3]), "{address}: {answers:?}");
@@ -194,34 +194,34 @@ fn customers_take_turns_of_their_own_behind_every_proxy() {
         assert_eq!(version.service.as_deref(), Some("web"), "{address}");
     }
     // A proxy's error page counts as a loss: a 502, a 503 or Traefik's 404.
-    let mut desk = after(desk, "docker service rm web");
+    let mut workbench = after(workbench, "docker service rm web");
     for address in ["node1:81", "node1:82", "node1:83"] {
         let mut customers = customers_of(address);
-        pass(&mut customers, &mut desk, 2 * SECOND_US);
+        pass(&mut customers, &mut workbench, 2 * SECOND_US);
         assert_eq!(customers.strip.lost(), 4, "{address}");
     }
 }
 
 #[test]
 fn a_second_try_gets_a_strip_of_its_own_and_old_customers_are_forgotten() {
-    let mut desk = after(swarm(4), &WEB.replace("--replicas 3", ""));
+    let mut workbench = after(swarm(4), &WEB.replace("--replicas 3", ""));
     let mut customers = customers_of("node1");
-    pass(&mut customers, &mut desk, 5 * SECOND_US);
+    pass(&mut customers, &mut workbench, 5 * SECOND_US);
     for line in [UPDATE, "docker service update -d --update-order start-first web", START_FIRST] {
         customers.strip.note(Event {
-            at: desk.now(),
+            at: workbench.now(),
             kind: EventKind::Command,
             label: line.into(),
         });
-        types(&mut desk, "node1", line);
-        pass(&mut customers, &mut desk, 40 * SECOND_US);
+        types(&mut workbench, "node1", line);
+        pass(&mut customers, &mut workbench, 40 * SECOND_US);
     }
     let (former, latest) = customers.strip.tries();
     let former = former.unwrap();
     assert_eq!((noticed(&former), noticed(&latest)), (Noticed::Gap, Noticed::Nothing));
     assert_eq!([former.visits, latest.visits].concat(), customers.strip.visits);
 
-    pass(&mut customers, &mut desk, KEPT_US);
+    pass(&mut customers, &mut workbench, KEPT_US);
     let Strip { visits, events, .. } = &customers.strip;
     assert_eq!((visits.len() as u64 * INTERVAL_US, events.len()), (KEPT_US, 0));
 }

@@ -2,23 +2,23 @@
 
 mod common;
 
-use lesson::{Lesson, ready_desk};
+use lesson::{Lesson, ready_workbench};
 use serde_json::Value;
 use std::fs;
-use terminal::{Desk, DeskInput};
+use terminal::{Workbench, WorkbenchInput};
 
-fn put(desk: &mut Desk, text: &str) {
-    desk.input(DeskInput::Text { machine: "node1".into(), text: text.to_owned() });
-    desk.advance(2_000_000);
+fn put(workbench: &mut Workbench, text: &str) {
+    workbench.input(WorkbenchInput::Text { machine: "node1".into(), text: text.to_owned() });
+    workbench.advance(2_000_000);
 }
 
 #[test]
 fn strings_are_typed_as_names_labels_and_lines() {
     let strings = include_str!("../../fuzz/src/lessons/strings.jsonl");
     let config = lab::LabConfig::with_names(1, ["node1"]);
-    let mut desk = Desk::new(lab::LabConfig { release: api::Release::NEWEST, ..config });
-    put(&mut desk, "docker swarm init --advertise-addr 192.168.0.13\n");
-    let start = desk.clone();
+    let mut workbench = Workbench::new(lab::LabConfig { release: api::Release::NEWEST, ..config });
+    put(&mut workbench, "docker swarm init --advertise-addr 192.168.0.13\n");
+    let start = workbench.clone();
     let mut typed = 0;
     for (number, line) in strings.lines().enumerate() {
         // Lone surrogates are text in a browser only.
@@ -29,15 +29,15 @@ fn strings_are_typed_as_names_labels_and_lines() {
         let whole = text.repeat(times);
         let quoted = format!("'{}'", whole.replace('\'', r"'\''"));
         if number % 40 == 0 {
-            desk = start.clone();
+            workbench = start.clone();
         }
-        put(&mut desk, &format!("echo {quoted}\n"));
+        put(&mut workbench, &format!("echo {quoted}\n"));
         put(
-            &mut desk,
+            &mut workbench,
             &format!("docker service create -d --label {quoted} --name {quoted} nginx\n"),
         );
-        put(&mut desk, &whole);
-        desk.input(DeskInput::Interrupt { machine: "node1".into() });
+        put(&mut workbench, &whole);
+        workbench.input(WorkbenchInput::Interrupt { machine: "node1".into() });
         typed += 1;
     }
     assert!(typed > 200, "only {typed} strings");
@@ -49,7 +49,7 @@ fn lessons_open_or_are_refused() {
         let text = String::from_utf8_lossy(&fs::read(&path).unwrap()).into_owned();
         let name = path.file_name().unwrap().to_string_lossy().into_owned();
         match Lesson::parse(&name, &text) {
-            Ok(lesson) => drop(ready_desk(&lesson, 1)),
+            Ok(lesson) => drop(ready_workbench(&lesson, 1)),
             Err(findings) => assert!(findings.iter().all(|f| f.place.line > 0), "{findings:?}"),
         }
     }

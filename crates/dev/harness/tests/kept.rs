@@ -130,9 +130,9 @@ fn lesson(work: &Work) -> Result<Lesson, String> {
 /// The file opens whole and at its learner's step, and the link finds its lesson.
 fn opens(kept: &Kept) -> Result<(), String> {
     lesson(&kept.link)?;
-    let Played { mut desk, mut player, .. } = play(&kept.file, &lesson(&kept.file)?, kept)?;
-    for owned in kept.file.owed(&desk, &player) {
-        owned.restore(&mut desk, Some(&mut player));
+    let Played { mut workbench, mut player, .. } = play(&kept.file, &lesson(&kept.file)?, kept)?;
+    for owned in kept.file.owed(&workbench, &player) {
+        owned.restore(&mut workbench, Some(&mut player));
     }
     if player.current() < kept.reached {
         return Err(format!("it opens after {} steps of {}", player.current(), kept.reached));
@@ -144,11 +144,11 @@ fn opens(kept: &Kept) -> Result<(), String> {
 fn is_saved_again(work: &Work, kept: &Kept) -> Result<(), String> {
     let lesson = lesson(work)?;
     let played = play(work, &lesson, kept)?;
-    let (now, seen) = (played.desk.now().0, seen(&played.desk));
-    let saved = Work::new(&work.lesson, work.head.clone(), played.acts, now, seen);
+    let (now, seen) = (played.workbench.now().0, seen(&played.workbench));
+    let saved = Work::new(&work.lesson, work.head.clone(), played.inputs, now, seen);
     let saved = Work::from_text(&saved.to_text()).map_err(|error| error.to_string())?;
     let again = play(&saved, &lesson, kept).map_err(|lines| format!("saved again:\n{lines}"))?;
-    if again.acts == saved.acts {
+    if again.inputs == saved.inputs {
         Ok(())
     } else {
         Err("saved again, it changes when replayed".to_owned())

@@ -1,6 +1,6 @@
-//! Works of form 1 are played again by the clock, so a changed duration must be declared.
+//! Works of format 1 are played again by the clock, so a changed duration must be declared.
 
-use terminal::{Desk, DeskInput};
+use terminal::{Workbench, WorkbenchInput};
 
 /// Lines that meet the durations of engine, builder, registry, programs, raft and agents, each with
 /// the microseconds that it took in the first release.
@@ -43,15 +43,16 @@ const HISTORY: &[(&str, u64)] = &[
 #[test]
 fn durations_are_those_of_the_first_release() {
     assert!(lab::first_pace(), "FIRST_PACE is false, so this test has done its work: delete it");
-    let mut desk = Desk::new(lab::LabConfig::with_names(1, ["node1", "node2", "node3"]));
+    let mut workbench = Workbench::new(lab::LabConfig::with_names(1, ["node1", "node2", "node3"]));
     let mut changed = Vec::new();
     for (line, before) in HISTORY {
-        let start = desk.now().0;
-        desk.input(DeskInput::Line { machine: "node1".to_owned(), line: (*line).to_owned() });
-        while desk.busy("node1") && desk.step(api::Timestamp(start + 600_000_000)) {}
-        let exit = desk.take_lines().last().map(|line| line.exit);
+        let start = workbench.now().0;
+        workbench
+            .input(WorkbenchInput::Line { machine: "node1".to_owned(), line: (*line).to_owned() });
+        while workbench.busy("node1") && workbench.step(api::Timestamp(start + 600_000_000)) {}
+        let exit = workbench.take_lines().last().map(|line| line.exit);
         assert_eq!(exit, Some(i32::from(line.ends_with("false"))), "{line}");
-        let took = desk.now().0 - start;
+        let took = workbench.now().0 - start;
         if took != *before {
             changed.push(format!("{line}: {took} µs, not {before}"));
         }

@@ -22,7 +22,7 @@ fn archived(path: &str) -> Work {
 fn replayed(text: &str) -> u64 {
     let work = Work::from_text(text).unwrap();
     let lesson = lesson_of(&work, &|name| course::text(name).map(str::to_owned)).unwrap();
-    seen(&replay(&work, &lesson, &mut |_, _| {}).unwrap().desk)
+    seen(&replay(&work, &lesson, &mut |_, _| {}).unwrap().workbench)
 }
 
 /// Upgrades a work, and gives its terminals, which must differ without each of these quirks.

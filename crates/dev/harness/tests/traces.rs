@@ -4,25 +4,25 @@
 
 use api::SECOND_US;
 use lab::tracing::{
-    Cause, Detail, MOST_WATCHED, Network, Occasion, Party, Place, RequestTrace, Seen, Station,
+    Cause, Detail, FailureSite, MAX_WATCHED, Network, Occasion, Party, RequestTrace, Seen, Station,
 };
 use lab::{Fault, Lab, Machine, Origin};
 use lesson::story::Story;
 use lesson::work::Head;
-use locale::Tongue;
+use locale::Language;
 use sim::Stream;
-use terminal::{Desk, DeskInput, FinishedLine};
+use terminal::{FinishedLine, Workbench, WorkbenchInput};
 
-fn swarm(seed: u64, machines: u32) -> Desk {
-    lesson::ready_desk(&Head::free(seed, (1, machines), api::Release::NEWEST).free_lab(), seed)
+fn swarm(seed: u64, machines: u32) -> Workbench {
+    lesson::ready_workbench(&Head::free(seed, (1, machines), api::Release::NEWEST).free_lab(), seed)
 }
 
-fn run(desk: &mut Desk, line: &str) -> FinishedLine {
-    desk.input(DeskInput::Line { machine: "node1".into(), line: line.into() });
-    while desk.busy("node1") {
-        desk.advance(SECOND_US / 20);
+fn run(workbench: &mut Workbench, line: &str) -> FinishedLine {
+    workbench.input(WorkbenchInput::Line { machine: "node1".into(), line: line.into() });
+    while workbench.busy("node1") {
+        workbench.advance(SECOND_US / 20);
     }
-    desk.take_lines().pop().unwrap()
+    workbench.take_lines().pop().unwrap()
 }
 
 fn one_of<T: Clone>(random: &mut Stream, choices: &[T]) -> T {
@@ -30,9 +30,9 @@ fn one_of<T: Clone>(random: &mut Stream, choices: &[T]) -> T {
 }
 
 /// A proxy on port 80, the services `s1` to `s3` on the ports after it, and the container `tool`.
-fn random_cluster(seed: u64, machines: u32, random: &mut Stream) -> Desk {
-    let mut desk = swarm(seed, machines);
-    run(&mut desk, "for n in a b; do docker network create -d overlay --attachable $n; done");
+fn random_cluster(seed: u64, machines: u32, random: &mut Stream) -> Workbench {
+    let mut workbench = swarm(seed, machines);
+    run(&mut workbench, "for n in a b; do docker network create -d overlay --attachable $n; done");
     for number in 1..=3 {
         let networks = one_of(random, &["--network a", "--network b", "--network a --network b"]);
         let mode = one_of(random, &["ingress", "ingress", "host", "host --endpoint-mode dnsrr"]);
@@ -41,16 +41,16 @@ fn random_cluster(seed: u64, machines: u32, random: &mut Stream) -> Desk {
             "docker service create -d --name s{number} --replicas {replicas} {networks} \
              -p published=8{number},target={target},mode={mode} traefik/whoami"
         );
-        assert_eq!(run(&mut desk, &line).exit, 0, "{line}");
+        assert_eq!(run(&mut workbench, &line).exit, 0, "{line}");
     }
     run(
-        &mut desk,
+        &mut workbench,
         "echo 'server { resolver 127.0.0.11; location / { proxy_pass http://$host; } }' \
          | docker config create rules -; docker service create -d --name proxy --network a \
          -p 80:80 --config src=rules,target=/etc/nginx/conf.d/default.conf nginx; \
          docker run -d --name tool --network a nginx; sleep 12",
     );
-    desk
+    workbench
 }
 
 fn random_fault(random: &mut Stream, machines: u32) -> Fault {
@@ -161,7 +161,9 @@ fn assert_hops_have_networks(labs: [&Lab; 2], trace: &RequestTrace) {
 /// A request is lost on its way only by a fault that was really made.
 fn assert_loss_has_fault(trace: &RequestTrace, faults: &[Fault]) {
     let failure = trace.culprit().and_then(|culprit| culprit.failure.as_ref());
-    let Some(failure) = failure.filter(|failure| failure.place == Place::OnTheWay) else { return };
+    let Some(failure) = failure.filter(|failure| failure.place == FailureSite::OnTheWay) else {
+        return;
+    };
     let name = |Machine(number)| format!("node{}", number + 1);
     let explains = |fault: &Fault| match (&failure.cause, fault) {
         (Cause::MachineOff(machine), Fault::PowerOff(own))
@@ -182,25 +184,26 @@ fn traces_are_true_in_random_clusters_under_faults() {
     for seed in test_support::sweep::sample(8, 0..120) {
         let random = &mut Stream::new(seed, "traces");
         let machines = one_of(random, &[2, 3, 4]);
-        let (mut desk, mut faults) = (random_cluster(seed, machines, random), Vec::new());
+        let (mut workbench, mut faults) = (random_cluster(seed, machines, random), Vec::new());
         for turn in 1..=40 {
             if turn % 11 == 0 {
                 let fault = random_fault(random, machines);
-                desk.input(DeskInput::Fault(fault.clone()));
+                workbench.input(WorkbenchInput::Fault(fault.clone()));
                 faults.push(fault);
             }
-            let before = desk.lab().clone();
-            let line = run(&mut desk, &random_request(random, machines));
-            let trace = desk.last_request("node1").unwrap_or_else(|| panic!("{seed}: {line:?}"));
-            assert_agrees_with_client(trace, trace.seen(desk.now()), &line);
-            assert_hops_have_networks([&before, desk.lab()], trace);
+            let before = workbench.lab().clone();
+            let line = run(&mut workbench, &random_request(random, machines));
+            let trace =
+                workbench.last_request("node1").unwrap_or_else(|| panic!("{seed}: {line:?}"));
+            assert_agrees_with_client(trace, trace.seen(workbench.now()), &line);
+            assert_hops_have_networks([&before, workbench.lab()], trace);
             assert_loss_has_fault(trace, &faults);
             let kind =
                 trace.cause().map(std::mem::discriminant).filter(|kind| !causes.contains(kind));
             causes.extend(kind);
 
-            let [open, secret] =
-                [false, true].map(|hides| Story::of(desk.lab(), trace, hides, Tongue::English));
+            let [open, secret] = [false, true]
+                .map(|hides| Story::of(workbench.lab(), trace, hides, Language::English));
             let has_failed = open.seen.is_failure();
             assert_eq!(
                 open.steps.iter().any(|step| step.fate.is_failure()),
@@ -208,7 +211,7 @@ fn traces_are_true_in_random_clusters_under_faults() {
                 "{open:#?}"
             );
             assert_eq!(secret.steps.is_empty(), has_failed);
-            assert!(secret.proof.is_none() && secret.missed.is_none());
+            assert!(secret.check_command.is_none() && secret.missed.is_none());
         }
     }
     assert!(causes.len() >= 3, "the clusters fail in only {} ways", causes.len());
@@ -218,7 +221,7 @@ fn traces_are_true_in_random_clusters_under_faults() {
 fn watching_changes_no_outcome_and_keeps_a_bounded_number() {
     let mut plain = random_cluster(1, 3, &mut Stream::new(1, "traces")).lab().clone();
     let mut watched = plain.clone();
-    for port in (80..84).cycle().take(MOST_WATCHED + 20) {
+    for port in (80..84).cycle().take(MAX_WATCHED + 20) {
         plain.request(Origin::Outside, "node2", port, "/");
         let id = watched.request(Origin::Outside, "node2", port, "/");
         watched.watch_request(id, Occasion::Map(watched.now()));
@@ -230,12 +233,12 @@ fn watching_changes_no_outcome_and_keeps_a_bounded_number() {
         (replies.collect::<Vec<_>>(), lab.digest())
     });
     assert_eq!(ends[0], ends[1]);
-    assert_eq!([plain, watched].map(|lab| lab.watched_requests().count()), [0, MOST_WATCHED]);
+    assert_eq!([plain, watched].map(|lab| lab.watched_requests().count()), [0, MAX_WATCHED]);
 }
 
 #[test]
 fn nothing_in_the_background_is_watched() {
-    let mut desk = swarm(1, 2);
+    let mut workbench = swarm(1, 2);
     for line in [
         "docker run -d --name web -p 80:80 nginx",
         "docker run -d --name tool --health-cmd 'curl node1/health' --health-interval 20s nginx",
@@ -244,41 +247,41 @@ fn nothing_in_the_background_is_watched() {
         "(sleep 5; curl -s node1/job; docker exec tool curl -s node1/inner) &",
         "sleep 65",
     ] {
-        run(&mut desk, line);
+        run(&mut workbench, line);
     }
-    let log = run(&mut desk, "docker logs web").screen;
+    let log = run(&mut workbench, "docker logs web").screen;
     for path in ["/health", "/loop", "/cron", "/exec", "/job", "/inner"] {
         assert!(log.contains(path), "{path}: {log}");
     }
-    assert_eq!(desk.lab().watched_requests().count(), 0);
-    run(&mut desk, "ssh node2 curl node1; docker run --rm alpine wget -qO- node1");
-    assert_eq!(desk.lab().watched_requests().count(), 2);
+    assert_eq!(workbench.lab().watched_requests().count(), 0);
+    run(&mut workbench, "ssh node2 curl node1; docker run --rm alpine wget -qO- node1");
+    assert_eq!(workbench.lab().watched_requests().count(), 2);
 }
 
 #[test]
 fn a_line_that_has_cleared_the_screen_still_has_its_requests() {
-    let mut desk = swarm(1, 1);
-    run(&mut desk, "docker run -d --name web -p 80:80 nginx");
+    let mut workbench = swarm(1, 1);
+    run(&mut workbench, "docker run -d --name web -p 80:80 nginx");
     for request in ["curl node1", "curl -so /dev/null node1", "docker exec web curl -s node1"] {
-        run(&mut desk, &format!("clear; {request}"));
-        assert!(desk.last_request("node1").is_some(), "{request}");
+        run(&mut workbench, &format!("clear; {request}"));
+        assert!(workbench.last_request("node1").is_some(), "{request}");
     }
-    run(&mut desk, "clear");
-    assert!(desk.terminal("node1").unwrap().blocks.is_empty());
-    assert!(desk.last_request("node1").is_none());
+    run(&mut workbench, "clear");
+    assert!(workbench.terminal("node1").unwrap().blocks.is_empty());
+    assert!(workbench.last_request("node1").is_none());
 }
 
 #[test]
 fn a_compose_project_is_traced_over_its_bridge() {
-    let mut desk = swarm(1, 1);
+    let mut workbench = swarm(1, 1);
     run(
-        &mut desk,
+        &mut workbench,
         "echo 'services: {redis: {image: redis}, vote: {ports: [\"80:80\"], \
          image: dockersamples/examplevotingapp_vote}}' > compose.yml; \
          docker compose -p loja up -d; sleep 3; curl -d vote=a localhost",
     );
-    let trace = desk.last_request("node1").unwrap();
-    assert_hops_have_networks([desk.lab(); 2], trace);
+    let trace = workbench.last_request("node1").unwrap();
+    assert_hops_have_networks([workbench.lab(); 2], trace);
     let [leg] = trace.calls[0].legs.as_slice() else { panic!("{trace:#?}") };
     assert_eq!(leg.network, Network::Docker("loja_default".into()));
     assert_eq!(leg.to.party().unwrap().name, "loja-redis-1");
@@ -286,11 +289,11 @@ fn a_compose_project_is_traced_over_its_bridge() {
 
 #[test]
 fn a_name_that_nginx_cannot_resolve_has_its_cause() {
-    let mut desk = random_cluster(1, 2, &mut Stream::new(1, "traces"));
-    run(&mut desk, "docker service create -q --name apart --network b traefik/whoami");
-    run(&mut desk, "curl -H 'Host: apart' node1");
-    let trace = desk.last_request("node1").unwrap();
-    assert_eq!(trace.seen(desk.now()), Seen::Status(502));
+    let mut workbench = random_cluster(1, 2, &mut Stream::new(1, "traces"));
+    run(&mut workbench, "docker service create -q --name apart --network b traefik/whoami");
+    run(&mut workbench, "curl -H 'Host: apart' node1");
+    let trace = workbench.last_request("node1").unwrap();
+    assert_eq!(trace.seen(workbench.now()), Seen::Status(502));
     assert!(
         matches!(trace.cause(), Some(Cause::NoCommonNetwork(party)) if party.name == "apart.1")
     );
@@ -298,12 +301,12 @@ fn a_name_that_nginx_cannot_resolve_has_its_cause() {
 
 #[test]
 fn the_trace_says_why_a_request_dies_on_or_outside_the_ingress_network() {
-    let mut desk = swarm(1, 2);
-    run(&mut desk, "echo y | docker network rm ingress; sleep 5");
-    run(&mut desk, "docker network create -d overlay --ingress portaria");
+    let mut workbench = swarm(1, 2);
+    run(&mut workbench, "echo y | docker network rm ingress; sleep 5");
+    run(&mut workbench, "docker network create -d overlay --ingress portaria");
     let create = "docker service create -q --constraint node.role==manager";
-    run(&mut desk, &format!("for n in 1 2; do {create} --name s$n -p 8$n:80 nginx; done"));
-    run(&mut desk, "one=$(docker ps -qf name=s1); two=$(docker ps -qf name=s2)");
+    run(&mut workbench, &format!("for n in 1 2; do {create} --name s$n -p 8$n:80 nginx; done"));
+    run(&mut workbench, "one=$(docker ps -qf name=s1); two=$(docker ps -qf name=s2)");
     let address = "$(docker inspect -f '{{.NetworkSettings.Networks.portaria.IPAddress}}' $two)";
     let to_task = format!("docker exec $one curl -s -m 1 {address}");
     let ingress = || "portaria".to_owned();
@@ -311,10 +314,10 @@ fn the_trace_says_why_a_request_dies_on_or_outside_the_ingress_network() {
         (to_task.as_str(), 28, Detail::OverIngress(ingress())),
         ("curl -s node2:81", 7, Detail::OutsideIngress(ingress())),
     ] {
-        assert_eq!(run(&mut desk, line).exit, exit, "{line}");
-        let trace = desk.last_request("node1").unwrap();
+        assert_eq!(run(&mut workbench, line).exit, exit, "{line}");
+        let trace = workbench.last_request("node1").unwrap();
         assert_eq!(trace.detail, Some(detail), "{trace:#?}");
-        let story = Story::of(desk.lab(), trace, false, Tongue::English);
+        let story = Story::of(workbench.lab(), trace, false, Language::English);
         assert!(format!("{story:?}").contains("the network portaria"), "{story:#?}");
     }
 }

@@ -69,7 +69,8 @@ fn start(seed: u64) -> Lab {
     lab
 }
 
-/// Saved and loaded, in the form of a desk's save: another form's code takes minutes to compile.
+/// Saved and loaded, in the form of a workbench's save: another form's code takes minutes to
+/// compile.
 fn reload(lab: &Lab) -> Lab {
     postcard::from_bytes(&postcard::to_vec(lab).unwrap()).unwrap()
 }

@@ -5,7 +5,7 @@ use std::{env, fs};
 
 use anyhow::{Context, Result, bail, ensure};
 use course::pages::INDEX;
-use locale::Tongue;
+use locale::Language;
 use xtask::common::{root, say};
 use xtask::page::{ONE_FILE, bundle, scratch};
 use xtask::{flags, offline};
@@ -13,17 +13,17 @@ use xtask::{flags, offline};
 use crate::recipe::Published;
 use crate::{articles, one_file, xz};
 
-/// The attribute of the document that tells `size` how many parts the worst opening needs.
-const OPENING_PARTS: &str = "data-opening-parts=\"";
+/// The attribute of the document that tells `size` how many chunks the worst opening needs.
+const OPENING_CHUNKS: &str = "data-opening-parts=\"";
 
 /// `cargo xtask dist`
 pub(crate) fn command(flags: flags::Dist) -> Result<()> {
     let here = env::current_dir()?;
     let mut out = flags.out.map_or_else(|| root().join("dist"), |folder| here.join(folder));
-    let tongues = match flags.lang {
-        None => Tongue::ALL.to_vec(),
+    let languages = match flags.lang {
+        None => Language::ALL.to_vec(),
         Some(_) if !flags.single_file => bail!("`--lang` goes with `--single-file`"),
-        Some(tag) => vec![Tongue::known(&tag).with_context(|| format!("no language {tag}"))?],
+        Some(tag) => vec![Language::known(&tag).with_context(|| format!("no language {tag}"))?],
     };
     if out.join("Cargo.toml").exists() {
         bail!("{} holds sources, which the page would replace: name another folder", out.display());
@@ -38,7 +38,7 @@ pub(crate) fn command(flags: flags::Dist) -> Result<()> {
         let folder = flags.from.map_or_else(build_scratch, Ok)?;
         fs::create_dir_all(&out)?;
         out.push(ONE_FILE);
-        fs::write(&out, one_file::pack(&folder, &tongues)?)?;
+        fs::write(&out, one_file::pack(&folder, &languages)?)?;
     } else {
         build(&out, address.as_deref())?;
     }
@@ -70,7 +70,7 @@ fn build(out: &Path, address: Option<&str>) -> Result<()> {
     say("building the page; many minutes the first time, and a few when no code has changed");
     let recipe = Published::new()?;
     let simulator = bundle(&recipe, &root().join(INDEX), out)?;
-    mark_as_published(out, recipe.opening_parts.get())?;
+    mark_as_published(out, recipe.opening_chunks.get())?;
     // GitHub Pages would make HTML of the lessons otherwise, where it publishes a branch.
     fs::write(out.join(".nojekyll"), "")?;
     articles::write(out, &simulator.context("index.html names no simulator")?, address)?;
@@ -79,15 +79,15 @@ fn build(out: &Path, address: Option<&str>) -> Result<()> {
 }
 
 /// A browser keeps only a page that has `data-published` (`web/keeping.js`).
-fn mark_as_published(out: &Path, opening_parts: usize) -> Result<()> {
+fn mark_as_published(out: &Path, opening_chunks: usize) -> Result<()> {
     const BEFORE: &str = "data-languages=";
-    let marks = format!("data-published {OPENING_PARTS}{opening_parts}\" {BEFORE}");
+    let marks = format!("data-published {OPENING_CHUNKS}{opening_chunks}\" {BEFORE}");
     let document = fs::read_to_string(out.join(INDEX))?.replacen(BEFORE, &marks, 1);
     Ok(fs::write(out.join(INDEX), document)?)
 }
 
-/// How many of the simulator's parts the worst opening of a published page needs.
-pub(crate) fn opening_parts(folder: &Path) -> Result<usize> {
+/// How many of the simulator's chunks the worst opening of a published page needs.
+pub(crate) fn opening_chunks(folder: &Path) -> Result<usize> {
     let document = fs::read_to_string(folder.join(INDEX))?;
-    Ok(one_file::between(&document, OPENING_PARTS, "\"")?.parse()?)
+    Ok(one_file::between(&document, OPENING_CHUNKS, "\"")?.parse()?)
 }

@@ -1,4 +1,4 @@
-//! The chores that need the published page: `dist`, `size`, `figures`, `film` and `walk`.
+//! The commands that need the published page: `dist`, `size`, `figures`, `film` and `walk`.
 //!
 //! `cargo xtask` passes them on to this program, so that a plain `serve` waits for no splitter and
 //! no compressor to compile.
@@ -23,12 +23,12 @@ use anyhow::{Result, bail};
 use xtask::flags::{Xtask, XtaskCmd};
 
 fn main() -> ExitCode {
-    xtask::common::exit_code(chore(Xtask::from_env_or_exit().subcommand))
+    xtask::common::exit_code(subcommand(Xtask::from_env_or_exit().subcommand))
 }
 
 #[expect(clippy::wildcard_enum_match_arm, reason = "all other chores are those of `xtask`")]
-fn chore(chore: XtaskCmd) -> Result<()> {
-    match chore {
+fn subcommand(subcommand: XtaskCmd) -> Result<()> {
+    match subcommand {
         XtaskCmd::Dist(flags) => dist::command(flags),
         XtaskCmd::Size(flags) => size::command(flags),
         XtaskCmd::Figures(_) => figures::figures(),

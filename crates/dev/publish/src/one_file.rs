@@ -15,7 +15,7 @@ use base64::Engine;
 use base64::engine::general_purpose::STANDARD;
 use flate2::Compression;
 use flate2::write::GzEncoder;
-use locale::Tongue;
+use locale::Language;
 use serde_json::Value;
 use sha2::{Digest, Sha256};
 
@@ -25,12 +25,12 @@ use xtask::page::{LATER, LESSON_FILES, ONE_FILE};
 
 /// Writes the document beside the page in `folder`, which puts a teacher's course into it.
 pub(crate) fn write(folder: &Path) -> Result<()> {
-    fs::write(folder.join(ONE_FILE), pack(folder, Tongue::ALL)?)
+    fs::write(folder.join(ONE_FILE), pack(folder, Language::ALL)?)
         .context("cannot write the one-file edition")
 }
 
 /// Makes one document of the page in `folder`, which speaks these languages.
-pub(crate) fn pack(folder: &Path, tongues: &[Tongue]) -> Result<String> {
+pub(crate) fn pack(folder: &Path, languages: &[Language]) -> Result<String> {
     let index = course::pages::bare(&read(folder, "index.html")?);
     let style = read(folder, &between(&index, "<link rel=\"stylesheet\" href=\"./", "\"")?)?;
     let own = between(&index, "<style>", "</style>")?;
@@ -48,7 +48,7 @@ pub(crate) fn pack(folder: &Path, tongues: &[Tongue]) -> Result<String> {
     );
 
     let mut script = [
-        &inside(folder, tongues)?,
+        &inside(folder, languages)?,
         &format!("const WORKER = {worker};\n"),
         &fs::read_to_string(root().join("web/one_file.js"))?,
         &change(&bindings, "export { initSync, __wbg_init as default };", "")?,
@@ -85,7 +85,7 @@ pub(crate) fn pack(folder: &Path, tongues: &[Tongue]) -> Result<String> {
     // by name only: whoever preloads would ask for the file
     let page = change(&page, "<link rel=\"preload\"", "<link rel=\"alternate\"")?;
     let page = change(&page, "<html ", "<html data-offline ")?;
-    let tags: Vec<&str> = tongues.iter().map(|tongue| tongue.tag()).collect();
+    let tags: Vec<&str> = languages.iter().map(|language| language.tag()).collect();
     let all = between(&page, "data-languages=\"", "\"")?;
     let page = change(&page, &format!("=\"{all}\""), &format!("=\"{}\"", tags.join(" ")))?;
     let old = between(&page, "http-equiv=\"Content-Security-Policy\" content=\"", "\"")?;
@@ -99,7 +99,7 @@ fn read(folder: &Path, name: &str) -> Result<String> {
 }
 
 /// The programs, the catalogues, the lessons and their former texts, as an object by name.
-fn inside(folder: &Path, tongues: &[Tongue]) -> Result<String> {
+fn inside(folder: &Path, languages: &[Language]) -> Result<String> {
     let mut text = String::from("const INSIDE = {\n");
     let lessons = LESSON_FILES.map(|ending| ("lessons/", ending)).into_iter();
     let lessons = lessons.chain([("lessons/edicoes/", ".md")]);
@@ -109,7 +109,7 @@ fn inside(folder: &Path, tongues: &[Tongue]) -> Result<String> {
             names.push(entry?.file_name().to_string_lossy().into_owned());
         }
         names.sort();
-        names.retain(|name| tongues.iter().any(|it| needs(*it, &[prefix, name].concat())));
+        names.retain(|name| languages.iter().any(|it| needs(*it, &[prefix, name].concat())));
         for name in names.iter().filter(|name| name.ends_with(ending)) {
             let mut packed = GzEncoder::new(Vec::new(), Compression::best());
             packed.write_all(&fs::read(folder.join(prefix).join(name))?)?;
@@ -188,7 +188,7 @@ mod tests {
         for (name, text) in PAGE {
             fs::write(folder.join(name), text).unwrap();
         }
-        let page = pack(&folder, &[Tongue::Spanish]).unwrap();
+        let page = pack(&folder, &[Language::Spanish]).unwrap();
         fs::remove_dir_all(&folder).unwrap();
         let read = as_parsed(&page);
         for (begin, end) in [("<style>", "</style>"), ("<script type=\"module\">", "</script>")] {
@@ -204,7 +204,7 @@ mod tests {
     fn the_page_names_every_language() {
         let page = fs::read_to_string(root().join("index.html")).unwrap();
         let named = between(&page, "data-languages=\"", "\"").unwrap();
-        assert!(named.split(' ').eq(Tongue::ALL.iter().map(|tongue| tongue.tag())));
+        assert!(named.split(' ').eq(Language::ALL.iter().map(|language| language.tag())));
     }
 
     #[test]

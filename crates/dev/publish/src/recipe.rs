@@ -1,4 +1,4 @@
-//! How the published files are made: as small as they can be, and both programs in parts.
+//! How the published files are made: as small as they can be, and both programs in chunks.
 //!
 //! The compiler is told to leave this machine's folders out of a program, so the same source gives
 //! the same page anywhere.
@@ -10,7 +10,7 @@ use std::{env, fs};
 
 use anyhow::{Result, bail};
 use xtask::common::{WASM, cargo, find, root, run, say, target_dir};
-use xtask::page::{Mark, Names, Parts, Program, Recipe};
+use xtask::page::{Chunks, Mark, Names, Program, Recipe};
 use xtask::setup::{self, PageTools};
 
 use crate::{imports, slim, split, xz};
@@ -19,15 +19,15 @@ use crate::{imports, slim, split, xz};
 pub(crate) struct Published {
     tools: PageTools,
     unpacker: xz::Starter,
-    /// How many of the simulator's parts the worst opening needs, once it has been cut.
-    pub(crate) opening_parts: Cell<usize>,
+    /// How many of the simulator's chunks the worst opening needs, once it has been cut.
+    pub(crate) opening_chunks: Cell<usize>,
 }
 
 impl Published {
     pub(crate) fn new() -> Result<Self> {
         let tools = setup::page()?;
         let unpacker = xz::Starter::of(&unpacker(&tools)?)?;
-        Ok(Self { tools, unpacker, opening_parts: Cell::new(1) })
+        Ok(Self { tools, unpacker, opening_chunks: Cell::new(1) })
     }
 
     fn compile(&self, index: &Path, mark: &Mark<'_>, profile: &str) -> Result<()> {
@@ -78,12 +78,12 @@ impl Recipe for Published {
         slim::style(source)
     }
 
-    fn page_parts(&self, program: &Program) -> Result<Parts> {
+    fn page_chunks(&self, program: &Program) -> Result<Chunks> {
         let modules = packed(&split::split_deferred(&program.linked, &program.wasm)?)?;
-        Ok(Parts { script: waiting(&self.script(&program.script), "deferred")?, modules })
+        Ok(Chunks { script: waiting(&self.script(&program.script), "deferred")?, modules })
     }
 
-    fn simulator_parts(&self, simulator: &Program, page: &Path) -> Result<Parts> {
+    fn simulator_chunks(&self, simulator: &Program, page: &Path) -> Result<Chunks> {
         let openings = if find("node").is_some() {
             let folder = target_dir().join("openings");
             split::profile::play_openings(&simulator.wasm, &simulator.script, &folder, page)?
@@ -91,10 +91,10 @@ impl Recipe for Published {
             say("no node: the first answer will wait for the whole simulator");
             Vec::new()
         };
-        let parts = split::split(&simulator.linked, &simulator.wasm, &openings)?;
-        self.opening_parts.set(parts.for_openings);
+        let chunks = split::split(&simulator.linked, &simulator.wasm, &openings)?;
+        self.opening_chunks.set(chunks.for_openings);
         let script = waiting(&slim::lines(&simulator.script), "host")?;
-        Ok(Parts { script, modules: packed(&parts.modules)? })
+        Ok(Chunks { script, modules: packed(&chunks.modules)? })
     }
 }
 
@@ -102,7 +102,7 @@ fn packed(modules: &[Vec<u8>]) -> Result<Vec<Vec<u8>>> {
     modules.iter().map(|module| xz::pack(module)).collect()
 }
 
-/// A program's script, which also gives its first part a way to wait for the later ones: the
+/// A program's script, which also gives its first chunk a way to wait for the later ones: the
 /// `wait` of the global object `host`.
 fn waiting(script: &str, host: &str) -> Result<String> {
     const IMPORTS: &str = "const imports = __wbg_get_imports();";

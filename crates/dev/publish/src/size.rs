@@ -10,7 +10,7 @@ use anyhow::{Context, Result, bail, ensure};
 use course::pages;
 use flate2::Compression;
 use flate2::write::GzEncoder;
-use locale::Tongue;
+use locale::Language;
 use xtask::{flags, languages, page, texts};
 
 use crate::{dist, xz};
@@ -22,7 +22,7 @@ enum Stage {
     Prompt,
     /// The first lesson answers a command.
     FirstLesson,
-    /// Every lesson, night and error does.
+    /// Every lesson, incident and error does.
     WorstOpening,
     /// Both programs are whole.
     Whole,
@@ -88,7 +88,7 @@ fn bytes_until(stage: Stage, weights: &[Weight]) -> usize {
 
 /// The document and the files that it names, and the service worker.
 fn programs(folder: &Path) -> Result<Vec<Weight>> {
-    let opening_parts = dist::opening_parts(folder)
+    let opening_chunks = dist::opening_chunks(folder)
         .with_context(|| format!("there is no published page in {}", folder.display()))?;
     let mut weights = vec![
         weigh(folder, pages::INDEX, Stage::Prompt)?,
@@ -99,8 +99,8 @@ fn programs(folder: &Path) -> Result<Vec<Weight>> {
         if page::named(&name).is_none() {
             continue;
         }
-        let stage = stage_of(&name, opening_parts);
-        if page::part_number(&name).is_none()
+        let stage = stage_of(&name, opening_chunks);
+        if page::chunk_number(&name).is_none()
             && name.ends_with(".wasm")
             && let Some(key) = texts::later_key_in(&xz::unpack(&fs::read(folder.join(&name))?)?)?
         {
@@ -111,10 +111,10 @@ fn programs(folder: &Path) -> Result<Vec<Weight>> {
     Ok(weights)
 }
 
-fn stage_of(name: &str, opening_parts: usize) -> Stage {
-    match page::part_number(name) {
+fn stage_of(name: &str, opening_chunks: usize) -> Stage {
+    match page::chunk_number(name) {
         Some(0) => Stage::FirstLesson,
-        Some(number) if number < opening_parts => Stage::WorstOpening,
+        Some(number) if number < opening_chunks => Stage::WorstOpening,
         Some(_) => Stage::Whole,
         None if name.starts_with(page::DEFERRED) => Stage::Whole,
         None if OF_THE_WORKER.iter().any(|begin| name.starts_with(begin)) => Stage::FirstLesson,
@@ -126,14 +126,14 @@ fn stage_of(name: &str, opening_parts: usize) -> Stage {
 /// catalogue that explains its failing command.
 fn heaviest_texts(folder: &Path) -> Result<Vec<Weight>> {
     let mut languages = Vec::new();
-    for tongue in Tongue::ALL {
-        let mut weights = vec![weigh(folder, &locale::later_file(*tongue), Stage::WorstOpening)?];
-        for name in languages::of_a_start(*tongue) {
+    for language in Language::ALL {
+        let mut weights = vec![weigh(folder, &locale::later_file(*language), Stage::WorstOpening)?];
+        for name in languages::of_a_start(*language) {
             weights.push(weigh(folder, &name, Stage::Prompt)?);
         }
         let mut lessons = Vec::new();
-        for lesson in course::listed().iter().filter(|lesson| lesson.tongues.contains(tongue)) {
-            let name = format!("lessons/{}", tongue.file(&lesson.file));
+        for lesson in course::listed().iter().filter(|lesson| lesson.languages.contains(language)) {
+            let name = format!("lessons/{}", language.file(&lesson.file));
             lessons.push(weigh(folder, &name, Stage::WorstOpening)?);
         }
         weights.extend(lessons.into_iter().max_by_key(|lesson| lesson.bytes));

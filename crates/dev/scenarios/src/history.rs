@@ -8,7 +8,7 @@
 
 use api::SECOND_US;
 use lab::{Fault, LabConfig};
-use terminal::{Desk, DeskInput};
+use terminal::{Workbench, WorkbenchInput};
 
 /// What is done, in order.
 const HISTORY: [Act; 11] = [
@@ -52,8 +52,8 @@ pub struct Checkpoint {
 #[must_use]
 pub fn run() -> Vec<Checkpoint> {
     let config = LabConfig::with_names(20_220_305, ["node1", "node2", "node3"]);
-    let mut desk = Desk::new(LabConfig { release: api::Release::NEWEST, ..config });
-    HISTORY.iter().map(|act| play(&mut desk, act)).collect()
+    let mut workbench = Workbench::new(LabConfig { release: api::Release::NEWEST, ..config });
+    HISTORY.iter().map(|act| play(&mut workbench, act)).collect()
 }
 
 /// Labs compared by one digest each, beside the history.
@@ -73,39 +73,39 @@ fn digests_with(seeds: u64) -> String {
     run().into_iter().map(line).chain((1..=seeds).map(seed)).collect()
 }
 
-fn play(desk: &mut Desk, act: &Act) -> Checkpoint {
+fn play(workbench: &mut Workbench, act: &Act) -> Checkpoint {
     let name = match act {
         Act::Type(machine, line) => {
             let (machine, line) = ((*machine).to_owned(), (*line).to_owned());
             let name = format!("{machine}: {line}");
-            desk.input(DeskInput::Line { machine, line });
+            workbench.input(WorkbenchInput::Line { machine, line });
             // A command may wait for a whole election; an endless one is cut off.
             let mut left = 120;
-            while left > 0 && desk.any_busy() {
-                desk.advance(SECOND_US);
+            while left > 0 && workbench.any_busy() {
+                workbench.advance(SECOND_US);
                 left -= 1;
             }
             name
         }
         Act::Wait(seconds) => {
-            desk.advance(seconds * SECOND_US);
+            workbench.advance(seconds * SECOND_US);
             format!("wait {seconds} s")
         }
         Act::PowerOff(machine) => {
-            desk.input(DeskInput::Fault(Fault::PowerOff((*machine).to_owned())));
+            workbench.input(WorkbenchInput::Fault(Fault::PowerOff((*machine).to_owned())));
             format!("power off {machine}")
         }
         Act::PowerOn(machine) => {
-            desk.input(DeskInput::Fault(Fault::PowerOn((*machine).to_owned())));
+            workbench.input(WorkbenchInput::Fault(Fault::PowerOn((*machine).to_owned())));
             format!("power on {machine}")
         }
     };
-    let finished = desk.take_finished();
+    let finished = workbench.take_finished();
     Checkpoint {
         act: name,
         exits: finished.iter().map(|command| command.exit).collect(),
         printed: finished.iter().map(|command| command.screen.as_str()).collect(),
-        digest: sim::digest(desk),
+        digest: sim::digest(workbench),
     }
 }
 

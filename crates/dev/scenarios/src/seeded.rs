@@ -2,10 +2,10 @@
 
 use crate::selftest;
 use api::{ClusterSpec, Release};
-use terminal::Desk;
+use terminal::Workbench;
 
 pub struct SeededSwarm {
-    pub desk: Desk,
+    pub workbench: Workbench,
     pub managers: u32,
     pub spec: ClusterSpec,
     /// The seed's generator, behind the draws that made the swarm.
@@ -22,9 +22,9 @@ impl SeededSwarm {
             spec.snapshot_interval = 5 + draws.below(30);
             spec.log_entries_for_slow_followers = draws.below(8);
         }
-        let mut desk = Desk::new(lab::LabConfig { release, ..selftest::config(seed) });
-        selftest::form(desk.lab_mut(), managers, spec.clone());
-        Self { desk, managers, spec, draws }
+        let mut workbench = Workbench::new(lab::LabConfig { release, ..selftest::config(seed) });
+        selftest::form(workbench.lab_mut(), managers, spec.clone());
+        Self { workbench, managers, spec, draws }
     }
 }
 

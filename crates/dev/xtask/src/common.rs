@@ -1,6 +1,6 @@
-//! What every chore needs: where things are, how a command is run, how a step is announced.
+//! What every command needs: where things are, how a command is run, how a step is announced.
 //!
-//! Must not know any chore.
+//! Must not know any command.
 
 use std::env;
 use std::path::{Path, PathBuf};
@@ -43,9 +43,9 @@ pub fn say(line: &str) {
     eprintln!("xtask: {line}");
 }
 
-/// Says why a chore has failed, if it has.
-pub fn exit_code(chore: Result<()>) -> ExitCode {
-    let Err(error) = chore else { return ExitCode::SUCCESS };
+/// Says why a command has failed, if it has.
+pub fn exit_code(subcommand: Result<()>) -> ExitCode {
+    let Err(error) = subcommand else { return ExitCode::SUCCESS };
     say(&format!("{error:#}"));
     ExitCode::FAILURE
 }

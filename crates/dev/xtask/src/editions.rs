@@ -1,11 +1,11 @@
 //! `cargo xtask editions`: keeps in `lessons/edicoes` what the released lessons were made of.
 //!
-//! The files come from the release's commit, so the chore can run at any time after an edit, and a
-//! text that was never released is never kept.
+//! The files come from the release's commit, so the command can run at any time after an edit, and
+//! a text that was never released is never kept.
 //!
 //! Only changed files are kept, each as `NAME.diff` against the next newer one unless it was mostly
-//! rewritten. If `translate` makes something else of the same files, the chore builds the release's
-//! own program, and keeps the affected translations whole. No test reads git.
+//! rewritten. If `translate` makes something else of the same files, the command builds the
+//! release's own program, and keeps the affected translations whole. No test reads git.
 
 use std::fs;
 use std::path::PathBuf;
@@ -13,7 +13,7 @@ use std::path::PathBuf;
 use anyhow::{Context, Result, bail, ensure};
 use course::editions::{EDITIONS, RELEASES, Released};
 use course::{Folder, Sources};
-use locale::Tongue;
+use locale::Language;
 
 use crate::common::{cargo, git, root, run, target_dir};
 
@@ -65,7 +65,7 @@ fn add(sources: &mut Sources, release: &str, past: &Past<'_>) -> Result<()> {
     let made = has_words.then(|| (past.translations)(release)).transpose()?;
     let list = sources.entry(RELEASES.to_owned()).or_default();
     for (file, _) in then.lessons() {
-        for file in Tongue::ALL.iter().map(|tongue| tongue.file(file)) {
+        for file in Language::ALL.iter().map(|language| language.file(file)) {
             let mut texts = made.iter().chain([&then]).filter_map(|it| it.sources().get(&file));
             list.extend(
                 texts.next().map(|it| format!("{release} {file} {}\n", lesson_text::stamp(it))),
@@ -130,14 +130,14 @@ pub(crate) fn checkout(release: &str) -> Result<PathBuf> {
     Ok(folder)
 }
 
-/// Builds the release's own chores, and has them write its translations.
+/// Builds the release's own commands, and has them write its translations.
 fn translations(release: &str) -> Result<Folder> {
     let folder = checkout(release)?;
     let page = folder.join("target/translations");
     fs::create_dir_all(page.join("lessons"))?;
-    let mut chore = cargo();
-    chore.current_dir(&folder).env("CARGO_TARGET_DIR", "target");
-    run(chore.args(["xtask", "translations"]).env("TRUNK_STAGING_DIR", &page))?;
+    let mut subcommand = cargo();
+    subcommand.current_dir(&folder).env("CARGO_TARGET_DIR", "target");
+    run(subcommand.args(["xtask", "translations"]).env("TRUNK_STAGING_DIR", &page))?;
     Ok(Folder::read(&page.join("lessons"))?)
 }
 
@@ -224,7 +224,7 @@ mod tests {
     }
 
     #[test]
-    fn an_edit_makes_texts_missing_until_the_chore_has_run() {
+    fn an_edit_makes_texts_missing_until_the_subcommand_has_run() {
         let mut sources = released("");
         assert_eq!(Folder::new(sources.clone()).unwrap().missing().count(), 0);
         sources.extend(course("a", "Três.", "Three."));

@@ -1,4 +1,4 @@
-//! The chores and their flags. The comments are the help that `cargo xtask help` prints.
+//! The commands and their flags. The comments are the help that `cargo xtask help` prints.
 
 use std::path::PathBuf;
 
@@ -115,7 +115,7 @@ xflags::xflags! {
 }
 
 impl Xtask {
-    /// The list of the chores and their flags.
+    /// The list of the commands and their flags.
     pub const HELP: &str = Self::HELP_;
 }
 
@@ -124,7 +124,7 @@ mod tests {
     use super::*;
 
     #[test]
-    fn help_is_a_chore_and_names_the_others() {
+    fn help_is_a_subcommand_and_names_the_others() {
         let asked = Xtask::from_vec(vec!["help".into()]).unwrap();
         assert!(matches!(asked.subcommand, XtaskCmd::Help(_)));
         assert!(Xtask::HELP.contains("xtask serve") && Xtask::HELP.contains("--single-file"));

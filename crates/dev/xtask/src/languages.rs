@@ -8,7 +8,7 @@ use anyhow::{Result, bail};
 use course::editions::EDITIONS;
 use course::{Folder, project};
 use lesson_text::{Words, reworded_file, stamp, translate, words_file};
-use locale::Tongue;
+use locale::Language;
 
 use crate::common::{root, say};
 use crate::texts;
@@ -38,20 +38,20 @@ pub fn write(out: &Path) -> Result<()> {
             lost.file
         ));
     }
-    for name in course.names().filter(|name| Tongue::of_file(name).1.is_some()) {
+    for name in course.names().filter(|name| Language::of_file(name).1.is_some()) {
         fs::write(out.join(name), course.text(name).unwrap_or_default())?;
     }
     fs::create_dir_all(out.join(EDITIONS))?;
     for (file, original) in course.lessons() {
-        for file in Tongue::ALL.iter().map(|tongue| tongue.file(file)) {
+        for file in Language::ALL.iter().map(|language| language.file(file)) {
             for (number, text) in (1..).zip(course.editions(&file)) {
                 fs::write(out.join(course::editions::name(&file, number)), text)?;
             }
         }
-        let mut all = vec![(Tongue::default(), Words::default())];
-        for tongue in Tongue::ALL {
-            let words = Words::load(&root().join("lessons"), file, tongue.short())?;
-            all.extend(words.map(|words| (*tongue, words)));
+        let mut all = vec![(Language::default(), Words::default())];
+        for language in Language::ALL {
+            let words = Words::load(&root().join("lessons"), file, language.short())?;
+            all.extend(words.map(|words| (*language, words)));
         }
         for (begun, Words { names, .. }) in &all {
             let stamp = stamp(course.text(&begun.file(file)).unwrap_or_default());
@@ -67,14 +67,14 @@ pub fn write(out: &Path) -> Result<()> {
 
 /// The entries that a language's catalogue has about the lessons: their table, their commit, and
 /// the title and the topics of each.
-pub fn entries(course: &Folder, tongue: Tongue) -> Vec<(String, String)> {
+pub fn entries(course: &Folder, language: Language) -> Vec<(String, String)> {
     let mut entries = vec![(course::TABLE.to_owned(), course::table(&course.listed()))];
     entries.extend(project::commit().map(|commit| (project::COMMIT_KEY.to_owned(), commit)));
     for (file, original) in course.lessons() {
-        let text = course.text(&tongue.file(file)).unwrap_or(original);
+        let text = course.text(&language.file(file)).unwrap_or(original);
         let title = course::field(text, "title").unwrap_or_default();
-        // The search leaves the nights out, since their topics would tell their causes.
-        let topics = (!course::is_night(file)).then(|| course::Topics::of(text).to_text());
+        // The search leaves the incidents out, since their topics would tell their causes.
+        let topics = (!course::is_incident(file)).then(|| course::Topics::of(text).to_text());
         let texts = std::iter::once(title).chain(topics);
         entries.extend(locale::lesson_keys(file).into_iter().zip(texts));
     }
@@ -82,33 +82,33 @@ pub fn entries(course: &Folder, tongue: Tongue) -> Vec<(String, String)> {
 }
 
 /// The files without which the page does not start in a language (`web/boot.js`).
-pub fn of_a_start(tongue: Tongue) -> Vec<String> {
+pub fn of_a_start(language: Language) -> Vec<String> {
     let lessons = [course::FILE, "comum.md", course::ENTRANCE];
-    let mut paths = vec![format!("{}/{}.txt", texts::FOLDER, tongue.short())];
-    paths.extend(lessons.map(|name| format!("lessons/{}", tongue.file(name))));
+    let mut paths = vec![format!("{}/{}.txt", texts::FOLDER, language.short())];
+    paths.extend(lessons.map(|name| format!("lessons/{}", language.file(name))));
     paths
 }
 
 /// Whether a reader of this language needs a file of the page, by its path. The texts for a change
 /// of language in a lesson are nobody's: they are fetched at that moment.
-pub fn needs(tongue: Tongue, path: &str) -> bool {
+pub fn needs(language: Language, path: &str) -> bool {
     if course::FOR_EVERY_READER.contains(&path) {
         return true;
     }
     if let Some(name) = path.strip_prefix("texts/") {
-        return name.split('.').next() == Some(tongue.short());
+        return name.split('.').next() == Some(language.short());
     }
     let Some(name) = path.strip_prefix("lessons/") else { return true };
     if let Some(former) = name.strip_prefix(EDITIONS) {
-        return former.split('.').nth(1).and_then(Tongue::known).unwrap_or_default() == tongue;
+        return former.split('.').nth(1).and_then(Language::known).unwrap_or_default() == language;
     }
-    let translations = [words_file(name, tongue.short()), tongue.file(name)];
+    let translations = [words_file(name, language.short()), language.file(name)];
     let is_translated = translations.iter().any(|it| root().join("lessons").join(it).is_file());
-    match Tongue::of_file(name) {
-        _ if name.contains('/') => name.split('/').next().and_then(Tongue::known).is_none(),
-        (_, Some(own)) => own == tongue,
+    match Language::of_file(name) {
+        _ if name.contains('/') => name.split('/').next().and_then(Language::known).is_none(),
+        (_, Some(own)) => own == language,
         // What a language has not translated is read in the original.
-        (_, None) => tongue == Tongue::default() || !is_translated,
+        (_, None) => language == Language::default() || !is_translated,
     }
 }
 
@@ -119,8 +119,8 @@ mod tests {
     #[test]
     fn a_reader_needs_the_files_of_one_language() {
         let readers = |path| {
-            let all = Tongue::ALL.iter().filter(|tongue| needs(**tongue, path));
-            all.map(|tongue| tongue.short()).collect::<Vec<_>>().join(" ")
+            let all = Language::ALL.iter().filter(|language| needs(**language, path));
+            all.map(|language| language.short()).collect::<Vec<_>>().join(" ")
         };
         assert_eq!(["texts/es.later.txt", "lessons/jobs.es.md"].map(readers), ["es"; 2]);
         assert_eq!(["lessons/quorum.svg", "lessons/edicoes/jobs.1.md"].map(readers), ["pt"; 2]);

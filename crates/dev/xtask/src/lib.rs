@@ -1,6 +1,6 @@
-//! The parts of the chores that the crate `publish` and the browser journeys share.
+//! The parts of the commands that the crate `publish` and the browser journeys share.
 //!
-//! The chores themselves are the program `enxame-xtask`, run as `cargo xtask`.
+//! The commands themselves are the program `enxame-xtask`, run as `cargo xtask`.
 
 #![allow(clippy::print_stdout, reason = "printing is what a chore does")]
 

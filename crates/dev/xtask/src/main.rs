@@ -1,4 +1,4 @@
-//! `cargo xtask`: the project's chores. Every one is plain Rust and runs where cargo runs.
+//! `cargo xtask`: the project's commands. Every one is plain Rust and runs where cargo runs.
 //!
 //! Must not know any rule of Swarm: it starts programs, reads files and counts.
 
@@ -29,7 +29,7 @@ fn main() -> ExitCode {
 
 fn run() -> Result<()> {
     match Xtask::from_env() {
-        Ok(flags) => chore(flags.subcommand),
+        Ok(flags) => subcommand(flags.subcommand),
         Err(error) if error.is_help() => help(),
         Err(error) => error.exit(),
     }
@@ -39,8 +39,8 @@ fn help() -> Result<()> {
     Ok(write!(stdout(), "{}", Xtask::HELP)?)
 }
 
-fn chore(chore: XtaskCmd) -> Result<()> {
-    match chore {
+fn subcommand(subcommand: XtaskCmd) -> Result<()> {
+    match subcommand {
         XtaskCmd::Help(_) => help(),
         XtaskCmd::Serve(flags) => serve::command(&flags),
         XtaskCmd::Check(flags) => test::check::command(&flags),

@@ -1,4 +1,4 @@
-//! Starts the program `enxame-publish`, which has the chores that need the published page. It is
+//! Starts the program `enxame-publish`, which has the commands that need the published page. It is
 //! compiled when one of them is first asked for.
 
 use std::env;
@@ -9,7 +9,7 @@ use anyhow::Result;
 
 use crate::common::{cargo, root, run};
 
-/// The program, to which a chore and its flags are still to be added.
+/// The program, to which a command and its flags are still to be added.
 pub(crate) fn command() -> Command {
     let mut command = cargo();
     command.args(["run", "--package", "enxame-publish", "--manifest-path"]);
@@ -17,7 +17,7 @@ pub(crate) fn command() -> Command {
     command
 }
 
-/// Runs the chore that this process was asked for, in the folder where it was typed.
+/// Runs the command that this process was asked for, in the folder where it was typed.
 pub(crate) fn pass_on() -> Result<()> {
     run(command().args(env::args_os().skip(1)).current_dir(env::current_dir()?))
 }

@@ -4,7 +4,7 @@ use std::fs;
 use std::path::Path;
 
 use anyhow::{Context, Result, anyhow};
-use locale::Tongue;
+use locale::Language;
 use serde_json::Value;
 
 use crate::common::root;
@@ -18,9 +18,9 @@ const EMBED: &str = "web/embed.js";
 
 /// `cargo xtask texts`
 pub fn command() -> Result<()> {
-    for tongue in Tongue::ALL {
-        let lacking = lacking(*tongue)?;
-        println!("# {}.txt lacks {} texts", tongue.short(), lacking.len());
+    for language in Language::ALL {
+        let lacking = lacking(*language)?;
+        println!("# {}.txt lacks {} texts", language.short(), lacking.len());
         print!("{}", written(&lacking));
     }
     let script = fs::read_to_string(root().join(EMBED))?;
@@ -34,12 +34,12 @@ fn with_texts(script: &str) -> Result<String> {
     let (before, rest) = script.split_once(BEGIN).context("embed.js has no TEXTS")?;
     let (_, after) = rest.split_once("\n  };").context("TEXTS in embed.js has no end")?;
     let mut table = String::new();
-    for tongue in Tongue::ALL {
-        let own = texts(*tongue)?.into_iter().filter(|(key, _)| key.starts_with("embed."));
+    for language in Language::ALL {
+        let own = texts(*language)?.into_iter().filter(|(key, _)| key.starts_with("embed."));
         let rows: String =
             own.map(|(key, text)| format!("      \"{key}\": {},\n", Value::from(text))).collect();
         if !rows.is_empty() {
-            table += &format!("    \"{}\": {{\n{rows}    }},\n", tongue.short());
+            table += &format!("    \"{}\": {{\n{rows}    }},\n", language.short());
         }
     }
     Ok(format!("{before}{BEGIN}{table}  }};{after}"))
@@ -56,12 +56,12 @@ pub fn is_native(key: &str) -> bool {
 pub fn write(page: &Path) -> Result<()> {
     fs::create_dir_all(page.join(FOLDER))?;
     let course = languages::course()?;
-    for tongue in Tongue::ALL {
-        let all = texts(*tongue)?.into_iter().chain(lacking(*tongue)?);
+    for language in Language::ALL {
+        let all = texts(*language)?.into_iter().chain(lacking(*language)?);
         let all = all.filter(|(key, _)| !is_native(key)).map(|(key, text)| (key.to_owned(), text));
         let (mut main, mut later) = (String::new(), String::new());
-        let others = repeated(*tongue)?;
-        for (key, text) in all.chain(languages::entries(&course, *tongue)) {
+        let others = repeated(*language)?;
+        for (key, text) in all.chain(languages::entries(&course, *language)) {
             let file = if locale::comes_later(&key) { &mut later } else { &mut main };
             file.push_str(&locale::format::line(&key, &text));
             // A note compresses best beside its translations.
@@ -70,16 +70,16 @@ pub fn write(page: &Path) -> Result<()> {
                 file.push_str(&locale::format::line(other, text));
             }
         }
-        fs::write(page.join(FOLDER).join(format!("{}.txt", tongue.short())), main)?;
-        fs::write(page.join(locale::later_file(*tongue)), later)?;
+        fs::write(page.join(FOLDER).join(format!("{}.txt", language.short())), main)?;
+        fs::write(page.join(locale::later_file(*language)), later)?;
     }
     Ok(())
 }
 
 /// The texts of other languages that a reader's catalogue repeats.
-fn repeated(reader: Tongue) -> Result<Vec<(String, String)>> {
+fn repeated(reader: Language) -> Result<Vec<(String, String)>> {
     let mut repeated = Vec::new();
-    for other in Tongue::ALL.iter().filter(|other| **other != reader) {
+    for other in Language::ALL.iter().filter(|other| **other != reader) {
         for (key, text) in texts(*other)? {
             repeated.extend(locale::repeated_key(*other, key).map(|key| (key, text)));
         }
@@ -92,21 +92,21 @@ fn repeated(reader: Tongue) -> Result<Vec<(String, String)>> {
 /// its errors. Nor are the recorder's, since its pane opens only after the page has fetched them.
 pub fn later_key_in(program: &[u8]) -> Result<Option<&'static str>> {
     let program = String::from_utf8_lossy(program);
-    let mut keys = texts(Tongue::default())?.into_iter().map(|(key, _)| key);
+    let mut keys = texts(Language::default())?.into_iter().map(|(key, _)| key);
     let is_allowed = |key: &str| key.starts_with("finding.") || key.starts_with("page.record.");
     let is_later = |key: &str| locale::comes_later(key) && !is_allowed(key);
     Ok(keys.find(|key| is_later(key) && program.contains(key)))
 }
 
-fn texts(tongue: Tongue) -> Result<Vec<(&'static str, String)>> {
-    let read = locale::format::read(tongue.catalogue().context("no catalogue")?);
-    read.map_err(|line| anyhow!("line {line} of {}.txt has no key", tongue.short()))
+fn texts(language: Language) -> Result<Vec<(&'static str, String)>> {
+    let read = locale::format::read(language.catalogue().context("no catalogue")?);
+    read.map_err(|line| anyhow!("line {line} of {}.txt has no key", language.short()))
 }
 
 /// The Portuguese texts that a language has not translated.
-fn lacking(tongue: Tongue) -> Result<Vec<(&'static str, String)>> {
-    let own = texts(tongue)?;
-    let mut source = texts(Tongue::default())?;
+fn lacking(language: Language) -> Result<Vec<(&'static str, String)>> {
+    let own = texts(language)?;
+    let mut source = texts(Language::default())?;
     source.retain(|(key, _)| own.iter().all(|(has, _)| *has != key.trim_end_matches(".one")));
     Ok(source)
 }
@@ -132,7 +132,7 @@ mod tests {
             let tags = notes.iter().filter_map(|(key, _)| key.strip_suffix(".note.offer.image"));
             Vec::from_iter(tags).join(" ")
         };
-        let readers = [Tongue::Portuguese, Tongue::English, Tongue::Spanish];
+        let readers = [Language::Portuguese, Language::English, Language::Spanish];
         assert_eq!(readers.map(sources), ["en", "pt", "pt en"]);
     }
 
@@ -140,12 +140,12 @@ mod tests {
     fn each_language_of_the_page_has_each_of_its_texts_once() {
         let folder = std::env::temp_dir().join(format!("enxame-texts-{}", std::process::id()));
         write(&folder).unwrap();
-        for tongue in Tongue::ALL {
+        for language in Language::ALL {
             let read = |path: String| fs::read_to_string(folder.join(path)).unwrap();
-            let main = read(format!("{FOLDER}/{}.txt", tongue.short()));
-            let file = main + &read(locale::later_file(*tongue));
+            let main = read(format!("{FOLDER}/{}.txt", language.short()));
+            let file = main + &read(locale::later_file(*language));
             let has = locale::format::read(&file).unwrap();
-            let plural = texts(Tongue::default()).unwrap().into_iter().map(|(key, _)| key);
+            let plural = texts(Language::default()).unwrap().into_iter().map(|(key, _)| key);
             for key in plural.filter(|key| !key.ends_with(".one")) {
                 assert_eq!(
                     has.iter().filter(|(own, _)| *own == key).count(),

@@ -1,4 +1,4 @@
-//! What `cargo metadata` says of the packages, as far as the chores read it.
+//! What `cargo metadata` says of the packages, as far as the commands read it.
 
 use std::path::{Path, PathBuf};
 

@@ -9,7 +9,7 @@ use lab::os::tls::Hello;
 use lab::os::{HttpRequest, HttpResponse};
 use lab::tracing::{Cause, RequestTrace, Station};
 use lab::{HttpOutcome, HttpReply, RequestId};
-use terminal::Desk;
+use terminal::Workbench;
 use terminal::sh::quote;
 
 /// How long a probe waits for its answer. The lab gives a request from outside the same time.
@@ -82,11 +82,11 @@ pub(crate) enum ProbeResult {
 }
 
 impl Address for Endpoint {
-    fn send(&self, desk: &mut Desk, machine: &str) -> RequestId {
+    fn send(&self, workbench: &mut Workbench, machine: &str) -> RequestId {
         let host = self.host_at(machine);
         let tls = self.is_secure.then(|| Hello::new(host, true));
         let request = HttpRequest { tls, ..HttpRequest::get(host, self.port, &self.path) };
-        desk.probe(machine, self.port, request)
+        workbench.probe(machine, self.port, request)
     }
 
     fn is_good(&self, reply: &HttpReply) -> bool {
@@ -118,7 +118,7 @@ impl Endpoint {
 
     /// The command that makes the same request, and prints its status.
     pub(crate) fn curl(&self, testbed: &Testbed, machine: &str) -> String {
-        let address = testbed.desk.view().machine(machine).map_or("", |view| &view.ip);
+        let address = testbed.workbench.view().machine(machine).map_or("", |view| &view.ip);
         let resolve = match self.host.as_str() {
             "" => String::new(),
             host => format!(" --resolve {}", quote(&format!("{host}:{}:{address}", self.port))),
@@ -182,7 +182,7 @@ pub(super) fn listening(testbed: &Testbed, name: &str) -> Vec<u16> {
     ports.extend(health_check(spec).port());
     ports.retain(|port| testbed.listens(name, *port));
     for (_, machine, container) in testbed.alive(name) {
-        let node = testbed.desk.lab().at(machine.machine);
+        let node = testbed.workbench.lab().at(machine.machine);
         ports.extend(node.into_iter().flat_map(|node| node.engine().listened_ports(container)));
     }
     ports
@@ -270,7 +270,7 @@ impl Probe {
 
     fn outcome(&self, testbed: &Testbed) -> (Endpoint, ProbeResult) {
         let ended = self.reply.as_ref().and_then(|reply| reply.trace.as_ref());
-        let trace = ended.or_else(|| testbed.desk.lab().request_trace(self.request));
+        let trace = ended.or_else(|| testbed.workbench.lab().request_trace(self.request));
         let obstacle = trace.and_then(|trace| self.endpoint.obstacle_in(trace));
         let failed_call = trace.and_then(|trace| FailedCall::of(trace));
         (Endpoint { obstacle, failed_call, ..self.endpoint.clone() }, self.result())
@@ -281,7 +281,7 @@ impl Probe {
 pub(super) fn find(testbed: &Testbed, services: &[&str]) -> Vec<Option<(Endpoint, ProbeResult)>> {
     let mut testbed = testbed.clone();
     let mut probes = send_probes(&mut testbed, services);
-    await_replies(&mut probes, &mut testbed.desk);
+    await_replies(&mut probes, &mut testbed.workbench);
     let mut best = Vec::new();
     for service in 0..services.len() {
         let own = probes.iter().filter(|probe| probe.service == service);
@@ -296,18 +296,18 @@ fn send_probes(testbed: &mut Testbed, services: &[&str]) -> Vec<Probe> {
     for (service, name) in services.iter().enumerate() {
         for endpoint in candidates(testbed, &entries, name) {
             let machine = endpoint.only_at.as_ref().unwrap_or(&testbed.machines[0]);
-            let request = endpoint.send(&mut testbed.desk, machine);
+            let request = endpoint.send(&mut testbed.workbench, machine);
             probes.push(Probe { service, endpoint, request, reply: None });
         }
     }
     probes
 }
 
-fn await_replies(probes: &mut [Probe], desk: &mut Desk) {
-    let deadline = desk.now().after_us(PATIENCE_US);
-    while desk.now() < deadline && probes.iter().any(|probe| probe.reply.is_none()) {
-        desk.advance(SECOND_US / 10);
-        for (request, reply) in desk.take_replies() {
+fn await_replies(probes: &mut [Probe], workbench: &mut Workbench) {
+    let deadline = workbench.now().after_us(PATIENCE_US);
+    while workbench.now() < deadline && probes.iter().any(|probe| probe.reply.is_none()) {
+        workbench.advance(SECOND_US / 10);
+        for (request, reply) in workbench.take_replies() {
             if let Some(probe) = probes.iter_mut().find(|probe| probe.request == request) {
                 probe.reply = Some(reply);
             }

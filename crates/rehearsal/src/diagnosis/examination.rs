@@ -16,7 +16,7 @@ use crate::trials::testbed::Testbed;
 use api::{LocalNodeState, ServiceSpec, Timestamp, UpdateState};
 use locale::say;
 use terminal::sh::quote;
-use terminal::{Deployment, Desk};
+use terminal::{Deployment, Workbench};
 
 const QUOTED_LINES: usize = 3;
 
@@ -49,24 +49,24 @@ struct Trouble {
     evidence: Option<Vec<String>>,
 }
 
-fn copy_of(desk: &Desk) -> Testbed {
+fn copy_of(workbench: &Workbench) -> Testbed {
     // Requests enter at the first machine.
-    let serving = desk.view().machines.iter().filter(|machine| {
+    let serving = workbench.view().machines.iter().filter(|machine| {
         let is_up = machine.powered && machine.daemon && !machine.frozen && machine.link.plugged;
         is_up && machine.swarm == LocalNodeState::Active
     });
-    Testbed::new(desk.scratch_copy(), serving.map(|machine| machine.name.clone()).collect())
+    Testbed::new(workbench.scratch_copy(), serving.map(|machine| machine.name.clone()).collect())
 }
 
 impl Examination {
     /// `None` for a lab without a swarm that answers, or without services.
     #[must_use]
-    pub fn new(desk: &Desk) -> Option<Self> {
-        let services = &desk.view().swarm.as_ref()?.services;
+    pub fn new(workbench: &Workbench) -> Option<Self> {
+        let services = &workbench.view().swarm.as_ref()?.services;
         let names = services.iter().map(|view| view.service.spec.annotations.name.clone());
-        let testbed = copy_of(desk);
+        let testbed = copy_of(workbench);
         let has_work = !services.is_empty() && !testbed.machines.is_empty();
-        has_work.then(|| Self { watch: Watch::new(names, desk.now()), testbed })
+        has_work.then(|| Self { watch: Watch::new(names, workbench.now()), testbed })
     }
 
     /// Handles one event of the copy. Returns false once it can be finished.
@@ -92,7 +92,7 @@ impl Examination {
         let idle = observed.iter().filter(|service| service.status == Status::Idle);
         Prognosis {
             idle: idle.map(|service| service.full_name.clone()).collect(),
-            until: testbed.desk.now(),
+            until: testbed.workbench.now(),
             troubles: observed.iter().filter_map(trouble).collect(),
         }
     }
@@ -133,16 +133,18 @@ impl Prognosis {
 
     /// Looks for the symptoms in the lab, and drops the services that have been changed since.
     /// Returns whether the diagnoses have changed.
-    pub fn follow(&mut self, desk: &Desk) -> bool {
+    pub fn follow(&mut self, workbench: &Workbench) -> bool {
         let count = self.troubles.len();
         self.troubles.retain(|trouble| {
-            let view = desk.view().swarm.as_ref().and_then(|swarm| swarm.service(trouble.name()));
+            let view =
+                workbench.view().swarm.as_ref().and_then(|swarm| swarm.service(trouble.name()));
             view.is_some_and(|view| *view.service.spec == trouble.spec)
         });
         let mut has_changed = self.troubles.len() != count;
         let mut present = None;
         for trouble in self.troubles.iter_mut().filter(|trouble| trouble.evidence.is_none()) {
-            trouble.evidence = trouble.evidence_in(present.get_or_insert_with(|| copy_of(desk)));
+            trouble.evidence =
+                trouble.evidence_in(present.get_or_insert_with(|| copy_of(workbench)));
             has_changed |= trouble.evidence.is_some();
         }
         has_changed
@@ -150,18 +152,18 @@ impl Prognosis {
 
     /// The causes whose symptoms the lab has shown, the gravest first.
     #[must_use]
-    pub fn diagnoses(&self, desk: &Desk) -> Vec<Diagnosis> {
-        let view = desk.view();
+    pub fn diagnoses(&self, workbench: &Workbench) -> Vec<Diagnosis> {
+        let view = workbench.view();
         let manager = view
             .swarm
             .as_ref()
             .and_then(|swarm| view.machines.iter().find(|own| own.machine == swarm.from));
         let manager = manager.map(|machine| &machine.name);
         let is_troubled = |own: &&Deployment| self.troubles.iter().any(|it| own.has(&it.spec));
-        let deployments = desk.deployments().filter(is_troubled);
-        let sources = Vec::from_iter(deployments.map(|own| Source::new(desk, own)));
+        let deployments = workbench.deployments().filter(is_troubled);
+        let sources = Vec::from_iter(deployments.map(|own| Source::new(workbench, own)));
         let diagnose = |trouble: &Trouble| {
-            let source = sources.iter().find(|source| describes(source, desk, &trouble.spec));
+            let source = sources.iter().find(|source| describes(source, workbench, &trouble.spec));
             Some(trouble.diagnosis(trouble.evidence.clone()?, source, manager?))
         };
         let mut all = Vec::from_iter(self.troubles.iter().filter_map(diagnose));
@@ -171,9 +173,9 @@ impl Prognosis {
 }
 
 /// Whether a service is still as a stack's files have made it.
-fn describes(source: &Source<'_>, desk: &Desk, spec: &ServiceSpec) -> bool {
+fn describes(source: &Source<'_>, workbench: &Workbench, spec: &ServiceSpec) -> bool {
     let name = &spec.annotations.name;
-    let view = desk.view().swarm.as_ref().and_then(|swarm| swarm.service(name));
+    let view = workbench.view().swarm.as_ref().and_then(|swarm| swarm.service(name));
     let update = view.and_then(|view| view.service.update_status.as_ref());
     let is_rolled_back = update.is_some_and(|update| {
         use UpdateState::{RollbackCompleted, RollbackPaused, RollbackStarted};
@@ -200,7 +202,7 @@ impl Trouble {
         let view = present.service(name)?;
         let failed = observation::waiting_task(present, name)
             .or_else(|| observation::newest_failure(present, name));
-        let fault = failed.and_then(|task| super::task::fault(present.desk.lab(), task));
+        let fault = failed.and_then(|task| super::task::fault(present.workbench.lab(), task));
         let is_shown = match &self.status {
             Status::Fails(..) if observation::is_wanted_nowhere(present, &self.spec) => true,
             Status::Fails(Cause::Unhealthy, _)

@@ -12,7 +12,7 @@ use crate::trials::testbed::Testbed;
 use api::{MountKind, NodeRole};
 use lab::tracing::Cause as Obstacle;
 use lab::{Lab, Refusal};
-use locale::{Tongue, say};
+use locale::{Language, say};
 
 const OWN_ADDRESSES: [&str; 3] = ["localhost", "127.0.0.1", "::1"];
 
@@ -52,7 +52,7 @@ impl Case<'_> {
     }
 
     fn lab(&self) -> &Lab {
-        self.testbed.desk.lab()
+        self.testbed.workbench.lab()
     }
 
     fn endpoint(&self) -> Option<&Endpoint> {
@@ -107,7 +107,7 @@ impl Case<'_> {
         let (gap, what) = gaps.into_iter().find(|(gap, _)| blame::could_cause(*gap, &failure))?;
         let mut notes = service.traces.notes.iter();
         let note = notes.find(|note| limits::gap_of(note) == gap);
-        let evidence = note.map(|note| note.worded(&Tongue::reader().wording()));
+        let evidence = note.map(|note| note.worded(&Language::reader().wording()));
         Some(Explanation { evidence, ..not_modelled(&what) })
     }
 
@@ -289,7 +289,7 @@ impl Case<'_> {
         }
         if let Some(note) = proxy.traces.notes.iter().find(|note| note.is_refusal()) {
             return Some(
-                not_modelled("traefik").shown_by(note.worded(&Tongue::reader().wording())),
+                not_modelled("traefik").shown_by(note.worded(&Language::reader().wording())),
             );
         }
         let url = self.endpoint()?.shown(self.testbed);

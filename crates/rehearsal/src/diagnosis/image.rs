@@ -4,7 +4,7 @@
 use super::kind::{Explanation, Kind};
 use api::{ApiError, ErrorKind, Reference, Request, SECOND_US, Task};
 use lab::{Answer, Lab, Machine};
-use locale::{Tongue, say};
+use locale::{Language, say};
 
 /// A registry that cannot be reached is given up sooner.
 const PULL_PATIENCE_US: u64 = 60 * SECOND_US;
@@ -39,7 +39,7 @@ pub(super) fn explain(lab: &Lab, task: &Task) -> Option<Explanation> {
     } else {
         (Kind::PullFails, say!("diagnose.pull-fails", image, machine = own.name))
     };
-    let gone = lab.gone_image(&reference).map(|note| note.worded(&Tongue::reader().wording()));
+    let gone = lab.gone_image(&reference).map(|note| note.worded(&Language::reader().wording()));
     let name = reference.familiar_name();
     Some(Explanation::new(kind, sentence).about(name).shown_by(gone.unwrap_or(error.message)))
 }

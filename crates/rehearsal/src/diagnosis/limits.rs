@@ -32,7 +32,7 @@ pub(crate) fn unchecked(lab: &Lab, spec: &ServiceSpec, usage: &Usage) -> Vec<Str
     let all = reference(spec).into_iter().flat_map(|image| lab.unchecked(&image, usage));
     all.map(|setting| match setting {
         api::Words::Typed(words) => words,
-        api::Words::Phrase(note) => note.worded(&locale::Tongue::reader().wording()),
+        api::Words::Phrase(note) => note.worded(&locale::Language::reader().wording()),
     })
     .collect()
 }

@@ -81,14 +81,14 @@ impl Watch {
 
     /// Handles one event of the lab. Returns false once all services have settled.
     pub(crate) fn advance(&mut self, testbed: &mut Testbed) -> bool {
-        if testbed.desk.step(self.next_look) {
+        if testbed.workbench.step(self.next_look) {
             return true;
         }
         self.next_look = self.next_look.after_us(LOOK_INTERVAL_US);
         for (name, ports) in &mut self.services {
             ports.extend(endpoints::listening(testbed, name));
         }
-        let waited = testbed.desk.now().since_us(self.since);
+        let waited = testbed.workbench.now().since_us(self.since);
         waited < START_US
             && self.services.iter().any(|(name, _)| !is_settled(testbed, name, waited))
     }
@@ -163,12 +163,12 @@ pub(super) fn is_wanted_nowhere(testbed: &Testbed, spec: &ServiceSpec) -> bool {
 
 fn is_steady(testbed: &Testbed, task: &Task) -> bool {
     task.status.state == TaskState::Running
-        && testbed.desk.now().since_us(task.status.timestamp) >= STEADY_US
+        && testbed.workbench.now().since_us(task.status.timestamp) >= STEADY_US
 }
 
 /// A task for which the swarm has no node or no address.
 pub(super) fn waiting_task<'a>(testbed: &'a Testbed, name: &'a str) -> Option<&'a Task> {
-    let now = testbed.desk.now();
+    let now = testbed.workbench.now();
     testbed.tasks(name).find(|task| task::waits_for_node(task) || task::lacks_address(task, now))
 }
 
@@ -202,7 +202,7 @@ fn is_meant_to_end(spec: &ServiceSpec) -> bool {
 }
 
 fn failure(testbed: &Testbed, task: &Task) -> Option<Status> {
-    let cause = task::fault(testbed.desk.lab(), task)?;
+    let cause = task::fault(testbed.workbench.lab(), task)?;
     let words = match task.status.err.as_str() {
         _ if cause == Cause::Unhealthy => "unhealthy",
         "" => task.status.state.as_str(),
@@ -227,7 +227,7 @@ fn late_status(testbed: &Testbed, name: &str) -> Status {
 /// Whether a health check keeps a task from becoming `Running`.
 pub(super) fn fails_first_checks(testbed: &Testbed, name: &str) -> bool {
     let mut starting = testbed.tasks(name).filter(|task| task.status.state == TaskState::Starting);
-    starting.any(|task| task::failed_probe(testbed.desk.lab(), task).is_some())
+    starting.any(|task| task::failed_probe(testbed.workbench.lab(), task).is_some())
 }
 
 pub(crate) fn traces(testbed: &Testbed, name: &str, runs: bool) -> Option<Traces> {
@@ -236,7 +236,7 @@ pub(crate) fn traces(testbed: &Testbed, name: &str, runs: bool) -> Option<Traces
     let task = started
         .filter(|task| runs || task.spec == *version)
         .max_by_key(|task| (task::has_ended_badly(task) != runs, task.status.timestamp))?;
-    let lab = testbed.desk.lab();
+    let lab = testbed.workbench.lab();
     let engine = lab.at(testbed.machine_of(task)?.machine)?.engine();
     let container = task.status.container.as_ref()?.id;
     let lines = engine.log_of(container);

@@ -11,12 +11,12 @@ use compose::value::{sub, text, words};
 use compose::{Dict, Vars};
 use locale::say;
 use terminal::sh::quote;
-use terminal::{Desk, RefusedDeployment};
+use terminal::{RefusedDeployment, Workbench};
 
 /// `None` for a `service create` with a mistake in its line, which the terminal explains.
 #[must_use]
-pub fn of_refusal(desk: &Desk, refused: &RefusedDeployment) -> Option<Diagnosis> {
-    let source = refused.deployment.as_ref().map(|deployment| Source::new(desk, deployment));
+pub fn of_refusal(workbench: &Workbench, refused: &RefusedDeployment) -> Option<Diagnosis> {
+    let source = refused.deployment.as_ref().map(|deployment| Source::new(workbench, deployment));
     let subject = match &refused.deployment {
         Some(deployment) => format!("stack deploy {}", deployment.stack),
         None => "service create".to_owned(),
@@ -34,12 +34,12 @@ pub fn of_refusal(desk: &Desk, refused: &RefusedDeployment) -> Option<Diagnosis>
         machine: refused.command.machine.clone(),
     };
     if let Some((noun, name)) = &refused.missing {
-        return Some(missing_object(desk, source.as_ref(), *noun, name, plain));
+        return Some(missing_object(workbench, source.as_ref(), *noun, name, plain));
     }
     let source = source?;
     if let Some(note) = refused.command.notes.iter().find(|note| note.is_refusal()) {
         let (_, advice) = Kind::NotModelled.row();
-        let sentence = note.worded(&locale::Tongue::reader().wording());
+        let sentence = note.worded(&locale::Language::reader().wording());
         return Some(Diagnosis {
             kind: Kind::NotModelled,
             sentence,
@@ -53,14 +53,16 @@ pub fn of_refusal(desk: &Desk, refused: &RefusedDeployment) -> Option<Diagnosis>
     let unset = source.unset(&[]);
     let is_named =
         |own: &&Unset<'_>| error.is_some_and(|it| has_word(it, &own.scalar.keys.join(".")));
-    Some(match unset.iter().find(is_named).or_else(|| needed_variable(desk, &source, &unset)) {
-        Some(cause) => unset_variable(&source, cause, &unset, plain),
-        None => plain,
-    })
+    Some(
+        match unset.iter().find(is_named).or_else(|| needed_variable(workbench, &source, &unset)) {
+            Some(cause) => unset_variable(&source, cause, &unset, plain),
+            None => plain,
+        },
+    )
 }
 
 fn missing_object(
-    desk: &Desk,
+    workbench: &Workbench,
     source: Option<&Source<'_>>,
     noun: Noun,
     name: &str,
@@ -81,7 +83,7 @@ fn missing_object(
         source.line_of_key(&[section, name]).or_else(|| source.line_with(&[section], name))
     });
     let found = Diagnosis { kind, sentence, place, ..plain };
-    if exists(desk, noun, name) {
+    if exists(workbench, noun, name) {
         return Diagnosis { advice: say!("diagnose.advice.created", name), ..found };
     }
     let fix = (noun == Noun::Network).then(|| format!("docker network create -d overlay {quoted}"));
@@ -105,8 +107,8 @@ fn changed_contents(source: &Source<'_>, error: &str, plain: &Diagnosis) -> Opti
     })
 }
 
-fn exists(desk: &Desk, noun: Noun, name: &str) -> bool {
-    let Some(swarm) = &desk.view().swarm else { return false };
+fn exists(workbench: &Workbench, noun: Noun, name: &str) -> bool {
+    let Some(swarm) = &workbench.view().swarm else { return false };
     if noun == Noun::Secret {
         swarm.secrets.iter().any(|secret| secret.spec.annotations.name == name)
     } else if noun == Noun::Config {
@@ -118,14 +120,14 @@ fn exists(desk: &Desk, noun: Noun, name: &str) -> bool {
 
 /// An unset variable without which the files are invalid, while they are valid with all of them.
 fn needed_variable<'u, 's>(
-    desk: &Desk,
+    workbench: &Workbench,
     source: &Source<'_>,
     unset: &'u [Unset<'s>],
 ) -> Option<&'u Unset<'s>> {
     let texts = source.deployment.files.iter();
     let sources = texts.map(|file| plan::Source { path: String::new(), text: file.text.clone() });
     let given = plan::Deployment { sources: sources.collect(), ..plan::Deployment::default() };
-    let release = desk.lab().config().release;
+    let release = workbench.lab().config().release;
     let is_valid = |variables: &Vars| {
         Stack::read(&given, source.folder(), variables, release)
             .is_ok_and(|stack| stack.services().all(|(_, body)| passes_daemon(body)))

@@ -8,10 +8,10 @@ use api::{MountKind, ServiceSpec};
 use compose::Vars;
 use compose::stack::{mentions, substitute};
 use serde_json::Value;
-use terminal::{Deployment, Desk, MachineFile, StackFile};
+use terminal::{Deployment, MachineFile, StackFile, Workbench};
 
 pub(super) struct Source<'a> {
-    pub(super) desk: &'a Desk,
+    pub(super) workbench: &'a Workbench,
     pub(super) deployment: &'a Deployment,
     /// The later files first, since those count. One that does not parse is left out.
     parsed: Vec<(&'a StackFile, Value)>,
@@ -42,12 +42,16 @@ pub(super) struct Unset<'a> {
 }
 
 impl<'a> Source<'a> {
-    pub(super) fn new(desk: &'a Desk, deployment: &'a Deployment) -> Self {
-        let release = desk.lab().config().release;
+    pub(super) fn new(workbench: &'a Workbench, deployment: &'a Deployment) -> Self {
+        let release = workbench.lab().config().release;
         let parse = |file: &'a StackFile| {
             Some((file, compose::stack::parse(file.text.as_bytes(), release).ok()?.into()))
         };
-        Self { desk, deployment, parsed: deployment.files.iter().rev().filter_map(parse).collect() }
+        Self {
+            workbench,
+            deployment,
+            parsed: deployment.files.iter().rev().filter_map(parse).collect(),
+        }
     }
 
     /// The folder from which the files name others.
@@ -58,7 +62,7 @@ impl<'a> Source<'a> {
     }
 
     pub(super) fn read(&self, path: &str) -> Option<String> {
-        self.desk.file_text(&self.file(path))
+        self.workbench.file_text(&self.file(path))
     }
 
     fn file(&self, path: &str) -> MachineFile {
@@ -86,7 +90,7 @@ impl<'a> Source<'a> {
 
     /// The path of each of a service's configs, with the text that the swarm has.
     fn configs(&self, spec: &ServiceSpec) -> Vec<(String, String)> {
-        let kept = self.desk.view().swarm.iter().flat_map(|swarm| &swarm.configs);
+        let kept = self.workbench.view().swarm.iter().flat_map(|swarm| &swarm.configs);
         let used = &spec.task.container.configs;
         let own = kept.filter(|config| used.iter().any(|own| own.id == config.id.to_string()));
         own.filter_map(|config| {
@@ -182,7 +186,7 @@ impl<'a> Source<'a> {
             let path = format!("{folder}/.env");
             let file = PlanFile { text: self.read(&path)?, path };
             let mut variables =
-                env_file::values(&file, self.desk.lab().config().release, Vars::new()).ok()?;
+                env_file::values(&file, self.workbench.lab().config().release, Vars::new()).ok()?;
             variables.retain(|_, value| !value.is_empty());
             Some((file.path, variables))
         })

@@ -38,7 +38,7 @@ pub(super) fn unset_variable(
     let beside = path.strip_prefix(directory).filter(|rest| rest.starts_with('/'));
     let path = quote(&beside.map_or_else(|| path.clone(), |rest| format!(".{rest}")));
     let mut line = format!("set -a; . {path}; set +a; {deploy}");
-    if source.desk.directory(&deployment.machine) != Some(directory) {
+    if source.workbench.directory(&deployment.machine) != Some(directory) {
         line = format!("cd {}; {line}", quote(directory));
     }
     let has_files = deployment.files.iter().all(|file| file.path.is_some());

@@ -36,7 +36,7 @@ fn may_exist(caller: &Declared, host: &str) -> bool {
 
 /// The daemon's words for a Traefik that is too old. Its stand-in never asks, so its tag must tell.
 fn refusal_by_tag(baseline: &Baseline, service: &Declared) -> Option<String> {
-    let engine = baseline.testbed.desk.lab().nodes().next()?.engine();
+    let engine = baseline.testbed.workbench.lab().nodes().next()?.engine();
     Some(engine.api_refusal(proxy::version(service)?.fixed_api())?.message)
 }
 
@@ -116,9 +116,9 @@ impl Case<'_> {
         if cause == Cause::Unplaced && !setup.plan.fits_nodes && setup.plan.nodes.is_empty() {
             sentences.push(say!("rehearse.unplaced.fit"));
         }
-        let lab = baseline.testbed.desk.lab();
+        let lab = baseline.testbed.workbench.lab();
         if let Some(note) = own.reference.as_ref().and_then(|image| lab.gone_image(image)) {
-            sentences.push(note.worded(&locale::Tongue::reader().wording()));
+            sentences.push(note.worded(&locale::Language::reader().wording()));
         }
         if cause == Cause::NotRouted
             && let Some(proxy) = self.publisher().filter(|proxy| traefik::ignores_swarm(proxy))

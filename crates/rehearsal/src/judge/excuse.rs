@@ -14,7 +14,7 @@ use compose::value::text;
 /// Whether a service's own health check has run, and would end as it does here.
 pub(crate) fn knows_check(setup: &Setup, baseline: &Baseline, service: &Service) -> bool {
     setup.services[service.at].stand_in.is_none()
-        && limits::knows_check(baseline.testbed.desk.lab(), &service.spec)
+        && limits::knows_check(baseline.testbed.workbench.lab(), &service.spec)
 }
 
 /// The names of what the lab made up or lacks, and could have caused this failure of a service.
@@ -25,7 +25,7 @@ pub(crate) fn suspects(
     cause: Cause,
 ) -> Vec<String> {
     let own = &setup.services[service.at];
-    let seen = limits::failure(baseline.testbed.desk.lab(), service, cause);
+    let seen = limits::failure(baseline.testbed.workbench.lab(), service, cause);
     let failure = Failure {
         may_open_port: may_open_port(own, service),
         is_inevitable: seen.is_inevitable || crashes_regardless(setup, baseline, service, cause),
@@ -84,7 +84,7 @@ fn gaps(setup: &Setup, baseline: &Baseline, service: &Service) -> Vec<(Gap, Stri
     ] {
         all.extend(names.into_iter().map(|name| (gap, name)));
     }
-    all.extend(limits::gaps(baseline.testbed.desk.lab(), service, text(&own.body, "image")));
+    all.extend(limits::gaps(baseline.testbed.workbench.lab(), service, text(&own.body, "image")));
     all
 }
 

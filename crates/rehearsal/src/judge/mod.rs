@@ -16,12 +16,12 @@ use crate::read::data::{SOCKETS, is_among};
 use crate::read::file::binds;
 use crate::read::setup::{Declared, Setup};
 use crate::report::cause::Cause;
-use crate::report::{Finding, Place};
+use crate::report::{Finding, Location};
 use crate::trials::baseline::{Baseline, Service};
 use crate::trials::testbed::Testbed;
 use rules::Ruling;
 
-fn new(service: String, place: Place, ruling: Ruling, message: String) -> Finding {
+fn new(service: String, place: Location, ruling: Ruling, message: String) -> Finding {
     let Ruling { cause, code, level } = ruling;
     Finding {
         service,
@@ -33,7 +33,7 @@ fn new(service: String, place: Place, ruling: Ruling, message: String) -> Findin
         trial: None,
         accepted: None,
         is_implied: false,
-        cure: None,
+        fix: None,
     }
 }
 
@@ -47,7 +47,7 @@ fn finding(service: &Declared, ruling: impl Into<Ruling>, message: String) -> Fi
 /// A finding about no single service.
 fn of_stack(setup: &Setup, cause: Cause, message: String) -> Finding {
     let main = setup.stacks.last().map(|stack| stack.given.sources[0].path.clone());
-    new(String::new(), Place { file: main.unwrap_or_default(), line: 1 }, cause.into(), message)
+    new(String::new(), Location { file: main.unwrap_or_default(), line: 1 }, cause.into(), message)
 }
 
 /// The machines on which a service may run, without the one where the person builds and deploys.

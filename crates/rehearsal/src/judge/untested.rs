@@ -18,10 +18,10 @@ use locale::say;
 use std::collections::BTreeSet;
 
 /// The most settings of one service that the report names as unchecked.
-const MOST_NAMED: usize = 8;
+const MAX_NAMED: usize = 8;
 
 /// The most notes of one service's log that the report repeats.
-const MOST_NOTES: usize = 3;
+const MAX_NOTES: usize = 3;
 
 fn list(names: impl IntoIterator<Item = String>) -> Option<String> {
     Some(Vec::from_iter(BTreeSet::from_iter(names)).join(", ")).filter(|list| !list.is_empty())
@@ -145,9 +145,9 @@ fn own_paths(service: &Declared) -> impl Iterator<Item = String> {
 
 /// What the lab cannot tell about one service.
 fn remarks(setup: &Setup, baseline: &Baseline, service: &Service) -> Vec<String> {
-    let wording = locale::Tongue::reader().wording();
+    let wording = locale::Language::reader().wording();
     let mut all = Vec::new();
-    for note in service.traces.notes.iter().take(MOST_NOTES) {
+    for note in service.traces.notes.iter().take(MAX_NOTES) {
         all.push(say!("rehearse.remark", line = setup.mask.quoted(&note.worded(&wording))));
     }
     all.extend(unchecked_settings(setup, baseline, service));
@@ -168,13 +168,13 @@ fn remarks(setup: &Setup, baseline: &Baseline, service: &Service) -> Vec<String>
 }
 
 fn unchecked_settings(setup: &Setup, baseline: &Baseline, service: &Service) -> Option<String> {
-    let lab = baseline.testbed.desk.lab();
+    let lab = baseline.testbed.workbench.lab();
     let mut settings = limits::unchecked(lab, &service.spec, &(&service.spec).into());
     if settings.is_empty() || setup.services[service.at].stand_in.is_some() {
         return None;
     }
-    if settings.len() > MOST_NAMED {
-        let more = settings.split_off(MOST_NAMED).len();
+    if settings.len() > MAX_NAMED {
+        let more = settings.split_off(MAX_NAMED).len();
         settings.push(format!("+{more}"));
     }
     Some(say!("rehearse.unchecked", list = setup.mask.quoted(&settings.join(", "))))

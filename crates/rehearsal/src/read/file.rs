@@ -2,7 +2,7 @@
 
 use crate::read::pasted;
 use crate::read::plan::Deployment;
-use crate::report::Place;
+use crate::report::Location;
 use api::Release;
 use compose::stack::{Host, Project};
 use compose::value::{flag, maps, sub, text};
@@ -85,7 +85,7 @@ pub(crate) fn pairs(written: &Value) -> Vec<(&str, &str)> {
 /// Docker's complaint, with the lab's note in the reader's language.
 pub(super) fn worded(why: api::Complaint) -> String {
     let notes = Vec::from_iter(why.note.map(|note| *note));
-    api::with_notes(&why.text, &notes, &locale::Tongue::reader().wording())
+    api::with_notes(&why.text, &notes, &locale::Language::reader().wording())
 }
 
 impl Stack {
@@ -115,7 +115,8 @@ impl Stack {
             .iter()
             .map(|source| compose::stack::parse(source.text.as_bytes(), release));
         let raws: Vec<Dict> = parsed.collect::<Result<_, _>>().map_err(worded)?;
-        let place = compose::stack::Place { dir: &folder, vars, interpolates: true, release };
+        let place =
+            compose::stack::StackContext { dir: &folder, vars, interpolates: true, release };
         let mut reader = Reader { folder: &folder, given: &given.files, asked: Vec::new() };
         let project = compose::stack::load(&raws, &place, &mut reader).map_err(worded)?;
         let kept = [&project.secrets, &project.configs].into_iter().flat_map(|all| all.values());
@@ -137,7 +138,8 @@ impl Stack {
         const FIELD: &str = "x-piece";
         let fields = [("version", "3.8".into()), (FIELD, written.clone())];
         let file = Dict::from_iter(fields.map(|(key, value)| (key.to_owned(), value)));
-        let place = compose::stack::Place { dir: &self.folder, vars, interpolates: true, release };
+        let place =
+            compose::stack::StackContext { dir: &self.folder, vars, interpolates: true, release };
         let mut reader =
             Reader { folder: &self.folder, given: &self.given.files, asked: Vec::new() };
         let loaded = compose::stack::load(&[file], &place, &mut reader);
@@ -258,7 +260,7 @@ impl Stack {
     }
 
     /// Where the deepest of these keys below a service stands. A later file counts first.
-    pub(crate) fn place(&self, service: &str, keys: &[&str]) -> Place {
+    pub(crate) fn place(&self, service: &str, keys: &[&str]) -> Location {
         let keys = [&["services", service], keys].concat();
         let all = self
             .given
@@ -266,7 +268,7 @@ impl Stack {
             .iter()
             .map(|source| (yaml::edit::line_of(&source.text, &keys), source));
         let best = all.max_by_key(|((depth, _), _)| *depth);
-        best.map(|((_, line), source)| Place { file: source.path.clone(), line })
+        best.map(|((_, line), source)| Location { file: source.path.clone(), line })
             .unwrap_or_default()
     }
 }

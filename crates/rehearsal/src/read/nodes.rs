@@ -3,7 +3,7 @@
 use crate::read::plan::Plan;
 use api::{Labels, Release};
 use compose::value::labels;
-use lab::{Hardware, MOST_MACHINES};
+use lab::{Hardware, MAX_MACHINES};
 use locale::say;
 use serde::Serialize;
 use serde_json::{Deserializer, Value};
@@ -88,12 +88,11 @@ impl Plan {
             }
         }
         let managers = || nodes.iter().filter(|node| node.is_manager);
-        let count =
-            |count: usize| u32::try_from(count).ok().filter(|count| *count <= MOST_MACHINES);
+        let count = |count: usize| u32::try_from(count).ok().filter(|count| *count <= MAX_MACHINES);
         let shape = count(managers().count()).zip(count(nodes.len()));
         (self.shape, self.docker) = shape
             .zip(managers().map(Node::release).max())
-            .ok_or_else(|| say!("rehearse.nodes.count", most = MOST_MACHINES))?;
+            .ok_or_else(|| say!("rehearse.nodes.count", most = MAX_MACHINES))?;
         self.nodes = nodes;
         Ok(())
     }

@@ -2,7 +2,7 @@
 //! nor, often, its line.
 
 use crate::read::plan::Deployment;
-use crate::report::Place;
+use crate::report::Location;
 use locale::say;
 
 /// A line that pasting may have damaged.
@@ -50,7 +50,7 @@ impl Damage {
         }
     }
 
-    fn explanation(self, place: &Place) -> String {
+    fn explanation(self, place: &Location) -> String {
         let Self::Character(character) = self else { return say!("rehearse.pasted.fence", place) };
         let code = format!("U+{:04X}", u32::from(character));
         match (character, plain(character).unwrap_or_default()) {
@@ -97,5 +97,5 @@ pub(super) fn explanation(
         .partition_point(|at| refusal(repaired(given, &suspects[at + 1..])) == with_all_repaired);
     let Suspect { source, line, damage } = suspects.get(harmless)?;
     let file = given.sources[*source].path.clone();
-    Some(damage.explanation(&Place { file, line: u32::try_from(line + 1).ok()? }))
+    Some(damage.explanation(&Location { file, line: u32::try_from(line + 1).ok()? }))
 }

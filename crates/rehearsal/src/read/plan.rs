@@ -10,7 +10,7 @@ use serde::{Deserialize, Serialize};
 use std::collections::BTreeMap;
 
 /// The most bytes of a stack file.
-pub const MOST_BYTES: usize = 100_000;
+pub const MAX_BYTES: usize = 100_000;
 
 /// One text file.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]

@@ -1,7 +1,7 @@
 //! A plan as the rehearsal knows it: its stacks, and each service with what its image's row says.
 
 use crate::read::file::Stack;
-use crate::read::plan::{MOST_BYTES, Plan};
+use crate::read::plan::{MAX_BYTES, Plan};
 use crate::read::stated::Stated;
 use crate::read::{data, variables};
 use crate::report::mask::Mask;
@@ -18,7 +18,7 @@ use support::Rc;
 pub const HOME: &str = "/ensaio/";
 
 /// The most services of a plan. Each costs up to eight trials.
-const MOST_SERVICES: usize = 60;
+const MAX_SERVICES: usize = 60;
 
 /// The version of an image whose tag names none.
 const NEWEST: &str = "9999";
@@ -84,8 +84,8 @@ impl Setup {
     }
 
     fn load(plan: Plan) -> Result<Self, String> {
-        let too_large = || say!("rehearse.too-large", bytes = MOST_BYTES, services = MOST_SERVICES);
-        if plan.sources().any(|source| source.text.len() > MOST_BYTES) {
+        let too_large = || say!("rehearse.too-large", bytes = MAX_BYTES, services = MAX_SERVICES);
+        if plan.sources().any(|source| source.text.len() > MAX_BYTES) {
             return Err(too_large());
         }
         let mut variables: Vars = plan.file_variables().open.into_iter().collect();
@@ -126,7 +126,7 @@ impl Setup {
             }
             stacks.push(stack);
         }
-        if services.len() > MOST_SERVICES {
+        if services.len() > MAX_SERVICES {
             return Err(too_large());
         }
         let (managers, in_all) = plan.shape;

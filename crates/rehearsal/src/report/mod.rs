@@ -192,14 +192,14 @@ impl Level {
 
 /// A line of a stack file.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
-pub struct Place {
+pub struct Location {
     /// The file's [`Source::path`].
     pub file: String,
     /// It counts from 1.
     pub line: u32,
 }
 
-impl fmt::Display for Place {
+impl fmt::Display for Location {
     fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
         write!(f, "{}:{}", self.file, self.line)
     }
@@ -230,7 +230,7 @@ pub struct Finding {
     /// What happened.
     pub message: String,
     /// The line that it is about, or that of the key below which something is missing.
-    pub place: Place,
+    pub place: Location,
     /// The place of the trial that shows it among the report's trials.
     pub trial: Option<usize>,
     /// The reason for which it is accepted.
@@ -238,12 +238,12 @@ pub struct Finding {
     /// It follows from another finding, so a report leaves it out. Lessons still see its code.
     pub is_implied: bool,
     /// A change that has made it go away in another rehearsal.
-    pub cure: Option<Cure>,
+    pub fix: Option<Fix>,
 }
 
 /// A change of the files that has passed another rehearsal.
 #[derive(Clone, Debug, PartialEq, Eq)]
-pub struct Cure {
+pub struct Fix {
     /// What changes, and what to look out for.
     pub text: String,
     /// The change as a unified diff, in which secrets are masked.
@@ -252,20 +252,20 @@ pub struct Cure {
     pub sources: Vec<Source>,
     /// It is false if a stand-in ran in that rehearsal, which then shows only what the swarm does.
     pub is_proven: bool,
-    /// The parts of `text`, so that a joint cure says each once.
+    /// The parts of `text`, so that a joint fix says each once.
     pub(crate) sentences: Vec<String>,
 }
 
-/// The cures of several services' findings as one change, which has passed a rehearsal of its own.
+/// The fixes of several services' findings as one change, which has passed a rehearsal of its own.
 #[derive(Clone, Debug, PartialEq, Eq)]
-pub struct JointCure {
+pub struct JointFix {
     /// The places of those findings in the report.
     pub findings: Vec<usize>,
     /// The change.
-    pub cure: Cure,
+    pub fix: Fix,
 }
 
-impl Cure {
+impl Fix {
     pub(crate) fn masked(self, mask: &Mask) -> Self {
         Self { text: mask.sentence(&self.text), diff: mask.diff(&self.diff), ..self }
     }
@@ -299,7 +299,7 @@ pub struct Report {
     /// The gravest first.
     pub findings: Vec<Finding>,
     /// One change for each cause that several services have.
-    pub joint_cures: Vec<JointCure>,
+    pub joint_fixes: Vec<JointFix>,
     /// The deployment, and then each fault.
     pub trials: Vec<Tried>,
     /// The longest outage of each service, by the kind of fault.
@@ -310,8 +310,8 @@ pub struct Report {
     pub excused: Vec<String>,
     /// For some of those, the files without which they were deployed.
     pub missing_files: BTreeMap<String, Vec<String>>,
-    /// The stack files that change when all cures are applied. They have passed together.
-    pub all_cured: Vec<Source>,
+    /// The stack files that change when all fixes are applied. They have passed together.
+    pub all_fixed: Vec<Source>,
     /// What is accepted and was not found.
     pub unmatched: Vec<Accept>,
 }
@@ -392,10 +392,10 @@ impl Report {
     }
 
     /// Whether an earlier finding has the same change as the one at this place.
-    pub(crate) fn repeats_cure(&self, at: usize) -> bool {
-        let Some(cure) = &self.findings[at].cure else { return false };
-        let mut earlier = self.findings[..at].iter().filter_map(|finding| finding.cure.as_ref());
-        earlier.any(|other| other.diff == cure.diff)
+    pub(crate) fn repeats_fix(&self, at: usize) -> bool {
+        let Some(fix) = &self.findings[at].fix else { return false };
+        let mut earlier = self.findings[..at].iter().filter_map(|finding| finding.fix.as_ref());
+        earlier.any(|other| other.diff == fix.diff)
     }
 
     /// Marks what is accepted, and what follows from something else.

@@ -1,7 +1,7 @@
 //! A report as a person reads it: the verdict, the gravest first, and each thing once.
 
 use crate::report::cause::Cause;
-use crate::report::{Accept, Code, Cure, Finding, Level, Report};
+use crate::report::{Accept, Code, Finding, Fix, Level, Report};
 use locale::{say, text};
 
 /// Findings under one heading.
@@ -20,16 +20,16 @@ pub struct Entry<'a> {
     pub title: String,
     /// What happened, and why if no earlier entry has said so.
     pub sentences: Vec<String>,
-    /// The change that cures all of them, unless an earlier entry has shown it.
-    pub cure: Option<&'a Cure>,
+    /// The change that fixes all of them, unless an earlier entry has shown it.
+    pub fix: Option<&'a Fix>,
 }
 
-/// What a report shows as a finding's cure.
+/// What a report shows as a finding's fix.
 #[derive(Clone, Copy, PartialEq, Eq)]
 enum Remedy<'a> {
     None,
     ShownAbove,
-    Change(&'a Cure),
+    Change(&'a Fix),
 }
 
 /// A finding as the report shows it.
@@ -124,8 +124,8 @@ impl<'a> Entry<'a> {
         if remedy == Remedy::ShownAbove {
             sentences.push(say!("rehearse.cured-above"));
         }
-        let cure = if let Remedy::Change(cure) = remedy { Some(cure) } else { None };
-        Self { finding, title: finding.title_for(&services(findings)), sentences, cure }
+        let fix = if let Remedy::Change(fix) = remedy { Some(fix) } else { None };
+        Self { finding, title: finding.title_for(&services(findings)), sentences, fix }
     }
 }
 
@@ -244,12 +244,12 @@ impl Report {
     }
 
     fn remedy(&self, at: usize) -> Remedy<'_> {
-        if self.repeats_cure(at) {
+        if self.repeats_fix(at) {
             return Remedy::ShownAbove;
         }
-        let joint = self.joint_cures.iter().find(|joint| joint.findings.contains(&at));
-        let cure = joint.map(|joint| &joint.cure).or(self.findings[at].cure.as_ref());
-        cure.map_or(Remedy::None, Remedy::Change)
+        let joint = self.joint_fixes.iter().find(|joint| joint.findings.contains(&at));
+        let fix = joint.map(|joint| &joint.fix).or(self.findings[at].fix.as_ref());
+        fix.map_or(Remedy::None, Remedy::Change)
     }
 
     /// The report's last line, which says what its verdict does not cover.

@@ -1,4 +1,4 @@
-//! Chooses the lines of a log that a report quotes. No finding, level or cure depends on them.
+//! Chooses the lines of a log that a report quotes. No finding, level or fix depends on them.
 
 use crate::diagnosis::observation::{Observed, Status};
 use crate::report::cause::Cause;

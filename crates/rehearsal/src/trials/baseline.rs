@@ -41,7 +41,7 @@ pub(crate) struct Baseline {
 /// Advances the lab until each service either runs steadily or has clearly failed.
 pub(crate) fn watch(setup: &Setup, mut testbed: Testbed) -> Baseline {
     let names = setup.services.iter().map(|service| service.full_name.clone());
-    let mut watch = Watch::new(names, testbed.desk.now());
+    let mut watch = Watch::new(names, testbed.workbench.now());
     while watch.advance(&mut testbed) {}
     let mut services = Vec::new();
     for (declared, observed) in setup.services.iter().zip(watch.finish(&testbed)) {
@@ -123,7 +123,7 @@ impl Baseline {
         let others: Vec<&str> = others.map(|other| other.full_name.as_str()).collect();
         if !others.is_empty() {
             self.testbed.run(&format!("docker service rm {}", others.join(" ")))?;
-            self.testbed.desk.advance(15 * SECOND_US);
+            self.testbed.workbench.advance(15 * SECOND_US);
         }
         Ok(())
     }

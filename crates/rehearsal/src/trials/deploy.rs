@@ -6,7 +6,7 @@ use crate::read::setup::Setup;
 use crate::trials::testbed::Testbed;
 use crate::trials::{edited, placement, proxy};
 use std::collections::BTreeMap;
-use terminal::Desk;
+use terminal::Workbench;
 use terminal::sh::quote;
 
 /// What stands in a secret that the lab has made up.
@@ -16,7 +16,7 @@ const MADE_UP: &str = "exemplo";
 const EMPTY: &str = "# exemplo\n";
 
 /// Deploys the stacks. The error is what Docker printed when it refused.
-pub(crate) fn deploy(setup: &Setup, swarm: Desk) -> Result<Testbed, String> {
+pub(crate) fn deploy(setup: &Setup, swarm: Workbench) -> Result<Testbed, String> {
     let mut testbed = Testbed::new(swarm, setup.machines.clone());
     for (at, machine) in setup.machines.iter().enumerate() {
         let labels = placement::labels(setup, at).into_iter();
@@ -100,7 +100,11 @@ fn put_mounted(setup: &Setup, testbed: &mut Testbed) -> Result<(), String> {
     }
     for machine in &setup.machines {
         let mut missing = mounted.clone();
-        let files = testbed.desk.lab().machine(machine).and_then(|id| testbed.desk.lab().files(id));
+        let files = testbed
+            .workbench
+            .lab()
+            .machine(machine)
+            .and_then(|id| testbed.workbench.lab().files(id));
         missing.retain(|path, _| {
             path.starts_with('/') && files.is_some_and(|files| !files.exists(path))
         });

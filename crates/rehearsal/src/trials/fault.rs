@@ -6,13 +6,13 @@ use crate::trials::testbed::Testbed;
 use api::{ContainerId, SECOND_US, TaskState};
 use lab::registry::STAND_IN;
 use locale::say;
-use terminal::DeskInput;
+use terminal::WorkbenchInput;
 
 /// The most crashes in a row that are tried.
-const MOST_CRASHES: u64 = 21;
+const MAX_CRASHES: u64 = 21;
 
 /// The most time that the delays of all those restarts may take.
-const MOST_DELAYS_US: u64 = 900 * SECOND_US;
+const MAX_DELAYS_US: u64 = 900 * SECOND_US;
 
 /// How long a fault waits for a task or an update before it goes on, beyond any delay.
 const WAIT_US: u64 = 150 * SECOND_US;
@@ -105,7 +105,7 @@ pub(crate) fn all(setup: &Setup, baseline: &Baseline, scope: &Scope) -> Vec<Faul
     machines.retain(|machine| !holds_quorum(setup, machine));
     all.extend(on_each(&machines, Outage::Reboot));
     if let Scope::Around(_) = scope {
-        // A cure that fails mostly does so in a fault of its service, and those cost least.
+        // A fix that fails mostly does so in a fault of its service, and those cost least.
         all.sort_by_key(|fault| match fault {
             Fault::Service(at, _) => *at,
             Fault::Machine(..) => usize::MAX,
@@ -163,7 +163,7 @@ fn delay_us(service: &Service) -> u64 {
 /// How many crashes use up a service's attempts; `None` if that would take too long.
 pub(crate) fn crashes(service: &Service) -> Option<u64> {
     let times = attempts(service).map_or(3, |most| most.saturating_add(1));
-    (times <= MOST_CRASHES && times * delay_us(service) <= MOST_DELAYS_US).then_some(times)
+    (times <= MAX_CRASHES && times * delay_us(service) <= MAX_DELAYS_US).then_some(times)
 }
 
 /// The machine and the container of a service's first replica, if it has one now.
@@ -180,16 +180,16 @@ fn first_replica(testbed: &Testbed, service: &Service) -> Option<(String, Contai
 fn crash(testbed: &mut Testbed, service: &Service) -> Option<()> {
     let (machine, container) = first_replica(testbed, service)?;
     testbed.run_on(&machine, &format!("docker kill {}", container.short())).ok()?;
-    let since = testbed.desk.now();
+    let since = testbed.workbench.now();
     loop {
-        testbed.desk.advance(2 * SECOND_US);
+        testbed.workbench.advance(2 * SECOND_US);
         let wanted = testbed
             .tasks(&service.full_name)
             .filter(|task| task.desired_state <= TaskState::Running);
         if first_replica(testbed, service).is_some() {
             return Some(());
         } else if wanted.count() < service.places.len()
-            || testbed.desk.now().since_us(since) > WAIT_US + delay_us(service)
+            || testbed.workbench.now().since_us(since) > WAIT_US + delay_us(service)
         {
             return None;
         }
@@ -253,7 +253,7 @@ impl Fault {
         let parts: Vec<&str> =
             [&command, then].into_iter().filter(|part| !part.is_empty()).collect();
         if !parts.is_empty()
-            && testbed.desk.view().machine(&typist).is_some_and(|view| view.powered)
+            && testbed.workbench.view().machine(&typist).is_some_and(|view| view.powered)
         {
             testbed.enter(&typist, &parts.join("; "));
         }
@@ -278,7 +278,7 @@ impl ServiceFault {
         let options = match self {
             Self::Kill => {
                 let fault = lab::Fault::KillContainer { service: full_name.clone(), slot: 0 };
-                testbed.act(DeskInput::Fault(fault));
+                testbed.act(WorkbenchInput::Fault(fault));
                 return None;
             }
             Self::Stop => return on_replica(testbed, "stop"),
@@ -288,11 +288,11 @@ impl ServiceFault {
             }
             Self::Rollback => {
                 testbed.run(&format!("docker service update -d --force {full_name}")).ok()?;
-                let since = testbed.desk.now();
-                while !testbed.desk.lab().swarm_quiet()
-                    && testbed.desk.now().since_us(since) < WAIT_US
+                let since = testbed.workbench.now();
+                while !testbed.workbench.lab().swarm_quiet()
+                    && testbed.workbench.now().since_us(since) < WAIT_US
                 {
-                    testbed.desk.advance(SECOND_US);
+                    testbed.workbench.advance(SECOND_US);
                 }
                 "--rollback"
             }
@@ -321,7 +321,9 @@ impl Outage {
                 let line = format!("docker node update --availability drain {machine}");
                 return Some((testbed.machines[0].clone(), line));
             }
-            Self::PowerOff => testbed.act(DeskInput::Fault(lab::Fault::PowerOff(machine.into()))),
+            Self::PowerOff => {
+                testbed.act(WorkbenchInput::Fault(lab::Fault::PowerOff(machine.into())))
+            }
             Self::Reboot => testbed.enter(machine, "reboot"),
             Self::DaemonRestart => testbed.enter(machine, "systemctl restart docker"),
         }

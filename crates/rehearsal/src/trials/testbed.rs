@@ -3,7 +3,7 @@
 use api::{ContainerId, ContainerStatusWord, SECOND_US, Task, TaskState, Timestamp};
 use lab::{MachineView, ServiceView, SwarmView};
 use std::collections::BTreeMap;
-use terminal::{Desk, DeskInput};
+use terminal::{Workbench, WorkbenchInput};
 
 /// How long a typed command may run.
 const LINE_US: u64 = 120 * SECOND_US;
@@ -12,7 +12,7 @@ const LINE_US: u64 = 120 * SECOND_US;
 #[derive(Clone, Debug)]
 pub struct Replay {
     /// Each input comes after all events of its instant.
-    pub inputs: Vec<(Timestamp, DeskInput)>,
+    pub inputs: Vec<(Timestamp, WorkbenchInput)>,
     /// The instant that the lab has reached.
     pub now: Timestamp,
 }
@@ -22,48 +22,48 @@ pub(crate) type Alive<'t> = (&'t Task, &'t MachineView, ContainerId);
 
 #[derive(Clone)]
 pub(crate) struct Testbed {
-    pub(crate) desk: Desk,
-    inputs: Vec<(Timestamp, DeskInput)>,
+    pub(crate) workbench: Workbench,
+    inputs: Vec<(Timestamp, WorkbenchInput)>,
     /// The machines, managers first.
     pub(crate) machines: Vec<String>,
 }
 
 impl Testbed {
-    pub(crate) const fn new(desk: Desk, machines: Vec<String>) -> Self {
-        Self { desk, inputs: Vec::new(), machines }
+    pub(crate) const fn new(workbench: Workbench, machines: Vec<String>) -> Self {
+        Self { workbench, inputs: Vec::new(), machines }
     }
 
-    pub(crate) fn act(&mut self, input: DeskInput) {
-        self.desk.advance(0);
-        self.inputs.push((self.desk.now(), input.clone()));
-        self.desk.input(input);
+    pub(crate) fn act(&mut self, input: WorkbenchInput) {
+        self.workbench.advance(0);
+        self.inputs.push((self.workbench.now(), input.clone()));
+        self.workbench.input(input);
     }
 
     pub(crate) fn put(&mut self, machine: &str, path: &str, text: &str) {
         let machine = machine.to_owned();
         let path = path.to_owned();
-        self.act(DeskInput::PutFile { machine, path, content: text.as_bytes().to_vec() });
+        self.act(WorkbenchInput::PutFile { machine, path, content: text.as_bytes().to_vec() });
     }
 
     /// Types a line, and does not wait for it.
     pub(crate) fn enter(&mut self, machine: &str, line: &str) {
-        self.act(DeskInput::Line { machine: machine.to_owned(), line: line.to_owned() });
+        self.act(WorkbenchInput::Line { machine: machine.to_owned(), line: line.to_owned() });
     }
 
     /// Types a line and waits for its end. The error is what a line that failed has printed.
     pub(crate) fn run_on(&mut self, machine: &str, line: &str) -> Result<(), String> {
         self.enter(machine, line);
-        let since = self.desk.now();
-        while self.desk.busy(machine) && self.desk.now().since_us(since) < LINE_US {
-            self.desk.advance(SECOND_US / 10);
+        let since = self.workbench.now();
+        while self.workbench.busy(machine) && self.workbench.now().since_us(since) < LINE_US {
+            self.workbench.advance(SECOND_US / 10);
         }
-        let _forgotten = (self.desk.take_finished(), self.desk.take_events());
-        match self.desk.take_lines().pop() {
+        let _forgotten = (self.workbench.take_finished(), self.workbench.take_events());
+        match self.workbench.take_lines().pop() {
             Some(line) if line.exit == 0 => Ok(()),
             _ => {
-                let screen = self.desk.screen(machine);
-                let notes = self.desk.notes(machine);
-                Err(api::with_notes(screen.trim(), &notes, &locale::Tongue::reader().wording()))
+                let screen = self.workbench.screen(machine);
+                let notes = self.workbench.notes(machine);
+                Err(api::with_notes(screen.trim(), &notes, &locale::Language::reader().wording()))
             }
         }
     }
@@ -74,11 +74,11 @@ impl Testbed {
     }
 
     pub(crate) fn replay(&self) -> Replay {
-        Replay { inputs: self.inputs.clone(), now: self.desk.now() }
+        Replay { inputs: self.inputs.clone(), now: self.workbench.now() }
     }
 
     pub(crate) fn swarm(&self) -> Option<&SwarmView> {
-        self.desk.view().swarm.as_deref()
+        self.workbench.view().swarm.as_deref()
     }
 
     pub(crate) fn service(&self, name: &str) -> Option<&ServiceView> {
@@ -96,7 +96,7 @@ impl Testbed {
     }
 
     pub(crate) fn machine_of(&self, task: &Task) -> Option<&MachineView> {
-        self.desk.view().machine_of(task.node_id?)
+        self.workbench.view().machine_of(task.node_id?)
     }
 
     /// The machines to which the scheduler may give a task with these constraints.
@@ -106,7 +106,9 @@ impl Testbed {
             if node.spec.availability == api::Availability::Active
                 && lab::node_matches(placement, node)
             {
-                names.extend(self.desk.view().machine_of(node.id).map(|view| view.name.as_str()));
+                names.extend(
+                    self.workbench.view().machine_of(node.id).map(|view| view.name.as_str()),
+                );
             }
         }
         names.sort_unstable();
@@ -145,7 +147,7 @@ impl Testbed {
     /// Whether one of a service's containers listens on a port.
     pub(crate) fn listens(&self, service: &str, port: u16) -> bool {
         self.alive(service).any(|(_, machine, container)| {
-            let node = self.desk.lab().at(machine.machine);
+            let node = self.workbench.lab().at(machine.machine);
             node.is_some_and(|node| node.engine().listens(container, port))
         })
     }

@@ -3,7 +3,7 @@
 
 use api::{SECOND_US, Timestamp};
 use lab::{HttpReply, RequestId};
-use terminal::Desk;
+use terminal::Workbench;
 
 /// A request that takes longer counts as lost.
 pub const PATIENCE_US: u64 = 3 * SECOND_US;
@@ -23,7 +23,7 @@ const HOPELESS_US: u64 = 40 * SECOND_US;
 /// An address at which a service should answer.
 pub trait Address {
     /// Sends a request that enters at a machine.
-    fn send(&self, desk: &mut Desk, machine: &str) -> RequestId;
+    fn send(&self, workbench: &mut Workbench, machine: &str) -> RequestId;
 
     /// Whether a reply is a good answer.
     fn is_good(&self, reply: &HttpReply) -> bool;
@@ -61,11 +61,11 @@ impl<A: Address> Traffic<A> {
     }
 
     /// Sends a request if one is due.
-    pub fn send(&mut self, desk: &mut Desk) {
-        let now = desk.now();
+    pub fn send(&mut self, workbench: &mut Workbench) {
+        let now = workbench.now();
         if now >= self.next {
             self.next = now.after_us(self.every_us);
-            self.open.push((self.address.send(desk, &self.machine), now));
+            self.open.push((self.address.send(workbench, &self.machine), now));
         }
     }
 

@@ -99,12 +99,12 @@ impl<'a> Trial<'a> {
         loop {
             let Self { testbed, seen, .. } = &mut trial;
             for traffic in seen.iter_mut().filter_map(|seen| seen.traffic.as_mut()) {
-                traffic.send(&mut testbed.desk);
+                traffic.send(&mut testbed.workbench);
             }
-            testbed.desk.advance(TICK_US);
-            let replies = testbed.desk.take_replies();
-            let now = testbed.desk.now();
-            let has_changed = revision.replace(testbed.desk.view().revision) != revision;
+            testbed.workbench.advance(TICK_US);
+            let replies = testbed.workbench.take_replies();
+            let now = testbed.workbench.now();
+            let has_changed = revision.replace(testbed.workbench.view().revision) != revision;
             let alive = has_changed.then(|| testbed.alive_by_service());
             for seen in seen.iter_mut() {
                 if let Some(alive) = &alive {
@@ -132,10 +132,10 @@ impl<'a> Trial<'a> {
 
     fn is_at_rest(&self) -> bool {
         let has_leader = self.testbed.swarm().is_some_and(|swarm| swarm.leader.is_some());
-        if !has_leader || self.testbed.desk.any_busy() {
+        if !has_leader || self.testbed.workbench.any_busy() {
             return false;
         }
-        let is_quiet = self.testbed.desk.lab().swarm_quiet();
+        let is_quiet = self.testbed.workbench.lab().swarm_quiet();
         match *self.fault {
             Fault::Service(at, ServiceFault::Update | ServiceFault::Rollback) => {
                 is_quiet || self.is_stuck(at)
@@ -161,7 +161,7 @@ impl<'a> Trial<'a> {
 
     /// Until a machine's agent is back, the swarm believes in the tasks that ran there.
     fn machines_are_back(&self) -> bool {
-        let mut machines = self.testbed.desk.view().machines.iter();
+        let mut machines = self.testbed.workbench.view().machines.iter();
         machines.all(|machine| machine.powered && machine.daemon)
             && self.seen.iter().all(|seen| self.believed_running(seen.service) == seen.running)
     }
@@ -190,7 +190,7 @@ impl<'a> Trial<'a> {
 
     /// Whether a service still loses requests at the end.
     pub(crate) fn is_silent(&self, seen: &Seen<'_>) -> bool {
-        let now = self.testbed.desk.now();
+        let now = self.testbed.workbench.now();
         seen.traffic.as_ref().is_some_and(|traffic| {
             traffic.lost > 0 && traffic.good_us(now) <= PATIENCE_US + SECOND_US
         })

@@ -2,7 +2,7 @@
 
 use anyhow::Result;
 use grading::{Change, Graded, Hurdle, Line, Question, Report, Row};
-use locale::{Tongue, say};
+use locale::{Language, say};
 use std::io::Write;
 
 /// A longer name pushes only its own row to the right.
@@ -64,7 +64,7 @@ pub(super) fn trail(out: &mut impl Write, row: &Row) -> Result<()> {
     if !trail.drawn.is_empty() {
         writeln!(out, "  {}", say!("files.drawn", values = trail.drawn))?;
     }
-    for step in row.trail_by_step(Tongue::reader()) {
+    for step in row.trail_by_step(Language::reader()) {
         if !step.heading.is_empty() {
             writeln!(out, "\n{}", step.heading)?;
         }
@@ -89,7 +89,7 @@ fn hurdle(out: &mut impl Write, hurdle: &Hurdle<'_>) -> Result<()> {
         count => say!("enxame.grade.stuck", count, heading),
     };
     writeln!(out, "  {headline}")?;
-    for reason in hurdle.reasons(Tongue::reader()) {
+    for reason in hurdle.reasons(Language::reader()) {
         writeln!(out, "    {reason}")?;
     }
     Ok(())

@@ -2,9 +2,9 @@
 
 use super::notes::Notes;
 use super::prose::{Row, Style, rows, said};
+use super::recovery::{left_files, typed_solution};
 use super::session::Session;
-use super::way_back::{left_files, typed_solution};
-use lesson::work::Deed;
+use lesson::work::UserInput;
 use lesson::{History, LabWord};
 use locale::{Text, say, text};
 
@@ -30,11 +30,11 @@ pub(super) fn obey(session: &mut Session, notes: &mut Notes, width: usize) -> Re
     obeying.reply
 }
 
-/// Takes the way back that is offered, or else goes to the start of the step.
+/// Takes the recovery that is offered, or else goes to the start of the step.
 pub(super) fn go_back(session: &mut Session, notes: &mut Notes, width: usize) -> Reply {
     let history = &mut session.history;
     history.search_at_once();
-    if history.way_back().is_some_and(|offer| offer.repair().is_empty()) {
+    if history.recovery().is_some_and(|offer| offer.repair().is_empty()) {
         history.go_back();
     } else {
         history.back_to_step();
@@ -47,7 +47,7 @@ pub(super) fn go_back(session: &mut Session, notes: &mut Notes, width: usize) ->
     Reply { rows, has_jumped: true }
 }
 
-/// Gets back the files that a way back has taken away, and says which.
+/// Gets back the files that a recovery has taken away, and says which.
 pub(super) fn recover(session: &mut Session) -> String {
     let Some(files) = left_files(&session.history) else {
         return say!("enxame.play.nothing-to-recover");
@@ -85,8 +85,8 @@ impl Obeying<'_> {
     }
 
     fn hint(&mut self) -> Vec<Row> {
-        self.session.act(Deed::Hint);
-        self.notes.way_back.forget_offer();
+        self.session.act(UserInput::Hint);
+        self.notes.recovery.forget_offer();
         match self.session.step().and_then(|mut step| step.hints.pop()) {
             Some(hint) => rows(&hint, self.width),
             None => self.note(text!("enxame.play.no-hints")),
@@ -102,7 +102,7 @@ impl Obeying<'_> {
     fn solution(&mut self) -> Vec<Row> {
         self.session.history.note_solution();
         self.session.history.search_at_once();
-        self.notes.way_back.forget_offer();
+        self.notes.recovery.forget_offer();
         let player = self.session.player();
         let Some(first) = player.step().and_then(|step| step.solutions.first()) else {
             return self.note(NO_STEP);
@@ -128,14 +128,19 @@ impl Obeying<'_> {
     }
 
     fn unfinished_commands(&self) -> usize {
-        let desk = self.session.desk();
-        desk.view().machines.iter().filter_map(|machine| desk.unfinished(&machine.name)).count()
+        let workbench = self.session.workbench();
+        workbench
+            .view()
+            .machines
+            .iter()
+            .filter_map(|machine| workbench.unfinished(&machine.name))
+            .count()
     }
 
     fn after_jump(&mut self) -> Vec<Row> {
         self.reply.has_jumped = true;
         self.session.return_to_prompt();
         *self.notes = Notes::default();
-        self.notes.beginning(self.session.player(), self.session.desk(), self.width)
+        self.notes.beginning(self.session.player(), self.session.workbench(), self.width)
     }
 }

@@ -1,5 +1,5 @@
-//! A session in a real terminal: keys go to the desk's own line editor, what its terminals show is
-//! drawn as it changes, and simulated time runs beside the real one.
+//! A session in a real terminal: keys go to the workbench's own line editor, what its terminals
+//! show is drawn as it changes, and simulated time runs beside the real one.
 
 #![allow(clippy::disallowed_types, reason = "time runs as fast as the person's who plays")]
 
@@ -10,12 +10,12 @@ use super::own::{self, Own};
 use super::prose::{Row, Style, said};
 use super::recording;
 use super::session::Session;
-use ::terminal::{Block, DeskInput, Key};
+use ::terminal::{Block, Key, WorkbenchInput};
 use anyhow::{Result, bail};
 use crossterm::event::{self, Event, KeyCode, KeyEvent, KeyEventKind, KeyModifiers};
 use crossterm::terminal;
 use lesson::script::transcript::{Action, Verb};
-use lesson::work::Deed;
+use lesson::work::UserInput;
 use locale::say;
 use std::collections::BTreeMap;
 use std::io::Write;
@@ -79,7 +79,7 @@ pub(super) fn run(
         ends: false,
     };
     live.measure()?;
-    live.above = live.notes.beginning(live.session.player(), live.session.desk(), live.size.0);
+    live.above = live.notes.beginning(live.session.player(), live.session.workbench(), live.size.0);
     live.above.extend(said("·", HELP.read(), live.size.0, Style::Faint));
     let mut before = Instant::now();
     while !live.ends {
@@ -112,7 +112,7 @@ impl Live<'_> {
         self.size = (usize::from(columns).max(20), usize::from(rows).max(5));
         let machines: Vec<String> = self
             .session
-            .desk()
+            .workbench()
             .view()
             .machines
             .iter()
@@ -120,12 +120,16 @@ impl Live<'_> {
             .collect();
         for machine in machines {
             let (columns, rows) = (u32::from(columns), u32::from(rows));
-            self.session.act(Deed::Input(DeskInput::Resize { machine, columns, rows }));
+            self.session.act(UserInput::Workbench(WorkbenchInput::Resize {
+                machine,
+                columns,
+                rows,
+            }));
         }
         Ok(())
     }
 
-    /// Searches for a way back until a key comes or the next picture is due. Gives the time that is
+    /// Searches for a recovery until a key comes or the next picture is due. Gives the time that is
     /// left until then.
     fn search(&mut self) -> Result<Duration> {
         let start = Instant::now();
@@ -144,7 +148,7 @@ impl Live<'_> {
             Event::Key(key) if key.kind != KeyEventKind::Release => return self.key(key),
             Event::Paste(text) => {
                 let machine = self.session.machine.clone();
-                self.session.act(Deed::Input(DeskInput::Text { machine, text }));
+                self.session.act(UserInput::Workbench(WorkbenchInput::Text { machine, text }));
             }
             Event::Resize(..) => self.measure()?,
             Event::Key(_) | Event::FocusGained | Event::FocusLost | Event::Mouse(_) => {}
@@ -161,7 +165,7 @@ impl Live<'_> {
             return Ok(false);
         }
         let machine = self.session.machine.clone();
-        let view = self.session.desk().terminal(&machine);
+        let view = self.session.workbench().terminal(&machine);
         // only at the machine's own prompt a line may be for this program
         let line =
             view.filter(|v| !v.busy && !v.raw && v.machine == machine && v.prompt.len() == 2);
@@ -172,16 +176,16 @@ impl Live<'_> {
         }
         if key == Key::Enter
             && let Some(own) =
-                line.as_deref().and_then(|line| own::read(line, self.session.desk().view()))
+                line.as_deref().and_then(|line| own::read(line, self.session.workbench().view()))
         {
             let text = line.unwrap_or_default();
             self.above.push(Row::new(format!("$ {text}"), Style::Faint));
-            let empty = DeskInput::Insert { machine, text: String::new() };
-            self.session.act(Deed::Input(empty));
+            let empty = WorkbenchInput::Insert { machine, text: String::new() };
+            self.session.act(UserInput::Workbench(empty));
             self.own(own)?;
             return Ok(true);
         }
-        self.session.act(Deed::Input(DeskInput::Key { machine, key }));
+        self.session.act(UserInput::Workbench(WorkbenchInput::Key { machine, key }));
         Ok(key == Key::Enter)
     }
 
@@ -214,7 +218,7 @@ impl Live<'_> {
                 let lines = recording::carry_out(self.session, wish);
                 self.above.extend(lines.into_iter().map(|line| Row::new(line, Style::Note)));
             }
-            Own::Skip => self.session.act(Deed::Skip),
+            Own::Skip => self.session.act(UserInput::Skip),
             Own::Back => {
                 let (width, _) = self.size;
                 let reply = lab_words::go_back(self.session, &mut self.notes, width);
@@ -246,8 +250,8 @@ impl Live<'_> {
             return Ok(());
         }
         // what the terminals showed by then was printed already
-        for machine in &self.session.desk().view().machines {
-            let view = self.session.desk().terminal(&machine.name);
+        for machine in &self.session.workbench().view().machines {
+            let view = self.session.workbench().terminal(&machine.name);
             let block = view.and_then(|view| view.blocks.last()).map_or(0, |block| block.id);
             self.printed.insert(machine.name.clone(), Printed { block, lines: 0 });
         }
@@ -257,7 +261,7 @@ impl Live<'_> {
     fn draw(&mut self, out: &mut impl Write) -> Result<()> {
         let (width, tall) = self.size;
         let machine = self.session.machine.clone();
-        let Some(view) = self.session.desk().terminal(&machine) else { bail!("no {machine}") };
+        let Some(view) = self.session.workbench().terminal(&machine) else { bail!("no {machine}") };
         let mut printed = self.printed.get(&machine).copied().unwrap_or_default();
         let mut above = Vec::new();
         let mut live = Vec::new();
@@ -323,8 +327,9 @@ fn block_rows(block: &Block, printed: u64) -> Vec<Row> {
         let lines = format!("{mark}{command}");
         all.extend(lines.lines().map(|line| Row::new(line, Style::Plain)));
     }
-    let noted =
-        |note: &api::Note| Row::new(note.worded(&locale::Tongue::reader().wording()), Style::Note);
+    let noted = |note: &api::Note| {
+        Row::new(note.worded(&locale::Language::reader().wording()), Style::Note)
+    };
     let row = |line: &::terminal::Line| {
         line.note.as_deref().map_or_else(|| Row::new(line.text.clone(), Style::Plain), noted)
     };
@@ -335,7 +340,7 @@ fn block_rows(block: &Block, printed: u64) -> Vec<Row> {
     all.split_off(printed.min(all.len()))
 }
 
-/// A key as the desk names it.
+/// A key as the workbench names it.
 fn key_of(event: KeyEvent) -> Option<Key> {
     let control = event.modifiers.contains(KeyModifiers::CONTROL);
     let alt = event.modifiers.contains(KeyModifiers::ALT);

@@ -8,7 +8,7 @@
 //! | `recording` | those of them that record a lesson |
 //! | `prose` | a lesson's text as lines |
 //! | `notes` | what there is to tell: steps, ticked checks, messages |
-//! | `way_back` | what copies of the lab have found |
+//! | `recovery` | what copies of the lab have found |
 //! | `area` | lines that stay above lines that are drawn anew |
 //! | `live` | keys in, pictures out, time running |
 //! | `piped` | without a terminal: lines of standard input, one after the other |
@@ -23,8 +23,8 @@ mod piped;
 mod prose;
 mod real;
 mod recording;
+mod recovery;
 mod session;
-mod way_back;
 
 pub use real::on_machines;
 
@@ -39,7 +39,7 @@ use lesson::Lesson;
 use lesson::Work;
 use lesson::format::edition::for_students;
 use lesson::format::exam::{self, plain_identity};
-use lesson::work::{Head, Record, Student, edition};
+use lesson::work::{Head, Student, WorkMetadata, edition};
 use locale::say;
 use session::Session;
 use std::io::{BufRead, IsTerminal, Write};
@@ -121,7 +121,7 @@ fn play_lesson(
             if lesson.is_exam() {
                 ensure!(!student.name.is_empty(), say!("enxame.error.exam-without-name"));
                 work.head.seed = exam::seed_of(&lesson.id, student.identity());
-                work.record = Record::of_exam(student.clone(), crate::clock::now());
+                work.record = WorkMetadata::of_exam(student.clone(), crate::clock::now());
             }
             Session::new(work.signed(student, 0), &lesson)
         }

@@ -1,9 +1,9 @@
 //! What a session has to tell: the step that begins, checks that come true, what the player says.
 
 use super::prose::{Row, Style, rows, said};
+use super::recovery;
 use super::session::Session;
-use super::way_back;
-use lesson::checks::world::World;
+use lesson::checks::world::Environment;
 use lesson::format::markdown::Block;
 use lesson::{MessageFrom, Player, State, StepView};
 use locale::say;
@@ -16,7 +16,7 @@ pub(super) struct Notes {
     messages: u64,
     /// The questions of the step that were shown.
     asked: Vec<String>,
-    pub(super) way_back: way_back::Told,
+    pub(super) recovery: recovery::Told,
 }
 
 impl Notes {
@@ -24,7 +24,7 @@ impl Notes {
     pub(super) fn beginning(
         &mut self,
         player: &Player,
-        world: &dyn World,
+        world: &dyn Environment,
         width: usize,
     ) -> Vec<Row> {
         let view = player.view(world);
@@ -46,13 +46,18 @@ impl Notes {
     /// Like [`Self::news`], with what copies of a simulated lab have found.
     pub(super) fn news_of(&mut self, session: &Session, width: usize) -> Vec<Row> {
         self.messages = self.messages.max(session.history.objection_to_repair().unwrap_or(0));
-        let mut rows = self.news(session.player(), session.desk(), width);
-        rows.extend(self.way_back.news(session, width));
+        let mut rows = self.news(session.player(), session.workbench(), width);
+        rows.extend(self.recovery.news(session, width));
         rows
     }
 
     /// What has changed since last asked.
-    pub(super) fn news(&mut self, player: &Player, world: &dyn World, width: usize) -> Vec<Row> {
+    pub(super) fn news(
+        &mut self,
+        player: &Player,
+        world: &dyn Environment,
+        width: usize,
+    ) -> Vec<Row> {
         let mut out = Vec::new();
         let current = player.current();
         let view = player.view(world);
@@ -115,7 +120,7 @@ impl Notes {
         out
     }
 
-    /// The questions that were not shown yet. A night on call asks one when the site is back.
+    /// The questions that were not shown yet. An incident on call asks one when the site is back.
     fn new_questions(&mut self, step: &StepView, width: usize) -> Vec<Row> {
         let mut out = Vec::new();
         for (ask, answer) in &step.asks {
@@ -162,7 +167,7 @@ pub(super) const fn sign(state: State) -> &'static str {
 
 /// The step and its marks in one line.
 pub(super) fn status(session: &Session) -> String {
-    let view = session.player().view(session.desk());
+    let view = session.player().view(session.workbench());
     let Some(step) = view.steps.get(view.current) else { return String::new() };
     let marks: Vec<&str> = step.checks.iter().map(|check| sign(check.state)).collect();
     let (at, all) = (view.current + 1, view.steps.len());

@@ -21,9 +21,9 @@ pub(super) enum Own {
     Slip(String),
     /// Go on without the step of an exam.
     Skip,
-    /// Take the way back that is offered, or else go to the start of the step.
+    /// Take the recovery that is offered, or else go to the start of the step.
     Back,
-    /// Get back the files that a way back has taken away.
+    /// Get back the files that a recovery has taken away.
     Recover,
     /// Print the way of the last request.
     Trace,

@@ -7,8 +7,8 @@ use super::session::Session;
 use super::{lab_words, recording};
 use anyhow::Result;
 use lesson::script::transcript::{Action, Verb};
-use lesson::work::Deed;
-use locale::{Tongue, say};
+use lesson::work::UserInput;
+use locale::{Language, say};
 use std::io::{BufRead, Write};
 
 /// Text is as wide as a terminal usually is.
@@ -21,12 +21,12 @@ pub(super) fn run(
     input: &mut dyn BufRead,
 ) -> Result<()> {
     let mut notes = Notes::default();
-    print(out, &notes.beginning(session.player(), session.desk(), WIDTH))?;
+    print(out, &notes.beginning(session.player(), session.workbench(), WIDTH))?;
     let mut lines = input.lines();
     while let Some(line) = lines.next().transpose()? {
         // A line of a here-document may begin with the recorder's word.
-        let is_open = session.desk().unfinished(&session.machine).is_some();
-        let own = own::read(&line, session.desk().view());
+        let is_open = session.workbench().unfinished(&session.machine).is_some();
+        let own = own::read(&line, session.workbench().view());
         let own = own.filter(|own| !is_open || !matches!(own, Own::Record(_)));
         match own {
             Some(Own::Leave) => break,
@@ -35,7 +35,7 @@ pub(super) fn run(
             Some(Own::Record(wish)) => {
                 writeln!(std::io::stderr(), "{}", recording::carry_out(session, wish).join("\n"))?;
             }
-            Some(Own::Skip) => session.act(Deed::Skip),
+            Some(Own::Skip) => session.act(UserInput::Skip),
             Some(Own::Back) => print(out, &lab_words::go_back(session, &mut notes, WIDTH).rows)?,
             Some(Own::Recover) => writeln!(out, "{}", lab_words::recover(session))?,
             Some(Own::Machine(machine)) => session.machine = machine,
@@ -82,10 +82,13 @@ fn typed(out: &mut impl Write, session: &mut Session, line: &str) -> Result<()> 
     writeln!(out, "root@{machine} $ {line}")?;
     let text = line.to_owned();
     let ends = session.carry_out(&Action::Command { machine: machine.clone(), text });
-    let (screen, notes) = (session.desk().screen(&machine), session.desk().notes(&machine));
-    let shown = api::with_notes(&screen, &notes, &Tongue::reader().wording());
+    let (screen, notes) =
+        (session.workbench().screen(&machine), session.workbench().notes(&machine));
+    let shown = api::with_notes(&screen, &notes, &Language::reader().wording());
     // While a command waits for more lines, the screen is still that of the one before.
-    if !shown.is_empty() && !line.trim().is_empty() && session.desk().unfinished(&machine).is_none()
+    if !shown.is_empty()
+        && !line.trim().is_empty()
+        && session.workbench().unfinished(&machine).is_none()
     {
         writeln!(out, "{shown}")?;
     }

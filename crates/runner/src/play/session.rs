@@ -3,14 +3,14 @@
 use crate::clock;
 use anyhow::{Context, Result, bail, ensure};
 use authoring::recorder::Recording;
-use lesson::checks::world::World;
+use lesson::checks::world::Environment;
 use lesson::playthrough::replay::ReplayError;
 use lesson::script::transcript::{Action, Transcript, Verb};
 use lesson::story::Story;
-use lesson::work::Deed;
+use lesson::work::UserInput;
 use lesson::{History, LabWord, Lesson, Player, Playthrough, Script, StepView, Work};
-use locale::{Tongue, say};
-use terminal::{Desk, DeskInput};
+use locale::{Language, say};
+use terminal::{Workbench, WorkbenchInput};
 
 pub(super) struct Session {
     pub(super) history: History,
@@ -36,7 +36,8 @@ impl Session {
         ensure!(endless.is_none(), ReplayError::TooLong);
         let mut session = Self::at(work, start);
         session.history.reopen(&session.opened)?;
-        if let Some(last) = session.opened.acts.iter().rev().find_map(|act| act.deed.terminal()) {
+        if let Some(last) = session.opened.inputs.iter().rev().find_map(|act| act.input.terminal())
+        {
             last.clone_into(&mut session.machine);
         }
         Ok(session)
@@ -46,7 +47,7 @@ impl Session {
         if !opened.lesson.is_empty() {
             start = start.with_calendar(|_| clock::now());
         }
-        let machine = first_machine(start.desk());
+        let machine = first_machine(start.workbench());
         Self { history: History::new(start), machine, recording: None, words: Vec::new(), opened }
     }
 
@@ -55,8 +56,8 @@ impl Session {
         self.history.give_back(&self.opened)
     }
 
-    pub(super) const fn desk(&self) -> &Desk {
-        self.history.playthrough().desk()
+    pub(super) const fn workbench(&self) -> &Workbench {
+        self.history.playthrough().workbench()
     }
 
     pub(super) const fn player(&self) -> &Player {
@@ -73,8 +74,8 @@ impl Session {
     }
 
     /// Does something, and keeps it.
-    pub(super) fn act(&mut self, deed: Deed) {
-        self.words.extend(self.history.act(deed).words);
+    pub(super) fn act(&mut self, input: UserInput) {
+        self.words.extend(self.history.act(input).words);
     }
 
     /// Carries out what a transcript says. False if it has no end, and was stopped.
@@ -82,11 +83,11 @@ impl Session {
         // A script of one line would not know the terminal of these two keys.
         let machine = self.machine.clone();
         if *action == Action::Verb(Verb::CtrlC) {
-            self.act(Deed::Input(DeskInput::Interrupt { machine }));
+            self.act(UserInput::Workbench(WorkbenchInput::Interrupt { machine }));
             return true;
         }
         if *action == Action::Verb(Verb::CtrlD) {
-            self.act(Deed::Input(DeskInput::Eof { machine }));
+            self.act(UserInput::Workbench(WorkbenchInput::Eof { machine }));
             return true;
         }
         let mut script = Script::of(action.clone());
@@ -96,17 +97,16 @@ impl Session {
 
     /// The step that is open.
     pub(super) fn step(&self) -> Option<StepView> {
-        let view = self.player().view(self.desk());
+        let view = self.player().view(self.workbench());
         view.steps.into_iter().nth(view.current)
     }
 
     /// The way of the last request, line by line.
     pub(super) fn trace(&self) -> Vec<String> {
-        let (lab, tongue) = (self.desk().lab(), Tongue::reader());
+        let (lab, language) = (self.workbench().lab(), Language::reader());
         match lab.watched_requests().next_back() {
-            Some(trace) => {
-                Story::of(lab, trace, self.player().hides_causes_of(trace), tongue).lines(tongue)
-            }
+            Some(trace) => Story::of(lab, trace, self.player().hides_causes_of(trace), language)
+                .lines(language),
             None => vec![say!("enxame.play.no-request")],
         }
     }
@@ -114,14 +114,14 @@ impl Session {
     /// Answers a question of the step, or says why not.
     pub(super) fn answer(&mut self, id: Option<&str>, value: String) -> Result<()> {
         let id = answered(self.player(), id, &value)?;
-        self.act(Deed::Answer { id, value });
+        self.act(UserInput::Answer { id, value });
         Ok(())
     }
 
     /// Types a whole line at a machine.
     pub(super) fn line(&mut self, machine: &str, line: &str) {
         let (machine, line) = (machine.to_owned(), line.to_owned());
-        self.act(Deed::Input(DeskInput::Line { machine, line }));
+        self.act(UserInput::Workbench(WorkbenchInput::Line { machine, line }));
     }
 
     /// Lets simulated time pass.
@@ -136,29 +136,32 @@ impl Session {
     /// After undo, the machine in front may be gone, and the command stands at its prompt again.
     /// That text would spoil the next `undo` that is typed there.
     pub(super) fn return_to_prompt(&mut self) {
-        if self.desk().terminal(&self.machine).is_none() {
-            self.machine = first_machine(self.desk());
+        if self.workbench().terminal(&self.machine).is_none() {
+            self.machine = first_machine(self.workbench());
         }
-        for machine in self.desk().view().machines.clone() {
-            if self.desk().terminal(&machine.name).is_some_and(|view| !view.line.is_empty()) {
+        for machine in self.workbench().view().machines.clone() {
+            if self.workbench().terminal(&machine.name).is_some_and(|view| !view.line.is_empty()) {
                 let machine = machine.name.clone();
-                self.act(Deed::Input(DeskInput::Insert { machine, text: String::new() }));
+                self.act(UserInput::Workbench(WorkbenchInput::Insert {
+                    machine,
+                    text: String::new(),
+                }));
             }
         }
     }
 
     /// The machine that a word names: its name, or its number.
     pub(super) fn find(&self, word: &str) -> Option<String> {
-        find_machine(self.desk().view(), word)
+        find_machine(self.workbench().view(), word)
     }
 }
 
-fn first_machine(desk: &Desk) -> String {
-    desk.view().machines.first().map(|machine| machine.name.clone()).unwrap_or_default()
+fn first_machine(workbench: &Workbench) -> String {
+    workbench.view().machines.first().map(|machine| machine.name.clone()).unwrap_or_default()
 }
 
 /// A way through the open step, in the lines that this program takes.
-pub(super) fn solution(way: &Transcript, player: &Player, world: &dyn World) -> String {
+pub(super) fn solution(way: &Transcript, player: &Player, world: &dyn Environment) -> String {
     way.entries.iter().map(|entry| player.fill(&written(&entry.action), world) + "\n").collect()
 }
 

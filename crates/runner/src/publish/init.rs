@@ -6,7 +6,7 @@ use authoring::site::Files;
 use clap::Args;
 use course::project::{self, VERSION};
 use lesson::{Course, Lesson};
-use locale::{Tongue, say};
+use locale::{Language, say};
 use std::io::Write;
 use std::path::PathBuf;
 
@@ -50,17 +50,17 @@ impl Init {
         let title = title.replace('\n', " ");
         let fill = |text: &str| {
             let text = text.replace("{repository}", repository).replace("{version}", VERSION);
-            text.replace("{language}", Tongue::reader().short()).replace("{title}", &title)
+            text.replace("{language}", Language::reader().short()).replace("{title}", &title)
         };
         let id = say!("page.file.my-lesson");
         let (file, lesson) = (format!("{id}.md"), authoring::skeleton(&id, ""));
         let (about, unit) = (say!("page.build.new.about"), say!("page.build.new.unit"));
         let course = format!("# {title}\n\n{about}\n\n## {unit}\n");
         let course = Course::listing(&course, &Lesson::header(&lesson).title, &file);
-        let readme = match Tongue::reader() {
-            Tongue::Portuguese => include_str!("start/readme.md"),
-            Tongue::English => include_str!("start/readme.en.md"),
-            Tongue::Spanish => include_str!("start/readme.es.md"),
+        let readme = match Language::reader() {
+            Language::Portuguese => include_str!("start/readme.md"),
+            Language::English => include_str!("start/readme.en.md"),
+            Language::Spanish => include_str!("start/readme.es.md"),
         };
         let files = [
             ("README.md".to_owned(), fill(readme)),

@@ -11,15 +11,15 @@ use crate::report::Format;
 use crate::teach::{attached, find_lesson, read, tell};
 use crate::{check, course_file};
 use anyhow::{Context, Error, Result, ensure};
-use authoring::proof::Extent;
 use authoring::site::{self, Files, Host, Site};
+use authoring::validation::Extent;
 use authoring::{archive, publish, scorm};
 use clap::Args;
 use lesson::format::bundle::{Bundle, file_name};
 use lesson::format::course::{FILE, Route, our_file};
 use lesson::format::path::from_link;
 use lesson::{Course, Lesson, Severity};
-use locale::{Tongue, say};
+use locale::{Language, say};
 use page::Page;
 use std::collections::BTreeSet;
 use std::fs;
@@ -136,7 +136,7 @@ struct Source {
 
 impl Source {
     fn ours() -> Self {
-        let course = our_file(FILE, Tongue::reader()).unwrap_or_default().to_owned();
+        let course = our_file(FILE, Language::reader()).unwrap_or_default().to_owned();
         Self { own: Bundle { course, lessons: Vec::new() }, paths: Vec::new() }
     }
 
@@ -165,7 +165,7 @@ impl Source {
         let title = Lesson::header(&text).title;
         let (file, lessons, paths) = match path.is_file() {
             true => (name.clone(), vec![(name, text)], vec![path.to_owned()]),
-            false => (Tongue::of_file(&name).0, Vec::new(), Vec::new()),
+            false => (Language::of_file(&name).0, Vec::new(), Vec::new()),
         };
         let own = publish::of_lesson(&Bundle { course: String::new(), lessons }, &title, &file);
         Ok(Self { own, paths })

@@ -3,12 +3,12 @@
 use super::faults::{self, Fault};
 use super::hosts::Host;
 use super::link::{self, Heard};
-use super::site::{Site, claims};
+use super::site::{Site, conditions};
 use super::survey::objects;
 use super::{Options, Plan, files, skips, typing};
 use anyhow::{Context, Result, ensure};
 use lesson::Player;
-use lesson::checks::world::World;
+use lesson::checks::world::Environment;
 use lesson::script::transcript::{Action, Verb};
 use locale::say;
 use std::collections::BTreeMap;
@@ -299,7 +299,7 @@ impl Class {
         );
         let seconds = if self.is_vain(line) { VAIN_S } else { self.site.options.timeout };
         let state = self.shells.get(machine).map_or(HOME, String::as_str);
-        let programs = typing::programs(claims(self.player.lesson()));
+        let programs = typing::programs(conditions(self.player.lesson()));
         let script = typing::script(&self.site.hosts.outward(line), state, &programs, seconds);
         host.start(&script, seconds + 30)
     }

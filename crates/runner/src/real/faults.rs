@@ -4,7 +4,7 @@ use super::link::{is_plain, local};
 use super::site::Site;
 use super::{given, pair};
 use anyhow::{Context, Result, ensure};
-use lesson::checks::claim::Kind;
+use lesson::checks::condition::Kind;
 use lesson::checks::world::{Outside, Row};
 use locale::{Text, say, text};
 use std::io::Write;

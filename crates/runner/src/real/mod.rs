@@ -16,7 +16,7 @@
 //! | `skips` | check lines that are left unjudged |
 //! | `faults` | plugs and cables: a command of the teacher, or a person |
 //! | `class` | a lesson under way: preparation, lines, waits |
-//! | `proof` | `check --on` |
+//! | `validation` | `check --on` |
 
 #![allow(clippy::disallowed_types, reason = "real machines live in real time")]
 
@@ -28,16 +28,16 @@ mod hosts;
 mod kinds;
 mod link;
 mod plan;
-mod proof;
 mod site;
 mod skips;
 mod survey;
 mod tables;
 mod typing;
+mod validation;
 
 pub(crate) use class::Class;
 pub(crate) use plan::Plan;
-pub use proof::check;
+pub use validation::check;
 
 use anyhow::{Context, ensure};
 use locale::{say, text};

@@ -8,8 +8,8 @@ use anyhow::Result;
 use api::{NodeRole, Timestamp};
 use lab::View;
 use lesson::Lesson;
-use lesson::checks::claim::{Claim, Kind, Line, Select, Value};
-use lesson::checks::world::{Outside, Page, Reply, Row, Source, World};
+use lesson::checks::condition::{Condition, Kind, Line, Select, Value};
+use lesson::checks::world::{Environment, Outside, Page, Reply, Row, Source};
 use locale::say;
 use std::cell::RefCell;
 use std::collections::BTreeMap;
@@ -61,7 +61,7 @@ impl Site {
             skipped: RefCell::default(),
             replies: RefCell::default(),
             rows: BTreeMap::new(),
-            folders: claims(lesson).filter_map(folder).collect(),
+            folders: conditions(lesson).filter_map(folder).collect(),
             view: View::planned(&lab),
             began: Instant::now(),
         };
@@ -159,7 +159,7 @@ impl Site {
     }
 }
 
-impl World for Site {
+impl Environment for Site {
     fn view(&self) -> &View {
         &self.view
     }
@@ -201,14 +201,14 @@ impl Outside for Site {
     }
 }
 
-/// The claims of a lesson's checks, rules and questions.
-pub(super) fn claims(lesson: &Lesson) -> impl Iterator<Item = &Claim> {
-    lesson.steps.iter().flat_map(lesson::Step::claims)
+/// The conditions of a lesson's checks, rules and questions.
+pub(super) fn conditions(lesson: &Lesson) -> impl Iterator<Item = &Condition> {
+    lesson.steps.iter().flat_map(lesson::Step::conditions)
 }
 
-/// Where a claim's files are looked for, as a word of `bash`: a real disk is too large to list.
-fn folder(claim: &Claim) -> Option<String> {
-    let object = claim.object()?;
+/// Where a condition's files are looked for, as a word of `bash`: a real disk is too large to list.
+fn folder(condition: &Condition) -> Option<String> {
+    let object = condition.object()?;
     let path = |value: &Value| {
         let (Value::Word(path) | Value::Text(path)) = value else { return None };
         let fixed = match path.split_once(['*', '?', '{']) {

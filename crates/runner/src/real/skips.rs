@@ -4,7 +4,7 @@ use super::Options;
 use super::survey::{Answers, objects, text};
 use super::tables::ingress_ports;
 use super::typing::pattern;
-use lesson::checks::claim::{Claim, Line};
+use lesson::checks::condition::{Condition, Line};
 use lesson::checks::subject::Subject;
 use locale::text;
 
@@ -13,13 +13,13 @@ pub(super) fn reason(line: &Line, mesh: &[String], options: &Options) -> Option<
     if options.skip.contains(&line.place.line) {
         return Some("--skip");
     }
-    // What only a desk can show must be skipped here, or its line is reported as false.
-    if line.is_trial() || line.claims.iter().any(Claim::needs_desk) {
+    // What only a workbench can show must be skipped here, or its line is reported as false.
+    if line.is_trial() || line.conditions.iter().any(Condition::needs_workbench) {
         return Some(text!("enxame.real.skipped.only-lab").read());
     }
-    let needs = |claim: &Claim| match claim.subject() {
+    let needs = |condition: &Condition| match condition.subject() {
         Subject::Request(port) | Subject::Visit(port) => mesh.contains(&port.to_string()),
-        Subject::Command(_) => pattern(claim).is_some_and(|glob| asks_ingress(glob, mesh)),
+        Subject::Command(_) => pattern(condition).is_some_and(|glob| asks_ingress(glob, mesh)),
         Subject::Object(_)
         | Subject::Sight
         | Subject::Trial
@@ -28,7 +28,7 @@ pub(super) fn reason(line: &Line, mesh: &[String], options: &Options) -> Option<
         | Subject::Loss
         | Subject::Progress => false,
     };
-    (options.skip_ingress && line.claims.iter().any(needs))
+    (options.skip_ingress && line.conditions.iter().any(needs))
         .then_some(text!("enxame.real.skipped.ingress").read())
 }
 

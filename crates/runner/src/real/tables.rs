@@ -2,7 +2,7 @@
 
 use super::survey::{Answers, Seen, list, objects, text};
 use api::Timestamp;
-use lesson::checks::claim::Kind;
+use lesson::checks::condition::Kind;
 use lesson::checks::world::Row;
 use serde_json::Value;
 use std::collections::BTreeMap;

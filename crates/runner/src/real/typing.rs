@@ -7,7 +7,7 @@ use super::hosts::Hosts;
 use super::kinds;
 use api::Timestamp;
 use base64::Engine;
-use lesson::checks::claim::{Claim, Value};
+use lesson::checks::condition::{Condition, Value};
 use lesson::checks::subject::Subject;
 use std::collections::BTreeSet;
 use terminal::Finished;
@@ -26,9 +26,9 @@ rm -r "$_e""#;
 const OWN: &str = "cd export unset set source read exit return local declare eval trap alias wait \
                    command builtin mktemp compgen for while until if case time";
 
-/// The programs whose runs are noted: the usual ones, and those that the claims name.
-pub(super) fn programs<'a>(claims: impl Iterator<Item = &'a Claim>) -> BTreeSet<String> {
-    let named = claims.filter_map(pattern).filter_map(|glob| glob.split([' ', '*']).next());
+/// The programs whose runs are noted: the usual ones, and those that the conditions name.
+pub(super) fn programs<'a>(conditions: impl Iterator<Item = &'a Condition>) -> BTreeSet<String> {
+    let named = conditions.filter_map(pattern).filter_map(|glob| glob.split([' ', '*']).next());
     let plain = |word: &&str| {
         word.starts_with(|c: char| c.is_ascii_alphabetic())
             && word.chars().all(|c| c.is_ascii_alphanumeric() || c == '-')
@@ -38,9 +38,9 @@ pub(super) fn programs<'a>(claims: impl Iterator<Item = &'a Claim>) -> BTreeSet<
     named.filter(plain).chain(usual).map(str::to_owned).collect()
 }
 
-/// The glob of a claim about commands.
-pub(super) fn pattern(claim: &Claim) -> Option<&str> {
-    let Subject::Command(glob) = claim.subject() else { return None };
+/// The glob of a condition about commands.
+pub(super) fn pattern(condition: &Condition) -> Option<&str> {
+    let Subject::Command(glob) = condition.subject() else { return None };
     let (Value::Text(text) | Value::Word(text)) = glob else { return None };
     Some(text)
 }

@@ -1,4 +1,4 @@
-//! `enxame rehearse`: rehearses stack files, and writes their cures if it is asked to.
+//! `enxame rehearse`: rehearses stack files, and writes their fixes if it is asked to.
 
 mod print;
 
@@ -10,7 +10,7 @@ use api::Release;
 use clap::builder::{PossibleValuesParser, TypedValueParser};
 use clap::{Args, ValueEnum};
 use locale::say;
-use rehearsal::{Accept, Code, Cure, Deployment, Finding, Level, Plan, Rehearsal, Source};
+use rehearsal::{Accept, Code, Deployment, Finding, Fix, Level, Plan, Rehearsal, Source};
 use std::collections::BTreeMap;
 use std::fs;
 use std::io::Write;
@@ -97,7 +97,7 @@ impl Options {
         (files.collect(), self.name.clone().or(name))
     }
 
-    /// A file in UTF-8 keeps its line ends and its mark, so that a cure changes nothing else.
+    /// A file in UTF-8 keeps its line ends and its mark, so that a fix changes nothing else.
     fn source(&self, file: &Path) -> Result<Source> {
         let path = file.display().to_string();
         let decoded = read(file)?;
@@ -157,7 +157,7 @@ impl Options {
         plan.read_files(&|first, path| {
             let file = Path::new(&first.path).with_file_name("").join(path);
             let is_small =
-                fs::metadata(&file).is_ok_and(|about| about.is_file() && about.len() <= MOST_BYTES);
+                fs::metadata(&file).is_ok_and(|about| about.is_file() && about.len() <= MAX_BYTES);
             is_small.then(|| fs::read_to_string(file).ok())?
         });
         Ok(plan)
@@ -165,9 +165,9 @@ impl Options {
 }
 
 /// The most bytes of a file beside a stack file, which is Docker's own limit for a config.
-const MOST_BYTES: u64 = 1000 << 10;
+const MAX_BYTES: u64 = 1000 << 10;
 
-/// Rehearses a plan and proves its cures. With `--write` each cure is written, and the next one is
+/// Rehearses a plan and proves its fixes. With `--write` each fix is written, and the next one is
 /// proven on the changed files.
 fn rehearse(mut plan: Plan, options: &Options) -> Result<Rehearsal> {
     let mut former = Vec::new();
@@ -176,16 +176,16 @@ fn rehearse(mut plan: Plan, options: &Options) -> Result<Rehearsal> {
         if options.no_cures {
             return Ok(rehearsal);
         }
-        let Some((title, cure)) = next_to_write(&mut rehearsal, options, &former) else {
+        let Some((title, fix)) = next_to_write(&mut rehearsal, options, &former) else {
             return Ok(rehearsal);
         };
-        for Source { path, text } in &cure.sources {
+        for Source { path, text } in &fix.sources {
             destination::write(Path::new(path), text.as_bytes(), Replace::Input)?;
         }
-        let written = say!("enxame.rehearse.written", title, text = cure.advice());
-        writeln!(std::io::stderr(), "{written}\n{}", cure.diff)?;
-        let cured = plan.with(&cure.sources);
-        former.push(std::mem::replace(&mut plan, cured));
+        let written = say!("enxame.rehearse.written", title, text = fix.advice());
+        writeln!(std::io::stderr(), "{written}\n{}", fix.diff)?;
+        let fixed = plan.with(&fix.sources);
+        former.push(std::mem::replace(&mut plan, fixed));
     }
 }
 
@@ -200,25 +200,25 @@ fn find(plan: Plan) -> Result<Rehearsal, String> {
     }
 }
 
-/// Proves cures until one is to be written, and returns it with its finding's title. A cure that
-/// leads back to a former plan is passed over, or two cures could undo each other for ever.
+/// Proves fixes until one is to be written, and returns it with its finding's title. A fix that
+/// leads back to a former plan is passed over, or two fixes could undo each other for ever.
 fn next_to_write(
     rehearsal: &mut Rehearsal,
     options: &Options,
     former: &[Plan],
-) -> Option<(String, Cure)> {
+) -> Option<(String, Fix)> {
     let line = ProgressLine::new();
     if former.is_empty() {
         line.show(&print::headlines(rehearsal.report()));
     }
-    while rehearsal.try_cures() {
+    while rehearsal.try_fixes() {
         line.show(&rehearsal.progress().status());
         for finding in &rehearsal.report().findings {
             if options.write
-                && let Some(cure) = &finding.cure
-                && !former.contains(&rehearsal.plan().with(&cure.sources))
+                && let Some(fix) = &finding.fix
+                && !former.contains(&rehearsal.plan().with(&fix.sources))
             {
-                return Some((finding.title(), cure.clone()));
+                return Some((finding.title(), fix.clone()));
             }
         }
     }

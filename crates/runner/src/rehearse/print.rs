@@ -38,7 +38,7 @@ fn headline(Entry { finding, title, .. }: &Entry<'_>) -> String {
 }
 
 fn entry(out: &mut impl Write, entry: &Entry<'_>) -> Result<()> {
-    let (Entry { finding, title, sentences, cure }, head) = (entry, headline(entry));
+    let (Entry { finding, title, sentences, fix }, head) = (entry, headline(entry));
     match finding.level {
         Level::Untested if title.is_empty() => writeln!(out, "  - {}", sentences.join(" "))?,
         Level::Untested => writeln!(out, "  - {title}: {}", sentences.join(" "))?,
@@ -48,20 +48,20 @@ fn entry(out: &mut impl Write, entry: &Entry<'_>) -> Result<()> {
             sentences.iter().try_for_each(|sentence| writeln!(out, "    {sentence}"))?;
         }
     }
-    let Some(cure) = cure else { return Ok(()) };
-    writeln!(out, "    {}", cure.advice())?;
-    cure.diff.lines().try_for_each(|line| writeln!(out, "      {line}"))
+    let Some(fix) = fix else { return Ok(()) };
+    writeln!(out, "    {}", fix.advice())?;
+    fix.diff.lines().try_for_each(|line| writeln!(out, "      {line}"))
 }
 
 pub(super) fn json(out: &mut impl Write, report: &Report, options: &Options) -> Result<()> {
     for finding in report.findings.iter().filter(|found| !found.is_implied) {
         let place = &finding.place;
-        let cures = finding.cure.iter().map(|cure| {
+        let fixes = finding.fix.iter().map(|fix| {
             json!({
                 "line": place.line,
-                "text": cure.text,
-                "diff": cure.diff,
-                "proven": cure.is_proven,
+                "text": fix.text,
+                "diff": fix.diff,
+                "proven": fix.is_proven,
             })
         });
         let object = json!({
@@ -69,7 +69,7 @@ pub(super) fn json(out: &mut impl Write, report: &Report, options: &Options) -> 
             "code": finding.code.name(),
             "accepted": finding.accepted.is_some() || finding.code == Code::NotTested,
             "message": finding.message,
-            "cures": cures.collect::<Vec<_>>(),
+            "cures": fixes.collect::<Vec<_>>(),
             "level": finding.level.name(),
             "fails": options.fails(finding),
             "cause": finding.cause,
@@ -102,8 +102,8 @@ fn weight(finding: &Finding, options: &Options) -> &'static str {
 
 /// All that is said of a finding, for a reader who sees no other.
 fn whole(finding: &Finding) -> String {
-    let cure = finding.cure.as_ref().map(|cure| format!("{}\n{}", cure.advice(), cure.diff));
-    let parts = [Some(finding.message.as_str()), finding.cause.explanation(), cure.as_deref()];
+    let fix = finding.fix.as_ref().map(|fix| format!("{}\n{}", fix.advice(), fix.diff));
+    let parts = [Some(finding.message.as_str()), finding.cause.explanation(), fix.as_deref()];
     parts.into_iter().flatten().collect::<Vec<_>>().join("\n")
 }
 

@@ -3,21 +3,22 @@
 use lesson::Lesson;
 use lesson::format::edition::for_students;
 use lesson::playthrough::replay::replay;
-use lesson::work::{Act, Date, Deed, Head, Owned, Record, Work};
+use lesson::work::{Date, Head, Owned, TimedInput, UserInput, Work, WorkMetadata};
 
 const EXAM: &str = "---\nid: p\ntitle: P\ncluster: 1 machine\nexam: yes\n---\n## Um\n\n\
     ```ask\nid cor\nQual é a cor?\n- azul: Azul.\n- verde: Verde.\n```\n\n\
     ```check\nstep um\nanswer cor == azul\n```\n";
 
-fn answer(value: &str) -> Deed {
-    Deed::Answer { id: "cor".into(), value: value.into() }
+fn answer(value: &str) -> UserInput {
+    UserInput::Answer { id: "cor".into(), value: value.into() }
 }
 
-/// Ends the step with each deed in turn, and gives the place of the one that has dated it.
-fn dated_by(mut record: Record, deeds: &[Deed]) -> Option<i64> {
+/// Ends the step with each input in turn, and gives the place of the one that has dated it.
+fn dated_by(mut record: WorkMetadata, inputs: &[UserInput]) -> Option<i64> {
     let lesson = Lesson::parse("p.md", &for_students(EXAM)).unwrap();
-    for (ms, deed) in (0..).zip(deeds) {
-        let act = Act { at: 1_000_000, deed: deed.clone(), sense: None, continues: false };
+    for (ms, input) in (0..).zip(inputs) {
+        let act =
+            TimedInput { at: 1_000_000, input: input.clone(), bindings: None, continues: false };
         let work = Work::new("p.md", Head::default(), vec![act], 2_000_000, 0);
         let player = replay(&work, &lesson, &mut |_, _| {}).unwrap().player;
         assert!(player.finished());
@@ -29,7 +30,10 @@ fn dated_by(mut record: Record, deeds: &[Deed]) -> Option<i64> {
 
 #[test]
 fn the_first_completion_keeps_its_date() {
-    assert_eq!(dated_by(Record::default(), &[answer("azul"), Deed::Skip, answer("azul")]), Some(0));
+    assert_eq!(
+        dated_by(WorkMetadata::default(), &[answer("azul"), UserInput::Skip, answer("azul")]),
+        Some(0)
+    );
     let earlier_builds = r#"{"steps": [{"id": "um", "ended": {"ms": -7, "zone": 0}}]}"#;
     assert_eq!(
         dated_by(serde_json::from_str(earlier_builds).unwrap(), &[answer("azul")]),
@@ -39,7 +43,7 @@ fn the_first_completion_keeps_its_date() {
 
 #[test]
 fn neither_a_skip_nor_another_answer_reserves_a_date() {
-    for first in [Deed::Skip, Deed::Own(Owned::Steps(1)), answer("verde")] {
-        assert_eq!(dated_by(Record::default(), &[first, answer("azul")]), Some(1));
+    for first in [UserInput::Skip, UserInput::Own(Owned::Steps(1)), answer("verde")] {
+        assert_eq!(dated_by(WorkMetadata::default(), &[first, answer("azul")]), Some(1));
     }
 }

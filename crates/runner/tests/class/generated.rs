@@ -103,7 +103,7 @@ impl Pupil {
         );
         assert!(!rows.is_empty(), "class {seed} lacks {}", self.folder);
         // Three commands at the same instants show a copy by themselves.
-        let copied = if self.work.acts.len() < 3 { "mesmo sorteio" } else { "mesmos comandos" };
+        let copied = if self.work.inputs.len() < 3 { "mesmo sorteio" } else { "mesmos comandos" };
         for row in rows {
             let said = row.remarks.join("; ");
             let is_right = match self.conduct {

@@ -2,7 +2,7 @@
 
 use crate::{Sitting, graded, remarks, sheet_rows};
 use authoring::archive::{pack, unpack};
-use authoring::intake::{Handed, MOST_ALL, MOST_EACH, MOST_FILES, choose_with_reasons};
+use authoring::intake::{Handed, MAX_ALL, MAX_EACH, MAX_FILES, choose_with_reasons};
 use authoring::omission::{Omissions, Reason};
 use lesson::format::encoding::{FIRST_BYTES, decode, is_binary};
 use std::io::Read;
@@ -175,7 +175,7 @@ fn kinds() -> Vec<(Entry, Option<Reason>)> {
         (deflated("a", &noise(1, 2000)), None),
         (deflated("a", b""), None),
         (Entry { method: DEFLATE, ..stored("a", b"") }, None),
-        (deflated("a", &[0; MOST_EACH + 1]), Some(Reason::TooLarge { most: MOST_EACH })),
+        (deflated("a", &[0; MAX_EACH + 1]), Some(Reason::TooLarge { most: MAX_EACH })),
         (Entry { flags: ENCRYPTED, ..text.clone() }, Some(Reason::Encrypted)),
         (Entry { method: BZIP2, ..text.clone() }, Some(Reason::UnknownCompression)),
         (Entry { checksum: 1, ..text.clone() }, Some(Reason::Damaged)),
@@ -227,8 +227,8 @@ fn a_damaged_byte_never_changes_a_file_in_silence() {
 fn a_folder_is_told_which_limit_it_has_met() {
     let file = |path: &str, size| Handed::new(path, Ok(vec![b'x'; size]));
     for (fitting, size, reason) in [
-        (MOST_FILES, 1, Reason::TooMany { most: MOST_FILES }),
-        (MOST_ALL / MOST_EACH, MOST_EACH, Reason::NoRoom { most: MOST_ALL }),
+        (MAX_FILES, 1, Reason::TooMany { most: MAX_FILES }),
+        (MAX_ALL / MAX_EACH, MAX_EACH, Reason::NoRoom { most: MAX_ALL }),
     ] {
         let files = (0..=fitting).map(|number| file(&number.to_string(), size));
         let (_, omissions) = choose_with_reasons(files.collect());
@@ -236,7 +236,7 @@ fn a_folder_is_told_which_limit_it_has_met() {
     }
     let mut files =
         ["nó", "no\u{301}", "a/.git/", "a/.DS_Store"].map(|path| file(path, 0)).to_vec();
-    files.extend(["a.png", "b.png"].map(|path| file(path, MOST_EACH + 1)));
+    files.extend(["a.png", "b.png"].map(|path| file(path, MAX_EACH + 1)));
     let (_, omissions) = choose_with_reasons(files);
     let told = "Ficaram de fora: nó (já veio outro arquivo com o mesmo nome); a.png, b.png (mais \
         de 100 kB por arquivo); a/.git/ (pasta gerada por um programa).";

@@ -49,7 +49,7 @@ fn one_name_with_two_ids_and_two_names_with_one_id_are_asked_about() {
 fn behind_teachers_link(number: u32, name: &str) -> Work {
     let mut work = Sitting::new(number).by(name, "");
     work.head.seed = 7;
-    work.acts[1].at += u64::from(number) * 100_000;
+    work.inputs[1].at += u64::from(number) * 100_000;
     work.record.begun = Sitting::new(7).by("", "").record.begun;
     work
 }

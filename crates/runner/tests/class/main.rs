@@ -22,11 +22,11 @@ mod versions;
 use grading::{Class, MoodleSheet, Question, Report};
 use lesson::format::edition::for_students;
 use lesson::format::exam;
-use lesson::work::{Act, Date, Deed, Head, Record, Student, Work};
+use lesson::work::{Date, Head, Student, TimedInput, UserInput, Work, WorkMetadata};
 use lesson::{Lesson, Player};
 use std::fs;
 use std::path::Path;
-use terminal::DeskInput;
+use terminal::WorkbenchInput;
 
 /// A lesson without a swarm, so that a replay costs next to nothing.
 const LESSON: &str = "---\nid: aula\ntitle: Aula\ncluster: 1 machine\nlimit: 10\n---\n\
@@ -59,20 +59,23 @@ impl Sitting<'_> {
             true => exam::seed_of(&lesson.id, student.identity()),
             false => self.number.into(),
         };
-        let mut acts = Vec::new();
+        let mut inputs = Vec::new();
         let solutions = self.text.lines().filter_map(|line| line.strip_prefix("root@node1 $ "));
         for (second, line) in (1..).zip(solutions).take(self.steps) {
-            let deed = Deed::Input(DeskInput::Line { machine: "node1".into(), line: line.into() });
+            let input = UserInput::Workbench(WorkbenchInput::Line {
+                machine: "node1".into(),
+                line: line.into(),
+            });
             let at = second * 1_000_000 + u64::from(self.number) * 2000;
-            acts.push(Act { at, deed, sense: None, continues: false });
+            inputs.push(TimedInput { at, input, bindings: None, continues: false });
         }
         let begun = Date { ms: self.number.into(), zone: 0 };
-        let mut record = Record::of_exam(student.clone(), begun);
+        let mut record = WorkMetadata::of_exam(student.clone(), begun);
         let ended = begun.after(self.minutes);
         record.note_ended(0..self.steps, &Player::new(support::Rc::new(lesson)), ended);
         record.note_date(ended);
         let head = Head { seed, text: Some(for_students(self.text)), ..Head::default() };
-        let work = Work::new("aula.md", head, acts, 4_000_000, 0).with_record(record);
+        let work = Work::new("aula.md", head, inputs, 4_000_000, 0).with_record(record);
         work.signed(student, self.steps.try_into().unwrap())
     }
 }

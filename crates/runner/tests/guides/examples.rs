@@ -2,7 +2,7 @@
 
 use crate::page::read;
 use authoring::advice;
-use authoring::proof::{Extent, Prover};
+use authoring::validation::{Extent, Validator};
 use lesson::{Diagnostic, Severity};
 
 const GUIDES: [&str; 4] = [
@@ -28,7 +28,7 @@ fn findings(file: &str, extent: Extent) -> Vec<Diagnostic> {
         let (lesson, found) = advice::review(file, example, &|_| true);
         assert!(!lesson.steps.is_empty());
         all.extend(found);
-        all.extend(Prover::new(file, &lesson, extent).finish());
+        all.extend(Validator::new(file, &lesson, extent).finish());
     }
     all
 }

@@ -1,6 +1,6 @@
 //! Reads the pages of the manual, and writes their generated parts.
 
-use locale::Tongue;
+use locale::Language;
 use std::collections::BTreeSet;
 use std::path::{Path, PathBuf};
 use std::{env, fs};
@@ -40,7 +40,7 @@ pub(crate) fn code_spans(text: &str) -> impl Iterator<Item = &str> {
 pub(crate) struct Page {
     pub(crate) file: String,
     pub(crate) text: String,
-    pub(crate) language: Tongue,
+    pub(crate) language: Language,
 }
 
 /// A row of a table.
@@ -52,15 +52,15 @@ pub(crate) struct Row<'a> {
 }
 
 impl Page {
-    pub(crate) fn read(file: String, language: Tongue) -> Self {
+    pub(crate) fn read(file: String, language: Language) -> Self {
         Self { text: read(&file), file, language }
     }
 
     /// A page of the reference in both languages.
     pub(crate) fn reference(english: &str, portuguese: &str) -> [Self; 2] {
         [
-            Self::read(format!("docs/en/reference/{english}.md"), Tongue::English),
-            Self::read(format!("docs/pt/referencia/{portuguese}.md"), Tongue::Portuguese),
+            Self::read(format!("docs/en/reference/{english}.md"), Language::English),
+            Self::read(format!("docs/pt/referencia/{portuguese}.md"), Language::Portuguese),
         ]
     }
 

@@ -2,7 +2,7 @@
 
 use crate::common::program;
 use crate::page::Page;
-use locale::Tongue;
+use locale::Language;
 
 /// The options of every command, which the page explains once.
 const COMMON_OPTIONS: [&str; 2] = ["--lang <TAG>", "-h, --help"];
@@ -12,7 +12,7 @@ const ENGLISH: &str =
     "Usage Arguments Options Commands Print default possible Possible values see The the and with";
 
 /// The short help, in which each option takes one line.
-fn help(command: Option<&str>, language: Tongue) -> String {
+fn help(command: Option<&str>, language: Language) -> String {
     let output = program().args(command).args(["--lang", language.short(), "-h"]).output().unwrap();
     assert!(output.status.success(), "{output:?}");
     String::from_utf8(output.stdout).unwrap().replace("enxame.exe", "enxame")
@@ -26,7 +26,7 @@ fn entry(line: &str) -> Option<(&str, &str)> {
 
 /// The commands that the program's help shows, in its order.
 fn commands() -> Vec<String> {
-    let help = help(None, Tongue::English);
+    let help = help(None, Language::English);
     let names = help.lines().filter_map(entry).map(|(name, _)| name);
     names.filter(|name| !name.starts_with('-') && *name != "help").map(str::to_owned).collect()
 }
@@ -54,7 +54,7 @@ fn markdown(paragraph: &str) -> String {
     if rows.is_empty() { rows } else { format!("\n| {heading} | |\n|---|---|\n{rows}") }
 }
 
-fn section(command: &str, language: Tongue) -> String {
+fn section(command: &str, language: Language) -> String {
     let mut section = format!("\n## {command}\n");
     section.extend(help(Some(command), language).trim_end().split("\n\n").map(markdown));
     section

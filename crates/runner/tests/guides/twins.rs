@@ -2,16 +2,16 @@
 //! that it translates.
 
 use crate::page::{Page, files_below};
-use locale::Tongue;
+use locale::Language;
 
 /// The one English page that stands outside `docs/en`.
 const NOTES: &str = "docs/release-notes.md";
 
 /// The pages that need a twin. Each language writes its own index, and slides are not pages.
-fn pages(language: Tongue) -> Vec<Page> {
+fn pages(language: Language) -> Vec<Page> {
     let mut files = files_below(&format!("docs/{}", language.short()), ".md");
     files.retain(|file| !file.ends_with("/README.md") && !file.contains("/slides/"));
-    files.extend((language == Tongue::English).then(|| NOTES.to_owned()));
+    files.extend((language == Language::English).then(|| NOTES.to_owned()));
     files.into_iter().map(|file| Page::read(file, language)).collect()
 }
 
@@ -43,17 +43,17 @@ fn faults(portuguese: &[Page], english: &[Page]) -> Vec<String> {
 
 #[test]
 fn each_page_has_a_twin_of_todays_text() {
-    let faults = faults(&pages(Tongue::Portuguese), &pages(Tongue::English));
+    let faults = faults(&pages(Language::Portuguese), &pages(Language::English));
     assert!(faults.is_empty(), "\n{}", faults.join("\n"));
 }
 
 #[test]
 fn a_lone_page_and_an_outdated_translation_are_faults() {
     let original = |text: &str| {
-        [Page { file: "a.md".into(), text: text.into(), language: Tongue::Portuguese }]
+        [Page { file: "a.md".into(), text: text.into(), language: Language::Portuguese }]
     };
     let text = format!("<!-- translates: a.md@{} -->", lesson_text::stamp("Oi"));
-    let translation = [Page { file: "b.md".into(), text, language: Tongue::English }];
+    let translation = [Page { file: "b.md".into(), text, language: Language::English }];
     assert_eq!(faults(&original("Oi"), &translation).len(), 0);
     assert_eq!(faults(&original("Olá"), &translation).len(), 1);
     assert_eq!(faults(&original("Oi"), &[]).len(), 1);

@@ -1,21 +1,21 @@
 //! The teacher learns where students had trouble, and why.
 
 use super::*;
-use locale::Tongue;
+use locale::Language;
 
 /// Each hurdle as its heading, how many stopped and stumbled, and its sentences.
 fn hurdles(report: &Report) -> Vec<String> {
     let mut told = Vec::new();
     for hurdle in report.sheets()[0].hurdles() {
         told.push(format!("{} {} {}", hurdle.heading, hurdle.stopped, hurdle.stumbled));
-        told.extend(hurdle.reasons(Tongue::Portuguese));
+        told.extend(hurdle.reasons(Language::Portuguese));
     }
     told
 }
 
 fn trail(row: &Row) -> Vec<String> {
     let mut told = Vec::new();
-    for step in row.trail_by_step(Tongue::Portuguese) {
+    for step in row.trail_by_step(Language::Portuguese) {
         told.push(step.heading);
         told.extend(step.lines.into_iter().map(|line| line.text));
     }
@@ -57,7 +57,7 @@ fn the_program_shows_a_students_errors_and_open_checks() {
 #[test]
 fn a_command_stands_under_the_step_in_which_it_was_typed() {
     let slow = format!("{FIRST}; sleep 2");
-    let acts =
+    let inputs =
         [line(1, &slow), line(5, "docker ps --al | grep x"), line(6, SECOND), line(7, "sleep 99")];
     let wanted = [
         "Um",
@@ -69,14 +69,14 @@ fn a_command_stands_under_the_step_in_which_it_was_typed() {
         "Depois do último passo",
         "… node1 $ sleep 99",
     ];
-    assert_eq!(trail(&row(work(LESSON, &acts, 9))), wanted);
+    assert_eq!(trail(&row(work(LESSON, &inputs, 9))), wanted);
 }
 
 #[test]
 fn students_are_counted_and_not_their_commands_or_attempts() {
     let of = |name: &str, lines: &[&str], passed| {
-        let acts = Vec::from_iter((1..).zip(lines).map(|(second, typed)| line(second, typed)));
-        work(LESSON, &acts, 9).signed(lesson::work::Student::new(name, name), passed)
+        let inputs = Vec::from_iter((1..).zip(lines).map(|(second, typed)| line(second, typed)));
+        work(LESSON, &inputs, 9).signed(lesson::work::Student::new(name, name), passed)
     };
     let works = [
         of("Ana", &["docker ps --aa", "docker ps --aa", "docker ps --aa", FIRST, SECOND], 2),
@@ -95,7 +95,7 @@ fn students_are_counted_and_not_their_commands_or_attempts() {
 
 #[test]
 fn an_interruption_and_an_error_that_the_lesson_asks_for_are_no_trouble() {
-    let acts = [
+    let inputs = [
         line(1, "sleep 9"),
         interrupt(2),
         line(3, "docker node ls"),
@@ -106,7 +106,7 @@ fn an_interruption_and_an_error_that_the_lesson_asks_for_are_no_trouble() {
     let in_check =
         LESSON.replace("step um", "step um\noutput \"docker *\" ~ \"*not a swarm manager*\"");
     for (text, is_trouble) in [(LESSON, true), (&*in_solution, false), (&*in_check, false)] {
-        let told = hurdles(&report(text, &[work(text, &acts, 9)]));
+        let told = hurdles(&report(text, &[work(text, &inputs, 9)]));
         assert_eq!(!told.is_empty(), is_trouble, "{told:?}");
     }
 }
@@ -115,9 +115,9 @@ fn an_interruption_and_an_error_that_the_lesson_asks_for_are_no_trouble() {
 fn an_exam_tells_what_a_skipped_step_lacked_and_who_answered_wrongly() {
     let question = "```ask\nid n\nQuantos?\n```\n\n```check\nstep dois\nanswer n == 2";
     let exam = LESSON.replace("lang:", "exam: yes\nlang:").replace("```check\nstep dois", question);
-    let answer = Deed::Answer { id: "n".into(), value: "3".into() };
-    let acts = [act(1, Deed::Skip), line(2, SECOND), act(3, answer)];
-    let work = work(&lesson::format::edition::for_students(&exam), &acts, WEEK).signed("Ana", 2);
+    let answer = UserInput::Answer { id: "n".into(), value: "3".into() };
+    let inputs = [act(1, UserInput::Skip), line(2, SECOND), act(3, answer)];
+    let work = work(&lesson::format::edition::for_students(&exam), &inputs, WEEK).signed("Ana", 2);
     let report = report(&exam, &[work]);
     assert_unremarked(&report.rows[0], 0);
     let wanted = [

@@ -7,14 +7,14 @@ const CURL: &str = "while true; do curl -s node1; done";
 
 /// A work that runs a loop so many times between its two steps, each time for so many seconds.
 fn with_loops(typed: &str, times: u64, seconds: u64) -> Work {
-    let mut acts = vec![line(1, FIRST), line(2, "docker run -d -p 80:80 nginx")];
+    let mut inputs = vec![line(1, FIRST), line(2, "docker run -d -p 80:80 nginx")];
     let mut now = 30;
     for _ in 0..times {
-        acts.extend([line(now, typed), interrupt(now + seconds)]);
+        inputs.extend([line(now, typed), interrupt(now + seconds)]);
         now += seconds + 1;
     }
-    acts.push(line(now, SECOND));
-    work(LESSON, &acts, now + 1).signed("Ana", 2)
+    inputs.push(line(now, SECOND));
+    work(LESSON, &inputs, now + 1).signed("Ana", 2)
 }
 
 #[test]

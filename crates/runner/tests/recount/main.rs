@@ -9,9 +9,9 @@ mod tails;
 
 use api::SECOND_US;
 use grading::{Class, Report, Row};
-use lesson::work::{Act, Deed, Head, Sense, Work};
+use lesson::work::{Bindings, Head, TimedInput, UserInput, Work};
 use std::path::{Path, PathBuf};
-use terminal::DeskInput;
+use terminal::WorkbenchInput;
 
 const HOUR: u64 = 3_600;
 const WEEK: u64 = 7 * 24 * HOUR;
@@ -51,21 +51,29 @@ root@node1 $ docker volume create dois
 const FIRST: &str = "docker volume create um";
 const SECOND: &str = "docker volume create dois";
 
-fn act(second: u64, deed: Deed) -> Act {
-    Act { at: second * SECOND_US, deed, sense: Some(Sense::default()), continues: false }
+fn act(second: u64, input: UserInput) -> TimedInput {
+    TimedInput {
+        at: second * SECOND_US,
+        input,
+        bindings: Some(Bindings::default()),
+        continues: false,
+    }
 }
 
-fn line(second: u64, line: &str) -> Act {
-    act(second, Deed::Input(DeskInput::Line { machine: "node1".into(), line: line.into() }))
+fn line(second: u64, line: &str) -> TimedInput {
+    act(
+        second,
+        UserInput::Workbench(WorkbenchInput::Line { machine: "node1".into(), line: line.into() }),
+    )
 }
 
-fn interrupt(second: u64) -> Act {
-    act(second, Deed::Input(DeskInput::Interrupt { machine: "node1".into() }))
+fn interrupt(second: u64) -> TimedInput {
+    act(second, UserInput::Workbench(WorkbenchInput::Interrupt { machine: "node1".into() }))
 }
 
-fn work(text: &str, acts: &[Act], seconds: u64) -> Work {
+fn work(text: &str, inputs: &[TimedInput], seconds: u64) -> Work {
     let head = Head { seed: 3, text: Some(text.into()), ..Head::default() };
-    Work::new("aula.md", head, acts.to_vec(), seconds * SECOND_US, 0)
+    Work::new("aula.md", head, inputs.to_vec(), seconds * SECOND_US, 0)
 }
 
 /// Counts works in the teacher's text, as the page does.

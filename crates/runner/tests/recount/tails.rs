@@ -1,12 +1,12 @@
-//! The time behind the last act is played only as far as it can change a grade.
+//! The time behind the last input is played only as far as it can change a grade.
 
 use super::*;
 
 #[test]
 fn a_finished_lesson_that_was_left_open_keeps_its_grade() {
     let mut work = kept_work("left-open.json");
-    let resize = DeskInput::Resize { machine: "node1".into(), columns: 90, rows: 30 };
-    work.acts.push(act(149 * HOUR, Deed::Input(resize)));
+    let resize = WorkbenchInput::Resize { machine: "node1".into(), columns: 90, rows: 30 };
+    work.inputs.push(act(149 * HOUR, UserInput::Workbench(resize)));
     assert_unremarked(&row(work), 1);
 }
 
@@ -22,8 +22,8 @@ fn idle_time_passes_no_step_and_is_noted() {
 
 #[test]
 fn idle_time_before_an_act_is_played() {
-    let acts = [line(1, FIRST), line(2 * HOUR, SECOND)];
-    assert_unremarked(&row(work(LESSON, &acts, WEEK).signed("Ana", 2)), 2);
+    let inputs = [line(1, FIRST), line(2 * HOUR, SECOND)];
+    assert_unremarked(&row(work(LESSON, &inputs, WEEK).signed("Ana", 2)), 2);
 }
 
 #[test]
@@ -41,8 +41,8 @@ fn a_step_passes_by_waiting_only_if_the_student_waited() {
 #[test]
 fn the_files_count_does_not_end_the_wait_in_a_corrected_text() {
     let faulty = LESSON.replace("volume dois exists", "volume tres exists");
-    let acts = [line(1, FIRST), line(2, &format!("sleep 4000; {SECOND}"))];
-    let work = work(&faulty, &acts, WEEK).signed("Ana", 1);
+    let inputs = [line(1, FIRST), line(2, &format!("sleep 4000; {SECOND}"))];
+    let work = work(&faulty, &inputs, WEEK).signed("Ana", 1);
     let mut class = Class::default();
     class.add_own("1.md", Ok(faulty.as_bytes()));
     class.add_current("2.md", LESSON);

@@ -31,7 +31,7 @@ pub use agent::{Agent, EndpointRecord};
 pub use apps;
 pub use engine::nfs;
 pub use engine::{
-    Asker, Bookmark, Chore, ChoreKind, DOCKERD_PID, Engine, EngineAnswer, EngineEffect,
+    Asker, Bookmark, DOCKERD_PID, Engine, EngineAnswer, EngineEffect, HostStep, HostStepKind,
     MachineFacts, MachineProcess, PROGRAM_CALLS, Pace, VolumeContents, subnet,
 };
 pub use registry::{Catalog, FetchReply};

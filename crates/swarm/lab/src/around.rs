@@ -8,7 +8,7 @@ use api::{ClusterId, ContainerId, Timestamp};
 use engine::registry::Question;
 use node::mesh::Neighbour;
 use node::wire::{Broken, Wire};
-use node::{Alarm, Node, Note, Reach, SwarmNode, World};
+use node::{Alarm, Node, NodeContext, Note, Reach, SwarmNode};
 use os::NetRequest;
 use sim::{Fate, Host, Span, Time};
 use support::Rc;
@@ -117,7 +117,7 @@ impl Around<'_> {
     }
 }
 
-impl World for Around<'_> {
+impl NodeContext for Around<'_> {
     fn now(&self) -> Timestamp {
         self.lab.now
     }

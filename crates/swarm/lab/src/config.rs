@@ -5,7 +5,7 @@ use node::{Machine, MachineConfig, Node};
 use serde::{Deserialize, Serialize};
 
 /// Most machines in a person's lab, also where a link, a file or an address asks for more.
-pub const MOST_MACHINES: u32 = 50;
+pub const MAX_MACHINES: u32 = 50;
 
 /// The usual names of so many machines, of which the first ones are managers.
 #[must_use]
@@ -15,7 +15,7 @@ pub fn machine_names(managers: u32, machines: u32) -> Vec<String> {
         m if k <= m => format!("manager{k}"),
         m => format!("worker{}", k - m),
     };
-    (1..=machines.clamp(1, MOST_MACHINES)).map(name).collect()
+    (1..=machines.clamp(1, MAX_MACHINES)).map(name).collect()
 }
 
 /// A lab to set up.

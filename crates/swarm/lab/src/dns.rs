@@ -9,7 +9,7 @@ use crate::Machine;
 use crate::lab::Lab;
 
 /// The most names that a lab keeps.
-pub const MOST_DOMAINS: usize = 200;
+pub const MAX_DOMAINS: usize = 200;
 
 /// Public services that answer with the address that a name begins or ends with.
 const ECHOES: [&str; 2] = [".nip.io", ".sslip.io"];

@@ -17,7 +17,7 @@
 //! was last seen of a swarm whose managers are all down. A load makes the rest, and the fuzzer
 //! compares.
 //!
-//! **Invariant:** a machine changes only by its own methods, which [`node::World`] surrounds.
+//! **Invariant:** a machine changes only by its own methods, which [`node::NodeContext`] surrounds.
 
 mod around;
 mod build_view;
@@ -54,9 +54,9 @@ pub mod ufw;
 mod view;
 
 pub use call::{Hop, HttpOutcome, HttpReply, Origin, RequestId};
-pub use config::{LabConfig, MOST_MACHINES, machine_names};
+pub use config::{LabConfig, MAX_MACHINES, machine_names};
 pub use container_view::VolumeView;
-pub use dns::{MOST_DOMAINS, is_domain};
+pub use dns::{MAX_DOMAINS, is_domain};
 pub use engine::apps::distribution::htpasswd_on_machine as htpasswd;
 pub use engine::apps::packages;
 pub use engine::apps::profile::{HealthCheck, ImageTraits, Kept, Usage, Writers};
@@ -68,7 +68,7 @@ pub use engine::names::is_generated;
 pub use engine::nfs;
 /// The parts of a registry, for callers that bring one of their own.
 pub use engine::registry;
-pub use engine::{Chore, ChoreKind, DOCKERD_PID, MachineProcess, Pace, VolumeContents};
+pub use engine::{DOCKERD_PID, HostStep, HostStepKind, MachineProcess, Pace, VolumeContents};
 pub use fault::{Fault, FaultError};
 pub use firewall::SWARM_PORTS;
 pub use flight::{Flight, RaftSays};

@@ -4,7 +4,7 @@
 
 use crate::lab::Lab;
 use crate::request::{Target, WebRequest};
-use crate::tracing::{Cause, Network, Place, Station};
+use crate::tracing::{Cause, FailureSite, Network, Station};
 use crate::{HttpOutcome, Machine, RequestId};
 use os::HttpResponse;
 use os::tls::{Certificate, Issuer};
@@ -79,7 +79,7 @@ impl Lab {
             .or_else(|| self.answer_of_github(&request.host, &request.http));
         let Some(response) = answer.filter(|_| is_tls || request.port == 80) else {
             request.target = Target::Back(HttpOutcome::Refused);
-            return self.traces.fail(id, Place::AtStation, Cause::LeavesTheLab);
+            return self.traces.fail(id, FailureSite::AtStation, Cause::LeavesTheLab);
         };
         let names = vec![request.host.to_ascii_lowercase()];
         let certificate = is_tls.then_some(Certificate { names, issuer: Issuer::LetsEncrypt });

@@ -138,9 +138,10 @@ impl Lab {
         }
     }
 
-    /// A machine's host is done with a chore at another instant (see [`engine::Engine::chores`]).
-    pub fn retime(&mut self, machine: Machine, chore: u64, to: Timestamp) {
-        self.act(machine, |node, _| node.steer_engine().retime(chore, to));
+    /// A machine's host is done with a host step at another instant (see
+    /// [`engine::Engine::host_steps`]).
+    pub fn retime(&mut self, machine: Machine, host_step: u64, to: Timestamp) {
+        self.act(machine, |node, _| node.steer_engine().retime(host_step, to));
         self.drain(machine);
     }
 

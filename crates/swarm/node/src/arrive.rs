@@ -4,13 +4,13 @@ use crate::calls::About;
 use crate::member::{Asked, Caller};
 use crate::transport::is_snapshot;
 use crate::wire::{Broken, Rpc, Wire};
-use crate::{Machine, Node, World, host_of};
+use crate::{Machine, Node, NodeContext, host_of};
 use api::dispatch::{ToAgent, ToDispatcher};
 use api::{ApiError, JoinRequest, JoinResponse, NodeId};
 
 impl Node {
     /// Handles a message from another machine.
-    pub fn arrives(&mut self, cx: &mut dyn World, from: Machine, wire: Wire) {
+    pub fn arrives(&mut self, cx: &mut dyn NodeContext, from: Machine, wire: Wire) {
         match wire {
             Wire::Raft { from: sender, to, node, answer, message } => {
                 let snapshot = is_snapshot(&message);
@@ -93,7 +93,12 @@ impl Node {
     }
 
     /// Sends a message of the agent to its manager.
-    pub(crate) fn agent_speaks(&mut self, cx: &mut dyn World, to: &str, message: ToDispatcher) {
+    pub(crate) fn agent_speaks(
+        &mut self,
+        cx: &mut dyn NodeContext,
+        to: &str,
+        message: ToDispatcher,
+    ) {
         self.agent_via = if self.is_own_manager(to) {
             Some(self.machine)
         } else {
@@ -108,7 +113,7 @@ impl Node {
     }
 
     /// Tells the agent that its connection is gone, so that it looks for another manager.
-    pub(crate) fn agent_disconnected(&mut self, cx: &mut dyn World) {
+    pub(crate) fn agent_disconnected(&mut self, cx: &mut dyn NodeContext) {
         if !self.daemon_up() {
             return;
         }
@@ -120,7 +125,7 @@ impl Node {
 
     fn dispatch_arrives(
         &mut self,
-        cx: &mut dyn World,
+        cx: &mut dyn NodeContext,
         from: Machine,
         (agent, mut addr): (Machine, String),
         proxied: bool,
@@ -158,7 +163,7 @@ impl Node {
 
     fn join_arrives(
         &mut self,
-        cx: &mut dyn World,
+        cx: &mut dyn NodeContext,
         rpc: Rpc,
         origin: Machine,
         proxied: bool,
@@ -218,7 +223,7 @@ impl Node {
     }
 
     /// Handles the news that a message of this node did not arrive.
-    pub fn undelivered(&mut self, cx: &mut dyn World, to: Machine, wire: Wire, why: Broken) {
+    pub fn undelivered(&mut self, cx: &mut dyn NodeContext, to: Machine, wire: Wire, why: Broken) {
         if !self.daemon_up() {
             return;
         }

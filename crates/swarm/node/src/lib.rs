@@ -10,11 +10,11 @@
 //! | [`wire`], [`arrive`] | messages between daemons, and what each leads to |
 //! | [`world`] | what a node needs of its surroundings |
 //!
-//! A [`Node`] is plain data. Its methods take the world as [`World`]: they can send, set an alarm,
-//! answer a client and note a decision.
+//! A [`Node`] is plain data. Its methods take the world as [`NodeContext`]: they can send, set an
+//! alarm, answer a client and note a decision.
 //!
 //! **Invariant:** a node never sees another node's memory. It knows of others what messages told
-//! it. Gossip and `docker info` take a shortcut, and ask the [`World`] who is there.
+//! it. Gossip and `docker info` take a shortcut, and ask the [`NodeContext`] who is there.
 
 mod address;
 mod alarm;
@@ -45,4 +45,4 @@ pub use note::Note;
 pub use starts::Starts;
 pub use state::{Manager, Peer, SwarmNode, host_of, port_of};
 pub use transport::{RAFT_TIMEOUT_US, RESEND_US};
-pub use world::{Answer, CallId, Machine, Reach, World};
+pub use world::{Answer, CallId, Machine, NodeContext, Reach};

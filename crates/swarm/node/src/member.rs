@@ -12,7 +12,7 @@
 use crate::daemon::texts;
 use crate::state::Manager;
 use crate::wire::{Command, RaftMessage, Rpc, Wire};
-use crate::{Alarm, Machine, Node, Note, World};
+use crate::{Alarm, Machine, Node, NodeContext, Note};
 use api::dispatch::{LogLine, ToAgent};
 use api::{ApiError, ControlResponse, JoinResponse, NodeId, Timestamp, Version};
 use manager::{Leader, Members};
@@ -48,7 +48,7 @@ pub(crate) fn raft_id(rng: &mut Streams) -> u64 {
 impl Node {
     /// Ticks a manager's raft, once a second from the start of its daemon on. Returns true if the
     /// caller must [`Node::drain`] the node, false if at most messages to other members were sent.
-    pub fn tick(&mut self, cx: &mut dyn World, boot: u32) -> bool {
+    pub fn tick(&mut self, cx: &mut dyn NodeContext, boot: u32) -> bool {
         if boot != self.boot {
             return false;
         }
@@ -77,7 +77,7 @@ impl Node {
     /// A shortcut after an event that only raft heard of. If raft has nothing to hand out but
     /// messages to other members, sends them and returns true. Otherwise does nothing and returns
     /// false.
-    pub fn only_speaks(&mut self, cx: &mut dyn World) -> bool {
+    pub fn only_speaks(&mut self, cx: &mut dyn NodeContext) -> bool {
         let speaks = self.manager_mut().filter(|manager| manager.conf_queue.is_empty());
         let raft = speaks.and_then(|manager| manager.raft.as_mut());
         let Some(raft) = raft.filter(|raft| raft.only_speaks()) else { return false };
@@ -87,7 +87,7 @@ impl Node {
     }
 
     /// Starts the manager's ticks at a random phase, so that managers do not tick together.
-    pub(crate) fn start_ticks(&mut self, cx: &mut dyn World) {
+    pub(crate) fn start_ticks(&mut self, cx: &mut dyn NodeContext) {
         let phase = self.rng.stream("tick").range(0, TICK_US);
         if self.ticks != Some(self.boot) {
             self.ticks = Some(self.boot);
@@ -98,7 +98,7 @@ impl Node {
     /// Hands a message to raft. Returns whether raft took it.
     pub(crate) fn raft_arrives(
         &mut self,
-        cx: &mut dyn World,
+        cx: &mut dyn NodeContext,
         from_machine: Machine,
         (from, sender): (u64, Option<NodeId>),
         to: u64,
@@ -142,14 +142,14 @@ impl Node {
     }
 
     /// Applies what is committed, starts and stops the leader, sends what is to be sent.
-    pub(crate) fn drain_manager(&mut self, cx: &mut dyn World) -> bool {
+    pub(crate) fn drain_manager(&mut self, cx: &mut dyn NodeContext) -> bool {
         let mut busy = self.drain_raft(cx);
         busy |= self.drain_leader(cx);
         busy |= self.propose_conf(cx);
         busy
     }
 
-    fn drain_raft(&mut self, cx: &mut dyn World) -> bool {
+    fn drain_raft(&mut self, cx: &mut dyn NodeContext) -> bool {
         let now = cx.now();
         let Some(swarm) = self.swarm.as_mut() else { return false };
         let Some(me) = swarm.certificate.as_ref().map(|c| c.node) else { return false };
@@ -238,7 +238,7 @@ impl Node {
     }
 
     /// Tells the callers and agents of this manager that it has stopped leading.
-    pub(crate) fn leadership_lost(&mut self, cx: &mut dyn World, orphans: Orphans) {
+    pub(crate) fn leadership_lost(&mut self, cx: &mut dyn NodeContext, orphans: Orphans) {
         for (rpc, Caller { machine, asked }) in orphans.callers {
             let wire = match asked {
                 Asked::Control => {
@@ -255,7 +255,7 @@ impl Node {
         }
     }
 
-    fn drain_leader(&mut self, cx: &mut dyn World) -> bool {
+    fn drain_leader(&mut self, cx: &mut dyn NodeContext) -> bool {
         let at = cx.now();
         let Some(manager) = self.manager_mut() else { return false };
         let Some(raft) = manager.raft.as_mut() else { return false };
@@ -307,7 +307,7 @@ impl Node {
         busy
     }
 
-    fn tell_agent(&mut self, cx: &mut dyn World, node: NodeId, message: ToAgent) {
+    fn tell_agent(&mut self, cx: &mut dyn NodeContext, node: NodeId, message: ToAgent) {
         let session = self.manager().and_then(|manager| manager.sessions.get(&node));
         let Some((agent, via)) = session.copied() else { return };
         let wire = Wire::Agent { agent, node, message: Box::new(message) };
@@ -327,7 +327,7 @@ impl Node {
 
     fn control_answered(
         &mut self,
-        cx: &mut dyn World,
+        cx: &mut dyn NodeContext,
         rpc: Rpc,
         answer: Result<Box<ControlResponse>, ApiError>,
     ) {
@@ -341,7 +341,7 @@ impl Node {
 
     pub(crate) fn join_answered(
         &mut self,
-        cx: &mut dyn World,
+        cx: &mut dyn NodeContext,
         rpc: Rpc,
         answer: Result<Box<JoinResponse>, ApiError>,
     ) {
@@ -358,7 +358,7 @@ impl Node {
 
     fn log_lines(
         &mut self,
-        cx: &mut dyn World,
+        cx: &mut dyn NodeContext,
         id: u64,
         lines: Vec<LogLine>,
         end: Option<Result<(), ApiError>>,

@@ -11,7 +11,7 @@ use crate::daemon::texts;
 use crate::member::raft_id;
 use crate::state::{ConfWork, Manager, member_context, read_context};
 use crate::wire::{Broken, Rpc, Wire};
-use crate::{Alarm, Node, Note, SwarmStep, World, address};
+use crate::{Alarm, Node, NodeContext, Note, SwarmStep, address};
 use api::{ApiError, Code};
 use manager::RaftRequest;
 use raft::ConfChange;
@@ -24,7 +24,7 @@ const PROBE_US: u64 = 5_000_000;
 
 impl Node {
     /// Handles the leader's request to add or remove a member, or to hand leadership over.
-    pub(crate) fn raft_request(&mut self, cx: &mut dyn World, request: RaftRequest) {
+    pub(crate) fn raft_request(&mut self, cx: &mut dyn NodeContext, request: RaftRequest) {
         let now = cx.now();
         match request {
             RaftRequest::AddMember { call, node, addr } => {
@@ -74,7 +74,7 @@ impl Node {
     /// if not.
     pub(crate) fn probe_answered(
         &mut self,
-        cx: &mut dyn World,
+        cx: &mut dyn NodeContext,
         probe: Rpc,
         failure: Option<Broken>,
     ) {
@@ -98,7 +98,7 @@ impl Node {
     }
 
     /// The refusal of a joiner that could not be called back (`checkHealth`).
-    fn failed_probe(&self, cx: &dyn World, addr: &str, why: Broken) -> ApiError {
+    fn failed_probe(&self, cx: &dyn NodeContext, addr: &str, why: Broken) -> ApiError {
         let release = self.engine.release();
         let host = crate::host_of(addr);
         let is_unused = address::is_nearby(&self.config, host) && cx.look_up(host).is_none();
@@ -121,7 +121,7 @@ impl Node {
     }
 
     /// Proposes the next change that is ready. Returns whether anything happened.
-    pub(crate) fn propose_conf(&mut self, cx: &mut dyn World) -> bool {
+    pub(crate) fn propose_conf(&mut self, cx: &mut dyn NodeContext) -> bool {
         let now = cx.now();
         let waiting = self.manager_mut().filter(|manager| !manager.conf_queue.is_empty());
         let Some(manager) = waiting else { return false };
@@ -164,7 +164,7 @@ impl Node {
     }
 
     /// Acts on a change of membership that this member has applied.
-    pub(crate) fn conf_in_force(&mut self, cx: &mut dyn World, change: &ConfChange) {
+    pub(crate) fn conf_in_force(&mut self, cx: &mut dyn NodeContext, change: &ConfChange) {
         let Some(manager) = self.manager_mut() else { return };
         let own = manager.raft.as_ref().map(raft::Raft::id);
         if manager.leads() {
@@ -204,7 +204,7 @@ impl Node {
     }
 
     /// Stops the manager, because raft has removed this member for good.
-    pub(crate) fn removed_from_raft(&mut self, cx: &mut dyn World) {
+    pub(crate) fn removed_from_raft(&mut self, cx: &mut dyn NodeContext) {
         let Some(manager) = self.manager_mut() else { return };
         manager.removed = true;
         let orphans = manager.step_down();
@@ -215,7 +215,7 @@ impl Node {
 
     /// Joins raft as a new member. The node got no worker's certificate after its removal, so it
     /// was promoted again meanwhile.
-    pub(crate) fn rejoin(&mut self, cx: &mut dyn World) {
+    pub(crate) fn rejoin(&mut self, cx: &mut dyn NodeContext) {
         let Some(manager) = self.manager_mut().filter(|manager| manager.removed) else { return };
         *manager = Manager::new();
         self.ask_join_raft(cx);

@@ -5,7 +5,7 @@ use crate::mesh::{Mesh, Neighbour};
 use crate::state::SwarmNode;
 use crate::swarm::JOIN_TIMEOUT_US;
 use crate::wire::{Rpc, Wire};
-use crate::{Alarm, CallId, Machine, MachineConfig, Manager, Note, Reach, SwarmStep, World};
+use crate::{Alarm, CallId, Machine, MachineConfig, Manager, NodeContext, Note, Reach, SwarmStep};
 use api::{ClusterId, ContainerId, LocalNodeState, NodeId, Request, Timestamp};
 use engine::{Engine, FetchReply, MachineFacts};
 use litemap::LiteMap;
@@ -230,13 +230,19 @@ impl Node {
     }
 
     /// Sets an alarm for the present life of the daemon.
-    pub(crate) fn after(&self, cx: &mut dyn World, us: u64, alarm: Alarm) {
+    pub(crate) fn after(&self, cx: &mut dyn NodeContext, us: u64, alarm: Alarm) {
         cx.alarm(us, self.boot, alarm);
     }
 
     /// Handles an alarm that is due, except [`Alarm::Tick`], which goes to [`Node::tick`].
     /// `start_us` replaces the drawn time that a daemon takes to start.
-    pub fn ring(&mut self, cx: &mut dyn World, boot: u32, alarm: Alarm, start_us: Option<u64>) {
+    pub fn ring(
+        &mut self,
+        cx: &mut dyn NodeContext,
+        boot: u32,
+        alarm: Alarm,
+        start_us: Option<u64>,
+    ) {
         if boot != self.boot {
             return;
         }
@@ -293,7 +299,7 @@ impl Node {
     ///
     /// # Panics
     /// When the parts never come to rest, which is a bug of theirs.
-    pub fn drain(&mut self, cx: &mut dyn World) -> News {
+    pub fn drain(&mut self, cx: &mut dyn NodeContext) -> News {
         let mut news = News::default();
         for _ in 0..MAX_ROUNDS {
             let mut more = self.drain_engine(cx);
@@ -308,7 +314,7 @@ impl Node {
         unreachable!("{} never comes to rest", self.config.name);
     }
 
-    fn drain_engine(&mut self, cx: &mut dyn World) -> bool {
+    fn drain_engine(&mut self, cx: &mut dyn NodeContext) -> bool {
         let now = cx.now();
         let before = self.engine.revision();
         let swarm = self.swarm.as_mut().filter(|swarm| swarm.runs());
@@ -331,7 +337,7 @@ impl Node {
         busy
     }
 
-    fn drain_agent(&mut self, cx: &mut dyn World) -> bool {
+    fn drain_agent(&mut self, cx: &mut dyn NodeContext) -> bool {
         if !self.daemon_up() {
             return false;
         }
@@ -350,7 +356,7 @@ impl Node {
     }
 
     /// Cuts the power: the disk stays, the memory goes. Returns false if the machine was off.
-    pub fn power_off(&mut self, cx: &mut dyn World) -> bool {
+    pub fn power_off(&mut self, cx: &mut dyn NodeContext) -> bool {
         self.frozen = false;
         if !std::mem::replace(&mut self.powered, false) {
             return false;
@@ -362,7 +368,7 @@ impl Node {
     }
 
     /// Switches the power on, and dockerd starts by itself. Returns false if the machine was on.
-    pub fn power_on(&mut self, cx: &mut dyn World) -> bool {
+    pub fn power_on(&mut self, cx: &mut dyn NodeContext) -> bool {
         if std::mem::replace(&mut self.powered, true) {
             return false;
         }
@@ -393,14 +399,14 @@ impl Node {
     }
 
     /// Starts dockerd, which answers a little later.
-    pub fn start_daemon(&mut self, cx: &mut dyn World) {
+    pub fn start_daemon(&mut self, cx: &mut dyn NodeContext) {
         self.boot += 1;
         self.mesh = Rc::default();
         self.starts.last = cx.now();
         self.after(cx, 0, Alarm::DaemonUp);
     }
 
-    fn begin_daemon(&mut self, cx: &mut dyn World, start_us: Option<u64>) {
+    fn begin_daemon(&mut self, cx: &mut dyn NodeContext, start_us: Option<u64>) {
         if !self.powered || self.engine.is_up() {
             return;
         }
@@ -418,7 +424,7 @@ impl Node {
     }
 
     /// Starts the daemon's part in a swarm once the engine is up. Returns whether it did.
-    fn finish_start(&mut self, cx: &mut dyn World, news: &mut News) -> bool {
+    fn finish_start(&mut self, cx: &mut dyn NodeContext, news: &mut News) -> bool {
         if !self.starting || !self.daemon_up() {
             return false;
         }
@@ -436,7 +442,7 @@ impl Node {
     /// Keeps dockerd from answering until its node is ready or a timeout has passed (moby
     /// `daemon/cluster/cluster.go`, `Cluster.Start`). In the recordings a daemon that answers is
     /// Ready.
-    fn wait_for_node(&mut self, cx: &mut dyn World) {
+    fn wait_for_node(&mut self, cx: &mut dyn NodeContext) {
         let starts = |n: &SwarmNode| n.agent.is_some() && n.state != LocalNodeState::Error;
         self.opening = self.swarm.as_ref().is_some_and(starts);
         if self.opening {
@@ -446,7 +452,7 @@ impl Node {
 
     /// `systemctl stop docker`: the node ends before the containers do (moby `cmd/dockerd`,
     /// `Cluster.Cleanup`).
-    pub fn stop_daemon(&mut self, cx: &mut dyn World) {
+    pub fn stop_daemon(&mut self, cx: &mut dyn NodeContext) {
         let now = cx.now();
         if let Some(agent) = self.swarm.as_mut().and_then(|swarm| swarm.agent.as_mut()) {
             agent.close(&mut self.engine, now, &mut self.rng);
@@ -456,23 +462,23 @@ impl Node {
     }
 
     /// `kill -9` of the daemon: the containers' programs live on.
-    pub fn kill_daemon(&mut self, cx: &mut dyn World) {
+    pub fn kill_daemon(&mut self, cx: &mut dyn NodeContext) {
         self.engine.daemon_kill();
         self.daemon_gone(cx);
     }
 
-    fn daemon_gone(&mut self, cx: &mut dyn World) {
+    fn daemon_gone(&mut self, cx: &mut dyn NodeContext) {
         self.stop_node(cx);
         self.forget_calls(cx);
     }
 
     /// Closes the connection of another machine's agent to this manager.
-    pub fn hang_up(&mut self, cx: &mut dyn World, agent: Machine) {
+    pub fn hang_up(&mut self, cx: &mut dyn NodeContext, agent: Machine) {
         self.transmit(cx, agent, Wire::AgentGone { agent });
     }
 
     /// `kill -9` of a container's program.
-    pub fn kill_container(&mut self, cx: &mut dyn World, container: ContainerId) {
+    pub fn kill_container(&mut self, cx: &mut dyn NodeContext, container: ContainerId) {
         let request =
             Request::ContainerKill { container: container.to_string(), signal: "KILL".into() };
         // No client waits for the answer, so the call gets a number that nobody knows.
@@ -499,7 +505,7 @@ impl Node {
         self.engine.handle_registry(ticket, reply, now, &mut self.rng);
     }
 
-    /// Hands a web request to a container; [`World::served`] gets the answer.
+    /// Hands a web request to a container; [`NodeContext::served`] gets the answer.
     pub fn serve_http(
         &mut self,
         ticket: u64,
@@ -524,7 +530,7 @@ impl Node {
     }
 
     /// Whether this node and another one hear each other's gossip.
-    pub(crate) fn hears(&self, cx: &dyn World, peer: Machine) -> bool {
+    pub(crate) fn hears(&self, cx: &dyn NodeContext, peer: Machine) -> bool {
         self.gossips()
             && cx.reach(peer) == Reach::Daemon
             && !cx.drops_gossip(peer)

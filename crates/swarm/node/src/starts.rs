@@ -4,7 +4,7 @@ use api::Timestamp;
 use serde::{Deserialize, Serialize};
 
 /// So many failures are kept.
-const MOST: usize = 50;
+const MAX: usize = 50;
 
 /// A start is known by the instant at which it was asked for.
 #[derive(Clone, Debug, Default, PartialEq, Eq, Serialize, Deserialize)]
@@ -16,7 +16,7 @@ pub struct Starts {
 impl Starts {
     pub(crate) fn fail(&mut self, why: String) {
         self.failed.insert(0, (self.last, why));
-        self.failed.truncate(MOST);
+        self.failed.truncate(MAX);
     }
 
     /// dockerd's last words in that start, if it failed.

@@ -10,7 +10,7 @@
 //! **Left out:** changes to the text of a file, other than to those numbers.
 
 use crate::state::SwarmNode;
-use crate::{Node, World, address, host_of};
+use crate::{Node, NodeContext, address, host_of};
 use api::Timestamp;
 use os::{FileAnswer, FileAsk, FileTree};
 use support::Rc;
@@ -89,7 +89,7 @@ impl Node {
     /// Answers a request for the machine's files, from somebody whose clock shows `now`.
     pub fn serve_files(
         &mut self,
-        cx: &mut dyn World,
+        cx: &mut dyn NodeContext,
         ask: &FileAsk,
         user: &os::users::User,
         now: Timestamp,
@@ -132,7 +132,7 @@ impl Node {
     }
 
     /// The files that were written for the folder's state, and that are gone.
-    pub(crate) fn missing_parts(&self, cx: &dyn World) -> Vec<Part> {
+    pub(crate) fn missing_parts(&self, cx: &dyn NodeContext) -> Vec<Part> {
         let Some(number) = self.swarm_files else { return Vec::new() };
         let written = cx.state(number).map(|state| texts(&state, number)).unwrap_or_default();
         let parts = written.into_iter().map(|(part, _)| part);
@@ -140,7 +140,7 @@ impl Node {
     }
 
     /// Brings the state files up to date, if they exist and are still this node's.
-    pub(crate) fn keep_state_files(&mut self, cx: &mut dyn World) {
+    pub(crate) fn keep_state_files(&mut self, cx: &mut dyn NodeContext) {
         let is_own = self.found_number() == self.swarm_files && !self.has_other_log();
         if is_own && self.engine.files().exists(FOLDER) {
             let missing = self.missing_parts(cx);
@@ -149,14 +149,14 @@ impl Node {
     }
 
     /// Makes the folder whole again, as a node does that could start from what it found.
-    pub(crate) fn complete_state_files(&mut self, cx: &mut dyn World) {
+    pub(crate) fn complete_state_files(&mut self, cx: &mut dyn NodeContext) {
         if self.has_other_log() || !self.missing_parts(cx).is_empty() {
             self.write_state_files(cx, &[]);
         }
     }
 
     /// Empties the folder of a daemon that has no node (moby `clearPersistentState`).
-    pub(crate) fn clear_state_files(&mut self, cx: &mut dyn World) {
+    pub(crate) fn clear_state_files(&mut self, cx: &mut dyn NodeContext) {
         self.swarm_files = None;
         if self.engine.files().exists(FOLDER) {
             self.write_state_files(cx, &[]);
@@ -164,7 +164,7 @@ impl Node {
     }
 
     /// Makes the daemon forget its node, whose files stay for the next start.
-    pub(crate) fn leave_state_on_disk(&mut self, cx: &mut dyn World) {
+    pub(crate) fn leave_state_on_disk(&mut self, cx: &mut dyn NodeContext) {
         let missing = self.missing_parts(cx);
         self.write_state_files(cx, &missing);
         self.swarm = None;
@@ -172,7 +172,7 @@ impl Node {
     }
 
     /// Whether the folder holds a state that needs an unlock key.
-    pub(crate) fn finds_locked_state(&self, cx: &dyn World) -> bool {
+    pub(crate) fn finds_locked_state(&self, cx: &dyn NodeContext) -> bool {
         let state = self.found_number().and_then(|number| cx.state(number));
         state.is_some_and(|state| state.state == api::LocalNodeState::Locked)
     }
@@ -184,7 +184,7 @@ impl Node {
     }
 
     /// Makes a starting daemon the node whose state files it finds.
-    pub(crate) fn read_state_files(&mut self, cx: &dyn World) {
+    pub(crate) fn read_state_files(&mut self, cx: &dyn NodeContext) {
         self.swarm_files_left = false;
         let found = self.found_number();
         if found != self.swarm_files {
@@ -201,7 +201,7 @@ impl Node {
     }
 
     /// Writes the state's files again, except those in `missing`, which somebody has removed.
-    fn write_state_files(&mut self, cx: &mut dyn World, missing: &[Part]) {
+    fn write_state_files(&mut self, cx: &mut dyn NodeContext, missing: &[Part]) {
         let now = cx.now();
         let state = self.swarm.clone().and_then(SwarmNode::at_rest).map(Rc::new);
         self.swarm_files = state.as_ref().map(|state| cx.keep_state(Rc::clone(state)));

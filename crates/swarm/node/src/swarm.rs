@@ -18,7 +18,7 @@ use crate::member::{draw, raft_config};
 use crate::node::News;
 use crate::state::{Entering, Manager, Stopped, SwarmNode, description, member_context};
 use crate::wire::{Broken, Raft, Rpc, Wire};
-use crate::{Alarm, CallId, Node, Note, SwarmStep, World};
+use crate::{Alarm, CallId, Node, NodeContext, Note, SwarmStep};
 use api::dispatch::{Certificate, ToAgent};
 use api::{
     ApiError, ClusterId, Code, Digest, Issuance, JoinRequest, JoinResponse, LocalNodeState, NodeId,
@@ -48,12 +48,12 @@ const RENEW_AGAIN_US: u64 = 5_000_000;
 const HOUR_NS: i64 = 3_600_000_000_000;
 
 impl Node {
-    fn fail(&mut self, cx: &mut dyn World, call: CallId, error: ApiError) {
+    fn fail(&mut self, cx: &mut dyn NodeContext, call: CallId, error: ApiError) {
         self.finish(cx, call, Err(error));
     }
 
     /// `docker swarm init`.
-    pub(crate) fn swarm_init(&mut self, cx: &mut dyn World, call: CallId, init: &SwarmInit) {
+    pub(crate) fn swarm_init(&mut self, cx: &mut dyn NodeContext, call: CallId, init: &SwarmInit) {
         if let Err(error) = self.try_init(cx, call, init) {
             self.fail(cx, call, error);
         }
@@ -61,7 +61,7 @@ impl Node {
 
     fn try_init(
         &mut self,
-        cx: &mut dyn World,
+        cx: &mut dyn NodeContext,
         call: CallId,
         init: &SwarmInit,
     ) -> Result<(), ApiError> {
@@ -129,7 +129,7 @@ impl Node {
     }
 
     /// `docker swarm join`.
-    pub(crate) fn swarm_join(&mut self, cx: &mut dyn World, call: CallId, join: &SwarmJoin) {
+    pub(crate) fn swarm_join(&mut self, cx: &mut dyn NodeContext, call: CallId, join: &SwarmJoin) {
         if let Err(error) = self.try_join(cx, call, join) {
             self.fail(cx, call, error);
         }
@@ -137,7 +137,7 @@ impl Node {
 
     fn try_join(
         &mut self,
-        cx: &mut dyn World,
+        cx: &mut dyn NodeContext,
         call: CallId,
         join: &SwarmJoin,
     ) -> Result<(), ApiError> {
@@ -193,7 +193,7 @@ impl Node {
         Ok(())
     }
 
-    fn stop_manager(&mut self, cx: &mut dyn World) {
+    fn stop_manager(&mut self, cx: &mut dyn NodeContext) {
         if self.manager().is_some_and(|manager| !manager.removed) {
             self.removed_from_raft(cx);
         }
@@ -205,7 +205,7 @@ impl Node {
 
     /// Hands a message of the dispatcher to the agent. The node itself also takes its role and the
     /// list of managers from it.
-    pub(crate) fn agent_hears(&mut self, cx: &mut dyn World, message: ToAgent) {
+    pub(crate) fn agent_hears(&mut self, cx: &mut dyn NodeContext, message: ToAgent) {
         let Some(swarm) = &mut self.swarm else { return };
         let mut renew = false;
         if let ToAgent::Session { node: object, managers, root, .. } = &message {
@@ -250,7 +250,7 @@ impl Node {
 
     /// Completes an init or join that has all it needs, and starts the parts that can start.
     /// Returns whether anything happened.
-    pub(crate) fn progress(&mut self, cx: &mut dyn World, news: &mut News) -> bool {
+    pub(crate) fn progress(&mut self, cx: &mut dyn NodeContext, news: &mut News) -> bool {
         if !self.daemon_up() {
             return false;
         }
@@ -317,7 +317,7 @@ impl Node {
     }
 
     /// `docker swarm leave` on a worker, or with `--force`.
-    pub(crate) fn swarm_leave(&mut self, cx: &mut dyn World, call: CallId, force: bool) {
+    pub(crate) fn swarm_leave(&mut self, cx: &mut dyn NodeContext, call: CallId, force: bool) {
         let now = cx.now();
         let Some(swarm) = &mut self.swarm else {
             self.fail(cx, call, unavailable(texts::NOT_PART));
@@ -350,7 +350,7 @@ impl Node {
         }
     }
 
-    fn left(&mut self, cx: &mut dyn World) {
+    fn left(&mut self, cx: &mut dyn NodeContext) {
         if self.swarm.as_ref().is_none_or(|swarm| swarm.leaving.is_none()) {
             return;
         }
@@ -369,7 +369,7 @@ impl Node {
         }
     }
 
-    fn leave_mesh(&mut self, cx: &mut dyn World) {
+    fn leave_mesh(&mut self, cx: &mut dyn NodeContext) {
         self.gossip_leave(cx);
         self.agent_via = None;
         self.mesh = support::Rc::default();
@@ -378,7 +378,7 @@ impl Node {
     }
 
     /// Ends the node's tasks and its gossip, because it stops while the daemon runs on.
-    fn abandon_tasks(&mut self, cx: &mut dyn World) {
+    fn abandon_tasks(&mut self, cx: &mut dyn NodeContext) {
         if let Some(mut agent) = self.swarm.as_mut().and_then(|swarm| swarm.agent.take()) {
             agent.leave(&mut self.engine, cx.now(), &mut self.rng);
             self.leave_mesh(cx);
@@ -386,7 +386,7 @@ impl Node {
     }
 
     /// Starts the agent and the manager from what is on disk, when the daemon comes up.
-    pub(crate) fn start_node(&mut self, cx: &mut dyn World) {
+    pub(crate) fn start_node(&mut self, cx: &mut dyn NodeContext) {
         let now = cx.now();
         let listens = self.manager_can_listen();
         let Some(swarm) = &mut self.swarm else { return };
@@ -406,7 +406,7 @@ impl Node {
         self.run_node(cx);
     }
 
-    fn run_node(&mut self, cx: &mut dyn World) {
+    fn run_node(&mut self, cx: &mut dyn NodeContext) {
         let now = cx.now();
         let Some(swarm) = &mut self.swarm else { return };
         let Some(certificate) = &swarm.certificate else { return };
@@ -444,7 +444,7 @@ impl Node {
     }
 
     /// Drops what the node had in memory, when the daemon stops or dies.
-    pub(crate) fn stop_node(&mut self, cx: &mut dyn World) {
+    pub(crate) fn stop_node(&mut self, cx: &mut dyn NodeContext) {
         self.boot += 1;
         self.agent_via = None;
         self.opening = false;

@@ -15,7 +15,7 @@
 
 use crate::state::{Manager, Peer, SwarmNode};
 use crate::wire::{Broken, RaftMessage, Wire};
-use crate::{Alarm, Machine, Node, Reach, SwarmStep, World, host_of, port_of};
+use crate::{Alarm, Machine, Node, NodeContext, Reach, SwarmStep, host_of, port_of};
 use api::{NodeId, Timestamp};
 
 /// A send that gets no answer is noticed after this time (SwarmKit's send timeout).
@@ -34,7 +34,7 @@ const UNSENT: usize = 64;
 
 impl Node {
     /// Sends a message to a machine.
-    pub(crate) fn transmit(&mut self, cx: &mut dyn World, to: Machine, wire: Wire) {
+    pub(crate) fn transmit(&mut self, cx: &mut dyn NodeContext, to: Machine, wire: Wire) {
         let stalled = to != self.machine && wire.between_managers() && self.is_stalled(cx, to);
         let sent = if stalled { Err(wire) } else { cx.send(to, wire) };
         if let Err(wire) = sent {
@@ -44,7 +44,7 @@ impl Node {
     }
 
     /// Sends a message to `host:port`. An address that no machine has never answers.
-    pub(crate) fn send_to(&mut self, cx: &mut dyn World, addr: &str, wire: Wire) {
+    pub(crate) fn send_to(&mut self, cx: &mut dyn NodeContext, addr: &str, wire: Wire) {
         let (to, listens) = self.behind(cx, addr);
         self.send_behind(cx, to, listens, wire);
     }
@@ -56,7 +56,7 @@ impl Node {
 
     /// Sends a call to a manager. A node reaches its own one through a socket, so that works even
     /// if another machine has the address (SwarmKit `connectionbroker`).
-    pub(crate) fn send_to_manager(&mut self, cx: &mut dyn World, addr: &str, wire: Wire) {
+    pub(crate) fn send_to_manager(&mut self, cx: &mut dyn NodeContext, addr: &str, wire: Wire) {
         if self.is_own_manager(addr) {
             self.transmit(cx, self.machine, wire);
         } else {
@@ -64,7 +64,7 @@ impl Node {
         }
     }
 
-    fn send_behind(&mut self, cx: &mut dyn World, to: Machine, listens: bool, wire: Wire) {
+    fn send_behind(&mut self, cx: &mut dyn NodeContext, to: Machine, listens: bool, wire: Wire) {
         if listens {
             self.transmit(cx, to, wire);
         } else {
@@ -73,7 +73,7 @@ impl Node {
     }
 
     /// The machine that an address leads to, and whether it listens on that port.
-    fn behind(&self, cx: &dyn World, addr: &str) -> (Machine, bool) {
+    fn behind(&self, cx: &dyn NodeContext, addr: &str) -> (Machine, bool) {
         let (host, port) = (host_of(addr), port_of(addr));
         // Only eth0 is routed between machines.
         let routed = cx.look_up(host).filter(|(_, ip)| *ip == host).map(|(machine, _)| machine);
@@ -98,7 +98,11 @@ impl Node {
     }
 
     /// Sends raft's messages. A broken connection is not tried before its back-off is over.
-    pub(crate) fn send_raft(&mut self, cx: &mut dyn World, messages: Vec<(u64, RaftMessage)>) {
+    pub(crate) fn send_raft(
+        &mut self,
+        cx: &mut dyn NodeContext,
+        messages: Vec<(u64, RaftMessage)>,
+    ) {
         let (now, node) = (cx.now(), self.node_id());
         for (to, message) in messages {
             let Some(manager) = self.manager() else { return };
@@ -136,7 +140,7 @@ impl Node {
     /// Sends a message of raft to an address that another member has looked up.
     pub(crate) fn send_raft_to(
         &mut self,
-        cx: &mut dyn World,
+        cx: &mut dyn NodeContext,
         addr: &str,
         members: (u64, u64),
         message: Box<RaftMessage>,
@@ -150,7 +154,13 @@ impl Node {
 
     /// Asks another member for the address of one that this manager must answer and does not have
     /// in its log yet (SwarmKit `transport/transport.go`, `sendUnknownMessage`).
-    fn resolve_address(&mut self, cx: &mut dyn World, from: u64, to: u64, message: RaftMessage) {
+    fn resolve_address(
+        &mut self,
+        cx: &mut dyn NodeContext,
+        from: u64,
+        to: u64,
+        message: RaftMessage,
+    ) {
         let gone = |raft: &crate::wire::Raft| raft.membership().removed.contains(&to);
         let asked = self
             .manager()
@@ -191,7 +201,7 @@ impl Node {
     /// ignores an old message, but a call is carried out in the end, long after its caller has
     /// given up. In the recording `c_failures` a cut-off node is therefore Ready as soon as its
     /// cable is back, though its agent still waits for a leader, and then Down.
-    pub fn stall(&mut self, cx: &mut dyn World, to: Machine, wire: &Wire) {
+    pub fn stall(&mut self, cx: &mut dyn NodeContext, to: Machine, wire: &Wire) {
         let now = cx.now();
         let call = wire.between_managers();
         if to == self.machine || !(call || matches!(wire, Wire::Raft { .. })) {
@@ -210,7 +220,7 @@ impl Node {
     }
 
     /// Whether this manager's connection to the one on another machine is stalled.
-    fn is_stalled(&self, cx: &dyn World, other: Machine) -> bool {
+    fn is_stalled(&self, cx: &dyn NodeContext, other: Machine) -> bool {
         let Some(manager) = self.manager().filter(|manager| !manager.connections_stand()) else {
             return false;
         };
@@ -219,7 +229,7 @@ impl Node {
     }
 
     /// The id in raft of the member on another machine, as far as this manager knows.
-    fn peer_at(&self, cx: &dyn World, other: Machine) -> Option<u64> {
+    fn peer_at(&self, cx: &dyn NodeContext, other: Machine) -> Option<u64> {
         let manager = self.manager()?;
         let lives_there = |id: &u64| {
             let found = manager.addr_of(*id).and_then(|addr| cx.look_up(host_of(addr)));
@@ -230,7 +240,7 @@ impl Node {
 
     /// Sets the alarm for TCP's next attempt. The pauses double, unless this machine's own cable is
     /// out: then a send fails at once and is tried twice a second (Linux `tcp_retransmit_timer`).
-    fn resend_later(&self, cx: &mut dyn World, to: u64) {
+    fn resend_later(&self, cx: &mut dyn NodeContext, to: u64) {
         let now = cx.now();
         let peer = self.manager().and_then(|manager| manager.peers.get(&to));
         let Some(since) = peer.and_then(|peer| peer.stalled) else { return };
@@ -249,7 +259,7 @@ impl Node {
 
     /// Makes TCP's next attempt. An acknowledgement or a reset both end the stall; without an
     /// answer it goes on.
-    pub(crate) fn resend(&mut self, cx: &mut dyn World, to: u64) {
+    pub(crate) fn resend(&mut self, cx: &mut dyn NodeContext, to: u64) {
         let Some(manager) = self.manager_mut() else { return };
         let Some(addr) = manager.addr_of(to) else {
             // The peer is no longer a member.

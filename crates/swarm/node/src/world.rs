@@ -47,7 +47,7 @@ pub enum Reach {
 }
 
 /// The surroundings of one node while it acts.
-pub trait World {
+pub trait NodeContext {
     /// The present instant.
     fn now(&self) -> Timestamp;
 

@@ -58,7 +58,7 @@ struct Counts {
     refused: u64,
 }
 
-struct World {
+struct FaultyCluster {
     rng: Dice,
     config: Config,
     machines: BTreeMap<Id, Machine>,
@@ -73,7 +73,7 @@ struct World {
     counts: Counts,
 }
 
-impl World {
+impl FaultyCluster {
     fn new(seed: u64) -> Self {
         let mut rng = Dice::new(seed);
         let config = Config {
@@ -433,7 +433,7 @@ impl World {
 }
 
 fn run(seed: u64) -> Counts {
-    let mut world = World::new(seed);
+    let mut world = FaultyCluster::new(seed);
     let events = 600 + world.rng.below(1_800);
     for _ in 0..events {
         world.event();

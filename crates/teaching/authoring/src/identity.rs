@@ -5,7 +5,7 @@ use crate::draft::id::own_id;
 use crate::draft::write;
 use lesson::Lesson;
 use lesson::format::exam::plain_identity;
-use lesson::format::language::tongue_of;
+use lesson::format::language::language_of;
 use lesson::format::saved::as_meant;
 use lesson::format::skim::Skimmed;
 use lesson_text::lines::{At, lines};
@@ -77,7 +77,7 @@ impl Identity {
             id: header.id.clone(),
             title: plain_identity(&header.title),
             headings: steps.iter().filter_map(|step| telling_heading(&step.heading)).collect(),
-            language: tongue_of(text).short().to_owned(),
+            language: language_of(text).short().to_owned(),
             step_ids: step_ids(text),
         }
     }

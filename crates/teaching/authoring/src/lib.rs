@@ -3,8 +3,8 @@
 //! | folder | from | to |
 //! |---|---|---|
 //! | [`advice`] | a lesson's text | the slips that show without playing it |
-//! | [`proof`] | a lesson | what fails when it is played, at the line to change |
-//! | [`validation`] | a lesson's text | the errors of both, which keep it from being handed out |
+//! | [`validation`] | a lesson | what fails when it is played, at the line to change |
+//! | [`readiness`] | a lesson's text | the errors of both, which keep it from being handed out |
 //! | [`routes`] | a course and its lessons | what a route uses before it has explained it |
 //! | [`translation`] | two texts of a lesson | where they would play differently |
 //! | [`recorder`] | what a teacher did in a lab | sentences to tick, and then a lesson |
@@ -24,7 +24,7 @@
 //!
 //! An author's findings come in three layers. `Lesson::read` refuses only what cannot be played.
 //! `advice` adds slips in spite of which the page opens a lesson, so a stricter rule never locks a
-//! stored work out. `proof` plays the lesson.
+//! stored work out. `validation` plays the lesson.
 
 pub mod advice;
 pub mod archive;
@@ -36,8 +36,8 @@ pub mod intake;
 pub mod namesake;
 pub mod omission;
 pub mod paper;
-pub mod proof;
 pub mod publish;
+pub mod readiness;
 pub mod recorder;
 pub mod reference;
 pub mod routes;

@@ -1,19 +1,19 @@
 //! Tells a lesson that only shares its name with one of our course from an adaptation of ours.
 
 use crate::draft::id::{is_taken, own_id};
-use lesson::Place;
+use lesson::Position;
 use lesson::format::diagnostic::{Diagnostic, Findings};
-use lesson::format::language::tongue_of;
+use lesson::format::language::language_of;
 use lesson::format::saved::as_meant;
 use lesson_text::header::key_of;
 use lesson_text::lines::{At, lines};
-use locale::{Tongue, say};
+use locale::{Language, say};
 
 /// Gives a file of the built-in course, former editions too.
 pub type Course<'c> = &'c dyn Fn(&str) -> Option<String>;
 
 /// Two authors may choose the same title, and one heading too, but hardly anything more.
-const MOST_BY_CHANCE: usize = 2;
+const MAX_BY_CHANCE: usize = 2;
 
 /// A line of prose with so many bytes is its author's own.
 const LONG_LINE: usize = 40;
@@ -24,11 +24,11 @@ const TELLING_KEYS: [&str; 3] = ["title", "formerly", "requires"];
 /// Whether `file` names one of our lessons, and `text` was made from none of its editions.
 #[must_use]
 pub fn is_namesake(file: &str, text: &str, course: Course<'_>) -> bool {
-    let (original, named) = Tongue::of_file(file);
+    let (original, named) = Language::of_file(file);
     if file.contains('/') || !is_taken(&original) {
         return false;
     }
-    let translated = named.unwrap_or(tongue_of(text)).file(&original);
+    let translated = named.unwrap_or(language_of(text)).file(&original);
     let ours = if course(&translated).is_some() { translated } else { original };
     !editions(&ours, course).any(|edition| is_made_from(text, &edition))
 }
@@ -49,7 +49,7 @@ pub fn warning(file: &str, text: &str) -> Option<Diagnostic> {
     let (number, ..) = lines(text).into_iter().find(|(_, _, line)| line.starts_with("id:"))?;
     let help = say!("advice.taken-id.help", free = own_id(&id));
     let mut found = Findings::new(file);
-    found.warn(Place::of(number), "W407", say!("advice.taken-id", id), help);
+    found.warn(Position::of(number), "W407", say!("advice.taken-id", id), help);
     found.finish().pop()
 }
 
@@ -64,7 +64,7 @@ fn is_made_from(text: &str, source: &str) -> bool {
         return true;
     }
     let theirs = telling_lines(source);
-    telling_lines(text).iter().filter(|line| theirs.contains(line)).count() > MOST_BY_CHANCE
+    telling_lines(text).iter().filter(|line| theirs.contains(line)).count() > MAX_BY_CHANCE
 }
 
 /// Commands and checks are left out, because two lessons on one subject share them.

@@ -8,7 +8,7 @@ use lesson::format::course::{Route, Term};
 use lesson::format::diagnostic::Findings;
 use lesson::format::markdown::{Mention, mentions};
 use lesson::script::transcript::Action;
-use lesson::{Course, Diagnostic, Lesson, Place};
+use lesson::{Course, Diagnostic, Lesson, Position};
 use lesson_text::lines::{At, lines};
 use locale::say;
 use std::collections::{BTreeMap, BTreeSet};
@@ -64,7 +64,7 @@ pub fn review(file: &str, text: &str, text_of: &dyn Fn(&str) -> Option<String>) 
                     Topic::Command(name) => (name, say!("finding.route.command.help", other)),
                 };
                 let message = say!("finding.route.early", route = route.label, name, lesson, line);
-                found.warn(Place::of(link.map_or(1, |it| it.0)), "W414", message, help);
+                found.warn(Position::of(link.map_or(1, |it| it.0)), "W414", message, help);
             }
         }
     }
@@ -73,7 +73,7 @@ pub fn review(file: &str, text: &str, text_of: &dyn Fn(&str) -> Option<String>) 
 
 impl Topics {
     fn of(file: &str, text: &str, glossary: &[Term]) -> Self {
-        let ours = &Course::ours(lesson::format::language::tongue_of(text)).glossary;
+        let ours = &Course::ours(lesson::format::language::language_of(text)).glossary;
         let forms = |term: &Term| {
             let topic = Topic::Term(term.words.first().cloned().unwrap_or_default());
             term.words.iter().map(|form| (spaced(form), topic.clone())).collect::<Vec<_>>()

@@ -3,7 +3,7 @@
 
 use crate::scorm;
 use lesson::format::bundle::{Bundle, in_document};
-use locale::{Tongue, say};
+use locale::{Language, say};
 use serde::{Deserialize, Serialize};
 
 /// The list of the page's files, which `cargo xtask` writes beside them.
@@ -51,7 +51,7 @@ impl Site {
         // when the reader changes language.
         let is_reworded = |path: &str| {
             let folder = path.strip_prefix("lessons/").and_then(|rest| rest.split_once('/'));
-            folder.is_some_and(|(name, _)| Tongue::known(name).is_some())
+            folder.is_some_and(|(name, _)| Language::known(name).is_some())
         };
         let wanted = self.files.iter().filter(|path| host == Host::Web || !is_reworded(path));
         wanted.cloned().chain([INDEX.to_owned()]).collect()

@@ -2,7 +2,7 @@
 //! played may not, but for the words that the translation `renames`. One that holds only words
 //! ([`passage`]) cannot differ.
 
-use lesson::Place;
+use lesson::Position;
 use lesson::format::diagnostic::{Diagnostic, Findings};
 use lesson_text::lines::{At, is_condition, is_outcome, lines, split_message, strip_comment};
 use locale::say;
@@ -70,7 +70,7 @@ pub fn compare(source: (&str, &str), translated: (&str, &str)) -> Vec<Diagnostic
             }
             (None, None, ..) => break,
         };
-        found.error(Place { line, column: 1 }, "E121", message, help);
+        found.error(Position { line, column: 1 }, "E121", message, help);
     }
     found.finish()
 }
@@ -113,8 +113,8 @@ fn bone(at: At<'_>, line: &str) -> Option<String> {
         At::Block("check") if words.starts_with("done ") => "done",
         At::Block("check") if words.starts_with("->") => return None,
         At::Block("check") => {
-            let claim = strip_comment(split_message(words).0);
-            claim.split(" as \"").next().unwrap_or(claim).trim_end()
+            let condition = strip_comment(split_message(words).0);
+            condition.split(" as \"").next().unwrap_or(condition).trim_end()
         }
         At::Block("feedback") if is_condition(line) || line.starts_with("step ") => {
             strip_comment(split_message(line).0).trim_end()

@@ -5,7 +5,7 @@ use authoring::{advice, publish};
 use lesson::format::bundle::Bundle;
 use lesson::format::edition::for_students;
 use lesson::format::markdown::{Block, Inline, write};
-use lesson::work::{Deed, lesson_from_link, lesson_to_link};
+use lesson::work::{UserInput, lesson_from_link, lesson_to_link};
 use lesson::{Lesson, Playthrough, Script, Severity};
 use lesson_text::lines::{At, lines};
 use std::fs;
@@ -154,7 +154,7 @@ fn a_hashed_answer_takes_what_the_plain_one_takes() {
     let passes = |answers: [&str; 4]| {
         let mut student = Playthrough::new(&lesson, 1);
         for (id, value) in ["word", "machine", "count", "parts"].into_iter().zip(answers) {
-            student.act(Deed::Answer { id: id.into(), value: value.into() });
+            student.act(UserInput::Answer { id: id.into(), value: value.into() });
         }
         student.play(&mut Script::command("node1", "hostname"));
         student.player().finished()

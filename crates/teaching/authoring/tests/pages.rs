@@ -3,7 +3,7 @@
 use course::pages::{WITH_PAGES, bare};
 use lesson::Lesson;
 use lesson::format::markdown::{blocks, plain_blocks};
-use locale::Tongue;
+use locale::Language;
 use std::collections::BTreeMap;
 
 /// The letters and digits of a text, which are the same in HTML and outside it.
@@ -32,10 +32,14 @@ fn the_pages_of_the_course() {
     let shell = document.replacen("<html", WITH_PAGES, 1);
     let figure = |file: &str| course::text(file).map(Vec::from);
     // The language is the process's, so this case cannot be a test beside this one.
-    Tongue::Spanish.choose();
+    Language::Spanish.choose();
     assert!(authoring::pages("", "", &figure).is_err());
-    assert_eq!(Tongue::reader(), Tongue::Spanish, "a failure leaves the reader's language alone");
-    Tongue::Portuguese.choose();
+    assert_eq!(
+        Language::reader(),
+        Language::Spanish,
+        "a failure leaves the reader's language alone"
+    );
+    Language::Portuguese.choose();
 
     let pages =
         BTreeMap::from_iter(authoring::pages(&shell, "https://a.br/turma/", &figure).unwrap());

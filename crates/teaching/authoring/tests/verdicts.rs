@@ -1,12 +1,12 @@
-//! Each word of a check, from both sides, and what the proof says of a check that is too lax.
+//! Each word of a check, from both sides, and what the validation says of a check that is too lax.
 
 #![allow(clippy::unwrap_used, reason = "a lesson that cannot be read is a failed test")]
 
-use authoring::proof;
+use authoring::validation;
 use lesson::script::transcript::Action;
-use lesson::{Lesson, Player, ready_desk};
+use lesson::{Lesson, Player, ready_workbench};
 use support::Rc;
-use terminal::{Browse, DeskInput};
+use terminal::{Browse, WorkbenchInput};
 
 fn lesson(setup: &str, check: &str, solution: &str) -> Lesson {
     let typed = |lines: &str| -> String {
@@ -30,12 +30,12 @@ fn lesson(setup: &str, check: &str, solution: &str) -> Lesson {
 /// Asserts that only the first way passes a check.
 #[track_caller]
 fn only_first(setup: &str, check: &str, ways: &[&str]) {
-    let desk = ready_desk(&lesson(setup, check, "ls"), 1);
+    let workbench = ready_workbench(&lesson(setup, check, "ls"), 1);
     for (k, way) in ways.iter().enumerate() {
         let lesson = Rc::new(lesson(setup, check, way));
         let mut player = Player::new(Rc::clone(&lesson));
-        player.observe(&desk, &[]);
-        let run = proof::play(&desk, &player, &lesson.steps[0].solutions[0], 30_000);
+        player.observe(&workbench, &[]);
+        let run = validation::play(&workbench, &player, &lesson.steps[0].solutions[0], 30_000);
         assert_eq!(run.passed.is_some(), k == 0, "{check}\n{way}");
     }
 }
@@ -70,12 +70,12 @@ fn a_check_may_name_an_echo_a_help_or_a_refusal() {
 fn the_browser_counts_like_curl() {
     for (address, passes) in [("http://node1:81/", true), ("http://node1:82/", false)] {
         let lesson = lesson("", r#"output "curl *:81*" ~ "*Failed to connect*""#, "ls");
-        let mut desk = ready_desk(&lesson, 1);
+        let mut workbench = ready_workbench(&lesson, 1);
         let mut player = Player::new(Rc::new(lesson));
-        desk.input(DeskInput::Browse(Browse::Open(address.to_owned())));
-        desk.advance(1_000_000);
-        let finished = desk.take_finished();
-        player.observe(&desk, &finished);
+        workbench.input(WorkbenchInput::Browse(Browse::Open(address.to_owned())));
+        workbench.advance(1_000_000);
+        let finished = workbench.take_finished();
+        player.observe(&workbench, &finished);
         assert_eq!(player.finished(), passes, "{address}");
     }
 }
@@ -181,7 +181,7 @@ fn a_password_is_readable_nowhere_and_a_comment_is_no_code() {
 }
 
 #[test]
-fn a_cure_must_outlast_a_command_and_a_reboot() {
+fn a_fix_must_outlast_a_command_and_a_reboot() {
     let check = "container web state == running\nafter reboot node1 container web state == running";
     let ways =
         ["docker run -d --name web --restart always nginx", "docker run -d --name web nginx"];
@@ -236,26 +236,27 @@ fn a_stack_follows_its_file_only_if_a_deploy_would_change_nothing() {
     only_first(STACK, check, &[EDIT, update, &format!("echo '}}' > s.yml; {update}")]);
 }
 
-/// The lines that the proof proposes for a step with this text. The step must get no other finding.
+/// The lines that the validation proposes for a step with this text. The step must get no other
+/// finding.
 fn proposed(setup: &str, text: &str, check: &str, solution: &str) -> Vec<String> {
     let mut lesson = lesson(setup, check, solution);
     lesson.steps[0].heading = text.to_owned();
-    let found = proof::try_tricks("x.md", &lesson, 1);
+    let found = validation::try_tricks("x.md", &lesson, 1);
     assert!(found.iter().all(|found| found.code == "W220"), "{found:?}");
     found.iter().map(|found| found.help.split(['«', '»']).nth(1).unwrap().to_owned()).collect()
 }
 
-/// Asserts what the proof proposes, and that those lines or a `free` line satisfy it.
+/// Asserts what the validation proposes, and that those lines or a `free` line satisfy it.
 #[track_caller]
 fn assert_proposes([setup, text, check, solution]: [&str; 4], lines: &[&str], free: &str) {
     assert_eq!(proposed(setup, text, check, solution), lines);
-    for cure in [lines.join("\n"), format!("free {free}")] {
-        assert_eq!(proposed(setup, text, &format!("{check}\n{cure}"), solution), [""; 0], "{cure}");
+    for fix in [lines.join("\n"), format!("free {free}")] {
+        assert_eq!(proposed(setup, text, &format!("{check}\n{fix}"), solution), [""; 0], "{fix}");
     }
 }
 
 #[test]
-fn the_proof_proposes_a_line_for_each_named_value_that_may_differ() {
+fn the_validation_proposes_a_line_for_each_named_value_that_may_differ() {
     let create = "docker service create -d --name w --replicas 2 --update-delay 5s nginx:1.25";
     let lines = ["service w image == nginx:1.25", "service w .Spec.UpdateConfig.Delay == 5s"];
     let step = ["", "nginx:1.25, 5s", "service w exists", create];
@@ -267,13 +268,13 @@ fn the_proof_proposes_a_line_for_each_named_value_that_may_differ() {
 }
 
 #[test]
-fn the_proof_tries_a_stack_that_is_made_anew_or_changed_without_its_file() {
+fn the_validation_tries_a_stack_that_is_made_anew_or_changed_without_its_file() {
     let lines = ["stack s follows node1:/root/s.yml", "never service s_w id changed"];
     assert_proposes([STACK, "s", "service s_w image == nginx:1.26", EDIT], &lines, "s, s.yml");
 }
 
 #[test]
-fn the_proof_warns_of_a_step_that_refuses_another_spelling() {
+fn the_validation_warns_of_a_step_that_refuses_another_spelling() {
     let redis = format!("{REDIS}; docker service create -d --name w nginx");
     for (check, solution, word) in [
         ("ran \"docker service scale *\"", "docker service scale -d w=2", "scale"),
@@ -288,24 +289,25 @@ fn the_proof_warns_of_a_step_that_refuses_another_spelling() {
 }
 
 #[test]
-fn a_night_asks_for_its_hidden_cause_once_the_site_is_back() {
+fn a_incident_asks_for_its_hidden_cause_once_the_site_is_back() {
     let text = course::text("plantao-fila-casa-cheia.md").unwrap();
-    let night = Rc::new(Lesson::parse("", text).unwrap());
-    let (desk, mut player) = (ready_desk(&night, 1), Player::new(Rc::clone(&night)));
-    player.observe(&desk, &[]);
-    assert_eq!(player.view(&desk).steps[0].asks.len(), 1);
-    let mut cure = night.steps[0].solutions[0].clone();
-    cure.entries.retain(|entry| !matches!(entry.action, Action::Answer { .. }));
-    let run = proof::play(&desk, &player, &cure, 30_000);
-    assert_eq!(run.player.view(&run.desk).steps[0].asks.len(), 2);
+    let incident = Rc::new(Lesson::parse("", text).unwrap());
+    let (workbench, mut player) =
+        (ready_workbench(&incident, 1), Player::new(Rc::clone(&incident)));
+    player.observe(&workbench, &[]);
+    assert_eq!(player.view(&workbench).steps[0].asks.len(), 1);
+    let mut fix = incident.steps[0].solutions[0].clone();
+    fix.entries.retain(|entry| !matches!(entry.action, Action::Answer { .. }));
+    let run = validation::play(&workbench, &player, &fix, 30_000);
+    assert_eq!(run.player.view(&run.workbench).steps[0].asks.len(), 2);
 }
 
 fn codes(lesson: &Lesson) -> Vec<&'static str> {
-    proof::try_tricks("x.md", lesson, 1).iter().map(|found| found.code).collect()
+    validation::try_tricks("x.md", lesson, 1).iter().map(|found| found.code).collect()
 }
 
 #[test]
-fn the_proof_warns_of_a_line_that_can_be_left_out() {
+fn the_validation_warns_of_a_line_that_can_be_left_out() {
     let solution = "docker volume create aa\ndocker volume create bb";
     assert_eq!(codes(&lesson("", "volume bb exists", solution)), ["W218"]);
     assert!(codes(&lesson("", "volume aa exists\nvolume bb exists", solution)).is_empty());
@@ -314,7 +316,7 @@ fn the_proof_warns_of_a_line_that_can_be_left_out() {
 }
 
 #[test]
-fn the_proof_warns_of_data_that_can_be_typed_again() {
+fn the_validation_warns_of_data_that_can_be_typed_again() {
     let solution = format!("docker stop banco; docker rm banco; {AGAIN}");
     assert_eq!(codes(&lesson(REDIS, HAS_DATA, &solution)), ["W218"]);
     let check = format!("let v = volume dados at start\nvolume {{v}} exists\n{HAS_DATA}");
@@ -322,18 +324,18 @@ fn the_proof_warns_of_data_that_can_be_typed_again() {
 }
 
 #[test]
-fn the_proof_warns_of_a_mystery_that_a_rollback_solves() {
+fn the_validation_warns_of_a_mystery_that_a_rollback_solves() {
     let setup = format!("{STACK}\n{EDIT}");
     let solution = "sed -i s/1.26/1.25/ s.yml; docker stack deploy -c s.yml s";
     let mystery = |check: &str| Lesson { is_mystery: true, ..lesson(&setup, check, solution) };
-    let claim = r#"service s_w image == "nginx:1.25""#;
-    assert_eq!(codes(&mystery(claim)), ["W218", "W220"]);
-    let check = format!("{claim}\nafter \"docker stack deploy -c s.yml s\" {claim}");
+    let condition = r#"service s_w image == "nginx:1.25""#;
+    assert_eq!(codes(&mystery(condition)), ["W218", "W220"]);
+    let check = format!("{condition}\nafter \"docker stack deploy -c s.yml s\" {condition}");
     assert!(codes(&mystery(&check)).is_empty());
 }
 
 #[test]
-fn the_proof_warns_of_a_check_that_stops_whoever_builds_twice() {
+fn the_validation_warns_of_a_check_that_stops_whoever_builds_twice() {
     let (setup, solution) =
         ("echo FROM alpine > Dockerfile; echo RUN date >> Dockerfile", "docker build -t p:1 .\nls");
     let check = "ran \"ls\"\nimage[built == yes] count == 1";
@@ -342,32 +344,32 @@ fn the_proof_warns_of_a_check_that_stops_whoever_builds_twice() {
 }
 
 #[test]
-fn each_draw_of_a_night_offers_the_cause_among_other_choices_and_marks_a_wrong_guess() {
-    let night = Lesson::parse("", course::text("plantao-blog-vai-e-volta.md").unwrap()).unwrap();
-    let choices = |seed| night.for_seed(seed).steps.remove(0).asks.remove(0).choices;
+fn each_draw_of_a_incident_offers_the_cause_among_other_choices_and_marks_a_wrong_guess() {
+    let incident = Lesson::parse("", course::text("plantao-blog-vai-e-volta.md").unwrap()).unwrap();
+    let choices = |seed| incident.for_seed(seed).steps.remove(0).asks.remove(0).choices;
     let all: std::collections::BTreeSet<_> = (1..=20).map(choices).collect();
     assert!(all.len() > 15);
     assert!(all.iter().all(|it| it.len() == 4 && it.iter().any(|choice| choice.0 == "memory")));
-    let desk = ready_desk(&night, 1);
-    let never = night.steps[0].check.lines.len() - 1;
+    let workbench = ready_workbench(&incident, 1);
+    let never = incident.steps[0].check.lines.len() - 1;
     for (guess, is_marked) in [("memory", false), ("host", true)] {
-        let mut player = Player::new(Rc::new(night.clone()));
-        player.observe(&desk, &[]);
-        player.answer("causa", guess, &desk);
-        let run = proof::play(&desk, &player, &night.steps[0].solutions[0], 60_000);
+        let mut player = Player::new(Rc::new(incident.clone()));
+        player.observe(&workbench, &[]);
+        player.answer("causa", guess, &workbench);
+        let run = validation::play(&workbench, &player, &incident.steps[0].solutions[0], 60_000);
         assert_eq!((run.passed.is_some(), run.player.harmed(0, never)), (true, is_marked));
     }
 }
 
 #[test]
-fn a_night_calls_a_rollback_first_aid_and_goes_on() {
+fn a_incident_calls_a_rollback_first_aid_and_goes_on() {
     let text = course::text("plantao-fila-antes-de-abrir.md").unwrap();
-    let night = Rc::new(Lesson::parse("", text).unwrap());
-    let (desk, mut player) = (ready_desk(&night, 1), Player::new(night));
-    player.observe(&desk, &[]);
+    let incident = Rc::new(Lesson::parse("", text).unwrap());
+    let (workbench, mut player) = (ready_workbench(&incident, 1), Player::new(incident));
+    player.observe(&workbench, &[]);
     let way = "for s in $(docker service ls -q); do docker service rollback -d $s; done";
     let way = lesson("", "swarm exists", way).steps.remove(0).solutions.remove(0);
-    let run = proof::play(&desk, &player, &way, 30_000);
+    let run = validation::play(&workbench, &player, &way, 30_000);
     assert!(run.passed.is_none());
     assert!(run.messages.last().unwrap().text.contains("primeiro socorro"), "{:?}", run.messages);
 }

@@ -2,18 +2,18 @@
 
 use super::inputs::Inputs;
 use super::{has_ending, is_visible, may_hold_work};
-use authoring::archive::{self, Entry, MOST_EACH, Room, is_system_file};
+use authoring::archive::{self, Entry, MAX_EACH, Room, is_system_file};
 use authoring::omission::Reason;
 use lesson::format::encoding::is_binary;
 use locale::say;
 
 /// A student's archive lies in the platform's, and a teacher may pack several of those.
-const MOST_NESTED: u8 = 3;
+const MAX_NESTED: u8 = 3;
 
 impl Inputs {
     /// Takes an archive that lies within so many others.
     pub(crate) fn add_archive(&mut self, archives: u8, file: &str, bytes: &[u8]) {
-        if archives == MOST_NESTED {
+        if archives == MAX_NESTED {
             return self.refuse(file, Reason::Nested.advice_for_zip());
         }
         let mut entries = match archive::entries(bytes) {
@@ -43,12 +43,12 @@ impl Inputs {
 fn needed_bytes(entry: &Entry<'_>, room: &mut Room) -> Result<Vec<u8>, Reason> {
     if has_ending(&entry.path, "zip") {
         // A video beside the work makes a student's archive large, so only its growth is limited.
-        return entry.read(MOST_EACH + entry.packed_size(), room);
+        return entry.read(MAX_EACH + entry.packed_size(), room);
     }
     match entry.first_bytes() {
         // The teacher is told what is wrong with a file that is named as a work.
         Some(first) if is_binary(&first) && !has_ending(&entry.path, "json") => Ok(first),
-        Some(_) | None => entry.read(MOST_EACH, room),
+        Some(_) | None => entry.read(MAX_EACH, room),
     }
 }
 

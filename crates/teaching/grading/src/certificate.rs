@@ -29,7 +29,7 @@ impl Report {
     /// The sheet of each learner who finished a lesson. `today` is the date, as it is to be read.
     #[must_use]
     pub fn sheets_to_print(&self, today: &str) -> Vec<Vec<Block>> {
-        let course = Course::ours(locale::Tongue::reader());
+        let course = Course::ours(locale::Language::reader());
         let of = |student: &StudentRow| {
             let attempts = |cell: &Cell| {
                 cell.attempts.iter().map(|at| &self.rows[*at]).find(|it| it.earns_certificate())

@@ -4,7 +4,7 @@
 use super::Row;
 use super::names::Name;
 use lesson::format::exam::seed_of;
-use lesson::work::{Act, Work, in_lines};
+use lesson::work::{TimedInput, Work, in_lines};
 use serde::{Deserialize, Serialize};
 
 /// Fewer commands than this may come at the same instants by themselves.
@@ -32,13 +32,13 @@ pub(crate) enum Likeness {
 struct Compared<'c> {
     work: &'c Work,
     row: &'c Row,
-    /// The acts that ran something.
-    log: Vec<Act>,
+    /// The inputs that ran something.
+    log: Vec<TimedInput>,
 }
 
 impl<'c> Compared<'c> {
     fn new(work: &'c Work, row: &'c Row) -> Self {
-        let log = in_lines(&work.acts).into_iter().filter(|act| act.deed.runs()).collect();
+        let log = in_lines(&work.inputs).into_iter().filter(|act| act.input.runs()).collect();
         Self { work, row, log }
     }
 
@@ -120,7 +120,7 @@ impl<'c> Compared<'c> {
 
 /// The instant of a work's first command, which a copy keeps.
 pub(crate) fn first_command_at(work: &Work) -> Option<u64> {
-    work.acts.iter().find(|act| act.deed.runs()).map(|act| act.at)
+    work.inputs.iter().find(|act| act.input.runs()).map(|act| act.at)
 }
 
 /// For each work, the files of other students whose work is like it.
@@ -133,11 +133,11 @@ pub(crate) fn find<'c>(
 
 /// Whether at least half of the shorter log stands in the other one too. So a copy stays one when
 /// something is added to it or changed in it.
-fn is_same_log(one: &[Act], other: &[Act]) -> bool {
-    let is_shared = |act: &&Act| {
+fn is_same_log(one: &[TimedInput], other: &[TimedInput]) -> bool {
+    let is_shared = |act: &&TimedInput| {
         let from = other.partition_point(|it| it.at.saturating_add(NEAR_US) < act.at);
         let near = other.iter().skip(from).take_while(|it| it.at.abs_diff(act.at) <= NEAR_US);
-        near.into_iter().any(|it| it.deed == act.deed)
+        near.into_iter().any(|it| it.input == act.input)
     };
     let shared = one.iter().filter(is_shared).count();
     shared >= FEW && 2 * shared >= one.len().min(other.len())
@@ -146,13 +146,16 @@ fn is_same_log(one: &[Act], other: &[Act]) -> bool {
 #[cfg(test)]
 mod tests {
     use super::*;
-    use lesson::work::Deed;
-    use terminal::DeskInput;
+    use lesson::work::UserInput;
+    use terminal::WorkbenchInput;
 
-    fn log(instants: &[u64]) -> Vec<Act> {
+    fn log(instants: &[u64]) -> Vec<TimedInput> {
         let typed = |at: &u64| {
-            let deed = Deed::Input(DeskInput::Line { machine: "node1".into(), line: "ls".into() });
-            Act { at: *at, deed, sense: None, continues: false }
+            let input = UserInput::Workbench(WorkbenchInput::Line {
+                machine: "node1".into(),
+                line: "ls".into(),
+            });
+            TimedInput { at: *at, input, bindings: None, continues: false }
         };
         instants.iter().map(typed).collect()
     }

@@ -63,7 +63,7 @@ impl Running {
         Ok(Self { work, recount })
     }
 
-    /// Plays one event or one act, and gives the result after the last one.
+    /// Plays one event or one input, and gives the result after the last one.
     pub(crate) fn step(&mut self) -> Option<Result<Outcome, String>> {
         self.recount.step(&self.work).map_err(|error| error.to_string()).transpose()
     }

@@ -2,7 +2,7 @@
 //! so grading must recognise them to the byte. Nothing is handed out this way.
 
 use lesson::Mode;
-use lesson::checks::claim::Kind;
+use lesson::checks::condition::Kind;
 use lesson::format::attached;
 use lesson::format::hidden::Hidden;
 use lesson::format::lesson::Summary;

@@ -5,7 +5,7 @@ use super::Trail;
 use super::recount::End;
 use lesson::player::{Failure, Player};
 use lesson::playthrough::replay::Played;
-use lesson::work::{self, Date, Deed, Work};
+use lesson::work::{self, Date, UserInput, Work};
 use serde::{Deserialize, Serialize};
 
 /// The grade of a work.
@@ -17,7 +17,7 @@ pub struct Graded {
     pub commands: usize,
     /// Of those, with an exit status other than 0.
     pub failed: usize,
-    /// Simulated seconds from the first act to the last.
+    /// Simulated seconds from the first input to the last.
     pub seconds: u64,
     /// When the work was begun and last changed, as the learner's device told it.
     pub dates: Option<(Date, Date)>,
@@ -136,8 +136,10 @@ impl Graded {
                 }
             })
             .collect();
-        let own = |deed: &Deed| !matches!(deed, Deed::Input(terminal::DeskInput::Resize { .. }));
-        let mut instants = work.acts.iter().filter(|act| own(&act.deed)).map(|act| act.at);
+        let own = |input: &UserInput| {
+            !matches!(input, UserInput::Workbench(terminal::WorkbenchInput::Resize { .. }))
+        };
+        let mut instants = work.inputs.iter().filter(|act| own(&act.input)).map(|act| act.at);
         let first = instants.next();
         let last = instants.next_back().or(first);
         let us = last.zip(first).map_or(0, |(last, first)| last - first);
@@ -184,10 +186,12 @@ pub(crate) fn minutes_and_seconds(seconds: u64) -> String {
 fn has_other_end(work: &Work, played: &Played, end: End) -> bool {
     let is_final = match end {
         End::Whole => true,
-        End::Idle => played.desk.quiet() && work.acts.last().is_none_or(|act| act.deed.is_work()),
+        End::Idle => {
+            played.workbench.quiet() && work.inputs.last().is_none_or(|act| act.input.is_work())
+        }
         End::Limit(_) => false,
     };
-    is_final && work.seen != 0 && work.seen != work::seen(&played.desk)
+    is_final && work.seen != 0 && work.seen != work::seen(&played.workbench)
 }
 
 /// The remark for a work whose learner saw another number of steps end than the replay did.
@@ -204,18 +208,31 @@ mod tests {
     use super::*;
     use authoring::skeleton;
     use lesson::playthrough::replay::{lesson_of, replay};
-    use lesson::work::{Act, Head};
-    use terminal::DeskInput;
+    use lesson::work::{Head, TimedInput};
+    use terminal::WorkbenchInput;
 
     fn work(lines: &[(u64, &str)]) -> Work {
         let typed = |(at, line): &(u64, &str)| {
-            let input = DeskInput::Line { machine: "node1".into(), line: (*line).into() };
-            Act { at: at * 1_000_000, deed: Deed::Input(input), sense: None, continues: false }
+            let input = WorkbenchInput::Line { machine: "node1".into(), line: (*line).into() };
+            TimedInput {
+                at: at * 1_000_000,
+                input: UserInput::Workbench(input),
+                bindings: None,
+                continues: false,
+            }
         };
-        let mut acts: Vec<Act> = lines.iter().map(typed).collect();
-        acts.insert(1, Act { at: acts[0].at, deed: Deed::Hint, sense: None, continues: false });
+        let mut inputs: Vec<TimedInput> = lines.iter().map(typed).collect();
+        inputs.insert(
+            1,
+            TimedInput {
+                at: inputs[0].at,
+                input: UserInput::Hint,
+                bindings: None,
+                continues: false,
+            },
+        );
         let head = Head { seed: 3, text: Some(skeleton("x", "X")), ..Head::default() };
-        Work::new("x.md", head, acts, 90_000_000, 0)
+        Work::new("x.md", head, inputs, 90_000_000, 0)
     }
 
     fn graded(work: &Work) -> Graded {
@@ -237,7 +254,10 @@ mod tests {
     #[test]
     fn a_step_that_was_given_back_is_remarked_and_does_not_count() {
         let mut work = work(&[(30, "docker node ls")]);
-        work.acts.push(Act { deed: Deed::Own(work::Owned::Steps(1)), ..work.acts[0].clone() });
+        work.inputs.push(TimedInput {
+            input: UserInput::Own(work::Owned::Steps(1)),
+            ..work.inputs[0].clone()
+        });
         for work in [work.clone(), work.clone().signed("Ana", 0), work.signed("Ana", 1)] {
             let found = graded(&work);
             assert_eq!((found.passed(), found.remarks), (0, vec![Remark::Claimed(1)]));

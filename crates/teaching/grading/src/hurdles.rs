@@ -2,7 +2,7 @@
 
 use super::trail::{check_text, error_text};
 use super::{Row, Sheet};
-use locale::{Tongue, say};
+use locale::{Language, say};
 use std::cmp::Reverse;
 
 /// A step at which students stopped or stumbled.
@@ -23,19 +23,20 @@ impl Hurdle<'_> {
     /// The sentences below the step's heading. That heading counts those who stopped, or else
     /// those who stumbled.
     #[must_use]
-    pub fn reasons(&self, tongue: Tongue) -> Vec<String> {
+    pub fn reasons(&self, language: Language) -> Vec<String> {
         let mut reasons = Vec::new();
         if self.stopped > 0 && self.stumbled > 0 {
-            reasons.push(say!(tongue => "files.step.also-stumbled", count = self.stumbled));
+            reasons.push(say!(language => "files.step.also-stumbled", count = self.stumbled));
         }
         if let Some((check, count)) = self.checks.commonest() {
-            reasons.push(say!(tongue => "files.step.open-check", count, check));
+            reasons.push(say!(language => "files.step.open-check", count, check));
         }
         if let Some((error, count)) = self.errors.commonest() {
-            reasons.push(say!(tongue => "files.step.error", count, error));
+            reasons.push(say!(language => "files.step.error", count, error));
         }
         if self.answered_wrongly > 0 {
-            reasons.push(say!(tongue => "files.step.wrong-answer", count = self.answered_wrongly));
+            reasons
+                .push(say!(language => "files.step.wrong-answer", count = self.answered_wrongly));
         }
         reasons
     }

@@ -51,7 +51,7 @@ pub use trail::{Trail, TrailLine, TrailStep};
 use authoring::namesake::Course;
 use count::{Job, Results, Running};
 use inputs::Inputs;
-use locale::Tongue;
+use locale::Language;
 use settled::Settled;
 use text::{Origin, Text};
 
@@ -116,8 +116,8 @@ impl Class {
             files.extend(work.head.text.as_deref().and_then(sources::our_file));
         }
         files.into_iter().flat_map(|file| {
-            let (original, _) = Tongue::of_file(&file);
-            [file, Tongue::reader().file(&original)]
+            let (original, _) = Language::of_file(&file);
+            [file, Language::reader().file(&original)]
         })
     }
 

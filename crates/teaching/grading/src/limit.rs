@@ -3,7 +3,7 @@
 //! The effort counts the lab's events, also in the copies that checks ask, the steps of busy
 //! shells, and the commands. A lab that is left alone, and whose steady pace would take it far
 //! beyond the limit, is given up after half a simulated hour or a fifth of the limit. Loops
-//! before the student's last act are first paid from an [`Allowance`].
+//! before the student's last input are first paid from an [`Allowance`].
 
 use api::{SECOND_US, Timestamp};
 
@@ -58,7 +58,7 @@ pub(crate) struct Limit {
     /// The beginning of a stretch without acts, and the effort up to there.
     since: Timestamp,
     effort_before: u64,
-    /// Whether a whole stretch lies between it and the last act, whose effects are then over.
+    /// Whether a whole stretch lies between it and the last input, whose effects are then over.
     is_steady: bool,
     next_act: Timestamp,
 }
@@ -70,7 +70,7 @@ impl Limit {
     }
 
     /// Whether the replay is over the limit, or will be far over it at the `horizon`, up to which
-    /// it has to go on without an act.
+    /// it has to go on without an input.
     pub(crate) fn is_exceeded(
         &mut self,
         now: Timestamp,
@@ -137,7 +137,7 @@ mod tests {
         assert_eq!(given_up(&[(60, 1_000_000)]), Some(2));
         assert_eq!(given_up(&[(20, 1_000_000)]), Some(11));
         assert_eq!(given_up(&[(9_000, 1_000)]), None);
-        // A storm that an act has ended says nothing about the days behind it.
+        // A storm that an input has ended says nothing about the days behind it.
         assert_eq!(given_up(&[(45, 100_000), (5_000, 1_000)]), None);
     }
 }

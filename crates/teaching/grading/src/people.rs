@@ -350,7 +350,7 @@ fn place_nameless<'e>(
     let mut places = Vec::from_iter(0..piles.len());
     // Files that begin alike differ by their place in this order, which renaming leaves alone.
     nameless.sort_by_cached_key(|pile| {
-        (pile.identity(), pile.works().map(|work| work.acts.len()).sum::<usize>())
+        (pile.identity(), pile.works().map(|work| work.inputs.len()).sum::<usize>())
     });
     let identities = Vec::from_iter(nameless.iter().map(Pile::identity));
     for (number, pile) in nameless.into_iter().enumerate() {

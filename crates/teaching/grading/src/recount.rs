@@ -17,7 +17,7 @@ pub(crate) enum End {
     /// At the work's own end.
     #[default]
     Whole,
-    /// Behind the last act, where the lab was only left open.
+    /// Behind the last input, where the lab was only left open.
     Idle,
     /// At the limit of effort, in this simulated second.
     Limit(u64),
@@ -63,7 +63,7 @@ impl Recount {
         })
     }
 
-    /// Plays one event or one act, and gives the outcome after the last one.
+    /// Plays one event or one input, and gives the outcome after the last one.
     pub(crate) fn step(&mut self, work: &Work) -> Result<Option<Outcome>, ReplayError> {
         let has_more = self.replay.step(&mut |_, _| {})?;
         let end = if has_more { self.early_end() } else { Some(End::Whole) };
@@ -86,7 +86,7 @@ impl Recount {
     }
 
     fn early_end(&mut self) -> Option<End> {
-        let now @ Timestamp(now_us) = self.replay.played.desk.now();
+        let now @ Timestamp(now_us) = self.replay.played.workbench.now();
         let next_act = self.replay.next_act();
         let horizon = if self.replay.has_work_left() {
             self.allowance.pay(now, self.replay.effort());

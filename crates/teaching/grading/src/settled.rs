@@ -14,7 +14,7 @@ use super::sources::{Edition, Source, Sources};
 use super::text::Origin;
 use authoring::namesake::Course;
 use lesson::Lesson;
-use locale::Tongue;
+use locale::Language;
 use std::collections::{BTreeMap, BTreeSet};
 
 /// How a submission is graded: not at all and why, as a free lab, or in a lesson.
@@ -177,7 +177,7 @@ fn translate(attempts: &mut [Attempt<'_>], course: Course<'_>) {
         let is_todays =
             |plan: &&Plan| plan.text.origin == Origin::Course && plan.edition != Edition::Former;
         let Some(plan) = plan.filter(is_todays).filter(|_| row.source.is_none()) else { continue };
-        let readers = Tongue::reader().file(&Tongue::of_file(&plan.text.file).0);
+        let readers = Language::reader().file(&Language::of_file(&plan.text.file).0);
         if readers == plan.text.file || row.graded.is_err() {
             continue;
         }

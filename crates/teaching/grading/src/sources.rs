@@ -6,7 +6,7 @@ use authoring::draft::id::is_taken;
 use authoring::namesake::{Course, editions};
 use lesson::Lesson;
 use lesson::format::attached;
-use lesson::format::language::tongue_of;
+use lesson::format::language::language_of;
 use lesson::playthrough::replay::lesson_of;
 use lesson::work::{self, Work};
 use serde::{Deserialize, Serialize};
@@ -39,7 +39,7 @@ pub(crate) struct Source {
 /// The file of our lesson that has the id of a text, in that text's language.
 pub(crate) fn our_file(text: &str) -> Option<String> {
     let file = format!("{}.md", Lesson::header(text).id);
-    is_taken(&file).then(|| tongue_of(text).file(&file))
+    is_taken(&file).then(|| language_of(text).file(&file))
 }
 
 /// Reads each text once, however many works carry it.

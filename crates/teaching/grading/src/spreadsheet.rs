@@ -2,7 +2,7 @@
 
 use super::{Report, Row};
 use crate::Graded;
-use locale::{Tongue, text};
+use locale::{Language, text};
 use serde::{Deserialize, Serialize};
 
 /// The decimal sign of a sheet. It also decides the separator, because Excel parts cells at `;`
@@ -19,7 +19,7 @@ impl Decimal {
     /// The usual one of the reader's language.
     #[must_use]
     pub fn usual() -> Self {
-        if Tongue::reader() == Tongue::English { Self::Point } else { Self::Comma }
+        if Language::reader() == Language::English { Self::Point } else { Self::Comma }
     }
 
     pub(crate) fn mark(self, tenths: usize) -> String {

@@ -1,4 +1,4 @@
-//! How much a grade plays of the time behind a student's last act. A lab that was left open may
+//! How much a grade plays of the time behind a student's last input. A lab that was left open may
 //! have days of it, but a step may also pass there by waiting alone.
 
 use api::{SECOND_US, Timestamp};
@@ -22,7 +22,7 @@ pub(crate) enum Wait {
     Until(Timestamp),
 }
 
-/// Follows a replay behind its last act.
+/// Follows a replay behind its last input.
 #[derive(Debug)]
 pub(crate) struct Tail {
     /// How many steps the student saw end. This only decides how long to wait, and earns nothing.
@@ -44,20 +44,21 @@ impl Tail {
     }
 
     pub(crate) fn wait(&mut self, played: &Played) -> Wait {
-        let Played { desk, player, .. } = played;
+        let Played { workbench, player, .. } = played;
         if !player.finished() && self.claimed.is_some_and(|steps| steps > player.current()) {
             return Wait::ForStep;
         }
         let is_settled = self.is_settled(player);
-        if !is_settled && !desk.quiet() {
-            self.calm_since = Some(desk.now());
+        if !is_settled && !workbench.quiet() {
+            self.calm_since = Some(workbench.now());
             return Wait::ForCalm;
         }
-        let calm_since = *self.calm_since.get_or_insert(desk.now());
+        let calm_since = *self.calm_since.get_or_insert(workbench.now());
         let last_step = played.passed_at.last().copied().unwrap_or_default();
         let last_line = played.lines.last().map(|line| line.ended).unwrap_or_default();
         let since = calm_since.max(last_step).max(last_line);
-        let wait_us = if is_settled && !desk.any_busy() { SHORT_WAIT_US } else { LONG_WAIT_US };
+        let wait_us =
+            if is_settled && !workbench.any_busy() { SHORT_WAIT_US } else { LONG_WAIT_US };
         Wait::Until(since.after_us(wait_us).after_us(patience_us(player)))
     }
 }

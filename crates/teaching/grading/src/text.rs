@@ -188,14 +188,14 @@ fn rules(text: &str) -> Vec<String> {
 
 /// A line of a check without its label and its message.
 fn check_rule(line: &str) -> Option<String> {
-    let mut claims = strip_comment(split_message(line).0).trim_end();
-    if let [.., word, label] = &spans(claims)[..]
-        && &claims[word.clone()] == "as"
-        && claims[label.clone()].starts_with('"')
+    let mut conditions = strip_comment(split_message(line).0).trim_end();
+    if let [.., word, label] = &spans(conditions)[..]
+        && &conditions[word.clone()] == "as"
+        && conditions[label.clone()].starts_with('"')
     {
-        claims = claims[..word.start].trim_end();
+        conditions = conditions[..word.start].trim_end();
     }
-    (!claims.is_empty() && !claims.starts_with("done ")).then(|| claims.to_owned())
+    (!conditions.is_empty() && !conditions.starts_with("done ")).then(|| conditions.to_owned())
 }
 
 /// A question's id, or the value of a choice.

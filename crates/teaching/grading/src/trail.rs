@@ -4,15 +4,15 @@ use super::Row;
 use super::report::plain;
 use lesson::playthrough::replay::Played;
 use lesson::playthrough::{OpenCheck, StepJournal, TypedLine};
-use lesson::work::{Deed, Work};
-use locale::{Tongue, say};
+use lesson::work::{UserInput, Work};
+use locale::{Language, say};
 use serde::{Deserialize, Serialize};
 
 /// So many files are shown, each with so many bytes at most.
-const MOST_FILES: usize = 20;
-const MOST_BYTES: u64 = 20_000;
+const MAX_FILES: usize = 20;
+const MAX_BYTES: u64 = 20_000;
 /// An error is quoted with so many letters at most.
-const MOST_LETTERS: usize = 300;
+const MAX_LETTERS: usize = 300;
 
 /// The trail of one work.
 #[derive(Clone, Debug, Default, PartialEq, Eq, Serialize, Deserialize)]
@@ -36,8 +36,8 @@ impl Trail {
             .lines
             .iter()
             .map(|line| (lines(&format!("{} $ {}", line.terminal, line.line)), line.exit != 0));
-        let answers = played.acts.iter().filter_map(|act| {
-            let Deed::Answer { id, value } = &act.deed else { return None };
+        let answers = played.inputs.iter().filter_map(|act| {
+            let UserInput::Answer { id, value } = &act.input else { return None };
             let ask = lesson.steps.iter().flat_map(|step| &step.asks).find(|ask| ask.id == *id)?;
             Some((plain(&ask.question), plain(&ask.worded(value))))
         });
@@ -78,17 +78,17 @@ impl Row {
 
     /// The learner's commands under the steps in which they were typed.
     #[must_use]
-    pub fn trail_by_step(&self, tongue: Tongue) -> Vec<TrailStep> {
+    pub fn trail_by_step(&self, language: Language) -> Vec<TrailStep> {
         let mut steps = Vec::new();
         for (step, journal) in self.journal.iter().enumerate() {
             let heading = match self.headings.get(step) {
                 Some(heading) => heading.clone(),
                 None if self.headings.is_empty() => String::new(),
-                None => say!(tongue => "files.trail.after-steps"),
+                None => say!(language => "files.trail.after-steps"),
             };
             let mut lines = Vec::from_iter(journal.commands.iter().flat_map(command_lines));
             for check in &journal.open_checks {
-                let text = say!(tongue => "files.trail.open-check", check = check_text(check));
+                let text = say!(language => "files.trail.open-check", check = check_text(check));
                 lines.push(TrailLine { text: format!("○ {text}"), has_failed: false });
             }
             steps.push(TrailStep { heading, lines });
@@ -114,7 +114,7 @@ fn command_lines(typed: &TypedLine) -> Vec<TrailLine> {
 
 pub(crate) fn error_text(typed: &TypedLine) -> Option<String> {
     let error = plain(&typed.error.as_ref()?.replace('\n', " "));
-    Some(match error.char_indices().nth(MOST_LETTERS) {
+    Some(match error.char_indices().nth(MAX_LETTERS) {
         Some((end, _)) => format!("{}…", &error[..end]),
         None => error,
     })
@@ -130,12 +130,11 @@ fn lines(text: &str) -> String {
 
 fn files(played: &Played) -> Vec<(String, String)> {
     let mut all = Vec::new();
-    for machine in &played.desk.view().machines {
-        let Some(now) = played.desk.lab().files(machine.machine) else { continue };
+    for machine in &played.workbench.view().machines {
+        let Some(now) = played.workbench.lab().files(machine.machine) else { continue };
         let before = played.start.lab().files(machine.machine);
         let own = now.walk("/root").into_iter();
-        for (path, _) in own.filter(|(path, stat)| stat.size <= MOST_BYTES && !path.contains("/."))
-        {
+        for (path, _) in own.filter(|(path, stat)| stat.size <= MAX_BYTES && !path.contains("/.")) {
             let bytes = now.read(&path).ok();
             let new =
                 bytes.filter(|new| before.and_then(|it| it.read(&path).ok()).as_ref() != Some(new));
@@ -144,6 +143,6 @@ fn files(played: &Played) -> Vec<(String, String)> {
             }
         }
     }
-    all.truncate(MOST_FILES);
+    all.truncate(MAX_FILES);
     all
 }

@@ -1,9 +1,9 @@
 //! TEACHING: lesson file → steps → checks → feedback → progress.
 //!
-//! The crate reads lesson files, judges their claims on a simulated cluster, and says in the
+//! The crate reads lesson files, judges their conditions on a simulated cluster, and says in the
 //! lesson's language what is still missing. A [`Playthrough`] plays a [`Lesson`], and a [`History`]
-//! adds undo to it. The page, `enxame play`, the proofs and the grades all use these two, and so
-//! can your program:
+//! adds undo to it. The page, `enxame play`, the validations and the grades all use these two, and
+//! so can your program:
 //!
 //! ```
 //! use lesson::{History, Lesson, Playthrough, Script};
@@ -47,15 +47,15 @@
 //! |---|---|
 //! | [`story`] | tells the way of a request |
 //! | [`script`] | turns a transcript into inputs and waits |
-//! | [`checks`] | what a check can claim, and whether that is true of a world |
+//! | [`checks`] | what a check can assert, and whether that is true of a world |
 //! | [`format`](mod@format) | reads a lesson's file into a [`Lesson`], or says what is wrong |
 //! | [`coaching`] | explains errors, waits and check lines, with or without a lesson |
-//! | [`player`] | follows a lesson beside a desk: which step, what is met, what to say |
+//! | [`player`] | follows a lesson beside a workbench: which step, what is met, what to say |
 //! | [`work`] | what a learner did, as a file or a link |
-//! | [`playthrough`] | moves a desk and its player on, back, and through a kept work |
+//! | [`playthrough`] | moves a workbench and its player on, back, and through a kept work |
 //! | [`rehearse`] | begins a rehearsal, and makes works of its trials |
 //!
-//! **Invariant:** the player only looks. A playthrough alone changes the learner's desk.
+//! **Invariant:** the player only looks. A playthrough alone changes the learner's workbench.
 
 pub mod checks;
 pub mod coaching;
@@ -78,8 +78,8 @@ pub use format::lesson::{Lesson, Step};
 pub use format::show::Show;
 pub use format::traffic::Switch;
 pub use lesson_text::header::Mode;
-pub use place::Place;
-pub use player::script::{lab_config, ready_desk};
+pub use place::Position;
+pub use player::script::{lab_config, ready_workbench};
 pub use player::view::{CheckView, Comparison, LessonView, StepView};
 pub use player::{Message, Player, State};
 pub use playthrough::forecast::Forecast;

@@ -1,7 +1,7 @@
 //! Rehearsals in a free lab, so that each trial is a work that a page can open.
 
-use crate::script::setup::{REHEARSAL_SEED, rehearsal_desk};
-use crate::work::{Act, Deed, Head, Work};
+use crate::script::setup::{REHEARSAL_SEED, rehearsal_workbench};
+use crate::work::{Head, TimedInput, UserInput, Work};
 use rehearsal::{Plan, Rehearsal};
 
 /// Begins the rehearsal of a plan.
@@ -9,7 +9,7 @@ use rehearsal::{Plan, Rehearsal};
 /// # Errors
 /// Docker's words for a file that it refuses.
 pub fn begin(plan: Plan) -> Result<Rehearsal, String> {
-    let swarm = rehearsal_desk(&plan);
+    let swarm = rehearsal_workbench(&plan);
     Rehearsal::new(plan, swarm)
 }
 
@@ -35,12 +35,12 @@ pub fn work(rehearsal: &Rehearsal, trial: usize) -> Option<(String, Work)> {
     let (title, replay) = rehearsal.replay(trial).filter(|_| can_replay(rehearsal.plan()))?;
     let plan = rehearsal.plan();
     let head = Head::free(REHEARSAL_SEED, plan.shape, plan.docker);
-    let mut desk = rehearsal_desk(plan);
-    let mut acts = Vec::new();
+    let mut workbench = rehearsal_workbench(plan);
+    let mut inputs = Vec::new();
     for (at, input) in &replay.inputs {
-        desk.advance(at.since_us(desk.now()));
-        acts.push(Act::new(&desk, Deed::Input(input.clone())));
-        desk.input(input.clone());
+        workbench.advance(at.since_us(workbench.now()));
+        inputs.push(TimedInput::new(&workbench, UserInput::Workbench(input.clone())));
+        workbench.input(input.clone());
     }
-    Some((title, Work::new("", head.in_this_build(), acts, replay.now.0, 0)))
+    Some((title, Work::new("", head.in_this_build(), inputs, replay.now.0, 0)))
 }

@@ -7,21 +7,23 @@ use api::Timestamp;
 use lesson::format::transcript::parse_verb;
 use lesson::script;
 use lesson::script::transcript::{Action, Entry, Transcript};
-use lesson::{Forecast, Lesson, MessageFrom, Next, Place, Player, Script, State, ready_desk};
+use lesson::{
+    Forecast, Lesson, MessageFrom, Next, Player, Position, Script, State, ready_workbench,
+};
 use std::time::Instant;
 use support::Rc;
-use terminal::{Desk, DeskInput};
+use terminal::{Workbench, WorkbenchInput};
 
 const HEAD: &str = "---\nid: x\ntitle: X\nseed: 1\ncluster: 3 managers, 1 worker as node\n";
 
 /// A lesson at its first step.
-fn begin(lang: &str, steps: &str) -> (Desk, Player) {
+fn begin(lang: &str, steps: &str) -> (Workbench, Player) {
     let text = format!("{HEAD}lang: {lang}\n---\n{steps}");
     let lesson = Lesson::parse("x.md", &text).unwrap();
-    let desk = ready_desk(&lesson, 1);
+    let workbench = ready_workbench(&lesson, 1);
     let mut player = Player::new(Rc::new(lesson));
-    player.observe(&desk, &[]);
-    (desk, player)
+    player.observe(&workbench, &[]);
+    (workbench, player)
 }
 
 /// A step that waits for a service on port 8080.
@@ -33,12 +35,12 @@ fn step(id: &str, more: &str) -> String {
 }
 
 /// Does something and answers with what was said last.
-fn act(lab: &mut (Desk, Player), place: &str, text: &str) -> (MessageFrom, String) {
+fn act(lab: &mut (Workbench, Player), place: &str, text: &str) -> (MessageFrom, String) {
     let action = match text.strip_prefix('@') {
         Some(verb) => Action::Verb(parse_verb(verb).unwrap()),
         None => Action::Command { machine: place.to_owned(), text: text.to_owned() },
     };
-    let (place, expected, hint) = (Place::default(), Vec::new(), String::new());
+    let (place, expected, hint) = (Position::default(), Vec::new(), String::new());
     let entries = vec![Entry { place, action, expected, hint }];
     let said = lab.1.last_said();
     play(lab, &Transcript { entries });
@@ -47,28 +49,28 @@ fn act(lab: &mut (Desk, Player), place: &str, text: &str) -> (MessageFrom, Strin
 }
 
 /// Like [`act`], for a student who then does nothing until she counts as stuck.
-fn act_and_wait(lab: &mut (Desk, Player), place: &str, text: &str) -> String {
+fn act_and_wait(lab: &mut (Workbench, Player), place: &str, text: &str) -> String {
     act(lab, place, text).1 + &act(lab, "", "@wait 16s").1
 }
 
 /// Plays a transcript, and then waits up to a second for the step to pass.
-fn play((desk, player): &mut (Desk, Player), transcript: &Transcript) {
+fn play((workbench, player): &mut (Workbench, Player), transcript: &Transcript) {
     let (mut script, before, mut until) = (Script::new(transcript), player.current(), None);
     loop {
-        match script.next(desk, Some(player)) {
-            Next::Input(input) => desk.input(input),
-            Next::Answer { id, value } => player.answer(&id, &value, desk),
-            Next::Event => script::step(desk),
+        match script.next(workbench, Some(player)) {
+            Next::Input(input) => workbench.input(input),
+            Next::Answer { id, value } => player.answer(&id, &value, workbench),
+            Next::Event => script::step(workbench),
             Next::Done => {
-                let until = *until.get_or_insert(Timestamp(desk.now().0 + 1_000_000));
-                if player.current() != before || desk.now() >= until {
+                let until = *until.get_or_insert(Timestamp(workbench.now().0 + 1_000_000));
+                if player.current() != before || workbench.now() >= until {
                     return;
                 }
-                script::step(desk);
+                script::step(workbench);
             }
         }
-        let finished = desk.take_finished();
-        player.observe(desk, &finished);
+        let finished = workbench.take_finished();
+        player.observe(workbench, &finished);
     }
 }
 
@@ -167,10 +169,12 @@ fn rules_about_missing_images_hold_under_29_7() {
 
 #[test]
 fn a_check_in_the_words_of_20_10_sees_what_was_passed_on() {
-    let passes = |claim: &str, lines: &[&str]| {
+    let passes = |condition: &str, lines: &[&str]| {
         let solution = "```solution\nroot@node1 $ ls\n```";
-        let check =
-            format!("## a\n\n```check\nstep a\n{claim}\n```\n\n{solution}\n\n{}", step("b", ""));
+        let check = format!(
+            "## a\n\n```check\nstep a\n{condition}\n```\n\n{solution}\n\n{}",
+            step("b", "")
+        );
         let mut lab = begin("pt-BR\ndocker: 29", &check);
         for line in lines {
             act(&mut lab, "node1", line);
@@ -209,7 +213,7 @@ fn an_exam_gives_no_advice() {
 #[test]
 fn a_line_gets_one_message_however_many_commands_it_has() {
     let mut lab = begin("pt-BR", &step("web", ""));
-    let said = |lab: &(Desk, Player)| lab.1.messages().len();
+    let said = |lab: &(Workbench, Player)| lab.1.messages().len();
     let (_, first) = act(&mut lab, "node1", "for i in 1 2 3 4; do curl -s localhost:8080; done");
     assert_eq!((said(&lab), first.is_empty()), (1, false), "{:?}", lab.1.messages());
     // of two different commands the later one is answered
@@ -254,16 +258,17 @@ fn a_command_counts_also_when_its_words_fit_only_later() {
 
 #[test]
 fn many_commands_cost_as_much_each_as_few() {
-    let (mut desk, start) = begin("pt-BR", &step("web", "ran \"echo nunca\" -> Diga nunca.\n"));
-    desk.input(DeskInput::Line { machine: "node1".into(), line: "ls".into() });
-    while desk.busy("node1") && desk.step(Timestamp(u64::MAX)) {}
-    let finished = desk.take_finished();
+    let (mut workbench, start) =
+        begin("pt-BR", &step("web", "ran \"echo nunca\" -> Diga nunca.\n"));
+    workbench.input(WorkbenchInput::Line { machine: "node1".into(), line: "ls".into() });
+    while workbench.busy("node1") && workbench.step(Timestamp(u64::MAX)) {}
+    let finished = workbench.take_finished();
     assert_eq!(finished.len(), 1);
     let spent = |commands: u32| {
         let mut player = start.clone();
         let clock = Instant::now();
         (0..commands).for_each(|_| {
-            player.observe(&desk, &finished);
+            player.observe(&workbench, &finished);
         });
         clock.elapsed() / commands
     };
@@ -281,8 +286,8 @@ fn a_challenge_counts_from_its_beginning() {
     act(&mut lab, "node1", "docker service rm mau");
     act(&mut lab, "node1", "docker service create -d --name um -p 8080:80 nginx");
     assert_eq!(lab.1.current(), 1);
-    let states = |(desk, player): &(Desk, Player)| {
-        let view = player.view(desk);
+    let states = |(workbench, player): &(Workbench, Player)| {
+        let view = player.view(workbench);
         view.steps[1].checks.iter().map(|check| check.state).collect::<Vec<_>>()
     };
     assert_eq!(states(&lab), [State::Broken, State::Broken, State::Pending]);
@@ -315,12 +320,12 @@ fn every_column_that_a_check_may_ask_can_hold() {
 }
 
 /// The message that a page shows.
-fn shown(lab: &(Desk, Player)) -> String {
+fn shown(lab: &(Workbench, Player)) -> String {
     lab.1.view(&lab.0).message.map(|message| message.text).unwrap_or_default()
 }
 
 /// Gives an input and lets time pass, whether a command ends or not.
-fn give(lab: &mut (Desk, Player), input: DeskInput, seconds: u64) {
+fn give(lab: &mut (Workbench, Player), input: WorkbenchInput, seconds: u64) {
     lab.0.input(input);
     let until = Timestamp(lab.0.now().0 + seconds * 1_000_000);
     loop {
@@ -332,8 +337,8 @@ fn give(lab: &mut (Desk, Player), input: DeskInput, seconds: u64) {
     }
 }
 
-fn line(text: &str) -> DeskInput {
-    DeskInput::Line { machine: "node1".into(), line: text.into() }
+fn line(text: &str) -> WorkbenchInput {
+    WorkbenchInput::Line { machine: "node1".into(), line: text.into() }
 }
 
 const GUESS: &str = "```ask\nid p\nQuantas?\n- uma: Uma\n  when service web replicas ~ \"*/1\"\n\
@@ -391,7 +396,7 @@ fn a_command_without_a_majority_is_explained_before_and_after_ctrl_c() {
     give(&mut lab, line("desligar node2; desligar node3"), 1);
     give(&mut lab, line("docker service create nginx"), 7);
     assert!(shown(&lab).contains("só tem 1 de 3") && shown(&lab).contains("Ctrl+C"));
-    give(&mut lab, DeskInput::Interrupt { machine: "node1".into() }, 1);
+    give(&mut lab, WorkbenchInput::Interrupt { machine: "node1".into() }, 1);
     assert!(shown(&lab).ends_with("Sem maioria não há líder."), "{}", shown(&lab));
 }
 
@@ -409,7 +414,7 @@ fn the_neighbouring_thing_is_told_from_the_wanted_one() {
 #[test]
 fn a_forecast_names_only_the_lines_that_time_will_meet() {
     let mut lab = begin("pt-BR", &step("web", "within 60s node node4 status == down\n"));
-    let forecast = |lab: &(Desk, Player)| {
+    let forecast = |lab: &(Workbench, Player)| {
         let mut forecast = Forecast::new(&lab.0, &lab.1);
         while forecast.look_on() {}
         forecast.met().to_vec()
@@ -497,9 +502,9 @@ fn the_cause_of_a_failed_request_is_kept_back_only_where_finding_it_is_the_exerc
     ] {
         assert_eq!(begin(header, &steps).1.hides_causes(), hides, "{header} {steps}");
     }
-    let (desk, mut player) = begin("pt-BR", &asking("== sim"));
+    let (workbench, mut player) = begin("pt-BR", &asking("== sim"));
     for (answer, hides) in [("nao", true), ("sim", false)] {
-        player.answer("q", answer, &desk);
+        player.answer("q", answer, &workbench);
         assert_eq!(player.hides_causes(), hides, "{answer}");
     }
 }

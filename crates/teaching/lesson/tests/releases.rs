@@ -7,9 +7,9 @@ use lesson::coaching::common::of_line;
 use lesson::playthrough::replay::lesson_of;
 use lesson::script;
 use lesson::work::Head;
-use lesson::{Lesson, Work, ready_desk};
-use locale::Tongue;
-use terminal::{Desk, DeskInput};
+use lesson::{Lesson, Work, ready_workbench};
+use locale::Language;
+use terminal::{Workbench, WorkbenchInput};
 
 const SETUP: [&str; 3] = [
     "docker service create -q --name web -p 8080:80 nginx",
@@ -60,17 +60,17 @@ const MISTAKES: &[&str] = &[
     "docker stack deploy -c a.yml loja",
 ];
 
-fn explained(desk: &mut Desk, line: &str) -> Option<String> {
-    explained_on(desk, "node1", line)
+fn explained(workbench: &mut Workbench, line: &str) -> Option<String> {
+    explained_on(workbench, "node1", line)
 }
 
-fn explained_on(desk: &mut Desk, machine: &str, line: &str) -> Option<String> {
-    desk.input(DeskInput::Line { machine: machine.into(), line: line.into() });
-    while desk.busy(machine) {
-        script::step(desk);
+fn explained_on(workbench: &mut Workbench, machine: &str, line: &str) -> Option<String> {
+    workbench.input(WorkbenchInput::Line { machine: machine.into(), line: line.into() });
+    while workbench.busy(machine) {
+        script::step(workbench);
     }
-    let (line, last) = (desk.take_lines().pop().unwrap(), desk.take_finished().pop());
-    of_line(desk, &line, last.as_ref(), Tongue::Portuguese)
+    let (line, last) = (workbench.take_lines().pop().unwrap(), workbench.take_finished().pop());
+    of_line(workbench, &line, last.as_ref(), Language::Portuguese)
 }
 
 #[test]
@@ -78,15 +78,15 @@ fn only_a_machine_outside_the_swarm_is_told_to_join_one() {
     let write = "printf 'version: \"3.8\"\\nservices:\\n  web:\\n    image: nginx\\n' > a.yml";
     let lines = ["docker network create -d overlay loja", "docker stack deploy -c a.yml loja"];
     for release in Release::ALL {
-        let mut desk = ready_desk(&Head::free(1, (1, 2), release).free_lab(), 1);
-        explained_on(&mut desk, "node2", write);
+        let mut workbench = ready_workbench(&Head::free(1, (1, 2), release).free_lab(), 1);
+        explained_on(&mut workbench, "node2", write);
         for line in lines {
-            let said = explained_on(&mut desk, "node2", line).unwrap();
+            let said = explained_on(&mut workbench, "node2", line).unwrap();
             assert!(said.contains("é um trabalhador"), "{release:?}: {said}");
         }
-        explained_on(&mut desk, "node2", "docker swarm leave");
+        explained_on(&mut workbench, "node2", "docker swarm leave");
         for line in lines {
-            let said = explained_on(&mut desk, "node2", line).unwrap();
+            let said = explained_on(&mut workbench, "node2", line).unwrap();
             assert!(said.contains("docker swarm join"), "{release:?}: {said}");
         }
     }
@@ -95,9 +95,9 @@ fn only_a_machine_outside_the_swarm_is_told_to_join_one() {
 #[test]
 fn mistakes_are_explained_alike() {
     let [mut old, mut newer @ ..] = Release::ALL.map(|release| {
-        let mut desk = ready_desk(&Head::free(1, (1, 1), release).free_lab(), 1);
-        SETUP.into_iter().for_each(|line| assert_eq!(explained(&mut desk, line), None));
-        desk
+        let mut workbench = ready_workbench(&Head::free(1, (1, 1), release).free_lab(), 1);
+        SETUP.into_iter().for_each(|line| assert_eq!(explained(&mut workbench, line), None));
+        workbench
     });
     // Only the beginning counts, because 29 names another line of a broken YAML file.
     let beginning = |text: Option<String>| Some(text?.chars().take(40).collect::<String>());
@@ -126,7 +126,7 @@ fn a_header_and_a_free_work_name_their_docker() {
     let read =
         |line: &str| Lesson::read("x.md", &format!("---\nid: x\ncluster: 1 machine\n{line}---\n"));
     assert_eq!(read("").0.release, Release::V20_10);
-    assert_eq!(ready_desk(&read("docker: 29\n").0, 1).view().release, Release::V29);
+    assert_eq!(ready_workbench(&read("docker: 29\n").0, 1).view().release, Release::V29);
     assert_eq!(read("docker: 29.7\n").0.release, Release::V29_7);
     assert!(read("docker: 28\n").1.iter().any(|finding| finding.code == "E004"));
 

@@ -2,7 +2,7 @@
 
 use super::program::{first_word, mark};
 use super::small::Small;
-use super::{App, Kind, Place, data, distribution, lang, packages, shell, web};
+use super::{App, Kind, StartContext, data, distribution, lang, packages, shell, web};
 use os::files::{Dir, Entry, FileTree, Node, Stat, absolute};
 use serde::{Deserialize, Serialize};
 use support::Rc;
@@ -52,12 +52,12 @@ pub(super) enum Starter {
 }
 
 /// The executable file of that name along `PATH`.
-pub(crate) fn which(files: &FileTree, name: &str, place: &Place) -> Option<String> {
+pub(crate) fn which(files: &FileTree, name: &str, place: &StartContext) -> Option<String> {
     let runs = |path: &String| files.stat(path).is_ok_and(is_program);
     folders(place).map(|folder| absolute(&place.cwd, &format!("{folder}/{name}"))).find(runs)
 }
 
-fn folders(place: &Place) -> impl Iterator<Item = &str> {
+fn folders(place: &StartContext) -> impl Iterator<Item = &str> {
     place.var("PATH").split(':').filter(|folder| !folder.is_empty()).chain(FOLDERS)
 }
 
@@ -71,7 +71,7 @@ pub(crate) struct Programs {
 }
 
 impl Programs {
-    pub(crate) fn of(files: &FileTree, place: &Place) -> Self {
+    pub(crate) fn of(files: &FileTree, place: &StartContext) -> Self {
         let mut found = Vec::new();
         for folder in folders(place) {
             if let Ok(Entry { node: Node::Dir(dir), .. }) = files.get(&absolute(&place.cwd, folder))
@@ -88,7 +88,7 @@ impl Programs {
 }
 
 /// The beginning of the file that a command names.
-fn head(files: &FileTree, name: &str, place: &Place) -> Result<String, LaunchError> {
+fn head(files: &FileTree, name: &str, place: &StartContext) -> Result<String, LaunchError> {
     let read = |path: &str| {
         let bytes = files.content(path).map(|content| content.part(0, HEAD)).unwrap_or_default();
         String::from_utf8_lossy(&bytes).into_owned()
@@ -139,7 +139,7 @@ fn mark_in_base(files: &FileTree, name: &str) -> Option<String> {
 pub(super) fn launch(
     files: &FileTree,
     argv: &[String],
-    place: Place,
+    place: StartContext,
     starter: Starter,
 ) -> Result<App, LaunchError> {
     let called = argv.first().cloned().unwrap_or_default();
@@ -177,7 +177,7 @@ pub(super) fn launch(
     Ok(App::new(Kind::Small(Small::Says { text, code: 1 }), place, argv))
 }
 
-fn kind(mark: &str, files: &FileTree, argv: &[String], place: &Place) -> Option<Kind> {
+fn kind(mark: &str, files: &FileTree, argv: &[String], place: &StartContext) -> Option<Kind> {
     let (family, rest) = first_word(mark);
     let (name, about) = first_word(rest);
     Some(match family {

@@ -81,7 +81,7 @@ pub fn install(software: &str, version: &str, tree: &mut FileTree) -> bool {
 
 /// Surroundings of a program when it starts.
 #[derive(Clone, Debug, Default, PartialEq, Eq, Serialize, Deserialize)]
-pub struct Place {
+pub struct StartContext {
     /// Environment variables in the order `env` prints them.
     pub env: Vec<(String, String)>,
     /// Host name of the container.
@@ -104,7 +104,7 @@ pub struct Place {
     pub seed: Option<u64>,
 }
 
-impl Place {
+impl StartContext {
     /// A variable of the environment; empty if it is not set.
     fn var(&self, name: &str) -> &str {
         self.env.iter().find(|(key, _)| key == name).map_or("", |(_, value)| value)
@@ -208,7 +208,7 @@ pub struct Wanted<'a> {
 #[derive(Clone, Debug, PartialEq, Serialize, Deserialize)]
 pub struct App {
     kind: Kind,
-    place: Place,
+    place: StartContext,
     argv: Vec<String>,
     /// The number of its last question.
     asked: u64,
@@ -259,12 +259,16 @@ fn own<T: Program + Clone>(shared: &mut Rc<T>) -> &mut dyn Program {
 }
 
 impl App {
-    const fn new(kind: Kind, place: Place, argv: Vec<String>) -> Self {
+    const fn new(kind: Kind, place: StartContext, argv: Vec<String>) -> Self {
         Self { kind, place, argv, asked: 0, gate: Gate::NEW }
     }
 
     /// Starts `argv` among a container's files. Nothing runs before the first [`App::resume`].
-    pub fn launch(files: &FileTree, argv: &[String], place: Place) -> Result<Self, LaunchError> {
+    pub fn launch(
+        files: &FileTree,
+        argv: &[String],
+        place: StartContext,
+    ) -> Result<Self, LaunchError> {
         launch(files, argv, place, Starter::Runc)
     }
 
@@ -436,7 +440,7 @@ impl App {
 
     /// The surroundings that the program was started in.
     #[must_use]
-    pub fn place(&self) -> &Place {
+    pub fn place(&self) -> &StartContext {
         &self.place
     }
 }

@@ -5,7 +5,7 @@
 
 use super::profile::Profile;
 use super::profile::condition::Situation;
-use super::{Input, Place, Reaction, Stage, Step, Wanted};
+use super::{Input, Reaction, Stage, StartContext, Step, Wanted};
 use crate::routing::Routing;
 use api::Timestamp;
 use os::files::{FileTree, absolute};
@@ -127,7 +127,7 @@ pub(crate) const fn ends_in_order(number: i32) -> Option<Reaction> {
 pub(crate) struct Cx<'a> {
     pub(crate) now: Timestamp,
     pub(crate) argv: &'a [String],
-    pub(crate) place: &'a Place,
+    pub(crate) place: &'a StartContext,
     /// The container's files with its mounts. A change below a read-only mount is dropped, so a
     /// server asks [`Cx::may_write`] first.
     pub(crate) files: &'a mut FileTree,
@@ -137,7 +137,7 @@ pub(crate) struct Cx<'a> {
     /// How many more processes the container may have.
     pub(super) room: &'a mut usize,
     /// The program that takes this one's place.
-    pub(super) next: Option<(Vec<String>, Place)>,
+    pub(super) next: Option<(Vec<String>, StartContext)>,
 }
 
 impl Cx<'_> {
@@ -214,8 +214,8 @@ impl Cx<'_> {
     }
 
     /// The program's surroundings for another user, with that user's home.
-    pub(crate) fn place_for(&self, user: String) -> Place {
-        let mut place = Place { user, ..self.place.clone() };
+    pub(crate) fn place_for(&self, user: String) -> StartContext {
+        let mut place = StartContext { user, ..self.place.clone() };
         for (_, home) in place.env.iter_mut().filter(|(name, _)| name == "HOME") {
             *home = os::users::home_in_container(self.files, &place.user);
         }

@@ -7,7 +7,7 @@ use super::launch::{Programs, Starter, launch};
 use super::profile::condition::numbers;
 use super::profile::furnish::EXTRAS;
 use super::program::{Cx, Program};
-use super::{App, Input, LaunchError, Place, Reaction, Stage, Step};
+use super::{App, Input, LaunchError, Reaction, Stage, StartContext, Step};
 use crate::routing::Routing;
 use api::Timestamp;
 use litemap::LiteMap;
@@ -204,7 +204,7 @@ impl Run {
         greeting: &str,
         files: &FileTree,
         argv: &[String],
-        place: &Place,
+        place: &StartContext,
     ) -> Self {
         let (mut mode, file) = if matches!(name, "sh" | "ash" | "bash" | "dash") {
             sh::invoked(argv, place.tty)
@@ -404,7 +404,7 @@ impl Run {
 
     fn start_child(&mut self, cx: &mut Cx<'_>, ticket: Ticket, exec: sh::Exec) {
         let terminals = self.shell.terminals_for(&exec);
-        let mut place = Place {
+        let mut place = StartContext {
             env: exec.vars.into_iter().collect(),
             cwd: exec.cwd,
             user: exec.user.name,

@@ -7,7 +7,7 @@ use api::{ContainerId, TaskId, Timestamp};
 use serde::{Deserialize, Serialize};
 
 /// A proxy meets new addresses for as long as it runs.
-const MOST_IN_POOL: usize = 16;
+const MAX_IN_POOL: usize = 16;
 
 /// What a server does with a connection that is idle.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq, Serialize, Deserialize)]
@@ -71,7 +71,7 @@ impl Pool {
     pub fn keep(&mut self, response: &crate::HttpResponse) {
         let Some(connection) = response.connection.as_deref() else { return };
         self.take(&connection.host, connection.port);
-        if self.idle.len() == MOST_IN_POOL {
+        if self.idle.len() == MAX_IN_POOL {
             self.idle.remove(0);
         }
         self.idle.push(connection.clone());

@@ -6,7 +6,7 @@
 //! Paths are absolute or taken from `/`; `.` and `..` are resolved by text, as a shell's `cd`
 //! does it. Errors carry the operating system's words ([`Errno`]).
 //!
-//! A tree holds at most [`MOST`]. A change that needs more is refused with [`Errno::NoSpace`].
+//! A tree holds at most [`MAX`]. A change that needs more is refused with [`Errno::NoSpace`].
 //!
 //! **Left out:** links and devices. `access` says which permissions bind a user.
 
@@ -23,7 +23,7 @@ pub use content::Content;
 pub use errno::Errno;
 pub use mount::{Medium, Mount};
 pub use pattern::matches;
-pub use room::{Dir, MOST, Weight};
+pub use room::{Dir, MAX, Weight};
 
 use api::{Complaint, Timestamp};
 use serde::{Deserialize, Serialize};
@@ -79,7 +79,7 @@ pub struct FileTree {
     /// [`Errno::NoSpace`]. Removing still works.
     #[serde(skip)]
     pub full: bool,
-    /// What it cannot use of [`MOST`] for a while, because it shares a disk.
+    /// What it cannot use of [`MAX`] for a while, because it shares a disk.
     #[serde(skip)]
     reserved: Weight,
     /// What is mounted in it, while a program is served.
@@ -169,10 +169,10 @@ fn sound(path: &str) -> Result<Vec<&str>, Errno> {
 }
 
 /// A file that grows beyond this finds the disk full.
-const MOST_BYTES: usize = 32 << 20;
+const MAX_BYTES: usize = 32 << 20;
 
 /// Mounts can show the same files many times. A walk ends after this many trees of full size.
-const MOST_WALKED: u64 = 4;
+const MAX_WALKED: u64 = 4;
 
 impl FileTree {
     /// Nothing but `/`.
@@ -248,7 +248,7 @@ impl FileTree {
     /// The one place where the limits hold: whether `new` may come if `old` goes.
     fn afford(&self, old: Weight, new: Weight) -> Result<(), Errno> {
         let after = Weight { depth: 0, ..self.weight() }.minus(old).plus(new);
-        let has_room = !self.full && after.fits(MOST.minus(self.reserved));
+        let has_room = !self.full && after.fits(MAX.minus(self.reserved));
         if has_room || new.fits(old) { Ok(()) } else { Err(Errno::NoSpace) }
     }
 
@@ -290,7 +290,7 @@ impl FileTree {
         }
         let (names, old) = self.place(path)?;
         let size = new.weight().bytes;
-        let too_much = size > MOST_BYTES as u64 || self.full && size > 0;
+        let too_much = size > MAX_BYTES as u64 || self.full && size > 0;
         let new = match old {
             Some(Entry { node: Node::Dir(_), .. }) => return Err(Errno::IsDir),
             _ if too_much => return Err(Errno::NoSpace),
@@ -318,7 +318,7 @@ impl FileTree {
         };
         let (names, _) = self.place(path)?;
         self.permit_write(&names)?;
-        if size + bytes.len() > MOST_BYTES {
+        if size + bytes.len() > MAX_BYTES {
             return Err(Errno::NoSpace);
         }
         self.afford(Weight::default(), Weight { bytes: bytes.len() as u64, ..Weight::default() })?;
@@ -485,7 +485,7 @@ impl FileTree {
     /// counts in another tree, and for the few files of the system itself.
     pub fn show(&mut self, path: &str, entry: &Entry, at: Timestamp) -> Result<(), Errno> {
         let names = sound(path)?;
-        if names.len() as u64 > MOST.depth {
+        if names.len() as u64 > MAX.depth {
             return Err(Errno::NoSpace);
         }
         for way in (1..names.len()).filter_map(|end| names.get(..end)) {
@@ -539,7 +539,7 @@ impl FileTree {
 
     /// Whether [`Self::walk`] comes to the end of what is there. The error is the lab's word.
     pub fn can_walk(&self, path: &str) -> Result<(), Complaint> {
-        let room = (0..MOST_WALKED).fold(Weight::default(), |room, _| room.plus(MOST));
+        let room = (0..MAX_WALKED).fold(Weight::default(), |room, _| room.plus(MAX));
         match self.find(path).map(|entry| Weight { depth: 0, ..entry.weight() }) {
             Ok(weight) if !weight.fits(room) => {
                 let (files, mib) = (room.files, room.bytes >> 20);
@@ -555,7 +555,7 @@ impl FileTree {
         let mut out = Vec::new();
         let mut open = Vec::from_iter(self.find(path).map(|entry| (String::new(), entry)));
         while let Some((below, entry)) = open.pop()
-            && out.len() as u64 <= MOST_WALKED * MOST.files
+            && out.len() as u64 <= MAX_WALKED * MAX.files
         {
             if let Node::Dir(entries) = &entry.node {
                 open.extend(entries.iter().rev().map(|(name, it)| (format!("{below}/{name}"), it)));

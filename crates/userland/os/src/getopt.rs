@@ -194,7 +194,7 @@ impl Args {
     fn push_letters(&mut self, options: &[Opt], word: &str) {
         let mut letters = word[1..].chars();
         // each option holds a copy of its word, which a stranger could make very long
-        let shown: String = word.chars().take(MOST_SHOWN).collect();
+        let shown: String = word.chars().take(MAX_SHOWN).collect();
         while let Some(letter) = letters.next() {
             let given = self.push(options, &format!("-{letter}"), &shown);
             if matches!(given.takes(), Some(Takes::Value | Takes::Attached)) {
@@ -259,7 +259,7 @@ impl Args {
 }
 
 /// Characters of a group of letters that [`Given::word`] keeps.
-const MOST_SHOWN: usize = 80;
+const MAX_SHOWN: usize = 80;
 
 #[cfg(test)]
 mod tests {

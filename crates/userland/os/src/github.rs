@@ -78,11 +78,11 @@ impl Body {
 }
 
 impl Skipped {
-    const MOST_NAMED: usize = 12;
+    const MAX_NAMED: usize = 12;
 
     /// Counts one more file.
     pub fn add(&mut self, path: &str) {
-        if self.named.len() < Self::MOST_NAMED {
+        if self.named.len() < Self::MAX_NAMED {
             self.named.push(path.to_owned());
         } else {
             self.more += 1;

@@ -5,7 +5,7 @@
 use miniz_oxide::inflate::{TINFLStatus, decompress_to_vec_with_limit};
 
 /// Bytes that an archive holds at most, unpacked. A small file must not fill the page's memory.
-pub const MOST_BYTES: usize = 16 << 20;
+pub const MAX_BYTES: usize = 16 << 20;
 
 /// Why packed bytes cannot be read.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
@@ -14,7 +14,7 @@ pub enum Damage {
     Format,
     /// They end too early.
     Short,
-    /// They hold more than [`MOST_BYTES`].
+    /// They hold more than [`MAX_BYTES`].
     Large,
 }
 
@@ -51,7 +51,7 @@ pub fn decompress(bytes: &[u8]) -> Result<Vec<u8>, Damage> {
         return Err(Damage::Format);
     }
     let (body, end) = body(bytes).and_then(<[u8]>::split_last_chunk::<8>).ok_or(Damage::Short)?;
-    match decompress_to_vec_with_limit(body, MOST_BYTES) {
+    match decompress_to_vec_with_limit(body, MAX_BYTES) {
         Ok(plain) if trailer(&plain) == *end => Ok(plain),
         Err(error) if error.status == TINFLStatus::HasMoreOutput => Err(Damage::Large),
         Err(error) if error.status != TINFLStatus::Failed => Err(Damage::Short),

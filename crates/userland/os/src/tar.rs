@@ -7,7 +7,7 @@
 
 use crate::files::{Entry, Errno, FileTree, Node, absolute};
 use crate::gzip;
-pub use crate::gzip::{Damage, MOST_BYTES};
+pub use crate::gzip::{Damage, MAX_BYTES};
 use api::{EPOCH_UNIX_S, Timestamp};
 use std::ops::Range;
 
@@ -15,7 +15,7 @@ const BLOCK: usize = 512;
 const NAME: Range<usize> = 0..100;
 const CHECKSUM: Range<usize> = 148..156;
 /// Links that are looked up: each is a search through the members before it.
-const MOST_LINKS: usize = 200;
+const MAX_LINKS: usize = 200;
 
 /// An entry and everything in it, parents first. With an empty `path` only what is in it.
 pub fn members(path: &str, entry: &Entry) -> Result<Vec<(String, Entry)>, Damage> {
@@ -31,7 +31,7 @@ pub fn members(path: &str, entry: &Entry) -> Result<Vec<(String, Entry)>, Damage
                 }
             }
         }
-        if size > MOST_BYTES {
+        if size > MAX_BYTES {
             return Err(Damage::Large);
         }
         if !path.is_empty() {
@@ -114,7 +114,7 @@ pub fn unpack(bytes: &[u8]) -> Result<Vec<(String, Entry)>, Damage> {
                 let records = text(body, 0..size);
                 long = records.lines().find_map(|line| Some(line.split_once(" path=")?.1.into()));
             }
-            Some(kind @ (b'1' | b'2')) if links < MOST_LINKS => {
+            Some(kind @ (b'1' | b'2')) if links < MAX_LINKS => {
                 links += 1;
                 let from = if *kind == b'1' { String::new() } else { format!("{path}/..") };
                 let target = absolute(&from, &text(header, 157..257));

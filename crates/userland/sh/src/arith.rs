@@ -16,9 +16,9 @@ const OPERATORS: &[(&str, u8)] = &[
 const ASSIGNING: &[&str] = &["", "+", "-", "*", "/", "%", "<<", ">>", "&", "|", "^"];
 
 /// Brackets, operators and variables inside each other: each takes room on the stack.
-const MOST_DEPTH: u32 = 100;
+const MAX_DEPTH: u32 = 100;
 /// The bytes of variables that one expression may read: each may name the next one twice.
-const MOST_READ: usize = 100_000;
+const MAX_READ: usize = 100_000;
 
 /// A carriage return is no blank.
 const BLANKS: [char; 3] = [' ', '\t', '\n'];
@@ -124,8 +124,8 @@ impl<'a> Parser<'a> {
 
     /// Reads an operand one level further down; `used` says whether its value counts.
     fn inner(&mut self, used: bool, read: impl FnOnce(&mut Self) -> Computed) -> Computed {
-        if self.depth >= MOST_DEPTH {
-            return api::lacking(crate::parse::deeper_than(MOST_DEPTH));
+        if self.depth >= MAX_DEPTH {
+            return api::lacking(crate::parse::deeper_than(MAX_DEPTH));
         }
         let before = (self.depth, self.unused);
         (self.depth, self.unused) = (self.depth + 1, self.unused || !used);
@@ -168,7 +168,7 @@ impl<'a> Parser<'a> {
             return Ok(number);
         }
         *self.read += text.len();
-        if self.depth >= MOST_DEPTH || *self.read > MOST_READ {
+        if self.depth >= MAX_DEPTH || *self.read > MAX_READ {
             let why = "expression recursion level exceeded";
             return Err(format!("{name}: {why} (error token is \"{name}\")").into());
         }

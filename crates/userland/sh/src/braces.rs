@@ -10,9 +10,9 @@ enum Unit<'a> {
 }
 
 /// Most words that one may stand for: a typing error must not fill the memory.
-const MOST: usize = 10_000;
+const MAX: usize = 10_000;
 /// Most pairs of braces that one word may expand; each takes room on the stack.
-const MOST_PAIRS: usize = 64;
+const MAX_PAIRS: usize = 64;
 
 /// The words that one word stands for, in order; mostly itself. They use up `room`, which counts
 /// characters.
@@ -31,22 +31,22 @@ pub(crate) fn expand(word: Word, room: &mut usize) -> Vec<Word> {
         }
     }
     let refused = |what| vec![Word(vec![Part::Refused(api::not_modelled(what).into())])];
-    if units.iter().filter(|unit| **unit == Unit::Char('{')).count() > MOST_PAIRS {
+    if units.iter().filter(|unit| **unit == Unit::Char('{')).count() > MAX_PAIRS {
         return refused(api::note!("note.sh.braces"));
     }
-    let most = MOST.min(*room / units.len().max(1));
+    let most = MAX.min(*room / units.len().max(1));
     let mut found = alternatives(&units, most + 1);
     if found.len() > 1 {
         *room = room.saturating_sub(found.len() * units.len());
     }
     let too_many = found.len() > most.max(1);
-    if too_many && most < MOST {
+    if too_many && most < MAX {
         return refused(api::note!("note.sh.braces-text"));
     }
-    found.truncate(MOST);
+    found.truncate(MAX);
     let mut words: Vec<Word> = found.into_iter().map(join).collect();
     if let Some(first) = words.first_mut().filter(|_| too_many) {
-        let what = api::note!("note.words", name = "{…}", most = MOST);
+        let what = api::note!("note.words", name = "{…}", most = MAX);
         first.0.push(Part::Remark(api::not_modelled_but(what, api::note!("note.sh.first-only"))));
     }
     words

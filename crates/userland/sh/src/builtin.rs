@@ -60,14 +60,14 @@ pub(crate) const NAMES: &[&str] = &[
 ];
 
 /// Commands that stand before another one (`sudo nohup timeout 5 …`) each take room on the stack.
-const MOST_PREFIXES: u32 = 16;
+const MAX_PREFIXES: u32 = 16;
 
 impl Shell {
     /// Runs a built-in command that needs the shell; `None` for all others.
     pub(crate) fn builtin(&mut self, id: u32, thread: &mut Thread, run: &mut Run) -> Option<Flow> {
         run.prefixes += 1;
-        if run.prefixes > MOST_PREFIXES {
-            let why = api::not_modelled(crate::parse::deeper_than(MOST_PREFIXES));
+        if run.prefixes > MAX_PREFIXES {
+            let why = api::not_modelled(crate::parse::deeper_than(MAX_PREFIXES));
             run.complain(why.behind(&thread.env.prefix()));
             return Some(Flow::Exit(2));
         }

@@ -122,7 +122,7 @@ const fn operands(op: &ParamOp) -> [Option<&Word>; 2] {
 }
 
 /// The bytes that the words of one command may come to.
-const MOST_MADE: usize = 8 << 20;
+const MAX_MADE: usize = 8 << 20;
 
 /// Expands words in an environment; errors are bash's texts without `bash: `.
 pub(crate) struct Expander<'a> {
@@ -207,7 +207,7 @@ impl Expander<'_> {
 
     fn count(&mut self, bytes: usize) -> Expanded<()> {
         self.made += bytes;
-        if self.made > MOST_MADE { Err(no_memory(self.made).into()) } else { Ok(()) }
+        if self.made > MAX_MADE { Err(no_memory(self.made).into()) } else { Ok(()) }
     }
 
     fn number(&mut self, word: &Word) -> Expanded<i64> {

@@ -96,7 +96,7 @@ struct Parser {
 }
 
 /// Constructs inside each other. Whatever walks, copies, saves or drops the tree goes as deep.
-const MOST_DEPTH: u32 = 64;
+const MAX_DEPTH: u32 = 64;
 
 /// What brace expansion may make of one text, in characters.
 const BRACES_ROOM: usize = 1 << 20;
@@ -285,8 +285,8 @@ impl Parser {
     /// One construct inside another; nobody means so many, and each takes room on the stack.
     fn deeper(&mut self) -> Parsed<()> {
         self.depth += 1;
-        if self.depth > MOST_DEPTH {
-            return Err(ParseError::NotModelled(deeper_than(MOST_DEPTH).into()));
+        if self.depth > MAX_DEPTH {
+            return Err(ParseError::NotModelled(deeper_than(MAX_DEPTH).into()));
         }
         Ok(())
     }

@@ -29,7 +29,7 @@ const SCREEN_US: u64 = 160_000;
 /// How much of a program's output is remembered.
 const REMEMBERED: usize = 256 * 1024;
 /// Most notes about one command.
-const MOST_NOTES: usize = 64;
+const MAX_NOTES: usize = 64;
 
 impl Run {
     /// Queues output, and remembers its beginning.
@@ -55,7 +55,7 @@ impl Run {
     /// Queues notes, each once.
     fn note(&mut self, notes: impl IntoIterator<Item = api::Note>) {
         for note in notes {
-            if self.notes.0.len() < MOST_NOTES && !self.notes.0.contains(&note) {
+            if self.notes.0.len() < MAX_NOTES && !self.notes.0.contains(&note) {
                 self.notes.0.push(note);
             }
         }

@@ -1,4 +1,4 @@
-//! An error leads to its page, and the page to its cure and to a lesson.
+//! An error leads to its page, and the page to its fix and to a lesson.
 
 use super::{go_on, open, run};
 use anyhow::{Result, ensure};
@@ -17,7 +17,7 @@ fn strand_a_task(journey: &Journey) -> Result<()> {
 }
 
 #[test]
-fn an_error_links_to_its_page_but_not_in_a_night() -> Result<()> {
+fn an_error_links_to_its_page_but_not_in_a_incident() -> Result<()> {
     let journey = Journey::start()?;
     journey.viewport(1366, 768)?;
     open(&journey, "?licao=visita-guiada")?;
@@ -32,7 +32,7 @@ fn an_error_links_to_its_page_but_not_in_a_night() -> Result<()> {
 }
 
 #[test]
-fn a_pasted_error_is_found_seen_and_cured() -> Result<()> {
+fn a_pasted_error_is_found_seen_and_fixed() -> Result<()> {
     let journey = Journey::start()?;
     journey.viewport(1366, 768)?;
     open(&journey, "")?;

@@ -12,7 +12,7 @@ use std::path::{Path, PathBuf};
 use std::time::Duration;
 use std::{env, fs, process, thread};
 use test_support::sweep::Sweep;
-use xtask::page::{named, part_number};
+use xtask::page::{chunk_number, named};
 
 pub(crate) const READY: &str = "[data-keeping=ready]";
 const NEWER: &str = "html[data-newer-build]";
@@ -131,7 +131,7 @@ fn make_newer(page: &Path) -> Result<()> {
     let mut document = fs::read_to_string(page.join("index.html"))?;
     for entry in fs::read_dir(page)? {
         let name = entry?.file_name().to_string_lossy().into_owned();
-        if let (Some(0 | 3), Some(fingerprint)) = (part_number(&name), named(&name)) {
+        if let (Some(0 | 3), Some(fingerprint)) = (chunk_number(&name), named(&name)) {
             let other = name.replace(fingerprint, "00000000000000aa");
             fs::rename(page.join(&name), page.join(&other))?;
             document = document.replace(&name, &other);
@@ -189,7 +189,7 @@ fn an_update_outlasts_a_gap_at_any_request() -> Result<()> {
 }
 
 #[test]
-fn each_lesson_and_night_answers_offline_as_soon_as_the_course_is_ready() -> Result<()> {
+fn each_lesson_and_incident_answers_offline_as_soon_as_the_course_is_ready() -> Result<()> {
     let journey = Journey::start()?;
     open(&journey, "")?;
     journey.see(READY)?;

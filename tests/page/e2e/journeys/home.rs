@@ -43,7 +43,7 @@ fn the_home_names_the_hours_lesson_and_has_no_filler() -> Result<()> {
     journey.wait_for_text("[data-pane=lesson] h1", "em uma hora")
 }
 
-/// An error's page is the shortest lesson, and its cure is one command.
+/// An error's page is the shortest lesson, and its fix is one command.
 fn finish_short_lesson(journey: &Journey) -> Result<()> {
     journey.see("[data-step-state=current]")?;
     crate::run(journey, "docker swarm init --advertise-addr eth0", "Swarm initialized")?;
@@ -163,14 +163,14 @@ fn the_last_lesson_leads_to_the_certificate() -> Result<()> {
     let barriers = journey.barriers()?;
     ensure!(barriers.is_empty(), "{barriers:?}");
 
-    // A teacher who counts the proof comes to the same code.
+    // A teacher who counts the validation comes to the same code.
     let code = journey.text(".certificate h3")?;
     journey.keep_downloads()?;
     journey.click("[data-proof]")?;
-    let proof = offered(&journey)?;
+    let validation = offered(&journey)?;
     open(&journey, "?cluster=1 machine")?;
     journey.teachers_tool("class")?;
-    journey.drop_file("ana.json", proof.as_bytes())?;
+    journey.drop_file("ana.json", validation.as_bytes())?;
     journey.see("[data-class=certificates]")?;
     journey.keep_downloads()?;
     journey.click("[data-class=certificates]")?;
@@ -187,16 +187,16 @@ fn a_former_address_opens_the_lessons_successor() -> Result<()> {
 }
 
 #[test]
-fn a_night_on_call_explains_its_cause_at_the_end_and_leads_to_another() -> Result<()> {
-    const NIGHT: &str = "document.querySelector('[data-pane=lesson]')?.dataset.lesson";
+fn a_incident_on_call_explains_its_cause_at_the_end_and_leads_to_another() -> Result<()> {
+    const INCIDENT: &str = "document.querySelector('[data-pane=lesson]')?.dataset.lesson";
     let journey = Journey::start()?;
     journey.viewport(1366, 768)?;
     open(&journey, "")?;
     journey.click("[data-lesson-menu]")?;
     journey.see("[data-draw-night]")?;
     journey.pick("[data-draw-night]")?;
-    journey.wait_until(&format!("{NIGHT}?.startsWith('plantao-')"))?;
-    let first = journey.script(&format!("return {NIGHT}"), &json!([]))?;
+    journey.wait_until(&format!("{INCIDENT}?.startsWith('plantao-')"))?;
+    let first = journey.script(&format!("return {INCIDENT}"), &json!([]))?;
     journey.see("[data-terminal-input]")?;
     ensure!(!journey.text(".lesson")?.contains("O que aconteceu"), "{first} tells its cause");
     crate::more(&journey, "clock")?;
@@ -209,6 +209,6 @@ fn a_night_on_call_explains_its_cause_at_the_end_and_leads_to_another() -> Resul
     journey.see("#address")?;
     ensure!(!journey.has("[data-next-lesson]")?, "a night leads to a lesson");
     journey.pick("[data-draw-night]")?;
-    journey.wait_until(&format!("{NIGHT}?.startsWith('plantao-') && {NIGHT} !== {first}"))?;
+    journey.wait_until(&format!("{INCIDENT}?.startsWith('plantao-') && {INCIDENT} !== {first}"))?;
     journey.see("[data-step-state=current]")
 }

@@ -36,7 +36,7 @@ fn every_page_is_reached_from_the_index_and_no_link_is_broken() -> Result<()> {
             }
         }
     }
-    let lessons: usize = course::listed().iter().map(|it| it.tongues.len()).sum();
+    let lessons: usize = course::listed().iter().map(|it| it.languages.len()).sum();
     ensure!(reached.iter().filter(|it| !it.starts_with("index.")).count() == lessons);
     ensure!(named(&read(SITEMAP)?) == reached, "the sitemap lists other pages");
     for copy in ["sw.js", "site.json", "enxame.html"] {

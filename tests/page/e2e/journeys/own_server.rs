@@ -50,7 +50,7 @@ fn a_finding_of_a_rehearsal_opens_its_replay_and_leads_back() -> Result<()> {
 }
 
 #[test]
-fn a_rehearsal_is_stopped_and_resumed_and_a_button_applies_its_cure() -> Result<()> {
+fn a_rehearsal_is_stopped_and_resumed_and_a_button_applies_its_fix() -> Result<()> {
     let journey = with_file(&naive()?)?;
     // So small a rehearsal may be over before the driver's next order arrives.
     let stop_at_once = "new MutationObserver((_, watch) => {

@@ -48,7 +48,7 @@ fn has_fields(journey: &Journey, texts: &[&str]) -> Result<()> {
     Ok(())
 }
 
-fn prove(journey: &Journey) -> Result<()> {
+fn validate(journey: &Journey) -> Result<()> {
     press(journey, "prove")?;
     journey.see("[data-record=try]")?;
     let said = journey.text(".recorder [role=status]")?;
@@ -83,7 +83,7 @@ fn a_workers_error_is_recorded() -> Result<()> {
     run_on(&journey, "worker1", "docker node ls", "not a swarm manager")?;
     end_step(&journey, "deu erro em um trabalhador", "Liste os nós em um trabalhador.")?;
     has_fields(&journey, &["Só o gerente", "", "", "Liste os nós em um trabalhador."])?;
-    prove(&journey)?;
+    validate(&journey)?;
     let barriers = journey.barriers()?;
     ensure!(barriers.is_empty(), "{barriers:#?}");
 
@@ -105,7 +105,7 @@ fn a_workers_error_is_recorded() -> Result<()> {
     journey.wait_for_text(".take + .take :checked + span", "O worker1 é gerente")?;
     has_fields(&journey, &["Só o gerente", "", "Erre", "Liste os nós em um trabalhador.", "", ""])?;
     journey.type_into(".take + .take .words:last-child textarea", "Promova o worker1.")?;
-    prove(&journey)?;
+    validate(&journey)?;
     journey.keep_downloads()?;
     press(&journey, "hand-out")?;
     journey.press("[data-hand-out=file]")?;
@@ -121,7 +121,7 @@ fn a_converged_service_is_recorded() -> Result<()> {
     run(&journey, CREATE, "converged")?;
     end_step(&journey, "tem 5 réplicas em execução", "Crie `site` com cinco réplicas de `nginx`.")?;
     journey.screenshot("recorder-step", 1366, 650)?;
-    prove(&journey)?;
+    validate(&journey)?;
 
     try_as_student(&journey)?;
     run_on(&journey, "manager2", "docker service create --name site nginx:latest", "converged")?;
@@ -141,7 +141,7 @@ fn an_election_is_recorded() -> Result<()> {
     press(&journey, "start")?;
     enter_on(&journey, "manager2", "desligar manager1")?;
     end_step(&journey, "Outro gerente é o líder", "Tire o líder do ar.")?;
-    prove(&journey)?;
+    validate(&journey)?;
     journey.screenshot("recorder-proven", 1920, 1080)?;
 
     try_as_student(&journey)?;
@@ -159,7 +159,7 @@ fn a_drain_is_recorded() -> Result<()> {
     run(&journey, "docker node update --availability drain worker1", "worker1")?;
     end_step(&journey, "O worker1 está em drain", "Esvazie o worker1 sem parar o `site`.")?;
     journey.wait_for_text(".take :checked + span", "5 réplicas em execução fora do worker1")?;
-    prove(&journey)?;
+    validate(&journey)?;
     journey.viewport(390, 844)?;
     journey.click("[data-open-tab=lesson]")?;
     in_view(&journey, "[data-record=try]")?;

@@ -1,17 +1,17 @@
 //! The address and the title follow what the page shows, and the page follows links, Back and
 //! Forward.
 //!
-//! So a link is an ordinary anchor with the address of a `Place`, and no feature touches the
+//! So a link is an ordinary anchor with the address of a `Destination`, and no feature touches the
 //! history. A page in a frame replaces its address instead of adding one.
 
 use crate::platform::dom::{self, Part};
 use crate::platform::{frame, location, offline};
-use crate::shared::{Notice, Place};
+use crate::shared::{Destination, Notice};
 use crate::state::Action;
 use gloo::events::EventListener;
 use gloo::utils::{document, window};
 use lesson::work::{LESSON_LINK, LINK};
-use locale::Tongue;
+use locale::Language;
 use wasm_bindgen::{JsCast, JsValue};
 use web_sys::{Element, MouseEvent};
 use yew::Callback;
@@ -19,9 +19,9 @@ use yew::Callback;
 /// The page's part in the browser's history.
 pub(super) struct History {
     /// The place that the address was made for.
-    named: Option<Place>,
+    named: Option<Destination>,
     /// The language that it was made in, since a lesson has a page in each.
-    tongue: Tongue,
+    language: Language,
     /// That place may still turn out to be another one, which then takes its entry.
     is_unsettled: bool,
     /// This build cannot open the page's link, so the place that opens instead leaves the address.
@@ -40,7 +40,7 @@ impl History {
         let moves = EventListener::new(&window(), "popstate", move |_| {
             let address = location::whole();
             // `web/boot.js` loads the page anew for a link that was put behind the address.
-            let Some(place) = Place::of(&address).filter(|_| !address.contains('#')) else {
+            let Some(place) = Destination::of(&address).filter(|_| !address.contains('#')) else {
                 return;
             };
             let left_at = window().history().and_then(|it| it.state()).ok();
@@ -51,7 +51,7 @@ impl History {
         });
         Self {
             named: None,
-            tongue: Tongue::reader(),
+            language: Language::reader(),
             is_unsettled: true,
             keeps_link,
             title: None,
@@ -61,9 +61,9 @@ impl History {
 
     /// Lets the address name a place, which `is_coming` or is there. A lab in a course's frame
     /// keeps the address that the course gave it.
-    pub(super) fn name(&mut self, place: Place, is_coming: bool) {
+    pub(super) fn name(&mut self, place: Destination, is_coming: bool) {
         let was_unsettled = std::mem::replace(&mut self.is_unsettled, is_coming);
-        let had_tongue = std::mem::replace(&mut self.tongue, Tongue::reader());
+        let had_language = std::mem::replace(&mut self.language, Language::reader());
         if std::mem::take(&mut self.keeps_link) {
             self.named = Some(place);
             return;
@@ -71,12 +71,12 @@ impl History {
         let is_same = self.named.as_ref() == Some(&place);
         // What a link brings is kept only once its lab has opened. Until then a reload needs it.
         let needs_link = is_coming && location::asked(&[LINK, LESSON_LINK]).is_some();
-        if is_same && had_tongue == self.tongue || frame::is_held() || needs_link {
+        if is_same && had_language == self.language || frame::is_held() || needs_link {
             return;
         }
         let (now, address) = (location::whole(), place.address());
         // After Back or Forward the address has moved first.
-        if is_same || was_unsettled || Place::of(&now) != self.named {
+        if is_same || was_unsettled || Destination::of(&now) != self.named {
             location::replace(&address, &JsValue::NULL);
         } else {
             let screen = document().query_selector(".screen").ok().flatten();
@@ -99,9 +99,9 @@ const fn may_need_newer_build(action: &Action) -> bool {
 
 /// The place that a click leads to inside the page. A click that asks for another tab, and a link
 /// to elsewhere, are left to the browser.
-pub(super) fn followed(click: &MouseEvent) -> Option<Place> {
+pub(super) fn followed(click: &MouseEvent) -> Option<Destination> {
     let is_plain = !(click.ctrl_key() || click.meta_key() || click.shift_key() || click.alt_key());
     let target: Element = click.target()?.dyn_into().ok()?;
     let link = target.closest("a:not([target])").ok()?.filter(|_| is_plain)?;
-    Place::of(&link.get_attribute("href")?).inspect(|_| click.prevent_default())
+    Destination::of(&link.get_attribute("href")?).inspect(|_| click.prevent_default())
 }

@@ -16,7 +16,7 @@ use crate::effect::Effects;
 use crate::files::drop;
 use crate::platform::dom::{self, Part};
 use crate::platform::{focus, frame, viewport};
-use crate::shared::{Effect, Intent, Place, Screen, Tab};
+use crate::shared::{Destination, Effect, Intent, Screen, Tab};
 use crate::state::layout::Bars;
 use crate::state::{Action, Panes, State, TYPE_ANYWHERE, reduce};
 use crate::teaching::building::Building;
@@ -28,7 +28,7 @@ use clock::Clock;
 use gloo::events::EventListener;
 use history::History;
 use lesson::work::Student;
-use locale::{Tongue, text};
+use locale::{Language, text};
 use std::collections::VecDeque;
 use support::Rc;
 use voice::Voice;
@@ -211,7 +211,7 @@ impl Component for App {
 
     fn view(&self, _ctx: &Context<Self>) -> Html {
         let (state, shared) = (&self.state, &self.state.shared);
-        let tongue = shared.language;
+        let language = shared.language;
         let seconds = shared.frame.now.0 / 1_000_000;
         let layout = state.window.layout(shared);
         html! {
@@ -231,10 +231,10 @@ impl Component for App {
                 if shared.screen == Screen::Lab {
                     <button type="button" class="skip"
                         onclick={send(&self.dispatch, Action::Tab(Tab::Terminal))}>
-                        { text!(tongue => "page.skip") }</button>
+                        { text!(language => "page.skip") }</button>
                 }
                 { self.bar(seconds) }
-                <Notices {tongue} notices={shared.notices.clone()} dropping={state.dropping}
+                <Notices {language} notices={shared.notices.clone()} dropping={state.dropping}
                     student={self.student_to_show().filter(|_| !shared.projector)}
                     past={shared.frame.has_travelled().then_some(shared.frame.now)}
                     stands={state.absence.stands() && shared.screen == Screen::Lab}
@@ -248,8 +248,8 @@ impl Component for App {
 }
 
 /// Speaks the language that was chosen last, which `web/boot.js` has fetched.
-fn language() -> Tongue {
-    let language = Tongue::of(&dom::root("lang").unwrap_or_default());
+fn language() -> Language {
+    let language = Language::of(&dom::root("lang").unwrap_or_default());
     language.choose();
     language
 }
@@ -331,16 +331,16 @@ impl App {
         changed
     }
 
-    fn place(&self) -> Place {
+    fn place(&self) -> Destination {
         match self.state.shared.screen {
-            Screen::Lab => Place::Lab(self.effects.slot()),
-            Screen::Gate => Place::Lab(self.state.learning.gate.slot.clone()),
+            Screen::Lab => Destination::Lab(self.effects.slot()),
+            Screen::Gate => Destination::Lab(self.state.learning.gate.slot.clone()),
             screen @ (Screen::Home
             | Screen::Teachers
             | Screen::Class
             | Screen::Certificate
             | Screen::Rehearsal
-            | Screen::Builder) => Place::Screen(screen),
+            | Screen::Builder) => Destination::Screen(screen),
         }
     }
 
@@ -360,7 +360,7 @@ impl App {
     fn escape(&self) -> Option<Callback<KeyboardEvent>> {
         let is_home = self.state.shared.screen == Screen::Home;
         let has_menu = self.state.shared.menu.is_some();
-        let leaves = is_home.then(|| Action::Go(Place::Lab(self.effects.slot())));
+        let leaves = is_home.then(|| Action::Go(Destination::Lab(self.effects.slot())));
         let action = self.state.shared.menu.map(|_| Action::Page(Intent::Menu(None))).or(leaves)?;
         let dispatch = self.dispatch.clone();
         Some(Callback::from(move |event: KeyboardEvent| {

@@ -12,7 +12,7 @@ use crate::lessons;
 use crate::map::Map;
 use crate::platform::{deferred, frame};
 use crate::rehearsing::rehearsal;
-use crate::shared::{Mode, Place, Screen, Tab};
+use crate::shared::{Destination, Mode, Screen, Tab};
 use crate::state::State;
 use crate::teaching::hand_out::HandOutDialog;
 use crate::teaching::writer::writer_pane;
@@ -28,23 +28,27 @@ use yew::prelude::*;
 impl App {
     pub(super) fn screen(&self, seconds: u64) -> Html {
         let (State { shared, learning, teaching, .. }, to) = (&self.state, &self.to);
-        let tongue = shared.language;
+        let language = shared.language;
         match shared.screen {
             Screen::Lab => self.panes(seconds),
             Screen::Home => html! {
-                <Home {tongue} file={self.file()} title={self.title()} dispatch={&to.page}
-                    solved_nights={learning.on_call.solved()} progress={learning.progress.clone()}
+                <Home {language} file={self.file()} title={self.title()} dispatch={&to.page}
+                    solved_incidents={learning.on_call.solved()} progress={learning.progress.clone()}
                     kept={self.state.home.clone()} student={shared.student.clone()}
-                    lab={Place::Lab(self.effects.slot())}
+                    lab={Destination::Lab(self.effects.slot())}
                     is_used={self.effects.has_work()} is_unfolded={learning.is_course_unfolded} />
             },
-            Screen::Teachers => deferred::run(|| teachers(tongue, &to.teaching)),
+            Screen::Teachers => deferred::run(|| teachers(language, &to.teaching)),
             Screen::Rehearsal => {
-                deferred::run(|| rehearsal(tongue, &self.state.rehearsing, &to.rehearsing))
+                deferred::run(|| rehearsal(language, &self.state.rehearsing, &to.rehearsing))
             }
-            Screen::Builder => deferred::run(|| builder(tongue, &teaching.building, &to.teaching)),
-            Screen::Gate => gate(tongue, &learning.gate, &shared.student, &to.learning),
-            Screen::Class => deferred::run(|| class_pane(tongue, &teaching.counted, &to.teaching)),
+            Screen::Builder => {
+                deferred::run(|| builder(language, &teaching.building, &to.teaching))
+            }
+            Screen::Gate => gate(language, &learning.gate, &shared.student, &to.learning),
+            Screen::Class => {
+                deferred::run(|| class_pane(language, &teaching.counted, &to.teaching))
+            }
             Screen::Certificate => deferred::run(|| self.certificate()),
         }
     }
@@ -57,23 +61,23 @@ impl App {
     }
 
     pub(super) fn hand_out_dialog(&self) -> Option<Html> {
-        let (tongue, dialog) = (self.state.shared.language, self.state.teaching.dialog.as_ref()?);
+        let (language, dialog) = (self.state.shared.language, self.state.teaching.dialog.as_ref()?);
         let (dialog, dispatch) = (dialog.clone(), &self.to.teaching);
-        Some(deferred::run(|| html! { <HandOutDialog {tongue} {dialog} {dispatch} /> }))
+        Some(deferred::run(|| html! { <HandOutDialog {language} {dialog} {dispatch} /> }))
     }
 
     /// The editor or the browser, where the map's pane has one.
     fn bench(&self) -> Html {
         let State { shared, editing, terminal, .. } = &self.state;
-        let (tongue, frame) = (shared.language, &shared.frame);
+        let (language, frame) = (shared.language, &shared.frame);
         match shared.mode {
             Mode::Files => html! {
-                <FilesPane {tongue} machines={self.prose().machines} editing={editing.clone()}
+                <FilesPane {language} machines={self.prose().machines} editing={editing.clone()}
                     opened={frame.opened.clone()} error={frame.error.clone()}
                     stacks={frame.stacks.clone()} dispatch={&self.to.editing} />
             },
             Mode::Browser => html! {
-                <Browser {tongue} page={frame.page.clone()} machine={terminal.open.clone()}
+                <Browser {language} page={frame.page.clone()} machine={terminal.open.clone()}
                     dispatch={&self.to.page} />
             },
             Mode::Map | Mode::Raft | Mode::Table => html! {},
@@ -98,16 +102,16 @@ impl App {
 
     /// The name of the browser's tab, and of this view in its history.
     pub(super) fn page_title(&self) -> String {
-        let tongue = self.state.shared.language;
+        let language = self.state.shared.language;
         let title = match self.state.shared.screen {
             Screen::Lab if self.state.shared.frame.terminals.is_empty() => "",
             Screen::Lab => return self.title(),
             Screen::Home => &lessons::course().title,
-            Screen::Teachers => text!(tongue => "page.teachers"),
-            Screen::Class => text!(tongue => "files.grade"),
-            Screen::Certificate => text!(tongue => "page.certificate.mine"),
-            Screen::Rehearsal => text!(tongue => "page.rehearsal"),
-            Screen::Builder => text!(tongue => "page.build"),
+            Screen::Teachers => text!(language => "page.teachers"),
+            Screen::Class => text!(language => "files.grade"),
+            Screen::Certificate => text!(language => "page.certificate.mine"),
+            Screen::Rehearsal => text!(language => "page.rehearsal"),
+            Screen::Builder => text!(language => "page.build"),
             Screen::Gate => &self.state.learning.gate.title,
         };
         title.to_owned()
@@ -116,9 +120,9 @@ impl App {
     /// The lab: lesson, map, terminals and timeline.
     fn panes(&self, seconds: u64) -> Html {
         let (State { shared, map, terminal, .. }, to) = (&self.state, &self.to);
-        let (tongue, frame, menu) = (shared.language, &shared.frame, shared.menu);
+        let (language, frame, menu) = (shared.language, &shared.frame, shared.menu);
         let map_props = map.props(shared, to.map.clone());
-        let wait = frame.lesson.as_ref().map(|it| countdown(tongue, it, seconds, &to.learning));
+        let wait = frame.lesson.as_ref().map(|it| countdown(language, it, seconds, &to.learning));
         html! {
             // A role that moved with the open pane would make the browser build that pane anew for
             // a screen reader, which then misses the focus.
@@ -137,20 +141,20 @@ impl App {
                 // An absent row keeps its place, or Yew would rebuild the lesson with its focus.
                 { self.glance().unwrap_or_default() }
                 <Map bench={self.bench()} speed={self.state.time.speed} ..map_props />
-                <Terminals {tongue} picture={shared.picture.clone()} release={frame.view.release}
+                <Terminals {language} picture={shared.picture.clone()} release={frame.view.release}
                     terminals={frame.terminals.clone()} meanings={frame.meanings.clone()}
                     open={terminal.open.clone()} beside={terminal.shown_beside(shared)}
                     signs={map.signs.clone()} {menu} tools={shared.tools.clone()}
-                    way={map.below_command(tongue, &to.map)}
+                    way={map.below_command(language, &to.map)}
                     countdown={wait.unwrap_or_default()} undone={frame.undone.clone()}
                     can_split={terminal.can_split(shared)} error={frame.error.clone()}
                     sought={self.sought()} here={shared.tab == Tab::Terminal}
                     dispatch={&to.terminal} />
-                <Timeline {tongue} marks={frame.marks.clone()} now={frame.shown_now()}
+                <Timeline {language} marks={frame.marks.clone()} now={frame.shown_now()}
                     end={frame.shown_end()} past={frame.past} others={frame.others.clone()}
                     is_asked_for={self.state.time.is_asked_for()} save={self.state.save} {menu}
                     dispatch={&to.time} />
-                { splits(tongue, self.state.panes, &self.dispatch) }
+                { splits(language, self.state.panes, &self.dispatch) }
             </div></main>
         }
     }
@@ -186,7 +190,7 @@ impl App {
     fn prose(&self) -> prose::Context {
         prose::Context {
             held: false,
-            tongue: self.state.shared.language,
+            language: self.state.shared.language,
             machines: self.state.shared.picture.cards.iter().map(|c| c.name.clone()).collect(),
             dispatch: self.to.page.clone(),
         }
@@ -202,14 +206,14 @@ impl App {
     pub(super) fn bar(&self, seconds: u64) -> Html {
         let State { shared, time, simulator, .. } = &self.state;
         html! {
-            <TopBar tongue={shared.language} clock={time.clone()} {seconds}
+            <TopBar language={shared.language} clock={time.clone()} {seconds}
                 time={time.is_shown(shared)} menu={shared.menu} title={self.title()}
                 file={self.file()} screen={shared.screen} projector={shared.projector}
                 undo={shared.frame.undo} redo={shared.frame.redo} simulator={simulator.clone()}
                 wait={shared.frame.wait} stuck={shared.stuck} playing={shared.frame.playing}
                 held={frame::is_held()} student={shared.student.clone()}
                 shows_student={self.student_to_show().is_some()}
-                tools={shared.tools.clone()} lab={Place::Lab(self.effects.slot())}
+                tools={shared.tools.clone()} lab={Destination::Lab(self.effects.slot())}
                 types_anywhere={self.state.types_anywhere}
                 shareable={self.state.shareable()} dispatch={&self.dispatch} />
         }

@@ -17,7 +17,7 @@ use yew::prelude::*;
 impl App {
     pub(super) fn tabs(&self) -> Html {
         let shared = &self.state.shared;
-        let tongue = shared.language;
+        let language = shared.language;
         // Only a free lab lists its diagnoses in that pane.
         let problems = if shared.frame.lesson.is_none() { shared.frame.diagnoses.len() } else { 0 };
         let tab = |tab: Tab, icon_name: &'static str, label: &'static str| {
@@ -33,23 +33,23 @@ impl App {
             }
         };
         html! {
-            <nav class="tabs panes" aria-label={text!(tongue => "page.panes")}><div role="tablist"
-                aria-label={text!(tongue => "page.panes")}>
-                { tab(Tab::Lesson, "book", text!(tongue => "page.lesson")) }
+            <nav class="tabs panes" aria-label={text!(language => "page.panes")}><div role="tablist"
+                aria-label={text!(language => "page.panes")}>
+                { tab(Tab::Lesson, "book", text!(language => "page.lesson")) }
                 // The editor stands without the row of views, which would lead back to the map.
                 if shared.mode == Mode::Files {
                     <button type="button" role="tab" class="tab" aria-selected="false"
                         onclick={send(&self.to.page, Intent::Tool(Tool::View(Mode::Map)))}>
-                        { icon("map", 14) }{ text!(tongue => "page.map") }</button>
+                        { icon("map", 14) }{ text!(language => "page.map") }</button>
                 }
                 { match shared.mode {
-                    Mode::Files => tab(Tab::Map, "file", text!(tongue => "page.files")),
-                    Mode::Browser => tab(Tab::Map, "web", text!(tongue => "page.browser")),
+                    Mode::Files => tab(Tab::Map, "file", text!(language => "page.files")),
+                    Mode::Browser => tab(Tab::Map, "web", text!(language => "page.browser")),
                     Mode::Map | Mode::Raft | Mode::Table => {
-                        tab(Tab::Map, "map", text!(tongue => "page.map"))
+                        tab(Tab::Map, "map", text!(language => "page.map"))
                     }
                 } }
-                { tab(Tab::Terminal, "enter", text!(tongue => "page.terminal")) }
+                { tab(Tab::Terminal, "enter", text!(language => "page.terminal")) }
             </div></nav>
         }
     }

@@ -34,7 +34,7 @@ pub(crate) fn Welcome() -> Html {
     if *stage == Stage::Answered {
         return html! { <App /> };
     }
-    let (tongue, setter) = (language(), stage.setter());
+    let (language, setter) = (language(), stage.setter());
     let dispatch = Callback::from(move |answer| {
         setter.set(if take_seat(answer) { Stage::Answered } else { Stage::Refused });
     });
@@ -46,21 +46,21 @@ pub(crate) fn Welcome() -> Html {
     };
     let (occupied, mut buttons) = (Seat::occupied(), Vec::new());
     for (seat, student) in &occupied {
-        buttons.push(button("return", i_am(tongue, student), Answer::Returning(*seat)));
+        buttons.push(button("return", i_am(language, student), Answer::Returning(*seat)));
     }
     if let [(seat, student)] = occupied.as_slice() {
-        let label = say!(tongue => "page.student.owner", name = student.name);
+        let label = say!(language => "page.student.owner", name = student.name);
         buttons.push(button("owner", label, Answer::Owner(*seat)));
     }
-    buttons.push(button("new", say!(tongue => "page.student.new"), Answer::Newcomer));
+    buttons.push(button("new", say!(language => "page.student.new"), Answer::Newcomer));
     html! {
         <main class="screen who-is-there"><div class="column">
             <h1 class="vh">{ "Enxame" }</h1>
-            <h2>{ text!(tongue => "page.student.who") }</h2>
-            <p class="lead">{ text!(tongue => "page.student.who.about") }</p>
+            <h2>{ text!(language => "page.student.who") }</h2>
+            <p class="lead">{ text!(language => "page.student.who.about") }</p>
             <div class="acts">{ for buttons }</div>
             if *stage == Stage::Refused {
-                <p role="alert" class="c-err">{ text!(tongue => "page.student.no-room") }</p>
+                <p role="alert" class="c-err">{ text!(language => "page.student.no-room") }</p>
             }
         </div></main>
     }

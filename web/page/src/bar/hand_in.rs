@@ -3,19 +3,19 @@
 use super::notices::Props;
 use crate::lessons;
 use crate::platform::web_view;
-use crate::shared::{Custody, HandIn};
+use crate::shared::{HandIn, WorkCommand};
 use crate::state::Action;
 use crate::storage::rule::Summary;
 use crate::widgets::send;
-use locale::{Tongue, say, text};
+use locale::{Language, say, text};
 use yew::prelude::*;
 
 pub(super) fn notice(props: &Props, hand_in: &HandIn) -> Html {
-    let tongue = props.tongue;
+    let language = props.language;
     let HandIn { file, contents, .. } = hand_in;
     let sentence = match file {
-        Some(file) => say!(tongue => "page.hand-in.holds", file),
-        None => say!(tongue => "page.hand-in.nothing"),
+        Some(file) => say!(language => "page.hand-in.holds", file),
+        None => say!(language => "page.hand-in.nothing"),
     };
     let left_out = contents.left_out.iter().map(|work| left_out(props, hand_in, work));
     html! {
@@ -26,21 +26,21 @@ pub(super) fn notice(props: &Props, hand_in: &HandIn) -> Html {
                 if file.is_some() {
                     <ul data-included="">
                         { for contents.lessons.iter().map(|work| html! {
-                            <li>{ described(tongue, work) }</li> }) }
+                            <li>{ described(language, work) }</li> }) }
                         if contents.lessons.is_empty() {
-                            <li><b>{ text!(tongue => "page.hand-in.no-lesson") }</b></li>
+                            <li><b>{ text!(language => "page.hand-in.no-lesson") }</b></li>
                         }
                         if let count @ 1.. = contents.free_labs {
-                            <li>{ say!(tongue => "page.hand-in.free-labs", count) }</li>
+                            <li>{ say!(language => "page.hand-in.free-labs", count) }</li>
                         }
                     </ul>
                 }
                 if !contents.left_out.is_empty() {
-                    <p><b>{ text!(tongue => "page.hand-in.left-out") }</b></p>
+                    <p><b>{ text!(language => "page.hand-in.left-out") }</b></p>
                     <ul data-left-out="">{ for left_out }</ul>
                 }
                 if file.is_some() && web_view::is_open() {
-                    <p><b>{ text!(tongue => "page.hand-in.web-view") }</b></p>
+                    <p><b>{ text!(language => "page.hand-in.web-view") }</b></p>
                 }
             </div>
         </>
@@ -48,27 +48,27 @@ pub(super) fn notice(props: &Props, hand_in: &HandIn) -> Html {
 }
 
 /// A lesson's title and its steps. The oldest works do not tell them.
-pub(super) fn described(tongue: Tongue, work: &Summary) -> String {
+pub(super) fn described(language: Language, work: &Summary) -> String {
     let Summary { title, passed, steps, .. } = work;
     if *steps == 0 {
-        return lessons::title(tongue, &work.slot).to_owned();
+        return lessons::title(language, &work.slot).to_owned();
     }
-    say!(tongue => "page.hand-in.lesson", title, passed, steps)
+    say!(language => "page.hand-in.lesson", title, passed, steps)
 }
 
 fn left_out(props: &Props, hand_in: &HandIn, work: &Summary) -> Html {
-    let tongue = props.tongue;
+    let language = props.language;
     let (reason, label) = match work.note.standing.is_own() {
         true => (text!("page.hand-in.other-attempt"), text!("page.works.choose")),
         false => (text!("page.hand-in.foreign"), text!("page.hand-in.include")),
     };
-    let include = Custody::Include(work.clone().into(), hand_in.student.clone());
+    let include = WorkCommand::Include(work.clone().into(), hand_in.student.clone());
     html! {
-        <li><span>{ format!("{} ({})", described(tongue, work), reason.of(tongue)) }</span>{ " " }
+        <li><span>{ format!("{} ({})", described(language, work), reason.of(language)) }</span>{ " " }
             if work.can_be_handed_in() {
                 <button type="button" class="btn s p" data-reply="include"
                     onclick={send(&props.dispatch, Action::custody(include))}>
-                    { label.of(tongue) }</button>
+                    { label.of(language) }</button>
             }
         </li>
     }

@@ -2,37 +2,38 @@
 
 use super::hand_in::described;
 use crate::home::date;
-use crate::shared::{Custody, Handover, Newcomer};
+use crate::shared::{Handover, Newcomer, WorkCommand};
 use crate::state::Action;
 use crate::storage::signing::Unsigned;
 use crate::widgets::send;
 use crate::widgets::student::name_of;
-use locale::{Text, Tongue, say, text};
+use locale::{Language, Text, say, text};
 use web_sys::Element;
 use yew::prelude::*;
 
 #[derive(Properties, PartialEq)]
 pub(super) struct Props {
-    pub(super) tongue: Tongue,
+    pub(super) language: Language,
     pub(super) handover: Handover,
     pub(super) dispatch: Callback<Action>,
 }
 
 /// It is a component, so drawing the notices again does not undo the student's ticks.
 #[component]
-pub(super) fn HandoverQuestion(Props { tongue, handover, dispatch }: &Props) -> Html {
-    let (tongue, Handover { newcomer, unsigned, .. }) = (*tongue, handover);
-    let button = |name: &'static str, label: Text, order: Custody| {
+pub(super) fn HandoverQuestion(Props { language, handover, dispatch }: &Props) -> Html {
+    let (language, Handover { newcomer, unsigned, .. }) = (*language, handover);
+    let button = |name: &'static str, label: Text, order: WorkCommand| {
         html! {
             <button type="button" class="btn s" data-reply={name}
-                onclick={send(dispatch, Action::custody(order))}>{ label.of(tongue) }</button>
+                onclick={send(dispatch, Action::custody(order))}>{ label.of(language) }</button>
         }
     };
-    let Wording { sentence, other, same } = Wording::of(tongue, handover);
+    let Wording { sentence, other, same } = Wording::of(language, handover);
     let other = if unsigned.is_empty() { other } else { text!("page.student.take-none") };
-    let mut buttons = vec![button("become", other, Custody::Become(newcomer.clone(), Vec::new()))];
+    let mut buttons =
+        vec![button("become", other, WorkCommand::Become(newcomer.clone(), Vec::new()))];
     if let Newcomer::Named(student, then) = newcomer {
-        buttons.push(button("rename", same, Custody::Rename(student.clone(), then.clone())));
+        buttons.push(button("rename", same, WorkCommand::Rename(student.clone(), then.clone())));
     }
     let seeds = Vec::from_iter(unsigned.iter().map(|work| work.entry.summary.head.seed));
     let newcomer = newcomer.clone();
@@ -43,18 +44,18 @@ pub(super) fn HandoverQuestion(Props { tongue, handover, dispatch }: &Props) -> 
         ticked.retain(|seed| {
             matches!(form.query_selector(&format!("[value='{seed}']:checked")), Ok(Some(_)))
         });
-        Action::custody(Custody::Become(newcomer.clone(), ticked))
+        Action::custody(WorkCommand::Become(newcomer.clone(), ticked))
     });
     html! {
         <form class="say-what handover" {onsubmit}>
             <span tabindex="-1">{ sentence }</span>
             if !unsigned.is_empty() {
                 <fieldset class="hand-in">
-                    <legend>{ text!(tongue => "page.student.which") }</legend>
-                    { for unsigned.iter().map(|work| choice(tongue, work)) }
+                    <legend>{ text!(language => "page.student.which") }</legend>
+                    { for unsigned.iter().map(|work| choice(language, work)) }
                 </fieldset>
                 <button type="submit" class="btn s" data-reply="take">
-                    { text!(tongue => "page.student.take") }</button>
+                    { text!(language => "page.student.take") }</button>
             }
             { for buttons }
         </form>
@@ -62,12 +63,12 @@ pub(super) fn HandoverQuestion(Props { tongue, handover, dispatch }: &Props) -> 
 }
 
 /// Nothing is ticked at first, since the previous student may have left this tab open.
-fn choice(tongue: Tongue, Unsigned { entry, .. }: &Unsigned) -> Html {
+fn choice(language: Language, Unsigned { entry, .. }: &Unsigned) -> Html {
     html! {
         <label class="line">
             <input type="checkbox" value={entry.summary.head.seed.to_string()} />
-            <span>{ described(tongue, &entry.summary) }{ " " }
-                <small class="c-2">{ entry.changed_ms.map(|ms| date(ms, tongue)) }</small></span>
+            <span>{ described(language, &entry.summary) }{ " " }
+                <small class="c-2">{ entry.changed_ms.map(|ms| date(ms, language)) }</small></span>
         </label>
     }
 }
@@ -81,20 +82,20 @@ struct Wording {
 }
 
 impl Wording {
-    fn of(tongue: Tongue, Handover { newcomer, is_known, present, .. }: &Handover) -> Self {
+    fn of(language: Language, Handover { newcomer, is_known, present, .. }: &Handover) -> Self {
         let (mut other, mut same) = (text!("page.student.new"), text!("page.student.corrected"));
         let Newcomer::Named(student, _) = newcomer else {
-            return Self { sentence: say!(tongue => "page.student.before-change"), other, same };
+            return Self { sentence: say!(language => "page.student.before-change"), other, same };
         };
         let (name, present) = (name_of(student), name_of(present));
         let sentence = if !present.is_empty() {
-            say!(tongue => "page.student.other-name", present, name)
+            say!(language => "page.student.other-name", present, name)
         } else if *is_known {
             (other, same) = (text!("page.student.join"), text!("page.student.namesake"));
-            say!(tongue => "page.student.known", name)
+            say!(language => "page.student.known", name)
         } else {
             same = text!("page.student.all-mine");
-            say!(tongue => "page.student.earlier-work", name)
+            say!(language => "page.student.earlier-work", name)
         };
         Self { sentence, other, same }
     }

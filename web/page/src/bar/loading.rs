@@ -1,10 +1,10 @@
 //! What the simulator is busy with: a calm line in the bar, and a strip if it did not come.
 
 use crate::platform::worker::Simulator;
-use crate::shared::Keeping;
+use crate::shared::LabCommand;
 use crate::state::Action;
 use crate::widgets::{coloured, send};
-use locale::{Tongue, say, text};
+use locale::{Language, say, text};
 use wire::Wait;
 use yew::prelude::*;
 
@@ -20,22 +20,22 @@ pub(crate) const fn name(simulator: &Simulator, wait: Wait) -> &'static str {
 
 /// The line in the bar. Only its sentence is spoken, not every percent.
 pub(super) fn line(props: &super::Props) -> Html {
-    let tongue = props.tongue;
+    let language = props.language;
     let (text, percent) = match (&props.simulator, props.wait) {
-        (Simulator::Here, _) if props.stuck => (text!(tongue => "page.stuck"), None),
+        (Simulator::Here, _) if props.stuck => (text!(language => "page.stuck"), None),
         (Simulator::Here, _) if props.playing.is_some() => {
-            (text!(tongue => "page.playing"), props.playing)
+            (text!(language => "page.playing"), props.playing)
         }
         (Simulator::Here | Simulator::Failed(_) | Simulator::Gone, _) => ("", None),
-        (Simulator::Waiting, _) => (text!(tongue => "page.simulator-asked"), None),
+        (Simulator::Waiting, _) => (text!(language => "page.simulator-asked"), None),
         (Simulator::Coming(percent), Wait::Nothing) => {
-            (text!(tongue => "page.simulator-coming"), Some(*percent))
+            (text!(language => "page.simulator-coming"), Some(*percent))
         }
         (Simulator::Coming(percent), Wait::Asked) => {
-            (text!(tongue => "page.simulator-asked"), Some(*percent))
+            (text!(language => "page.simulator-asked"), Some(*percent))
         }
         (Simulator::Coming(percent), Wait::Work) => {
-            (text!(tongue => "page.simulator-work"), Some(*percent))
+            (text!(language => "page.simulator-work"), Some(*percent))
         }
     };
     html! {
@@ -48,30 +48,34 @@ pub(super) fn line(props: &super::Props) -> Html {
             }
             if props.stuck {
                 <button type="button" class="btn s" data-break-off=""
-                    onclick={send(&props.dispatch, Action::labs(Keeping::BreakOff))}>
-                    { text!(tongue => "page.break-off") }</button>
+                    onclick={send(&props.dispatch, Action::labs(LabCommand::BreakOff))}>
+                    { text!(language => "page.break-off") }</button>
             } else if props.playing.is_some() {
                 <button type="button" class="btn s" data-stop-playing=""
                     onclick={send(&props.dispatch, Action::StopHere)}>
-                    { text!(tongue => "page.stop-here") }</button>
+                    { text!(language => "page.stop-here") }</button>
             }
         </div>
     }
 }
 
 /// The strip among the notices, while a part of the simulator does not come.
-pub(super) fn failed(tongue: Tongue, simulator: &Simulator, dispatch: &Callback<Action>) -> Html {
+pub(super) fn failed(
+    language: Language,
+    simulator: &Simulator,
+    dispatch: &Callback<Action>,
+) -> Html {
     let inside = match simulator {
         Simulator::Here | Simulator::Coming(_) | Simulator::Waiting => return html! {},
         Simulator::Failed(reason) => {
-            html! { <span>{ say!(tongue => "page.simulator-failed", reason) }</span> }
+            html! { <span>{ say!(language => "page.simulator-failed", reason) }</span> }
         }
         Simulator::Gone => html! {
             <>
-                <span>{ text!(tongue => "page.simulator-gone") }</span>
+                <span>{ text!(language => "page.simulator-gone") }</span>
                 <button type="button" class="btn s" data-reload=""
                     onclick={send(dispatch, Action::Reload)}>
-                        { text!(tongue => "page.reload") }</button>
+                        { text!(language => "page.reload") }</button>
             </>
         },
     };

@@ -14,18 +14,18 @@ mod student;
 use crate::lessons::{course, own_course};
 use crate::platform::offline;
 use crate::platform::worker::Simulator;
-use crate::shared::{Intent, Menu, Place, Screen, Shareable, Tool, Tools};
+use crate::shared::{Destination, Intent, Menu, Screen, Shareable, Tool, Tools};
 use crate::state::Action;
 use crate::timeline;
 use crate::widgets::{icon, send, yes};
 use lesson::work::Student;
-use locale::{Tongue, say, text};
+use locale::{Language, say, text};
 use wire::Wait;
 use yew::prelude::*;
 
 #[derive(Properties, PartialEq)]
 pub(crate) struct Props {
-    pub(crate) tongue: Tongue,
+    pub(crate) language: Language,
     pub(crate) clock: timeline::State,
     pub(crate) seconds: u64,
     /// Clock and speeds are shown.
@@ -35,7 +35,7 @@ pub(crate) struct Props {
     pub(crate) file: AttrValue,
     pub(crate) screen: Screen,
     /// The lab that is open, also behind another screen.
-    pub(crate) lab: Place,
+    pub(crate) lab: Destination,
     pub(crate) tools: Tools,
     pub(crate) projector: bool,
     pub(crate) types_anywhere: bool,
@@ -56,21 +56,21 @@ pub(crate) struct Props {
 /// The bar.
 #[component]
 pub(crate) fn TopBar(props: &Props) -> Html {
-    let tongue = props.tongue;
+    let language = props.language;
     let lessons = course().lessons().count();
     let course_of = match own_course::get() {
-        Some(_) => say!(tongue => "page.course-of.own", count = lessons),
-        None => say!(tongue => "page.course-of", lessons),
+        Some(_) => say!(language => "page.course-of.own", count = lessons),
+        None => say!(language => "page.course-of", lessons),
     };
     html! {
         <header class="bar">
             <div class="brand"><h1 class="vh">{ "Enxame" }</h1>{ icon("mark", 18) }
                 <span class="wide" aria-hidden="true">{ "Enxame" }</span></div>
             <span class="sep wide" aria-hidden="true"></span>
-            <nav aria-label={text!(tongue => "page.lessons")}>
-                <a class="btn" href={Place::Screen(Screen::Home).address()} data-lesson-menu=""
+            <nav aria-label={text!(language => "page.lessons")}>
+                <a class="btn" href={Destination::Screen(Screen::Home).address()} data-lesson-menu=""
                     aria-current={(props.screen == Screen::Home).then_some("page")}>
-                    { icon("book", 16) }<span>{ text!(tongue => "page.course") }
+                    { icon("book", 16) }<span>{ text!(language => "page.course") }
                         <span class="wide">{ course_of }</span></span></a>
                 if props.screen == Screen::Lab {
                     <span class="lbl">{ &props.title }</span>
@@ -80,45 +80,45 @@ pub(crate) fn TopBar(props: &Props) -> Html {
             </nav>
             <span class="grow"></span>
             if props.shows_student {
-                { student::line(tongue, &props.student, "wide", &props.dispatch) }
+                { student::line(language, &props.student, "wide", &props.dispatch) }
             }
             if props.held { { outside(props) } }
             { self::loading::line(props) }
             <OfflineSign />
             if props.screen != Screen::Home { { lab_controls(props) } }
-            { hanging(props, Menu::Help, "help", text!(tongue => "page.help"), help::help) }
-            { hanging(props, Menu::More, "more", text!(tongue => "page.more"), more::menu) }
+            { hanging(props, Menu::Help, "help", text!(language => "page.help"), help::help) }
+            { hanging(props, Menu::More, "more", text!(language => "page.more"), more::menu) }
         </header>
     }
 }
 
 /// The controls that act on the open lab.
 fn lab_controls(props: &Props) -> Html {
-    let (tongue, page) = (props.tongue, props.dispatch.reform(Action::Page));
+    let (language, page) = (props.language, props.dispatch.reform(Action::Page));
     html! {
         <>
-            { timeline::controls(tongue, &props.clock, props.seconds,
+            { timeline::controls(language, &props.clock, props.seconds,
                 &props.dispatch.reform(Action::Time)) }
             if props.time || props.tools.has(Tool::Clock) {
                 <button type="button" class="btn i q wide" data-show-time=""
-                    aria-label={text!(tongue => "page.show-time")}
-                    title={text!(tongue => "page.show-time")} aria-expanded={yes(props.time)}
+                    aria-label={text!(language => "page.show-time")}
+                    title={text!(language => "page.show-time")} aria-expanded={yes(props.time)}
                     onclick={send(&page, Intent::Tool(Tool::Clock))}>{ icon("clock", 16) }</button>
             }
             if !props.held && (props.projector || props.tools.has(Tool::Projector)) {
                 <button type="button" class="btn i q wide" aria-pressed={yes(props.projector)}
-                    aria-label={text!(tongue => "page.projector")} data-project=""
-                    title={text!(tongue => "page.projector")}
+                    aria-label={text!(language => "page.projector")} data-project=""
+                    title={text!(language => "page.projector")}
                     onclick={send(&page, Intent::Tool(Tool::Projector))}>
                     { icon("screen", 16) }</button>
             }
-            <button type="button" class="btn i q wide" aria-label={text!(tongue => "page.undo")}
-                title={text!(tongue => "page.undo")} data-undo="" disabled={!props.undo}
+            <button type="button" class="btn i q wide" aria-label={text!(language => "page.undo")}
+                title={text!(language => "page.undo")} data-undo="" disabled={!props.undo}
                 onclick={send(&page, Intent::Undo)}>{ icon("undo", 16) }</button>
-            <button type="button" class="btn i q wide" aria-label={text!(tongue => "page.redo")}
-                title={text!(tongue => "page.redo")} data-redo="" disabled={!props.redo}
+            <button type="button" class="btn i q wide" aria-label={text!(language => "page.redo")}
+                title={text!(language => "page.redo")} data-redo="" disabled={!props.redo}
                 onclick={send(&props.dispatch, Action::Redo)}>{ icon("redo", 16) }</button>
-            { hanging(props, Menu::Share, "share", text!(tongue => "page.share"),
+            { hanging(props, Menu::Share, "share", text!(language => "page.share"),
                 share_menu::menu) }
         </>
     }
@@ -151,11 +151,11 @@ fn hanging(
 }
 
 fn outside(props: &Props) -> Html {
-    let tongue = props.tongue;
+    let language = props.language;
     html! {
-        <button type="button" class="btn s" title={text!(tongue => "page.outside-title")}
+        <button type="button" class="btn s" title={text!(language => "page.outside-title")}
             data-outside=""
             onclick={send(&props.dispatch, Action::Outside)}>
-                { text!(tongue => "page.outside") }</button>
+                { text!(language => "page.outside") }</button>
     }
 }

@@ -3,16 +3,16 @@
 use super::Props;
 use super::split::steppers;
 use crate::platform::dom;
-use crate::shared::{Intent, Keeping, Mode, Screen, Tool};
+use crate::shared::{Intent, LabCommand, Mode, Screen, Tool};
 use crate::state::{Action, Border};
 use crate::widgets::{Dropdown, icon, send, yes};
-use locale::{Tongue, text};
+use locale::{Language, text};
 use wire::Form;
 use yew::prelude::*;
 
 /// The menu. An item's class says on which screens the style sheet shows it.
 pub(super) fn menu(props: &Props) -> Html {
-    let tongue = props.tongue;
+    let language = props.language;
     let item = |class: &'static str, name: &'static str, label: &'static str, action: Action| {
         html! {
             <button type="button" class={["item ", class].concat()} data-item={name}
@@ -25,39 +25,39 @@ pub(super) fn menu(props: &Props) -> Html {
     html! {
         <Dropdown class="more">
             if props.screen == Screen::Lab {
-                { view("file", text!(tongue => "page.files"), Mode::Files) }
-                { view("web", text!(tongue => "page.browser"), Mode::Browser) }
-                { view("table", text!(tongue => "page.table"), Mode::Table) }
+                { view("file", text!(language => "page.files"), Mode::Files) }
+                { view("web", text!(language => "page.browser"), Mode::Browser) }
+                { view("table", text!(language => "page.table"), Mode::Table) }
                 { view("star", "Raft", Mode::Raft) }
-                { tool("of-map", "bolt", text!(tongue => "page.faults"), Tool::Faults) }
-                { tool("of-map", "legend", text!(tongue => "page.legend"), Tool::Legend) }
+                { tool("of-map", "bolt", text!(language => "page.faults"), Tool::Faults) }
+                { tool("of-map", "legend", text!(language => "page.legend"), Tool::Legend) }
                 <hr class="of-map" />
-                { tool("", "plus", text!(tongue => "page.more.add-machine"), Tool::AddMachine) }
-                { tool("", "tool", text!(tongue => "page.more.models"), Tool::Models) }
-                { tool("", "clock", text!(tongue => "page.show-time"), Tool::Clock) }
+                { tool("", "plus", text!(language => "page.more.add-machine"), Tool::AddMachine) }
+                { tool("", "tool", text!(language => "page.more.models"), Tool::Models) }
+                { tool("", "clock", text!(language => "page.show-time"), Tool::Clock) }
                 if !props.held {
-                    { tool("wide", "screen", text!(tongue => "page.projector"), Tool::Projector) }
+                    { tool("wide", "screen", text!(language => "page.projector"), Tool::Projector) }
                 }
                 <hr />
                 if !props.file.is_empty() {
-                    { item("", "start", text!(tongue => "page.restart"),
-                        Action::labs(Keeping::Restart)) }
+                    { item("", "start", text!(language => "page.restart"),
+                        Action::labs(LabCommand::Restart)) }
                 }
                 if props.undo {
-                    { item("narrow", "undo", text!(tongue => "page.undo"),
+                    { item("narrow", "undo", text!(language => "page.undo"),
                         Action::Page(Intent::Undo)) }
                 }
                 if props.redo {
-                    { item("narrow", "redo", text!(tongue => "page.redo"), Action::Redo) }
+                    { item("narrow", "redo", text!(language => "page.redo"), Action::Redo) }
                 }
-                { item("", "warn", text!(tongue => "page.report"),
+                { item("", "warn", text!(language => "page.report"),
                     Action::Page(Intent::Share(Form::Report))) }
                 <hr class="wide" />
-                { steppers(tongue, Border::Lesson, &props.dispatch) }
-                { steppers(tongue, Border::Terminals, &props.dispatch) }
+                { steppers(language, Border::Lesson, &props.dispatch) }
+                { steppers(language, Border::Terminals, &props.dispatch) }
                 <hr />
             }
-            { item("", "theme", text!(tongue => "page.theme"), Action::ToggleTheme) }
+            { item("", "theme", text!(language => "page.theme"), Action::ToggleTheme) }
             { languages(props) }
         </Dropdown>
     }
@@ -65,17 +65,17 @@ pub(super) fn menu(props: &Props) -> Html {
 
 /// A button for each language that the page holds. A one-file edition may hold a single one.
 fn languages(props: &Props) -> Html {
-    let button = |tongue: &Tongue| {
+    let button = |language: &Language| {
         html! {
-            <button type="button" aria-pressed={yes(props.tongue == *tongue)} lang={tongue.tag()}
-                onclick={send(&props.dispatch, Action::Page(Intent::Language(*tongue)))}>
-                { tongue.name() }</button>
+            <button type="button" aria-pressed={yes(props.language == *language)} lang={language.tag()}
+                onclick={send(&props.dispatch, Action::Page(Intent::Language(*language)))}>
+                { language.name() }</button>
         }
     };
     let offered = dom::root("data-languages").unwrap_or_default();
-    let is_offered = |tongue: &&Tongue| offered.split(' ').any(|tag| tag == tongue.tag());
+    let is_offered = |language: &&Language| offered.split(' ').any(|tag| tag == language.tag());
     html! {
-        <div class="seg" role="group" aria-label={text!(props.tongue => "page.language")}>
-            { for Tongue::ALL.iter().filter(is_offered).map(button) }</div>
+        <div class="seg" role="group" aria-label={text!(props.language => "page.language")}>
+            { for Language::ALL.iter().filter(is_offered).map(button) }</div>
     }
 }

@@ -4,7 +4,7 @@ use super::handover::HandoverQuestion;
 use super::{hand_in, questions, student};
 use crate::lessons::title;
 use crate::platform::worker::Simulator;
-use crate::shared::{Intent, Keeping, Notice, Reopen, Screen};
+use crate::shared::{Intent, LabCommand, Notice, Reopen, Screen};
 use crate::state::Action;
 use crate::storage::Slot;
 use crate::teaching::draft::Write;
@@ -13,7 +13,7 @@ use crate::{files, rehearsing, teaching, timeline};
 use api::Timestamp;
 use gloo_timers::callback::Timeout;
 use lesson::work::Student;
-use locale::{Tongue, say, text};
+use locale::{Language, say, text};
 use wire::files::Told;
 use wire::{Form, Origin};
 use yew::prelude::*;
@@ -23,7 +23,7 @@ const SUCCESS_MS: u32 = 15_000;
 
 #[derive(Properties, PartialEq)]
 pub(crate) struct Props {
-    pub(crate) tongue: Tongue,
+    pub(crate) language: Language,
     pub(crate) notices: Vec<Notice>,
     pub(crate) dropping: bool,
     /// Whose work is shown.
@@ -39,7 +39,7 @@ pub(crate) struct Props {
 /// The strips under the bar.
 #[component]
 pub(crate) fn Notices(props: &Props) -> Html {
-    let tongue = props.tongue;
+    let language = props.language;
     let successes = Vec::from_iter(props.notices.iter().filter(|own| own.expires()).cloned());
     let dispatch = props.dispatch.clone();
     use_effect_with(successes, move |successes| {
@@ -51,20 +51,20 @@ pub(crate) fn Notices(props: &Props) -> Html {
     html! {
         <div class="notices" role="status">
             if let Some(present) = &props.student {
-                { student::line(tongue, present, "narrow", &props.dispatch) }
+                { student::line(language, present, "narrow", &props.dispatch) }
             }
             if props.dropping { <p class="banner">{ icon("book", 16) }
-                { text!(props.tongue => "page.lesson-drop") }</p> }
+                { text!(props.language => "page.lesson-drop") }</p> }
             if props.stands {
                 <p class="banner stands" data-clock-stands="">{ icon("pause", 16) }
-                    { text!(tongue => "page.clock-stands") }</p>
+                    { text!(language => "page.clock-stands") }</p>
             }
-            { super::loading::failed(props.tongue, &props.simulator, &props.dispatch) }
+            { super::loading::failed(props.language, &props.simulator, &props.dispatch) }
             if let Some(at) = props.past {
                 <div class="banner" data-past-notice="">
                     { coloured("c-2", "hist", 16) }
-                    <div class="grow say-what">{ say!(tongue => "page.past", time = time(at)) }
-                        { button(props, text!(tongue => "page.present"),
+                    <div class="grow say-what">{ say!(language => "page.past", time = time(at)) }
+                        { button(props, text!(language => "page.present"),
                             Action::Time(timeline::Action::Present)) }</div>
                 </div>
             }
@@ -80,110 +80,110 @@ fn button(props: &Props, label: &'static str, action: Action) -> Html {
     }
 }
 
-fn replay_button(props: &Props, order: &Keeping) -> Html {
+fn replay_button(props: &Props, order: &LabCommand) -> Html {
     html! {
         <button type="button" class="btn s p" data-reply="replay"
             onclick={send(&props.dispatch, Action::labs(order.clone()))}>
-            { text!(props.tongue => "page.replay-commands") }</button>
+            { text!(props.language => "page.replay-commands") }</button>
     }
 }
 
 fn notice(props: &Props, k: usize, notice: &Notice) -> Html {
-    let tongue = props.tongue;
+    let language = props.language;
     let kept_at = |text: &'static str, slot: &Slot| {
         let open = button(
             props,
-            text!(tongue => "page.open"),
-            Action::labs(Keeping::OpenSlot(slot.clone())),
+            text!(language => "page.open"),
+            Action::labs(LabCommand::OpenSlot(slot.clone())),
         );
         html! { <><span>{ text }</span>{ open }</> }
     };
-    let titles = |all: &[Slot]| Vec::from_iter(all.iter().map(|it| title(tongue, it))).join("; ");
+    let titles = |all: &[Slot]| Vec::from_iter(all.iter().map(|it| title(language, it))).join("; ");
     let inside = match notice {
         Notice::Common(notice) => common(props, notice),
         Notice::Corrupt { text } => html! {
             <>
-                <span>{ text!(tongue => "page.corrupt") }</span>
-                { button(props, text!(tongue => "page.download-aside"),
+                <span>{ text!(language => "page.corrupt") }</span>
+                { button(props, text!(language => "page.download-aside"),
                     Action::Page(Intent::Download {
                         name: text!("page.file.copy").read().into(), text: text.clone() })) }
             </>
         },
         Notice::OnlyInFile(sentence) => span(sentence.clone()),
-        Notice::NotMarkdown { file } => span(say!(tongue => "page.not-md", file)),
-        Notice::BadWork { newer: true } => span(text!(tongue => "page.newer-work").to_owned()),
-        Notice::BadWork { newer: false } => span(text!(tongue => "page.bad-work").to_owned()),
-        Notice::BadCourse => span(text!(tongue => "page.bad-course").to_owned()),
-        Notice::UnknownDocker { docker } => span(say!(tongue => "page.unknown-docker", docker)),
-        Notice::UnknownLanguage { tag } => span(say!(tongue => "page.unknown-language", tag)),
-        Notice::NotKeptHere => span(text!(tongue => "page.not-kept-here").to_owned()),
-        Notice::UnknownLesson { file } => span(say!(tongue => "page.unknown-lesson", file)),
-        Notice::MissingEdition => span(text!(tongue => "page.missing-edition").to_owned()),
+        Notice::NotMarkdown { file } => span(say!(language => "page.not-md", file)),
+        Notice::BadWork { newer: true } => span(text!(language => "page.newer-work").to_owned()),
+        Notice::BadWork { newer: false } => span(text!(language => "page.bad-work").to_owned()),
+        Notice::BadCourse => span(text!(language => "page.bad-course").to_owned()),
+        Notice::UnknownDocker { docker } => span(say!(language => "page.unknown-docker", docker)),
+        Notice::UnknownLanguage { tag } => span(say!(language => "page.unknown-language", tag)),
+        Notice::NotKeptHere => span(text!(language => "page.not-kept-here").to_owned()),
+        Notice::UnknownLesson { file } => span(say!(language => "page.unknown-lesson", file)),
+        Notice::MissingEdition => span(text!(language => "page.missing-edition").to_owned()),
         Notice::NewEdition { replay } => html! {
             <>
-                <span>{ text!(tongue => "page.new-edition") }</span>
-                { button(props, text!(tongue => "page.begin-new-edition"),
-                    Action::labs(Keeping::NewEdition)) }
+                <span>{ text!(language => "page.new-edition") }</span>
+                { button(props, text!(language => "page.begin-new-edition"),
+                    Action::labs(LabCommand::NewEdition)) }
                 { replay.as_ref().map(|order| replay_button(props, order)) }
             </>
         },
         Notice::OtherVersion { former, replay } => html! {
             <>
-                <span>{ say!(tongue => "page.other-version", title = former.title,
+                <span>{ say!(language => "page.other-version", title = former.title,
                     passed = former.passed, steps = former.steps) }</span>
                 { replay_button(props, replay) }
             </>
         },
         Notice::ChangedCopy { sent } => html! {
             <>
-                <span data-changed-copy="">{ text!(tongue => "page.changed-copy") }</span>
-                { button(props, text!(tongue => "page.changed-copy.as-sent"),
-                    Action::labs(Keeping::OpenAsSent(sent.clone()))) }
+                <span data-changed-copy="">{ text!(language => "page.changed-copy") }</span>
+                { button(props, text!(language => "page.changed-copy.as-sent"),
+                    Action::labs(LabCommand::OpenAsSent(sent.clone()))) }
             </>
         },
         Notice::HandIn(hand_in) => hand_in::notice(props, hand_in),
         Notice::WebView { address } => html! {
             <>
-                <span data-web-view="">{ text!(tongue => "page.web-view") }</span>
-                { button(props, text!(tongue => "page.web-view.copy"),
+                <span data-web-view="">{ text!(language => "page.web-view") }</span>
+                { button(props, text!(language => "page.web-view.copy"),
                     Action::Page(Intent::Copy(address.clone()))) }
             </>
         },
         Notice::Elsewhere { address, reason } => {
-            span(say!(tongue => "page.lesson-elsewhere", address, reason))
+            span(say!(language => "page.lesson-elsewhere", address, reason))
         }
         Notice::AskLesson { address } => html! {
             <>
-                <span>{ say!(tongue => "page.ask-lesson", host = host(address)) }</span>
-                { button(props, text!(tongue => "page.open"),
-                    Action::labs(Keeping::FetchLesson(address.clone()))) }
+                <span>{ say!(language => "page.ask-lesson", host = host(address)) }</span>
+                { button(props, text!(language => "page.open"),
+                    Action::labs(LabCommand::FetchLesson(address.clone()))) }
             </>
         },
         Notice::AskStack { address } => html! {
             <>
                 <span data-ask-stack="">
-                    { say!(tongue => "page.ask-stack", host = host(address)) }
+                    { say!(language => "page.ask-stack", host = host(address)) }
                 </span>
-                { button(props, text!(tongue => "page.open"),
+                { button(props, text!(language => "page.open"),
                     Action::Rehearse(rehearsing::Action::Fetch(address.clone()))) }
             </>
         },
         Notice::Trial(trial) => html! {
             <>
-                <span data-trial="">{ say!(tongue => "page.rehearsal.showing", trial) }</span>
-                { button(props, text!(tongue => "page.rehearsal.back"),
+                <span data-trial="">{ say!(language => "page.rehearsal.showing", trial) }</span>
+                { button(props, text!(language => "page.rehearsal.back"),
                     Action::Page(Intent::Screen(Screen::Rehearsal))) }
             </>
         },
         Notice::SecretLink { address, secrets, redacted } => {
             secret_link(props, address, secrets, redacted.as_deref())
         }
-        Notice::Works { kept, lost, are_own } => works(tongue, *kept, *lost, *are_own),
+        Notice::Works { kept, lost, are_own } => works(language, *kept, *lost, *are_own),
         Notice::Whose { arrival, signer, present, may_be_another } => {
             questions::whose(props, arrival, [signer, present], *may_be_another)
         }
         Notice::Handover(handover) => html! {
-            <HandoverQuestion {tongue} handover={(**handover).clone()} dispatch={&props.dispatch} />
+            <HandoverQuestion {language} handover={(**handover).clone()} dispatch={&props.dispatch} />
         },
         Notice::ConfirmLeaving { file, left_out } => {
             questions::leaving(props, file.as_deref(), *left_out)
@@ -191,26 +191,26 @@ fn notice(props: &Props, k: usize, notice: &Notice) -> Html {
         Notice::Unread { slot } => html! {
             <>
                 <span data-unread="">
-                    { say!(tongue => "page.unread", lessons = title(tongue, slot)) }</span>
-                { button(props, text!(tongue => "page.begin-beside"),
-                    Action::labs(Keeping::Open(slot.second()))) }
+                    { say!(language => "page.unread", lessons = title(language, slot)) }</span>
+                { button(props, text!(language => "page.begin-beside"),
+                    Action::labs(LabCommand::Open(slot.second()))) }
             </>
         },
         Notice::Missing { slots } => html! {
             <span data-missing="">
-                { say!(tongue => "page.missing", lessons = titles(slots)) }</span>
+                { say!(language => "page.missing", lessons = titles(slots)) }</span>
         },
-        Notice::Aside { slot } => kept_at(text!(tongue => "page.aside"), slot),
-        Notice::Beside { slot } => kept_at(text!(tongue => "page.beside"), slot),
-        Notice::Former { slot } => kept_at(text!(tongue => "page.former-lab"), slot),
+        Notice::Aside { slot } => kept_at(text!(language => "page.aside"), slot),
+        Notice::Beside { slot } => kept_at(text!(language => "page.beside"), slot),
+        Notice::Former { slot } => kept_at(text!(language => "page.former-lab"), slot),
         Notice::NeverEnded { slot } => html! {
             <>
                 <span data-never-ended="">
-                    { say!(tongue => "page.never-ended", lesson = title(tongue, slot)) }</span>
-                { button(props, text!(tongue => "page.without-last"),
-                    Action::labs(Keeping::Reopen(slot.clone(), Reopen::WithoutLast))) }
-                { button(props, text!(tongue => "page.open-whole"),
-                    Action::labs(Keeping::Reopen(slot.clone(), Reopen::Whole))) }
+                    { say!(language => "page.never-ended", lesson = title(language, slot)) }</span>
+                { button(props, text!(language => "page.without-last"),
+                    Action::labs(LabCommand::Reopen(slot.clone(), Reopen::WithoutLast))) }
+                { button(props, text!(language => "page.open-whole"),
+                    Action::labs(LabCommand::Reopen(slot.clone(), Reopen::Whole))) }
             </>
         },
         Notice::Link { address } => link(props, address),
@@ -228,8 +228,8 @@ fn notice(props: &Props, k: usize, notice: &Notice) -> Html {
             { coloured(class, sign, 16) }
             <div class="grow say-what">{ inside }</div>
             if !matches!(notice, Notice::NeverEnded { .. }) {
-                <button type="button" class="btn q s i" aria-label={text!(tongue => "page.dismiss")}
-                    title={text!(tongue => "page.dismiss")}
+                <button type="button" class="btn q s i" aria-label={text!(language => "page.dismiss")}
+                    title={text!(language => "page.dismiss")}
                     onclick={send(&props.dispatch, Action::Dismiss(k))}>
                     { icon("x", 12) }</button>
             }
@@ -242,15 +242,15 @@ fn span(text: String) -> Html {
 }
 
 fn common(props: &Props, notice: &wire::Notice) -> Html {
-    let tongue = props.tongue;
+    let language = props.language;
     let write = |write| Action::Teach(teaching::Action::Write(write));
     let is_error = |finding: &lesson::Diagnostic| finding.severity == lesson::Severity::Error;
     match notice {
         wire::Notice::LessonErrors { file, text, findings } => html! {
             <div>
-                <p>{ say!(tongue => "page.lesson-errors", file) }</p>
+                <p>{ say!(language => "page.lesson-errors", file) }</p>
                 <ul class="findings">{ for findings.iter().map(finding) }</ul>
-                { button(props, text!(tongue => "page.mend-here"),
+                { button(props, text!(language => "page.mend-here"),
                     write(Write::Text(file.clone(),
                     text.clone().into()))) }
             </div>
@@ -258,62 +258,62 @@ fn common(props: &Props, notice: &wire::Notice) -> Html {
         // The lesson has not opened, and its own notice leads to the editor.
         wire::Notice::Imported { file, left } if left.iter().any(is_error) => html! {
             <div data-imported="">
-                <p>{ say!(tongue => "page.imported-unresolved", file) }</p>
+                <p>{ say!(language => "page.imported-unresolved", file) }</p>
                 <ul class="findings">{ for left.iter().map(finding) }</ul>
             </div>
         },
         wire::Notice::Imported { file, left } => html! {
             <div data-imported="">
-                <p>{ say!(tongue => "page.imported", file) }{ " " }
-                    if !left.is_empty() { { text!(tongue => "page.imported-left") } }</p>
+                <p>{ say!(language => "page.imported", file) }{ " " }
+                    if !left.is_empty() { { text!(language => "page.imported-left") } }</p>
                 <ul class="findings">{ for left.iter().map(finding) }</ul>
-                { button(props, text!(tongue => "page.see-text"),
+                { button(props, text!(language => "page.see-text"),
                     write(Write::From(Origin::Lesson))) }
             </div>
         },
         wire::Notice::NoSteps { file, left } => html! {
             <div data-no-steps="">
-                <p>{ say!(tongue => "page.no-steps", file) }</p>
+                <p>{ say!(language => "page.no-steps", file) }</p>
                 <ul class="findings">{ for left.iter().map(finding) }</ul>
             </div>
         },
         wire::Notice::LessonFetch { file, reason } => {
-            span(say!(tongue => "page.lesson-fetch", file, reason))
+            span(say!(language => "page.lesson-fetch", file, reason))
         }
-        wire::Notice::Files(told) => span(about_files(tongue, told)),
+        wire::Notice::Files(told) => span(about_files(language, told)),
         wire::Notice::LongPaste { machine, text } => html! {
             <>
-                <span data-long-paste="">{ say!(tongue => "page.long-paste", machine,
+                <span data-long-paste="">{ say!(language => "page.long-paste", machine,
                     lines = text.lines().count()) }</span>
-                { button(props, text!(tongue => "page.long-paste.run"), Action::Page(
+                { button(props, text!(language => "page.long-paste.run"), Action::Page(
                     Intent::RunPaste { machine: machine.clone(), text: text.clone() })) }
             </>
         },
-        wire::Notice::OtherEnd => span(text!(tongue => "page.other-end").to_owned()),
+        wire::Notice::OtherEnd => span(text!(language => "page.other-end").to_owned()),
         wire::Notice::Plain(text) | wire::Notice::Offer { text, .. } => span(text.clone()),
     }
 }
 
-fn about_files(tongue: Tongue, told: &Told) -> String {
+fn about_files(language: Language, told: &Told) -> String {
     match told {
-        Told::Put(machine, paths) => say!(tongue => "files.put", machine, paths),
-        Told::NotPut(machine, path) => say!(tongue => "files.not-put", machine, path),
-        Told::OneLesson(file) => say!(tongue => "files.one-lesson", file),
-        Told::Empty => text!(tongue => "files.no-file").to_owned(),
-        Told::TooMany => say!(tongue => "files.too-many", count = files::read::MOST),
-        Told::Nothing => text!(tongue => "files.nothing").to_owned(),
+        Told::Put(machine, paths) => say!(language => "files.put", machine, paths),
+        Told::NotPut(machine, path) => say!(language => "files.not-put", machine, path),
+        Told::OneLesson(file) => say!(language => "files.one-lesson", file),
+        Told::Empty => text!(language => "files.no-file").to_owned(),
+        Told::TooMany => say!(language => "files.too-many", count = files::read::MAX),
+        Told::Nothing => text!(language => "files.nothing").to_owned(),
     }
 }
 
-fn works(tongue: Tongue, kept: usize, lost: usize, are_own: bool) -> Html {
+fn works(language: Language, kept: usize, lost: usize, are_own: bool) -> Html {
     let told = match are_own {
-        true => say!(tongue => "page.works-kept", count = kept),
-        false => say!(tongue => "page.works-looked", count = kept),
+        true => say!(language => "page.works-kept", count = kept),
+        false => say!(language => "page.works-looked", count = kept),
     };
     html! {
         <div data-works={kept.to_string()}>
             <p>{ told }</p>
-            if lost > 0 { <p>{ say!(tongue => "page.works-lost", count = lost) }</p> }
+            if lost > 0 { <p>{ say!(language => "page.works-lost", count = lost) }</p> }
         </div>
     }
 }
@@ -331,9 +331,9 @@ fn secret_link(props: &Props, address: &str, secrets: &[String], redacted: Optio
     html! {
         <>
             <p class="secrets" data-secret-link="">
-                { sentence.of(props.tongue) }{ " " }<code>{ secrets.join(", ") }</code></p>
+                { sentence.of(props.language) }{ " " }<code>{ secrets.join(", ") }</code></p>
             { redacted.map(|redacted| link(props, redacted)) }
-            { button(props, label.of(props.tongue),
+            { button(props, label.of(props.language),
                 Action::Notice(Notice::Link { address: address.to_owned() })) }
         </>
     }
@@ -345,25 +345,25 @@ const SHORT: usize = 2000;
 const LONG: usize = 6000;
 
 fn link(props: &Props, address: &str) -> Html {
-    let tongue = props.tongue;
+    let language = props.language;
     let long = address.len() > SHORT;
     let as_file = || {
-        button(props, text!(tongue => "page.share-file"), Action::Page(Intent::Share(Form::File)))
+        button(props, text!(language => "page.share-file"), Action::Page(Intent::Share(Form::File)))
     };
     if address.starts_with("file:") {
-        return html! { <><span>{ text!(tongue => "page.link-from-disk") }</span>{ as_file() }</> };
+        return html! { <><span>{ text!(language => "page.link-from-disk") }</span>{ as_file() }</> };
     }
     if address.len() > LONG {
-        return html! { <><span>{ text!(tongue => "page.link-too-long") }</span>{ as_file() }</> };
+        return html! { <><span>{ text!(language => "page.link-too-long") }</span>{ as_file() }</> };
     }
     html! {
         <>
-            <label class="field grow"><span>{ text!(tongue => "page.link") }</span>
+            <label class="field grow"><span>{ text!(language => "page.link") }</span>
                 <input readonly=true value={address.to_owned()} data-link="" /></label>
-            { button(props, text!(tongue => "page.copy"),
+            { button(props, text!(language => "page.copy"),
                 Action::Page(Intent::Copy(address.to_owned()))) }
             if long {
-                <span>{ say!(tongue => "page.link-long", count = address.len()) }</span>
+                <span>{ say!(language => "page.link-long", count = address.len()) }</span>
                     { as_file() }
             }
         </>

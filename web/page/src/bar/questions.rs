@@ -1,7 +1,7 @@
 //! The notices that ask whose a work is, and whether a student's work may go.
 
 use super::notices::Props;
-use crate::shared::{Arrival, Custody, Whose};
+use crate::shared::{Arrival, Whose, WorkCommand};
 use crate::state::Action;
 use crate::widgets::send;
 use crate::widgets::student::name_of;
@@ -13,7 +13,7 @@ use yew::prelude::*;
 struct Answer {
     name: &'static str,
     label: String,
-    order: Custody,
+    order: WorkCommand,
 }
 
 fn question(props: &Props, sentence: String, answers: Vec<Answer>) -> Html {
@@ -33,25 +33,28 @@ pub(super) fn whose(
     [signer, present]: [&Student; 2],
     may_be_another: bool,
 ) -> Html {
-    let tongue = props.tongue;
+    let language = props.language;
     let (signer, present) = (name_of(signer), name_of(present));
-    let answer =
-        |name, label, whose| Answer { name, label, order: Custody::Answer(arrival.clone(), whose) };
+    let answer = |name, label, whose| Answer {
+        name,
+        label,
+        order: WorkCommand::Answer(arrival.clone(), whose),
+    };
     let mut answers = Vec::new();
     if may_be_another && !signer.is_empty() && !present.is_empty() {
         let [hers, here] =
-            [&signer, &present].map(|name| say!(tongue => "page.whose.mine-as", name));
+            [&signer, &present].map(|name| say!(language => "page.whose.mine-as", name));
         answers.push(answer("mine-alone", hers, Whose::MineAlone));
         answers.push(answer("mine", here, Whose::Mine));
     } else {
-        answers.push(answer("mine", say!(tongue => "page.whose.mine"), Whose::Mine));
-        let alone = say!(tongue => "page.whose.mine-alone");
+        answers.push(answer("mine", say!(language => "page.whose.mine"), Whose::Mine));
+        let alone = say!(language => "page.whose.mine-alone");
         answers.extend(may_be_another.then(|| answer("mine-alone", alone, Whose::MineAlone)));
     }
-    answers.push(answer("look", say!(tongue => "page.whose.look"), Whose::OnlyLook));
+    answers.push(answer("look", say!(language => "page.whose.look"), Whose::OnlyLook));
     let sentence = match signer.as_str() {
-        "" => say!(tongue => "page.whose"),
-        name => say!(tongue => "page.whose.signed", name),
+        "" => say!(language => "page.whose"),
+        name => say!(language => "page.whose.signed", name),
     };
     question(props, sentence, answers)
 }
@@ -59,17 +62,19 @@ pub(super) fn whose(
 pub(super) fn leaving(props: &Props, file: Option<&str>, left_out: usize) -> Html {
     let (sentence, label) = match file {
         Some(file) => {
-            (say!(props.tongue => "page.student.has-file", file), text!("page.student.delete"))
+            (say!(props.language => "page.student.has-file", file), text!("page.student.delete"))
         }
-        None => (say!(props.tongue => "page.student.no-file"), text!("page.student.leave-anyway")),
+        None => {
+            (say!(props.language => "page.student.no-file"), text!("page.student.leave-anyway"))
+        }
     };
-    let (mut sentences, label) = (vec![sentence], label.of(props.tongue).to_owned());
+    let (mut sentences, label) = (vec![sentence], label.of(props.language).to_owned());
     if left_out > 0 {
-        sentences.push(say!(props.tongue => "page.student.left-out", count = left_out));
+        sentences.push(say!(props.language => "page.student.left-out", count = left_out));
     }
     question(
         props,
         sentences.join(" "),
-        vec![Answer { name: "leave", label, order: Custody::Leave }],
+        vec![Answer { name: "leave", label, order: WorkCommand::Leave }],
     )
 }

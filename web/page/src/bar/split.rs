@@ -4,7 +4,7 @@
 use crate::platform::dom;
 use crate::state::{Action, Border, Panes};
 use crate::widgets::send;
-use locale::{Tongue, say, text};
+use locale::{Language, say, text};
 use web_sys::Element;
 use yew::prelude::*;
 
@@ -12,10 +12,10 @@ use yew::prelude::*;
 const STEP: i32 = 24;
 
 impl Border {
-    fn label(self, tongue: Tongue) -> &'static str {
+    fn label(self, language: Language) -> &'static str {
         match self {
-            Self::Lesson => text!(tongue => "page.resize-lesson"),
-            Self::Terminals => text!(tongue => "page.resize-terminals"),
+            Self::Lesson => text!(language => "page.resize-lesson"),
+            Self::Terminals => text!(language => "page.resize-terminals"),
         }
     }
 
@@ -37,18 +37,18 @@ impl Border {
 }
 
 /// Both borders.
-pub(crate) fn splits(tongue: Tongue, panes: Panes, dispatch: &Callback<Action>) -> Html {
+pub(crate) fn splits(language: Language, panes: Panes, dispatch: &Callback<Action>) -> Html {
     html! {
-        <section class="splits" aria-label={text!(tongue => "page.sizes")}>
-            { split(tongue, Border::Lesson, panes.lesson, dispatch) }
-            { split(tongue, Border::Terminals, panes.terminals, dispatch) }
+        <section class="splits" aria-label={text!(language => "page.sizes")}>
+            { split(language, Border::Lesson, panes.lesson, dispatch) }
+            { split(language, Border::Terminals, panes.terminals, dispatch) }
         </section>
     }
 }
 
 /// A menu's row that moves a border, for those who cannot drag it (WCAG 2.5.7 and 2.5.8).
-pub(crate) fn steppers(tongue: Tongue, border: Border, dispatch: &Callback<Action>) -> Html {
-    let size = border.label(tongue);
+pub(crate) fn steppers(language: Language, border: Border, dispatch: &Callback<Action>) -> Html {
+    let size = border.label(language);
     let button = |sign: &'static str, label: String, steps: i32| {
         html! {
             <button type="button" class="btn" aria-label={label}
@@ -59,12 +59,12 @@ pub(crate) fn steppers(tongue: Tongue, border: Border, dispatch: &Callback<Actio
     };
     html! {
         <div class="item wide" data-resize=""><span class="grow">{ size }</span>
-            { button("−", say!(tongue => "page.resize-less", size), -2) }
-            { button("+", say!(tongue => "page.resize-more", size), 2) }</div>
+            { button("−", say!(language => "page.resize-less", size), -2) }
+            { button("+", say!(language => "page.resize-more", size), 2) }</div>
     }
 }
 
-fn split(tongue: Tongue, border: Border, size: u32, dispatch: &Callback<Action>) -> Html {
+fn split(language: Language, border: Border, size: u32, dispatch: &Callback<Action>) -> Html {
     let (class, orientation, keys) = match border {
         Border::Lesson => ("split v", "vertical", ["ArrowLeft", "ArrowRight"]),
         Border::Terminals => ("split h", "horizontal", ["ArrowDown", "ArrowUp"]),
@@ -82,7 +82,7 @@ fn split(tongue: Tongue, border: Border, size: u32, dispatch: &Callback<Action>)
         event.prevent_default();
         border.by(if grows { 1 } else { -1 })
     });
-    let label = border.label(tongue);
+    let label = border.label(language);
     html! {
         <div {class} role="separator" tabindex="0" aria-label={label} title={label}
             aria-orientation={orientation} aria-valuenow={size.to_string()}

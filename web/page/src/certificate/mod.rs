@@ -9,14 +9,14 @@ use crate::lessons::own_course;
 use crate::shared::{Effect, Intent, Screen, Shared, set};
 use lesson::work::Student;
 use wire::files::Read;
-use wire::{ClassInput, Counted, Form, Order, Purpose};
+use wire::{ClassInput, Counted, Form, Purpose, ToWorker};
 use yew::AttrValue;
 
 /// The certificate that is shown.
 #[derive(Clone, Debug, Default, PartialEq)]
 pub(crate) struct State {
     /// The file of works that proves it.
-    pub(crate) proof: AttrValue,
+    pub(crate) validation: AttrValue,
     pub(crate) counted: Counted,
 }
 
@@ -41,8 +41,10 @@ impl State {
                     "" => locale::text!(shared.language => "page.your-name"),
                     name => name,
                 };
-                let gather =
-                    Effect::Desk(Order::Share(Form::All(name.into(), Purpose::Certificate)));
+                let gather = Effect::Workbench(ToWorker::Share(Form::All(
+                    name.into(),
+                    Purpose::Certificate,
+                )));
                 vec![Effect::Ask(Intent::Screen(Screen::Certificate)), gather]
             }
             Action::Name(name) => {
@@ -50,9 +52,9 @@ impl State {
                 vec![Effect::Ask(Intent::Certificate.signed_by(student))]
             }
             Action::Gathered(file) => {
-                self.proof = file.clone().into();
+                self.validation = file.clone().into();
                 let own = own_course::get().into_iter().flat_map(|own| &own.lessons);
-                vec![Effect::Desk(Order::Certify(ClassInput {
+                vec![Effect::Workbench(ToWorker::Certify(ClassInput {
                     own: own.map(|(listed, text)| Read::of_text(listed.file, text)).collect(),
                     submissions: vec![Read::of_text("enxame.json", &file)],
                     ..ClassInput::default()

@@ -22,23 +22,23 @@ pub(crate) struct Props {
 /// The screen.
 #[component]
 pub(crate) fn CertificateScreen(props: &Props) -> Html {
-    let (tongue, dispatch) = (props.context.tongue, &props.context.dispatch);
-    let (State { proof, counted }, name) = (&props.certificate, &props.name);
+    let (language, dispatch) = (props.context.language, &props.context.dispatch);
+    let (State { validation, counted }, name) = (&props.certificate, &props.name);
     let (sheet, status) = match counted {
-        Counted::Done(report) => match report.sheets_to_print(&dom::today(tongue)).pop() {
-            Some(sheet) if name.is_empty() => (sheet, say!(tongue => "page.certificate.name")),
-            Some(sheet) => (sheet, say!(tongue => "page.certificate.ready")),
-            None => (Vec::new(), say!(tongue => "page.certificate.none")),
+        Counted::Done(report) => match report.sheets_to_print(&dom::today(language)).pop() {
+            Some(sheet) if name.is_empty() => (sheet, say!(language => "page.certificate.name")),
+            Some(sheet) => (sheet, say!(language => "page.certificate.ready")),
+            None => (Vec::new(), say!(language => "page.certificate.none")),
         },
         Counted::Running(done, all) => {
-            (Vec::new(), say!(tongue => "page.certificate.counting", done, all))
+            (Vec::new(), say!(language => "page.certificate.counting", done, all))
         }
         Counted::Nothing => Default::default(),
     };
     let is_ready = !sheet.is_empty() && !name.is_empty();
     let download = Intent::Download {
         name: text!("page.file.certificate").read().into(),
-        text: proof.to_string(),
+        text: validation.to_string(),
     };
     let block = |block: &Block| {
         if let Block::Heading(level @ 1..=2, text) = block {
@@ -49,20 +49,20 @@ pub(crate) fn CertificateScreen(props: &Props) -> Html {
     };
     html! {
         <main class="screen"><div class="column">
-            <h2 tabindex="-1">{ text!(tongue => "page.certificate.mine") }</h2>
+            <h2 tabindex="-1">{ text!(language => "page.certificate.mine") }</h2>
             <form class="acts" data-certify=""
                 onsubmit={on_submit(&props.dispatch, Action::Name)}>
-                <label class="field"><span>{ text!(tongue => "page.your-name") }</span>
+                <label class="field"><span>{ text!(language => "page.your-name") }</span>
                     <input autocomplete="name" required=true placeholder={name.clone()} /></label>
                 <button type="submit" class="btn">
-                    { text!(tongue => "page.certificate.use-name") }</button>
+                    { text!(language => "page.certificate.use-name") }</button>
                 <button type="button" class="btn p" data-print="" disabled={!is_ready}
                     onclick={Callback::from(|_| dom::print())}>
-                    { text!(tongue => "page.certificate.print") }</button>
+                    { text!(language => "page.certificate.print") }</button>
                 <button type="button" class="btn" data-proof="" disabled={!is_ready}
                     onclick={send(dispatch, download)}>
-                    { text!(tongue => "page.certificate.proof") }</button>
-                { to_home(tongue) }
+                    { text!(language => "page.certificate.proof") }</button>
+                { to_home(language) }
             </form>
             <p class="lead" role="status">{ status }</p>
             if !sheet.is_empty() {

@@ -14,8 +14,8 @@ pub(crate) use pane::FilesPane;
 use crate::shared::{Effect, Intent, Mode, Notice, Shared, Tab, set};
 use crate::storage::{Edit, Unsaved};
 use locale::say;
-use terminal::DeskInput;
-use wire::{Content, Opened, Order, Path};
+use terminal::WorkbenchInput;
+use wire::{Content, Opened, Path, ToWorker};
 
 /// The editor's state.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
@@ -161,7 +161,7 @@ fn hash(text: &str) -> u64 {
 
 fn save_file(machine: &str, path: &str, text: &str) -> Effect {
     let [machine, path, text] = [machine, path, text].map(str::to_owned);
-    Effect::Desk(Order::Input(DeskInput::SaveFile { machine, path, text }))
+    Effect::Workbench(ToWorker::Input(WorkbenchInput::SaveFile { machine, path, text }))
 }
 
 #[cfg(test)]
@@ -201,7 +201,9 @@ mod tests {
         /// Each file that an action saves, as `path: text`, with `copy` for any other path.
         fn saved_by(&mut self, action: Action) -> Vec<String> {
             let saved = |effect| {
-                let Effect::Desk(Order::Input(DeskInput::SaveFile { path, text, .. })) = effect
+                let Effect::Workbench(ToWorker::Input(WorkbenchInput::SaveFile {
+                    path, text, ..
+                })) = effect
                 else {
                     return None;
                 };

@@ -4,11 +4,11 @@ use super::quotes::{self, CurlyQuotes};
 use super::{Action, State, Version};
 use crate::platform::dom;
 use crate::shared::{DropTarget, Intent};
-use crate::widgets::text_editor::{Language, Mark, TextEditor, offset};
+use crate::widgets::text_editor::{Mark, Syntax, TextEditor, offset};
 use crate::widgets::{chooser, coloured, icon, on_submit, rehearse, send, to_come, yes};
-use lesson::Place;
+use lesson::Position;
 use lesson::coaching::file_error::FileError;
-use locale::{Tongue, say, text};
+use locale::{Language, say, text};
 use support::Rc;
 use web_sys::HtmlSelectElement;
 use wire::{Content, Opened, Path};
@@ -19,7 +19,7 @@ const FIELD: &str = "file";
 
 #[derive(Properties, PartialEq)]
 pub(crate) struct Props {
-    pub(crate) tongue: Tongue,
+    pub(crate) language: Language,
     pub(crate) machines: Vec<String>,
     pub(crate) editing: State,
     /// What stands at the path that was open last.
@@ -32,15 +32,15 @@ pub(crate) struct Props {
 /// The pane.
 #[component]
 pub(crate) fn FilesPane(props: &Props) -> Html {
-    let tongue = props.tongue;
-    let Some(opened) = &props.opened else { return to_come(tongue) };
+    let language = props.language;
+    let Some(opened) = &props.opened else { return to_come(language) };
     let say = |text: &'static str| html! { <p class="empty grow">{ text }</p> };
     let saved = match &opened.content {
         Content::Text(text) => Ok(Some(text.as_str())),
         Content::New => Ok(None),
-        Content::Folder => Err(text!(tongue => "page.files.choose")),
-        Content::Unfit => Err(text!(tongue => "page.files.unfit")),
-        Content::Off => Err(text!(tongue => "page.files.off")),
+        Content::Folder => Err(text!(language => "page.files.choose")),
+        Content::Unfit => Err(text!(language => "page.files.unfit")),
+        Content::Off => Err(text!(language => "page.files.off")),
     };
     html! {
         // The attribute keeps Orca in the editor, as in `app/screens.rs`.
@@ -61,7 +61,7 @@ fn download(at: &Path, text: &str) -> Action {
 }
 
 fn list(props: &Props, Opened { at, folder, entries, .. }: &Opened) -> Html {
-    let (tongue, machine) = (props.tongue, at.machine.as_str());
+    let (language, machine) = (props.language, at.machine.as_str());
     let up = (folder != "/" && !folder.is_empty()).then(|| ("..".to_owned(), true));
     // A new file is listed as soon as something is typed into it.
     let new = props.editing.unsaved.iter().filter(|edit| edit.at.machine == machine);
@@ -77,7 +77,7 @@ fn list(props: &Props, Opened { at, folder, entries, .. }: &Opened) -> Html {
                 { icon(if is_folder { "folder" } else { "file" }, 14) }
                 <span class="cut-text">{ name }</span>
                 if props.editing.typed(&path).is_some() {
-                    <span role="img" aria-label={text!(tongue => "page.files.unsaved")}>
+                    <span role="img" aria-label={text!(language => "page.files.unsaved")}>
                         { "●" }</span>
                 }
             </button></li>
@@ -102,24 +102,24 @@ fn list(props: &Props, Opened { at, folder, entries, .. }: &Opened) -> Html {
     };
     html! {
         <div class="list">
-            <select aria-label={text!(tongue => "page.machine")} onchange={choose}>
+            <select aria-label={text!(language => "page.machine")} onchange={choose}>
                 { for props.machines.iter().map(|name| html! {
                     <option key={name.clone()} selected={name == machine}>{ name }</option>
                 }) }
             </select>
             <p class="mono c-2 cut-text" title={folder.clone()}>{ folder }</p>
-            <ul aria-label={text!(tongue => "page.files")}>{ for all.map(row) }</ul>
+            <ul aria-label={text!(language => "page.files")}>{ for all.map(row) }</ul>
             // Its key empties the field when the file is open.
             <form class="line" key={at.path.clone()} onsubmit={create} data-new-file="">
                 <label class="field grow"><span class="vh">
-                    { text!(tongue => "page.files.new") }</span>
+                    { text!(language => "page.files.new") }</span>
                     <input required=true autocomplete="off" autocapitalize="off" spellcheck="false"
                         autocorrect="off"
-                        placeholder={text!(tongue => "page.files.new")} /></label>
-                <button type="submit" class="btn s">{ text!(tongue => "page.create") }</button>
+                        placeholder={text!(language => "page.files.new")} /></label>
+                <button type="submit" class="btn s">{ text!(language => "page.create") }</button>
             </form>
-            { upload(say!(tongue => "page.files.upload"), false) }
-            { upload(say!(tongue => "page.files.upload-folder"), true) }
+            { upload(say!(language => "page.files.upload"), false) }
+            { upload(say!(language => "page.files.upload-folder"), true) }
         </div>
     }
 }
@@ -148,7 +148,7 @@ fn Cursor(props: &CursorProps) -> Html {
 fn editor(props: &Props, opened: &Opened, saved: Option<&str>) -> Html {
     let Opened { at, folder, .. } = opened;
     let in_file = props.editing.conflict(opened);
-    let (tongue, dispatch) = (props.tongue, &props.dispatch);
+    let (language, dispatch) = (props.language, &props.dispatch);
     let act = |edit: Action| send(dispatch, edit);
     let typed = props.editing.typed(at);
     let text = typed.or(saved).unwrap_or_default();
@@ -161,40 +161,40 @@ fn editor(props: &Props, opened: &Opened, saved: Option<&str>) -> Html {
     let curly_mark = curly.as_ref().map(|it| Mark { line: it.line, column: None, text: None });
     let marks = Vec::from_iter(error.map(mark).into_iter().chain(curly_mark));
     let line = props.editing.line.filter(|_| props.editing.at.as_ref() == Some(at));
-    let to = line.map(|line| offset(text, Place { line, column: u32::MAX }));
+    let to = line.map(|line| offset(text, Position { line, column: u32::MAX }));
     html! {
         <div class="file" key={[&at.machine, ":", &at.path].concat()}>
-            <TextEditor {tongue} id={FIELD} label={at.path.clone()} text={text.to_owned()}
-                language={Language::of(&at.path)} {marks}
+            <TextEditor {language} id={FIELD} label={at.path.clone()} text={text.to_owned()}
+                syntax={Syntax::of(&at.path)} {marks}
                 ontyped={dispatch.reform(Action::Typed)}
                 onsave={dispatch.reform(|()| Action::Save)}>
                 <button type="button" class="btn q s i to-list"
-                    aria-label={text!(tongue => "page.files")}
+                    aria-label={text!(language => "page.files")}
                     onclick={send(dispatch, open(&at.machine, folder.clone()))}>
                     { icon("folder", 14) }</button>
                 <button type="button" class={if is_saved { "btn s" } else { "btn s p" }}
                     data-save="" title="Ctrl+S" disabled={in_file.is_some()}
                     onclick={act(Action::Save)}>
-                    { text!(tongue => "page.files.save") }</button>
+                    { text!(language => "page.files.save") }</button>
                 <span class="grow cut-text small" role="status"
                     data-saved-file={yes(is_saved)}>
                     { match is_saved {
-                        true => text!(tongue => "page.files.saved"),
-                        false => text!(tongue => "page.files.unsaved"),
+                        true => text!(language => "page.files.saved"),
+                        false => text!(language => "page.files.unsaved"),
                     } }{ " · " }<span class="mono">{ &at.path }</span>
                 </span>
                 if typed.is_some() {
                     <button type="button" class="btn q s" data-discard=""
                         onclick={act(Action::Discard)}>
-                        { text!(tongue => "page.files.discard") }</button>
+                        { text!(language => "page.files.discard") }</button>
                 } else if let Some(saved) = saved {
                     if let Some(stack) = props.stacks.iter().rfind(|it| it.files.contains(at)) {
-                        { rehearse::button("btn s", text!(tongue => "page.rehearsal.this"), stack,
+                        { rehearse::button("btn s", text!(language => "page.rehearsal.this"), stack,
                             &dispatch.reform(Action::Page)) }
                     }
                     <button type="button" class="btn q s" data-download-file=""
                         onclick={act(download(at, saved))}>
-                        { text!(tongue => "page.works.download") }</button>
+                        { text!(language => "page.works.download") }</button>
                 }
             </TextEditor>
             <Cursor {to} dispatch={dispatch.clone()} />
@@ -206,13 +206,13 @@ fn editor(props: &Props, opened: &Opened, saved: Option<&str>) -> Html {
                     <p>{ coloured("c-err", "err", 14) }
                         <button type="button" class="link"
                             onclick={act(Action::Open(at.clone(), Some(error.line)))}>
-                            { say!(tongue => "page.files.error-at", line = error.line) }
+                            { say!(language => "page.files.error-at", line = error.line) }
                                 </button></p>
                     <code>
-                        { api::with_notes(&error.message, &error.notes, &tongue.wording()) }
+                        { api::with_notes(&error.message, &error.notes, &language.wording()) }
                     </code>
                     if error.message.contains("yaml:") {
-                        <div>{ text!(tongue => "page.files.near") }</div>
+                        <div>{ text!(language => "page.files.near") }</div>
                     }
                 </div>
             }
@@ -221,24 +221,24 @@ fn editor(props: &Props, opened: &Opened, saved: Option<&str>) -> Html {
 }
 
 fn curly_quotes(props: &Props, at: &Path, found: CurlyQuotes) -> Html {
-    let (tongue, CurlyQuotes { line, straightened }) = (props.tongue, found);
+    let (language, CurlyQuotes { line, straightened }) = (props.language, found);
     html! {
         <div class="found" data-curly-quotes={line.to_string()} onmousedown={dom::keep_cursor}>
             <p role="status">{ coloured("c-warn", "warn", 14) }
                 <button type="button" class="link"
                     onclick={send(&props.dispatch, Action::Open(at.clone(), Some(line)))}>
-                    { say!(tongue => "page.files.curly", line) }</button></p>
+                    { say!(language => "page.files.curly", line) }</button></p>
             <button type="button" class="btn s" data-straighten=""
                 onclick={send(&props.dispatch, Action::Typed(straightened))}>
-                { text!(tongue => "page.files.curly.fix") }</button>
-            <div>{ text!(tongue => "page.files.curly.about") }</div>
+                { text!(language => "page.files.curly.fix") }</button>
+            <div>{ text!(language => "page.files.curly.about") }</div>
         </div>
     }
 }
 
 /// Asks which version a file keeps, after it has changed to `in_file` during editing.
 fn conflict(props: &Props, in_file: &str) -> Html {
-    let tongue = props.tongue;
+    let language = props.language;
     let choice = |name: &'static str, label: &'static str, version| {
         html! {
             <button type="button" class="btn s" data-keep={name}
@@ -247,12 +247,12 @@ fn conflict(props: &Props, in_file: &str) -> Html {
     };
     html! {
         <div class="found conflict">
-            <div role="alert">{ text!(tongue => "page.files.changed") }</div>
+            <div role="alert">{ text!(language => "page.files.changed") }</div>
             <div class="acts">
-                { choice("typed", text!(tongue => "page.files.keep-typed"), Version::Typed) }
-                { choice("in-file", text!(tongue => "page.files.keep-file"), Version::InFile) }
+                { choice("typed", text!(language => "page.files.keep-typed"), Version::Typed) }
+                { choice("in-file", text!(language => "page.files.keep-file"), Version::InFile) }
             </div>
-            <details><summary>{ text!(tongue => "page.files.show-file") }</summary>
+            <details><summary>{ text!(language => "page.files.show-file") }</summary>
                 <pre>{ in_file }</pre></details>
         </div>
     }

@@ -4,7 +4,7 @@ use super::Effects;
 use super::entrance::exam_beginner;
 use crate::lessons::{self, own_course};
 use crate::platform::{dom, frame, location};
-use crate::shared::{Intent, Keeping, Notice, Place, Screen};
+use crate::shared::{Destination, Intent, LabCommand, Notice, Screen};
 use crate::state::Action;
 use crate::storage::{self, Seat, Slot, tab};
 use crate::teaching::building::Build;
@@ -57,7 +57,8 @@ pub(super) fn stack() -> Vec<Action> {
 /// home, and so does ours after a finished lesson.
 pub(super) fn course() -> Vec<Action> {
     let damaged = own_course::choose().err().map(|_| Action::Notice(Notice::BadCourse));
-    let is_plain = location::asked(&LABS).is_none() && Place::of(&location::whole()).is_none();
+    let is_plain =
+        location::asked(&LABS).is_none() && Destination::of(&location::whole()).is_none();
     let is_home = is_plain && (own_course::get().is_some() || is_last_lesson_finished());
     damaged
         .into_iter()
@@ -72,12 +73,12 @@ fn is_last_lesson_finished() -> bool {
 }
 
 /// The order that opens the first lab, and what follows it.
-pub(super) fn asked() -> (Keeping, Option<Action>) {
+pub(super) fn asked() -> (LabCommand, Option<Action>) {
     let is_ours = own_course::get().is_none();
     let first = || is_ours.then(|| Slot::Lesson(course::ENTRANCE.to_owned()));
-    let last = || Keeping::Open(storage::last_open().or_else(first).unwrap_or_default());
+    let last = || LabCommand::Open(storage::last_open().or_else(first).unwrap_or_default());
     let place = match location::asked(&LABS).map(held) {
-        None => Place::of(&location::whole()),
+        None => Destination::of(&location::whole()),
         Some(asked) => {
             // A lesson names its own Docker, so it counts also behind `?docker=`.
             let lesson = asked.strip_prefix(DOCKER).and_then(|rest| rest.split_once("&licao="));
@@ -88,27 +89,27 @@ pub(super) fn asked() -> (Keeping, Option<Action>) {
             let sight = Sight::of_link(&asked).map(|sight| Action::Map(map::Action::Await(sight)));
             let asked = own_part(&asked);
             match asked.strip_prefix(LESSON) {
-                _ if asked.starts_with('#') => return (Keeping::OpenWork(asked), sight),
+                _ if asked.starts_with('#') => return (LabCommand::OpenWork(asked), sight),
                 Some(address) if address.starts_with("https://") => {
                     let question = Notice::AskLesson { address: address.to_owned() };
                     return (last(), Some(Action::Notice(question)));
                 }
-                name => name.map(Place::lesson),
+                name => name.map(Destination::lesson),
             }
         }
     };
     match place {
-        Some(Place::Lab(slot)) if can_open(&slot) => (Keeping::Open(slot), None),
-        Some(Place::FreeLab) => (Keeping::FreeLab, None),
+        Some(Destination::Lab(slot)) if can_open(&slot) => (LabCommand::Open(slot), None),
+        Some(Destination::FreeLab) => (LabCommand::FreeLab, None),
         other => (last(), other.map(Action::Go)),
     }
 }
 
 /// A reload returns to this tab's attempt, whichever one the lesson opens in elsewhere.
-pub(super) fn in_own_attempt(first: Keeping) -> Keeping {
-    let Keeping::Open(lesson @ Slot::Lesson(_)) = &first else { return first };
+pub(super) fn in_own_attempt(first: LabCommand) -> LabCommand {
+    let LabCommand::Open(lesson @ Slot::Lesson(_)) = &first else { return first };
     let own = tab::attempt(Seat::present(), lessons::place(lesson.clone()).file());
-    own.map_or(first, Keeping::Restore)
+    own.map_or(first, LabCommand::Restore)
 }
 
 /// Whether a slot can be opened in this browser. A lesson that is unknown says so itself.
@@ -124,25 +125,27 @@ impl Effects {
     }
 
     /// Shows a place. The lab that is open is not played again for it.
-    pub(super) fn go(&mut self, place: Place) {
+    pub(super) fn go(&mut self, place: Destination) {
         let show = |screen| Action::Page(Intent::Screen(screen));
         let action = match place {
-            Place::FreeLab if storage::free_lab() == self.slot() => show(Screen::Lab),
-            Place::FreeLab => Action::labs(Keeping::FreeLab),
-            Place::Lab(slot) if self.is_behind_screen(&slot) => show(Screen::Lab),
-            Place::Lab(slot) if can_open(&slot) => Action::labs(Keeping::Open(slot)),
-            Place::Lab(_) => Action::Notice(Notice::NotKeptHere),
-            Place::Screen(Screen::Certificate) => Action::Page(Intent::Certificate),
-            Place::Screen(Screen::Builder) => Action::Teach(teaching::Action::Build(Build::Open)),
-            Place::Screen(Screen::Rehearsal) => Action::Rehearse(rehearsing::Action::Open),
-            Place::Screen(screen) => show(screen),
+            Destination::FreeLab if storage::free_lab() == self.slot() => show(Screen::Lab),
+            Destination::FreeLab => Action::labs(LabCommand::FreeLab),
+            Destination::Lab(slot) if self.is_behind_screen(&slot) => show(Screen::Lab),
+            Destination::Lab(slot) if can_open(&slot) => Action::labs(LabCommand::Open(slot)),
+            Destination::Lab(_) => Action::Notice(Notice::NotKeptHere),
+            Destination::Screen(Screen::Certificate) => Action::Page(Intent::Certificate),
+            Destination::Screen(Screen::Builder) => {
+                Action::Teach(teaching::Action::Build(Build::Open))
+            }
+            Destination::Screen(Screen::Rehearsal) => Action::Rehearse(rehearsing::Action::Open),
+            Destination::Screen(screen) => show(screen),
         };
         self.out.push(action);
     }
 }
 
 /// The free lab that an address asks for, if it asks for one.
-fn free_lab(asked: &str) -> Option<(Keeping, Option<Notice>)> {
+fn free_lab(asked: &str) -> Option<(LabCommand, Option<Notice>)> {
     let value = |key: &str| {
         let key = key.trim_start_matches('?');
         asked.strip_prefix('?')?.split('&').find_map(|part| part.strip_prefix(key))
@@ -152,10 +155,10 @@ fn free_lab(asked: &str) -> Option<(Keeping, Option<Notice>)> {
     }
     let (shape, docker) = (value(CLUSTER).unwrap_or("1 machine"), value(DOCKER));
     Some(match docker.and_then(Release::named) {
-        Some(release) => (Keeping::FreeWith(shape.to_owned(), release), None),
+        Some(release) => (LabCommand::FreeWith(shape.to_owned(), release), None),
         None => {
             let unknown = docker.map(|docker| Notice::UnknownDocker { docker: docker.to_owned() });
-            (Keeping::Open(Slot::Linked(shape.to_owned())), unknown)
+            (LabCommand::Open(Slot::Linked(shape.to_owned())), unknown)
         }
     })
 }
@@ -197,11 +200,11 @@ mod tests {
 
     #[test]
     fn an_address_names_machines_and_docker_in_either_order() {
-        let with = |shape: &str| Some((Keeping::FreeWith(shape.into(), Release::V20_10), None));
+        let with = |shape: &str| Some((LabCommand::FreeWith(shape.into(), Release::V20_10), None));
         assert_eq!(free_lab("?docker=20.10"), with("1 machine"));
         assert_eq!(free_lab("?docker=20.10&cluster=2 machines"), with("2 machines"));
         assert_eq!(free_lab("?cluster=2 machines&docker=20.10&fbclid=x"), with("2 machines"));
-        let plain = Keeping::Open(Slot::Linked("2 machines".into()));
+        let plain = LabCommand::Open(Slot::Linked("2 machines".into()));
         assert_eq!(free_lab("?cluster=2 machines"), Some((plain.clone(), None)));
         let unknown = Notice::UnknownDocker { docker: "25".into() };
         assert_eq!(free_lab("?cluster=2 machines&docker=25"), Some((plain, Some(unknown))));

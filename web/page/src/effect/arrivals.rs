@@ -5,7 +5,7 @@ use super::Effects;
 use super::works::Listing;
 use crate::lessons::{self, own_course};
 use crate::platform::{frame, location};
-use crate::shared::{Arrival, Custody, Intent, Keeping, Notice, ONLY_LOOK, Screen, Whose};
+use crate::shared::{Arrival, Intent, LabCommand, Notice, ONLY_LOOK, Screen, Whose, WorkCommand};
 use crate::state::Action;
 use crate::storage::arrivals::{Move, in_version, is_untouched_lesson};
 use crate::storage::portfolio::{InHand, Owner, signer, with_beginner};
@@ -15,7 +15,7 @@ use authoring::identity::Label;
 use lesson::format::link::WorkError;
 use lesson::work::{self, LESSON_LINK, Student};
 use lesson::{Lesson, Work};
-use locale::{Tongue, say};
+use locale::{Language, say};
 use wasm_bindgen_futures::spawn_local;
 use wire::recording::LAB_FILE;
 use wire::{Form, Purpose};
@@ -49,7 +49,7 @@ impl Effects {
         Seat::present().claim_work_behind(&work);
         let is_ours = |text: &String| lessons::known(&format!("{}.md", Lesson::header(text).id));
         match work.head.text.filter(|text| !lessons::known(&work.lesson) || !is_ours(text)) {
-            Some(text) => self.carry_out(Keeping::dropped(&work.lesson, text)),
+            Some(text) => self.carry_out(LabCommand::dropped(&work.lesson, text)),
             None => self.open(&lessons::place(Slot::Lesson(attempts_file(&work.lesson)))),
         }
     }
@@ -60,7 +60,7 @@ impl Effects {
         spawn_local(async move {
             dispatch.emit(match Seat::present().single(&from, in_hand.as_ref()).await {
                 Ok(work) => {
-                    Action::labs(Keeping::BeginReplay(in_version(work, &file, text).into()))
+                    Action::labs(LabCommand::BeginReplay(in_version(work, &file, text).into()))
                 }
                 Err(_) => Action::Notice(Notice::plain(say!("page.works.not-now"))),
             });
@@ -93,7 +93,7 @@ impl Effects {
             // Only a replay tells the steps of a work that does not count them.
             let can_take = is_attempt(work) && work.passed.is_some();
             if !can_take || !matches!(owner, Owner::At(_)) {
-                return self.out.push(Action::labs(Keeping::OpenWork(text)));
+                return self.out.push(Action::labs(LabCommand::OpenWork(text)));
             }
         }
         match owner {
@@ -184,7 +184,7 @@ impl Effects {
                     return self.take_in(seat_of(signer(&works)), works, Vec::new());
                 }
                 // A link names the translation of our lesson, whose attempts stand together.
-                let (original, _) = Tongue::of_file(from.file());
+                let (original, _) = Language::of_file(from.file());
                 let has_own_text = lessons::known(from.file()) && storage::edition(&from).is_none();
                 let file = if has_own_text { original } else { from.file().to_owned() };
                 self.take_in(seat_of(beginner(&from)), Vec::new(), vec![Move { from, file }]);
@@ -202,7 +202,7 @@ impl Effects {
                 lost,
                 are_own: false,
             }));
-            dispatch.emit(Action::custody(Custody::LookAgain));
+            dispatch.emit(Action::custody(WorkCommand::LookAgain));
         });
     }
 
@@ -244,7 +244,7 @@ impl Effects {
             let lost = without_room + unmoved.without_room;
             if unmoved.unreadable > 0 {
                 dispatch.emit(Action::Notice(Notice::plain(say!("page.works.not-now"))));
-                return dispatch.emit(Action::custody(Custody::LookAgain));
+                return dispatch.emit(Action::custody(WorkCommand::LookAgain));
             }
             let told = Action::Notice(Notice::Works { kept: count - lost, lost, are_own: true });
             if lost > 0 || lesson.is_none() {
@@ -252,9 +252,9 @@ impl Effects {
             }
             if is_here {
                 let lesson = lesson.filter(|file| lost == 0 && !file.is_empty());
-                dispatch.emit(Action::custody(Custody::TakenIn { lesson }));
+                dispatch.emit(Action::custody(WorkCommand::TakenIn { lesson }));
             } else if lost == 0 {
-                dispatch.emit(Action::custody(Custody::Switch(seat)));
+                dispatch.emit(Action::custody(WorkCommand::Switch(seat)));
             }
         });
     }
@@ -277,10 +277,10 @@ impl Effects {
         }
         match next {
             Some(slot) if !is_same && shows_home => {
-                self.out.push(Action::labs(Keeping::Restore(slot)));
+                self.out.push(Action::labs(LabCommand::Restore(slot)));
             }
-            Some(slot) if !is_same => self.out.push(Action::labs(Keeping::OpenSlot(slot))),
-            None if is_moved => self.out.push(Action::labs(Keeping::FreeLab)),
+            Some(slot) if !is_same => self.out.push(Action::labs(LabCommand::OpenSlot(slot))),
+            None if is_moved => self.out.push(Action::labs(LabCommand::FreeLab)),
             Some(_) | None => {}
         }
         let screen = if shows_home { Screen::Home } else { Screen::Lab };
@@ -292,8 +292,8 @@ impl Effects {
 /// A link names the translation of our lesson, whose attempts stand under the original's name. An
 /// attempt begins in the reader's language, so only a link to another one keeps its name.
 fn attempts_file(file: &str) -> String {
-    match Tongue::of_file(file) {
-        (original, Some(tongue)) if tongue == Tongue::reader() => original,
+    match Language::of_file(file) {
+        (original, Some(language)) if language == Language::reader() => original,
         _ => file.to_owned(),
     }
 }
@@ -324,6 +324,6 @@ fn has_text(work: &Work) -> bool {
 
 /// Whether a work could be somebody's attempt at a lesson in this browser.
 fn is_attempt(work: &Work) -> bool {
-    let is_begun = work.acts.iter().any(|act| act.deed.runs());
+    let is_begun = work.inputs.iter().any(|act| act.input.runs());
     storage::exists() && is_begun && has_text(work) && !work.lesson.is_empty()
 }

@@ -3,10 +3,10 @@
 //! student edition.
 
 use super::{Effects, preview};
-use crate::shared::Keeping;
+use crate::shared::LabCommand;
 use crate::storage::Slot;
 use lesson::format::skim::Skimmed;
-use wire::Order;
+use wire::ToWorker;
 
 /// How far the check of a lesson is.
 pub(super) enum Check {
@@ -18,7 +18,7 @@ pub(super) enum Check {
 
 impl Effects {
     /// Has a lesson checked, unless it has just passed. `then` is done when it has.
-    pub(super) fn waits_for_check(&mut self, slot: &Slot, text: &str, then: Keeping) -> bool {
+    pub(super) fn waits_for_check(&mut self, slot: &Slot, text: &str, then: LabCommand) -> bool {
         if matches!(self.check, Some(Check::Passed)) {
             return false;
         }
@@ -29,7 +29,7 @@ impl Effects {
         let brought = self.brought.as_ref().filter(|(for_slot, _)| for_slot == slot);
         let passed = brought.map(|(_, work)| work.passed.unwrap_or(0) as usize);
         self.link.hold(preview::of(slot.file(), &skimmed, passed));
-        self.link.give(Order::Check(slot.file().to_owned(), text.clone()));
+        self.link.give(ToWorker::Check(slot.file().to_owned(), text.clone()));
         (self.opening, self.check) = (Some(then), Some(Check::Asked(text)));
         true
     }
@@ -44,7 +44,7 @@ impl Effects {
             return self.open_something();
         };
         match (&mut order, &mut self.brought) {
-            (Keeping::ReadLesson { text: own, .. }, _) if own == text => *own = edition,
+            (LabCommand::ReadLesson { text: own, .. }, _) if own == text => *own = edition,
             (_, Some((_, work))) => work.head.text = Some(edition),
             (_, None) => {}
         }

@@ -9,7 +9,7 @@ use gloo::events::EventListener;
 use gloo::utils::window;
 use gloo_timers::callback::Timeout;
 use locale::say;
-use wire::{Order, Origin};
+use wire::{Origin, ToWorker};
 
 const PAUSE_MS: u32 = 400;
 
@@ -34,7 +34,7 @@ impl Effects {
     pub(super) fn open_draft(&mut self, origin: Origin) {
         match drafts::current().filter(|_| origin == Origin::Last) {
             Some(Draft { file, text }) => self.out.push(write(Write::Text(file, text.into()))),
-            None => self.link.give(Order::Draft(origin)),
+            None => self.link.give(ToWorker::Draft(origin)),
         }
     }
 
@@ -58,6 +58,6 @@ impl Effects {
             self.out.extend(download(&file, text));
             self.out.push(Action::Notice(Notice::OnlyInFile(say!("page.draft-downloaded", file))));
         }
-        self.link.give(Order::Look(draft.file, draft.text));
+        self.link.give(ToWorker::Look(draft.file, draft.text));
     }
 }

@@ -1,15 +1,16 @@
 //! Shows in the prompts what was typed and has not been answered, so that typing never waits.
 //!
-//! The keys go into the line editor that the desk uses. What a line leads to is not guessed: an
-//! entered one stands there as a command that runs. The desk gets every key and has the last word.
+//! The keys go into the line editor that the workbench uses. What a line leads to is not guessed:
+//! an entered one stands there as a command that runs. The workbench gets every key and has the
+//! last word.
 
 use support::Rc;
 use terminal::sh::{Edited, Editor};
-use terminal::{Block, DeskInput, Key, TerminalView};
-use wire::{Frame, Order};
+use terminal::{Block, Key, TerminalView, WorkbenchInput};
+use wire::{Frame, ToWorker};
 
 /// Adds the effect of these orders on the prompts to a picture.
-pub(super) fn apply(frame: &mut Frame, orders: &[&Order]) {
+pub(super) fn apply(frame: &mut Frame, orders: &[&ToWorker]) {
     for place in 0..frame.terminals.len() {
         let (machine, view) = &frame.terminals[place];
         if view.raw || view.off || view.searches() || frame.hiding.contains(machine) {
@@ -28,28 +29,28 @@ pub(super) fn apply(frame: &mut Frame, orders: &[&Order]) {
 }
 
 /// Whether a person waits for more of an order than [`apply`] shows.
-pub(super) fn asks(order: &Order) -> bool {
+pub(super) fn asks(order: &ToWorker) -> bool {
     let Some(input) = order.input() else {
         let unasked = matches!(
             order,
-            Order::Why(_) | Order::Open(None) | Order::TurnPage | Order::Language(_)
+            ToWorker::Why(_) | ToWorker::Open(None) | ToWorker::TurnPage | ToWorker::Language(_)
         );
-        return !(unasked || order.is_routine() || matches!(order, Order::Start { .. }));
+        return !(unasked || order.is_routine() || matches!(order, ToWorker::Start { .. }));
     };
-    let edits = matches!(input, DeskInput::Insert { .. } | DeskInput::Resize { .. })
-        || matches!(input, DeskInput::Edit { .. })
-        || matches!(input, DeskInput::Key { key, .. } if !matches!(key, Key::Enter | Key::Tab))
-        || matches!(input, DeskInput::Text { text, .. } if !text.contains('\n'));
+    let edits = matches!(input, WorkbenchInput::Insert { .. } | WorkbenchInput::Resize { .. })
+        || matches!(input, WorkbenchInput::Edit { .. })
+        || matches!(input, WorkbenchInput::Key { key, .. } if !matches!(key, Key::Enter | Key::Tab))
+        || matches!(input, WorkbenchInput::Text { text, .. } if !text.contains('\n'));
     !edits
 }
 
 /// The machine at whose prompt an input edits.
-fn typed_at(input: &DeskInput) -> Option<&String> {
-    let (DeskInput::Key { machine, .. }
-    | DeskInput::Text { machine, .. }
-    | DeskInput::Insert { machine, .. }
-    | DeskInput::Edit { machine, .. }
-    | DeskInput::Interrupt { machine }) = input
+fn typed_at(input: &WorkbenchInput) -> Option<&String> {
+    let (WorkbenchInput::Key { machine, .. }
+    | WorkbenchInput::Text { machine, .. }
+    | WorkbenchInput::Insert { machine, .. }
+    | WorkbenchInput::Edit { machine, .. }
+    | WorkbenchInput::Interrupt { machine }) = input
     else {
         return None;
     };
@@ -60,7 +61,8 @@ fn typed_at(input: &DeskInput) -> Option<&String> {
 struct Seat {
     view: TerminalView,
     editor: Editor,
-    /// Only the desk knows what the line is now. Until the line ends, what is typed is not shown.
+    /// Only the workbench knows what the line is now. Until the line ends, what is typed is not
+    /// shown.
     unknown: bool,
 }
 
@@ -74,14 +76,14 @@ impl Seat {
         Self { view: view.clone(), editor, unknown: false }
     }
 
-    fn input(&mut self, input: &DeskInput) {
-        if let DeskInput::Key { key, .. } = input {
+    fn input(&mut self, input: &WorkbenchInput) {
+        if let WorkbenchInput::Key { key, .. } = input {
             self.key(*key);
-        } else if let DeskInput::Text { text, .. } = input {
+        } else if let WorkbenchInput::Text { text, .. } = input {
             self.text(text);
-        } else if let DeskInput::Insert { text, .. } = input {
+        } else if let WorkbenchInput::Insert { text, .. } = input {
             self.editor.set(text);
-        } else if let DeskInput::Edit { edit, .. } = input {
+        } else if let WorkbenchInput::Edit { edit, .. } = input {
             if !self.unknown {
                 self.editor.apply(edit);
             }
@@ -93,7 +95,7 @@ impl Seat {
     }
 
     fn key(&mut self, key: Key) {
-        // The desk has the history, the names to complete, and what was cut or changed before.
+        // The workbench has the history, the names to complete, and what was cut or changed before.
         let recalls = matches!(key, Key::Ctrl('p' | 'n' | 'r' | 'y' | '_') | Key::Alt('.'));
         if matches!(key, Key::Up | Key::Down | Key::Tab) || recalls {
             self.unknown = true;
@@ -139,37 +141,37 @@ impl Seat {
 #[cfg(test)]
 mod tests {
     use super::*;
-    use terminal::Desk;
+    use terminal::Workbench;
 
-    fn key(key: Key) -> DeskInput {
-        DeskInput::Key { machine: "node1".into(), key }
+    fn key(key: Key) -> WorkbenchInput {
+        WorkbenchInput::Key { machine: "node1".into(), key }
     }
 
-    fn text(text: &str) -> DeskInput {
-        DeskInput::Text { machine: "node1".into(), text: text.into() }
+    fn text(text: &str) -> WorkbenchInput {
+        WorkbenchInput::Text { machine: "node1".into(), text: text.into() }
     }
 
-    fn desk() -> Desk {
-        Desk::new(lab::LabConfig::with_names(1, ["node1"]))
+    fn workbench() -> Workbench {
+        Workbench::new(lab::LabConfig::with_names(1, ["node1"]))
     }
 
-    fn echoed(desk: &Desk, inputs: &[DeskInput]) -> Rc<TerminalView> {
-        let view = Rc::new(desk.terminal("node1").unwrap().clone());
+    fn echoed(workbench: &Workbench, inputs: &[WorkbenchInput]) -> Rc<TerminalView> {
+        let view = Rc::new(workbench.terminal("node1").unwrap().clone());
         let terminals = Rc::new(vec![("node1".into(), view)]);
-        let hiding = desk.hides_input("node1").then(|| "node1".into()).into_iter().collect();
+        let hiding = workbench.hides_input("node1").then(|| "node1".into()).into_iter().collect();
         let mut frame = Frame { terminals, hiding, ..Frame::default() };
-        let orders: Vec<Order> = inputs.iter().cloned().map(Order::Input).collect();
+        let orders: Vec<ToWorker> = inputs.iter().cloned().map(ToWorker::Input).collect();
         apply(&mut frame, &orders.iter().collect::<Vec<_>>());
         frame.terminals[0].1.clone()
     }
 
     #[test]
-    fn the_echo_is_what_the_desk_then_shows_from_wherever_it_begins() {
+    fn the_echo_is_what_the_workbench_then_shows_from_wherever_it_begins() {
         let inputs = [
             text("sleep 9z"),
             key(Key::Left),
             key(Key::Delete),
-            DeskInput::Edit {
+            WorkbenchInput::Edit {
                 machine: "node1".into(),
                 edit: terminal::LineEdit {
                     move_before: 0,
@@ -184,43 +186,45 @@ mod tests {
         ];
         for answered in 0..inputs.len() {
             for typed in answered..=inputs.len() {
-                let mut desk = desk();
-                inputs[..answered].iter().for_each(|input| desk.input(input.clone()));
-                let echo = echoed(&desk, &inputs[answered..typed]);
-                inputs[answered..typed].iter().for_each(|input| desk.input(input.clone()));
+                let mut workbench = workbench();
+                inputs[..answered].iter().for_each(|input| workbench.input(input.clone()));
+                let echo = echoed(&workbench, &inputs[answered..typed]);
+                inputs[answered..typed].iter().for_each(|input| workbench.input(input.clone()));
                 let shown = |view: &TerminalView| {
                     let last = view.blocks.last().map(|it| (it.id, it.command.clone()));
                     (view.line.clone(), view.cursor, view.prompt.clone(), view.busy, last)
                 };
-                assert_eq!(shown(&echo), shown(desk.terminal("node1").unwrap()));
+                assert_eq!(shown(&echo), shown(workbench.terminal("node1").unwrap()));
             }
         }
     }
 
     #[test]
-    fn after_tab_the_line_is_the_desks_until_it_ends() {
+    fn after_tab_the_line_is_the_workbenches_until_it_ends() {
         let inputs = [text("docker se"), key(Key::Tab), text("ls"), key(Key::Enter)];
-        assert_eq!(echoed(&desk(), &inputs[..3]).line, "docker se");
-        let entered = echoed(&desk(), &inputs);
+        assert_eq!(echoed(&workbench(), &inputs[..3]).line, "docker se");
+        let entered = echoed(&workbench(), &inputs);
         assert!(entered.blocks.is_empty(), "a line that is not known was shown");
         assert!(entered.line.is_empty());
     }
 
     #[test]
     fn a_password_is_not_echoed() {
-        let mut desk = desk();
-        desk.input(text("docker login -u ana\n"));
-        desk.advance(2_000_000);
-        assert!(desk.screen("node1").contains("Password:"));
-        assert_eq!(echoed(&desk, &[text("segredo")]).line, "");
+        let mut workbench = workbench();
+        workbench.input(text("docker login -u ana\n"));
+        workbench.advance(2_000_000);
+        assert!(workbench.screen("node1").contains("Password:"));
+        assert_eq!(echoed(&workbench, &[text("segredo")]).line, "");
     }
 
     #[test]
     fn only_what_cannot_be_seen_yet_is_said_to_wait() {
-        let quiet = [Order::Input(text("docker")), Order::Input(key(Key::Left)), Order::Why(None)];
+        let quiet =
+            [ToWorker::Input(text("docker")), ToWorker::Input(key(Key::Left)), ToWorker::Why(None)];
         assert!(!quiet.iter().any(asks));
-        let fault = DeskInput::Fault(lab::Fault::RegistryOff);
-        let inputs = [text("docker ps\n"), key(Key::Enter), key(Key::Tab), fault].map(Order::Input);
-        assert!(inputs.iter().chain(&[Order::Hint, Order::Undo]).all(asks));
+        let fault = WorkbenchInput::Fault(lab::Fault::RegistryOff);
+        let inputs =
+            [text("docker ps\n"), key(Key::Enter), key(Key::Tab), fault].map(ToWorker::Input);
+        assert!(inputs.iter().chain(&[ToWorker::Hint, ToWorker::Undo]).all(asks));
     }
 }

@@ -5,7 +5,7 @@ use super::labs::Begin;
 use crate::learning;
 use crate::lessons::{self, own_course};
 use crate::platform::frame;
-use crate::shared::{Gate, Keeping, Notice};
+use crate::shared::{Gate, LabCommand, Notice};
 use crate::state::Action;
 use crate::storage::arrivals::Entrance;
 use crate::storage::{Attempts, Journal, Open, Seat, Slot};
@@ -13,9 +13,9 @@ use authoring::identity::Label;
 use grading::is_same_student;
 use lesson::format::exam;
 use lesson::format::skim::Skimmed;
-use lesson::work::{self, Head, Record, Student};
+use lesson::work::{self, Head, Student, WorkMetadata};
 use lesson::{Lesson, Work};
-use locale::Tongue;
+use locale::Language;
 
 impl Effects {
     /// A text in which the student has worked goes on where she was, and a changed one begins a
@@ -32,7 +32,7 @@ impl Effects {
             Entrance::Begin(file) => own_course::name_for_text(&file, Some(work::edition(&text))),
             Entrance::Resume(kept) => return self.enter(&kept, Self::resume),
         };
-        let again = Keeping::ReadLesson { slot: slot.clone(), text: text.clone() };
+        let again = LabCommand::ReadLesson { slot: slot.clone(), text: text.clone() };
         if self.waits_for_check(&slot, &text, again) {
             return;
         }
@@ -46,7 +46,7 @@ impl Effects {
     pub(super) fn enter(&mut self, slot: &Slot, open: fn(&mut Self, &Slot)) {
         let Some(beginner) = exam_beginner(slot) else { return open(self, slot) };
         // The next student begins in the course's present text.
-        let today = lessons::embedded(slot.file(), Tongue::reader()).map(str::to_owned);
+        let today = lessons::embedded(slot.file(), Language::reader()).map(str::to_owned);
         let text = today.or_else(|| Journal::of(slot).head()?.text).unwrap_or_default();
         self.show_gate(slot.file().to_owned(), text, Some((slot.clone(), beginner)));
     }
@@ -81,7 +81,7 @@ impl Effects {
         }
         let journal = Journal::of(&slot);
         let seed = exam::seed_of(&Lesson::header(&text).id, student.identity());
-        let record = Record::of_exam(student, web_common::browser::now());
+        let record = WorkMetadata::of_exam(student, web_common::browser::now());
         let work = Work::new("", Head { seed, ..Head::default() }, Vec::new(), 0, 0);
         let (text, work) = (Some(text), Some(work.with_record(record)));
         self.start(Begin { slot, journal, text, work, foreign: true });
@@ -102,6 +102,6 @@ pub(super) fn offer_of_replay(open: &Open) -> Option<Notice> {
     }
     let former = Seat::present().in_other_version(&open.summary()?)?;
     let (file, text) = (open.work.lesson.clone(), open.work.head.text.clone()?);
-    let replay = Keeping::Replay { from: former.slot.clone(), file, text };
+    let replay = LabCommand::Replay { from: former.slot.clone(), file, text };
     Some(Notice::OtherVersion { former: former.into(), replay })
 }

@@ -1,10 +1,10 @@
 //! Brings a lesson's text from beside the page, or a file from another site.
 
-use crate::shared::{Keeping, Notice};
+use crate::shared::{LabCommand, Notice};
 use crate::state::Action;
 use crate::storage::Slot;
 use lesson::work;
-use locale::Tongue;
+use locale::Language;
 use std::collections::BTreeMap;
 use wasm_bindgen::prelude::{JsValue, wasm_bindgen};
 use web_common::browser::{bytes_of, reason, reply_of, with_figures};
@@ -14,8 +14,13 @@ use yew::Callback;
 
 /// Brings a lesson from beside the page, in a language. If it does not come, `own` will do, which
 /// is the text that its work holds.
-pub(super) fn bring(slot: &Slot, tongue: Tongue, own: Option<String>, dispatch: &Callback<Action>) {
-    let file = file_today(slot.file(), tongue);
+pub(super) fn bring(
+    slot: &Slot,
+    language: Language,
+    own: Option<String>,
+    dispatch: &Callback<Action>,
+) {
+    let file = file_today(slot.file(), language);
     let (slot, dispatch) = (slot.clone(), dispatch.clone());
     wasm_bindgen_futures::spawn_local(async move {
         let text = fetch(&file).await.or_else(|reason| own.ok_or(reason));
@@ -25,7 +30,7 @@ pub(super) fn bring(slot: &Slot, tongue: Tongue, own: Option<String>, dispatch: 
 
 /// Brings the text in which a work was done, as [`bring`] does today's.
 pub(super) fn bring_former(slot: &Slot, wanted: Option<u64>, dispatch: &Callback<Action>) {
-    let file = file_today(slot.file(), Tongue::default());
+    let file = file_today(slot.file(), Language::default());
     let (slot, dispatch) = (slot.clone(), dispatch.clone());
     wasm_bindgen_futures::spawn_local(async move {
         let text = fetch_former(wanted, &file).await;
@@ -35,7 +40,7 @@ pub(super) fn bring_former(slot: &Slot, wanted: Option<u64>, dispatch: &Callback
 
 fn came(slot: Slot, file: String, text: Result<String, String>) -> Action {
     let text = text.map_err(|reason| wire::Notice::LessonFetch { file, reason });
-    Action::labs(Keeping::Came(slot, text))
+    Action::labs(LabCommand::Came(slot, text))
 }
 
 /// The text in which a work was done, or today's if the course has no such text.
@@ -99,7 +104,7 @@ pub(super) fn ask_github(addresses: Vec<String>, dispatch: Callback<Action>) {
 }
 
 /// Longest text of a lesson from elsewhere.
-const MOST: usize = 1 << 20;
+const MAX: usize = 1 << 20;
 
 /// Brings a lesson from another page. It comes as if it had been dropped.
 pub(super) fn bring_from(
@@ -111,7 +116,7 @@ pub(super) fn bring_from(
     wasm_bindgen_futures::spawn_local(async move {
         let folder = address.trim_end_matches(|c| c != '/');
         let action = match bytes_of(download_elsewhere(&address)).await {
-            Ok(bytes) if bytes.len() <= MOST => match lesson::format::encoding::decode(&bytes) {
+            Ok(bytes) if bytes.len() <= MAX => match lesson::format::encoding::decode(&bytes) {
                 Ok(text) => take(name, with_figures(text, folder, download_elsewhere).await),
                 Err(why) => Action::Notice(refused(&address, &why).into()),
             },
@@ -168,7 +173,7 @@ mod tests {
         assert_eq!(file_name(file), "malha.md");
         assert_eq!(file_name("https://a.b/texto?x=1.md"), "texto.md");
         let ours = list()[0].file;
-        let opened = Keeping::dropped(&file_name(&format!("https://a.b/{ours}")), String::new());
+        let opened = LabCommand::dropped(&file_name(&format!("https://a.b/{ours}")), String::new());
         assert_eq!(opened.slot(), Some(&Slot::Lesson(format!("-{ours}"))));
     }
 }

@@ -2,7 +2,7 @@
 
 use super::Effects;
 use crate::platform::location;
-use crate::shared::{Notice, Place};
+use crate::shared::{Destination, Notice};
 use crate::state::Action;
 use crate::storage::handed_out::{self, HandedOut, Receipt};
 use crate::storage::{self, Slot};
@@ -10,10 +10,10 @@ use crate::teaching::building::Building;
 use crate::teaching::hand_out::{Dialog, Own};
 use crate::{lessons, teaching};
 use lesson::{Lesson, Mode};
-use locale::{Tongue, say};
+use locale::{Language, say};
 use wire::files::Read;
 use wire::hand_out::HandOut;
-use wire::{ClassInput, Order};
+use wire::{ClassInput, ToWorker};
 
 impl Effects {
     /// One of our lessons goes by its address, and any other with its text.
@@ -22,12 +22,12 @@ impl Effects {
         let (file, text) = (work.lesson.clone(), work.head.text.clone());
         match web_common::lessons::ours(&file) {
             Some(ours) => self.hand_out_ours(ours),
-            None => text.into_iter().for_each(|text| self.link.give(Order::HandOut(text))),
+            None => text.into_iter().for_each(|text| self.link.give(ToWorker::HandOut(text))),
         }
     }
 
     fn hand_out_ours(&mut self, ours: &lessons::Listed) {
-        let address = Place::Lab(Slot::Lesson(ours.file.to_owned())).address();
+        let address = Destination::Lab(Slot::Lesson(ours.file.to_owned())).address();
         self.show_dialog(Dialog::Ours { title: ours.title().to_owned(), address });
     }
 
@@ -77,7 +77,7 @@ impl Effects {
             input.own.extend(files_to_grade());
             input.answers = storage::answers::all();
         }
-        self.link.give(Order::Count(input));
+        self.link.give(ToWorker::Count(input));
     }
 
     fn show_dialog(&mut self, dialog: Dialog) {
@@ -87,7 +87,7 @@ impl Effects {
 
 fn file_of(version: &HandedOut) -> String {
     let id = version.id().replace(['/', '\\'], "-");
-    say!(Tongue::reader() => "page.hand-out.version-file", id, number = version.number)
+    say!(Language::reader() => "page.hand-out.version-file", id, number = version.number)
 }
 
 fn evicted_files(receipt: &Receipt) -> impl Iterator<Item = String> {

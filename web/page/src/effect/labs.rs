@@ -4,20 +4,20 @@ use super::entrance::offer_of_replay;
 use super::{Effects, fetch, preview};
 use crate::platform::worker::{self, Said, Simulator};
 use crate::platform::{self, frame};
-use crate::shared::{Keeping, Model, Notice, Reopen};
+use crate::shared::{LabCommand, Model, Notice, Reopen};
 use crate::state::Action;
 use crate::storage::starting::{self, Starting};
 use crate::storage::{self, Found, Journal, Open, Pieces, Seat, Slot, tab};
 use crate::teaching::recording::brought_lab;
 use crate::{editing, lessons, terminal};
-use ::terminal::DeskInput;
+use ::terminal::WorkbenchInput;
 use api::Release;
 use lesson::work::{self, Head};
 use lesson::{Lesson, Work};
-use locale::Tongue;
+use locale::Language;
 use web_common::steps::commands;
 use wire::files::Read;
-use wire::{Keep, Order};
+use wire::{Keep, ToWorker};
 
 /// The beginning of a lab.
 pub(super) struct Begin {
@@ -64,16 +64,17 @@ impl Effects {
         let spare = open.keep_spare();
         self.tell_of_spare(spare, &open.work);
         let (slot, mut work) = (open.slot().clone(), open.work);
-        let last = work.acts.iter().rposition(|act| act.deed.runs()).unwrap_or(0);
-        work.now = work.acts.get(last).map_or(0, |act| act.at);
-        work.acts.truncate(last);
+        let last = work.inputs.iter().rposition(|act| act.input.runs()).unwrap_or(0);
+        work.now = work.inputs.get(last).map_or(0, |act| act.at);
+        work.inputs.truncate(last);
         work.passed = None;
         Begin { slot, journal: open.journal, text: None, work: Some(work), foreign: true }
     }
 
     /// Asks once for a lab's kept acts; `then` is done when they are there. `today` is the
-    /// lesson's text. A work that was brought has its acts, and waits for the check of its lesson.
-    fn waits_for_pieces(&mut self, slot: &Slot, then: Keeping, today: Option<&str>) -> bool {
+    /// lesson's text. A work that was brought has its inputs, and waits for the check of its
+    /// lesson.
+    fn waits_for_pieces(&mut self, slot: &Slot, then: LabCommand, today: Option<&str>) -> bool {
         if let Some(head) = self.brought_head(slot) {
             let text = head.text.clone();
             return text.is_some_and(|text| self.waits_for_check(slot, &text, then));
@@ -87,7 +88,7 @@ impl Effects {
         let (file, passed) = (slot.file(), storage::passed(slot));
         self.link.hold(preview::of(file, &preview::plan(slot, &mut head), Some(passed)));
         for input in storage::unkept(slot) {
-            self.link.give(Order::Input(input));
+            self.link.give(ToWorker::Input(input));
         }
         // A lab may be opened again while this page still starts it, and that start is not frozen.
         self.starting = None;
@@ -99,18 +100,18 @@ impl Effects {
         true
     }
 
-    /// Asks for the acts of the lab that is waited for.
+    /// Asks for the inputs of the lab that is waited for.
     pub(super) fn reopen(&mut self, slot: &Slot, how: Reopen) {
         self.starting = None;
         (self.starting, self.reopen) = (Some(Starting::of(slot)), how);
         let (slot, dispatch) = (slot.clone(), self.dispatch.clone());
         wasm_bindgen_futures::spawn_local(async move {
             let pieces = storage::pieces(&slot).await;
-            dispatch.emit(Action::labs(Keeping::Pieces(slot, pieces)));
+            dispatch.emit(Action::labs(LabCommand::Pieces(slot, pieces)));
         });
     }
 
-    /// Takes a lab's acts and opens the lab, unless another one was wanted meanwhile.
+    /// Takes a lab's inputs and opens the lab, unless another one was wanted meanwhile.
     pub(super) fn take_pieces(&mut self, slot: &Slot, pieces: Pieces) {
         let Some(order) = self.opening.take_if(|order| order.slot() == Some(slot)) else { return };
         self.pieces = Some(pieces);
@@ -121,14 +122,14 @@ impl Effects {
     /// Opens the lab of a slot.
     pub(super) fn open(&mut self, slot: &Slot) {
         let file = slot.file();
-        let embedded = lessons::embedded(file, self.tongue_of(slot));
+        let embedded = lessons::embedded(file, self.language_of(slot));
         let is_beside = lessons::known(file) && embedded.is_none();
         if is_beside || lessons::former(slot, self.brought_head(slot)).is_some() {
             // It comes back as a text that was read.
             self.fetch(slot);
             return;
         }
-        let again = Keeping::Restore(slot.clone());
+        let again = LabCommand::Restore(slot.clone());
         if self.waits_for_pieces(slot, again, embedded) {
             return;
         }
@@ -153,7 +154,7 @@ impl Effects {
         if !lessons::known(slot.file()) && !lesson::format::saved::is_lesson(&text) {
             return self.import(&slot, text, Vec::new());
         }
-        let again = Keeping::ReadLesson { slot: slot.clone(), text: text.clone() };
+        let again = LabCommand::ReadLesson { slot: slot.clone(), text: text.clone() };
         if Lesson::header(&text).is_teachers_only() {
             self.waits_for_check(&slot, &text, again);
             return;
@@ -181,7 +182,7 @@ impl Effects {
     /// Has the simulator make a lesson of a course page and the files beside it.
     pub(super) fn import(&mut self, slot: &Slot, text: String, beside: Vec<Read>) {
         self.open_something();
-        self.link.give(Order::Import(slot.key(), text, beside));
+        self.link.give(ToWorker::Import(slot.key(), text, beside));
     }
 
     /// The beginning of the work that was brought for a slot, or that was done there.
@@ -191,8 +192,8 @@ impl Effects {
     }
 
     /// The language of a slot's lab: that of the work in it, or else the reader's.
-    fn tongue_of(&self, slot: &Slot) -> Tongue {
-        self.head_of(slot).map_or(Tongue::reader(), |head| head.tongue())
+    fn language_of(&self, slot: &Slot) -> Language {
+        self.head_of(slot).map_or(Language::reader(), |head| head.language())
     }
 
     /// The reader has chosen another language. A lab in which nothing was done yet begins again
@@ -203,7 +204,7 @@ impl Effects {
             && lessons::known(file)
             && !open.is_used()
         {
-            let slot = Slot::Lesson(Tongue::of_file(file).0);
+            let slot = Slot::Lesson(Language::of_file(file).0);
             self.open(&lessons::place(slot));
         }
     }
@@ -212,9 +213,10 @@ impl Effects {
     /// that was only looked at in another language is begun anew.
     fn text_of(&mut self, begin: &mut Begin, today: Option<String>) -> Option<String> {
         begin.work.take_if(|work| {
-            let is_other =
-                |today: &String| lesson::format::language::tongue_of(today) != work.head.tongue();
-            let is_used = work.acts.iter().any(|act| act.deed.is_work());
+            let is_other = |today: &String| {
+                lesson::format::language::language_of(today) != work.head.language()
+            };
+            let is_used = work.inputs.iter().any(|act| act.input.is_work());
             !is_used && work.head.text.is_some() && today.as_ref().is_some_and(is_other)
         });
         let Some(own) = begin.work.as_ref().and_then(|work| work.head.text.clone()) else {
@@ -224,9 +226,9 @@ impl Effects {
         if today.as_ref().is_some_and(is_other) {
             let (from, file) = (begin.slot.clone(), begin.slot.file().to_owned());
             let can_replay = begin.journal.note().standing.is_own()
-                && begin.work.iter().flat_map(|work| &work.acts).any(|act| act.deed.runs());
+                && begin.work.iter().flat_map(|work| &work.inputs).any(|act| act.input.runs());
             let today = today.filter(|text| can_replay && !Lesson::header(text).is_exam());
-            let replay = today.map(|text| Keeping::Replay { from, file, text });
+            let replay = today.map(|text| LabCommand::Replay { from, file, text });
             self.out.push(Action::Notice(Notice::NewEdition { replay }));
         }
         Some(own)
@@ -242,7 +244,7 @@ impl Effects {
             None => Model::of_slot(&slot).head(seed(), Release::NEWEST),
         };
         let mut work = work.unwrap_or_else(|| Work::new(&file, head, Vec::new(), 0, 0));
-        // Works of form 1 have no text of our lessons.
+        // Works of format 1 have no text of our lessons.
         let untold = !fresh && work.head.text.is_none() && text.is_some();
         // A missing edition stays in the head, so that the work says so each time that it opens.
         if text.as_ref().is_some_and(|text| work.head.names_another(text)) {
@@ -256,7 +258,7 @@ impl Effects {
         if fresh && plan.header.is_exam() {
             return self.show_gate(file, work.head.text.unwrap_or_default(), None);
         }
-        let untouched = work.acts.is_empty();
+        let untouched = work.inputs.is_empty();
         let is_new = fresh || foreign && untouched;
         let unsaved = if is_new { Vec::new() } else { storage::unsaved(&slot) };
         if is_new {
@@ -294,18 +296,18 @@ impl Effects {
         let kept = (!untouched).then(|| storage::passed(&slot));
         self.link.hold(preview::of(&file, &plan, kept));
         let foreign = !open.is_attempt();
-        let mut orders = vec![Order::Start { work: open.work.clone().into(), foreign }];
+        let mut orders = vec![ToWorker::Start { work: open.work.clone().into(), foreign }];
         // Other lessons ask for more than Enter.
         let first = plan.steps.first().filter(|_| untouched && lessons::types_first(&file));
         if let Some((machine, text, _)) =
             first.and_then(|it| commands(&it.console).into_iter().next())
         {
-            orders.push(Order::Input(DeskInput::Insert { machine: machine.clone(), text }));
+            orders.push(ToWorker::Input(WorkbenchInput::Insert { machine: machine.clone(), text }));
             self.out.push(Action::Terminal(terminal::Action::Open(machine)));
         }
         self.link.release(orders);
         self.out.extend(offer_of_replay(&open).map(Action::Notice));
-        // The digest of the terminals is out of date with the next act.
+        // The digest of the terminals is out of date with the next input.
         open.work.seen = 0;
         self.labs.push_back(open);
         self.outdate_list();
@@ -329,7 +331,7 @@ impl Effects {
         if is_shown {
             platform::report::note_change(&change);
         }
-        let works_on = matches!(&change, Keep::Act(act) if act.deed.runs());
+        let works_on = matches!(&change, Keep::Act(act) if act.input.runs());
         let open = &mut self.labs[0];
         if !open.exists() {
             return;
@@ -337,7 +339,7 @@ impl Effects {
         let (slot, passed, last) = (open.slot().clone(), open.work.passed, open.work.record.last);
         match change {
             Keep::Act(act) => open.keep_act(act),
-            Keep::Acts { acts, now, passed } => open.keep_acts(acts, now, passed),
+            Keep::Inputs { inputs, now, passed } => open.keep_inputs(inputs, now, passed),
             Keep::Reached(now, passed, command) => open.keep_reached(now, passed, command),
             Keep::Record(record) => open.keep_record(record),
             Keep::Beside => {
@@ -353,15 +355,15 @@ impl Effects {
             self.outdate_list();
         }
         if works_on {
-            // If another tab has written into this lab, a reload would lose this tab's new act.
+            // If another tab has written into this lab, a reload would lose this tab's new input.
             self.keep_here();
         }
     }
 
-    /// Notes in the storage what a person did and the simulator has not made an act yet. It is
+    /// Notes in the storage what a person did and the simulator has not made an input yet. It is
     /// given again when the lab opens, so a reload loses nothing while the simulator is busy.
     pub(super) fn note_unkept(&mut self) {
-        let opening = self.opening.as_ref().and_then(Keeping::slot).cloned();
+        let opening = self.opening.as_ref().and_then(LabCommand::slot).cloned();
         let open = Some(self.open_lab()).filter(|open| open.exists());
         let Some(slot) = opening.or(open.map(|open| open.slot().clone())) else { return };
         let now = (slot, self.link.unkept());
@@ -378,8 +380,8 @@ impl Effects {
     /// that was running.
     pub(super) fn break_off(&mut self) {
         let open = std::mem::take(self.open_lab());
-        let last = open.work.acts.iter().rfind(|act| act.deed.runs());
-        let was_running = last.is_some_and(|act| self.link.is_running(&act.deed));
+        let last = open.work.inputs.iter().rfind(|act| act.input.runs());
+        let was_running = last.is_some_and(|act| self.link.is_running(&act.input));
         let was_replaying = last.is_some() && self.starting.is_some() && open.journal.is_kept();
         worker::restart();
         self.link = super::Link::new(worker::send);
@@ -419,10 +421,10 @@ impl Effects {
 
     /// Starts a lesson from its beginning. The open lab goes on while its text is fetched.
     pub(super) fn bring_anew(&mut self, slot: Slot) {
-        if let Some(text) = lessons::embedded(slot.file(), Tongue::reader()) {
+        if let Some(text) = lessons::embedded(slot.file(), Language::reader()) {
             return self.start_anew(slot, text.to_owned());
         }
-        fetch::bring(&slot, Tongue::reader(), None, &self.dispatch);
+        fetch::bring(&slot, Language::reader(), None, &self.dispatch);
         self.fetching = Some(slot.clone());
         self.anew = Some(slot);
     }
@@ -447,7 +449,7 @@ impl Effects {
             Some(wanted) => fetch::bring_former(slot, wanted, &self.dispatch),
             None => {
                 let own = self.head_of(slot).and_then(|head| head.text);
-                fetch::bring(slot, self.tongue_of(slot), own, &self.dispatch);
+                fetch::bring(slot, self.language_of(slot), own, &self.dispatch);
             }
         }
     }

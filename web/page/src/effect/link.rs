@@ -1,18 +1,18 @@
 //! The page's end of the way to the simulator: the orders that are not carried out yet, and the
 //! picture that is shown meanwhile.
 //!
-//! What was typed is noted in the storage until it has become an act, so a reload loses nothing.
+//! What was typed is noted in the storage until it has become an input, so a reload loses nothing.
 //!
 //! **Invariant:** a lab gets what a person does in it once and in its order, and only after the
 //! work that was kept of it has been played.
 
 use super::echo;
-use lesson::work::Deed;
-use locale::Tongue;
+use lesson::work::UserInput;
+use locale::Language;
 use std::collections::VecDeque;
 use support::Rc;
-use terminal::{DeskInput, TerminalView};
-use wire::{Answer, End, Frame, Keep, LessonShown, News, Order, Wait};
+use terminal::{TerminalView, WorkbenchInput};
+use wire::{Answer, End, Frame, FromWorker, Keep, LessonShown, ToWorker, Wait};
 
 /// Real milliseconds without a word after which a simulator that has an order counts as stuck.
 const STUCK_MS: f64 = 2000.0;
@@ -22,11 +22,11 @@ pub(super) struct Link {
     send: fn(Vec<u8>),
     end: End,
     /// The orders that the worker has and has not carried out, and those that it has not got yet.
-    sent: VecDeque<Order>,
-    unsent: VecDeque<Order>,
+    sent: VecDeque<ToWorker>,
+    unsent: VecDeque<ToWorker>,
     /// While a lab is being opened: the orders that are meant for it.
-    held: Option<Vec<Order>>,
-    /// The oldest order that was sent has become an act already.
+    held: Option<Vec<ToWorker>>,
+    /// The oldest order that was sent has become an input already.
     acted: bool,
     /// That act runs something.
     has_run: bool,
@@ -45,7 +45,7 @@ pub(super) struct Link {
     pause: Pause,
 }
 
-/// Keeps the search for a way back from delaying the answer to a command.
+/// Keeps the search for a recovery from delaying the answer to a command.
 #[derive(Clone, Copy, PartialEq)]
 enum Pause {
     None,
@@ -60,7 +60,7 @@ impl Pause {
     /// A person reads a line once more before Enter.
     const WITHIN_LINE_MS: f64 = 3000.0;
 
-    fn after(self, order: &Order) -> Self {
+    fn after(self, order: &ToWorker) -> Self {
         if order.is_routine() || is_size(order) {
             return self;
         }
@@ -81,16 +81,16 @@ impl Pause {
     }
 }
 
-const fn is_start(order: &Order) -> bool {
-    matches!(order, Order::Start { .. })
+const fn is_start(order: &ToWorker) -> bool {
+    matches!(order, ToWorker::Start { .. })
 }
 
-const fn is_jump(order: &Order) -> bool {
-    matches!(order, Order::Travel(_))
+const fn is_jump(order: &ToWorker) -> bool {
+    matches!(order, ToWorker::Travel(_))
 }
 
-const fn is_size(order: &Order) -> bool {
-    matches!(order, Order::Input(DeskInput::Resize { .. }))
+const fn is_size(order: &ToWorker) -> bool {
+    matches!(order, ToWorker::Input(WorkbenchInput::Resize { .. }))
 }
 
 impl Link {
@@ -100,7 +100,7 @@ impl Link {
             send,
             end: End::default(),
             sent: VecDeque::new(),
-            unsent: VecDeque::from([Order::Language(Tongue::reader())]),
+            unsent: VecDeque::from([ToWorker::Language(Language::reader())]),
             held: Some(Vec::new()),
             acted: false,
             has_run: false,
@@ -115,25 +115,25 @@ impl Link {
         }
     }
 
-    fn orders(&self) -> impl Iterator<Item = &Order> {
+    fn orders(&self) -> impl Iterator<Item = &ToWorker> {
         self.sent.iter().chain(&self.unsent)
     }
 
     /// The orders that the lab on the screen has not carried out.
-    fn open(&self) -> Vec<&Order> {
+    fn open(&self) -> Vec<&ToWorker> {
         if let Some(held) = &self.held {
             return held.iter().collect();
         }
-        let mut open: Vec<&Order> = self.orders().collect();
+        let mut open: Vec<&ToWorker> = self.orders().collect();
         open.split_off(open.iter().rposition(|order| is_start(order)).unwrap_or(0))
     }
 
-    /// What was typed or done in that lab and is no act yet.
-    pub(super) fn unkept(&self) -> Vec<DeskInput> {
+    /// What was typed or done in that lab and is no input yet.
+    pub(super) fn unkept(&self) -> Vec<WorkbenchInput> {
         let kept = self.sent.front().filter(|_| self.acted);
         let open = self.open().into_iter().filter(|order| !is_size(order));
         let unkept = open.filter(|order| kept.is_none_or(|kept| !std::ptr::eq(kept, *order)));
-        unkept.filter_map(Order::input).cloned().collect()
+        unkept.filter_map(ToWorker::input).cloned().collect()
     }
 
     /// Whether the simulator still owes the answer to something that a person did.
@@ -153,7 +153,7 @@ impl Link {
 
     /// Whether the simulator has not finished the time of the last picture.
     pub(super) fn is_behind(&self) -> bool {
-        self.orders().any(Order::is_time)
+        self.orders().any(ToWorker::is_time)
     }
 
     /// Whether the simulator has not yet come to the end of the work in the open lab.
@@ -166,13 +166,14 @@ impl Link {
         self.listens && !self.stuck && self.held.is_none() && !self.is_starting()
     }
 
-    /// Whether the simulator is busy with this command, which is the last that became an act.
-    pub(super) fn is_running(&self, command: &Deed) -> bool {
+    /// Whether the simulator is busy with this command, which is the last that became an input.
+    pub(super) fn is_running(&self, command: &UserInput) -> bool {
         let Some(order) = self.sent.front().filter(|_| !self.is_starting()) else { return false };
         let is_busy = |(name, terminal): &(String, Rc<TerminalView>)| {
             terminal.busy && command.terminal() == Some(name)
         };
-        let lets_time_pass = order.is_time() || matches!(order, Order::Skip(_) | Order::NextEvent);
+        let lets_time_pass =
+            order.is_time() || matches!(order, ToWorker::Skip(_) | ToWorker::NextEvent);
         self.has_run || lets_time_pass && self.real.terminals.iter().any(is_busy)
     }
 
@@ -188,7 +189,7 @@ impl Link {
     }
 
     /// Passes an order on, now or later. Time stands still until there is a lab to pass in.
-    pub(super) fn give(&mut self, order: Order) {
+    pub(super) fn give(&mut self, order: ToWorker) {
         if order.is_time() && (!self.listens || self.is_previewed()) {
             return;
         }
@@ -224,7 +225,7 @@ impl Link {
     }
 
     /// Passes these orders on, and behind them those that waited for a lab.
-    pub(super) fn release(&mut self, first: Vec<Order>) {
+    pub(super) fn release(&mut self, first: Vec<ToWorker>) {
         self.early = !self.listens;
         self.unsent.extend(first.into_iter().chain(self.held.take().into_iter().flatten()));
         self.changed = true;
@@ -243,11 +244,11 @@ impl Link {
                 if let Some(start) = self.unsent.iter().position(is_start) {
                     // The person has left the lab that is being played, with all that waited for
                     // it.
-                    let left: Vec<Order> = self.unsent.drain(..start).collect();
+                    let left: Vec<ToWorker> = self.unsent.drain(..start).collect();
                     let others = left.into_iter().rev().filter(|order| !order.needs_lab());
                     others.for_each(|order| self.unsent.push_front(order));
                 }
-                next = self.unsent.iter().position(Order::passes_a_replay);
+                next = self.unsent.iter().position(ToWorker::passes_a_replay);
             }
             let Some(order) = next.and_then(|next| self.unsent.remove(next)) else { return };
             (self.send)(order.to_bytes());
@@ -256,13 +257,13 @@ impl Link {
     }
 
     /// Takes a message of the simulator, and gives back all its news but the picture.
-    pub(super) fn hear(&mut self, bytes: &[u8]) -> Vec<News> {
+    pub(super) fn hear(&mut self, bytes: &[u8]) -> Vec<FromWorker> {
         self.early &= self.is_previewed();
         let Answer { done, mut news } = self.end.read(bytes);
         let done = if done { self.sent.pop_front() } else { None };
-        let acted = news.iter().any(|news| matches!(news, News::Keep(Keep::Act(_))));
+        let acted = news.iter().any(|news| matches!(news, FromWorker::Keep(Keep::Act(_))));
         self.acted = done.is_none() && (self.acted || acted);
-        let runs = |news: &News| matches!(news, News::Keep(Keep::Act(act)) if act.deed.runs());
+        let runs = |news: &FromWorker| matches!(news, FromWorker::Keep(Keep::Act(act)) if act.input.runs());
         self.has_run = done.is_none() && (self.has_run || news.iter().any(runs));
         self.silent_since = None;
         self.changed |= done.as_ref().is_some_and(|order| !order.is_routine());
@@ -273,15 +274,15 @@ impl Link {
         let chosen = (started || self.real.playing.is_some()) && in_use;
         let left = self.is_previewed();
         news.retain_mut(|news| {
-            if let News::Frame(frame) = news {
+            if let FromWorker::Frame(frame) = news {
                 (self.real, self.changed) = (std::mem::take(&mut **frame), true);
                 return false;
             }
-            if let News::Played(percent) = *news {
+            if let FromWorker::Played(percent) = *news {
                 self.changed |= self.real.playing.replace(percent) != Some(percent);
                 return false;
             }
-            let is_terminal = matches!(news, News::Terminal(_));
+            let is_terminal = matches!(news, FromWorker::Terminal(_));
             !(is_terminal && (chosen || left))
         });
         self.flush();
@@ -293,11 +294,11 @@ impl Link {
         self.early
     }
 
-    /// Lets the simulator search for a way back, if it wants to and owes nobody an answer.
+    /// Lets the simulator search for a recovery, if it wants to and owes nobody an answer.
     pub(super) fn let_search(&mut self) {
-        let is_free = self.listens && !self.is_previewed() && self.orders().all(Order::is_time);
+        let is_free = self.listens && !self.is_previewed() && self.orders().all(ToWorker::is_time);
         if self.real.is_searching && is_free && self.pause == Pause::None {
-            self.give(Order::Search);
+            self.give(ToWorker::Search);
         }
     }
 
@@ -325,7 +326,8 @@ impl Link {
         self.pause = self.pause.at(now_ms);
         self.let_search();
         // A search ends by itself.
-        let silent = self.listens && self.sent.front().is_some_and(|order| *order != Order::Search);
+        let silent =
+            self.listens && self.sent.front().is_some_and(|order| *order != ToWorker::Search);
         self.silent_since = silent.then(|| self.silent_since.unwrap_or(now_ms));
         let stuck = self.silent_since.is_some_and(|since| now_ms - since > STUCK_MS);
         (std::mem::replace(&mut self.stuck, stuck) != stuck).then_some(stuck)
@@ -336,11 +338,11 @@ impl Link {
 mod tests {
     use super::*;
     use lesson::Work;
-    use lesson::work::Act;
+    use lesson::work::TimedInput;
     use std::cell::RefCell;
 
     thread_local! {
-        static SENT: RefCell<Vec<Order>> = RefCell::default();
+        static SENT: RefCell<Vec<ToWorker>> = RefCell::default();
     }
 
     fn lab(machine: &str) -> Frame {
@@ -348,24 +350,24 @@ mod tests {
         Frame { terminals: Rc::new(vec![(machine.into(), terminal)]), ..Frame::default() }
     }
 
-    fn start() -> Order {
-        Order::Start { work: Work::default().into(), foreign: false }
+    fn start() -> ToWorker {
+        ToWorker::Start { work: Work::default().into(), foreign: false }
     }
 
-    fn typed(text: &str) -> Order {
-        Order::Input(DeskInput::Text { machine: "node1".into(), text: text.into() })
+    fn typed(text: &str) -> ToWorker {
+        ToWorker::Input(WorkbenchInput::Text { machine: "node1".into(), text: text.into() })
     }
 
     /// A link whose lab with `node1` is started, and whose worker has not come.
     fn link() -> Link {
         let mut link =
-            Link::new(|bytes| SENT.with_borrow_mut(|s| s.push(Order::from_bytes(&bytes))));
+            Link::new(|bytes| SENT.with_borrow_mut(|s| s.push(ToWorker::from_bytes(&bytes))));
         link.hold(lab("node1"));
         link.release(vec![start()]);
         link
     }
 
-    fn answer(link: &mut Link, simulator: &mut End, news: Vec<News>) -> Vec<News> {
+    fn answer(link: &mut Link, simulator: &mut End, news: Vec<FromWorker>) -> Vec<FromWorker> {
         link.hear(&simulator.write(&Answer { done: true, news }))
     }
 
@@ -374,39 +376,39 @@ mod tests {
         let mut link = link();
         link.give(typed("ls"));
         assert_eq!(link.publish().unwrap().wait, Wait::Nothing);
-        link.give(Order::Auto(16));
-        link.give(Order::Hint);
+        link.give(ToWorker::Auto(16));
+        link.give(ToWorker::Hint);
         let frame = link.publish().unwrap();
         assert_eq!((frame.terminals[0].1.line.as_str(), frame.wait), ("ls", Wait::Asked));
         assert!(SENT.take().is_empty());
         link.listens(true);
         let mut simulator = End::default();
         (0..2).for_each(|_| drop(answer(&mut link, &mut simulator, Vec::new())));
-        assert_eq!(SENT.take()[1..], [start(), typed("ls"), Order::Hint]);
+        assert_eq!(SENT.take()[1..], [start(), typed("ls"), ToWorker::Hint]);
     }
 
     #[test]
     fn what_is_typed_waits_for_the_end_of_a_replay_and_is_unkept_until_it_is_an_act() {
         let (mut link, mut simulator) = (link(), End::default());
-        let played = |playing| vec![News::Frame(Box::new(Frame { playing, ..lab("node1") }))];
+        let played = |playing| vec![FromWorker::Frame(Box::new(Frame { playing, ..lab("node1") }))];
         link.listens(true);
         link.give(typed("ls"));
         answer(&mut link, &mut simulator, Vec::new());
         answer(&mut link, &mut simulator, played(Some(40)));
-        link.give(Order::Auto(16));
-        assert_eq!(SENT.take()[2..], [Order::Auto(16)]);
-        answer(&mut link, &mut simulator, vec![News::Played(70)]);
+        link.give(ToWorker::Auto(16));
+        assert_eq!(SENT.take()[2..], [ToWorker::Auto(16)]);
+        answer(&mut link, &mut simulator, vec![FromWorker::Played(70)]);
         let frame = link.publish().unwrap();
         assert_eq!((frame.terminals[0].1.line.as_str(), frame.playing), ("ls", Some(70)));
-        link.give(Order::Auto(16));
-        assert_eq!(SENT.take(), [Order::Auto(16)]);
+        link.give(ToWorker::Auto(16));
+        assert_eq!(SENT.take(), [ToWorker::Auto(16)]);
         answer(&mut link, &mut simulator, played(None));
         assert_eq!(SENT.take(), [typed("ls")]);
 
-        let deed = Deed::Input(link.unkept().remove(0));
-        let act = Act { at: 0, deed, sense: None, continues: false };
+        let input = UserInput::Workbench(link.unkept().remove(0));
+        let act = TimedInput { at: 0, input, bindings: None, continues: false };
         link.hear(
-            &simulator.write(&Answer { done: false, news: vec![News::Keep(Keep::Act(act))] }),
+            &simulator.write(&Answer { done: false, news: vec![FromWorker::Keep(Keep::Act(act))] }),
         );
         assert_eq!(link.unkept(), []);
     }
@@ -414,15 +416,15 @@ mod tests {
     #[test]
     fn a_command_runs_while_it_is_entered_or_keeps_its_terminal_busy() {
         let enter = typed("sleep 9\n");
-        let deed = Deed::Input(enter.input().unwrap().clone());
-        let act = Act { at: 0, deed: deed.clone(), sense: None, continues: false };
+        let input = UserInput::Workbench(enter.input().unwrap().clone());
+        let act = TimedInput { at: 0, input: input.clone(), bindings: None, continues: false };
         for (order, is_act, busy, is_running) in [
             (enter.clone(), true, false, true),
             (enter, false, false, false),
-            (Order::Auto(16), false, true, true),
-            (Order::Auto(16), false, false, false),
-            (Order::Travel(api::Timestamp(1)), false, true, false),
-            (Order::Language(Tongue::English), false, true, false),
+            (ToWorker::Auto(16), false, true, true),
+            (ToWorker::Auto(16), false, false, false),
+            (ToWorker::Travel(api::Timestamp(1)), false, true, false),
+            (ToWorker::Language(Language::English), false, true, false),
         ] {
             let mut link = link();
             link.listens(true);
@@ -430,9 +432,9 @@ mod tests {
             let terminal = Rc::new(TerminalView { busy, ..TerminalView::fresh("node1", "") });
             link.real.terminals = Rc::new(vec![("node1".into(), terminal)]);
             link.give(order.clone());
-            let news = Vec::from_iter(is_act.then(|| News::Keep(Keep::Act(act.clone()))));
+            let news = Vec::from_iter(is_act.then(|| FromWorker::Keep(Keep::Act(act.clone()))));
             link.hear(&End::default().write(&Answer { done: false, news }));
-            assert_eq!(link.is_running(&deed), is_running, "{order:?}");
+            assert_eq!(link.is_running(&input), is_running, "{order:?}");
         }
     }
 
@@ -443,11 +445,12 @@ mod tests {
         link.hold(lab("node2"));
         link.give(typed("for the second lab"));
         answer(&mut link, &mut simulator, Vec::new());
-        let late = vec![News::Frame(Box::new(lab("node1"))), News::Terminal("node1".into())];
+        let late =
+            vec![FromWorker::Frame(Box::new(lab("node1"))), FromWorker::Terminal("node1".into())];
         assert!(answer(&mut link, &mut simulator, late).is_empty());
         assert_eq!(link.publish().unwrap().terminals[0].0, "node2");
         link.release(vec![start()]);
-        answer(&mut link, &mut simulator, vec![News::Frame(Box::new(lab("real")))]);
+        answer(&mut link, &mut simulator, vec![FromWorker::Frame(Box::new(lab("real")))]);
         assert_eq!(SENT.take()[2..], [start(), typed("for the second lab")]);
         assert_eq!(link.publish().unwrap().terminals[0].0, "real");
     }
@@ -458,7 +461,7 @@ mod tests {
         link.listens(true);
         link.sent.clear();
         SENT.take();
-        let jump = |second| Order::Travel(api::Timestamp(second));
+        let jump = |second| ToWorker::Travel(api::Timestamp(second));
         for order in [jump(1), jump(2), jump(3), typed("l"), jump(4), jump(5)] {
             link.give(order);
         }
@@ -485,7 +488,7 @@ mod tests {
             (typed("ls"), 4000.0, true),
             (typed("ls\n"), 100.0, false),
             (typed("ls\n"), 1000.0, true),
-            (Order::Hint, 0.0, true),
+            (ToWorker::Hint, 0.0, true),
         ] {
             let mut link = link();
             link.listens(true);
@@ -493,10 +496,10 @@ mod tests {
             link.real.is_searching = true;
             link.give(order);
             link.watch(0.0);
-            assert!(!SENT.take().contains(&Order::Search));
+            assert!(!SENT.take().contains(&ToWorker::Search));
             link.sent.clear();
             link.watch(now_ms);
-            assert_eq!(SENT.take() == [Order::Search], may_search, "{now_ms}");
+            assert_eq!(SENT.take() == [ToWorker::Search], may_search, "{now_ms}");
         }
     }
 }

@@ -34,7 +34,9 @@ mod works;
 use crate::files::{self, sort_out};
 use crate::platform::worker::{self, Said};
 use crate::platform::{deferred, dom, frame, location, report, texts, web_view};
-use crate::shared::{Custody, Effect, Intent, Keeping, Menu, Mode, Notice, Place, Reopen};
+use crate::shared::{
+    Destination, Effect, Intent, LabCommand, Menu, Mode, Notice, Reopen, WorkCommand,
+};
 use crate::state::Action;
 use crate::storage::drafts::{Draft, Writer};
 use crate::storage::portfolio::Entry;
@@ -45,19 +47,19 @@ use crate::teaching::draft::Write;
 use crate::teaching::recording::Record;
 use crate::teaching::{self, writer};
 use crate::{certificate, learning, lessons, rehearsing, terminal};
-use ::terminal::DeskInput;
+use ::terminal::WorkbenchInput;
 use gloo::events::EventListener;
 use lesson::format::bundle::in_document;
 use lesson::work::Student;
 use lesson::{LabWord, Work};
 use link::Link;
-use locale::{Tongue, say, text};
+use locale::{Language, say, text};
 use std::cell::RefCell;
 use std::collections::VecDeque;
 use support::Rc;
 use wire::files::Told;
 use wire::recording::Told as Recorded;
-use wire::{Form, News, Order};
+use wire::{Form, FromWorker, ToWorker};
 use works::Listing;
 use yew::Callback;
 
@@ -67,8 +69,8 @@ pub(crate) struct Effects {
     /// The lab that the simulator is in, and behind it those that it is still to start. The last
     /// one is the open one.
     labs: VecDeque<Open>,
-    /// The order that waits for the acts of a lab or for its check, and those acts.
-    opening: Option<Keeping>,
+    /// The order that waits for the inputs of a lab or for its check, and those inputs.
+    opening: Option<LabCommand>,
     pieces: Option<Pieces>,
     check: Option<check::Check>,
     /// Marks the lab that is being read or played again.
@@ -82,7 +84,7 @@ pub(crate) struct Effects {
     /// The slot of the lesson whose text is on its way.
     fetching: Option<Slot>,
     /// The slot and the inputs that were last noted as not kept yet.
-    unkept: (Slot, Vec<DeskInput>),
+    unkept: (Slot, Vec<WorkbenchInput>),
     /// How the work was kept when the page was told last.
     told: Save,
     /// The slots of `labs` and of the lab that is on its way, for work that ends later.
@@ -139,7 +141,7 @@ impl Effects {
             downloaded: Vec::new(),
             awaits_file: None,
             _returns: ["focus", "pageshow"].map(|event| {
-                let look_again = dispatch.reform(|()| Action::custody(Custody::LookAgain));
+                let look_again = dispatch.reform(|()| Action::custody(WorkCommand::LookAgain));
                 EventListener::new(&gloo::utils::window(), event, move |_| look_again.emit(()))
             }),
             out: Vec::from_iter(address::unknown_language().map(Action::Notice)),
@@ -154,13 +156,13 @@ impl Effects {
             effects.out.push(Action::Notice(Notice::WebView { address }));
         }
         let mut actions = effects.run(Effect::Labs(address::in_own_attempt(first)));
-        let names_screen = matches!(then, Some(Action::Go(Place::Screen(_))));
+        let names_screen = matches!(then, Some(Action::Go(Destination::Screen(_))));
         if course.is_empty() && stack.is_empty() && !names_screen {
             actions.extend(effects.return_to_recorder());
         }
         actions.extend(course.into_iter().chain(then).chain(stack));
         if let Some([file, text]) = storage::take_waiting_exam() {
-            actions.push(Action::labs(Keeping::dropped(&file, text)));
+            actions.push(Action::labs(LabCommand::dropped(&file, text)));
         }
         (effects, actions)
     }
@@ -232,17 +234,19 @@ impl Effects {
             Effect::Count(input) => deferred::run(|| self.grade(input)),
             Effect::Rehearse(stack) => {
                 let asked = wire::rehearsing::Asked::FromLab { stack, slot: self.slot().key() };
-                self.link.give(Order::Rehearse(asked));
+                self.link.give(ToWorker::Rehearse(asked));
             }
             Effect::KeepStack(form, report) => storage::set_stack([&form, &report]),
             Effect::Go(place) => self.go(place),
             Effect::Labs(order) => self.keep(order),
-            Effect::Custody(order) => self.look_after(order),
+            Effect::WorkCommand(order) => self.look_after(order),
             // Handing in must not wait for a lab that does not open.
-            Effect::Desk(Order::Share(Form::All(student, purpose))) if !self.link.is_ready() => {
+            Effect::Workbench(ToWorker::Share(Form::All(student, purpose)))
+                if !self.link.is_ready() =>
+            {
                 self.gather(student, None, purpose);
             }
-            Effect::Desk(order) => self.link.give(order),
+            Effect::Workbench(order) => self.link.give(order),
             Effect::Listens(listens) => self.link.listens(listens),
             Effect::Hear(bytes) => {
                 self.link.hear(&bytes).into_iter().for_each(|news| self.take(news));
@@ -251,10 +255,10 @@ impl Effects {
         self.finish()
     }
 
-    fn speak(&mut self, language: Tongue) {
+    fn speak(&mut self, language: Language) {
         language.choose();
         storage::set_setting("language", language.tag());
-        self.link.give(Order::Language(language));
+        self.link.give(ToWorker::Language(language));
         self.follow_language();
     }
 
@@ -277,67 +281,75 @@ impl Effects {
     }
 
     /// Acts on what the simulator says.
-    fn take(&mut self, news: News) {
+    fn take(&mut self, news: FromWorker) {
         let action = match news {
-            News::Begun => return self.close_oldest(),
-            News::Played(_) => unreachable!("the link keeps this for its picture"),
-            News::Searching => return self.link.let_search(),
-            News::Preview(lesson) => return self.link.show_early(*lesson),
-            News::Checked(text, edition) => return self.take_check(&text, edition),
-            News::Keep(change) => return self.keep_change(change),
-            News::All(student, work, purpose) => return self.gather(student, Some(&work), purpose),
-            News::Archive(name, bytes) => return self.out.extend(download(&name, bytes)),
-            News::OneFile(link) => {
+            FromWorker::Begun => return self.close_oldest(),
+            FromWorker::Played(_) => unreachable!("the link keeps this for its picture"),
+            FromWorker::Searching => return self.link.let_search(),
+            FromWorker::Preview(lesson) => return self.link.show_early(*lesson),
+            FromWorker::Checked(text, edition) => return self.take_check(&text, edition),
+            FromWorker::Keep(change) => return self.keep_change(change),
+            FromWorker::All(student, work, purpose) => {
+                return self.gather(student, Some(&work), purpose);
+            }
+            FromWorker::Archive(name, bytes) => return self.out.extend(download(&name, bytes)),
+            FromWorker::OneFile(link) => {
                 return deferred::run(|| offer_one_file(link, self.dispatch.clone()));
             }
-            News::Fetch(addresses) => return fetch::ask_github(addresses, self.dispatch.clone()),
-            News::HandOut(hand_out) => return deferred::run(|| self.take_hand_out(hand_out)),
-            News::Built(built) => Action::Teach(teaching::Action::Build(Build::Heard(built))),
-            News::Download(name, text) => return self.out.extend(download(&name, &text)),
-            News::Outside(end) => return dom::open_tab(&(location::base() + &end)),
-            News::Link(link) => Action::Notice(Notice::of_link(link, &location::base())),
-            News::Report { shown, end, secrets } => {
+            FromWorker::Fetch(addresses) => {
+                return fetch::ask_github(addresses, self.dispatch.clone());
+            }
+            FromWorker::HandOut(hand_out) => return deferred::run(|| self.take_hand_out(hand_out)),
+            FromWorker::Built(built) => Action::Teach(teaching::Action::Build(Build::Heard(built))),
+            FromWorker::Download(name, text) => return self.out.extend(download(&name, &text)),
+            FromWorker::Outside(end) => return dom::open_tab(&(location::base() + &end)),
+            FromWorker::Link(link) => Action::Notice(Notice::of_link(link, &location::base())),
+            FromWorker::Report { shown, end, secrets } => {
                 return report::difference(&shown, &end, &secrets.join(", "));
             }
-            News::Rehearsed(told) => Action::Rehearse(rehearsing::Action::Heard(told)),
-            News::Frame(frame) => Action::Frame(frame),
-            News::Terminal(machine) if self.link.was_early() => {
+            FromWorker::Rehearsed(told) => Action::Rehearse(rehearsing::Action::Heard(told)),
+            FromWorker::Frame(frame) => Action::Frame(frame),
+            FromWorker::Terminal(machine) if self.link.was_early() => {
                 Action::Terminal(terminal::Action::Resume(machine))
             }
-            News::Terminal(machine) => Action::Terminal(terminal::Action::Open(machine)),
-            News::File(path) => Action::Page(Intent::OpenFile(path, None)),
-            News::Browser => Action::Page(Intent::Mode(Mode::Browser)),
-            News::Certified(counted) => Action::Certify(certificate::Action::Counted(counted)),
-            News::Notice(notice) => Action::Notice(notice.into()),
-            News::Counted(counted) => Action::Teach(teaching::Action::Counted(counted)),
-            News::Draft(file, text) => write(Write::Text(file, text.into())),
-            News::StepAdded(text, place) => write(Write::StepAdded(text, place)),
-            News::Recorded(Recorded::Keep(text)) => return self.keep_recording(&text),
-            News::Recorded(Recorded::Lab(work)) => return self.open_recorded_lab(*work),
-            News::Recorded(Recorded::Unopened { name, text, reason }) => {
+            FromWorker::Terminal(machine) => Action::Terminal(terminal::Action::Open(machine)),
+            FromWorker::File(path) => Action::Page(Intent::OpenFile(path, None)),
+            FromWorker::Browser => Action::Page(Intent::Mode(Mode::Browser)),
+            FromWorker::Certified(counted) => {
+                Action::Certify(certificate::Action::Counted(counted))
+            }
+            FromWorker::Notice(notice) => Action::Notice(notice.into()),
+            FromWorker::Counted(counted) => Action::Teach(teaching::Action::Counted(counted)),
+            FromWorker::Draft(file, text) => write(Write::Text(file, text.into())),
+            FromWorker::StepAdded(text, place) => write(Write::StepAdded(text, place)),
+            FromWorker::Recorded(Recorded::Keep(text)) => return self.keep_recording(&text),
+            FromWorker::Recorded(Recorded::Lab(work)) => return self.open_recorded_lab(*work),
+            FromWorker::Recorded(Recorded::Unopened { name, text, reason }) => {
                 self.out.push(write(Write::Text(name, text.into())));
                 Action::Notice(Notice::plain(reason))
             }
-            News::Recorded(told) => recording::record(Record::Heard(told)),
-            News::Found(text, found) => write(Write::Found(text.into(), Rc::new(found))),
-            News::Proof(proof, found) => write(Write::Proof(proof, Rc::new(found))),
-            News::Imported(name, text) => Action::labs(Keeping::dropped(&name, text)),
-            News::Word { word, step } => return self.out.extend(action_of(word, step)),
+            FromWorker::Recorded(told) => recording::record(Record::Heard(told)),
+            FromWorker::Found(text, found) => write(Write::Found(text.into(), Rc::new(found))),
+            FromWorker::Validation(validation, found) => {
+                write(Write::Validation(validation, Rc::new(found)))
+            }
+            FromWorker::Imported(name, text) => Action::labs(LabCommand::dropped(&name, text)),
+            FromWorker::Word { word, step } => return self.out.extend(action_of(word, step)),
         };
         self.out.push(action);
     }
 
-    fn keep(&mut self, mut order: Keeping) {
+    fn keep(&mut self, mut order: LabCommand) {
         if order.opens_another() {
             (self.fetching, self.check) = (None, None);
             self.anew.take_if(
-                |slot| !matches!(&order, Keeping::ReadLesson { slot: it, .. } if it == slot),
+                |slot| !matches!(&order, LabCommand::ReadLesson { slot: it, .. } if it == slot),
             );
             if let Some(opening) = self.opening.take() {
                 // What was typed for the lab that did not open is not meant for this one.
                 self.link.forget_held();
                 self.starting = None;
-                if matches!(order, Keeping::Restart) {
+                if matches!(order, LabCommand::Restart) {
                     // The lab on the screen has not started yet, and the one before it is not
                     // meant.
                     order = opening;
@@ -347,52 +359,52 @@ impl Effects {
         self.carry_out(order);
     }
 
-    fn carry_out(&mut self, order: Keeping) {
+    fn carry_out(&mut self, order: LabCommand) {
         match order {
-            Keeping::Model(model, docker) => self.free(model, docker),
-            Keeping::FreeWith(shape, docker) => self.free_with(&shape, docker),
-            Keeping::FreeLab => self.open(&storage::free_lab()),
-            Keeping::Open(slot) => self.enter(&lessons::place(slot), Self::open),
-            Keeping::OpenSlot(slot) => self.enter(&slot, Self::resume),
-            Keeping::Restore(slot) => self.open(&slot),
-            Keeping::TryLesson { slot, text } => {
+            LabCommand::Model(model, docker) => self.free(model, docker),
+            LabCommand::FreeWith(shape, docker) => self.free_with(&shape, docker),
+            LabCommand::FreeLab => self.open(&storage::free_lab()),
+            LabCommand::Open(slot) => self.enter(&lessons::place(slot), Self::open),
+            LabCommand::OpenSlot(slot) => self.enter(&slot, Self::resume),
+            LabCommand::Restore(slot) => self.open(&slot),
+            LabCommand::TryLesson { slot, text } => {
                 self.anew = Some(slot.clone());
                 self.read(slot, text);
             }
-            Keeping::ReadLesson { slot, text } => self.read(slot, text),
-            Keeping::ImportPage { slot, text, beside } => self.import(&slot, text, beside),
-            Keeping::Came(slot, text) => self.take_fetched(slot, text),
-            Keeping::OpenWork(text) => self.open_work(&text),
-            Keeping::OpenAsSent(work) => self.open_as_sent(*work),
-            Keeping::FetchLesson(address) => {
+            LabCommand::ReadLesson { slot, text } => self.read(slot, text),
+            LabCommand::ImportPage { slot, text, beside } => self.import(&slot, text, beside),
+            LabCommand::Came(slot, text) => self.take_fetched(slot, text),
+            LabCommand::OpenWork(text) => self.open_work(&text),
+            LabCommand::OpenAsSent(work) => self.open_as_sent(*work),
+            LabCommand::FetchLesson(address) => {
                 fetch::bring_from(&address, &self.dispatch, |name, text| {
-                    Action::labs(Keeping::dropped(&name, text))
+                    Action::labs(LabCommand::dropped(&name, text))
                 })
             }
-            Keeping::FetchStack(address) => {
+            LabCommand::FetchStack(address) => {
                 fetch::bring_from(&address, &self.dispatch, |_, text| {
                     Action::Rehearse(rehearsing::Action::Text(text))
                 })
             }
-            Keeping::Restart => {
+            LabCommand::Restart => {
                 self.open_lab().leave();
                 self.restart();
             }
-            Keeping::Anew(slot) => {
+            LabCommand::Anew(slot) => {
                 Attempts::of(slot.file()).leave_current();
                 self.bring_anew(slot);
             }
-            Keeping::BeginExam(gate, student) => self.begin_exam(*gate, student),
-            Keeping::LeaveCourse => crate::lessons::own_course::leave(),
-            Keeping::Reopen(slot, how) => self.reopen(&slot, how),
-            Keeping::Pieces(slot, pieces) if pieces.failed => self.ask_again(slot),
-            Keeping::Pieces(slot, pieces) => self.take_pieces(&slot, pieces),
-            Keeping::NewEdition => self.new_edition(),
-            Keeping::Replay { from, file, text } => self.replay(from, file, text),
-            Keeping::BeginReplay(work) => self.begin_replay(*work),
-            Keeping::KeepHere => self.keep_here(),
-            Keeping::TakeBack => self.open_lab().take_back(),
-            Keeping::BreakOff => self.break_off(),
+            LabCommand::BeginExam(gate, student) => self.begin_exam(*gate, student),
+            LabCommand::LeaveCourse => crate::lessons::own_course::leave(),
+            LabCommand::Reopen(slot, how) => self.reopen(&slot, how),
+            LabCommand::Pieces(slot, pieces) if pieces.failed => self.ask_again(slot),
+            LabCommand::Pieces(slot, pieces) => self.take_pieces(&slot, pieces),
+            LabCommand::NewEdition => self.new_edition(),
+            LabCommand::Replay { from, file, text } => self.replay(from, file, text),
+            LabCommand::BeginReplay(work) => self.begin_replay(*work),
+            LabCommand::KeepHere => self.keep_here(),
+            LabCommand::TakeBack => self.open_lab().take_back(),
+            LabCommand::BreakOff => self.break_off(),
         }
     }
 }
@@ -402,13 +414,13 @@ const fn write(write: Write) -> Action {
 }
 
 /// Fetches the texts of a language, and then lets the page speak it.
-fn bring_language(tongue: Tongue, dispatch: Callback<Action>) {
+fn bring_language(language: Language, dispatch: Callback<Action>) {
     wasm_bindgen_futures::spawn_local(async move {
         if recording::is_recorder_open() {
-            texts::bring_later(tongue).await;
+            texts::bring_later(language).await;
         }
-        dispatch.emit(match texts::bring(tongue).await {
-            true => Action::Speak(tongue),
+        dispatch.emit(match texts::bring(language).await {
+            true => Action::Speak(language),
             false => Action::Notice(Notice::plain(say!("page.no-language"))),
         });
     });
@@ -444,7 +456,7 @@ fn action_of(word: LabWord, step: Option<String>) -> Option<Action> {
         LabWord::Solution => Action::Learn(learning::Action::Solution(step?)),
         LabWord::Undo => Action::Page(Intent::Undo),
         LabWord::Redo => Action::Redo,
-        LabWord::Restart => Action::labs(Keeping::Restart),
+        LabWord::Restart => Action::labs(LabCommand::Restart),
         LabWord::Share => Action::Page(Intent::Share(Form::Link)),
         LabWord::Help => Action::Page(Intent::Menu(Some(Menu::Help))),
     })

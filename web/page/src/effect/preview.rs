@@ -76,7 +76,7 @@ fn machines(plan: &Lesson) -> View {
 mod tests {
     use super::*;
     use crate::picture::{Hues, Picture, Standing};
-    use lesson::ready_desk;
+    use lesson::ready_workbench;
 
     /// A lesson without `setup`: its preview can be exact.
     fn first() -> (&'static str, &'static str) {
@@ -99,19 +99,19 @@ mod tests {
     }
 
     #[test]
-    fn the_preview_is_what_the_desk_then_shows() {
+    fn the_preview_is_what_the_workbench_then_shows() {
         let (file, text) = first();
         let front = of(file, &Skimmed::of(text), None);
-        let desk = ready_desk(&Lesson::parse(file, text).unwrap(), 1);
+        let workbench = ready_workbench(&Lesson::parse(file, text).unwrap(), 1);
         for (machine, preview) in front.terminals.iter() {
-            let real = desk.terminal(machine).unwrap();
+            let real = workbench.terminal(machine).unwrap();
             assert_eq!((&preview.prompt, &preview.machine), (&real.prompt, &real.machine));
         }
 
         let picture = |view: &View, survey| Picture::of(view, &survey, &Hues::new(), &[]).cards;
         let (preview, real) = (
             picture(&front.view, wire::Survey::default()),
-            picture(desk.view(), wire::Survey::of(desk.lab())),
+            picture(workbench.view(), wire::Survey::of(workbench.lab())),
         );
         assert_eq!(preview.len(), real.len());
         for (a, b) in preview.iter().zip(&real) {

@@ -2,14 +2,14 @@
 
 use super::Effects;
 use crate::platform::{dom, frame, texts};
-use crate::shared::{Intent, Keeping, Model, Screen};
+use crate::shared::{Intent, LabCommand, Model, Screen};
 use crate::state::Action;
 use crate::storage::{self, Slot};
 use crate::teaching::recording::{Record, brought_lab};
 use crate::{lessons, teaching};
 use api::Release;
 use lesson::Work;
-use locale::Tongue;
+use locale::Language;
 use wire::recording::Asked;
 
 /// The setting that holds the recordings, as the simulator writes them.
@@ -40,15 +40,15 @@ impl Effects {
         let kept = kept();
         let open = self.slot();
         self.out.push(match lab_of(&kept).filter(|lab| *lab == open || storage::is_kept(lab)) {
-            Some(lab) if lab != open => Action::labs(Keeping::Open(lab)),
+            Some(lab) if lab != open => Action::labs(LabCommand::Open(lab)),
             None if !open.file().is_empty() => {
-                Action::labs(Keeping::Model(Model::Swarm(3, 2), Release::NEWEST))
+                Action::labs(LabCommand::Model(Model::Swarm(3, 2), Release::NEWEST))
             }
             Some(_) | None => Action::Page(Intent::Screen(Screen::Lab)),
         });
         let dispatch = self.dispatch.clone();
         wasm_bindgen_futures::spawn_local(async move {
-            texts::bring_later(Tongue::reader()).await;
+            texts::bring_later(Language::reader()).await;
             for asked in [Asked::Open(kept)].into_iter().chain(then) {
                 dispatch.emit(record(Record::Ask(asked)));
             }
@@ -87,7 +87,7 @@ impl Effects {
         storage::set_or_rescue_setting(LAB, &brought_lab().key());
         storage::set_unsaved(&brought_lab(), &Vec::new());
         self.brought = Some((brought_lab(), work));
-        self.out.push(Action::labs(Keeping::Open(brought_lab())));
+        self.out.push(Action::labs(LabCommand::Open(brought_lab())));
     }
 }
 

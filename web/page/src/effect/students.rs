@@ -4,7 +4,9 @@
 
 use super::Effects;
 use crate::platform::{dom, frame, location};
-use crate::shared::{Custody, Handover, Intent, Keeping, Newcomer, Notice, Place, Screen};
+use crate::shared::{
+    Destination, Handover, Intent, LabCommand, Newcomer, Notice, Screen, WorkCommand,
+};
 use crate::state::Action;
 use crate::storage::portfolio::{Entry, InHand};
 use crate::storage::signing::Unsigned;
@@ -64,7 +66,7 @@ impl Effects {
                     let no_room = Notice::plain(say!("page.student.no-room"));
                     return self.out.push(Action::Notice(no_room));
                 }
-                if let Intent::Labs(Keeping::BeginExam(gate, _)) = *then {
+                if let Intent::Labs(LabCommand::BeginExam(gate, _)) = *then {
                     storage::set_waiting_exam(gate.slot.file(), &gate.text);
                 }
                 seat
@@ -93,7 +95,7 @@ impl Effects {
         let dispatch = self.dispatch.clone();
         wasm_bindgen_futures::spawn_local(async move {
             Seat::present().leave().await;
-            dispatch.emit(Action::custody(Custody::LookAgain));
+            dispatch.emit(Action::custody(WorkCommand::LookAgain));
         });
     }
 
@@ -102,7 +104,7 @@ impl Effects {
         storage::set_stack(["", ""]);
         // The page goes on naming its screen in the address until it is gone.
         self.out.push(Action::Page(Intent::Screen(Screen::Home)));
-        location::replace(&Place::Screen(Screen::Home).address(), &JsValue::NULL);
+        location::replace(&Destination::Screen(Screen::Home).address(), &JsValue::NULL);
         dom::reload();
     }
 }

@@ -3,7 +3,7 @@
 use super::{Effects, download};
 use crate::lessons::own_course;
 use crate::platform::frame;
-use crate::shared::{Custody, HandIn, Intent, Keeping, Notice, Screen};
+use crate::shared::{HandIn, Intent, LabCommand, Notice, Screen, WorkCommand};
 use crate::state::Action;
 use crate::storage::portfolio::{Entry, Gathered, InHand};
 use crate::storage::rule::Summary;
@@ -33,29 +33,29 @@ pub(super) enum Listing {
 }
 
 impl Effects {
-    pub(super) fn look_after(&mut self, order: Custody) {
+    pub(super) fn look_after(&mut self, order: WorkCommand) {
         match order {
-            Custody::Receive(text) => self.receive(text),
-            Custody::Download(slot) => self.download_one(slot),
-            Custody::Delete(listed) => self.delete(&listed),
-            Custody::DownloadDamaged(slot) => {
+            WorkCommand::Receive(text) => self.receive(text),
+            WorkCommand::Download(slot) => self.download_one(slot),
+            WorkCommand::Delete(listed) => self.delete(&listed),
+            WorkCommand::DownloadDamaged(slot) => {
                 let text = Journal::of(&slot).aside().unwrap_or_default();
                 self.out.extend(download(text!("page.file.copy").read(), text));
             }
-            Custody::DeleteDamaged(slot) => Journal::of(&slot).forget_aside(),
-            Custody::Choose(attempt) => Seat::present().choose(&attempt),
-            Custody::Include(work, student) => self.include(&work, student),
-            Custody::AskWhose(slot) => self.ask_about_kept(slot),
-            Custody::Answer(arrival, whose) => self.take_answer(arrival, whose),
-            Custody::BringIntoCourse => self.bring_into_course(),
-            Custody::TakenIn { lesson } => self.follow_taken(lesson),
-            Custody::LookAgain => self.look_again(),
-            Custody::Sign(student, then) => self.sign(student, then),
-            Custody::Rename(student, then) => self.rename(student, *then),
-            Custody::Change(seat) => self.change_student(seat),
-            Custody::Become(newcomer, seeds) => self.become_student(newcomer, &seeds),
-            Custody::Switch(seat) => self.switch_to(seat),
-            Custody::Leave => self.leave_browser(),
+            WorkCommand::DeleteDamaged(slot) => Journal::of(&slot).forget_aside(),
+            WorkCommand::Choose(attempt) => Seat::present().choose(&attempt),
+            WorkCommand::Include(work, student) => self.include(&work, student),
+            WorkCommand::AskWhose(slot) => self.ask_about_kept(slot),
+            WorkCommand::Answer(arrival, whose) => self.take_answer(arrival, whose),
+            WorkCommand::BringIntoCourse => self.bring_into_course(),
+            WorkCommand::TakenIn { lesson } => self.follow_taken(lesson),
+            WorkCommand::LookAgain => self.look_again(),
+            WorkCommand::Sign(student, then) => self.sign(student, then),
+            WorkCommand::Rename(student, then) => self.rename(student, *then),
+            WorkCommand::Change(seat) => self.change_student(seat),
+            WorkCommand::Become(newcomer, seeds) => self.become_student(newcomer, &seeds),
+            WorkCommand::Switch(seat) => self.switch_to(seat),
+            WorkCommand::Leave => self.leave_browser(),
         }
         self.outdate_list();
     }
@@ -76,7 +76,7 @@ impl Effects {
                 None => Seat::present().tidy(&is_open).await,
             }
             if Seat::present().notes() != before {
-                dispatch.emit(Action::custody(Custody::LookAgain));
+                dispatch.emit(Action::custody(WorkCommand::LookAgain));
             }
         });
     }
@@ -159,7 +159,7 @@ impl Effects {
         if *open.slot() == listed.slot {
             let next = attempts.current().filter(|_| !open.is_free());
             *open = Open::default();
-            self.out.push(Action::labs(next.map_or(Keeping::FreeLab, Keeping::Restore)));
+            self.out.push(Action::labs(next.map_or(LabCommand::FreeLab, LabCommand::Restore)));
             self.out.push(Action::Page(Intent::Screen(Screen::Home)));
         } else if open.journal.state() == Save::Full {
             open.secure();
@@ -184,7 +184,7 @@ impl Effects {
     /// The browser does not give out what is kept of a lab that shall be opened. It often does a
     /// moment later; until then nothing of it is touched.
     pub(super) fn ask_again(&mut self, slot: Slot) {
-        if self.opening.as_ref().and_then(Keeping::slot) != Some(&slot) {
+        if self.opening.as_ref().and_then(LabCommand::slot) != Some(&slot) {
             return;
         }
         if Journal::of(&slot).is_newer() {
@@ -195,7 +195,7 @@ impl Effects {
         spawn_local(async move {
             TimeoutFuture::new(AGAIN_MS).await;
             let pieces = storage::pieces(&slot).await;
-            dispatch.emit(Action::labs(Keeping::Pieces(slot, pieces)));
+            dispatch.emit(Action::labs(LabCommand::Pieces(slot, pieces)));
         });
     }
 
@@ -210,7 +210,7 @@ impl Effects {
             return open.secure();
         }
         let (slot, own, dispatch) =
-            (open.slot().clone(), open.work.acts.clone(), self.dispatch.clone());
+            (open.slot().clone(), open.work.inputs.clone(), self.dispatch.clone());
         spawn_local(async move {
             // Where there is no room for both, or theirs cannot be read, the file is what is left.
             let as_file = |text: &str| {
@@ -220,7 +220,7 @@ impl Effects {
             };
             let journal = Journal::of(&slot);
             match journal.peek().await {
-                Ok(theirs) if own.starts_with(&theirs.acts) => {}
+                Ok(theirs) if own.starts_with(&theirs.inputs) => {}
                 Ok(theirs) => match journal.keep_beside(&theirs) {
                     Some(slot) => dispatch.emit(Action::Notice(Notice::Aside { slot })),
                     None => as_file(&theirs.to_text()),
@@ -229,11 +229,11 @@ impl Effects {
                 Err(Unread::Now) => {
                     dispatch.emit(Action::Notice(Notice::Unread { slot }));
                     TimeoutFuture::new(AGAIN_MS).await;
-                    dispatch.emit(Action::labs(Keeping::KeepHere));
+                    dispatch.emit(Action::labs(LabCommand::KeepHere));
                     return;
                 }
             }
-            dispatch.emit(Action::labs(Keeping::TakeBack));
+            dispatch.emit(Action::labs(LabCommand::TakeBack));
         });
     }
 
@@ -243,7 +243,7 @@ impl Effects {
         // The simulator may show an earlier instant, of which only the page has the rest.
         if let Some(InHand { work, .. }) = &mut in_hand
             && let Some(shown) = shown
-            && work.acts.len() == shown.acts.len()
+            && work.inputs.len() == shown.inputs.len()
             && work.now <= shown.now
         {
             (work.now, work.seen, work.passed) = (shown.now, shown.seen, shown.passed);

@@ -1,12 +1,12 @@
 //! Sorts the files that a person hands to the page: one opens, several works are a class, a
 //! course goes to its screen, and anything else goes to a machine.
 //!
-//! **Invariant:** only [`read`] reads a file, and nothing here touches the desk.
+//! **Invariant:** only [`read`] reads a file, and nothing here touches the workbench.
 
 pub(crate) mod drop;
 pub(crate) mod read;
 
-use crate::shared::{Custody, DropTarget, Intent, Keeping, Notice, Screen};
+use crate::shared::{DropTarget, Intent, LabCommand, Notice, Screen, WorkCommand};
 use crate::state::Action;
 use crate::teaching::building::Build;
 use crate::teaching::recording::Record;
@@ -118,11 +118,11 @@ fn open_or_put(machine: String, files: Vec<Read>, is_recording: bool) -> Vec<Act
                     let asked = Asked::File { name: file.path, text };
                     Action::Teach(teaching::Action::Record(Record::Ask(asked)))
                 } else if grading::is_work(&text) {
-                    Action::custody(Custody::Receive(text))
+                    Action::custody(WorkCommand::Receive(text))
                 } else if all.len() > 1 && has_ending(&file.path, "md") && !is_lesson(&text) {
-                    Action::labs(Keeping::page(&file.path, text, all.clone()))
+                    Action::labs(LabCommand::page(&file.path, text, all.clone()))
                 } else {
-                    Action::labs(Keeping::dropped(&file.path, text))
+                    Action::labs(LabCommand::dropped(&file.path, text))
                 }
             }
         });
@@ -143,7 +143,7 @@ mod tests {
         let files = vec![Read::of_text("s.yml", "services:\n"), Read::of_text("p.md", "# A\n")];
         let actions = sort_out(DropTarget::Any(String::new()), files.clone());
         let Action::Page(Intent::Labs(order)) = &actions[0] else { panic!("no import") };
-        assert_eq!(*order, Keeping::page("p.md", "# A\n".to_owned(), files));
+        assert_eq!(*order, LabCommand::page("p.md", "# A\n".to_owned(), files));
     }
 
     #[test]

@@ -11,7 +11,7 @@ use web_sys::File;
 use wire::files::{FOR_MACHINE, Read};
 
 /// Files and folders that are read at once.
-pub(crate) const MOST: usize = 2000;
+pub(crate) const MAX: usize = 2000;
 /// Bytes of a work or a lesson.
 const LARGEST: f64 = 32_000_000.0;
 /// Bytes of a ZIP, in which a class's pictures lie beside its works. Page and simulator each hold
@@ -60,7 +60,7 @@ pub(crate) async fn read(mut left: Vec<JsValue>) -> Option<Vec<Read>> {
             continue;
         }
         seen += 1;
-        if seen > MOST {
+        if seen > MAX {
             return None;
         }
         let bytes = match entry.is_directory() {

@@ -2,7 +2,7 @@
 
 use super::{Props, search, works};
 use crate::lessons::{self, Stretch, course};
-use crate::shared::{Intent, Keeping, Place};
+use crate::shared::{Destination, Intent, LabCommand};
 use crate::storage::Slot;
 use crate::storage::portfolio::Entry;
 use crate::storage::rule::Summary;
@@ -14,13 +14,13 @@ use yew::prelude::*;
 
 /// The unit or the route of the next lesson, and below it all the others in a fold.
 pub(super) fn units(props: &Props, next: Option<&Listed>) -> Html {
-    let tongue = props.tongue;
+    let language = props.language;
     let current = next.and_then(|lesson| props.progress.stretch(lesson));
     let units = course().units.iter().map(Stretch::of_unit);
     let others = units.filter(|unit| Some(unit) != current.as_ref());
     let mut folded: Vec<Html> = others.map(|unit| stretch(props, &unit)).collect();
     let errors: Vec<&Listed> = lessons::errors().collect();
-    folded.extend(list(text!(tongue => "page.home.errors"), None, rows(props, &errors)));
+    folded.extend(list(text!(language => "page.home.errors"), None, rows(props, &errors)));
     let ontoggle = props.dispatch.reform(|event: Event| {
         Intent::UnfoldCourse(event.target_unchecked_into::<Element>().has_attribute("open"))
     });
@@ -30,7 +30,7 @@ pub(super) fn units(props: &Props, next: Option<&Listed>) -> Html {
             { outside_course(props) }
             if !folded.is_empty() {
                 <details class="tucked" open={props.is_unfolded} {ontoggle}>
-                    <summary>{ text!(tongue => "page.home.rest") }</summary>
+                    <summary>{ text!(language => "page.home.rest") }</summary>
                     <div class="units">{ for folded }</div>
                 </details>
             }
@@ -42,7 +42,7 @@ pub(super) fn units(props: &Props, next: Option<&Listed>) -> Html {
 pub(super) fn found(props: &Props, sought: &str) -> Option<Html> {
     let search::Found { route, lessons } = search::find(sought);
     let route = route.map(|place| found_route(props, place));
-    let lessons = list(text!(props.tongue => "page.home.found"), None, rows(props, &lessons));
+    let lessons = list(text!(props.language => "page.home.found"), None, rows(props, &lessons));
     (route.is_some() || lessons.is_some()).then(|| html! { <>{ route }{ lessons }</> })
 }
 
@@ -61,7 +61,7 @@ fn found_route(props: &Props, place: usize) -> Html {
 
 /// How many of some lessons are done.
 pub(super) fn tally(props: &Props, all: &[&Listed]) -> String {
-    say!(props.tongue => "page.home.unit", done = props.progress.done_of(all), count = all.len())
+    say!(props.language => "page.home.unit", done = props.progress.done_of(all), count = all.len())
 }
 
 fn stretch(props: &Props, Stretch { title, lessons, .. }: &Stretch) -> Html {
@@ -79,13 +79,13 @@ fn stretch(props: &Props, Stretch { title, lessons, .. }: &Stretch) -> Html {
 fn outside_course(props: &Props) -> Option<Html> {
     let mut rows = Vec::new();
     for lesson in lessons::list().iter().filter(|lesson| props.progress.passed(lesson) > 0) {
-        let is_apart = course::is_night(lesson.file) || course::is_error(lesson.file);
+        let is_apart = course::is_incident(lesson.file) || course::is_error(lesson.file);
         if !is_apart && props.progress.stretch(lesson).is_none() {
             rows.push(row(props, lesson));
         }
     }
     rows.extend(props.kept.lessons.iter().map(|attempt| kept(props, attempt)));
-    list(text!(props.tongue => "page.home.others"), None, rows)
+    list(text!(props.language => "page.home.others"), None, rows)
 }
 
 fn list(heading: &str, progress: Option<Html>, rows: Vec<Html>) -> Option<Html> {
@@ -111,13 +111,13 @@ fn kept(props: &Props, attempt: &Summary) -> Html {
     let label = html! {
         <>
             { coloured("c-3", "book", 15) }
-            <span class="grow">{ works::title(props.tongue, attempt) }</span>
+            <span class="grow">{ works::title(props.language, attempt) }</span>
             <small class="c-3 tn">{ steps }</small>
         </>
     };
     // An address names a file, under which earlier releases may have kept several lessons.
     let namesakes = props.kept.lessons.iter().filter(|other| other.slot.file() == slot.file());
-    let open = Intent::Labs(Keeping::OpenSlot(attempt.slot.clone()));
+    let open = Intent::Labs(LabCommand::OpenSlot(attempt.slot.clone()));
     html! {
         <li key={attempt.slot.key()}>
             if namesakes.count() > 1 {
@@ -125,7 +125,7 @@ fn kept(props: &Props, attempt: &Summary) -> Html {
                     { label }</button>
             } else {
                 <a class="item" data-open-lesson={slot.key()}
-                    href={Place::Lab(slot.clone()).address()}>{ label }</a>
+                    href={Destination::Lab(slot.clone()).address()}>{ label }</a>
             }
         </li>
     }
@@ -133,19 +133,19 @@ fn kept(props: &Props, attempt: &Summary) -> Html {
 
 /// A lesson in a list.
 fn row(props: &Props, lesson: &'static Listed) -> Html {
-    let tongue = props.tongue;
-    let untranslated = lesson.nearest(tongue) != tongue && lessons::known(lesson.file);
+    let language = props.language;
+    let untranslated = lesson.nearest(language) != language && lessons::known(lesson.file);
     let passed = props.progress.passed(lesson);
     let (class, sign, said) = match passed {
-        _ if props.progress.is_done(lesson) => ("c-ok", "c-done", text!(tongue => "page.met")),
+        _ if props.progress.is_done(lesson) => ("c-ok", "c-done", text!(language => "page.met")),
         0 => ("c-3", "c-todo", ""),
-        _ => ("c-warn", "c-part", text!(tongue => "page.part")),
+        _ => ("c-warn", "c-part", text!(language => "page.part")),
     };
     // A tick outlasts its work, and must not promise a grade then.
     let lack = match props.kept.ready.passed(lesson) {
         ready if ready >= passed => None,
-        0 => Some(say!(tongue => "page.home.no-work")),
-        ready => Some(say!(tongue => "page.home.less-work", ready, steps = lesson.steps)),
+        0 => Some(say!(language => "page.home.no-work")),
+        ready => Some(say!(language => "page.home.less-work", ready, steps = lesson.steps)),
     };
     let part = (1..lesson.steps).contains(&passed).then(|| format!("{passed}/{}", lesson.steps));
     let minutes = (lesson.minutes > 0).then(|| format!("{} min", lesson.minutes));
@@ -153,13 +153,13 @@ fn row(props: &Props, lesson: &'static Listed) -> Html {
     html! {
         <li key={lesson.file}><a class="item" data-open-lesson={lesson.file}
             aria-current={(lessons::find(&props.file) == Some(lesson)).then_some("true")}
-            href={Place::lesson(lesson.file).address()}>
+            href={Destination::lesson(lesson.file).address()}>
             { coloured(class, sign, 15) }<span class="vh">{ said }</span>
             <span class="grow">{ lesson.title() }
                 if let Some(lack) = lack { <small class="c-warn" data-lack="">{ lack }</small> }
             </span>
-            { props.progress.is_unaided(lesson).then(|| unaided(tongue)) }
-            if untranslated { <span class="pill">{ text!(tongue => "page.untranslated") }</span> }
+            { props.progress.is_unaided(lesson).then(|| unaided(language)) }
+            if untranslated { <span class="pill">{ text!(language => "page.untranslated") }</span> }
             <small class="c-3 tn">{ facts.join(" · ") }</small>
         </a></li>
     }

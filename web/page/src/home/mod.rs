@@ -13,13 +13,13 @@ pub(crate) use works::date;
 use crate::lessons::progress::Progress;
 use crate::lessons::{self, Stretch, course, own_course};
 use crate::platform::texts;
-use crate::shared::{Custody, DropTarget, Intent, Keeping, Place, Screen};
+use crate::shared::{Destination, DropTarget, Intent, LabCommand, Screen, WorkCommand};
 use crate::storage::portfolio::Entry;
 use crate::storage::rule::Summary;
 use crate::storage::{Seat, Slot};
 use crate::widgets::{chooser, icon, prose, send, student, to_certificate};
 use lesson::work::Student;
-use locale::{Tongue, say, text};
+use locale::{Language, say, text};
 use support::Rc;
 use web_common::lessons::Listed;
 use web_sys::HtmlInputElement;
@@ -43,19 +43,19 @@ pub(crate) struct State {
 
 #[derive(Properties, PartialEq)]
 pub(crate) struct Props {
-    pub(crate) tongue: Tongue,
+    pub(crate) language: Language,
     /// The open lesson's file; empty in a free lab.
     pub(crate) file: AttrValue,
     pub(crate) title: AttrValue,
-    pub(crate) lab: Place,
+    pub(crate) lab: Destination,
     /// Something was done in the open lab.
     pub(crate) is_used: bool,
     /// All units are listed.
     pub(crate) is_unfolded: bool,
     pub(crate) progress: Rc<Progress>,
     pub(crate) kept: Rc<State>,
-    /// The nights on call that were solved without help.
-    pub(crate) solved_nights: usize,
+    /// The incidents on call that were solved without help.
+    pub(crate) solved_incidents: usize,
     pub(crate) student: Student,
     pub(crate) dispatch: Callback<Intent>,
 }
@@ -63,13 +63,13 @@ pub(crate) struct Props {
 /// The home.
 #[component]
 pub(crate) fn Home(props: &Props) -> Html {
-    let tongue = props.tongue;
+    let language = props.language;
     let sought = use_state(String::new);
     // The search finds titles at once, and the lessons' topics as soon as they have come.
     let draw_again = use_force_update();
-    use_effect_with(tongue, move |&tongue| {
+    use_effect_with(language, move |&language| {
         wasm_bindgen_futures::spawn_local(async move {
-            texts::bring_later(tongue).await;
+            texts::bring_later(language).await;
             draw_again.force_update();
         });
     });
@@ -101,11 +101,11 @@ pub(crate) fn Home(props: &Props) -> Html {
             </div>
             <div class="line over">
                 { standing(props) }
-                <label class="field"><span class="vh">{ text!(tongue => "page.home.search") }</span>
+                <label class="field"><span class="vh">{ text!(language => "page.home.search") }</span>
                     <input type="search" data-search="" oninput={search}
-                        placeholder={text!(tongue => "page.home.search")} /></label>
+                        placeholder={text!(language => "page.home.search")} /></label>
             </div>
-            <p role="status">{ listed.is_none().then(|| text!(tongue => "page.home.nothing")) }</p>
+            <p role="status">{ listed.is_none().then(|| text!(language => "page.home.nothing")) }</p>
             { listed }
             { works::former_labs(props) }
             { foot(props) }
@@ -125,19 +125,19 @@ fn next_lesson(props: &Props, is_route_new: bool) -> Option<&'static Listed> {
 }
 
 fn introduction(props: &Props, next: Option<&Listed>) -> Html {
-    let tongue = props.tongue;
-    let button = next.map_or_else(|| to_certificate(tongue, "btn p"), |next| go_on(props, next));
+    let language = props.language;
+    let button = next.map_or_else(|| to_certificate(language, "btn p"), |next| go_on(props, next));
     html! {
         <div>
-            <figure class="cover" role="img" aria-label={text!(tongue => "page.home.picture")}>
+            <figure class="cover" role="img" aria-label={text!(language => "page.home.picture")}>
                 { Html::from_html_unchecked(include_str!("cover.svg").into()) }</figure>
             <h2 tabindex="-1">{ &course().title }</h2>
             <p class="lead">{ prose::sentence(&course().about) }</p>
             { students::who(props) }
             if let count @ 1.. = props.kept.of_other_title {
-                <p class="acts"><span>{ say!(tongue => "page.works.other-title", count) }</span>
+                <p class="acts"><span>{ say!(language => "page.works.other-title", count) }</span>
                     { works::button(props, "bring", text!("page.works.bring"),
-                        Custody::BringIntoCourse) }</p>
+                        WorkCommand::BringIntoCourse) }</p>
             }
             <div class="acts">{ button }</div>
         </div>
@@ -146,10 +146,10 @@ fn introduction(props: &Props, next: Option<&Listed>) -> Html {
 
 fn go_on(props: &Props, next: &Listed) -> Html {
     let is_open = lessons::find(&props.file) == Some(next);
-    let place = if is_open { props.lab.clone() } else { Place::lesson(next.file) };
+    let place = if is_open { props.lab.clone() } else { Destination::lesson(next.file) };
     let label = match is_open && props.is_used || props.progress.passed(next) > 0 {
-        true => say!(props.tongue => "page.home.go-on", title = next.title()),
-        false => say!(props.tongue => "page.home.first", title = next.title()),
+        true => say!(props.language => "page.home.go-on", title = next.title()),
+        false => say!(props.language => "page.home.first", title = next.title()),
     };
     html! {
         <a class="btn p" data-go-on="" href={place.address()}>{ icon("play", 12) }{ label }</a>
@@ -163,10 +163,10 @@ fn standing(props: &Props) -> Html {
     html! {
         <p class="grow" data-course-done={done.to_string()}>
             if done > 0 {
-                <b>{ say!(props.tongue => "page.home.done", done, count = all.len()) }</b>{ " " }
+                <b>{ say!(props.language => "page.home.done", done, count = all.len()) }</b>{ " " }
             }
             if let count @ 1.. = done.saturating_sub(ready) {
-                { say!(props.tongue => "page.home.without-work", count) }
+                { say!(props.language => "page.home.without-work", count) }
             }
         </p>
     }
@@ -174,28 +174,28 @@ fn standing(props: &Props) -> Html {
 
 /// The student's works, and the ways out of the course.
 fn foot(props: &Props) -> Html {
-    let tongue = props.tongue;
-    let order = |order: Keeping| send(&props.dispatch, Intent::Labs(order));
+    let language = props.language;
+    let order = |order: LabCommand| send(&props.dispatch, Intent::Labs(order));
     html! {
         <>
-            <h3>{ text!(tongue => "page.home.your-work") }</h3>
-            { student::all_works(tongue, &props.student, &props.dispatch) }
+            <h3>{ text!(language => "page.home.your-work") }</h3>
+            { student::all_works(language, &props.student, &props.dispatch) }
             { works::kept_works(props) }
             <div class="acts">
-                { chooser("btn", text!(tongue => "page.open-file"), false,
+                { chooser("btn", text!(language => "page.open-file"), false,
                     DropTarget::Any(String::new()), &props.dispatch) }
-                { to_certificate(tongue, "btn") }
-                <a class="btn" data-teachers="" href={Place::Screen(Screen::Teachers).address()}>
-                    { text!(tongue => "page.teachers") }</a>
+                { to_certificate(language, "btn") }
+                <a class="btn" data-teachers="" href={Destination::Screen(Screen::Teachers).address()}>
+                    { text!(language => "page.teachers") }</a>
                 if props.is_used {
                     <button type="button" class="btn q" data-restart=""
-                        onclick={order(Keeping::Restart)}>
-                        { say!(tongue => "page.home.restart", title = props.title) }</button>
+                        onclick={order(LabCommand::Restart)}>
+                        { say!(language => "page.home.restart", title = props.title) }</button>
                 }
                 if own_course::get().is_some_and(|own| own.can_leave) {
                     <button type="button" class="btn q" data-leave-course=""
-                        onclick={order(Keeping::LeaveCourse)}>
-                        { text!(tongue => "page.home.leave") }</button>
+                        onclick={order(LabCommand::LeaveCourse)}>
+                        { text!(language => "page.home.leave") }</button>
                 }
             </div>
         </>

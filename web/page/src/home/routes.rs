@@ -16,7 +16,7 @@ pub(super) fn choice(props: &Props, next: Option<&Listed>, choose: &Callback<usi
     let whole = Stretch::of_course();
     let mut all: Vec<Stretch> = routes.iter().map(Stretch::of_route).collect();
     if all.iter().all(|route| route.lessons != whole.lessons) {
-        all.push(Stretch { title: text!(props.tongue => "page.home.whole"), ..whole });
+        all.push(Stretch { title: text!(props.language => "page.home.whole"), ..whole });
     }
     let followed = next.and_then(|lesson| props.progress.route_through(lesson));
     let followed = followed.or(props.progress.route());
@@ -33,7 +33,7 @@ pub(super) fn choice(props: &Props, next: Option<&Listed>, choose: &Callback<usi
             </label>
         }
     };
-    let heading = text!(props.tongue => "page.home.routes");
+    let heading = text!(props.language => "page.home.routes");
     html! {
         <>
             <h3>{ heading }</h3>

@@ -2,21 +2,21 @@
 
 use super::Props;
 use crate::lessons;
-use crate::shared::{Custody, Intent, Keeping, Model, Place};
+use crate::shared::{Destination, Intent, LabCommand, Model, WorkCommand};
 use crate::storage::Slot;
 use crate::storage::portfolio::Entry;
 use crate::storage::rule::Summary;
 use crate::widgets::student::name_of;
 use crate::widgets::{icon, send};
 use js_sys::Date;
-use locale::{Text, Tongue, say, text};
+use locale::{Language, Text, say, text};
 use wasm_bindgen::JsValue;
 use web_sys::Element;
 use yew::prelude::*;
 
 fn is_former_lab(props: &Props, entry: &Entry) -> bool {
     let Summary { slot, note, .. } = &entry.summary;
-    slot.file().is_empty() && note.standing.is_own() && props.lab != Place::Lab(slot.clone())
+    slot.file().is_empty() && note.standing.is_own() && props.lab != Destination::Lab(slot.clone())
 }
 
 /// The free labs beside the open one, the latest first.
@@ -27,7 +27,7 @@ pub(super) fn former_labs(props: &Props) -> Html {
     }
     html! {
         if !labs.is_empty() {
-            <h3>{ text!(props.tongue => "page.former-labs") }</h3>
+            <h3>{ text!(props.language => "page.former-labs") }</h3>
             <ul class="former">{ for labs.into_iter().map(|lab| work(props, lab)) }</ul>
         }
     }
@@ -45,8 +45,8 @@ pub(super) fn kept_works(props: &Props) -> Html {
     html! {
         if !rows.is_empty() {
             <details class="kept" data-kept-works="">
-                <summary>{ say!(props.tongue => "page.works.all", count = rows.len()) }</summary>
-                <p class="c-2">{ text!(props.tongue => "page.works.rule") }</p>
+                <summary>{ say!(props.language => "page.works.all", count = rows.len()) }</summary>
+                <p class="c-2">{ text!(props.language => "page.works.rule") }</p>
                 <ul class="former">{ for rows }</ul>
             </details>
         }
@@ -54,42 +54,49 @@ pub(super) fn kept_works(props: &Props) -> Html {
 }
 
 fn work(props: &Props, entry: &Entry) -> Html {
-    let (tongue, summary) = (props.tongue, &entry.summary);
+    let (language, summary) = (props.language, &entry.summary);
     let slot = &summary.slot;
-    let name = title(tongue, summary);
+    let name = title(language, summary);
     let mut buttons = Vec::new();
     if !summary.note.standing.is_own() {
         buttons.push(button(
             props,
             "mine",
             text!("page.whose.mine"),
-            Custody::AskWhose(slot.clone()),
+            WorkCommand::AskWhose(slot.clone()),
         ));
     } else if summary.is_exam && summary.is_begun && !entry.counts {
-        let choose = Custody::Choose(summary.clone().into());
+        let choose = WorkCommand::Choose(summary.clone().into());
         buttons.push(button(props, "choose", text!("page.works.choose"), choose));
     }
-    let download = Custody::Download(slot.clone());
+    let download = WorkCommand::Download(slot.clone());
     buttons.push(button(props, "download", text!("page.works.download"), download));
     let opener = html! {
         <button type="button" class="item"
             data-former-lab={is_former_lab(props, entry).then_some("")}
-            onclick={send(&props.dispatch, Intent::Labs(Keeping::OpenSlot(slot.clone())))}>
+            onclick={send(&props.dispatch, Intent::Labs(LabCommand::OpenSlot(slot.clone())))}>
             <span class="grow">{ &name }
                 <small class="c-2">{ facts(props, entry).join(" · ") }</small>
                 <code>{ &entry.command }</code></span>
         </button>
     };
-    row(props, slot.key(), name, opener, buttons, Custody::Delete(summary.clone().into()))
+    row(props, slot.key(), name, opener, buttons, WorkCommand::Delete(summary.clone().into()))
 }
 
 fn damaged(props: &Props, slot: &Slot) -> Html {
     let name =
-        say!(props.tongue => "page.works.damaged", lesson = lessons::title(props.tongue, slot));
-    let download = Custody::DownloadDamaged(slot.clone());
+        say!(props.language => "page.works.damaged", lesson = lessons::title(props.language, slot));
+    let download = WorkCommand::DownloadDamaged(slot.clone());
     let buttons = vec![button(props, "download", text!("page.works.download"), download)];
     let label = html! { <span class="item">{ &name }</span> };
-    row(props, slot.key() + "/aside", name, label, buttons, Custody::DeleteDamaged(slot.clone()))
+    row(
+        props,
+        slot.key() + "/aside",
+        name,
+        label,
+        buttons,
+        WorkCommand::DeleteDamaged(slot.clone()),
+    )
 }
 
 /// Deleting takes two presses.
@@ -99,9 +106,9 @@ fn row(
     name: String,
     label: Html,
     buttons: Vec<Html>,
-    delete: Custody,
+    delete: WorkCommand,
 ) -> Html {
-    let word = text!(props.tongue => "page.delete");
+    let word = text!(props.language => "page.delete");
     // Another work may take this row, and must not find the second press waiting.
     let close = Callback::from(|click: MouseEvent| {
         let pressed: Element = click.target_unchecked_into();
@@ -122,53 +129,55 @@ fn row(
     }
 }
 
-pub(super) fn button(props: &Props, name: &'static str, label: Text, order: Custody) -> Html {
-    labelled_button(props, name, label.of(props.tongue).to_owned(), order)
+pub(super) fn button(props: &Props, name: &'static str, label: Text, order: WorkCommand) -> Html {
+    labelled_button(props, name, label.of(props.language).to_owned(), order)
 }
 
 pub(super) fn labelled_button(
     props: &Props,
     name: &'static str,
     label: String,
-    order: Custody,
+    order: WorkCommand,
 ) -> Html {
     html! {
         <button type="button" class="btn s" data-custody={name}
-            onclick={send(&props.dispatch, Intent::Custody(order))}>{ label }</button>
+            onclick={send(&props.dispatch, Intent::WorkCommand(order))}>{ label }</button>
     }
 }
 
-pub(super) fn title(tongue: Tongue, work: &Summary) -> String {
+pub(super) fn title(language: Language, work: &Summary) -> String {
     let shape = match Model::of_head(&work.head).filter(|_| work.slot.file().is_empty()) {
-        Some(Model::Swarm(managers, workers)) => say!(tongue => "page.swarm-of", managers, workers),
-        Some(Model::Loose(count) | Model::Servers(count)) => {
-            say!(tongue => "page.machines-of", count)
+        Some(Model::Swarm(managers, workers)) => {
+            say!(language => "page.swarm-of", managers, workers)
         }
-        None if work.title.is_empty() => return lessons::title(tongue, &work.slot).to_owned(),
+        Some(Model::Loose(count) | Model::Servers(count)) => {
+            say!(language => "page.machines-of", count)
+        }
+        None if work.title.is_empty() => return lessons::title(language, &work.slot).to_owned(),
         None => return work.title.clone(),
     };
     [&shape, " · Docker ", work.head.docker.name()].concat()
 }
 
 fn facts(props: &Props, entry: &Entry) -> Vec<String> {
-    let (tongue, work) = (props.tongue, &entry.summary);
+    let (language, work) = (props.language, &entry.summary);
     let mut facts = Vec::new();
     if work.steps > 0 {
-        facts.push(say!(tongue => "page.works.steps", passed = work.passed, steps = work.steps));
+        facts.push(say!(language => "page.works.steps", passed = work.passed, steps = work.steps));
     }
     if !work.note.standing.is_own() {
-        facts.push(say!(tongue => "page.works.only-looked"));
+        facts.push(say!(language => "page.works.only-looked"));
     } else if entry.counts && !work.slot.file().is_empty() {
-        facts.push(say!(tongue => "page.works.counts"));
+        facts.push(say!(language => "page.works.counts"));
     }
     if let Some(beginner) = work.record.student.as_ref().filter(|own| **own != props.student) {
-        facts.push(say!(tongue => "page.works.begun-by", name = name_of(beginner)));
+        facts.push(say!(language => "page.works.begun-by", name = name_of(beginner)));
     }
-    facts.extend(entry.changed_ms.map(|ms| date(ms, tongue)));
+    facts.extend(entry.changed_ms.map(|ms| date(ms, language)));
     facts
 }
 
-pub(crate) fn date(ms: i64, tongue: Tongue) -> String {
+pub(crate) fn date(ms: i64, language: Language) -> String {
     let date = Date::new(&JsValue::from_f64(ms as f64));
-    date.to_locale_string(tongue.tag(), &JsValue::UNDEFINED).into()
+    date.to_locale_string(language.tag(), &JsValue::UNDEFINED).into()
 }

@@ -4,7 +4,7 @@ use super::Action;
 use crate::platform::dom::Part;
 use crate::widgets::{coloured, icon, prose, send, use_size, yes};
 use lesson::{CheckView, State, StepView};
-use locale::{Tongue, say, text};
+use locale::{Language, say, text};
 use support::Rc;
 use web_sys::Element;
 use wire::{Lead, LessonShown};
@@ -12,7 +12,7 @@ use yew::prelude::*;
 
 #[derive(Properties, PartialEq)]
 pub(super) struct Props {
-    pub(super) tongue: Tongue,
+    pub(super) language: Language,
     pub(super) lesson: Rc<LessonShown>,
     pub(super) dispatch: Callback<Action>,
 }
@@ -42,7 +42,7 @@ pub(super) fn Checks(props: &Props) -> Html {
     html! {
         <>
             <div class="ticks">
-                <ul ref={list} tabindex="0" aria-label={text!(props.tongue => "page.check")}>
+                <ul ref={list} tabindex="0" aria-label={text!(props.language => "page.check")}>
                     { for listed(step).map(|check| tick(props, step, check, &explained)) }
                     if let Some(id) = props.lesson.late_guess() { { without_guess(props, id) } }
                 </ul>
@@ -77,8 +77,8 @@ fn hint_button(props: &Props, step: &StepView) -> Html {
     let number = step.hints.len() + 1;
     let has_more = number <= step.hint_count as usize;
     let (label, action) = match has_more {
-        true => (say!(props.tongue => "page.hint", number), Action::Hint),
-        false => (say!(props.tongue => "page.hints"), Action::Reveal(Part::Hint)),
+        true => (say!(props.language => "page.hint", number), Action::Hint),
+        false => (say!(props.language => "page.hints"), Action::Reveal(Part::Hint)),
     };
     html! {
         <button type="button" class="btn s" data-hint-button={has_more.then_some("")}
@@ -91,7 +91,7 @@ fn without_guess(props: &Props, id: &str) -> Html {
     html! {
         <li><button type="button" class="btn s" data-without-guess=""
             onclick={send(&props.dispatch, pass)}>
-            { text!(props.tongue => "page.without-guess") }</button></li>
+            { text!(props.language => "page.without-guess") }</button></li>
     }
 }
 
@@ -104,23 +104,23 @@ pub(super) fn is_due(lesson: &LessonShown, line: usize) -> bool {
 }
 
 fn reason(props: &Props, line: usize) -> Option<String> {
-    let tongue = props.tongue;
+    let language = props.language;
     match lead(&props.lesson, line)? {
         Lead::Question(_) => None,
-        _ if is_due(&props.lesson, line) => Some(say!(tongue => "page.lead.wait")),
-        Lead::After(line) => Some(say!(tongue => "page.lead.after", line)),
-        Lead::Untried => Some(say!(tongue => "page.lead.untried")),
+        _ if is_due(&props.lesson, line) => Some(say!(language => "page.lead.wait")),
+        Lead::After(line) => Some(say!(language => "page.lead.after", line)),
+        Lead::Untried => Some(say!(language => "page.lead.untried")),
         Lead::Reason(text) => Some(text.clone()),
     }
 }
 
 /// Name, icon class, icon and spoken word of a state.
-fn sign(tongue: Tongue, state: State) -> [&'static str; 4] {
+fn sign(language: Language, state: State) -> [&'static str; 4] {
     match state {
-        State::Met => ["met", "c-ok", "ok", text!(tongue => "page.met")],
-        State::Waiting => ["waiting", "c-warn", "clock", text!(tongue => "page.part")],
-        State::Pending => ["pending", "c-3", "dash", text!(tongue => "page.waiting")],
-        State::Broken => ["broken", "c-err", "err", text!(tongue => "page.broken")],
+        State::Met => ["met", "c-ok", "ok", text!(language => "page.met")],
+        State::Waiting => ["waiting", "c-warn", "clock", text!(language => "page.part")],
+        State::Pending => ["pending", "c-3", "dash", text!(language => "page.waiting")],
+        State::Broken => ["broken", "c-err", "err", text!(language => "page.broken")],
     }
 }
 
@@ -138,7 +138,7 @@ fn awaited<'s>(step: &'s StepView, check: &CheckView) -> Option<&'s CheckView> {
 }
 
 fn tick(props: &Props, step: &StepView, check: &CheckView, explained: &Explained) -> Html {
-    let tongue = props.tongue;
+    let language = props.language;
     // The clock promises that waiting is enough.
     let state = match check.state {
         State::Pending | State::Waiting if is_due(&props.lesson, check.line) => State::Waiting,
@@ -147,17 +147,17 @@ fn tick(props: &Props, step: &StepView, check: &CheckView, explained: &Explained
     };
     let [name, class, shape, said] = match state {
         // It may hold already, and must not look like a line that fails.
-        State::Pending if check.later => ["later", "c-3", "more", text!(tongue => "page.later")],
-        State::Pending | State::Waiting | State::Met | State::Broken => sign(tongue, state),
+        State::Pending if check.later => ["later", "c-3", "more", text!(language => "page.later")],
+        State::Pending | State::Waiting | State::Met | State::Broken => sign(language, state),
     };
     let after =
-        awaited(step, check).map(|first| say!(tongue => "page.after-line", line = first.text));
+        awaited(step, check).map(|first| say!(language => "page.after-line", line = first.text));
     let words = html! {
         <span>
             <span class="vh">{ said }</span>{ prose::sentence(&check.text) }
             if let Some(after) = after { <small>{ prose::sentence(&after) }</small> }
             if check.aim && state == State::Broken {
-                <small>{ text!(tongue => "page.aim-only") }</small>
+                <small>{ text!(language => "page.aim-only") }</small>
             }
         </span>
     };

@@ -1,14 +1,14 @@
 //! Help below the lesson: the step's ticks, the one message that counts, the way on.
 
 use super::checks::{Checks, awaits_guess};
-use super::way_back::way_back;
+use super::recovery::recovery;
 use super::{Action, due, incident, result};
 use crate::platform::dom::Part;
 use crate::widgets::prose::{self, Context};
 use crate::widgets::{icon, send, use_size};
 use lesson::format::markdown::Block;
 use lesson::{State, StepView};
-use locale::{Tongue, say, text};
+use locale::{Language, say, text};
 use support::Rc;
 use wire::{DuePart, LessonShown};
 use yew::prelude::*;
@@ -31,7 +31,7 @@ pub(crate) struct Props {
 /// The foot of the lesson's column. A narrow screen shows it with each of its panes.
 #[component]
 pub(crate) fn Coach(props: &Props) -> Html {
-    let (context, tongue) = (&props.context, props.context.tongue);
+    let (context, language) = (&props.context, props.context.language);
     let step = props.lesson.as_ref().and_then(|lesson| lesson.step());
     let (passed, open) = (step.filter(|step| step.passed), step.filter(|step| !step.passed));
     let view = props.lesson.as_ref().map(|lesson| &lesson.view);
@@ -43,18 +43,18 @@ pub(crate) fn Coach(props: &Props) -> Html {
     });
     html! {
         // It may scroll, which a keyboard can do only with the focus.
-        <section class="coach" tabindex="0" aria-label={text!(tongue => "page.check")} ref={coach}>
+        <section class="coach" tabindex="0" aria-label={text!(language => "page.check")} ref={coach}>
             if let Some((step, lesson)) = open.zip(props.lesson.as_ref()) {
                 { instruction(props, lesson, step) }
-                <Checks key={lesson.page} {tongue} lesson={lesson.clone()}
+                <Checks key={lesson.page} {language} lesson={lesson.clone()}
                     dispatch={&props.dispatch} />
-                { countdown(tongue, lesson, props.seconds, &props.dispatch) }
+                { countdown(language, lesson, props.seconds, &props.dispatch) }
             }
             <div data-message="">
                 { passed.zip(view).map(|(step, view)| result::step_result(context, step, view)) }
                 if let Some(text) = message(props) { <div class="note w prose">{ text }</div> }
             </div>
-            { props.lesson.as_ref().map(|lesson| way_back(context, lesson, &props.dispatch)) }
+            { props.lesson.as_ref().map(|lesson| recovery(context, lesson, &props.dispatch)) }
         </section>
     }
 }
@@ -93,7 +93,7 @@ fn due_question(props: &Props, lesson: &LessonShown, step: &StepView) -> Option<
         <p data-due="">{ prose::sentence(&ask.question) }{ " " }
             <button type="button" class="link"
                 onclick={send(&props.dispatch, Action::Reveal(Part::Question(place)))}>
-                { text!(props.context.tongue => "page.answer-in-lesson") }</button></p>
+                { text!(props.context.language => "page.answer-in-lesson") }</button></p>
     })
 }
 
@@ -103,24 +103,24 @@ fn is_snippet(block: &Block) -> bool {
 
 fn message(props: &Props) -> Option<Html> {
     if let Some(line) = &props.undone {
-        return Some(prose::sentence(&undone(props.context.tongue, line)));
+        return Some(prose::sentence(&undone(props.context.language, line)));
     }
     let lesson = props.lesson.as_ref().filter(|it| !it.message.is_empty() && it.asked.is_none());
     let said = lesson.map(|lesson| prose::blocks(&props.context, &lesson.message));
     said.or_else(|| props.hang.as_ref().map(|why| prose::sentence(why)))
 }
 
-pub(super) fn undone(tongue: Tongue, command: &str) -> String {
+pub(super) fn undone(language: Language, command: &str) -> String {
     match command.lines().next() {
-        Some(line) => say!(tongue => "page.undone-line", line),
-        None => say!(tongue => "page.undone"),
+        Some(line) => say!(language => "page.undone-line", line),
+        None => say!(language => "page.undone"),
     }
 }
 
 /// The wait that the open step needs. Several lines may only need time to pass, and one countdown
 /// runs until the last of them.
 pub(crate) fn countdown(
-    tongue: Tongue,
+    language: Language,
     lesson: &LessonShown,
     seconds: u64,
     dispatch: &Callback<Action>,
@@ -133,10 +133,10 @@ pub(crate) fn countdown(
     html! {
         <div class="due">
             <small class="tn" data-seconds-left={left.clone()}>
-                { say!(tongue => "page.seconds-left", seconds = left) }</small>
+                { say!(language => "page.seconds-left", seconds = left) }</small>
             <button type="button" class="btn s" data-skip-time=""
                 onclick={send(dispatch, Action::Skip(at))}>
-                { icon("next", 12) }{ text!(tongue => "page.skip-time") }</button>
+                { icon("next", 12) }{ text!(language => "page.skip-time") }</button>
         </div>
     }
 }

@@ -1,7 +1,7 @@
 //! The free lab's list of the services that do not work, each with its cause and what to do.
 
 use crate::lessons;
-use crate::shared::{Intent, Place};
+use crate::shared::{Destination, Intent};
 use crate::widgets::prose::{self, Context};
 use crate::widgets::{self, coloured, send};
 use locale::{say, text};
@@ -14,7 +14,7 @@ pub(super) fn list(context: &Context, all: &[Diagnosis]) -> Html {
     let card = |own| card(context, own, all.len() == 1);
     html! {
         <div class="diagnoses" data-diagnoses={all.len().to_string()}>
-            <h2 role="status">{ say!(context.tongue => "page.diagnoses", count = all.len()) }</h2>
+            <h2 role="status">{ say!(context.language => "page.diagnoses", count = all.len()) }</h2>
             { for all.iter().map(card) }
         </div>
     }
@@ -22,7 +22,7 @@ pub(super) fn list(context: &Context, all: &[Diagnosis]) -> Html {
 
 fn card(context: &Context, diagnosis: &Diagnosis, is_open: bool) -> Html {
     let Diagnosis { subject, kind, sentence, evidence, place, advice, machine, .. } = diagnosis;
-    let tongue = context.tongue;
+    let language = context.language;
     let is_certain = !kind.is_lab_limit() && !matches!(kind, Kind::Unknown | Kind::WaitsForPeer);
     let (colour, icon) = if is_certain { ("c-err", "err") } else { ("c-2", "help") };
     let lesson = lesson_about(*kind).and_then(lessons::find);
@@ -39,12 +39,12 @@ fn card(context: &Context, diagnosis: &Diagnosis, is_open: bool) -> Html {
             if let Some(line) = &diagnosis.fix {
                 { prose::command(context, machine, line) }
             } else if let Some(line) = &diagnosis.inspection {
-                <p class="c-2 small">{ text!(tongue => "page.diagnosis.inspect") }</p>
+                <p class="c-2 small">{ text!(language => "page.diagnosis.inspect") }</p>
                 { prose::command(context, machine, line) }
             }
             if let Some(lesson) = lesson {
-                <p class="small"><a href={Place::lesson(lesson.file).address()} target="_blank">
-                    { say!(tongue => "page.diagnosis.lesson", title = lesson.title()) }</a></p>
+                <p class="small"><a href={Destination::lesson(lesson.file).address()} target="_blank">
+                    { say!(language => "page.diagnosis.lesson", title = lesson.title()) }</a></p>
             }
         </details>
     }
@@ -56,7 +56,7 @@ fn file_line(context: &Context, FileLine { file, number, text }: &FileLine) -> H
     html! {
         <button type="button" class="line" data-file-line={format!("{name}:{number}")}
             onclick={send(&context.dispatch, Intent::OpenFile(path, Some(*number)))}>
-            <span>{ say!(context.tongue => "page.diagnosis.open-line", name, number) }</span>
+            <span>{ say!(context.language => "page.diagnosis.open-line", name, number) }</span>
             <code>{ text }</code>
         </button>
     }

@@ -5,10 +5,11 @@ use super::question::Question;
 use super::result::is_missed;
 use crate::lessons::{self, Stretch, course};
 use crate::platform::frame;
-use crate::shared::{Intent, Keeping, Place};
+use crate::shared::{Destination, Intent, LabCommand};
 use crate::storage::Slot;
 use crate::widgets::{
-    coloured, draw_night, meter, prose, send, seven_days, student, to_certificate, to_home, unaided,
+    coloured, draw_incident, meter, prose, send, seven_days, student, to_certificate, to_home,
+    unaided,
 };
 use lesson::{Ask, Comparison, StepView};
 use locale::{say, text};
@@ -20,7 +21,7 @@ use yew::prelude::*;
 #[derive(Clone, Copy, PartialEq, Eq)]
 enum Next {
     Lesson(&'static Listed),
-    Night { level: u32 },
+    Incident { level: u32 },
     EndOfRoute,
     EndOfCourse,
     Home,
@@ -30,8 +31,8 @@ impl Next {
     fn after(props: &Props, own: &'static Listed) -> Self {
         let route = props.progress.route_through(own).map(lessons::along);
         let next = props.progress.after(own.file);
-        if course::is_night(own.file) {
-            Self::Night { level: own.level }
+        if course::is_incident(own.file) {
+            Self::Incident { level: own.level }
         } else if next.is_none() && course().lessons().next_back() == Some(own.file) {
             Self::EndOfCourse
         } else if route.is_some_and(|route| route.last() == Some(&own)) {
@@ -44,13 +45,13 @@ impl Next {
 
 /// What stands behind the last step.
 pub(super) fn ending(props: &Props, lesson: &LessonShown) -> Html {
-    let (context, tongue) = (&props.context, props.context.tongue);
+    let (context, language) = (&props.context, props.context.language);
     let own = lessons::find(&lesson.file);
     let next = own.map_or(Next::Home, |own| Next::after(props, own));
     let heading = match next {
-        Next::EndOfCourse => text!(tongue => "page.end.course"),
-        Next::EndOfRoute => text!(tongue => "page.end.route"),
-        Next::Lesson(_) | Next::Night { .. } | Next::Home => text!(tongue => "page.finished"),
+        Next::EndOfCourse => text!(language => "page.end.course"),
+        Next::EndOfRoute => text!(language => "page.end.route"),
+        Next::Lesson(_) | Next::Incident { .. } | Next::Home => text!(language => "page.finished"),
     };
     let is_unaided = !lesson.foreign && own.is_some_and(|own| props.progress.is_unaided(own));
     // A lesson that came by itself has no next one, and its teacher waits for the file.
@@ -58,16 +59,16 @@ pub(super) fn ending(props: &Props, lesson: &LessonShown) -> Html {
     html! {
         <section class="step now ending" data-lesson-finished=""><div class="in">
             <h2 class="t" tabindex="-1">{ coloured("c-ok", "c-done", 20) }{ heading }
-                { is_unaided.then(|| unaided(tongue)) }</h2>
+                { is_unaided.then(|| unaided(language)) }</h2>
             if is_for_teacher {
-                <p><b>{ text!(tongue => "page.exam.hand-in") }</b></p>
-                { student::all_works(tongue, &props.student, &context.dispatch) }
+                <p><b>{ text!(language => "page.exam.hand-in") }</b></p>
+                { student::all_works(language, &props.student, &context.dispatch) }
             }
             // The closing text would give the answers away.
             { missed_guesses(props, lesson) }
             <div class="prose">{ prose::blocks(context, &lesson.view.closing) }</div>
             { own.and_then(|own| progress(props, own, next)) }
-            { (!is_for_teacher).then(|| seven_days(tongue)) }
+            { (!is_for_teacher).then(|| seven_days(language)) }
             <div class="acts ways">{ way_on(props, own, next) }</div>
         </div></section>
     }
@@ -75,7 +76,7 @@ pub(super) fn ending(props: &Props, lesson: &LessonShown) -> Html {
 
 /// Asks the missed guesses again.
 fn missed_guesses(props: &Props, lesson: &LessonShown) -> Html {
-    let tongue = props.context.tongue;
+    let language = props.context.language;
     let mut missed = Vec::new();
     for step in &lesson.view.steps {
         let guesses = step.comparisons.iter().filter(|guess| is_missed(guess));
@@ -84,28 +85,30 @@ fn missed_guesses(props: &Props, lesson: &LessonShown) -> Html {
     html! {
         if !missed.is_empty() {
             <div class="learnt" data-missed="" aria-live="polite">
-                <h3>{ text!(tongue => "page.end.missed") }</h3>
-                <p>{ text!(tongue => "page.end.ask-again") }</p>{ for missed }</div>
+                <h3>{ text!(language => "page.end.missed") }</h3>
+                <p>{ text!(language => "page.end.ask-again") }</p>{ for missed }</div>
         }
     }
 }
 
 /// A guess under its step's heading. The outcome is shown once it has a new answer.
 fn asked_again(props: &Props, step: &StepView, guess: &Comparison) -> Option<Html> {
-    let tongue = props.context.tongue;
+    let language = props.context.language;
     let (ask, _) = step.asks.iter().find(|(ask, first)| {
         ask.question == guess.question && first.as_ref().is_some_and(|first| !first.is_empty())
     })?;
     let given = props.second_guesses.iter().rfind(|(id, _)| *id == ask.id).map(|it| it.1.clone());
     let wrong = given.as_ref().is_some_and(|given| ask.worded(given) != guess.happened);
     let remark = given.as_ref().map(|_| match wrong {
-        true => prose::sentence(&[" ", text!(tongue => "page.happened"), &guess.happened].concat()),
-        false => prose::sentence(&[text!(tongue => "page.guessed-right"), &step.done].join(" ")),
+        true => {
+            prose::sentence(&[" ", text!(language => "page.happened"), &guess.happened].concat())
+        }
+        false => prose::sentence(&[text!(language => "page.guessed-right"), &step.done].join(" ")),
     });
     Some(html! {
         <div class="compared">
             <p class="c-2 small">{ &step.heading }</p>
-            <Question {tongue} ask={Ask { guess: false, ..ask.clone() }} {given} {wrong} {remark}
+            <Question {language} ask={Ask { guess: false, ..ask.clone() }} {given} {wrong} {remark}
                 over=false late=false is_due=false dispatch={props.dispatch.clone()} />
         </div>
     })
@@ -114,7 +117,7 @@ fn asked_again(props: &Props, step: &StepView, guess: &Comparison) -> Option<Htm
 /// How far the learner is in the unit or on the route. Its last lesson also tells what she can do
 /// now, and what she could not do alone.
 fn progress(props: &Props, own: &'static Listed, next: Next) -> Option<Html> {
-    let tongue = props.context.tongue;
+    let language = props.context.language;
     let Stretch { title, outcome, lessons } = match next == Next::EndOfCourse {
         true => Stretch::of_course(),
         false => props.progress.stretch(own)?,
@@ -125,10 +128,10 @@ fn progress(props: &Props, own: &'static Listed, next: Next) -> Option<Html> {
     Some(html! {
         <div class="outcome" data-outcome="">
             <p><b>{ title }</b></p>
-            <p>{ say!(tongue => "page.home.done", done, count) }</p>
+            <p>{ say!(language => "page.home.done", done, count) }</p>
             { meter(done, count) }
             if is_end && !outcome.is_empty() {
-                <p><b>{ text!(tongue => "page.end.now") }</b>{ " " }{ prose::sentence(outcome) }</p>
+                <p><b>{ text!(language => "page.end.now") }</b>{ " " }{ prose::sentence(outcome) }</p>
             }
             { again.map(|lesson| repetition(props, lesson)) }
         </div>
@@ -136,29 +139,29 @@ fn progress(props: &Props, own: &'static Listed, next: Next) -> Option<Html> {
 }
 
 fn repetition(props: &Props, lesson: &Listed) -> Html {
-    let anew = Intent::Labs(Keeping::Anew(Slot::Lesson(lesson.file.to_owned())));
+    let anew = Intent::Labs(LabCommand::Anew(Slot::Lesson(lesson.file.to_owned())));
     html! {
-        <p>{ text!(props.context.tongue => "page.end.again") }{ " " }
+        <p>{ text!(props.context.language => "page.end.again") }{ " " }
             <button type="button" class="link" data-again={lesson.file}
                 onclick={send(&props.context.dispatch, anew)}>{ lesson.title() }</button></p>
     }
 }
 
 fn way_on(props: &Props, own: Option<&Listed>, next: Next) -> Html {
-    let (tongue, dispatch) = (props.context.tongue, &props.context.dispatch);
+    let (language, dispatch) = (props.context.language, &props.context.dispatch);
     let route = own.and_then(lessons::only_route);
     match next {
         Next::Lesson(next) => html! {
-            <a class="btn p" data-next-lesson="" href={Place::lesson(next.file).address()}
+            <a class="btn p" data-next-lesson="" href={Destination::lesson(next.file).address()}
                 onclick={route.map(|place| send(dispatch, Intent::Route(place)))}>
-                { say!(tongue => "page.next-lesson", title = next.title()) }</a>
+                { say!(language => "page.next-lesson", title = next.title()) }</a>
         },
-        Next::Night { level } => html! {
+        Next::Incident { level } => html! {
             <button type="button" class="btn p" data-draw-night=""
-                onclick={draw_night(dispatch, level)}>
-                { text!(tongue => "page.night.another") }</button>
+                onclick={draw_incident(dispatch, level)}>
+                { text!(language => "page.night.another") }</button>
         },
-        Next::EndOfRoute | Next::EndOfCourse => to_certificate(tongue, "btn p"),
-        Next::Home => to_home(tongue),
+        Next::EndOfRoute | Next::EndOfCourse => to_certificate(language, "btn p"),
+        Next::Home => to_home(language),
     }
 }

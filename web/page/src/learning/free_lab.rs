@@ -41,7 +41,7 @@ pub(super) fn suggestions(context: &Context, forming: Option<&Forming>) -> Html 
     html! {
         <div class="prose" data-suggestions="">
             { for forming.map(|forming| ideas(context, forming)).unwrap_or_default() }
-            <p>{ text!(context.tongue => "page.free-lab-more") }</p>
+            <p>{ text!(context.language => "page.free-lab-more") }</p>
         </div>
     }
 }
@@ -49,20 +49,20 @@ pub(super) fn suggestions(context: &Context, forming: Option<&Forming>) -> Html 
 fn ideas(context: &Context, forming: &Forming) -> Vec<Html> {
     const INIT: &str = "docker swarm init --advertise-addr eth0";
     const CREATE: &str = "docker service create --name web --replicas 3 -p 8080:80 nginx";
-    let tongue = context.tongue;
+    let language = context.language;
     let idea = |text: &str, machine: &str, line: &str| {
         html! { <><p>{ text }</p>{ prose::command(context, machine, line) }</> }
     };
     match forming {
-        Forming::Init { machine } => vec![idea(text!(tongue => "page.try-init"), machine, INIT)],
+        Forming::Init { machine } => vec![idea(text!(language => "page.try-init"), machine, INIT)],
         Forming::Join { machine, line } => {
-            vec![idea(&say!(tongue => "page.try-join", machine), machine, line)]
+            vec![idea(&say!(language => "page.try-join", machine), machine, line)]
         }
         Forming::Formed { manager } => vec![
-            html! { <p>{ text!(tongue => "page.free-lab-prose") }</p> },
-            idea(text!(tongue => "page.try-nodes"), manager, "docker node ls"),
-            idea(text!(tongue => "page.try-service"), manager, CREATE),
-            idea(text!(tongue => "page.try-visit"), manager, &format!("curl {manager}:8080")),
+            html! { <p>{ text!(language => "page.free-lab-prose") }</p> },
+            idea(text!(language => "page.try-nodes"), manager, "docker node ls"),
+            idea(text!(language => "page.try-service"), manager, CREATE),
+            idea(text!(language => "page.try-visit"), manager, &format!("curl {manager}:8080")),
         ],
     }
 }

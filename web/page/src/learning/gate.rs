@@ -5,12 +5,12 @@ use crate::shared::Gate;
 use crate::widgets::student::{StudentFields, is_named, name_of, on_student};
 use crate::widgets::{send, to_home};
 use lesson::work::Student;
-use locale::{Tongue, say, text};
+use locale::{Language, say, text};
 use yew::prelude::*;
 
 /// The screen before an exam.
 pub(crate) fn gate(
-    tongue: Tongue,
+    language: Language,
     gate: &Gate,
     student: &Student,
     dispatch: &Callback<Action>,
@@ -21,25 +21,25 @@ pub(crate) fn gate(
     html! {
         <main class="screen"><div class="column">
             <h2 tabindex="-1">{ &gate.title }</h2>
-            <p class="lead">{ about.of(tongue) }</p>
+            <p class="lead">{ about.of(language) }</p>
             if let Some(count) = gate.limit {
-                <p><b>{ say!(tongue => "page.exam.limit", count) }</b></p>
+                <p><b>{ say!(language => "page.exam.limit", count) }</b></p>
             }
             if let Some((_, beginner)) = &gate.begun {
                 <p class="acts">
-                    <span>{ say!(tongue => "page.exam.begun", name = name_of(beginner)) }</span>
+                    <span>{ say!(language => "page.exam.begun", name = name_of(beginner)) }</span>
                     <button type="button" class="btn p" data-reply="resume"
                         onclick={send(dispatch, Action::ResumeExam(beginner.clone()))}>
-                        { text!(tongue => "page.exam.resume") }</button>
+                        { text!(language => "page.exam.resume") }</button>
                 </p>
-                <p>{ text!(tongue => "page.exam.other-student") }</p>
+                <p>{ text!(language => "page.exam.other-student") }</p>
             }
             <form class="all" data-gate="" onsubmit={on_student(dispatch, Action::BeginExam)}>
-                <StudentFields {tongue} {student} />
+                <StudentFields {language} {student} />
                 <div class="acts">
                     <button type="submit" class="btn p">
-                        { text!(tongue => "page.exam.begin") }</button>
-                    { to_home(tongue) }
+                        { text!(language => "page.exam.begin") }</button>
+                    { to_home(language) }
                 </div>
             </form>
         </div></main>

@@ -12,10 +12,10 @@ mod on_call;
 mod pane;
 mod preface;
 mod question;
+mod recovery;
 mod result;
 mod solution;
 mod speech;
-mod way_back;
 
 pub(crate) use checks::listed;
 pub(crate) use coach::{Coach, countdown};
@@ -27,14 +27,14 @@ pub(crate) use pane::LessonPane;
 use crate::lessons;
 use crate::lessons::progress::Progress;
 use crate::platform::dom::Part;
-use crate::shared::{Effect, Gate, Intent, Keeping, Screen, Shared, Tab, and, set};
+use crate::shared::{Effect, Gate, Intent, LabCommand, Screen, Shared, Tab, and, set};
 use crate::storage::{Help, Slot};
 use api::Timestamp;
 use lesson::Ask;
 use lesson::work::Student;
 use on_call::OnCall;
 use support::Rc;
-use wire::{Frame, LessonShown, Order};
+use wire::{Frame, LessonShown, ToWorker};
 
 #[derive(Clone, Debug, Default, PartialEq)]
 pub(crate) struct State {
@@ -64,7 +64,7 @@ pub(crate) enum Action {
     /// Time hurries to an instant.
     Skip(Timestamp),
     StepStart,
-    /// The way back that is offered is taken.
+    /// The recovery that is offered is taken.
     GoBack,
     RecoverFiles,
     Hint,
@@ -109,13 +109,18 @@ impl State {
             Action::Reveal(part) => reveal(shared, part),
             Action::Fold(folded) => and(set(&mut self.folded, Some(folded)), Effect::Focus),
             Action::Skip(to) => {
-                vec![Effect::Ask(Intent::Resume), Effect::Desk(Order::Skip(to)), Effect::Focus]
+                vec![
+                    Effect::Ask(Intent::Resume),
+                    Effect::Workbench(ToWorker::Skip(to)),
+                    Effect::Focus,
+                ]
             }
-            Action::StepStart => vec![Effect::Desk(Order::StepStart), Effect::Focus],
-            Action::GoBack => vec![Effect::Desk(Order::GoBack), Effect::Focus],
-            Action::RecoverFiles => vec![Effect::Desk(Order::RecoverFiles), Effect::Focus],
+            Action::StepStart => vec![Effect::Workbench(ToWorker::StepStart), Effect::Focus],
+            Action::GoBack => vec![Effect::Workbench(ToWorker::GoBack), Effect::Focus],
+            Action::RecoverFiles => vec![Effect::Workbench(ToWorker::RecoverFiles), Effect::Focus],
             Action::Hint => {
-                let mut effects = and(reveal(shared, Part::Hint), Effect::Desk(Order::Hint));
+                let mut effects =
+                    and(reveal(shared, Part::Hint), Effect::Workbench(ToWorker::Hint));
                 effects.extend(keep_help(shared, Help::HINT));
                 effects
             }
@@ -124,7 +129,9 @@ impl State {
                 Vec::new()
             }
             Action::Solution(step) => self.toggle_solution(shared, step),
-            Action::ShowMe => vec![Effect::Ask(Intent::Resume), Effect::Desk(Order::ShowMe)],
+            Action::ShowMe => {
+                vec![Effect::Ask(Intent::Resume), Effect::Workbench(ToWorker::ShowMe)]
+            }
             Action::Answer { id, value } if shows_ending(&shared.frame) => {
                 self.second_guesses.push((id, value));
                 Vec::new()
@@ -134,14 +141,16 @@ impl State {
                 and(set(&mut self.gate, gate), Effect::Ask(Intent::Screen(Screen::Gate)))
             }
             Action::BeginExam(student) => {
-                let begin = Keeping::BeginExam(self.gate.clone().into(), student.clone());
+                let begin = LabCommand::BeginExam(self.gate.clone().into(), student.clone());
                 vec![Effect::Ask(Intent::Labs(begin).signed_by(student))]
             }
             Action::ResumeExam(beginner) => {
-                let resume = Keeping::BeginExam(self.gate.clone().into(), beginner);
+                let resume = LabCommand::BeginExam(self.gate.clone().into(), beginner);
                 vec![Effect::Ask(Intent::Labs(resume))]
             }
-            Action::SkipStep => vec![Effect::Desk(Order::SkipStep), Effect::Desk(Order::TurnPage)],
+            Action::SkipStep => {
+                vec![Effect::Workbench(ToWorker::SkipStep), Effect::Workbench(ToWorker::TurnPage)]
+            }
             Action::Ready(ready) => {
                 Vec::from_iter(self.progress.with_all(&ready).and_then(|all| self.advance(all)))
             }
@@ -161,7 +170,7 @@ impl State {
             self.second_guesses.clear();
         }
         let mut effects = follow_step(shared, before);
-        effects.extend(self.note_night(shared));
+        effects.extend(self.note_incident(shared));
         let Some(lesson) = &shared.frame.lesson else { return effects };
         if let Some(further) = self.progress.with(lesson) {
             effects.extend(self.advance(further));
@@ -182,9 +191,9 @@ impl State {
             self.solved.remove(at);
         } else {
             self.solved.push(step);
-            effects.push(Effect::Desk(Order::Solution));
+            effects.push(Effect::Workbench(ToWorker::Solution));
             effects.extend(keep_help(shared, Help::SOLUTION));
-            effects.extend(self.note_night(shared));
+            effects.extend(self.note_incident(shared));
         }
         effects
     }
@@ -194,15 +203,20 @@ impl State {
         Effect::Keep(route_setting(), place.to_string())
     }
 
-    pub(crate) fn draw_night(&mut self, shared: &Shared, level: u32, random: u32) -> Vec<Effect> {
+    pub(crate) fn draw_incident(
+        &mut self,
+        shared: &Shared,
+        level: u32,
+        random: u32,
+    ) -> Vec<Effect> {
         let open = shared.frame.lesson.as_ref().map_or("", |lesson| &lesson.file);
-        let Some(night) = self.on_call.draw(open, level, random) else { return Vec::new() };
-        let anew = Keeping::Anew(Slot::Lesson(night.to_owned()));
+        let Some(incident) = self.on_call.draw(open, level, random) else { return Vec::new() };
+        let anew = LabCommand::Anew(Slot::Lesson(incident.to_owned()));
         vec![Effect::Ask(Intent::Labs(anew)), Effect::Keep(ON_CALL, self.on_call.to_text())]
     }
 
-    /// Keeps how the open night on call has gone, once that is decided.
-    fn note_night(&mut self, shared: &Shared) -> Option<Effect> {
+    /// Keeps how the open incident on call has gone, once that is decided.
+    fn note_incident(&mut self, shared: &Shared) -> Option<Effect> {
         self.on_call = self.on_call.with(shared.frame.lesson.as_ref()?, !self.solved.is_empty())?;
         Some(Effect::Keep(ON_CALL, self.on_call.to_text()))
     }
@@ -241,7 +255,7 @@ fn reveal(shared: &mut Shared, part: Part) -> Vec<Effect> {
 /// The button that passes over a guess goes away, so the cursor needs another place.
 fn answer(id: String, value: String) -> Vec<Effect> {
     let focus = value.is_empty().then_some(Effect::Focus);
-    std::iter::once(Effect::Desk(Order::Answer { id, value })).chain(focus).collect()
+    std::iter::once(Effect::Workbench(ToWorker::Answer { id, value })).chain(focus).collect()
 }
 
 /// A new step begins at its title, and a step that ends shows its result.

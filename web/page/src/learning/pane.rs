@@ -63,7 +63,7 @@ fn use_due(pane: &NodeRef, lesson: Option<&LessonShown>) -> (Option<Behind>, Cal
 /// The pane.
 #[component]
 pub(crate) fn LessonPane(props: &Props) -> Html {
-    let tongue = props.context.tongue;
+    let language = props.context.language;
     let pane = use_node_ref();
     let (behind, onscroll) = use_due(&pane, props.lesson.as_deref());
     let Some(lesson) = &props.lesson else { return free(props, pane) };
@@ -71,15 +71,15 @@ pub(crate) fn LessonPane(props: &Props) -> Html {
     let view = &lesson.view;
     let count = view.steps.len();
     let shown = (lesson.page + 1).min(count);
-    let of = say!(tongue => "page.step-of", step = shown, steps = count);
+    let of = say!(language => "page.step-of", step = shown, steps = count);
     let is_long = plain_blocks(&view.intro).len() > PREAMBLE;
     html! {
-        <section class="lesson" aria-label={text!(tongue => "page.lesson")} ref={pane}
+        <section class="lesson" aria-label={text!(language => "page.lesson")} ref={pane}
             data-pane="lesson" data-showing={yes(lesson.showing)}
             data-incident={(view.is_mystery && lesson.step().is_some()).then_some("")}
             data-lesson={lesson.file.clone()} data-current-step={view.current.to_string()}>
             <div class="ph">
-                <h2>{ text!(tongue => "page.lesson") }</h2>
+                <h2>{ text!(language => "page.lesson") }</h2>
                 { either(props) }
                 if count > 0 { <span class="c-3 tn small">{ of }</span> }
                 <span class="prog" aria-hidden="true">
@@ -93,13 +93,13 @@ pub(crate) fn LessonPane(props: &Props) -> Html {
                     <h1>{ &view.title }</h1>
                     <p class="meta">
                         if view.minutes > 0 {
-                            <span>{ say!(tongue => "page.minutes", count = view.minutes) }</span>
+                            <span>{ say!(language => "page.minutes", count = view.minutes) }</span>
                         }
                     </p>
                     if lesson.page == 0 {
-                        { preface::before(tongue, &props.progress, &lesson.file) }
+                        { preface::before(language, &props.progress, &lesson.file) }
                         if lesson.file == course::ENTRANCE {
-                            <div class="c-2 small" data-doors={text!(tongue => "page.routes")}>
+                            <div class="c-2 small" data-doors={text!(language => "page.routes")}>
                                 { for preface::other_routes(props) }</div>
                         }
                     }
@@ -112,7 +112,7 @@ pub(crate) fn LessonPane(props: &Props) -> Html {
                     <button type="button" class="begin" data-begin=""
                         data-due={(behind == Some(Behind::Preamble)).then_some("")}
                         onclick={send(&props.dispatch, Action::Reveal(Part::Step))}>
-                        { icon("down", 12) }{ say!(tongue => "page.begin", step = step.heading) }
+                        { icon("down", 12) }{ say!(language => "page.begin", step = step.heading) }
                     </button>
                 }
                 { passed(props, lesson) }
@@ -125,7 +125,7 @@ pub(crate) fn LessonPane(props: &Props) -> Html {
                 }
                 { for view.steps.iter().skip(lesson.page + 1).map(|step| later(props, step)) }
                 if lesson.page == 0 {
-                    <p class="lz c-2 small private">{ text!(tongue => "page.simulated") }</p>
+                    <p class="lz c-2 small private">{ text!(language => "page.simulated") }</p>
                 }
             </div>
         </section>
@@ -134,27 +134,27 @@ pub(crate) fn LessonPane(props: &Props) -> Html {
 
 fn either(props: &Props) -> Html {
     let Some(source) = props.source else { return html! {} };
-    text_or_lesson(props.context.tongue, source, false, &props.context.dispatch)
+    text_or_lesson(props.context.language, source, false, &props.context.dispatch)
 }
 
 fn free(props: &Props, pane: NodeRef) -> Html {
-    let tongue = props.context.tongue;
+    let language = props.context.language;
     html! {
-        <section class="lesson" aria-label={text!(tongue => "page.lesson")} ref={pane}
+        <section class="lesson" aria-label={text!(language => "page.lesson")} ref={pane}
             data-pane="lesson">
-            <div class="ph"><h2>{ text!(tongue => "page.lesson") }</h2>{ either(props) }
+            <div class="ph"><h2>{ text!(language => "page.lesson") }</h2>{ either(props) }
                 <button type="button" class="btn q s i wide folds" data-fold-lesson=""
                     aria-expanded={yes(!props.folded)}
-                    aria-label={text!(tongue => "page.ideas")}
-                    title={text!(tongue => "page.ideas")}
+                    aria-label={text!(language => "page.ideas")}
+                    title={text!(language => "page.ideas")}
                     onclick={send(
                         &props.dispatch, Action::Fold(!props.folded))}>
                     { icon("back", 14) }</button>
             </div>
             <div class="body" tabindex="0" role="region"
-                aria-label={text!(tongue => "page.free-lab")}>
+                aria-label={text!(language => "page.free-lab")}>
                 <div class="lz">
-                    <h1>{ text!(tongue => "page.free-lab") }</h1>
+                    <h1>{ text!(language => "page.free-lab") }</h1>
                     if !props.diagnoses.is_empty() {
                         { diagnoses::list(&props.context, &props.diagnoses) }
                     } else if props.stacks.is_empty() {
@@ -162,7 +162,7 @@ fn free(props: &Props, pane: NodeRef) -> Html {
                     }
                     { rehearse::offers(&props.context, &props.stacks) }
                 </div>
-                <p class="lz c-2 small">{ text!(tongue => "page.simulated") }</p>
+                <p class="lz c-2 small">{ text!(language => "page.simulated") }</p>
             </div>
         </section>
     }
@@ -179,14 +179,14 @@ fn progress(k: usize, current: usize) -> Html {
 
 /// The steps behind: one line, and what each was opens inside.
 fn passed(props: &Props, lesson: &LessonShown) -> Html {
-    let tongue = props.context.tongue;
+    let language = props.context.language;
     let done = lesson.view.steps.get(..lesson.page).unwrap_or_default();
     if done.is_empty() {
         return html! {};
     }
     let title = match lesson.view.is_exam {
-        true => say!(tongue => "page.exam.behind", count = done.len()),
-        false => say!(tongue => "page.steps-done", count = done.len()),
+        true => say!(language => "page.exam.behind", count = done.len()),
+        false => say!(language => "page.steps-done", count = done.len()),
     };
     html! {
         // The key closes it at each turn of the page, so the new title is in view.
@@ -198,7 +198,7 @@ fn passed(props: &Props, lesson: &LessonShown) -> Html {
                 <div class="old" data-step={step.id.clone()} data-step-state="passed">
                     <h3>{ &step.heading }
                         if step.skipped { { " " }<span class="pill">
-                            { text!(tongue => "page.exam.skipped") }</span> }</h3>
+                            { text!(language => "page.exam.skipped") }</span> }</h3>
                     <div class="prose">{ prose::blocks(&props.context, &step.body) }</div>
                     { result::learnt(&props.context, step) }
                 </div>
@@ -232,7 +232,7 @@ fn current(props: &Props, lesson: &LessonShown, step: &StepView) -> Html {
 
 /// The hints that were given, the solution, and the buttons below the step.
 fn help(props: &Props, lesson: &LessonShown, step: &StepView) -> Html {
-    let (context, tongue) = (&props.context, props.context.tongue);
+    let (context, language) = (&props.context, props.context.language);
     let solved = props.solved.contains(&step.id);
     let act = |action: Action| send(&props.dispatch, action);
     html! {
@@ -248,23 +248,23 @@ fn help(props: &Props, lesson: &LessonShown, step: &StepView) -> Html {
                     <button type="button" class="btn s q" aria-pressed={yes(solved)}
                         data-solution-button=""
                         onclick={act(Action::Solution(step.id.clone()))}>
-                            { text!(tongue => "page.solution") }</button>
+                            { text!(language => "page.solution") }</button>
                 }
                 if lesson.view.is_exam {
                     <button type="button" class="btn s" data-skip-step=""
                         onclick={act(Action::SkipStep)}>
-                        { text!(tongue => "page.exam.skip") }</button>
+                        { text!(language => "page.exam.skip") }</button>
                 }
                 <button type="button" class="btn s q" data-step-start=""
                     onclick={act(Action::StepStart)}>{ icon("start", 14) }
-                        { text!(tongue => "page.back-to-step")
+                        { text!(language => "page.back-to-step")
                         }</button>
             </div>
             if lesson.student.is_some() || lesson.deadline.is_some() {
                 <p class="acts c-2 small">
-                    { lesson.student.as_ref().map(|name| say!(tongue => "page.exam.of", name)) }
+                    { lesson.student.as_ref().map(|name| say!(language => "page.exam.of", name)) }
                     { " " }
-                    { lesson.deadline.as_ref().map(|time| say!(tongue => "page.exam.until", time)) }
+                    { lesson.deadline.as_ref().map(|time| say!(language => "page.exam.until", time)) }
                 </p>
             }
         </>
@@ -292,7 +292,7 @@ fn told(props: &Props, lesson: &LessonShown, step: &StepView) -> Html {
         let to = ask.after.clamp(at, step.body.len().max(at));
         parts.push(text(&context, at, to));
         parts.push(html! {
-            <Question key={ask.id.clone()} tongue={props.context.tongue} ask={ask.clone()}
+            <Question key={ask.id.clone()} language={props.context.language} ask={ask.clone()}
                 given={given.clone()} over={step.passed} wrong={step.wrong.contains(&ask.id)}
                 late={lesson.late_guess().is_some()}
                 is_due={incident::due_part(lesson) == Some(DuePart::Question(place))}

@@ -3,13 +3,13 @@
 use super::pane::Props;
 use crate::lessons;
 use crate::lessons::progress::Progress;
-use crate::shared::{Intent, Place};
+use crate::shared::{Destination, Intent};
 use crate::widgets::send;
-use locale::{Tongue, say, text};
+use locale::{Language, say, text};
 use yew::prelude::*;
 
 fn link(file: &str, title: &str) -> Html {
-    let href = Place::lesson(file).address();
+    let href = Destination::lesson(file).address();
     html! { <a {href} data-open-lesson={file.to_owned()}>{ title }</a> }
 }
 
@@ -27,7 +27,7 @@ pub(super) fn other_routes(props: &Props) -> Vec<Html> {
         // A lesson outside the units is listed nowhere else, so it goes by its own title.
         let label = if lessons::only_route(first).is_some() { first.title() } else { &route.label };
         links.push(html! {
-            <a data-door={first.file} href={Place::lesson(first.file).address()}
+            <a data-door={first.file} href={Destination::lesson(first.file).address()}
                 onclick={send(&props.context.dispatch, Intent::Route(place))}>{ label }</a>
         });
     }
@@ -35,8 +35,8 @@ pub(super) fn other_routes(props: &Props) -> Vec<Html> {
 }
 
 /// The recommended lessons before this one that are not done, in one line.
-pub(super) fn before(tongue: Tongue, progress: &Progress, file: &str) -> Html {
-    // Somebody with a broken swarm wants the cure first, so that page offers its lesson at the end.
+pub(super) fn before(language: Language, progress: &Progress, file: &str) -> Html {
+    // Somebody with a broken swarm wants the fix first, so that page offers its lesson at the end.
     let lesson = lessons::find(file).filter(|it| !course::is_error(it.file));
     let missing = lesson.map(|lesson| progress.missing(lesson)).unwrap_or_default();
     let all = missing.iter().filter_map(|place| lessons::list().get(*place));
@@ -45,11 +45,11 @@ pub(super) fn before(tongue: Tongue, progress: &Progress, file: &str) -> Html {
         0 => html! {},
         1 => html! {
             <p class="c-2 small cut-text" data-before="">
-                { text!(tongue => "page.before") }{ " " }{ for links }</p>
+                { text!(language => "page.before") }{ " " }{ for links }</p>
         },
         count => html! {
             <details class="c-2 small" data-before="">
-                <summary>{ say!(tongue => "page.before-several", count) }</summary>{ for links }
+                <summary>{ say!(language => "page.before-several", count) }</summary>{ for links }
             </details>
         },
     }

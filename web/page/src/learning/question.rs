@@ -4,14 +4,14 @@ use super::Action;
 use crate::platform::dom;
 use crate::widgets::{prose, send, yes};
 use lesson::Ask;
-use locale::{Tongue, say, text};
+use locale::{Language, say, text};
 use wasm_bindgen::JsCast;
 use web_sys::{Element, HtmlElement, HtmlInputElement};
 use yew::prelude::*;
 
 #[derive(Properties, PartialEq)]
 pub(crate) struct Props {
-    pub(crate) tongue: Tongue,
+    pub(crate) language: Language,
     pub(crate) ask: Ask,
     /// The answer; empty if the question was passed over.
     pub(crate) given: Option<String>,
@@ -34,7 +34,7 @@ pub(crate) struct Props {
 /// A question: typed, one choice or several.
 #[component]
 pub(crate) fn Question(props: &Props) -> Html {
-    let (tongue, ask) = (props.tongue, &props.ask);
+    let (language, ask) = (props.language, &props.ask);
     let (field, note) = (use_node_ref(), use_node_ref());
     use_effect_with(
         (note.clone(), props.remark.is_some(), props.given.clone()),
@@ -82,21 +82,21 @@ pub(crate) fn Question(props: &Props) -> Html {
         <div class={classes!("line", ask.is_long.then_some("long"))}>
             if ask.choices.is_empty() && ask.is_long {
                 <textarea ref={field} class="essay" rows="7"
-                    aria-label={text!(tongue => "page.your-answer")}
+                    aria-label={text!(language => "page.your-answer")}
                     aria-invalid={yes(props.wrong)} />
             } else if ask.choices.is_empty() {
                 <label class="field grow"><span class="vh">
-                    { text!(tongue => "page.your-answer") }</span>
+                    { text!(language => "page.your-answer") }</span>
                     <input ref={field} autocomplete="off" autocapitalize="off" autocorrect="off"
                         spellcheck="false" aria-invalid={yes(props.wrong)}
-                        placeholder={text!(tongue => "page.your-answer")} /></label>
+                        placeholder={text!(language => "page.your-answer")} /></label>
             }
             if submits { <button type="submit" class="btn s">
-                { text!(tongue => "page.answer") }</button> }
+                { text!(language => "page.answer") }</button> }
             if ask.guess && props.given.is_none() {
                 <button type="button" class="btn s q" data-pass-over=""
                     onclick={send(&props.dispatch, pass)}>
-                    { text!(tongue => "page.pass-over") }</button>
+                    { text!(language => "page.pass-over") }</button>
             }
         </div>
     };
@@ -107,12 +107,12 @@ pub(crate) fn Question(props: &Props) -> Html {
             <fieldset>
                 <legend>{ prose::sentence(&ask.question) }</legend>
                 if props.late && ask.guess && props.given.is_none() {
-                    <p class="c-2 small">{ text!(tongue => "page.late-guess") }</p>
+                    <p class="c-2 small">{ text!(language => "page.late-guess") }</p>
                 }
                 if is_withheld {
                     <button type="button" class="btn s" data-show-choices=""
                         onclick={move |_| is_requested.set(true)}>
-                        { text!(tongue => "page.show-choices") }</button>
+                        { text!(language => "page.show-choices") }</button>
                 } else {
                     { for ask.choices.iter().map(|c| choice(props, c, &chosen, &choose)) }
                     if !props.over { { controls } }
@@ -120,14 +120,14 @@ pub(crate) fn Question(props: &Props) -> Html {
             </fieldset>
             if submits && !given.is_empty() {
                 <p class="c-2 small" data-answer={given.clone()}>
-                    { prose::sentence(&say!(tongue => "page.answered", answer =
+                    { prose::sentence(&say!(language => "page.answered", answer =
                         ask.worded(&given))) }</p>
             }
             <div ref={note}>
                 if props.wrong || props.remark.is_some() {
                     <div class={if props.wrong { "note e prose" } else { "note prose" }}
                         data-remark="">
-                        if props.wrong { <b>{ text!(tongue => "page.not-yet") }</b> }
+                        if props.wrong { <b>{ text!(language => "page.not-yet") }</b> }
                         { props.remark.clone() }</div>
                 }
             </div>

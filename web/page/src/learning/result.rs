@@ -6,61 +6,61 @@ use crate::widgets::prose::{Context, sentence};
 use lesson::format::markdown::Block;
 use lesson::format::open::Opened;
 use lesson::{CheckView, Comparison, LessonView, State, StepView};
-use locale::{Tongue, say, text};
+use locale::{Language, say, text};
 use terminal::Browse;
 use yew::prelude::*;
 
 /// The result of a step that the learner has not left yet.
 pub(super) fn step_result(context: &Context, step: &StepView, lesson: &LessonView) -> Html {
-    let tongue = context.tongue;
-    // After a night, the browser shows the mended site beside the account of what happened.
+    let language = context.language;
+    // After an incident, the browser shows the mended site beside the account of what happened.
     let saved = site(step).filter(|_| lesson.is_mystery && !lesson.is_exam);
     let dispatch = context.dispatch.clone();
     let go_on = Callback::from(move |_| {
         saved.iter().for_each(|site| dispatch.emit(Intent::Browse(Browse::Open(site.clone()))));
         dispatch.emit(Intent::TurnPage);
     });
-    let said = verdict(tongue, step, lesson);
+    let said = verdict(language, step, lesson);
     html! {
         <div class="result">
             <p class="pair">{ coloured("c-ok", "c-done", 16) }<b>{ said }</b></p>
             { learnt(context, step) }
             <button type="button" class="btn p" data-continue="" onclick={go_on}>
-                { text!(tongue => "page.go-on") }</button>
+                { text!(language => "page.go-on") }</button>
         </div>
     }
 }
 
 /// The students' edition of an exam does not know whether an answer is right.
-fn verdict(tongue: Tongue, step: &StepView, lesson: &LessonView) -> &'static str {
+fn verdict(language: Language, step: &StepView, lesson: &LessonView) -> &'static str {
     match lesson.is_exam {
-        _ if step.skipped => text!(tongue => "page.exam.skipped"),
-        true if !step.asks.is_empty() => text!(tongue => "page.exam.answered"),
-        true | false => text!(tongue => "page.step-passed"),
+        _ if step.skipped => text!(language => "page.exam.skipped"),
+        true if !step.asks.is_empty() => text!(language => "page.exam.answered"),
+        true | false => text!(language => "page.step-passed"),
     }
 }
 
-fn aim(tongue: Tongue, line: &CheckView) -> &'static str {
+fn aim(language: Language, line: &CheckView) -> &'static str {
     match line.state == State::Met {
-        true => text!(tongue => "page.aim-met"),
-        false => text!(tongue => "page.aim-missed"),
+        true => text!(language => "page.aim-met"),
+        false => text!(language => "page.aim-missed"),
     }
 }
 
 /// The result as a screen reader says it.
-pub(super) fn spoken(tongue: Tongue, step: &StepView, lesson: &LessonView) -> String {
-    let mut lines = vec![verdict(tongue, step, lesson).to_owned()];
+pub(super) fn spoken(language: Language, step: &StepView, lesson: &LessonView) -> String {
+    let mut lines = vec![verdict(language, step, lesson).to_owned()];
     for Comparison { question, said, happened, .. } in &step.comparisons {
-        lines.push(format!("{question} {}{happened}", text!(tongue => "page.happened")));
+        lines.push(format!("{question} {}{happened}", text!(language => "page.happened")));
         if said == happened {
-            lines.push(say!(tongue => "page.guessed-right"));
+            lines.push(say!(language => "page.guessed-right"));
         } else if !said.is_empty() {
-            lines.push(format!("{}{said}", text!(tongue => "page.you-said")));
+            lines.push(format!("{}{said}", text!(language => "page.you-said")));
         }
     }
     lines.push(step.done.clone());
     let aims = step.checks.iter().filter(|line| line.aim);
-    lines.extend(aims.map(|line| [aim(tongue, line), &line.text].concat()));
+    lines.extend(aims.map(|line| [aim(language, line), &line.text].concat()));
     joined(lines)
 }
 
@@ -81,29 +81,29 @@ pub(super) fn is_missed(guess: &Comparison) -> bool {
 }
 
 /// A guess beside its outcome.
-fn compared(tongue: Tongue, guess: &Comparison) -> Html {
+fn compared(language: Language, guess: &Comparison) -> Html {
     let Comparison { question, said, happened, .. } = guess;
     html! {
         <div class={if is_missed(guess) { "compared" } else { "compared right" }} data-compared="">
             <p class="c-2">{ sentence(question) }</p>
             if is_missed(guess) {
-                <p><b>{ text!(tongue => "page.you-said") }</b>{ sentence(said) }</p>
+                <p><b>{ text!(language => "page.you-said") }</b>{ sentence(said) }</p>
             }
-            <p><b>{ text!(tongue => "page.happened") }</b>{ sentence(happened) }</p>
-            if said == happened { <p class="c-ok">{ text!(tongue => "page.guessed-right") }</p> }
+            <p><b>{ text!(language => "page.happened") }</b>{ sentence(happened) }</p>
+            if said == happened { <p class="c-ok">{ text!(language => "page.guessed-right") }</p> }
         </div>
     }
 }
 
 /// The comparisons and the conclusion of a passed step.
 pub(super) fn learnt(context: &Context, step: &StepView) -> Html {
-    let tongue = context.tongue;
+    let language = context.language;
     html! {
         <div class="learnt">
-            { for step.comparisons.iter().map(|guess| compared(tongue, guess)) }
+            { for step.comparisons.iter().map(|guess| compared(language, guess)) }
             <p>{ sentence(&step.done) }</p>
             { for step.checks.iter().filter(|line| line.aim).map(|line| html! {
-                <p data-aim=""><b>{ aim(tongue, line) }</b>{ sentence(&line.text) }</p>
+                <p data-aim=""><b>{ aim(language, line) }</b>{ sentence(&line.text) }</p>
             }) }
         </div>
     }

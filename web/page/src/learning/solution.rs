@@ -13,13 +13,13 @@ pub(super) fn solution(
     lesson: &LessonShown,
     dispatch: &Callback<Action>,
 ) -> Html {
-    let tongue = context.tongue;
+    let language = context.language;
     let act = send(dispatch, Action::ShowMe);
     let showing = lesson.showing;
     let remark = match lesson.solution_state {
         SolutionState::Whole => None,
-        SolutionState::Rest => Some(text!(tongue => "page.solution-rest")),
-        SolutionState::Fails => Some(text!(tongue => "page.solution-fails")),
+        SolutionState::Rest => Some(text!(language => "page.solution-rest")),
+        SolutionState::Fails => Some(text!(language => "page.solution-fails")),
     };
     html! {
         <div class="note" data-solution="">
@@ -27,28 +27,28 @@ pub(super) fn solution(
             { for lesson.solution.iter().map(|part| todo(context, part)) }
             <button type="button" class="btn s" aria-pressed={yes(showing)} data-show-me=""
                 disabled={lesson.solution_state == SolutionState::Fails && !showing}
-                title={text!(tongue => "page.show-me-title")} onclick={act}>
+                title={text!(language => "page.show-me-title")} onclick={act}>
                 { icon(if showing { "pause" } else { "play" }, 14) }
                 { if showing {
-                    text!(tongue => "page.show-stop")
+                    text!(language => "page.show-stop")
                 } else {
-                    text!(tongue => "page.show-me")
+                    text!(language => "page.show-me")
                 } }</button>
         </div>
     }
 }
 
 pub(super) fn todo(context: &Context, part: &Todo) -> Html {
-    let tongue = context.tongue;
+    let language = context.language;
     let say = |text: String| html! { <p>{ prose::sentence(&text) }</p> };
     match part {
         Todo::Command { machine, line } => prose::command(context, machine, line),
-        Todo::Answer(text) => say(say!(tongue => "page.the-answer", answer = text)),
-        Todo::Words(text) => say(say!(tongue => "page.in-a-terminal", words = text)),
-        Todo::Revive(machine) => say(say!(tongue => "page.revive-on-map", machine)),
-        Todo::Kill(task) => say(say!(tongue => "page.kill-on-map", task)),
-        Todo::AddMachine => say(text!(tongue => "page.press-add").to_owned()),
-        Todo::Interrupt => say(text!(tongue => "page.press-interrupt").to_owned()),
-        Todo::Wait(seconds) => say(say!(tongue => "page.wait-seconds", count = seconds)),
+        Todo::Answer(text) => say(say!(language => "page.the-answer", answer = text)),
+        Todo::Words(text) => say(say!(language => "page.in-a-terminal", words = text)),
+        Todo::Revive(machine) => say(say!(language => "page.revive-on-map", machine)),
+        Todo::Kill(task) => say(say!(language => "page.kill-on-map", task)),
+        Todo::AddMachine => say(text!(language => "page.press-add").to_owned()),
+        Todo::Interrupt => say(text!(language => "page.press-interrupt").to_owned()),
+        Todo::Wait(seconds) => say(say!(language => "page.wait-seconds", count = seconds)),
     }
 }

@@ -9,16 +9,16 @@ pub(crate) mod progress;
 pub(crate) use web_common::lessons::{Listed, known, list};
 
 use crate::storage::{self, Attempts, Slot};
-use course::{ENTRANCE, Topics, is_error, is_night};
+use course::{ENTRANCE, Topics, is_error, is_incident};
 use lesson::Course;
 use lesson::format::course::{Route, Unit, our_file};
 use lesson::work::Head;
-use locale::Tongue;
+use locale::Language;
 use web_common::lessons::{editions, file_today, ours};
 
 /// The units in which the lessons are taken.
 pub(crate) fn course() -> &'static Course {
-    own_course::get().map_or_else(|| Course::ours(Tongue::reader()), |own| &own.course)
+    own_course::get().map_or_else(|| Course::ours(Language::reader()), |own| &own.course)
 }
 
 /// The lesson of a file, in whatever language: one of ours, or of the teacher's course.
@@ -104,28 +104,28 @@ pub(crate) fn place(slot: Slot) -> Slot {
         attempts.current()
     };
     let Some(lesson) = ours(file) else { return present(file.clone()).unwrap_or(slot) };
-    let named = Tongue::of_file(file).1;
-    let names = |tongue: Tongue| lesson.files().map(move |file| tongue.file(file));
+    let named = Language::of_file(file).1;
+    let names = |language: Language| lesson.files().map(move |file| language.file(file));
     let own = std::iter::once(file.clone()).chain(names(named.unwrap_or_default()));
-    let translated = lesson.tongues.iter().filter(|_| named.is_none()).flat_map(|it| names(*it));
+    let translated = lesson.languages.iter().filter(|_| named.is_none()).flat_map(|it| names(*it));
     let mut kept =
         own.filter_map(present).chain(translated.filter_map(present).filter(storage::is_used));
-    kept.next().unwrap_or_else(|| Slot::Lesson(file_today(file, Tongue::default())))
+    kept.next().unwrap_or_else(|| Slot::Lesson(file_today(file, Language::default())))
 }
 
 /// The title of the work in a slot, as the list of lessons names it.
-pub(crate) fn title(tongue: Tongue, slot: &Slot) -> &str {
+pub(crate) fn title(language: Language, slot: &Slot) -> &str {
     match find(slot.file()) {
         Some(lesson) => lesson.title(),
-        None if slot.file().is_empty() => locale::text!(tongue => "page.free-lab"),
+        None if slot.file().is_empty() => locale::text!(language => "page.free-lab"),
         None => slot.file(),
     }
 }
 
 /// The text of a lesson that came with the reader's language, or with the teacher's course.
-pub(crate) fn embedded(file: &str, tongue: Tongue) -> Option<&'static str> {
-    let is_first = file_today(file, tongue) == Tongue::reader().file(ENTRANCE);
-    let first = || is_first.then(|| our_file(ENTRANCE, Tongue::reader()))?;
+pub(crate) fn embedded(file: &str, language: Language) -> Option<&'static str> {
+    let is_first = file_today(file, language) == Language::reader().file(ENTRANCE);
+    let first = || is_first.then(|| our_file(ENTRANCE, Language::reader()))?;
     of_teacher(file).map(|(_, text)| text.as_str()).or_else(first)
 }
 
@@ -135,16 +135,16 @@ pub(crate) fn topics(lesson: &Listed) -> Topics<'static> {
         return Topics::of(text);
     }
     let [_, key] = locale::lesson_keys(lesson.file);
-    Topics::from_text(locale::find(Tongue::reader(), &key).unwrap_or_default())
+    Topics::from_text(locale::find(Language::reader(), &key).unwrap_or_default())
 }
 
-/// The lesson after this one. One outside our course leads to the guided visit, a night on call to
-/// none, and an error's page to the lesson in its `requires`, which teaches its subject.
+/// The lesson after this one. One outside our course leads to the guided visit, an incident on call
+/// to none, and an error's page to the lesson in its `requires`, which teaches its subject.
 pub(crate) fn after(file: &str) -> Option<&'static Listed> {
     let lesson = find(file)?;
     match lesson.in_sequence || own_course::get().is_some() {
         true => find(course().lessons().skip_while(|it| *it != lesson.file).nth(1)?),
-        false if is_night(lesson.file) => None,
+        false if is_incident(lesson.file) => None,
         false if is_error(lesson.file) => list().get(*lesson.before.first()?),
         false => ours(ENTRANCE),
     }
@@ -162,7 +162,7 @@ pub(crate) fn types_first(file: &str) -> bool {
 
 /// Which text a work needs that does not hold it, if the lesson has had others than today's.
 pub(crate) fn former(slot: &Slot, brought: Option<&Head>) -> Option<Option<u64>> {
-    if editions(&file_today(slot.file(), Tongue::default())) == 0 {
+    if editions(&file_today(slot.file(), Language::default())) == 0 {
         return None;
     }
     match brought {
@@ -180,8 +180,8 @@ mod tests {
         let (english, original) = ("servico-e-convergencia.en.md", "servico-e-convergencia.md");
         assert_eq!(find(Slot::from_key(&format!("{english}@1f")).file()).unwrap().file, original);
         assert_eq!(after(english), find("revisao-do-swarm.md"));
-        assert_eq!(file_today(original, Tongue::English), english);
-        assert_eq!(file_today(english, Tongue::Spanish), english);
+        assert_eq!(file_today(original, Language::English), english);
+        assert_eq!(file_today(english, Language::Spanish), english);
         assert!(!known("jobs.fr.md"));
     }
 
@@ -193,12 +193,12 @@ mod tests {
         assert_eq!(after("compose.md"), find(ENTRANCE));
         assert_eq!(after("erro-no-suitable-node.en.md"), find("constraints.md"));
         assert!(errors().all(|it| after(it.file).is_some_and(is_in_course)));
-        let own = Tongue::default();
+        let own = Language::default();
         assert_eq!(file_today("10-unico-gerente.md", own), "de-um-para-tres-gerentes.md");
         assert!(embedded("01-visita-guiada.md", own).is_some());
         assert!(
             embedded(list()[0].file, own).is_none()
-                && embedded(ENTRANCE, Tongue::English).is_none()
+                && embedded(ENTRANCE, Language::English).is_none()
         );
     }
 }

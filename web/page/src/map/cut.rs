@@ -4,7 +4,7 @@ use super::State;
 use super::layout::{Area, Grid};
 use crate::shared::{Effect, Intent, Mode, Shared, input};
 use lab::Fault;
-use terminal::DeskInput;
+use terminal::WorkbenchInput;
 
 /// A shorter line was a click.
 const SHORTEST: i32 = 40;
@@ -51,7 +51,7 @@ impl State {
             (Stroke::End, Some(Cutting::Drawing(cut))) => {
                 self.cut = None;
                 if let Some(side) = self.side_of(shared, cut) {
-                    return input(DeskInput::Fault(Fault::Split(vec![side])));
+                    return input(WorkbenchInput::Fault(Fault::Split(vec![side])));
                 }
             }
             (Stroke::From(..) | Stroke::To(..) | Stroke::End, _) => {}
@@ -112,7 +112,7 @@ mod tests {
         let drag = [Stroke::From(400, 4), Stroke::To(400, 280), Stroke::End];
         let mut parts = |strokes: &[Stroke]| {
             let effects = strokes.iter().flat_map(|stroke| state.draw_line(&mut shared, *stroke));
-            effects.filter(|effect| matches!(effect, Effect::Desk(_))).count()
+            effects.filter(|effect| matches!(effect, Effect::Workbench(_))).count()
         };
         assert_eq!(
             [parts(&drag), parts(&[Stroke::Prepare]), parts(&drag), parts(&drag)],

@@ -7,12 +7,12 @@ use super::shapes::{group, hatch, rect, socket, starred};
 use crate::picture::Look;
 use crate::widgets::Dropdown;
 use lab::VolumeContents;
-use locale::{Tongue, text};
+use locale::{Language, text};
 use yew::prelude::*;
 
 const SAMPLE: Area = Area { x: 2, y: 1, w: 48, h: 20 };
 
-pub(super) fn legend(tongue: Tongue) -> Html {
+pub(super) fn legend(language: Language) -> Html {
     let task = |look| sample(look, SAMPLE);
     let machine = |class, sign: Html| html! { <>{ rect(class, SAMPLE, 6) }{ sign }</> };
     let tasks = vec![
@@ -24,36 +24,39 @@ pub(super) fn legend(tongue: Tongue) -> Html {
         (task(Look::Healthy), "healthy"),
         (task(Look::Unhealthy), "unhealthy"),
         (task(Look::Paused), "Paused"),
-        (task(Look::Stopping), text!(tongue => "page.leaving")),
-        (task(Look::Restarting), text!(tongue => "page.legend-again")),
+        (task(Look::Stopping), text!(language => "page.leaving")),
+        (task(Look::Restarting), text!(language => "page.legend-again")),
         (task(Look::Failed), "Failed, Rejected"),
         (task(Look::Done), "Shutdown, Complete"),
-        (task(Look::Gone), text!(tongue => "page.legend-gone")),
-        (group("s0", vec![rect("tk run", SAMPLE, 0)]), text!(tongue => "page.container-of")),
+        (task(Look::Gone), text!(language => "page.legend-gone")),
+        (group("s0", vec![rect("tk run", SAMPLE, 0)]), text!(language => "page.container-of")),
     ];
     let machines = vec![
-        (machine("mc", html! {}), text!(tongue => "page.worker")),
-        (machine("mc mgr", html! {}), text!(tongue => "page.manager")),
-        (machine("mc mgr", starred(20, 4)), text!(tongue => "page.leader")),
+        (machine("mc", html! {}), text!(language => "page.worker")),
+        (machine("mc mgr", html! {}), text!(language => "page.manager")),
+        (machine("mc mgr", starred(20, 4)), text!(language => "page.leader")),
         (machine("mc", hatch(SAMPLE)), "drain"),
-        (machine("mc off", html! {}), text!(tongue => "page.off")),
-        (machine("mc cut", html! {}), text!(tongue => "page.cut")),
-        (rect("port", SAMPLE, 10), text!(tongue => "page.legend-mesh")),
-        (rect("port own", SAMPLE, 0), text!(tongue => "page.legend-own")),
-        (socket(tongue, Area { x: 20, y: 5, w: 12, h: 12 }), text!(tongue => "page.way.balancer")),
+        (machine("mc off", html! {}), text!(language => "page.off")),
+        (machine("mc cut", html! {}), text!(language => "page.cut")),
+        (rect("port", SAMPLE, 10), text!(language => "page.legend-mesh")),
+        (rect("port own", SAMPLE, 0), text!(language => "page.legend-own")),
+        (
+            socket(language, Area { x: 20, y: 5, w: 12, h: 12 }),
+            text!(language => "page.way.balancer"),
+        ),
     ];
     let volume = |contents| volumes::shape(&contents, SAMPLE, SAMPLE);
     let volumes = vec![
-        (volume(VolumeContents::New), text!(tongue => "page.legend-new")),
-        (volume(VolumeContents::Written), text!(tongue => "page.legend-written")),
-        (volume(VolumeContents::Shared(String::new())), text!(tongue => "page.legend-shared")),
-        (volume(VolumeContents::Unknown), text!(tongue => "page.legend-unknown")),
+        (volume(VolumeContents::New), text!(language => "page.legend-new")),
+        (volume(VolumeContents::Written), text!(language => "page.legend-written")),
+        (volume(VolumeContents::Shared(String::new())), text!(language => "page.legend-shared")),
+        (volume(VolumeContents::Unknown), text!(language => "page.legend-unknown")),
     ];
     html! {
-        <Dropdown class="shapes" label={text!(tongue => "page.legend")}>
-            { column(text!(tongue => "page.tasks"), tasks) }
+        <Dropdown class="shapes" label={text!(language => "page.legend")}>
+            { column(text!(language => "page.tasks"), tasks) }
             <div>
-                { column(text!(tongue => "page.machines"), machines) }
+                { column(text!(language => "page.machines"), machines) }
                 { column("Volumes", volumes) }
             </div>
         </Dropdown>

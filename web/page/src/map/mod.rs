@@ -40,8 +40,8 @@ use layout::Slide;
 use lesson::Switch;
 use requests::{Caller, Shown};
 use support::Rc;
-use terminal::DeskInput;
-use wire::{Frame, Order, Picked, Sight, Try};
+use terminal::WorkbenchInput;
+use wire::{Frame, Picked, Sight, ToWorker, Try};
 
 #[derive(Clone, Debug, Default, PartialEq)]
 pub(crate) struct State {
@@ -75,7 +75,7 @@ pub(crate) enum Action {
     /// A line across the map begins, goes on, or ends and parts the network.
     Cut(Stroke),
     Fault(Fault),
-    Send(DeskInput),
+    Send(WorkbenchInput),
     Traffic(Switch),
     /// The way of a strip's customer is shown.
     Customer(Try, Timestamp),
@@ -102,26 +102,35 @@ impl State {
         }
         match action {
             Action::Choose(choice) => self.choose(shared, choice),
-            Action::LeavePanel => and(set(&mut self.choice, None), Effect::Desk(Order::Why(None))),
-            // The panel closes, so that the learner looks at the replacement.
-            Action::Fault(kill @ Fault::KillContainer { .. }) => {
-                and(self.choose(shared, None), Effect::Desk(Order::Input(DeskInput::Fault(kill))))
+            Action::LeavePanel => {
+                and(set(&mut self.choice, None), Effect::Workbench(ToWorker::Why(None)))
             }
+            // The panel closes, so that the learner looks at the replacement.
+            Action::Fault(kill @ Fault::KillContainer { .. }) => and(
+                self.choose(shared, None),
+                Effect::Workbench(ToWorker::Input(WorkbenchInput::Fault(kill))),
+            ),
             Action::Cut(stroke) => self.draw_line(shared, stroke),
             Action::Fault(fault) => {
                 shared.menu = None;
-                input(DeskInput::Fault(fault))
+                input(WorkbenchInput::Fault(fault))
             }
             Action::Send(request) => self.send(shared, request),
             Action::Traffic(switch) => {
-                let effects = and(self.close_request(), Effect::Desk(Order::Traffic(switch)));
+                let effects =
+                    and(self.close_request(), Effect::Workbench(ToWorker::Traffic(switch)));
                 and(effects, Effect::Reveal(Part::Traffic))
             }
             Action::Customer(of, at) => {
-                vec![Effect::Ask(Intent::Mode(Mode::Map)), Effect::Desk(Order::Customer(of, at))]
+                vec![
+                    Effect::Ask(Intent::Mode(Mode::Map)),
+                    Effect::Workbench(ToWorker::Customer(of, at)),
+                ]
             }
-            Action::Review => and(self.watch_at(Speed::Auto), Effect::Desk(Order::Review)),
-            Action::EndReview => vec![Effect::Desk(Order::Travel(shared.frame.end)), Effect::Focus],
+            Action::Review => and(self.watch_at(Speed::Auto), Effect::Workbench(ToWorker::Review)),
+            Action::EndReview => {
+                vec![Effect::Workbench(ToWorker::Travel(shared.frame.end)), Effect::Focus]
+            }
             Action::SlowMotion => self.watch_at(Speed::Messages),
             Action::Show(id, step) => self.show(shared, id, step),
             Action::CloseRequest => and(self.close_request(), Effect::Focus),
@@ -177,7 +186,7 @@ impl State {
         self.close_old_request(shared, before);
         let has_new_command = last_blocks(before) != last_blocks(&shared.frame);
         self.choice.take_if(|choice| has_new_command || !choice.exists(&shared.picture));
-        (had_choice && self.choice.is_none()).then_some(Effect::Desk(Order::Why(None)))
+        (had_choice && self.choice.is_none()).then_some(Effect::Workbench(ToWorker::Why(None)))
     }
 
     fn choose(&mut self, shared: &mut Shared, choice: Option<Choice>) -> Vec<Effect> {
@@ -186,7 +195,7 @@ impl State {
         let mut effects = Vec::from_iter(is_hidden.then_some(Effect::Ask(Intent::Mode(Mode::Map))));
         self.choice = if self.choice == choice { None } else { choice };
         let picked = self.choice.as_ref().and_then(|choice| choice.picked(&shared.picture));
-        effects.push(Effect::Desk(Order::Why(picked)));
+        effects.push(Effect::Workbench(ToWorker::Why(picked)));
         effects.extend(self.choice.is_none().then_some(Effect::Focus));
         effects
     }

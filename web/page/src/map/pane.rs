@@ -15,7 +15,7 @@ use crate::shared::{Intent, Menu, Mode, Shared, Speed, Tab, Tool, Tools};
 use crate::widgets::{Dropdown, icon, machine_icon, send, to_come, use_size, yes};
 use lab::{Fault, View};
 use lesson::story::Story;
-use locale::{Tongue, say, text};
+use locale::{Language, say, text};
 use rehearsal::diagnosis::Diagnosis;
 use support::Rc;
 use web_common::steps;
@@ -29,7 +29,7 @@ const ROW_BESIDE_BROWSER: usize = 7;
 
 #[derive(Properties, PartialEq, Clone)]
 pub(crate) struct Props {
-    pub(crate) tongue: Tongue,
+    pub(crate) language: Language,
     pub(crate) picture: Rc<Picture>,
     pub(crate) view: Same<View>,
     pub(crate) mode: Mode,
@@ -79,7 +79,7 @@ impl super::State {
         let has_slide = shared.projector || shared.menu == Some(Menu::Share);
         let step = frame.demo.as_ref().and_then(|_| frame.lesson.as_ref()?.step());
         Props {
-            tongue: shared.language,
+            language: shared.language,
             picture: shared.picture.clone(),
             view: Same(frame.view.clone()),
             mode: shared.mode,
@@ -140,7 +140,7 @@ pub(super) fn use_measured(node: &NodeRef) -> Size {
 /// The pane, and beside it the panel.
 #[component]
 pub(crate) fn Map(props: &Props) -> Html {
-    let tongue = props.tongue;
+    let language = props.language;
     let (stage, no_view) = (use_node_ref(), use_state(Same::<View>::default));
     let dispatch = props.dispatch.clone();
     let size = use_measured(&stage);
@@ -148,7 +148,7 @@ pub(crate) fn Map(props: &Props) -> Html {
     let still = props.still(&no_view);
     use_kept_focus(props.choice.clone());
     let (machines, services) = (props.picture.cards.len(), props.picture.services.len());
-    let label = say!(tongue => "page.map-label", machines, services);
+    let label = say!(language => "page.map-label", machines, services);
     let rows = if machines > ROW_BESIDE_BROWSER { 2 } else { 1 };
     let has_bar = props.mode != Mode::Files && !props.is_projected;
     // The demonstration fits the usual bar, so its end does not move the map.
@@ -157,14 +157,14 @@ pub(crate) fn Map(props: &Props) -> Html {
         Mode::Files => html! {},
         Mode::Map if props.is_projected => html! { <Canvas ..props.clone() /> },
         Mode::Map | Mode::Browser => html! { <Canvas ..still.clone() /> },
-        Mode::Raft | Mode::Table if props.coming => to_come(tongue),
+        Mode::Raft | Mode::Table if props.coming => to_come(language),
         Mode::Raft => raft_pane(props),
-        Mode::Table => tables(tongue, &props.picture, &props.dispatch),
+        Mode::Table => tables(language, &props.picture, &props.dispatch),
     };
     html! {
         <>
             <section class="map"
-                aria-label={text!(tongue => "page.map")} data-pane="map" onkeydown={escape(props)}
+                aria-label={text!(language => "page.map")} data-pane="map" onkeydown={escape(props)}
                 data-leads={props.leads.then_some("")}
                 data-strips={has_strips.then_some("")}
                 data-crowded={(machines > PHONE_ROW).then_some("")}>
@@ -185,7 +185,7 @@ pub(crate) fn Map(props: &Props) -> Html {
 }
 
 fn head(props: &Props) -> Html {
-    let tongue = props.tongue;
+    let language = props.language;
     let ask = |intent| send(&props.dispatch, Action::Page(intent));
     let has = |mode| props.tools.has(Tool::View(mode));
     let mode = |mode: Mode, label: &'static str, id: &'static str| {
@@ -194,7 +194,7 @@ fn head(props: &Props) -> Html {
         }
         html! {
             <button type="button" aria-pressed={yes(props.mode == mode)} data-mode={id}
-                title={(mode == Mode::Raft).then(|| text!(tongue => "page.word.raft"))}
+                title={(mode == Mode::Raft).then(|| text!(language => "page.word.raft"))}
                 onclick={ask(Intent::Mode(mode))}>{ label }</button>
         }
     };
@@ -203,18 +203,18 @@ fn head(props: &Props) -> Html {
     html! {
         <div class="ph mapbar">
             <h2 class="vh">{ match props.mode {
-                Mode::Files => text!(tongue => "page.files"),
-                Mode::Browser => text!(tongue => "page.browser"),
-                Mode::Map | Mode::Raft | Mode::Table => text!(tongue => "page.map"),
+                Mode::Files => text!(language => "page.files"),
+                Mode::Browser => text!(language => "page.browser"),
+                Mode::Map | Mode::Raft | Mode::Table => text!(language => "page.map"),
             } }</h2>
-            <Services {tongue} picture={props.picture.clone()} choice={props.choice.clone()}
+            <Services {language} picture={props.picture.clone()} choice={props.choice.clone()}
                 dispatch={props.dispatch.clone()} />
             if props.tools.has(Tool::Faults) {
                 <div class="hang wide">
                     <button type="button" class="btn q s" aria-expanded={yes(faults_open)}
-                        data-faults="" title={text!(tongue => "page.word.faults")}
+                        data-faults="" title={text!(language => "page.word.faults")}
                         onclick={ask(Intent::Menu(Some(Menu::Faults)))}>
-                        { icon("bolt", 14) }{ text!(tongue => "page.faults") }{ icon("down", 10) }
+                        { icon("bolt", 14) }{ text!(language => "page.faults") }{ icon("down", 10) }
                     </button>
                     if faults_open { { faults(props) } }
                 </div>
@@ -222,22 +222,22 @@ fn head(props: &Props) -> Html {
             if props.tools.has(Tool::Legend) {
                 <div class="hang wide">
                     <button type="button" class="btn q s i" aria-expanded={yes(legend_open)}
-                        aria-label={text!(tongue => "page.legend")}
-                        title={text!(tongue => "page.legend")}
+                        aria-label={text!(language => "page.legend")}
+                        title={text!(language => "page.legend")}
                         onclick={ask(Intent::Menu(Some(Menu::Legend)))}>
                         { icon("legend", 14) }</button>
-                    if legend_open { { legend(tongue) } }
+                    if legend_open { { legend(language) } }
                 </div>
             }
             if [Mode::Raft, Mode::Table, Mode::Files, Mode::Browser].into_iter().any(has) {
-                <div class="seg sm" role="group" aria-label={text!(tongue => "page.view-as")}>
-                    { mode(Mode::Map, text!(tongue => "page.map"), "map") }
+                <div class="seg sm" role="group" aria-label={text!(language => "page.view-as")}>
+                    { mode(Mode::Map, text!(language => "page.map"), "map") }
                     if props.picture.swarm || props.mode == Mode::Raft {
                         { mode(Mode::Raft, "Raft", "raft") }
                     }
-                    { mode(Mode::Table, text!(tongue => "page.table"), "table") }
-                    { mode(Mode::Files, text!(tongue => "page.files"), "files") }
-                    { mode(Mode::Browser, text!(tongue => "page.browser"), "browser") }
+                    { mode(Mode::Table, text!(language => "page.table"), "table") }
+                    { mode(Mode::Files, text!(language => "page.files"), "files") }
+                    { mode(Mode::Browser, text!(language => "page.browser"), "browser") }
                 </div>
             }
         </div>
@@ -246,11 +246,11 @@ fn head(props: &Props) -> Html {
 
 /// Faults that concern no single machine, and the machines to choose from.
 fn faults(props: &Props) -> Html {
-    let tongue = props.tongue;
+    let language = props.language;
     let act = |action: Action| send(&props.dispatch, action);
     html! {
         <Dropdown>
-            <p>{ text!(tongue => "page.what-to-break") }</p>
+            <p>{ text!(language => "page.what-to-break") }</p>
             { for props.picture.cards.iter().map(|c| html! {
                 <button type="button" class="item"
                     onclick={act(Action::Choose(Some(Choice::Machine(c.name.clone()))))}>
@@ -260,15 +260,15 @@ fn faults(props: &Props) -> Html {
             if props.picture.cards.len() > 1 {
                 <button type="button" class="item" data-cut=""
                     onclick={act(Action::Cut(Stroke::Prepare))}>
-                    { text!(tongue => "page.split") }</button>
+                    { text!(language => "page.split") }</button>
             }
             <button type="button" class="item" onclick={act(Action::Fault(Fault::RegistryOff))}>
-                { text!(tongue => "page.registry-off") }</button>
+                { text!(language => "page.registry-off") }</button>
             <button type="button" class="item" onclick={act(Action::Fault(Fault::RegistryOn))}>
-                { text!(tongue => "page.registry-on") }</button>
+                { text!(language => "page.registry-on") }</button>
             if props.picture.cards.iter().any(|c| c.part > 0) {
                 <button type="button" class="item" onclick={act(Action::Fault(Fault::Unsplit))}>
-                    { text!(tongue => "page.one-network") }</button>
+                    { text!(language => "page.one-network") }</button>
             }
         </Dropdown>
     }

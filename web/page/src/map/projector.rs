@@ -27,7 +27,7 @@ pub(super) fn title(frame: &Frame) -> String {
 }
 
 pub(super) fn tools(props: &Props) -> Html {
-    let (tongue, dispatch) = (props.tongue, &props.dispatch);
+    let (language, dispatch) = (props.language, &props.dispatch);
     let switch = match (&props.traffic, &props.request) {
         (Some(traffic), _) => Some(strip::switch(props, &traffic.latest.address, traffic.is_on)),
         (None, Some(shown)) => {
@@ -37,10 +37,10 @@ pub(super) fn tools(props: &Props) -> Html {
     };
     html! {
         <div class="slide-tools">
-            <h2 class="vh">{ text!(tongue => "page.map") }</h2>
+            <h2 class="vh">{ text!(language => "page.map") }</h2>
             if let Some(shown) = &props.request {
-                { request::stepper(tongue, shown, dispatch) }
-                { close(tongue, dispatch, Action::CloseRequest) }
+                { request::stepper(language, shown, dispatch) }
+                { close(language, dispatch, Action::CloseRequest) }
             } else {
                 { raft_line::review_button(props) }
             }

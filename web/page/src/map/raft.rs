@@ -4,14 +4,14 @@ use super::{Action, Same, pane};
 use crate::widgets::{coloured, icon, machine_icon, send};
 use api::NodeRole;
 use lab::{MachineView, RaftRole, RaftView, SwarmView, View};
-use locale::{Tongue, say, text};
+use locale::{Language, say, text};
 use support::Rc;
 use web_common::managers::managers_up;
 use yew::prelude::*;
 
 #[derive(Properties, PartialEq)]
 struct Props {
-    tongue: Tongue,
+    language: Language,
     view: Same<View>,
     dispatch: Callback<Action>,
 }
@@ -19,14 +19,14 @@ struct Props {
 /// The managers' part in raft, in the place of the map.
 pub(crate) fn raft_pane(props: &pane::Props) -> Html {
     html! {
-        <Raft tongue={props.tongue} view={props.view.clone()} dispatch={props.dispatch.clone()} />
+        <Raft language={props.language} view={props.view.clone()} dispatch={props.dispatch.clone()} />
     }
 }
 
 /// The managers, side by side.
 #[component]
 fn Raft(props: &Props) -> Html {
-    let tongue = props.tongue;
+    let language = props.language;
     let managers: Vec<(usize, &MachineView)> = props
         .view
         .machines
@@ -37,7 +37,7 @@ fn Raft(props: &Props) -> Html {
         .filter(|(_, m)| m.raft.is_some() || m.role == Some(NodeRole::Manager))
         .collect();
     if managers.is_empty() {
-        return html! { <p class="empty">{ "Raft: " }{ text!(tongue => "page.raft-later") }</p> };
+        return html! { <p class="empty">{ "Raft: " }{ text!(language => "page.raft-later") }</p> };
     }
     html! {
         <div class="raft" tabindex="0" role="region" aria-label="Raft">
@@ -47,7 +47,7 @@ fn Raft(props: &Props) -> Html {
             if managers.len() > 1 {
                 <p><button type="button" class="btn s" data-slow=""
                     onclick={send(&props.dispatch, Action::SlowMotion)}>
-                    { icon("next", 13) }{ text!(tongue => "page.slow-motion") }</button></p>
+                    { icon("next", 13) }{ text!(language => "page.slow-motion") }</button></p>
             }
             if let Some(swarm) = &props.view.swarm {
                 { works(props, swarm) }
@@ -56,17 +56,21 @@ fn Raft(props: &Props) -> Html {
     }
 }
 
-fn role(tongue: Tongue, machine: &MachineView, raft: &RaftView) -> (&'static str, &'static str) {
+fn role(
+    language: Language,
+    machine: &MachineView,
+    raft: &RaftView,
+) -> (&'static str, &'static str) {
     if !machine.powered || !machine.daemon {
-        return (text!(tongue => "page.raft-off"), "off");
+        return (text!(language => "page.raft-off"), "off");
     }
     if !machine.link.plugged {
-        return (text!(tongue => "page.raft-isolated"), "cut");
+        return (text!(language => "page.raft-isolated"), "cut");
     }
     match raft.role {
-        RaftRole::Leader => (text!(tongue => "page.raft-leader"), "leader"),
-        RaftRole::Candidate => (text!(tongue => "page.raft-candidate"), "candidate"),
-        RaftRole::Follower => (text!(tongue => "page.raft-follower"), "follower"),
+        RaftRole::Leader => (text!(language => "page.raft-leader"), "leader"),
+        RaftRole::Candidate => (text!(language => "page.raft-candidate"), "candidate"),
+        RaftRole::Follower => (text!(language => "page.raft-follower"), "follower"),
     }
 }
 
@@ -89,24 +93,24 @@ fn head(k: usize, machine: &MachineView, role: Html) -> Html {
 }
 
 fn manager(props: &Props, k: usize, machine: &MachineView) -> Html {
-    let tongue = props.tongue;
+    let language = props.language;
     let Some(raft) = &machine.raft else {
         return html! {
             <li class="rm off" data-raft-machine={machine.name.clone()} data-raft-role="off">
-                { head(k, machine, html! { { text!(tongue => "page.raft-off") } }) }
+                { head(k, machine, html! { { text!(language => "page.raft-off") } }) }
             </li>
         };
     };
-    let (name, class) = role(tongue, machine, raft);
+    let (name, class) = role(language, machine, raft);
     let vote = match raft.voted_for {
-        Some(id) if id == raft.raft_id => text!(tongue => "page.itself").to_owned(),
+        Some(id) if id == raft.raft_id => text!(language => "page.itself").to_owned(),
         Some(id) => who(props, id),
         None => "—".to_owned(),
     };
     let live = matches!(class, "follower" | "candidate");
     let timeout = raft.timeout_ticks.max(1);
     let done = raft.elapsed_ticks.min(timeout);
-    let timer = say!(tongue => "page.timer", passed = done, seconds = timeout);
+    let timer = say!(language => "page.timer", passed = done, seconds = timeout);
     html! {
         <li class={["rm ", class].concat()} data-raft-machine={machine.name.clone()}
             data-raft-role={class}>
@@ -118,10 +122,10 @@ fn manager(props: &Props, k: usize, machine: &MachineView) -> Html {
                 </>
             }) }
             <dl class="facts">
-                <dt>{ text!(tongue => "page.term") }</dt><dd class="mono">{ raft.term }</dd>
-                <dt>{ text!(tongue => "page.vote") }</dt><dd class="mono">{ vote }</dd>
-                <dt>{ text!(tongue => "page.index") }</dt>
-                <dd>{ say!(tongue => "page.committed", done = raft.commit, all = raft.last_index) }
+                <dt>{ text!(language => "page.term") }</dt><dd class="mono">{ raft.term }</dd>
+                <dt>{ text!(language => "page.vote") }</dt><dd class="mono">{ vote }</dd>
+                <dt>{ text!(language => "page.index") }</dt>
+                <dd>{ say!(language => "page.committed", done = raft.commit, all = raft.last_index) }
                 </dd>
             </dl>
             if live {
@@ -134,7 +138,7 @@ fn manager(props: &Props, k: usize, machine: &MachineView) -> Html {
 }
 
 fn works(props: &Props, swarm: &SwarmView) -> Html {
-    let tongue = props.tongue;
+    let language = props.language;
     let led = managers_up(&props.view) >= swarm.quorum && swarm.leader.is_some();
     let line = |good: bool, text: &'static str| {
         let (class, name) = if good { ("c-ok", "ok") } else { ("c-err", "no") };
@@ -142,19 +146,19 @@ fn works(props: &Props, swarm: &SwarmView) -> Html {
     };
     html! {
         <div class="now-works">
-            <h3>{ text!(tongue => "page.works-now") }</h3>
+            <h3>{ text!(language => "page.works-now") }</h3>
             <ul class="works">
-                { line(true, text!(tongue => "page.works-tasks")) }
-                { line(true, text!(tongue => "page.works-ports")) }
+                { line(true, text!(language => "page.works-tasks")) }
+                { line(true, text!(language => "page.works-ports")) }
                 { line(led, if led {
-                    text!(tongue => "page.works-commands")
+                    text!(language => "page.works-commands")
                 } else {
-                    text!(tongue => "page.no-commands")
+                    text!(language => "page.no-commands")
                 }) }
                 { line(led, if led {
-                    text!(tongue => "page.works-replace")
+                    text!(language => "page.works-replace")
                 } else {
-                    text!(tongue => "page.no-replace")
+                    text!(language => "page.no-replace")
                 }) }
             </ul>
         </div>

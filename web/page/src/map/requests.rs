@@ -7,8 +7,8 @@ use api::{ContainerId, Timestamp};
 use lab::RequestId;
 use lesson::story::{Spot, Story};
 use support::Rc;
-use terminal::{DeskInput, FinishedLine};
-use wire::{Customer, Frame, Order, Sight};
+use terminal::{FinishedLine, WorkbenchInput};
+use wire::{Customer, Frame, Sight, ToWorker};
 
 /// A still picture of the traffic has the customers of this much time.
 const RECENT_US: u64 = 6_000_000;
@@ -171,12 +171,12 @@ pub(super) fn drawn<'a>(
 }
 
 impl State {
-    pub(super) fn send(&mut self, shared: &mut Shared, request: DeskInput) -> Vec<Effect> {
+    pub(super) fn send(&mut self, shared: &mut Shared, request: WorkbenchInput) -> Vec<Effect> {
         self.choice = None;
         if shared.tab == Tab::Terminal {
             shared.tab = Tab::Map;
         }
-        vec![Effect::Ask(Intent::Mode(Mode::Map)), Effect::Desk(Order::Input(request))]
+        vec![Effect::Ask(Intent::Mode(Mode::Map)), Effect::Workbench(ToWorker::Input(request))]
     }
 
     pub(super) fn show(
@@ -205,7 +205,7 @@ impl State {
         let sight =
             self.awaited.take_if(|_| !preview && playing.is_none() && !terminals.is_empty())?;
         shared.tab = Tab::Map;
-        Some(Effect::Desk(Order::Recall(sight)))
+        Some(Effect::Workbench(ToWorker::Recall(sight)))
     }
 
     pub(super) fn take_callers(&mut self, frame: &Frame) {

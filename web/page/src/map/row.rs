@@ -4,20 +4,20 @@ use super::layout::Ink;
 use super::standing::{notes, standing_word};
 use crate::picture::{Card, Look, Picture, Unit};
 use crate::widgets::service_class;
-use locale::Tongue;
+use locale::Language;
 use yew::prelude::*;
 
 /// A machine with more units shows their number.
 const MAX_SQUARES: usize = 5;
 
 /// Each machine with its name, its role or its gravest trouble, and a square for each unit.
-pub(crate) fn machines_in_a_row(tongue: Tongue, picture: &Picture) -> Html {
+pub(crate) fn machines_in_a_row(language: Language, picture: &Picture) -> Html {
     let machine = |card: &Card| {
-        let notes = notes(tongue, picture, card);
+        let notes = notes(language, picture, card);
         let (class, word) = match notes.first() {
             Some(note) if note.ink == Ink::Fault => ("c-err", note.text.as_str()),
             Some(note) => ("c-warn", note.text.as_str()),
-            None => ("c-2", standing_word(tongue, card)),
+            None => ("c-2", standing_word(language, card)),
         };
         html! {
             <span data-glanced={card.name.clone()}>

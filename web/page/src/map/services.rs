@@ -6,7 +6,7 @@ use super::layout::{Size, to_u32};
 use super::pane::use_measured;
 use crate::picture::{Picture, ServiceRow, shorten};
 use crate::widgets::{icon, send, service_class, yes};
-use locale::{Tongue, say, text};
+use locale::{Language, say, text};
 use support::Rc;
 use yew::prelude::*;
 
@@ -20,7 +20,7 @@ const LONGEST_NAME: usize = 20;
 
 #[derive(Properties, PartialEq)]
 pub(super) struct Props {
-    pub(super) tongue: Tongue,
+    pub(super) language: Language,
     pub(super) picture: Rc<Picture>,
     pub(super) choice: Option<Choice>,
     pub(super) dispatch: Callback<Action>,
@@ -30,7 +30,7 @@ pub(super) struct Props {
 pub(super) fn Services(props: &Props) -> Html {
     let list = use_node_ref();
     let room = use_measured(&list);
-    let (tongue, picture) = (props.tongue, &props.picture);
+    let (language, picture) = (props.language, &props.picture);
     let is_subject = |service: &ServiceRow| {
         picture.units().any(|(_, unit)| unit.is_subject && unit.family == service.name)
     };
@@ -40,7 +40,7 @@ pub(super) fn Services(props: &Props) -> Html {
     let (mut texts, mut lengths) = (Vec::new(), Vec::new());
     for service in &all {
         let name = shorten(&service.name, &names, LONGEST_NAME);
-        let words = format!("{name} {}", count(tongue, picture, service));
+        let words = format!("{name} {}", count(language, picture, service));
         lengths
             .push(words.chars().count() + BESIDE_WORDS + usize::from(service.troubled) * WARNING);
         texts.push(words);
@@ -66,25 +66,25 @@ pub(super) fn Services(props: &Props) -> Html {
     }
     let rest = &all[chips.len()..];
     html! {
-        <ul class="legend" ref={list} aria-label={text!(tongue => "page.services")}>
+        <ul class="legend" ref={list} aria-label={text!(language => "page.services")}>
             <>{ for chips }</>
             if let Some(first) = rest.first() {
                 <li><button type="button" class={first.troubled.then_some("troubled")}
-                    title={text!(tongue => "page.services")}
+                    title={text!(language => "page.services")}
                     onclick={send(&props.dispatch, Action::Choose(Some(Choice::Inventory)))}>
                     { format!("+{}", rest.len()) }
-                    if first.troubled { { warning(tongue) } }</button></li>
+                    if first.troubled { { warning(language) } }</button></li>
             }
         </ul>
     }
 }
 
 /// `2/3`, with what else there is to say of a service.
-pub(super) fn count(tongue: Tongue, picture: &Picture, service: &ServiceRow) -> String {
+pub(super) fn count(language: Language, picture: &Picture, service: &ServiceRow) -> String {
     let ServiceRow { running, desired, counted, update, swarm, .. } = service;
     let mut words = vec![format!("{running}/{desired}")];
     words.extend((!matches!(*update, "" | "completed")).then(|| (*update).to_owned()));
-    words.extend((counted != running).then(|| say!(tongue => "page.counted", count = counted)));
+    words.extend((counted != running).then(|| say!(language => "page.counted", count = counted)));
     words.extend(picture.has_several_swarms.then(|| format!("(swarm {})", swarm + 1)));
     words.join(" ")
 }
@@ -112,14 +112,14 @@ fn chip(props: &Props, service: &ServiceRow, words: &str) -> Html {
                 aria-expanded={yes(props.choice == this)}
                 onclick={send(&props.dispatch, Action::Choose(this))}>
                 <span class={["sw ", service_class(service.hue)].concat()}></span>{ words }
-                if service.troubled { { warning(props.tongue) } }
+                if service.troubled { { warning(props.language) } }
             </button>
         </li>
     }
 }
 
-fn warning(tongue: Tongue) -> Html {
-    html! { <>{ icon("warn", 13) }<span class="vh">{ text!(tongue => "page.troubled") }</span></> }
+fn warning(language: Language) -> Html {
+    html! { <>{ icon("warn", 13) }<span class="vh">{ text!(language => "page.troubled") }</span></> }
 }
 
 /// How many chips of these lengths have room, with the count of the others behind them.

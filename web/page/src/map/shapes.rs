@@ -1,7 +1,7 @@
 //! The few shapes that the map is drawn with.
 
 use super::layout::Area;
-use locale::{Tongue, text};
+use locale::{Language, text};
 use yew::prelude::*;
 
 /// The heads of arrows.
@@ -81,9 +81,9 @@ pub(super) fn starred(x: u32, y: u32) -> Html {
 }
 
 /// A balancer at rest.
-pub(super) fn socket(tongue: Tongue, area: Area) -> Html {
+pub(super) fn socket(language: Language, area: Area) -> Html {
     html! {
-        <g class="balancer"><title>{ text!(tongue => "page.way.balancer") }</title>
+        <g class="balancer"><title>{ text!(language => "page.way.balancer") }</title>
             { rect("", area, 6) }{ sign(area, "m0-3v3l-3 2m3-2l3 2") }</g>
     }
 }

@@ -4,41 +4,41 @@ use super::layout::{Ink, Word};
 use crate::picture::{Belief, Card, Look, Picture, ShelfKind, Standing, Unit, Volume};
 use api::{Availability, NodeState};
 use lab::{RaftRole, VolumeContents};
-use locale::{Tongue, say, text};
+use locale::{Language, say, text};
 use web_common::managers::{Seat, Timer};
 
-pub(super) fn standing_word(tongue: Tongue, card: &Card) -> &'static str {
+pub(super) fn standing_word(language: Language, card: &Card) -> &'static str {
     match card.standing {
-        Standing::None => text!(tongue => "page.no-swarm"),
-        Standing::Locked => text!(tongue => "page.locked"),
-        Standing::Removed => text!(tongue => "page.removed"),
-        Standing::Worker => text!(tongue => "page.worker"),
-        Standing::Manager => text!(tongue => "page.manager"),
-        Standing::Leader => text!(tongue => "page.leading-manager"),
+        Standing::None => text!(language => "page.no-swarm"),
+        Standing::Locked => text!(language => "page.locked"),
+        Standing::Removed => text!(language => "page.removed"),
+        Standing::Worker => text!(language => "page.worker"),
+        Standing::Manager => text!(language => "page.manager"),
+        Standing::Leader => text!(language => "page.leading-manager"),
     }
 }
 
 /// What is out of the ordinary with a machine, the gravest first.
-pub(super) fn notes(tongue: Tongue, picture: &Picture, card: &Card) -> Vec<Word> {
+pub(super) fn notes(language: Language, picture: &Picture, card: &Card) -> Vec<Word> {
     let mut notes = Vec::new();
     let mut add = |holds: bool, ink: Ink, text: &str| notes.extend(holds.then(|| ink.word(text)));
-    add(!card.powered, Ink::Fault, text!(tongue => "page.off"));
-    add(card.powered && card.frozen, Ink::Fault, text!(tongue => "page.frozen"));
-    add(!card.plugged, Ink::Fault, text!(tongue => "page.cut"));
-    add(card.powered && !card.daemon, Ink::Fault, text!(tongue => "page.no-daemon"));
-    add(card.is_still_listed, Ink::Mark, text!(tongue => "page.still-listed"));
+    add(!card.powered, Ink::Fault, text!(language => "page.off"));
+    add(card.powered && card.frozen, Ink::Fault, text!(language => "page.frozen"));
+    add(!card.plugged, Ink::Fault, text!(language => "page.cut"));
+    add(card.powered && !card.daemon, Ink::Fault, text!(language => "page.no-daemon"));
+    add(card.is_still_listed, Ink::Mark, text!(language => "page.still-listed"));
     add(card.status == Some(NodeState::Down), Ink::Fault, "Down");
     add(card.status == Some(NodeState::Disconnected), Ink::Fault, "Disconnected");
     add(card.status == Some(NodeState::Unknown), Ink::Fault, "Unknown");
     add(card.availability == Some(Availability::Drain), Ink::Mark, "drain");
     add(card.availability == Some(Availability::Pause), Ink::Mark, "pause");
-    add(card.part > 0, Ink::Mark, &say!(tongue => "page.side", number = card.part));
-    add(card.disk_full, Ink::Fault, text!(tongue => "page.disk-full"));
+    add(card.part > 0, Ink::Mark, &say!(language => "page.side", number = card.part));
+    add(card.disk_full, Ink::Fault, text!(language => "page.disk-full"));
     let ports = lesson::closed_ports(&card.closed);
-    add(!card.closed.is_empty(), Ink::Fault, &say!(tongue => "page.port-closed", ports));
-    add(card.slow_ms > 0, Ink::Fault, &say!(tongue => "page.slow", ms = card.slow_ms));
+    add(!card.closed.is_empty(), Ink::Fault, &say!(language => "page.port-closed", ports));
+    add(card.slow_ms > 0, Ink::Fault, &say!(language => "page.slow", ms = card.slow_ms));
     add(card.is_unreachable, Ink::Fault, "Unreachable");
-    add(picture.is_ghost(card), Ink::Mark, text!(tongue => "page.belief.ready"));
+    add(picture.is_ghost(card), Ink::Mark, text!(language => "page.belief.ready"));
     if let Some(swarm) = card.swarm {
         add(picture.has_several_swarms, Ink::Mark, &format!("swarm {}", swarm + 1));
     }
@@ -46,21 +46,21 @@ pub(super) fn notes(tongue: Tongue, picture: &Picture, card: &Card) -> Vec<Word>
 }
 
 /// A machine's notes in one line.
-pub(super) fn condition(tongue: Tongue, picture: &Picture, card: &Card) -> String {
+pub(super) fn condition(language: Language, picture: &Picture, card: &Card) -> String {
     let notes: Vec<String> =
-        notes(tongue, picture, card).into_iter().map(|note| note.text).collect();
-    if notes.is_empty() { text!(tongue => "page.on").to_owned() } else { notes.join(", ") }
+        notes(language, picture, card).into_iter().map(|note| note.text).collect();
+    if notes.is_empty() { text!(language => "page.on").to_owned() } else { notes.join(", ") }
 }
 
-pub(super) fn state_word(tongue: Tongue, unit: &Unit) -> &'static str {
+pub(super) fn state_word(language: Language, unit: &Unit) -> &'static str {
     match unit.look {
         Look::Running => "Running",
         Look::Checking => "health: starting",
         Look::Healthy => "healthy",
         Look::Unhealthy => "unhealthy",
         Look::Paused => "Paused",
-        Look::Stopping => text!(tongue => "page.leaving"),
-        Look::Gone => text!(tongue => "page.gone"),
+        Look::Stopping => text!(language => "page.leaving"),
+        Look::Gone => text!(language => "page.gone"),
         Look::Pending
         | Look::Preparing
         | Look::Starting
@@ -70,78 +70,78 @@ pub(super) fn state_word(tongue: Tongue, unit: &Unit) -> &'static str {
     }
 }
 
-pub(super) fn belief_words(tongue: Tongue, belief: Belief) -> &'static str {
+pub(super) fn belief_words(language: Language, belief: Belief) -> &'static str {
     match belief {
-        Belief::Runs => text!(tongue => "page.belief.running"),
-        Belief::GivenUp => text!(tongue => "page.belief.given-up"),
+        Belief::Runs => text!(language => "page.belief.running"),
+        Belief::GivenUp => text!(language => "page.belief.given-up"),
     }
 }
 
 /// A unit's state with the managers' belief.
-pub(super) fn whole_state(tongue: Tongue, unit: &Unit) -> String {
-    let state = state_word(tongue, unit);
+pub(super) fn whole_state(language: Language, unit: &Unit) -> String {
+    let state = state_word(language, unit);
     unit.belief
-        .map_or_else(|| state.to_owned(), |own| [state, belief_words(tongue, own)].join(", "))
+        .map_or_else(|| state.to_owned(), |own| [state, belief_words(language, own)].join(", "))
 }
 
 /// It is absent where the lab does not know, or a lesson does not tell.
-pub(super) fn contents_words(tongue: Tongue, contents: &VolumeContents) -> Option<String> {
+pub(super) fn contents_words(language: Language, contents: &VolumeContents) -> Option<String> {
     Some(match contents {
-        VolumeContents::New => say!(tongue => "page.volume.new"),
-        VolumeContents::Written => say!(tongue => "page.volume.written"),
-        VolumeContents::Shared(server) => say!(tongue => "page.volume.shared", server),
+        VolumeContents::New => say!(language => "page.volume.new"),
+        VolumeContents::Written => say!(language => "page.volume.written"),
+        VolumeContents::Shared(server) => say!(language => "page.volume.shared", server),
         VolumeContents::Unknown => return None,
     })
 }
 
 /// `volume dados, com dados, usado por db`.
-pub(super) fn whole_volume(tongue: Tongue, volume: &Volume) -> String {
+pub(super) fn whole_volume(language: Language, volume: &Volume) -> String {
     let mut words = vec![["volume ", volume.short_name()].concat()];
-    words.extend(contents_words(tongue, &volume.contents));
+    words.extend(contents_words(language, &volume.contents));
     let names = volume.users.join(", ");
-    words.extend((!names.is_empty()).then(|| say!(tongue => "page.volume.used-by", names)));
+    words.extend((!names.is_empty()).then(|| say!(language => "page.volume.used-by", names)));
     words.join(", ")
 }
 
-pub(super) fn shelf_word(tongue: Tongue, kind: ShelfKind) -> &'static str {
-    if kind == ShelfKind::Images { text!(tongue => "page.images") } else { kind.as_str() }
+pub(super) fn shelf_word(language: Language, kind: ShelfKind) -> &'static str {
+    if kind == ShelfKind::Images { text!(language => "page.images") } else { kind.as_str() }
 }
 
 /// A manager's role in Raft, its term, and what it is doing.
 pub(super) fn seat_words(
-    tongue: Tongue,
+    language: Language,
     picture: &Picture,
     card: &Card,
     seat: Option<&Seat>,
 ) -> Vec<Word> {
     let former_leader = picture.election.as_ref().and_then(|election| election.former_leader);
     let role = match seat.map(|seat| seat.role) {
-        Some(RaftRole::Leader) => text!(tongue => "page.raft-leader"),
-        Some(RaftRole::Candidate) => text!(tongue => "page.raft-candidate"),
-        Some(RaftRole::Follower) => text!(tongue => "page.raft-follower"),
-        None if former_leader == Some(card.machine()) => text!(tongue => "page.seat.former"),
-        None => text!(tongue => "page.seat.absent"),
+        Some(RaftRole::Leader) => text!(language => "page.raft-leader"),
+        Some(RaftRole::Candidate) => text!(language => "page.raft-candidate"),
+        Some(RaftRole::Follower) => text!(language => "page.raft-follower"),
+        None if former_leader == Some(card.machine()) => text!(language => "page.seat.former"),
+        None => text!(language => "page.seat.absent"),
     };
     let mut words = vec![Ink::Plain.word(role)];
     if let Some(seat) = seat {
-        words.push(Ink::Plain.word(&format!("{} {}", text!(tongue => "page.term"), seat.term)));
-        words.extend(doing(tongue, picture, seat).map(|doing| Ink::Plain.word(&doing)));
+        words.push(Ink::Plain.word(&format!("{} {}", text!(language => "page.term"), seat.term)));
+        words.extend(doing(language, picture, seat).map(|doing| Ink::Plain.word(&doing)));
     }
     words
 }
 
-fn doing(tongue: Tongue, picture: &Picture, seat: &Seat) -> Option<String> {
+fn doing(language: Language, picture: &Picture, seat: &Seat) -> Option<String> {
     let Seat { reached, members, .. } = seat;
     if !seat.has_majority() {
-        return Some(say!(tongue => "page.seat.minority", reached, members));
+        return Some(say!(language => "page.seat.minority", reached, members));
     }
     if let Some(Timer { passed_s, whole_s }) = seat.timer {
-        return Some(say!(tongue => "page.seat.timer", passed = passed_s, seconds = whole_s));
+        return Some(say!(language => "page.seat.timer", passed = passed_s, seconds = whole_s));
     }
     let chosen = picture.card(picture.live_vote(seat)?)?;
     if chosen.machine() != seat.machine {
-        return Some(say!(tongue => "page.seat.voted", name = chosen.name));
+        return Some(say!(language => "page.seat.voted", name = chosen.name));
     }
     let voters = picture.seats.iter().filter(|own| picture.live_vote(own) == seat.vote);
-    Some(say!(tongue => "page.seat.votes", votes = voters.count(), members))
+    Some(say!(language => "page.seat.votes", votes = voters.count(), members))
 }

@@ -4,66 +4,70 @@ use super::standing::{condition, contents_words, standing_word, whole_state};
 use super::{Action, Choice};
 use crate::picture::{Card, Picture, Port, ServiceRow, Unit, Volume, word};
 use crate::widgets::{machine_icon, send, service_class};
-use locale::{Tongue, text};
+use locale::{Language, text};
 use support::Rc;
 use yew::prelude::*;
 
 #[derive(Properties, PartialEq)]
 struct Props {
-    tongue: Tongue,
+    language: Language,
     picture: Rc<Picture>,
     dispatch: Callback<Action>,
 }
 
 /// The cluster as tables, in the place of the map.
-pub(crate) fn tables(tongue: Tongue, picture: &Rc<Picture>, dispatch: &Callback<Action>) -> Html {
-    html! { <Table {tongue} picture={picture.clone()} dispatch={dispatch.clone()} /> }
+pub(crate) fn tables(
+    language: Language,
+    picture: &Rc<Picture>,
+    dispatch: &Callback<Action>,
+) -> Html {
+    html! { <Table {language} picture={picture.clone()} dispatch={dispatch.clone()} /> }
 }
 
 /// The tables.
 #[component]
 fn Table(props: &Props) -> Html {
-    let (tongue, picture) = (props.tongue, &props.picture);
+    let (language, picture) = (props.language, &props.picture);
     let (mut tasks, containers): (Vec<_>, Vec<_>) =
         picture.units().partition(|(_, unit)| unit.task.is_some());
     tasks.sort_by_key(|(card, task)| card.is_some() && !task.is_faulty());
     let mut volumes = Vec::new();
     for card in &picture.cards {
-        volumes.extend(card.volumes.iter().map(|own| volume(tongue, card, own)));
+        volumes.extend(card.volumes.iter().map(|own| volume(language, card, own)));
     }
     html! {
-        <div class="tables" tabindex="0" role="region" aria-label={text!(tongue => "page.table")}
+        <div class="tables" tabindex="0" role="region" aria-label={text!(language => "page.table")}
             data-tables="">
             if !picture.services.is_empty() {
-                { table(text!(tongue => "page.services"), &[text!(tongue => "page.name"),
-                    text!(tongue => "page.replicas"), text!(tongue => "page.image"), "VIP",
-                        text!(tongue => "page.ports")],
+                { table(text!(language => "page.services"), &[text!(language => "page.name"),
+                    text!(language => "page.replicas"), text!(language => "page.image"), "VIP",
+                        text!(language => "page.ports")],
                     picture.services.iter().map(|row| service(props, row)).collect()) }
             }
             if !tasks.is_empty() {
-                { table(text!(tongue => "page.tasks"), &[text!(tongue => "page.name"),
-                    text!(tongue => "page.state"), text!(tongue => "page.desired"),
-                        text!(tongue => "page.node"), text!(tongue => "page.error")],
+                { table(text!(language => "page.tasks"), &[text!(language => "page.name"),
+                    text!(language => "page.state"), text!(language => "page.desired"),
+                        text!(language => "page.node"), text!(language => "page.error")],
                     tasks.iter().filter_map(|(c, t)| task(props, *c, t)).collect()) }
             }
-            { table(text!(tongue => "page.machines"), &[text!(tongue => "page.name"),
-                text!(tongue => "page.address"), text!(tongue => "page.role"),
-                    text!(tongue => "page.state"), text!(tongue => "page.ports")],
+            { table(text!(language => "page.machines"), &[text!(language => "page.name"),
+                text!(language => "page.address"), text!(language => "page.role"),
+                    text!(language => "page.state"), text!(language => "page.ports")],
                 picture.cards.iter().map(|c| machine(props, c)).collect()) }
             if !volumes.is_empty() {
-                { table("Volumes", &[text!(tongue => "page.machine"), text!(tongue => "page.name"),
-                    text!(tongue => "page.volume.contents"), text!(tongue => "page.volume.users")],
+                { table("Volumes", &[text!(language => "page.machine"), text!(language => "page.name"),
+                    text!(language => "page.volume.contents"), text!(language => "page.volume.users")],
                     volumes) }
             }
             if !containers.is_empty() {
-                { table(text!(tongue => "page.containers"), &[text!(tongue => "page.machine"),
-                    text!(tongue => "page.name"), text!(tongue => "page.image"),
-                        text!(tongue => "page.state")],
+                { table(text!(language => "page.containers"), &[text!(language => "page.machine"),
+                    text!(language => "page.name"), text!(language => "page.image"),
+                        text!(language => "page.state")],
                     containers.iter().map(|(card, unit)| html! {
                         <tr><td>{ card.map_or("", |card| &card.name) }</td>
                             <td class="mono">{ &unit.name }</td>
                             <td class="mono">{ &unit.image }</td>
-                            <td>{ whole_state(tongue, unit) }</td></tr>
+                            <td>{ whole_state(language, unit) }</td></tr>
                     }).collect()) }
             }
         </div>
@@ -82,7 +86,7 @@ fn table(caption: &'static str, heads: &[&'static str], rows: Vec<Html>) -> Html
 }
 
 fn machine(props: &Props, card: &Card) -> Html {
-    let tongue = props.tongue;
+    let language = props.language;
     let ports: Vec<String> = card.ports.iter().map(Port::label).collect();
     let pick = Action::Choose(Some(Choice::Machine(card.name.clone())));
     html! {
@@ -91,15 +95,15 @@ fn machine(props: &Props, card: &Card) -> Html {
                 pair" onclick={send(&props.dispatch, pick)}>
                 { machine_icon(card.hue, 12) }{ &card.name }</button></td>
             <td class="mono">{ &card.ip }</td>
-            <td>{ standing_word(tongue, card) }</td>
-            <td>{ condition(tongue, &props.picture, card) }</td>
+            <td>{ standing_word(language, card) }</td>
+            <td>{ condition(language, &props.picture, card) }</td>
             <td class="mono">{ ports.join(" ") }</td>
         </tr>
     }
 }
 
-fn volume(tongue: Tongue, card: &Card, volume: &Volume) -> Html {
-    let contents = contents_words(tongue, &volume.contents).unwrap_or_default();
+fn volume(language: Language, card: &Card, volume: &Volume) -> Html {
+    let contents = contents_words(language, &volume.contents).unwrap_or_default();
     let cells = [card.name.as_str(), volume.short_name(), &contents, &volume.users.join(", ")];
     html! { <tr data-row-volume="">{ for cells.map(|cell| html! { <td>{ cell }</td> }) }</tr> }
 }
@@ -132,9 +136,9 @@ fn task(props: &Props, card: Option<&Card>, unit: &Unit) -> Option<Html> {
                 pair" onclick={send(&props.dispatch, pick)}>
                 <span class={["sw ", service_class(unit.hue)].concat()}></span>{ &unit.name
                     }</button></td>
-            <td>{ whole_state(props.tongue, unit) }</td>
+            <td>{ whole_state(props.language, unit) }</td>
             <td>{ word(task.desired) }</td>
-            <td>{ card.map_or(text!(props.tongue => "page.waiting-node"), |c| &c.name) }</td>
+            <td>{ card.map_or(text!(props.language => "page.waiting-node"), |c| &c.name) }</td>
             <td>{ &task.error }</td>
         </tr>
     })

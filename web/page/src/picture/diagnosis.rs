@@ -4,7 +4,7 @@
 use api::{Task, TaskState, UpdateState};
 use course::error_page;
 use lab::{ServiceView, SwarmView};
-use locale::{Tongue, say};
+use locale::{Language, say};
 use rehearsal::diagnosis::task::{has_ended_badly, waits_for_node};
 use web_common::tasks::{same_slot, tasks_of};
 
@@ -33,7 +33,7 @@ pub(crate) fn is_troubled(swarm: &SwarmView, service: &ServiceView) -> bool {
 
 /// The facts about a service, or about the slot of one of its tasks.
 pub(crate) fn facts(
-    tongue: Tongue,
+    language: Language,
     swarm: &SwarmView,
     service: &ServiceView,
     slot_of: Option<&Task>,
@@ -49,22 +49,22 @@ pub(crate) fn facts(
     let waiting: Vec<_> = tasks.iter().filter(|task| waits_for_node(task)).collect();
     if let Some(task) = waiting.first() {
         let (count, why) = (waiting.len(), &task.status.err);
-        facts.push(grave(say!(tongue => "page.diagnosis.no-node", count, why), ps.clone(), why));
+        facts.push(grave(say!(language => "page.diagnosis.no-node", count, why), ps.clone(), why));
     }
     let ended: Vec<&Task> = tasks.iter().copied().filter(|it| has_ended_badly(it)).collect();
     if let Some(newest) = ended.first() {
         let limit = swarm.cluster.as_ref().map(|it| it.spec.task_history_retention_limit);
         let in_slot = tasks.iter().filter(|task| same_slot(newest, task)).count();
         let is_full = limit.and_then(|it| usize::try_from(it).ok()).is_some_and(|it| in_slot >= it);
-        facts.push(grave(failure(tongue, newest, ended.len(), is_full), ps, &newest.status.err));
+        facts.push(grave(failure(language, newest, ended.len(), is_full), ps, &newest.status.err));
     }
     if let Some(update) = service.service.update_status.as_ref().filter(|_| is_paused(service)) {
-        let text = say!(tongue => "page.diagnosis.paused", why = update.message);
+        let text = say!(language => "page.diagnosis.paused", why = update.message);
         facts.push(grave(text, format!("docker service inspect --pretty {name}"), &update.message));
     }
     if slot_of.is_none() {
         let (running, desired) = (service.running, service.desired);
-        let text = say!(tongue => "page.diagnosis.replicas", running, desired);
+        let text = say!(language => "page.diagnosis.replicas", running, desired);
         let count =
             Fact { text, command: "docker service ls".to_owned(), grave: false, page: None };
         // Failures that the swarm has made good are history.
@@ -74,18 +74,18 @@ pub(crate) fn facts(
 }
 
 /// How often tasks have ended, and how the newest did. A full history has forgotten the oldest.
-fn failure(tongue: Tongue, newest: &Task, count: usize, is_full: bool) -> String {
+fn failure(language: Language, newest: &Task, count: usize, is_full: bool) -> String {
     let times = match is_full {
-        true => say!(tongue => "page.diagnosis.at-least", count),
-        false => say!(tongue => "page.diagnosis.times", count),
+        true => say!(language => "page.diagnosis.at-least", count),
+        false => say!(language => "page.diagnosis.times", count),
     };
     let (why, exit) = (&newest.status.err, newest.status.container.as_ref().map(|it| it.exit_code));
     match (newest.status.state, exit) {
-        (TaskState::Complete, _) => say!(tongue => "page.diagnosis.ended", times),
-        (TaskState::Rejected, _) => say!(tongue => "page.diagnosis.rejected", times, why),
+        (TaskState::Complete, _) => say!(language => "page.diagnosis.ended", times),
+        (TaskState::Rejected, _) => say!(language => "page.diagnosis.rejected", times, why),
         (_, Some(exit)) if exit > 0 && why.ends_with(&format!("({exit})")) => {
-            say!(tongue => "page.diagnosis.failed", times, exit)
+            say!(language => "page.diagnosis.failed", times, exit)
         }
-        _ => say!(tongue => "page.diagnosis.failed-because", times, why),
+        _ => say!(language => "page.diagnosis.failed-because", times, why),
     }
 }

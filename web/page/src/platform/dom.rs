@@ -364,8 +364,8 @@ pub(crate) fn column_at(inside: &Element, x: i32) -> Option<u16> {
 }
 
 /// Today's date, as it is written in a language.
-pub(crate) fn today(tongue: locale::Tongue) -> String {
-    js_sys::Date::new_0().to_locale_date_string(tongue.tag(), &JsValue::UNDEFINED).into()
+pub(crate) fn today(language: locale::Language) -> String {
+    js_sys::Date::new_0().to_locale_date_string(language.tag(), &JsValue::UNDEFINED).into()
 }
 
 /// The content of a `meta` element of the document.

@@ -9,7 +9,7 @@ use super::location;
 use api::Release;
 use course::project;
 use lesson::Work;
-use lesson::work::Act;
+use lesson::work::TimedInput;
 use wasm_bindgen::prelude::*;
 use wire::Keep;
 
@@ -45,25 +45,25 @@ pub(crate) fn note_lab(work: &Work, docker: Release) {
     note("docker", &["Docker ", docker.title()].concat());
     note("work", &empty.to_text());
     note("now", &work.now.to_string());
-    note_acts(&work.acts);
+    note_inputs(&work.inputs);
 }
 
 /// Notes a change of that lab's work.
 pub(crate) fn note_change(change: &Keep) {
     match change {
         Keep::Act(one) => note_act(one),
-        Keep::Acts { acts, .. } => note_acts(acts),
+        Keep::Inputs { inputs, .. } => note_inputs(inputs),
         Keep::Reached(now, ..) => note("now", &now.to_string()),
         Keep::Record(_) | Keep::Beside => {}
     }
 }
 
-fn note_acts(all: &[Act]) {
+fn note_inputs(all: &[TimedInput]) {
     note("acts", "");
     all.iter().for_each(note_act);
 }
 
-fn note_act(one: &Act) {
-    // An act holds nothing that JSON could refuse.
+fn note_act(one: &TimedInput) {
+    // An input holds nothing that JSON could refuse.
     act(&serde_json::to_string(one).unwrap_or_default());
 }

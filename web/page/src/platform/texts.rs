@@ -2,7 +2,7 @@
 //! starts.
 
 use js_sys::{Promise, Reflect, global};
-use locale::Tongue;
+use locale::Language;
 use wasm_bindgen::prelude::*;
 use wasm_bindgen_futures::JsFuture;
 
@@ -24,11 +24,11 @@ pub(crate) fn file(path: &str) -> Option<&'static str> {
 }
 
 /// Fetches the texts of a language. Whether they have come.
-pub(crate) async fn bring(tongue: Tongue) -> bool {
-    JsFuture::from(bring_catalogue(tongue.tag())).await.is_ok()
+pub(crate) async fn bring(language: Language) -> bool {
+    JsFuture::from(bring_catalogue(language.tag())).await.is_ok()
 }
 
 /// Fetches the texts that the page does not start with. It can do without them.
-pub(crate) async fn bring_later(tongue: Tongue) {
-    let _ = JsFuture::from(fetch(&locale::later_file(tongue))).await;
+pub(crate) async fn bring_later(language: Language) {
+    let _ = JsFuture::from(fetch(&locale::later_file(language))).await;
 }

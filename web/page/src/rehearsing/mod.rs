@@ -9,9 +9,9 @@ mod screen;
 pub(crate) use screen::rehearsal;
 
 use crate::platform::dom::Part;
-use crate::shared::{Effect, Intent, Keeping, Mode, Screen, Shared, Speed, Tab, set};
+use crate::shared::{Effect, Intent, LabCommand, Mode, Screen, Shared, Speed, Tab, set};
 use rehearsal::Source;
-use wire::Order;
+use wire::ToWorker;
 use wire::files::Read;
 use wire::rehearsing::{Asked, Form, Reading, Stand, Told};
 
@@ -61,8 +61,8 @@ pub(crate) enum Action {
     FitsNodes(bool),
     Start,
     Stop,
-    /// These files get their cured texts, and are rehearsed again.
-    Cure(Vec<Source>),
+    /// These files get their fixed texts, and are rehearsed again.
+    Fix(Vec<Source>),
     Replay(usize),
     Link,
     Download,
@@ -73,7 +73,7 @@ pub(crate) enum Action {
 }
 
 const fn ask(asked: Asked) -> Effect {
-    Effect::Desk(Order::Rehearse(asked))
+    Effect::Workbench(ToWorker::Rehearse(asked))
 }
 
 const SHOW: Effect = Effect::Ask(Intent::Screen(Screen::Rehearsal));
@@ -152,7 +152,7 @@ impl State {
             }
             Action::Fetch(address) => {
                 shared.notices.clear();
-                return vec![Effect::Labs(Keeping::FetchStack(address))];
+                return vec![Effect::Labs(LabCommand::FetchStack(address))];
             }
             Action::Files(files) => return vec![ask(Asked::Sort(files))],
             Action::Example => return vec![ask(Asked::Example)],
@@ -160,7 +160,7 @@ impl State {
             Action::Typed(text) => self.put(Source { path: self.open_file().path.clone(), text }),
             Action::Remove => form.others.retain(|file| file.path != *open),
             Action::UseAsStack => self.take_stack(self.open_file().clone()),
-            Action::Cure(files) => {
+            Action::Fix(files) => {
                 files.into_iter().for_each(|file| self.put(file));
                 self.open.clear();
                 return self.start_anew();
@@ -222,7 +222,7 @@ impl State {
             Told::Stand(..) | Told::Restored(..) => Vec::new(),
             Told::Replay(trial, work) => {
                 (shared.mode, shared.tab) = (Mode::Map, Tab::Map);
-                let open = Intent::Labs(Keeping::OpenWork(work));
+                let open = Intent::Labs(LabCommand::OpenWork(work));
                 // Opening a lab removes the notices and the speed of the one before it.
                 let intents = [open, Intent::Trial(trial), Intent::Speed(Speed::Times(1))];
                 intents.map(Effect::Ask).into()

@@ -10,7 +10,7 @@ pub(crate) const ONLY_LOOK: &str = "&olhar";
 
 /// An order about a student's kept works.
 #[derive(Clone, Debug, PartialEq)]
-pub(crate) enum Custody {
+pub(crate) enum WorkCommand {
     /// The text of a file of works has come.
     Receive(String),
     Download(Slot),
@@ -47,7 +47,7 @@ pub(crate) enum Custody {
     Leave,
 }
 
-impl Custody {
+impl WorkCommand {
     /// Whether it answers the question that a notice asks.
     pub(crate) const fn is_answer(&self) -> bool {
         matches!(

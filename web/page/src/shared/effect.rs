@@ -1,17 +1,17 @@
 //! What follows from an action outside the state. [`crate::effect`] carries it out.
 
-use super::{Custody, DropTarget, Intent, Model, Place};
+use super::{Destination, DropTarget, Intent, Model, WorkCommand};
 use crate::platform::dom::Part;
 use crate::storage::{Help, Pieces, Slot, Unsaved};
 use api::Release;
 use authoring::namesake;
 use lesson::Work;
 use lesson::work::Student;
-use locale::Tongue;
-use terminal::DeskInput;
+use locale::Language;
+use terminal::WorkbenchInput;
 use wasm_bindgen::JsValue;
 use wire::files::Read;
-use wire::{Order, Origin};
+use wire::{Origin, ToWorker};
 
 /// Something to be done outside the state.
 #[derive(Debug, PartialEq)]
@@ -30,8 +30,8 @@ pub(crate) enum Effect {
     Reveal(Part),
     Theme(bool),
     /// The texts of a language are to be fetched.
-    BringLanguage(Tongue),
-    Language(Tongue),
+    BringLanguage(Language),
+    Language(Language),
     /// A setting shall be remembered: its name, its value.
     Keep(&'static str, String),
     /// The open attempt has taken more help.
@@ -82,16 +82,16 @@ pub(crate) enum Effect {
     Rehearse(String),
     /// The form and the report of the rehearsal are to outlast a reload of this tab.
     KeepStack(String, String),
-    Go(Place),
-    Labs(Keeping),
-    Custody(Custody),
-    /// The desk gets an order.
-    Desk(Order),
+    Go(Destination),
+    Labs(LabCommand),
+    WorkCommand(WorkCommand),
+    /// The workbench gets an order.
+    Workbench(ToWorker),
 }
 
 /// Orders about which lab is open, and about what is kept.
 #[derive(Clone, Debug, PartialEq)]
-pub(crate) enum Keeping {
+pub(crate) enum LabCommand {
     Model(Model, Release),
     /// The free lab of an address that names its machines and its Docker.
     FreeWith(String, Release),
@@ -125,7 +125,7 @@ pub(crate) enum Keeping {
     /// Such a work once more, beside the copy that its reader has changed.
     OpenAsSent(Box<Work>),
     Restart,
-    /// A lesson of the course or a night from its start, in a new draw.
+    /// A lesson of the course or an incident from its start, in a new draw.
     Anew(Slot),
     BeginExam(Box<Gate>, Student),
     /// The teacher's course gives way to ours.
@@ -154,7 +154,7 @@ pub(crate) enum Keeping {
     BreakOff,
 }
 
-impl Keeping {
+impl LabCommand {
     /// Whether another lab is wanted.
     pub(crate) const fn opens_another(&self) -> bool {
         let named = matches!(self, Self::Open(_) | Self::ReadLesson { .. } | Self::OpenWork(_));
@@ -231,6 +231,6 @@ pub(crate) fn and(mut effects: Vec<Effect>, effect: Effect) -> Vec<Effect> {
     effects
 }
 
-pub(crate) fn input(input: DeskInput) -> Vec<Effect> {
-    vec![Effect::Desk(Order::Input(input))]
+pub(crate) fn input(input: WorkbenchInput) -> Vec<Effect> {
+    vec![Effect::Workbench(ToWorker::Input(input))]
 }

@@ -1,9 +1,9 @@
 //! What a feature may ask of the rest of the page. Features do not know each other: their
 //! components and reducers send an [`Intent`], and [`crate::state`] passes it to those concerned.
 
-use super::{Custody, Keeping, Menu, Mode, Screen, Speed, Tool};
+use super::{LabCommand, Menu, Mode, Screen, Speed, Tool, WorkCommand};
 use lesson::work::Student;
-use locale::Tongue;
+use locale::Language;
 use terminal::Browse;
 use wasm_bindgen::JsValue;
 use wire::{Form, Path};
@@ -16,12 +16,12 @@ pub(crate) enum Intent {
     Menu(Option<Menu>),
     /// A tool is used, and keeps its button from then on.
     Tool(Tool),
-    Language(Tongue),
+    Language(Language),
     /// Something about which lab is open, or about what is kept.
-    Labs(Keeping),
-    Custody(Custody),
-    /// Another night on call, of this level and by this random number.
-    DrawNight {
+    Labs(LabCommand),
+    WorkCommand(WorkCommand),
+    /// Another incident on call, of this level and by this random number.
+    DrawIncident {
         level: u32,
         random: u32,
     },
@@ -89,7 +89,7 @@ impl Intent {
 
     /// This intent, once the name that a form has given is taken.
     pub(crate) fn signed_by(self, student: Student) -> Self {
-        Self::Custody(Custody::Sign(student, self.into()))
+        Self::WorkCommand(WorkCommand::Sign(student, self.into()))
     }
 }
 

@@ -9,17 +9,17 @@ mod notice;
 mod place;
 mod tools;
 
-pub(crate) use custody::{Arrival, Custody, Newcomer, ONLY_LOOK, Whose};
-pub(crate) use effect::{Effect, Gate, Keeping, Reopen, and, input, set, slot_of_file};
+pub(crate) use custody::{Arrival, Newcomer, ONLY_LOOK, Whose, WorkCommand};
+pub(crate) use effect::{Effect, Gate, LabCommand, Reopen, and, input, set, slot_of_file};
 pub(crate) use intent::{DropTarget, Intent};
 pub(crate) use model::Model;
 pub(crate) use notice::{HandIn, Handover, Notice};
-pub(crate) use place::Place;
+pub(crate) use place::Destination;
 pub(crate) use tools::{Tool, Tools};
 
 use crate::picture::Picture;
 use lesson::work::Student;
-use locale::Tongue;
+use locale::Language;
 use support::Rc;
 use terminal::TerminalView;
 use wire::Frame;
@@ -30,7 +30,7 @@ pub(crate) const SPOKEN: usize = 10;
 /// The part of the state that every feature may read and change.
 #[derive(Clone, Debug, Default, PartialEq)]
 pub(crate) struct Shared {
-    pub(crate) language: Tongue,
+    pub(crate) language: Language,
     pub(crate) screen: Screen,
     /// Which pane a narrow screen shows.
     pub(crate) tab: Tab,

@@ -1,6 +1,6 @@
 //! What the page tells a person in a strip under its bar.
 
-use super::{Arrival, Keeping, Newcomer};
+use super::{Arrival, LabCommand, Newcomer};
 use crate::storage::Slot;
 use crate::storage::portfolio::Contents;
 use crate::storage::rule::Summary;
@@ -39,9 +39,9 @@ pub(crate) enum Notice {
     UnknownLesson { file: String },
     /// The lesson has been rewritten since this work was begun; the work goes on in its text.
     /// `replay` is the order that plays its commands in the new one. An exam has none.
-    NewEdition { replay: Option<Keeping> },
+    NewEdition { replay: Option<LabCommand> },
     /// The student has worked in another version of the lesson that has just begun.
-    OtherVersion { former: Box<Summary>, replay: Keeping },
+    OtherVersion { former: Box<Summary>, replay: LabCommand },
     /// A shared lab has opened with its reader's changes.
     ChangedCopy { sent: Box<Work> },
     /// The student has asked for the file of all her works.

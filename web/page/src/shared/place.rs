@@ -7,11 +7,11 @@ use super::Screen;
 use crate::lessons::{self, own_course};
 use crate::platform::location;
 use crate::storage::Slot;
-use locale::Tongue;
+use locale::Language;
 
 /// Where a link leads, and where Back returns to.
 #[derive(Clone, Debug, PartialEq, Eq)]
-pub(crate) enum Place {
+pub(crate) enum Destination {
     Lab(Slot),
     /// The free lab that was open last.
     FreeLab,
@@ -19,17 +19,17 @@ pub(crate) enum Place {
 }
 
 /// The places with a query of their own.
-const QUERIES: [(&str, Place); 7] = [
-    ("lab=livre", Place::FreeLab),
-    ("stack=", Place::Screen(Screen::Rehearsal)),
-    ("tela=curso", Place::Screen(Screen::Home)),
-    ("tela=professores", Place::Screen(Screen::Teachers)),
-    ("tela=turma", Place::Screen(Screen::Class)),
-    ("tela=montar-curso", Place::Screen(Screen::Builder)),
-    ("tela=certificado", Place::Screen(Screen::Certificate)),
+const QUERIES: [(&str, Destination); 7] = [
+    ("lab=livre", Destination::FreeLab),
+    ("stack=", Destination::Screen(Screen::Rehearsal)),
+    ("tela=curso", Destination::Screen(Screen::Home)),
+    ("tela=professores", Destination::Screen(Screen::Teachers)),
+    ("tela=turma", Destination::Screen(Screen::Class)),
+    ("tela=montar-curso", Destination::Screen(Screen::Builder)),
+    ("tela=certificado", Destination::Screen(Screen::Certificate)),
 ];
 
-impl Place {
+impl Destination {
     /// The learner's own work in a lesson, which is named with or without `.md`.
     pub(crate) fn lesson(name: &str) -> Self {
         let file = [name.trim_end_matches(".md"), ".md"].concat();
@@ -44,7 +44,7 @@ impl Place {
         };
         match self {
             Self::Lab(Slot::Lesson(file)) if lessons::find(file).is_some() => {
-                let page = course::pages::name(file, Tongue::reader());
+                let page = course::pages::name(file, Language::reader());
                 match has_page(file) {
                     true => [location::folder_and_name(&base).0, &page].concat(),
                     false => {
@@ -77,7 +77,7 @@ impl Place {
             // Some hosts take `.html` off an address.
             let name = location::folder_and_name(address).1.trim_end_matches(".html");
             // `web/boot.js` has taken the language from the name.
-            let file = Tongue::of_file(&[name, ".md"].concat()).0;
+            let file = Language::of_file(&[name, ".md"].concat()).0;
             (location::has_lesson_pages() && lessons::known(&file)).then(|| Self::lesson(&file))
         })
     }
@@ -85,7 +85,8 @@ impl Place {
 
 /// A translation's name and a former name have no page, and a teacher's copy of the site has none.
 fn has_page(file: &str) -> bool {
-    let is_todays = lessons::find(file)
-        .is_some_and(|lesson| lesson.file == file && lesson.tongues.contains(&Tongue::reader()));
+    let is_todays = lessons::find(file).is_some_and(|lesson| {
+        lesson.file == file && lesson.languages.contains(&Language::reader())
+    });
     is_todays && own_course::get().is_none() && location::has_lesson_pages()
 }

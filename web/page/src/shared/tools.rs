@@ -24,7 +24,7 @@ pub(crate) enum Tool {
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
 pub(crate) struct Tools {
     pub(crate) is_all: bool,
-    /// An exam or a night on call is open, so nothing links to the page of an error.
+    /// An exam or an incident on call is open, so nothing links to the page of an error.
     pub(crate) hides_causes: bool,
     shown: Vec<Tool>,
 }
@@ -54,7 +54,7 @@ impl Tools {
         }
         for step in view.steps.iter().take(page + 1) {
             opened_in(step).for_each(|tool| self.show(tool));
-            // The tools of a night's solution would tell its cause.
+            // The tools of an incident's solution would tell its cause.
             if !view.is_mystery && !step.hides_clues {
                 solving(step).for_each(|tool| self.show(tool));
             }
@@ -79,7 +79,7 @@ fn solving(step: &StepView) -> impl Iterator<Item = Tool> {
     let entries = step.solutions.iter().take(1).flat_map(|solution| &solution.entries);
     entries.filter_map(|entry| match &entry.action {
         Action::Verb(Verb::Add(_)) => Some(Tool::AddMachine),
-        Action::Verb(verb) => verb.typed(locale::Tongue::default()).map(|_| Tool::Faults),
+        Action::Verb(verb) => verb.typed(locale::Language::default()).map(|_| Tool::Faults),
         Action::Command { text, .. } => {
             let words: Vec<String> = text.split_whitespace().map(str::to_owned).collect();
             terminal::is_fault(&words).then_some(Tool::Faults)

@@ -4,12 +4,12 @@ use super::{State, add_notice};
 use crate::platform::deferred;
 use crate::platform::dom::Part;
 use crate::shared::{
-    Arrival, Custody, DropTarget, Effect, Intent, Keeping, Menu, Mode, Notice, Screen, Speed, Tab,
-    Tool, Tools, and, set,
+    Arrival, DropTarget, Effect, Intent, LabCommand, Menu, Mode, Notice, Screen, Speed, Tab, Tool,
+    Tools, WorkCommand, and, set,
 };
 use crate::{certificate, editing, terminal, timeline};
-use ::terminal::DeskInput;
-use wire::{Form, Order, Path};
+use ::terminal::WorkbenchInput;
+use wire::{Form, Path, ToWorker};
 
 impl State {
     pub(super) fn intend(&mut self, intent: Intent) -> Vec<Effect> {
@@ -25,21 +25,23 @@ impl State {
                 vec![Effect::BringLanguage(language), Effect::Focus]
             }
             Intent::Labs(order) => self.keep(order),
-            Intent::Custody(order) => {
+            Intent::WorkCommand(order) => {
                 if order.is_answer() {
                     shared
                         .notices
                         .retain(|old| !old.is_question() && !matches!(old, Notice::HandIn(_)));
                 }
                 // The menu with the form would cover the question about its name.
-                shared.menu.take_if(|_| matches!(order, Custody::Sign(..)));
-                vec![Effect::Custody(order)]
+                shared.menu.take_if(|_| matches!(order, WorkCommand::Sign(..)));
+                vec![Effect::WorkCommand(order)]
             }
-            Intent::DrawNight { level, random } => self.learning.draw_night(shared, level, random),
+            Intent::DrawIncident { level, random } => {
+                self.learning.draw_incident(shared, level, random)
+            }
             Intent::Route(place) => vec![self.learning.take_route(place)],
             Intent::UnfoldCourse(is_open) => set(&mut self.learning.is_course_unfolded, is_open),
             Intent::TurnPage => self.turn_page(),
-            Intent::Undo => self.go_back(Order::Undo),
+            Intent::Undo => self.go_back(ToWorker::Undo),
             Intent::Rehearse(stack) => vec![Effect::Rehearse(stack)],
             Intent::Trial(title) => add_notice(&mut shared.notices, Notice::Trial(title)),
             Intent::Speed(speed) => self.time.choose_speed(speed),
@@ -47,24 +49,31 @@ impl State {
             Intent::Insert { machine, text } => self.terminal.insert(shared, machine, text),
             Intent::Run { machine, text } => {
                 let enter =
-                    DeskInput::Key { machine: machine.clone(), key: ::terminal::Key::Enter };
-                and(self.terminal.insert(shared, machine, text), Effect::Desk(Order::Input(enter)))
+                    WorkbenchInput::Key { machine: machine.clone(), key: ::terminal::Key::Enter };
+                and(
+                    self.terminal.insert(shared, machine, text),
+                    Effect::Workbench(ToWorker::Input(enter)),
+                )
             }
             Intent::RunPaste { machine, text } => {
                 shared.notices.retain(|notice| !notice.is_long_paste());
-                let paste = Order::ConfirmedPaste(::terminal::DeskInput::Text { machine, text });
-                vec![Effect::Desk(paste), Effect::Focus]
+                let paste =
+                    ToWorker::ConfirmedPaste(::terminal::WorkbenchInput::Text { machine, text });
+                vec![Effect::Workbench(paste), Effect::Focus]
             }
             Intent::Point(words) => self.map.point(shared, &words),
             Intent::OpenFile(at, line) => {
                 self.editing.reduce(shared, editing::Action::Open(at, line))
             }
-            Intent::Pack(folder) => vec![Effect::Desk(Order::Pack(folder))],
+            Intent::Pack(folder) => vec![Effect::Workbench(ToWorker::Pack(folder))],
             Intent::OpenBrowser => and(self.open_browser(), Effect::Reveal(Part::Address)),
             Intent::Browse(how) => {
                 // A page needs time to come, so a clock that stands goes on.
                 self.time.paused = false;
-                and(self.open_browser(), Effect::Desk(Order::Input(DeskInput::Browse(how))))
+                and(
+                    self.open_browser(),
+                    Effect::Workbench(ToWorker::Input(WorkbenchInput::Browse(how))),
+                )
             }
             Intent::ShowDraft(is_shown) => {
                 deferred::run(|| self.teaching.show_source(shared, is_shown))
@@ -77,7 +86,7 @@ impl State {
             Intent::Share(form) => {
                 shared.menu = None;
                 let sight = self.map.sight().filter(|_| matches!(form, Form::Link));
-                vec![Effect::Desk(sight.map_or(Order::Share(form), Order::ShareSight))]
+                vec![Effect::Workbench(sight.map_or(ToWorker::Share(form), ToWorker::ShareSight))]
             }
             Intent::Copy(text) => vec![Effect::Copy(text)],
             Intent::Download { name, text } => vec![Effect::Download { name, text }],
@@ -142,7 +151,7 @@ impl State {
         let own = Path { machine: self.terminal.open.clone(), path: String::new() };
         let open = (mode == Mode::Files).then(|| self.editing.at.get_or_insert(own).clone());
         let changes = was_editing || open.is_some();
-        changes.then_some(Effect::Desk(Order::Open(open))).into_iter().collect()
+        changes.then_some(Effect::Workbench(ToWorker::Open(open))).into_iter().collect()
     }
 
     /// The button that opened a list closes it.
@@ -161,14 +170,18 @@ impl State {
     fn turn_page(&mut self) -> Vec<Effect> {
         self.map.clear();
         (self.terminal.split, self.shared.tab) = (None, Tab::Lesson);
-        vec![Effect::Desk(Order::Why(None)), Effect::Desk(Order::TurnPage), Effect::Focus]
+        vec![
+            Effect::Workbench(ToWorker::Why(None)),
+            Effect::Workbench(ToWorker::TurnPage),
+            Effect::Focus,
+        ]
     }
 
     /// Undo and redo leave the cursor where one types.
-    pub(super) fn go_back(&mut self, order: Order) -> Vec<Effect> {
+    pub(super) fn go_back(&mut self, order: ToWorker) -> Vec<Effect> {
         self.shared.menu = None;
         self.map.close_request();
-        vec![Effect::Desk(order), Effect::Focus]
+        vec![Effect::Workbench(order), Effect::Focus]
     }
 
     /// Files that are handed in without a target go to the screen that is open, if it takes files.
@@ -187,16 +200,16 @@ impl State {
     }
 
     /// Passes on an order about the labs, and closes what that order makes obsolete.
-    fn keep(&mut self, order: Keeping) -> Vec<Effect> {
-        let is_read = matches!(&order, Keeping::Pieces(_, pieces) if !pieces.failed);
-        if matches!(order, Keeping::BreakOff) {
+    fn keep(&mut self, order: LabCommand) -> Vec<Effect> {
+        let is_read = matches!(&order, LabCommand::Pieces(_, pieces) if !pieces.failed);
+        if matches!(order, LabCommand::BreakOff) {
             // The command comes back to the prompt of the terminal that is open.
             let open = self.terminal.open.clone();
             self.leave_lab();
             self.terminal.open = open;
             self.teaching.break_off();
             return vec![Effect::Labs(order), Effect::Focus];
-        } else if order.opens_another() || matches!(order, Keeping::Reopen(..)) {
+        } else if order.opens_another() || matches!(order, LabCommand::Reopen(..)) {
             // The question about the open work would seem to be about the next one.
             let is_about_lab =
                 |notice: &Notice| matches!(notice, Notice::Whose { arrival: Arrival::Kept(_), .. });
@@ -206,11 +219,11 @@ impl State {
             self.teaching.leave_lab(&order);
             self.time.speed = Speed::Auto;
             self.leave_lab();
-        } else if is_read || matches!(order, Keeping::TakeBack) {
+        } else if is_read || matches!(order, LabCommand::TakeBack) {
             self.shared.notices.retain(|notice| !matches!(notice, Notice::Unread { .. }));
-        } else if matches!(order, Keeping::NewEdition | Keeping::Replay { .. }) {
+        } else if matches!(order, LabCommand::NewEdition | LabCommand::Replay { .. }) {
             self.shared.notices.retain(|notice| !notice.is_about_open_lab());
-        } else if matches!(order, Keeping::FetchLesson(_)) {
+        } else if matches!(order, LabCommand::FetchLesson(_)) {
             self.shared.notices.retain(|notice| !matches!(notice, Notice::AskLesson { .. }));
         }
         vec![Effect::Labs(order)]

@@ -15,14 +15,16 @@ use crate::platform::deferred;
 use crate::platform::dom::Part;
 use crate::platform::viewport::Viewport;
 use crate::platform::worker::{Said, Simulator};
-use crate::shared::{Custody, Effect, Intent, Keeping, Notice, Place, Shared, Tab, and, set};
+use crate::shared::{
+    Destination, Effect, Intent, LabCommand, Notice, Shared, Tab, WorkCommand, and, set,
+};
 use crate::storage::{Save, Slot};
 use crate::{certificate, editing, learning, map, rehearsing, teaching, terminal, timeline};
 use lesson::work::Student;
-use locale::Tongue;
+use locale::Language;
 use support::Rc;
 use wire::files::Read;
-use wire::{Frame, Order};
+use wire::{Frame, ToWorker};
 
 /// The whole page.
 #[derive(Clone, Debug, Default, PartialEq)]
@@ -87,10 +89,10 @@ pub(crate) enum Action {
     Rested(u32),
     /// Somebody has pressed a key, touched the page or scrolled.
     Attend,
-    /// The desk has changed.
+    /// The workbench has changed.
     Frame(Box<Frame>),
     /// A link was followed, or Back or Forward was pressed.
-    Go(Place),
+    Go(Destination),
     ToggleTheme,
     ToggleTypeAnywhere,
     Tab(Tab),
@@ -107,7 +109,7 @@ pub(crate) enum Action {
     Type,
     Reveal(Part),
     /// The texts of a language have come.
-    Speak(Tongue),
+    Speak(Language),
     /// A message of the course page that holds this one.
     Quote(String),
     /// The lab as it is opens in a tab of its own.
@@ -139,12 +141,12 @@ pub(crate) enum Action {
 }
 
 impl Action {
-    pub(crate) const fn labs(order: Keeping) -> Self {
+    pub(crate) const fn labs(order: LabCommand) -> Self {
         Self::Page(Intent::Labs(order))
     }
 
-    pub(crate) const fn custody(order: Custody) -> Self {
-        Self::Page(Intent::Custody(order))
+    pub(crate) const fn custody(order: WorkCommand) -> Self {
+        Self::Page(Intent::WorkCommand(order))
     }
 
     /// Whether it must wait for the [deferred code](deferred).
@@ -234,23 +236,23 @@ impl State {
             Action::Quote(text) => {
                 // The click was in the page that holds this one.
                 self.absence = timeline::Absence::default();
-                vec![Effect::Desk(Order::Quote(text, self.terminal.open.clone()))]
+                vec![Effect::Workbench(ToWorker::Quote(text, self.terminal.open.clone()))]
             }
-            Action::Outside => vec![Effect::Desk(Order::Outside)],
-            Action::Redo => self.go_back(Order::Redo),
+            Action::Outside => vec![Effect::Workbench(ToWorker::Outside)],
+            Action::Redo => self.go_back(ToWorker::Redo),
             Action::Kept(works) => set(&mut self.home, works),
             Action::Named(student) => set(&mut shared.student, student),
             Action::Fetched(slot, text) => {
                 let screen = shared.screen;
                 self.leave_lab();
                 self.shared.screen = screen;
-                vec![Effect::Labs(Keeping::ReadLesson { slot, text })]
+                vec![Effect::Labs(LabCommand::ReadLesson { slot, text })]
             }
             Action::Dragging(on) => set(&mut self.dropping, on),
             Action::Put(machine, files) => {
                 let exists = shared.terminal_of(&machine).is_some();
                 let machine = if exists { machine } else { self.terminal.open.clone() };
-                vec![Effect::Desk(Order::Put(machine, files))]
+                vec![Effect::Workbench(ToWorker::Put(machine, files))]
             }
             Action::Saved(save) => set(&mut self.save, save),
             Action::Simulator(said) => {
@@ -260,7 +262,7 @@ impl State {
             }
             Action::Heard(said) => Vec::from_iter(said.of_present_worker().map(Effect::Hear)),
             Action::Stuck(stuck) => set(&mut shared.stuck, stuck),
-            Action::StopHere => vec![Effect::Desk(Order::StopHere)],
+            Action::StopHere => vec![Effect::Workbench(ToWorker::StopHere)],
             Action::Loaded => Vec::new(),
             Action::Reload => vec![Effect::Reload],
             Action::Notice(notice) => add_notice(&mut shared.notices, notice),

@@ -3,7 +3,7 @@
 use super::State;
 use crate::platform::frame;
 use crate::shared::{Effect, Screen, Shareable};
-use wire::Order;
+use wire::ToWorker;
 
 impl State {
     pub(crate) fn shareable(&self) -> Shareable {
@@ -26,7 +26,7 @@ impl State {
     pub(super) fn hand_out(&mut self) -> Vec<Effect> {
         self.shared.menu = None;
         if self.shared.screen == Screen::Gate {
-            return vec![Effect::Desk(Order::HandOut(self.learning.gate.text.clone()))];
+            return vec![Effect::Workbench(ToWorker::HandOut(self.learning.gate.text.clone()))];
         }
         let own = self.teaching.hand_out(&mut self.shared);
         own.unwrap_or_else(|| vec![Effect::HandOutOpenLesson])

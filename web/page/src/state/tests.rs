@@ -13,9 +13,9 @@ fn after(mut state: State, action: Action) -> (State, Vec<Effect>) {
 #[test]
 fn a_chosen_speed_replaces_the_labs_own_pace() {
     let mut state = State::default();
-    assert_eq!(after(state.clone(), Action::Tick(16)).1, [Effect::Desk(Order::Auto(16))]);
+    assert_eq!(after(state.clone(), Action::Tick(16)).1, [Effect::Workbench(ToWorker::Auto(16))]);
     state.time.speed = Speed::Times(1);
-    assert_eq!(after(state, Action::Tick(16)).1, [Effect::Desk(Order::Advance(16_000))]);
+    assert_eq!(after(state, Action::Tick(16)).1, [Effect::Workbench(ToWorker::Advance(16_000))]);
 }
 
 #[test]
@@ -24,7 +24,7 @@ fn paused_time_stands_and_a_long_sleep_is_no_jump() {
     state.time.paused = true;
     assert!(after(state, Action::Tick(16)).1.is_empty());
     let effects = after(State::default(), Action::Tick(60_000)).1;
-    assert_eq!(effects, [Effect::Desk(Order::Auto(100))]);
+    assert_eq!(effects, [Effect::Workbench(ToWorker::Auto(100))]);
 }
 
 #[test]
@@ -33,7 +33,7 @@ fn time_stands_when_nobody_is_there_and_goes_on_with_any_input() {
     assert!(effects.is_empty() && state.absence.stands());
     assert!(reduce(&mut state, Action::Tick(16)).is_empty());
     reduce(&mut state, Action::Attend);
-    assert_eq!(reduce(&mut state, Action::Tick(16)), [Effect::Desk(Order::Auto(16))]);
+    assert_eq!(reduce(&mut state, Action::Tick(16)), [Effect::Workbench(ToWorker::Auto(16))]);
 }
 
 #[test]
@@ -56,7 +56,7 @@ fn the_same_menu_again_closes_it() {
 fn a_solution_opens_and_closes() {
     let solution = || Action::Learn(learning::Action::Solution("a".into()));
     let (state, effects) = after(State::default(), solution());
-    assert_eq!(effects, [Effect::Reveal(Part::Solution), Effect::Desk(Order::Solution)]);
+    assert_eq!(effects, [Effect::Reveal(Part::Solution), Effect::Workbench(ToWorker::Solution)]);
     assert_eq!(state.learning.solved, ["a"]);
     assert!(after(state, solution()).0.learning.solved.is_empty());
 }
@@ -75,15 +75,15 @@ fn a_draft_is_saved_under_its_id_and_tried_at_its_own_machine() {
 
 #[test]
 fn only_an_order_for_another_lab_closes_what_is_open_and_a_break_keeps_the_terminal() {
-    let left = |order: Keeping| {
+    let left = |order: LabCommand| {
         let mut state = State::default();
         (state.terminal.open, state.time.paused) = ("node2".into(), true);
         assert_eq!(reduce(&mut state, Action::labs(order.clone()))[0], Effect::Labs(order));
         (state.terminal.open, state.time.paused)
     };
-    assert_eq!(left(Keeping::Restart), (String::new(), false));
-    assert_eq!(left(Keeping::BreakOff), ("node2".into(), false));
-    assert_eq!(left(Keeping::KeepHere), ("node2".into(), true));
+    assert_eq!(left(LabCommand::Restart), (String::new(), false));
+    assert_eq!(left(LabCommand::BreakOff), ("node2".into(), false));
+    assert_eq!(left(LabCommand::KeepHere), ("node2".into(), true));
 }
 
 #[test]
@@ -105,6 +105,6 @@ fn a_trials_notice_and_clock_stay_in_its_lab() {
     let (state, _) = after(State::default(), Action::Rehearse(rehearsing::Action::Heard(replay)));
     assert_eq!(state.shared.notices, [Notice::Trial("x".into())]);
     assert!(state.time.is_shown(&state.shared));
-    let (state, _) = after(state, Action::labs(Keeping::FreeLab));
+    let (state, _) = after(state, Action::labs(LabCommand::FreeLab));
     assert!(state.shared.notices.is_empty() && !state.time.is_shown(&state.shared));
 }

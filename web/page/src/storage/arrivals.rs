@@ -6,7 +6,7 @@ use super::rule::{Standing, Summary, matters};
 use super::{Attempts, Journal, Seat, Slot, Unread};
 use authoring::identity::Label;
 use lesson::format::attached;
-use lesson::work::{Act, Deed, Head, Owned};
+use lesson::work::{Head, Owned, TimedInput, UserInput};
 use lesson::{Lesson, Work};
 
 /// Where a teacher's lesson opens.
@@ -33,16 +33,16 @@ pub(crate) struct Unmoved {
 
 /// Whether a link or a file of work holds nothing but its lesson.
 pub(crate) fn is_untouched_lesson(work: &Work) -> bool {
-    !work.lesson.is_empty() && !work.acts.iter().any(|act| matters(&act.deed))
+    !work.lesson.is_empty() && !work.inputs.iter().any(|act| matters(&act.input))
 }
 
 /// The same commands as a new work in another version of their lesson. It claims no step, so only
 /// its replay passes any.
 pub(crate) fn in_version(work: Work, file: &str, text: String) -> Work {
-    let Work { head, mut acts, now, record, .. } = work;
-    acts.retain(|act| !matches!(act.deed, Deed::Own(Owned::Steps(_))));
+    let Work { head, mut inputs, now, record, .. } = work;
+    inputs.retain(|act| !matches!(act.input, UserInput::Own(Owned::Steps(_))));
     let head = Head { text: Some(text), edition: None, ..head };
-    let mut work = Work::new(file, head, acts, now, 0).with_record(record);
+    let mut work = Work::new(file, head, inputs, now, 0).with_record(record);
     work.passed = Some(0);
     work
 }
@@ -52,8 +52,9 @@ impl Journal {
     pub(crate) async fn differs_from(&self, sent: &Work) -> bool {
         // A replay may add the steps and files that it gives back.
         let instants = |work: &Work| {
-            let is_input = |act: &&Act| matters(&act.deed) && !matches!(act.deed, Deed::Own(_));
-            Vec::from_iter(work.acts.iter().filter(is_input).map(|act| act.at))
+            let is_input =
+                |act: &&TimedInput| matters(&act.input) && !matches!(act.input, UserInput::Own(_));
+            Vec::from_iter(work.inputs.iter().filter(is_input).map(|act| act.at))
         };
         self.peek().await.is_ok_and(|copy| instants(&copy) != instants(sent))
     }
@@ -61,7 +62,7 @@ impl Journal {
     /// Makes an attempt of work that an earlier release kept apart, because it was done behind the
     /// link to an untouched lesson. Its slot still names the instant of that link.
     pub(super) fn claim_if_begun_here(&self, work: &Work) {
-        let first = work.acts.iter().find(|act| act.deed.runs());
+        let first = work.inputs.iter().find(|act| act.input.runs());
         let is_after_link = first.zip(self.slot.arrived_at()).is_some_and(|(act, at)| act.at > at);
         if is_after_link && self.note().standing.is_undecided() {
             self.set_standing(Standing::Brought);
@@ -86,7 +87,7 @@ impl Seat {
     /// The student follows an untouched lesson's link again, so the work behind it is hers.
     pub(crate) fn claim_work_behind(self, link: &Work) {
         let journal = Journal::at(self, &Slot::beside(link));
-        if journal.note().standing.is_undecided() && journal.may_have(Deed::runs) {
+        if journal.note().standing.is_undecided() && journal.may_have(UserInput::runs) {
             journal.set_standing(Standing::Brought);
         }
     }

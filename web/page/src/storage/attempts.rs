@@ -8,7 +8,7 @@ use super::rule::{self, Attempt, Note, Standing, Summary};
 use super::{Journal, Seat, Slot, device, json, read, tab};
 use grading::is_same_student;
 use lesson::Work;
-use lesson::work::{Deed, Record};
+use lesson::work::{UserInput, WorkMetadata};
 
 /// Tells whether this page has a lab open, which it then neither moves nor removes.
 pub(crate) type IsOpen<'o> = &'o dyn Fn(&Slot) -> bool;
@@ -32,7 +32,7 @@ impl Journal {
     pub(crate) fn summary(&self) -> Option<Summary> {
         let mut work = Work::new("", self.head()?, Vec::new(), 0, 0).with_record(self.record());
         work.passed = Some(self.passed());
-        let is_begun = self.may_have(Deed::runs);
+        let is_begun = self.may_have(UserInput::runs);
         Some(Summary { is_begun, ..Summary::of(&self.slot, &work, self.note()) })
     }
 
@@ -151,8 +151,8 @@ impl<'f> Attempts<'f> {
     }
 
     /// What all attempts at the lesson of this one have recorded, also those that are gone.
-    pub(super) fn whole_record(self, of: &Summary) -> Record {
-        let mut whole = Record::default();
+    pub(super) fn whole_record(self, of: &Summary) -> WorkMetadata {
+        let mut whole = WorkMetadata::default();
         for seat in self.seat.with_former() {
             whole = joined(whole, read(&self.record_key(seat, of)).unwrap_or_default());
         }
@@ -174,7 +174,7 @@ impl<'f> Attempts<'f> {
     }
 
     /// The record with which an attempt is handed in.
-    pub(super) fn record_to_hand_in(self, attempt: &Summary) -> Record {
+    pub(super) fn record_to_hand_in(self, attempt: &Summary) -> WorkMetadata {
         if self.file.is_empty() {
             return attempt.record.clone();
         }
@@ -231,7 +231,7 @@ impl<'f> Attempts<'f> {
     }
 
     /// The record of an attempt of hers that was begun together with a work.
-    pub(super) fn record_of_kin(self, seed: u64, record: &Record) -> Option<Record> {
+    pub(super) fn record_of_kin(self, seed: u64, record: &WorkMetadata) -> Option<WorkMetadata> {
         let is_kin = |own: &Summary| {
             own.record.begun == record.begun && (record.begun.is_some() || own.head.seed == seed)
         };
@@ -345,7 +345,7 @@ impl<'f> Attempts<'f> {
 }
 
 /// The later of two records with the help of both, from the earlier beginning and without a name.
-fn joined(one: Record, other: Record) -> Record {
+fn joined(one: WorkMetadata, other: WorkMetadata) -> WorkMetadata {
     let begun = [one.begun, other.begun].into_iter().flatten().min_by_key(|date| date.ms);
     let is_later = one.last.map(|date| date.ms) > other.last.map(|date| date.ms);
     let mut record = if is_later { one.with_help_of(&other) } else { other.with_help_of(&one) };

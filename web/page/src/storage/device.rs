@@ -1,6 +1,6 @@
 //! All that the storage takes from the browser. Native tests have `terms/device.rs` in its place.
 //!
-//! Every act is written to the small storage at once (`web/items.js`). A complete piece of acts
+//! Every act is written to the small storage at once (`web/items.js`). A complete piece of inputs
 //! leaves it when the database has it for sure (`web/shelf.js`); where there is no database,
 //! everything stays where it is.
 

@@ -4,7 +4,7 @@
 //! help in its record counts its own in its note, and for any other the record tells it.
 
 use super::rule::Summary;
-use lesson::work::Record;
+use lesson::work::WorkMetadata;
 use serde::{Deserialize, Serialize};
 
 /// An amount of help. Lessons are compared by it, and it is never shown.
@@ -24,7 +24,7 @@ impl Help {
         Self { hints: self.hints.saturating_add(more.hints) }
     }
 
-    pub(super) fn in_record(record: &Record) -> Self {
+    pub(super) fn in_record(record: &WorkMetadata) -> Self {
         let mut help = Self::NONE;
         for step in record.steps() {
             help = help.and(Self { hints: step.hints });

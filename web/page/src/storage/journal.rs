@@ -1,7 +1,7 @@
-//! One lab in the storage, as its acts. They stand in pieces, so that a key press writes a few
+//! One lab in the storage, as its inputs. They stand in pieces, so that a key press writes a few
 //! kilobytes at most.
 //!
-//! Two pages with the same lab would write into each other's acts, so only the one that opened it
+//! Two pages with the same lab would write into each other's inputs, so only the one that opened it
 //! last writes. The slots of a lesson share its text: one head holds it, and the others name its
 //! edition, as a link does.
 //!
@@ -13,7 +13,7 @@ use super::{Seat, Slot, device, json, read};
 use lesson::Work;
 use lesson::format::link::WorkError;
 use lesson::work::stored::StoredHead;
-use lesson::work::{self, Act, Deed, Head, Record};
+use lesson::work::{self, Head, TimedInput, UserInput, WorkMetadata};
 use serde::{Deserialize, Serialize};
 
 /// Acts in one piece.
@@ -65,7 +65,7 @@ pub(crate) enum Unread {
     Damaged(String),
 }
 
-/// What is known of a lab without reading its acts.
+/// What is known of a lab without reading its inputs.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
 pub(crate) struct About {
     /// Something was done in it.
@@ -157,22 +157,22 @@ impl Journal {
     }
 
     pub(super) fn is_used(&self) -> bool {
-        self.is_kept() && self.may_have(Deed::is_work)
+        self.is_kept() && self.may_have(UserInput::is_work)
     }
 
-    /// Whether such a deed is among the acts. Only a short work can tell that it has none.
-    pub(super) fn may_have(&self, is_sought: fn(&Deed) -> bool) -> bool {
+    /// Whether such an input is among the inputs. Only a short work can tell that it has none.
+    pub(super) fn may_have(&self, is_sought: fn(&UserInput) -> bool) -> bool {
         let first = self.get(Part::Piece(0));
         if first.is_none() || self.last().is_some_and(|last| last > 0) {
             return self.last().is_some();
         }
-        let acts = serde_json::from_str::<Vec<Act>>(&first.unwrap_or_default()).ok();
-        acts.is_none_or(|acts| acts.iter().any(|act| is_sought(&act.deed)))
+        let inputs = serde_json::from_str::<Vec<TimedInput>>(&first.unwrap_or_default()).ok();
+        inputs.is_none_or(|inputs| inputs.iter().any(|act| is_sought(&act.input)))
     }
 
-    /// The beginning of the lab that is kept. Its quirks may be wrong, since they need the acts.
+    /// The beginning of the lab that is kept. Its quirks may be wrong, since they need the inputs.
     pub(crate) fn head(&self) -> Option<Head> {
-        let (head, _) = self.whole_head()?.with_acts(&[]).ok()?;
+        let (head, _) = self.whole_head()?.with_inputs(&[]).ok()?;
         Some(head)
     }
 
@@ -265,11 +265,11 @@ impl Journal {
     }
 
     /// The record of the lab that is kept.
-    pub(super) fn record(&self) -> Record {
+    pub(super) fn record(&self) -> WorkMetadata {
         read(&self.key(Part::Record)).unwrap_or_default()
     }
 
-    pub(super) fn keep_record(&mut self, record: &Record) {
+    pub(super) fn keep_record(&mut self, record: &WorkMetadata) {
         if !record.is_empty() {
             self.put(Part::Record, &json(record));
         }
@@ -305,7 +305,7 @@ impl Journal {
         }
     }
 
-    /// The acts kept, piece by piece. A silent database fails them only if one is missing, since
+    /// The inputs kept, piece by piece. A silent database fails them only if one is missing, since
     /// all may stand in the small storage. Those of a newer format always fail.
     pub(crate) async fn pieces(&self) -> Pieces {
         let (shelf, prefix) = (self.seat.shelf_of(&self.slot), self.seat.key_of_lab(&self.slot));
@@ -321,7 +321,7 @@ impl Journal {
         self.work(&self.pieces().await)
     }
 
-    /// The work of which the acts came as `pieces`.
+    /// The work of which the inputs came as `pieces`.
     pub(super) fn work(&self, pieces: &Pieces) -> Result<Work, Unread> {
         if pieces.failed {
             return Err(Unread::Now);
@@ -330,9 +330,9 @@ impl Journal {
     }
 
     fn parse(&self, pieces: &Pieces) -> Option<Work> {
-        let (head, acts) = self.whole_head()?.with_acts(&self.counting(pieces)?).ok()?;
+        let (head, inputs) = self.whole_head()?.with_inputs(&self.counting(pieces)?).ok()?;
         let (now, passed) = self.reached();
-        let mut work = Work::new(self.slot.file(), head, acts, now, 0);
+        let mut work = Work::new(self.slot.file(), head, inputs, now, 0);
         work.passed = Some(passed);
         Some(work.with_record(self.record()))
     }
@@ -353,7 +353,7 @@ impl Journal {
         all.collect::<Vec<_>>().join("\n")
     }
 
-    /// Reads the lab of which the acts came as `pieces`. From now on this page writes it.
+    /// Reads the lab of which the inputs came as `pieces`. From now on this page writes it.
     pub(crate) fn load(&mut self, pieces: &Pieces) -> Found {
         if !self.is_kept() {
             return Found::Nothing;
@@ -365,7 +365,7 @@ impl Journal {
             return Found::Corrupt(text);
         };
         let chunks = self.counting(pieces).unwrap_or_default();
-        for (k, chunk) in chunks.iter().take(work.acts.len() / CHUNK).enumerate() {
+        for (k, chunk) in chunks.iter().take(work.inputs.len() / CHUNK).enumerate() {
             self.shelve(k, chunk);
         }
         self.upgrade_head(&work.head);
@@ -459,45 +459,46 @@ impl Journal {
         beside.begin(work, self.note()).then_some(beside.slot)
     }
 
-    /// Keeps the last of these acts. The others are kept already.
-    pub(super) fn append(&mut self, acts: &[Act]) {
-        let Some((k, chunk)) = acts.chunks(CHUNK).enumerate().next_back() else { return };
+    /// Keeps the last of these inputs. The others are kept already.
+    pub(super) fn append(&mut self, inputs: &[TimedInput]) {
+        let Some((k, chunk)) = inputs.chunks(CHUNK).enumerate().next_back() else { return };
         self.put_chunk(k, chunk);
         if chunk.len() == 1 {
             self.put_last(k);
         }
     }
 
-    fn put_chunk(&mut self, k: usize, chunk: &[Act]) {
+    fn put_chunk(&mut self, k: usize, chunk: &[TimedInput]) {
         let text = json(chunk);
         if self.put(Part::Piece(k), &text) && chunk.len() == CHUNK {
             self.shelve(k, &text);
         }
     }
 
-    /// Keeps the acts of this work and no others, with its record and how far it is.
+    /// Keeps the inputs of this work and no others, with its record and how far it is.
     pub(super) fn save(&mut self, work: &Work) {
         if self.is_writer() {
             self.state = Save::Kept;
         }
         self.upgrade_head(&work.head);
-        self.rewrite(&work.acts);
-        // The passed steps must match the acts, even if the record then finds no room.
+        self.rewrite(&work.inputs);
+        // The passed steps must match the inputs, even if the record then finds no room.
         self.clock = None;
         self.keep_clock(work);
         self.keep_record(&work.record);
     }
 
-    fn rewrite(&mut self, acts: &[Act]) {
-        let is_unchanged =
-            |(chunk, digest): &(&[Act], &u64)| support::fnv(json(*chunk).as_bytes()) == **digest;
-        let unchanged = acts.chunks(CHUNK).zip(&self.shelved).take_while(is_unchanged).count();
-        let (former_last, last) = (self.last(), acts.len().saturating_sub(1) / CHUNK);
+    fn rewrite(&mut self, inputs: &[TimedInput]) {
+        let is_unchanged = |(chunk, digest): &(&[TimedInput], &u64)| {
+            support::fnv(json(*chunk).as_bytes()) == **digest
+        };
+        let unchanged = inputs.chunks(CHUNK).zip(&self.shelved).take_while(is_unchanged).count();
+        let (former_last, last) = (self.last(), inputs.len().saturating_sub(1) / CHUNK);
         self.shelved.truncate(unchanged);
         // No former piece may count behind a new one.
         self.put_last(unchanged.min(last));
         for k in unchanged..=last {
-            self.put_chunk(k, acts.chunks(CHUNK).nth(k).unwrap_or_default());
+            self.put_chunk(k, inputs.chunks(CHUNK).nth(k).unwrap_or_default());
         }
         if self.put_last(last) {
             self.drop_chunks(last + 1, former_last);

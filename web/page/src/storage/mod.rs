@@ -1,4 +1,4 @@
-//! Keeping the work: every act goes into the browser's storage before anything else happens.
+//! Keeping the work: every input goes into the browser's storage before anything else happens.
 //!
 //! Storage may be absent, full, silent for a moment or hold rubbish: each is an answer here, never
 //! a failure of the page. What could not be read is left as it is.
@@ -16,7 +16,7 @@
 //! | `seat` | the students who share this browser |
 //! | `signing` | giving a name, and the work that may go with another student |
 //! | `tab` | what a tab remembers through a reload |
-//! | `journal`, `slot`, `part` | one lab's acts, and where they stand |
+//! | `journal`, `slot`, `part` | one lab's inputs, and where they stand |
 //!
 //! **Invariant:** the page may end at any write. So an attempt is never overwritten by a worse one:
 //! that one gets a slot of its own, and only the rule or the student removes the other.
@@ -55,7 +55,7 @@ use lesson::work::stored;
 use part::Part;
 use serde::de::DeserializeOwned;
 use serde::{Deserialize, Serialize};
-use terminal::DeskInput;
+use terminal::WorkbenchInput;
 use wire::Path;
 
 /// The editor's texts that differ from their files.
@@ -139,7 +139,7 @@ pub(crate) fn take_waiting_exam() -> Option<[String; 2]> {
     serde_json::from_str(&kept).ok()
 }
 
-/// The acts kept of a lab, from wherever they are. From now on no other page writes it.
+/// The inputs kept of a lab, from wherever they are. From now on no other page writes it.
 pub(crate) async fn pieces(slot: &Slot) -> Pieces {
     let mut journal = Journal::of(slot);
     if !journal.is_newer() {
@@ -149,12 +149,12 @@ pub(crate) async fn pieces(slot: &Slot) -> Pieces {
 }
 
 /// The inputs of a lab that had not become acts when it was last open.
-pub(crate) fn unkept(slot: &Slot) -> Vec<DeskInput> {
+pub(crate) fn unkept(slot: &Slot) -> Vec<WorkbenchInput> {
     let text = Journal::of(slot).get(Part::Unkept);
     text.and_then(|text| stored::inputs_from_text(&text).ok()).unwrap_or_default()
 }
 
-pub(crate) fn set_unkept(slot: &Slot, inputs: &[DeskInput]) {
+pub(crate) fn set_unkept(slot: &Slot, inputs: &[WorkbenchInput]) {
     set_list(slot, Part::Unkept, (!inputs.is_empty()).then(|| stored::inputs_to_text(inputs)));
 }
 

@@ -3,7 +3,7 @@
 use super::rule::{Note, Standing, Summary, matters};
 use super::{Attempts, Help, Journal, Save, Seat, Slot};
 use lesson::Work;
-use lesson::work::{Act, Record};
+use lesson::work::{TimedInput, WorkMetadata};
 
 /// A lab that was given to the simulator, with all that the page keeps of it.
 #[derive(Default)]
@@ -56,7 +56,7 @@ impl Open {
         let mut journal = attempts.vacancy();
         let summary = Summary::of(&journal.slot, &work, note);
         attempts.remember_exam(&summary);
-        if work.acts.is_empty() {
+        if work.inputs.is_empty() {
             let mut record = attempts.whole_record(&summary);
             record.begun = record.begun.or(work.record.begun);
             (record.student, record.last) = (work.record.student, None);
@@ -92,7 +92,7 @@ impl Open {
 
     /// Whether something was done in the lab.
     pub(crate) fn is_used(&self) -> bool {
-        self.work.acts.iter().any(|act| act.deed.is_work())
+        self.work.inputs.iter().any(|act| act.input.is_work())
     }
 
     /// Whether the storage holds the lab as it is.
@@ -125,26 +125,27 @@ impl Open {
         self.is_attempt() && self.journal.state() == Save::Full && self.work.passed > Some(kept())
     }
 
-    pub(crate) fn keep_act(&mut self, act: Act) {
-        let matters = matters(&act.deed);
+    pub(crate) fn keep_act(&mut self, act: TimedInput) {
+        let matters = matters(&act.input);
         self.work.now = self.work.now.max(act.at);
-        self.work.acts.push(act);
-        self.journal.append(&self.work.acts);
+        self.work.inputs.push(act);
+        self.journal.append(&self.work.inputs);
         if matters {
             self.secure();
         }
         self.describe();
     }
 
-    /// Keeps these acts and no others, as after undo. The former ones stay in their slot, unless
+    /// Keeps these inputs and no others, as after undo. The former ones stay in their slot, unless
     /// the new ones pass as many steps on the same way.
-    pub(crate) fn keep_acts(&mut self, acts: Vec<Act>, now: u64, passed: u32) {
-        let is_same_way = acts.starts_with(&self.work.acts) || self.work.acts.starts_with(&acts);
+    pub(crate) fn keep_inputs(&mut self, inputs: Vec<TimedInput>, now: u64, passed: u32) {
+        let is_same_way =
+            inputs.starts_with(&self.work.inputs) || self.work.inputs.starts_with(&inputs);
         if self.is_attempt() && (!is_same_way || passed != self.journal.passed()) {
             self.leave();
             self.journal.release();
         }
-        (self.work.acts, self.work.now, self.work.passed) = (acts, now, Some(passed));
+        (self.work.inputs, self.work.now, self.work.passed) = (inputs, now, Some(passed));
         self.journal.save(&self.work);
         self.secure();
     }
@@ -178,7 +179,7 @@ impl Open {
         (self.is_trailing || self.attempts().latest_date() > self.known_date) && !is_current()
     }
 
-    pub(crate) fn keep_record(&mut self, mut record: Record) {
+    pub(crate) fn keep_record(&mut self, mut record: WorkMetadata) {
         // The simulator does not hear when the work is signed.
         let signer = self.journal.record().student.filter(|_| self.journal.is_writer());
         record.student = record.student.or(signer);

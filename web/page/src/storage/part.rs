@@ -13,7 +13,7 @@ pub(super) enum Part {
     About,
     /// The instant reached and the steps passed.
     Now,
-    /// The number of the last piece of acts.
+    /// The number of the last piece of inputs.
     Last,
     Piece(usize),
     /// The editor's texts that differ from their files.

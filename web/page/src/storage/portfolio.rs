@@ -138,7 +138,7 @@ impl Seat {
     /// Whether the student has run anything in a lab of her own.
     pub(crate) fn has_work(self) -> bool {
         let is_work = |journal: &Journal| {
-            journal.note().standing.is_own() && journal.may_have(lesson::work::Deed::runs)
+            journal.note().standing.is_own() && journal.may_have(lesson::work::UserInput::runs)
         };
         self.all_journals().iter().any(is_work)
     }

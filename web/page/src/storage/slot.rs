@@ -58,9 +58,9 @@ impl Slot {
     }
 
     /// A slot for a work that came from elsewhere. Two labs may show the same: their seeds and
-    /// instants tell them apart. Where a work does not say what it showed, its acts count.
+    /// instants tell them apart. Where a work does not say what it showed, its inputs count.
     pub(crate) fn beside(work: &Work) -> Self {
-        let done = || serde_json::to_string(&(work.head.free, &work.acts)).unwrap_or_default();
+        let done = || serde_json::to_string(&(work.head.free, &work.inputs)).unwrap_or_default();
         let seen = if work.seen == 0 { support::fnv(done().as_bytes()) } else { work.seen };
         Self::from_key(&format!("{}@{:x}-{:x}-{seen:x}", work.lesson, work.head.seed, work.now))
     }

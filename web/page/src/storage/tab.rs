@@ -2,7 +2,7 @@
 
 use super::rule::{Standing, Summary};
 use super::{Open, Seat, Slot, device};
-use lesson::work::Record;
+use lesson::work::WorkMetadata;
 
 const ATTEMPT: &str = "enxame.attempt";
 const VISIT: &str = "enxame.visit";
@@ -16,7 +16,7 @@ pub(super) fn visit() -> u32 {
 }
 
 /// An attempt is recognized by its state, because any tab may move it to another slot.
-fn fingerprint(file: &str, seed: u64, passed: usize, record: &Record) -> String {
+fn fingerprint(file: &str, seed: u64, passed: usize, record: &WorkMetadata) -> String {
     format!("{file} {seed} {passed} {}", record.last.map_or(0, |date| date.ms))
 }
 

@@ -15,7 +15,7 @@ use lesson::{Course, Diagnostic};
 use locale::text;
 use web_common::lessons::Listed;
 use wire::files::{Read, figures, refused};
-use wire::{Built, Order, Way};
+use wire::{Built, ToWorker, Way};
 
 /// The course as it stands.
 #[derive(Clone, Debug, Default, PartialEq)]
@@ -210,7 +210,7 @@ pub(super) fn reduce(building: &mut Building, shared: &mut Shared, build: Build)
         }
         Build::HandOut(way) => {
             building.is_busy = true;
-            return vec![Effect::Desk(Order::Build(building.own.clone(), Some(way)))];
+            return vec![Effect::Workbench(ToWorker::Build(building.own.clone(), Some(way)))];
         }
         Build::Heard(Built { findings, link, packages, handed_out }) => {
             building.packages = packages;
@@ -221,7 +221,7 @@ pub(super) fn reduce(building: &mut Building, shared: &mut Shared, build: Build)
     building.link = None;
     effects.extend(keep_versions(replaced));
     effects.push(Effect::KeepCourse(building.to_text()));
-    and(effects, Effect::Desk(Order::Build(building.own.clone(), None)))
+    and(effects, Effect::Workbench(ToWorker::Build(building.own.clone(), None)))
 }
 
 #[cfg(test)]

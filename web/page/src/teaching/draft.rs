@@ -2,13 +2,13 @@
 //!
 //! **Invariant:** nothing here plays a lesson or touches the browser.
 
-use crate::shared::{Effect, Intent, Keeping, Screen, Shared, Tab, and, set};
+use crate::shared::{Effect, Intent, LabCommand, Screen, Shared, Tab, and, set};
 use crate::storage::drafts;
 use crate::widgets::text_editor::offset;
 use authoring::identity::with_id_of_title;
-use lesson::{Diagnostic, Lesson, Place};
+use lesson::{Diagnostic, Lesson, Position};
 use support::Rc;
-use wire::{Order, Origin, Proof, Recipe};
+use wire::{Origin, Recipe, ToWorker, ValidationState};
 use yew::AttrValue;
 
 /// A lesson being written.
@@ -18,9 +18,9 @@ pub(crate) struct Draft {
     pub(crate) text: AttrValue,
     /// The text is shown; else the lesson as a learner sees it.
     pub(crate) open: bool,
-    /// Findings of the reader, then those of the proof.
+    /// Findings of the reader, then those of the validation.
     pub(crate) findings: Rc<Vec<Diagnostic>>,
-    pub(crate) proof: Proof,
+    pub(crate) validation: ValidationState,
     /// The text has changed since it was stored and read, which waits for a pause in the typing.
     is_pending: bool,
     /// The browser has no room for it.
@@ -59,7 +59,7 @@ impl Draft {
     }
 
     fn change(&mut self, text: String) -> Vec<Effect> {
-        (self.text, self.proof, self.is_pending) = (text.into(), Proof::None, true);
+        (self.text, self.validation, self.is_pending) = (text.into(), ValidationState::None, true);
         Vec::from_iter(self.flush())
     }
 }
@@ -78,7 +78,7 @@ pub(crate) enum Write {
     /// A recipe's step is wanted.
     AddStep(Recipe),
     /// The text with that step, and its place.
-    StepAdded(String, Place),
+    StepAdded(String, Position),
     /// The findings for this text.
     Found(AttrValue, Rc<Vec<Diagnostic>>),
     /// Whether the browser has kept the text.
@@ -89,11 +89,11 @@ pub(crate) enum Write {
     /// Play it in the lab.
     Try,
     /// Play all its solutions and wrong ways.
-    Prove,
+    Validate,
     /// How far that is, and what it found so far.
-    Proof(Proof, Rc<Vec<Diagnostic>>),
+    Validation(ValidationState, Rc<Vec<Diagnostic>>),
     /// The cursor goes to a place.
-    Go(Place),
+    Go(Position),
     Copy,
     Download,
     HandOut,
@@ -130,13 +130,13 @@ pub(super) fn reduce(open: &mut Option<Draft>, shared: &mut Shared, write: Write
     }
     match write {
         // The validation of the former text must stop at once.
-        Write::Typed(text) if draft.proof != Proof::None => draft.change(text),
+        Write::Typed(text) if draft.validation != ValidationState::None => draft.change(text),
         Write::Typed(text) => {
             (draft.text, draft.is_pending) = (text.into(), true);
             vec![Effect::AwaitPause]
         }
         Write::AddStep(recipe) => {
-            vec![Effect::Desk(Order::AddStep(recipe, draft.text.to_string()))]
+            vec![Effect::Workbench(ToWorker::AddStep(recipe, draft.text.to_string()))]
         }
         Write::StepAdded(text, place) => {
             let cursor = Effect::Cursor(offset(&text, place));
@@ -160,13 +160,13 @@ pub(super) fn reduce(open: &mut Option<Draft>, shared: &mut Shared, write: Write
         }
         Write::Try => {
             draft.open = false;
-            vec![Effect::Ask(Intent::Labs(Keeping::tried(&draft.file, draft.text.to_string())))]
+            vec![Effect::Ask(Intent::Labs(LabCommand::tried(&draft.file, draft.text.to_string())))]
         }
-        Write::Prove => {
-            vec![Effect::Desk(Order::Prove(draft.file.clone(), draft.text.to_string()))]
+        Write::Validate => {
+            vec![Effect::Workbench(ToWorker::Validate(draft.file.clone(), draft.text.to_string()))]
         }
-        Write::Proof(proof, findings) => {
-            draft.proof = proof;
+        Write::Validation(validation, findings) => {
+            draft.validation = validation;
             draft.findings = findings;
             Vec::new()
         }
@@ -175,7 +175,7 @@ pub(super) fn reduce(open: &mut Option<Draft>, shared: &mut Shared, write: Write
         Write::Download => {
             vec![Effect::Download { name: file_name(draft), text: draft.text.to_string() }]
         }
-        Write::HandOut => vec![Effect::Desk(Order::HandOut(draft.text.to_string()))],
+        Write::HandOut => vec![Effect::Workbench(ToWorker::HandOut(draft.text.to_string()))],
         Write::Close => {
             *open = None;
             Vec::new()
@@ -199,7 +199,7 @@ mod tests {
     fn at(line: u32, column: u32) -> Diagnostic {
         Diagnostic {
             file: "x.md".into(),
-            place: Place { line, column },
+            place: Position { line, column },
             severity: Severity::Error,
             code: "E000",
             message: String::new(),
@@ -220,7 +220,8 @@ mod tests {
 
     #[test]
     fn typing_is_stored_once_at_a_pause_or_before_any_other_action() {
-        for next in [Write::Paused, Write::Close, Write::Prove, Write::Text("b".into(), "".into())]
+        for next in
+            [Write::Paused, Write::Close, Write::Validate, Write::Text("b".into(), "".into())]
         {
             let (mut state, mut shared) = (State::default(), Shared::default());
             let mut send = |write| state.reduce(&mut shared, Action::Write(write));

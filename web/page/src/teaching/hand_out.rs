@@ -4,7 +4,7 @@ use super::Action;
 use crate::shared::Intent;
 use crate::widgets::{icon, send};
 use lesson::{Diagnostic, Mode};
-use locale::{Tongue, say, text};
+use locale::{Language, say, text};
 use web_sys::HtmlDialogElement;
 use wire::hand_out::{Edition, Ready};
 use yew::prelude::*;
@@ -42,29 +42,31 @@ pub(crate) struct Own {
 
 #[derive(Properties, PartialEq)]
 pub(crate) struct Props {
-    pub(crate) tongue: Tongue,
+    pub(crate) language: Language,
     pub(crate) dialog: Dialog,
     pub(crate) dispatch: Callback<Action>,
 }
 
 /// The browser keeps the focus inside the dialog, and closes it on Escape.
 #[component]
-pub(crate) fn HandOutDialog(Props { tongue, dialog, dispatch }: &Props) -> Html {
-    let (tongue, node) = (*tongue, use_node_ref());
+pub(crate) fn HandOutDialog(Props { language, dialog, dispatch }: &Props) -> Html {
+    let (language, node) = (*language, use_node_ref());
     use_effect_with(node.clone(), |node| {
         if let Some(element) = node.cast::<HtmlDialogElement>() {
             let _ = element.show_modal();
         }
     });
-    let close = text!(tongue => "page.hand-out.close");
-    let titled = |title: &str| say!(tongue => "page.hand-out.title", title);
+    let close = text!(language => "page.hand-out.close");
+    let titled = |title: &str| say!(language => "page.hand-out.title", title);
     let (title, content) = match dialog {
-        Dialog::Validating => (text!(tongue => "page.hand-out.validating").into(), Html::default()),
-        Dialog::Refused(errors) => {
-            (say!(tongue => "page.hand-out.refused"), refused(tongue, errors))
+        Dialog::Validating => {
+            (text!(language => "page.hand-out.validating").into(), Html::default())
         }
-        Dialog::Ours { title, address } => (titled(title), ours(tongue, address, dispatch)),
-        Dialog::Own(it) => (titled(&it.lesson.title), own(tongue, it, dispatch)),
+        Dialog::Refused(errors) => {
+            (say!(language => "page.hand-out.refused"), refused(language, errors))
+        }
+        Dialog::Ours { title, address } => (titled(title), ours(language, address, dispatch)),
+        Dialog::Own(it) => (titled(&it.lesson.title), own(language, it, dispatch)),
     };
     html! {
         <dialog ref={node} class="pop hand-out" aria-labelledby="hand-out-title"
@@ -79,89 +81,89 @@ pub(crate) fn HandOutDialog(Props { tongue, dialog, dispatch }: &Props) -> Html 
     }
 }
 
-fn refused(tongue: Tongue, errors: &[Diagnostic]) -> Html {
+fn refused(language: Language, errors: &[Diagnostic]) -> Html {
     html! {
         <>
-            <p>{ text!(tongue => "page.hand-out.refused.about") }</p>
+            <p>{ text!(language => "page.hand-out.refused.about") }</p>
             <ul class="findings" data-refused="">
                 { for errors.iter().map(|error| html! { <li>{ error.to_string() }</li> }) }</ul>
         </>
     }
 }
 
-fn ours(tongue: Tongue, address: &str, dispatch: &Callback<Action>) -> Html {
+fn ours(language: Language, address: &str, dispatch: &Callback<Action>) -> Html {
     html! {
         <>
-            { readable(tongue, Mode::Practice) }
+            { readable(language, Mode::Practice) }
             if address.starts_with("file:") {
-                <p>{ text!(tongue => "page.hand-out.ours-from-disk") }</p>
+                <p>{ text!(language => "page.hand-out.ours-from-disk") }</p>
             } else {
-                { students_link(tongue, address, dispatch) }
+                { students_link(language, address, dispatch) }
             }
-            { afterwards(tongue) }
+            { afterwards(language) }
         </>
     }
 }
 
-fn own(tongue: Tongue, own: &Own, dispatch: &Callback<Action>) -> Html {
+fn own(language: Language, own: &Own, dispatch: &Callback<Action>) -> Html {
     let Ready { id, as_written, as_homework, .. } = &own.lesson;
     let edition = as_homework.as_ref().filter(|_| own.is_homework).unwrap_or(as_written);
     html! {
         <>
             if let Some(title) = &own.former_title {
                 <p data-former-title="">
-                    <b>{ say!(tongue => "page.hand-out.former-title", id, title) }</b></p>
+                    <b>{ say!(language => "page.hand-out.former-title", id, title) }</b></p>
             }
             if as_homework.is_some() {
                 <label class="line">
                     <input type="checkbox" data-homework="" checked={own.is_homework}
                         onchange={dispatch.reform(|_| Action::ToggleHomework)} />
-                    { text!(tongue => "page.hand-out.as-homework") }</label>
+                    { text!(language => "page.hand-out.as-homework") }</label>
             }
-            { readable(tongue, edition.mode) }
+            { readable(language, edition.mode) }
             if own.base.starts_with("file:") {
-                <p>{ text!(tongue => "page.hand-out.from-disk") }</p>
+                <p>{ text!(language => "page.hand-out.from-disk") }</p>
             } else {
-                { students_link(tongue, &[own.base.as_str(), &edition.link].concat(), dispatch) }
+                { students_link(language, &[own.base.as_str(), &edition.link].concat(), dispatch) }
             }
-            { students_file(tongue, id, edition, dispatch) }
-            { afterwards(tongue) }
-            { for_grading(tongue, own, edition, dispatch) }
+            { students_file(language, id, edition, dispatch) }
+            { afterwards(language) }
+            { for_grading(language, own, edition, dispatch) }
         </>
     }
 }
 
 /// What the students can read.
-fn readable(tongue: Tongue, mode: Mode) -> Html {
+fn readable(language: Language, mode: Mode) -> Html {
     let sentence = match mode {
         Mode::Practice => text!("page.hand-out.reads.practice"),
         Mode::Homework => text!("page.hand-out.reads.homework"),
         Mode::Exam => text!("page.hand-out.reads.exam"),
     };
-    html! { <p data-readable="" aria-live="polite"><b>{ sentence.of(tongue) }</b></p> }
+    html! { <p data-readable="" aria-live="polite"><b>{ sentence.of(language) }</b></p> }
 }
 
-fn students_link(tongue: Tongue, address: &str, dispatch: &Callback<Action>) -> Html {
+fn students_link(language: Language, address: &str, dispatch: &Callback<Action>) -> Html {
     html! {
         <>
-            <p>{ text!(tongue => "page.hand-out.about") }</p>
-            { link(tongue, text!(tongue => "page.hand-out.link"), address, dispatch) }
+            <p>{ text!(language => "page.hand-out.about") }</p>
+            { link(language, text!(language => "page.hand-out.link"), address, dispatch) }
         </>
     }
 }
 
-fn afterwards(tongue: Tongue) -> Html {
+fn afterwards(language: Language) -> Html {
     html! {
         <>
-            <h3>{ text!(tongue => "page.hand-out.then") }</h3>
-            <p>{ text!(tongue => "page.hand-out.grading") }</p>
+            <h3>{ text!(language => "page.hand-out.then") }</h3>
+            <p>{ text!(language => "page.hand-out.grading") }</p>
         </>
     }
 }
 
 /// A link for a class, with the buttons that copy and try it.
 pub(super) fn link(
-    tongue: Tongue,
+    language: Language,
     label: &'static str,
     address: &str,
     dispatch: &Callback<Action>,
@@ -173,42 +175,52 @@ pub(super) fn link(
                 <label class="field grow"><span>{ label }</span>
                     <input readonly=true value={address.to_owned()} data-link="" /></label>
                 <button type="button" class="btn p" onclick={send(dispatch, copy)}>
-                    { text!(tongue => "page.copy") }</button>
+                    { text!(language => "page.copy") }</button>
                 <a class="btn" href={address.to_owned()} target="_blank">
-                    { text!(tongue => "page.build.look") }</a>
+                    { text!(language => "page.build.look") }</a>
             </div>
             if address.len() > MAX_SAFE_LINK {
-                <p class="c-2">{ say!(tongue => "page.link-long", count = address.len()) }</p>
+                <p class="c-2">{ say!(language => "page.link-long", count = address.len()) }</p>
             }
         </>
     }
 }
 
-fn students_file(tongue: Tongue, id: &str, edition: &Edition, dispatch: &Callback<Action>) -> Html {
+fn students_file(
+    language: Language,
+    id: &str,
+    edition: &Edition,
+    dispatch: &Callback<Action>,
+) -> Html {
     let name = match edition.mode {
         Mode::Practice => format!("{id}.md"),
-        Mode::Homework | Mode::Exam => say!(tongue => "page.hand-out.students-file", id),
+        Mode::Homework | Mode::Exam => say!(language => "page.hand-out.students-file", id),
     };
     let download = Action::Page(Intent::Download { name, text: edition.text.clone() });
     html! {
         <div class="acts">
             <button type="button" class="btn" data-hand-out="file"
                 onclick={send(dispatch, download)}>
-                { text!(tongue => "page.hand-out.file") }</button>
-            <span class="c-2">{ text!(tongue => "page.hand-out.file.about") }</span>
+                { text!(language => "page.hand-out.file") }</button>
+            <span class="c-2">{ text!(language => "page.hand-out.file.about") }</span>
         </div>
     }
 }
 
 /// What the teacher needs later, to grade the lesson.
-fn for_grading(tongue: Tongue, own: &Own, edition: &Edition, dispatch: &Callback<Action>) -> Html {
+fn for_grading(
+    language: Language,
+    own: &Own,
+    edition: &Edition,
+    dispatch: &Callback<Action>,
+) -> Html {
     let sentence = match own.version {
-        _ if edition.mode == Mode::Exam => say!(tongue => "page.hand-out.exam"),
+        _ if edition.mode == Mode::Exam => say!(language => "page.hand-out.exam"),
         Some(number @ 2..) if own.former_title.is_none() => {
-            say!(tongue => "page.hand-out.corrected", number)
+            say!(language => "page.hand-out.corrected", number)
         }
-        Some(_) => say!(tongue => "page.hand-out.kept"),
-        None => say!(tongue => "page.hand-out.unkept"),
+        Some(_) => say!(language => "page.hand-out.kept"),
+        None => say!(language => "page.hand-out.unkept"),
     };
     let (name, text) = (format!("{}.md", own.lesson.id), own.lesson.text.clone());
     let download = (text != edition.text).then_some(Action::Page(Intent::Download { name, text }));
@@ -216,13 +228,13 @@ fn for_grading(tongue: Tongue, own: &Own, edition: &Edition, dispatch: &Callback
         <>
             <p>{ sentence }</p>
             if !own.evicted.is_empty() {
-                <p><b>{ say!(tongue => "page.hand-out.evicted",
+                <p><b>{ say!(language => "page.hand-out.evicted",
                     files = own.evicted.join(", ")) }</b></p>
             }
             if let Some(download) = download {
                 <div class="acts"><button type="button" class="btn" data-own-copy=""
                     onclick={send(dispatch, download)}>
-                    { text!(tongue => "page.hand-out.own-file") }</button></div>
+                    { text!(language => "page.hand-out.own-file") }</button></div>
             }
         </>
     }

@@ -16,14 +16,14 @@ pub(crate) use class::class_pane;
 pub(crate) use recorder::recorder_pane;
 pub(crate) use teachers::teachers;
 
-use crate::shared::{Effect, Intent, Keeping, Notice, Shared, set, slot_of_file};
+use crate::shared::{Effect, Intent, LabCommand, Notice, Shared, set, slot_of_file};
 use building::{Build, Building};
 use draft::{Draft, Write};
 use hand_out::Dialog;
 use locale::{Text, text};
 use recording::{Record, Recorder};
 use wire::recording::Asked;
-use wire::{ClassInput, Counted, Export, Order, Proof};
+use wire::{ClassInput, Counted, Export, ToWorker, ValidationState};
 
 #[derive(Clone, Debug, Default, PartialEq)]
 pub(crate) struct State {
@@ -99,7 +99,7 @@ impl State {
             Action::ClearClass => {
                 self.counted = Counted::Nothing;
                 let nobody = ClassInput { is_new_class: true, ..ClassInput::default() };
-                vec![Effect::Desk(Order::Count(nobody))]
+                vec![Effect::Workbench(ToWorker::Count(nobody))]
             }
             Action::Counted(_) if self.counted == Counted::Nothing => Vec::new(),
             Action::Counted(counted) => set(&mut self.counted, counted),
@@ -112,7 +112,7 @@ impl State {
                     is_homework: own.is_homework,
                 }]
             }
-            Action::Export(export) => vec![Effect::Desk(Order::Export(export))],
+            Action::Export(export) => vec![Effect::Workbench(ToWorker::Export(export))],
             Action::Page(intent) => vec![Effect::Ask(intent)],
         }
     }
@@ -160,19 +160,19 @@ impl State {
     }
 
     /// A recording that has started belongs to its lab. Until then, new machines may be chosen.
-    pub(crate) fn leave_lab(&mut self, order: &Keeping) {
+    pub(crate) fn leave_lab(&mut self, order: &LabCommand) {
         if let Some(recorder) = &mut self.recorder {
-            let is_for_new_machines = matches!(order, Keeping::Model(..) | Keeping::Restart);
+            let is_for_new_machines = matches!(order, LabCommand::Model(..) | LabCommand::Restart);
             recorder.is_shown &= is_for_new_machines && recorder.outline.is_none()
                 || order.slot() == Some(&recording::brought_lab());
         }
     }
 
-    /// The worker is ended, and with it a count or a proof that was under way.
+    /// The worker is ended, and with it a count or a validation that was under way.
     pub(crate) fn break_off(&mut self) {
         self.counted = Counted::Nothing;
         // The new worker gets the recording when its pane opens again.
-        self.leave_lab(&Keeping::BreakOff);
-        self.draft.iter_mut().for_each(|draft| draft.proof = Proof::None);
+        self.leave_lab(&LabCommand::BreakOff);
+        self.draft.iter_mut().for_each(|draft| draft.validation = ValidationState::None);
     }
 }

@@ -3,7 +3,7 @@
 use crate::platform::dom::Part;
 use crate::shared::{Effect, Shared, Tab};
 use crate::storage::Slot;
-use wire::Order;
+use wire::ToWorker;
 use wire::recording::{Asked, Change, LAB_FILE, Made, Outline, Overview, Told};
 
 #[derive(Clone, Debug, Default, PartialEq)]
@@ -103,7 +103,7 @@ impl Recorder {
             self.foresee(change);
         }
         let lab = (asked == Asked::Start).then_some(Effect::KeepRecordedLab);
-        lab.into_iter().chain([Effect::Desk(Order::Record(asked))]).collect()
+        lab.into_iter().chain([Effect::Workbench(ToWorker::Record(asked))]).collect()
     }
 
     /// Shows what is known of a change before the simulator has answered.
@@ -159,7 +159,8 @@ impl Recorder {
             Told::Made(made) if self.is_proving => {
                 (self.made, self.is_proving, self.current) = (Some(made), false, None);
             }
-            // A proof that an edit has overtaken is void, and the effects take the other three.
+            // A validation that an edit has overtaken is void, and the effects take the other
+            // three.
             Told::Made(_) | Told::Keep(_) | Told::Lab(_) | Told::Unopened { .. } => {
                 return Vec::new();
             }

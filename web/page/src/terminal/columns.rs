@@ -2,7 +2,7 @@
 //!
 //! A table's headers are all there is to go by: no row, no lesson.
 
-use locale::{Text, Tongue, text};
+use locale::{Language, Text, text};
 
 /// A header, the table's first header where the meaning depends on it, and the meaning.
 const COLUMNS: &[(&str, &str, Text)] = &[
@@ -121,17 +121,17 @@ const NAMED: [(&str, Text); 2] = [
 ];
 
 /// The meaning of a column of the table that begins with the line `head`.
-pub(super) fn meaning_in(header: &str, head: &str, tongue: Tongue) -> Option<&'static str> {
+pub(super) fn meaning_in(header: &str, head: &str, language: Language) -> Option<&'static str> {
     match NAMED.iter().find(|(other, _)| header == "NAME" && head.contains(other)) {
-        Some((_, named)) => Some(named.of(tongue)),
-        None => meaning(header, head.trim_start().split("  ").next()?, tongue),
+        Some((_, named)) => Some(named.of(language)),
+        None => meaning(header, head.trim_start().split("  ").next()?, language),
     }
 }
 
 /// The meaning of a column; `first` is the first header of its table.
-fn meaning(header: &str, first: &str, tongue: Tongue) -> Option<&'static str> {
+fn meaning(header: &str, first: &str, language: Language) -> Option<&'static str> {
     let of = |first| COLUMNS.iter().find(|column| (column.0, column.1) == (header, first));
-    of(first).or_else(|| of("")).map(|(_, _, meaning)| meaning.of(tongue))
+    of(first).or_else(|| of("")).map(|(_, _, meaning)| meaning.of(language))
 }
 
 /// The headers of a line, with their places in bytes, if the line is nothing but docker's
@@ -215,15 +215,15 @@ mod tests {
 
     #[test]
     fn a_table_of_its_own_comes_before_the_general_meaning() {
-        let volume = meaning("DRIVER", "DRIVER", Tongue::English);
+        let volume = meaning("DRIVER", "DRIVER", Language::English);
         assert!(volume.is_some_and(|text| text.starts_with("local:")));
-        assert_ne!(volume, meaning("DRIVER", "NETWORK ID", Tongue::English));
+        assert_ne!(volume, meaning("DRIVER", "NETWORK ID", Language::English));
         assert_eq!(
-            meaning("DRIVER", "NETWORK ID", Tongue::English),
-            meaning("DRIVER", "", Tongue::English)
+            meaning("DRIVER", "NETWORK ID", Language::English),
+            meaning("DRIVER", "", Language::English)
         );
-        assert_eq!(meaning("FATAL", "", Tongue::Portuguese), None);
-        let name = |head| meaning_in("NAME", head, Tongue::English).unwrap();
+        assert_eq!(meaning("FATAL", "", Language::Portuguese), None);
+        let name = |head| meaning_in("NAME", head, Language::English).unwrap();
         assert!(name("NAME   SERVICES").starts_with("The stack's"));
         assert!(name("ID   NAME   NODE").contains("replica"));
     }
@@ -231,10 +231,10 @@ mod tests {
     #[test]
     fn every_header_has_one_short_sentence_whatever_its_table() {
         for (header, first, text) in COLUMNS {
-            assert!(meaning(header, "?", Tongue::Portuguese).is_some(), "{header}");
+            assert!(meaning(header, "?", Language::Portuguese).is_some(), "{header}");
             let same = COLUMNS.iter().filter(|other| (other.0, other.1) == (*header, *first));
             assert_eq!(same.count(), 1, "{header} {first}");
-            for text in Tongue::ALL.iter().map(|tongue| text.of(*tongue)) {
+            for text in Language::ALL.iter().map(|language| text.of(*language)) {
                 assert!(text.chars().count() <= 120 && text.ends_with('.'), "{text}");
             }
         }

@@ -11,7 +11,7 @@ use yew::prelude::*;
 
 /// The row under a terminal; an editor that fills the screen has keys of its own.
 pub(super) fn keys(props: &Props, field: &Field) -> Html {
-    let tongue = props.tongue;
+    let language = props.language;
     let button = |class: &'static str, label: Html, name: &'static str, action: Action| {
         let field = field.clone();
         let press = Callback::from(move |_: MouseEvent| field.press(action.clone()));
@@ -34,27 +34,27 @@ pub(super) fn keys(props: &Props, field: &Field) -> Html {
     let run = Action::Edits(vec![Edit::Key(Key::Enter)]);
     html! {
         <div class={if props.view.raw { "chips many" } else { "chips" }} role="group"
-            aria-label={text!(tongue => "page.keys")}>
+            aria-label={text!(language => "page.keys")}>
             if edits {
                 { key("Esc", "Esc", Key::Escape) }
-                { key("←", text!(tongue => "page.key-left"), Key::Left) }
-                { key("↑", text!(tongue => "page.key-above"), Key::Up) }
-                { key("↓", text!(tongue => "page.key-below"), Key::Down) }
-                { key("→", text!(tongue => "page.key-right"), Key::Right) }
+                { key("←", text!(language => "page.key-left"), Key::Left) }
+                { key("↑", text!(language => "page.key-above"), Key::Up) }
+                { key("↓", text!(language => "page.key-below"), Key::Down) }
+                { key("→", text!(language => "page.key-right"), Key::Right) }
                 // nano's own screen writes Ctrl so.
                 { button("", html! { "^C" }, "^C", Action::Interrupt) }
-                { key("^O", text!(tongue => "page.key-save"), Key::Ctrl('o')) }
-                { key("^X", text!(tongue => "page.key-end"), Key::Ctrl('x')) }
+                { key("^O", text!(language => "page.key-save"), Key::Ctrl('o')) }
+                { key("^X", text!(language => "page.key-end"), Key::Ctrl('x')) }
             } else {
                 { key("Tab", "Tab", Key::Tab) }
-                { key("↑", text!(tongue => "page.key-up"), Key::Up) }
-                { key("↓", text!(tongue => "page.key-down"), Key::Down) }
+                { key("↑", text!(language => "page.key-up"), Key::Up) }
+                { key("↓", text!(language => "page.key-down"), Key::Down) }
                 { button("", html! { "Ctrl+C" }, "Ctrl+C", Action::Interrupt) }
                 { text("-") }{ text("|") }{ text("/") }
             }
             // Some keyboards send no Backspace for text that the field does not hold.
-            if props.view.raw { { key("⌫", text!(tongue => "page.key-delete"), Key::Backspace) } }
-            { button("go", icon("enter", 16), text!(tongue => "page.key-run"), run) }
+            if props.view.raw { { key("⌫", text!(language => "page.key-delete"), Key::Backspace) } }
+            { button("go", icon("enter", 16), text!(language => "page.key-run"), run) }
         </div>
     }
 }

@@ -8,14 +8,14 @@ use crate::picture::pointed::speaks;
 use crate::platform::dom;
 use crate::widgets::prose;
 use gloo_timers::callback::Timeout;
-use locale::{Tongue, say, text};
+use locale::{Language, say, text};
 use support::Rc;
 use terminal::{Block, Line};
 use yew::prelude::*;
 
 /// The rows of a command; those with the word `sign` are marked, as is the `focus`.
 pub(super) fn lines(
-    tongue: Tongue,
+    language: Language,
     block: &Rc<Block>,
     sign: Option<&str>,
     width: u32,
@@ -24,7 +24,7 @@ pub(super) fn lines(
     let table = block.lines.iter().any(|line| !columns::headers(&line.text).is_empty());
     let is_headed = block.lines.first().is_some_and(|line| columns::is_heading(&line.text));
     let rows = html! {
-        <Rows {tongue} block={block.clone()} sign={sign.map(str::to_owned)} focus={focus.clone()}
+        <Rows {language} block={block.clone()} sign={sign.map(str::to_owned)} focus={focus.clone()}
             are_whole={table || is_headed} />
     };
     let wide = |line: &Line| line.text.trim_end().chars().count() > width as usize;
@@ -32,10 +32,10 @@ pub(super) fn lines(
         <>
             if block.dropped > 0 {
                 <div class="row d">
-                    { say!(tongue => "page.lines-dropped", count = block.dropped) }</div>
+                    { say!(language => "page.lines-dropped", count = block.dropped) }</div>
             }
             if table && block.lines.iter().any(wide) {
-                <WideTable {tongue} block={block.clone()} {rows} width={width as usize}
+                <WideTable {language} block={block.clone()} {rows} width={width as usize}
                     focus={focus.clone()} />
             } else {
                 { rows }
@@ -45,17 +45,17 @@ pub(super) fn lines(
 }
 
 /// A note of the lab, in the reader's language.
-pub(super) fn note_row(note: &api::Note, tongue: Tongue) -> Html {
+pub(super) fn note_row(note: &api::Note, language: Language) -> Html {
     html! {
-        <div class="row wrap means" data-note="" lang={tongue.tag()}>
-            { prose::with_code(&note.worded(&tongue.wording())) }</div>
+        <div class="row wrap means" data-note="" lang={language.tag()}>
+            { prose::with_code(&note.worded(&language.wording())) }</div>
     }
 }
 
 /// The screen of a program that draws all of it.
-pub(super) fn whole_screen(tongue: Tongue, screen: &[String]) -> Html {
+pub(super) fn whole_screen(language: Language, screen: &[String]) -> Html {
     let (block, focus) = (as_block(screen), Focus::default());
-    html! { <Rows {tongue} {block} sign={None::<String>} {focus} are_whole=true /> }
+    html! { <Rows {language} {block} sign={None::<String>} {focus} are_whole=true /> }
 }
 
 pub(super) fn as_block(screen: &[String]) -> Rc<Block> {
@@ -70,7 +70,7 @@ const CELLS_AFTER_MS: u32 = 250;
 
 #[derive(Properties, PartialEq)]
 struct RowsProps {
-    tongue: Tongue,
+    language: Language,
     block: Rc<Block>,
     sign: Option<String>,
     focus: Focus,
@@ -116,22 +116,22 @@ pub(super) fn bar_in(line: &str) -> Option<usize> {
 
 fn plain_row(props: &RowsProps, line: &Line) -> Html {
     match &line.note {
-        Some(note) => note_row(note, props.tongue),
+        Some(note) => note_row(note, props.language),
         None => html! {
             <>
                 <div class={class_of(props, line)} lang="en">{ with_ids(&line.text) }</div>
-                { copy_button(props.tongue, line.text.trim()) }
+                { copy_button(props.language, line.text.trim()) }
             </>
         },
     }
 }
 
 /// The line that joins a swarm goes to another terminal, and a finger can hardly select it.
-fn copy_button(tongue: Tongue, line: &str) -> Option<Html> {
+fn copy_button(language: Language, line: &str) -> Option<Html> {
     let line = line.starts_with("docker swarm join --token ").then(|| line.to_owned())?;
     Some(html! {
         <button type="button" class="way" data-copy-line=""
-            aria-label={text!(tongue => "page.copy-line")} onclick={move |_| dom::copy(&line)} />
+            aria-label={text!(language => "page.copy-line")} onclick={move |_| dom::copy(&line)} />
     })
 }
 
@@ -141,7 +141,7 @@ fn with_cells(props: &RowsProps, table: &Table<'_>) -> Html {
     let mut rows = Vec::new();
     for (row, (cells, line)) in grid.iter().zip(table.lines).enumerate() {
         let cell = |(column, text): (usize, &&str)| match table.role(row, column) {
-            Role::ColumnHeader => header(text, column, table, props.tongue),
+            Role::ColumnHeader => header(text, column, table, props.language),
             Role::RowHeader => html! { <span role="rowheader">{ with_ids(text) }</span> },
             Role::Cell => {
                 let is_named =
@@ -164,11 +164,11 @@ fn with_cells(props: &RowsProps, table: &Table<'_>) -> Html {
 }
 
 /// Another program may mean something else by one of Docker's headers.
-fn header(cell: &str, column: usize, table: &Table<'_>, tongue: Tongue) -> Html {
+fn header(cell: &str, column: usize, table: &Table<'_>, language: Language) -> Html {
     if columns::headers(&table.lines[0].text).is_empty() {
         return html! { <span role="columnheader">{ cell }</span> };
     }
-    let help = columns::meaning_in(cell.trim(), &table.lines[0].text, tongue);
+    let help = columns::meaning_in(cell.trim(), &table.lines[0].text, language);
     // Tab stops once at a table, and `web/keys.js` lets the arrows walk through its headers.
     let tabindex = if column == 0 { "0" } else { "-1" };
     html! {

@@ -24,10 +24,10 @@ pub(crate) use edit::Edit;
 pub(crate) use pane::Terminals;
 
 use crate::platform::dom::Part;
-use crate::shared::{Effect, Intent, Keeping, Shared, Tab, and, input};
+use crate::shared::{Effect, Intent, LabCommand, Shared, Tab, and, input};
 use litemap::LiteMap;
-use terminal::DeskInput;
-use wire::{Frame, Order};
+use terminal::WorkbenchInput;
+use wire::{Frame, ToWorker};
 use yew::{AttrValue, Callback};
 
 #[derive(Clone, Debug, Default, PartialEq)]
@@ -112,17 +112,17 @@ impl State {
             }
             Action::Focus => vec![Effect::Focus],
             Action::Interrupt => self.interrupt(shared),
-            Action::Eof => input(DeskInput::Eof { machine: self.open.clone() }),
+            Action::Eof => input(WorkbenchInput::Eof { machine: self.open.clone() }),
             Action::AddMachine => {
                 let name = self.added.insert(next_name(shared)).clone();
-                input(DeskInput::AddMachine { name })
+                input(WorkbenchInput::AddMachine { name })
             }
             Action::Accept(block, what) => {
-                let order = wire::Order::Accept { terminal: self.open.clone(), block, what };
-                vec![Effect::Desk(order), Effect::Focus]
+                let order = wire::ToWorker::Accept { terminal: self.open.clone(), block, what };
+                vec![Effect::Workbench(order), Effect::Focus]
             }
             Action::Fetched(addresses, replies) => {
-                vec![Effect::Desk(wire::Order::Fetched(addresses, replies))]
+                vec![Effect::Workbench(wire::ToWorker::Fetched(addresses, replies))]
             }
             Action::Page(intent) => vec![Effect::Ask(intent)],
         }
@@ -210,7 +210,7 @@ impl State {
             return Vec::new();
         }
         shared.tab = Tab::Terminal;
-        let mut effects = input(DeskInput::Insert { machine: machine.clone(), text });
+        let mut effects = input(WorkbenchInput::Insert { machine: machine.clone(), text });
         effects.extend(self.open(shared, machine));
         effects
     }
@@ -225,7 +225,7 @@ impl State {
             let told = self.told.get(&machine) == Some(&(columns, rows));
             if columns > 0 && !told && shared.terminal_of(&machine).is_some() {
                 self.told.insert(machine.clone(), (columns, rows));
-                effects.push(Effect::Desk(Order::Input(DeskInput::Resize {
+                effects.push(Effect::Workbench(ToWorker::Input(WorkbenchInput::Resize {
                     machine,
                     columns,
                     rows,
@@ -254,9 +254,9 @@ impl State {
     /// Ctrl+C. A simulator that is stuck in the command would never hear of it.
     fn interrupt(&self, shared: &Shared) -> Vec<Effect> {
         if shared.stuck && shared.terminal_of(&self.open).is_some_and(|view| view.busy) {
-            return vec![Effect::Ask(Intent::Labs(Keeping::BreakOff))];
+            return vec![Effect::Ask(Intent::Labs(LabCommand::BreakOff))];
         }
-        input(DeskInput::Interrupt { machine: self.open.clone() })
+        input(WorkbenchInput::Interrupt { machine: self.open.clone() })
     }
 }
 

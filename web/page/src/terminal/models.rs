@@ -1,24 +1,24 @@
 //! The menu of templates, which begins a new free lab: its machines and its Docker.
 
 use super::Action;
-use crate::shared::{Intent, Keeping, Model};
+use crate::shared::{Intent, LabCommand, Model};
 use crate::widgets::{Dropdown, send, yes};
 use api::Release;
-use locale::{Tongue, text};
+use locale::{Language, text};
 use wasm_bindgen::JsCast;
 use web_sys::{Element, HtmlInputElement};
 use yew::prelude::*;
 
 #[derive(Properties, PartialEq)]
 pub(super) struct Props {
-    pub(super) tongue: Tongue,
+    pub(super) language: Language,
     pub(super) dispatch: Callback<Action>,
 }
 
 /// The menu.
 #[component]
 pub(super) fn Models(props: &Props) -> Html {
-    let tongue = props.tongue;
+    let language = props.language;
     let chosen = use_state(|| Release::NEWEST);
     let docker = *chosen;
     let choice = |release: Release| {
@@ -31,18 +31,18 @@ pub(super) fn Models(props: &Props) -> Html {
         }
     };
     let all = [
-        (text!(tongue => "page.model-3-2"), Model::Swarm(3, 2)),
-        (text!(tongue => "page.model-5"), Model::Swarm(5, 0)),
-        (text!(tongue => "page.model-1-4"), Model::Swarm(1, 4)),
-        (text!(tongue => "page.model-1-1"), Model::Swarm(1, 1)),
-        (text!(tongue => "page.model-5-loose"), Model::Loose(5)),
-        (text!(tongue => "page.model-1"), Model::Loose(1)),
-        (text!(tongue => "page.model-server"), Model::Servers(1)),
+        (text!(language => "page.model-3-2"), Model::Swarm(3, 2)),
+        (text!(language => "page.model-5"), Model::Swarm(5, 0)),
+        (text!(language => "page.model-1-4"), Model::Swarm(1, 4)),
+        (text!(language => "page.model-1-1"), Model::Swarm(1, 1)),
+        (text!(language => "page.model-5-loose"), Model::Loose(5)),
+        (text!(language => "page.model-1"), Model::Loose(1)),
+        (text!(language => "page.model-server"), Model::Servers(1)),
     ];
     html! {
         <Dropdown class="models">
-            <p>{ text!(tongue => "page.model-note") }</p>
-            <div class="seg" role="group" aria-label={text!(tongue => "page.model-docker")}>
+            <p>{ text!(language => "page.model-note") }</p>
+            <div class="seg" role="group" aria-label={text!(language => "page.model-docker")}>
                 { for Release::ALL.into_iter().rev().map(choice) }</div>
             { for all.into_iter().map(|(name, model)| html! {
                 <button type="button" class="item"
@@ -56,7 +56,7 @@ pub(super) fn Models(props: &Props) -> Html {
 
 /// Any number of managers and workers.
 fn own_shape(props: &Props, docker: Release) -> Html {
-    let tongue = props.tongue;
+    let language = props.language;
     let number = |name: &'static str, value: &'static str, label: &'static str| {
         html! {
             <label class="field">
@@ -76,17 +76,17 @@ fn own_shape(props: &Props, docker: Release) -> Html {
     });
     html! {
         <form class="shape" {onsubmit}>
-            <p>{ text!(tongue => "page.own-shape") }</p>
+            <p>{ text!(language => "page.own-shape") }</p>
             <div class="line">
-                { number("managers", "3", text!(tongue => "page.managers")) }
-                { number("workers", "4", text!(tongue => "page.workers")) }
+                { number("managers", "3", text!(language => "page.managers")) }
+                { number("workers", "4", text!(language => "page.workers")) }
                 <button type="submit" class="btn s" data-create="">
-                    { text!(tongue => "page.create") }</button>
+                    { text!(language => "page.create") }</button>
             </div>
         </form>
     }
 }
 
 const fn begin(model: Model, docker: Release) -> Action {
-    Action::Page(Intent::Labs(Keeping::Model(model, docker)))
+    Action::Page(Intent::Labs(LabCommand::Model(model, docker)))
 }

@@ -2,23 +2,23 @@
 
 use super::Action;
 use crate::widgets::send;
-use locale::{Tongue, say};
+use locale::{Language, say};
 use terminal::Block;
 use wire::Offered;
 use yew::prelude::*;
 
 /// One button for all stand-ins, and one for each address, so that nothing is fetched unnamed.
-pub(super) fn offers(tongue: Tongue, block: &Block, dispatch: &Callback<Action>) -> Html {
+pub(super) fn offers(language: Language, block: &Block, dispatch: &Callback<Action>) -> Html {
     let mut all = Vec::new();
     if !block.offer.images.is_empty() {
         all.push((
-            say!(tongue => "page.offer.stand-ins", count = block.offer.images.len()),
+            say!(language => "page.offer.stand-ins", count = block.offer.images.len()),
             Offered::StandIns,
         ));
     }
     for source in &block.offer.sources {
         all.push((
-            say!(tongue => "page.offer.fetch", address = source.address()),
+            say!(language => "page.offer.fetch", address = source.address()),
             Offered::Files(source.clone()),
         ));
     }

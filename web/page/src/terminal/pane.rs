@@ -9,7 +9,7 @@ use crate::shared::{Intent, Menu, Tool, Tools};
 use crate::widgets::{icon, machine_icon, send, use_size, yes};
 use lab::tracing::Occasion;
 use lesson::coaching::file_error::FileError;
-use locale::{Tongue, say, text};
+use locale::{Language, say, text};
 use support::Rc;
 use terminal::{Browse, TerminalView};
 use wire::Meaning;
@@ -22,7 +22,7 @@ const NARROW: u32 = 70;
 
 #[derive(Properties, PartialEq)]
 pub(crate) struct Props {
-    pub(crate) tongue: Tongue,
+    pub(crate) language: Language,
     pub(crate) picture: Rc<Picture>,
     pub(crate) release: api::Release,
     pub(crate) terminals: Rc<Vec<(String, Rc<TerminalView>)>>,
@@ -52,7 +52,7 @@ pub(crate) struct Props {
 /// The pane.
 #[component]
 pub(crate) fn Terminals(props: &Props) -> Html {
-    let tongue = props.tongue;
+    let language = props.language;
     let pane = use_node_ref();
     let dispatch = props.dispatch.clone();
     let mut last = false;
@@ -68,34 +68,34 @@ pub(crate) fn Terminals(props: &Props) -> Html {
     let act = |action: Action| send(&props.dispatch, action);
     html! {
         <section ref={pane} class="term"
-            aria-label={text!(tongue => "page.terminals")} data-pane="terminal">
+            aria-label={text!(language => "page.terminals")} data-pane="terminal">
             <div class="tabs">
-                <div role="tablist" aria-label={text!(tongue => "page.machines")}
+                <div role="tablist" aria-label={text!(language => "page.machines")}
                     onkeydown={walk(props)}>
                     { for props.terminals.iter().enumerate().map(|(k, t)| tab(props, k, t)) }
                 </div>
                 if props.tools.has(Tool::AddMachine) {
                     <button type="button" class="btn q s" data-add-machine=""
                         onclick={act(Action::AddMachine)}>
-                        { icon("plus", 12) }{ text!(tongue => "page.add-machine") }</button>
+                        { icon("plus", 12) }{ text!(language => "page.add-machine") }</button>
                 }
                 if props.tools.has(Tool::Models) {
                     <div class="hang">
                         <button type="button" class="btn q s" aria-expanded={yes(models_open)}
-                            data-models="" title={text!(tongue => "page.word.models")}
+                            data-models="" title={text!(language => "page.word.models")}
                             onclick={act(Action::Page(Intent::Menu(Some(Menu::Models))))}>
-                            { icon("tool", 13) }{ text!(tongue => "page.models") }
+                            { icon("tool", 13) }{ text!(language => "page.models") }
                             { icon("down", 10) }</button>
-                        if models_open { <Models {tongue} dispatch={props.dispatch.clone()} /> }
+                        if models_open { <Models {language} dispatch={props.dispatch.clone()} /> }
                     </div>
                 }
                 if props.can_split {
                     <button type="button" class="btn q s" aria-pressed={yes(props.beside.is_some())}
                         data-split="" onclick={act(Action::Split(props.beside.is_none()))}>
-                        { text!(tongue => "page.two-terminals") }</button>
+                        { text!(language => "page.two-terminals") }</button>
                 }
                 <span class="release" data-release={props.release.name()}
-                    title={say!(tongue => "page.docker-here", release = props.release)}>
+                    title={say!(language => "page.docker-here", release = props.release)}>
                     { "Docker " }{ props.release.title() }</span>
                 { props.countdown.clone() }
                 { ports(props) }
@@ -104,7 +104,7 @@ pub(crate) fn Terminals(props: &Props) -> Html {
                 { for shown(props).into_iter().map(|machine| panel(props, machine)) }
             </div>
             <button type="button" class="skip" data-to-lesson="">
-                { text!(tongue => "page.to-lesson") }</button>
+                { text!(language => "page.to-lesson") }</button>
         </section>
     }
 }
@@ -134,7 +134,7 @@ fn panel(props: &Props, machine: &str) -> Html {
         props.way.as_ref().filter(|(line, _)| Some(*line) == last_line && view.columns < NARROW);
     html! {
         <div key={name.clone()} role="tabpanel" class="panel" aria-label={name.clone()}>
-            <Terminal tongue={props.tongue} machine={name.clone()} hue={hue(k)} view={view.clone()}
+            <Terminal language={props.language} machine={name.clone()} hue={hue(k)} view={view.clone()}
                 meanings={props.meanings.clone()} signs={props.signs.clone()} {active}
                 sought={props.sought.clone()} way={way.map(|(_, way)| way.clone())}
                 error={props.error.clone().filter(|it| it.machine == *name)}
@@ -154,7 +154,7 @@ fn tab(props: &Props, k: usize, (name, view): &(String, Rc<TerminalView>)) -> Ht
             tabindex={if open { "0" } else { "-1" }} data-machine={name.clone()}
             onclick={send(&props.dispatch, Action::Open(name.clone()))}>
             { machine_icon(hue(k), 13) }{ name }
-            if view.busy { { busy_mark(props.tongue) } }
+            if view.busy { { busy_mark(props.language) } }
         </button>
     }
 }
@@ -181,17 +181,17 @@ fn walk(props: &Props) -> Callback<KeyboardEvent> {
 /// Like Play with Docker's OPEN PORT: the ports that answer open in the small browser, at the open
 /// terminal's machine. Any other port can be typed there.
 fn ports(props: &Props) -> Html {
-    let tongue = props.tongue;
+    let language = props.language;
     let ports = props.picture.ports(&props.open);
     html! {
-        <div class="end" role="group" aria-label={text!(tongue => "page.open-port")}>
+        <div class="end" role="group" aria-label={text!(language => "page.open-port")}>
             <button type="button" class="btn q s lab" data-open-browser=""
-                title={text!(tongue => "page.word.open-port")}
+                title={text!(language => "page.word.open-port")}
                 onclick={send(&props.dispatch, Action::Page(Intent::OpenBrowser))}>
-                { text!(tongue => "page.open-port") }</button>
+                { text!(language => "page.open-port") }</button>
             { for ports.into_iter().map(|port| {
                 let ask = Intent::Browse(Browse::Open(format!("{}:{port}", props.open)));
-                let label = say!(tongue => "page.open-port-label", port, machine = props.open);
+                let label = say!(language => "page.open-port-label", port, machine = props.open);
                 html! {
                     <button type="button" class="btn s mono" data-open-port={port.to_string()}
                         aria-label={label.clone()} title={label}

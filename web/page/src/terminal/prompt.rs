@@ -11,12 +11,12 @@ use web_sys::HtmlTextAreaElement;
 use yew::prelude::*;
 
 pub(super) fn prompt(props: &Props, field: &Field) -> Html {
-    let (tongue, view) = (props.tongue, &props.view);
+    let (language, view) = (props.language, &props.view);
     let last = view.prompt.last().cloned().unwrap_or_default();
     let hint = if view.off {
-        say!(tongue => "page.machine-off", machine = props.machine)
+        say!(language => "page.machine-off", machine = props.machine)
     } else if view.busy && view.prompt.is_empty() && !view.raw {
-        text!(tongue => "page.running-hint").to_owned()
+        text!(language => "page.running-hint").to_owned()
     } else {
         String::new()
     };
@@ -33,7 +33,7 @@ pub(super) fn prompt(props: &Props, field: &Field) -> Html {
         <div class={if view.raw { "prompt raw" } else { "prompt" }}>
             <label for={id}>
                 <span class="vh">
-                    { say!(tongue => "page.command-on", machine = props.machine) }</span>{ last }
+                    { say!(language => "page.command-on", machine = props.machine) }</span>{ last }
             </label>
             { wrapping::boxed(field) }
         </div>

@@ -3,7 +3,7 @@
 use super::*;
 use support::Rc;
 use terminal::{Key, TerminalView};
-use wire::Order;
+use wire::ToWorker;
 
 /// `node1`, whose terminal is open and looks so.
 fn showing(view: TerminalView) -> (State, Shared) {
@@ -21,10 +21,11 @@ fn effects(view: TerminalView, action: Action) -> Vec<Effect> {
 fn a_change_is_one_input_at_the_prompt_and_keys_for_a_program() {
     let edit = terminal::LineEdit { deleted: 2, ..Default::default() };
     let sent = |view| effects(view, Action::Edits(vec![Edit::Change(edit.clone())]));
-    let (machine, order) = (|| "node1".to_owned(), |input| Effect::Desk(Order::Input(input)));
-    let whole = DeskInput::Edit { machine: machine(), edit: edit.clone() };
+    let (machine, order) =
+        (|| "node1".to_owned(), |input| Effect::Workbench(ToWorker::Input(input)));
+    let whole = WorkbenchInput::Edit { machine: machine(), edit: edit.clone() };
     assert_eq!(sent(TerminalView::default()), [order(whole)]);
-    let key = || order(DeskInput::Key { machine: machine(), key: Key::Backspace });
+    let key = || order(WorkbenchInput::Key { machine: machine(), key: Key::Backspace });
     assert_eq!(sent(TerminalView { raw: true, ..TerminalView::default() }), [key(), key()]);
 }
 
@@ -33,7 +34,10 @@ fn what_is_typed_while_the_history_is_searched_is_looked_for() {
     let prompt = vec!["(reverse-i-search)`': ".to_owned()];
     let view = TerminalView { prompt, ..TerminalView::default() };
     let key = |c| {
-        Effect::Desk(Order::Input(DeskInput::Key { machine: "node1".into(), key: Key::Char(c) }))
+        Effect::Workbench(ToWorker::Input(WorkbenchInput::Key {
+            machine: "node1".into(),
+            key: Key::Char(c),
+        }))
     };
     assert_eq!(effects(view, Action::Edits(vec![Edit::Text("ps".into())])), [key('p'), key('s')]);
 }
@@ -42,7 +46,7 @@ fn what_is_typed_while_the_history_is_searched_is_looked_for() {
 fn a_paste_loses_its_prompt_only_where_a_command_begins() {
     let pasted = |view| {
         let first = effects(view, Action::Edits(vec![Edit::Text("$ ls --a\n".into())])).remove(0);
-        let Effect::Desk(Order::Input(DeskInput::Text { text, .. })) = first else {
+        let Effect::Workbench(ToWorker::Input(WorkbenchInput::Text { text, .. })) = first else {
             panic!("{first:?}")
         };
         text
@@ -69,8 +73,8 @@ fn a_command_of_the_lesson_goes_into_its_machines_prompt_and_is_not_run() {
     let (mut state, mut shared) = showing(TerminalView::default());
     let effects = state.insert(&mut shared, "node1".into(), "docker ps".into());
     assert_eq!(shared.tab, Tab::Terminal);
-    let insert = DeskInput::Insert { machine: "node1".into(), text: "docker ps".into() };
-    assert_eq!(effects, [Effect::Desk(Order::Input(insert)), Effect::Focus]);
+    let insert = WorkbenchInput::Insert { machine: "node1".into(), text: "docker ps".into() };
+    assert_eq!(effects, [Effect::Workbench(ToWorker::Input(insert)), Effect::Focus]);
     assert!(state.insert(&mut shared, "node9".into(), "ls".into()).is_empty());
 
     (state.beside, state.wide) = ("node2".into(), true);
@@ -88,7 +92,7 @@ fn a_resize_is_told_once() {
 
 #[test]
 fn a_new_machine_takes_the_first_free_number() {
-    let added = input(DeskInput::AddMachine { name: "node1".into() });
+    let added = input(WorkbenchInput::AddMachine { name: "node1".into() });
     assert_eq!(effects(TerminalView::default(), Action::AddMachine), added);
 }
 
@@ -98,7 +102,7 @@ fn ctrl_c_ends_the_simulator_only_when_it_is_stuck_in_a_command() {
         let (mut state, shared) = showing(TerminalView { busy, ..TerminalView::default() });
         state.reduce(&mut Shared { stuck, ..shared }, Action::Interrupt)
     };
-    let typed = || input(DeskInput::Interrupt { machine: "node1".into() });
+    let typed = || input(WorkbenchInput::Interrupt { machine: "node1".into() });
     assert_eq!([interrupt(false, true), interrupt(true, false)], [typed(), typed()]);
-    assert_eq!(interrupt(true, true), [Effect::Ask(Intent::Labs(Keeping::BreakOff))]);
+    assert_eq!(interrupt(true, true), [Effect::Ask(Intent::Labs(LabCommand::BreakOff))]);
 }

@@ -5,9 +5,9 @@ use super::{State, paste};
 use crate::lessons;
 use crate::shared::{Effect, Shared, input};
 use support::Rc;
-use terminal::{DeskInput, Key, TerminalView};
+use terminal::{Key, TerminalView, WorkbenchInput};
 use web_common::steps::first_command_in;
-use wire::Order;
+use wire::ToWorker;
 
 impl State {
     pub(super) fn typed(&mut self, shared: &Shared, mut edits: Vec<Edit>) -> Vec<Effect> {
@@ -56,19 +56,23 @@ impl State {
         let view = shared.terminal_of(&machine);
         let searches = view.is_some_and(|view| view.searches());
         let takes_keys = searches || view.is_some_and(|view| view.raw);
-        let press =
-            |key| Effect::Desk(Order::Input(DeskInput::Key { machine: self.open.clone(), key }));
+        let press = |key| {
+            Effect::Workbench(ToWorker::Input(WorkbenchInput::Key {
+                machine: self.open.clone(),
+                key,
+            }))
+        };
         match edit {
             Edit::Key(key) => vec![press(key)],
             Edit::Change(edit) if takes_keys => edit.keys().map(press).collect(),
-            Edit::Change(edit) => input(DeskInput::Edit { machine, edit }),
+            Edit::Change(edit) => input(WorkbenchInput::Edit { machine, edit }),
             // A text goes into the line; a key is looked for.
             Edit::Text(text) if searches => {
                 let key = |c| if c == '\n' { Key::Enter } else { Key::Char(c) };
                 text.chars().map(key).map(press).collect()
             }
-            Edit::Text(text) => input(DeskInput::Text { machine, text }),
-            Edit::Line(text) => input(DeskInput::Insert { machine, text }),
+            Edit::Text(text) => input(WorkbenchInput::Text { machine, text }),
+            Edit::Line(text) => input(WorkbenchInput::Insert { machine, text }),
         }
     }
 }

@@ -12,7 +12,7 @@ use crate::platform::dom;
 use crate::shared::Intent;
 use crate::widgets::{machine_class, machine_icon, prose, send, use_size, yes};
 use lesson::coaching::file_error::FileError;
-use locale::{Tongue, say, text};
+use locale::{Language, say, text};
 use support::Rc;
 use terminal::{Block, TerminalView};
 use wasm_bindgen::JsCast;
@@ -22,7 +22,7 @@ use yew::prelude::*;
 
 #[derive(Properties, PartialEq)]
 pub(crate) struct Props {
-    pub(crate) tongue: Tongue,
+    pub(crate) language: Language,
     pub(crate) machine: AttrValue,
     pub(crate) hue: u8,
     pub(crate) view: Rc<TerminalView>,
@@ -45,7 +45,7 @@ pub(crate) struct Props {
 /// A terminal with its prompt.
 #[component]
 pub(crate) fn Terminal(props: &Props) -> Html {
-    let tongue = props.tongue;
+    let language = props.language;
     let view = &props.view;
     let (log, content) = (use_node_ref(), use_node_ref());
     let field = use_field(props);
@@ -68,7 +68,7 @@ pub(crate) fn Terminal(props: &Props) -> Html {
             let press = move |keys| field.press(keys);
             html! { <EditorScreen screen={screen.clone()} {status} {press} /> }
         }
-        Some(screen) => whole_screen(tongue, screen),
+        Some(screen) => whole_screen(language, screen),
         None => html! { <>{ blocks(props, is_away) }{ props.way.clone() }{ ways_on(props) }</> },
     };
     html! {
@@ -78,16 +78,16 @@ pub(crate) fn Terminal(props: &Props) -> Html {
             <div class={if full { "log full" } else { "log" }}
                 id={props.active.then_some(dom::OPEN_LOG.trim_start_matches('#'))}
                 ref={log} role="log" aria-live="off" tabindex="0"
-                aria-label={say!(tongue => "page.output-of", machine = props.machine)}
+                aria-label={say!(language => "page.output-of", machine = props.machine)}
                 onmouseover={props.dispatch.reform(|event| point(row(&event)))}
                 onmouseleave={send(&props.dispatch, point(String::new()))}>
                 // The log is laid out from its end, so its first child is the lowest.
                 <button type="button" class="way to-end" data-to-end="" hidden={!is_end_hidden}
-                    aria-label={text!(tongue => "page.to-end")} onclick={to_end} />
+                    aria-label={text!(language => "page.to-end")} onclick={to_end} />
                 <div class="rows" ref={content}>
                     <span class="probe" aria-hidden="true">{ "0000000000" }</span>
                     if view.dropped > 0 {
-                        <div class="row d">{ text!(tongue => "page.commands-dropped") }</div>
+                        <div class="row d">{ text!(language => "page.commands-dropped") }</div>
                     }
                     { rows }
                     if view.screen.is_none() { { above(props) } }
@@ -122,12 +122,12 @@ fn fitting(view: &TerminalView, mut rows: usize) -> usize {
 /// The buttons below the last answer: to its beginning if that is out of sight, and to the line of
 /// a file that Docker complains of.
 fn ways_on(props: &Props) -> Html {
-    let (tongue, view) = (props.tongue, &props.view);
+    let (language, view) = (props.language, &props.view);
     let lines = view.blocks.last().filter(|_| !view.busy).map_or(0, |block| block.lines.len());
-    let to_start = say!(tongue => "page.answer-start", lines);
+    let to_start = say!(language => "page.answer-start", lines);
     let to_line = |error: &Rc<FileError>| {
         let at = Path { machine: error.machine.clone(), path: error.path.clone() };
-        let label = say!(tongue => "page.files.open-line", line = error.line, file = error.path);
+        let label = say!(language => "page.files.open-line", line = error.line, file = error.path);
         html! {
             <button type="button" class="way" data-open-line={error.line.to_string()}
                 aria-label={label}
@@ -167,7 +167,7 @@ fn blocks(props: &Props, whole: bool) -> Html {
         of_it.filter(|(id, _)| *id == block.id).map(|(_, sign)| AttrValue::from(sign.to_owned()))
     };
     html! { <>{ for view.blocks.iter().skip(away).map(|block| html! {
-        <Output key={block.id} tongue={props.tongue} block={block.clone()} hue={props.hue}
+        <Output key={block.id} language={props.language} block={block.clone()} hue={props.hue}
             meaning={meaning(block)} sign={sign(block)} columns={view.columns}
             sought={props.sought.clone()} dispatch={dispatch.clone()} />
     }) }</> }
@@ -175,7 +175,7 @@ fn blocks(props: &Props, whole: bool) -> Html {
 
 #[derive(Properties)]
 struct OutputProps {
-    tongue: Tongue,
+    language: Language,
     block: Rc<Block>,
     hue: u8,
     /// The meaning of the command's error, and the rows that have met a check.
@@ -197,7 +197,7 @@ impl PartialEq for OutputProps {
             && self.meaning == other.meaning
             && self.sign == other.sign
             && self.columns == other.columns
-            && self.tongue == other.tongue
+            && self.language == other.language
     }
 }
 
@@ -225,15 +225,15 @@ fn Output(props: &OutputProps) -> Html {
                     { last }<span class="k">{ &block.command }</span></div>
             }
             if !(block.lines.is_empty() && block.dropped == 0) {
-                { lines(props.tongue, block, props.sign.as_deref(), props.columns, &focus) }
+                { lines(props.language, block, props.sign.as_deref(), props.columns, &focus) }
             }
-            { for block.notes_below().iter().map(|it| super::lines::note_row(it, props.tongue)) }
-            { super::offers::offers(props.tongue, block, &props.dispatch) }
+            { for block.notes_below().iter().map(|it| super::lines::note_row(it, props.language)) }
+            { super::offers::offers(props.language, block, &props.dispatch) }
             if let Some(text) = meaning.and_then(|it| it.text.as_ref()) {
                 <div class="row wrap means" data-meaning="">
                     { prose::sentence(text) }</div>
             }
-            { meaning.and_then(|it| prose::error_page(props.tongue, it.page.as_ref()?)) }
+            { meaning.and_then(|it| prose::error_page(props.language, it.page.as_ref()?)) }
         </div>
     }
 }
@@ -286,8 +286,8 @@ fn above(props: &Props) -> Html {
 }
 
 /// The icon of a running command beside a tab's name.
-pub(crate) fn busy_mark(tongue: Tongue) -> Html {
-    html! { <span class="busy" role="img" aria-label={text!(tongue => "page.busy")}></span> }
+pub(crate) fn busy_mark(language: Language) -> Html {
+    html! { <span class="busy" role="img" aria-label={text!(language => "page.busy")}></span> }
 }
 
 const fn point(words: String) -> Action {

@@ -6,7 +6,7 @@ use super::columns;
 use super::lines::{note_row, with_ids};
 use super::table::{Focus, Role, Table, unbroken};
 use crate::widgets::yes;
-use locale::{Tongue, text};
+use locale::{Language, text};
 use support::Rc;
 use terminal::{Block, Line};
 use yew::prelude::*;
@@ -16,7 +16,7 @@ const NARROW: usize = 72;
 
 #[derive(Properties, PartialEq)]
 pub(super) struct Props {
-    pub(super) tongue: Tongue,
+    pub(super) language: Language,
     pub(super) block: Rc<Block>,
     /// The lines as the terminal draws them.
     pub(super) rows: Html,
@@ -27,7 +27,7 @@ pub(super) struct Props {
 
 #[component]
 pub(super) fn WideTable(props: &Props) -> Html {
-    let tongue = props.tongue;
+    let language = props.language;
     let chosen = use_state_eq(|| false);
     let shows_all = *chosen;
     let tables = Table::all(&props.block.lines);
@@ -40,7 +40,7 @@ pub(super) fn WideTable(props: &Props) -> Html {
         let shown = if shows_all { all(table) } else { table.fitting(props.width, &props.focus) };
         draw(props, table, &shown)
     };
-    let label = text!(tongue => "page.all-columns");
+    let label = text!(language => "page.all-columns");
     html! {
         <>
             { if is_folded { tables.iter().map(folded).collect() } else { props.rows.clone() } }
@@ -80,7 +80,7 @@ fn draw(props: &Props, table: &Table<'_>, shown: &[usize]) -> Html {
             _ => "",
         };
         let Some(cells) = cells else {
-            let note = line.note.as_ref().map(|note| note_row(note, Tongue::reader()));
+            let note = line.note.as_ref().map(|note| note_row(note, Language::reader()));
             let line = note.unwrap_or_else(|| words(&line.text, "", props.width));
             let colspan = shown.len().max(1).to_string();
             return html! { <tr {class}><td class="cell" {colspan}>{ line }</td></tr> };

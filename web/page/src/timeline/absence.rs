@@ -5,9 +5,9 @@ use crate::shared::Shared;
 use api::{SECOND_US, Timestamp};
 
 /// The clock stands after so much real time without input.
-const MOST_REAL_MS: u32 = 10 * 60 * 1000;
+const MAX_REAL_MS: u32 = 10 * 60 * 1000;
 /// It also stands after so much of the lab's time, which a high speed reaches sooner.
-const MOST_LAB_US: u64 = 60 * 60 * SECOND_US;
+const MAX_LAB_US: u64 = 60 * 60 * SECOND_US;
 /// The lab's time counts only this long after an input, which may have been a jump forwards.
 const SETTLING_MS: u32 = 1000;
 
@@ -34,8 +34,8 @@ impl Absence {
             self.lab_since = shared.frame.now;
         }
         self.real_ms = self.real_ms.saturating_add(ms);
-        self.stands |= self.real_ms >= MOST_REAL_MS
-            || shared.frame.now.since_us(self.lab_since) >= MOST_LAB_US;
+        self.stands |=
+            self.real_ms >= MAX_REAL_MS || shared.frame.now.since_us(self.lab_since) >= MAX_LAB_US;
     }
 }
 

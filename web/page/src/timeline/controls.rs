@@ -3,20 +3,20 @@
 use super::{Action, State};
 use crate::shared::{Intent, Speed};
 use crate::widgets::{clock, icon, send, yes};
-use locale::{Tongue, text};
+use locale::{Language, text};
 use yew::prelude::*;
 
 pub(crate) fn controls(
-    tongue: Tongue,
+    language: Language,
     state: &State,
     seconds: u64,
     dispatch: &Callback<Action>,
 ) -> Html {
     let act = |action: Action| send(dispatch, action);
     let (pause, pause_icon) = if state.paused {
-        (text!(tongue => "page.resume"), "play")
+        (text!(language => "page.resume"), "play")
     } else {
-        (text!(tongue => "page.pause"), "pause")
+        (text!(language => "page.pause"), "pause")
     };
     let speed = |speed: Speed, label: &'static str, name: &'static str| {
         html! {
@@ -30,27 +30,27 @@ pub(crate) fn controls(
     let (hours, rest) = (hours.to_owned(), rest.to_owned());
     // The clock is read by sight; a screen reader asks for it, it never announces itself.
     html! {
-        <div class="tc" role="group" aria-label={text!(tongue => "page.time")}>
+        <div class="tc" role="group" aria-label={text!(language => "page.time")}>
             <button type="button" class="btn i q" aria-label={pause} title={pause} data-pause=""
                 aria-pressed={yes(state.paused)}
                 onclick={act(Action::TogglePause)}>{ icon(pause_icon, 16) }</button>
             <button type="button" class="btn i q wide"
-                aria-label={text!(tongue => "page.next-event")}
-                title={text!(tongue => "page.next-event")}
+                aria-label={text!(language => "page.next-event")}
+                title={text!(language => "page.next-event")}
                 data-next-event="" onclick={act(Action::NextEvent)}>{ icon("next", 16) }</button>
-            <div class="seg speed" role="group" aria-label={text!(tongue => "page.speed")}>
-                { speed(Speed::Auto, text!(tongue => "page.speed-auto"),
-                    text!(tongue => "page.speed-auto-label")) }
+            <div class="seg speed" role="group" aria-label={text!(language => "page.speed")}>
+                { speed(Speed::Auto, text!(language => "page.speed-auto"),
+                    text!(language => "page.speed-auto-label")) }
                 if state.speed == Speed::Messages {
-                    { speed(Speed::Messages, text!(tongue => "page.speed-slow"),
-                        text!(tongue => "page.speed-slow")) }
+                    { speed(Speed::Messages, text!(language => "page.speed-slow"),
+                        text!(language => "page.speed-slow")) }
                 }
                 { speed(Speed::Times(1), "×1", "×1") }
                 { speed(Speed::Times(10), "×10", "×10") }
                 { speed(Speed::Times(100), "×100", "×100") }
             </div>
             <time class="clock" role="timer" aria-live="off"
-                aria-label={text!(tongue => "page.time")}
+                aria-label={text!(language => "page.time")}
                 data-clock={seconds.to_string()}>
                 <span class="wide">{ hours }</span>{ rest }</time>
         </div>

@@ -12,7 +12,7 @@ pub(crate) use pane::Timeline;
 use crate::shared::{Effect, Intent, Mode, Shared, Speed, and, set};
 use api::Timestamp;
 use lesson::Show;
-use wire::Order;
+use wire::ToWorker;
 
 /// Simulated time goes on at most so long for one picture: a tab that slept does not jump.
 const LONGEST_FRAME_MS: u32 = 100;
@@ -47,7 +47,9 @@ impl State {
                 self.paused = !self.paused;
                 Vec::new()
             }
-            Action::NextEvent => and(set(&mut self.paused, true), Effect::Desk(Order::NextEvent)),
+            Action::NextEvent => {
+                and(set(&mut self.paused, true), Effect::Workbench(ToWorker::NextEvent))
+            }
             Action::Show(shown) => {
                 self.wanted = Some(shown);
                 // A clock that is put away runs as usual.
@@ -55,15 +57,15 @@ impl State {
             }
             Action::Travel(to) => {
                 self.paused = to < shared.frame.end;
-                vec![Effect::Desk(Order::Travel(to))]
+                vec![Effect::Workbench(ToWorker::Travel(to))]
             }
             Action::Present => {
                 self.paused = false;
-                vec![Effect::Desk(Order::Travel(shared.frame.end)), Effect::Focus]
+                vec![Effect::Workbench(ToWorker::Travel(shared.frame.end)), Effect::Focus]
             }
             Action::Choose(way) => {
                 shared.menu = None;
-                vec![Effect::Desk(Order::Choose(way)), Effect::Focus]
+                vec![Effect::Workbench(ToWorker::Choose(way)), Effect::Focus]
             }
             Action::Page(intent) => vec![Effect::Ask(intent)],
         }
@@ -90,7 +92,7 @@ impl State {
 
     /// Real milliseconds have gone by in one piece, because nothing moved on the page.
     pub(crate) fn rested(&self, ms: u32) -> Vec<Effect> {
-        Vec::from_iter((!self.paused).then_some(Effect::Desk(Order::Auto(ms))))
+        Vec::from_iter((!self.paused).then_some(Effect::Workbench(ToWorker::Auto(ms))))
     }
 
     /// Real milliseconds have gone by.
@@ -101,12 +103,12 @@ impl State {
         let ms = ms.min(LONGEST_FRAME_MS);
         let times = match self.speed {
             Speed::Messages if shared.mode == Mode::Map => {
-                return vec![Effect::Desk(Order::Follow(ms))];
+                return vec![Effect::Workbench(ToWorker::Follow(ms))];
             }
-            Speed::Auto => return vec![Effect::Desk(Order::Auto(ms))],
+            Speed::Auto => return vec![Effect::Workbench(ToWorker::Auto(ms))],
             Speed::Messages => 1,
             Speed::Times(n) => n,
         };
-        vec![Effect::Desk(Order::Advance(u64::from(ms) * 1000 * u64::from(times)))]
+        vec![Effect::Workbench(ToWorker::Advance(u64::from(ms) * 1000 * u64::from(times)))]
     }
 }

@@ -2,18 +2,18 @@
 
 use super::Action;
 use super::track::marked_track;
-use crate::shared::{Intent, Keeping, Menu};
+use crate::shared::{Intent, LabCommand, Menu};
 use crate::storage::Save;
 use crate::widgets::{icon, send, yes};
 use api::Timestamp;
-use locale::{Tongue, text};
+use locale::{Language, text};
 use support::Rc;
 use wire::{Form, Mark};
 use yew::prelude::*;
 
 #[derive(Properties, PartialEq)]
 pub(crate) struct Props {
-    pub(crate) tongue: Tongue,
+    pub(crate) language: Language,
     pub(crate) marks: Rc<Vec<Mark>>,
     /// The instant shown.
     pub(crate) now: Timestamp,
@@ -31,12 +31,12 @@ pub(crate) struct Props {
 /// The strip.
 #[component]
 pub(crate) fn Timeline(props: &Props) -> Html {
-    let tongue = props.tongue;
+    let language = props.language;
     let alarm = (props.save != Save::Kept).then_some("alarm");
     html! {
         <footer class={classes!("time", alarm, props.is_asked_for.then_some("asked"))}
-            aria-label={text!(tongue => "page.timeline")}>
-            <h2 class="wide">{ text!(tongue => "page.timeline") }</h2>
+            aria-label={text!(language => "page.timeline")}>
+            <h2 class="wide">{ text!(language => "page.timeline") }</h2>
             { marked_track(props) }
             { kept(props) }
         </footer>
@@ -44,20 +44,20 @@ pub(crate) fn Timeline(props: &Props) -> Html {
 }
 
 fn kept(props: &Props) -> Html {
-    let tongue = props.tongue;
+    let language = props.language;
     let (class, icon_name, text) = match props.save {
-        Save::Kept => ("st ok", "disk", text!(tongue => "page.saved")),
-        Save::Absent => ("st bad", "warn", text!(tongue => "page.not-saved")),
-        Save::Full => ("st bad", "warn", text!(tongue => "page.storage-full")),
-        Save::Elsewhere => ("st bad", "warn", text!(tongue => "page.kept-elsewhere")),
+        Save::Kept => ("st ok", "disk", text!(language => "page.saved")),
+        Save::Absent => ("st bad", "warn", text!(language => "page.not-saved")),
+        Save::Full => ("st bad", "warn", text!(language => "page.storage-full")),
+        Save::Elsewhere => ("st bad", "warn", text!(language => "page.kept-elsewhere")),
     };
     let way_out = match props.save {
         Save::Kept => None,
         Save::Absent | Save::Full => {
-            Some((text!(tongue => "page.download-work"), Intent::Share(Form::File)))
+            Some((text!(language => "page.download-work"), Intent::Share(Form::File)))
         }
         Save::Elsewhere => {
-            Some((text!(tongue => "page.keep-here"), Intent::Labs(Keeping::KeepHere)))
+            Some((text!(language => "page.keep-here"), Intent::Labs(LabCommand::KeepHere)))
         }
     };
     html! {

@@ -44,7 +44,7 @@ impl Scale {
 
 /// The track with its marks.
 pub(super) fn marked_track(props: &Props) -> Html {
-    let tongue = props.tongue;
+    let language = props.language;
     let scale = Scale::of(props.end);
     // The page hears of time once a second, of a command at once.
     let last = props.marks.last().filter(|_| !props.past).map_or(props.now, |mark| mark.at);
@@ -52,7 +52,7 @@ pub(super) fn marked_track(props: &Props) -> Html {
     let (now, end) = (scale.place(props.now.max(last)), scale.place(reached));
     let near = |a: &Mark, b: &Mark| scale.step(a.at) / NEAR == scale.step(b.at) / NEAR;
     let signs = props.marks.chunk_by(near);
-    let label = say!(tongue => "page.timeline-label", count = props.marks.len());
+    let label = say!(language => "page.timeline-label", count = props.marks.len());
     let named = props.marks.iter().rfind(|mark| mark.at <= props.now.max(last));
     let travel = {
         let unit = scale.0;
@@ -68,7 +68,7 @@ pub(super) fn marked_track(props: &Props) -> Html {
         <>
             <div class="trk" data-past={yes(props.past)}>
                 <input type="range" min="0" max="1000" data-travel=""
-                    aria-label={text!(tongue => "page.travel")}
+                    aria-label={text!(language => "page.travel")}
                     value={scale.step(props.now).to_string()}
                     aria-valuetext={clock(props.now.0 / 1_000_000)} oninput={travel} />
                 <svg class="g" role="img" aria-label={label}>
@@ -108,7 +108,7 @@ fn sign(key: usize, marks: &[Mark], scale: &Scale) -> Html {
 
 /// The ways that were left by undoing or by typing in the past.
 fn ways(props: &Props) -> Html {
-    let tongue = props.tongue;
+    let language = props.language;
     let open = props.menu == Some(Menu::Ways);
     let act = |action: Action| send(&props.dispatch, action);
     let others = props.others.iter().enumerate().rev();
@@ -116,11 +116,11 @@ fn ways(props: &Props) -> Html {
         <div class="hang">
             <button type="button" class="btn q s" aria-expanded={yes(open)} data-ways=""
                 onclick={act(Action::Page(Intent::Menu(Some(Menu::Ways))))}>
-                { icon("hist", 14) }{ text!(tongue => "page.other-ways") }
+                { icon("hist", 14) }{ text!(language => "page.other-ways") }
                     { icon("down", 10) }</button>
             if open {
                 <Dropdown>
-                    <p>{ text!(tongue => "page.ways-note") }</p>
+                    <p>{ text!(language => "page.ways-note") }</p>
                     { for others.map(|(k, (end, label))| html! {
                         <button type="button" class="item" data-way={k.to_string()}
                             onclick={act(Action::Choose(k))}>

@@ -4,9 +4,9 @@ use super::mounted::{count, mount_frame, read, read_all, see};
 use super::ordered::Lab;
 use super::traffic::{called, traffic};
 use lab::{Fault, RaftSays};
-use terminal::DeskInput;
+use terminal::WorkbenchInput;
 use wasm_bindgen_test::wasm_bindgen_test;
-use wire::Order;
+use wire::ToWorker;
 
 fn is_decided(lab: &Lab) -> bool {
     lab.frame.election.as_ref().is_some_and(|election| election.is_decided)
@@ -31,10 +31,10 @@ async fn timers_run_out_a_vote_flies_and_the_star_moves_while_the_site_answers()
     read(".flag", &format!("{winner} eleito")).await;
     assert_eq!([count(".timer"), count(".ballot"), traffic(&lab).latest.lost()], [0, 1, 0]);
 
-    let (acts, mut captions, mut messages) = (lab.work.acts.len(), Vec::new(), Vec::new());
-    lab.order(Order::Review).await;
+    let (inputs, mut captions, mut messages) = (lab.work.inputs.len(), Vec::new(), Vec::new());
+    lab.order(ToWorker::Review).await;
     while lab.frame.past {
-        lab.order(Order::Auto(400)).await;
+        lab.order(ToWorker::Auto(400)).await;
         captions.extend(lab.frame.election.clone().map(|election| election.caption));
         messages.extend(lab.frame.flights.list.iter().map(|flight| flight.says));
     }
@@ -44,13 +44,14 @@ async fn timers_run_out_a_vote_flies_and_the_star_moves_while_the_site_answers()
         assert!(caption.contains(words), "{captions:?}");
     }
     assert!(messages.contains(&RaftSays::AskVote) && messages.contains(&RaftSays::Vote(true)));
-    assert!(is_decided(&lab) && lab.frame.others.is_empty() && lab.work.acts.len() == acts);
+    assert!(is_decided(&lab) && lab.frame.others.is_empty() && lab.work.inputs.len() == inputs);
 }
 
 #[wasm_bindgen_test]
 async fn a_split_network_and_a_lost_quorum_show_who_lacks_a_majority() {
     let mut lab = Lab::swarm().await;
-    lab.order(Order::Input(DeskInput::Fault(Fault::Split(vec![vec!["manager1".into()]])))).await;
+    lab.order(ToWorker::Input(WorkbenchInput::Fault(Fault::Split(vec![vec!["manager1".into()]]))))
+        .await;
     lab.until("a winner", is_decided).await;
     mount_frame(&lab.frame).await;
     read("[data-machine=manager1] .minority", "1 de 3").await;
@@ -75,7 +76,7 @@ async fn managers_that_come_and_followers_that_go_are_no_election() {
         lab.types("manager1", &format!("{line}\n")).await;
         let begun = lab.frame.now;
         while lab.frame.now.since_us(begun) < 8_000_000 {
-            lab.order(Order::NextEvent).await;
+            lab.order(ToWorker::NextEvent).await;
             assert_eq!(lab.frame.election, None, "{line}");
         }
     }

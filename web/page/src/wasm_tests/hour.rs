@@ -7,7 +7,7 @@ use lesson::StepView;
 use lesson::format::markdown::plain_blocks;
 use lesson::work::{Head, Work};
 use wasm_bindgen_test::wasm_bindgen_test;
-use wire::{LessonShown, Order, Todo};
+use wire::{LessonShown, ToWorker, Todo};
 
 const FILE: &str = "servicos-em-uma-hora.md";
 const SITE: &str = "-p 5000:5000 sposigor/app-flask-teste:1";
@@ -21,7 +21,7 @@ impl Lab {
         let mut lab = Self::start(Work::new(FILE, head, Vec::new(), 0, 0)).await;
         while lab.step().id != step {
             lab.solve().await;
-            lab.order(Order::TurnPage).await;
+            lab.order(ToWorker::TurnPage).await;
         }
         lab
     }
@@ -38,7 +38,7 @@ impl Lab {
     async fn answer(&mut self, words: &str) {
         let (ask, _) = &self.step().asks[0];
         let value = if ask.guess { String::new() } else { words.to_owned() };
-        self.order(Order::Answer { id: ask.id.clone(), value }).await;
+        self.order(ToWorker::Answer { id: ask.id.clone(), value }).await;
     }
 
     /// Passes the open step by its solution, and gives all that its commands printed.
@@ -68,7 +68,7 @@ impl Lab {
     async fn stays_open(&mut self) {
         self.pass(30).await;
         assert!(!self.step().passed, "a mistake has passed {}", self.step().id);
-        self.order(Order::StepStart).await;
+        self.order(ToWorker::StepStart).await;
     }
 }
 

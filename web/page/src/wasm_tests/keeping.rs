@@ -4,17 +4,22 @@ use super::mounted::{count, open, press, read, reload, run, see};
 use super::ordered::Lab;
 use super::{eventually, small_storage, start_afresh};
 use crate::storage::{self, Found, Journal, Open, Save, Seat, Slot};
-use lesson::work::{Act, Build, Deed, Head, Work};
-use terminal::{DeskInput, Key};
+use lesson::work::{Build, Head, TimedInput, UserInput, Work};
+use terminal::{Key, WorkbenchInput};
 use wasm_bindgen_test::wasm_bindgen_test;
-use wire::Order;
+use wire::ToWorker;
 
-/// A work of so many acts, kept in a slot.
-async fn kept(acts: u64) -> (Slot, Open, Work) {
+/// A work of so many inputs, kept in a slot.
+async fn kept(inputs: u64) -> (Slot, Open, Work) {
     start_afresh().await;
-    let acts = (0..acts).map(|at| Act { at, deed: Deed::Hint, sense: None, continues: false });
+    let inputs = (0..inputs).map(|at| TimedInput {
+        at,
+        input: UserInput::Hint,
+        bindings: None,
+        continues: false,
+    });
     let head = Head { text: Some(LESSON.into()), ..Head::default() };
-    let work = Work::new("x.md", head, acts.collect(), 0, 0);
+    let work = Work::new("x.md", head, inputs.collect(), 0, 0);
     let lab = Open::new_attempt(Seat::present(), work.clone());
     (lab.slot().clone(), lab, work)
 }
@@ -28,12 +33,12 @@ async fn a_long_work_moves_to_the_database_and_comes_back_without_what_was_undon
     let (slot, mut lab, work) = kept(150).await;
     assert!(eventually(|| item("enxame.1/x.md/1").is_none()).await, "a whole piece has not moved");
     assert!(item("enxame.1/x.md/2").is_some());
-    assert_eq!(Journal::of(&slot).peek().await.unwrap().acts, work.acts);
+    assert_eq!(Journal::of(&slot).peek().await.unwrap().inputs, work.inputs);
 
     lab.keep_reached(150, 1, String::new());
-    lab.keep_acts(work.acts[..70].to_vec(), 70, 1);
+    lab.keep_inputs(work.inputs[..70].to_vec(), 70, 1);
     let undone = Journal::of(&slot).peek().await.unwrap();
-    assert_eq!((undone.acts.as_slice(), undone.passed), (&work.acts[..70], Some(1)));
+    assert_eq!((undone.inputs.as_slice(), undone.passed), (&work.inputs[..70], Some(1)));
 }
 
 #[wasm_bindgen_test]
@@ -41,9 +46,9 @@ async fn only_the_page_that_opened_a_lab_last_writes_into_it() {
     let (slot, mut first, work) = kept(3).await;
     let found = Journal::of(&slot).load(&storage::pieces(&slot).await);
     assert!(matches!(found, Found::Lab(_)), "{found:?}");
-    first.keep_act(work.acts[2].clone());
+    first.keep_act(work.inputs[2].clone());
     assert_eq!(first.journal.state(), Save::Elsewhere);
-    assert_eq!(Journal::of(&slot).peek().await.unwrap().acts, work.acts);
+    assert_eq!(Journal::of(&slot).peek().await.unwrap().inputs, work.inputs);
 }
 
 #[wasm_bindgen_test]
@@ -68,7 +73,7 @@ async fn a_new_work_names_its_build_and_outlasts_a_reload() {
 /// Other acts are not counted, because a terminal may be resized at any moment.
 async fn kept_commands(slot: &Slot) -> usize {
     let work = Journal::of(slot).peek().await.unwrap();
-    work.acts.iter().filter(|act| act.deed.runs()).count()
+    work.inputs.iter().filter(|act| act.input.runs()).count()
 }
 
 #[wasm_bindgen_test]
@@ -97,10 +102,10 @@ async fn outdated_work() -> Work {
     let mut lab = Lab::start(Work::new("x.md", head, Vec::new(), 0, 0)).await;
     lab.output("node1", "docker volume create va && echo volume > notas").await;
     lab.types("node1", "nano notas\n").await;
-    lab.order(Order::Advance(1_000_000)).await;
+    lab.order(ToWorker::Advance(1_000_000)).await;
     lab.types("node1", "meu ").await;
     for key in [Key::Ctrl('o'), Key::Enter, Key::Ctrl('x')] {
-        lab.order(Order::Input(DeskInput::Key { machine: "node1".into(), key })).await;
+        lab.order(ToWorker::Input(WorkbenchInput::Key { machine: "node1".into(), key })).await;
     }
     Work::from_text(&lab.work.to_text().replace("create va &&", "create --once va &&")).unwrap()
 }

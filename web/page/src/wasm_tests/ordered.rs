@@ -8,8 +8,8 @@ use lesson::work::{Head, Work};
 use std::cell::RefCell;
 use std::collections::VecDeque;
 use std::rc::Rc;
-use terminal::{DeskInput, FinishedLine};
-use wire::{End, Frame, Keep, News, Order};
+use terminal::{FinishedLine, WorkbenchInput};
+use wire::{End, Frame, FromWorker, Keep, ToWorker};
 use yew::Callback;
 
 /// The page's end of the wire, and what it has heard.
@@ -17,7 +17,7 @@ use yew::Callback;
 pub(super) struct Lab {
     /// The last frame.
     pub(super) frame: Frame,
-    /// The work with the acts that the simulator wanted kept.
+    /// The work with the inputs that the simulator wanted kept.
     pub(super) work: Work,
     pub(super) ended: Option<FinishedLine>,
     end: End,
@@ -36,12 +36,12 @@ impl Lab {
         let inbox = Rc::clone(&lab.inbox);
         let answered = Callback::from(move |bytes| inbox.borrow_mut().push_back(bytes));
         worker::listen(answered, Callback::noop());
-        lab.order(Order::Start { work: work.into(), foreign: false }).await;
+        lab.order(ToWorker::Start { work: work.into(), foreign: false }).await;
         lab
     }
 
     /// Gives an order, and hears all news until it is carried out.
-    pub(super) async fn order(&mut self, order: Order) {
+    pub(super) async fn order(&mut self, order: ToWorker) {
         worker::send(order.to_bytes());
         loop {
             assert!(eventually(|| !self.inbox.borrow().is_empty()).await, "no answer to {order:?}");
@@ -54,13 +54,13 @@ impl Lab {
         }
     }
 
-    fn hear(&mut self, news: News) {
-        if let News::Frame(frame) = news {
+    fn hear(&mut self, news: FromWorker) {
+        if let FromWorker::Frame(frame) = news {
             self.frame = *frame;
             self.ended = self.frame.ended.take().map(|ended| ended.line).or(self.ended.take());
-        } else if let News::Keep(Keep::Act(act)) = news {
-            self.work.acts.push(act);
-        } else if let News::Keep(Keep::Reached(now, passed, _)) = news {
+        } else if let FromWorker::Keep(Keep::Act(act)) = news {
+            self.work.inputs.push(act);
+        } else if let FromWorker::Keep(Keep::Reached(now, passed, _)) = news {
             self.work.now = now;
             self.work.passed = Some(passed);
         }
@@ -71,7 +71,7 @@ impl Lab {
         let begun = self.frame.now;
         while !holds(self) {
             assert!(self.frame.now.since_us(begun) < 120 * SECOND_US, "waited in vain: {what}");
-            self.order(Order::Advance(SECOND_US)).await;
+            self.order(ToWorker::Advance(SECOND_US)).await;
         }
     }
 
@@ -81,8 +81,11 @@ impl Lab {
     }
 
     pub(super) async fn types(&mut self, machine: &str, text: &str) {
-        self.order(Order::Input(DeskInput::Text { machine: machine.into(), text: text.into() }))
-            .await;
+        self.order(ToWorker::Input(WorkbenchInput::Text {
+            machine: machine.into(),
+            text: text.into(),
+        }))
+        .await;
     }
 
     /// Types a line, and waits for its end.

@@ -6,12 +6,12 @@ use super::mounted::{count, mount_map, see};
 use super::texts_of;
 use api::SECOND_US;
 use gloo::utils::document;
-use lab::tracing::{Cause, Firewall, Leg, Network, Place, RequestTrace, Seen, Station};
+use lab::tracing::{Cause, FailureSite, Firewall, Leg, Network, RequestTrace, Seen, Station};
 use lab::{Lab, Machine};
 use lesson::story::Story;
 use lesson::work::Head;
-use locale::Tongue;
-use terminal::{Desk, DeskInput};
+use locale::Language;
+use terminal::{Workbench, WorkbenchInput};
 use wasm_bindgen_test::wasm_bindgen_test;
 
 const NETWORKS: &str =
@@ -28,14 +28,16 @@ fn service(name: &str, node: &str, rest: &str) -> String {
 /// Types lines on the manager of three nodes, and draws the request of the last one.
 async fn play(lines: &[&str]) -> RequestTrace {
     super::start_afresh().await;
-    let mut desk = lesson::ready_desk(&Head::free(7, (1, 3), api::Release::NEWEST).free_lab(), 7);
+    let mut workbench =
+        lesson::ready_workbench(&Head::free(7, (1, 3), api::Release::NEWEST).free_lab(), 7);
     for line in lines {
-        run(&mut desk, line);
+        run(&mut workbench, line);
     }
-    let trace = desk.last_request("node1").unwrap_or_else(|| panic!("{}", desk.screen("node1")));
-    let story = Story::of(desk.lab(), trace, false, Tongue::Portuguese);
-    assert_cards(&desk, &story, trace).await;
-    mount_map(desk.lab(), &story, None).await;
+    let trace =
+        workbench.last_request("node1").unwrap_or_else(|| panic!("{}", workbench.screen("node1")));
+    let story = Story::of(workbench.lab(), trace, false, Language::Portuguese);
+    assert_cards(&workbench, &story, trace).await;
+    mount_map(workbench.lab(), &story, None).await;
     see("[data-flow]").await;
     assert_eq!(count(".station"), count(".stations li"), "a step is not drawn");
     trace.clone()
@@ -48,8 +50,8 @@ fn legs(trace: &RequestTrace) -> Vec<(&RequestTrace, usize)> {
 }
 
 /// At each hop the card has the addresses of the trace, and those that the task has printed.
-async fn assert_cards(desk: &Desk, story: &Story, whole: &RequestTrace) {
-    let lab = desk.lab();
+async fn assert_cards(workbench: &Workbench, story: &Story, whole: &RequestTrace) {
+    let lab = workbench.lab();
     let addresses = |leg: &Leg| [leg.source.clone(), format!("{}:{}", leg.destination, leg.port)];
     let mut legs = legs(whole).into_iter();
     for (number, step) in story.steps.iter().enumerate() {
@@ -66,7 +68,7 @@ async fn assert_cards(desk: &Desk, story: &Story, whole: &RequestTrace) {
         assert_eq!(texts_of(".letter .struck"), Vec::from_iter(replaced));
         assert_envelope(lab, trace, place);
         if next.is_none() {
-            assert_printed(desk, trace, &shown[0]);
+            assert_printed(workbench, trace, &shown[0]);
         }
     }
     assert!(legs.next().is_none());
@@ -88,12 +90,13 @@ fn assert_envelope(lab: &Lab, trace: &RequestTrace, place: usize) {
 }
 
 /// A web server that has answered names the card's sender on its page or in its log.
-fn assert_printed(desk: &Desk, trace: &RequestTrace, sender: &str) {
-    let (Seen::Status(_), Some(party)) = (trace.seen(desk.now()), trace.last_station().party())
+fn assert_printed(workbench: &Workbench, trace: &RequestTrace, sender: &str) {
+    let (Seen::Status(_), Some(party)) =
+        (trace.seen(workbench.now()), trace.last_station().party())
     else {
         return;
     };
-    let mut copy = desk.clone();
+    let mut copy = workbench.clone();
     run(&mut copy, &format!("docker service logs {}", party.service.as_ref().unwrap()));
     let printed = copy.take_lines().pop().unwrap().screen + &String::from_utf8_lossy(&trace.page);
     // The voting app's log has only its votes.
@@ -104,12 +107,16 @@ fn assert_printed(desk: &Desk, trace: &RequestTrace, sender: &str) {
     );
 }
 
-fn run(desk: &mut Desk, line: &str) {
-    desk.input(DeskInput::Line { machine: "node1".into(), line: line.into() });
-    let begun = desk.now();
-    while desk.busy("node1") {
-        assert!(desk.now().since_us(begun) < 120 * SECOND_US, "{line}: {}", desk.screen("node1"));
-        desk.advance(SECOND_US / 2);
+fn run(workbench: &mut Workbench, line: &str) {
+    workbench.input(WorkbenchInput::Line { machine: "node1".into(), line: line.into() });
+    let begun = workbench.now();
+    while workbench.busy("node1") {
+        assert!(
+            workbench.now().since_us(begun) < 120 * SECOND_US,
+            "{line}: {}",
+            workbench.screen("node1")
+        );
+        workbench.advance(SECOND_US / 2);
     }
 }
 
@@ -133,7 +140,7 @@ fn way(trace: &RequestTrace) -> Vec<String> {
     way.into_iter().chain(trace.calls.iter().flat_map(self::way)).collect()
 }
 
-fn failure(trace: &RequestTrace) -> (Place, Cause) {
+fn failure(trace: &RequestTrace) -> (FailureSite, Cause) {
     let failure = trace.culprit().unwrap().failure.clone().unwrap();
     (failure.place, failure.cause)
 }
@@ -239,7 +246,7 @@ async fn a_chain_leads_from_the_proxy_to_the_app_and_its_database() {
 async fn a_request_to_a_node_that_is_off_dies_before_its_port() {
     let web = service("web", "node2", "-p 80:80 nginx");
     let trace = play(&[&web, "curl node3", "desligar node3", "curl -m 3 node3"]).await;
-    assert_eq!(failure(&trace), (Place::OnTheWay, Cause::MachineOff(Machine(2))));
+    assert_eq!(failure(&trace), (FailureSite::OnTheWay, Cause::MachineOff(Machine(2))));
     assert_dies_at("[data-host=node3]", "node3 está desligado", "ping");
     assert_eq!(texts_of("[data-result]"), ["sem resposta"]);
     assert_eq!(count(".flow.back, .balancer.used"), 0);
@@ -249,14 +256,14 @@ async fn a_request_to_a_node_that_is_off_dies_before_its_port() {
 async fn a_service_without_replicas_is_refused_at_the_port() {
     let web = service("web", "node2", "-p 80:80 nginx");
     let trace = play(&[&web, "docker service scale web=0", "curl node3"]).await;
-    assert_eq!(failure(&trace), (Place::AtStation, Cause::NoTasks("web".into())));
+    assert_eq!(failure(&trace), (FailureSite::AtStation, Cause::NoTasks("web".into())));
     assert_dies_at("[data-host=node3]", "sem nenhuma tarefa", "docker service ls");
 }
 
 #[wasm_bindgen_test]
 async fn a_wrong_target_port_is_refused_by_the_task() {
     let trace = play(&[&service("web", "node2", "-p 80:81 nginx"), "curl node3"]).await;
-    assert_eq!(failure(&trace), (Place::AtStation, Cause::NotListening(vec![80])));
+    assert_eq!(failure(&trace), (FailureSite::AtStation, Cause::NotListening(vec![80])));
     assert_dies_at("[data-task='web.1']", "porta 81 de web.1", "netstat");
 }
 
@@ -264,7 +271,7 @@ async fn a_wrong_target_port_is_refused_by_the_task() {
 async fn an_app_on_its_loopback_refuses_the_mesh() {
     let web = service("web", "node2", "-p 80:8000 python python -m http.server -b 127.0.0.1");
     let trace = play(&[&web, "curl node3"]).await;
-    assert_eq!(failure(&trace), (Place::AtStation, Cause::LoopbackOnly));
+    assert_eq!(failure(&trace), (FailureSite::AtStation, Cause::LoopbackOnly));
     assert_dies_at("[data-task='web.1']", "só escuta em 127.0.0.1", "netstat");
 }
 
@@ -273,7 +280,7 @@ async fn with_4789_closed_a_request_dies_on_the_lane() {
     let web = service("web", "node2", "-p 80:80 nginx");
     let trace = play(&[&web, "fechar node2 4789", "curl -m 3 node3"]).await;
     let rule = Firewall { machine: Machine(1), port: 4789, is_ufw: false };
-    assert_eq!(failure(&trace), (Place::OnTheWay, Cause::OverlayDropped(rule)));
+    assert_eq!(failure(&trace), (FailureSite::OnTheWay, Cause::OverlayDropped(rule)));
     assert_dies_at("[data-lane=ingress]", "4789/udp", "tcpdump");
     assert!(!touches(&hop(3), "[data-task='web.1'] .tk"));
 }
@@ -287,7 +294,7 @@ async fn without_a_common_network_a_request_has_no_lane() {
         "docker exec $(docker ps -q) wget -qO- http://api",
     ])
     .await;
-    let (Place::LookUp, Cause::NoCommonNetwork(other)) = failure(&trace) else {
+    let (FailureSite::LookUp, Cause::NoCommonNetwork(other)) = failure(&trace) else {
         panic!("{trace:?}")
     };
     assert_eq!(other.name, "api.1");
@@ -300,7 +307,7 @@ async fn a_firewall_drops_a_request_before_the_port() {
     let web = service("web", "node2", "-p 80:80 nginx");
     let trace = play(&[&web, "fechar node3 80", "curl -m 3 node3"]).await;
     let rule = Firewall { machine: Machine(2), port: 80, is_ufw: false };
-    assert_eq!(failure(&trace), (Place::OnTheWay, Cause::Dropped(rule)));
+    assert_eq!(failure(&trace), (FailureSite::OnTheWay, Cause::Dropped(rule)));
     assert_dies_at("[data-host=node3]", "firewall", "nc -zv");
 }
 
@@ -310,7 +317,7 @@ async fn a_502_is_a_failure_behind_the_proxy() {
     let trace =
         play(&[NETWORKS, RULES, &app, &service("proxy", "node1", PROXY), "curl node3"]).await;
     assert_eq!(trace.seen(api::Timestamp(0)), Seen::Status(502));
-    assert_eq!(failure(&trace), (Place::AtStation, Cause::NotListening(vec![3000])));
+    assert_eq!(failure(&trace), (FailureSite::AtStation, Cause::NotListening(vec![3000])));
     assert_dies_at("[data-task='app.1']", "proxy.1 (node1) respondeu 502", "netstat");
     assert_eq!(count(".flow.back"), 1);
 }
@@ -323,6 +330,9 @@ async fn a_server_waits_for_its_shared_folder() {
         volume-opt=o=addr=192.168.0.13,volume-opt=device=:/site nginx";
     let web = service("web", "node2", mount);
     let trace = play(&[export, &web, "systemctl stop nfs-server", "curl -m 3 node3"]).await;
-    assert_eq!(failure(&trace), (Place::AtStation, Cause::SilentShare("192.168.0.13".into())));
+    assert_eq!(
+        failure(&trace),
+        (FailureSite::AtStation, Cause::SilentShare("192.168.0.13".into()))
+    );
     assert_dies_at("[data-task='web.1']", "servidor NFS", "2049");
 }

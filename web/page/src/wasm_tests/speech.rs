@@ -6,7 +6,7 @@ use crate::shared::{Effect, Shared};
 use crate::terminal::{self, Action, Edit};
 use ::terminal::Key;
 use wasm_bindgen_test::wasm_bindgen_test;
-use wire::{Ended, Frame, Order};
+use wire::{Ended, Frame, ToWorker};
 
 const TICK_MS: u32 = 500;
 
@@ -25,7 +25,7 @@ impl Listener {
         listener
     }
 
-    async fn order(&mut self, order: Order) {
+    async fn order(&mut self, order: ToWorker) {
         self.lab.order(order).await;
         let ended = self.lab.ended.take().map(|line| Ended { line, meaning: None });
         let frame = Frame { ended, ..self.lab.frame.clone() };
@@ -35,7 +35,7 @@ impl Listener {
 
     async fn act(&mut self, action: Action) {
         for effect in self.terminals.reduce(&mut self.shared, action) {
-            if let Effect::Desk(order) = effect {
+            if let Effect::Workbench(order) = effect {
                 self.order(order).await;
             }
         }
@@ -45,7 +45,7 @@ impl Listener {
     async fn listen(&mut self, seconds: u32) -> Vec<String> {
         let mut heard = Vec::new();
         for _ in 0..seconds * 1000 / TICK_MS {
-            self.order(Order::Advance(u64::from(TICK_MS) * 1000)).await;
+            self.order(ToWorker::Advance(u64::from(TICK_MS) * 1000)).await;
             self.terminals.pass(&mut self.shared, TICK_MS);
             heard.extend(self.shared.spoken.drain(..).map(|(_, sentence)| sentence));
         }

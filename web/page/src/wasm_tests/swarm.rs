@@ -4,9 +4,9 @@ use super::ordered::Lab;
 use api::TaskState;
 use lab::Fault;
 use std::collections::BTreeSet;
-use terminal::DeskInput;
+use terminal::WorkbenchInput;
 use wasm_bindgen_test::wasm_bindgen_test;
-use wire::Order;
+use wire::ToWorker;
 
 const MACHINES: [&str; 5] = ["manager1", "manager2", "manager3", "worker1", "worker2"];
 
@@ -22,8 +22,8 @@ async fn serving(replicas: u32) -> Lab {
     lab
 }
 
-fn fault(fault: Fault) -> Order {
-    Order::Input(DeskInput::Fault(fault))
+fn fault(fault: Fault) -> ToWorker {
+    ToWorker::Input(WorkbenchInput::Fault(fault))
 }
 
 #[wasm_bindgen_test]

@@ -6,7 +6,7 @@ use super::texts_of;
 use lesson::work::Head;
 use lesson::{Switch, Work};
 use wasm_bindgen_test::wasm_bindgen_test;
-use wire::{Order, Traffic, Try};
+use wire::{ToWorker, Traffic, Try};
 
 const UPDATE: &str = "docker service update --image sposigor/app-flask-teste:2 web";
 
@@ -16,7 +16,7 @@ pub(super) async fn called(options: &str) -> Lab {
     let line =
         format!("docker service create --name web -p 80:5000 {options} sposigor/app-flask-teste:1");
     lab.output("manager1", &line).await;
-    lab.order(Order::Traffic(Switch::of("worker2").unwrap())).await;
+    lab.order(ToWorker::Traffic(Switch::of("worker2").unwrap())).await;
     lab.pass(3).await;
     lab
 }
@@ -36,7 +36,7 @@ async fn stop_first_leaves_a_gap_that_stays_beside_a_start_first_after_the_undo(
     see(&format!("[data-lost='{}']", first.lost())).await;
     read_all(".flag title", &[UPDATE]).await;
 
-    lab.order(Order::Undo).await;
+    lab.order(ToWorker::Undo).await;
     lab.output("manager1", &format!("{UPDATE} --update-order start-first")).await;
     assert_eq!(traffic(&lab).former.as_ref(), Some(&first));
     mount_frame(&lab.frame).await;
@@ -45,7 +45,7 @@ async fn stop_first_leaves_a_gap_that_stays_beside_a_start_first_after_the_undo(
     read(".tag.v1", "v2").await;
 
     let cross = first.visits.iter().find(|visit| visit.is_lost()).unwrap();
-    lab.order(Order::Customer(Try::Former, cross.at)).await;
+    lab.order(ToWorker::Customer(Try::Former, cross.at)).await;
     mount_frame(&lab.frame).await;
     see(".station.died").await;
     read("[data-task]", "parando").await;
@@ -69,14 +69,14 @@ async fn the_switch_is_one_act_and_a_link_gives_the_same_strip() {
     lab.output("manager1", "desligar worker1").await;
     lab.pass(30).await;
     let strip = traffic(&lab).latest.clone();
-    assert!(lab.work.acts.len() == 3 && strip.lost() > 0);
+    assert!(lab.work.inputs.len() == 3 && strip.lost() > 0);
     lab.work.now = lab.frame.now.0;
     let mut again = Lab::start(Work::from_link(&lab.work.to_link()).unwrap()).await;
     while again.frame.playing.is_some() {
-        again.order(Order::Advance(0)).await;
+        again.order(ToWorker::Advance(0)).await;
     }
     assert_eq!(traffic(&again).latest, strip);
-    again.order(Order::Traffic(Switch::Off)).await;
+    again.order(ToWorker::Traffic(Switch::Off)).await;
     again.pass(3).await;
     assert_eq!(traffic(&again).latest, strip);
 }
@@ -86,7 +86,7 @@ async fn a_drained_manager_stays_one_and_a_brief_trail_leads_from_its_task() {
     let mut lab = called("--replicas 5").await;
     lab.output("manager1", "docker service create --constraint node.role==worker redis").await;
     // A service that came under traffic would not fade.
-    lab.order(Order::Traffic(Switch::of("worker1").unwrap())).await;
+    lab.order(ToWorker::Traffic(Switch::of("worker1").unwrap())).await;
     lab.output("manager1", "docker node update --availability drain manager2").await;
     lab.pass(2).await;
     mount_frame(&lab.frame).await;
@@ -151,7 +151,7 @@ async fn a_step_moves_the_traffic_only_when_the_learner_turns_to_it() {
     lab.pass(2).await;
     assert_eq!(lab.work.passed, Some(1));
     assert_eq!(traffic(&lab).latest.address.host, "node1");
-    for order in [Order::TurnPage, Order::StepStart] {
+    for order in [ToWorker::TurnPage, ToWorker::StepStart] {
         lab.order(order).await;
         lab.pass(1).await;
         assert_eq!(traffic(&lab).latest.address.host, "node2");

@@ -9,10 +9,10 @@ pub(crate) mod text_editor;
 pub(crate) use dropdown::Dropdown;
 
 use crate::platform::dom;
-use crate::shared::{DropTarget, Intent, Place, Screen};
+use crate::shared::{Destination, DropTarget, Intent, Screen};
 use js_sys::Array;
 use lesson::Diagnostic;
-use locale::{Tongue, text};
+use locale::{Language, text};
 use wasm_bindgen::{JsCast, JsValue};
 use web_sys::{Element, HtmlInputElement};
 use yew::prelude::*;
@@ -77,8 +77,8 @@ pub(crate) const fn service_class(hue: u8) -> &'static str {
 }
 
 /// Stands for what only a running lab can show.
-pub(crate) fn to_come(tongue: Tongue) -> Html {
-    html! { <p class="pop empty">{ text!(tongue => "page.simulator-coming") }</p> }
+pub(crate) fn to_come(language: Language) -> Html {
+    html! { <p class="pop empty">{ text!(language => "page.simulator-coming") }</p> }
 }
 
 /// Looks at an element at first and whenever its size changes, while the component lives.
@@ -158,17 +158,17 @@ pub(crate) fn clock(seconds: u64) -> String {
 }
 
 /// A link to the course's home that looks like a button.
-pub(crate) fn to_home(tongue: Tongue) -> Html {
+pub(crate) fn to_home(language: Language) -> Html {
     html! {
-        <a class="btn" href={Place::Screen(Screen::Home).address()}>
-            { text!(tongue => "page.home.all") }</a>
+        <a class="btn" href={Destination::Screen(Screen::Home).address()}>
+            { text!(language => "page.home.all") }</a>
     }
 }
 
-pub(crate) fn to_certificate(tongue: Tongue, class: &'static str) -> Html {
+pub(crate) fn to_certificate(language: Language, class: &'static str) -> Html {
     html! {
-        <a {class} data-certificate="" href={Place::Screen(Screen::Certificate).address()}>
-            { text!(tongue => "page.certificate.mine") }</a>
+        <a {class} data-certificate="" href={Destination::Screen(Screen::Certificate).address()}>
+            { text!(language => "page.certificate.mine") }</a>
     }
 }
 
@@ -179,19 +179,19 @@ pub(crate) fn meter(done: usize, count: usize) -> Html {
 }
 
 /// The mark of a lesson that was finished without a hint or a solution.
-pub(crate) fn unaided(tongue: Tongue) -> Html {
-    html! { <span class="pill c-ok" data-unaided="">{ text!(tongue => "page.unaided") }</span> }
+pub(crate) fn unaided(language: Language) -> Html {
+    html! { <span class="pill c-ok" data-unaided="">{ text!(language => "page.unaided") }</span> }
 }
 
 /// What Safari does to work that is not downloaded. `web/shelf.js` says where it holds, and the
 /// style sheet shows it there.
-pub(crate) fn seven_days(tongue: Tongue) -> Html {
-    html! { <p class="note w seven-days">{ text!(tongue => "page.seven-days") }</p> }
+pub(crate) fn seven_days(language: Language) -> Html {
+    html! { <p class="note w seven-days">{ text!(language => "page.seven-days") }</p> }
 }
 
-/// The click that draws a night on call of a level.
-pub(crate) fn draw_night(dispatch: &Callback<Intent>, level: u32) -> Callback<MouseEvent> {
-    dispatch.reform(move |_| Intent::DrawNight { level, random: crate::platform::random() })
+/// The click that draws an incident on call of a level.
+pub(crate) fn draw_incident(dispatch: &Callback<Intent>, level: u32) -> Callback<MouseEvent> {
+    dispatch.reform(move |_| Intent::DrawIncident { level, random: crate::platform::random() })
 }
 
 /// The files that were chosen in a field.
@@ -204,7 +204,7 @@ fn chosen(field: &HtmlInputElement) -> Vec<JsValue> {
 
 /// Switches between a lesson and its source, which is a text or a recording.
 pub(crate) fn text_or_lesson(
-    tongue: Tongue,
+    language: Language,
     source: locale::Text,
     text: bool,
     dispatch: &Callback<Intent>,
@@ -217,9 +217,9 @@ pub(crate) fn text_or_lesson(
         }
     };
     html! {
-        <div class="seg sm" role="group" aria-label={text!(tongue => "page.writing")}>
-            { side(true, "text", source.of(tongue)) }
-                { side(false, "lesson", text!(tongue => "page.as-lesson")) }
+        <div class="seg sm" role="group" aria-label={text!(language => "page.writing")}>
+            { side(true, "text", source.of(language)) }
+                { side(false, "lesson", text!(language => "page.as-lesson")) }
         </div>
     }
 }

@@ -3,11 +3,11 @@
 use super::{icon, machine_icon, send};
 use crate::lessons;
 use crate::platform::dom;
-use crate::shared::{Intent, Place};
+use crate::shared::{Destination, Intent};
 use lesson::coaching::explain::UNKNOWN;
 use lesson::format::markdown::{Block, Inline};
 use lesson::format::open::Opened;
-use locale::{Tongue, say, text};
+use locale::{Language, say, text};
 use terminal::Browse;
 use web_common::steps::commands;
 use wire::Path;
@@ -16,7 +16,7 @@ use yew::prelude::*;
 /// The context that makes prose clickable.
 #[derive(Clone, PartialEq)]
 pub(crate) struct Context {
-    pub(crate) tongue: Tongue,
+    pub(crate) language: Language,
     /// Machines in order: their place is their hue.
     pub(crate) machines: Vec<String>,
     /// Commands wait for a guess.
@@ -49,7 +49,7 @@ pub(crate) fn block(context: &Context, block: &Block, due: Option<usize>) -> Htm
             text.lines().filter_map(Opened::of).map(|it| opener(context, it)).collect()
         }
         Block::Fence { text, .. } => html! {
-            <Snippet tongue={context.tongue} text={text.trim_end().to_owned()} />
+            <Snippet language={context.language} text={text.trim_end().to_owned()} />
         },
         Block::Table(head, rows) => table(head, rows),
         Block::Rule => html! { <hr /> },
@@ -70,13 +70,13 @@ fn listing(text: &str) -> Html {
 
 #[derive(Properties, PartialEq)]
 struct SnippetProps {
-    tongue: Tongue,
+    language: Language,
     text: AttrValue,
 }
 
 /// Lines to be copied. The learner chooses where they go, and how far they are indented there.
 #[component]
-fn Snippet(SnippetProps { tongue, text }: &SnippetProps) -> Html {
+fn Snippet(SnippetProps { language, text }: &SnippetProps) -> Html {
     let is_copied = use_state(|| false);
     let copy = {
         let (text, is_copied) = (text.clone(), is_copied.clone());
@@ -91,11 +91,11 @@ fn Snippet(SnippetProps { tongue, text }: &SnippetProps) -> Html {
     };
     html! {
         <div class="snippet">
-            <button type="button" class="btn s q" title={text!(*tongue => "page.copy-snippet")}
+            <button type="button" class="btn s q" title={text!(*language => "page.copy-snippet")}
                 data-copy="" aria-live="polite" onclick={copy} onblur={forget}>
                 { match *is_copied {
-                    true => text!(*tongue => "page.copied"),
-                    false => text!(*tongue => "page.copy"),
+                    true => text!(*language => "page.copied"),
+                    false => text!(*language => "page.copy"),
                 } }</button>
             { listing(text) }
         </div>
@@ -134,7 +134,7 @@ fn inline(piece: &Inline) -> Html {
         Inline::Code(text) => html! { <code>{ words(text) }</code> },
         Inline::Strong(inner) => html! { <b>{ inlines(inner) }</b> },
         Inline::Lesson(file, inner) if can_open(file) => html! {
-            <a href={Place::lesson(file).address()}>{ inlines(inner) }</a>
+            <a href={Destination::lesson(file).address()}>{ inlines(inner) }</a>
         },
         Inline::Emphasis(inner) | Inline::Lesson(_, inner) => html! { <em>{ inlines(inner) }</em> },
         Inline::Link(to, inner) => html! {
@@ -212,15 +212,15 @@ fn opener(context: &Context, opened: Opened<'_>) -> Html {
             let file = path.trim_end_matches('/').rsplit('/').next().unwrap_or(path);
             let at = Path { machine: machine.to_owned(), path: path.to_owned() };
             let download = path.ends_with('/').then(|| {
-                let label = say!(context.tongue => "page.folder.download", file);
+                let label = say!(context.language => "page.folder.download", file);
                 button(context, "down", &label, Intent::Pack(at.clone()))
             });
-            let label = say!(context.tongue => "page.open-in-editor", file, machine);
+            let label = say!(context.language => "page.open-in-editor", file, machine);
             let open = button(context, "file", &label, Intent::OpenFile(at, None));
             download.into_iter().chain([open]).collect()
         }
         Opened::Page(address) => {
-            let label = say!(context.tongue => "page.open-in-browser", address);
+            let label = say!(context.language => "page.open-in-browser", address);
             button(context, "web", &label, Intent::Browse(Browse::Open(address.to_owned())))
         }
     }
@@ -236,7 +236,7 @@ fn button(context: &Context, sign: &'static str, label: &str, action: Intent) ->
         <p><button type="button" class="btn opens" data-opens={sign} disabled={context.held}
             {onclick}>
             { icon(sign, 14) }{ label }
-            if context.held { <small>{ text!(context.tongue => "page.guess-first") }</small> }
+            if context.held { <small>{ text!(context.language => "page.guess-first") }</small> }
         </button></p>
     }
 }
@@ -276,12 +276,12 @@ fn emphasised(text: &str) -> Html {
 }
 
 /// The link to an error's page. It opens another tab, so that the lab with the error stays.
-pub(crate) fn error_page(tongue: Tongue, file: &str) -> Option<Html> {
+pub(crate) fn error_page(language: Language, file: &str) -> Option<Html> {
     let title = lessons::errors().find(|it| it.file == file)?.title();
     Some(html! {
         <div class="row wrap means" data-error-page="">
-            <a href={Place::lesson(file).address()} target="_blank">
-                { say!(tongue => "page.error-page", title) }</a></div>
+            <a href={Destination::lesson(file).address()} target="_blank">
+                { say!(language => "page.error-page", title) }</a></div>
     })
 }
 
@@ -304,7 +304,7 @@ fn marked_command(context: &Context, machine: &str, line: &str, is_due: bool) ->
     let place = context.machines.iter().position(|m| m == machine);
     let hue = place.map_or(6, |k| u8::try_from(k % 6).unwrap_or(0) + 1);
     let insert = Intent::Insert { machine: machine.to_owned(), text: line.to_owned() };
-    let label = say!(context.tongue => "page.to-prompt", machine, line);
+    let label = say!(context.language => "page.to-prompt", machine, line);
     let can_go = place.is_some() && !line.contains(UNKNOWN);
     // A click on the text does what the button does, unless it ends a selection.
     let onclick = (can_go && !context.held).then(|| {
@@ -321,7 +321,7 @@ fn marked_command(context: &Context, machine: &str, line: &str, is_due: bool) ->
             <code {onclick}>
                 <span class="on">{ machine_icon(hue, 13) }{ machine }
                     if context.held
-                        { <i>{ text!(context.tongue => "page.guess-first") }</i> }</span>
+                        { <i>{ text!(context.language => "page.guess-first") }</i> }</span>
                 { words(line) }
             </code>
             if can_go {

@@ -4,7 +4,7 @@ use super::field;
 use crate::platform::{dom, frame};
 use crate::shared::Intent;
 use lesson::work::Student;
-use locale::{Tongue, say, text};
+use locale::{Language, say, text};
 use wire::{Form, Purpose};
 use yew::prelude::*;
 
@@ -33,10 +33,10 @@ pub(crate) fn name_of(student: &Student) -> String {
 }
 
 /// The label of the button that returns to a student's seat.
-pub(crate) fn i_am(tongue: Tongue, student: &Student) -> String {
+pub(crate) fn i_am(language: Language, student: &Student) -> String {
     match student.identity() {
-        "" => say!(tongue => "page.student.nameless"),
-        _ => say!(tongue => "page.student.i-am", name = name_of(student)),
+        "" => say!(language => "page.student.nameless"),
+        _ => say!(language => "page.student.i-am", name = name_of(student)),
     }
 }
 
@@ -47,22 +47,22 @@ pub(crate) fn is_named() -> bool {
 
 #[derive(Properties, PartialEq)]
 pub(crate) struct Props {
-    pub(crate) tongue: Tongue,
+    pub(crate) language: Language,
     pub(crate) student: Student,
 }
 
 /// The fields for a name and a key. It is a component, so drawing the page again does not put the
 /// former texts back over what is being typed.
 #[component]
-pub(crate) fn StudentFields(Props { tongue, student }: &Props) -> Html {
+pub(crate) fn StudentFields(Props { language, student }: &Props) -> Html {
     let readonly = is_named();
     html! {
         <>
-            <label class="field grow"><span>{ text!(*tongue => "page.your-name") }</span>
+            <label class="field grow"><span>{ text!(*language => "page.your-name") }</span>
                 <input name="name" autocomplete="name" required=true {readonly}
                     autocorrect="off" maxlength={MAX_LENGTH}
                     pattern=".*\\S.*" value={student.name.clone()} /></label>
-            <label class="field grow"><span>{ text!(*tongue => "page.your-key") }</span>
+            <label class="field grow"><span>{ text!(*language => "page.your-key") }</span>
                 <input name="key" autocapitalize="off" autocorrect="off" {readonly}
                     maxlength={MAX_LENGTH} value={student.key.clone()} /></label>
         </>
@@ -70,7 +70,11 @@ pub(crate) fn StudentFields(Props { tongue, student }: &Props) -> Html {
 }
 
 /// The form that puts all own labs into one file.
-pub(crate) fn all_works(tongue: Tongue, student: &Student, dispatch: &Callback<Intent>) -> Html {
+pub(crate) fn all_works(
+    language: Language,
+    student: &Student,
+    dispatch: &Callback<Intent>,
+) -> Html {
     let onsubmit = dispatch.reform(|event: SubmitEvent| {
         let student = submitted(&event);
         let leaves = event.submitter().is_some_and(|button| button.has_attribute("data-leave"));
@@ -79,19 +83,19 @@ pub(crate) fn all_works(tongue: Tongue, student: &Student, dispatch: &Callback<I
     });
     html! {
         <form class="all" data-all-works="" {onsubmit}>
-            <p class="c-2">{ text!(tongue => "page.all-note") }</p>
-            { super::seven_days(tongue) }
-            <StudentFields {tongue} student={student.clone()} />
+            <p class="c-2">{ text!(language => "page.all-note") }</p>
+            { super::seven_days(language) }
+            <StudentFields {language} student={student.clone()} />
             <div class="line"><button type="submit" class="btn s">
-                { text!(tongue => "page.all-download") }</button>
+                { text!(language => "page.all-download") }</button>
                 if frame::can_be_shared() {
                     <button type="submit" class="btn s" data-leave="">
-                        { text!(tongue => "page.student.leave") }</button>
+                        { text!(language => "page.student.leave") }</button>
                 }
             </div>
-            <details><summary>{ text!(tongue => "page.share.how-long") }</summary>
-                <p data-how-long="">{ text!(tongue => "page.how-long") }<span class="loose">
-                    { text!(tongue => "page.loose") }</span></p>
+            <details><summary>{ text!(language => "page.share.how-long") }</summary>
+                <p data-how-long="">{ text!(language => "page.how-long") }<span class="loose">
+                    { text!(language => "page.loose") }</span></p>
             </details>
         </form>
     }

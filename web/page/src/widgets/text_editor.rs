@@ -4,22 +4,22 @@
 
 use super::icon;
 use crate::platform::{dom, later};
-use lesson::{Diagnostic, Place};
-use locale::{Tongue, say, text};
+use lesson::{Diagnostic, Position};
+use locale::{Language, say, text};
 use serde::Serialize;
 use web_sys::{Element, HtmlTextAreaElement};
 use yew::prelude::*;
 
 /// The syntax that a text is coloured by.
 #[derive(Clone, Copy, PartialEq, Eq)]
-pub(crate) enum Language {
+pub(crate) enum Syntax {
     Yaml,
     Dockerfile,
     Markdown,
     Plain,
 }
 
-impl Language {
+impl Syntax {
     /// The language of a file, by its name.
     pub(crate) fn of(path: &str) -> Self {
         let name = path.rsplit('/').next().unwrap_or(path).to_ascii_lowercase();
@@ -62,12 +62,12 @@ pub(crate) struct Mark {
 
 #[derive(Properties, PartialEq)]
 pub(crate) struct Props {
-    pub(crate) tongue: Tongue,
+    pub(crate) language: Language,
     /// The field's id.
     pub(crate) id: &'static str,
     pub(crate) label: AttrValue,
     pub(crate) text: AttrValue,
-    pub(crate) language: Language,
+    pub(crate) syntax: Syntax,
     pub(crate) marks: Vec<Mark>,
     pub(crate) ontyped: Callback<String>,
     /// Ctrl+S, which must not open the browser's own window for saving the page.
@@ -85,7 +85,7 @@ pub(crate) struct Props {
 /// The editor.
 #[component]
 pub(crate) fn TextEditor(props: &Props) -> Html {
-    let tongue = props.tongue;
+    let language = props.language;
     let (root, field) = (use_node_ref(), use_node_ref());
     // The texts that were typed and have not come back yet. On a slow device the page is drawn
     // again only after several keys, and an older text must not replace the newer one.
@@ -135,17 +135,17 @@ pub(crate) fn TextEditor(props: &Props) -> Html {
                 title={label}>{ icon(name, 14) }</button>
         }
     };
-    let is_prose = props.language == Language::Markdown;
+    let is_prose = props.syntax == Syntax::Markdown;
     html! {
-        <div class="editor" ref={root} data-language={props.language.name()}
+        <div class="editor" ref={root} data-language={props.syntax.name()}
             data-words={props.words.clone()} data-marks={serde_json::to_string(&props.marks).ok()}>
             <div class="acts tools">
                 { props.children.clone() }
                 <span class="own">
-                    { tool("outdent", text!(tongue => "page.editor.outdent")) }
-                    { tool("indent", text!(tongue => "page.editor.indent")) }
-                    { tool("undo", text!(tongue => "page.editor.undo")) }
-                    { tool("redo", text!(tongue => "page.editor.redo")) }
+                    { tool("outdent", text!(language => "page.editor.outdent")) }
+                    { tool("indent", text!(language => "page.editor.indent")) }
+                    { tool("undo", text!(language => "page.editor.undo")) }
+                    { tool("redo", text!(language => "page.editor.redo")) }
                 </span>
             </div>
             <div class="draft"><div class="sheet">
@@ -153,13 +153,13 @@ pub(crate) fn TextEditor(props: &Props) -> Html {
                 <textarea id={props.id} ref={field} spellcheck={super::yes(is_prose)}
                     autocapitalize="off" autocorrect="off" autocomplete="off"
                     aria-label={props.label.clone()}
-                    aria-description={text!(tongue => "page.editor.keys")}
+                    aria-description={text!(language => "page.editor.keys")}
                     {oninput} {onkeydown} {onkeyup} />
             </div></div>
             <div class="acts completions" aria-live="polite"></div>
             <div class="vh" aria-live="polite">
                 if let Some(blanks) = *indentation {
-                    <p key={blanks}>{ say!(tongue => "page.heard.indented", blanks, line = "") }</p>
+                    <p key={blanks}>{ say!(language => "page.heard.indented", blanks, line = "") }</p>
                 }
             </div>
         </div>
@@ -180,7 +180,7 @@ pub(crate) fn mark(finding: &Diagnostic) -> Mark {
 }
 
 /// UTF-16 units before a place: the browser's fields count those.
-pub(crate) fn offset(text: &str, place: Place) -> u32 {
+pub(crate) fn offset(text: &str, place: Position) -> u32 {
     let lines = text.split_inclusive('\n');
     let line = usize::try_from(place.line.max(1) - 1).unwrap_or(usize::MAX);
     let column = usize::try_from(place.column.max(1) - 1).unwrap_or(usize::MAX);
@@ -212,9 +212,9 @@ mod tests {
     #[test]
     fn a_place_is_an_offset_of_the_field() {
         let text = "é😀\nabc";
-        assert_eq!(offset(text, Place { line: 1, column: 3 }), 3);
-        assert_eq!(offset(text, Place { line: 2, column: 2 }), 5);
-        assert_eq!(offset(text, Place { line: 9, column: 1 }), 7);
-        assert_eq!(offset(text, Place { line: 1, column: 99 }), 3);
+        assert_eq!(offset(text, Position { line: 1, column: 3 }), 3);
+        assert_eq!(offset(text, Position { line: 2, column: 2 }), 5);
+        assert_eq!(offset(text, Position { line: 9, column: 1 }), 7);
+        assert_eq!(offset(text, Position { line: 1, column: 99 }), 3);
     }
 }

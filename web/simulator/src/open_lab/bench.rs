@@ -5,12 +5,12 @@ use super::OpenLab;
 use super::watcher::Watcher;
 use api::{Task, TaskState};
 use lesson::coaching::file_error::FileError;
-use lesson::work::{Act, Deed};
+use lesson::work::{TimedInput, UserInput};
 use support::Rc;
-use terminal::{Desk, DeskInput, Finished};
+use terminal::{Finished, Workbench, WorkbenchInput};
 use web_common::tasks::{same_slot, tasks_of};
 use wire::files::{FOR_MACHINE, Told};
-use wire::{Content, Log, News, Notice, Opened, Path, Picked};
+use wire::{Content, FromWorker, Log, Notice, Opened, Path, Picked};
 
 /// The most names of a folder that are listed.
 const ENTRIES: usize = 500;
@@ -19,21 +19,26 @@ const LOG: usize = 8;
 
 impl OpenLab {
     /// A folder as a file to download, or the notice that there is none.
-    pub(crate) fn packed(&self, Path { machine, path }: &Path) -> News {
-        match self.desk().packed(machine, path) {
-            Some((file, bytes)) => News::Archive(file, bytes),
-            None => News::Notice(Notice::Plain(locale::say!("page.folder.failed", path, machine))),
+    pub(crate) fn packed(&self, Path { machine, path }: &Path) -> FromWorker {
+        match self.workbench().packed(machine, path) {
+            Some((file, bytes)) => FromWorker::Archive(file, bytes),
+            None => {
+                FromWorker::Notice(Notice::Plain(locale::say!("page.folder.failed", path, machine)))
+            }
         }
     }
 
     /// What stands at a path.
     pub(super) fn opened(&self, at: &Path) -> Opened {
-        let machine = self.desk().view().machine(&at.machine).filter(|it| it.powered && !it.frozen);
-        let Some(files) = machine.and_then(|it| self.desk().lab().files(it.machine)) else {
+        let machine =
+            self.workbench().view().machine(&at.machine).filter(|it| it.powered && !it.frozen);
+        let Some(files) = machine.and_then(|it| self.workbench().lab().files(it.machine)) else {
             return Opened { at: at.clone(), content: Content::Off, ..Opened::default() };
         };
-        let path =
-            terminal::absolute(self.desk().directory(&at.machine).unwrap_or("/root"), &at.path);
+        let path = terminal::absolute(
+            self.workbench().directory(&at.machine).unwrap_or("/root"),
+            &at.path,
+        );
         let content = match files.stat(&path) {
             Ok(stat) if stat.dir => Content::Folder,
             Ok(stat) if stat.size > FOR_MACHINE as u64 => Content::Unfit,
@@ -57,27 +62,31 @@ impl OpenLab {
 
     /// Tells the page of a file that the editor could not save.
     pub(super) fn check_saved(&mut self) {
-        if let Some(Deed::Input(DeskInput::SaveFile { machine, path, text })) =
-            self.acts().last().map(|act| &act.deed)
-            && !holds(self.desk(), machine, path, text)
+        if let Some(UserInput::Workbench(WorkbenchInput::SaveFile { machine, path, text })) =
+            self.inputs().last().map(|act| &act.input)
+            && !holds(self.workbench(), machine, path, text)
         {
-            self.out.push(News::Notice(Notice::Files(Told::NotPut(machine.clone(), path.clone()))));
+            self.out.push(FromWorker::Notice(Notice::Files(Told::NotPut(
+                machine.clone(),
+                path.clone(),
+            ))));
         }
     }
 
     /// After a work is played, the page shows the editor or the browser if the work ended there.
-    pub(super) fn last_bench(&self) -> Option<News> {
-        let Act { deed, .. } = self.acts().iter().rfind(|act| act.deed.runs())?;
-        if let Deed::Input(DeskInput::SaveFile { machine, path, .. }) = deed {
-            return Some(News::File(Path { machine: machine.clone(), path: path.clone() }));
+    pub(super) fn last_bench(&self) -> Option<FromWorker> {
+        let TimedInput { input, .. } = self.inputs().iter().rfind(|act| act.input.runs())?;
+        if let UserInput::Workbench(WorkbenchInput::SaveFile { machine, path, .. }) = input {
+            return Some(FromWorker::File(Path { machine: machine.clone(), path: path.clone() }));
         }
-        matches!(deed, Deed::Input(DeskInput::Browse(_))).then_some(News::Browser)
+        matches!(input, UserInput::Workbench(WorkbenchInput::Browse(_)))
+            .then_some(FromWorker::Browser)
     }
 
     /// The end of the log that tells most about a clicked task or service: its own, or else that of
     /// the task which failed last.
     pub(super) fn log(&self, picked: &Picked) -> Option<Log> {
-        let view = self.desk().view();
+        let view = self.workbench().view();
         let swarm = view.swarm.as_ref()?;
         let (service, own) = match picked {
             Picked::Machine(_) => return None,
@@ -94,7 +103,7 @@ impl OpenLab {
         tasks.sort_by_key(|it| (!is_own(it), !(lacks && it.status.state == TaskState::Failed)));
         tasks.into_iter().find_map(|task| {
             let machine = view.machine_of(task.node_id?).filter(|it| it.powered)?;
-            let engine = self.desk().lab().at(machine.machine)?.engine();
+            let engine = self.workbench().lab().at(machine.machine)?.engine();
             let log = engine.log_of(task.status.container.as_ref()?.id);
             let said =
                 log.iter().filter(|line| line.note.is_some() || !line.text.trim().is_empty());
@@ -111,7 +120,7 @@ impl OpenLab {
 
     /// The tags of each machine's images. A swarm's map has no room for them.
     pub(super) fn images(&self) -> Vec<Vec<String>> {
-        let lab = self.desk().lab();
+        let lab = self.workbench().lab();
         let nodes = lab.nodes().filter(|_| lab.view().swarm.is_none());
         let tags = |all: Vec<api::ImageSummary>| all.into_iter().flat_map(|it| it.repo_tags);
         nodes.map(|node| tags(node.engine().image_summaries()).collect()).collect()
@@ -120,13 +129,14 @@ impl OpenLab {
 
 impl Watcher {
     /// Docker's error stands in a file until the file changes, or a command goes through.
-    pub(super) fn note_file_errors(&mut self, desk: &Desk, finished: &[Finished]) {
+    pub(super) fn note_file_errors(&mut self, workbench: &Workbench, finished: &[Finished]) {
         for command in finished {
             if command.failed() {
                 self.annals.error =
-                    FileError::of(command, desk).map(Rc::new).or(self.annals.error.take());
+                    FileError::of(command, workbench).map(Rc::new).or(self.annals.error.take());
             } else if let Some(error) = &self.annals.error
-                && (command.changes_state || !holds(desk, &error.machine, &error.path, &error.text))
+                && (command.changes_state
+                    || !holds(workbench, &error.machine, &error.path, &error.text))
             {
                 self.annals.error = None;
             }
@@ -134,8 +144,8 @@ impl Watcher {
     }
 }
 
-fn holds(desk: &Desk, machine: &str, path: &str, text: &str) -> bool {
-    let lab = desk.lab();
+fn holds(workbench: &Workbench, machine: &str, path: &str, text: &str) -> bool {
+    let lab = workbench.lab();
     let bytes = lab.machine(machine).and_then(|it| lab.files(it)?.read(path).ok());
     bytes.is_some_and(|bytes| bytes == text.as_bytes())
 }

@@ -3,10 +3,10 @@
 
 use super::OpenLab;
 use authoring::{Quoted, Translator, Typed, opens_shell};
-use lesson::work::Deed;
+use lesson::work::UserInput;
 use std::collections::VecDeque;
-use terminal::DeskInput;
-use wire::News;
+use terminal::WorkbenchInput;
+use wire::FromWorker;
 
 /// A command that only watches is interrupted for the next one after so many microseconds.
 const WATCH_US: u64 = 3_000_000;
@@ -48,18 +48,19 @@ impl OpenLab {
             let Some((machine, text)) = self.next_line(&mut course) else { break };
             course.inside |= opens_shell(&text);
             for line in text.lines() {
-                let input = DeskInput::Line { machine: machine.clone(), line: line.to_owned() };
-                self.act(Deed::Input(input));
+                let input =
+                    WorkbenchInput::Line { machine: machine.clone(), line: line.to_owned() };
+                self.act(UserInput::Workbench(input));
             }
-            self.out.push(News::Terminal(machine.clone()));
+            self.out.push(FromWorker::Terminal(machine.clone()));
             course.terminal = machine;
         }
         self.course = Some(course);
     }
 
     fn is_ready(&mut self, course: &Course) -> bool {
-        let Some((line, since)) = self.desk().running(&course.terminal) else { return true };
-        let us = self.desk().now().since_us(since);
+        let Some((line, since)) = self.workbench().running(&course.terminal) else { return true };
+        let us = self.workbench().now().since_us(since);
         let edits = terminal::command_line::commands(line)
             .iter()
             .flat_map(|command| &command.words)
@@ -72,7 +73,9 @@ impl OpenLab {
             return us > WATCH_US;
         }
         if us > WATCH_US && lesson::coaching::waiting::is_watched(line) {
-            self.act(Deed::Input(DeskInput::Interrupt { machine: course.terminal.clone() }));
+            self.act(UserInput::Workbench(WorkbenchInput::Interrupt {
+                machine: course.terminal.clone(),
+            }));
             return false;
         }
         us > PATIENCE_US
@@ -83,10 +86,10 @@ impl OpenLab {
             return Some(line);
         }
         if let Some(done) = course.current.take() {
-            course.translator.ended(&done, &self.desk().screen(&course.terminal));
+            course.translator.ended(&done, &self.workbench().screen(&course.terminal));
         }
         let leaves = course.asked.front()?.needs_host();
-        let view = self.desk().terminal(&course.terminal);
+        let view = self.workbench().terminal(&course.terminal);
         course.inside &= view.is_some_and(|v| v.busy || !v.prompt.concat().contains(&v.machine));
         if course.inside {
             course.inside = !leaves;
@@ -94,10 +97,11 @@ impl OpenLab {
             return Some((course.terminal.clone(), text));
         }
         let quoted = course.asked.pop_front()?;
-        if self.desk().terminal(&course.chosen).is_none() {
-            course.chosen.clone_from(&self.desk().view().machines.first()?.name);
+        if self.workbench().terminal(&course.chosen).is_none() {
+            course.chosen.clone_from(&self.workbench().view().machines.first()?.name);
         }
-        course.lines = course.translator.translate(&quoted, &course.chosen, self.desk()).into();
+        course.lines =
+            course.translator.translate(&quoted, &course.chosen, self.workbench()).into();
         course.current = Some(quoted);
         course.lines.pop_front()
     }

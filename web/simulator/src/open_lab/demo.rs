@@ -9,10 +9,10 @@ use super::watcher::Watcher;
 use api::{NodeRole, SECOND_US, Task, TaskState, Timestamp};
 use lab::{Fault, MachineView, SwarmView};
 use lesson::Switch;
-use lesson::work::Deed;
+use lesson::work::UserInput;
 use support::Rc;
 use terminal::browser::Address;
-use terminal::{Desk, DeskInput};
+use terminal::{Workbench, WorkbenchInput};
 use wire::DemoStage;
 
 /// Customers stop after so long without news, so that an abandoned page becomes idle.
@@ -31,8 +31,8 @@ pub(super) struct Demo {
 impl Demo {
     /// The machine to power off is a worker, so no election distracts. The customers enter at a
     /// machine with a task, because the lesson will ask what a machine without one does.
-    fn of(desk: &Desk) -> Option<Self> {
-        let (machines, swarm) = (&desk.view().machines, desk.view().swarm.as_ref()?);
+    fn of(workbench: &Workbench) -> Option<Self> {
+        let (machines, swarm) = (&workbench.view().machines, workbench.view().swarm.as_ref()?);
         let task_on = |machine: &MachineView| {
             swarm.tasks.iter().find(|task| is_running(task) && task.node_id == machine.node_id)
         };
@@ -48,7 +48,7 @@ impl Demo {
             shown: wire::Demo { machine: worker.name.clone(), copies, stage: DemoStage::Calm },
             task: task.clone(),
             address: Address { is_secure: false, host, port, path: "/".into() },
-            since: desk.now(),
+            since: workbench.now(),
         })
     }
 
@@ -60,14 +60,14 @@ impl Demo {
     }
 
     /// The stage that the swarm has reached since the fault, once it has placed a replacement.
-    fn stage_of_repair(&self, desk: &Desk) -> Option<DemoStage> {
-        let task = self.replacement(desk.view().swarm.as_ref()?)?;
+    fn stage_of_repair(&self, workbench: &Workbench) -> Option<DemoStage> {
+        let task = self.replacement(workbench.view().swarm.as_ref()?)?;
         if is_running(task) {
-            let seconds = desk.now().since_us(self.since) / SECOND_US;
+            let seconds = workbench.now().since_us(self.since) / SECOND_US;
             return Some(DemoStage::Recovered { seconds });
         }
         let node = task.node_id?;
-        let machine = desk.view().machines.iter().find(|own| own.node_id == Some(node))?;
+        let machine = workbench.view().machines.iter().find(|own| own.node_id == Some(node))?;
         Some(DemoStage::Moving { to: machine.name.clone() })
     }
 }
@@ -83,9 +83,9 @@ impl OpenLab {
 }
 
 impl Watcher {
-    pub(super) fn start_demo(&mut self, desk: &Desk) {
-        self.annals.demo = Demo::of(desk);
-        self.resume_demo_traffic(desk.now());
+    pub(super) fn start_demo(&mut self, workbench: &Workbench) {
+        self.annals.demo = Demo::of(workbench);
+        self.resume_demo_traffic(workbench.now());
     }
 
     /// Gives the customers their full time again. A repair that is under way has them anyway.
@@ -97,36 +97,36 @@ impl Watcher {
         self.switch_traffic(Switch::On(address));
     }
 
-    pub(super) fn show_deed_to_demo(&mut self, deed: &Deed, now: Timestamp) {
+    pub(super) fn show_input_to_demo(&mut self, input: &UserInput, now: Timestamp) {
         let Some(Demo { shown, .. }) = &self.annals.demo else { return };
         let is_its_fault = shown.stage == DemoStage::Calm
-            && matches!(deed, Deed::Input(DeskInput::Fault(Fault::PowerOff(machine)))
+            && matches!(input, UserInput::Workbench(WorkbenchInput::Fault(Fault::PowerOff(machine)))
                 if *machine == shown.machine);
         if is_its_fault {
             self.resume_demo_traffic(now);
             self.annals.demo.iter_mut().for_each(|demo| demo.shown.stage = DemoStage::Failing);
-        } else if takes_over(deed) {
+        } else if takes_over(input) {
             self.annals.demo = None;
             self.annals.traffic.clear();
         }
     }
 
-    pub(super) fn follow_demo(&mut self, desk: &Desk) {
+    pub(super) fn follow_demo(&mut self, workbench: &Workbench) {
         let Some(demo) = &mut self.annals.demo else { return };
         if demo.shown.stage.is_repairing() {
-            let Some(stage) = demo.stage_of_repair(desk) else { return };
+            let Some(stage) = demo.stage_of_repair(workbench) else { return };
             if !stage.is_repairing() {
-                demo.since = desk.now();
+                demo.since = workbench.now();
             }
             demo.shown.stage = stage;
-        } else if self.annals.traffic.is_on && desk.now().since_us(demo.since) >= TRAFFIC_US {
+        } else if self.annals.traffic.is_on && workbench.now().since_us(demo.since) >= TRAFFIC_US {
             self.switch_traffic(Switch::Off);
         }
     }
 }
 
 /// Whether the student now works in the lab. Typing, hints and answers change nothing in it.
-fn takes_over(deed: &Deed) -> bool {
-    matches!(deed, Deed::Traffic(_) | Deed::Input(DeskInput::Request { .. }))
-        || matches!(deed, Deed::Input(_)) && deed.runs()
+fn takes_over(input: &UserInput) -> bool {
+    matches!(input, UserInput::Traffic(_) | UserInput::Workbench(WorkbenchInput::Request { .. }))
+        || matches!(input, UserInput::Workbench(_)) && input.runs()
 }

@@ -1,7 +1,8 @@
 //! Keeps the diagnoses of the lab's services up to date.
 //!
-//! All the work is done in the slices of [`wire::Order::Search`], so no command's output waits for
-//! it. The lab is examined again only after something was done to it, so an idle lab costs nothing.
+//! All the work is done in the slices of [`wire::ToWorker::Search`], so no command's output waits
+//! for it. The lab is examined again only after something was done to it, so an idle lab costs
+//! nothing.
 
 use super::OpenLab;
 use crate::host;
@@ -10,7 +11,7 @@ use lab::SwarmView;
 use lesson::coaching::file_error::FileError;
 use rehearsal::diagnosis::{Diagnosis, Examination, FileLine, Prognosis, of_refusal, task};
 use support::Rc;
-use terminal::{Desk, DeskInput, Finished, MachineFile};
+use terminal::{Finished, MachineFile, Workbench, WorkbenchInput};
 use wire::Picked;
 
 /// Tasks that start without a fault are left alone for so long, since a copy repeats their work.
@@ -35,8 +36,8 @@ impl Diagnoses {
     }
 
     /// What is typed counts when its command ends.
-    pub(super) fn see_input(&mut self, input: &DeskInput, now: Timestamp) {
-        use DeskInput::{AddMachine, Fault, PutFile, SaveFile, Supply};
+    pub(super) fn see_input(&mut self, input: &WorkbenchInput, now: Timestamp) {
+        use WorkbenchInput::{AddMachine, Fault, PutFile, SaveFile, Supply};
         if let Fault(_) | Supply(_) | PutFile { .. } | SaveFile { .. } | AddMachine { .. } = input {
             self.outdate(now);
         }
@@ -52,68 +53,70 @@ impl Diagnoses {
         }
     }
 
-    fn follow(&mut self, desk: &Desk) {
-        let services = desk.view().swarm.iter().flat_map(|swarm| &swarm.services);
+    fn follow(&mut self, workbench: &Workbench) {
+        let services = workbench.view().swarm.iter().flat_map(|swarm| &swarm.services);
         let versions = Vec::from_iter(services.map(|it| (it.service.id, it.service.spec_version)));
         if versions != self.versions {
             (self.versions, self.examination) = (versions, None);
-            self.outdate(desk.now());
+            self.outdate(workbench.now());
         }
         // Cron, or a program that fails late, needs no input.
         let is_foreseen = |name| self.prognosis.explains(name) || self.prognosis.is_idle(name);
         if self.examination.is_none()
-            && desk.now() > self.prognosis.until
-            && !failing_services(desk).all(is_foreseen)
+            && workbench.now() > self.prognosis.until
+            && !failing_services(workbench).all(is_foreseen)
         {
-            self.outdate(desk.now());
+            self.outdate(workbench.now());
         }
-        self.needs_wording |= self.prognosis.follow(desk);
+        self.needs_wording |= self.prognosis.follow(workbench);
     }
 
-    fn has_work(&self, desk: &Desk) -> bool {
+    fn has_work(&self, workbench: &Workbench) -> bool {
         let may_have_words = !self.versions.is_empty()
             || !self.shown.is_empty()
-            || desk.refused_deployment().is_some();
+            || workbench.refused_deployment().is_some();
         may_have_words
-            && (self.needs_wording || self.examination.is_some() || self.is_examination_due(desk))
+            && (self.needs_wording
+                || self.examination.is_some()
+                || self.is_examination_due(workbench))
     }
 
-    fn is_examination_due(&self, desk: &Desk) -> bool {
+    fn is_examination_due(&self, workbench: &Workbench) -> bool {
         self.outdated_at.is_some_and(|since| {
-            short_services(desk).next().is_none()
-                || failing_services(desk).next().is_some()
-                || desk.now().since_us(since) >= START_US
+            short_services(workbench).next().is_none()
+                || failing_services(workbench).next().is_some()
+                || workbench.now().since_us(since) >= START_US
         })
     }
 
-    fn work(&mut self, desk: &Desk, error: Option<&FileError>) {
+    fn work(&mut self, workbench: &Workbench, error: Option<&FileError>) {
         if std::mem::take(&mut self.needs_wording) {
-            let refusal = desk.refused_deployment().and_then(|own| of_refusal(desk, own));
+            let refusal = workbench.refused_deployment().and_then(|own| of_refusal(workbench, own));
             let refusal = refusal.map(|own| with_error_line(own, error));
-            let all = refusal.into_iter().chain(self.prognosis.diagnoses(desk)).collect();
+            let all = refusal.into_iter().chain(self.prognosis.diagnoses(workbench)).collect();
             self.shown = super::publish::shared(Some(&self.shown), all);
         } else if let Some(examination) = &mut self.examination {
             if !examination.advance() {
-                self.conclude(desk);
+                self.conclude(workbench);
             }
         } else {
-            (self.outdated_at, self.examination) = (None, Examination::new(desk));
+            (self.outdated_at, self.examination) = (None, Examination::new(workbench));
             if self.examination.is_none() {
-                self.conclude(desk);
+                self.conclude(workbench);
             }
         }
     }
 
-    fn conclude(&mut self, desk: &Desk) {
+    fn conclude(&mut self, workbench: &Workbench) {
         let found = self.examination.take().map(Examination::finish);
         self.prognosis = found.unwrap_or_else(Prognosis::of_nothing).after(&self.prognosis);
-        self.prognosis.follow(desk);
+        self.prognosis.follow(workbench);
         self.needs_wording = true;
     }
 }
 
-fn short_services(desk: &Desk) -> impl Iterator<Item = (&SwarmView, &api::Service)> {
-    let swarms = desk.view().swarm.iter();
+fn short_services(workbench: &Workbench) -> impl Iterator<Item = (&SwarmView, &api::Service)> {
+    let swarms = workbench.view().swarm.iter();
     swarms.flat_map(|swarm| {
         let short = swarm.services.iter().filter(|own| own.running + own.completed < own.desired);
         short.map(|view| (&**swarm, &*view.service))
@@ -121,12 +124,12 @@ fn short_services(desk: &Desk) -> impl Iterator<Item = (&SwarmView, &api::Servic
 }
 
 /// The names of the services that lack a task, and have one with a fault.
-fn failing_services(desk: &Desk) -> impl Iterator<Item = &str> {
+fn failing_services(workbench: &Workbench) -> impl Iterator<Item = &str> {
     let has_fault = |(swarm, service): &(&SwarmView, &api::Service)| {
         let mut own = swarm.tasks.iter().filter(|own| own.service_id == Some(service.id));
         own.any(|own| task::waits_for_node(own) || task::has_ended_badly(own))
     };
-    short_services(desk).filter(has_fault).map(|(_, service)| &*service.spec.annotations.name)
+    short_services(workbench).filter(has_fault).map(|(_, service)| &*service.spec.annotations.name)
 }
 
 /// Gives a refusal the line that the editor marks.
@@ -154,26 +157,26 @@ impl OpenLab {
             return super::publish::shared(Some(&self.screen.frame.diagnoses), Vec::new());
         }
         let (watcher, playthrough) = self.history.witness_mut();
-        watcher.fleeting.diagnoses.follow(playthrough.desk());
+        watcher.fleeting.diagnoses.follow(playthrough.workbench());
         watcher.fleeting.diagnoses.shown.clone()
     }
 
     pub(super) fn wants_to_diagnose(&self) -> bool {
         self.shows_diagnoses()
-            && self.watcher().fleeting.diagnoses.has_work(self.desk())
+            && self.watcher().fleeting.diagnoses.has_work(self.workbench())
             && host::is_whole()
     }
 
     /// Works until this real instant. Returns whether more is left, and no frame is due.
     pub(super) fn diagnose_until(&mut self, end_ms: f64) -> bool {
         let (watcher, playthrough) = self.history.witness_mut();
-        let (diagnoses, desk) = (&mut watcher.fleeting.diagnoses, playthrough.desk());
-        while diagnoses.has_work(desk) {
-            diagnoses.work(desk, watcher.annals.error.as_deref());
+        let (diagnoses, workbench) = (&mut watcher.fleeting.diagnoses, playthrough.workbench());
+        while diagnoses.has_work(workbench) {
+            diagnoses.work(workbench, watcher.annals.error.as_deref());
             if host::milliseconds() > end_ms {
                 break;
             }
         }
-        diagnoses.has_work(desk) && Rc::ptr_eq(&diagnoses.shown, &self.screen.frame.diagnoses)
+        diagnoses.has_work(workbench) && Rc::ptr_eq(&diagnoses.shown, &self.screen.frame.diagnoses)
     }
 }

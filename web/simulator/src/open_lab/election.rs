@@ -6,7 +6,7 @@ use api::Timestamp;
 use lab::{Lab, Machine, RaftRole, View};
 use locale::say;
 use rehearsal::strip::EventKind;
-use terminal::Desk;
+use terminal::Workbench;
 use web_common::managers::{Seat, seats};
 
 /// An election that has a winner stays on the map for so long.
@@ -218,11 +218,11 @@ fn caption(event: Event, view: &View) -> String {
 
 impl Watcher {
     /// Notes an election's event. The clock stands for it, since votes take a millisecond.
-    pub(super) fn watch_managers(&mut self, desk: &Desk, is_repeated: bool) {
-        let Some(event) = self.annals.chronicle.observe(desk.lab()) else { return };
+    pub(super) fn watch_managers(&mut self, workbench: &Workbench, is_repeated: bool) {
+        let Some(event) = self.annals.chronicle.observe(workbench.lab()) else { return };
         let label = match event {
             Event::Wins { winner, .. } => {
-                say!("story.election.mark", name = name(desk.view(), winner.machine))
+                say!("story.election.mark", name = name(workbench.view(), winner.machine))
             }
             Event::StepsDown(_) if leader(&self.annals.chronicle.seats).is_none() => {
                 say!("story.election.no-leader")
@@ -238,7 +238,7 @@ impl Watcher {
             | Event::MajorityLost(_)
             | Event::MajorityBack => return,
         };
-        self.mark_on_strip(desk.now(), EventKind::Swarm, label);
+        self.mark_on_strip(workbench.now(), EventKind::Swarm, label);
     }
 }
 
@@ -256,7 +256,7 @@ impl OpenLab {
     /// Lets a picture's time pass in a review, with every message of Raft in flight.
     pub(super) fn review_on(&mut self, ms: u32) {
         self.follow(u64::from(ms));
-        if self.past.review_until.is_some_and(|until| self.desk().now() > until) {
+        if self.past.review_until.is_some_and(|until| self.workbench().now() > until) {
             self.end_review();
         }
     }

@@ -3,14 +3,14 @@
 use super::OpenLab;
 use authoring::intake::{self, Handed};
 use grading::has_ending;
-use lesson::work::Deed;
+use lesson::work::UserInput;
 use locale::say;
-use terminal::DeskInput;
+use terminal::WorkbenchInput;
 use wire::files::{Read, Told, refused};
-use wire::{News, Notice};
+use wire::{FromWorker, Notice};
 
-const fn tell(told: Told) -> News {
-    News::Notice(Notice::Files(told))
+const fn tell(told: Told) -> FromWorker {
+    FromWorker::Notice(Notice::Files(told))
 }
 
 impl OpenLab {
@@ -28,7 +28,7 @@ impl OpenLab {
                 Ok(inside) if inside.is_empty() => self.out.push(tell(Told::Empty)),
                 Ok(inside) if is_zip && self.supply_from_zip(machine, &inside) => {}
                 Ok(inside) => all.extend(inside),
-                Err(why) => self.out.push(News::Notice(refused(&file.path, &why))),
+                Err(why) => self.out.push(FromWorker::Notice(refused(&file.path, &why))),
             }
         }
         all
@@ -36,14 +36,14 @@ impl OpenLab {
 
     /// This notice stays until it is closed, unlike that about the files which have come.
     pub(super) fn tell_of_omissions(&mut self, told: Option<String>) {
-        self.out.extend(told.map(Notice::Plain).map(News::Notice));
+        self.out.extend(told.map(Notice::Plain).map(FromWorker::Notice));
     }
 
     pub(crate) fn put_files(&mut self, machine: &str, files: Vec<Read>) {
         let (files, omissions) = intake::choose_with_reasons(self.unpacked(machine, files));
         self.tell_of_omissions(omissions.told());
         let dir =
-            self.desk().directory(machine).unwrap_or("/root").trim_end_matches('/').to_owned();
+            self.workbench().directory(machine).unwrap_or("/root").trim_end_matches('/').to_owned();
         let (mut there, mut backups) = (Vec::new(), Vec::new());
         for Handed { path, bytes, .. } in files {
             let Ok(bytes) = bytes else { continue };
@@ -51,9 +51,10 @@ impl OpenLab {
             let top = [&dir, "/", path.split_inclusive('/').next().unwrap_or_default()].concat();
             let (path, content) = ([&dir, "/", &path].concat(), bytes.clone());
             backups.extend(self.back_up(machine, &path, &content));
-            let input = DeskInput::PutFile { machine: machine.into(), path: path.clone(), content };
-            self.act(Deed::Input(input));
-            // The desk does not say when a folder of that name stands in the way.
+            let input =
+                WorkbenchInput::PutFile { machine: machine.into(), path: path.clone(), content };
+            self.act(UserInput::Workbench(input));
+            // The workbench does not say when a folder of that name stands in the way.
             if self.content(machine, &path) == Some(bytes) {
                 there.push(top);
             } else {
@@ -66,12 +67,12 @@ impl OpenLab {
         }
         if !backups.is_empty() {
             let told = say!("files.backed-up", paths = backups.join(", "));
-            self.out.push(News::Notice(Notice::Plain(told)));
+            self.out.push(FromWorker::Notice(Notice::Plain(told)));
         }
     }
 
     fn content(&self, machine: &str, path: &str) -> Option<Vec<u8>> {
-        let lab = self.desk().lab();
+        let lab = self.workbench().lab();
         lab.files(lab.machine(machine)?)?.read(path).ok()
     }
 
@@ -83,8 +84,9 @@ impl OpenLab {
         while self.content(machine, &path).is_some_and(|other| other != content) {
             path.push('~');
         }
-        let input = DeskInput::PutFile { machine: machine.into(), path: path.clone(), content };
-        self.act(Deed::Input(input));
+        let input =
+            WorkbenchInput::PutFile { machine: machine.into(), path: path.clone(), content };
+        self.act(UserInput::Workbench(input));
         Some(path)
     }
 }

@@ -1,15 +1,15 @@
 //! Where the open lines of a step lead: to their question, or to the reason why they are open.
 
-use lesson::checks::claim::Line;
+use lesson::checks::condition::Line;
 use lesson::checks::subject::Subject;
 use lesson::{CheckView, Player, State, StepView};
-use terminal::Desk;
+use terminal::Workbench;
 use wire::Lead;
 
 /// The leads of the open step by their lines' places. `has_run` says that a command ran in it.
 pub(super) fn of(
     player: &Player,
-    desk: &Desk,
+    workbench: &Workbench,
     step: &StepView,
     has_run: bool,
 ) -> Vec<(usize, Lead)> {
@@ -26,7 +26,7 @@ pub(super) fn of(
                 Cause::Shown(other) => Some(Lead::After(other.text.clone())),
                 // An author's message often holds the command, which is for those who have tried.
                 Cause::Line(_) if !has_run && check.state == State::Pending => Some(Lead::Untried),
-                Cause::Line(place) => reason(player, desk, place),
+                Cause::Line(place) => reason(player, workbench, place),
             },
         };
         leads.extend(lead.map(|lead| (check.line, lead)));
@@ -36,7 +36,8 @@ pub(super) fn of(
 
 /// The place of the question that a line judges, if the step shows that question.
 fn question(line: &Line, step: &StepView) -> Option<usize> {
-    let is_judged = |id| line.claims.iter().any(|claim| claim.subject() == Subject::Answer(id));
+    let is_judged =
+        |id| line.conditions.iter().any(|condition| condition.subject() == Subject::Answer(id));
     step.asks.iter().position(|(ask, _)| is_judged(&ask.id))
 }
 
@@ -66,7 +67,7 @@ fn first_cause<'s>(
     step.checks.iter().find(|other| other.line == first).map_or(Cause::Line(first), Cause::Shown)
 }
 
-fn reason(player: &Player, desk: &Desk, place: usize) -> Option<Lead> {
-    let reason = player.told_reason(place, desk);
+fn reason(player: &Player, workbench: &Workbench, place: usize) -> Option<Lead> {
+    let reason = player.told_reason(place, workbench);
     Some(reason?.text()).filter(|text| !text.is_empty()).map(Lead::Reason)
 }

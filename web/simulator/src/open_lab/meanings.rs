@@ -5,7 +5,7 @@ use super::watcher::Watcher;
 use lesson::coaching::common;
 use lesson::coaching::waiting::INTERRUPTED;
 use lesson::{Happened, Message, MessageFrom, Player, Playthrough};
-use locale::Tongue;
+use locale::Language;
 use support::Rc;
 use terminal::FinishedLine;
 use wire::Meaning;
@@ -24,8 +24,8 @@ impl Watcher {
         playthrough: &Playthrough,
         happened: &Happened,
     ) -> Option<String> {
-        let (desk, player) = (playthrough.desk(), playthrough.player());
-        let block = desk.terminal(&line.terminal)?.blocks.last()?.id;
+        let (workbench, player) = (playthrough.workbench(), playthrough.player());
+        let block = workbench.terminal(&line.terminal)?.blocks.last()?.id;
         // After an undo another line is that block.
         let other = |m: &Meaning| (&m.terminal, m.block) != (&line.terminal, block);
         if !self.meanings.iter().all(other) {
@@ -34,12 +34,12 @@ impl Watcher {
         let last = happened.commands.iter().rfind(|command| command.terminal == line.terminal);
         let said = self.new_message(player);
         // What is said after Ctrl+C tells why a request had no answer.
-        let is_hidden = line.exit == INTERRUPTED && player.hides_request(desk, &line.terminal);
+        let is_hidden = line.exit == INTERRUPTED && player.hides_request(workbench, &line.terminal);
         let is_read = (self.page >= player.current() || happened.is_repeated)
-            && Tongue::of(&player.lesson().lang) == Tongue::reader();
+            && Language::of(&player.lesson().lang) == Language::reader();
         let in_free_lab = last.filter(|_| player.lesson().steps.is_empty());
-        let text = in_free_lab.and_then(|command| tutorial::note(desk.view(), command));
-        let text = text.or_else(|| common::of_line(desk, line, last, Tongue::reader()));
+        let text = in_free_lab.and_then(|command| tutorial::note(workbench.view(), command));
+        let text = text.or_else(|| common::of_line(workbench, line, last, Language::reader()));
         let text = text.filter(|text| !is_hidden && self.note_speaks(said, is_read, text));
         let page = self.error_page(line, player).map(str::to_owned);
         let met = if is_secret(player) { &[] } else { player.evidence_of(line) }.to_vec();

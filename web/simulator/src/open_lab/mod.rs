@@ -13,6 +13,7 @@ mod offers;
 mod pace;
 mod past;
 mod publish;
+mod recovery;
 mod refusals;
 mod requests;
 mod secrets;
@@ -27,17 +28,16 @@ mod traffic;
 mod tutorial;
 mod volumes;
 mod watcher;
-mod way_back;
 
 pub(crate) use secrets::labels;
 pub(crate) use source::{Source, playable};
 
 use crate::host;
-use lesson::work::{Act, Deed, Record};
+use lesson::work::{TimedInput, UserInput, WorkMetadata};
 use lesson::{History, LabWord, Player, Playthrough};
-use terminal::{Desk, DeskInput};
-use watcher::{Annals, Fleeting, Watcher};
-use wire::{Keep, MarkKind, News, Notice, Order};
+use terminal::{Workbench, WorkbenchInput};
+use watcher::{BranchLog, Transient, Watcher};
+use wire::{FromWorker, Keep, MarkKind, Notice, ToWorker};
 
 /// Simulated time that may pass at once after a command, so that its text comes in one picture.
 const AT_ONCE_US: u64 = 100_000;
@@ -56,22 +56,22 @@ pub(crate) struct OpenLab {
     pub(crate) screen: publish::Screen,
     stored: Stored,
     /// The news that go with the answer to the present order.
-    out: Vec<News>,
+    out: Vec<FromWorker>,
 }
 
 /// What the page was last told to keep.
 struct Stored {
     /// A [`Keep::Reached`] whose instant is in whole seconds.
     reached: Option<Keep>,
-    record: Record,
+    record: WorkMetadata,
 }
 
 impl OpenLab {
     fn new(source: Source, start: Playthrough) -> Self {
         let mut watcher = Watcher::new(&source.file);
-        let (file, _) = locale::Tongue::of_file(&source.file);
+        let (file, _) = locale::Language::of_file(&source.file);
         if file == ::course::ENTRANCE && start.is_judged() {
-            watcher.start_demo(start.desk());
+            watcher.start_demo(start.workbench());
         }
         Self {
             stored: Stored { reached: None, record: start.record().clone() },
@@ -91,8 +91,8 @@ impl OpenLab {
         self.history.playthrough()
     }
 
-    pub(crate) const fn desk(&self) -> &Desk {
-        self.playthrough().desk()
+    pub(crate) const fn workbench(&self) -> &Workbench {
+        self.playthrough().workbench()
     }
 
     /// A free lab has no player.
@@ -101,8 +101,8 @@ impl OpenLab {
         playthrough.is_judged().then(|| playthrough.player())
     }
 
-    fn acts(&self) -> &[Act] {
-        self.playthrough().acts()
+    fn inputs(&self) -> &[TimedInput] {
+        self.playthrough().inputs()
     }
 
     const fn watcher(&self) -> &Watcher {
@@ -114,53 +114,54 @@ impl OpenLab {
         watcher
     }
 
-    const fn annals(&self) -> &Annals {
+    const fn annals(&self) -> &BranchLog {
         &self.watcher().annals
     }
 
-    const fn fleeting(&mut self) -> &mut Fleeting {
+    const fn fleeting(&mut self) -> &mut Transient {
         &mut self.watcher_mut().fleeting
     }
 
     /// Ends a shown solution or a review, if the order means that the learner takes over.
-    pub(crate) fn give_way_to(&mut self, order: &Order) {
+    pub(crate) fn give_way_to(&mut self, order: &ToWorker) {
         if show::takes_over(order) && self.show.take().is_some() {
             self.fleeting().is_lesson_shown = false;
         }
-        let only_looks = matches!(order, Order::Input(DeskInput::Resize { .. }) | Order::Why(_));
+        let only_looks =
+            matches!(order, ToWorker::Input(WorkbenchInput::Resize { .. }) | ToWorker::Why(_));
         if !order.is_routine() && !only_looks {
             self.end_review();
         }
     }
 
     /// Carries out new input, unless it is too large or needs the student's confirmation.
-    pub(crate) fn take_input(&mut self, input: DeskInput) {
-        if self.desk().would_exceed_line_limit(&input) {
+    pub(crate) fn take_input(&mut self, input: WorkbenchInput) {
+        if self.workbench().would_exceed_line_limit(&input) {
             let refusal = locale::say!("page.line-too-long", count = terminal::MAX_LINE_CHARACTERS);
-            return self.out.push(News::Notice(Notice::Plain(refusal)));
+            return self.out.push(FromWorker::Notice(Notice::Plain(refusal)));
         }
-        if let DeskInput::Text { machine, text } = &input
-            && self.desk().would_run_many_commands(machine, text)
+        if let WorkbenchInput::Text { machine, text } = &input
+            && self.workbench().would_run_many_commands(machine, text)
         {
             let (machine, text) = (machine.clone(), text.clone());
-            return self.out.push(News::Notice(Notice::LongPaste { machine, text }));
+            return self.out.push(FromWorker::Notice(Notice::LongPaste { machine, text }));
         }
-        self.act(Deed::Input(input));
+        self.act(UserInput::Workbench(input));
         self.check_saved();
     }
 
     /// Does what the learner does. The watcher has the page keep it first.
-    pub(crate) fn act(&mut self, deed: Deed) {
+    pub(crate) fn act(&mut self, input: UserInput) {
         // A window that changes its size is nobody's new branch.
-        if !matches!(deed, Deed::Input(DeskInput::Resize { .. })) {
+        if !matches!(input, UserInput::Workbench(WorkbenchInput::Resize { .. })) {
             self.leave_past();
             self.watcher_mut().page = self.watcher().page.min(self.current());
         } else if self.is_in_past() {
-            return self.past.sizes.push(deed);
+            return self.past.sizes.push(input);
         }
-        let is_input = matches!(deed, Deed::Input(_));
-        self.history.act(deed);
-        if is_input && self.desk().any_busy() && !self.watcher().pace.stands() {
+        let is_input = matches!(input, UserInput::Workbench(_));
+        self.history.act(input);
+        if is_input && self.workbench().any_busy() && !self.watcher().pace.stands() {
             self.advance(AT_ONCE_US);
         }
         self.keep_clock();
@@ -172,14 +173,14 @@ impl OpenLab {
     }
 
     /// All that the page is to know after an order.
-    pub(crate) fn take_news(&mut self) -> Vec<News> {
+    pub(crate) fn take_news(&mut self) -> Vec<FromWorker> {
         for word in std::mem::take(&mut self.watcher_mut().words) {
             if matches!(word, LabWord::Hint | LabWord::Solution | LabWord::Step) {
                 // These words are about the step that is still open.
                 self.turn_page();
             }
             let step = self.player().and_then(Player::step).map(|step| step.check.id.clone());
-            self.out.push(News::Word { word, step });
+            self.out.push(FromWorker::Word { word, step });
         }
         self.keep_record();
         let mut news = std::mem::take(&mut self.out);
@@ -191,7 +192,7 @@ impl OpenLab {
         let record = self.history.playthrough().record();
         if self.stored.record != *record {
             self.stored.record = record.clone();
-            host::tell(News::Keep(Keep::Record(record.clone())));
+            host::tell(FromWorker::Keep(Keep::Record(record.clone())));
         }
     }
 
@@ -202,19 +203,19 @@ impl OpenLab {
         let commands = [MarkKind::Command, MarkKind::Failed];
         let last = self.annals().marks.iter().rfind(|mark| commands.contains(&mark.kind));
         let line = last.and_then(|mark| mark.label.lines().next()).unwrap_or_default().to_owned();
-        let api::Timestamp(now) = self.desk().now();
+        let api::Timestamp(now) = self.workbench().now();
         let second = Some(Keep::Reached(now / api::SECOND_US, self.passed(), line.clone()));
         if self.stored.reached != second {
             self.stored.reached = second;
-            host::tell(News::Keep(Keep::Reached(now, self.passed(), line)));
+            host::tell(FromWorker::Keep(Keep::Reached(now, self.passed(), line)));
         }
     }
 
-    /// Has the page keep these acts and no others.
+    /// Has the page keep these inputs and no others.
     fn keep_all(&mut self) {
-        let api::Timestamp(now) = self.desk().now();
-        host::tell(News::Keep(Keep::Acts {
-            acts: self.acts().to_vec(),
+        let api::Timestamp(now) = self.workbench().now();
+        host::tell(FromWorker::Keep(Keep::Inputs {
+            inputs: self.inputs().to_vec(),
             now,
             passed: self.passed(),
         }));

@@ -4,11 +4,11 @@ use super::OpenLab;
 use authoring::intake::Handed;
 use authoring::intake::github::{Fetching, Reply, completed_by_zip, of_zip_with_reasons};
 use lab::os::github::Download;
-use lesson::work::Deed;
+use lesson::work::UserInput;
 use locale::say;
 use support::Rc;
-use terminal::{AfterOffer, Block, DeskInput, Supply};
-use wire::{News, Notice, Offered};
+use terminal::{AfterOffer, Block, Supply, WorkbenchInput};
+use wire::{FromWorker, Notice, Offered};
 
 /// A line that lacks something.
 struct Lacking {
@@ -24,11 +24,11 @@ pub(super) struct Fetch {
 
 impl OpenLab {
     fn blocks_of(&self, terminal: &str) -> &[Rc<Block>] {
-        self.desk().terminal(terminal).map_or(&[], |view| &view.blocks)
+        self.workbench().terminal(terminal).map_or(&[], |view| &view.blocks)
     }
 
     fn tell_of_offer(&mut self, text: String) {
-        self.out.push(News::Notice(Notice::Offer { text, has_failed: false }));
+        self.out.push(FromWorker::Notice(Notice::Offer { text, has_failed: false }));
     }
 
     pub(crate) fn accept(&mut self, terminal: String, block: u64, what: Offered) {
@@ -64,7 +64,7 @@ impl OpenLab {
         };
         if let Err(failure) = replies.into_iter().try_for_each(|reply| fetch.fetching.hear(reply)) {
             let text = failure.told(&fetch.fetching.download.source);
-            return self.out.push(News::Notice(Notice::Offer { text, has_failed: true }));
+            return self.out.push(FromWorker::Notice(Notice::Offer { text, has_failed: true }));
         }
         self.fetch_on(fetch);
     }
@@ -75,7 +75,7 @@ impl OpenLab {
             self.tell_of_omissions(fetch.fetching.shortfall());
             return self.supply_files(&fetch.line, fetch.fetching.download);
         }
-        self.out.push(News::Fetch(addresses));
+        self.out.push(FromWorker::Fetch(addresses));
         self.fetch = Some(fetch);
     }
 
@@ -96,14 +96,14 @@ impl OpenLab {
 
     /// Takes a ZIP in the place of a clone that came only in part. Whether there was one.
     fn complete_from_zip(&mut self, zip: &[Handed]) -> bool {
-        let lab = self.desk().lab();
+        let lab = self.workbench().lab();
         let completed = lab
             .fetched_sources()
             .find_map(|source| completed_by_zip(lab.download_of(source)?, zip));
         let Some((download, omissions)) = completed else { return false };
         self.tell_of_omissions(omissions.told());
         self.tell_of_offer(say!("github.completed", address = download.source.address()));
-        self.act(Deed::Input(DeskInput::Supply(Supply::Files(download.into()))));
+        self.act(UserInput::Workbench(WorkbenchInput::Supply(Supply::Files(download.into()))));
         true
     }
 
@@ -113,7 +113,7 @@ impl OpenLab {
     }
 
     fn supply(&mut self, line: &Lacking, supply: Supply, told: String) {
-        self.act(Deed::Input(DeskInput::Supply(supply)));
+        self.act(UserInput::Workbench(WorkbenchInput::Supply(supply)));
         if line.block.offer.after == AfterOffer::Wait {
             return self.tell_of_offer(told);
         }
@@ -122,13 +122,13 @@ impl OpenLab {
         }
         self.tell_of_offer(told);
         let (machine, line) = (line.terminal.clone(), line.block.command.clone());
-        self.act(Deed::Input(DeskInput::Line { machine, line }));
+        self.act(UserInput::Workbench(WorkbenchInput::Line { machine, line }));
     }
 
     /// A line runs again only if it lacks nothing more, is the last one, and has left the terminal
     /// in the same folder and with an empty prompt. Otherwise it might now do something else.
     fn may_repeat(&self, Lacking { terminal, block }: &Lacking) -> bool {
-        let Some(view) = self.desk().terminal(terminal) else { return false };
+        let Some(view) = self.workbench().terminal(terminal) else { return false };
         let Some(last) = view.blocks.last() else { return false };
         let is_last = last.id == block.id && last.command == block.command;
         is_last

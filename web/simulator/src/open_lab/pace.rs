@@ -3,7 +3,7 @@
 use super::watcher::Watcher;
 use api::TaskState;
 use lesson::coaching::waiting::is_followed;
-use terminal::Desk;
+use terminal::Workbench;
 use web_common::tasks::{Shape, shape};
 
 /// Real milliseconds for which the clock stands when tasks reach an early state.
@@ -26,10 +26,10 @@ pub(super) struct Pace {
 
 impl Pace {
     /// A person did something: its consequences are worth a look.
-    pub(super) fn restart(&mut self, desk: &Desk) {
+    pub(super) fn restart(&mut self, workbench: &Workbench) {
         self.stands_ms = 0;
         self.seen.clear();
-        self.note(desk);
+        self.note(workbench);
     }
 
     pub(super) const fn linger_for_vote(&mut self) {
@@ -44,10 +44,12 @@ impl Pace {
     }
 
     /// Whether the clock is to stand after the event that just happened.
-    pub(super) fn stops(&mut self, desk: &Desk) -> bool {
-        let Some(swarm) = desk.view().swarm.as_ref().filter(|_| self.lingers) else { return false };
+    pub(super) fn stops(&mut self, workbench: &Workbench) -> bool {
+        let Some(swarm) = workbench.view().swarm.as_ref().filter(|_| self.lingers) else {
+            return false;
+        };
         let changed = std::mem::replace(&mut self.store, swarm.store_index) != swarm.store_index;
-        let stops = changed && self.note(desk);
+        let stops = changed && self.note(workbench);
         if stops {
             self.stands_ms = LINGER_MS;
         }
@@ -55,9 +57,9 @@ impl Pace {
     }
 
     /// Notes the early states that tasks are in. Whether one of them is new.
-    fn note(&mut self, desk: &Desk) -> bool {
+    fn note(&mut self, workbench: &Workbench) -> bool {
         let before = self.seen.len();
-        for shape in early(desk).map(shape) {
+        for shape in early(workbench).map(shape) {
             if !self.seen.contains(&shape) {
                 self.seen.push(shape);
             }
@@ -67,8 +69,8 @@ impl Pace {
 }
 
 /// The states of the tasks that are on their way to Running.
-fn early(desk: &Desk) -> impl Iterator<Item = TaskState> {
-    let tasks = desk.view().swarm.iter().flat_map(|swarm| &swarm.tasks);
+fn early(workbench: &Workbench) -> impl Iterator<Item = TaskState> {
+    let tasks = workbench.view().swarm.iter().flat_map(|swarm| &swarm.tasks);
     let wanted = tasks.filter(|task| task.desired_state <= TaskState::Complete);
     let states = wanted.map(|task| task.status.state);
     states.filter(|state| (TaskState::Pending..TaskState::Running).contains(state))
@@ -77,8 +79,8 @@ fn early(desk: &Desk) -> impl Iterator<Item = TaskState> {
 impl Watcher {
     /// The simulated microseconds that go by in so many real milliseconds; none while the clock
     /// stands.
-    pub(super) fn auto(&mut self, desk: &Desk, ms: u32) -> Option<u64> {
-        let followed = is_followed(desk);
+    pub(super) fn auto(&mut self, workbench: &Workbench, ms: u32) -> Option<u64> {
+        let followed = is_followed(workbench);
         self.pace.lingers = !followed && self.fleeting.skip.is_none();
         if self.pace.stands() {
             self.pace.stands_ms = self.pace.stands_ms.saturating_sub(ms.min(PICTURE_MS));
@@ -86,9 +88,9 @@ impl Watcher {
         }
         let starts = |state| matches!(state, TaskState::Preparing | TaskState::Starting);
         let demo = self.annals.demo.as_ref();
-        let times = match desk.any_busy() && !followed {
-            true if early(desk).any(starts) => 3,
-            true if self.annals.traffic.is_on && !desk.lab().swarm_quiet() => 4,
+        let times = match workbench.any_busy() && !followed {
+            true if early(workbench).any(starts) => 3,
+            true if self.annals.traffic.is_on && !workbench.lab().swarm_quiet() => 4,
             true => 10,
             false if demo.is_some_and(|demo| demo.shown.stage.is_repairing()) => wire::Demo::SPEED,
             false => 1,

@@ -2,24 +2,24 @@
 
 use super::OpenLab;
 use super::traffic::Undone;
-use super::watcher::Annals;
+use super::watcher::BranchLog;
 use api::Timestamp;
 use lesson::playthrough::Branch;
-use lesson::work::{Deed, Work};
-use wire::{Mark, MarkKind, News};
+use lesson::work::{UserInput, Work};
+use wire::{FromWorker, Mark, MarkKind};
 
 /// What the page needs beside the history.
 #[derive(Default)]
 pub(super) struct Past {
     pub(super) undone: Option<Undone>,
     /// Terminals that changed their size while the past was shown. A size belongs to the present.
-    pub(super) sizes: Vec<Deed>,
+    pub(super) sizes: Vec<UserInput>,
     /// An election is being seen again, up to this instant.
     pub(super) review_until: Option<Timestamp>,
 }
 
 /// A branch's name: its first command that the other branch, given by its marks, does not have.
-pub(super) fn label(branch: &Branch<Annals>, other: &[Mark]) -> String {
+pub(super) fn label(branch: &Branch<BranchLog>, other: &[Mark]) -> String {
     let marks = &branch.memory().marks;
     let shared = marks.iter().zip(other).take_while(|(own, other)| own == other).count();
     let own = &marks[shared..];
@@ -32,12 +32,12 @@ impl OpenLab {
         self.history.present().is_some()
     }
 
-    /// The work with all its acts, whichever instant is shown.
+    /// The work with all its inputs, whichever instant is shown.
     pub(crate) fn whole_work(&self) -> Work {
         let mut work = self.work();
         if let Some(present) = self.history.present() {
-            work.acts = present.acts().to_vec();
-            Timestamp(work.now) = present.desk().now();
+            work.inputs = present.inputs().to_vec();
+            Timestamp(work.now) = present.workbench().now();
             work.seen = 0;
             work.passed = None;
         }
@@ -47,18 +47,18 @@ impl OpenLab {
     /// Takes a command back, and goes to the terminal where it stands at the prompt again.
     pub(crate) fn undo(&mut self) {
         let Some(place) = self.history.undoable() else { return };
-        let terminal = self.acts()[place].deed.terminal().map(str::to_owned);
+        let terminal = self.inputs()[place].input.terminal().map(str::to_owned);
         let marks = self.annals().marks.clone();
         self.history.undo();
         self.keep_undone();
         // A line that still ran has no mark yet, and one that came whole is not at the prompt.
-        let command = match terminal.as_ref().and_then(|name| self.desk().terminal(name)) {
+        let command = match terminal.as_ref().and_then(|name| self.workbench().terminal(name)) {
             Some(view) if !view.line.is_empty() => Some(view.line.clone()),
             Some(_) => marks.get(self.annals().marks.len()).map(|mark| mark.label.clone()),
             None => None,
         };
         self.fleeting().undone = Some(command.unwrap_or_default());
-        self.out.extend(terminal.map(News::Terminal));
+        self.out.extend(terminal.map(FromWorker::Terminal));
     }
 
     pub(crate) fn back_to_step(&mut self) {

@@ -8,7 +8,9 @@ use lesson::coaching::waiting::end_of_sleep;
 use support::Rc;
 use terminal::TerminalView;
 use wire::rehearsing::DeployedStack;
-use wire::{Because, Customer, Flights, Frame, LessonShown, Mark, News, Path, Picked, Survey};
+use wire::{
+    Because, Customer, Flights, Frame, FromWorker, LessonShown, Mark, Path, Picked, Survey,
+};
 
 /// Decisions shown under "why".
 const WHY: usize = 40;
@@ -39,10 +41,10 @@ impl Screen {
 impl OpenLab {
     /// The new frame, if anything one can see has changed. A reopening has only its first frame
     /// and its last, because those between would cost more than the replay.
-    pub(super) fn publish(&mut self) -> Option<News> {
-        let playing = self.reopening.as_ref().map(|own| own.again.percent(self.desk().now()));
+    pub(super) fn publish(&mut self) -> Option<FromWorker> {
+        let playing = self.reopening.as_ref().map(|own| own.again.percent(self.workbench().now()));
         if playing.is_some() && self.screen.frame.playing.is_some() {
-            return playing.map(News::Played);
+            return playing.map(FromWorker::Played);
         }
         let requests = self.stories();
         let last_past_request = self.last_past_request();
@@ -52,7 +54,7 @@ impl OpenLab {
         let customer = self.screen.customer.take();
         let Watcher { annals, fleeting, meanings, .. } = self.watcher();
         let old = &self.screen.frame;
-        let view = self.desk().view();
+        let view = self.workbench().view();
         let view = if fleeting.shown_revision == Some(view.revision) && !old.terminals.is_empty() {
             old.view.clone()
         } else {
@@ -69,11 +71,11 @@ impl OpenLab {
             || store(&view) != store(&old.view) && (explains || self.is_solution_outdated())
             || has_view_changed && self.have_subjects_changed();
         // A proxy may read new rules without any change of the view.
-        let is_new_second = self.desk().now().0 / SECOND_US != old.now.0 / SECOND_US;
+        let is_new_second = self.workbench().now().0 / SECOND_US != old.now.0 / SECOND_US;
         let lesson = if has_lesson_changed { self.lesson() } else { old.lesson.clone() };
         let (mut survey, mut narration) = (old.survey.clone(), old.narration.clone());
         if has_view_changed || has_lesson_changed || is_new_second {
-            survey = shared(Some(&survey), self.survey(self.desk().lab(), lesson.as_deref()));
+            survey = shared(Some(&survey), self.survey(self.workbench().lab(), lesson.as_deref()));
             narration = shared(Some(&narration), self.narration(lesson.as_deref()));
         }
         let why = match &self.screen.why_of {
@@ -82,16 +84,16 @@ impl OpenLab {
             Some(picked) => Rc::new(self.decisions(picked)),
         };
         let flights = match self.screen.shows_flights {
-            true => Flights { now: self.desk().now(), list: self.desk().lab().flights() },
+            true => Flights { now: self.workbench().now(), list: self.workbench().lab().flights() },
             false => Flights::default(),
         };
         let present = self.history.present();
         let marks = &present.map_or(annals, |branch| branch.memory()).marks;
         let names = view.machines.iter().map(|machine| &machine.name);
         let frame = Frame {
-            now: self.desk().now(),
+            now: self.workbench().now(),
             terminals: self.terminals(),
-            hiding: names.filter(|name| self.desk().hides_input(name)).cloned().collect(),
+            hiding: names.filter(|name| self.workbench().hides_input(name)).cloned().collect(),
             hang: self.hang(),
             undone: fleeting.undone.clone(),
             is_searching: self.wants_to_search() || self.wants_to_diagnose(),
@@ -104,8 +106,8 @@ impl OpenLab {
             meanings: meanings.clone(),
             undo: self.history.undoable().is_some(),
             redo: self.history.can_redo(),
-            end: present.map_or(self.desk().now(), |branch| branch.desk().now()),
-            awaited: fleeting.skip.max(end_of_sleep(self.desk())).unwrap_or_default(),
+            end: present.map_or(self.workbench().now(), |branch| branch.workbench().now()),
+            awaited: fleeting.skip.max(end_of_sleep(self.workbench())).unwrap_or_default(),
             past: present.is_some(),
             is_review: present.is_some() && self.past.review_until.is_some(),
             others: self.left_branches(marks),
@@ -123,7 +125,7 @@ impl OpenLab {
                 .as_ref()
                 .map(|at| shared(old.opened.as_ref(), self.opened(at))),
             error: annals.error.clone(),
-            page: self.desk().page().clone(),
+            page: self.workbench().page().clone(),
             images: match ended.is_none() && Rc::ptr_eq(&view, &old.view) {
                 true => old.images.clone(),
                 false => shared(Some(&old.images), self.images()),
@@ -135,7 +137,7 @@ impl OpenLab {
             traffic,
             customer,
             demo: self.demo(),
-            election: annals.chronicle.shown(self.desk().lab()),
+            election: annals.chronicle.shown(self.workbench().lab()),
             refusals: self.refusals(),
             diagnoses,
             narration,
@@ -179,7 +181,7 @@ impl OpenLab {
             return None;
         }
         self.screen.frame = frame.clone();
-        Some(News::Frame(Box::new(frame)))
+        Some(FromWorker::Frame(Box::new(frame)))
     }
 
     fn deployed_stacks(&self) -> Vec<DeployedStack> {
@@ -189,7 +191,8 @@ impl OpenLab {
             DeployedStack { name: deployment.stack.clone(), files: files.collect() }
         };
         // The replay of a trial has files with stand-ins, which must not end up in a download.
-        let own = self.desk().deployments().filter(|it| !it.directory.starts_with(rehearsal::HOME));
+        let own =
+            self.workbench().deployments().filter(|it| !it.directory.starts_with(rehearsal::HOME));
         own.map(stack).collect()
     }
 
@@ -205,14 +208,14 @@ impl OpenLab {
 
     fn have_subjects_changed(&self) -> bool {
         let Some(shown) = &self.screen.frame.lesson else { return false };
-        shown.subjects != subjects::of(shown.step(), self.desk().lab())
+        shown.subjects != subjects::of(shown.step(), self.workbench().lab())
     }
 
     /// The end and the name of each branch that was left. A branch is named when the list changes.
     fn left_branches(&self, marks: &[Mark]) -> Rc<Vec<(Timestamp, String)>> {
         let old = &self.screen.frame.others;
         let branches = self.history.left_branches();
-        let ends = branches.iter().map(|branch| branch.desk().now());
+        let ends = branches.iter().map(|branch| branch.workbench().now());
         if ends.clone().eq(old.iter().map(|(end, _)| *end)) {
             return old.clone();
         }
@@ -224,8 +227,8 @@ impl OpenLab {
         let old = &self.screen.frame.terminals;
         let mut changed = false;
         let mut list = Vec::with_capacity(old.len());
-        for (k, machine) in self.desk().view().machines.iter().enumerate() {
-            let Some(view) = self.desk().terminal(&machine.name) else { continue };
+        for (k, machine) in self.workbench().view().machines.iter().enumerate() {
+            let Some(view) = self.workbench().terminal(&machine.name) else { continue };
             match old.get(k) {
                 Some((name, kept)) if *name == machine.name && **kept == *view => {
                     list.push((name.clone(), kept.clone()));
@@ -242,16 +245,16 @@ impl OpenLab {
     /// Decisions about a thing from the model's own trace, newest first.
     pub(super) fn decisions(&self, picked: &Picked) -> Vec<Because> {
         // What happened in a task's slot after its end is the story of another task.
-        let mut until = self.desk().now();
+        let mut until = self.workbench().now();
         let names: Vec<String> = match picked {
             Picked::Service(name) => vec![name.clone()],
             Picked::Machine(name) => {
-                let node = self.desk().view().machine(name).and_then(|m| m.node_id);
+                let node = self.workbench().view().machine(name).and_then(|m| m.node_id);
                 let short = node.map(|n| n.short().to_owned());
                 std::iter::once(name.clone()).chain(short).collect()
             }
             Picked::Task(id) => {
-                let swarm = self.desk().view().swarm.as_ref();
+                let swarm = self.workbench().view().swarm.as_ref();
                 let task = swarm.and_then(|s| s.tasks.iter().find(|t| t.id == *id));
                 let ended = task.filter(|t| t.status.state > api::TaskState::Running);
                 until = ended.map_or(until, |t| t.status.applied_at.unwrap_or(t.status.timestamp));
@@ -262,14 +265,14 @@ impl OpenLab {
                 name.into_iter().collect()
             }
         };
-        let lines = self.desk().lab().trace().iter().rev().filter(|(at, _)| at.0 <= until.0);
+        let lines = self.workbench().lab().trace().iter().rev().filter(|(at, _)| at.0 <= until.0);
         let because = |(at, line): (_, &lab::TraceLine)| {
             let english = line.what.to_string();
             let about = names.iter().any(|name| mentions(&english, name));
             about.then(|| Because {
                 at,
                 places: line.what.source() == "scheduler",
-                text: lesson::why(&line.what, self.desk().view()),
+                text: lesson::why(&line.what, self.workbench().view()),
             })
         };
         lines.map(|(at, line)| (Timestamp(at.0), line)).filter_map(because).take(WHY).collect()

@@ -14,11 +14,11 @@ impl OpenLab {
         if self.player().is_some_and(Player::hides_causes) {
             return None;
         }
-        let view = self.desk().view();
+        let view = self.workbench().view();
         let waiting = view.swarm.as_ref()?.tasks.iter().filter(|task| waits_for_node(task));
         let task = waiting.min_by_key(|task| (!self.is_picked(task), task.meta.created_at))?;
         let mut reasons = Vec::new();
-        for (node, refusal) in self.desk().lab().refusals(task) {
+        for (node, refusal) in self.workbench().lab().refusals(task) {
             reasons.extend(view.machine_of(node).map(|own| (own.machine, words(refusal))));
         }
         Some(Refusals { service: task.service_annotations.name.clone(), reasons })

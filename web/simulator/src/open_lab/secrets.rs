@@ -3,11 +3,11 @@
 use super::OpenLab;
 use api::Timestamp;
 use lesson::format::encoding::decode_lossy;
-use lesson::work::{Act, Deed, Owned};
+use lesson::work::{Owned, TimedInput, UserInput};
 use rehearsal::passwords::{Finder, Secret, is_word_of};
 use std::collections::{BTreeMap, BTreeSet};
 use terminal::sh::{Edited, Editor};
-use terminal::{Browse, DeskInput, Key, LineEdit};
+use terminal::{Browse, Key, LineEdit, WorkbenchInput};
 
 /// The simulated swarm makes these tokens itself.
 const LAB_TOKENS: [&str; 2] = ["SWMTKN-", "SWMKEY-"];
@@ -87,20 +87,25 @@ impl Typist {
 }
 
 impl OpenLab {
-    /// The secrets in these acts of the lab, except those that the lesson supplies.
-    pub(super) fn secrets(&self, acts: &[Act]) -> Vec<Secret> {
+    /// The secrets in these inputs of the lab, except those that the lesson supplies.
+    pub(super) fn secrets(&self, inputs: &[TimedInput]) -> Vec<Secret> {
         let mut finder = Finder::default();
         let mut typists = BTreeMap::new();
-        for Act { at, deed, .. } in acts {
-            match deed {
-                Deed::Input(input) => read_input(input, Timestamp(*at), &mut typists, &mut finder),
-                Deed::Own(Owned::Text { file, text }) => finder.file(&file.path, text),
-                Deed::Answer { value, .. } => finder.text(value),
-                Deed::Own(Owned::Steps(_)) | Deed::Hint | Deed::Skip | Deed::Traffic(_) => {}
+        for TimedInput { at, input, .. } in inputs {
+            match input {
+                UserInput::Workbench(input) => {
+                    read_input(input, Timestamp(*at), &mut typists, &mut finder)
+                }
+                UserInput::Own(Owned::Text { file, text }) => finder.file(&file.path, text),
+                UserInput::Answer { value, .. } => finder.text(value),
+                UserInput::Own(Owned::Steps(_))
+                | UserInput::Hint
+                | UserInput::Skip
+                | UserInput::Traffic(_) => {}
             }
         }
         for (terminal, mut typist) in typists {
-            typist.note_line(self.desk().now());
+            typist.note_line(self.workbench().now());
             read_terminal(&typist.lines, &self.runs(terminal), &mut finder);
         }
         let lesson_texts = [self.source.head.text.as_deref(), self.source.text()];
@@ -121,14 +126,14 @@ impl OpenLab {
             started: run.started,
             ended: run.ended,
         }));
-        if let Some((line, started)) = self.desk().running(terminal) {
-            let block = self.desk().terminal(terminal).and_then(|view| view.blocks.last());
+        if let Some((line, started)) = self.workbench().running(terminal) {
+            let block = self.workbench().terminal(terminal).and_then(|view| view.blocks.last());
             let rows = block.into_iter().flat_map(|block| &block.lines);
             runs.push(Run {
                 line,
                 screen: rows.flat_map(|row| [row.text.as_str(), "\n"]).collect(),
                 started,
-                ended: self.desk().now(),
+                ended: self.workbench().now(),
             });
         }
         runs.sort_by_key(|run| run.started);
@@ -137,36 +142,42 @@ impl OpenLab {
 }
 
 fn read_input<'a>(
-    input: &'a DeskInput,
+    input: &'a WorkbenchInput,
     at: Timestamp,
     typists: &mut BTreeMap<&'a str, Typist>,
     finder: &mut Finder,
 ) {
     match input {
-        DeskInput::Key { machine, key } => typists.entry(machine).or_default().key(*key, at),
-        DeskInput::Text { machine, text } => typists.entry(machine).or_default().text(text, at),
-        DeskInput::Edit { machine, edit } => typists.entry(machine).or_default().edit(edit, at),
-        DeskInput::Insert { machine, text } => {
+        WorkbenchInput::Key { machine, key } => typists.entry(machine).or_default().key(*key, at),
+        WorkbenchInput::Text { machine, text } => {
+            typists.entry(machine).or_default().text(text, at)
+        }
+        WorkbenchInput::Edit { machine, edit } => {
+            typists.entry(machine).or_default().edit(edit, at)
+        }
+        WorkbenchInput::Insert { machine, text } => {
             typists.entry(machine).or_default().replace(text, at);
         }
-        DeskInput::Line { machine, line } => {
+        WorkbenchInput::Line { machine, line } => {
             typists.entry(machine).or_default().replace(&format!("{line}\n"), at);
         }
-        DeskInput::Interrupt { machine } => typists.entry(machine).or_default().replace("", at),
-        DeskInput::PutFile { path, content, .. } => finder.file(path, &decode_lossy(content)),
-        DeskInput::SaveFile { path, text, .. } => finder.file(path, text),
-        DeskInput::Request { path: text, .. }
-        | DeskInput::Browse(
+        WorkbenchInput::Interrupt { machine } => {
+            typists.entry(machine).or_default().replace("", at)
+        }
+        WorkbenchInput::PutFile { path, content, .. } => finder.file(path, &decode_lossy(content)),
+        WorkbenchInput::SaveFile { path, text, .. } => finder.file(path, text),
+        WorkbenchInput::Request { path: text, .. }
+        | WorkbenchInput::Browse(
             Browse::Open(text) | Browse::Follow(text) | Browse::Post { form: text, .. },
         ) => finder.text(text),
         // A supplied download is a public repository.
-        DeskInput::Supply(_)
-        | DeskInput::Browse(_)
-        | DeskInput::Eof { .. }
-        | DeskInput::Fault(_)
-        | DeskInput::Resize { .. }
-        | DeskInput::Tidy
-        | DeskInput::AddMachine { .. } => {}
+        WorkbenchInput::Supply(_)
+        | WorkbenchInput::Browse(_)
+        | WorkbenchInput::Eof { .. }
+        | WorkbenchInput::Fault(_)
+        | WorkbenchInput::Resize { .. }
+        | WorkbenchInput::Tidy
+        | WorkbenchInput::AddMachine { .. } => {}
     }
 }
 

@@ -5,7 +5,7 @@ use lesson::{Work, work};
 use locale::text;
 use rehearsal::passwords::{Secret, mask};
 use web_common::lessons;
-use wire::{Form, Link, News, Purpose, Sight};
+use wire::{Form, FromWorker, Link, Purpose, Sight};
 
 impl OpenLab {
     pub(crate) fn work(&self) -> Work {
@@ -30,10 +30,10 @@ impl OpenLab {
             Form::Link => self.offer_link(""),
             Form::Report => {
                 // The record may name a student, and a report may become public.
-                let end = self.link(self.work().with_record(work::Record::default()));
+                let end = self.link(self.work().with_record(work::WorkMetadata::default()));
                 let secrets = self.secrets_in(&end);
                 let shown = mask(&self.last_command().unwrap_or_default(), &secrets);
-                self.out.push(News::Report { shown, end, secrets: labels(&secrets) });
+                self.out.push(FromWorker::Report { shown, end, secrets: labels(&secrets) });
             }
         }
     }
@@ -47,19 +47,19 @@ impl OpenLab {
     fn offer_link(&mut self, suffix: &str) {
         let end = self.link(self.work()) + suffix;
         let secrets = labels(&self.secrets_in(&end));
-        self.out.push(News::Link(Link { end, secrets, redacted: None }));
+        self.out.push(FromWorker::Link(Link { end, secrets, redacted: None }));
     }
 
     /// A link lacks most typos that the work has, so the link itself is searched.
     fn secrets_in(&self, link: &str) -> Vec<Secret> {
         // A link can be too large for any page to open, and still be unpacked by other means.
         let linked = Work::from_link(link);
-        self.secrets(linked.as_ref().map_or(self.acts(), |work| &work.acts))
+        self.secrets(linked.as_ref().map_or(self.inputs(), |work| &work.inputs))
     }
 
     fn hand_over(&mut self, student: work::Student, purpose: Purpose) {
         let work = self.work().signed(student.clone(), self.passed());
-        self.out.push(News::All(student, work.into(), purpose));
+        self.out.push(FromWorker::All(student, work.into(), purpose));
     }
 
     /// The end of an address that holds the work. The page that opens it has our lessons.
@@ -70,10 +70,10 @@ impl OpenLab {
 
     /// The command that was entered last, with its prompt and with what it has printed so far.
     fn last_command(&self) -> Option<String> {
-        let mut commands = self.acts().iter().rev().filter(|act| act.deed.runs());
-        let machine = commands.find_map(|act| act.deed.terminal())?;
+        let mut commands = self.inputs().iter().rev().filter(|act| act.input.runs());
+        let machine = commands.find_map(|act| act.input.terminal())?;
         let block =
-            self.desk().terminal(machine)?.blocks.iter().rfind(|it| !it.command.is_empty())?;
+            self.workbench().terminal(machine)?.blocks.iter().rfind(|it| !it.command.is_empty())?;
         let typed = block.prompt.join("\n") + &block.command;
         let mut rows = vec![typed.as_str()];
         rows.extend((block.dropped > 0).then_some("…"));
@@ -84,10 +84,10 @@ impl OpenLab {
     /// The same lab in a tab of its own: in a frame there may be no storage.
     pub(crate) fn outside(&mut self) {
         self.finish_instant();
-        self.out.push(News::Outside(self.link(self.work())));
+        self.out.push(FromWorker::Outside(self.link(self.work())));
     }
 
     fn offer(&mut self, name: &str, text: &str) {
-        self.out.push(News::Download(name.to_owned(), text.to_owned()));
+        self.out.push(FromWorker::Download(name.to_owned(), text.to_owned()));
     }
 }

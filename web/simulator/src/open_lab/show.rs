@@ -4,9 +4,9 @@
 use super::OpenLab;
 use api::Timestamp;
 use lesson::script::{Next, Script};
-use lesson::work::Deed;
-use terminal::{DeskInput, Key};
-use wire::{News, Order};
+use lesson::work::UserInput;
+use terminal::{Key, WorkbenchInput};
+use wire::{FromWorker, ToWorker};
 
 /// A line stands in the prompt so long before Enter: time to read it.
 const READ_US: u64 = 1_500_000;
@@ -42,7 +42,7 @@ impl OpenLab {
         }
         let closed = step.hints.len().saturating_sub(player.hints_open(&step.check.id) as usize);
         for _ in 0..closed {
-            self.act(Deed::Hint);
+            self.act(UserInput::Hint);
         }
         self.note_solution();
         self.show = Some(Showing::Trying(self.current()));
@@ -77,31 +77,31 @@ impl OpenLab {
     /// A guess is the learner's own: the solution makes none, and keeps one that was made.
     fn pass_over(&mut self, id: String) {
         if self.player().is_some_and(|player| !player.answers().contains_key(&id)) {
-            self.act(Deed::Answer { id, value: String::new() });
+            self.act(UserInput::Answer { id, value: String::new() });
         }
     }
 
     fn type_on(&mut self, mut show: Show) {
         while self.watcher().page == show.step {
             if let Some((machine, due)) = &show.enter {
-                if self.desk().now() < *due {
+                if self.workbench().now() < *due {
                     self.show = Some(Showing::Typing(show));
                     return;
                 }
-                let enter = DeskInput::Key { machine: machine.clone(), key: Key::Enter };
+                let enter = WorkbenchInput::Key { machine: machine.clone(), key: Key::Enter };
                 show.enter = None;
-                self.act(Deed::Input(enter));
+                self.act(UserInput::Workbench(enter));
             }
-            match show.script.next(self.desk(), self.player()) {
-                Next::Input(DeskInput::Line { machine, line }) if !line.contains('\n') => {
-                    self.out.push(News::Terminal(machine.clone()));
-                    let due = Timestamp(self.desk().now().0 + READ_US);
+            match show.script.next(self.workbench(), self.player()) {
+                Next::Input(WorkbenchInput::Line { machine, line }) if !line.contains('\n') => {
+                    self.out.push(FromWorker::Terminal(machine.clone()));
+                    let due = Timestamp(self.workbench().now().0 + READ_US);
                     show.enter = Some((machine.clone(), due));
-                    self.act(Deed::Input(DeskInput::Insert { machine, text: line }));
+                    self.act(UserInput::Workbench(WorkbenchInput::Insert { machine, text: line }));
                 }
-                Next::Input(input) => self.act(Deed::Input(input)),
+                Next::Input(input) => self.act(UserInput::Workbench(input)),
                 Next::Answer { id, .. } if self.is_guess(&id) => self.pass_over(id),
-                Next::Answer { id, value } => self.act(Deed::Answer { id, value }),
+                Next::Answer { id, value } => self.act(UserInput::Answer { id, value }),
                 Next::Event => {
                     self.show = Some(Showing::Typing(show));
                     return;
@@ -114,21 +114,21 @@ impl OpenLab {
 }
 
 /// Whether the learner does something of their own.
-pub(super) fn takes_over(order: &Order) -> bool {
-    let size = matches!(order, Order::Input(DeskInput::Resize { .. }));
+pub(super) fn takes_over(order: &ToWorker) -> bool {
+    let size = matches!(order, ToWorker::Input(WorkbenchInput::Resize { .. }));
     let own = matches!(
         order,
-        Order::Input(_)
-            | Order::ConfirmedPaste(_)
-            | Order::Answer { .. }
-            | Order::SkipStep
-            | Order::StepStart
-            | Order::GoBack
-            | Order::RecoverFiles
-            | Order::Undo
-            | Order::Redo
-            | Order::Travel(_)
-            | Order::Choose(_)
+        ToWorker::Input(_)
+            | ToWorker::ConfirmedPaste(_)
+            | ToWorker::Answer { .. }
+            | ToWorker::SkipStep
+            | ToWorker::StepStart
+            | ToWorker::GoBack
+            | ToWorker::RecoverFiles
+            | ToWorker::Undo
+            | ToWorker::Redo
+            | ToWorker::Travel(_)
+            | ToWorker::Choose(_)
     );
     own && !size
 }

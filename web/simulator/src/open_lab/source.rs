@@ -7,7 +7,7 @@ use crate::host;
 use lesson::format::attached::{attach, split};
 use lesson::work::Head;
 use lesson::{Lesson, Work};
-use locale::Tongue;
+use locale::Language;
 use web_common::lessons;
 use wire::Notice;
 
@@ -36,7 +36,7 @@ impl Source {
         let mut source =
             Self { file: work.lesson.clone(), is_foreign, head: work.head.clone(), reworded: None };
         // An address that names a translation asks for that text.
-        let (_, named) = Tongue::of_file(&source.file);
+        let (_, named) = Language::of_file(&source.file);
         if is_foreign || named.is_none() {
             source.reword();
         }
@@ -66,9 +66,9 @@ impl Source {
         self.wanted_language().is_some() && self.reworded.is_none()
     }
 
-    fn wanted_language(&self) -> Option<Tongue> {
-        let nearest = lessons::ours(&self.file)?.nearest(Tongue::reader());
-        (nearest != self.head.tongue()).then_some(nearest)
+    fn wanted_language(&self) -> Option<Language> {
+        let nearest = lessons::ours(&self.file)?.nearest(Language::reader());
+        (nearest != self.head.language()).then_some(nearest)
     }
 
     fn fetch_reworded(&self) -> Option<String> {

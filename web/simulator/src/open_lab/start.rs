@@ -7,12 +7,12 @@ use crate::host;
 use api::Timestamp;
 use lesson::work::{self, Again};
 use lesson::{Lesson, Player, Playthrough, Work};
-use locale::Tongue;
+use locale::Language;
 use rehearsal::customers::KEPT_US;
 use support::Rc;
-use terminal::Desk;
+use terminal::Workbench;
 use wire::recording::LAB_FILE;
-use wire::{Keep, News, Notice};
+use wire::{FromWorker, Keep, Notice};
 
 /// Real milliseconds of a picture that may go into playing a kept lab again.
 const PIECE_MS: f64 = 40.0;
@@ -21,7 +21,7 @@ const FIRST_MS: f64 = 400.0;
 /// The clock is looked at after so many turns.
 const TURNS: u32 = 16;
 
-/// The acts that are left to play.
+/// The inputs that are left to play.
 pub(super) struct Reopening {
     pub(super) again: Again,
     /// The work as it was kept, with which the end is compared.
@@ -39,7 +39,7 @@ impl Default for OpenLab {
 impl OpenLab {
     /// The lab of a work. It stays without machines if its lesson cannot be played.
     pub(crate) fn start(work: &Work, is_foreign: bool) -> Self {
-        host::tell(News::Begun);
+        host::tell(FromWorker::Begun);
         let source = Source::of(work, is_foreign);
         let Some(text) = source.text() else {
             return Self::open(source, work, &work.head.free_lab());
@@ -47,11 +47,14 @@ impl OpenLab {
         let lesson = match playable(&source.file, text) {
             Ok(lesson) => lesson.for_seed(work.head.seed),
             Err(notice) => {
-                return Self { out: vec![News::Notice(notice)], ..Self::without_machines(source) };
+                return Self {
+                    out: vec![FromWorker::Notice(notice)],
+                    ..Self::without_machines(source)
+                };
             }
         };
-        if work.acts.is_empty() {
-            host::tell(News::Preview(Box::new(web_common::steps::beginning(
+        if work.inputs.is_empty() {
+            host::tell(FromWorker::Preview(Box::new(web_common::steps::beginning(
                 &source.file,
                 &lesson,
             ))));
@@ -61,7 +64,7 @@ impl OpenLab {
 
     fn without_machines(source: Source) -> Self {
         let player = Player::new(Rc::new(Lesson::free(0, 1)));
-        let empty = Playthrough::trial(Desk::new(lab::LabConfig::default()), player);
+        let empty = Playthrough::trial(Workbench::new(lab::LabConfig::default()), player);
         Self::new(source, empty.unjudged())
     }
 
@@ -74,10 +77,10 @@ impl OpenLab {
         let mut lab = Self::new(source, start);
         if let Some(place) = endless {
             let (file, text) = (work.lesson.clone(), work.head.text.clone().unwrap_or_default());
-            let findings = vec![authoring::proof::endless_setup(&file, place)];
-            lab.out.push(News::Notice(Notice::LessonErrors { file, text, findings }));
+            let findings = vec![authoring::validation::endless_setup(&file, place)];
+            lab.out.push(FromWorker::Notice(Notice::LessonErrors { file, text, findings }));
         }
-        if !work.acts.is_empty() || Timestamp(work.now) > lab.desk().now() {
+        if !work.inputs.is_empty() || Timestamp(work.now) > lab.workbench().now() {
             let again = Again::new(work);
             lab.watcher_mut().customers_from = Timestamp(again.end()).before_us(KEPT_US);
             lab.reopening = Some(Reopening { again, work: work.clone(), owes_words: false });
@@ -88,7 +91,7 @@ impl OpenLab {
 
     /// The reader has chosen a language. The history is played again to translate the notes under
     /// errors, because each note is made from the lab as it was then.
-    pub(crate) fn speak(&mut self, language: Tongue) {
+    pub(crate) fn speak(&mut self, language: Language) {
         language.choose();
         self.screen.frame.why = Rc::default();
         self.fleeting().diagnoses = Diagnoses::default();
@@ -98,14 +101,14 @@ impl OpenLab {
         }
         let work = self.whole_work();
         // If nothing was done yet, the page itself restarts the lab in the new language.
-        let is_used = work.acts.iter().any(|act| act.deed.is_work());
+        let is_used = work.inputs.iter().any(|act| act.input.is_work());
         if is_used && self.source.reword() {
             self.open_again(&work);
         } else if !self.watcher().meanings.is_empty() {
             self.history.retell();
         }
         if is_used && self.source.lacks_readers_words() {
-            self.out.push(News::Notice(Notice::Plain(locale::say!("page.kept-language"))));
+            self.out.push(FromWorker::Notice(Notice::Plain(locale::say!("page.kept-language"))));
         }
     }
 
@@ -130,7 +133,7 @@ impl OpenLab {
         let mut turns = 0_u32;
         while let Some(reopening) = &mut self.reopening {
             let playthrough = self.history.playthrough();
-            let turn = reopening.again.next(playthrough.desk(), Some(playthrough.player()));
+            let turn = reopening.again.next(playthrough.workbench(), Some(playthrough.player()));
             if self.history.repeat(turn).is_none() {
                 return self.finish_reopening();
             }
@@ -150,31 +153,31 @@ impl OpenLab {
 
     fn finish_reopening(&mut self) {
         let Some(Reopening { again, work, owes_words }) = self.take_reopening() else { return };
-        let now = self.desk().now();
+        let now = self.workbench().now();
         self.watcher_mut().resume_demo_traffic(now);
         let had_lost = self.history.give_back(&work);
         if had_lost || again.is_retold() {
-            // These acts hold today's names: the next replay starts from them.
+            // These inputs hold today's names: the next replay starts from them.
             self.keep_all();
         }
         if had_lost {
             self.watcher_mut().page = self.current();
-            self.out.push(News::Notice(Notice::Plain(locale::say!("work.given-back"))));
-        } else if work.seen != 0 && work.seen != work::seen(self.desk()) {
-            self.out.push(News::Notice(Notice::OtherEnd));
+            self.out.push(FromWorker::Notice(Notice::Plain(locale::say!("work.given-back"))));
+        } else if work.seen != 0 && work.seen != work::seen(self.workbench()) {
+            self.out.push(FromWorker::Notice(Notice::OtherEnd));
         }
-        self.out.extend(self.last_terminal().map(News::Terminal));
+        self.out.extend(self.last_terminal().map(FromWorker::Terminal));
         self.out.extend(self.last_bench());
         if owes_words {
-            self.speak(Tongue::reader());
+            self.speak(Language::reader());
         }
     }
 
     /// Where the learner was in this step, or where it begins.
     fn last_terminal(&self) -> Option<String> {
         let begun = self.playthrough().passed_at().last().copied().unwrap_or_default();
-        let mut in_step = self.acts().iter().rev().take_while(|act| Timestamp(act.at) >= begun);
-        match in_step.find_map(|act| act.deed.terminal()) {
+        let mut in_step = self.inputs().iter().rev().take_while(|act| Timestamp(act.at) >= begun);
+        match in_step.find_map(|act| act.input.terminal()) {
             Some(terminal) => Some(terminal.to_owned()),
             None => self.lesson()?.machines.first().cloned(),
         }
@@ -185,7 +188,7 @@ impl OpenLab {
         if self.take_reopening().is_none() {
             return;
         }
-        host::tell(News::Keep(Keep::Beside));
+        host::tell(FromWorker::Keep(Keep::Beside));
         self.keep_all();
     }
 }

@@ -1,6 +1,6 @@
 //! The services, containers and machines that a step is about.
 //!
-//! Only the code that a learner reads counts. A hint, a solution or the claim behind a line of
+//! Only the code that a learner reads counts. A hint, a solution or the condition behind a line of
 //! the checklist would give an answer away.
 
 use super::publish::mentions;

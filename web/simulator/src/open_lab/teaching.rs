@@ -1,16 +1,16 @@
 //! The page's own part in a lesson: the step that the learner reads, and the time that a line
 //! still needs. None of it is kept with a work.
 
-use super::watcher::{Fleeting, Watcher};
+use super::watcher::{Transient, Watcher};
 use super::{OpenLab, leads, subjects};
 use crate::host;
 use lesson::coaching::waiting::hang;
 use lesson::format::markdown::blocks;
 use lesson::{Forecast, Message, MessageFrom, Player};
-use locale::{Tongue, say};
+use locale::{Language, say};
 use support::Rc;
 use web_common::steps;
-use wire::{LessonShown, MarkKind, News};
+use wire::{FromWorker, LessonShown, MarkKind};
 
 /// Real milliseconds of a picture that may go into looking ahead.
 const FORECAST_MS: f64 = 3.0;
@@ -40,8 +40,8 @@ impl OpenLab {
         watcher.fleeting.unmeant = last.map(|last| last.number);
         watcher.fleeting.is_lesson_shown = false;
         let machine = self.lesson().and_then(|lesson| lesson.machines.first().cloned());
-        let machine = machine.filter(|machine| self.desk().terminal(machine).is_some());
-        self.out.extend(machine.map(News::Terminal));
+        let machine = machine.filter(|machine| self.workbench().terminal(machine).is_some());
+        self.out.extend(machine.map(FromWorker::Terminal));
     }
 
     /// Looks a little further into the future of the present step.
@@ -50,15 +50,15 @@ impl OpenLab {
             return;
         }
         let (watcher, now) = self.history.witness_mut();
-        let Fleeting { forecast, is_lesson_shown, .. } = &mut watcher.fleeting;
-        let forecast = forecast.get_or_insert_with(|| Forecast::new(now.desk(), now.player()));
+        let Transient { forecast, is_lesson_shown, .. } = &mut watcher.fleeting;
+        let forecast = forecast.get_or_insert_with(|| Forecast::new(now.workbench(), now.player()));
         let (start, before) = (host::milliseconds(), forecast.met().last().copied());
         while forecast.look_on() && host::milliseconds() - start < FORECAST_MS {}
         *is_lesson_shown &= forecast.met().last().copied() == before;
     }
 
     fn hides_request(&self, terminal: &str) -> bool {
-        self.player().is_some_and(|player| player.hides_request(self.desk(), terminal))
+        self.player().is_some_and(|player| player.hides_request(self.workbench(), terminal))
     }
 
     /// Why a command hangs, where no open step tells it.
@@ -67,8 +67,8 @@ impl OpenLab {
             return None;
         }
         let mut machines =
-            self.desk().view().machines.iter().filter(|own| !self.hides_request(&own.name));
-        machines.find_map(|machine| hang(self.desk(), &machine.name, Tongue::reader()))
+            self.workbench().view().machines.iter().filter(|own| !self.hides_request(&own.name));
+        machines.find_map(|machine| hang(self.workbench(), &machine.name, Language::reader()))
     }
 
     /// Whether a token or a name of the shown solution is no longer the lab's.
@@ -76,7 +76,7 @@ impl OpenLab {
         let Some((shown, player)) = self.screen.frame.lesson.as_ref().zip(self.player()) else {
             return false;
         };
-        let fill = |text: &str| player.fill(text, self.desk());
+        let fill = |text: &str| player.fill(text, self.workbench());
         shown.step().is_some_and(|step| steps::solution(step, &fill) != shown.solution)
     }
 
@@ -91,7 +91,7 @@ impl OpenLab {
         let player = self.player()?;
         let Watcher { annals, fleeting, .. } = self.watcher();
         let record = self.playthrough().record();
-        let mut view = player.view(self.desk());
+        let mut view = player.view(self.workbench());
         let page = self.watcher().page.min(view.current);
         let open = page == view.current;
         let open_step = view.steps.get_mut(page).filter(|_| open);
@@ -104,7 +104,7 @@ impl OpenLab {
         let step = view.steps.get(page);
         let guided = step.zip(if open { self.due_command() } else { Some(0) });
         let due_part = guided.and_then(|(step, command)| steps::due_part(step, command));
-        let fill = |text: &str| player.fill(text, self.desk());
+        let fill = |text: &str| player.fill(text, self.workbench());
         let solution = step.map(|s| steps::solution(s, &fill)).unwrap_or_default();
         let forecast = fleeting.forecast.as_ref().filter(|_| open);
         let mut said = message.map(|message| message.text.clone()).unwrap_or_default();
@@ -112,13 +112,13 @@ impl OpenLab {
             said = format!("{said} {wait}");
         }
         if open && self.is_search_awaited() {
-            let tongue = Tongue::of(&player.lesson().lang);
-            said = format!("{said}\n\n{}", say!(tongue => "way-back.searching"));
+            let language = Language::of(&player.lesson().lang);
+            said = format!("{said}\n\n{}", say!(language => "way-back.searching"));
         }
         let commands = [MarkKind::Command, MarkKind::Failed];
         let has_tried = annals.marks.iter().any(|it| it.at >= begun && commands.contains(&it.kind));
         let leads =
-            step.filter(|_| open).map(|step| leads::of(player, self.desk(), step, has_tried));
+            step.filter(|_| open).map(|step| leads::of(player, self.workbench(), step, has_tried));
         Some(Rc::new(LessonShown {
             has_traffic: steps::has_traffic(player.lesson()),
             file: self.source.file.clone(),
@@ -127,7 +127,7 @@ impl OpenLab {
             page,
             message: blocks(&said),
             solution_state,
-            offer: self.offered_way_back().filter(|_| open),
+            offer: self.offered_recovery().filter(|_| open),
             left_files: self.history.left_files().iter().map(|file| file.path.clone()).collect(),
             due: forecast.map(|forecast| forecast.met().to_vec()).unwrap_or_default(),
             leads: leads.unwrap_or_default(),
@@ -136,7 +136,7 @@ impl OpenLab {
             deadline: record.begun.zip(view.limit).map(|(at, limit)| at.after(limit).time()),
             asked: asked.map(|(id, _)| id),
             machines: step.map(|step| steps::about(step, &solution)).unwrap_or_default(),
-            subjects: subjects::of(step, self.desk().lab()),
+            subjects: subjects::of(step, self.workbench().lab()),
             instruction: guided.map(|(it, _)| steps::instruction(it, due_part)).unwrap_or_default(),
             due_part,
             solution,

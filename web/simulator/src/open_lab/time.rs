@@ -24,7 +24,7 @@ impl OpenLab {
             return self.review_on(ms);
         }
         let (watcher, playthrough) = self.history.witness_mut();
-        if let Some(us) = watcher.auto(playthrough.desk(), ms) {
+        if let Some(us) = watcher.auto(playthrough.workbench(), ms) {
             self.tick(us);
         }
     }
@@ -34,7 +34,7 @@ impl OpenLab {
     }
 
     fn tick(&mut self, us: u64) {
-        let now = self.desk().now();
+        let now = self.workbench().now();
         self.screen.shows_flights = false;
         let skip = &mut self.fleeting().skip;
         skip.take_if(|to| *to <= now);
@@ -46,14 +46,14 @@ impl OpenLab {
     }
 
     pub(super) fn advance(&mut self, us: u64) {
-        let until = self.desk().now().after_us(us);
+        let until = self.workbench().now().after_us(us);
         let start = host::milliseconds();
         let mut events = 0_u32;
         while let Some(happened) = self.history.step(until) {
             events += 1;
             let is_late = events.is_multiple_of(4) && host::milliseconds() - start > BUDGET_MS;
             let (watcher, playthrough) = self.history.witness_mut();
-            if !happened.is_repeated && watcher.pace.stops(playthrough.desk()) || is_late {
+            if !happened.is_repeated && watcher.pace.stops(playthrough.workbench()) || is_late {
                 break;
             }
         }
@@ -73,25 +73,25 @@ impl OpenLab {
     pub(crate) fn follow(&mut self, ms: u64) {
         self.screen.shows_flights = true;
         self.watcher_mut().pace.lingers = false;
-        let now = self.desk().now();
-        if let Some(next) = self.desk().lab().flights().first() {
+        let now = self.workbench().now();
+        if let Some(next) = self.workbench().lab().flights().first() {
             let whole = next.due.since_us(next.sent);
             return self.advance((whole * ms / FLIGHT_MS).clamp(1, next.due.since_us(now).max(1)));
         }
         let until = now.after_us(ms * 1000);
-        while self.desk().now() < until && self.desk().lab().flights().is_empty() {
-            let next = self.desk().next_event().map_or(until, |at| at.min(until));
-            self.advance(next.since_us(self.desk().now()));
+        while self.workbench().now() < until && self.workbench().lab().flights().is_empty() {
+            let next = self.workbench().next_event().map_or(until, |at| at.min(until));
+            self.advance(next.since_us(self.workbench().now()));
         }
     }
 
     /// Goes to the next event that changes something one can see.
     pub(crate) fn next_event(&mut self) {
-        let revision = self.desk().view().revision;
+        let revision = self.workbench().view().revision;
         for _ in 0..LOOK_AHEAD {
-            let Some(next) = self.desk().next_event() else { return };
+            let Some(next) = self.workbench().next_event() else { return };
             let happened = self.history.step(next).unwrap_or_default();
-            if self.desk().view().revision != revision || !happened.lines.is_empty() {
+            if self.workbench().view().revision != revision || !happened.lines.is_empty() {
                 return;
             }
         }

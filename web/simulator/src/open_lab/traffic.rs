@@ -3,14 +3,14 @@
 //! A work that reopens plays only the customers of its last ten minutes.
 
 use super::OpenLab;
-use super::watcher::{Annals, Watcher};
+use super::watcher::{BranchLog, Watcher};
 use api::{ServiceId, Timestamp, UpdateState};
 use lab::tracing::RequestTrace;
 use lab::{Lab, RequestId};
 use lesson::playthrough::Branch;
 use lesson::story::Story;
 use lesson::{Player, Switch};
-use locale::{Tongue, say};
+use locale::{Language, say};
 use rehearsal::customers::{Call, Customers, INTERVAL_US, KEPT_US};
 use rehearsal::strip::{Event, EventKind, Strip};
 use support::Rc;
@@ -18,7 +18,7 @@ use terminal::Finished;
 use terminal::browser::Address;
 use wire::{Customer, Sight, Try};
 
-/// The traffic of one way through the lab. Undo takes it back with the desk.
+/// The traffic of one way through the lab. Undo takes it back with the workbench.
 #[derive(Clone, Default)]
 pub(super) struct Traffic {
     pub(super) is_on: bool,
@@ -33,7 +33,7 @@ pub(super) struct Traffic {
 
 /// A try that was taken back.
 pub(super) struct Undone {
-    way: Branch<Annals>,
+    way: Branch<BranchLog>,
     strip: Strip,
     /// The instant to which the lab went back.
     since: Timestamp,
@@ -77,9 +77,10 @@ impl Traffic {
     }
 
     /// The customers so far, with the commands that have not ended yet.
-    fn strip(&self, desk: &terminal::Desk) -> Option<Strip> {
+    fn strip(&self, workbench: &terminal::Workbench) -> Option<Strip> {
         let mut strip = self.customers.as_ref()?.strip.clone();
-        let running = desk.view().machines.iter().filter_map(|own| desk.running(&own.name));
+        let running =
+            workbench.view().machines.iter().filter_map(|own| workbench.running(&own.name));
         for (line, at) in running.filter(|_| self.is_on) {
             let commands = terminal::command_line::commands(line);
             let changes = commands.iter().any(|command| docker::changes_state(&command.words));
@@ -139,9 +140,9 @@ impl Watcher {
     }
 
     /// Marks the instant at which the swarm pauses an update, or begins to roll it back.
-    pub(super) fn mark_given_up_updates(&mut self, desk: &terminal::Desk) {
+    pub(super) fn mark_given_up_updates(&mut self, workbench: &terminal::Workbench) {
         use UpdateState::{Paused, RollbackPaused, RollbackStarted};
-        let Some(swarm) = desk.view().swarm.clone() else { return };
+        let Some(swarm) = workbench.view().swarm.clone() else { return };
         let known = std::mem::take(&mut self.annals.traffic.given_up);
         for lab::ServiceView { service, .. } in &swarm.services {
             let state = service.update_status.as_ref().map(|update| update.state);
@@ -153,7 +154,7 @@ impl Watcher {
                 } else {
                     say!("story.update.paused")
                 };
-                self.mark_on_strip(desk.now(), EventKind::Swarm, label);
+                self.mark_on_strip(workbench.now(), EventKind::Swarm, label);
             }
         }
     }
@@ -161,9 +162,9 @@ impl Watcher {
 
 impl OpenLab {
     /// The last try of a way that was left at this instant, if anything happened in the rest of it.
-    pub(super) fn undone_try(&self, way: &Branch<Annals>) -> Option<Undone> {
-        let (_, strip) = way.memory().traffic.strip(way.desk())?.tries();
-        let since = self.desk().now();
+    pub(super) fn undone_try(&self, way: &Branch<BranchLog>) -> Option<Undone> {
+        let (_, strip) = way.memory().traffic.strip(way.workbench())?.tries();
+        let since = self.workbench().now();
         strip.is_stirred_since(since).then(|| Undone { way: way.clone(), strip, since })
     }
 
@@ -178,15 +179,15 @@ impl OpenLab {
         {
             return Some(old.clone());
         }
-        let (before, latest) = self.annals().traffic.strip(self.desk())?.tries();
+        let (before, latest) = self.annals().traffic.strip(self.workbench())?.tries();
         let last = customers.latest.as_ref().filter(|_| self.annals().traffic.is_on);
         Some(Rc::new(wire::Traffic {
             is_on: self.annals().traffic.is_on,
             is_cut: customers.strip.visits.len() as u64 >= KEPT_US / INTERVAL_US,
             former: self.former_try(before, &latest.address),
             latest,
-            way: last.map(|trace| self.customer_story(self.desk().lab(), trace)),
-            services: in_focus(customers, self.desk().view()),
+            way: last.map(|trace| self.customer_story(self.workbench().lab(), trace)),
+            services: in_focus(customers, self.workbench().view()),
         }))
     }
 
@@ -201,7 +202,7 @@ impl OpenLab {
 
     /// The story of a request that was played on a copy of the lab.
     fn customer_story(&self, copy: &Lab, trace: &RequestTrace) -> Rc<Story> {
-        let mut story = Story::of(copy, trace, self.hides_causes_of(trace), Tongue::reader());
+        let mut story = Story::of(copy, trace, self.hides_causes_of(trace), Language::reader());
         // The copy's number may be that of a request of the learner's.
         story.id = RequestId(u64::MAX);
         Rc::new(story)
@@ -218,13 +219,13 @@ impl OpenLab {
             Try::Former => shown.former.as_ref()?,
             Try::Latest => &shown.latest,
         };
-        let (desk, sight) = match self.past.undone.as_ref().filter(|undone| undone.strip == *strip)
-        {
-            Some(undone) => (undone.way.desk_at(sight.at)?, None),
-            None => (self.history.branch().desk_at(sight.at)?, Some(sight)),
-        };
-        let call = Call::play(&desk, &strip.address)?;
-        let story = self.customer_story(call.desk.lab(), &call.trace);
-        Some(self.recalled(story, desk.lab(), sight))
+        let (workbench, sight) =
+            match self.past.undone.as_ref().filter(|undone| undone.strip == *strip) {
+                Some(undone) => (undone.way.workbench_at(sight.at)?, None),
+                None => (self.history.branch().workbench_at(sight.at)?, Some(sight)),
+            };
+        let call = Call::play(&workbench, &strip.address)?;
+        let story = self.customer_story(call.workbench.lab(), &call.trace);
+        Some(self.recalled(story, workbench.lab(), sight))
     }
 }

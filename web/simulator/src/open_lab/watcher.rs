@@ -1,7 +1,7 @@
 //! Follows all that happens in the lab's history, and notes what the page shows of it.
 //!
-//! The place of a field says what undo does with it: [`Annals`] go back with the lab, [`Fleeting`]
-//! things are forgotten, and the rest stays.
+//! The place of a field says what undo does with it: [`BranchLog`] go back with the lab,
+//! [`Transient`] things are forgotten, and the rest stays.
 
 use super::demo::Demo;
 use super::diagnoses::Diagnoses;
@@ -15,17 +15,17 @@ use api::Timestamp;
 use lab::RequestId;
 use lesson::coaching::file_error::FileError;
 use lesson::playthrough::{Cause, Witness};
-use lesson::work::{Act, Deed};
+use lesson::work::{TimedInput, UserInput};
 use lesson::{Forecast, Happened, LabWord, Playthrough};
 use rehearsal::strip::EventKind;
 use support::Rc;
-use terminal::{Desk, DeskInput, FinishedLine};
-use wire::{Ended, Keep, Mark, MarkKind, Meaning, News};
+use terminal::{FinishedLine, Workbench, WorkbenchInput};
+use wire::{Ended, FromWorker, Keep, Mark, MarkKind, Meaning};
 
 #[derive(Default)]
 pub(super) struct Watcher {
-    pub(super) annals: Annals,
-    pub(super) fleeting: Fleeting,
+    pub(super) annals: BranchLog,
+    pub(super) fleeting: Transient,
     /// The lesson's file, to which the page of an error must not link.
     pub(super) file: String,
     /// The furthest step that the learner has turned to.
@@ -40,7 +40,7 @@ pub(super) struct Watcher {
 
 /// What has been noted along one branch.
 #[derive(Clone, Default)]
-pub(super) struct Annals {
+pub(super) struct BranchLog {
     pub(super) marks: Rc<Vec<Mark>>,
     /// All lines that have ended, for finding the passwords that were typed into them.
     pub(super) runs: Rc<Vec<Rc<FinishedLine>>>,
@@ -56,7 +56,7 @@ pub(super) struct Annals {
 
 /// What holds only until the lab jumps to another point of its history.
 #[derive(Default)]
-pub(super) struct Fleeting {
+pub(super) struct Transient {
     /// The line that has ended since the last frame.
     pub(super) ended: Option<Ended>,
     /// The command that was just taken back; empty for an answer or a fault.
@@ -82,47 +82,52 @@ pub(super) struct Fleeting {
 }
 
 impl Witness for Watcher {
-    type Memory = Annals;
+    type Memory = BranchLog;
 
-    fn memory(&self) -> Annals {
+    fn memory(&self) -> BranchLog {
         self.annals.clone()
     }
 
-    fn recall(&mut self, annals: Annals, playthrough: &Playthrough) {
+    fn recall(&mut self, annals: BranchLog, playthrough: &Playthrough) {
         self.annals = annals;
-        self.fleeting = Fleeting { heard: playthrough.player().last_said(), ..Fleeting::default() };
-        self.pass_over_requests(playthrough.desk());
+        self.fleeting =
+            Transient { heard: playthrough.player().last_said(), ..Transient::default() };
+        self.pass_over_requests(playthrough.workbench());
     }
 
-    fn before_act(&mut self, act: &Act, playthrough: &Playthrough) {
-        host::tell(News::Keep(Keep::Act(act.clone())));
+    fn before_act(&mut self, act: &TimedInput, playthrough: &Playthrough) {
+        host::tell(FromWorker::Keep(Keep::Act(act.clone())));
         let stirs = matches!(
-            act.deed,
-            Deed::Input(DeskInput::Interrupt { .. } | DeskInput::Request { .. })
+            act.input,
+            UserInput::Workbench(WorkbenchInput::Interrupt { .. } | WorkbenchInput::Request { .. })
         );
-        if act.deed.runs() || stirs {
+        if act.input.runs() || stirs {
             self.fleeting.undone = None;
-            self.pace.restart(playthrough.desk());
+            self.pace.restart(playthrough.workbench());
             self.forget_forecast();
         }
     }
 
     fn see(&mut self, playthrough: &Playthrough, happened: &Happened) {
-        let desk = playthrough.desk();
-        if let Some(act) = playthrough.acts().last().filter(|_| happened.cause == Cause::Act) {
-            self.show_deed_to_demo(&act.deed, desk.now());
-            self.see_deed(&act.deed, playthrough);
+        let workbench = playthrough.workbench();
+        if let Some(act) = playthrough.inputs().last().filter(|_| happened.cause == Cause::Act) {
+            self.show_input_to_demo(&act.input, workbench.now());
+            self.see_input(&act.input, playthrough);
         }
-        self.follow_demo(desk);
-        self.mark_given_up_updates(desk);
+        self.follow_demo(workbench);
+        self.mark_given_up_updates(workbench);
         self.follow_traffic_blocks(playthrough.player());
         self.mark_commands(&happened.commands);
-        self.watch_managers(desk, happened.is_repeated);
-        self.annals.undiscovered.follow(desk.lab(), playthrough.player(), &happened.commands);
-        self.annals.narrator.look(desk.lab(), &self.annals.chronicle, &self.annals.undiscovered);
-        self.annals.narrator.follow_steps(playthrough.player(), desk.now());
-        self.note_file_errors(desk, &happened.commands);
-        self.fleeting.diagnoses.see_commands(&happened.commands, desk.now());
+        self.watch_managers(workbench, happened.is_repeated);
+        self.annals.undiscovered.follow(workbench.lab(), playthrough.player(), &happened.commands);
+        self.annals.narrator.look(
+            workbench.lab(),
+            &self.annals.chronicle,
+            &self.annals.undiscovered,
+        );
+        self.annals.narrator.follow_steps(playthrough.player(), workbench.now());
+        self.note_file_errors(workbench, &happened.commands);
+        self.fleeting.diagnoses.see_commands(&happened.commands, workbench.now());
         self.see_lines(playthrough, happened);
         self.words.extend(&happened.words);
         self.fleeting.is_lesson_shown &= !happened.has_lesson_changed;
@@ -130,7 +135,7 @@ impl Witness for Watcher {
             self.forget_forecast();
         }
         if happened.is_repeated {
-            self.pass_over_requests(desk);
+            self.pass_over_requests(workbench);
         }
     }
 
@@ -138,9 +143,9 @@ impl Witness for Watcher {
         self.annals.traffic.next_customer(now.max(self.customers_from))
     }
 
-    fn visit(&mut self, desk: &Desk) {
+    fn visit(&mut self, workbench: &Workbench) {
         if let Some(customers) = self.annals.traffic.calling() {
-            customers.serve(desk);
+            customers.serve(workbench);
         }
     }
 }
@@ -151,8 +156,8 @@ impl Watcher {
     }
 
     /// Leaves out the requests so far, which a replay or a lesson's setup has made.
-    fn pass_over_requests(&mut self, desk: &Desk) {
-        self.fleeting.unseen = desk.lab().watched_requests().next_back().map(|last| last.id);
+    fn pass_over_requests(&mut self, workbench: &Workbench) {
+        self.fleeting.unseen = workbench.lab().watched_requests().next_back().map(|last| last.id);
     }
 
     /// The lab has another future than the one that was looked at.
@@ -174,18 +179,18 @@ impl Watcher {
         }
     }
 
-    fn see_deed(&mut self, deed: &Deed, playthrough: &Playthrough) {
-        match deed {
-            Deed::Input(input) => {
-                self.mark(input, playthrough.desk());
-                self.fleeting.diagnoses.see_input(input, playthrough.desk().now());
+    fn see_input(&mut self, input: &UserInput, playthrough: &Playthrough) {
+        match input {
+            UserInput::Workbench(input) => {
+                self.mark(input, playthrough.workbench());
+                self.fleeting.diagnoses.see_input(input, playthrough.workbench().now());
             }
-            Deed::Answer { id, .. } => {
+            UserInput::Answer { id, .. } => {
                 let message = self.new_message(playthrough.player());
                 self.fleeting.asked = message.map(|message| (id.clone(), message.number));
             }
-            Deed::Traffic(switch) => self.switch_traffic(switch.clone()),
-            Deed::Hint | Deed::Skip | Deed::Own(_) => {}
+            UserInput::Traffic(switch) => self.switch_traffic(switch.clone()),
+            UserInput::Hint | UserInput::Skip | UserInput::Own(_) => {}
         }
     }
 
@@ -193,39 +198,39 @@ impl Watcher {
         Rc::make_mut(&mut self.annals.marks).push(mark);
     }
 
-    fn mark(&mut self, input: &DeskInput, desk: &Desk) {
-        let at = desk.now();
+    fn mark(&mut self, input: &WorkbenchInput, workbench: &Workbench) {
+        let at = workbench.now();
         match input {
-            DeskInput::Fault(fault) => {
+            WorkbenchInput::Fault(fault) => {
                 let label = lesson::fault_done(fault);
                 self.mark_on_strip(at, EventKind::Fault, label.clone());
                 self.add_mark(Mark { at, kind: MarkKind::Fault, label });
             }
-            DeskInput::Request { host, port, .. } => {
+            WorkbenchInput::Request { host, port, .. } => {
                 let label = format!("{host}:{port}");
                 if self.annals.marks.last().is_none_or(|m| m.label != label) {
                     self.add_mark(Mark { at, kind: MarkKind::Request, label });
                 }
             }
-            DeskInput::SaveFile { path, .. } => {
+            WorkbenchInput::SaveFile { path, .. } => {
                 self.add_mark(Mark { at, kind: MarkKind::Request, label: path.clone() });
             }
-            DeskInput::Browse(_) => {
-                let label = desk.page().address.clone();
+            WorkbenchInput::Browse(_) => {
+                let label = workbench.page().address.clone();
                 self.add_mark(Mark { at, kind: MarkKind::Request, label });
             }
-            DeskInput::Key { .. }
-            | DeskInput::Text { .. }
-            | DeskInput::Line { .. }
-            | DeskInput::Insert { .. }
-            | DeskInput::Edit { .. }
-            | DeskInput::Interrupt { .. }
-            | DeskInput::Eof { .. }
-            | DeskInput::Resize { .. }
-            | DeskInput::Tidy
-            | DeskInput::AddMachine { .. }
-            | DeskInput::Supply(_)
-            | DeskInput::PutFile { .. } => {}
+            WorkbenchInput::Key { .. }
+            | WorkbenchInput::Text { .. }
+            | WorkbenchInput::Line { .. }
+            | WorkbenchInput::Insert { .. }
+            | WorkbenchInput::Edit { .. }
+            | WorkbenchInput::Interrupt { .. }
+            | WorkbenchInput::Eof { .. }
+            | WorkbenchInput::Resize { .. }
+            | WorkbenchInput::Tidy
+            | WorkbenchInput::AddMachine { .. }
+            | WorkbenchInput::Supply(_)
+            | WorkbenchInput::PutFile { .. } => {}
         }
     }
 }

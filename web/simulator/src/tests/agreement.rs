@@ -1,5 +1,6 @@
 //! A learner makes random moves in a lesson, in the page and in `enxame play` by turns. Wherever
-//! the work stands, the worker, `enxame play` and the grade reach the same desk and the same steps.
+//! the work stands, the worker, `enxame play` and the grade reach the same workbench and the same
+//! steps.
 
 use super::{Page, begun};
 use grading::Class;
@@ -9,8 +10,8 @@ use lesson::work::{Student, seen};
 use lesson::{Next, Playthrough, Script, Work};
 use std::fs;
 use std::path::Path;
-use terminal::DeskInput;
-use wire::{Form, Order};
+use terminal::WorkbenchInput;
+use wire::{Form, ToWorker};
 
 const ROUNDS: usize = 2;
 const MOVES_IN_THE_PAGE: usize = 6;
@@ -41,8 +42,8 @@ impl Learner {
     }
 
     fn any_machine(&mut self) -> String {
-        let place = self.roll(self.playthrough().desk().view().machines.len());
-        self.playthrough().desk().view().machines[place].name.clone()
+        let place = self.roll(self.playthrough().workbench().view().machines.len());
+        self.playthrough().workbench().view().machines[place].name.clone()
     }
 
     /// A solution, a wrong way, a stray line, a fault or a wait.
@@ -66,11 +67,13 @@ impl Learner {
     fn move_in_the_page(&mut self) {
         let now = self.playthrough().now();
         let orders = match self.roll(15) {
-            0 => vec![Order::Undo],
-            1 => vec![Order::Undo, Order::Undo, Order::Redo],
-            2 => vec![Order::StepStart],
-            3 => vec![Order::Choose(0)],
-            4 => vec![Order::Travel(now.before_us(self.roll(30_000_000) as u64)), Order::Hint],
+            0 => vec![ToWorker::Undo],
+            1 => vec![ToWorker::Undo, ToWorker::Undo, ToWorker::Redo],
+            2 => vec![ToWorker::StepStart],
+            3 => vec![ToWorker::Choose(0)],
+            4 => {
+                vec![ToWorker::Travel(now.before_us(self.roll(30_000_000) as u64)), ToWorker::Hint]
+            }
             5 => return self.reload(),
             6 => return self.go_back(),
             _ => return self.any_actions().into_iter().for_each(|action| self.carry_out(action)),
@@ -81,16 +84,16 @@ impl Learner {
     }
 
     fn go_back(&mut self) {
-        self.page.give(Order::Solution);
+        self.page.give(ToWorker::Solution);
         self.page.let_search();
-        self.page.give(Order::GoBack);
-        self.page.give(Order::RecoverFiles);
+        self.page.give(ToWorker::GoBack);
+        self.page.give(ToWorker::RecoverFiles);
     }
 
     fn reload(&mut self) {
         let before = self.playthrough().clone();
         self.page = Page::of(&self.page.stored);
-        assert_eq!(self.playthrough().acts(), before.acts());
+        assert_eq!(self.playthrough().inputs(), before.inputs());
         assert_eq!(self.playthrough().passed_at(), before.passed_at());
         assert_eq!(self.playthrough().record(), before.record());
     }
@@ -100,14 +103,14 @@ impl Learner {
         let mut script = Script::of(action);
         loop {
             let picture_us = 1 + self.roll(900_000) as u64;
-            match script.next(self.playthrough().desk(), Some(self.playthrough().player())) {
-                Next::Input(DeskInput::Line { machine, line }) if !line.contains('\n') => {
+            match script.next(self.playthrough().workbench(), Some(self.playthrough().player())) {
+                Next::Input(WorkbenchInput::Line { machine, line }) if !line.contains('\n') => {
                     self.page.enter(&machine, &line)
                 }
-                Next::Input(input) => self.page.give(Order::Input(input)),
+                Next::Input(input) => self.page.give(ToWorker::Input(input)),
                 Next::Answer { id, .. } if !self.is_asked(&id) => continue,
-                Next::Answer { id, value } => self.page.give(Order::Answer { id, value }),
-                Next::Event => self.page.give(Order::Advance(picture_us)),
+                Next::Answer { id, value } => self.page.give(ToWorker::Answer { id, value }),
+                Next::Event => self.page.give(ToWorker::Advance(picture_us)),
                 Next::Done => return,
             };
         }
@@ -136,13 +139,13 @@ impl Learner {
 
     /// The open lab is the one to which a replay of its work leads, and has the grade's steps.
     fn agreed_work(&mut self) -> Work {
-        self.page.give(Order::Share(Form::File));
+        self.page.give(ToWorker::Share(Form::File));
         let work = self.page.worker.lab.work();
         let open = self.playthrough();
-        assert_eq!(self.page.stored.acts, work.acts);
+        assert_eq!(self.page.stored.inputs, work.inputs);
         let played = replay(&work, &lesson_of(&work, &|_| None).unwrap(), &mut |_, _| {}).unwrap();
         assert_eq!(played.passed_at, open.passed_at());
-        assert!(played.desk == *open.desk(), "the replay has another desk");
+        assert!(played.workbench == *open.workbench(), "the replay has another desk");
         assert_eq!(played.player.messages(), open.player().messages());
         work
     }
@@ -164,7 +167,7 @@ fn piped(work: &Work, lines: &str) -> Work {
     saved
 }
 
-/// The steps that the grade counts. A grade remarks on another desk, and on other steps.
+/// The steps that the grade counts. A grade remarks on another workbench, and on other steps.
 fn graded(work: &Work) -> usize {
     let mut class = Class::default();
     class.add("work.json", Ok(work.to_text().as_bytes()));
@@ -183,8 +186,8 @@ fn play(file: &str, seed: u64) {
         }
         let saved = piped(&learner.agreed_work(), &learner.any_piped_lines());
         learner.page = Page::of(&saved);
-        assert_eq!(learner.playthrough().acts(), saved.acts);
-        assert_eq!(seen(learner.playthrough().desk()), saved.seen);
+        assert_eq!(learner.playthrough().inputs(), saved.inputs);
+        assert_eq!(seen(learner.playthrough().workbench()), saved.seen);
         assert_eq!(learner.page.worker.lab.work().passed, saved.passed);
     }
     let passed = graded(&learner.page.worker.lab.work());

@@ -5,8 +5,8 @@ use super::Page;
 use api::Release;
 use lesson::Work;
 use lesson::work::Head;
-use terminal::{DeskInput, FinishedLine};
-use wire::{News, Order};
+use terminal::{FinishedLine, WorkbenchInput};
+use wire::{FromWorker, ToWorker};
 
 const CREATE: &str = "docker service create -p 5000:5000 sposigor/app-flask-teste:1";
 const JOIN: &str = "docker swarm join --token SWMTKN-1-1waduqjabmpmygpy6xicwtt1srwbchelwnu8fsv3fj8q\
@@ -19,16 +19,16 @@ impl Page {
         Self::of(&Work::new("", head, Vec::new(), 0, 0))
     }
 
-    fn await_end(&mut self, mut news: Vec<News>) -> FinishedLine {
+    fn await_end(&mut self, mut news: Vec<FromWorker>) -> FinishedLine {
         for _ in 0..120 {
             for told in news {
-                if let News::Frame(frame) = told
+                if let FromWorker::Frame(frame) = told
                     && let Some(ended) = frame.ended
                 {
                     return ended.line;
                 }
             }
-            news = self.give(Order::Advance(api::SECOND_US));
+            news = self.give(ToWorker::Advance(api::SECOND_US));
         }
         panic!("the command does not end");
     }
@@ -93,7 +93,7 @@ fn the_page_up_to_its_second_manager_leads_on() {
     page.works("node1", "cp -r /var/lib/docker/swarm/ backup");
     page.works("node1", "cp -r backup/* /var/lib/docker/swarm/");
     page.works("node1", "docker swarm init --force-new-cluster --advertise-addr 192.168.0.13");
-    page.give(Order::Input(DeskInput::AddMachine { name: "node5".into() }));
+    page.give(ToWorker::Input(WorkbenchInput::AddMachine { name: "node5".into() }));
     page.wait(2);
     page.is_told("node5", JOIN, "docker swarm join-token");
     page.joins_as_manager("node5", "node1");
@@ -146,7 +146,7 @@ fn ctrl_c_ends_the_pages_image() {
     let mut page = Page::free(0, 1);
     page.enter("node1", "docker run -p 5000:5000 sposigor/app-flask-teste:1");
     page.wait(30);
-    let news = page.give(Order::Input(DeskInput::Interrupt { machine: "node1".into() }));
+    let news = page.give(ToWorker::Input(WorkbenchInput::Interrupt { machine: "node1".into() }));
     page.await_end(news);
     assert!(page.works("node1", "docker ps -a").contains("Exited (0)"));
 }

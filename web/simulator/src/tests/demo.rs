@@ -3,8 +3,8 @@
 
 use super::{Page, begun};
 use lab::Fault;
-use terminal::DeskInput;
-use wire::{DemoStage, Order};
+use terminal::WorkbenchInput;
+use wire::{DemoStage, ToWorker};
 
 impl Page {
     fn first_visit() -> Self {
@@ -14,7 +14,7 @@ impl Page {
     }
 
     fn power_off(&mut self, machine: &str) {
-        self.give(Order::Input(DeskInput::Fault(Fault::PowerOff(machine.into()))));
+        self.give(ToWorker::Input(WorkbenchInput::Fault(Fault::PowerOff(machine.into()))));
     }
 
     fn demo_stage(&self) -> Option<DemoStage> {
@@ -31,7 +31,7 @@ impl Page {
     fn watch_repair(&mut self) -> (Vec<DemoStage>, u32) {
         let (mut stages, mut ms) = (Vec::from_iter(self.demo_stage()), 0);
         while stages.last().is_some_and(DemoStage::is_repairing) && ms < 60_000 {
-            self.give(Order::Auto(20));
+            self.give(ToWorker::Auto(20));
             ms += 20;
             stages.extend(self.demo_stage());
             stages.dedup();
@@ -78,7 +78,7 @@ fn an_abandoned_demo_rests_until_its_button_or_another_visit() {
     page.wait(40);
     let (all, _) = page.customers();
     page.wait(60);
-    assert_eq!((page.customers(), page.stored.acts.len()), ((all, 0), 0));
+    assert_eq!((page.customers(), page.stored.inputs.len()), ((all, 0), 0));
     assert!(Page::of(&page.stored).frame.traffic.unwrap().is_on);
     page.power_off("node4");
     page.watch_repair();
@@ -93,7 +93,7 @@ fn the_demo_survives_a_reload_and_an_undo_but_no_other_change() {
     page.power_off("node4");
     page.wait(2);
     assert_eq!(Page::of(&page.stored).demo_stage(), Some(DemoStage::Failing));
-    page.give(Order::Undo);
+    page.give(ToWorker::Undo);
     assert_eq!(page.demo_stage(), Some(DemoStage::Calm));
     page.power_off("node2");
     assert!(page.frame.demo.is_none() && page.frame.traffic.is_none());
@@ -111,12 +111,12 @@ fn the_solutions_finish_the_lesson_after_the_demo_with_its_machine_off_or_on_aga
             page.wait(10);
         }
         for step in 0..5 {
-            page.give(Order::ShowMe);
+            page.give(ToWorker::ShowMe);
             page.let_search();
             assert_eq!(page.frame.lesson.as_ref().unwrap().offer, None, "step {step}");
             (0..60).for_each(|_| page.wait(1));
             assert_eq!(page.frame.lesson.as_ref().unwrap().view.current, step + 1);
-            page.give(Order::TurnPage);
+            page.give(ToWorker::TurnPage);
         }
     }
 }

@@ -2,8 +2,8 @@
 
 use super::{Page, begun};
 use rehearsal::diagnosis::Kind;
-use terminal::DeskInput;
-use wire::{Order, Picked};
+use terminal::WorkbenchInput;
+use wire::{Picked, ToWorker};
 
 const STACK: &str = "\
 services:
@@ -18,7 +18,7 @@ services:
 impl Page {
     fn put(&mut self, name: &str, text: &str) {
         let (machine, path) = ("node1".to_owned(), format!("/root/{name}"));
-        self.give(Order::Input(DeskInput::PutFile { machine, path, content: text.into() }));
+        self.give(ToWorker::Input(WorkbenchInput::PutFile { machine, path, content: text.into() }));
     }
 
     /// Lets time pass as the page does, and gives the number of slices that the worker asked for.
@@ -27,7 +27,7 @@ impl Page {
         for _ in 0..seconds {
             self.wait(1);
             while self.frame.is_searching {
-                self.give(Order::Search);
+                self.give(ToWorker::Search);
                 slices += 1;
             }
         }
@@ -64,7 +64,7 @@ fn the_offered_commands_repair_a_stack_and_empty_the_list() {
     let swarm = page.frame.view.swarm.clone().unwrap();
     assert!(swarm.services.iter().all(|view| view.running == 1));
 
-    page.give(Order::Undo);
+    page.give(ToWorker::Undo);
     page.watch(5);
     assert_eq!(page.causes(), [("vendas_api", Kind::UnknownImage)]);
 }
@@ -127,7 +127,7 @@ fn a_command_that_still_waits_for_its_service_is_diagnosed() {
     page.enter("node1", "docker service create --name a --constraint node.labels.ssd==sim nginx");
     page.watch(3);
     assert_eq!(page.causes(), [("a", Kind::Constraint)]);
-    page.give(Order::Input(DeskInput::Interrupt { machine: "node1".to_owned() }));
+    page.give(ToWorker::Input(WorkbenchInput::Interrupt { machine: "node1".to_owned() }));
     page.enter("node1", "docker node update --label-add ssd=sim node3");
     page.watch(2);
     assert_eq!(page.causes(), []);
@@ -142,7 +142,7 @@ fn a_failure_that_the_swarm_makes_good_is_never_listed() {
         lab::Fault::KillContainer { service: "web".to_owned(), slot: 1 },
         lab::Fault::PowerOff("node2".to_owned()),
     ] {
-        page.give(Order::Input(DeskInput::Fault(fault)));
+        page.give(ToWorker::Input(WorkbenchInput::Fault(fault)));
         for _ in 0..40 {
             page.watch(1);
             assert_eq!(page.causes(), []);
@@ -187,7 +187,7 @@ fn a_lesson_tells_the_cause_only_in_the_panel_and_an_incident_never_does() {
         page.enter(&manager, "docker service create -d --name a nginx:1.2777");
         page.watch(5);
         assert_eq!(page.causes(), []);
-        page.give(Order::Why(Some(Picked::Service("a".to_owned()))));
+        page.give(ToWorker::Why(Some(Picked::Service("a".to_owned()))));
         page.watch(3);
         let wanted = Vec::from_iter(is_told.then_some(("a", Kind::MissingImage)));
         assert_eq!(page.causes(), wanted);

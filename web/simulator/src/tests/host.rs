@@ -2,10 +2,10 @@
 
 use lesson::work::Date;
 use std::cell::{Cell, RefCell};
-use wire::{Answer, News};
+use wire::{Answer, FromWorker};
 
 thread_local! {
-    static TOLD: RefCell<Vec<News>> = RefCell::default();
+    static TOLD: RefCell<Vec<FromWorker>> = RefCell::default();
     static CLOCK: Cell<f64> = Cell::default();
 }
 
@@ -30,7 +30,7 @@ pub(super) fn failed(words: &str) {
     eprintln!("{words}");
 }
 
-pub(super) fn tell(news: News) {
+pub(super) fn tell(news: FromWorker) {
     TOLD.with_borrow_mut(|told| told.push(news));
 }
 
@@ -39,6 +39,6 @@ pub(super) fn send(answer: &Answer) {
 }
 
 /// What the page was told since the last call.
-pub(super) fn take_told() -> Vec<News> {
+pub(super) fn take_told() -> Vec<FromWorker> {
     TOLD.take()
 }

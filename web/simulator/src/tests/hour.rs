@@ -3,7 +3,7 @@
 use super::{Page, begun};
 use lesson::StepView;
 use std::collections::BTreeMap;
-use wire::{Order, Todo};
+use wire::{ToWorker, Todo};
 
 const FILE: &str = "servicos-em-uma-hora.md";
 
@@ -18,7 +18,7 @@ impl Page {
     /// Plays the open step's solution. Tells for each visitor who came meanwhile whether the
     /// request was lost.
     fn losses_during_solution(&mut self) -> Vec<bool> {
-        let start = self.worker.lab.desk().now();
+        let start = self.worker.lab.workbench().now();
         for todo in self.frame.lesson.as_ref().unwrap().solution.clone() {
             if let Todo::Command { machine, line } = &todo {
                 self.run_on(machine, line);
@@ -27,7 +27,7 @@ impl Page {
             } else if let Todo::Answer(words) = todo {
                 let (ask, _) = &self.step_on_screen().asks[0];
                 let value = if ask.guess { String::new() } else { words };
-                self.give(Order::Answer { id: ask.id.clone(), value });
+                self.give(ToWorker::Answer { id: ask.id.clone(), value });
             } else if let Todo::Wait(seconds) = todo {
                 self.wait(seconds);
             }
@@ -56,7 +56,7 @@ fn visitors_miss_the_site_only_while_no_replica_runs() {
         } else if losses.windows(2).any(|pair| pair == [true; 2]) {
             outages.push(id);
         }
-        page.give(Order::TurnPage);
+        page.give(ToWorker::TurnPage);
     }
     assert_eq!(unvisited, ["conteiner-local", "o-trabalhador-recusa", "convergencia", "tarefas"]);
     assert_eq!(outages, ["autorrecuperacao", "drain", "restricoes", "modo-global", "conserto"]);

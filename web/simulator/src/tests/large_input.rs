@@ -3,31 +3,31 @@
 use super::Page;
 use api::Release;
 use lesson::Work;
-use lesson::work::{Act, Deed, Head};
-use terminal::{DeskInput, LineEdit, MAX_LINE_CHARACTERS};
-use wire::{News, Notice, Order};
+use lesson::work::{Head, TimedInput, UserInput};
+use terminal::{LineEdit, MAX_LINE_CHARACTERS, WorkbenchInput};
+use wire::{FromWorker, Notice, ToWorker};
 
-fn free_lab(acts: Vec<Act>) -> Page {
-    Page::of(&Work::new("", Head::free(1, (0, 1), Release::NEWEST), acts, 0, 0))
+fn free_lab(inputs: Vec<TimedInput>) -> Page {
+    Page::of(&Work::new("", Head::free(1, (0, 1), Release::NEWEST), inputs, 0, 0))
 }
 
-fn text(text: &str) -> DeskInput {
-    DeskInput::Text { machine: "node1".into(), text: text.into() }
+fn text(text: &str) -> WorkbenchInput {
+    WorkbenchInput::Text { machine: "node1".into(), text: text.into() }
 }
 
-fn edit(deleted: u32, text: &str) -> DeskInput {
+fn edit(deleted: u32, text: &str) -> WorkbenchInput {
     let edit = LineEdit { deleted, text: text.into(), ..LineEdit::default() };
-    DeskInput::Edit { machine: "node1".into(), edit }
+    WorkbenchInput::Edit { machine: "node1".into(), edit }
 }
 
 impl Page {
-    fn notice_after(&mut self, input: DeskInput) -> Option<Notice> {
-        let notice = |news| if let News::Notice(notice) = news { Some(notice) } else { None };
-        self.give(Order::Input(input)).into_iter().find_map(notice)
+    fn notice_after(&mut self, input: WorkbenchInput) -> Option<Notice> {
+        let notice = |news| if let FromWorker::Notice(notice) = news { Some(notice) } else { None };
+        self.give(ToWorker::Input(input)).into_iter().find_map(notice)
     }
 
     fn line(&self) -> &str {
-        &self.worker.lab.desk().terminal("node1").unwrap().line
+        &self.worker.lab.workbench().terminal("node1").unwrap().line
     }
 }
 
@@ -36,8 +36,8 @@ fn deleting_a_long_selection_is_one_small_act() {
     let mut page = free_lab(Vec::new());
     page.notice_after(text(&format!("echo {}", "x".repeat(100_000))));
     page.notice_after(edit(100_000, "oi"));
-    assert_eq!((page.line(), page.stored.acts.len()), ("echo oi", 2));
-    assert!(serde_json::to_string(&page.stored.acts[1]).unwrap().len() < 200);
+    assert_eq!((page.line(), page.stored.inputs.len()), ("echo oi", 2));
+    assert!(serde_json::to_string(&page.stored.inputs[1]).unwrap().len() < 200);
     page.open(&Work::from_link(&page.stored.to_link()).unwrap());
     assert_eq!(page.line(), "echo oi");
 }
@@ -50,10 +50,10 @@ fn only_new_input_is_refused_for_the_length_of_its_line() {
     for input in [text("x"), edit(1, "xx"), text(&format!("\n{longest}x\n"))] {
         assert!(matches!(page.notice_after(input), Some(Notice::Plain(_))));
     }
-    assert_eq!((page.line(), page.stored.acts.len()), (&*longest, 1));
+    assert_eq!((page.line(), page.stored.inputs.len()), (&*longest, 1));
 
-    let deed = Deed::Input(text(&format!("{longest}xx")));
-    let mut page = free_lab(vec![Act { at: 0, deed, sense: None, continues: false }]);
+    let input = UserInput::Workbench(text(&format!("{longest}xx")));
+    let mut page = free_lab(vec![TimedInput { at: 0, input, bindings: None, continues: false }]);
     assert_eq!(page.notice_after(edit(1, "")), None);
     assert_eq!(page.line(), format!("{longest}x"));
 }
@@ -64,11 +64,11 @@ fn a_paste_of_many_commands_runs_only_when_it_is_confirmed() {
     let mut page = free_lab(Vec::new());
     let asked = Notice::LongPaste { machine: "node1".into(), text: paste.clone() };
     assert_eq!(page.notice_after(text(&paste)), Some(asked));
-    assert_eq!(page.stored.acts, []);
-    page.give(Order::ConfirmedPaste(text(&paste)));
+    assert_eq!(page.stored.inputs, []);
+    page.give(ToWorker::ConfirmedPaste(text(&paste)));
     page.wait(1);
     let log = terminal::MachineFile { machine: "node1".into(), path: "/root/log".into() };
-    assert_eq!(page.worker.lab.desk().file_text(&log), Some("x\n".repeat(101)));
+    assert_eq!(page.worker.lab.workbench().file_text(&log), Some("x\n".repeat(101)));
 }
 
 #[test]
@@ -86,6 +86,6 @@ fn the_lines_of_a_file_are_no_commands() {
             assert_eq!(page.notice_after(text(paste)), None, "{:?}", pastes[0].lines().next());
             page.wait(1);
         }
-        assert_eq!(page.stored.acts.len(), pastes.len());
+        assert_eq!(page.stored.inputs.len(), pastes.len());
     }
 }

@@ -6,30 +6,33 @@ use lesson::format::link::unpack;
 use lesson::work::Head;
 use lesson::{Work, rehearse};
 use rehearsal::Plan;
-use terminal::{DeskInput, Key};
+use terminal::{Key, WorkbenchInput};
 use wire::rehearsing::{Asked, LINK};
-use wire::{Form, Link, News, Order};
+use wire::{Form, FromWorker, Link, ToWorker};
 
 fn free_lab() -> Page {
     Page::of(&Work::new("", Head::free(1, (1, 1), Release::NEWEST), Vec::new(), 0, 0))
 }
 
 impl Page {
-    fn link(&mut self, order: Order) -> Link {
-        let link = |news| if let News::Link(link) = news { Some(link) } else { None };
+    fn link(&mut self, order: ToWorker) -> Link {
+        let link = |news| if let FromWorker::Link(link) = news { Some(link) } else { None };
         self.give(order).into_iter().find_map(link).unwrap()
     }
 
     fn secrets(&mut self) -> Vec<String> {
-        self.link(Order::Share(Form::Link)).secrets
+        self.link(ToWorker::Share(Form::Link)).secrets
     }
 
     fn paste(&mut self, text: &str) {
-        self.give(Order::Input(DeskInput::Text { machine: "node1".into(), text: text.into() }));
+        self.give(ToWorker::Input(WorkbenchInput::Text {
+            machine: "node1".into(),
+            text: text.into(),
+        }));
     }
 
     fn press(&mut self, key: Key) {
-        self.give(Order::Input(DeskInput::Key { machine: "node1".into(), key }));
+        self.give(ToWorker::Input(WorkbenchInput::Key { machine: "node1".into(), key }));
     }
 
     /// Types key by key, and lets each line run.
@@ -69,9 +72,13 @@ fn an_erased_password_is_listed_and_an_undone_one_is_not() {
     page.type_lines("ls\nread name\nana");
     assert_eq!(page.secrets(), [""; 0]);
     let (machine, path) = ("node1".into(), "/root/.env".into());
-    page.give(Order::Input(DeskInput::SaveFile { machine, path, text: "TOKEN=abc".into() }));
+    page.give(ToWorker::Input(WorkbenchInput::SaveFile {
+        machine,
+        path,
+        text: "TOKEN=abc".into(),
+    }));
     assert_eq!(page.secrets(), ["TOKEN: •••"]);
-    page.give(Order::Undo);
+    page.give(ToWorker::Undo);
     page.paste("export DB_PASSWORD=hunter2");
     page.press(Key::Ctrl('u'));
     assert_eq!(page.secrets(), ["DB_PASSWORD: hu•••"]);
@@ -83,8 +90,8 @@ fn only_the_students_own_password_counts_in_a_lesson_and_a_report_masks_it() {
     page.enter("node1", "export POSTGRES_PASSWORD=provisoria");
     assert_eq!(page.secrets(), [""; 0]);
     page.enter("node1", "echo POSTGRES_PASSWORD=hunter2");
-    let news = page.give(Order::Share(Form::Report));
-    let Some(News::Report { shown, secrets, .. }) = news.first() else { panic!("{news:?}") };
+    let news = page.give(ToWorker::Share(Form::Report));
+    let Some(FromWorker::Report { shown, secrets, .. }) = news.first() else { panic!("{news:?}") };
     assert_eq!(*secrets, ["POSTGRES_PASSWORD: hu•••"]);
     assert!(shown.ends_with("$ echo POSTGRES_PASSWORD=***\nPOSTGRES_PASSWORD=***"), "{shown}");
 }
@@ -94,7 +101,7 @@ fn the_link_of_a_stack_has_other_passwords_and_the_same_findings() {
     let stack = "services:\n  cache:\n    image: redis:7\n    \
         command: redis-server --requirepass hunter2\n    \
         healthcheck: {test: redis-cli -a hunter2 ping | grep PONG}\n";
-    let link = Page::default().link(Order::Rehearse(Asked::Link(stack.into())));
+    let link = Page::default().link(ToWorker::Rehearse(Asked::Link(stack.into())));
     let text = |end: &str| unpack(end.strip_prefix(LINK).unwrap()).unwrap();
     let redacted = text(&link.redacted.unwrap());
     assert_eq!(text(&link.end), stack);
@@ -112,7 +119,7 @@ fn a_password_that_one_edit_has_typed_and_another_has_erased_is_listed() {
     page.paste("x");
     for (deleted, text) in [(1, "docker login -u ana -p Tr0ub4dor-3"), (40, "ls")] {
         let edit = terminal::LineEdit { deleted, text: text.into(), ..Default::default() };
-        page.give(Order::Input(DeskInput::Edit { machine: "node1".into(), edit }));
+        page.give(ToWorker::Input(WorkbenchInput::Edit { machine: "node1".into(), edit }));
     }
     assert_eq!(page.secrets().len(), 1);
 }

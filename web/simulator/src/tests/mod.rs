@@ -12,17 +12,17 @@ mod marked_rows;
 mod narration;
 mod orders;
 mod own_stack;
+mod recovery;
 mod results;
 mod survey;
-mod way_back;
 
 use crate::host;
 use crate::worker::Worker;
 use api::SECOND_US;
 use lesson::work::Head;
 use lesson::{LabWord, Work};
-use terminal::{DeskInput, Key};
-use wire::{Frame, Keep, News, Order};
+use terminal::{Key, WorkbenchInput};
+use wire::{Frame, FromWorker, Keep, ToWorker};
 
 /// The page's side: it keeps what it is told to keep, and passes typed lab words back as orders.
 #[derive(Default)]
@@ -49,26 +49,26 @@ impl Page {
     fn open(&mut self, work: &Work) {
         self.stored = work.clone();
         self.stored.seen = 0;
-        self.give(Order::Start { work: work.clone().into(), foreign: false });
+        self.give(ToWorker::Start { work: work.clone().into(), foreign: false });
         while self.frame.playing.is_some() {
-            self.give(Order::Auto(16));
+            self.give(ToWorker::Auto(16));
         }
     }
 
-    fn give(&mut self, order: Order) -> Vec<News> {
+    fn give(&mut self, order: ToWorker) -> Vec<FromWorker> {
         let answer = self.worker.run(order);
         let all = [host::take_told(), answer].concat();
         let mut words = Vec::new();
         for news in &all {
-            if let News::Keep(change) = news {
+            if let FromWorker::Keep(change) = news {
                 self.keep(change.clone());
-            } else if let News::Frame(frame) = news {
+            } else if let FromWorker::Frame(frame) = news {
                 self.frame.clone_from(frame);
-            } else if let News::Word { word, .. } = news {
+            } else if let FromWorker::Word { word, .. } = news {
                 words.push(*word);
             }
         }
-        for (word, order) in [(LabWord::Undo, Order::Undo), (LabWord::Redo, Order::Redo)] {
+        for (word, order) in [(LabWord::Undo, ToWorker::Undo), (LabWord::Redo, ToWorker::Redo)] {
             if words.contains(&word) {
                 self.give(order);
             }
@@ -78,8 +78,8 @@ impl Page {
 
     fn keep(&mut self, change: Keep) {
         match change {
-            Keep::Act(act) => self.stored.acts.push(act),
-            Keep::Acts { acts, .. } => self.stored.acts = acts,
+            Keep::Act(act) => self.stored.inputs.push(act),
+            Keep::Inputs { inputs, .. } => self.stored.inputs = inputs,
             Keep::Reached(now, passed, _) => {
                 self.stored.now = now;
                 self.stored.passed = Some(passed);
@@ -90,15 +90,18 @@ impl Page {
     }
 
     /// Types a line over what stands at the prompt.
-    fn enter(&mut self, machine: &str, line: &str) -> Vec<News> {
-        self.give(Order::Input(DeskInput::Insert { machine: machine.into(), text: line.into() }));
-        self.give(Order::Input(DeskInput::Key { machine: machine.into(), key: Key::Enter }))
+    fn enter(&mut self, machine: &str, line: &str) -> Vec<FromWorker> {
+        self.give(ToWorker::Input(WorkbenchInput::Insert {
+            machine: machine.into(),
+            text: line.into(),
+        }));
+        self.give(ToWorker::Input(WorkbenchInput::Key { machine: machine.into(), key: Key::Enter }))
     }
 
     fn wait(&mut self, seconds: u64) {
-        let until = self.worker.lab.desk().now().after_us(seconds * SECOND_US);
-        while self.worker.lab.desk().now() < until {
-            self.give(Order::Advance(until.since_us(self.worker.lab.desk().now())));
+        let until = self.worker.lab.workbench().now().after_us(seconds * SECOND_US);
+        while self.worker.lab.workbench().now() < until {
+            self.give(ToWorker::Advance(until.since_us(self.worker.lab.workbench().now())));
         }
     }
 }

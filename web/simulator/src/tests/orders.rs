@@ -4,9 +4,9 @@ use super::{Page, begun};
 use api::{Release, SECOND_US};
 use lesson::work::Head;
 use lesson::{Switch, Work};
-use terminal::DeskInput;
+use terminal::WorkbenchInput;
 use wire::recording::{Asked, Change, Edit, Field, Told};
-use wire::{News, Order};
+use wire::{FromWorker, ToWorker};
 
 fn free_lab() -> Work {
     Work::new("", Head::free(1, (1, 1), Release::NEWEST), Vec::new(), 0, 0)
@@ -15,8 +15,8 @@ fn free_lab() -> Work {
 impl Page {
     /// The text that the recorder has the page keep after this order, if any.
     fn record(&mut self, asked: Asked) -> Option<String> {
-        self.give(Order::Record(asked)).into_iter().find_map(|news| {
-            let News::Recorded(Told::Keep(text)) = news else { return None };
+        self.give(ToWorker::Record(asked)).into_iter().find_map(|news| {
+            let FromWorker::Recorded(Told::Keep(text)) = news else { return None };
             Some(text)
         })
     }
@@ -75,10 +75,10 @@ fn only_a_discard_erases_a_recording_and_another_tab_may_go_on_with_it() {
 #[test]
 fn another_lab_keeps_nothing_of_the_one_before() {
     let mut page = Page::of(&begun(course::ENTRANCE, 1));
-    page.give(Order::Traffic(Switch::of("node1").unwrap()));
+    page.give(ToWorker::Traffic(Switch::of("node1").unwrap()));
     page.run("docker service ps none");
     page.run("ls");
-    page.give(Order::Undo);
+    page.give(ToWorker::Undo);
     assert!(page.frame.redo && page.frame.traffic.is_some() && !page.marks().is_empty());
     page.open(&free_lab());
     assert!(page.frame == Page::of(&free_lab()).frame);
@@ -93,7 +93,7 @@ fn the_typed_words_undo_and_redo_a_command() {
     assert_eq!((page.marks(), page.frame.undone.as_deref()), (vec!["touch a"], Some("touch b")));
     page.enter("node1", "refazer");
     assert!(page.marks().starts_with(&["touch a", "touch b"]) && page.frame.others.is_empty());
-    assert_eq!(page.stored.acts, page.worker.lab.playthrough().acts());
+    assert_eq!(page.stored.inputs, page.worker.lab.playthrough().inputs());
 }
 
 #[test]
@@ -102,15 +102,19 @@ fn a_command_in_the_past_begins_a_branch_and_a_new_size_does_not() {
     page.run("touch a");
     page.run("touch b");
     let whole = page.stored.clone();
-    page.give(Order::Travel(page.frame.now.before_us(15 * SECOND_US)));
-    page.give(Order::Input(DeskInput::Resize { machine: "node1".into(), columns: 61, rows: 9 }));
+    page.give(ToWorker::Travel(page.frame.now.before_us(15 * SECOND_US)));
+    page.give(ToWorker::Input(WorkbenchInput::Resize {
+        machine: "node1".into(),
+        columns: 61,
+        rows: 9,
+    }));
     assert!(page.frame.past && page.stored == whole);
     page.run("touch c");
     assert_eq!(page.marks(), ["touch a", "touch c"]);
     assert!(matches!(page.frame.others.as_slice(), [(_, label)] if label == "touch b"));
-    assert_eq!(page.worker.lab.desk().terminal("node1").unwrap().columns, 61);
-    page.give(Order::Choose(0));
-    assert_eq!(page.stored.acts, whole.acts);
+    assert_eq!(page.worker.lab.workbench().terminal("node1").unwrap().columns, 61);
+    page.give(ToWorker::Choose(0));
+    assert_eq!(page.stored.inputs, whole.inputs);
 }
 
 #[test]
@@ -118,12 +122,12 @@ fn a_reopening_sends_its_first_frame_and_its_last_and_only_its_progress_between(
     let head = Head::free(7, (1, 2), api::Release::NEWEST).in_this_build();
     let work = Work::new("", head, Vec::new(), 1200 * SECOND_US, 0);
     let mut page = Page::default();
-    let mut all = page.give(Order::Start { work: work.into(), foreign: false });
+    let mut all = page.give(ToWorker::Start { work: work.into(), foreign: false });
     while page.frame.playing.is_some() {
-        all.extend(page.give(Order::Auto(16)));
+        all.extend(page.give(ToWorker::Auto(16)));
     }
-    assert_eq!(all.iter().filter(|news| matches!(news, News::Frame(_))).count(), 2);
-    assert!(all.iter().any(|news| matches!(news, News::Played(1..100))));
+    assert_eq!(all.iter().filter(|news| matches!(news, FromWorker::Frame(_))).count(), 2);
+    assert!(all.iter().any(|news| matches!(news, FromWorker::Played(1..100))));
     assert_eq!(page.frame.now, api::Timestamp(1200 * SECOND_US));
 }
 
@@ -144,8 +148,8 @@ fn a_frame_tells_how_long_the_learner_has_asked_to_wait() {
     }
     let mut page = Page::of(&work);
     let later = page.frame.now.after_us(60 * SECOND_US);
-    page.give(Order::Skip(later));
-    page.give(Order::Auto(16));
+    page.give(ToWorker::Skip(later));
+    page.give(ToWorker::Auto(16));
     assert_eq!(page.frame.awaited, later);
 }
 
@@ -153,12 +157,12 @@ fn a_frame_tells_how_long_the_learner_has_asked_to_wait() {
 fn an_upload_keeps_each_text_that_it_replaces() {
     let mut page = Page::of(&begun("conteineres.md", 1));
     for text in ["edited", "first", "first", "second"] {
-        page.give(Order::Put("node1".into(), vec![wire::files::Read::of_text("a.yml", text)]));
+        page.give(ToWorker::Put("node1".into(), vec![wire::files::Read::of_text("a.yml", text)]));
     }
     let texts = ["", "~", "~~", "~~~"].map(|end| {
         let file =
             terminal::MachineFile { machine: "node1".into(), path: format!("/root/a.yml{end}") };
-        page.worker.lab.desk().file_text(&file).unwrap_or_default()
+        page.worker.lab.workbench().file_text(&file).unwrap_or_default()
     });
     assert_eq!(texts, ["second", "edited", "first", ""]);
 }

@@ -8,7 +8,7 @@ use rehearsal::Source;
 use std::collections::BTreeMap;
 use wire::files::Read;
 use wire::rehearsing::{Asked, Form, Reading, Stand, Told};
-use wire::{News, Order};
+use wire::{FromWorker, ToWorker};
 
 const STACK: &str = "services:
   proxy:
@@ -36,8 +36,8 @@ const FILES: [(&str, &str); 4] = [
 
 impl Page {
     fn ask(&mut self, asked: Asked) -> Told {
-        let told = |news| if let News::Rehearsed(told) = news { Some(told) } else { None };
-        self.give(Order::Rehearse(asked)).into_iter().find_map(told).expect("an answer")
+        let told = |news| if let FromWorker::Rehearsed(told) = news { Some(told) } else { None };
+        self.give(ToWorker::Rehearse(asked)).into_iter().find_map(told).expect("an answer")
     }
 
     fn hand_in(&mut self, files: Vec<Read>) -> Form {
@@ -66,8 +66,8 @@ impl Page {
 
 /// The files of the download, as a new worker makes it after a reload.
 fn download(stand: &Stand) -> BTreeMap<String, String> {
-    let news = Page::default().give(Order::Rehearse(Asked::Download(stand.kept.clone())));
-    let zip = |news| if let News::Archive(_, bytes) = news { Some(bytes) } else { None };
+    let news = Page::default().give(ToWorker::Rehearse(Asked::Download(stand.kept.clone())));
+    let zip = |news| if let FromWorker::Archive(_, bytes) = news { Some(bytes) } else { None };
     let files =
         authoring::archive::unpack(&news.into_iter().find_map(zip).unwrap(), |_| true).unwrap();
     files
@@ -96,7 +96,7 @@ fn several_files_are_fixed_and_downloaded_without_their_secrets() {
     let first = page.rehearse(&form);
     assert!(codes(&first).contains(&"data-left-behind"), "{first:?}");
     assert!(download(&first)["LEIA-ME.html"].contains("ainda não recebeu"));
-    form.stack = first.all_cured;
+    form.stack = first.all_fixed;
     let fixed = page.rehearse(&form);
     assert!(!codes(&fixed).contains(&"data-left-behind"), "{fixed:?}");
 
@@ -148,7 +148,7 @@ fn the_example_loses_data_and_has_a_fix() {
     let mut page = Page::default();
     let Told::Filled(form) = page.ask(Asked::Example) else { panic!("no example") };
     let stand = page.rehearse(&form);
-    assert!(codes(&stand).contains(&"data-left-behind") && !stand.all_cured.is_empty());
+    assert!(codes(&stand).contains(&"data-left-behind") && !stand.all_fixed.is_empty());
 }
 
 #[test]
@@ -161,7 +161,7 @@ fn a_lab_gives_its_files_variables_and_nodes_and_stays_as_it_was() {
     let files = FILES.iter().copied().chain([("notes.txt", "mine")]).map(|(path, text)| {
         Read::of_text(&format!("shop/{path}"), if text == STACK { &stack } else { text })
     });
-    page.give(Order::Put("node1".into(), files.collect()));
+    page.give(ToWorker::Put("node1".into(), files.collect()));
     assert!(page.frame.stacks.is_empty());
     for line in [
         "docker node update --label-add db=1 node3",
@@ -173,7 +173,7 @@ fn a_lab_gives_its_files_variables_and_nodes_and_stays_as_it_was() {
         page.wait(5);
     }
     assert_eq!(page.frame.stacks[0].name, "vendas");
-    let before = (page.stored.acts.clone(), page.worker.lab.desk().view().clone());
+    let before = (page.stored.inputs.clone(), page.worker.lab.workbench().view().clone());
 
     let asked = Asked::FromLab { stack: "vendas".into(), slot: String::new() };
     let Told::Filled(form) = page.ask(asked) else { panic!("no form") };
@@ -190,8 +190,10 @@ fn a_lab_gives_its_files_variables_and_nodes_and_stays_as_it_was() {
         panic!("no replay")
     };
     let replay = Page::of(&Work::from_text(&work).unwrap());
-    assert!(replay.worker.lab.desk().deployments().count() == 1 && replay.frame.stacks.is_empty());
+    assert!(
+        replay.worker.lab.workbench().deployments().count() == 1 && replay.frame.stacks.is_empty()
+    );
     let html = &download(&stand)["LEIA-ME.html"];
     assert!(html.contains("Máquinas ao todo: 4") && html.contains(Release::V29.engine()), "{html}");
-    assert!(before == (page.stored.acts.clone(), page.worker.lab.desk().view().clone()));
+    assert!(before == (page.stored.inputs.clone(), page.worker.lab.workbench().view().clone()));
 }

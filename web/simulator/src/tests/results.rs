@@ -5,8 +5,8 @@ use super::{Page, begun};
 use api::SECOND_US;
 use lab::tracing::{Scheme, Seen};
 use lesson::story::Story;
-use terminal::{Browse, DeskInput};
-use wire::{Order, Todo};
+use terminal::{Browse, WorkbenchInput};
+use wire::{ToWorker, Todo};
 
 /// Longer than a repetition's pause after this much calm.
 const SETTLE_S: u64 = 30;
@@ -18,18 +18,20 @@ impl Page {
     }
 
     fn browse(&mut self, address: &str) {
-        self.give(Order::Input(DeskInput::Browse(Browse::Open(address.to_owned()))));
+        self.give(ToWorker::Input(WorkbenchInput::Browse(Browse::Open(address.to_owned()))));
         self.wait(4);
     }
 
     /// What the browser gets on a copy of the lab.
     fn fresh_result(&self, story: &Story) -> Seen {
-        let mut desk = self.worker.lab.desk().clone();
+        let mut workbench = self.worker.lab.workbench().clone();
         let scheme = if story.asked.scheme == Scheme::Http { "http://" } else { "" };
-        desk.input(DeskInput::Browse(Browse::Open(format!("{scheme}{}", story.address()))));
+        workbench
+            .input(WorkbenchInput::Browse(Browse::Open(format!("{scheme}{}", story.address()))));
         loop {
-            desk.advance(SECOND_US);
-            let seen = desk.lab().watched_requests().next_back().unwrap().seen(desk.now());
+            workbench.advance(SECOND_US);
+            let seen =
+                workbench.lab().watched_requests().next_back().unwrap().seen(workbench.now());
             if seen != Seen::Waiting {
                 return seen;
             }
@@ -45,7 +47,7 @@ impl Page {
         } else if let Todo::Wait(seconds) = todo {
             self.wait(*seconds);
         }
-        while self.worker.lab.desk().any_busy() {
+        while self.worker.lab.workbench().any_busy() {
             self.wait(1);
         }
     }
@@ -81,7 +83,8 @@ fn repair(file: &str) -> [usize; 2] {
 
 #[test]
 fn in_every_incident_what_is_shown_as_present_is_so() {
-    let incidents = course::lessons().map(|(file, _)| file).filter(|file| course::is_night(file));
+    let incidents =
+        course::lessons().map(|(file, _)| file).filter(|file| course::is_incident(file));
     for file in test_support::sweep::sample(1, incidents) {
         let [present, past] = repair(file);
         println!("{file}: {present} present, {past} past");

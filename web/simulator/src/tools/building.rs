@@ -9,10 +9,10 @@ use gloo_timers::future::TimeoutFuture;
 use lesson::format::bundle::Bundle;
 use lesson::format::course::FILE;
 use lesson::{Course, Lesson, Severity};
-use locale::{Tongue, say};
+use locale::{Language, say};
 use web_common::browser::{file_of_page, files_of_page};
 use web_common::lessons;
-use wire::{Built, News, Notice, Way};
+use wire::{Built, FromWorker, Notice, Way};
 
 /// The simulator answers the page after it has packed so many bytes, or it would count as stuck.
 const AT_ONCE: usize = 200_000;
@@ -24,7 +24,7 @@ pub(crate) fn build(own: &Bundle, way: Option<Way>) {
     let (packages, parts): (_, Vec<_>) = packages(students.as_ref()).into_iter().unzip();
     let mut built = Built { findings, packages, ..Built::default() };
     let chosen = if let Some(Way::Scorm(k)) = way { parts.into_iter().nth(k) } else { students };
-    let Some((way, course)) = way.zip(chosen) else { return host::tell(News::Built(built)) };
+    let Some((way, course)) = way.zip(chosen) else { return host::tell(FromWorker::Built(built)) };
     let mut lessons = own.lessons.clone();
     lessons.retain(|(file, _)| course.text(file).is_some());
     wasm_bindgen_futures::spawn_local(async move {
@@ -32,17 +32,17 @@ pub(crate) fn build(own: &Bundle, way: Option<Way>) {
             built.findings.extend(hand_out::errors(file, text).await);
         }
         if built.findings.iter().any(|it| it.severity == Severity::Error) {
-            return host::tell(News::Built(built));
+            return host::tell(FromWorker::Built(built));
         }
         built.handed_out = lessons.into_iter().map(|(_, text)| text).collect();
         match way {
             Way::Link => built.link = Some(course.to_link()),
             // Only the page can fetch itself where it is one document already.
-            Way::File => host::tell(News::OneFile(course.to_link())),
+            Way::File => host::tell(FromWorker::OneFile(course.to_link())),
             Way::Folder => offer(say!("page.file.course-folder"), &course, Host::Web).await,
             Way::Scorm(_) => offer(scorm::file_name(&course), &course, Host::Platform).await,
         }
-        host::tell(News::Built(built));
+        host::tell(FromWorker::Built(built));
     });
 }
 
@@ -63,7 +63,7 @@ fn packages(students: Option<&Bundle>) -> Vec<(String, Bundle)> {
             all.push((say!("scorm.of-lesson", title), publish::of_lesson(students, &title, file)));
         }
     }
-    let ours = Course::ours(Tongue::reader());
+    let ours = Course::ours(Language::reader());
     for route in &ours.routes {
         let part = publish::of_route(&Bundle::default(), ours, route);
         all.push((say!("scorm.of-our-route", title = route.label), part));
@@ -73,7 +73,7 @@ fn packages(students: Option<&Bundle>) -> Vec<(String, Bundle)> {
 
 async fn offer(name: String, course: &Bundle, to: Host) {
     if let Err(reason) = hand_out(name, course, to).await {
-        host::tell(News::Notice(Notice::Plain(say!("page.build.no-site", reason))));
+        host::tell(FromWorker::Notice(Notice::Plain(say!("page.build.no-site", reason))));
     }
 }
 
@@ -83,9 +83,9 @@ async fn hand_out(name: String, course: &Bundle, to: Host) -> Result<(), String>
         Host::Platform => scorm::exam_warning(&files, course)?,
         Host::Web => None,
     };
-    host::tell(News::Archive(name, archive(files).await?));
+    host::tell(FromWorker::Archive(name, archive(files).await?));
     if let Some(warning) = warning {
-        host::tell(News::Notice(Notice::Plain(warning)));
+        host::tell(FromWorker::Notice(Notice::Plain(warning)));
     }
     Ok(())
 }

@@ -11,7 +11,7 @@ use std::rc::Rc;
 use wasm_bindgen_futures::spawn_local;
 use web_common::lessons;
 use wire::files::{Read, refused};
-use wire::{ClassInput, Counted, Export, News, Notice};
+use wire::{ClassInput, Counted, Export, FromWorker, Notice};
 
 /// Real milliseconds of counting after which the simulator takes other orders.
 const PIECE_MS: f64 = 40.0;
@@ -44,16 +44,16 @@ impl Folder {
         if input.is_new_class {
             std::mem::take(&mut self.class).stop();
         }
-        self.class.start(input, News::Counted);
+        self.class.start(input, FromWorker::Counted);
     }
 
     pub(crate) fn certify(&mut self, input: ClassInput) {
         std::mem::take(&mut self.certificate).stop();
-        self.certificate.start(input, News::Certified);
+        self.certificate.start(input, FromWorker::Certified);
     }
 
     /// Offers a file about the class that was graded.
-    pub(crate) fn export(&self, export: &Export) -> Vec<News> {
+    pub(crate) fn export(&self, export: &Export) -> Vec<FromWorker> {
         let report = self.class.report.borrow();
         let (name, text) = match export {
             Export::Works(decimal) => {
@@ -65,11 +65,11 @@ impl Folder {
             Export::Moodle(maximum) => {
                 return match maximum.parse() {
                     Ok(maximum) => offer_grades(report.moodle_sheets(maximum)),
-                    Err(why) => vec![News::Notice(Notice::Plain(why))],
+                    Err(why) => vec![FromWorker::Notice(Notice::Plain(why))],
                 };
             }
         };
-        vec![News::Download(name, text)]
+        vec![FromWorker::Download(name, text)]
     }
 }
 
@@ -82,7 +82,7 @@ impl Grading {
         self.run.update(|run| run + 1);
     }
 
-    fn start(self: &Rc<Self>, input: ClassInput, news: fn(Counted) -> News) {
+    fn start(self: &Rc<Self>, input: ClassInput, news: fn(Counted) -> FromWorker) {
         self.stop();
         let mut class = self.class.borrow_mut();
         input.own.iter().for_each(|file| class.add_own(&file.path, bytes_of(file)));
@@ -120,7 +120,7 @@ impl Grading {
     async fn in_pieces(
         &self,
         run: u32,
-        news: fn(Counted) -> News,
+        news: fn(Counted) -> FromWorker,
         work: impl Fn() -> bool,
     ) -> bool {
         let mut told = None;
@@ -140,7 +140,7 @@ impl Grading {
         false
     }
 
-    async fn grade(self: Rc<Self>, run: u32, news: fn(Counted) -> News) {
+    async fn grade(self: Rc<Self>, run: u32, news: fn(Counted) -> FromWorker) {
         if !self.in_pieces(run, news, || self.read_next()).await {
             return;
         }
@@ -148,7 +148,7 @@ impl Grading {
         let needed = self.class.borrow().lessons();
         for file in needed.filter(|file| lessons::known(file)) {
             if let Err(reason) = lessons::fetch_editions(&file, &mut texts).await {
-                host::tell(News::Notice(Notice::LessonFetch { file, reason }));
+                host::tell(FromWorker::Notice(Notice::LessonFetch { file, reason }));
             }
         }
         let course = |file: &str| texts.get(file).cloned();
@@ -161,13 +161,16 @@ impl Grading {
 }
 
 /// Several sheets go into one archive, so that one click is one download.
-fn offer_grades(sheets: Vec<MoodleSheet>) -> Vec<News> {
+fn offer_grades(sheets: Vec<MoodleSheet>) -> Vec<FromWorker> {
     let name = text!("page.file.grades").read();
-    let tell = |text| News::Notice(Notice::Plain(text));
+    let tell = |text| FromWorker::Notice(Notice::Plain(text));
     match sheets.as_slice() {
         [] => return vec![tell(say!("class.moodle.none"))],
         [only] => {
-            return vec![News::Download(name.to_owned(), only.csv.clone()), tell(only.advice())];
+            return vec![
+                FromWorker::Download(name.to_owned(), only.csv.clone()),
+                tell(only.advice()),
+            ];
         }
         _ => {}
     }
@@ -182,9 +185,9 @@ fn offer_grades(sheets: Vec<MoodleSheet>) -> Vec<News> {
     files.push((guide.clone(), advice.into_bytes()));
     match archive::pack(&files) {
         Ok(bytes) => vec![
-            News::Archive(say!("page.file.all-grades"), bytes),
+            FromWorker::Archive(say!("page.file.all-grades"), bytes),
             tell(format!("{several} {}", say!("files.moodle.guide", file = guide))),
         ],
-        Err(why) => vec![News::Notice(refused(name, &why))],
+        Err(why) => vec![FromWorker::Notice(refused(name, &why))],
     }
 }

@@ -4,13 +4,13 @@ use crate::host;
 use crate::open_lab::playable;
 use authoring::advice::edition_errors;
 use authoring::identity::with_id_of_title;
-use authoring::validation::Validation;
+use authoring::readiness::Readiness;
 use gloo_timers::future::TimeoutFuture;
 use lesson::format::edition::{for_students, in_mode};
 use lesson::{Diagnostic, Lesson, Mode, work};
 use std::cell::RefCell;
 use std::collections::BTreeSet;
-use wire::News;
+use wire::FromWorker;
 use wire::hand_out::{Edition, HandOut, Ready};
 
 thread_local! {
@@ -26,17 +26,17 @@ pub(crate) struct LastOpened {
 
 impl LastOpened {
     /// Gives the text in which a lesson is played, or else its errors.
-    pub(crate) fn check(&mut self, file: &str, text: String) -> Vec<News> {
+    pub(crate) fn check(&mut self, file: &str, text: String) -> Vec<FromWorker> {
         let edition = for_students(&text);
         let Err(of_edition) = playable(file, &edition) else {
             if edition != text {
                 self.teachers_text.clone_from(&text);
             }
-            return vec![News::Checked(text, Some(edition))];
+            return vec![FromWorker::Checked(text, Some(edition))];
         };
         // The teacher must get the lines of the text that is edited.
         let notice = playable(file, &text).err().unwrap_or(of_edition);
-        vec![News::Notice(notice), News::Checked(text, None)]
+        vec![FromWorker::Notice(notice), FromWorker::Checked(text, None)]
     }
 
     pub(crate) fn hand_out(&self, text: &str) {
@@ -49,10 +49,10 @@ impl LastOpened {
 pub(super) fn hand_out(text: &str, source: &str) {
     let text = with_id_of_title(text).unwrap_or_else(|| text.to_owned());
     let (file, source) = (format!("{}.md", Lesson::header(&text).id), source.to_owned());
-    host::tell(News::HandOut(HandOut::Validating));
+    host::tell(FromWorker::HandOut(HandOut::Validating));
     wasm_bindgen_futures::spawn_local(async move {
         let errors = errors(&file, &source).await;
-        host::tell(News::HandOut(match errors.is_empty() {
+        host::tell(FromWorker::HandOut(match errors.is_empty() {
             true => HandOut::Ready(Box::new(ready(&file, text))),
             false => HandOut::Refused(errors),
         }));
@@ -64,7 +64,7 @@ pub(super) async fn errors(file: &str, text: &str) -> Vec<Diagnostic> {
     if VALID.with_borrow(|valid| valid.contains(text)) {
         return Vec::new();
     }
-    let mut validation = Validation::new(file, text);
+    let mut validation = Readiness::new(file, text);
     while validation.step() {
         TimeoutFuture::new(0).await;
     }

@@ -11,7 +11,7 @@ pub(crate) mod writing;
 pub(crate) struct Tools {
     pub(crate) class: class::Folder,
     pub(crate) last_opened: hand_out::LastOpened,
-    pub(crate) proofs: writing::Proofs,
+    pub(crate) validations: writing::Validations,
     pub(crate) recorder: recording::Recorder,
     pub(crate) rehearser: rehearsing::Rehearser,
 }

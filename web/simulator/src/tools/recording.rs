@@ -1,18 +1,18 @@
 //! Records a lesson in the open lab. The page keeps the recordings, and shows the open one.
 //!
-//! The ends of steps are places in the lab's work, and no acts. To redo or insert a step, the
+//! The ends of steps are places in the lab's work, and no inputs. To redo or insert a step, the
 //! solutions are played into a new work, which the page opens in a slot of its own. When the
 //! storage is full, the tab's `sessionStorage` carries the recording through a reload.
 
 use super::hand_out::hand_out;
-use super::writing::Proofs;
+use super::writing::Validations;
 use crate::host;
 use crate::open_lab::OpenLab;
 use authoring::recorder::{Recording, Unsolved, worded};
 use lesson::{Diagnostic, Lesson, Severity, Work};
 use locale::say;
 use wire::recording::{Asked, Change, Finding, Made, Told};
-use wire::{News, Proof};
+use wire::{FromWorker, ValidationState};
 
 /// The lessons that are being recorded. They outlive the lab in which their teacher tries one.
 #[derive(Default)]
@@ -26,16 +26,16 @@ pub(crate) struct Recorder {
 }
 
 fn tell(told: Told) {
-    host::tell(News::Recorded(told));
+    host::tell(FromWorker::Recorded(told));
 }
 
 impl Recorder {
-    pub(crate) fn answer(&mut self, asked: Asked, lab: &OpenLab, proofs: &Proofs) {
-        proofs.stop_proving();
+    pub(crate) fn answer(&mut self, asked: Asked, lab: &OpenLab, validations: &Validations) {
+        validations.stop_proving();
         let is_typed = matches!(&asked, Asked::Change(change) if change.is_typed());
         let may_erase = matches!(asked, Asked::Discard | Asked::Another);
         let opens = matches!(asked, Asked::File { .. } | Asked::Other(_));
-        let mut is_to_prove = asked == Asked::Finish || self.affects_later_steps(&asked);
+        let mut is_to_validate = asked == Asked::Finish || self.affects_later_steps(&asked);
         if let Err(reason) = self.carry_out(asked, lab) {
             return tell(Told::Refused(reason));
         }
@@ -45,8 +45,8 @@ impl Recorder {
             tell(Told::Keep(text));
         }
         let overview = self.open.as_ref().map(Recording::overview).unwrap_or_default();
-        // A lesson opens at a step that does not pass, and only the proof can say why.
-        is_to_prove |= opens && overview.is_redo;
+        // A lesson opens at a step that does not pass, and only the validation can say why.
+        is_to_validate |= opens && overview.is_redo;
         tell(Told::Overview(overview));
         if is_typed {
             return;
@@ -54,10 +54,10 @@ impl Recorder {
         tell(Told::Outline {
             outline: self.open.as_ref().map(|open| open.outline.clone()),
             others: self.others.iter().map(title).collect(),
-            is_proving: is_to_prove,
+            is_proving: is_to_validate,
         });
-        if let Some(recording) = self.open.clone().filter(|_| is_to_prove) {
-            prove(recording, proofs);
+        if let Some(recording) = self.open.clone().filter(|_| is_to_validate) {
+            validate(recording, validations);
         }
     }
 
@@ -89,7 +89,7 @@ impl Recorder {
             (Asked::Discard, open) => *open = None,
             (Asked::Change(change), Some(recording)) => apply(change, recording, lab)?,
             (Asked::Download, Some(recording)) => {
-                host::tell(News::Download(file_name(recording), recording.text()));
+                host::tell(FromWorker::Download(file_name(recording), recording.text()));
             }
             (Asked::HandOut, Some(recording)) => {
                 recording.keep_id();
@@ -171,13 +171,17 @@ fn file_name(recording: &Recording) -> String {
     format!("{}.md", recording.id())
 }
 
-fn prove(recording: Recording, proofs: &Proofs) {
+fn validate(recording: Recording, validations: &Validations) {
     let text = recording.text();
-    proofs.prove_and_tell(&file_name(&recording), &text.clone(), move |proof, findings| {
-        if !matches!(proof, Proof::Running(..)) {
-            tell(Told::Made(made(&recording, &text, &findings)));
-        }
-    });
+    validations.validate_and_tell(
+        &file_name(&recording),
+        &text.clone(),
+        move |validation, findings| {
+            if !matches!(validation, ValidationState::Running(..)) {
+                tell(Told::Made(made(&recording, &text, &findings)));
+            }
+        },
+    );
 }
 
 fn made(recording: &Recording, text: &str, findings: &[Diagnostic]) -> Made {

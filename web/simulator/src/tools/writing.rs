@@ -1,11 +1,12 @@
-//! What a lesson that is written in the page needs from the lab: a text to begin with, and proofs.
+//! What a lesson that is written in the page needs from the lab: a text to begin with, and
+//! validations.
 
 use crate::host;
 use crate::open_lab::Source;
 use authoring::identity::ID_OF_TITLE;
 use authoring::intake::Handed;
 use authoring::omission::Reason;
-use authoring::proof::Prover;
+use authoring::validation::Validator;
 use authoring::{advice, namesake};
 use gloo_timers::future::TimeoutFuture;
 use lesson::Diagnostic;
@@ -14,10 +15,10 @@ use std::cell::Cell;
 use support::Rc;
 use web_common::lessons;
 use wire::files::Read;
-use wire::{News, Notice, Origin, Proof, Recipe};
+use wire::{FromWorker, Notice, Origin, Recipe, ValidationState};
 
 /// Brings a text to write on.
-pub(crate) fn draft(origin: Origin, open: &Source) -> News {
+pub(crate) fn draft(origin: Origin, open: &Source) -> FromWorker {
     let found = match origin {
         Origin::Last => own_lesson(open).filter(|_| !lessons::known(&open.file)),
         Origin::Lesson => own_lesson(open),
@@ -30,7 +31,7 @@ pub(crate) fn draft(origin: Origin, open: &Source) -> News {
         let text = text.replacen(&format!("id: {id}\n"), &follows, 1);
         ([id, ".md"].concat(), text)
     });
-    News::Draft(file, text)
+    FromWorker::Draft(file, text)
 }
 
 /// The lesson that is open, under a name of its own: ours stay what they are.
@@ -40,10 +41,10 @@ fn own_lesson(open: &Source) -> Option<(String, String)> {
     Some(([own, &open.file].concat(), text))
 }
 
-pub(crate) fn add_step(recipe: Recipe, text: &str) -> News {
+pub(crate) fn add_step(recipe: Recipe, text: &str) -> FromWorker {
     match recipe.add_to(text) {
-        Ok((text, place)) => News::StepAdded(text, place),
-        Err(reason) => News::Notice(Notice::Plain(reason)),
+        Ok((text, place)) => FromWorker::StepAdded(text, place),
+        Err(reason) => FromWorker::Notice(Notice::Plain(reason)),
     }
 }
 
@@ -59,63 +60,65 @@ fn dropped_folder(files: Vec<Read>) -> authoring::Folder {
     })
 }
 
-/// The proofs and imports that run between orders.
+/// The validations and imports that run between orders.
 #[derive(Default)]
-pub(crate) struct Proofs {
+pub(crate) struct Validations {
     /// Counts them, because only the last one goes on.
     begun: Rc<Cell<u32>>,
 }
 
-impl Proofs {
+impl Validations {
     /// Says what reading a text finds.
-    pub(crate) fn look(&self, file: &str, text: String) -> News {
+    pub(crate) fn look(&self, file: &str, text: String) -> FromWorker {
         self.stop_proving();
         let (_, mut findings) = advice::review(file, &text, &|_| true);
         findings.extend(namesake::warning(file, &text));
-        News::Found(text, findings)
+        FromWorker::Found(text, findings)
     }
 
-    pub(crate) fn prove(&self, file: &str, text: String) {
+    pub(crate) fn validate(&self, file: &str, text: String) {
         let taken_id = namesake::warning(file, &text);
-        self.prove_and_tell(file, &text.clone(), move |proof, mut findings| {
+        self.validate_and_tell(file, &text.clone(), move |validation, mut findings| {
             findings.extend(taken_id.clone());
-            host::tell(match proof {
-                Proof::None => News::Found(text.clone(), findings),
-                Proof::Running(..) | Proof::Done => News::Proof(proof, findings),
+            host::tell(match validation {
+                ValidationState::None => FromWorker::Found(text.clone(), findings),
+                ValidationState::Running(..) | ValidationState::Done => {
+                    FromWorker::Validation(validation, findings)
+                }
             });
         });
     }
 
     /// Plays the lesson's solutions and wrong ways, a step at a time: the lab goes on meanwhile.
-    /// `tell` hears how far that is, or [`Proof::None`] if the text cannot be played.
-    pub(super) fn prove_and_tell(
+    /// `tell` hears how far that is, or [`ValidationState::None`] if the text cannot be played.
+    pub(super) fn validate_and_tell(
         &self,
         file: &str,
         text: &str,
-        tell: impl Fn(Proof, Vec<Diagnostic>) + 'static,
+        tell: impl Fn(ValidationState, Vec<Diagnostic>) + 'static,
     ) {
         let (lesson, findings) = advice::review(file, text, &|_| true);
         if !advice::is_playable(&findings) {
-            return tell(Proof::None, findings);
+            return tell(ValidationState::None, findings);
         }
         let steps = lesson.steps.len();
-        let mut prover = Prover::new(file, &lesson, authoring::proof::Extent::Whole);
+        let mut validator = Validator::new(file, &lesson, authoring::validation::Extent::Whole);
         let turns = self.stop_proving();
         let turn = turns.get();
         wasm_bindgen_futures::spawn_local(async move {
-            let all = |prover: &Prover| advice::with_proof(&findings, prover.found());
+            let all = |validator: &Validator| advice::with_validation(&findings, validator.found());
             for step in 1.. {
-                let proof = Proof::Running(steps.min(step), steps);
-                tell(proof, all(&prover));
+                let validation = ValidationState::Running(steps.min(step), steps);
+                tell(validation, all(&validator));
                 TimeoutFuture::new(0).await;
                 if turns.get() != turn {
                     return;
                 }
-                if !prover.step() {
+                if !validator.step() {
                     break;
                 }
             }
-            tell(Proof::Done, all(&prover));
+            tell(ValidationState::Done, all(&validator));
         });
     }
 
@@ -134,15 +137,15 @@ impl Proofs {
             }
             let made = importer.finish();
             if made.steps == 0 {
-                host::tell(News::Notice(Notice::NoSteps { file: name, left: made.left }));
+                host::tell(FromWorker::Notice(Notice::NoSteps { file: name, left: made.left }));
                 return;
             }
-            host::tell(News::Imported(name.clone(), made.text));
-            host::tell(News::Notice(Notice::Imported { file: name, left: made.left }));
+            host::tell(FromWorker::Imported(name.clone(), made.text));
+            host::tell(FromWorker::Notice(Notice::Imported { file: name, left: made.left }));
         });
     }
 
-    /// Ends a proof that is under way: the text it is about has changed.
+    /// Ends a validation that is under way: the text it is about has changed.
     pub(super) fn stop_proving(&self) -> Rc<Cell<u32>> {
         self.begun.set(self.begun.get() + 1);
         self.begun.clone()

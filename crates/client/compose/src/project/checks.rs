@@ -173,7 +173,7 @@ pub fn usable(
             return Err(format!("{uses} an undefined {kind} \"{name}\""));
         }
         for name in
-            maps(&service.spec, "secrets").map(|secret| text(secret, "source")).take(super::MOST)
+            maps(&service.spec, "secrets").map(|secret| text(secret, "source")).take(super::MAX)
         {
             let Some(secret) = project.object("secrets", name) else { continue };
             let file = text(secret, "file");

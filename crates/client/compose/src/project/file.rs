@@ -1,7 +1,7 @@
 //! One file of a project: read, held against the schema, its short forms made long.
 
 use super::Program::{Plugin, Standalone};
-use super::form::{self, Place};
+use super::form::{self, Folders};
 use super::strict;
 use super::variables::Expander;
 use crate::Dict;
@@ -38,7 +38,7 @@ impl File {
         let versioned = top.contains_key("version");
         let mut top = valid(top, name, expander, interpolate)?;
         let home = expander.vars.get("HOME").map_or("/root", String::as_str);
-        lengthen(&mut top, &Place { dir, home }, expander.release).map_err(|why| {
+        lengthen(&mut top, &Folders { dir, home }, expander.release).map_err(|why| {
             expander
                 .release
                 .pick(why.clone(), Complaint { text: strict::respelt(&why.text), ..why })
@@ -105,12 +105,12 @@ fn first_to_latest(mut services: Dict) -> Dict {
     Dict::from_iter([("version".to_owned(), "1".into()), ("services".to_owned(), services.into())])
 }
 
-fn lengthen(top: &mut Dict, place: &Place<'_>, release: Release) -> Result<(), Complaint> {
+fn lengthen(top: &mut Dict, place: &Folders<'_>, release: Release) -> Result<(), Complaint> {
     let mut ports = 0;
     for (section, entries) in top.iter_mut().filter(|(section, _)| !section.starts_with("x-")) {
         let Value::Object(entries) = entries else { continue };
-        if entries.len() > super::MOST {
-            return api::lacking(api::note!("note.compose.entries", most = super::MOST, section));
+        if entries.len() > super::MAX {
+            return api::lacking(api::note!("note.compose.entries", most = super::MAX, section));
         }
         for (name, entry) in entries {
             if entry.is_null() {

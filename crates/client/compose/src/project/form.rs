@@ -12,14 +12,14 @@ use api::{Complaint, Release};
 use serde_json::{Value, json};
 
 /// Where a file's relative paths begin.
-pub struct Place<'a> {
+pub struct Folders<'a> {
     /// The folder of the file.
     pub dir: &'a str,
     /// The folder that `~` stands for.
     pub home: &'a str,
 }
 
-impl Place<'_> {
+impl Folders<'_> {
     pub(super) fn path(&self, path: &str) -> String {
         match path.strip_prefix('~') {
             Some(rest) => format!("{}{rest}", self.home),
@@ -60,7 +60,7 @@ fn to_mapping(value: Option<&mut Value>, nothing: &Value) {
 }
 
 /// Makes a service's short forms long.
-pub fn service(spec: &mut Dict, place: &Place<'_>) -> Result<(), Complaint> {
+pub fn service(spec: &mut Dict, place: &Folders<'_>) -> Result<(), Complaint> {
     for (key, value) in spec.iter_mut() {
         match key.as_str() {
             "environment" | "networks" => to_mapping(Some(value), &Value::Null),
@@ -102,7 +102,7 @@ pub fn service(spec: &mut Dict, place: &Place<'_>) -> Result<(), Complaint> {
 }
 
 /// What Compose 5 does to a service in its long form: of two items for one place the later stays.
-pub(super) fn tidy(spec: &mut Dict, place: &Place<'_>) {
+pub(super) fn tidy(spec: &mut Dict, place: &Folders<'_>) {
     spec.retain(|key, value| {
         !(value.is_null() && matches!(key.as_str(), "command" | "entrypoint"))
     });
@@ -144,7 +144,7 @@ fn by_place(key: &str, items: impl Iterator<Item = Value>) -> Dict {
 }
 
 /// A network, a volume, a secret or a config in its long form.
-pub(super) fn object(name: &str, object: &mut Dict, place: &Place<'_>) {
+pub(super) fn object(name: &str, object: &mut Dict, place: &Folders<'_>) {
     to_mapping(object.get_mut("labels"), &"".into());
     place.resolve(object.get_mut("file"));
     if let Some(external) = object.get_mut("external").filter(|external| **external != false) {
@@ -194,7 +194,7 @@ pub fn port_word(port: &Value) -> String {
 }
 
 /// `SOURCE:TARGET:MODE` or a target alone; a mapping stays one.
-pub fn volume(item: &mut Value, place: &Place<'_>) -> Result<(), String> {
+pub fn volume(item: &mut Value, place: &Folders<'_>) -> Result<(), String> {
     let Some(spec) = item.as_str() else {
         if item["type"] == "bind" {
             place.resolve(item.get_mut("source"));

@@ -21,7 +21,7 @@ pub mod variables;
 use serde::{Deserialize, Serialize};
 
 /// The most services of a project, and the most containers that one command makes.
-pub const MOST: usize = 200;
+pub const MAX: usize = 200;
 
 /// One of the two programs that are called Compose.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq, Serialize, Deserialize)]

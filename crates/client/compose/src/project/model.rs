@@ -5,7 +5,7 @@ use super::file::File;
 use super::variables::Expander;
 use super::{Program, form};
 use crate::value::{entries, items, maps, scoped, sub, text, word, words};
-use crate::{Dict, MOST_BYTES, Vars};
+use crate::{Dict, MAX_BYTES, Vars};
 use api::Complaint;
 use api::Release::{self, V29};
 use serde_json::{Value, json};
@@ -39,7 +39,7 @@ impl Sources {
         let mut paths = BTreeSet::new();
         for file in &self.known {
             for (_, spec) in entries(&file.top, "services") {
-                paths.extend(env_files(spec).map(|(path, _)| path).take(super::MOST));
+                paths.extend(env_files(spec).map(|(path, _)| path).take(super::MAX));
                 paths.extend(sub(spec, "build").map(|build| text(build, "context").to_owned()));
             }
             paths.extend(entries(&file.top, "secrets").map(|(_, s)| text(s, "file").to_owned()));
@@ -262,9 +262,9 @@ impl Project {
         let mut weigh = |spec: Dict| -> Result<Value, Complaint> {
             let spec = Value::Object(spec);
             size += spec.to_string().len();
-            let fits = size <= 2 * MOST_BYTES;
+            let fits = size <= 2 * MAX_BYTES;
             fits.then_some(spec).ok_or_else(|| {
-                api::not_modelled(api::note!("note.compose.project", most = 2 * MOST_BYTES)).into()
+                api::not_modelled(api::note!("note.compose.project", most = 2 * MAX_BYTES)).into()
             })
         };
         for file in &sources.laid {
@@ -284,10 +284,10 @@ impl Project {
                 }
             }
         }
-        if specs.len() > super::MOST {
+        if specs.len() > super::MAX {
             return api::lacking(api::note!(
                 "note.compose.entries",
-                most = super::MOST,
+                most = super::MAX,
                 section = "services"
             ));
         }

@@ -5,7 +5,7 @@
 
 use super::Program::{self, Plugin, Standalone};
 use crate::stack::template::{cast, each_scalar, not_cast};
-use crate::{Dict, MOST_BYTES, Vars};
+use crate::{Dict, MAX_BYTES, Vars};
 use api::{Complaint, Release};
 use serde_json::Value;
 use std::collections::BTreeSet;
@@ -15,7 +15,7 @@ use template::quote;
 const DEEPEST: usize = 8;
 
 /// The most variables of one file.
-const MOST_ENTRIES: usize = 5000;
+const MAX_ENTRIES: usize = 5000;
 
 /// Replaces variables, and remembers those that are not set.
 pub struct Expander {
@@ -70,7 +70,7 @@ impl Expander {
             rest = tail;
             let value = self.value(name, rule, depth)?;
             self.added += value.len();
-            if self.added > MOST_BYTES {
+            if self.added > MAX_BYTES {
                 return Err(Trouble::Size);
             }
             out.push_str(&value);
@@ -92,7 +92,7 @@ impl Expander {
     fn value(&mut self, name: &str, rule: &str, depth: usize) -> Result<String, Trouble> {
         let value = self.vars.get(name).filter(|value| !value.is_empty() || !rule.starts_with(':'));
         if rule.is_empty() {
-            let again = self.release >= Release::V29 && self.unset.len() < MOST_ENTRIES;
+            let again = self.release >= Release::V29 && self.unset.len() < MAX_ENTRIES;
             if value.is_none() && (self.seen.insert(name.to_owned()) || again) {
                 self.unset.push(name.to_owned());
             }
@@ -169,8 +169,8 @@ impl Expander {
                 own.vars.insert(name.to_owned(), value.clone());
             }
             entries.insert(name.to_owned(), value.into());
-            if entries.len() > MOST_ENTRIES {
-                return api::lacking(api::note!("note.compose.variables", most = MOST_ENTRIES));
+            if entries.len() > MAX_ENTRIES {
+                return api::lacking(api::note!("note.compose.variables", most = MAX_ENTRIES));
             }
         }
         self.added = own.added;
@@ -251,7 +251,7 @@ fn too_deep() -> Complaint {
 }
 
 fn too_large() -> Complaint {
-    api::not_modelled(api::note!("note.compose.variable-bytes", most = MOST_BYTES)).into()
+    api::not_modelled(api::note!("note.compose.variable-bytes", most = MAX_BYTES)).into()
 }
 
 fn told(program: Program, path: &[String], text: &str, trouble: Trouble) -> Complaint {

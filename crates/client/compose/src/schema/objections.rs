@@ -11,7 +11,7 @@ use crate::value::python;
 use serde_json::Value;
 
 /// No more mistakes than these are told.
-const MOST_TOLD: usize = 50;
+const MAX_TOLD: usize = 50;
 
 const VERSIONS: &str = "You might be seeing this error because you're using the wrong Compose \
     file version. Either specify a supported version (e.g \"2.2\" or \"3.3\") and place your \
@@ -136,7 +136,7 @@ pub(super) fn walk<'a>(
     path: &mut Vec<&'a str>,
     all: &mut Vec<Fault<'a>>,
 ) {
-    if all.len() >= MOST_TOLD {
+    if all.len() >= MAX_TOLD {
         return;
     }
     let mut fault = |what| all.push(Fault { path: path.clone(), value, what });

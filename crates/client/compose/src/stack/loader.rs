@@ -4,7 +4,7 @@
 //! service's; so do the tables here.
 
 use super::wording::{Fault, Faults, report};
-use super::{Host, Place, Project, short};
+use super::{Host, Project, StackContext, short};
 use crate::Dict;
 use crate::absolute;
 use crate::syntax::{parse_bytes, shell_words};
@@ -160,7 +160,7 @@ pub(super) fn count(value: &Value) -> Result<Value, Fault> {
 pub(super) fn sections<H: Host>(
     mut file: Dict,
     version: u8,
-    place: &Place<'_>,
+    place: &StackContext<'_>,
     host: &mut H,
 ) -> Result<Project, H::Error> {
     let mut section = |name: &str| match file.remove(name) {
@@ -186,7 +186,11 @@ pub(super) fn sections<H: Host>(
     Ok(project)
 }
 
-fn service<H: Host>(service: &mut Dict, place: &Place<'_>, host: &mut H) -> Result<(), H::Error> {
+fn service<H: Host>(
+    service: &mut Dict,
+    place: &StackContext<'_>,
+    host: &mut H,
+) -> Result<(), H::Error> {
     let mut faults = Faults::new();
     for (path, name, kind) in FORMS {
         if let Some(value) = at(service, path) {
@@ -229,7 +233,7 @@ fn service<H: Host>(service: &mut Dict, place: &Place<'_>, host: &mut H) -> Resu
 /// The variables of `env_file` and `environment`; those left open take the client's values.
 fn environment<H: Host>(
     service: &mut Dict,
-    place: &Place<'_>,
+    place: &StackContext<'_>,
     host: &mut H,
 ) -> Result<(), H::Error> {
     let mut all = Dict::new();
@@ -267,7 +271,7 @@ fn objects(
     section: &mut Dict,
     kind: &str,
     version: u8,
-    place: &Place<'_>,
+    place: &StackContext<'_>,
     host: &mut impl Host,
 ) -> Result<(), Complaint> {
     let mut faults = Faults::new();

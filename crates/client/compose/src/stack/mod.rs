@@ -61,7 +61,7 @@ pub struct Project {
 }
 
 /// Where a stack's files are, the variables they may name, and who reads them.
-pub struct Place<'a> {
+pub struct StackContext<'a> {
     /// The folder of the first file.
     pub dir: &'a str,
     /// The client's variables.
@@ -78,7 +78,11 @@ pub fn parse(bytes: &[u8], release: Release) -> Result<Dict, Complaint> {
 }
 
 /// Loads parsed files; later ones are laid over earlier ones.
-pub fn load<H: Host>(files: &[Dict], place: &Place<'_>, host: &mut H) -> Result<Project, H::Error> {
+pub fn load<H: Host>(
+    files: &[Dict],
+    place: &StackContext<'_>,
+    host: &mut H,
+) -> Result<Project, H::Error> {
     let mut project: Option<Project> = None;
     let release = place.release;
     let version = files.first().map(|file| validate::version(file, release)).unwrap_or_default();

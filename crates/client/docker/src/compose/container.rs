@@ -43,7 +43,7 @@ const FLAGS: &[(&str, &str)] = &[
 ];
 
 /// The most flags that a service may come to.
-const MOST_WORDS: usize = 10_000;
+const MAX_WORDS: usize = 10_000;
 
 /// 64 hexadecimal digits that stand for a text (FNV-1a, four times).
 pub(super) fn digest(text: &str) -> String {
@@ -171,8 +171,8 @@ impl Run<'_> {
             add("volumes-from", format!("{}:{mode}", self.first(name)));
         }
         items(spec, "ports").for_each(|port| add("publish", port_word(port)));
-        if all.len() > MOST_WORDS {
-            return api::lacking(api::note!("note.compose.options", most = MOST_WORDS));
+        if all.len() > MAX_WORDS {
+            return api::lacking(api::note!("note.compose.options", most = MAX_WORDS));
         }
         flags::parse_any(crate::container::create::COMMAND.flags, &all, false)
             .map_err(|why| why.text.into())

@@ -15,7 +15,7 @@ use compose::{Dict, Vars, absolute};
 use std::rc::Rc;
 
 /// The most files that are read for one project.
-const MOST_FILES: usize = 100;
+const MAX_FILES: usize = 100;
 
 /// The statuses of the plugin 2.21 for a file that is not there, and for one that is wrong.
 const NOT_FOUND: i32 = 14;
@@ -127,7 +127,7 @@ fn of_files(cx: &mut Cx<'_>, voice: Voice, line: &Line) -> Flow<Project> {
     let read = reader.all(cx, &names, &dir);
     // a question that is still open has nothing to say yet
     if read != Err(Stop::Pending) && !(voice.is(Standalone) && simple) {
-        for name in reader.unset.iter().take(MOST_FILES) {
+        for name in reader.unset.iter().take(MAX_FILES) {
             let name = voice.pick(name.clone(), format!("\"{name}\""));
             voice.warn(
                 cx,
@@ -144,8 +144,8 @@ fn of_files(cx: &mut Cx<'_>, voice: Voice, line: &Line) -> Flow<Project> {
     let mut sources = reader.sources;
     let wrong = |why: Complaint| Stop::Fail { code: voice.status(WRONG), text: why.into() };
     for path in cx.once(|_| Ok(sources.paths()))?.iter() {
-        if sources.read.len() >= MOST_FILES {
-            return fail(api::not_modelled(api::note!("note.compose.files", most = MOST_FILES)));
+        if sources.read.len() >= MAX_FILES {
+            return fail(api::not_modelled(api::note!("note.compose.files", most = MAX_FILES)));
         }
         let content = cx.once(|cx| cx.read_file(path))?;
         sources.read.insert(path.clone(), content);
@@ -286,13 +286,13 @@ impl Reader<'_> {
 
     fn one(&mut self, cx: &mut Cx<'_>, name: &str, dir: &str) -> Flow<Rc<File>> {
         let voice = self.voice;
-        if self.sources.known.len() >= MOST_FILES {
-            return fail(api::not_modelled(api::note!("note.compose.files", most = MOST_FILES)));
+        if self.sources.known.len() >= MAX_FILES {
+            return fail(api::not_modelled(api::note!("note.compose.files", most = MAX_FILES)));
         }
-        if self.bytes > compose::MOST_BYTES {
+        if self.bytes > compose::MAX_BYTES {
             return fail(api::not_modelled(api::note!(
                 "note.compose.file-bytes",
-                most = compose::MOST_BYTES
+                most = compose::MAX_BYTES
             )));
         }
         let outcome = cx.once(|cx| {
@@ -320,7 +320,7 @@ impl Reader<'_> {
         })?;
         let (file, unset, bytes) = &*outcome;
         self.bytes += bytes;
-        for name in unset.iter().take(MOST_FILES) {
+        for name in unset.iter().take(MAX_FILES) {
             if voice.is_5() || !self.unset.contains(name) {
                 self.unset.push(name.clone());
             }

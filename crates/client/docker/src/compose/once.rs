@@ -12,7 +12,7 @@ use api::{Request, Response};
 use compose::Dict;
 use compose::project::Program::{Plugin, Standalone};
 use compose::project::form;
-use compose::project::form::Place;
+use compose::project::form::Folders;
 use compose::project::model::Service;
 use compose::project::variables::Expander;
 use compose::value::word;
@@ -172,7 +172,7 @@ impl Run<'_> {
         if flags.args.len() > 1 || flags.changed("entrypoint") {
             over.insert("command".to_owned(), json!(flags.args.get(1..)));
         }
-        form::service(&mut over, &Place { dir: &cx.env.cwd, home: "/root" }).or_else(fail)?;
+        form::service(&mut over, &Folders { dir: &cx.env.cwd, home: "/root" }).or_else(fail)?;
         for (name, value) in
             over.get_mut("environment").and_then(Value::as_object_mut).into_iter().flatten()
         {

@@ -9,7 +9,7 @@ use super::work::{Job, Verb, Work};
 use super::{LABEL, Member, Run};
 use crate::script::{Cx, Flow, fail};
 use api::{ContainerConfig, Request};
-use compose::project::MOST;
+use compose::project::MAX;
 use compose::project::Program::{Plugin, Standalone};
 use compose::project::model::Service;
 
@@ -20,7 +20,7 @@ pub(super) const CREATE: Verb = ["Creating", "Creating", "Created"];
 const RECREATE: Verb = ["Recreating", "Recreate", "Recreated"];
 
 /// The most bytes of settings that the containers of one command have together.
-const MOST_SETTINGS: usize = 500_000;
+const MAX_SETTINGS: usize = 500_000;
 
 /// What has been planned for a service.
 #[derive(Default)]
@@ -55,19 +55,16 @@ impl Run<'_> {
         let scale =
             |service: &Service| scales.get(&service.name).copied().unwrap_or(service.scale());
         if services.iter().fold(0_u64, |sum, service| sum.saturating_add(scale(service)))
-            > MOST as u64
+            > MAX as u64
         {
-            return fail(api::not_modelled(api::note!("note.compose.containers", most = MOST)));
+            return fail(api::not_modelled(api::note!("note.compose.containers", most = MAX)));
         }
         let size = |service: &&Service| {
             serde_json::Value::from(service.spec.clone()).to_string().len() as u64
                 * scale(service).max(1)
         };
-        if services.iter().map(size).sum::<u64>() > MOST_SETTINGS as u64 {
-            return fail(api::not_modelled(api::note!(
-                "note.compose.config",
-                most = MOST_SETTINGS
-            )));
+        if services.iter().map(size).sum::<u64>() > MAX_SETTINGS as u64 {
+            return fail(api::not_modelled(api::note!("note.compose.config", most = MAX_SETTINGS)));
         }
         let images = self.image_ids(cx, services)?;
         let hashes = self.hashes(services, &images);
@@ -75,7 +72,7 @@ impl Run<'_> {
         let first: Vec<u32> = (0..work.count()).collect();
         let mut plans = Plans::new();
         for ((service, hash), image) in services.iter().zip(hashes).zip(images) {
-            let (name, count) = (&service.name, usize::try_from(scale(service)).unwrap_or(MOST));
+            let (name, count) = (&service.name, usize::try_from(scale(service)).unwrap_or(MAX));
             let mut config = self.configure(cx, service)?;
             config.labels.insert(format!("{LABEL}config-hash"), hash.clone());
             if let Some(id) = image.filter(|_| self.voice.is_5()) {

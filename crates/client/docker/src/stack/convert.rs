@@ -18,7 +18,7 @@ use api::{
 };
 use compose::Dict;
 use compose::stack::Project;
-use compose::stack::{Host, Place};
+use compose::stack::{Host, StackContext};
 use compose::value::{flag, labels, maps, number, scoped, sub, text, words};
 use serde_json::Value;
 use support::Rc;
@@ -551,7 +551,7 @@ pub fn check(text: &[u8], release: Release) -> Result<usize, Complaint> {
     }
     let files = [compose::stack::parse(text, release)?];
     let vars = compose::Vars::from([("TAG".to_owned(), "latest".to_owned())]);
-    let place = Place { dir: "/root", vars: &vars, interpolates: true, release };
+    let place = StackContext { dir: "/root", vars: &vars, interpolates: true, release };
     let project = compose::stack::load(&files, &place, &mut Alone)?;
     drop(compose::stack::config(&project));
     drop(compose::stack::ignored(&files));

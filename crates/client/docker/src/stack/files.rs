@@ -6,7 +6,7 @@ use crate::prelude::*;
 use crate::wording::swarm as wording;
 use crate::{DeployEvent, StackFile};
 use compose::Dict;
-use compose::stack::{Host, Place, Project};
+use compose::stack::{Host, Project, StackContext};
 
 pub(super) const FLAG: Flag = short(
     'c',
@@ -72,8 +72,12 @@ pub(super) fn load(
         })?;
         files.push(Dict::clone(&file));
     }
-    let place =
-        Place { dir, vars: &cx.env.vars, interpolates: purpose != Purpose::PrintRaw, release };
+    let place = StackContext {
+        dir,
+        vars: &cx.env.vars,
+        interpolates: purpose != Purpose::PrintRaw,
+        release,
+    };
     let project = compose::stack::load(&files, &place, &mut Machine(cx, purpose))?;
     Ok((files, project))
 }

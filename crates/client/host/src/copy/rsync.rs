@@ -122,7 +122,7 @@ pub(crate) fn rsync(system: &mut System<'_>, exec: &sh::Exec) -> Start {
     }
     // The same large folder can be named a thousand times.
     if sources.found.iter().map(|source| source.entry.weight().files).sum::<u64>()
-        > os::files::MOST.files
+        > os::files::MAX.files
     {
         return complaining(api::not_modelled(api::note!("note.host.large-copy")).into(), 1);
     }

@@ -14,7 +14,7 @@ use serde::{Deserialize, Serialize};
 /// The status of a mount that fails.
 const FAILED: i32 = 32;
 /// The most lines of `/etc/fstab` that are read.
-const MOST_LINES: usize = 100;
+const MAX_LINES: usize = 100;
 /// The lab says what a command waits for after so long.
 const EXPLAINED_US: u64 = 6 * RETRY_US;
 
@@ -78,7 +78,7 @@ impl Line {
 fn fstab(system: &System<'_>) -> Vec<Line> {
     let mut lines = Vec::new();
     for line in
-        system.text_of(system.machine(), "/etc/fstab").unwrap_or_default().lines().take(MOST_LINES)
+        system.text_of(system.machine(), "/etc/fstab").unwrap_or_default().lines().take(MAX_LINES)
     {
         let mut words = line.split_whitespace().map(str::to_owned);
         let [device, place, kind, options] =

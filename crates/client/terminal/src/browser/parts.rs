@@ -1,7 +1,7 @@
 //! The style sheets and pictures that a document names.
 
 /// The most parts that are asked for.
-const MOST: usize = 16;
+const MAX: usize = 16;
 
 /// Their addresses, each once and as the document writes it.
 pub(super) fn named(html: &[u8]) -> Vec<String> {
@@ -17,7 +17,7 @@ pub(super) fn named(html: &[u8]) -> Vec<String> {
             _ => None,
         };
         let name = name.filter(|name| !name.is_empty()).map(|name| name.replace("&amp;", "&"));
-        names.extend(name.filter(|name| !names.contains(name) && names.len() < MOST));
+        names.extend(name.filter(|name| !names.contains(name) && names.len() < MAX));
     }
     names
 }

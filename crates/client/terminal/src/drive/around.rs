@@ -1,9 +1,9 @@
 //! The lab's words for what lies around the machines: `dominio` and `substituir`.
 
-use crate::desk::Desk;
 use crate::launch::Start;
 use crate::session::At;
 use crate::words::{already_so, unknown_machine};
+use crate::workbench::Workbench;
 use api::{Complaint, Note, note};
 use host::{done, machine, refused};
 use lab::registry::Reference;
@@ -12,7 +12,7 @@ use lab::{Behaviour, Printed};
 /// The spellings of the option that makes a stand-in fail.
 const FAILS: [&str; 3] = ["--falha", "--fail", "--falla"];
 
-impl Desk {
+impl Workbench {
     /// Lists the names of the public DNS, points one at a machine or an address, or forgets one.
     pub(crate) fn domain(&mut self, word: &str, args: &[String]) -> Start {
         match args {
@@ -22,7 +22,7 @@ impl Desk {
                 false => refused(already_so(), 1),
             },
             [name, target]
-                if lab::is_domain(name) && self.lab.domains().count() < lab::MOST_DOMAINS =>
+                if lab::is_domain(name) && self.lab.domains().count() < lab::MAX_DOMAINS =>
             {
                 let of_machine =
                     self.lab.machine(target).map(|it| machine::address_of(&self.lab, it));

@@ -2,12 +2,12 @@
 
 #![expect(clippy::wildcard_enum_match_arm, reason = "only the client has calls")]
 
-use super::{Action, Desk, Do, In, Timer};
+use super::{Action, Do, In, Timer, Workbench};
 use crate::offer::AfterOffer;
 use crate::session::{At, Child, Program, Reading, Target};
 use api::{ApiError, ApiVersion};
 
-impl Desk {
+impl Workbench {
     /// The version of the API that a command's variable chooses. A daemon refuses it or answers as
     /// always, so a version that is served gets a note.
     pub(super) fn chosen_api(

@@ -1,7 +1,7 @@
 //! The daemon that a docker command reaches: through its socket, a TCP port or `ssh`.
 
-use crate::desk::Desk;
 use crate::session::{At, Target};
+use crate::workbench::Workbench;
 use docker::Unreached;
 use host::machine::{self, Dialled};
 use host::ssh::{Login, log_in};
@@ -14,7 +14,7 @@ const DIAL: &str = "docker system dial-stdio";
 const DIAL_DENIED: &str = "failed to open the raw stream connection: dial unix \
                            /var/run/docker.sock: connect: permission denied\n";
 
-impl Desk {
+impl Workbench {
     pub(super) fn docker_host(&mut self, at: At, on: Machine, exec: &sh::Exec) -> Target {
         let address = docker::daemon_address(&exec.argv, &exec.vars);
         let Some((protocol, place)) = address.split_once("://") else { return Target::Nobody };

@@ -3,10 +3,10 @@
 //! Jobs run in a terminal that nobody sees, so none of their commands counts as the learner's.
 
 use super::{Action, Timer};
-use crate::desk::{Desk, UNATTENDED};
 use crate::launch::Start;
 use crate::session::{At, Program};
 use crate::terminal::Terminal;
+use crate::workbench::{UNATTENDED, Workbench};
 use api::{Timestamp, note};
 use host::cron::{self, Cron, Job, Logged, MINUTE_US, Night, Schedule};
 use lab::Machine;
@@ -15,13 +15,13 @@ use os::date::Civil;
 /// `madrugada` looks so often whether its job has ended.
 const LOOK_US: u64 = 100_000;
 /// No job starts while so many shells of earlier ones have not ended.
-const MOST_SHELLS: usize = 64;
+const MAX_SHELLS: usize = 64;
 
 const fn terminal_of(on: Machine) -> Machine {
     Machine(UNATTENDED + on.0)
 }
 
-impl Desk {
+impl Workbench {
     fn cron_mut(&mut self, on: Machine) -> &mut Cron {
         &mut self.units.entry(on).or_default().cron
     }
@@ -76,9 +76,9 @@ impl Desk {
         let account = os::users::Account::find(self.lab.files(on)?, &user)?;
         let terminal = terminal_of(on);
         match self.terminals.get(&terminal) {
-            Some(open) if open.sessions.len() >= MOST_SHELLS => {
+            Some(open) if open.sessions.len() >= MAX_SHELLS => {
                 self.cron_mut(on)
-                    .keep_note(api::not_modelled(note!("note.cron.crowded", most = MOST_SHELLS)));
+                    .keep_note(api::not_modelled(note!("note.cron.crowded", most = MAX_SHELLS)));
                 return None;
             }
             Some(_) => {}

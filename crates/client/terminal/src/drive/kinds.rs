@@ -1,17 +1,17 @@
 //! Kinds for text that has lost them on its way.
 //!
 //! The docker client tells the kinds of its own sentences. A pipe, a file, `ssh` or a table of
-//! tasks passes on only the text. So the desk remembers the last kinds that it has heard of, and
-//! another command gets those whose sentence it repeats.
+//! tasks passes on only the text. So the workbench remembers the last kinds that it has heard of,
+//! and another command gets those whose sentence it repeats.
 
-use super::Desk;
+use super::Workbench;
 use api::Response;
 use docker::MessageKind;
 
 /// How many different kinds are remembered.
 const REMEMBERED: usize = 64;
 
-impl Desk {
+impl Workbench {
     /// The kinds of the sentences that a text repeats from the last answers of Docker.
     #[must_use]
     pub fn kinds_in(&self, text: &str) -> Vec<MessageKind> {

@@ -1,13 +1,13 @@
 //! The note under a line that only a later Docker would take.
 
-use super::Desk;
+use super::Workbench;
 use crate::session::At;
 use api::{ImageWork, Release, Request, Words};
 
 /// Versions of stack files that only 29 reads.
 const NEWER_FILES: [&str; 4] = ["3.10", "3.11", "3.12", "3.13"];
 
-impl Desk {
+impl Workbench {
     /// Looks at the words of a command that has ended, and at its complaint.
     pub(super) fn note_newer_line(&mut self, at: At, words: &[String], stderr: &str) {
         self.note_newer(at, |release| {

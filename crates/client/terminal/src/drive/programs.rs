@@ -6,7 +6,7 @@
 )]
 
 use super::client::failed;
-use super::{Action, Desk, Fault, In, Key, Machine, Timer};
+use super::{Action, Fault, In, Key, Machine, Timer, Workbench};
 use crate::display::Display;
 use crate::launch::Start;
 use crate::session::{At, Child, Inside, Program, Session};
@@ -21,7 +21,7 @@ use std::collections::BTreeMap;
 /// Shells within shells of one terminal: a script that calls itself comes to an end.
 const SESSIONS: usize = 200;
 
-impl Desk {
+impl Workbench {
     /// Starts a program that the shell does not have.
     pub(super) fn exec(&mut self, at: At, exec: &sh::Exec) {
         // A crontab often names a program with its folder.
@@ -283,7 +283,7 @@ impl Desk {
                 self.end_with(at, Printed { err, status: 255, ..Printed::default() });
             }
             Program::Host(host::Program::Crontab { on, owner, text }) => match input {
-                In::Stdin(bytes) if text.len() < host::cron::MOST_BYTES => text.extend(bytes),
+                In::Stdin(bytes) if text.len() < host::cron::MAX_BYTES => text.extend(bytes),
                 In::Stdin(_) => {
                     let err = "crontab is too long\n".to_owned();
                     child.program = Program::Over;

@@ -1,11 +1,11 @@
 //! Records of what ended: commands of the shell's own, requests of the map.
 
-use super::{Desk, HttpOutcome, HttpReply, Machine, Timestamp};
+use super::{HttpOutcome, HttpReply, Machine, Timestamp, Workbench};
 use crate::display::Display;
 use crate::finished::{Finished, FinishedLine};
 use crate::session::At;
 
-impl Desk {
+impl Workbench {
     /// The line that runs in a session, a command of which has ended, and when it was typed.
     pub(super) fn line_of(&mut self, terminal: Machine, session: u32) -> (String, Timestamp) {
         let Some(terminal) = self.terminals.get_mut(&terminal) else { return Default::default() };

@@ -1,9 +1,9 @@
 //! Sessions: opened by a login, `ssh` or `watch`; closed by `exit` or by the power.
 
-use super::{Action, Desk, FinishedLine, Machine, Timer};
-use crate::desk::is_unattended;
+use super::{Action, FinishedLine, Machine, Timer, Workbench};
 use crate::session::{At, Program, Session};
 use crate::terminal::Terminal;
+use crate::workbench::is_unattended;
 use host::Launch;
 use host::machine;
 use host::ssh::RemoteSession;
@@ -11,7 +11,7 @@ use litemap::LiteMap;
 use os::users::Account;
 use std::collections::BTreeMap;
 
-impl Desk {
+impl Workbench {
     /// Opens root's session at a terminal.
     pub(crate) fn open_session(&mut self, terminal: Machine, machine: Machine) -> u32 {
         let vars = self.login_vars(machine, &Account::root());

@@ -1,8 +1,8 @@
 //! Lends a machine's [`System`] to programs, and does for them what needs a terminal or a timer.
 
 use super::Timer;
-use crate::desk::{Desk, is_unattended};
 use crate::session::{At, Program};
+use crate::workbench::{Workbench, is_unattended};
 use api::Timestamp;
 use host::machine;
 use host::nfs::mount::{Attempt, Mounting, go_on_mounting};
@@ -14,7 +14,7 @@ use lab::{Fault, Machine};
 /// A machine that reboots is off for so long.
 const BOOT_US: u64 = 8_000_000;
 
-impl Desk {
+impl Workbench {
     /// The system for what a machine does by itself. No terminal hears its reports.
     pub(super) fn system(&mut self, on: Machine) -> System<'_> {
         System::new(&mut self.lab, &mut self.units, on, os::users::User::root(), false)

@@ -1,15 +1,15 @@
 //! The note under a line that gives an image something which the lab cannot judge.
 
-use super::Desk;
+use super::Workbench;
 use crate::block::listed;
 use crate::session::At;
 use api::{Reference, Request, ServiceId, ServiceSpec, Words};
 use lab::Usage;
 
 /// The most things that the note names for one image.
-const MOST: usize = 8;
+const MAX: usize = 8;
 
-impl Desk {
+impl Workbench {
     /// Looks at a service or a container on its way to the daemon.
     #[expect(clippy::wildcard_enum_match_arm, reason = "no other request names an image to run")]
     pub(super) fn note_unchecked(&mut self, at: At, request: &Request) {
@@ -24,8 +24,8 @@ impl Desk {
             _ => None,
         };
         let Some((name, mut things)) = found else { return };
-        if things.len() > MOST {
-            let more = things.split_off(MOST).len();
+        if things.len() > MAX {
+            let more = things.split_off(MAX).len();
             things.push(format!("+{more}").into());
         }
         let now = self.now();

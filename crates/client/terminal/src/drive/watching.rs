@@ -1,13 +1,13 @@
 //! Which requests a person has sent and waits for. The lab keeps their traces for the map.
 
 use super::Asker;
-use crate::desk::{Desk, is_unattended};
 use crate::session::At;
+use crate::workbench::{Workbench, is_unattended};
 use api::Request;
 use lab::tracing::{Occasion, RequestTrace, Seen};
 use lab::{CallId, Machine, RequestId};
 
-impl Desk {
+impl Workbench {
     /// The line that a program belongs to. Jobs of cron and of the background have none.
     pub(super) fn occasion(&mut self, at: At) -> Option<Occasion> {
         let mut program = Some((at.session, at.ticket));

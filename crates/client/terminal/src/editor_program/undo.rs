@@ -5,7 +5,7 @@ use serde::{Deserialize, Serialize};
 use sh::Key;
 
 /// The most changes that can be taken back.
-const MOST: usize = 1000;
+const MAX: usize = 1000;
 
 #[derive(Clone, Debug, Default, PartialEq, Eq, Serialize, Deserialize)]
 pub(super) struct Changes {
@@ -26,7 +26,7 @@ impl Changes {
 
     fn add(&mut self, change: Change) {
         self.undone.clear();
-        if self.done.len() == MOST {
+        if self.done.len() == MAX {
             self.done.remove(0);
         }
         self.done.push(change);

@@ -15,19 +15,19 @@ static HOSTILE: LazyLock<Vec<String>> = LazyLock::new(|| {
         let value: Value = serde_json::from_str(line).ok()?;
         let text = value.get("text")?.as_str()?.to_owned();
         let times = value.get("times").and_then(Value::as_u64).unwrap_or(1);
-        let most = MOST_HOSTILE / text.len().max(1) + 1;
+        let most = MAX_HOSTILE / text.len().max(1) + 1;
         Some(text.repeat(usize::try_from(times).unwrap_or(1).min(most)))
     };
     strings.filter_map(text).collect()
 });
-const MOST_HOSTILE: usize = 20_000;
+const MAX_HOSTILE: usize = 20_000;
 
 /// A word of the format, or something that is none.
 fn any_word(draws: &mut Draws) -> &'static str {
     pick(draws, &[&OPENERS, FOLLOWERS.as_slice(), WORDS].concat())
 }
 
-/// Words of the format that neither begin nor follow a claim, and what is no word of it.
+/// Words of the format that neither begin nor follow a condition, and what is no word of it.
 const WORDS: &[&str] = &[
     "svc",
     "=",
@@ -191,7 +191,7 @@ fn pick<'a>(draws: &mut Draws, list: &[&'a str]) -> &'a str {
     list.get(index(draws, list.len())).copied().unwrap_or_default()
 }
 
-/// One slip, or one act of malice.
+/// One slip, or one input of malice.
 fn damage(draws: &mut Draws, lines: &mut Vec<String>) {
     let (at, to) = (index(draws, lines.len()), index(draws, lines.len()));
     match draws.below(10) {

@@ -16,7 +16,7 @@ use lab::LabConfig;
 use scenarios::seeded::Draws;
 use std::panic::{AssertUnwindSafe, catch_unwind};
 use std::sync::{Mutex, PoisonError};
-use terminal::{Desk, DeskInput};
+use terminal::{Workbench, WorkbenchInput};
 
 /// Seeds that one thread takes at a time.
 pub const BATCH: u64 = 250;
@@ -72,16 +72,19 @@ impl Reader {
 
     /// The lab on whose copies the texts are tried.
     #[must_use]
-    pub fn desk(self) -> Desk {
+    pub fn workbench(self) -> Workbench {
         let config = LabConfig::with_names(1, ["node1"]);
-        let mut desk = Desk::new(LabConfig { release: api::Release::NEWEST, ..config });
+        let mut workbench = Workbench::new(LabConfig { release: api::Release::NEWEST, ..config });
         for line in self.subject().setup {
-            desk.input(DeskInput::Line { machine: "node1".to_owned(), line: (*line).to_owned() });
-            desk.advance(120 * SECOND_US);
-            let done = desk.take_lines().pop();
+            workbench.input(WorkbenchInput::Line {
+                machine: "node1".to_owned(),
+                line: (*line).to_owned(),
+            });
+            workbench.advance(120 * SECOND_US);
+            let done = workbench.take_lines().pop();
             assert!(done.as_ref().is_some_and(|done| done.exit == 0), "{line}: {done:?}");
         }
-        desk
+        workbench
     }
 
     /// The text of a seed.
@@ -112,7 +115,7 @@ impl Reader {
     #[must_use]
     pub fn run(
         self,
-        start: &Desk,
+        start: &Workbench,
         seeds: impl IntoIterator<Item = u64>,
         at: &Mutex<Typed>,
     ) -> Report {
@@ -121,11 +124,12 @@ impl Reader {
         for seed in seeds {
             tell(Typed::now(format!("seed {seed}")));
             let (dialect, content) = self.draw(seed);
-            let mut desk = start.clone();
+            let mut workbench = start.clone();
             let (machine, path) = ("node1".to_owned(), dialect.path.to_owned());
-            desk.input(DeskInput::PutFile { machine, path, content });
+            workbench.input(WorkbenchInput::PutFile { machine, path, content });
             report.lines += 1;
-            let Ok(end) = catch_unwind(AssertUnwindSafe(|| type_line(&mut desk, dialect.line)))
+            let Ok(end) =
+                catch_unwind(AssertUnwindSafe(|| type_line(&mut workbench, dialect.line)))
             else {
                 report.failures.push(format!("seed {seed}: it broke down"));
                 continue;
@@ -133,7 +137,7 @@ impl Reader {
             match end.status {
                 None => report.failures.push(format!("seed {seed}: no end")),
                 Some(status) if status != 0 && is_sound(seed) => {
-                    let screen = desk.screen("node1");
+                    let screen = workbench.screen("node1");
                     report.failures.push(format!("seed {seed}: a sound text failed: {screen}"));
                 }
                 Some(_) => {}

@@ -1,4 +1,4 @@
-//! Plays a recording on a desk: the same machines get the same commands at the same instants.
+//! Plays a recording on a workbench: the same machines get the same commands at the same instants.
 //!
 //! The replay steers only the real engine's random draws and the delays of the recorder's host.
 //!
@@ -39,7 +39,7 @@ use serde_json::Value;
 use setup::config;
 use std::collections::{BTreeMap, BTreeSet};
 use steer::{Nodes, Steering};
-use terminal::{Desk, DeskInput};
+use terminal::{Workbench, WorkbenchInput};
 use terminals::{Open, beside};
 use words::chosen_names;
 
@@ -51,7 +51,7 @@ struct Replay<'a> {
     yard: &'a Yardstick,
     steering: Steering,
     bindings: Bindings,
-    desk: Desk,
+    workbench: Workbench,
     /// The lab's time at the start of the recording.
     zero: Timestamp,
     /// Command steps in file order.
@@ -119,18 +119,18 @@ pub fn play_on(course: Course, recording: &Recording, yard: &Yardstick) -> Resul
 impl<'a> Replay<'a> {
     fn new(recording: &'a Recording, yard: &'a Yardstick, course: Course) -> Result<Self> {
         let steps: Vec<&Step> = recording.commands().into_iter().map(|(_, s)| s).collect();
-        let mut desk = Desk::new(config(recording, 1 + u64::from(course.draw)));
-        desk.lab_mut().set_registry(images::recorded());
+        let mut workbench = Workbench::new(config(recording, 1 + u64::from(course.draw)));
+        workbench.lab_mut().set_registry(images::recorded());
         for host in &recording.topology {
             let machine = host.node.clone();
-            desk.input(DeskInput::Resize { machine, columns: 200, rows: 50 });
+            workbench.input(WorkbenchInput::Resize { machine, columns: 200, rows: 50 });
         }
         Ok(Self {
             recording,
             yard,
             steering: Steering::new(recording, course.slower),
             bindings: Bindings::new(recording.topology.iter().map(|h| h.node.clone()))?,
-            desk,
+            workbench,
             zero: Timestamp(0),
             shown: vec![None; steps.len()],
             beside: beside(&steps),
@@ -167,11 +167,11 @@ impl<'a> Replay<'a> {
             }
         }
         acts.sort_by_key(|(t, k, _)| (*t, *k));
-        self.zero = self.desk.now();
+        self.zero = self.workbench.now();
         self.steering.begin(self.zero);
         self.steer_renewals();
         if let Some(us) = self.recording.layer_us() {
-            self.steering.layer_us(&mut self.desk, us);
+            self.steering.layer_us(&mut self.workbench, us);
         }
         for (t, _, act) in acts {
             self.advance_to(Timestamp(self.zero.0 + t * US));
@@ -187,7 +187,7 @@ impl<'a> Replay<'a> {
         }
         // Commands that still run get two more minutes to end.
         let last = self.open.values().map(|o| o.typed.0).max().unwrap_or(0);
-        let until = self.desk.now().0.max(last) + 120_000 * US;
+        let until = self.workbench.now().0.max(last) + 120_000 * US;
         self.advance_until(Timestamp(until), |replay| replay.open.is_empty());
         let left: Vec<String> = self.open.keys().cloned().collect();
         for terminal in left {
@@ -198,10 +198,10 @@ impl<'a> Replay<'a> {
     /// Steers how long demoted managers wait before they ask again for a worker's certificate.
     fn steer_renewals(&mut self) {
         let machines: Vec<(Machine, String)> =
-            self.desk.lab().machines().map(|(m, name)| (m, name.to_owned())).collect();
+            self.workbench.lab().machines().map(|(m, name)| (m, name.to_owned())).collect();
         for (machine, name) in machines {
             let waits = steer::renewals(self.recording, &name);
-            self.desk.lab_mut().steer_anew(machine, "renewal-again", &waits);
+            self.workbench.lab_mut().steer_anew(machine, "renewal-again", &waits);
         }
     }
 }

@@ -13,13 +13,13 @@ impl Replay<'_> {
     pub(super) fn draw_for(&mut self, step: &Step) {
         self.steer_ids(&crate::replay::ids::swarm_object_shown(step).unwrap_or_default());
         self.find_container(step);
-        let machine = self.desk.view().machine(&step.node).map(|m| m.machine);
+        let machine = self.workbench.view().machine(&step.node).map(|m| m.machine);
         if let (Some(machine), Some(pid)) = (machine, self.ids.pid_for(&step.cmd)) {
-            self.desk.lab_mut().steer_pid(machine, pid);
+            self.workbench.lab_mut().steer_pid(machine, pid);
         }
         if let Some(draws) = crate::replay::ids::container_shown(step) {
             let stream = format!("engine/{}/ids", step.node);
-            self.desk.lab_mut().steer(machine, &stream, &draws);
+            self.workbench.lab_mut().steer(machine, &stream, &draws);
         }
         if step.cmd.contains("swarm init") {
             self.steer_root(step.t);
@@ -35,8 +35,8 @@ impl Replay<'_> {
         let Some(draws) = self.nodes.id(host, t).map(crate::replay::ids::swarm_draws) else {
             return;
         };
-        match self.desk.lab().machine(host).filter(|_| first) {
-            Some(machine) => self.desk.lab_mut().steer_anew(machine, "node-id", &draws),
+        match self.workbench.lab().machine(host).filter(|_| first) {
+            Some(machine) => self.workbench.lab_mut().steer_anew(machine, "node-id", &draws),
             None => self.steer_ids(&draws),
         }
     }
@@ -44,7 +44,7 @@ impl Replay<'_> {
     /// Binds each node that drew its recorded id to that id, before a similar row can bind it
     /// wrongly.
     pub(super) fn bind_nodes(&mut self) {
-        let nodes = self.desk.view().swarm.iter().flat_map(|swarm| &swarm.nodes);
+        let nodes = self.workbench.view().swarm.iter().flat_map(|swarm| &swarm.nodes);
         for id in nodes.map(|node| node.id.as_str()).filter(|id| self.nodes.knows(id)) {
             self.bindings.bind(id, id);
         }
@@ -52,30 +52,32 @@ impl Replay<'_> {
 
     /// Redraws the ids of `bridge`, `host` and `none` if a typed prefix would match them by chance.
     pub(super) fn steer_own_networks(&mut self) {
-        let networks = self.desk.lab().nodes().flat_map(|node| {
+        let networks = self.workbench.lab().nodes().flat_map(|node| {
             node.engine().networks().map(|network| (node.machine(), network.id.clone()))
         });
         for (machine, id) in networks.collect::<Vec<_>>() {
             if let Some(new) = self.ids.instead_of(&id) {
-                self.desk.lab_mut().redraw_network(machine, &id, &new);
+                self.workbench.lab_mut().redraw_network(machine, &id, &new);
             }
         }
     }
 
     /// Queues the leader's next ids, beginning with the draws `first`.
     pub(super) fn steer_ids(&mut self, first: &[u64]) {
-        let Some(leader) = self.desk.view().swarm.as_ref().and_then(|s| s.leader) else { return };
+        let Some(leader) = self.workbench.view().swarm.as_ref().and_then(|s| s.leader) else {
+            return;
+        };
         let mut draws = first.to_vec();
         draws.extend(self.ids.any(IDS_AHEAD, &self.names));
-        self.desk.lab_mut().steer_anew(leader, "ids", &draws);
+        self.workbench.lab_mut().steer_anew(leader, "ids", &draws);
     }
 
     /// Steers the key of the next swarm's root certificate.
     pub(super) fn steer_root(&mut self, t: u64) {
         let Some(draws) = self.ids.key_from(t) else { return };
         for host in &self.recording.topology {
-            if let Some(machine) = self.desk.view().machine(&host.node).map(|m| m.machine) {
-                self.desk.lab_mut().steer_anew(machine, "ca-key", draws);
+            if let Some(machine) = self.workbench.view().machine(&host.node).map(|m| m.machine) {
+                self.workbench.lab_mut().steer_anew(machine, "ca-key", draws);
             }
         }
     }
@@ -86,7 +88,7 @@ impl Replay<'_> {
             if self.bindings.knows_prefix(word) || self.names.contains(word) {
                 continue;
             }
-            let view = self.desk.view();
+            let view = self.workbench.view();
             let here = view.machine(&step.node).map_or(&[][..], |m| m.containers.as_slice());
             let found = here
                 .iter()
@@ -112,7 +114,7 @@ impl Replay<'_> {
         if !token.rsplit('-').next().is_some_and(|secret| step.cmd.contains(secret)) {
             return command.to_owned();
         }
-        let view = self.desk.view();
+        let view = self.workbench.view();
         let Some(cluster) = view.swarm.as_ref().and_then(|s| s.cluster.clone()) else {
             return command.to_owned();
         };

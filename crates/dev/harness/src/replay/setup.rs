@@ -6,7 +6,7 @@ use api::Timestamp;
 use lab::{Fault, LabConfig, MachineConfig};
 use serde_json::Value;
 use std::collections::BTreeSet;
-use terminal::DeskInput;
+use terminal::WorkbenchInput;
 
 /// The longest time that a command of a set-up may take.
 const SETUP_MS: u64 = 120_000;
@@ -45,7 +45,7 @@ impl Replay<'_> {
     pub(super) fn set_up(&mut self, setup: &Setup) {
         for (node, files) in &setup.files {
             for (path, content) in files {
-                self.desk.input(DeskInput::PutFile {
+                self.workbench.input(WorkbenchInput::PutFile {
                     machine: node.clone(),
                     path: path.clone(),
                     content: content.clone().into_bytes(),
@@ -53,7 +53,7 @@ impl Replay<'_> {
             }
         }
         if let Some(swarm) = &setup.swarm {
-            self.steer_root(self.desk.now().since_us(self.zero) / US);
+            self.steer_root(self.workbench.now().since_us(self.zero) / US);
             self.set_up_swarm(&swarm.managers, &swarm.workers);
         }
         let hosts: Vec<String> = self.recording.topology.iter().map(|h| h.node.clone()).collect();
@@ -63,10 +63,10 @@ impl Replay<'_> {
             }
         }
         if setup.pull_layer_ms > 0 {
-            self.steering.layer_us(&mut self.desk, setup.pull_layer_ms * US);
+            self.steering.layer_us(&mut self.workbench, setup.pull_layer_ms * US);
         }
         self.set_up_commands(&setup.run);
-        self.advance_to(Timestamp(self.desk.now().0 + setup.then_ms * US));
+        self.advance_to(Timestamp(self.workbench.now().0 + setup.then_ms * US));
     }
 
     fn set_up_swarm(&mut self, managers: &[String], workers: &[String]) {
@@ -76,10 +76,10 @@ impl Replay<'_> {
             host.map(|h| h.ip.clone()).unwrap_or_default()
         };
         let address = ip(first);
-        let t = self.desk.now().since_us(self.zero) / US;
+        let t = self.workbench.now().since_us(self.zero) / US;
         self.steer_node(first, t, true);
         self.unrecorded(first, format!("docker swarm init --advertise-addr {address}"));
-        let cluster = self.desk.view().swarm.as_ref().and_then(|s| s.cluster.clone());
+        let cluster = self.workbench.view().swarm.as_ref().and_then(|s| s.cluster.clone());
         let Some(cluster) = cluster else { return };
         let joins = managers
             .iter()
@@ -91,7 +91,7 @@ impl Replay<'_> {
             let line = format!("docker swarm join --token {token} {address}:2377");
             self.unrecorded(node, line);
         }
-        self.advance_to(Timestamp(self.desk.now().0 + 3_000 * US));
+        self.advance_to(Timestamp(self.workbench.now().0 + 3_000 * US));
     }
 
     /// Runs the commands of a set-up. Their objects get the ids that later steps reveal.
@@ -103,15 +103,15 @@ impl Replay<'_> {
                     let all = if kind == "container" { " -a" } else { "" };
 
                     self.unrecorded(node, format!("docker {kind} ls -q{all}"));
-                    let ids = self.desk.screen(node);
+                    let ids = self.workbench.screen(node);
                     self.ids.there_are(&kind, &ids.lines().collect::<Vec<_>>());
                 }
                 let draws = self.ids.draws_for(command);
                 if kind == "container" {
-                    let machine = self.desk.view().machine(node).map(|m| m.machine);
+                    let machine = self.workbench.view().machine(node).map(|m| m.machine);
                     let stream = format!("engine/{node}/ids");
                     if machine.is_some() {
-                        self.desk.lab_mut().steer(machine, &stream, &draws);
+                        self.workbench.lab_mut().steer(machine, &stream, &draws);
                     }
                 } else {
                     self.steer_ids(&draws);
@@ -123,10 +123,10 @@ impl Replay<'_> {
 
     pub(super) fn preload(&mut self, images: &[String]) {
         for host in &self.recording.topology {
-            let machine = self.desk.view().machine(&host.node).map(|m| m.machine);
+            let machine = self.workbench.view().machine(&host.node).map(|m| m.machine);
             for image in images {
                 if let Some(machine) = machine {
-                    self.desk.lab_mut().preload(machine, image);
+                    self.workbench.lab_mut().preload(machine, image);
                 }
             }
         }
@@ -135,10 +135,13 @@ impl Replay<'_> {
     /// Runs a command whose output is not compared.
     fn unrecorded(&mut self, node: &str, line: String) {
         self.free(node);
-        self.desk.input(DeskInput::Line { machine: node.to_owned(), line });
-        let until = Timestamp(self.desk.now().0 + SETUP_MS * US);
-        while self.desk.busy(node) {
-            if !self.steering.advance(&mut self.desk, until, &|desk| !desk.busy(node)) {
+        self.workbench.input(WorkbenchInput::Line { machine: node.to_owned(), line });
+        let until = Timestamp(self.workbench.now().0 + SETUP_MS * US);
+        while self.workbench.busy(node) {
+            if !self
+                .steering
+                .advance(&mut self.workbench, until, &|workbench| !workbench.busy(node))
+            {
                 break;
             }
         }
@@ -158,14 +161,14 @@ impl Replay<'_> {
                 Fault::DaemonStart(name)
             }
             "daemon-start" => {
-                self.steering.before_start(&mut self.desk, &name);
+                self.steering.before_start(&mut self.workbench, &name);
                 Fault::DaemonStart(name)
             }
             "link-down" => Fault::Cut(name),
             "link-up" => Fault::Heal(name),
             "poweroff" => Fault::PowerOff(name),
             "poweron" => {
-                self.steering.before_start(&mut self.desk, &name);
+                self.steering.before_start(&mut self.workbench, &name);
                 Fault::PowerOn(name)
             }
             "registry-off" => Fault::RegistryOff,
@@ -180,7 +183,7 @@ impl Replay<'_> {
     }
 
     fn fault(&mut self, fault: Fault) {
-        self.desk.input(DeskInput::Fault(fault));
+        self.workbench.input(WorkbenchInput::Fault(fault));
         self.collect();
     }
 }

@@ -5,7 +5,7 @@ use crate::replay::compare::{Shown, wrap};
 use crate::replay::recording::Step;
 use api::Timestamp;
 use std::collections::{BTreeMap, BTreeSet, VecDeque};
-use terminal::{Desk, DeskInput};
+use terminal::{Workbench, WorkbenchInput};
 
 /// How long a command may still run when the next one is due in its terminal.
 const PATIENCE_MS: u64 = 3_000;
@@ -14,7 +14,7 @@ const CTRL_C: (u32, u64) = (5, 3_000);
 /// The recorder checks for a due interrupt after each output, and after a silence of this length.
 const LOOK_US: u64 = 100_000;
 /// An interrupt that is this late is not put off by another look.
-const LOOK_MOST_US: u64 = 400_000;
+const LOOK_MAX_US: u64 = 400_000;
 /// The recorder's looks come this much after the machine's own timers.
 const LATE_US: u64 = 500;
 
@@ -38,15 +38,15 @@ impl Replay<'_> {
     pub(super) fn type_command(&mut self, at: usize) {
         let Some(step) = self.steps.get(at).copied() else { return };
         let terminal = self.terminal_for(at, step);
-        self.steering.before_command(&mut self.desk, step);
+        self.steering.before_command(&mut self.workbench, step);
         self.draw_for(step);
         let translated = self.bindings.translate(&step.cmd, &self.names);
         let command = self.tokens(step, &translated.line);
-        if let Some(pace) = self.steering.pace_for(&self.desk, step, &terminal, &command) {
-            self.desk.lab_mut().set_pace(pace);
+        if let Some(pace) = self.steering.pace_for(&self.workbench, step, &terminal, &command) {
+            self.workbench.lab_mut().set_pace(pace);
         }
-        self.steering.order_bars(&mut self.desk, step, &terminal, &command);
-        let now = self.desk.now();
+        self.steering.order_bars(&mut self.workbench, step, &terminal, &command);
+        let now = self.workbench.now();
         let after = |ms: u64| Timestamp(now.0 + ms * US);
         self.open.insert(
             terminal.clone(),
@@ -65,17 +65,17 @@ impl Replay<'_> {
                     .collect(),
             },
         );
-        self.desk.input(DeskInput::Line { machine: terminal, line: command });
+        self.workbench.input(WorkbenchInput::Line { machine: terminal, line: command });
         self.collect();
     }
 
     /// Returns an idle terminal for a step: the node's own, or a second one for a background step.
     fn terminal_for(&mut self, at: usize, step: &Step) -> String {
         if self.beside.contains(&at)
-            && let Some(terminal) = self.desk.open_beside(&step.node)
+            && let Some(terminal) = self.workbench.open_beside(&step.node)
         {
             let machine = terminal.clone();
-            self.desk.input(DeskInput::Resize { machine, columns: 200, rows: 50 });
+            self.workbench.input(WorkbenchInput::Resize { machine, columns: 200, rows: 50 });
             return terminal;
         }
         self.free(&step.node);
@@ -85,7 +85,7 @@ impl Replay<'_> {
     /// Gives a terminal's running command a little more time, and then ends it.
     pub(super) fn free(&mut self, terminal: &str) {
         if self.open.contains_key(terminal) {
-            let until = Timestamp(self.desk.now().0 + PATIENCE_MS * US);
+            let until = Timestamp(self.workbench.now().0 + PATIENCE_MS * US);
             self.advance_until(until, |replay| !replay.open.contains_key(terminal));
         }
         if self.open.contains_key(terminal) {
@@ -104,7 +104,7 @@ impl Replay<'_> {
             if done(self) {
                 return;
             }
-            let now = self.desk.now();
+            let now = self.workbench.now();
             self.look_at_terminals();
             let due = self.open.values().flat_map(due_times).min().filter(|at| *at <= until);
             let stop = due.unwrap_or(until);
@@ -115,14 +115,15 @@ impl Replay<'_> {
                 self.prod();
                 continue;
             }
-            let news = |desk: &Desk| {
+            let news = |workbench: &Workbench| {
                 self.open.iter().any(|(terminal, open)| {
-                    let redrawn =
-                        desk.terminal(terminal).is_some_and(|view| view.revision != open.changed.0);
-                    !desk.busy(terminal) || (open.ctrl_c.is_some() && redrawn)
+                    let redrawn = workbench
+                        .terminal(terminal)
+                        .is_some_and(|view| view.revision != open.changed.0);
+                    !workbench.busy(terminal) || (open.ctrl_c.is_some() && redrawn)
                 })
             };
-            if !self.steering.advance(&mut self.desk, stop, &news) && due.is_none() {
+            if !self.steering.advance(&mut self.workbench, stop, &news) && due.is_none() {
                 self.collect();
                 return;
             }
@@ -132,9 +133,9 @@ impl Replay<'_> {
     /// Sets the instant at which each due interrupt is sent. On the real host it reached a polling
     /// client either asleep or during a request. A `^C` left on the recorded screen means asleep.
     fn look_at_terminals(&mut self) {
-        let now = self.desk.now();
+        let now = self.workbench.now();
         for (terminal, open) in &mut self.open {
-            let revision = self.desk.terminal(terminal).map_or(0, |view| view.revision);
+            let revision = self.workbench.terminal(terminal).map_or(0, |view| view.revision);
             if open.changed.0 != revision {
                 open.changed = (revision, now);
                 open.look = None;
@@ -143,7 +144,7 @@ impl Replay<'_> {
             if open.look.is_none() {
                 let asleep = self.steps.get(open.at).is_some_and(|s| s.screen.contains("^C"));
                 let mut looks = at.since_us(open.changed.1).div_ceil(LOOK_US);
-                if asleep == (looks % 2 == 0) && now.since_us(at) < LOOK_MOST_US {
+                if asleep == (looks % 2 == 0) && now.since_us(at) < LOOK_MAX_US {
                     looks += 1;
                 }
                 open.look = Some(Timestamp(open.changed.1.0 + looks * LOOK_US + LATE_US));
@@ -153,7 +154,7 @@ impl Replay<'_> {
 
     /// Sends the interrupts and keys that are due, and kills the commands whose time is up.
     fn prod(&mut self) {
-        let now = self.desk.now();
+        let now = self.workbench.now();
         let mut inputs = Vec::new();
         let mut killed = Vec::new();
         for (terminal, open) in &mut self.open {
@@ -167,7 +168,7 @@ impl Replay<'_> {
                 && look <= now
             {
                 open.look = None;
-                inputs.push(DeskInput::Interrupt { machine: machine.clone() });
+                inputs.push(WorkbenchInput::Interrupt { machine: machine.clone() });
                 let next = Timestamp(now.0 + CTRL_C.1 * US);
                 open.ctrl_c = (left > 1).then_some((next, left - 1));
             }
@@ -177,12 +178,12 @@ impl Replay<'_> {
             }
         }
         for input in inputs {
-            if let DeskInput::Interrupt { machine } = &input {
+            if let WorkbenchInput::Interrupt { machine } = &input {
                 let terminal = machine.clone();
-                self.desk.input(input);
+                self.workbench.input(input);
                 self.drop_line(&terminal);
             } else {
-                self.desk.input(input);
+                self.workbench.input(input);
             }
         }
         for terminal in killed {
@@ -196,12 +197,12 @@ impl Replay<'_> {
         if let Some(open) = self.open.remove(terminal)
             && let Some(slot) = self.shown.get_mut(open.at)
         {
-            let screen = self.desk.terminal(terminal).map(last_screen).unwrap_or_default();
+            let screen = self.workbench.terminal(terminal).map(last_screen).unwrap_or_default();
             *slot = Some(Shown { screen, exit: 137 });
         }
-        self.desk.input(DeskInput::Interrupt { machine: terminal.to_owned() });
-        if self.desk.busy(terminal) {
-            self.desk.hang_up(terminal);
+        self.workbench.input(WorkbenchInput::Interrupt { machine: terminal.to_owned() });
+        if self.workbench.busy(terminal) {
+            self.workbench.hang_up(terminal);
         }
         self.collect();
     }
@@ -209,7 +210,7 @@ impl Replay<'_> {
     /// Ends the step of an unfinished line (`> `) when Ctrl+C has brought the prompt back.
     fn drop_line(&mut self, terminal: &str) {
         self.collect();
-        if self.desk.busy(terminal) {
+        if self.workbench.busy(terminal) {
             return;
         }
         if let Some(open) = self.open.remove(terminal)
@@ -221,9 +222,9 @@ impl Replay<'_> {
 
     /// Stores the outputs of the commands that have ended, and binds the values in them.
     pub(super) fn collect(&mut self) {
-        for line in self.desk.take_lines() {
+        for line in self.workbench.take_lines() {
             let Some(open) = self.open.remove(&line.terminal) else { continue };
-            self.steering.after_command(&mut self.desk);
+            self.steering.after_command(&mut self.workbench);
             let Some(step) = self.steps.get(open.at).copied() else { continue };
             self.bind_nodes();
             let printed = self.bindings.read_back(&line.screen, &open.short);
@@ -245,8 +246,8 @@ impl Replay<'_> {
                 *slot = Some(shown);
             }
         }
-        let _ = self.desk.take_finished();
-        let _ = self.desk.take_events();
+        let _ = self.workbench.take_finished();
+        let _ = self.workbench.take_events();
     }
 }
 
@@ -272,19 +273,19 @@ fn due_times(open: &Open) -> impl Iterator<Item = Timestamp> {
 }
 
 /// Turns typed text into inputs. Control characters become keys of their own.
-fn keys(machine: &str, text: &str) -> Vec<DeskInput> {
+fn keys(machine: &str, text: &str) -> Vec<WorkbenchInput> {
     let mut out = Vec::new();
     let machine = machine.to_owned();
     for c in text.chars() {
         out.push(match c {
-            '\u{3}' => DeskInput::Interrupt { machine: machine.clone() },
-            '\u{4}' => DeskInput::Eof { machine: machine.clone() },
-            '\r' | '\n' => DeskInput::Text { machine: machine.clone(), text: "\n".into() },
-            c if u32::from(c) < 32 => DeskInput::Key {
+            '\u{3}' => WorkbenchInput::Interrupt { machine: machine.clone() },
+            '\u{4}' => WorkbenchInput::Eof { machine: machine.clone() },
+            '\r' | '\n' => WorkbenchInput::Text { machine: machine.clone(), text: "\n".into() },
+            c if u32::from(c) < 32 => WorkbenchInput::Key {
                 machine: machine.clone(),
                 key: terminal::Key::Ctrl(char::from_u32(u32::from(c) + 96).unwrap_or('c')),
             },
-            c => DeskInput::Text { machine: machine.clone(), text: c.to_string() },
+            c => WorkbenchInput::Text { machine: machine.clone(), text: c.to_string() },
         });
     }
     out

@@ -3,9 +3,9 @@
 use crate::MACHINE;
 use crate::editors::file;
 use lesson::playthrough::replay::replay;
-use lesson::work::{Deed, Head};
+use lesson::work::{Head, UserInput};
 use lesson::{History, Playthrough, Work};
-use terminal::{DeskInput, Key};
+use terminal::{Key, WorkbenchInput};
 
 /// Keys, and what they make of the file `abc def|b|` in version 1.1 and today.
 const CASES: [(&str, &str, &str); 10] = [
@@ -22,10 +22,10 @@ const CASES: [(&str, &str, &str); 10] = [
     ("echo > a 'x<Enter>y'<Enter><Up><Left><Left><Backspace><Enter>", "xy|", "xy|"),
 ];
 
-/// A work of format 6, with these fields in its header and these acts.
-fn earlier(build: &str, acts: &str) -> Work {
+/// A work of format 6, with these fields in its header and these inputs.
+fn earlier(build: &str, inputs: &str) -> Work {
     let head = format!(r#""seed":7,"free":[0,1],"plain_editors":false{build}"#);
-    Work::from_text(&format!(r#"{{"enxame":6,"lesson":"","head":{{{head}}},"acts":[{acts}]}}"#))
+    Work::from_text(&format!(r#"{{"enxame":6,"lesson":"","head":{{{head}}},"acts":[{inputs}]}}"#))
         .unwrap()
 }
 
@@ -41,16 +41,16 @@ fn continued(work: &Work, keys: &str) -> Work {
     for key in harness::transcript::keys(keys) {
         let machine = MACHINE.to_owned();
         let input = if let Key::Char(letter) = key {
-            DeskInput::Text { machine, text: letter.into() }
+            WorkbenchInput::Text { machine, text: letter.into() }
         } else {
-            DeskInput::Key { machine, key }
+            WorkbenchInput::Key { machine, key }
         };
-        history.act(Deed::Input(input));
+        history.act(UserInput::Workbench(input));
         history.wait(10_000);
     }
     let mut work = history.playthrough().work("", work.head.clone());
     // The saved texts would hide what the keys do.
-    work.acts.retain(|act| !matches!(act.deed, Deed::Own(_)));
+    work.inputs.retain(|act| !matches!(act.input, UserInput::Own(_)));
     work
 }
 
@@ -61,8 +61,12 @@ fn assert_keys(empty: &Work, are_former: bool) {
         let work = continued(&Work::from_text(&begun.to_text()).unwrap(), keys);
         for opened in [Work::from_text(&work.to_text()), Work::from_link(&work.to_link())] {
             let played = replay(&opened.unwrap(), &work.head.free_lab(), &mut |_, _| {}).unwrap();
-            assert_eq!(file(&played.desk), if are_former { former } else { present }, "{keys}");
-            assert_eq!(played.desk.now(), api::Timestamp(work.now), "{keys}");
+            assert_eq!(
+                file(&played.workbench),
+                if are_former { former } else { present },
+                "{keys}"
+            );
+            assert_eq!(played.workbench.now(), api::Timestamp(work.now), "{keys}");
         }
     }
 }

@@ -1,32 +1,36 @@
 //! The present keys of vi and nano, and Tab.
 
-use crate::{MACHINE, desk, press, view};
-use terminal::{Desk, DeskInput, MachineFile};
+use crate::{MACHINE, press, view, workbench};
+use terminal::{MachineFile, Workbench, WorkbenchInput};
 
 const PATH: &str = "/root/a";
 
 /// The edited file, with `|` for each line break.
-pub(crate) fn file(desk: &Desk) -> String {
+pub(crate) fn file(workbench: &Workbench) -> String {
     let file = MachineFile { machine: MACHINE.into(), path: PATH.into() };
-    desk.file_text(&file).unwrap().replace('\n', "|")
+    workbench.file_text(&file).unwrap().replace('\n', "|")
 }
 
-fn edited(program: &str, text: &str, keys: &str) -> Desk {
-    let mut desk = desk();
+fn edited(program: &str, text: &str, keys: &str) -> Workbench {
+    let mut workbench = workbench();
     let content = (text.replace('|', "\n") + "\n").into_bytes();
-    desk.input(DeskInput::PutFile { machine: MACHINE.into(), path: PATH.into(), content });
-    press(&mut desk, &format!("{program} a<Enter>"));
-    desk.advance(10_000);
-    press(&mut desk, keys);
-    desk
+    workbench.input(WorkbenchInput::PutFile {
+        machine: MACHINE.into(),
+        path: PATH.into(),
+        content,
+    });
+    press(&mut workbench, &format!("{program} a<Enter>"));
+    workbench.advance(10_000);
+    press(&mut workbench, keys);
+    workbench
 }
 
 #[test]
 fn vi_leaves_the_text_and_the_cursor_as_vim_does() {
     for row in include_str!("vim.tsv").lines().filter(|row| !row.starts_with('#')) {
         let [text, keys, expected] = Vec::from_iter(row.split('\t')).try_into().unwrap();
-        let desk = edited("vi", text, &format!("{keys}i@<Escape>ZZ"));
-        assert_eq!(file(&desk), expected, "{keys}");
+        let workbench = edited("vi", text, &format!("{keys}i@<Escape>ZZ"));
+        assert_eq!(file(&workbench), expected, "{keys}");
     }
 }
 
@@ -58,11 +62,11 @@ fn vi_names_what_it_lacks_and_runs_nothing_of_the_rest() {
         (":set paste<Enter>", ":set paste"),
         ("yG99999p", "99999p"),
     ] {
-        let mut desk = edited("vi", "abc def|ghi", keys);
-        let status = view(&desk).status_line().unwrap();
+        let mut workbench = edited("vi", "abc def|ghi", keys);
+        let status = view(&workbench).status_line().unwrap();
         assert!(status.starts_with(&api::not_modelled(named).plain()), "{keys}: {status}");
-        press(&mut desk, "<Escape>xZZ");
-        assert_eq!(file(&desk), "bc def|ghi|", "{keys}");
+        press(&mut workbench, "<Escape>xZZ");
+        assert_eq!(file(&workbench), "bc def|ghi|", "{keys}");
     }
 }
 
@@ -89,9 +93,9 @@ fn tab_completes_behind_sudo_watch_and_a_line_break() {
         ("docker \\\n  serv", "ice "),
         ("cd\ndock", "er "),
     ] {
-        let mut desk = desk();
-        desk.input(DeskInput::Insert { machine: MACHINE.into(), text: typed.into() });
-        press(&mut desk, "<Tab>");
-        assert_eq!(view(&desk).line, [typed, added].concat());
+        let mut workbench = workbench();
+        workbench.input(WorkbenchInput::Insert { machine: MACHINE.into(), text: typed.into() });
+        press(&mut workbench, "<Tab>");
+        assert_eq!(view(&workbench).line, [typed, added].concat());
     }
 }

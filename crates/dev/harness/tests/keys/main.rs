@@ -7,20 +7,20 @@ mod editors;
 mod recall;
 
 use lab::LabConfig;
-use terminal::{Desk, DeskInput, TerminalView};
+use terminal::{TerminalView, Workbench, WorkbenchInput};
 
 const MACHINE: &str = "node1";
 
-fn desk() -> Desk {
-    Desk::new(LabConfig::with_names(7, [MACHINE]))
+fn workbench() -> Workbench {
+    Workbench::new(LabConfig::with_names(7, [MACHINE]))
 }
 
-fn press(desk: &mut Desk, keys: &str) {
+fn press(workbench: &mut Workbench, keys: &str) {
     for key in harness::transcript::keys(keys) {
-        desk.input(DeskInput::Key { machine: MACHINE.into(), key });
+        workbench.input(WorkbenchInput::Key { machine: MACHINE.into(), key });
     }
 }
 
-fn view(desk: &Desk) -> &TerminalView {
-    desk.terminal(MACHINE).unwrap()
+fn view(workbench: &Workbench) -> &TerminalView {
+    workbench.terminal(MACHINE).unwrap()
 }

@@ -1,26 +1,26 @@
 //! A recalled command is the one that was run.
 
-use crate::{MACHINE, desk, press, view};
+use crate::{MACHINE, press, view, workbench};
 use lesson::Lesson;
 use lesson::script::transcript::Action;
 use std::collections::BTreeSet;
-use terminal::{Desk, DeskInput};
+use terminal::{Workbench, WorkbenchInput};
 
-fn paste(desk: &mut Desk, command: &str) {
-    desk.input(DeskInput::Text { machine: MACHINE.into(), text: format!("{command}\n") });
+fn paste(workbench: &mut Workbench, command: &str) {
+    workbench.input(WorkbenchInput::Text { machine: MACHINE.into(), text: format!("{command}\n") });
 }
 
-/// Copies of a desk that have run a command again: after ↑, after Ctrl+R and after a tap.
-fn run_again(desk: &Desk, command: &str) -> [Desk; 3] {
-    let mut copies = [desk.clone(), desk.clone(), desk.clone()];
+/// Copies of a workbench that have run a command again: after ↑, after Ctrl+R and after a tap.
+fn run_again(workbench: &Workbench, command: &str) -> [Workbench; 3] {
+    let mut copies = [workbench.clone(), workbench.clone(), workbench.clone()];
     let [arrow, search, tap] = &mut copies;
     press(arrow, "<Up>");
     press(search, &format!("<Ctrl-R>{}", command.chars().next().unwrap()));
-    tap.input(DeskInput::Insert { machine: MACHINE.into(), text: command.into() });
+    tap.input(WorkbenchInput::Insert { machine: MACHINE.into(), text: command.into() });
     for copy in &mut copies {
         assert_eq!(view(copy).line, command);
         press(copy, "<Enter>");
-        let new = view(copy).blocks.get(view(desk).blocks.len());
+        let new = view(copy).blocks.get(view(workbench).blocks.len());
         assert_eq!(new.map(|block| block.command.as_str()), Some(command));
     }
     copies
@@ -35,11 +35,11 @@ fn a_command_of_several_lines_prints_the_same_again() {
         ("for i in 1; do\necho $i\ndone", "1"),
         ("echo \"a!\nb\"", "a!\nb"),
     ] {
-        let mut desk = desk();
-        paste(&mut desk, command);
-        desk.advance(api::SECOND_US);
-        assert_eq!(desk.screen(MACHINE), printed);
-        for mut again in run_again(&desk, command) {
+        let mut workbench = workbench();
+        paste(&mut workbench, command);
+        workbench.advance(api::SECOND_US);
+        assert_eq!(workbench.screen(MACHINE), printed);
+        for mut again in run_again(&workbench, command) {
             again.advance(api::SECOND_US);
             assert_eq!(again.screen(MACHINE), printed);
         }
@@ -65,15 +65,15 @@ fn any_command_of_a_solution_is_recalled_as_it_was_run() {
     let (long, short): (Vec<_>, Vec<_>) =
         commands_of_solutions().into_iter().partition(|command| command.contains('\n'));
     println!("{} commands of several lines, {} of one", long.len(), short.len());
-    let fresh = desk();
+    let fresh = workbench();
     for command in
         [test_support::sweep::sample(20, long), test_support::sweep::sample(20, short)].concat()
     {
-        let mut desk = fresh.clone();
-        paste(&mut desk, &command);
+        let mut workbench = fresh.clone();
+        paste(&mut workbench, &command);
         // The command may still run, or may have turned its machine off.
-        desk.input(DeskInput::Fault(lab::Fault::PowerOn(MACHINE.into())));
-        desk.hang_up(MACHINE);
-        run_again(&desk, &command);
+        workbench.input(WorkbenchInput::Fault(lab::Fault::PowerOn(MACHINE.into())));
+        workbench.hang_up(MACHINE);
+        run_again(&workbench, &command);
     }
 }

@@ -3,7 +3,7 @@
 use super::{behind_traefik, run, story, swarm};
 use lab::{Fault, Machine};
 use lesson::story::{Fate, Step, Story};
-use terminal::DeskInput;
+use terminal::WorkbenchInput;
 
 fn failed_step(story: &Story) -> &Step {
     story.steps.iter().find(|step| step.fate.is_failure()).unwrap_or_else(|| panic!("{story:#?}"))
@@ -20,9 +20,9 @@ fn a_request_is_lost_on_its_way_to_a_task_also_after_gossip_has_forgotten_that()
         (Fault::PowerOff("node2".into()), 1, " off"),
         (Fault::Split(vec![vec!["node2".into()]]), 1, "split"),
     ] {
-        let mut desk = ready.clone();
-        desk.input(DeskInput::Fault(fault.clone()));
-        let story = story(&mut desk, "sleep 40; curl node1");
+        let mut workbench = ready.clone();
+        workbench.input(WorkbenchInput::Fault(fault.clone()));
+        let story = story(&mut workbench, "sleep 40; curl node1");
         let step = failed_step(&story);
         assert_eq!(step.fate, Fate::Lost(Machine(edge)), "{story:#?}");
         assert_eq!(step.from.as_ref().unwrap().party().unwrap().name, "proxy");
@@ -41,21 +41,21 @@ fn a_request_for_a_task_that_has_ended_is_not_lost_between_machines() {
 
 #[test]
 fn a_name_or_a_port_that_was_not_announced_points_to_its_task() {
-    let mut desk = behind_traefik();
-    run(&mut desk, "fechar node1 7946; fechar node2 7946; sleep 40");
+    let mut workbench = behind_traefik();
+    run(&mut workbench, "fechar node1 7946; fechar node2 7946; sleep 40");
     for line in ["curl node1:81", "docker exec proxy wget -qO- loja_web"] {
-        assert_eq!(story(&mut desk, line).missed.unwrap().machine, Machine(1));
+        assert_eq!(story(&mut workbench, line).missed.unwrap().machine, Machine(1));
     }
-    assert_eq!(story(&mut desk, "curl node1:82").missed, None);
+    assert_eq!(story(&mut workbench, "curl node1:82").missed, None);
 }
 
 #[test]
 fn a_port_that_is_published_only_for_udp_says_so() {
-    let mut desk = swarm(1, 1);
-    run(&mut desk, "docker service create -q -p 81:80/udp -p 83:80/udp -p 83:80 nginx");
-    run(&mut desk, "docker run -d -p 82:80/udp nginx");
+    let mut workbench = swarm(1, 1);
+    run(&mut workbench, "docker service create -q -p 81:80/udp -p 83:80/udp -p 83:80 nginx");
+    run(&mut workbench, "docker run -d -p 82:80/udp nginx");
     for (port, is_udp_only) in [(81, true), (82, true), (83, false), (84, false)] {
-        let story = story(&mut desk, &format!("curl node1:{port}"));
+        let story = story(&mut workbench, &format!("curl node1:{port}"));
         assert_eq!(story.summary.contains("only for UDP"), is_udp_only, "{story:#?}");
     }
 }

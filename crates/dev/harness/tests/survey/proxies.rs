@@ -2,10 +2,10 @@
 
 use super::{behind_traefik, run, story, swarm};
 use lesson::story::Story;
-use terminal::Desk;
+use terminal::Workbench;
 
-fn rules(desk: &Desk) -> Vec<String> {
-    let rules = desk.lab().proxy_rules();
+fn rules(workbench: &Workbench) -> Vec<String> {
+    let rules = workbench.lab().proxy_rules();
     rules.iter().map(|own| format!("{} {}", own.rule, own.targets.join(" "))).collect()
 }
 
@@ -23,13 +23,13 @@ fn turns(story: &Story) -> String {
 
 #[test]
 fn traefik_tells_the_alternative_that_took_the_request_and_its_tasks() {
-    let mut desk = behind_traefik();
-    assert_eq!(rules(&desk), ["loja.com/api loja_web"]);
+    let mut workbench = behind_traefik();
+    assert_eq!(rules(&workbench), ["loja.com/api loja_web"]);
     let mut served = Vec::new();
     for (line, rule) in
         [("curl node1", "node1 "), ("curl -H 'Host: loja.com' node1/api", "loja.com/api ")]
     {
-        let story = story(&mut desk, line);
+        let story = story(&mut workbench, line);
         let task = &story.steps.iter().rev().find_map(|step| step.to.party()).unwrap().name;
         assert!(turns(&story).starts_with(rule) && turns(&story).contains(&format!("*{task}")));
         assert_eq!(
@@ -39,37 +39,37 @@ fn traefik_tells_the_alternative_that_took_the_request_and_its_tasks() {
         served.push(task.clone());
     }
     assert_ne!(served[0], served[1]);
-    assert_eq!(story(&mut desk, "curl -H 'Host: other' node1").relays(), []);
-    run(&mut desk, "docker stop proxy");
-    assert!(rules(&desk).is_empty());
+    assert_eq!(story(&mut workbench, "curl -H 'Host: other' node1").relays(), []);
+    run(&mut workbench, "docker stop proxy");
+    assert!(rules(&workbench).is_empty());
 }
 
 #[test]
 fn haproxy_tells_who_was_down_when_the_request_passed() {
-    let mut desk = swarm(1, 3);
+    let mut workbench = swarm(1, 3);
     run(
-        &mut desk,
+        &mut workbench,
         "docker service create -q --name web --mode global -p mode=host,published=81,target=80 \
          traefik/whoami; printf '%s\\n' defaults 'mode http' 'listen all' 'bind :80' \
          'acl api path_beg /api /v2' 'use_backend api if api' 'server b node2:81 check' \
          'server c node3:81 check' 'backend api' 'server a node1:81' > /tmp/cfg; \
          docker run -d -p 80:80 -v /tmp/cfg:/usr/local/etc/haproxy/haproxy.cfg haproxy; sleep 2",
     );
-    assert_eq!(rules(&desk), ["/api node1", ":80 node2 node3"]);
-    assert!(story(&mut desk, "curl node2:81").summary.contains("no balancer"));
-    assert_eq!(turns(&story(&mut desk, "curl node1/v2")), "/v2 *a");
-    assert_eq!(turns(&story(&mut desk, "curl node1; desligar node2; sleep 15")), ":80 *b c");
-    let spared = story(&mut desk, "curl node1");
+    assert_eq!(rules(&workbench), ["/api node1", ":80 node2 node3"]);
+    assert!(story(&mut workbench, "curl node2:81").summary.contains("no balancer"));
+    assert_eq!(turns(&story(&mut workbench, "curl node1/v2")), "/v2 *a");
+    assert_eq!(turns(&story(&mut workbench, "curl node1; desligar node2; sleep 15")), ":80 *b c");
+    let spared = story(&mut workbench, "curl node1");
     assert_eq!(turns(&spared), ":80 !b *c");
     assert!(spared.summary.contains("chose c,") && spared.summary.ends_with("b as DOWN."));
-    assert_eq!(turns(&story(&mut desk, "desligar node3; sleep 15; curl node1")), ":80 !b !c");
+    assert_eq!(turns(&story(&mut workbench, "desligar node3; sleep 15; curl node1")), ":80 !b !c");
 }
 
 #[test]
 fn nginx_tells_only_the_locations_that_pass_requests_on() {
-    let mut desk = swarm(1, 1);
+    let mut workbench = swarm(1, 1);
     run(
-        &mut desk,
+        &mut workbench,
         "docker network create -d overlay --attachable front; \
          docker service create -q --name app --network name=front,alias=api traefik/whoami; \
          for n in s1 s2 s3; do docker run -d --name $n --network front traefik/whoami; done; \
@@ -81,13 +81,13 @@ fn nginx_tells_only_the_locations_that_pass_requests_on() {
          docker run -d --network front -p 80:80 -v /tmp/cfg:/etc/nginx/conf.d/default.conf nginx; \
          sleep 2",
     );
-    assert_eq!(rules(&desk), ["/api app", "/late app", ":80 s1 s2 s3"]);
-    assert_eq!(turns(&story(&mut desk, "curl node1/api")), "/api *app");
-    assert_eq!(turns(&story(&mut desk, "curl node1/late")), "/late *app.1");
+    assert_eq!(rules(&workbench), ["/api app", "/late app", ":80 s1 s2 s3"]);
+    assert_eq!(turns(&story(&mut workbench, "curl node1/api")), "/api *app");
+    assert_eq!(turns(&story(&mut workbench, "curl node1/late")), "/late *app.1");
     for failed_tries in [1, 0] {
-        let story = story(&mut desk, "curl node1/page");
+        let story = story(&mut workbench, "curl node1/page");
         assert_eq!(turns(&story), ":80 s1 *s2 !s3");
         assert_eq!(story.relays()[0].failed_tries, failed_tries);
     }
-    assert_eq!(story(&mut desk, "curl node1/own").relays(), []);
+    assert_eq!(story(&mut workbench, "curl node1/own").relays(), []);
 }

@@ -13,21 +13,21 @@ use super::read::Module;
 
 /// A function by its number, or data by their number.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Hash)]
-pub(super) enum Part {
+pub(super) enum Symbol {
     Function(u32),
     Data(usize),
 }
 
-/// What each part refers to.
+/// What each chunk refers to.
 #[derive(Default)]
-pub(super) struct Links(HashMap<Part, Vec<Part>>);
+pub(super) struct Links(HashMap<Symbol, Vec<Symbol>>);
 
 impl Links {
-    pub(super) fn of(&self, part: Part) -> &[Part] {
-        self.0.get(&part).map_or(&[], Vec::as_slice)
+    pub(super) fn of(&self, chunk: Symbol) -> &[Symbol] {
+        self.0.get(&chunk).map_or(&[], Vec::as_slice)
     }
 
-    fn add(&mut self, from: Part, to: Part) {
+    fn add(&mut self, from: Symbol, to: Symbol) {
         self.0.entry(from).or_default().push(to);
     }
 
@@ -46,7 +46,7 @@ impl Links {
             for entry in list.entries() {
                 let entry = entry?;
                 let at = section + entry.offset as usize;
-                let from = module.part_at(at).context("a reference from nowhere")?;
+                let from = module.chunk_at(at).context("a reference from nowhere")?;
                 if let Some(to) = target(module, &places, at, &entry)? {
                     links.add(from, to);
                 }
@@ -62,7 +62,7 @@ fn target(
     places: &HashMap<u32, u32>,
     at: usize,
     entry: &RelocationEntry,
-) -> Result<Option<Part>> {
+) -> Result<Option<Symbol>> {
     use RelocationType as Kind;
     let bytes = module.bytes.get(at..).context("a reference outside the program")?;
     let mut reader = BinaryReader::new(bytes, 0);
@@ -74,14 +74,14 @@ fn target(
         other => bail!("cannot split a program with references of the kind {other:?}"),
     };
     Ok(match entry.ty {
-        Kind::FunctionIndexLeb => Some(Part::Function(value)),
+        Kind::FunctionIndexLeb => Some(Symbol::Function(value)),
         Kind::TableIndexSleb | Kind::TableIndexI32 => {
-            places.get(&value).map(|function| Part::Function(*function))
+            places.get(&value).map(|function| Symbol::Function(*function))
         }
         // What is written there is the address of the symbol and something added to it.
         _ => {
             let addend = i32::try_from(entry.addend)?.cast_unsigned();
-            module.data_at(value.wrapping_sub(addend)).map(Part::Data)
+            module.data_at(value.wrapping_sub(addend)).map(Symbol::Data)
         }
     })
 }

@@ -1,4 +1,4 @@
-//! A linked module as the splitter sees it: its parts by number, and what each refers to.
+//! A linked module as the splitter sees it: its chunks by number, and what each refers to.
 
 use std::collections::BTreeSet;
 
@@ -11,7 +11,7 @@ use wasmparser::{
     TypeSectionReader,
 };
 
-use super::links::Part;
+use super::links::Symbol;
 
 /// Bytes that stand at a fixed address of the memory.
 pub(super) struct Data<'a> {
@@ -29,7 +29,7 @@ pub(super) struct Uses {
     pub(super) tables: BTreeSet<u32>,
 }
 
-/// A module's parts; functions are numbered with the imported ones first, as in the format.
+/// A module's chunks; functions are numbered with the imported ones first, as in the format.
 pub(super) struct Module<'a> {
     /// The file.
     pub(super) bytes: &'a [u8],
@@ -164,8 +164,8 @@ impl<'a> Module<'a> {
     }
 
     fn name(&mut self, names: NameSectionReader<'a>) -> Result<()> {
-        for part in names {
-            if let Name::Function(functions) = part? {
+        for chunk in names {
+            if let Name::Function(functions) = chunk? {
                 for naming in functions {
                     let naming = naming?;
                     self.names.push((naming.index, naming.name));
@@ -198,16 +198,16 @@ impl<'a> Module<'a> {
     }
 
     /// The function or the data whose bytes are at a place in the file.
-    pub(super) fn part_at(&self, place: usize) -> Option<Part> {
+    pub(super) fn chunk_at(&self, place: usize) -> Option<Symbol> {
         let begin = |body: &FunctionBody<'_>| body.range().start;
         if let Some(k) = self.bodies.partition_point(|body| begin(body) <= place).checked_sub(1)
             && place < self.bodies.get(k)?.range().end
         {
-            return Some(Part::Function(self.imported + u32::try_from(k).ok()?));
+            return Some(Symbol::Function(self.imported + u32::try_from(k).ok()?));
         }
         let number = self.data.partition_point(|data| data.end <= place);
         let data = self.data.get(number)?;
-        (place >= data.end - data.bytes.len()).then_some(Part::Data(number))
+        (place >= data.end - data.bytes.len()).then_some(Symbol::Data(number))
     }
 
     /// How many functions there are, the imported ones among them.
@@ -254,7 +254,7 @@ impl Reencode for Note<'_> {
     }
 }
 
-/// Why a part of a program cannot be written.
+/// Why a chunk of a program cannot be written.
 #[derive(Debug)]
 pub(super) struct Unsplit(pub(super) String);
 

@@ -1,4 +1,4 @@
-//! A small program, written by hand as a linker would write it, and its parts.
+//! A small program, written by hand as a linker would write it, and its chunks.
 
 use wasm_encoder::{
     CodeSection, ConstExpr, CustomSection, DataSection, Encode, ExportKind, ExportSection,
@@ -15,7 +15,7 @@ const LEFT: u32 = 1024;
 const SMALL: u32 = 1028;
 const RIGHT: u32 = 1032;
 const DIGITS: u32 = 2048;
-/// The first part reads the digits from this far before them.
+/// The first chunk reads the digits from this far before them.
 const FOLDED: u32 = 200;
 
 /// `run` reads `SMALL` and the digits and calls `second`. That one reads `LEFT` and calls `third`,
@@ -109,12 +109,12 @@ fn program(listed: bool) -> Vec<u8> {
     module.finish()
 }
 
-/// The program with each of its functions in a part of its own.
-fn parts(listed: bool) -> anyhow::Result<Vec<Vec<u8>>> {
+/// The program with each of its functions in a chunk of its own.
+fn chunks(listed: bool) -> anyhow::Result<Vec<Vec<u8>>> {
     cut(&Module::read(&program(listed))?, &Module::read(&program(false))?, &[0, 1, 2])
 }
 
-/// The data of a part, by address.
+/// The data of a chunk, by address.
 fn data(wasm: &[u8]) -> Vec<(u32, Vec<u8>)> {
     let mut all = Vec::new();
     for payload in Parser::new(0).parse_all(wasm) {
@@ -129,7 +129,7 @@ fn data(wasm: &[u8]) -> Vec<(u32, Vec<u8>)> {
     all
 }
 
-/// The places of the table that a part fills.
+/// The places of the table that a chunk fills.
 fn filled(wasm: &[u8]) -> Vec<u32> {
     let mut all = Vec::new();
     for payload in Parser::new(0).parse_all(wasm) {
@@ -145,7 +145,7 @@ fn filled(wasm: &[u8]) -> Vec<u32> {
     all
 }
 
-/// Whether a part calls this import, and then through the table.
+/// Whether a chunk calls this import, and then through the table.
 fn asks(wasm: &[u8], import: u32) -> bool {
     let mut called = false;
     for payload in Parser::new(0).parse_all(wasm) {
@@ -162,33 +162,36 @@ fn asks(wasm: &[u8], import: u32) -> bool {
 }
 
 #[test]
-fn each_part_has_the_data_that_it_reads_first_and_writes_over_no_others() {
-    let parts = parts(true).expect("it can be cut");
-    assert_eq!(data(&parts[0]), [(SMALL, b"smal".to_vec()), (DIGITS, b"0001".to_vec())]);
-    assert_eq!(data(&parts[1]), [(LEFT, b"left".to_vec())]);
-    assert_eq!(data(&parts[2]), [(RIGHT, b"righ".to_vec())]);
+fn each_chunk_has_the_data_that_it_reads_first_and_writes_over_no_others() {
+    let chunks = chunks(true).expect("it can be cut");
+    assert_eq!(data(&chunks[0]), [(SMALL, b"smal".to_vec()), (DIGITS, b"0001".to_vec())]);
+    assert_eq!(data(&chunks[1]), [(LEFT, b"left".to_vec())]);
+    assert_eq!(data(&chunks[2]), [(RIGHT, b"righ".to_vec())]);
 }
 
 #[test]
-fn a_call_of_a_later_function_waits_for_its_part_and_goes_through_the_table() {
-    let parts = parts(true).expect("it can be cut");
-    assert_eq!(Module::read(&parts[0]).expect("a module").tables[0].ty.initial, 6);
-    assert_eq!((filled(&parts[1]), filled(&parts[2])), (vec![4], vec![5]));
-    assert!(asks(&parts[0], 0) && !asks(&parts[0], 1), "the first part waits for the second alone");
-    assert!(asks(&parts[1], 0) && !asks(&parts[2], 0));
+fn a_call_of_a_later_function_waits_for_its_chunk_and_goes_through_the_table() {
+    let chunks = chunks(true).expect("it can be cut");
+    assert_eq!(Module::read(&chunks[0]).expect("a module").tables[0].ty.initial, 6);
+    assert_eq!((filled(&chunks[1]), filled(&chunks[2])), (vec![4], vec![5]));
+    assert!(
+        asks(&chunks[0], 0) && !asks(&chunks[0], 1),
+        "the first part waits for the second alone"
+    );
+    assert!(asks(&chunks[1], 0) && !asks(&chunks[2], 0));
 }
 
 #[test]
 fn an_entry_and_what_only_it_reaches_are_deferred() {
     let (linked, shipped) = (program(true), program(false));
     let (linked, module) = (Module::read(&linked).unwrap(), Module::read(&shipped).unwrap());
-    assert_eq!(deferred::parts(&linked, &module, "second").unwrap(), [0, 1, 1]);
-    assert_eq!(deferred::parts(&linked, &module, "third").unwrap(), [0, 0, 1]);
-    assert!(deferred::parts(&linked, &module, "fourth").is_err());
+    assert_eq!(deferred::chunks(&linked, &module, "second").unwrap(), [0, 1, 1]);
+    assert_eq!(deferred::chunks(&linked, &module, "third").unwrap(), [0, 0, 1]);
+    assert!(deferred::chunks(&linked, &module, "fourth").is_err());
 }
 
 #[test]
 fn a_program_without_the_linkers_list_is_refused() {
-    let error = parts(false).expect_err("no list");
+    let error = chunks(false).expect_err("no list");
     assert!(error.to_string().contains("--emit-relocs"), "{error}");
 }

@@ -1,10 +1,10 @@
 //! The modules of a split program: the first, and those that fill places of its function table and
 //! pieces of its memory when they are brought in.
 //!
-//! A call from an earlier part to a later one goes through a place of the table. Before it stands
-//! a call of an import that waits for the later part. A function may also be called by its place,
-//! as methods of `dyn` types are. Until its part comes a stand-in is there, which waits for the
-//! part and calls that place again.
+//! A call from an earlier chunk to a later one goes through a place of the table. Before it stands
+//! a call of an import that waits for the later chunk. A function may also be called by its place,
+//! as methods of `dyn` types are. Until its chunk comes a stand-in is there, which waits for the
+//! chunk and calls that place again.
 
 use std::collections::{BTreeMap, BTreeSet};
 
@@ -20,19 +20,19 @@ use wasmparser::{FuncType, FunctionBody, GlobalType, MemoryType, Operator};
 use super::plan::Plan;
 use super::read::{Coded, Data, Module, Unsplit, Uses, unsplit};
 
-/// A part imports what an earlier one exports under that part's number. Under this name it imports,
-/// also by number, the functions that wait for later parts (`web/worker.js`).
+/// A chunk imports what an earlier one exports under that chunk's number. Under this name it
+/// imports, also by number, the functions that wait for later chunks (`web/worker.js`).
 const WAITS: &str = "wait";
 
-/// A function that earlier parts call.
+/// A function that earlier chunks call.
 #[derive(Clone, Copy)]
 struct Later {
     /// In the table.
     place: u32,
     ty: u32,
-    /// The function's part.
-    part: usize,
-    /// The part that has its stand-in, if any. Callers in earlier parts ask for its part.
+    /// The function's chunk.
+    chunk: usize,
+    /// The chunk that has its stand-in, if any. Callers in earlier chunks ask for its chunk.
     stands: Option<usize>,
 }
 
@@ -40,11 +40,11 @@ struct Later {
 #[derive(Default)]
 struct Numbers<'w> {
     functions: BTreeMap<u32, u32>,
-    /// Functions of later parts.
+    /// Functions of later chunks.
     later: Option<&'w BTreeMap<u32, Later>>,
-    /// The part that is written.
-    part: usize,
-    /// The functions that wait for later parts, by part.
+    /// The chunk that is written.
+    chunk: usize,
+    /// The functions that wait for later chunks, by chunk.
     waits: BTreeMap<usize, u32>,
     /// Absent: the numbers stay.
     globals: Option<BTreeMap<u32, u32>>,
@@ -88,8 +88,8 @@ impl Reencode for Numbers<'_> {
             if let Some(later) = later {
                 let table = self.table_index(0)?;
                 let mut code = function.instructions();
-                let asks = later.stands.is_none_or(|stands| stands > self.part);
-                if let Some(wait) = self.waits.get(&later.part).filter(|_| asks) {
+                let asks = later.stands.is_none_or(|stands| stands > self.chunk);
+                if let Some(wait) = self.waits.get(&later.chunk).filter(|_| asks) {
                     code.call(*wait);
                 }
                 code.i32_const(later.place.cast_signed()).call_indirect(table, later.ty);
@@ -102,7 +102,7 @@ impl Reencode for Numbers<'_> {
     }
 }
 
-/// The functions that a part has itself.
+/// The functions that a chunk has itself.
 struct Own {
     functions: FunctionSection,
     code: CodeSection,
@@ -127,19 +127,19 @@ impl Own {
     }
 }
 
-/// Writes the parts of a module.
+/// Writes the chunks of a module.
 pub(super) struct Writer<'m, 'a> {
     module: &'m Module<'a>,
     plan: &'m Plan,
-    /// The module's own functions as the parts are to have them.
+    /// The module's own functions as the chunks are to have them.
     order: &'m [u32],
-    /// Functions that earlier parts call.
+    /// Functions that earlier chunks call.
     later: BTreeMap<u32, Later>,
     /// How large the table is with the new places.
     places: u64,
-    /// The things that later parts take from the first.
+    /// The things that later chunks take from the first.
     shared: Uses,
-    /// Functions that later parts take from each part, those of one type together.
+    /// Functions that later chunks take from each chunk, those of one type together.
     exported: Vec<Vec<u32>>,
 }
 
@@ -149,8 +149,8 @@ impl<'m, 'a> Writer<'m, 'a> {
         let linked: BTreeMap<u32, u32> = module.places.iter().map(|(p, f)| (*f, *p)).collect();
         let mut later = BTreeMap::new();
         let mut shared = Uses::default();
-        let mut exported = vec![BTreeSet::new(); plan.parts];
-        // The later parts put their functions there, whether or not they call through it.
+        let mut exported = vec![BTreeSet::new(); plan.chunks];
+        // The later chunks put their functions there, whether or not they call through it.
         shared.tables.insert(0);
         for caller in module.imported..module.count() {
             let (from, Some(uses)) = (plan.of(caller), module.used(caller)) else { continue };
@@ -159,17 +159,17 @@ impl<'m, 'a> Writer<'m, 'a> {
                 shared.tables.extend(&uses.tables);
             }
             for &called in &uses.functions {
-                let part = plan.of(called);
-                if part < from {
-                    exported[part].insert((module.functions[called as usize], called));
+                let chunk = plan.of(called);
+                if chunk < from {
+                    exported[chunk].insert((module.functions[called as usize], called));
                 }
-                if part > from && !later.contains_key(&called) {
+                if chunk > from && !later.contains_key(&called) {
                     let known = linked.get(&called).copied();
                     let place = known.unwrap_or(u32::try_from(places)?);
                     places += u64::from(known.is_none());
                     let ty = module.functions[called as usize];
                     let stands = plan.stand_ins.get(&place).copied();
-                    later.insert(called, Later { place, ty, part, stands });
+                    later.insert(called, Later { place, ty, chunk, stands });
                 }
             }
         }
@@ -178,15 +178,15 @@ impl<'m, 'a> Writer<'m, 'a> {
         Ok(Self { module, plan, order, later, places, shared, exported })
     }
 
-    /// All parts, in the order in which they are brought.
-    pub(super) fn parts(&self) -> Result<Vec<Vec<u8>>> {
+    /// All chunks, in the order in which they are brought.
+    pub(super) fn chunks(&self) -> Result<Vec<Vec<u8>>> {
         let first = self.first()?;
-        let later = (1..self.plan.parts).map(|part| self.behind(part));
+        let later = (1..self.plan.chunks).map(|chunk| self.behind(chunk));
         std::iter::once(Ok(first)).chain(later).collect()
     }
 
-    fn own(&self, part: usize) -> impl Iterator<Item = u32> {
-        self.order.iter().copied().filter(move |function| self.plan.of(*function) == part)
+    fn own(&self, chunk: usize) -> impl Iterator<Item = u32> {
+        self.order.iter().copied().filter(move |function| self.plan.of(*function) == chunk)
     }
 
     /// Every place of the table that a function has, the new ones last.
@@ -252,21 +252,21 @@ impl<'m, 'a> Writer<'m, 'a> {
         Ok(out.finish())
     }
 
-    /// A part that is brought in later.
-    fn behind(&self, part: usize) -> Result<Vec<u8>> {
+    /// A chunk that is brought in later.
+    fn behind(&self, chunk: usize) -> Result<Vec<u8>> {
         let module = self.module;
-        let mut numbers = Numbers { later: Some(&self.later), part, ..Numbers::default() };
+        let mut numbers = Numbers { later: Some(&self.later), chunk, ..Numbers::default() };
         let mut out = wasm_encoder::Module::new();
         let types = self.types(&mut numbers)?;
         out.section(&types);
 
         let mut imports = ImportSection::new();
         let mut used: BTreeSet<u32> = BTreeSet::new();
-        for function in self.own(part) {
+        for function in self.own(chunk) {
             used.extend(module.used(function).into_iter().flat_map(|uses| &uses.functions));
         }
         let mut count = 0;
-        for (from, shared) in self.exported.iter().enumerate().take(part) {
+        for (from, shared) in self.exported.iter().enumerate().take(chunk) {
             for (k, old) in shared.iter().enumerate().filter(|(_, f)| used.contains(f)) {
                 numbers.functions.insert(*old, count);
                 let ty = EntityType::Function(module.functions[*old as usize]);
@@ -278,7 +278,7 @@ impl<'m, 'a> Writer<'m, 'a> {
         for (new, old) in self.shared.tables.iter().enumerate() {
             tables.insert(*old, u32::try_from(new)?);
             let table = module.tables.get(*old as usize).context("a table is missing")?;
-            // The first part's is larger: it may be of any size.
+            // The first chunk's is larger: it may be of any size.
             let ty = wasm_encoder::TableType { maximum: None, ..numbers.table_type(table.ty)? };
             imports.import("0", &name('t', new), ty);
         }
@@ -301,23 +301,23 @@ impl<'m, 'a> Writer<'m, 'a> {
         numbers.tables = Some(tables);
 
         let mut own = Own::new(count);
-        numbers.waits = self.stand(part, numbers.table_index(0)?, &mut imports, &mut own)?;
-        self.number(part, &mut numbers, &mut own);
+        numbers.waits = self.stand(chunk, numbers.table_index(0)?, &mut imports, &mut own)?;
+        self.number(chunk, &mut numbers, &mut own);
         out.section(&imports).section(&own.functions);
-        if !self.exported[part].is_empty() {
+        if !self.exported[chunk].is_empty() {
             let mut exports = ExportSection::new();
-            self.export_functions(&mut exports, part, &numbers)?;
+            self.export_functions(&mut exports, chunk, &numbers)?;
             out.section(&exports);
         }
-        self.contents(&mut out, part, &mut numbers, own)?;
+        self.contents(&mut out, chunk, &mut numbers, own)?;
         Ok(out.finish())
     }
 
-    /// Writes the functions that stand for those of later parts. Gives the imports that wait for
-    /// these parts.
+    /// Writes the functions that stand for those of later chunks. Gives the imports that wait for
+    /// these chunks.
     fn stand(
         &self,
-        part: usize,
+        chunk: usize,
         table: u32,
         imports: &mut ImportSection,
         own: &mut Own,
@@ -326,13 +326,14 @@ impl<'m, 'a> Writer<'m, 'a> {
         let ty = all.iter().position(|ty| ty.params().is_empty() && ty.results().is_empty());
         let ty = u32::try_from(ty.context("the program has no function without arguments")?)?;
         let mut waits = BTreeMap::new();
-        for later in part + 1..self.plan.parts {
+        for later in chunk + 1..self.plan.chunks {
             imports.import(WAITS, &later.to_string(), EntityType::Function(ty));
             waits.insert(later, own.next);
             own.next += 1;
         }
         let places = self.module.places.iter().copied();
-        for (place, function) in places.filter(|(at, _)| self.plan.stand_ins.get(at) == Some(&part))
+        for (place, function) in
+            places.filter(|(at, _)| self.plan.stand_ins.get(at) == Some(&chunk))
         {
             let ty = self.module.functions[function as usize];
             let mut body = Function::new([]);
@@ -350,39 +351,39 @@ impl<'m, 'a> Writer<'m, 'a> {
         Ok(waits)
     }
 
-    /// Gives a part's functions their numbers.
-    fn number(&self, part: usize, numbers: &mut Numbers<'_>, own: &mut Own) {
-        for function in self.own(part) {
+    /// Gives a chunk's functions their numbers.
+    fn number(&self, chunk: usize, numbers: &mut Numbers<'_>, own: &mut Own) {
+        for function in self.own(chunk) {
             let number = own.add(self.module.functions[function as usize]);
             numbers.functions.insert(function, number);
         }
     }
 
-    /// What a part puts into the table, its code and its data.
+    /// What a chunk puts into the table, its code and its data.
     fn contents(
         &self,
         out: &mut wasm_encoder::Module,
-        part: usize,
+        chunk: usize,
         numbers: &mut Numbers<'_>,
         own: Own,
     ) -> Result<()> {
         let Own { mut code, stand, .. } = own;
         let mut filled = Vec::new();
         for (place, function) in self.filled() {
-            if self.plan.of(function) == part {
+            if self.plan.of(function) == chunk {
                 filled.push((place, numbers.function_index(function)?));
             } else if let Some(stands) = stand.get(&place) {
                 filled.push((place, *stands));
             }
         }
         out.section(&elements(filled));
-        for function in self.own(part) {
+        for function in self.own(chunk) {
             let body = self.module.body(function).context("a function without code")?;
             numbers.parse_function_body(&mut code, body.clone())?;
         }
         out.section(&code);
         let pieces = self.module.data.iter().enumerate();
-        out.section(&data(pieces.filter(|(k, _)| self.plan.data.get(*k) == Some(&part))));
+        out.section(&data(pieces.filter(|(k, _)| self.plan.data.get(*k) == Some(&chunk))));
         Ok(())
     }
 
@@ -399,10 +400,10 @@ impl<'m, 'a> Writer<'m, 'a> {
     fn export_functions(
         &self,
         exports: &mut ExportSection,
-        part: usize,
+        chunk: usize,
         numbers: &Numbers<'_>,
     ) -> Result<()> {
-        for (k, old) in self.exported[part].iter().enumerate() {
+        for (k, old) in self.exported[chunk].iter().enumerate() {
             let new = numbers.functions.get(old).context("a shared function is missing")?;
             exports.export(&name('f', k), ExportKind::Func, *new);
         }
@@ -410,7 +411,7 @@ impl<'m, 'a> Writer<'m, 'a> {
     }
 }
 
-/// Short names for what later parts import; none begins as wasm-bindgen's do.
+/// Short names for what later chunks import; none begins as wasm-bindgen's do.
 fn name(kind: char, mut number: usize) -> String {
     const DIGITS: &[u8] = b"0123456789abcdefghijklmnopqrstuvwxyzABCDEFGHIJKLMNOPQRSTUVWXYZ";
     let mut name = String::from(kind);
@@ -441,24 +442,24 @@ fn elements(places: Vec<(u32, u32)>) -> ElementSection {
 }
 
 /// Neighbours share a segment, over a gap that costs less than a segment's head. A gap where
-/// another part's data stand is none: what is written there would undo them.
-fn data<'d>(parts: impl Iterator<Item = (usize, &'d Data<'d>)>) -> DataSection {
+/// another chunk's data stand is none: what is written there would undo them.
+fn data<'d>(chunks: impl Iterator<Item = (usize, &'d Data<'d>)>) -> DataSection {
     const GAP: usize = 8;
     let mut runs: Vec<(u32, Vec<u8>)> = Vec::new();
     let mut before = None;
-    for (number, part) in parts {
+    for (number, chunk) in chunks {
         let next = before.is_some_and(|before: usize| before + 1 == number);
         before = Some(number);
         let last = runs.last_mut().filter(|_| next).and_then(|(start, run)| {
-            let gap = (part.at - *start) as usize - run.len();
+            let gap = (chunk.at - *start) as usize - run.len();
             (gap <= GAP).then_some((run, gap))
         });
         match last {
             Some((run, gap)) => {
                 run.resize(run.len() + gap, 0);
-                run.extend_from_slice(part.bytes);
+                run.extend_from_slice(chunk.bytes);
             }
-            None => runs.push((part.at, part.bytes.to_vec())),
+            None => runs.push((chunk.at, chunk.bytes.to_vec())),
         }
     }
     let mut section = DataSection::new();

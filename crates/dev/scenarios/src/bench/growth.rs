@@ -2,7 +2,7 @@
 
 use crate::bench::labs::{line, swarm, until_quiet};
 use crate::bench::{Clock, Figure, time};
-use terminal::Desk;
+use terminal::Workbench;
 
 /// Simulated seconds that one line may take.
 const PATIENCE_S: u64 = 36_000;
@@ -137,18 +137,18 @@ fn measure(job: &Job, size: u32, clock: Clock<'_>) -> Option<Figure> {
     let mut ready = swarm(job.machines, 1);
     answer(&mut ready, &format!("N={size}; {}", job.setup));
     let run = |_| {
-        let mut desk = ready.clone();
-        let (took, _) = time(clock, || answer(&mut desk, job.work));
-        (answer(&mut desk, job.count).trim() == size.to_string()).then_some(took)
+        let mut workbench = ready.clone();
+        let (took, _) = time(clock, || answer(&mut workbench, job.work));
+        (answer(&mut workbench, job.count).trim() == size.to_string()).then_some(took)
     };
     let runs = (0..RUNS).map(run).collect::<Option<_>>()?;
     Some(Figure::new("growth", job.name, &format!("{size} {}", job.unit), runs))
 }
 
 /// Types a line at the first machine and returns what it printed.
-fn answer(desk: &mut Desk, typed: &str) -> String {
-    line(desk, "node1", typed);
-    until_quiet(desk, PATIENCE_S);
-    desk.take_finished();
-    desk.take_lines().pop().map(|done| done.screen).unwrap_or_default()
+fn answer(workbench: &mut Workbench, typed: &str) -> String {
+    line(workbench, "node1", typed);
+    until_quiet(workbench, PATIENCE_S);
+    workbench.take_finished();
+    workbench.take_lines().pop().map(|done| done.screen).unwrap_or_default()
 }

@@ -3,7 +3,7 @@
 use crate::bench::{Clock, Figure, time};
 use api::SECOND_US;
 use lab::{Fault, LabConfig, MachineConfig};
-use terminal::{Desk, DeskInput};
+use terminal::{Workbench, WorkbenchInput};
 
 const HOUR_US: u64 = 3_600 * SECOND_US;
 
@@ -27,7 +27,7 @@ pub(super) fn run(bench: &str, workload: &str, clock: Clock<'_>) -> Vec<Figure> 
 }
 
 /// A lab of so many machines in one swarm; the first ones are managers.
-pub(super) fn swarm(machines: u32, managers: u32) -> Desk {
+pub(super) fn swarm(machines: u32, managers: u32) -> Workbench {
     let machine = |k: u32| MachineConfig {
         name: format!("node{}", k + 1),
         ip: format!("172.20.{}.{}", k / 200, 13 + k % 200),
@@ -35,73 +35,78 @@ pub(super) fn swarm(machines: u32, managers: u32) -> Desk {
         hardware: lab::Hardware::default(),
     };
     let all = (0..machines).map(machine).collect();
-    let mut desk = Desk::new(LabConfig { seed: 1, machines: all, ..LabConfig::default() });
-    desk.advance(5 * SECOND_US);
-    line(&mut desk, "node1", "docker swarm init --advertise-addr 172.20.0.13");
-    desk.advance(5 * SECOND_US);
+    let mut workbench =
+        Workbench::new(LabConfig { seed: 1, machines: all, ..LabConfig::default() });
+    workbench.advance(5 * SECOND_US);
+    line(&mut workbench, "node1", "docker swarm init --advertise-addr 172.20.0.13");
+    workbench.advance(5 * SECOND_US);
     for role in ["manager", "worker"] {
-        line(&mut desk, "node1", &format!("docker swarm join-token -q {role}"));
-        desk.advance(SECOND_US);
-        let token = desk.take_finished().pop().map(|done| done.screen).unwrap_or_default();
+        line(&mut workbench, "node1", &format!("docker swarm join-token -q {role}"));
+        workbench.advance(SECOND_US);
+        let token = workbench.take_finished().pop().map(|done| done.screen).unwrap_or_default();
         let those = if role == "manager" { 1..managers } else { managers..machines };
         for k in those {
             let join = format!("docker swarm join --token {} 172.20.0.13:2377", token.trim());
-            line(&mut desk, &format!("node{}", k + 1), &join);
+            line(&mut workbench, &format!("node{}", k + 1), &join);
             // members join raft one at a time
             if role == "manager" {
-                desk.advance(5 * SECOND_US);
+                workbench.advance(5 * SECOND_US);
             }
         }
-        until_quiet(&mut desk, 120);
+        until_quiet(&mut workbench, 120);
     }
-    desk
+    workbench
 }
 
-pub(super) fn line(desk: &mut Desk, machine: &str, line: &str) {
-    desk.input(DeskInput::Line { machine: machine.to_owned(), line: line.to_owned() });
+pub(super) fn line(workbench: &mut Workbench, machine: &str, line: &str) {
+    workbench.input(WorkbenchInput::Line { machine: machine.to_owned(), line: line.to_owned() });
 }
 
 /// Lets so many seconds pass at most, until every prompt is back.
-pub(super) fn until_quiet(desk: &mut Desk, seconds: u64) {
+pub(super) fn until_quiet(workbench: &mut Workbench, seconds: u64) {
     for _ in 0..seconds {
-        desk.advance(SECOND_US);
-        if !desk.any_busy() {
+        workbench.advance(SECOND_US);
+        if !workbench.any_busy() {
             break;
         }
     }
 }
 
-fn running(desk: &Desk) -> usize {
-    let swarm = desk.view().swarm.as_ref();
+fn running(workbench: &Workbench) -> usize {
+    let swarm = workbench.view().swarm.as_ref();
     swarm.map_or(0, |swarm| {
         let tasks = swarm.tasks.iter();
         tasks.filter(|task| task.status.state == api::TaskState::Running).count()
     })
 }
 
-fn until_running(desk: &mut Desk, tasks: usize) {
+fn until_running(workbench: &mut Workbench, tasks: usize) {
     for _ in 0..600 {
-        if running(desk) >= tasks {
+        if running(workbench) >= tasks {
             break;
         }
-        desk.advance(SECOND_US);
+        workbench.advance(SECOND_US);
     }
 }
 
-fn small_lab() -> Desk {
-    let mut desk = swarm(5, 3);
-    line(&mut desk, "node1", "docker service create -d --name web --replicas 20 -p 80:80 nginx");
-    until_running(&mut desk, 20);
-    desk.advance(60 * SECOND_US);
-    desk
+fn small_lab() -> Workbench {
+    let mut workbench = swarm(5, 3);
+    line(
+        &mut workbench,
+        "node1",
+        "docker service create -d --name web --replicas 20 -p 80:80 nginx",
+    );
+    until_running(&mut workbench, 20);
+    workbench.advance(60 * SECOND_US);
+    workbench
 }
 
 fn idle(workload: &str, clock: Clock<'_>) -> Vec<Figure> {
-    let desk = small_lab();
+    let workbench = small_lab();
     let runs = (0..5)
         .map(|_| {
-            let mut desk = desk.clone();
-            time(clock, || desk.advance(HOUR_US)).0
+            let mut workbench = workbench.clone();
+            time(clock, || workbench.advance(HOUR_US)).0
         })
         .collect();
     let mut figure = Figure::new("idle", workload, "an hour", runs);
@@ -116,33 +121,37 @@ fn scale(machines: u32, workload: &str, clock: Clock<'_>) -> Vec<Figure> {
     let mut tell = |what: &str, took: u64| {
         figures.push(Figure::new("scale", workload, what, vec![took]));
     };
-    let (took, mut desk) = time(clock, || swarm(machines, 7));
+    let (took, mut workbench) = time(clock, || swarm(machines, 7));
     tell("join", took);
     let (took, ()) = time(clock, || {
         let create = format!("docker service create -d --name web --replicas {tasks} nginx");
-        line(&mut desk, "node1", &create);
-        until_running(&mut desk, wanted);
+        line(&mut workbench, "node1", &create);
+        until_running(&mut workbench, wanted);
     });
     tell("create and converge", took);
     let (took, ()) = time(clock, || {
         for k in 0..machines / 10 {
             let node = format!("node{}", machines - k);
-            line(&mut desk, "node1", &format!("docker node update --availability drain {node}"));
+            line(
+                &mut workbench,
+                "node1",
+                &format!("docker node update --availability drain {node}"),
+            );
         }
-        until_quiet(&mut desk, 600);
-        until_running(&mut desk, wanted);
+        until_quiet(&mut workbench, 600);
+        until_running(&mut workbench, wanted);
     });
     tell("drain a tenth and converge", took);
     let (took, ()) = time(clock, || {
-        desk.input(DeskInput::Fault(Fault::PowerOff("node1".to_owned())));
-        desk.advance(60 * SECOND_US);
-        until_running(&mut desk, wanted);
+        workbench.input(WorkbenchInput::Fault(Fault::PowerOff("node1".to_owned())));
+        workbench.advance(60 * SECOND_US);
+        until_running(&mut workbench, wanted);
     });
     tell("fail the leader and converge", took);
     // a frame: the world moves a little, and what may be seen of it follows
-    let runs = (0..100).map(|_| time(clock, || desk.advance(16_000)).0).collect();
+    let runs = (0..100).map(|_| time(clock, || workbench.advance(16_000)).0).collect();
     figures.push(Figure::new("scale", workload, "frame of 16 ms", runs));
-    if running(&desk) < wanted {
+    if running(&workbench) < wanted {
         figures.clear(); // no figure at all is better than one of less work
     }
     figures

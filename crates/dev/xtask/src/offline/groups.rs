@@ -3,13 +3,13 @@
 use std::collections::BTreeMap;
 
 use course::editions::EDITIONS;
-use locale::Tongue;
+use locale::Language;
 use serde::Serialize;
 use serde_json::{Map, Value};
 
 use super::{Files, SITE};
 use crate::languages::{needs, of_a_start};
-use crate::page::{DEFERRED, fingerprint, named, part_number};
+use crate::page::{DEFERRED, chunk_number, fingerprint, named};
 use crate::texts;
 
 /// The name of the document, whose address is that of its folder.
@@ -21,7 +21,8 @@ pub(super) const DOCUMENT: &str = "";
 pub(super) enum Kind {
     /// The page cannot open and answer without it.
     Page,
-    /// It holds the later parts of the simulator, and then the deferred part of the page's program.
+    /// It holds the later chunks of the simulator, and then the deferred chunk of the page's
+    /// program.
     Simulator,
     /// It holds the scripts that are fetched when they are used.
     Tools,
@@ -54,11 +55,11 @@ pub(super) fn of(files: &Files) -> Vec<Group> {
     let rewritten = [DOCUMENT, SITE].map(|name| (name, None));
     let others = files.iter().map(|(name, bytes)| (name.as_str(), Some(bytes)));
     let mut all = Vec::from_iter(others.chain(rewritten));
-    // Part 10 is needed after part 2, although its name comes first.
-    all.sort_by_key(|(name, _)| (name.starts_with(DEFERRED), part_number(name)));
+    // Chunk 10 is needed after chunk 2, although its name comes first.
+    all.sort_by_key(|(name, _)| (name.starts_with(DEFERRED), chunk_number(name)));
     for (name, bytes) in all {
         for reader in readers(name) {
-            let (kind, language) = (kind_of(name, reader), reader.map(Tongue::short));
+            let (kind, language) = (kind_of(name, reader), reader.map(Language::short));
             let empty = Group { kind, language, files: Map::new(), pack: None, bytes: 0 };
             let group = groups.entry((kind, language)).or_insert(empty);
             let print = bytes.map(|bytes| fingerprint(bytes)).unwrap_or_default();
@@ -70,22 +71,22 @@ pub(super) fn of(files: &Files) -> Vec<Group> {
 }
 
 /// The languages whose readers need a file. `None` stands for all of them.
-fn readers(name: &str) -> Vec<Option<Tongue>> {
+fn readers(name: &str) -> Vec<Option<Language>> {
     if !matches!(name.split_once('/'), Some(("lessons" | texts::FOLDER, _))) {
         return vec![None];
     }
-    Tongue::ALL.iter().copied().filter(|tongue| needs(*tongue, name)).map(Some).collect()
+    Language::ALL.iter().copied().filter(|language| needs(*language, name)).map(Some).collect()
 }
 
-fn kind_of(name: &str, reader: Option<Tongue>) -> Kind {
+fn kind_of(name: &str, reader: Option<Language>) -> Kind {
     let is_edition = name.strip_prefix("lessons/").is_some_and(|rest| rest.starts_with(EDITIONS));
-    let is_later_part =
-        name.starts_with(DEFERRED) || part_number(name).is_some_and(|number| number > 0);
+    let is_later_chunk =
+        name.starts_with(DEFERRED) || chunk_number(name).is_some_and(|number| number > 0);
     match reader {
         _ if is_edition || name == SITE => Kind::Extras,
-        Some(tongue) if of_a_start(tongue).contains(&name.to_owned()) => Kind::Page,
+        Some(language) if of_a_start(language).contains(&name.to_owned()) => Kind::Page,
         Some(_) => Kind::Lessons,
-        None if is_later_part => Kind::Simulator,
+        None if is_later_chunk => Kind::Simulator,
         None if name == DOCUMENT || named(name).is_some() => Kind::Page,
         None => Kind::Tools,
     }

@@ -7,7 +7,7 @@ use std::path::Path;
 use anyhow::{Result, ensure};
 
 use super::marks::marks;
-use super::{DEFERRED, ONE_FILE, PART, STYLE, is_lesson_page, named};
+use super::{CHUNK, DEFERRED, ONE_FILE, STYLE, is_lesson_page, named};
 use crate::common::root;
 use crate::offline;
 
@@ -30,7 +30,7 @@ fn differing(html: &str, built: &[String]) -> Vec<String> {
     let mut marked = BTreeSet::from(["index.html".to_owned()]);
     for mark in marks(html) {
         match mark.get("rel") {
-            // The worker's program is in parts here, and whole in Trunk's page.
+            // The worker's program is in chunks here, and whole in Trunk's page.
             "rust" if mark.is_worker() => {
                 marked.extend([[mark.get("data-bin"), ".js"].concat()]);
             }
@@ -49,8 +49,8 @@ fn differing(html: &str, built: &[String]) -> Vec<String> {
     };
     // Trunk's page has no pages for its lessons, and names them by `?licao=`.
     let shared = |name: &String| {
-        let is_part = name.starts_with(PART) || name.starts_with(DEFERRED);
-        !ONLY_OURS.contains(&name.as_str()) && !is_part && !is_lesson_page(name)
+        let is_chunk = name.starts_with(CHUNK) || name.starts_with(DEFERRED);
+        !ONLY_OURS.contains(&name.as_str()) && !is_chunk && !is_lesson_page(name)
     };
     let built: BTreeSet<String> = built.iter().map(plain).filter(shared).collect();
     built.symmetric_difference(&marked).cloned().collect()

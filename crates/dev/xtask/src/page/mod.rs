@@ -16,7 +16,7 @@ use std::path::{Path, PathBuf};
 use anyhow::{Context, Result, bail};
 use base64::Engine;
 use base64::engine::general_purpose::STANDARD;
-use locale::Tongue;
+use locale::Language;
 use sha2::{Digest, Sha256, Sha384};
 
 use crate::common::target_dir;
@@ -49,26 +49,26 @@ pub trait Recipe {
         source.to_owned()
     }
 
-    /// The page's program as the page gets it: whole, or with a deferred part behind it.
-    fn page_parts(&self, program: &Program) -> Result<Parts> {
-        Ok(Parts::whole(program))
+    /// The page's program as the page gets it: whole, or with a deferred chunk behind it.
+    fn page_chunks(&self, program: &Program) -> Result<Chunks> {
+        Ok(Chunks::whole(program))
     }
 
     /// The simulator as the page gets it. The lessons stand in the page's folder already.
-    fn simulator_parts(&self, simulator: &Program, _page: &Path) -> Result<Parts> {
-        Ok(Parts::whole(simulator))
+    fn simulator_chunks(&self, simulator: &Program, _page: &Path) -> Result<Chunks> {
+        Ok(Chunks::whole(simulator))
     }
 }
 
 /// The files of a program.
-pub struct Parts {
+pub struct Chunks {
     /// The script that starts the first module.
     pub script: String,
     /// The modules, in the order in which they are fetched.
     pub modules: Vec<Vec<u8>>,
 }
 
-impl Parts {
+impl Chunks {
     /// A program that is not split.
     fn whole(program: &Program) -> Self {
         Self { script: program.script.clone(), modules: vec![program.wasm.clone()] }
@@ -114,11 +114,11 @@ pub fn bundle(recipe: &dyn Recipe, index: &Path, out: &Path) -> Result<Option<Pr
             }
             "rust" if mark.is_worker() => {
                 let program = simulator.insert(recipe.program(index, mark)?);
-                files.simulator(mark.get("data-bin"), &recipe.simulator_parts(program, out)?)
+                files.simulator(mark.get("data-bin"), &recipe.simulator_chunks(program, out)?)
             }
             "rust" => {
                 let program = recipe.program(index, mark)?;
-                files.program(mark.get("data-bin"), &recipe.page_parts(&program)?)
+                files.program(mark.get("data-bin"), &recipe.page_chunks(&program)?)
             }
             "" => {
                 let script = recipe.script(&read(mark.get("src"))?);
@@ -144,15 +144,15 @@ const WORKER: &str = "web/worker.js";
 /// The scripts that the page fetches when they are first needed.
 pub const LATER: [&str; 3] = ["editor.js", "browser.js", "report.js"];
 
-/// The name of each part of the simulator begins so, and goes on with its number.
-pub const PART: &str = "simulator.";
+/// The name of each chunk of the simulator begins so, and goes on with its number.
+pub const CHUNK: &str = "simulator.";
 
-/// The name of the deferred part of the page's program begins so.
+/// The name of the deferred chunk of the page's program begins so.
 pub const DEFERRED: &str = "deferred";
 
-/// The number in the name of a part of the simulator.
-pub fn part_number(name: &str) -> Option<usize> {
-    let (number, _) = name.strip_prefix(PART)?.split_once('-')?;
+/// The number in the name of a chunk of the simulator.
+pub fn chunk_number(name: &str) -> Option<usize> {
+    let (number, _) = name.strip_prefix(CHUNK)?.split_once('-')?;
     number.parse().ok()
 }
 
@@ -177,7 +177,7 @@ impl Files {
     }
 
     /// The page's program with its script; the elements that name them.
-    fn program(&mut self, name: &str, Parts { script, modules }: &Parts) -> String {
+    fn program(&mut self, name: &str, Chunks { script, modules }: &Chunks) -> String {
         let script = self.named(&format!("{name}.js"), script.as_bytes());
         let program = self.named(&format!("{name}.wasm"), &modules[0]);
         let mut elements = format!(
@@ -186,20 +186,23 @@ impl Files {
              type=\"application/wasm\" data-bytes=\"{}\">",
             modules[0].len()
         );
-        if let Some(part) = modules.get(1) {
-            let file = self.named(&format!("{DEFERRED}.wasm"), part);
-            elements += &alternate(DEFERRED, &file, part.len());
+        if let Some(chunk) = modules.get(1) {
+            let file = self.named(&format!("{DEFERRED}.wasm"), chunk);
+            elements += &alternate(DEFERRED, &file, chunk.len());
         }
         elements
     }
 
     /// Like [`Self::program`], for the simulator.
-    fn simulator(&mut self, name: &str, Parts { script, modules }: &Parts) -> String {
+    fn simulator(&mut self, name: &str, Chunks { script, modules }: &Chunks) -> String {
         let script = self.named(&format!("{name}.js"), script.as_bytes());
         let mut elements = alternate("bindings", &script, 0);
-        for (number, part) in modules.iter().enumerate() {
-            elements +=
-                &alternate("part", &self.named(&format!("{PART}{number}.wasm"), part), part.len());
+        for (number, chunk) in modules.iter().enumerate() {
+            elements += &alternate(
+                "part",
+                &self.named(&format!("{CHUNK}{number}.wasm"), chunk),
+                chunk.len(),
+            );
         }
         elements
     }
@@ -233,8 +236,8 @@ fn integrity(text: &str) -> String {
 
 /// The fingerprint in a file's name: `-`, 16 digits, then `.` or `_`.
 pub fn named(name: &str) -> Option<&str> {
-    name.split('-').skip(1).find_map(|part| {
-        let (digits, rest) = part.split_at_checked(16)?;
+    name.split('-').skip(1).find_map(|chunk| {
+        let (digits, rest) = chunk.split_at_checked(16)?;
         let hex = digits.bytes().all(|b| matches!(b, b'0'..=b'9' | b'a'..=b'f'));
         (hex && rest.starts_with(['.', '_'])).then_some(digits)
     })
@@ -249,15 +252,15 @@ pub fn fingerprint(bytes: &[u8]) -> String {
 pub const LESSON_FILES: [&str; 3] = [".md", ".svg", ".png"];
 
 /// The lessons lie beside the page as they are, so that an instructor can read and link them. The
-/// folders of the languages and of the editions hold parts, of which the page gets whole files.
+/// folders of the languages and of the editions hold chunks, of which the page gets whole files.
 fn lessons(from: &Path, to: &Path) -> Result<()> {
     // A lesson that was removed from the course is removed from the page too.
     let _ = fs::remove_dir_all(to);
     folder::copy(from, to, &|name| LESSON_FILES.iter().any(|ending| name.ends_with(ending)))
         .with_context(|| format!("cannot copy {} to {}", from.display(), to.display()))?;
-    let words = Tongue::ALL.iter().map(|tongue| tongue.short());
-    for parts in words.chain([course::editions::EDITIONS, "src"]) {
-        let _ = fs::remove_dir_all(to.join(parts));
+    let words = Language::ALL.iter().map(|language| language.short());
+    for chunks in words.chain([course::editions::EDITIONS, "src"]) {
+        let _ = fs::remove_dir_all(to.join(chunks));
     }
     languages::write(to)
 }

@@ -1,6 +1,6 @@
 //! The programs that come as packages of the system: browsers, their drivers, node and Python.
 //!
-//! **Invariant:** only `cargo xtask setup` installs one. Every other chore names what is missing.
+//! **Invariant:** only `cargo xtask setup` installs one. Every other command names what is missing.
 
 use std::env;
 use std::path::PathBuf;

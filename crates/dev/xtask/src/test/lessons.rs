@@ -4,7 +4,7 @@ use std::fs;
 use std::path::{Path, PathBuf};
 
 use anyhow::{Result, ensure};
-use locale::Tongue;
+use locale::Language;
 use test_support::sweep::Tier;
 
 use super::Run;
@@ -20,20 +20,20 @@ pub(super) fn all(run: &Run) -> Result<Done> {
     }
     if run.sweep.tier == Tier::All {
         // The folder also has what a teacher keeps in folders of her own.
-        return prove(run, &[FOLDER.into()]);
+        return validate(run, &[FOLDER.into()]);
     }
     let files = [run.sweep.each(originals()?), run.sweep.share(translations()?)];
-    prove(run, &files.concat())
+    validate(run, &files.concat())
 }
 
 /// The lessons whose names, without an ending, are wanted, in every language.
 pub(super) fn named(run: &Run, wanted: &dyn Fn(&str) -> bool) -> Result<Done> {
     let mut files = [originals()?, translations()?].concat();
     files.retain(|file| wanted(&file.file_stem().unwrap_or_default().to_string_lossy()));
-    prove(run, &files)
+    validate(run, &files)
 }
 
-fn prove(run: &Run, files: &[PathBuf]) -> Result<Done> {
+fn validate(run: &Run, files: &[PathBuf]) -> Result<Done> {
     ensure!(!files.is_empty(), "no lesson has that name");
     // The tricks that `--quick` leaves out are a sweep among the native tests.
     let done = quiet(run.command("enxame")?.args(["check", "--quick"]).args(files))?;
@@ -50,8 +50,8 @@ fn originals() -> Result<Vec<PathBuf>> {
 }
 
 fn translations() -> Result<Vec<PathBuf>> {
-    let others = Tongue::ALL.iter().filter(|tongue| **tongue != Tongue::default());
-    let files = others.map(|tongue| files(&Path::new(FOLDER).join(tongue.short()), "txt"));
+    let others = Language::ALL.iter().filter(|language| **language != Language::default());
+    let files = others.map(|language| files(&Path::new(FOLDER).join(language.short()), "txt"));
     // The names of the story are no lesson's words.
     let has_original = |words: &PathBuf| {
         let original = root().join(FOLDER).join(words.file_name().unwrap_or_default());

@@ -55,7 +55,7 @@ const WORDING: (&str, [&str; 2]) = (
 
 /// The call that lets a lesson's player look at its machines.
 const OBSERVE: &str = ".observe(";
-/// Where that call may stand: in the one loop that plays a desk, and for real machines.
+/// Where that call may stand: in the one loop that plays a workbench, and for real machines.
 const OBSERVERS: [&str; 2] =
     ["crates/teaching/lesson/src/playthrough/", "crates/runner/src/real/class.rs"];
 
@@ -281,7 +281,7 @@ mod tests {
             ("a/src/tests.rs", call, 0),
             ("a/src/b.rs", "mod tests {\n    player.observe(&desk, &[]);", 0),
             ("a/src/b.rs", "chronicle.observe(lab);", 0),
-            ("crates/runner/src/real/proof.rs", call, 1),
+            ("crates/runner/src/real/validation.rs", call, 1),
             ("a/src/b.rs", "player\n    .observe(&desk, &[]);\nmod tests {", 1),
         ] {
             let mut findings = Vec::new();

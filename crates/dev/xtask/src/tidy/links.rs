@@ -8,7 +8,7 @@ use std::collections::BTreeMap;
 use std::fs;
 
 use anyhow::Result;
-use locale::Tongue;
+use locale::Language;
 
 use super::{Finding, named_files};
 use crate::common::root;
@@ -42,13 +42,13 @@ fn is_page(name: &str) -> bool {
     name.ends_with("/README.md") || is_in_docs && name.ends_with(".md")
 }
 
-fn tongue_of(name: &str) -> Tongue {
+fn language_of(name: &str) -> Language {
     match name.split('/').collect::<Vec<_>>()[..] {
         ["docs", folder, _, ..] | ["lessons", folder, _] => {
-            Tongue::known(folder).unwrap_or(Tongue::English)
+            Language::known(folder).unwrap_or(Language::English)
         }
-        ["lessons", _] => Tongue::Portuguese,
-        _ => Tongue::English,
+        ["lessons", _] => Language::Portuguese,
+        _ => Language::English,
     }
 }
 
@@ -88,7 +88,7 @@ impl Docs {
     fn wrong_language(&self, page: &str, link: &Link<'_>, line: &[Link<'_>]) -> Option<String> {
         let original = self.original_of(&link.path);
         let is_version = |file: &&String| {
-            tongue_of(file) == tongue_of(page) && self.original_of(file) == original
+            language_of(file) == language_of(page) && self.original_of(file) == original
         };
         let own = self.files.iter().find(is_version)?;
         let is_offered = own == page || line.iter().any(|link| link.path == *own);

@@ -7,7 +7,7 @@ use serde::{Deserialize, Serialize};
 use serde_json::Value;
 use template::quote;
 
-const MOST_ARGUMENTS: usize = 1_000;
+const MAX_ARGUMENTS: usize = 1_000;
 const NAMES: &str = "ADD ARG CMD COPY ENTRYPOINT ENV EXPOSE FROM HEALTHCHECK LABEL MAINTAINER \
                      ONBUILD RUN SHELL STOPSIGNAL USER VOLUME WORKDIR";
 /// Flags that need no value.
@@ -142,7 +142,7 @@ impl Instruction {
             (None, _) if rest.is_empty() => Vec::new(),
             (None, _) => vec![rest.to_owned()],
         });
-        if args.len() + flags.len() > MOST_ARGUMENTS {
+        if args.len() + flags.len() > MAX_ARGUMENTS {
             return api::lacking(api::note!("note.build.words"));
         }
         if name == "EXPOSE" {

@@ -21,7 +21,7 @@ mod words;
 
 pub(crate) use instruction::Instruction;
 pub(crate) use mount::{Mount, MountKind};
-pub(crate) use settings::{MOST_CONFIG, apply, command, shell, told_by_buildkit, weight};
+pub(crate) use settings::{MAX_CONFIG, apply, command, shell, told_by_buildkit, weight};
 pub(crate) use style::{Seen, Style};
 pub(crate) use words::{Expander, Reading};
 
@@ -29,9 +29,9 @@ use api::{Complaint, Lines, Release};
 use document::Document;
 
 /// Instructions of a file, and steps of a build with its triggers.
-pub(crate) const MOST_INSTRUCTIONS: usize = 500;
-const MOST_LINES: usize = 100_000;
-const MOST_BYTES: usize = 4 << 20;
+pub(crate) const MAX_INSTRUCTIONS: usize = 500;
+const MAX_LINES: usize = 100_000;
+const MAX_BYTES: usize = 4 << 20;
 /// Bytes of a line (Go's `bufio.Scanner`).
 const LONGEST_LINE: usize = 65_535;
 /// Bytes of an instruction with its continuation lines.
@@ -40,7 +40,7 @@ const LONGEST_INSTRUCTION: usize = 128 << 10;
 /// Characters of a word for which another is suggested.
 const LONGEST_GUESS: usize = 40;
 /// Words that are tried for one suggestion.
-const MOST_GUESSES: usize = 200;
+const MAX_GUESSES: usize = 200;
 
 /// What is wrong with a file.
 #[derive(Debug)]
@@ -127,7 +127,7 @@ pub(crate) fn suggest<'k>(
     sign: &str,
 ) -> String {
     let alike = |other: &&str| !other.is_empty() && other.len().abs_diff(word.len()) < 3;
-    let known = known.into_iter().take(if word.len() > LONGEST_GUESS { 0 } else { MOST_GUESSES });
+    let known = known.into_iter().take(if word.len() > LONGEST_GUESS { 0 } else { MAX_GUESSES });
     let far = |other: &'k str| (distance(word.as_bytes(), other.as_bytes()), other);
     match known.filter(alike).map(far).min_by_key(|(far, _)| *far) {
         Some((1 | 2, other)) => format!(" (did you mean {sign}{other}?)"),
@@ -168,10 +168,10 @@ impl Dockerfile {
 
     /// Finds the instructions and their arguments.
     pub(crate) fn read(bytes: &[u8], release: Release) -> Result<Self, Mistake> {
-        let text = String::from_utf8_lossy(bytes.get(..MOST_BYTES).unwrap_or(bytes));
+        let text = String::from_utf8_lossy(bytes.get(..MAX_BYTES).unwrap_or(bytes));
         let text = text.strip_prefix('\u{feff}').unwrap_or(&text);
         let too_much = |what| Err(Complaint::from(api::not_modelled(what)).into());
-        if bytes.len() > MOST_BYTES || text.lines().count() > MOST_LINES {
+        if bytes.len() > MAX_BYTES || text.lines().count() > MAX_LINES {
             return too_much(api::note!("note.build.dockerfile"));
         }
         if text.lines().any(|line| line.len() > LONGEST_LINE) {
@@ -196,7 +196,7 @@ impl Dockerfile {
             if whole.len() > LONGEST_INSTRUCTION {
                 return too_much(api::note!("note.build.instruction"));
             }
-            if file.instructions.len() == MOST_INSTRUCTIONS {
+            if file.instructions.len() == MAX_INSTRUCTIONS {
                 return too_much(api::note!("note.build.instructions"));
             }
             if gap {

@@ -8,7 +8,7 @@ use std::collections::BTreeSet;
 use template::{go_duration, quote};
 
 /// Bytes of a configuration. Each step of a build keeps a copy.
-pub(crate) const MOST_CONFIG: usize = 64 << 10;
+pub(crate) const MAX_CONFIG: usize = 64 << 10;
 
 /// The program that gets a command written as a line.
 pub(crate) fn shell(config: &ImageConfig) -> Vec<String> {
@@ -72,7 +72,7 @@ fn expose(words: &str, release: Release, config: &mut ImageConfig) -> Result<(),
     for word in words.split_whitespace() {
         for port in ports(word, release)? {
             named += 1;
-            if named > MOST_CONFIG / 4 {
+            if named > MAX_CONFIG / 4 {
                 return api::lacking(api::note!("note.build.ports"));
             }
             all.insert(port);
@@ -96,7 +96,7 @@ fn check_weight(config: &ImageConfig) -> Result<(), Complaint> {
         .chain(labels.values())
         .chain([&config.working_dir, &config.user])
         .chain(config.healthcheck.iter().flat_map(|check| &check.test));
-    match weight(&mut words) > MOST_CONFIG {
+    match weight(&mut words) > MAX_CONFIG {
         true => api::lacking(api::note!("note.build.config")),
         false => Ok(()),
     }

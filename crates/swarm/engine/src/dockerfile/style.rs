@@ -1,6 +1,6 @@
 //! BuildKit's remarks on a Dockerfile's style (`frontend/dockerfile/linter`).
 
-use super::{Dockerfile, Instruction, MOST_INSTRUCTIONS, Mistake, suggest};
+use super::{Dockerfile, Instruction, MAX_INSTRUCTIONS, Mistake, suggest};
 use api::{BuildWarning, Complaint, Lines};
 use serde::{Deserialize, Serialize};
 use template::quote;
@@ -123,7 +123,7 @@ impl Style {
     /// Whether a remark by this rule would be kept.
     fn listens(&self, (rule, _): Rule) -> bool {
         let skipped = self.skipped.iter().any(|name| name == rule || name == "all");
-        !skipped && self.broken.len() < MOST_INSTRUCTIONS
+        !skipped && self.broken.len() < MAX_INSTRUCTIONS
     }
 
     fn warn(&mut self, (rule, about): Rule, text: &str, lines: Lines) {

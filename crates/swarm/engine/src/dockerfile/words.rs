@@ -1,6 +1,6 @@
 //! Quotes and variables in an instruction's words (BuildKit `shell/lex.go`).
 
-use super::{Instruction, MOST_CONFIG};
+use super::{Instruction, MAX_CONFIG};
 use api::{Complaint, Release};
 use std::collections::BTreeMap;
 use std::iter::Peekable;
@@ -11,7 +11,7 @@ const DEEPEST: u32 = 32;
 /// Bytes of a value from which a pattern takes a part.
 const LONGEST_TRIMMED: usize = 256;
 /// Unset variables of one instruction that are remembered.
-const MOST_UNSET: usize = 20;
+const MAX_UNSET: usize = 20;
 const NO_BRACE: &str = "syntax error: missing '}'";
 
 type Text<'t> = Peekable<Chars<'t>>;
@@ -47,7 +47,7 @@ impl<'v> Expander<'v> {
         let mut variables = BTreeMap::new();
         variables.extend(pairs);
         let (release, reading, unset) = (Release::NEWEST, Reading::Word, Vec::new());
-        Self { variables, escape, room: MOST_CONFIG, depth: 0, release, reading, unset }
+        Self { variables, escape, room: MAX_CONFIG, depth: 0, release, reading, unset }
     }
 
     /// A text with its variables filled in.
@@ -147,7 +147,7 @@ impl<'v> Expander<'v> {
             let (open, close) = if braces { ("{", "}") } else { ("", "") };
             return Ok(format!("${open}{name}{modifier}{word}{close}"));
         }
-        if found.is_none() && self.unset.len() < MOST_UNSET && !self.unset.contains(&name) {
+        if found.is_none() && self.unset.len() < MAX_UNSET && !self.unset.contains(&name) {
             self.unset.push(name.clone());
         }
         let missing = found.is_none() || (modifier.starts_with(':') && value.is_empty());

@@ -46,7 +46,7 @@ pub use daemon::remote_api::ApiListener;
 pub use daemon::system::DOCKERD_PID;
 pub use network::subnet;
 pub use program::processes::MachineProcess;
-pub use steer::{Chore, ChoreKind};
+pub use steer::{HostStep, HostStepKind};
 pub use timing::Pace;
 pub use volume::contents::VolumeContents;
 pub(crate) use wording::SHARED_NAMESPACE;

@@ -5,7 +5,7 @@ use api::Timestamp;
 
 /// A step in a container's life whose duration depends on the host alone.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
-pub enum ChoreKind {
+pub enum HostStepKind {
     /// The container is made.
     Create,
     /// Its program is started.
@@ -16,13 +16,13 @@ pub enum ChoreKind {
 
 /// Such a step, under way.
 #[derive(Clone, Copy, Debug)]
-pub struct Chore<'a> {
+pub struct HostStep<'a> {
     /// The engine's number for it.
     pub number: u64,
     /// When it is done.
     pub due: Timestamp,
     /// Which step it is.
-    pub kind: ChoreKind,
+    pub kind: HostStepKind,
     /// The name of the container.
     pub container: &'a str,
 }
@@ -42,22 +42,22 @@ impl Engine {
     }
 
     /// What the host is doing for containers, the next to be done first.
-    pub fn chores(&self) -> impl Iterator<Item = Chore<'_>> {
+    pub fn host_steps(&self) -> impl Iterator<Item = HostStep<'_>> {
         self.jobs.iter().filter_map(|(&(due, number), job)| {
             let (kind, container) = if let Job::Create(create) = job {
-                (ChoreKind::Create, &create.name)
+                (HostStepKind::Create, &create.name)
             } else if let Job::Run { id, .. } = job {
-                (ChoreKind::Start, &self.container(*id)?.name)
+                (HostStepKind::Start, &self.container(*id)?.name)
             } else if let Job::Reap { id, .. } = job {
-                (ChoreKind::Reap, &self.container(*id)?.name)
+                (HostStepKind::Reap, &self.container(*id)?.name)
             } else {
                 return None;
             };
-            Some(Chore { number, due, kind, container })
+            Some(HostStep { number, due, kind, container })
         })
     }
 
-    /// The host is done with a chore at another instant.
+    /// The host is done with a host step at another instant.
     pub fn retime(&mut self, number: u64, to: Timestamp) {
         let key = self.jobs.keys().find(|(_, own)| *own == number).copied();
         if let Some(job) = key.and_then(|key| self.jobs.remove(&key)) {

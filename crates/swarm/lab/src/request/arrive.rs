@@ -3,7 +3,7 @@
 use super::causes::{party_of, party_of_record};
 use super::{REFUSAL_US, SecondTry, Target, docker_api};
 use crate::lab::Lab;
-use crate::tracing::{Balancer, Cause, Detail, Network, Place, Station};
+use crate::tracing::{Balancer, Cause, Detail, FailureSite, Network, Station};
 use crate::{Hop, HostServer, HttpOutcome, Machine, Origin, RequestId, View};
 use api::{ContainerId, ContainerStatusWord, NetworkId, Protocol, ServiceId, TaskId};
 use engine::EndpointRecord;
@@ -11,7 +11,7 @@ use node::Node;
 use node::mesh::bare;
 
 /// The tasks of a ring that a trace names.
-const MOST_TURNS: usize = 8;
+const MAX_TURNS: usize = 8;
 
 impl Lab {
     /// A request reaches a machine.
@@ -109,7 +109,7 @@ impl Lab {
         });
         if let Some(lost) = request.http.connection.take_if(|_| kept.is_none()) {
             if lost.is_session {
-                self.traces.fail(id, Place::AtStation, Cause::ConnectionLost);
+                self.traces.fail(id, FailureSite::AtStation, Cause::ConnectionLost);
                 return self.back(id, HttpOutcome::Empty, REFUSAL_US);
             }
             if let Some(trace) = self.traces.get_mut(id) {
@@ -182,9 +182,9 @@ impl Lab {
         }
         let http = os::HttpRequest { trace: Some(id.0), ..request.http.clone() };
         if status_of(node, container) == Some(ContainerStatusWord::Paused) {
-            self.traces.fail(id, Place::AtStation, Cause::Paused);
+            self.traces.fail(id, FailureSite::AtStation, Cause::Paused);
         } else if let Some(server) = node.engine().silent_server_of(container).map(str::to_owned) {
-            self.traces.fail(id, Place::AtStation, Cause::SilentShare(server));
+            self.traces.fail(id, FailureSite::AtStation, Cause::SilentShare(server));
         }
         self.act(machine, |node, _| node.serve_http(id.0, container, port, http, now));
         self.drain(machine);
@@ -260,7 +260,7 @@ fn balancer_of(
 ) -> Balancer {
     let mesh = node.mesh();
     let ring = mesh.rings.get(&(network, service)).map_or(&[][..], |ring| ring.tasks());
-    let part = ring.chunks(MOST_TURNS).find(|part| chosen.is_some_and(|task| part.contains(&task)));
+    let part = ring.chunks(MAX_TURNS).find(|part| chosen.is_some_and(|task| part.contains(&task)));
     let records = part.into_iter().flatten().filter_map(|task| mesh.record(*task, network));
     let any =
         mesh.records.values().find(|any| any.network == network && any.service == Some(service));

@@ -19,7 +19,7 @@ pub(crate) use causes::{answers_to, is_called, party_of, party_of_record};
 
 use crate::event::Event;
 use crate::lab::Lab;
-use crate::tracing::{Asked, Cause, Leg, Network, Place, RequestTrace, Scheme, Station};
+use crate::tracing::{Asked, Cause, FailureSite, Leg, Network, RequestTrace, Scheme, Station};
 use crate::{Hop, HttpOutcome, Machine, Origin, RequestId, Verdict};
 use api::{ContainerId, NetworkId, ServiceId, TaskId, Timestamp};
 use os::{HttpRequest, HttpResponse};
@@ -220,9 +220,9 @@ impl Lab {
             self.answer_outside(id, own, &mut request);
         } else if request.address.is_empty() {
             request.target = Target::Back(HttpOutcome::UnknownHost);
-            self.traces.fail(id, Place::LookUp, Cause::UnknownName);
+            self.traces.fail(id, FailureSite::LookUp, Cause::UnknownName);
         } else {
-            self.traces.fail(id, Place::AtStation, self.why_no_route(own, &request.address));
+            self.traces.fail(id, FailureSite::AtStation, self.why_no_route(own, &request.address));
             if own.is_some_and(|own| self.is_vacant(own, &request.address)) {
                 request.target = Target::Back(HttpOutcome::Unreachable);
             }
@@ -248,7 +248,7 @@ impl Lab {
                 if from != Origin::Outside
                     && let Some(cause) = self.obstacle(from, machine) =>
             {
-                self.traces.fail(id, Place::OnTheWay, cause);
+                self.traces.fail(id, FailureSite::OnTheWay, cause);
                 self.find_no_host(id);
             }
             Target::Port(machine, port) => {
@@ -279,7 +279,7 @@ impl Lab {
 
     fn travel(&mut self, id: RequestId, from: Origin, to: Machine, firewall: Option<Cause>) {
         if let Some(cause) = self.obstacle(from, to).or(firewall) {
-            self.traces.fail(id, Place::OnTheWay, cause);
+            self.traces.fail(id, FailureSite::OnTheWay, cause);
             return self.wait_out(id);
         }
         let (from, latency) = match from {
@@ -292,7 +292,7 @@ impl Lab {
     /// A fault came while a request was on the cable.
     pub(crate) fn lose_on_cable(&mut self, id: RequestId, from: Machine, to: Machine) {
         let cause = self.obstacle(Origin::Machine(from), to).unwrap_or(Cause::MachineOff(from));
-        self.traces.fail(id, Place::OnTheWay, cause);
+        self.traces.fail(id, FailureSite::OnTheWay, cause);
         self.after(0, Event::HttpLost { from, request: id });
     }
 
@@ -314,7 +314,7 @@ impl Lab {
 
     /// The station that a request has reached refuses the connection.
     fn refuse(&mut self, id: RequestId, cause: Cause) {
-        self.traces.fail(id, Place::AtStation, cause);
+        self.traces.fail(id, FailureSite::AtStation, cause);
         self.back(id, HttpOutcome::Refused, REFUSAL_US);
     }
 

@@ -4,7 +4,7 @@ use super::arrive::{status_of, why_refused};
 use super::{ReplyTo, Target, WebRequest, party_of};
 use crate::event::Event;
 use crate::lab::Lab;
-use crate::tracing::{Cause, Failure, Place, RequestTrace, Scheme, Seen};
+use crate::tracing::{Cause, Failure, FailureSite, RequestTrace, Scheme, Seen};
 use crate::{HttpOutcome, HttpReply, Machine, RequestId};
 use api::{ContainerId, ContainerStatusWord, Timestamp};
 use node::Node;
@@ -92,7 +92,7 @@ impl Lab {
             {
                 request.leave_open(machine, container, self.now);
             } else {
-                self.traces.fail(id, Place::AtStation, Cause::ContainerGone);
+                self.traces.fail(id, FailureSite::AtStation, Cause::ContainerGone);
                 outcome = HttpOutcome::Empty;
             }
         }
@@ -158,7 +158,7 @@ impl Lab {
             | Seen::UnknownName => None,
         };
         if let Some(cause) = cause {
-            trace.failure.get_or_insert(Failure { place: Place::AtStation, cause });
+            trace.failure.get_or_insert(Failure { place: FailureSite::AtStation, cause });
         }
         if let Some(response) = request.response.as_ref().filter(|_| trace.occasion.is_some()) {
             trace.page = response.body.iter().copied().take(PAGE_BYTES).collect();

@@ -8,7 +8,7 @@ use serde::{Deserialize, Serialize};
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
 pub struct Failure {
     /// Where it happened.
-    pub place: Place,
+    pub place: FailureSite,
     /// Why it happened.
     pub cause: Cause,
 }
@@ -38,7 +38,7 @@ pub enum Detail {
 
 /// The place of a failure, at the end of a trace.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, Deserialize)]
-pub enum Place {
+pub enum FailureSite {
     /// At the look-up of the host's name.
     LookUp,
     /// On the last leg, whose station the request never reached.

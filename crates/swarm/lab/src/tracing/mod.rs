@@ -3,7 +3,7 @@
 //! The network writes a trace as the request travels, and notes a failure where it happens. The
 //! map, its captions, the checks and the rehearsal only read it.
 //!
-//! A server passes the trace's number on with its own calls, which so join the chain. The desk
+//! A server passes the trace's number on with its own calls, which so join the chain. The workbench
 //! tells the lab which requests a person has sent, and only those traces outlive their replies.
 //!
 //! **Invariant:** the network never reads a trace to decide anything.
@@ -13,9 +13,9 @@
 mod cause;
 mod store;
 
-pub use cause::{Cause, Detail, Failure, Firewall, Place};
+pub use cause::{Cause, Detail, Failure, FailureSite, Firewall};
 pub(crate) use store::Traces;
-pub use store::{MOST_WATCHED, Occasion};
+pub use store::{MAX_WATCHED, Occasion};
 
 use crate::{Machine, RequestId};
 use api::{ContainerId, TaskId, Timestamp};

@@ -1,17 +1,17 @@
 //! The traces that a lab keeps: the latest ones that a person caused, and those still awaited.
 
-use super::{Cause, Detail, Failure, Leg, Place, Relay, RequestTrace, Seen};
+use super::{Cause, Detail, Failure, FailureSite, Leg, Relay, RequestTrace, Seen};
 use crate::{CallId, Lab, Machine, RequestId};
 use api::Timestamp;
 use serde::{Deserialize, Serialize};
 use support::Rc;
 
 /// A lab keeps the traces of so many requests that a person has sent.
-pub const MOST_WATCHED: usize = 100;
+pub const MAX_WATCHED: usize = 100;
 /// The requests of one trace. A proxy that passes to itself makes many more.
-const MOST_IN_CHAIN: usize = 12;
+const MAX_IN_CHAIN: usize = 12;
 /// The calls such as `docker exec` whose programs' requests are watched.
-const MOST_FOLLOWERS: usize = 32;
+const MAX_FOLLOWERS: usize = 32;
 
 /// What a person did to send requests. Those of one occasion are counted together.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, Deserialize)]
@@ -75,7 +75,7 @@ impl Traces {
 
     /// Adds a request to the trace of the one that caused it.
     pub(crate) fn join(&mut self, parent: RequestId, call: RequestTrace) {
-        let is_full = self.chain(parent).is_some_and(|first| first.requests() >= MOST_IN_CHAIN);
+        let is_full = self.chain(parent).is_some_and(|first| first.requests() >= MAX_IN_CHAIN);
         let Some(parent) = self.get_mut(parent) else { return };
         let repeats = |last: &mut RequestTrace| {
             last.asked.host == call.asked.host && last.asked.port == call.asked.port
@@ -127,7 +127,7 @@ impl Traces {
         }
     }
 
-    pub(crate) fn fail(&mut self, id: RequestId, place: Place, cause: Cause) {
+    pub(crate) fn fail(&mut self, id: RequestId, place: FailureSite, cause: Cause) {
         if let Some(trace) = self.get_mut(id) {
             trace.failure = Some(Failure { place, cause });
         }
@@ -175,7 +175,7 @@ impl Lab {
         let Some(chain) = chains.iter_mut().rfind(|chain| chain.trace.id == id) else { return };
         chain.is_watched = true;
         Rc::make_mut(&mut chain.trace).occasion = Some(occasion);
-        for older in chains.iter_mut().rev().filter(|chain| chain.is_watched).skip(MOST_WATCHED) {
+        for older in chains.iter_mut().rev().filter(|chain| chain.is_watched).skip(MAX_WATCHED) {
             older.is_watched = false;
         }
         self.traces.forget_ended();
@@ -184,7 +184,7 @@ impl Lab {
     /// Keeps the traces of the requests of the program whose output a call follows.
     pub fn watch_call(&mut self, call: CallId, occasion: Occasion) {
         let followers = &mut self.traces.followers;
-        if followers.len() == MOST_FOLLOWERS {
+        if followers.len() == MAX_FOLLOWERS {
             followers.remove(0);
         }
         followers.push((call, occasion));

@@ -122,7 +122,7 @@ pub(super) fn remove(draft: &mut Draft<'_>, id: ServiceId) -> Answer {
 
 /// Tasks of one service at once, for each node. SwarmKit takes any number and is busy with it for
 /// ever; a machine's engine runs fewer.
-const MOST_TASKS: u64 = 500;
+const MAX_TASKS: u64 = 500;
 
 fn validate(store: &Store, spec: &ServiceSpec) -> Result<(), ApiError> {
     spec::validate(spec, Some(spec.mode))?;
@@ -135,10 +135,10 @@ fn validate(store: &Store, spec: &ServiceSpec) -> Result<(), ApiError> {
     };
     // A service may be there before the first node is.
     let nodes = u64::try_from(store.nodes().count()).unwrap_or(u64::MAX).max(1);
-    if at_once > MOST_TASKS.saturating_mul(nodes) {
+    if at_once > MAX_TASKS.saturating_mul(nodes) {
         return refuse(
             Code::Unimplemented,
-            api::not_modelled(api::note!("note.docker.tasks", most = MOST_TASKS)),
+            api::not_modelled(api::note!("note.docker.tasks", most = MAX_TASKS)),
         );
     }
     for config in &spec.task.networks {

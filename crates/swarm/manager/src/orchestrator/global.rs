@@ -11,7 +11,7 @@
 //! event of its service or node, as in SwarmKit.
 
 use super::{
-    Place, create_task, invalid_node, is_global, is_task_dirty, new_task,
+    ReplicaKey, create_task, invalid_node, is_global, is_task_dirty, new_task,
     restart::Supervisor,
     set_desired, set_service_tasks_remove, updatable_tasks,
     update::{SlotOrder, Updater},
@@ -126,7 +126,7 @@ fn shutdown(draft: &mut Draft<'_>, tasks: &[Rc<Task>]) {
 }
 
 fn add_task(draft: &mut Draft<'_>, service: &Service, node: NodeId) {
-    let task = new_task(draft, service, Place::Node(node));
+    let task = new_task(draft, service, ReplicaKey::Node(node));
     create_task(draft, task, Source::Global);
 }
 

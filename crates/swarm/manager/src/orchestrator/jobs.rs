@@ -14,7 +14,7 @@
 //! they are removed with it, as later versions do.
 
 use super::{
-    Place, create_task, invalid_node, is_job, new_task, restart::Supervisor, set_desired,
+    ReplicaKey, create_task, invalid_node, is_job, new_task, restart::Supervisor, set_desired,
     set_service_tasks_remove,
 };
 use crate::scheduler::constraint;
@@ -118,7 +118,7 @@ fn split<'a>(
     tasks.cloned().partition(|task| task.job_iteration.unwrap_or(0) == current)
 }
 
-fn add_task(draft: &mut Draft<'_>, service: &Service, place: Place) {
+fn add_task(draft: &mut Draft<'_>, service: &Service, place: ReplicaKey) {
     let mut task = new_task(draft, service, place);
     task.desired_state = TaskState::Complete;
     task.job_iteration = Some(iteration(service));
@@ -167,7 +167,7 @@ fn reconcile_replicated(
         while !slots.insert(slot) {
             slot += 1;
         }
-        add_task(draft, service, Place::Slot(slot));
+        add_task(draft, service, ReplicaKey::Slot(slot));
     }
     restart_failed(draft, sup, service, &failed);
 }
@@ -195,7 +195,7 @@ fn reconcile_global(draft: &mut Draft<'_>, sup: &mut Supervisor, service: &Servi
         }
     }
     for node in candidates {
-        add_task(draft, service, Place::Node(node));
+        add_task(draft, service, ReplicaKey::Node(node));
     }
     // A failed task is restarted on any node, and its replacement waits there.
     restart_failed(draft, sup, service, &failed);

@@ -60,14 +60,14 @@ pub(crate) fn task_time(task: &Task) -> (Timestamp, Timestamp, TaskId) {
 #[derive(
     Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, serde::Serialize, serde::Deserialize,
 )]
-pub(crate) enum Place {
+pub(crate) enum ReplicaKey {
     /// A slot of a replicated service or job.
     Slot(u64),
     /// A node, for global ones.
     Node(NodeId),
 }
 
-impl Place {
+impl ReplicaKey {
     /// The place of a task of this service.
     pub(crate) fn of(service: &Service, task: &Task) -> Self {
         match (service.spec.mode, task.node_id) {
@@ -84,10 +84,10 @@ impl Place {
 }
 
 /// A new task of a service; not yet written (SwarmKit `orchestrator.NewTask`).
-pub(crate) fn new_task(draft: &mut Draft<'_>, service: &Service, place: Place) -> Task {
+pub(crate) fn new_task(draft: &mut Draft<'_>, service: &Service, place: ReplicaKey) -> Task {
     let (slot, node_id) = match place {
-        Place::Slot(slot) => (slot, None),
-        Place::Node(node) => (0, Some(node)),
+        ReplicaKey::Slot(slot) => (slot, None),
+        ReplicaKey::Node(node) => (0, Some(node)),
     };
     let default_driver = draft.cluster().and_then(|cluster| cluster.spec.log_driver.clone());
     Task {

@@ -13,7 +13,7 @@
 //! **Invariant:** never picks a node. A new task leaves here without one.
 
 use super::{
-    Place, create_task, invalid_node, is_replicated, new_task,
+    ReplicaKey, create_task, invalid_node, is_replicated, new_task,
     restart::Supervisor,
     set_desired, set_service_tasks_remove, updatable_tasks,
     update::{SlotOrder, Updater},
@@ -148,7 +148,7 @@ fn reconcile(
         draft.why(Trace::TooFewSlots { service: service.id, name, have, want });
         for number in (1..).filter(|slot| !live.contains_key(slot)).take_while_count(want - have) {
             dead.remove(&number);
-            let task = new_task(draft, service, Place::Slot(number));
+            let task = new_task(draft, service, ReplicaKey::Slot(number));
             create_task(draft, task, Source::Replicated);
         }
         delete_dead(draft, dead);

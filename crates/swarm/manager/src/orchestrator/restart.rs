@@ -10,7 +10,7 @@
 //! The replacement is made at once with desired state READY, so it is scheduled and prepared
 //! while the delay runs.
 
-use super::{Place, after, create_task, is_job, micros, new_task, set_desired};
+use super::{ReplicaKey, after, create_task, is_job, micros, new_task, set_desired};
 use crate::store::Draft;
 use crate::{NoRestart, Source, Store, TaskLabel, Trace};
 use api::{
@@ -28,7 +28,7 @@ const OLD_TASK_TIMEOUT_US: u64 = 60_000_000;
 #[derive(Clone, Debug, Default, PartialEq, Serialize, Deserialize)]
 pub(crate) struct Supervisor {
     delays: LiteMap<TaskId, Delay>,
-    history: LiteMap<(ServiceId, Place), History>,
+    history: LiteMap<(ServiceId, ReplicaKey), History>,
 }
 
 /// A task that may not run yet.
@@ -68,7 +68,7 @@ impl Supervisor {
             draft.why(Trace::NoRestart { task: id, name, state, why });
             return;
         }
-        let place = Place::of(service, &task);
+        let place = ReplicaKey::of(service, &task);
         let mut replacement = new_task(draft, service, place);
         replacement.desired_state = TaskState::Ready;
         replacement.job_iteration = task.job_iteration;
@@ -177,10 +177,10 @@ impl Supervisor {
         // A global job's restarts are kept by node and looked for without one, so that its limit
         // never holds (20.10).
         let place = match service.spec.mode {
-            ServiceMode::GlobalJob => Place::Slot(task.slot),
+            ServiceMode::GlobalJob => ReplicaKey::Slot(task.slot),
             ServiceMode::Global
             | ServiceMode::Replicated { .. }
-            | ServiceMode::ReplicatedJob { .. } => Place::of(service, task),
+            | ServiceMode::ReplicatedJob { .. } => ReplicaKey::of(service, task),
         };
         let key = (service.id, place);
         let Some(history) = self.history.get_mut(&key) else { return Ok(()) };
@@ -198,7 +198,7 @@ impl Supervisor {
     pub(crate) fn record(
         &mut self,
         service: ServiceId,
-        place: Place,
+        place: ReplicaKey,
         task: &Task,
         created_at: Timestamp,
     ) {

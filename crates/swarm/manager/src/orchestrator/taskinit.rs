@@ -3,8 +3,8 @@
 //! SwarmKit: `manager/orchestrator/taskinit`.
 
 use super::{
-    Place, after, global::Global, invalid_node, is_global, is_replicated, replicated::Replicated,
-    restart, restart::Supervisor, set_desired,
+    ReplicaKey, after, global::Global, invalid_node, is_global, is_replicated,
+    replicated::Replicated, restart, restart::Supervisor, set_desired,
 };
 use crate::Source;
 use crate::store::Draft;
@@ -21,14 +21,14 @@ pub(crate) fn check_tasks(
     global: &mut Global,
 ) {
     let tasks: Vec<Rc<Task>> = draft.tasks().cloned().collect();
-    let mut history: BTreeMap<(ServiceId, Place), Vec<Rc<Task>>> = BTreeMap::new();
+    let mut history: BTreeMap<(ServiceId, ReplicaKey), Vec<Rc<Task>>> = BTreeMap::new();
     for task in &tasks {
         let Some(id) = task.service_id else { continue };
         let Some(service) = draft.service(id).cloned() else {
             draft.remove_task(task.id);
             continue;
         };
-        history.entry((id, Place::of(&service, task))).or_default().push(Rc::clone(task));
+        history.entry((id, ReplicaKey::of(&service, task))).or_default().push(Rc::clone(task));
         fix(draft, &service, task, replicated, global);
         resume(draft, sup, task);
     }
@@ -73,7 +73,7 @@ fn resume(draft: &mut Draft<'_>, sup: &mut Supervisor, task: &Task) {
 }
 
 /// All but the first task of the newest spec were restarts.
-fn rebuild(sup: &mut Supervisor, service: ServiceId, place: Place, mut tasks: Vec<Rc<Task>>) {
+fn rebuild(sup: &mut Supervisor, service: ServiceId, place: ReplicaKey, mut tasks: Vec<Rc<Task>>) {
     let created = |task: &Rc<Task>| -> (Timestamp, api::TaskId) { (task.meta.created_at, task.id) };
     let newest = tasks.iter().filter_map(|task| task.spec_version).max();
     tasks.retain(|task| newest.is_some() && task.spec_version == newest);

@@ -15,8 +15,8 @@
 //! node took it. Other than there, it goes on once that task is deleted.
 
 use super::{
-    Place, after, create_task, is_global, is_task_dirty, micros, new_task, restart::Supervisor,
-    set_desired,
+    ReplicaKey, after, create_task, is_global, is_task_dirty, micros, new_task,
+    restart::Supervisor, set_desired,
 };
 use crate::store::{Draft, StoreEvent};
 use crate::{Source, Store, Trace};
@@ -333,8 +333,8 @@ impl Update {
     ) -> Option<Worker> {
         draft.service(self.service.id)?;
         let place = match first.node_id {
-            Some(node) if is_global(&self.service) => Place::Node(node),
-            _ => Place::Slot(first.slot),
+            Some(node) if is_global(&self.service) => ReplicaKey::Node(node),
+            _ => ReplicaKey::Slot(first.slot),
         };
         let start_first = self.config.order == UpdateOrder::StartFirst;
         if !start_first && !removable(draft, slot) {

@@ -131,7 +131,7 @@ fn deal_plain(
 }
 
 /// A swarm that changes at random.
-struct World {
+struct RandomSwarm {
     store: Store,
     scheduler: Scheduler,
     rng: Streams,
@@ -140,7 +140,7 @@ struct World {
     services: Vec<ServiceId>,
 }
 
-impl World {
+impl RandomSwarm {
     fn new(seed: u64) -> Self {
         let store = Store::new();
         let scheduler = Scheduler::elected(&store, Timestamp(0));
@@ -352,7 +352,7 @@ fn any_task_of_a_group_may_have_to_wait() {
 fn indexes_and_the_kept_set_decide_as_plain_loops_do() {
     let (mut changes, mut kept, mut passes) = (0, 0, 0);
     for seed in 0..60 {
-        let mut world = World::new(seed);
+        let mut world = RandomSwarm::new(seed);
         for _ in 0..60 {
             for _ in 0..world.below(3) + 1 {
                 let change = world.change();

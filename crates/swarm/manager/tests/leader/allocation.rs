@@ -1,12 +1,12 @@
 //! The allocator follows each change of what a service or a node needs.
 
-use super::{World, service};
+use super::{Fixture, service};
 use api::{
     ControlRequest, ControlResponse, IpamConfig, NetworkAttachmentConfig, NetworkId, NetworkSpec,
     NodeId, PortConfig, SECOND_US, Service, ServiceMode, ServiceSpec,
 };
 
-fn create_overlay(world: &mut World, name: &str, ingress: bool) -> NetworkId {
+fn create_overlay(world: &mut Fixture, name: &str, ingress: bool) -> NetworkId {
     let mut spec = NetworkSpec { driver: "overlay".into(), ingress, ..NetworkSpec::default() };
     spec.annotations.name = name.into();
     match world.call(ControlRequest::CreateNetwork(Box::new(spec))) {
@@ -30,14 +30,14 @@ fn networks_with_an_address(service: &Service) -> Vec<NetworkId> {
     endpoint.virtual_ips.iter().map(|address| address.network).collect()
 }
 
-fn networks_of(world: &World, node: NodeId) -> Vec<NetworkId> {
+fn networks_of(world: &Fixture, node: NodeId) -> Vec<NetworkId> {
     let attachments = &world.store.node(node).expect("a node").attachments;
     attachments.iter().map(|attachment| attachment.network).collect()
 }
 
 #[test]
 fn an_endpoint_follows_a_changed_port_and_a_changed_network() {
-    let mut world = World::new();
+    let mut world = Fixture::new();
     let ingress = world.store.ingress().expect("ingress").id;
     let port = PortConfig { target_port: 80, published_port: 8080, ..PortConfig::default() };
     let mut spec = service("web", 1);
@@ -55,7 +55,7 @@ fn an_endpoint_follows_a_changed_port_and_a_changed_network() {
 
 #[test]
 fn a_node_joins_a_new_ingress_network_when_it_is_updated() {
-    let mut world = World::new();
+    let mut world = Fixture::new();
     let node = world.members.list[0].node;
     let former = world.store.ingress().expect("ingress").id;
     let front = create_overlay(&mut world, "front", false);
@@ -73,7 +73,7 @@ fn a_node_joins_a_new_ingress_network_when_it_is_updated() {
 
 #[test]
 fn a_node_stays_in_an_overlay_until_its_last_task_has_stopped() {
-    let mut world = World::new();
+    let mut world = Fixture::new();
     let node = world.members.list[0].node;
     let front = create_overlay(&mut world, "front", false);
     let mut spec = service("web", 1);
@@ -91,7 +91,7 @@ fn a_node_stays_in_an_overlay_until_its_last_task_has_stopped() {
 
 #[test]
 fn the_addresses_of_stopped_tasks_are_used_again() {
-    let mut world = World::new();
+    let mut world = Fixture::new();
     // Of six addresses, the gateway, the node and the service take one each.
     let ipam = vec![IpamConfig { subnet: "10.9.0.0/29".into(), ..IpamConfig::default() }];
     let mut network = NetworkSpec { driver: "overlay".into(), ipam, ..NetworkSpec::default() };

@@ -28,7 +28,7 @@ struct Agent {
     alive: bool,
 }
 
-struct World {
+struct Fixture {
     store: Store,
     /// Another manager's store.
     replica: Store,
@@ -42,7 +42,7 @@ struct World {
     calls: u64,
 }
 
-impl World {
+impl Fixture {
     fn new() -> Self {
         let mut rng = Streams::new(7);
         let me = NodeId::from_random([1; 17]);
@@ -281,7 +281,7 @@ fn service(name: &str, replicas: u64) -> ServiceSpec {
 
 #[test]
 fn the_first_leader_sets_up_the_swarm() {
-    let mut world = World::new();
+    let mut world = Fixture::new();
     world.advance(SECOND_US);
     let ingress = world.store.ingress().expect("ingress");
     assert_eq!(ingress.ipam[0].subnet, "10.0.0.0/24");
@@ -299,7 +299,7 @@ fn the_first_leader_sets_up_the_swarm() {
 
 #[test]
 fn a_published_service_runs_on_all_nodes_and_survives_one() {
-    let mut world = World::new();
+    let mut world = Fixture::new();
     for _ in 0..2 {
         let node = world.join(world.worker_token());
         assert_eq!(world.store.node(node).map(|n| n.status.state), Some(NodeState::Unknown));
@@ -340,7 +340,7 @@ fn a_published_service_runs_on_all_nodes_and_survives_one() {
 
 #[test]
 fn a_rolling_update_on_an_overlay_completes_after_the_monitor() {
-    let mut world = World::new();
+    let mut world = Fixture::new();
     let mut network = NetworkSpec::default();
     network.annotations.name = "back".into();
     network.driver = "overlay".into();
@@ -367,7 +367,7 @@ fn a_rolling_update_on_an_overlay_completes_after_the_monitor() {
     world.call(update(stored.meta.version, &spec)).unwrap();
     world.advance(3 * SECOND_US);
     assert_eq!(world.running(), 3);
-    let state = |world: &World| {
+    let state = |world: &Fixture| {
         world.store.service(created.id).and_then(|s| s.update_status.clone()).map(|s| s.message)
     };
     assert_eq!(state(&world).as_deref(), Some("update in progress"));
@@ -387,7 +387,7 @@ fn a_rolling_update_on_an_overlay_completes_after_the_monitor() {
 
 #[test]
 fn a_global_service_is_updated_on_every_node() {
-    let mut world = World::new();
+    let mut world = Fixture::new();
     let worker = world.join(world.worker_token());
     world.register(worker);
     let agent = world.create(ServiceSpec { mode: ServiceMode::Global, ..service("agent", 0) }).id;
@@ -401,7 +401,7 @@ fn a_global_service_is_updated_on_every_node() {
 
 #[test]
 fn a_drained_node_is_left_at_once_and_nothing_comes_back() {
-    let mut world = World::new();
+    let mut world = Fixture::new();
     let worker = world.join(world.worker_token());
     world.register(worker);
     world.create(service("web", 4));
@@ -419,7 +419,7 @@ fn a_drained_node_is_left_at_once_and_nothing_comes_back() {
 
 #[test]
 fn a_failing_update_rolls_itself_back() {
-    let mut world = World::new();
+    let mut world = Fixture::new();
     let mut spec = service("web", 3);
     spec.update = Some(UpdateConfig {
         failure_action: FailureAction::Rollback,
@@ -447,7 +447,7 @@ fn a_failing_update_rolls_itself_back() {
 
 #[test]
 fn roles_follow_what_is_wanted_and_raft_goes_first() {
-    let mut world = World::new();
+    let mut world = Fixture::new();
     let node = world.join(world.worker_token());
     world.register(node);
     world.set_node(node, |spec| spec.desired_role = NodeRole::Manager);
@@ -475,7 +475,7 @@ fn roles_follow_what_is_wanted_and_raft_goes_first() {
 
 #[test]
 fn a_new_leader_calls_nodes_unknown_and_disturbs_no_task() {
-    let mut world = World::new();
+    let mut world = Fixture::new();
     let worker = world.join(world.worker_token());
     world.register(worker);
     world.create(service("web", 4));
@@ -500,7 +500,7 @@ fn a_new_leader_calls_nodes_unknown_and_disturbs_no_task() {
 
 #[test]
 fn logs_come_from_the_nodes_that_have_them() {
-    let mut world = World::new();
+    let mut world = Fixture::new();
     let created = world.create(service("web", 1));
     world.advance(SECOND_US);
     let me = world.members.list[0].node;
@@ -528,7 +528,7 @@ fn logs_come_from_the_nodes_that_have_them() {
 
 #[test]
 fn a_wrong_token_is_refused() {
-    let mut world = World::new();
+    let mut world = Fixture::new();
     let token = format!("{}x", world.worker_token());
     let request = JoinRequest::IssueCertificate { token, availability: Availability::Active };
     let (store, members) = (&world.store, &world.members);
@@ -544,7 +544,7 @@ fn a_wrong_token_is_refused() {
 
 #[test]
 fn a_big_service_takes_several_proposals() {
-    let mut world = World::new();
+    let mut world = Fixture::new();
     world.create(service("web", 450));
     world.advance(2 * SECOND_US);
     assert_eq!(world.running(), 450);

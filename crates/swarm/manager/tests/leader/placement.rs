@@ -1,12 +1,12 @@
 //! Which nodes the scheduler refuses, and how it says so.
 
-use super::{World, service};
+use super::{Fixture, service};
 use api::{Availability, NodeId, Placement, Resources, SECOND_US, TaskState};
 use manager::testing;
 
 #[test]
 fn a_waiting_task_names_the_commonest_refusal_first() {
-    let mut world = World::new();
+    let mut world = Fixture::new();
     for availability in [Availability::Active, Availability::Drain] {
         let worker = world.join(world.worker_token());
         world.register(worker);
@@ -51,7 +51,7 @@ fn a_constraint_on_the_address_takes_an_address_or_a_network() {
 fn a_node_that_shrinks_keeps_only_the_tasks_whose_reservations_fit_together() {
     // The node comes back with 2 GiB and two processors, which is room for one of the two tasks.
     for (memory_bytes, nano_cpus) in [(3 << 29, 0), (0, 1_500_000_000)] {
-        let mut world = World::new();
+        let mut world = Fixture::new();
         let me = world.members.list[0].node;
         world.register_with(
             me,

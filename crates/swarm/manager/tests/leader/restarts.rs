@@ -1,6 +1,6 @@
 //! A failing task is replaced when its policy says so, also across an election.
 
-use super::{World, service};
+use super::{Fixture, service};
 use api::{RestartCondition, RestartPolicy, SECOND_US, ServiceSpec, TaskState, Timestamp};
 use manager::Leader;
 
@@ -22,14 +22,14 @@ fn after_seconds(delay: i64) -> RestartPolicy {
     }
 }
 
-fn count(world: &World, state: TaskState) -> usize {
+fn count(world: &Fixture, state: TaskState) -> usize {
     world.store.tasks().filter(|task| task.status.state == state).count()
 }
 
 #[test]
 fn only_the_attempts_inside_the_window_count() {
     for (window, gives_up) in [(60, true), (1, false)] {
-        let mut world = World::new();
+        let mut world = Fixture::new();
         let window_ns = Some(window * SECOND_NS);
         world.create(failing(RestartPolicy {
             max_attempts: Some(2),
@@ -44,7 +44,7 @@ fn only_the_attempts_inside_the_window_count() {
 
 #[test]
 fn a_new_leader_waits_only_for_the_rest_of_a_delay() {
-    let mut world = World::new();
+    let mut world = Fixture::new();
     world.create(failing(after_seconds(6)));
     world.advance(3 * SECOND_US);
     let me = world.members.list[0].node;

@@ -1,12 +1,12 @@
 //! The dispatcher listens only to an agent's newest session.
 
-use super::World;
+use super::Fixture;
 use api::SECOND_US;
 use api::dispatch::{ToAgent, ToDispatcher};
 
 #[test]
 fn a_heartbeat_of_a_replaced_session_is_refused() {
-    let mut world = World::new();
+    let mut world = Fixture::new();
     world.advance(SECOND_US);
     let node = world.members.list[0].node;
     let former = world.agents[&node].session.expect("a session");

@@ -9,7 +9,7 @@ use super::texts;
 use crate::calls::{About, Call, Question};
 use crate::member::{Asked, Caller};
 use crate::wire::{Broken, Rpc, Wire};
-use crate::{Alarm, Answer, CallId, Machine, Node, World, host_of};
+use crate::{Alarm, Answer, CallId, Machine, Node, NodeContext, host_of};
 use api::dispatch::LogLine;
 use api::{
     ApiError, Code, ControlRequest, ControlResponse, Item, LogDetails, LogOptions, Request,
@@ -28,7 +28,12 @@ const LOST_QUORUM_TICKS: u32 = 10;
 
 impl Node {
     /// Sends a control call to the leader.
-    pub(crate) fn ask_leader(&mut self, cx: &mut dyn World, call: CallId, request: ControlRequest) {
+    pub(crate) fn ask_leader(
+        &mut self,
+        cx: &mut dyn NodeContext,
+        call: CallId,
+        request: ControlRequest,
+    ) {
         let rpc = Rpc(cx.number());
         let about = About::Control(call, Box::new(request));
         self.questions.insert(rpc, Question { about, asked: None });
@@ -40,7 +45,7 @@ impl Node {
     }
 
     /// Looks for a leader and passes the call on; `first` says that the call is new.
-    pub(crate) fn route_control(&mut self, cx: &mut dyn World, rpc: Rpc, first: bool) {
+    pub(crate) fn route_control(&mut self, cx: &mut dyn NodeContext, rpc: Rpc, first: bool) {
         let Some(Question { about: About::Control(_, request), .. }) = self.questions.get(&rpc)
         else {
             return;
@@ -82,7 +87,7 @@ impl Node {
     /// (recording `c_failures`, right after the leader's cable is pulled).
     pub(crate) fn control_broken(
         &mut self,
-        cx: &mut dyn World,
+        cx: &mut dyn NodeContext,
         rpc: Rpc,
         to: Machine,
         why: Broken,
@@ -98,7 +103,7 @@ impl Node {
     }
 
     /// Ends a question whose deadline has passed.
-    pub(crate) fn deadline(&mut self, cx: &mut dyn World, rpc: Rpc) {
+    pub(crate) fn deadline(&mut self, cx: &mut dyn NodeContext, rpc: Rpc) {
         let Some(question) = self.questions.get(&rpc) else { return };
         let About::Control(call, _) = &question.about else {
             self.join_broken(cx, rpc, Broken::Silent);
@@ -114,7 +119,7 @@ impl Node {
     }
 
     /// Answers a reader of logs that asks whether this leader still has its subscription.
-    pub(crate) fn stream_probed(&mut self, cx: &mut dyn World, rpc: Rpc, origin: Machine) {
+    pub(crate) fn stream_probed(&mut self, cx: &mut dyn NodeContext, rpc: Rpc, origin: Machine) {
         let streams = self.manager().is_some_and(|manager| {
             manager.leads() && manager.subscriptions.values().any(|(reader, _)| *reader == rpc)
         });
@@ -124,21 +129,21 @@ impl Node {
     }
 
     /// Handles the leader's answer that a silent stream still lives.
-    pub(crate) fn stream_lives(&self, cx: &mut dyn World, rpc: Rpc) {
+    pub(crate) fn stream_lives(&self, cx: &mut dyn NodeContext, rpc: Rpc) {
         if self.questions.contains_key(&rpc) {
             self.after(cx, KEEPALIVE_US, Alarm::Deadline { rpc });
         }
     }
 
     /// Ends a stream whose other end is gone.
-    pub(crate) fn stream_lost(&mut self, cx: &mut dyn World, rpc: Rpc) {
+    pub(crate) fn stream_lost(&mut self, cx: &mut dyn NodeContext, rpc: Rpc) {
         self.control_answer(cx, rpc, Err(ungrabbed(&stream_closed())));
     }
 
     /// Handles the leader's answer to a call of this daemon.
     pub(crate) fn control_answer(
         &mut self,
-        cx: &mut dyn World,
+        cx: &mut dyn NodeContext,
         rpc: Rpc,
         answer: Result<Box<ControlResponse>, ApiError>,
     ) {
@@ -164,7 +169,7 @@ impl Node {
     /// Passes the log lines of a subscription on to the client.
     pub(crate) fn logs_arrive(
         &mut self,
-        cx: &mut dyn World,
+        cx: &mut dyn NodeContext,
         rpc: Rpc,
         lines: Vec<LogLine>,
         end: Option<Result<(), ApiError>>,
@@ -203,7 +208,7 @@ impl Node {
     /// Handles a control call that arrives at this manager.
     pub(crate) fn control_arrives(
         &mut self,
-        cx: &mut dyn World,
+        cx: &mut dyn NodeContext,
         rpc: Rpc,
         origin: Machine,
         request: ControlRequest,

@@ -4,7 +4,7 @@ use super::{Learned, texts};
 use crate::calls::Call;
 use crate::mesh::Neighbour;
 use crate::state::Stopped;
-use crate::{CallId, Machine, Node, World, host_of};
+use crate::{CallId, Machine, Node, NodeContext, host_of};
 use api::{LocalNodeState, NetworkService, NetworkTask, Request, Response, SwarmInfo};
 use std::collections::{BTreeMap, BTreeSet};
 
@@ -13,7 +13,12 @@ pub(crate) const REMOTES: &str = "remotes-order";
 
 impl Node {
     /// Adds to the engine's answer what only the daemon knows of the swarm.
-    pub(crate) fn fill_in(&mut self, cx: &dyn World, call: CallId, response: Response) -> Response {
+    pub(crate) fn fill_in(
+        &mut self,
+        cx: &dyn NodeContext,
+        call: CallId,
+        response: Response,
+    ) -> Response {
         match (response, self.calls.get(&call)) {
             (Response::Info(mut info), Some(Call::Swarm(work))) => {
                 info.swarm = self.swarm_info(&work.learned);
@@ -65,7 +70,7 @@ impl Node {
     }
 
     /// Another node as gossip knows it, if gossip hears it or has not given it up yet.
-    fn neighbour_of(&self, cx: &dyn World, machine: Machine) -> Option<Neighbour> {
+    fn neighbour_of(&self, cx: &dyn NodeContext, machine: Machine) -> Option<Neighbour> {
         if machine == self.machine {
             return self.neighbour();
         }
@@ -77,7 +82,12 @@ impl Node {
 
     /// The nodes that gossip knows on a network, as (name in gossip, address). All nodes are on
     /// `ingress`. The peers of any other network are known only to nodes that are on it.
-    fn network_peers(&self, cx: &dyn World, id: &str, ingress: bool) -> Vec<(String, String)> {
+    fn network_peers(
+        &self,
+        cx: &dyn NodeContext,
+        id: &str,
+        ingress: bool,
+    ) -> Vec<(String, String)> {
         let has = |of: Machine| {
             let mut records = self.mesh.records.keys();
             ingress || records.any(|(owner, _, on)| *owner == of && on.as_str() == id)
@@ -98,7 +108,7 @@ impl Node {
 
     /// Services and tasks on a network, as this node's gossip has them (libnetwork `agent.go`,
     /// `Services`).
-    fn network_services(&self, cx: &dyn World, id: &str) -> BTreeMap<String, NetworkService> {
+    fn network_services(&self, cx: &dyn NodeContext, id: &str) -> BTreeMap<String, NetworkService> {
         let mut services: BTreeMap<String, NetworkService> = BTreeMap::new();
         let mesh = &self.mesh;
         let bare = |addr: &str| addr.split('/').next().unwrap_or(addr).to_owned();

@@ -26,7 +26,7 @@ pub(crate) mod texts;
 
 use crate::calls::Call;
 use crate::state::{Stopped, SwarmNode};
-use crate::{Answer, CallId, Node, World};
+use crate::{Answer, CallId, Node, NodeContext};
 use api::{
     ApiError, Config, ControlRequest, LocalNodeState, Network, Request, Response, Secret, Service,
     Task, Timestamp,
@@ -86,9 +86,9 @@ pub(crate) enum Next {
 }
 
 impl Node {
-    /// Takes a client's request. Answers go to [`World::answer`].
+    /// Takes a client's request. Answers go to [`NodeContext::answer`].
     #[expect(clippy::wildcard_enum_match_arm, reason = "what is not the swarm's is the engine's")]
-    pub fn call(&mut self, cx: &mut dyn World, call: CallId, request: Request) {
+    pub fn call(&mut self, cx: &mut dyn NodeContext, call: CallId, request: Request) {
         if self.waits_for_unlock(call, &request) {
             return;
         }
@@ -167,7 +167,7 @@ impl Node {
     /// Gives a call its last answer, unless it was cancelled.
     pub(crate) fn finish(
         &mut self,
-        cx: &mut dyn World,
+        cx: &mut dyn NodeContext,
         call: CallId,
         result: Result<Response, ApiError>,
     ) {
@@ -179,7 +179,7 @@ impl Node {
     }
 
     /// Drops all open requests and questions, because the daemon has died.
-    pub(crate) fn forget_calls(&mut self, cx: &mut dyn World) {
+    pub(crate) fn forget_calls(&mut self, cx: &mut dyn NodeContext) {
         self.questions.clear();
         for (call, _) in std::mem::take(&mut self.calls) {
             cx.answer(call, Answer::NoDaemon);
@@ -229,7 +229,7 @@ impl Node {
     }
 
     /// Takes the next step of a swarm call.
-    pub(crate) fn go_on(&mut self, cx: &mut dyn World, call: CallId) {
+    pub(crate) fn go_on(&mut self, cx: &mut dyn NodeContext, call: CallId) {
         let Some(Call::Swarm(work)) = self.calls.get(&call) else { return };
         match steps::next(self.engine.release(), work, self.is_active_manager(), self.node_id()) {
             Next::Ask(request) => self.ask_leader(cx, call, request),
@@ -258,7 +258,12 @@ impl Node {
     }
 
     /// Passes an answer of the engine to the client, or to the swarm call that asked.
-    pub(crate) fn engine_answer(&mut self, cx: &mut dyn World, call: CallId, answer: EngineAnswer) {
+    pub(crate) fn engine_answer(
+        &mut self,
+        cx: &mut dyn NodeContext,
+        call: CallId,
+        answer: EngineAnswer,
+    ) {
         match (self.calls.get_mut(&call), answer) {
             (Some(Call::Engine | Call::Swarm(_)), EngineAnswer::Item(item)) => {
                 cx.answer(call, Answer::Item(item));
@@ -282,7 +287,7 @@ impl Node {
     }
 
     /// Carries out an effect of the engine that reaches beyond the engine.
-    pub(crate) fn engine_effect(&mut self, cx: &mut dyn World, effect: EngineEffect) {
+    pub(crate) fn engine_effect(&mut self, cx: &mut dyn NodeContext, effect: EngineEffect) {
         match effect {
             EngineEffect::Fetch { ticket, question } => cx.fetch(self, ticket, question),
             EngineEffect::Net { asker, request } => cx.ask_network(self, asker, request),

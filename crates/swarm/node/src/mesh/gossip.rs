@@ -3,7 +3,7 @@
 
 use crate::mesh::Silent;
 use crate::wire::Wire;
-use crate::{Alarm, Machine, Node, Reach, World};
+use crate::{Alarm, Machine, Node, NodeContext, Reach};
 use api::Timestamp;
 use engine::{Agent, EndpointRecord};
 use std::collections::BTreeSet;
@@ -20,13 +20,13 @@ const FOUND_US: u64 = 2_500_000;
 
 impl Node {
     /// The other machines of this node's swarm.
-    pub(crate) fn gossip_peers(&self, cx: &dyn World) -> Vec<Machine> {
+    pub(crate) fn gossip_peers(&self, cx: &dyn NodeContext) -> Vec<Machine> {
         self.swarm_id().map(|swarm| cx.members(swarm)).unwrap_or_default()
     }
 
     /// Whether this node or a peer is a manager that was restored on another machine. Nobody
     /// finds it, because gossip is joined at the old address (moby `getRemoteAddressList`).
-    pub(crate) fn has_moved_manager(&self, cx: &dyn World, peer: Machine) -> bool {
+    pub(crate) fn has_moved_manager(&self, cx: &dyn NodeContext, peer: Machine) -> bool {
         let Some(swarm) = &self.swarm else { return false };
         let pair = [(self.machine, self.node_id()), (peer, cx.neighbour(peer).map(|it| it.node))];
         swarm.managers.iter().any(|(id, addr)| {
@@ -39,7 +39,7 @@ impl Node {
 
     /// Spreads the agent's changed endpoints: to this node's tables at once, to the others by
     /// gossip.
-    pub(crate) fn gossip(&mut self, cx: &mut dyn World, records: Vec<EndpointRecord>) {
+    pub(crate) fn gossip(&mut self, cx: &mut dyn NodeContext, records: Vec<EndpointRecord>) {
         self.learn(self.machine, &records);
         let records = Rc::new(records);
         for peer in self.gossip_peers(cx) {
@@ -48,7 +48,7 @@ impl Node {
     }
 
     /// Takes this node's tasks out of all rings. A restarted agent has forgotten them.
-    pub(crate) fn withdraw_endpoints(&mut self, cx: &mut dyn World) {
+    pub(crate) fn withdraw_endpoints(&mut self, cx: &mut dyn NodeContext) {
         let own = self.mesh.own(self.machine).into_iter().filter(|own| own.service.is_some());
         let removed = Vec::from_iter(own.map(|own| EndpointRecord { removed: true, ..own }));
         if !removed.is_empty() {
@@ -56,7 +56,7 @@ impl Node {
         }
     }
 
-    fn spread(&mut self, cx: &mut dyn World, to: Machine, wire: Wire) {
+    fn spread(&mut self, cx: &mut dyn NodeContext, to: Machine, wire: Wire) {
         if self.hears(cx, to) {
             let last = self.mesh.on_the_way.get(&to).copied().unwrap_or_default();
             let at = cx.gossip(to, last, wire);
@@ -126,20 +126,20 @@ impl Node {
     }
 
     /// Sends all of this node's records to a peer.
-    pub fn tell_all(&mut self, cx: &mut dyn World, to: Machine) {
+    pub fn tell_all(&mut self, cx: &mut dyn NodeContext, to: Machine) {
         let records = Rc::new(self.mesh.own(self.machine));
         self.spread(cx, to, Wire::GossipAll { records });
     }
 
     /// Asks all peers for their records, because a daemon starts with empty tables.
-    pub fn gossip_start(&self, cx: &mut dyn World) {
+    pub fn gossip_start(&self, cx: &mut dyn NodeContext) {
         for peer in self.gossip_peers(cx) {
             self.after(cx, FOUND_US, Alarm::PeerFound { peer });
         }
     }
 
     /// Tells the peers in reach that this node leaves the swarm.
-    pub(crate) fn gossip_leave(&mut self, cx: &mut dyn World) {
+    pub(crate) fn gossip_leave(&mut self, cx: &mut dyn NodeContext) {
         for peer in self.gossip_peers(cx) {
             if cx.reach(peer) == Reach::Daemon && !cx.drops_gossip(peer) {
                 self.transmit(cx, peer, Wire::GossipLeave);
@@ -148,7 +148,7 @@ impl Node {
     }
 
     /// Finds out, after a fault, which peers have fallen silent and which are heard again.
-    pub fn check_gossip(&mut self, cx: &mut dyn World) {
+    pub fn check_gossip(&mut self, cx: &mut dyn NodeContext) {
         if !self.gossips() {
             return;
         }
@@ -192,7 +192,7 @@ impl Node {
     }
 
     /// Gives up a peer that has been silent for too long.
-    pub(crate) fn peer_lost(&mut self, cx: &mut dyn World, peer: Machine, since: Timestamp) {
+    pub(crate) fn peer_lost(&mut self, cx: &mut dyn NodeContext, peer: Machine, since: Timestamp) {
         if !self.engine.is_up() || self.hears(cx, peer) {
             return;
         }
@@ -204,7 +204,7 @@ impl Node {
     }
 
     /// Exchanges all records with a peer that is heard for the first time or again.
-    pub(crate) fn peer_found(&mut self, cx: &mut dyn World, peer: Machine) {
+    pub(crate) fn peer_found(&mut self, cx: &mut dyn NodeContext, peer: Machine) {
         if self.hears(cx, peer) {
             self.mesh_mut().silent.remove(&peer);
             self.tell_all(cx, peer);

@@ -19,7 +19,7 @@ use crate::member::{draw, raft_config, raft_id};
 use crate::state::{Manager, Stopped, SwarmNode, member_context};
 use crate::state_files::{Part, number_in};
 use crate::wire::Raft;
-use crate::{Node, World};
+use crate::{Node, NodeContext};
 use api::{ApiError, LocalNodeState};
 
 /// Why a node does not start from its folder.
@@ -41,7 +41,7 @@ impl From<Damage> for ApiError {
 
 impl Node {
     /// Reads the folder as dockerd does at its start. Returns whether there is a node to run.
-    pub(crate) fn find_node(&mut self, cx: &mut dyn World) -> bool {
+    pub(crate) fn find_node(&mut self, cx: &mut dyn NodeContext) -> bool {
         self.read_state_files(cx);
         let missing = self.missing_parts(cx);
         if missing.contains(&Part::Settings) {
@@ -67,7 +67,7 @@ impl Node {
     }
 
     /// Takes from the node what its folder no longer has.
-    pub(super) fn meet_damage(&mut self, cx: &dyn World) -> Result<(), Damage> {
+    pub(super) fn meet_damage(&mut self, cx: &dyn NodeContext) -> Result<(), Damage> {
         let missing = self.missing_parts(cx);
         if self.has_other_log() {
             self.take_other_log(cx)?;
@@ -98,7 +98,7 @@ impl Node {
 
     /// A raft folder from a backup of this very manager brings that state back. The key opens no
     /// other one.
-    fn take_other_log(&mut self, cx: &dyn World) -> Result<(), Damage> {
+    fn take_other_log(&mut self, cx: &dyn NodeContext) -> Result<(), Damage> {
         let path = Part::RaftLog.path();
         let Some(other) = number_in(self.engine.files(), &path).and_then(|own| cx.state(own))
         else {

@@ -4,7 +4,7 @@
 //! manager waits for that call, and then closes its connections.
 
 use crate::calls::About;
-use crate::{Alarm, Node, SwarmStep, World};
+use crate::{Alarm, Node, NodeContext, SwarmStep};
 use api::{ApiError, Code, Timestamp};
 
 /// A real handover writes to several disks, so the next command of a line still meets the manager.
@@ -14,14 +14,14 @@ const STOP_US: u64 = 8_000_000;
 
 impl Node {
     /// Whether this node led a moment ago, has left raft, and still takes calls.
-    pub(crate) fn hands_over(&self, cx: &dyn World) -> bool {
+    pub(crate) fn hands_over(&self, cx: &dyn NodeContext) -> bool {
         let since = self.swarm.as_ref().and_then(|swarm| swarm.handed_over);
         since.is_some_and(|since| cx.now().since_us(since) < HANDOVER_US)
             && self.manager().is_some_and(|manager| manager.removed)
     }
 
     /// Leaves a call open until the manager stops.
-    pub(crate) fn hold_call(&mut self, cx: &mut dyn World) {
+    pub(crate) fn hold_call(&mut self, cx: &mut dyn NodeContext) {
         if let Some(swarm) = self.swarm.as_mut().filter(|swarm| swarm.stops_at.is_none()) {
             swarm.stops_at = Some(Timestamp(cx.now().0 + STOP_US));
             self.after(cx, STOP_US, Alarm::Swarm(SwarmStep::ManagerStops));
@@ -29,7 +29,7 @@ impl Node {
     }
 
     /// Ends the calls that were held.
-    pub(super) fn manager_stops(&mut self, cx: &mut dyn World) {
+    pub(super) fn manager_stops(&mut self, cx: &mut dyn NodeContext) {
         let now = cx.now();
         if self.swarm.as_mut().and_then(|swarm| swarm.stops_at.take_if(|at| *at <= now)).is_none() {
             return;

@@ -5,7 +5,7 @@ use super::*;
 
 impl Node {
     /// Handles a timer of joining, leaving or certificates.
-    pub(crate) fn swarm_step(&mut self, cx: &mut dyn World, step: SwarmStep) {
+    pub(crate) fn swarm_step(&mut self, cx: &mut dyn NodeContext, step: SwarmStep) {
         match step {
             SwarmStep::Certificate => self.ask_certificate(cx),
             SwarmStep::JoinFailed if self.joins_for(cx) < JOIN_GIVES_UP_US => {}
@@ -30,7 +30,7 @@ impl Node {
 
     /// How long the present join has lasted. Alarms check it, because those of an earlier join may
     /// still ring.
-    fn joins_for(&self, cx: &dyn World) -> u64 {
+    fn joins_for(&self, cx: &dyn NodeContext) -> u64 {
         let entering = self.swarm.as_ref().and_then(|swarm| swarm.entering.as_ref());
         entering.map_or(0, |entering| cx.now().since_us(entering.since))
     }
@@ -38,7 +38,7 @@ impl Node {
     /// Asks another daemon for something that concerns this node.
     pub(super) fn ask(
         &mut self,
-        cx: &mut dyn World,
+        cx: &mut dyn NodeContext,
         addr: &str,
         about: About,
         request: JoinRequest,
@@ -52,7 +52,7 @@ impl Node {
         self.send_to_manager(cx, addr, Wire::Join { rpc, origin, proxied: false, request });
     }
 
-    pub(super) fn ask_certificate(&mut self, cx: &mut dyn World) {
+    pub(super) fn ask_certificate(&mut self, cx: &mut dyn NodeContext) {
         let Some(entering) = self.swarm.as_ref().and_then(|swarm| swarm.entering.as_ref()) else {
             return;
         };
@@ -61,7 +61,7 @@ impl Node {
         self.ask(cx, &remote, About::Certificate, request);
     }
 
-    fn join_failed(&mut self, cx: &mut dyn World) {
+    fn join_failed(&mut self, cx: &mut dyn NodeContext) {
         let entering = self.swarm.as_mut().and_then(|swarm| swarm.entering.take());
         let Some(entering) = entering else { return };
         self.abandon_tasks(cx);
@@ -76,7 +76,7 @@ impl Node {
 
     /// Ends a join whose manager could not start. A promoted node shows the error and tries again
     /// (moby `daemon/cluster/noderunner.go`, `handleNodeExit`).
-    fn manager_failed(&mut self, cx: &mut dyn World, error: ApiError) {
+    fn manager_failed(&mut self, cx: &mut dyn NodeContext, error: ApiError) {
         let Some(swarm) = &mut self.swarm else { return };
         if swarm.manager.as_ref().is_none_or(|manager| manager.raft.is_some()) {
             return;
@@ -100,7 +100,7 @@ impl Node {
         others.get(picked as usize).map(|addr| (*addr).clone())
     }
 
-    pub(crate) fn ask_join_raft(&mut self, cx: &mut dyn World) {
+    pub(crate) fn ask_join_raft(&mut self, cx: &mut dyn NodeContext) {
         let Some(swarm) = &self.swarm else { return };
         let waits = swarm.manager.as_ref().is_some_and(|p| p.raft.is_none() && !p.removed);
         let (Some(certificate), true) = (&swarm.certificate, waits) else { return };
@@ -114,7 +114,7 @@ impl Node {
         }
     }
 
-    pub(super) fn ask_renewal(&mut self, cx: &mut dyn World) {
+    pub(super) fn ask_renewal(&mut self, cx: &mut dyn NodeContext) {
         let Some(swarm) = &self.swarm else { return };
         let (Some(certificate), Some(_)) = (&swarm.certificate, swarm.renewing) else { return };
         let request = JoinRequest::RenewCertificate { node: certificate.node };
@@ -127,14 +127,14 @@ impl Node {
     }
 
     /// Tries a step again after a pause.
-    pub(super) fn step_later(&self, cx: &mut dyn World, step: SwarmStep) {
+    pub(super) fn step_later(&self, cx: &mut dyn NodeContext, step: SwarmStep) {
         self.after(cx, RETRY_US, Alarm::Swarm(step));
     }
 
     /// Handles the answer to a question about joining, a certificate or leaving.
     pub(crate) fn join_answer(
         &mut self,
-        cx: &mut dyn World,
+        cx: &mut dyn NodeContext,
         rpc: Rpc,
         answer: Result<Box<JoinResponse>, ApiError>,
         managers: Vec<(NodeId, String)>,
@@ -151,7 +151,7 @@ impl Node {
     }
 
     /// Handles a call that failed, or reached a node that cannot answer it.
-    pub(crate) fn join_broken(&mut self, cx: &mut dyn World, rpc: Rpc, why: Broken) {
+    pub(crate) fn join_broken(&mut self, cx: &mut dyn NodeContext, rpc: Rpc, why: Broken) {
         let Some(question) = self.questions.remove(&rpc) else { return };
         match question.about {
             About::Certificate => self.certificate_broken(cx, why),
@@ -162,7 +162,7 @@ impl Node {
         }
     }
 
-    fn certificate_broken(&mut self, cx: &mut dyn World, why: Broken) {
+    fn certificate_broken(&mut self, cx: &mut dyn NodeContext, why: Broken) {
         let entering = self.swarm.as_ref().and_then(|swarm| swarm.entering.as_ref());
         let Some(remote) = entering.map(|entering| &entering.remote) else { return };
         match why {
@@ -176,7 +176,7 @@ impl Node {
         }
     }
 
-    fn certificate_refused(&mut self, cx: &mut dyn World, error: ApiError) {
+    fn certificate_refused(&mut self, cx: &mut dyn NodeContext, error: ApiError) {
         let now = cx.now();
         let entering = self.swarm.as_mut().and_then(|swarm| swarm.entering.as_mut());
         let Some(entering) = entering else { return };
@@ -193,7 +193,7 @@ impl Node {
 
     fn certificate_answer(
         &mut self,
-        cx: &mut dyn World,
+        cx: &mut dyn NodeContext,
         answer: Result<Box<JoinResponse>, ApiError>,
         mut managers: Vec<(NodeId, String)>,
     ) {
@@ -225,7 +225,7 @@ impl Node {
         }
     }
 
-    fn become_manager(&mut self, cx: &mut dyn World) {
+    fn become_manager(&mut self, cx: &mut dyn NodeContext) {
         if let Some(swarm) = &mut self.swarm {
             swarm.manager = Some(Manager::new());
             self.ask_join_raft(cx);
@@ -234,7 +234,7 @@ impl Node {
 
     fn join_raft_answer(
         &mut self,
-        cx: &mut dyn World,
+        cx: &mut dyn NodeContext,
         answer: Result<Box<JoinResponse>, ApiError>,
     ) {
         let (raft_id, members) = match answer.map(|response| *response) {
@@ -256,7 +256,11 @@ impl Node {
         self.start_ticks(cx);
     }
 
-    fn renewal_answer(&mut self, cx: &mut dyn World, answer: Result<Box<JoinResponse>, ApiError>) {
+    fn renewal_answer(
+        &mut self,
+        cx: &mut dyn NodeContext,
+        answer: Result<Box<JoinResponse>, ApiError>,
+    ) {
         let Ok(JoinResponse::Certificate(certificate)) = answer.map(|response| *response) else {
             self.step_later(cx, SwarmStep::Renew);
             return;

@@ -9,7 +9,7 @@ use crate::state::Unlocking;
 use api::Request;
 
 impl Node {
-    pub(crate) fn swarm_unlock(&mut self, cx: &mut dyn World, call: CallId, key: &str) {
+    pub(crate) fn swarm_unlock(&mut self, cx: &mut dyn NodeContext, call: CallId, key: &str) {
         match self.unlock(call, key) {
             Ok(()) => self.start_node(cx),
             Err(error) => self.fail(cx, call, error),
@@ -47,7 +47,7 @@ impl Node {
     }
 
     /// Answers an unlock whose node is ready or has failed. Returns whether it did.
-    pub(super) fn finish_unlock(&mut self, cx: &mut dyn World) -> bool {
+    pub(super) fn finish_unlock(&mut self, cx: &mut dyn NodeContext) -> bool {
         let swarm = self.swarm.as_mut().filter(|swarm| swarm.state != LocalNodeState::Pending);
         let Some(swarm) = swarm else { return false };
         let Some(unlocking) = swarm.unlocking.take() else { return false };

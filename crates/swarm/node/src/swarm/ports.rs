@@ -29,7 +29,7 @@ impl Node {
     }
 
     /// Tells the engine which ports the node keeps from containers.
-    pub(super) fn hold_swarm_ports(&mut self, cx: &dyn World) {
+    pub(super) fn hold_swarm_ports(&mut self, cx: &dyn NodeContext) {
         let Some(swarm) = &self.swarm else { return self.engine.set_swarm_ports(None, None) };
         let listener = (swarm.listen_host.as_str(), swarm.listen_port);
         let manager = self.is_active_manager().then_some(listener);

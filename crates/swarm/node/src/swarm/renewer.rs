@@ -13,7 +13,7 @@ const BACKDATE_US: u64 = 60 * MINUTE_US;
 impl Node {
     /// Plans the next renewal. Its time is drawn in whole minutes, between half and four fifths of
     /// the certificate's life (`calculateRandomExpiry`).
-    pub(super) fn plan_renewal(&mut self, cx: &mut dyn World) {
+    pub(super) fn plan_renewal(&mut self, cx: &mut dyn NodeContext) {
         let now = cx.now();
         let Some(swarm) = &mut self.swarm else { return };
         let Some(certificate) = &swarm.certificate else { return };
@@ -27,7 +27,7 @@ impl Node {
     }
 
     /// Asks for a new certificate in the same role, unless one has come meanwhile.
-    pub(super) fn renew_in_time(&mut self, cx: &mut dyn World) {
+    pub(super) fn renew_in_time(&mut self, cx: &mut dyn NodeContext) {
         let Some(swarm) = &mut self.swarm else { return };
         // A newer certificate has moved the time, so this alarm may be stale. On a machine that was
         // frozen the alarm rings late, and still counts.

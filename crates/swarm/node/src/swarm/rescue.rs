@@ -11,7 +11,7 @@ use super::*;
 impl Node {
     pub(super) fn force_new_cluster(
         &mut self,
-        cx: &mut dyn World,
+        cx: &mut dyn NodeContext,
         call: CallId,
         init: &SwarmInit,
     ) -> Result<(), ApiError> {
@@ -40,7 +40,7 @@ impl Node {
     }
 
     /// The daemon goes on calling a node active that it has stopped for a refused init.
-    fn stay_stopped(&mut self, cx: &mut dyn World) {
+    fn stay_stopped(&mut self, cx: &mut dyn NodeContext) {
         self.abandon_tasks(cx);
         if let Some(swarm) = &mut self.swarm {
             swarm.state = LocalNodeState::Active;
@@ -52,7 +52,7 @@ impl Node {
     /// Starts a node that is at rest. If that fails, only a forced init spares the state's files.
     pub(super) fn init_from_state(
         &mut self,
-        cx: &mut dyn World,
+        cx: &mut dyn NodeContext,
         call: CallId,
         init: &SwarmInit,
         addresses: Addresses,

@@ -1,12 +1,12 @@
-//! Sentences and commands with a gap that disagree with the check or the solution. A proof reads
-//! neither, so a learner who follows them is the first to fail.
+//! Sentences and commands with a gap that disagree with the check or the solution. A validation
+//! reads neither, so a learner who follows them is the first to fail.
 
-use lesson::checks::claim::{Claim, Cmp, Kind, Line, Select, Value, Where};
+use lesson::checks::condition::{Cmp, Condition, Kind, Line, Select, Value, Where};
 use lesson::checks::eval::glob;
 use lesson::format::diagnostic::{Findings, distance, nearest};
 use lesson::format::names::IMAGES;
 use lesson::script::transcript::{Action, Entry};
-use lesson::{Lesson, Place, Step};
+use lesson::{Lesson, Position, Step};
 use lesson_text::lines::{At, is_condition, lines, split_message};
 use locale::say;
 use std::collections::BTreeSet;
@@ -31,8 +31,8 @@ pub(super) fn parts<'a>(at: At<'_>, line: &'a str) -> (&'a str, &'a str) {
         At::Block("check" | "feedback") if line.starts_with('#') => ("", ""),
         At::Block("check") if line.starts_with("done ") => ("", line),
         At::Block("check") => {
-            let claim = split_message(line).0;
-            line.split_at(claim.find(" as \"").unwrap_or(claim.len()))
+            let condition = split_message(line).0;
+            line.split_at(condition.find(" as \"").unwrap_or(condition.len()))
         }
         At::Block("feedback" | "wrong") if line.starts_with("step ") => ("", ""),
         At::Block("feedback") if is_condition(line) => line.split_at(split_message(line).0.len()),
@@ -49,7 +49,7 @@ pub(super) fn look(text: &str, lesson: &Lesson, found: &mut Findings) {
     let tokens = played.split(|c: char| !c.is_alphanumeric() && !"-_.=".contains(c));
     let tokens: BTreeSet<&str> = tokens.flat_map(|token| token.split('=').chain([token])).collect();
     for &(number, at, line) in &all {
-        let (place, read) = (Place::of(number), parts(at, line).1);
+        let (place, read) = (Position::of(number), parts(at, line).1);
         // Options and feedback quote wrong values on purpose.
         let quoted = read.split('`').skip(1).step_by(2);
         for word in quoted.filter(|_| matches!(at, At::Text | At::Block("check"))) {
@@ -93,7 +93,7 @@ pub(super) fn look(text: &str, lesson: &Lesson, found: &mut Findings) {
 }
 
 /// A sentence that has the learner switch off a task, where it means the task's machine.
-fn switched(read: &str, kinds: &[(&str, Kind)], place: Place, found: &mut Findings) {
+fn switched(read: &str, kinds: &[(&str, Kind)], place: Position, found: &mut Findings) {
     let starts = ["ligue {", "Ligue {", "ligue o {", "ligar {", "máquina {"];
     for inner in starts.iter().filter_map(|start| read.split_once(start)?.1.split('}').next()) {
         let (var, field) = inner.split_once('.').unwrap_or((inner, ""));
@@ -173,13 +173,15 @@ fn numbers(text: &str) -> Vec<(i64, bool)> {
 
 /// A label, a message or a task that names another number than the line wants.
 fn count(line: &Line, task: &[(u32, &str)], found: &mut Findings) {
-    let (wanted, task) = match line.claims.as_slice() {
-        [Claim::Count(object, Cmp::Eq, count)] if object.kind == Kind::Task => {
+    let (wanted, task) = match line.conditions.as_slice() {
+        [Condition::Count(object, Cmp::Eq, count)] if object.kind == Kind::Task => {
             (Some(*count), &[][..])
         }
-        [Claim::Field { field, cmp: Cmp::Eq, value: Value::Word(v) | Value::Text(v), .. }]
-            if field == "replicas" || field == "running" =>
-        {
+        [
+            Condition::Field {
+                field, cmp: Cmp::Eq, value: Value::Word(v) | Value::Text(v), ..
+            },
+        ] if field == "replicas" || field == "running" => {
             (v.split_once('/').filter(|(a, b)| a == b).and_then(|(a, _)| a.parse().ok()), task)
         }
         _ => return,
@@ -196,22 +198,22 @@ fn count(line: &Line, task: &[(u32, &str)], found: &mut Findings) {
             && let Some((at, (other, _))) = said().find(|(_, number)| any || number.1)
         {
             let message = say!("advice.other-number", said = other, line = here, wanted);
-            found.warn(Place::of(at), "W411", message, say!("advice.other-number.help"));
+            found.warn(Position::of(at), "W411", message, say!("advice.other-number.help"));
         }
     }
 }
 
 /// A label or a message that names another machine than its line.
 fn machine(line: &Line, machines: &[&str], found: &mut Findings) {
-    let (claim, label) = line.source.split_once(" as \"").unwrap_or((&line.source, ""));
+    let (condition, label) = line.source.split_once(" as \"").unwrap_or((&line.source, ""));
     let named = |text| super::spelling::words(text).filter(|word| machines.contains(word));
     // A message may also name the terminal of a command.
     let message = Some(&*line.message)
         .filter(|text| !text.contains('`') && !line.mode.keep && !line.mode.never);
     for text in [label, message.unwrap_or("")] {
-        if let Some((wanted, said)) = named(claim).next().zip(named(text).next())
-            && !claim.contains("!=")
-            && !named(text).any(|name| claim.contains(name))
+        if let Some((wanted, said)) = named(condition).next().zip(named(text).next())
+            && !condition.contains("!=")
+            && !named(text).any(|name| condition.contains(name))
         {
             let message = say!("advice.other-machine-in-label", said, wanted);
             found.warn(line.place, "W411", message, say!("advice.other-machine-in-label.help"));
@@ -238,7 +240,7 @@ fn other_machine(step: &Step, task: &[(u32, &str)], machines: &[&str], found: &m
     {
         let message = say!("advice.other-machine", said = name, line, wanted = meant);
         found.warn(
-            Place::of(*at),
+            Position::of(*at),
             "W411",
             message,
             say!("advice.other-machine.help", wanted = meant),
@@ -252,14 +254,14 @@ fn all_of_them(line: &Line, found: &mut Findings) {
     let says_all = ["tudo ", "só ", "todas ", "todos ", "cada ", "as tarefas ", "as réplicas "]
         .iter()
         .any(|start| label.starts_with(start));
-    let help = match line.claims.as_slice() {
-        [Claim::Field { every: false, object, .. }]
+    let help = match line.conditions.as_slice() {
+        [Condition::Field { every: false, object, .. }]
             if !matches!(object.select, Select::Name(_))
                 && matches!(object.kind, Kind::Task | Kind::Node) =>
         {
             say!("advice.one-is-enough.object")
         }
-        [Claim::Http { at: Where::Any, .. }] => say!("advice.one-is-enough.port"),
+        [Condition::Http { at: Where::Any, .. }] => say!("advice.one-is-enough.port"),
         _ => return,
     };
     if says_all && !line.mode.never {
@@ -269,8 +271,8 @@ fn all_of_them(line: &Line, found: &mut Findings) {
 
 /// A feedback rule that corrects the answer which the check wants.
 fn right_answer(line: &Line, step: &Step, found: &mut Findings) {
-    let [Claim::Answer { cmp: Cmp::Eq, .. }] = line.claims.as_slice() else { return };
-    for rule in step.feedback.iter().filter(|rule| rule.when == line.claims) {
+    let [Condition::Answer { cmp: Cmp::Eq, .. }] = line.conditions.as_slice() else { return };
+    for rule in step.feedback.iter().filter(|rule| rule.when == line.conditions) {
         let message = say!("advice.rule-for-right-answer", line = line.place.line);
         found.warn(rule.place, "W411", message, say!("advice.rule-for-right-answer.help"));
     }
@@ -299,7 +301,7 @@ fn labels(all: &[(u32, At<'_>, &str)], found: &mut Findings) {
         // A lesson may plant such a label for its learner to mend.
         if let Some((line, meant)) = wanted.iter().find(is_near).filter(|_| !mends) {
             let help = say!("advice.unused-label.help", line, label = meant);
-            found.warn(Place::of(at), "W411", say!("advice.unused-label", label), help);
+            found.warn(Position::of(at), "W411", say!("advice.unused-label", label), help);
         }
     }
 }

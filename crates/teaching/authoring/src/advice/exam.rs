@@ -8,7 +8,7 @@ use lesson::format::header::KEYS;
 use lesson::format::markdown::false_hiders;
 use lesson::format::saved::as_meant;
 use lesson::format::{attached, edition};
-use lesson::{Lesson, Mode, Place};
+use lesson::{Lesson, Mode, Position};
 use lesson_text::header::{Entry, Header};
 use locale::say;
 
@@ -35,7 +35,7 @@ pub(super) fn mistaken_keys(file: &str, text: &str) -> Vec<Diagnostic> {
         if let Some(line) = meant_line(entry).filter(|_| !KEYS.contains(&entry.key.as_str())) {
             let message = say!("advice.exam.mistaken-key", key = entry.key);
             found.error(
-                Place::of(entry.line),
+                Position::of(entry.line),
                 LEAK,
                 message,
                 say!("advice.exam.mistaken-key.help", line),
@@ -80,9 +80,9 @@ pub fn edition_errors(file: &str, text: &str, lesson: &Lesson, mode: Mode) -> Ve
     let help = say!("advice.exam.unreadable.help");
     if let Some(error) = findings.iter().find(|it| it.severity == Severity::Error) {
         let message = say!("advice.exam.unreadable", message = error.message);
-        found.error(Place::of(1), LEAK, message, help);
+        found.error(Position::of(1), LEAK, message, help);
     } else if !lesson.setups().into_iter().all(|seed| is_alike(lesson, &students, seed)) {
-        found.error(Place::of(1), LEAK, say!("advice.exam.differs"), help);
+        found.error(Position::of(1), LEAK, say!("advice.exam.differs"), help);
     }
     found.finish()
 }
@@ -100,12 +100,16 @@ fn is_alike(teachers: &Lesson, students: &Lesson, seed: u64) -> bool {
 fn look_at_exam(lesson: &Lesson, found: &mut Findings) {
     let count = lesson.draws.iter().map(Draw::count).fold(1, u64::saturating_mul);
     if count < ENOUGH {
-        let place = lesson.draws.first().map_or(Place::of(1), |draw| draw.place);
+        let place = lesson.draws.first().map_or(Position::of(1), |draw| draw.place);
         let help = say!("advice.exam.few-draws.help", enough = ENOUGH);
         found.warn(place, "W412", say!("advice.exam.few-draws", count), help);
     }
     for line in lesson.steps.iter().flat_map(|step| &step.check.lines) {
-        if line.claims.iter().any(|claim| matches!(claim.subject(), Subject::Command(_))) {
+        if line
+            .conditions
+            .iter()
+            .any(|condition| matches!(condition.subject(), Subject::Command(_)))
+        {
             let help = say!("advice.exam.names-command.help");
             found.warn(line.place, "W412", say!("advice.exam.names-command"), help);
         }

@@ -16,7 +16,7 @@ use lesson::format::diagnostic::{Diagnostic, Findings, Severity};
 use lesson::format::draw::filled;
 use lesson::format::markdown::{Block, Inline, Mention, blocks, links, mentions};
 use lesson::format::saved::as_meant;
-use lesson::{Lesson, Place};
+use lesson::{Lesson, Position};
 use lesson_text::header::key_of;
 use lesson_text::lines::{At, is_outcome, lines};
 use locale::say;
@@ -85,7 +85,7 @@ pub fn unattached(file: &str, text: &str) -> Vec<Diagnostic> {
         let (message, help) = match mention {
             Mention::Figure(file) => (
                 say!("advice.no-figure", file),
-                say!("advice.no-figure.help", kb = attached::MOST_BYTES / 1000),
+                say!("advice.no-figure.help", kb = attached::MAX_BYTES / 1000),
             ),
             Mention::Term(term) => {
                 (say!("advice.no-term", term), say!("advice.no-term.help", term))
@@ -97,21 +97,22 @@ pub fn unattached(file: &str, text: &str) -> Vec<Diagnostic> {
 }
 
 /// The line in which a byte of a text stands.
-fn line_at(text: &str, at: usize) -> Place {
+fn line_at(text: &str, at: usize) -> Position {
     let line = text.get(..at).unwrap_or(text).matches('\n').count() + 1;
-    Place::of(u32::try_from(line).unwrap_or(u32::MAX))
+    Position::of(u32::try_from(line).unwrap_or(u32::MAX))
 }
 
-/// Whether a proof can add to these findings. A machine that does not exist spoils only its line.
+/// Whether a validation can add to these findings. A machine that does not exist spoils only its
+/// line.
 #[must_use]
 pub fn is_playable(found: &[Diagnostic]) -> bool {
     found.iter().all(|found| found.severity == Severity::Warning || found.code == "E119")
 }
 
-/// The findings of a review and of a proof. After an error of the review, only the failing commands
-/// of the proof are news.
+/// The findings of a review and of a validation. After an error of the review, only the failing
+/// commands of the validation are news.
 #[must_use]
-pub fn with_proof(reviewed: &[Diagnostic], proven: &[Diagnostic]) -> Vec<Diagnostic> {
+pub fn with_validation(reviewed: &[Diagnostic], proven: &[Diagnostic]) -> Vec<Diagnostic> {
     let sound = reviewed.iter().all(|found| found.severity == Severity::Warning);
     let news = proven.iter().filter(|found| sound || ["P211", "P212"].contains(&found.code));
     reviewed.iter().chain(news).cloned().collect()
@@ -137,7 +138,7 @@ fn advise(
                 for id in lesson.requires.iter().filter(|id| !exists(id)) {
                     let help = say!("advice.unknown-lesson.help");
                     let message = say!("advice.unknown-lesson", id);
-                    found.warn(Place::of(number), "W403", message, help);
+                    found.warn(Position::of(number), "W403", message, help);
                 }
                 continue;
             }
@@ -146,7 +147,7 @@ fn advise(
         if marked(shown.trim()) {
             let message = say!("advice.marks-in-question");
             let help = say!("advice.marks-in-question.help");
-            found.warn(Place::of(number), "W404", message, help);
+            found.warn(Position::of(number), "W404", message, help);
         }
     }
     for (at, to) in links(text) {

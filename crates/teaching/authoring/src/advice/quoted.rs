@@ -1,9 +1,10 @@
-//! Commands and pieces of commands that a learner reads, held against those that a proof plays.
+//! Commands and pieces of commands that a learner reads, held against those that a validation
+//! plays.
 
 use super::agreement::parts;
 use lesson::format::diagnostic::{Findings, distance};
 use lesson::script::transcript::Action;
-use lesson::{Lesson, Place, Step};
+use lesson::{Lesson, Position, Step};
 use lesson_text::lines::{At, lines};
 use locale::say;
 use std::collections::BTreeSet;
@@ -35,7 +36,7 @@ pub(super) fn look(text: &str, lesson: &Lesson, found: &mut Findings) {
             let pairs = shown.iter().filter_map(|piece| astray(piece, &meant, at));
             pairs.map(|pair| (line, pair)).collect::<Vec<_>>()
         });
-        let place = Place::of(number);
+        let place = Position::of(number);
         // A `docker` command in the text must fit this step. Other quotes may fit any step.
         let leads =
             at != At::Block("feedback") && shown.iter().all(|piece| piece.starts_with("docker "));

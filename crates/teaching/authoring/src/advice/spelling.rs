@@ -1,9 +1,10 @@
-//! Slips in commands and names that no proof plays: in the text, in hints, in commands with a gap.
+//! Slips in commands and names that no validation plays: in the text, in hints, in commands with a
+//! gap.
 
 use super::agreement::parts;
 use docker::Coverage;
 use lesson::format::diagnostic::{Findings, distance};
-use lesson::{Lesson, Place};
+use lesson::{Lesson, Position};
 use lesson_text::lines::{At, lines};
 use locale::say;
 use std::collections::BTreeSet;
@@ -34,9 +35,9 @@ pub(super) fn look(text: &str, lesson: &Lesson, found: &mut Findings) {
     for (number, at, line) in lines(text) {
         let read = parts(at, line).1;
         if at == At::Block("check") || at == At::Text && number < end {
-            agrees(read, &played, Place::of(number), found);
+            agrees(read, &played, Position::of(number), found);
         }
-        let place = Place::of(number);
+        let place = Position::of(number);
         let quoted = |sign| line.split(sign).skip(1).step_by(2);
         let commands: Vec<&str> = match at {
             At::Text | At::Block("check") => quoted('`').collect(),
@@ -96,7 +97,7 @@ fn is_file(word: &str) -> bool {
 }
 
 /// A port or a name that the text asks for and no block has.
-fn agrees(line: &str, played: &BTreeSet<&str>, place: Place, found: &mut Findings) {
+fn agrees(line: &str, played: &BTreeSet<&str>, place: Position, found: &mut Findings) {
     let ports = line.split("porta ").skip(1).filter_map(|rest| words(rest).next());
     let ports = ports.filter(|port| {
         port.parse::<u16>().is_ok_and(|port| ![80, 2377, 4789, 7946].contains(&port))
@@ -114,7 +115,7 @@ fn agrees(line: &str, played: &BTreeSet<&str>, place: Place, found: &mut Finding
     }
 }
 
-fn whole(pattern: &str, place: Place, found: &mut Findings) {
+fn whole(pattern: &str, place: Position, found: &mut Findings) {
     let first = pattern.split([' ', '*']).next().unwrap_or("");
     if ["Docker", "run", "node", "stack", "swarm", "network", "secret"].contains(&first) {
         let help =

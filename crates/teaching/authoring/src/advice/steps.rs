@@ -1,8 +1,8 @@
 //! Slips in the steps that can be told without playing them: machines that the cluster lacks,
 //! answers that the page cannot give, values that a column never has.
 
-use lesson::checks::claim::{
-    Claim, Cmp, Kind, Object, Response, Select, Sight, Value, Visit, Where,
+use lesson::checks::condition::{
+    Cmp, Condition, Kind, Object, Response, Select, Sight, Value, Visit, Where,
 };
 use lesson::checks::eval::bare;
 use lesson::format::ask::Ask;
@@ -10,7 +10,7 @@ use lesson::format::diagnostic::{Findings, meant_or_all};
 use lesson::format::names::{machine_help, question_help};
 use lesson::format::transcript::FORMS;
 use lesson::script::transcript::{Action, Entry, Verb};
-use lesson::{Lesson, Place, Step};
+use lesson::{Lesson, Position, Step};
 use lesson_text::lines::{At, lines};
 use locale::{say, text};
 
@@ -83,7 +83,7 @@ struct Look<'a> {
     cluster_line: u32,
     /// The questions up to the present step.
     asks: Vec<&'a Ask>,
-    place: Place,
+    place: Position,
     found: &'a mut Findings,
 }
 
@@ -99,19 +99,19 @@ pub(super) fn look(text: &str, lesson: &Lesson, found: &mut Findings) {
         machines,
         cluster_line: lesson.cluster_line,
         asks: Vec::new(),
-        place: Place::of(1),
+        place: Position::of(1),
         found,
     };
     for pair in lines(text).windows(2) {
         if let [(_, At::Fence("file"), _), (number, At::Block(_), first)] = pair {
-            look.place = Place::of(*number);
+            look.place = Position::of(*number);
             look.machine(first.trim().split(':').next().unwrap_or(""), &[]);
         }
     }
     for (file, line) in lesson.files.iter().zip(&lesson.file_lines) {
         if file.2.trim().is_empty() {
             let help = say!("advice.empty-file.help");
-            look.found.warn(Place::of(*line), "W409", say!("advice.empty-file"), help);
+            look.found.warn(Position::of(*line), "W409", say!("advice.empty-file"), help);
         }
     }
     lesson.setup.entries.iter().for_each(|entry| look.entry(entry));
@@ -131,14 +131,16 @@ impl<'a> Look<'a> {
             self.error("E124", say!("advice.empty-check"), help);
         }
         let rules = step.feedback.iter().chain(step.asks.iter().flat_map(|ask| &ask.outcomes));
-        let lines = step.check.lines.iter().map(|line| (line.place, &line.claims));
-        for (place, claims) in lines.chain(rules.map(|rule| (rule.place, &rule.when))) {
+        let lines = step.check.lines.iter().map(|line| (line.place, &line.conditions));
+        for (place, conditions) in lines.chain(rules.map(|rule| (rule.place, &rule.when))) {
             self.place = place;
-            claims.iter().for_each(|claim| self.claim(claim));
+            conditions.iter().for_each(|condition| self.condition(condition));
         }
         for rule in step.asks.iter().flat_map(|ask| &ask.outcomes).chain(&step.feedback) {
             self.place = rule.place;
-            rule.when.iter().for_each(|claim| self.service(claim, step.feedback.contains(rule)));
+            rule.when
+                .iter()
+                .for_each(|condition| self.service(condition, step.feedback.contains(rule)));
         }
         for line in &step.check.lines {
             self.place = line.place;
@@ -177,19 +179,22 @@ impl<'a> Look<'a> {
                 let help = say!("advice.same-choices.help", line = first);
                 if other.0 == *value {
                     let message = say!("advice.same-values", value);
-                    self.found.error(Place::of(*at), "E123", message, help);
+                    self.found.error(Position::of(*at), "E123", message, help);
                 } else if other.1 == *text {
-                    self.found.warn(Place::of(*at), "W409", say!("advice.same-choices"), help);
+                    self.found.warn(Position::of(*at), "W409", say!("advice.same-choices"), help);
                 }
             }
         }
     }
 
     /// A rule about a service that no line names is decided before the learner begins.
-    fn service(&mut self, claim: &Claim, is_feedback: bool) {
-        let Some(object) = claim.object().filter(|_| claim.binding().is_none()) else { return };
+    fn service(&mut self, condition: &Condition, is_feedback: bool) {
+        let Some(object) = condition.object().filter(|_| condition.binding().is_none()) else {
+            return;
+        };
         // Feedback may foresee a service with a wrong name.
-        if is_feedback && matches!(claim, Claim::Exists(_)) && object.kind == Kind::Service {
+        if is_feedback && matches!(condition, Condition::Exists(_)) && object.kind == Kind::Service
+        {
             return;
         }
         let name = match &object.select {
@@ -251,53 +256,62 @@ impl<'a> Look<'a> {
                     && !line.ends_with(['\\', '|', '&', ';'])
                 {
                     let help = say!("advice.broken-command.help");
-                    self.found.warn(Place::of(number), "W409", say!("advice.broken-command"), help);
+                    self.found.warn(
+                        Position::of(number),
+                        "W409",
+                        say!("advice.broken-command"),
+                        help,
+                    );
                 }
             }
         } else if let Some(line) = entry.expected.iter().find(|line| !line.trim().is_empty()) {
             let mut below = (1..).zip(self.text.lines()).skip(entry.place.line as usize);
             self.place =
-                below.find(|(_, own)| own == line).map_or(entry.place, |at| Place::of(at.0));
+                below.find(|(_, own)| own == line).map_or(entry.place, |at| Position::of(at.0));
             self.error("E111", say!("advice.idle-line", text = line), FORMS.read());
         }
     }
 
-    fn claim(&mut self, claim: &Claim) {
-        if let Claim::Http { port, wanted: Response::Status(_) | Response::Body(_), .. } = claim {
+    fn condition(&mut self, condition: &Condition) {
+        if let Condition::Http { port, wanted: Response::Status(_) | Response::Body(_), .. } =
+            condition
+        {
             self.port(*port);
         }
-        if let Claim::Http {
-            cmp, wanted: Response::Body(value) | Response::Data(_, value), ..
+        if let Condition::Http {
+            cmp,
+            wanted: Response::Body(value) | Response::Data(_, value),
+            ..
         }
-        | Claim::Try { cmp, value, .. } = claim
+        | Condition::Try { cmp, value, .. } = condition
         {
             self.star(*cmp, value);
         }
-        match claim {
-            Claim::Let { object, .. }
-            | Claim::Exists(object)
-            | Claim::Count(object, ..)
-            | Claim::Shown(Sight::Object(object, _))
-            | Claim::Changed(object, _) => {
+        match condition {
+            Condition::Let { object, .. }
+            | Condition::Exists(object)
+            | Condition::Count(object, ..)
+            | Condition::Shown(Sight::Object(object, _))
+            | Condition::Changed(object, _) => {
                 self.object(object);
             }
-            Claim::Field { object, field, cmp, value, .. } => {
+            Condition::Field { object, field, cmp, value, .. } => {
                 self.object(object);
                 self.value(object.kind, field, *cmp, value);
             }
-            Claim::Ran { on: Some(Where::Machine(name)), .. }
-            | Claim::Try { on: Where::Machine(name), .. }
-            | Claim::Rehearsal { machine: name, .. }
-            | Claim::Follows { machine: name, .. }
-            | Claim::Visited(Visit { at: Where::Machine(name), .. })
-            | Claim::Http { at: Where::Machine(name), .. } => self.machine(name, &PLACES),
-            Claim::Answer { id, is_hashed: true, .. } => self.answer(id, None),
-            Claim::Answer { id, cmp, value, .. } => {
+            Condition::Ran { on: Some(Where::Machine(name)), .. }
+            | Condition::Try { on: Where::Machine(name), .. }
+            | Condition::Rehearsal { machine: name, .. }
+            | Condition::Follows { machine: name, .. }
+            | Condition::Visited(Visit { at: Where::Machine(name), .. })
+            | Condition::Http { at: Where::Machine(name), .. } => self.machine(name, &PLACES),
+            Condition::Answer { id, is_hashed: true, .. } => self.answer(id, None),
+            Condition::Answer { id, cmp, value, .. } => {
                 self.star(*cmp, value);
                 self.answer(id, literal(value).filter(|text| *cmp == Cmp::Eq && *text != "*"));
             }
-            Claim::Output { cmp, value, .. } => self.star(*cmp, value),
-            Claim::Error(cmp, value) => {
+            Condition::Output { cmp, value, .. } => self.star(*cmp, value),
+            Condition::Error(cmp, value) => {
                 self.star(*cmp, value);
                 if let Some(text) = literal(value).filter(|t| *cmp == Cmp::Glob && !t.contains('*'))
                 {
@@ -305,7 +319,7 @@ impl<'a> Look<'a> {
                     self.found.warn(self.place, "W409", say!("advice.whole-error"), help);
                 }
             }
-            Claim::After(count) if !(1..20).contains(count) => {
+            Condition::After(count) if !(1..20).contains(count) => {
                 let message = say!("advice.odd-attempts", count);
                 self.found.warn(
                     self.place,
@@ -314,16 +328,16 @@ impl<'a> Look<'a> {
                     say!("finding.check.expected-attempts.help"),
                 );
             }
-            Claim::Ran { .. }
-            | Claim::Visited(_)
-            | Claim::Shown(Sight::Text(_))
-            | Claim::Http { .. }
-            | Claim::Try { .. }
-            | Claim::Commands(_)
-            | Claim::After(_)
-            | Claim::Lost(_)
-            | Claim::ErrorIs(..)
-            | Claim::Asked(_) => {}
+            Condition::Ran { .. }
+            | Condition::Visited(_)
+            | Condition::Shown(Sight::Text(_))
+            | Condition::Http { .. }
+            | Condition::Try { .. }
+            | Condition::Commands(_)
+            | Condition::After(_)
+            | Condition::Lost(_)
+            | Condition::ErrorIs(..)
+            | Condition::Asked(_) => {}
         }
     }
 

@@ -1,16 +1,16 @@
 //! Slips that show in a single line of the file: marks that the page does not draw, references to
 //! nothing, messages and choices that are read otherwise than meant.
 
-use lesson::checks::claim::{Claim, Kind, Reference};
+use lesson::checks::condition::{Condition, Kind, Reference};
 use lesson::checks::reference::parse_reference;
 use lesson::checks::{capture, columns};
 use lesson::format::attached::is_figure;
 use lesson::format::diagnostic::{Findings, meant_or_all, nearest};
-use lesson::{Lesson, Place, Step};
+use lesson::{Lesson, Position, Step};
 use lesson_text::lines::{At, FENCES, is_outcome, lines, split_message};
 use locale::{Text, say, text};
 
-/// Marks of other dialects of Markdown, each with its cure. `^` stands for the line's beginning.
+/// Marks of other dialects of Markdown, each with its fix. `^` stands for the line's beginning.
 const UNDRAWN: [(&str, Text); 11] = [
     ("![[", text!("advice.undrawn.picture")),
     ("[^", text!("advice.undrawn.footnote")),
@@ -38,7 +38,7 @@ pub(super) fn look(text: &str, lesson: &Lesson, found: &mut Findings) {
                 && let Some(line) = odd.next()
             {
                 found.warn(
-                    Place::of(line.0),
+                    Position::of(line.0),
                     "W408",
                     say!("advice.open-mark", mark),
                     say!("advice.open-mark.help", mark),
@@ -48,7 +48,7 @@ pub(super) fn look(text: &str, lesson: &Lesson, found: &mut Findings) {
     }
     let first_step = lesson.steps.first().map_or(0, |step| step.check.place.line);
     for (k, &(number, at, line)) in lines.iter().enumerate() {
-        let (place, bare) = (Place::of(number), line.trim());
+        let (place, bare) = (Position::of(number), line.trim());
         let next = || lines.iter().skip(k + 1).map(|line| line.2.trim()).find(|l| !l.is_empty());
         match at {
             At::Front => header(bare, lesson, place, found),
@@ -109,7 +109,7 @@ pub(super) fn look(text: &str, lesson: &Lesson, found: &mut Findings) {
     }
 }
 
-fn header(line: &str, lesson: &Lesson, place: Place, found: &mut Findings) {
+fn header(line: &str, lesson: &Lesson, place: Position, found: &mut Findings) {
     let plain = |c: char| c.is_ascii_alphanumeric() || "-_.".contains(c);
     if line.starts_with("id:") && !lesson.id.chars().all(plain) {
         let help = say!("advice.bad-id.help");
@@ -121,7 +121,7 @@ fn header(line: &str, lesson: &Lesson, place: Place, found: &mut Findings) {
     }
 }
 
-fn prose(line: &str, place: Place, found: &mut Findings) {
+fn prose(line: &str, place: Position, found: &mut Findings) {
     let outside: String = line.split('`').step_by(2).collect();
     let marked = ["^", &outside].concat();
     if let Some((mark, help)) = UNDRAWN.iter().find(|row| marked.contains(row.0)) {
@@ -154,15 +154,15 @@ fn prose(line: &str, place: Place, found: &mut Findings) {
     }
 }
 
-fn message(line: &str, place: Place, found: &mut Findings) {
-    let (claim, message) = split_message(line);
-    let (slip, help) = if claim.len() == line.len() || line.starts_with("done ") {
+fn message(line: &str, place: Position, found: &mut Findings) {
+    let (condition, message) = split_message(line);
+    let (slip, help) = if condition.len() == line.len() || line.starts_with("done ") {
         return;
     } else if message.trim().is_empty() {
         (say!("advice.empty-message"), say!("advice.empty-message.help"))
     } else if message.contains(" as \"") && message.ends_with('"') {
         (say!("advice.late-label"), say!("advice.late-label.help"))
-    } else if claim.ends_with(|c: char| c.is_ascii_digit()) && !message.starts_with(' ') {
+    } else if condition.ends_with(|c: char| c.is_ascii_digit()) && !message.starts_with(' ') {
         (say!("advice.arrow-in-value"), say!("finding.check.trailing.value"))
     } else {
         return;
@@ -170,7 +170,7 @@ fn message(line: &str, place: Place, found: &mut Findings) {
     found.warn(place, "W409", slip, help);
 }
 
-fn choice(line: &str, place: Place, found: &mut Findings) {
+fn choice(line: &str, place: Position, found: &mut Findings) {
     let bare = line.trim_start();
     let lettered = bare.get(1..3).is_some_and(|sign| [") ", ". "].contains(&sign));
     let (slip, help) = match bare.strip_prefix('-') {
@@ -189,13 +189,14 @@ fn choice(line: &str, place: Place, found: &mut Findings) {
 
 /// The variables of a lesson with the kinds of their objects.
 pub(super) fn kinds(lesson: &Lesson) -> Vec<(&str, Kind)> {
-    let claims = lesson.steps.iter().flat_map(|step| &step.check.lines).flat_map(|l| &l.claims);
-    let bound = claims.filter_map(Claim::binding).map(|(var, object)| (var, object.kind));
+    let conditions =
+        lesson.steps.iter().flat_map(|step| &step.check.lines).flat_map(|l| &l.conditions);
+    let bound = conditions.filter_map(Condition::binding).map(|(var, object)| (var, object.kind));
     bound.chain([("swarm", Kind::Swarm)]).collect()
 }
 
 /// A rule with a placeholder that stands for nothing is never said.
-fn placeholders(line: &str, kinds: &[(&str, Kind)], place: Place, found: &mut Findings) {
+fn placeholders(line: &str, kinds: &[(&str, Kind)], place: Position, found: &mut Findings) {
     let known = || kinds.iter().map(|row| row.0).chain(free());
     // `references` reports a misspelt name.
     for var in inside(line).filter(|r| r.field.is_none()).map(|r| r.var) {
@@ -223,14 +224,14 @@ fn inside(line: &str) -> impl Iterator<Item = Reference> {
 
 /// The step and the line of a variable's first `let`.
 fn binding<'a>(lesson: &'a Lesson, name: &str) -> Option<(&'a Step, u32)> {
-    let binds = |claim: &Claim| claim.binding().is_some_and(|(var, _)| var == name);
+    let binds = |condition: &Condition| condition.binding().is_some_and(|(var, _)| var == name);
     lesson.steps.iter().find_map(|step| {
-        let line = step.check.lines.iter().find(|line| line.claims.iter().any(binds))?;
+        let line = step.check.lines.iter().find(|line| line.conditions.iter().any(binds))?;
         Some((step, line.place.line))
     })
 }
 
-/// The cure for a field that other kinds have: the `let` may name the wrong kind.
+/// The fix for a field that other kinds have: the `let` may name the wrong kind.
 fn other_kinds(field: &str, line: u32) -> Option<String> {
     let has = |row: &&(&str, Kind)| columns::names(row.1).any(|name| name == field);
     let words: Vec<&str> = Kind::ALL.iter().filter(has).map(|row| row.0).collect();
@@ -242,7 +243,7 @@ fn references(
     line: &str,
     lesson: &Lesson,
     kinds: &[(&str, Kind)],
-    place: Place,
+    place: Position,
     found: &mut Findings,
 ) {
     for reference in inside(line) {

@@ -13,7 +13,7 @@ use rawzip::{CompressionMethod, DataDescriptorOutput, ZipArchiveWriter};
 use std::io::Write;
 
 /// The most bytes that one file of an archive unpacks to.
-pub const MOST_EACH: usize = 32_000_000;
+pub const MAX_EACH: usize = 32_000_000;
 
 /// A file's path, and its bytes or why they cannot be read.
 pub type Unpacked = (String, Result<Vec<u8>, String>);
@@ -23,7 +23,7 @@ pub type Unpacked = (String, Result<Vec<u8>, String>);
 /// # Errors
 /// When the bytes are no whole archive: a sentence says so.
 pub fn unpack(bytes: &[u8], wanted: fn(&str) -> bool) -> Result<Vec<Unpacked>, String> {
-    unpack_up_to(MOST_EACH, bytes, wanted)
+    unpack_up_to(MAX_EACH, bytes, wanted)
 }
 
 /// Like [`unpack`], with a limit for the bytes that one file is inflated to.

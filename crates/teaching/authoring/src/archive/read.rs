@@ -8,7 +8,7 @@ use miniz_oxide::inflate::{TINFLStatus, decompress_to_vec_with_limit};
 use rawzip::{CompressionMethod, ZipArchive, ZipFileHeaderRecord, ZipSliceArchive};
 
 /// The most bytes by which the files that are read may exceed their archive.
-const MOST_GROWTH: usize = 256_000_000;
+const MAX_GROWTH: usize = 256_000_000;
 
 /// The bytes that may still be read from an archive, so that a small one cannot fill the memory.
 pub struct Room {
@@ -17,11 +17,11 @@ pub struct Room {
 
 impl Room {
     pub const fn of(archive: &[u8]) -> Self {
-        Self { left: archive.len().saturating_add(MOST_GROWTH) }
+        Self { left: archive.len().saturating_add(MAX_GROWTH) }
     }
 
     fn take(&mut self, bytes: usize) -> Result<(), Reason> {
-        self.left = self.left.checked_sub(bytes).ok_or(Reason::NoRoom { most: MOST_GROWTH })?;
+        self.left = self.left.checked_sub(bytes).ok_or(Reason::NoRoom { most: MAX_GROWTH })?;
         Ok(())
     }
 }

@@ -10,22 +10,22 @@ pub(crate) mod shape;
 pub(crate) mod stage;
 pub mod write;
 
-use crate::proof;
+use crate::validation;
 use api::Release;
 use lesson::Lesson;
 use lesson::format::diagnostic::{Diagnostic, Severity};
 use lesson::player::{Player, State};
 use lesson::script::transcript::{Entry, Transcript};
-use locale::{Tongue, text};
+use locale::{Language, text};
 use stage::Stage;
 use std::collections::BTreeSet;
 use support::Rc;
-use terminal::Desk;
+use terminal::Workbench;
 use write::fence;
 
 /// How long a step may take to pass after its solution.
 const PATIENCE_MS: u64 = 60_000;
-/// A claim that no command makes true: the step stays open.
+/// A condition that no command makes true: the step stays open.
 pub(crate) const NEVER: &str = "ran \"(nunca)\"";
 
 /// A lesson in parts.
@@ -34,7 +34,7 @@ pub(crate) struct Draft {
     pub(crate) id: String,
     pub(crate) title: String,
     /// The lesson's language, if it is not the reader's.
-    pub(crate) tongue: Option<Tongue>,
+    pub(crate) language: Option<Language>,
     /// As `cluster:` has it.
     pub(crate) cluster: String,
     pub(crate) release: Release,
@@ -67,7 +67,7 @@ pub(crate) struct Step {
     /// Markdown that is read when it is done.
     pub(crate) after: String,
     /// The language of its labels, if it is not the reader's.
-    pub(crate) tongue: Option<Tongue>,
+    pub(crate) language: Option<Language>,
 }
 
 impl Draft {
@@ -75,7 +75,7 @@ impl Draft {
     pub(crate) fn text(&self) -> String {
         let Self { id, title, cluster, release, seed, minutes, .. } = self;
         let title = title.replace('\n', " ");
-        let lang = self.tongue.map_or(text!("draft.lang").read(), Tongue::tag);
+        let lang = self.language.map_or(text!("draft.lang").read(), Language::tag);
         let clues = if self.is_mystery { "clues: no\n" } else { "" };
         let header = format!(
             "---\nid: {id}\ntitle: {title}\nlang: {lang}\ncluster: {cluster}\ndocker: {release}\n\
@@ -103,9 +103,10 @@ pub(crate) fn errors(file: &str, text: &str) -> (Lesson, Vec<Diagnostic>) {
     let (lesson, found) = Lesson::read(file, text);
     let mut found = errors(&found);
     if found.is_empty() {
-        let mut prover = proof::Prover::new(file, &lesson, proof::Extent::WithoutTricks);
-        while errors(prover.found()).is_empty() && prover.step() {}
-        found = errors(prover.found());
+        let mut validator =
+            validation::Validator::new(file, &lesson, validation::Extent::WithoutTricks);
+        while errors(validator.found()).is_empty() && validator.step() {}
+        found = errors(validator.found());
     }
     (lesson, found)
 }
@@ -136,7 +137,8 @@ impl Step {
 
     /// The first line that binds a service says that there is one; later ones only bind it.
     fn check(&self, bound: &mut BTreeSet<String>) -> String {
-        let exists = text!(self.tongue.unwrap_or_else(Tongue::reader) => "draft.service-exists");
+        let exists =
+            text!(self.language.unwrap_or_else(Language::reader) => "draft.service-exists");
         let mut lines = vec![format!("step {}", self.id)];
         lines.extend(self.checks.iter().map(|line| {
             let service = line.starts_with("let ") && line.contains(" = service[");
@@ -152,7 +154,7 @@ impl Step {
     }
 }
 
-/// A lesson of one step with these lines, to be played on a desk that is there already.
+/// A lesson of one step with these lines, to be played on a workbench that is there already.
 pub(crate) fn one_step(checks: &[String]) -> Lesson {
     let step = Step { id: "x".into(), checks: checks.to_vec(), ..Step::default() };
     // without a solution it would be no lesson to publish; it is none
@@ -167,27 +169,27 @@ impl Stage {
         let place = lesson.steps.len();
         lesson.steps.extend(one_step(&[lines, &[NEVER.to_owned()]].concat()).steps);
         let mut player = self.player().at_other(Rc::new(lesson));
-        player.carry_to(place, self.desk());
-        *self = Self::at(self.desk().clone(), player);
+        player.carry_to(place, self.workbench());
+        *self = Self::at(self.workbench().clone(), player);
     }
 
     /// Begins a step that stays open, with these `let` lines: commands may name their variables.
     pub(crate) fn begin(&mut self, lets: &[String]) {
         let lines: Vec<String> = lets.iter().cloned().chain([NEVER.to_owned()]).collect();
-        *self = Self::at(self.desk().clone(), Player::new(Rc::new(one_step(&lines))));
+        *self = Self::at(self.workbench().clone(), Player::new(Rc::new(one_step(&lines))));
     }
 }
 
 /// Of the `lines` proposed for a step, those that its solution makes true, so that it passes with
-/// the last command and not before; and the desk when it passed. `ran` are lines that this command
-/// itself makes true.
+/// the last command and not before; and the workbench when it passed. `ran` are lines that this
+/// command itself makes true.
 pub(crate) fn proven(
-    start: &Desk,
+    start: &Workbench,
     solution: &[Entry],
     lets: &[String],
     lines: Vec<String>,
     ran: &[String],
-) -> (Vec<String>, Desk) {
+) -> (Vec<String>, Workbench) {
     let transcript = Transcript { entries: solution.to_vec() };
     let mut lines = lines;
     let typed = |lines: &[String]| ran.iter().any(|line| lines.contains(line));
@@ -197,12 +199,12 @@ pub(crate) fn proven(
         let stage = Stage::at(start.clone(), Player::new(Rc::new(one_step(&all))));
         let player = stage.player();
         let early = lines.is_empty() || player.finished();
-        let run = (!early).then(|| proof::play(start, player, &transcript, PATIENCE_MS));
+        let run = (!early).then(|| validation::play(start, player, &transcript, PATIENCE_MS));
         match run {
-            Some(run) if run.passed.is_some() && !run.is_early() => return (all, run.desk),
+            Some(run) if run.passed.is_some() && !run.is_early() => return (all, run.workbench),
             Some(run) if run.passed.is_none() => {
                 let open: Vec<String> = (lets.len()..all.len())
-                    .filter(|k| run.player.line(*k, &run.desk).0 != State::Met)
+                    .filter(|k| run.player.line(*k, &run.workbench).0 != State::Met)
                     .filter_map(|k| all.get(k).cloned())
                     .collect();
                 lines.retain(|line| !open.contains(line));
@@ -216,17 +218,17 @@ pub(crate) fn proven(
     }
     let all: Vec<String> = lets.iter().chain(ran).cloned().collect();
     let player = Player::new(Rc::new(one_step(&all)));
-    let run = proof::play(start, &player, &transcript, PATIENCE_MS);
-    (all, run.desk)
+    let run = validation::play(start, &player, &transcript, PATIENCE_MS);
+    (all, run.workbench)
 }
 
-/// A first lesson that passes its proof, with notes on what to change.
+/// A first lesson that passes its validation, with notes on what to change.
 #[must_use]
 pub fn skeleton(id: &str, title: &str) -> String {
     let id = id::own_id(id);
     let title =
         if title.trim().is_empty() { text!("draft.skeleton-title").read() } else { title.trim() };
-    skeleton_in(Tongue::reader())
+    skeleton_in(Language::reader())
         .replace(
             "MINHA-LICAO",
             if id.is_empty() { text!("page.file.my-lesson").read() } else { &id },
@@ -234,11 +236,11 @@ pub fn skeleton(id: &str, title: &str) -> String {
         .replace("TITULO", &title.replace('\n', " "))
 }
 
-const fn skeleton_in(tongue: Tongue) -> &'static str {
-    match tongue {
-        Tongue::Portuguese => include_str!("skeleton.md"),
-        Tongue::English => include_str!("skeleton.en.md"),
-        Tongue::Spanish => include_str!("skeleton.es.md"),
+const fn skeleton_in(language: Language) -> &'static str {
+    match language {
+        Language::Portuguese => include_str!("skeleton.md"),
+        Language::English => include_str!("skeleton.en.md"),
+        Language::Spanish => include_str!("skeleton.es.md"),
     }
 }
 
@@ -251,7 +253,7 @@ mod tests {
         let text = skeleton("Minha Lição!", "Três réplicas");
         let lesson = Lesson::parse("x.md", &text).unwrap();
         assert_eq!((lesson.id.as_str(), lesson.title.as_str()), ("minha-licao", "Três réplicas"));
-        let found = proof::prove("x.md", &lesson);
+        let found = validation::validate("x.md", &lesson);
         assert!(found.is_empty(), "{found:?}");
     }
 }

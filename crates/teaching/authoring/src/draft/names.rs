@@ -4,7 +4,7 @@
 use super::write::value;
 use lab::{ContainerView, MachineView};
 use std::collections::{BTreeMap, BTreeSet};
-use terminal::Desk;
+use terminal::Workbench;
 
 /// The thing behind a generated word.
 #[derive(Clone, Debug, PartialEq, Eq)]
@@ -91,8 +91,8 @@ impl Names {
     }
 
     /// Learns what there is.
-    pub(crate) fn learn(&mut self, desk: &Desk) {
-        let view = desk.view();
+    pub(crate) fn learn(&mut self, workbench: &Workbench) {
+        let view = workbench.view();
         if let Some(swarm) = view.swarm.as_deref() {
             if let Some(cluster) = &swarm.cluster {
                 self.tokens.insert(cluster.worker_token.clone(), "{worker_token}");
@@ -123,7 +123,7 @@ impl Names {
         }
         for machine in &view.machines {
             for container in &machine.containers {
-                self.container(desk, machine, container);
+                self.container(workbench, machine, container);
             }
         }
     }
@@ -168,7 +168,12 @@ impl Names {
         self.ids.get(id).cloned().unwrap_or_else(|| id.to_owned())
     }
 
-    fn container(&mut self, desk: &Desk, machine: &MachineView, container: &ContainerView) {
+    fn container(
+        &mut self,
+        workbench: &Workbench,
+        machine: &MachineView,
+        container: &ContainerView,
+    ) {
         let id = container.id.to_string();
         let image = |c: &ContainerView| c.image.split(['@', ':']).next().map(str::to_owned);
         let alike = machine
@@ -183,7 +188,7 @@ impl Names {
         if self.things.contains_key(&id) {
             return;
         }
-        let swarm = desk.view().swarm.as_deref();
+        let swarm = workbench.view().swarm.as_deref();
         let task = container.task.and_then(|id| swarm?.tasks.iter().find(|task| task.id == id));
         let thing = match task.and_then(|task| Some((task.service_id?, task.slot))) {
             Some((service, slot)) => {

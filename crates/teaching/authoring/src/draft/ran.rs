@@ -6,20 +6,20 @@ use super::write::quoted;
 use api::NodeRole;
 use lesson::script::transcript::{Action, Entry};
 use locale::say;
-use terminal::{Desk, Finished, command_line};
+use terminal::{Finished, Workbench, command_line};
 
 /// The statement that an entry's command was run.
-pub(crate) fn statement(entry: &Entry, shown: &Shown, desk: &Desk) -> Option<Statement> {
+pub(crate) fn statement(entry: &Entry, shown: &Shown, workbench: &Workbench) -> Option<Statement> {
     let Action::Command { machine, .. } = &entry.action else { return None };
     let finished = shown.main_command()?;
     let (command, pattern) = pattern(finished)?;
-    let (on, place) = place(machine, finished, desk);
-    let claim = format!("ran {} on {on}", quoted(&pattern));
+    let (on, place) = place(machine, finished, workbench);
+    let condition = format!("ran {} on {on}", quoted(&pattern));
     if finished.failed() {
         let sentence = say!("draft.failed", command, place);
-        return Some(Statement::new(Weight::Outcome, format!("{claim} failing"), sentence));
+        return Some(Statement::new(Weight::Outcome, format!("{condition} failing"), sentence));
     }
-    Some(Statement::new(Weight::Look, claim, say!("draft.ran", command, place)))
+    Some(Statement::new(Weight::Look, condition, say!("draft.ran", command, place)))
 }
 
 /// A command's program, noun and verb, and the pattern for any line that begins with them.
@@ -33,13 +33,17 @@ pub(crate) fn pattern(finished: &Finished) -> Option<(String, String)> {
 }
 
 /// Where a command ran, as a check and as a sentence say it. `machine` is that of its entry.
-pub(crate) fn place<'f>(machine: &str, finished: &'f Finished, desk: &Desk) -> (&'f str, String) {
+pub(crate) fn place<'f>(
+    machine: &str,
+    finished: &'f Finished,
+    workbench: &Workbench,
+) -> (&'f str, String) {
     // A check asks for the role before the command, and these commands change it.
     let changes_role = matches!(
         &*command_line::name(&finished.words),
         "docker swarm init" | "docker swarm join" | "docker node demote"
     );
-    let role = desk.view().machine(&finished.machine).and_then(|machine| machine.role);
+    let role = workbench.view().machine(&finished.machine).and_then(|machine| machine.role);
     match role.filter(|_| !changes_role) {
         // A task runs somewhere else in another lab.
         _ if machine.starts_with('{') => ("any", say!("draft.on.any")),

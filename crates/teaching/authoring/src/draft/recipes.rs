@@ -5,10 +5,10 @@ use super::changes::{SOON, founding_leader, other_leader, runs_image};
 use super::stage::{command, entry, settle};
 use super::write::{self, fence, labelled};
 use super::{Step, paragraphs};
-use lesson::checks::claim::{Claim, Kind};
+use lesson::checks::condition::{Condition, Kind};
 use lesson::format::attached;
 use lesson::script::transcript::{Action, Verb};
-use lesson::{Cluster, Lesson, Place, ready_desk};
+use lesson::{Cluster, Lesson, Position, ready_workbench};
 use lesson_text::lines::{At, lines};
 use locale::{Text, say, text};
 use serde::{Deserialize, Serialize};
@@ -82,7 +82,7 @@ impl Recipe {
     ///
     /// # Errors
     /// The sentence that says why the step does not fit the lesson.
-    pub fn add_to(self, text: &str) -> Result<(String, Place), String> {
+    pub fn add_to(self, text: &str) -> Result<(String, Position), String> {
         let (lesson, _) = Lesson::read("", text);
         let Parts { preparation, mut step } = self.parts(&self.cast(&lesson.cluster)?, &lesson);
         step.heading = self.title().to_string();
@@ -95,7 +95,7 @@ impl Recipe {
         let above = paragraphs(&[beginning, preparation, steps]);
         let line = u32::try_from(above.lines().count() + 2).unwrap_or(u32::MAX);
         let added = step.section(lesson.steps.len() + 1, &mut BTreeSet::new());
-        Ok((paragraphs(&[above, added, closing]) + &text[own.len()..], Place::of(line)))
+        Ok((paragraphs(&[above, added, closing]) + &text[own.len()..], Position::of(line)))
     }
 
     fn cast(self, cluster: &Cluster) -> Result<Cast<'_>, String> {
@@ -148,16 +148,18 @@ fn sections(text: &str) -> [String; 3] {
 /// The manager that leads at the end of a lesson, unless an election may have taken place.
 fn last_leader(lesson: &Lesson) -> Option<String> {
     let lines = lesson.steps.iter().flat_map(|step| &step.check.lines);
-    if lines.flat_map(|line| &line.claims).any(may_need_election) {
+    if lines.flat_map(|line| &line.conditions).any(may_need_election) {
         return None;
     }
-    founding_leader(&ready_desk(lesson, lesson.seed.unwrap_or(1)))
+    founding_leader(&ready_workbench(lesson, lesson.seed.unwrap_or(1)))
 }
 
-fn may_need_election(claim: &Claim) -> bool {
-    matches!(claim.kind(), Some(Kind::Swarm | Kind::Machine))
-        || claim.kind() == Some(Kind::Node)
-            && claim.columns().any(|column| ["status", "role", "manager-status"].contains(&column))
+fn may_need_election(condition: &Condition) -> bool {
+    matches!(condition.kind(), Some(Kind::Swarm | Kind::Machine))
+        || condition.kind() == Some(Kind::Node)
+            && condition
+                .columns()
+                .any(|column| ["status", "role", "manager-status"].contains(&column))
 }
 
 fn the_service(name: &str) -> String {
@@ -169,8 +171,8 @@ impl Parts {
         self.preparation = fence("setup", &write::command(machine, line));
     }
 
-    fn check(&mut self, claim: &str, sentence: &str) {
-        self.step.checks.push(labelled(claim, sentence));
+    fn check(&mut self, condition: &str, sentence: &str) {
+        self.step.checks.push(labelled(condition, sentence));
     }
 
     fn check_image(&mut self, name: &str, image: &str) {
@@ -230,7 +232,7 @@ impl Parts {
         self.step.text = say!("draft.recipe.update");
         self.check_image("blog", "nginx:1.25");
         let updated = runs_image("blog", &the_service("blog"), "nginx:1.25");
-        self.check(&updated.claim, &updated.sentence);
+        self.check(&updated.condition, &updated.sentence);
         self.allow_anew("blog");
         self.solve(cast.manager, "docker service update --image nginx:1.25 blog");
     }
@@ -266,8 +268,8 @@ impl Parts {
         self.prepare(cast.manager, "docker service create -d --name monitor --mode global nginx");
         self.step.text = say!("draft.recipe.drain", name);
         self.check(&format!("node {name} availability == drain"), &say!("draft.node.drain", name));
-        let claim = format!("{SOON} task[node == {name}, current == running] count == 0");
-        self.check(&claim, &say!("draft.node.empty", name));
+        let condition = format!("{SOON} task[node == {name}, current == running] count == 0");
+        self.check(&condition, &say!("draft.node.empty", name));
         self.solve(cast.manager, &format!("docker node update --availability drain {name}"));
         self.step.solution.push(settle());
     }
@@ -283,8 +285,8 @@ impl Parts {
         let question = fence("ask", &format!("id total\n{}", say!("draft.recipe.question.ask")));
         self.step.text = paragraphs(&[say!("draft.recipe.question"), question]);
         self.check("shown node", &say!("draft.shown.nodes"));
-        let claim = format!("answer total == {}", cast.machines);
-        self.check(&claim, &say!("draft.recipe.question.answered"));
+        let condition = format!("answer total == {}", cast.machines);
+        self.check(&condition, &say!("draft.recipe.question.answered"));
         self.solve(cast.manager, "docker node ls");
         let answer = Action::Answer { id: "total".to_owned(), value: cast.machines.to_string() };
         self.step.solution.push(entry(answer));

@@ -20,9 +20,9 @@ enum Passing {
 }
 
 /// Longest output that is compared line by line.
-const MOST_LINES: usize = 300;
+const MAX_LINES: usize = 300;
 /// Output longer than this is shown by its first lines.
-const MOST_SHOWN: usize = 30;
+const MAX_SHOWN: usize = 30;
 /// "Whatever stands here" of the lesson format.
 pub(crate) const ANY: &str = "[..]";
 
@@ -107,7 +107,7 @@ fn common_places(n: usize, m: usize, same: impl Fn(usize, usize) -> bool) -> Vec
 type Line<'a> = Vec<Piece<'a>>;
 
 fn lines(text: &str) -> Vec<Line<'_>> {
-    let mut lines: Vec<Line<'_>> = text.lines().take(MOST_LINES).map(pieces).collect();
+    let mut lines: Vec<Line<'_>> = text.lines().take(MAX_LINES).map(pieces).collect();
     while lines.last().is_some_and(Vec::is_empty) {
         lines.pop();
     }
@@ -175,11 +175,11 @@ pub(crate) fn common(a: &str, b: &str) -> Vec<String> {
         out.extend(a.get(to_i).zip(b.get(to_j)).map(|(a, b)| common_line(a, b, timed)));
         (i, j) = (to_i + 1, to_j + 1);
     }
-    if i < a.len() || j < b.len() || a.len() == MOST_LINES {
+    if i < a.len() || j < b.len() || a.len() == MAX_LINES {
         gap(&mut out);
     }
-    if out.len() > MOST_SHOWN {
-        out.truncate(MOST_SHOWN / 2);
+    if out.len() > MAX_SHOWN {
+        out.truncate(MAX_SHOWN / 2);
         gap(&mut out);
     }
     out

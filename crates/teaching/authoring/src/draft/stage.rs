@@ -1,13 +1,13 @@
 //! A lesson's lab on which commands are tried out while the lesson is being written.
 
 use lesson::player::Player;
-use lesson::player::script::ready_desk;
+use lesson::player::script::ready_workbench;
 use lesson::script::transcript::{Action, Entry, Verb};
 use lesson::script::{Next, Script, step};
-use lesson::work::Deed;
-use lesson::{Lesson, Place, Playthrough};
+use lesson::work::UserInput;
+use lesson::{Lesson, Playthrough, Position};
 use support::Rc;
-use terminal::{Desk, DeskInput, Finished};
+use terminal::{Finished, Workbench, WorkbenchInput};
 
 /// The exit status of a command that was ended with Ctrl+C.
 pub(crate) const INTERRUPTED: i32 = 130;
@@ -49,15 +49,15 @@ impl Shown {
 impl Stage {
     /// Before the first step of a lesson.
     pub(crate) fn new(lesson: &Lesson, seed: u64) -> Self {
-        Self::at(ready_desk(lesson, seed), Player::new(Rc::new(lesson.clone())))
+        Self::at(ready_workbench(lesson, seed), Player::new(Rc::new(lesson.clone())))
     }
 
-    pub(crate) fn at(desk: Desk, player: Player) -> Self {
-        Self { playthrough: Playthrough::trial(desk, player) }
+    pub(crate) fn at(workbench: Workbench, player: Player) -> Self {
+        Self { playthrough: Playthrough::trial(workbench, player) }
     }
 
-    pub(crate) const fn desk(&self) -> &Desk {
-        self.playthrough.desk()
+    pub(crate) const fn workbench(&self) -> &Workbench {
+        self.playthrough.workbench()
     }
 
     pub(crate) const fn player(&self) -> &Player {
@@ -68,7 +68,7 @@ impl Stage {
     pub(crate) fn play(&mut self, entry: &Entry) -> Shown {
         let mut happened = self.playthrough.play(&mut Script::of(entry.action.clone()));
         for _ in 0..EVENTS_TO_END {
-            if !self.desk().any_busy() {
+            if !self.workbench().any_busy() {
                 break;
             }
             happened.append(self.playthrough.follow(Next::Event).unwrap_or_default());
@@ -87,7 +87,7 @@ impl Stage {
     ) -> (String, String, String) {
         let text = format!("{}\n", text.trim_end_matches('\n'));
         let file = (machine.to_owned(), path.to_owned(), text);
-        self.playthrough.act(Deed::Input(put(&file)));
+        self.playthrough.act(UserInput::Workbench(put(&file)));
         file
     }
 
@@ -95,16 +95,16 @@ impl Stage {
     pub(crate) fn wait_for_verdict(&mut self, step: usize) {
         let lines = self.player().step().into_iter().flat_map(|open| &open.check.lines);
         let Some(ms) = lines.filter_map(|line| line.mode.stable_ms).max() else { return };
-        let until = self.desk().now().after_us(ms * 1000);
-        while self.player().current() == step && self.desk().now() <= until {
+        let until = self.workbench().now().after_us(ms * 1000);
+        while self.player().current() == step && self.workbench().now() <= until {
             self.playthrough.follow(Next::Event);
         }
     }
 
-    /// A desk when nothing is under way any more, or after the minute that a check waits.
-    pub(crate) fn settled(desk: &Desk) -> Desk {
-        let mut later = desk.clone();
-        while !later.lab().quiet() && later.now().since_us(desk.now()) < 60_000_000 {
+    /// A workbench when nothing is under way any more, or after the minute that a check waits.
+    pub(crate) fn settled(workbench: &Workbench) -> Workbench {
+        let mut later = workbench.clone();
+        while !later.lab().quiet() && later.now().since_us(workbench.now()) < 60_000_000 {
             step(&mut later);
         }
         later
@@ -112,12 +112,12 @@ impl Stage {
 
     /// Whether every terminal waits for a command of its own machine.
     pub(crate) fn has_prompts(&self) -> bool {
-        self.desk().view().machines.iter().all(|machine| {
+        self.workbench().view().machines.iter().all(|machine| {
             let own = |view: &terminal::TerminalView| {
                 view.off || !view.busy && view.prompt.concat().contains(&machine.name)
             };
-            self.desk().unfinished(&machine.name).is_none()
-                && self.desk().terminal(&machine.name).is_none_or(own)
+            self.workbench().unfinished(&machine.name).is_none()
+                && self.workbench().terminal(&machine.name).is_none_or(own)
         })
     }
 }
@@ -131,14 +131,14 @@ pub(crate) fn wait_for_step(playthrough: &mut Playthrough, step: usize) -> bool 
 }
 
 /// The input that writes a `file` block.
-pub(crate) fn put((machine, path, content): &(String, String, String)) -> DeskInput {
+pub(crate) fn put((machine, path, content): &(String, String, String)) -> WorkbenchInput {
     let content = content.clone().into_bytes();
-    DeskInput::PutFile { machine: machine.clone(), path: path.clone(), content }
+    WorkbenchInput::PutFile { machine: machine.clone(), path: path.clone(), content }
 }
 
 /// An entry without output or hint.
 pub(crate) fn entry(action: Action) -> Entry {
-    Entry { place: Place::default(), action, expected: Vec::new(), hint: String::new() }
+    Entry { place: Position::default(), action, expected: Vec::new(), hint: String::new() }
 }
 
 /// A command as an entry.

@@ -79,8 +79,8 @@ pub(crate) fn quoted(text: &str) -> String {
 }
 
 /// A check line with the words that a student reads for it.
-pub(crate) fn labelled(claim: &str, sentence: &str) -> String {
-    format!("{claim} as {}", quoted(&sentence.replace('\n', " ")))
+pub(crate) fn labelled(condition: &str, sentence: &str) -> String {
+    format!("{condition} as {}", quoted(&sentence.replace('\n', " ")))
 }
 
 /// A glob for any text with this part.

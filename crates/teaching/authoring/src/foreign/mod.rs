@@ -9,12 +9,12 @@ pub(crate) mod words;
 
 use api::NodeRole;
 use lab::MachineView;
-use lesson::checks::claim::Kind;
+use lesson::checks::condition::Kind;
 use lesson::checks::facts::facts;
 use serde::Deserialize;
 use std::collections::BTreeMap;
 use terminal::sh::quote;
-use terminal::{Desk, absolute};
+use terminal::{Workbench, absolute};
 use words::{docker, is_address};
 
 /// A command as a course page has it.
@@ -81,32 +81,33 @@ impl Translator {
     /// The lines that do here what `quoted` did for its author. The last one is the command itself;
     /// those before it prepare what the page takes for granted. `open` is the machine for a command
     /// that names none.
-    pub fn translate(&mut self, quoted: &Quoted, open: &str, desk: &Desk) -> Vec<Typed> {
+    pub fn translate(&mut self, quoted: &Quoted, open: &str, workbench: &Workbench) -> Vec<Typed> {
         self.show(&quoted.above);
         let mut quoted = quoted.clone();
         if let Some((host, run)) = words::remote(&quoted.run).filter(|(_, run)| !run.is_empty()) {
             (quoted.machine, quoted.run) = (host, run);
         }
-        let mut machine = self.place(&quoted, open, desk);
+        let mut machine = self.place(&quoted, open, workbench);
         let mut lines = Vec::new();
         // the text of a here-document stays as it is
         let (head, body) = quoted.run.split_at(quoted.run.find("<<").unwrap_or(quoted.run.len()));
         let text = match docker(head) {
-            Some(("swarm", "init")) => self.init(&quoted, &machine, desk, &mut lines),
-            Some(("swarm", "join")) => self.join(&quoted, &mut machine, desk, &mut lines),
+            Some(("swarm", "init")) => self.init(&quoted, &machine, workbench, &mut lines),
+            Some(("swarm", "join")) => self.join(&quoted, &mut machine, workbench, &mut lines),
             Some(_) | None => {
                 let head = &words::named(head);
                 self.note(head);
                 let origin = machine.clone();
-                let text = self.with_objects(head, self.is_refused(&quoted), &mut machine, desk);
-                let text = self.with_hosts(&text, &machine, desk) + body;
-                lines.extend(transfers(&text, &origin, &machine, desk));
-                lines.extend(self.missing_nodes(&text, &quoted.shows, desk));
-                lines.extend(self.compose(&quoted, &machine, desk));
+                let text =
+                    self.with_objects(head, self.is_refused(&quoted), &mut machine, workbench);
+                let text = self.with_hosts(&text, &machine, workbench) + body;
+                lines.extend(transfers(&text, &origin, &machine, workbench));
+                lines.extend(self.missing_nodes(&text, &quoted.shows, workbench));
+                lines.extend(self.compose(&quoted, &machine, workbench));
                 text
             }
         };
-        self.read(&quoted.shows, &machine, desk);
+        self.read(&quoted.shows, &machine, workbench);
         self.expects_failure = false;
         lines.push((machine, text));
         lines
@@ -152,33 +153,33 @@ impl Translator {
         }
     }
 
-    fn read(&mut self, shows: &str, machine: &str, desk: &Desk) {
+    fn read(&mut self, shows: &str, machine: &str, workbench: &Workbench) {
         self.show(shows);
         let theirs = shows.split_whitespace().find_map(|word| word.strip_suffix(":2377"));
-        if let Some((theirs, ours)) = theirs.zip(desk.view().machine(machine)) {
+        if let Some((theirs, ours)) = theirs.zip(workbench.view().machine(machine)) {
             self.addresses.entry(theirs.to_owned()).or_insert_with(|| ours.ip.clone());
         }
     }
 
     /// The machine of the prompt; without one, a manager for what only managers do.
-    pub(crate) fn place(&mut self, quoted: &Quoted, open: &str, desk: &Desk) -> String {
+    pub(crate) fn place(&mut self, quoted: &Quoted, open: &str, workbench: &Workbench) -> String {
         let manages = words::needs_manager(&quoted.run) && !self.is_refused(quoted);
         let host = quoted.machine.to_ascii_lowercase();
-        let foreign = manages && !host.is_empty() && desk.view().machine(&host).is_none();
+        let foreign = manages && !host.is_empty() && workbench.view().machine(&host).is_none();
         // a new host that does a manager's work is a manager
-        if let Some(manager) = manager(desk).filter(|_| foreign && !host.contains("work")) {
+        if let Some(manager) = manager(workbench).filter(|_| foreign && !host.contains("work")) {
             self.hosts.entry(host).or_insert_with(|| manager.name.clone());
         }
-        if let Some(machine) = self.host(&quoted.machine, desk) {
+        if let Some(machine) = self.host(&quoted.machine, workbench) {
             return machine;
         }
-        let able = desk.view().machine(open).is_none_or(|m| m.role == Some(NodeRole::Manager));
-        let other = manager(desk).filter(|_| manages && !able);
+        let able = workbench.view().machine(open).is_none_or(|m| m.role == Some(NodeRole::Manager));
+        let other = manager(workbench).filter(|_| manages && !able);
         other.map_or(open, |machine| &machine.name).to_owned()
     }
 
     /// Our machine for a host of the author: the one of its name, of its number, or a free one.
-    pub(crate) fn host(&mut self, name: &str, desk: &Desk) -> Option<String> {
+    pub(crate) fn host(&mut self, name: &str, workbench: &Workbench) -> Option<String> {
         // `node01.example.org` is the host `node01`.
         let name = name.split('.').next().filter(|_| !is_address(name)).unwrap_or(name);
         let name = name.to_ascii_lowercase();
@@ -188,7 +189,7 @@ impl Translator {
         if let Some(known) = self.hosts.get(&name) {
             return Some(known.clone());
         }
-        let all = &desk.view().machines;
+        let all = &workbench.view().machines;
         let works = ["work", "trab"].iter().any(|word| name.contains(word));
         let managers = all.iter().filter(|m| m.role == Some(NodeRole::Manager)).count();
         let fit = all.iter().skip(if works { managers.max(1) } else { 0 }).map(|m| &m.name);
@@ -202,13 +203,13 @@ impl Translator {
     }
 
     /// Replaces addresses, and host names where a machine is meant: `ubuntu` is an image too.
-    fn with_hosts(&self, text: &str, machine: &str, desk: &Desk) -> String {
+    fn with_hosts(&self, text: &str, machine: &str, workbench: &Workbench) -> String {
         let commands = programs::commands(text);
         let program = commands.first().map_or("", |command| command.program());
         let asks = matches!(program, "curl" | "wget");
         let reaches = asks || matches!(program, "ping" | "ssh" | "nc");
         words::replace(text, &mut |before, word| {
-            let ours = desk.view().machines.iter().any(|m| m.ip == word || m.name == word);
+            let ours = workbench.view().machines.iter().any(|m| m.ip == word || m.name == word);
             if ours || before.is_empty() {
                 return None;
             }
@@ -216,10 +217,11 @@ impl Translator {
                 && before.ends_with([' ', '/'])
                 && word.split(['_', '-']).any(|part| part == "IP")
             {
-                return desk.view().machine(machine).map(|m| m.ip.clone());
+                return workbench.view().machine(machine).map(|m| m.ip.clone());
             }
             if is_address(word) {
-                let here = desk.view().machine(machine).filter(|_| asks && words::is_lan(word));
+                let here =
+                    workbench.view().machine(machine).filter(|_| asks && words::is_lan(word));
                 return self.addresses.get(word).or(here.map(|m| &m.ip)).cloned();
             }
             let key = before.trim_end_matches([' ', '=', '!']);
@@ -229,10 +231,10 @@ impl Translator {
     }
 
     /// Writes the page's compose file, unless the machine has one that somebody else wrote.
-    fn compose(&mut self, quoted: &Quoted, machine: &str, desk: &Desk) -> Option<Typed> {
+    fn compose(&mut self, quoted: &Quoted, machine: &str, workbench: &Workbench) -> Option<Typed> {
         let name = &words::compose_file(&quoted.run).filter(|_| !quoted.compose.is_empty())?;
         let end = format!("/{}", name.trim_start_matches(['.', '/', '~']));
-        let files = facts(Kind::File, desk)?;
+        let files = facts(Kind::File, workbench)?;
         let there = files.iter().any(|f| f.id.starts_with(machine) && f.name.ends_with(&end));
         if there && self.written.get(name).is_none_or(|text| *text == quoted.compose) {
             return None;
@@ -243,20 +245,22 @@ impl Translator {
 }
 
 /// The commands that copy a line's files to the machine to which the line has moved.
-fn transfers(line: &str, from: &str, to: &str, desk: &Desk) -> Vec<Typed> {
+fn transfers(line: &str, from: &str, to: &str, workbench: &Workbench) -> Vec<Typed> {
     let mut lines = Vec::new();
-    let (Some(here), there) = (desk.directory(from), desk.directory(to).unwrap_or("/root")) else {
+    let (Some(here), there) =
+        (workbench.directory(from), workbench.directory(to).unwrap_or("/root"))
+    else {
         return lines;
     };
     for input in inputs::inputs(line).into_iter().filter(|_| from != to) {
         let target = absolute(there, &input.path);
         // Each machine keeps its own `/etc/hosts` and the like.
-        let is_own = input.path.starts_with('/') && has_file(desk, to, &target);
-        if is_own || !has_file(desk, from, &absolute(here, &input.path)) {
+        let is_own = input.path.starts_with('/') && has_file(workbench, to, &target);
+        if is_own || !has_file(workbench, from, &absolute(here, &input.path)) {
             continue;
         }
         let folder = absolute(&target, "..");
-        if !has_file(desk, to, &folder) {
+        if !has_file(workbench, to, &folder) {
             lines.push((from.to_owned(), format!("ssh {to} mkdir -p {}", quote(&folder))));
         }
         let source = quote(input.path.trim_end_matches("/.").trim_end_matches('/'));
@@ -266,12 +270,12 @@ fn transfers(line: &str, from: &str, to: &str, desk: &Desk) -> Vec<Typed> {
 }
 
 /// Whether a machine has a file or a folder at this absolute path.
-pub(crate) fn has_file(desk: &Desk, machine: &str, path: &str) -> bool {
-    let disk = desk.lab().machine(machine).and_then(|machine| desk.lab().files(machine));
+pub(crate) fn has_file(workbench: &Workbench, machine: &str, path: &str) -> bool {
+    let disk = workbench.lab().machine(machine).and_then(|machine| workbench.lab().files(machine));
     disk.is_some_and(|disk| disk.exists(path))
 }
 
-fn manager(desk: &Desk) -> Option<&MachineView> {
-    let mut all = desk.view().machines.iter().map(AsRef::<MachineView>::as_ref);
+fn manager(workbench: &Workbench) -> Option<&MachineView> {
+    let mut all = workbench.view().machines.iter().map(AsRef::<MachineView>::as_ref);
     all.find(|m| m.role == Some(NodeRole::Manager) && m.powered && m.daemon)
 }

@@ -3,9 +3,9 @@
 use super::programs::commands;
 use super::words::{is_drawn, is_id, is_placeholder, noun_and_verb, operands, replace};
 use super::{Translator, manager};
-use lesson::checks::claim::Kind;
+use lesson::checks::condition::Kind;
 use lesson::checks::facts::{Fact, facts};
-use terminal::{Desk, command_line};
+use terminal::{Workbench, command_line};
 
 /// Words by which a placeholder such as `<manager-id>` asks for a manager.
 const MANAGERS: [&str; 3] = ["manager", "master", "gerente"];
@@ -38,12 +38,12 @@ impl Translator {
         line: &str,
         fails: bool,
         machine: &mut String,
-        desk: &Desk,
+        workbench: &Workbench,
     ) -> String {
         let mut edits = Vec::new();
         for command in commands(line).iter().filter(|command| !command.is_nested) {
             let Some((noun, verb)) = noun_and_verb(command, line) else { continue };
-            let all = kinds(noun, verb).iter().filter_map(|kind| facts(*kind, desk));
+            let all = kinds(noun, verb).iter().filter_map(|kind| facts(*kind, workbench));
             let all: Vec<Fact<'_>> = all.flatten().collect();
             let written = command.written(line);
             // The program of an `exec` may name a container too.
@@ -56,7 +56,7 @@ impl Translator {
                     continue;
                 }
                 let ours = match noun {
-                    "node" => self.node(word, fails, &all, desk),
+                    "node" => self.node(word, fails, &all, workbench),
                     _ => self.object(word, fails, &all, machine),
                 };
                 if let Some(ours) = ours {
@@ -76,21 +76,27 @@ impl Translator {
         row.into_iter().flatten().map(str::to_owned).collect()
     }
 
-    fn node(&mut self, word: &str, fails: bool, all: &[Fact<'_>], desk: &Desk) -> Option<String> {
+    fn node(
+        &mut self,
+        word: &str,
+        fails: bool,
+        all: &[Fact<'_>],
+        workbench: &Workbench,
+    ) -> Option<String> {
         if let Some(host) = self.row(word).iter().skip(1).find(|cell| *cell != "*") {
-            return self.host(host, desk);
+            return self.host(host, workbench);
         }
         if word == "self" || fails {
             return self.hosts.get(&word.to_ascii_lowercase()).cloned();
         }
         let small = word.to_ascii_lowercase();
         if is_placeholder(word) && MANAGERS.iter().any(|role| small.contains(role)) {
-            return manager(desk).map(|machine| machine.name.clone());
+            return manager(workbench).map(|machine| machine.name.clone());
         }
         if is_id(word) || is_placeholder(word) {
             return all.iter().max_by_key(|node| node.order()).map(|node| node.name.clone());
         }
-        self.host(word, desk)
+        self.host(word, workbench)
     }
 
     fn object(

@@ -3,11 +3,16 @@
 use super::words::{docker, has_option, is_address, split, with_option};
 use super::{Quoted, Translator, Typed, manager};
 use api::{LocalNodeState, NodeRole};
-use terminal::Desk;
+use terminal::Workbench;
 
 /// Finds the machine that is to join. If it is in the swarm already, these lines take it out.
-fn make_room(quoted: &Quoted, machine: &mut String, leader: &str, desk: &Desk) -> Vec<Typed> {
-    let view = desk.view();
+fn make_room(
+    quoted: &Quoted,
+    machine: &mut String,
+    leader: &str,
+    workbench: &Workbench,
+) -> Vec<Typed> {
+    let view = workbench.view();
     let member = |name: &str| view.machine(name).filter(|m| m.swarm != LocalNodeState::Inactive);
     if member(machine).is_some() && (quoted.machine.is_empty() || machine == leader) {
         let free = view.machines.iter().find(|m| m.swarm == LocalNodeState::Inactive);
@@ -33,11 +38,11 @@ impl Translator {
         &mut self,
         quoted: &Quoted,
         machine: &str,
-        desk: &Desk,
+        workbench: &Workbench,
         before: &mut Vec<Typed>,
     ) -> String {
         let asks = quoted.fails() || has_option(&quoted.run, "--help");
-        let Some(here) = desk.view().machine(machine).filter(|_| !asks) else {
+        let Some(here) = workbench.view().machine(machine).filter(|_| !asks) else {
             return quoted.run.clone();
         };
         if self.expects_failure {
@@ -45,7 +50,7 @@ impl Translator {
         }
         if here.swarm != LocalNodeState::Inactive && !has_option(&quoted.run, "--force-new-cluster")
         {
-            let all = desk.view().machines.iter().rev();
+            let all = workbench.view().machines.iter().rev();
             let members = all.filter(|m| m.powered && m.swarm != LocalNodeState::Inactive);
             before.extend(members.map(|m| (m.name.clone(), "docker swarm leave --force".into())));
         }
@@ -78,16 +83,16 @@ impl Translator {
         &mut self,
         quoted: &Quoted,
         machine: &mut String,
-        desk: &Desk,
+        workbench: &Workbench,
         before: &mut Vec<Typed>,
     ) -> String {
-        let view = desk.view();
+        let view = workbench.view();
         let cluster = view.swarm.as_ref().and_then(|swarm| swarm.cluster.as_ref());
-        let known = cluster.zip(manager(desk)).filter(|_| has_option(&quoted.run, "--token"));
+        let known = cluster.zip(manager(workbench)).filter(|_| has_option(&quoted.run, "--token"));
         let Some((cluster, leader)) = known else { return quoted.run.clone() };
         self.joins = true;
         if !self.is_refused(quoted) {
-            before.extend(make_room(quoted, machine, &leader.name, desk));
+            before.extend(make_room(quoted, machine, &leader.name, workbench));
         }
         let ip = view.machine(machine).map_or("", |m| &m.ip);
         let text = self.own_addresses(&quoted.run.replace("--token=", "--token "), ip);
@@ -120,15 +125,20 @@ impl Translator {
     }
 
     /// Joins the nodes that a command names or lists, where the page only says "paste the command".
-    pub(super) fn missing_nodes(&self, command: &str, shows: &str, desk: &Desk) -> Vec<Typed> {
-        let cluster = desk.view().swarm.as_ref().and_then(|swarm| swarm.cluster.as_ref());
+    pub(super) fn missing_nodes(
+        &self,
+        command: &str,
+        shows: &str,
+        workbench: &Workbench,
+    ) -> Vec<Typed> {
+        let cluster = workbench.view().swarm.as_ref().and_then(|swarm| swarm.cluster.as_ref());
         let wanted = !self.joins && matches!(docker(command), Some(("node", _)));
-        let Some((cluster, leader)) = cluster.zip(manager(desk)).filter(|_| wanted) else {
+        let Some((cluster, leader)) = cluster.zip(manager(workbench)).filter(|_| wanted) else {
             return Vec::new();
         };
         let listed = shows.lines().filter(|line| line.contains(" Ready ")).count();
         let join = format!("docker swarm join --token {} {}:2377", cluster.worker_token, leader.ip);
-        let all = desk.view().machines.iter().enumerate();
+        let all = workbench.view().machines.iter().enumerate();
         all.filter(|(k, m)| *k < listed || split(command).contains(&m.name.as_str()))
             .filter(|(_, m)| m.swarm == LocalNodeState::Inactive)
             .map(|(_, m)| (m.name.clone(), join.clone()))

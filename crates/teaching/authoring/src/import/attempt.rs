@@ -10,7 +10,7 @@ use crate::foreign::words::{self, docker};
 use crate::foreign::{Quoted, Translator, Typed, programs};
 use lesson::script::transcript::Entry;
 use locale::say;
-use terminal::{Desk, Finished};
+use terminal::{Finished, Workbench};
 
 /// Docker prints this for a stack that does not exist, and still exits with 0.
 const NO_STACK: &str = "Nothing found in stack";
@@ -117,13 +117,13 @@ impl Maker {
             entries.push(wait(pause * 1_000_000));
             stage.play(&wait(pause * 1_000_000));
         }
-        self.names.learn(stage.desk());
-        let origin = translator.clone().place(quoted, open, stage.desk());
+        self.names.learn(stage.workbench());
+        let origin = translator.clone().place(quoted, open, stage.workbench());
         let copied = self.beside.copy(&quoted.run, &origin, &mut stage)?;
         copied.files.iter().for_each(|(_, _, text)| self.names.typed(text));
-        let powered = powered_machines(stage.desk());
+        let powered = powered_machines(stage.workbench());
         let (mut shown, mut changes) = (Shown::default(), false);
-        let translated = translator.translate(quoted, open, stage.desk());
+        let translated = translator.translate(quoted, open, stage.workbench());
         let last = translated.last().cloned().unwrap_or_default();
         for (machine, text) in translated {
             if !powered.contains(&machine) {
@@ -139,7 +139,7 @@ impl Maker {
             }
             stage.begin(&self.names.lets(&format!("{machine} {text}")));
             let entry = command(&machine, &text);
-            let typed = stage.desk().now();
+            let typed = stage.workbench().now();
             shown = stage.play(&entry);
             // The step before may have passed while its command still ran.
             shown.finished.retain(|finished| finished.typed >= typed);
@@ -150,7 +150,7 @@ impl Maker {
         translator.ended(quoted, &shown.screen);
         let told = !quoted.shows.trim().is_empty();
         let like = if told { shape::likeness(&quoted.shows, &shown.screen) } else { 100 };
-        let (mut switched_off, still_powered) = (powered, powered_machines(stage.desk()));
+        let (mut switched_off, still_powered) = (powered, powered_machines(stage.workbench()));
         switched_off.retain(|machine| !still_powered.contains(machine));
         changes |= !switched_off.is_empty() || effects::controls_machine(&quoted.run);
         let shows_error = quoted.fails() || quoted.shows.contains(NO_STACK) && shown.exit == 0;
@@ -244,8 +244,8 @@ fn needs_shell(line: &str) -> bool {
     terminal::command_line::single(line).is_none_or(|command| command.words.iter().any(expands))
 }
 
-fn powered_machines(desk: &Desk) -> Vec<String> {
-    let machines = desk.view().machines.iter().filter(|machine| machine.powered);
+fn powered_machines(workbench: &Workbench) -> Vec<String> {
+    let machines = workbench.view().machines.iter().filter(|machine| machine.powered);
     machines.map(|machine| machine.name.clone()).collect()
 }
 
@@ -286,7 +286,7 @@ fn refusal(command: &str, shown: &Shown) -> String {
     }
     let errors = shown.finished.iter().map(|finished| finished.stderr.as_str());
     let notes = shown.finished.iter().flat_map(|finished| &finished.notes);
-    let noted = notes.last().map(|note| note.worded(&locale::Tongue::reader().wording()));
+    let noted = notes.last().map(|note| note.worded(&locale::Language::reader().wording()));
     match errors.chain(noted.as_deref()).chain([shown.screen.as_str()]).find_map(first_words) {
         Some(says) => say!("import.command-fails", command, error = says),
         None => say!("import.command-fails-silently", command, status = shown.exit),

@@ -9,7 +9,7 @@ use crate::intake::{Handed, choose_with_reasons};
 use lesson::format::encoding::{decode, is_binary};
 use locale::say;
 use std::collections::{BTreeSet, VecDeque};
-use terminal::{Desk, MachineFile, absolute};
+use terminal::{MachineFile, Workbench, absolute};
 
 /// The directory of the lab that stands for the page's folder.
 const HOME: &str = "/root";
@@ -60,9 +60,11 @@ impl Beside {
     }
 
     /// Whether a folder lies beside the page and not yet on the machine.
-    pub(super) fn has_new_folder(&self, path: &str, machine: &str, desk: &Desk) -> bool {
-        relative(path, machine, desk).is_some_and(|path| {
-            !path.is_empty() && !exists(&path, machine, desk) && !(self.folder)(&path).is_empty()
+    pub(super) fn has_new_folder(&self, path: &str, machine: &str, workbench: &Workbench) -> bool {
+        relative(path, machine, workbench).is_some_and(|path| {
+            !path.is_empty()
+                && !exists(&path, machine, workbench)
+                && !(self.folder)(&path).is_empty()
         })
     }
 
@@ -79,7 +81,7 @@ impl Beside {
         let (mut copied, mut seen) = (Copied::default(), BTreeSet::new());
         let mut queue = VecDeque::from(inputs(line));
         while let Some(input) = queue.pop_front() {
-            let path = relative(&input.path, machine, stage.desk());
+            let path = relative(&input.path, machine, stage.workbench());
             // The whole folder also holds the rest of the course, perhaps with its exams.
             let Some(path) = path.filter(|path| !path.is_empty()) else { continue };
             let is_folder_read = input.role == Role::Tree;
@@ -88,7 +90,7 @@ impl Beside {
             }
             let mut files = (self.folder)(&path);
             files.retain(|file| is_folder_read || file.path == path);
-            files.retain(|file| !exists(&file.path, machine, stage.desk()));
+            files.retain(|file| !exists(&file.path, machine, stage.workbench()));
             let is_copied = !files.is_empty();
             for (name, text) in self.texts(files) {
                 match text {
@@ -98,9 +100,11 @@ impl Beside {
                 }
             }
             let file = MachineFile { machine: machine.to_owned(), path: in_lab(&path) };
-            let references = input.references(&stage.desk().file_text(&file).unwrap_or_default());
+            let references =
+                input.references(&stage.workbench().file_text(&file).unwrap_or_default());
             let is_whole_folder = |other: &Input| {
-                relative(&other.path, machine, stage.desk()).is_some_and(|path| path.is_empty())
+                relative(&other.path, machine, stage.workbench())
+                    .is_some_and(|path| path.is_empty())
             };
             if is_copied && references.iter().any(is_whole_folder) {
                 return Err(say!("import.whole-folder", name = path));
@@ -135,11 +139,11 @@ impl Beside {
 }
 
 /// The place in the page's folder of a relative path that is typed on a machine.
-fn relative(path: &str, machine: &str, desk: &Desk) -> Option<String> {
+fn relative(path: &str, machine: &str, workbench: &Workbench) -> Option<String> {
     if path.starts_with(['/', '~']) {
         return None;
     }
-    let path = absolute(desk.directory(machine).unwrap_or(HOME), path) + "/";
+    let path = absolute(workbench.directory(machine).unwrap_or(HOME), path) + "/";
     Some(path.strip_prefix(&in_lab(""))?.trim_end_matches('/').to_owned())
 }
 
@@ -147,8 +151,8 @@ fn in_lab(path: &str) -> String {
     format!("{HOME}/{path}")
 }
 
-fn exists(path: &str, machine: &str, desk: &Desk) -> bool {
-    crate::foreign::has_file(desk, machine, &in_lab(path))
+fn exists(path: &str, machine: &str, workbench: &Workbench) -> bool {
+    crate::foreign::has_file(workbench, machine, &in_lab(path))
 }
 
 fn file_name(path: &str) -> &str {

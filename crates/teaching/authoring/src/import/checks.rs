@@ -8,21 +8,21 @@ use crate::draft::ran;
 use crate::draft::stage::{INTERRUPTED, Stage};
 use crate::draft::write::{around, labelled, quoted};
 use crate::recorder::offers::of_error;
-use lesson::checks::claim::Kind;
+use lesson::checks::condition::Kind;
 use lesson::checks::facts::facts;
 use locale::say;
-use terminal::{Desk, Finished};
+use terminal::{Finished, Workbench};
 
-/// The end of the claim that tells a rollback from an update to the earlier values.
+/// The end of the condition that tells a rollback from an update to the earlier values.
 const ROLLED_BACK: &str = " update == rollback_completed";
 /// A machine that is still off after this time was not restarted.
 const RESTART_US: u64 = 15 * api::SECOND_US;
 
 impl Maker {
     /// The lines for what a step has changed since `start`.
-    pub(super) fn change_lines(&mut self, line: u32, start: &Desk) -> Vec<String> {
+    pub(super) fn change_lines(&mut self, line: u32, start: &Workbench) -> Vec<String> {
         // What earlier commands still bring about is not this step's work.
-        let (before, after) = (Stage::settled(start), Stage::settled(self.stage.desk()));
+        let (before, after) = (Stage::settled(start), Stage::settled(self.stage.workbench()));
         self.names.learn(&after);
         let swarms = facts(Kind::Swarm, &after).unwrap_or_default();
         self.lacks_quorum = swarms.iter().any(|it| it.field("quorum").as_deref() == Some("lost"));
@@ -30,22 +30,22 @@ impl Maker {
         let known = rejections(&before);
         if let Some(error) = rejections(&after).iter().find(|error| !known.contains(error)) {
             // The author's tasks probably ran, so the step must not wait for these to fail.
-            found.retain(|change| !change.claim.starts_with(SOON));
+            found.retain(|change| !change.condition.starts_with(SOON));
             let message = say!("import.rejected", error);
             self.leave(line, "I303", message, say!("import.other-output.help"));
         }
         // A written file is only a detail, but `ran "cat"` would pass with any text.
         let weight = found.iter().map(|change| change.weight).min().min(Some(Weight::Detail));
         // A new stack's settings come from its file, so the student has typed none of them.
-        let stacks = |desk| facts(Kind::Stack, desk).unwrap_or_default().len();
+        let stacks = |workbench| facts(Kind::Stack, workbench).unwrap_or_default().len();
         let has_typed_settings = stacks(&after) <= stacks(&before);
         found.retain(|change| {
-            let is_setting = change.weight == Weight::Detail && !change.claim.starts_with(SOON);
+            let is_setting = change.weight == Weight::Detail && !change.condition.starts_with(SOON);
             Some(change.weight) == weight
                 || is_setting && has_typed_settings
-                || change.claim.ends_with(ROLLED_BACK)
+                || change.condition.ends_with(ROLLED_BACK)
         });
-        found.into_iter().map(|change| change.claim).collect()
+        found.into_iter().map(|change| change.condition).collect()
     }
 
     /// The lines that pass once the attempt's command has ended as it did here.
@@ -62,19 +62,26 @@ impl Maker {
         let failing = if finished.failed() { " failing" } else { "" };
         let on = |place: &str| format!("ran {pattern} on {place}{failing}");
         let is_free = !finished.failed() && !machine.starts_with('{');
-        let claim = match target.filter(|_| is_free) {
+        let condition = match target.filter(|_| is_free) {
             Some(Target::One(Group::Others)) => {
                 let others = self.members(Group::Others, false);
-                let place = say!(self.tongue => "import.on-other", name = self.last_machine);
-                let claims = Vec::from_iter(others.iter().map(|name| on(name)));
-                labelled(&claims.join(" or "), &say!(self.tongue => "draft.ran", command, place))
+                let place = say!(self.language => "import.on-other", name = self.last_machine);
+                let conditions = Vec::from_iter(others.iter().map(|name| on(name)));
+                labelled(
+                    &conditions.join(" or "),
+                    &say!(self.language => "draft.ran", command, place),
+                )
             }
             Some(Target::Each(_) | Target::Hosts(_)) if !is_for_managers(finished) => on(machine),
-            Some(_) | None => on(ran::place(machine, finished, self.stage.desk()).0),
+            Some(_) | None => on(ran::place(machine, finished, self.stage.workbench()).0),
         };
         let error = of_error(finished).filter(|_| finished.failed());
         // The error may quote a drawn name, which differs from student to student.
-        error.map(|error| self.names.prose(&error.claim)).into_iter().chain([claim]).collect()
+        error
+            .map(|error| self.names.prose(&error.condition))
+            .into_iter()
+            .chain([condition])
+            .collect()
     }
 }
 
@@ -83,7 +90,7 @@ pub(super) fn restarted_machines(attempt: &Attempt) -> Vec<String> {
     if attempt.switched_off.is_empty() {
         return Vec::new();
     }
-    let mut later = attempt.stage.desk().clone();
+    let mut later = attempt.stage.workbench().clone();
     later.advance(RESTART_US);
     let is_on = |name: &&String| later.view().machine(name).is_some_and(|it| it.powered);
     attempt.switched_off.iter().filter(is_on).cloned().collect()
@@ -97,11 +104,11 @@ pub(super) fn power_lines(switched_off: &[String], restarted: &[String]) -> Vec<
 }
 
 /// Each service whose tasks the nodes reject, with the error. Mostly the lab lacks its image.
-fn rejections(desk: &Desk) -> Vec<String> {
-    let mut tasks = facts(Kind::Task, desk).unwrap_or_default();
+fn rejections(workbench: &Workbench) -> Vec<String> {
+    let mut tasks = facts(Kind::Task, workbench).unwrap_or_default();
     tasks.retain(|task| task.field("current").as_deref() == Some("rejected"));
     // The tasks of a removed service stay for a while.
-    let services = facts(Kind::Service, desk).unwrap_or_default();
+    let services = facts(Kind::Service, workbench).unwrap_or_default();
     tasks.retain(|task| services.iter().any(|it| task.field("service").as_ref() == Some(&it.name)));
     let errors = tasks.iter().filter_map(|task| task.field("service").zip(task.field("error")));
     errors.map(|(service, error)| format!("{service}: {error}")).collect()

@@ -89,10 +89,10 @@ impl Maker {
 
     /// A `cd` into a folder beside the page creates it first, since only files are copied.
     fn with_folder(&mut self, quoted: Quoted) -> Quoted {
-        let (words, desk) = (words::split(&quoted.run), self.stage.desk());
+        let (words, workbench) = (words::split(&quoted.run), self.stage.workbench());
         let ["cd", folder] = words.as_slice() else { return quoted };
-        let machine = self.translator.clone().place(&quoted, &self.last_machine, desk);
-        if !self.beside.has_new_folder(folder, &machine, desk) {
+        let machine = self.translator.clone().place(&quoted, &self.last_machine, workbench);
+        if !self.beside.has_new_folder(folder, &machine, workbench) {
             return quoted;
         }
         Quoted { run: format!("mkdir -p {folder} && cd {folder}"), ..quoted }
@@ -108,7 +108,7 @@ impl Maker {
     ) -> Result<Attempt, String> {
         if effects::takes_power(&quoted.run) {
             // It works on any machine, so trying it cannot tell which one the page means.
-            let named = self.translator.clone().host(&quoted.machine, self.stage.desk());
+            let named = self.translator.clone().host(&quoted.machine, self.stage.workbench());
             let only = self.machines.first().filter(|_| self.machines.len() == 1);
             let machine = named.as_ref().or(told).or(self.seat.as_ref()).or(only).cloned();
             let command = brief(&quoted.run);
@@ -231,7 +231,7 @@ impl Maker {
         let is_visit = matches!(docker(&quoted.run), Some(("swarm", "join" | "leave")));
         self.seat.take_if(|seat| is_visit || *seat != best.machine);
         self.last_machine = best.machine;
-        self.names.learn(self.stage.desk());
+        self.names.learn(self.stage.workbench());
         let screen = &best.shown.screen;
         for (theirs, ours) in shape::counterparts(&quoted.shows, screen) {
             if words::is_id(&theirs) || words::is_drawn(&theirs) && words::is_drawn(&ours) {

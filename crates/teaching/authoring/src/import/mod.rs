@@ -25,15 +25,15 @@ use crate::draft::write::{self, fence};
 use crate::draft::{Draft, Step, proven};
 use crate::foreign::programs::docker_commands;
 use crate::foreign::{Quoted, Translator};
-use ::terminal::{Desk, command_line};
+use ::terminal::{Workbench, command_line};
 use api::Release;
 use beside::Beside;
 use lesson::format::diagnostic::{Diagnostic, Findings};
 use lesson::format::lesson::UNRESOLVED;
 use lesson::format::{FENCES, outline};
 use lesson::script::transcript::{Action, Entry};
-use lesson::{Cluster, Lesson, Place};
-use locale::{Tongue, say};
+use lesson::{Cluster, Lesson, Position};
+use locale::{Language, say};
 use script::Item;
 use std::collections::BTreeMap;
 
@@ -104,8 +104,8 @@ fn begin(
     release: Option<Release>,
 ) -> Maker {
     let (title, items) = script::items(&page::read(text));
-    let tongue = prose::language(&script::prose(items.iter())).unwrap_or_else(Tongue::reader);
-    let mut guesses = vec![format!("lang: {}", tongue.tag())];
+    let language = prose::language(&script::prose(items.iter())).unwrap_or_else(Language::reader);
+    let mut guesses = vec![format!("lang: {}", language.tag())];
     let cluster = cluster.and_then(write::cluster).unwrap_or_else(|| {
         let cluster = guess(text, &items);
         guesses.push(format!("cluster: {cluster}"));
@@ -123,7 +123,7 @@ fn begin(
     let draft = Draft {
         id: if id.is_empty() { "licao".into() } else { id },
         title,
-        tongue: Some(tongue),
+        language: Some(language),
         cluster,
         release,
         seed: 2026,
@@ -151,7 +151,7 @@ fn begin(
         host: String::new(),
         moved: false,
         rest: items.into_iter(),
-        tongue,
+        language,
         guesses,
         seat: None,
         shells: BTreeMap::new(),
@@ -159,7 +159,7 @@ fn begin(
         has_failed: false,
         lacks_quorum: false,
     };
-    maker.names.learn(maker.stage.desk());
+    maker.names.learn(maker.stage.workbench());
     maker
 }
 
@@ -212,7 +212,7 @@ struct Maker {
     /// The items that are still to come.
     rest: std::vec::IntoIter<Item>,
     /// The page's language.
-    tongue: Tongue,
+    language: Language,
     /// The lines of the header that the author did not choose.
     guesses: Vec<String>,
     /// The machine to which the prose has sent the reader, who stays there.
@@ -232,7 +232,7 @@ struct Maker {
 /// The commands of a step that is being made.
 struct Open {
     line: u32,
-    start: Desk,
+    start: Workbench,
     solution: Vec<Entry>,
     /// A check line for each command.
     ran: Vec<String>,
@@ -299,7 +299,7 @@ impl Maker {
     }
 
     fn leave(&mut self, line: u32, code: &'static str, message: String, help: String) {
-        self.left.warn(Place::of(line), code, message, help);
+        self.left.warn(Position::of(line), code, message, help);
     }
 
     /// Adds an error to the lesson for those dropped commands that may change the cluster, and
@@ -327,7 +327,7 @@ impl Maker {
         if changing.is_empty() {
             return None;
         }
-        self.left.error(Place::of(line), "I309", why, say!("import.unresolved.help"));
+        self.left.error(Position::of(line), "I309", why, say!("import.unresolved.help"));
         Some(fence(UNRESOLVED, &changing.join("\n")))
     }
 
@@ -376,9 +376,9 @@ impl Maker {
         }
         let used = [write::transcript(&solution).as_str(), &lines.join("\n"), &text].concat();
         let lets = self.names.lets(&used);
-        let (checks, desk) = proven(&start, &solution, &lets, lines, &ran);
-        self.stage = Stage::at(desk, self.stage.player().clone());
-        self.names.learn(self.stage.desk());
+        let (checks, workbench) = proven(&start, &solution, &lets, lines, &ran);
+        self.stage = Stage::at(workbench, self.stage.player().clone());
+        self.names.learn(self.stage.workbench());
         self.names.end_step();
         let commands: Vec<Entry> = solution
             .iter()
@@ -386,7 +386,8 @@ impl Maker {
             .map(|entry| Entry { expected: Vec::new(), ..entry.clone() })
             .collect();
         let console = fence("console", &write::transcript(&commands));
-        let name = name_of(&commands).unwrap_or_else(|| say!(self.tongue => "import.unnamed-step"));
+        let name =
+            name_of(&commands).unwrap_or_else(|| say!(self.language => "import.unnamed-step"));
         let same = |step: &&Step| {
             step.id == write::id(&name) || step.id.starts_with(&format!("{}-", write::id(&name)))
         };
@@ -397,20 +398,20 @@ impl Maker {
         };
         let heading = self.heading.take().unwrap_or_else(|| format!("`{name}`"));
         let text = format!("{text}{console}");
-        let tongue = Some(self.tongue);
+        let language = Some(self.language);
         self.draft.steps.push(Step {
             heading,
             id,
             text,
             checks,
             solution,
-            tongue,
+            language,
             ..Step::default()
         });
         self.origins.push((line, [lets, ran].concat()));
     }
 
-    /// The lesson, without the steps that its proof refuses.
+    /// The lesson, without the steps that its validation refuses.
     fn end(mut self) -> Imported {
         if let Some(open) = self.open.take() {
             self.add(&fence("text", &write::transcript(&open.solution)));
@@ -430,7 +431,7 @@ impl Maker {
             let at = lesson.steps.iter().rposition(|step| step.place.line <= first.place.line);
             let Some(at) = at.filter(|at| *at < self.draft.steps.len() && rounds > 0) else {
                 let message = say!("import.invalid", line = first.place.line, why = first.message);
-                self.left.error(Place::of(1), "I309", message, &first.help);
+                self.left.error(Position::of(1), "I309", message, &first.help);
                 break;
             };
             self.fix(at, first);
@@ -447,7 +448,7 @@ impl Maker {
                 true => say!("import.no-step.all-fail"),
                 false => say!("import.no-step.no-command"),
             };
-            self.left.error(Place::of(1), "I306", say!("import.no-step"), help);
+            self.left.error(Position::of(1), "I306", say!("import.no-step"), help);
         }
         let mut left = self.left.finish();
         // Its help refers to the reasons above it.

@@ -16,7 +16,7 @@ impl Maker {
         let surroundings = Surroundings {
             before: &self.context,
             after: &after,
-            tongue: self.tongue,
+            language: self.language,
             hosts: self.machines.iter().chain(self.translator.hosts()).cloned().collect(),
             follows_failure: self.has_failed,
         };
@@ -83,8 +83,8 @@ impl Maker {
         match target {
             None => Vec::new(),
             Some(Target::Hosts(hosts)) => {
-                let desk = self.stage.desk();
-                hosts.iter().filter_map(|host| self.translator.host(host, desk)).collect()
+                let workbench = self.stage.workbench();
+                hosts.iter().filter_map(|host| self.translator.host(host, workbench)).collect()
             }
             // Nothing tells how many of the free machines are to be managers.
             Some(Target::Each(group)) if !joins || *group != Group::Managers => {
@@ -98,7 +98,7 @@ impl Maker {
 
     /// The machines of a group. Those that are to join have no role yet.
     pub(super) fn members(&self, group: Group, joins: bool) -> Vec<String> {
-        let mut machines = Vec::from_iter(&self.stage.desk().view().machines);
+        let mut machines = Vec::from_iter(&self.stage.workbench().view().machines);
         machines.retain(|machine| match group {
             _ if joins => machine.swarm == LocalNodeState::Inactive,
             Group::Managers => machine.role == Some(NodeRole::Manager),
@@ -119,7 +119,8 @@ impl Maker {
         let removal = later.find(|quoted| {
             matches!(docker(&quoted.run), Some(("node", "rm") | ("swarm", "leave" | "join")))
         })?;
-        let (_, text) = self.translator.clone().translate(removal, "", self.stage.desk()).pop()?;
+        let (_, text) =
+            self.translator.clone().translate(removal, "", self.stage.workbench()).pop()?;
         self.machines.iter().find(|name| words::split(&text).contains(&name.as_str())).cloned()
     }
 }

@@ -2,13 +2,13 @@
 //! they are meant to fail. Word lists have Portuguese, English and Spanish, without accents.
 
 use lesson::checks::eval::bare;
-use locale::Tongue;
+use locale::Language;
 
 /// Frequent words that only one of the languages has.
-const FREQUENT: [(Tongue, &str); 3] = [
-    (Tongue::Portuguese, "um|uma|em|na|nao|voce|os|ao|seu|isso|esse|agora|arquivo|servico|crie"),
-    (Tongue::English, "the|and|of|is|you|to|with|this|that|on|it|now|your"),
-    (Tongue::Spanish, "el|la|los|las|una|un|en|del|con|y|ahora|archivo|servicio|nodo"),
+const FREQUENT: [(Language, &str); 3] = [
+    (Language::Portuguese, "um|uma|em|na|nao|voce|os|ao|seu|isso|esse|agora|arquivo|servico|crie"),
+    (Language::English, "the|and|of|is|you|to|with|this|that|on|it|now|your"),
+    (Language::Spanish, "el|la|los|las|una|un|en|del|con|y|ahora|archivo|servicio|nodo"),
 ];
 
 const PREPOSITIONS: &str = "em|no|na|nos|nas|num|numa|ao|on|in|from|at|into|en|al|desde";
@@ -68,7 +68,7 @@ pub(super) struct Cues {
 pub(super) struct Surroundings<'a> {
     pub(super) before: &'a str,
     pub(super) after: &'a str,
-    pub(super) tongue: Tongue,
+    pub(super) language: Language,
     /// The names of the lab's machines and of the author's.
     pub(super) hosts: Vec<String>,
     /// The command before has failed, so the prose may still speak of that error.
@@ -83,20 +83,20 @@ struct Sentence {
 }
 
 /// The language of a page's prose, if it has any.
-pub(super) fn language(prose: &str) -> Option<Tongue> {
-    let words = sentences(prose, Tongue::Portuguese).into_iter().flat_map(|one| one.words);
+pub(super) fn language(prose: &str) -> Option<Language> {
+    let words = sentences(prose, Language::Portuguese).into_iter().flat_map(|one| one.words);
     let words = Vec::from_iter(words);
     let count = |list| words.iter().filter(|word| is_in(list, word)).count();
-    let counts = FREQUENT.map(|(tongue, list)| (count(list), tongue));
-    let (count, tongue) = counts.into_iter().max_by_key(|(count, _)| *count)?;
-    (count > 0).then_some(tongue)
+    let counts = FREQUENT.map(|(language, list)| (count(list), language));
+    let (count, language) = counts.into_iter().max_by_key(|(count, _)| *count)?;
+    (count > 0).then_some(language)
 }
 
 impl Surroundings<'_> {
     pub(super) fn cues(&self) -> Cues {
-        let mut before = sentences(self.before, self.tongue);
+        let mut before = sentences(self.before, self.language);
         before.retain(|sentence| sentence.introduces || !sentence.has(REPEATS));
-        let mut after = sentences(self.after, self.tongue);
+        let mut after = sentences(self.after, self.language);
         // The title of the next tab begins another subject.
         let title = after.iter().position(|sentence| self.title(sentence).is_some());
         after.truncate(title.unwrap_or(NEARBY).min(NEARBY));
@@ -208,9 +208,9 @@ impl Sentence {
         self.has(FAILURES) && !self.has(DOUBTS)
     }
 
-    fn push(&mut self, word: &str, tongue: Tongue) {
+    fn push(&mut self, word: &str, language: Language) {
         let is_number = word.parse::<u8>().is_ok();
-        let is_portuguese = tongue == Tongue::Portuguese;
+        let is_portuguese = language == Language::Portuguese;
         match self.words.last_mut() {
             Some(last) if is_number && (is_in(MACHINES, last) || role(last).is_some()) => {
                 last.push_str(word);
@@ -240,7 +240,7 @@ fn role(word: &str) -> Option<Group> {
 }
 
 /// The sentences of Markdown, without its blocks and the addresses of its links.
-fn sentences(markdown: &str, tongue: Tongue) -> Vec<Sentence> {
+fn sentences(markdown: &str, language: Language) -> Vec<Sentence> {
     let (mut all, mut open) = (Vec::new(), Sentence::default());
     let outside_blocks = markdown.split("```").step_by(2);
     for line in outside_blocks.flat_map(str::lines) {
@@ -250,7 +250,7 @@ fn sentences(markdown: &str, tongue: Tongue) -> Vec<Sentence> {
         for token in line.split_whitespace() {
             let text = bare(token.split("](").next().unwrap_or(token)).to_lowercase();
             for word in text.split(|c: char| !c.is_alphanumeric() && c != '-') {
-                open.push(word, tongue);
+                open.push(word, language);
             }
             open.introduces = token.trim_end_matches('*').ends_with(':');
             if token.ends_with(['.', '!', '?']) {

@@ -4,7 +4,7 @@
 //! Each file costs a request to the host of raw files. That host has a limit of its own, so a clone
 //! can be refused halfway, and then keeps what has come.
 
-use super::{Candidate, Handed, MOST_EACH, choose_with_reasons, is_lfs_pointer, need_of};
+use super::{Candidate, Handed, MAX_EACH, choose_with_reasons, is_lfs_pointer, need_of};
 use crate::archive::Unpacked;
 use crate::omission::{Omissions, Reason};
 use lab::os::github::{DEFAULT_BRANCH, Download, File, Skipped, Source};
@@ -13,7 +13,7 @@ use locale::say;
 use serde::{Deserialize, Serialize};
 
 /// The most bytes of an answer that are read. GitHub cuts a listing off at 7 MB.
-pub const MOST_READ: usize = 8 << 20;
+pub const MAX_READ: usize = 8 << 20;
 /// The files that are asked for at a time.
 const AT_ONCE: usize = 12;
 
@@ -22,7 +22,7 @@ const AT_ONCE: usize = 12;
 pub enum Reply {
     /// The bytes of an answer of 200.
     Body(Vec<u8>),
-    /// An answer above [`MOST_READ`].
+    /// An answer above [`MAX_READ`].
     TooLarge,
     /// Any other status.
     Status(u16),
@@ -58,7 +58,7 @@ impl Failure {
             Self::RateLimit => say!("github.rate-limit"),
             Self::CutOff => say!("github.cut-off", address),
             Self::Unexpected(status) => say!("github.unexpected", address, status),
-            Self::TooLarge => return say!("github.too-large", address, kb = MOST_EACH / 1000),
+            Self::TooLarge => return say!("github.too-large", address, kb = MAX_EACH / 1000),
         };
         say!("github.way-out", why, repository = source.repository)
     }
@@ -69,7 +69,7 @@ impl Failure {
             Self::Offline => Reason::NoAnswer,
             Self::Missing => Reason::Refused { status: 404 },
             Self::RateLimit => Reason::RateLimit,
-            Self::CutOff | Self::TooLarge => Reason::TooLarge { most: MOST_EACH },
+            Self::CutOff | Self::TooLarge => Reason::TooLarge { most: MAX_EACH },
             Self::Unexpected(status) => Reason::Refused { status },
         }
     }
@@ -139,7 +139,7 @@ fn body_of(reply: Reply, too_large: Failure) -> Result<Vec<u8>, Failure> {
 
 fn file_of(reply: Reply) -> Result<Vec<u8>, Failure> {
     let bytes = body_of(reply, Failure::TooLarge)?;
-    if bytes.len() > MOST_EACH {
+    if bytes.len() > MAX_EACH {
         return Err(Failure::TooLarge);
     }
     Ok(bytes)

@@ -11,13 +11,13 @@ use lab::os::github::Skipped;
 use lesson::format::unicode::composed;
 
 /// The most bytes of one file.
-pub const MOST_EACH: usize = 100_000;
+pub const MAX_EACH: usize = 100_000;
 /// The most bytes of all files that come at once.
-pub const MOST_ALL: usize = 500_000;
+pub const MAX_ALL: usize = 500_000;
 /// The most files that come at once.
-pub const MOST_FILES: usize = 200;
+pub const MAX_FILES: usize = 200;
 /// The most names in a path.
-pub const MOST_DEPTH: usize = 12;
+pub const MAX_DEPTH: usize = 12;
 const LONGEST_PATH: usize = 255;
 
 /// Folders within a folder that never come: they are large, and programs make them.
@@ -49,7 +49,7 @@ fn check_path(path: &str) -> Result<(), Reason> {
     {
         return Err(Reason::UnsafePath);
     }
-    if path.len() > LONGEST_PATH || path.split('/').count() > MOST_DEPTH {
+    if path.len() > LONGEST_PATH || path.split('/').count() > MAX_DEPTH {
         return Err(Reason::LongPath);
     }
     Ok(())
@@ -109,7 +109,7 @@ impl Handed {
             }
             let bytes = match left_out_folder(&entry.path) {
                 Some(_) => Err(Reason::Generated),
-                None => entry.read(MOST_EACH, &mut room),
+                None => entry.read(MAX_EACH, &mut room),
             };
             files.push(Self::new(&entry.path, bytes));
         }
@@ -155,7 +155,7 @@ pub fn choose_with_reasons<File: Candidate>(mut files: Vec<File>) -> (Vec<File>,
     files.sort_by_cached_key(|file| {
         (need_of(file.path()), file.path().matches('/').count(), file.size())
     });
-    let (mut chosen, mut omissions, mut room) = (Vec::new(), Omissions::default(), MOST_ALL);
+    let (mut chosen, mut omissions, mut room) = (Vec::new(), Omissions::default(), MAX_ALL);
     let mut folders = std::collections::BTreeSet::new();
     for file in files {
         if let Some(folder) = left_out_folder(file.path()) {
@@ -179,14 +179,14 @@ pub fn choose_with_reasons<File: Candidate>(mut files: Vec<File>) -> (Vec<File>,
 fn admit<File: Candidate>(file: &File, chosen: &[File], room: usize) -> Result<usize, Reason> {
     check_path(file.path())?;
     let size = file.size().ok_or_else(|| file.obstacle())?;
-    if size > MOST_EACH {
-        return Err(Reason::TooLarge { most: MOST_EACH });
+    if size > MAX_EACH {
+        return Err(Reason::TooLarge { most: MAX_EACH });
     }
-    if chosen.len() == MOST_FILES {
-        return Err(Reason::TooMany { most: MOST_FILES });
+    if chosen.len() == MAX_FILES {
+        return Err(Reason::TooMany { most: MAX_FILES });
     }
     if size > room {
-        return Err(Reason::NoRoom { most: MOST_ALL });
+        return Err(Reason::NoRoom { most: MAX_ALL });
     }
     if chosen.iter().any(|other| other.path() == file.path()) {
         return Err(Reason::SamePath);
@@ -194,12 +194,12 @@ fn admit<File: Candidate>(file: &File, chosen: &[File], room: usize) -> Result<u
     Ok(size)
 }
 
-/// The files of a ZIP. Those above [`MOST_EACH`] are not unpacked.
+/// The files of a ZIP. Those above [`MAX_EACH`] are not unpacked.
 ///
 /// # Errors
 /// When the bytes are no whole archive: a sentence says so.
 pub fn unzip(bytes: &[u8]) -> Result<Vec<archive::Unpacked>, String> {
-    archive::unpack_up_to(MOST_EACH, bytes, |path| !path.ends_with('/'))
+    archive::unpack_up_to(MAX_EACH, bytes, |path| !path.ends_with('/'))
 }
 
 /// Whether a ZIP is that of a repository. `git archive` writes the commit's id as its comment.

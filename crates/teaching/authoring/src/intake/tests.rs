@@ -3,9 +3,9 @@
 use super::github::{Failure, Fetching, Reply, of_zip};
 use super::*;
 use lab::os::github::{Download, Source};
-use lesson::work::{Act, Deed, Head, Work};
+use lesson::work::{Head, TimedInput, UserInput, Work};
 use serde_json::json;
-use terminal::{Desk, DeskInput, Supply};
+use terminal::{Supply, Workbench, WorkbenchInput};
 
 const LISTING: &str = "https://api.github.com/repos/ana/loja/git/trees/HEAD?recursive=1";
 const REPOSITORY: &str = "https://github.com/ana/loja";
@@ -42,65 +42,72 @@ fn head() -> Head {
     Head::free(7, (0, 2), api::Release::NEWEST)
 }
 
-fn run(desk: &mut Desk, line: &str) -> String {
-    desk.input(DeskInput::Line { machine: "node1".into(), line: line.into() });
-    desk.advance(20_000_000);
-    desk.screen("node1").trim().to_owned()
+fn run(workbench: &mut Workbench, line: &str) -> String {
+    workbench.input(WorkbenchInput::Line { machine: "node1".into(), line: line.into() });
+    workbench.advance(20_000_000);
+    workbench.screen("node1").trim().to_owned()
 }
 
 /// Fetches what is offered under the last line, which must be this address.
-fn accept(desk: &mut Desk, address: &str) {
-    let offered =
-        |desk: &Desk| desk.terminal("node1").unwrap().blocks.last().unwrap().offer.sources.clone();
-    assert_eq!(Vec::from_iter(offered(desk).iter().map(Source::address)), [address]);
-    desk.input(DeskInput::Supply(Supply::Files(fetch(address, github).unwrap().into())));
-    assert_eq!(offered(desk), []);
+fn accept(workbench: &mut Workbench, address: &str) {
+    let offered = |workbench: &Workbench| {
+        workbench.terminal("node1").unwrap().blocks.last().unwrap().offer.sources.clone()
+    };
+    assert_eq!(Vec::from_iter(offered(workbench).iter().map(Source::address)), [address]);
+    workbench.input(WorkbenchInput::Supply(Supply::Files(fetch(address, github).unwrap().into())));
+    assert_eq!(offered(workbench), []);
 }
 
 #[test]
 fn a_fetched_repository_is_cloned_on_every_machine() {
-    let desk = &mut lesson::ready_desk(&head().free_lab(), 7);
+    let workbench = &mut lesson::ready_workbench(&head().free_lab(), 7);
     let clone =
         "git clone -q https://github.com/Ana/loja.git && cd loja && ./deploy.sh && cat aula*/*";
-    assert!(run(desk, clone).contains("fatal: unable to access"));
-    accept(desk, REPOSITORY);
-    assert_eq!(run(desk, clone), "no ar\nbroa");
+    assert!(run(workbench, clone).contains("fatal: unable to access"));
+    accept(workbench, REPOSITORY);
+    assert_eq!(run(workbench, clone), "no ar\nbroa");
     assert_eq!(
-        desk.notes("node1"),
+        workbench.notes("node1"),
         [api::note!("note.git.skipped", paths = "link, tema, ../fora, foto.png")]
     );
-    assert_eq!(run(desk, &format!("ssh node2 '{clone}'")), "no ar\nbroa");
-    assert_eq!(run(desk, "echo >> deploy.sh; git status -s"), "M deploy.sh");
-    assert_eq!(run(desk, "git checkout aula-2; echo $?"), "128");
+    assert_eq!(run(workbench, &format!("ssh node2 '{clone}'")), "no ar\nbroa");
+    assert_eq!(run(workbench, "echo >> deploy.sh; git status -s"), "M deploy.sh");
+    assert_eq!(run(workbench, "git checkout aula-2; echo $?"), "128");
     let unplugged = format!("cortar node1; timeout 9 git clone -q {REPOSITORY} outra; ls outra");
-    assert!(run(desk, &unplugged).contains("No such file"));
+    assert!(run(workbench, &unplugged).contains("No such file"));
 }
 
 #[test]
 fn a_raw_file_reaches_machines_and_containers() {
-    let desk = &mut lesson::ready_desk(&head().free_lab(), 7);
+    let workbench = &mut lesson::ready_workbench(&head().free_lab(), 7);
     let inside = format!("docker run -q --rm alpine wget -qO- {RAW}");
-    run(desk, &inside);
-    accept(desk, RAW);
-    assert_eq!(run(desk, &inside), "services:");
-    assert_eq!(run(desk, &format!("curl -sO {RAW}; cat stack.yml")), "services:");
+    run(workbench, &inside);
+    accept(workbench, RAW);
+    assert_eq!(run(workbench, &inside), "services:");
+    assert_eq!(run(workbench, &format!("curl -sO {RAW}; cat stack.yml")), "services:");
     assert_eq!(
-        run(desk, &format!("curl -sL {REPOSITORY}/raw/refs/heads/main/stack.yml")),
+        run(workbench, &format!("curl -sL {REPOSITORY}/raw/refs/heads/main/stack.yml")),
         "services:"
     );
 }
 
 #[test]
 fn no_path_in_a_strangers_work_leaves_the_clone() {
-    let desk = &mut lesson::ready_desk(&head().free_lab(), 7);
+    let workbench = &mut lesson::ready_workbench(&head().free_lab(), 7);
     let mut download = fetch(REPOSITORY, github).unwrap();
     download.files[0].path = "../../etc/fora".to_owned();
-    let supply = DeskInput::Supply(Supply::Files(download.into()));
-    let work = Work::new("", head(), vec![Act::new(desk, Deed::Input(supply.clone()))], 0, 0);
-    assert_eq!(Work::from_link(&work.to_link()).unwrap().acts, work.acts);
-    desk.input(supply);
+    let supply = WorkbenchInput::Supply(Supply::Files(download.into()));
+    let work = Work::new(
+        "",
+        head(),
+        vec![TimedInput::new(workbench, UserInput::Workbench(supply.clone()))],
+        0,
+        0,
+    );
+    assert_eq!(Work::from_link(&work.to_link()).unwrap().inputs, work.inputs);
+    workbench.input(supply);
     assert_eq!(
-        run(desk, &format!("git clone -q {REPOSITORY}; find / -name fora")),
+        run(workbench, &format!("git clone -q {REPOSITORY}; find / -name fora")),
         "/root/loja/etc/fora"
     );
 }
@@ -123,20 +130,20 @@ fn each_failure_has_its_own_message_with_the_zip_as_the_way_out() {
     let breaks_off =
         |address: &str| if address == LISTING { github(address) } else { Reply::Nothing };
     assert_eq!(fetch(REPOSITORY, breaks_off), Err(Failure::Offline));
-    assert_eq!(fetch(RAW, |_| Reply::Body(vec![0; MOST_EACH + 1])), Err(Failure::TooLarge));
+    assert_eq!(fetch(RAW, |_| Reply::Body(vec![0; MAX_EACH + 1])), Err(Failure::TooLarge));
 }
 
 #[test]
 fn the_room_goes_to_what_docker_reads() {
     let file = |path: &str, size| (path.to_owned(), Ok(vec![0; size]));
-    for (size, fitting) in [(1, MOST_FILES), (MOST_EACH, MOST_ALL / MOST_EACH)] {
+    for (size, fitting) in [(1, MAX_FILES), (MAX_EACH, MAX_ALL / MAX_EACH)] {
         let mut files = Vec::from_iter((0..300).map(|number| file(&format!("{number}.js"), size)));
         files.push(file("z/z/Dockerfile", size));
         let (chosen, skipped) = choose(files);
         assert_eq!((chosen.len(), chosen.last().unwrap().path()), (fitting, "z/z/Dockerfile"));
         assert_eq!(skipped.named.len() + skipped.more as usize, 301 - fitting);
     }
-    let deep = "a/".repeat(MOST_DEPTH) + "b";
+    let deep = "a/".repeat(MAX_DEPTH) + "b";
     let paths = ["/etc/a", "a/../../b", "..\\a", "a\nb", &deep, "a/.git/b", "a/.git/c"];
     let (chosen, skipped) = choose(paths.map(|path| file(path, 1)).to_vec());
     assert_eq!((chosen.len(), skipped.named.len()), (0, 6));

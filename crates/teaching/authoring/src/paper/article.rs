@@ -8,7 +8,7 @@ use super::{Outputs, heading, machines, remark, step, with_outputs};
 use course::pages;
 use lesson::format::markdown::{Block, Inline, blocks, plain};
 use lesson::{Course, Lesson};
-use locale::{Tongue, say};
+use locale::{Language, say};
 
 /// Search engines show about so many characters of a description.
 const DESCRIPTION: usize = 160;
@@ -21,7 +21,7 @@ pub(super) struct Article {
 }
 
 impl Article {
-    /// The article of a lesson, a night or an error.
+    /// The article of a lesson, an incident or an error.
     pub(super) fn of(file: &str, lesson: &Lesson) -> Self {
         let (mut view, none) = (lesson.view(), Outputs::new());
         let mut top = vec![heading(1, &lesson.title)];
@@ -63,14 +63,14 @@ impl Article {
     }
 
     /// The course's table of contents. `lessons` are the files that have a page in this language.
-    pub(super) fn contents(tongue: Tongue, lessons: &[(&str, Self)]) -> Self {
-        let course = Course::ours(tongue);
+    pub(super) fn contents(language: Language, lessons: &[(&str, Self)]) -> Self {
+        let course = Course::ours(language);
         let mut all = [vec![heading(1, &course.title)], blocks(&course.about)].concat();
         let mut left: Vec<&(&str, Self)> = lessons.iter().collect();
         let mut list = |title: &str, belongs: &dyn Fn(&str) -> bool| {
             let link = |(file, article): &(&str, Self)| {
                 let words = vec![Inline::Text(article.title.clone())];
-                vec![Block::Paragraph(vec![Inline::Link(pages::name(file, tongue), words)])]
+                vec![Block::Paragraph(vec![Inline::Link(pages::name(file, language), words)])]
             };
             let links: Vec<_> = left.extract_if(.., |it| belongs(it.0)).map(link).collect();
             if !links.is_empty() {
@@ -81,7 +81,7 @@ impl Article {
             list(&unit.title, &|file| unit.lessons.iter().any(|it| it == file));
         }
         list(&say!("page.home.errors"), &course::is_error);
-        list(&say!("page.night"), &course::is_night);
+        list(&say!("page.night"), &course::is_incident);
         list(&say!("paper.page.others"), &|_| true);
         let description = description(all.iter());
         Self { title: course.title.clone(), description, html: html::blocks(&all) }
@@ -113,8 +113,8 @@ fn link(inline: &mut Inline) {
     } else if let Inline::Lesson(file, words) = inline
         && let Some(listed) = course::listed().iter().find(|it| it.file == *file)
     {
-        let tongue = Some(Tongue::reader()).filter(|it| listed.tongues.contains(it));
-        *inline = Inline::Link(pages::name(file, tongue.unwrap_or_default()), words.clone());
+        let language = Some(Language::reader()).filter(|it| listed.languages.contains(it));
+        *inline = Inline::Link(pages::name(file, language.unwrap_or_default()), words.clone());
     }
 }
 

@@ -12,7 +12,7 @@ pub fn page(title: &str, lang: &str, all: &[Block]) -> String {
 
 /// A page with more style than the usual one, around a body that is HTML already.
 pub fn document(title: &str, lang: &str, style: &str, body: &str) -> String {
-    let lang = if lang.is_empty() { locale::Tongue::default().tag() } else { lang };
+    let lang = if lang.is_empty() { locale::Language::default().tag() } else { lang };
     format!(
         "<!doctype html>\n<html lang=\"{}\">\n<head>\n<meta charset=\"utf-8\">\n\
          <meta name=\"viewport\" content=\"width=device-width\">\n<title>{}</title>\n\

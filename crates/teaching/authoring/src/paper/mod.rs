@@ -18,7 +18,7 @@ use std::collections::BTreeMap;
 /// How long a step may take to pass after its solution, in seconds.
 const PATIENCE: u64 = 90;
 /// Longer output is cut: paper does not scroll.
-const MOST_LINES: usize = 40;
+const MAX_LINES: usize = 40;
 
 /// The lesson as plain Markdown.
 #[must_use]
@@ -172,10 +172,10 @@ fn play(lesson: &Lesson) -> Vec<Told> {
     for (index, step) in lesson.steps.iter().enumerate() {
         let (mut outputs, mut way) = (Outputs::new(), Vec::new());
         for _ in &step.hints {
-            stage.playthrough.act(lesson::work::Deed::Hint);
+            stage.playthrough.act(lesson::work::UserInput::Hint);
         }
         for entry in step.solutions.first().into_iter().flat_map(|way| &way.entries) {
-            let fill = |text: &str| stage.player().fill(text, stage.desk());
+            let fill = |text: &str| stage.player().fill(text, stage.workbench());
             match &entry.action {
                 Action::Command { machine, text } => {
                     let (machine, text) = (fill(machine), fill(text));
@@ -203,7 +203,7 @@ fn play(lesson: &Lesson) -> Vec<Told> {
             }
             stage.play(&wait(1_000_000));
         }
-        let view = stage.player().view(stage.desk()).steps.into_iter().nth(index);
+        let view = stage.player().view(stage.workbench()).steps.into_iter().nth(index);
         out.push(Told { view: view.unwrap_or_default(), outputs, way });
     }
     out
@@ -211,8 +211,8 @@ fn play(lesson: &Lesson) -> Vec<Told> {
 
 fn cut(screen: &str) -> String {
     let mut lines: Vec<&str> = screen.trim_end().lines().collect();
-    if lines.len() > MOST_LINES {
-        lines.truncate(MOST_LINES);
+    if lines.len() > MAX_LINES {
+        lines.truncate(MAX_LINES);
         lines.push("…");
     }
     lines.join("\n")

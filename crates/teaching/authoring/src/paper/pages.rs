@@ -1,11 +1,11 @@
 //! Our course as pages for people and for search engines: the laboratory's document with an
 //! article in it. `web/article.js` decides when the lab takes the article's place.
 //!
-//! A lesson's article has the introduction, and each step's text and questions. A night's has the
-//! symptom, and an error's the introduction. That of an exam or of a lesson with a time limit has
-//! only the title and the machines. No lesson is played for it, so a name that only a running lab
-//! knows appears as `…`. The built simulator writes the articles under node, so a development page
-//! has none.
+//! A lesson's article has the introduction, and each step's text and questions. An incident's has
+//! the symptom, and an error's the introduction. That of an exam or of a lesson with a time limit
+//! has only the title and the machines. No lesson is played for it, so a name that only a running
+//! lab knows appears as `…`. The built simulator writes the articles under node, so a development
+//! page has none.
 
 use super::article::Article;
 use super::html::escaped;
@@ -13,7 +13,7 @@ use course::pages::{INDEX, PREVIEW, SITEMAP, marked, name};
 use lesson::format::attached::attach;
 use lesson::format::course::our_file;
 use lesson::{Course, Lesson};
-use locale::{Tongue, say};
+use locale::{Language, say};
 
 /// The names and texts of all pages in all languages, and of their sitemap.
 ///
@@ -27,7 +27,7 @@ pub fn pages(
     address: &str,
     figure: &dyn Fn(&str) -> Option<Vec<u8>>,
 ) -> Result<Vec<(String, String)>, String> {
-    let reader = Tongue::reader();
+    let reader = Language::reader();
     let files = in_each_language(shell, &escaped(address), figure);
     reader.choose();
     files
@@ -40,22 +40,22 @@ fn in_each_language(
     figure: &dyn Fn(&str) -> Option<Vec<u8>>,
 ) -> Result<Vec<(String, String)>, String> {
     let (mut files, mut urls) = (Vec::new(), String::new());
-    for &tongue in Tongue::ALL {
-        tongue.choose();
-        let mut add = |file: Option<&str>, tongues: &[Tongue], article: &Article| {
-            let page = Page { file, tongue, tongues, article, address };
-            urls += &format!("<url><loc>{}</loc></url>\n", page.url(tongue));
-            page.within(shell).map(|text| files.push((page.name(tongue), text)))
+    for &language in Language::ALL {
+        language.choose();
+        let mut add = |file: Option<&str>, languages: &[Language], article: &Article| {
+            let page = Page { file, language, languages, article, address };
+            urls += &format!("<url><loc>{}</loc></url>\n", page.url(language));
+            page.within(shell).map(|text| files.push((page.name(language), text)))
         };
         let mut lessons = Vec::new();
-        for listed in course::listed().iter().filter(|it| it.tongues.contains(&tongue)) {
+        for listed in course::listed().iter().filter(|it| it.languages.contains(&language)) {
             let file = listed.file.as_str();
-            let text = our_file(file, tongue).ok_or_else(|| format!("{file} is missing"))?;
+            let text = our_file(file, language).ok_or_else(|| format!("{file} is missing"))?;
             let article = Article::of(file, &Lesson::read(file, &attach(text, figure, &[])).0);
-            add(Some(file), &listed.tongues, &article)?;
+            add(Some(file), &listed.languages, &article)?;
             lessons.push((file, article));
         }
-        add(None, Tongue::ALL, &Article::contents(tongue, &lessons))?;
+        add(None, Language::ALL, &Article::contents(language, &lessons))?;
     }
     let sitemap = format!(
         "<?xml version=\"1.0\" encoding=\"UTF-8\"?>\n\
@@ -69,21 +69,21 @@ fn in_each_language(
 struct Page<'p> {
     /// The lesson's file. The table of contents has none.
     file: Option<&'p str>,
-    tongue: Tongue,
+    language: Language,
     /// All languages that have this page.
-    tongues: &'p [Tongue],
+    languages: &'p [Language],
     article: &'p Article,
     address: &'p str,
 }
 
 impl Page<'_> {
-    fn name(&self, tongue: Tongue) -> String {
-        self.file.map_or_else(|| tongue.file(INDEX), |file| name(file, tongue))
+    fn name(&self, language: Language) -> String {
+        self.file.map_or_else(|| language.file(INDEX), |file| name(file, language))
     }
 
-    fn url(&self, tongue: Tongue) -> String {
+    fn url(&self, language: Language) -> String {
         let folder = if self.address.is_empty() { "./" } else { self.address };
-        let name = self.name(tongue);
+        let name = self.name(language);
         [folder, if name == INDEX { "" } else { &name }].concat()
     }
 
@@ -98,8 +98,8 @@ impl Page<'_> {
             Ok::<(), String>(())
         };
         // The laboratory's own document serves every language, and a teacher's course too.
-        if self.name(self.tongue) != INDEX {
-            put(" lang=\"", self.tongue.tag(), "\"")?;
+        if self.name(self.language) != INDEX {
+            put(" lang=\"", self.language.tag(), "\"")?;
             put("<title>", &(escaped(&self.article.title) + " – Enxame"), "</title>")?;
             put("name=\"description\" content=\"", &escaped(&self.article.description), "\"")?;
         }
@@ -110,10 +110,10 @@ impl Page<'_> {
 
     /// What search engines and the previews of chats read.
     fn head(&self) -> String {
-        let own = self.url(self.tongue);
+        let own = self.url(self.language);
         let mut out = format!("\n<link rel=\"canonical\" href=\"{own}\">\n");
-        for &tongue in self.tongues {
-            let (tag, url) = (tongue.short(), self.url(tongue));
+        for &language in self.languages {
+            let (tag, url) = (language.short(), self.url(language));
             out += &format!("<link rel=\"alternate\" hreflang=\"{tag}\" href=\"{url}\">\n");
         }
         for (property, content) in [
@@ -131,11 +131,11 @@ impl Page<'_> {
 
     /// The article, between the ways to other pages and the way into the lab.
     fn body(&self) -> String {
-        let language = |tongue: &Tongue| {
-            let (page, tag, name) = (self.name(*tongue), tongue.tag(), tongue.name());
+        let link = |language: &Language| {
+            let (page, tag, name) = (self.name(*language), language.tag(), language.name());
             format!("<a href=\"{page}\" lang=\"{tag}\">{name}</a>\n")
         };
-        let others = self.tongues.iter().filter(|it| **it != self.tongue);
+        let others = self.languages.iter().filter(|it| **it != self.language);
         format!(
             "\n<div class=\"article{kind}\">\n<nav>\n\
              <a class=\"brand grow\" href=\"{index}?tela=curso&amp;lang={lang}\">\
@@ -144,10 +144,10 @@ impl Page<'_> {
              <footer>{button}<p role=\"status\"></p><noscript>{no_script}</noscript></footer>\n\
              </div>",
             kind = if self.file.is_some() { "" } else { " contents" },
-            index = self.tongue.file(INDEX),
-            lang = self.tongue.short(),
-            course = escaped(&Course::ours(self.tongue).title),
-            languages = others.map(language).collect::<String>(),
+            index = self.language.file(INDEX),
+            lang = self.language.short(),
+            course = escaped(&Course::ours(self.language).title),
+            languages = others.map(link).collect::<String>(),
             text = self.article.html,
             button = self.file.map(|file| self.button(file)).unwrap_or_default(),
             no_script = escaped(&say!("paper.page.no-script")),
@@ -164,7 +164,7 @@ impl Page<'_> {
             "<a class=\"btn p\" data-wake=\"{when}\" rel=\"nofollow\" \
              href=\"./?licao={}&amp;lang={}\">{}</a>",
             file.trim_end_matches(".md"),
-            self.tongue.short(),
+            self.language.short(),
             escaped(&label)
         )
     }

@@ -5,7 +5,7 @@ use super::{Recording, entries_of};
 use crate::draft::names::Names;
 use crate::draft::stage::{Stage, command, wait_for_step};
 use crate::draft::{Draft, NEVER, Step};
-use lesson::work::{Build, Deed, Head};
+use lesson::work::{Build, Head, UserInput};
 use lesson::{Lesson, Playthrough, Script, Work};
 use locale::say;
 use serde::{Deserialize, Serialize};
@@ -80,15 +80,15 @@ impl Recording {
 
     /// The lesson's own lab, at the place where the teacher's stands.
     pub(super) fn stage_from(&self, solved: Playthrough, names: &mut Names) -> Stage {
-        let (desk, player) = solved.into_parts();
-        let mut stage = Stage::at(desk, player);
+        let (workbench, player) = solved.into_parts();
+        let mut stage = Stage::at(workbench, player);
         names.run_again();
-        names.learn(stage.desk());
+        names.learn(stage.workbench());
         for take in &self.takes[self.steps_in_lab()] {
             stage.go_on(&take.lets);
             for entry in entries_of(&take.solution) {
                 stage.play(&entry);
-                names.learn(stage.desk());
+                names.learn(stage.workbench());
             }
         }
         stage
@@ -145,8 +145,8 @@ impl Recording {
     }
 
     fn work_of(&self, solved: &Playthrough) -> Work {
-        let mut acts = solved.acts().to_vec();
-        acts.retain(|act| matches!(act.deed, Deed::Input(_)));
+        let mut inputs = solved.inputs().to_vec();
+        inputs.retain(|act| matches!(act.input, UserInput::Workbench(_)));
         let api::Timestamp(now) = solved.now();
         // The text has the lab's seed. This one only tells the lab from the one before it.
         let seed = self.start.next_lab();
@@ -156,6 +156,6 @@ impl Recording {
             build: Some(Build::this()),
             ..Head::default()
         };
-        Work::new(LAB_FILE, head, acts, now, 0)
+        Work::new(LAB_FILE, head, inputs, now, 0)
     }
 }

@@ -12,7 +12,7 @@ pub(super) use known::{Known, Texts};
 use super::Offer;
 use super::offers::parsed;
 use crate::advice::steps::VALUES;
-use lesson::checks::claim::{Claim, Cmp, Kind, Object, Select, Sight, Value, Visit, Where};
+use lesson::checks::condition::{Cmp, Condition, Kind, Object, Select, Sight, Value, Visit, Where};
 use lesson::checks::flags::as_typed;
 
 /// The ends of the columns whose few values a text describes in its own words.
@@ -52,9 +52,9 @@ enum Source {
     Lab,
 }
 
-/// One comparison of a claim, in its selector or behind it.
+/// One comparison of a condition, in its selector or behind it.
 #[derive(Clone, PartialEq)]
-struct Condition {
+struct Term {
     column: String,
     cmp: Cmp,
     value: Value,
@@ -62,18 +62,18 @@ struct Condition {
 
 /// The values of an offer that a student cannot know.
 pub(super) fn unnamed(offer: &Offer, known: &Known<'_>) -> Vec<String> {
-    let Some(line) = parsed(&offer.claim) else { return Vec::new() };
+    let Some(line) = parsed(&offer.condition) else { return Vec::new() };
     if line.mode.never && line.kept_object().is_none() {
         return Vec::new();
     }
-    // One claim of a line is enough.
-    let each = line.claims.iter().map(|claim| of_claim(claim, known));
+    // One condition of a line is enough.
+    let each = line.conditions.iter().map(|condition| of_condition(condition, known));
     each.min_by_key(Vec::len).unwrap_or_default()
 }
 
-fn of_claim(claim: &Claim, known: &Known<'_>) -> Vec<String> {
+fn of_condition(condition: &Condition, known: &Known<'_>) -> Vec<String> {
     let mut values = Vec::new();
-    for (value, source) in demanded(claim, known) {
+    for (value, source) in demanded(condition, known) {
         if !values.contains(&value) && !IMPLIED.contains(&&*value) && known.lacks(&value, source) {
             values.push(value);
         }
@@ -81,55 +81,57 @@ fn of_claim(claim: &Claim, known: &Known<'_>) -> Vec<String> {
     values
 }
 
-fn demanded(claim: &Claim, known: &Known<'_>) -> Vec<(String, Source)> {
+fn demanded(condition: &Condition, known: &Known<'_>) -> Vec<(String, Source)> {
     let mut all = Vec::new();
-    if let Some(object) = object_of(claim) {
-        for condition in conditions(object).into_iter().chain(comparison(claim)) {
-            let source = condition.source(claim, object, known);
-            all.extend(condition.parts(known).into_iter().map(|part| (part, source)));
+    if let Some(object) = object_of(condition) {
+        for term in terms(object).into_iter().chain(comparison(condition)) {
+            let source = term.source(condition, object, known);
+            all.extend(term.parts(known).into_iter().map(|part| (part, source)));
         }
     }
-    if let Claim::Count(Object { kind: Kind::Task, .. }, Cmp::Eq, count @ 2..) = claim {
+    if let Condition::Count(Object { kind: Kind::Task, .. }, Cmp::Eq, count @ 2..) = condition {
         all.push((count.to_string(), Source::Lab));
     }
-    if let Claim::Follows { stack, path, .. } = claim {
+    if let Condition::Follows { stack, path, .. } = condition {
         let names = literal(stack).into_iter().chain(path.rsplit('/').next());
         all.extend(names.map(|name| (name.to_owned(), Source::Lab)));
     }
-    if let Claim::Visited(Visit { port, path, .. }) | Claim::Http { port, path, .. } = claim {
+    if let Condition::Visited(Visit { port, path, .. }) | Condition::Http { port, path, .. } =
+        condition
+    {
         all.extend([(port.to_string(), Source::Lab), (path.clone(), Source::Lab)]);
     }
-    if let Claim::Visited(Visit { at: Where::Machine(machine), .. }) = claim {
+    if let Condition::Visited(Visit { at: Where::Machine(machine), .. }) = condition {
         all.push((machine.clone(), Source::Text));
     }
     all
 }
 
-fn object_of(claim: &Claim) -> Option<&Object> {
-    let Claim::Shown(Sight::Object(object, _)) = claim else { return claim.object() };
+fn object_of(condition: &Condition) -> Option<&Object> {
+    let Condition::Shown(Sight::Object(object, _)) = condition else { return condition.object() };
     Some(object)
 }
 
-fn conditions(object: &Object) -> Vec<Condition> {
+fn terms(object: &Object) -> Vec<Term> {
     match &object.select {
         Select::All => Vec::new(),
-        Select::Name(name) => vec![Condition::new("name", Cmp::Eq, name)],
+        Select::Name(name) => vec![Term::new("name", Cmp::Eq, name)],
         Select::Where(all) => {
-            all.iter().map(|(column, cmp, value)| Condition::new(column, *cmp, value)).collect()
+            all.iter().map(|(column, cmp, value)| Term::new(column, *cmp, value)).collect()
         }
     }
 }
 
-/// What a claim says of the objects that it has selected.
-fn comparison(claim: &Claim) -> Option<Condition> {
-    let Claim::Field { field, cmp, value, .. } = claim else { return None };
-    Some(Condition::new(field, *cmp, value))
+/// What a condition says of the objects that it has selected.
+fn comparison(condition: &Condition) -> Option<Term> {
+    let Condition::Field { field, cmp, value, .. } = condition else { return None };
+    Some(Term::new(field, *cmp, value))
 }
 
 /// The value by which a selector chooses in a column.
 fn chosen(object: &Object, column: &str) -> Option<String> {
-    let condition = conditions(object).into_iter().find(|own| own.column == column)?;
-    literal(&condition.value).map(str::to_owned)
+    let term = terms(object).into_iter().find(|own| own.column == column)?;
+    literal(&term.value).map(str::to_owned)
 }
 
 /// A value without a variable in it.
@@ -138,7 +140,7 @@ fn literal(value: &Value) -> Option<&str> {
     (!text.contains('{')).then_some(text)
 }
 
-impl Condition {
+impl Term {
     fn new(column: &str, cmp: Cmp, value: &Value) -> Self {
         Self { column: column.to_owned(), cmp, value: value.clone() }
     }
@@ -151,13 +153,13 @@ impl Condition {
         self.cmp == Cmp::Eq && SOUND.contains(&(&self.column, self.text()))
     }
 
-    fn source(&self, claim: &Claim, object: &Object, known: &Known<'_>) -> Source {
-        if self.cmp == Cmp::Ne || matches!(claim, Claim::Count(_, Cmp::Eq, 0)) {
+    fn source(&self, condition: &Condition, object: &Object, known: &Known<'_>) -> Source {
+        if self.cmp == Cmp::Ne || matches!(condition, Condition::Count(_, Cmp::Eq, 0)) {
             return Source::Lab;
         }
         let is_in_lab = match self.column.as_str() {
             "name" | "hostname" if matches!(object.kind, Kind::Node | Kind::Machine) => {
-                comparison(claim).is_some_and(|state| state.is_sound())
+                comparison(condition).is_some_and(|state| state.is_sound())
             }
             "node" => {
                 object.kind == Kind::Task

@@ -60,7 +60,7 @@ impl Recording {
             }
             None => {}
         }
-        // The proof also begins with the draw of this seed.
+        // The validation also begins with the draw of this seed.
         let work = Work::new("", Head { seed: 1, ..Head::default() }, Vec::new(), 0, 0);
         let takes = lesson.steps.iter().enumerate().map(|(origin, step)| Take {
             id: step.check.id.clone(),
@@ -95,7 +95,7 @@ impl Recording {
         let offer = self.outline.steps.get_mut(step).and_then(|own| own.offers.get_mut(offer));
         let Some((offer, take)) = offer.zip(self.takes.get_mut(step)) else { return };
         sentence.clone_into(&mut offer.sentence);
-        take.reworded.insert(offer.claim.clone());
+        take.reworded.insert(offer.condition.clone());
     }
 
     /// Whether the student finds the files that were dropped during a step, or has to write them.
@@ -157,7 +157,7 @@ impl Recording {
     fn put_in(&mut self, step: Aside) {
         let place = step.place.min(self.takes.len());
         self.before_change_at(place);
-        // The lab may hold this step's deeds already.
+        // The lab may hold this step's inputs already.
         self.cursor.is_lost |= place == self.steps_in_lab().end;
         self.cursor.later += 1;
         self.outline.steps.insert(place, step.outline);

@@ -5,7 +5,7 @@ use lab::Fault;
 use lesson::script::transcript::{Action, Entry, Verb};
 use terminal::command_line::{self, Call};
 use terminal::sh::quote;
-use terminal::{Desk, Finished, FinishedLine};
+use terminal::{Finished, FinishedLine, Workbench};
 
 /// The exit status of a line whose machine has lost its power.
 const POWERED_OFF: i32 = 137;
@@ -66,17 +66,17 @@ pub(super) fn is_inside_container(command: &Finished) -> bool {
 }
 
 /// The entry for a request from the map or the browser.
-pub(super) fn of_request(finished: &Finished, desk: &Desk) -> Option<Entry> {
+pub(super) fn of_request(finished: &Finished, workbench: &Workbench) -> Option<Entry> {
     let [program, address] = finished.words.as_slice() else { return None };
     if !finished.from_map || program != "curl" {
         return None;
     }
-    Some(command(working_machine(desk), &format!("curl -m 5 {}", quote(address))))
+    Some(command(working_machine(workbench), &format!("curl -m 5 {}", quote(address))))
 }
 
 /// A machine for a line that may be typed anywhere.
-pub(super) fn working_machine(desk: &Desk) -> &str {
-    let machines = desk.view().machines.iter();
+pub(super) fn working_machine(workbench: &Workbench) -> &str {
+    let machines = workbench.view().machines.iter();
     let best = machines.min_by_key(|own| !own.powered || own.frozen || !own.link.plugged);
     best.map_or("", |machine| &machine.name)
 }

@@ -8,7 +8,7 @@ use crate::draft::stage::Stage;
 use crate::draft::write::{fence, labelled};
 use crate::draft::{self, Draft, Step, paragraphs};
 use lesson::format::diagnostic::Findings;
-use lesson::{Diagnostic, Lesson, Place};
+use lesson::{Diagnostic, Lesson, Position};
 use locale::{Text, say, text};
 
 /// The code of something that the teacher did and the lesson lacks.
@@ -46,7 +46,7 @@ impl Recording {
         self.written(source.as_ref(), &self.plan(source.as_ref()))
     }
 
-    /// The lesson's file, with the errors of its proof and the recording's remarks.
+    /// The lesson's file, with the errors of its validation and the recording's remarks.
     #[must_use]
     pub fn lesson(&self) -> Recorded {
         let file = format!("{}.md", self.id());
@@ -54,7 +54,7 @@ impl Recording {
         let mut remarks = Findings::new(&file);
         let of_steps = self.outline.steps.iter().flat_map(|step| &step.remarks);
         for remark in self.outline.remarks.iter().chain(of_steps) {
-            remarks.warn(Place::of(1), NOT_RECORDED, remark.clone(), "");
+            remarks.warn(Position::of(1), NOT_RECORDED, remark.clone(), "");
         }
         let mut found = remarks.list().to_vec();
         if (0..self.takes.len()).any(|step| self.is_in_lesson(step)) {
@@ -117,13 +117,13 @@ fn add_words(step: &mut Step, outline: &OutlineStep, traffic: Option<&str>) {
     };
     let switch = traffic.map(|address| fence("traffic", address));
     step.text = paragraphs(&[text, switch.unwrap_or_default()]);
-    step.checks.extend(outline.ticked().map(|offer| labelled(&offer.claim, &offer.sentence)));
+    step.checks.extend(outline.ticked().map(|offer| labelled(&offer.condition, &offer.sentence)));
     let rules = outline.ticked().filter_map(|offer| offer.rule.as_deref());
     step.after = rules.map(|rule| fence("feedback", rule)).collect();
 }
 
-/// The cures that need no editor, each behind the codes of its findings.
-const CURES: [(&[&str], Text); 4] = [
+/// The fixes that need no editor, each behind the codes of its findings.
+const FIXES: [(&[&str], Text); 4] = [
     (&["P201", "P204", "W218", "W220"], text!("draft.tick-more")),
     (&["P203", "P206", "W222"], text!("draft.redo")),
     (&["W208"], text!("draft.harmless")),
@@ -131,7 +131,7 @@ const CURES: [(&[&str], Text); 4] = [
 ];
 
 /// A finding for a teacher who sees the outline and not the file: with its sentence or its line
-/// instead of that line's number, and with a cure that needs no editor. The proof's own cure
+/// instead of that line's number, and with a fix that needs no editor. The validation's own fix
 /// follows, since it is the exact one, and the outline may have nothing to tick.
 #[must_use]
 pub fn worded(finding: &Diagnostic, text: &str) -> String {
@@ -139,10 +139,10 @@ pub fn worded(finding: &Diagnostic, text: &str) -> String {
     let line = text.lines().take(place.line as usize).last().unwrap_or_default();
     let sentence = parsed(line).and_then(|check| check.label).filter(|label| !label.is_empty());
     let subject = sentence.unwrap_or_else(|| format!("`{}`", line.replace('`', "")));
-    let cure = match CURES.iter().find(|(codes, _)| codes.contains(code)) {
-        Some((_, cure)) if help.is_empty() => cure.read().to_owned(),
-        Some((_, cure)) => format!("{} {}", cure.read(), say!("draft.in-file", help)),
+    let fix = match FIXES.iter().find(|(codes, _)| codes.contains(code)) {
+        Some((_, fix)) if help.is_empty() => fix.read().to_owned(),
+        Some((_, fix)) => format!("{} {}", fix.read(), say!("draft.in-file", help)),
         None => help.clone(),
     };
-    format!("{subject}: {message} ({code}). {cure}")
+    format!("{subject}: {message} ({code}). {fix}")
 }

@@ -87,15 +87,18 @@ impl Recording {
         }
         for (step, take) in self.outline.steps.iter_mut().zip(&mut self.takes) {
             let Some(ticked) = take.plain_ticks.take() else { continue };
-            for offer in step.offers.iter_mut().filter(|offer| !is_beyond_recording(&offer.claim)) {
-                offer.is_ticked = ticked.contains(&offer.claim);
+            for offer in
+                step.offers.iter_mut().filter(|offer| !is_beyond_recording(&offer.condition))
+            {
+                offer.is_ticked = ticked.contains(&offer.condition);
             }
         }
     }
 
     fn ask_for_recoveries(&mut self) {
         let mut recovered = Vec::new();
-        // The steps behind one that does not pass keep their ticks, and the proof names that one.
+        // The steps behind one that does not pass keep their ticks, and the validation names that
+        // one.
         let _ =
             self.solve(self.takes.len(), &mut |step, lab| recovered.push((step, recovery_in(lab))));
         let source = self.source.as_deref().map(Source::read);
@@ -142,7 +145,7 @@ fn recovery_in(lab: &Playthrough) -> Vec<Offer> {
         end.play(entry);
     }
     // A written solution need not wait for its own consequences.
-    solution.extend(Rest::of(end.desk()).pause(u64::MAX));
+    solution.extend(Rest::of(end.workbench()).pause(u64::MAX));
     recovery::offers(&start, &bindings(step), &solution)
 }
 
@@ -152,9 +155,9 @@ pub(super) fn ask_only_for(mut recovered: Vec<Offer>, offers: &mut Vec<Offer>, t
         return;
     }
     let ticked = offers.iter().filter(|offer| offer.is_ticked);
-    take.plain_ticks = Some(ticked.map(|offer| offer.claim.clone()).collect());
+    take.plain_ticks = Some(ticked.map(|offer| offer.condition.clone()).collect());
     for offer in offers.iter_mut() {
-        offer.is_ticked &= is_beyond_recording(&offer.claim);
+        offer.is_ticked &= is_beyond_recording(&offer.condition);
     }
     name_draws(&mut recovered, &take.drawn);
     merge(offers, recovered, take);
@@ -164,7 +167,7 @@ pub(super) fn ask_only_for(mut recovered: Vec<Offer>, offers: &mut Vec<Offer>, t
 /// sentence that a person wrote.
 fn merge(offers: &mut Vec<Offer>, more: Vec<Offer>, take: &Take) {
     for offer in more {
-        match offers.iter_mut().find(|known| known.claim == offer.claim) {
+        match offers.iter_mut().find(|known| known.condition == offer.condition) {
             Some(known) if take.is_written(known) => known.is_ticked = offer.is_ticked,
             Some(known) => *known = offer,
             None => offers.push(offer),

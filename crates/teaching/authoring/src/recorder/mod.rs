@@ -58,7 +58,7 @@ use serde::{Deserialize, Serialize};
 use source::Source;
 use std::collections::BTreeSet;
 use tape::{Mark, Tape};
-use terminal::Desk;
+use terminal::Workbench;
 
 /// A lesson that is being recorded. The page keeps it as JSON, so a new field needs a default.
 #[derive(Clone, Debug, PartialEq, Serialize, Deserialize)]
@@ -108,9 +108,9 @@ struct Take {
     end: Mark,
     /// The drawn values that the step was recorded with.
     drawn: Vec<Drawn>,
-    /// The claims whose sentences the teacher has written.
+    /// The conditions whose sentences the teacher has written.
     reworded: BTreeSet<String>,
-    /// The claims that were ticked before the step asked only for a recovery.
+    /// The conditions that were ticked before the step asked only for a recovery.
     plain_ticks: Option<BTreeSet<String>>,
     /// The files that she dropped during the step, which the solution writes.
     dropped_files: Vec<(String, String, String)>,
@@ -129,7 +129,7 @@ impl Take {
 
     /// Whether a person may have written an offer's sentence.
     fn is_written(&self, offer: &Offer) -> bool {
-        self.origin.is_some() || self.reworded.contains(&offer.claim)
+        self.origin.is_some() || self.reworded.contains(&offer.condition)
     }
 
     const fn is_recorded(&self) -> bool {
@@ -220,10 +220,10 @@ impl Recording {
         recording.start = start;
         recording.add_files(&tape);
         let mut stage = recording.stage_from(recording.before_steps(Vec::new()), &mut tape.names);
-        let before = stage.desk().clone();
+        let before = stage.workbench().clone();
         let setup = retake::setup(&mut stage, &mut tape);
         recording.setup.push_str(&write::transcript(&setup));
-        note_differences(&mut tape, &before, &Rest::of(stage.desk()).desk);
+        note_differences(&mut tape, &before, &Rest::of(stage.workbench()).workbench);
         recording.outline.remarks = tape.remarks;
         Ok(recording)
     }
@@ -246,14 +246,14 @@ impl Recording {
         let mut tape = Tape::play(work, lesson, self.start, last).map_err(Refusal::Unplayable)?;
         let solved = self.solve(in_lab.start, &mut |_, _| {}).map_err(|_| Refusal::OtherLab)?;
         let mut stage = self.stage_from(solved, &mut tape.names);
-        let before = stage.desk().clone();
+        let before = stage.workbench().clone();
         let mut longer = self.clone();
         longer.keep_ids();
         let mut is_seen = false;
-        while !tape.deeds.is_empty() {
+        while !tape.inputs.is_empty() {
             is_seen |= longer.add_step(&mut stage, &mut tape, Mark::end_of(work));
         }
-        note_differences(&mut tape, &before, stage.desk());
+        note_differences(&mut tape, &before, stage.workbench());
         if !is_seen {
             return Err(Refusal::NothingToCheck(tape.remarks));
         }
@@ -345,10 +345,12 @@ impl Recording {
 
 /// The lesson's lab keeps another time than the teacher's, so an election or the scheduler may
 /// decide otherwise there. She is told of each change that only her own lab has seen.
-fn note_differences(tape: &mut Tape, before: &Desk, after: &Desk) {
+fn note_differences(tape: &mut Tape, before: &Workbench, after: &Workbench) {
     let again = changes::between(before, after, &mut tape.names);
     for change in changes::between(&tape.before, &tape.after, &mut tape.names) {
-        if change.weight != Weight::Optional && again.iter().all(|own| own.claim != change.claim) {
+        if change.weight != Weight::Optional
+            && again.iter().all(|own| own.condition != change.condition)
+        {
             tape.remarks.push(say!("draft.remark.differs", sentence = change.sentence));
         }
     }

@@ -10,14 +10,14 @@ use crate::draft::changes::Weight::{Detail, Look, Optional, Outcome};
 use crate::draft::stage::Stage;
 use crate::draft::write::{around, short_line, value};
 use crate::draft::{one_step, ran, shape};
-use crate::proof::ANY_REPAIR;
+use crate::validation::ANY_REPAIR;
 use lab::tracing::{Asked, RequestTrace, Scheme, Seen};
 use lesson::State;
-use lesson::checks::claim::{Claim, Cmp, Line, Object, Select, Value};
+use lesson::checks::condition::{Cmp, Condition, Line, Object, Select, Value};
 use lesson::script::transcript::{Action, Entry};
 use locale::say;
 use std::collections::BTreeSet;
-use terminal::{Desk, Finished};
+use terminal::{Finished, Workbench};
 
 const NO_SUCH_PROGRAM: i32 = 127;
 
@@ -27,10 +27,10 @@ const PREAMBLES: [&str; 3] = ["Error response from daemon: ", " desc = ", "Error
 /// The statements about a command itself. `has_effect` says that its result can be checked instead.
 pub(super) fn of_command(attempt: &Attempt, has_effect: bool) -> Vec<Statement> {
     let before = &attempt.before;
-    let desk = attempt.stage.desk();
+    let workbench = attempt.stage.workbench();
     let Some(command) = attempt.shown.main_command() else { return Vec::new() };
-    if let Some(request) = new_request(before, desk).filter(|_| !is_of_docker(command)) {
-        return of_request(request, desk);
+    if let Some(request) = new_request(before, workbench).filter(|_| !is_of_docker(command)) {
+        return of_request(request, workbench);
     }
     let Some(ran) = ran::statement(&attempt.entry, &attempt.shown, before) else {
         return Vec::new();
@@ -42,7 +42,7 @@ pub(super) fn of_command(attempt: &Attempt, has_effect: bool) -> Vec<Statement> 
         return [ran].into_iter().chain(of_error(command)).collect();
     }
     if has_effect {
-        return Vec::from_iter(of_deploy(command, desk));
+        return Vec::from_iter(of_deploy(command, workbench));
     }
     let output = of_output(&attempt.shown.screen);
     if command.changes_state {
@@ -67,25 +67,25 @@ fn is_misspelt(command: &Finished) -> bool {
     command.failed() && command.canonical.is_none() && docker::command_name(&words).is_none()
 }
 
-fn new_request<'d>(before: &Desk, after: &'d Desk) -> Option<&'d RequestTrace> {
+fn new_request<'d>(before: &Workbench, after: &'d Workbench) -> Option<&'d RequestTrace> {
     let last = after.lab().watched_requests().next_back()?;
     let is_new = before.lab().watched_requests().all(|known| known.id != last.id);
     (is_new && last.asked.scheme != Scheme::Tcp).then_some(last.as_ref())
 }
 
-fn of_request(request: &RequestTrace, desk: &Desk) -> Vec<Statement> {
+fn of_request(request: &RequestTrace, workbench: &Workbench) -> Vec<Statement> {
     let Asked { scheme, host, port, path, .. } = &request.asked;
     let path = path.split('?').next().unwrap_or_default().trim_end_matches('/');
     let is_local = ["localhost", "127.0.0.1"].contains(&host.as_str());
-    let entry = if is_local { request.caller.machine() } else { desk.lab().resolve(host) };
-    let machine = desk.view().machines.iter().find(|own| Some(own.machine) == entry);
+    let entry = if is_local { request.caller.machine() } else { workbench.lab().resolve(host) };
+    let machine = workbench.view().machines.iter().find(|own| Some(own.machine) == entry);
     let address = match (machine, scheme) {
         (Some(machine), _) => format!("{}:{port}{path}", machine.name),
         (None, Scheme::Https) => format!("https://{host}:{port}{path}"),
         (None, Scheme::Http | Scheme::Tcp) => format!("http://{host}:{port}{path}"),
     };
     let visited = format!("visited {address}");
-    let Seen::Status(status) = request.seen(desk.now()) else {
+    let Seen::Status(status) = request.seen(workbench.now()) else {
         let sentence = say!("draft.visit.failed", address);
         return vec![Statement::new(Outcome, format!("{visited} failing"), sentence)];
     };
@@ -103,21 +103,21 @@ fn of_request(request: &RequestTrace, desk: &Desk) -> Vec<Statement> {
         Statement::new(Optional, format!("{anywhere} by other"), say!("draft.visit.other", port)),
     ];
     if let Some(text) = lasting_words(&String::from_utf8_lossy(&request.page)) {
-        let claim = format!("{visited} body ~ {}", around(&text));
-        all.push(Statement::new(Optional, claim, say!("draft.visit.body", address, text)));
+        let condition = format!("{visited} body ~ {}", around(&text));
+        all.push(Statement::new(Optional, condition, say!("draft.visit.body", address, text)));
     }
     all
 }
 
 /// A stack runs as its file says. This is never suggested, since a student may use another file.
-fn of_deploy(command: &Finished, desk: &Desk) -> Option<Statement> {
+fn of_deploy(command: &Finished, workbench: &Workbench) -> Option<Statement> {
     let parts = docker::parts(&command.words).filter(|parts| parts.command == "stack deploy")?;
     let file = parts.flags.iter().find(|flag| flag.long == "compose-file")?.value.as_ref()?;
-    let path = terminal::absolute(desk.directory(&command.terminal)?, file);
+    let path = terminal::absolute(workbench.directory(&command.terminal)?, file);
     let name = parts.args.first()?;
     let node = &command.machine;
-    let claim = format!("stack {} follows {node}:{path}", value(name));
-    Some(Statement::new(Optional, claim, say!("draft.follows", name, path, node)))
+    let condition = format!("stack {} follows {node}:{path}", value(name));
+    Some(Statement::new(Optional, condition, say!("draft.follows", name, path, node)))
 }
 
 /// `ran … failing` holds after a typo too, so a wanted error is also known by its first sentence.
@@ -153,7 +153,7 @@ fn of_table(attempt: &Attempt, command: &Finished) -> Option<Statement> {
     let Action::Command { text, .. } = &attempt.entry.action else { return None };
     // A name that the solution does not spell out was drawn.
     let name = parts.args.first().filter(|name| text.contains(name.as_str()));
-    let (claim, sentence) = match (parts.command, name) {
+    let (condition, sentence) = match (parts.command, name) {
         ("node ls", _) => ("shown node".to_owned(), say!("draft.shown.nodes")),
         ("service ls", _) if command.stdout.lines().count() > 1 => {
             ("shown service".to_owned(), say!("draft.shown.services"))
@@ -163,7 +163,7 @@ fn of_table(attempt: &Attempt, command: &Finished) -> Option<Statement> {
         }
         _ => return None,
     };
-    Some(Statement::new(Look, claim, sentence))
+    Some(Statement::new(Look, condition, sentence))
 }
 
 /// Plays a step on the stage, and offers the statements that it makes true.
@@ -171,8 +171,8 @@ pub(super) fn confirmed(stage: &mut Stage, lets: &[String], step: Retake) -> Vec
     let mut lines = lets.to_vec();
     let mut statements = Vec::new();
     for statement in step.statements {
-        if !lines.contains(&statement.claim) && is_readable(&statement.claim, lets) {
-            lines.push(statement.claim.clone());
+        if !lines.contains(&statement.condition) && is_readable(&statement.condition, lets) {
+            lines.push(statement.condition.clone());
             statements.push(statement);
         }
     }
@@ -204,23 +204,23 @@ fn hurried(start: &Stage, solution: &[Entry]) -> Option<Stage> {
             return None;
         }
     }
-    if let Some(pause) = Rest::of(stage.desk()).pause(u64::MAX) {
+    if let Some(pause) = Rest::of(stage.workbench()).pause(u64::MAX) {
         stage.play(&pause);
     }
     Some(stage)
 }
 
 /// A check line as a lesson reads it.
-pub(super) fn parsed(claim: &str) -> Option<Line> {
-    one_step(&[claim.to_owned()]).steps.pop()?.check.lines.pop()
+pub(super) fn parsed(condition: &str) -> Option<Line> {
+    one_step(&[condition.to_owned()]).steps.pop()?.check.lines.pop()
 }
 
-/// The words of a step's `free` line, which tell the proof what the ticks allow on purpose.
+/// The words of a step's `free` line, which tell the validation what the ticks allow on purpose.
 pub(super) fn free_words(offers: &[Offer], is_mystery: bool) -> BTreeSet<String> {
     let mut words = BTreeSet::from_iter(is_mystery.then(|| ANY_REPAIR.to_owned()));
     for offer in offers {
-        let Some(line) = parsed(&offer.claim) else { continue };
-        if let [Claim::Follows { stack: Value::Word(stack), .. }] = line.claims.as_slice() {
+        let Some(line) = parsed(&offer.condition) else { continue };
+        if let [Condition::Follows { stack: Value::Word(stack), .. }] = line.conditions.as_slice() {
             words.insert(stack.clone());
         }
         words.extend(waived(&line).filter(|_| !offer.is_ticked).map(str::to_owned));
@@ -232,34 +232,37 @@ pub(super) fn free_line(words: BTreeSet<String>) -> Option<String> {
     (!words.is_empty()).then(|| format!("free {}", Vec::from_iter(words).join(", ")))
 }
 
-/// The proof's word for the way that only this line would refuse.
+/// The validation's word for the way that only this line would refuse.
 fn waived(line: &Line) -> Option<&str> {
     if let Some(Object { select: Select::Name(Value::Word(name)), .. }) = line.kept_object() {
         return Some(name);
     }
-    match line.claims.as_slice() {
-        [Claim::Follows { path, .. }] => path.rsplit('/').next(),
-        [Claim::Field { field, cmp: Cmp::Eq, .. }] if field == "ports" => Some("--publish-rm"),
+    match line.conditions.as_slice() {
+        [Condition::Follows { path, .. }] => path.rsplit('/').next(),
+        [Condition::Field { field, cmp: Cmp::Eq, .. }] if field == "ports" => Some("--publish-rm"),
         _ => None,
     }
 }
 
 /// A name or a label may have signs that no check line can hold.
-fn is_readable(claim: &str, lets: &[String]) -> bool {
-    let lesson = one_step(&[lets, &[claim.to_owned()]].concat());
+fn is_readable(condition: &str, lets: &[String]) -> bool {
+    let lesson = one_step(&[lets, &[condition.to_owned()]].concat());
     lesson.steps.first().is_some_and(|step| step.check.lines.len() == lets.len() + 1)
 }
 
 fn holds(stage: &Stage, place: usize) -> bool {
-    let (desk, player) = (stage.desk(), stage.player());
+    let (workbench, player) = (stage.workbench(), stage.player());
     let Some(line) = player.step().and_then(|step| step.check.lines.get(place)) else {
         return false;
     };
     // The player judges a costly line only when all others hold, and this step never ends.
     if player.waits_for_others(place, line) {
-        return line.claims.iter().any(|claim| player.scene(desk, 0).judge(claim) == Some(true));
+        return line
+            .conditions
+            .iter()
+            .any(|condition| player.scene(workbench, 0).judge(condition) == Some(true));
     }
-    let (state, _) = player.line(place, desk);
+    let (state, _) = player.line(place, workbench);
     state == State::Met
 }
 
@@ -272,9 +275,9 @@ fn with_ticks(statements: &[Statement]) -> Vec<Offer> {
     for statement in statements {
         let mut goals = statements.iter().filter(|goal| goal.weight <= lightest_ticked);
         let is_means = goals.any(|goal| statement.gives_way_to(goal));
-        let Statement { claim, sentence, rule, weight, .. } = statement.clone();
+        let Statement { condition, sentence, rule, weight, .. } = statement.clone();
         let is_ticked = weight <= lightest_ticked && !is_means;
-        offers.push(Offer { claim, sentence, rule, is_ticked });
+        offers.push(Offer { condition, sentence, rule, is_ticked });
     }
     offers.sort_by_key(|offer| !offer.is_ticked);
     offers

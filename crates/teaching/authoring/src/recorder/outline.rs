@@ -34,7 +34,8 @@ pub struct OutlineStep {
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
 pub struct Offer {
     /// The check line, without its label.
-    pub claim: String,
+    #[serde(rename = "claim")]
+    pub condition: String,
     /// What the teacher ticks, and the student then reads.
     pub sentence: String,
     /// A rule of `feedback` that comes with the line.

@@ -1,10 +1,10 @@
-//! Finds out how long a lab needs until a deed has had all its consequences.
+//! Finds out how long a lab needs until an input has had all its consequences.
 
 use crate::draft::stage::{settle, wait};
 use api::SECOND_US;
 use lesson::script::step;
 use lesson::script::transcript::Entry;
-use terminal::Desk;
+use terminal::Workbench;
 
 /// A lab counts as at rest when it has been calm for so long. It also looks calm in the instant
 /// before the scheduler takes up a pending task.
@@ -14,31 +14,31 @@ pub(super) const LONG_WAIT_US: u64 = 60 * SECOND_US;
 
 /// A lab that has come to rest.
 pub(super) struct Rest {
-    pub(super) desk: Desk,
+    pub(super) workbench: Workbench,
     needed_us: u64,
     /// A `@settle` would have waited just as long.
     is_settling: bool,
 }
 
 impl Rest {
-    pub(super) fn of(start: &Desk) -> Self {
-        let mut desk = start.clone();
+    pub(super) fn of(start: &Workbench) -> Self {
+        let mut workbench = start.clone();
         let mut calm_since = None;
         let mut first_quiet = None;
         loop {
-            let passed = desk.now().since_us(start.now());
-            let is_quiet = desk.lab().quiet();
+            let passed = workbench.now().since_us(start.now());
+            let is_quiet = workbench.lab().quiet();
             first_quiet = first_quiet.or(is_quiet.then_some(passed));
             // A swarm without a quorum is quiet even while a manager is coming back.
-            let is_calm = is_quiet && desk.view().swarm.iter().all(|swarm| swarm.has_quorum());
+            let is_calm = is_quiet && workbench.view().swarm.iter().all(|swarm| swarm.has_quorum());
             calm_since = is_calm.then(|| calm_since.unwrap_or(passed));
             if let Some(needed_us) = calm_since.filter(|since| passed >= since + CALM_US) {
-                return Self { desk, needed_us, is_settling: first_quiet == calm_since };
+                return Self { workbench, needed_us, is_settling: first_quiet == calm_since };
             }
             if passed >= LONG_WAIT_US {
-                return Self { desk, needed_us: LONG_WAIT_US, is_settling: false };
+                return Self { workbench, needed_us: LONG_WAIT_US, is_settling: false };
             }
-            step(&mut desk);
+            step(&mut workbench);
         }
     }
 

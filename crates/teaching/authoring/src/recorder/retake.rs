@@ -1,9 +1,9 @@
-//! Plays a teacher's deeds again in the lesson's own lab, without her slips and her idle time.
+//! Plays a teacher's inputs again in the lesson's own lab, without her slips and her idle time.
 
 use super::entries::is_failure;
 use super::offers;
 use super::rest::{LONG_WAIT_US, Rest};
-use super::tape::{Deed, Tape};
+use super::tape::{RecordedInput, Tape};
 use crate::draft::changes::{self, Statement, Weight};
 use crate::draft::stage::{Shown, Stage, command, settle, wait};
 use crate::draft::write;
@@ -11,7 +11,7 @@ use api::SECOND_US;
 use lesson::format::diagnostic::distance;
 use lesson::script::transcript::{Action, Entry};
 use locale::say;
-use terminal::{Desk, command_line};
+use terminal::{Workbench, command_line};
 
 /// A transcript breaks off a command that has run for so long.
 const ENDLESS_US: u64 = 120 * SECOND_US;
@@ -31,13 +31,13 @@ pub(super) struct Retake {
     pub(super) statements: Vec<Statement>,
 }
 
-/// One deed, played again.
+/// One input, played again.
 pub(super) struct Attempt {
     pause: Option<Entry>,
     pub(super) entry: Entry,
     pub(super) shown: Shown,
     /// The lab when the entry began.
-    pub(super) before: Desk,
+    pub(super) before: Workbench,
     /// The lab when the entry had ended.
     pub(super) stage: Stage,
     is_endless: bool,
@@ -49,9 +49,9 @@ impl Attempt {
         if let Some(pause) = &pause {
             stage.play(pause);
         }
-        let before = stage.desk().clone();
+        let before = stage.workbench().clone();
         let shown = stage.play(&entry);
-        let is_endless = stage.desk().now().since_us(before.now()) >= ENDLESS_US;
+        let is_endless = stage.workbench().now().since_us(before.now()) >= ENDLESS_US;
         Self { pause, entry, shown, before, stage, is_endless }
     }
 
@@ -67,93 +67,93 @@ impl Attempt {
     }
 }
 
-/// Plays all deeds of a tape as a setup, which needs no errors and no looks.
+/// Plays all inputs of a tape as a setup, which needs no errors and no looks.
 pub(super) fn setup(stage: &mut Stage, tape: &mut Tape) -> Vec<Entry> {
     let mut entries = Vec::new();
     let mut idle_since = None;
-    while let Some(deed) = tape.deeds.pop_front() {
-        let Some(attempt) = repeat(stage, &deed, idle_since, &mut tape.remarks) else { continue };
+    while let Some(input) = tape.inputs.pop_front() {
+        let Some(attempt) = repeat(stage, &input, idle_since, &mut tape.remarks) else { continue };
         let is_dockers = attempt.shown.main_command().is_some_and(offers::is_of_docker);
         let is_look = is_dockers && !attempt.shown.changes() && !attempt.shown.screen.is_empty();
         if !attempt.has_failed() && !is_look {
             *stage = attempt.keep(&mut entries);
-            tape.names.learn(stage.desk());
-            idle_since = Some(deed.ended);
+            tape.names.learn(stage.workbench());
+            idle_since = Some(input.ended);
         }
     }
     // A setup settles by itself.
-    let pause = Rest::of(stage.desk()).pause(u64::MAX);
+    let pause = Rest::of(stage.workbench()).pause(u64::MAX);
     entries.extend(pause.filter(|pause| *pause != settle()));
     entries
 }
 
-/// Plays the first deeds of a tape as one step. It ends before a deed that undoes one of them.
+/// Plays the first inputs of a tape as one step. It ends before an input that undoes one of them.
 pub(super) fn step(start: &Stage, tape: &mut Tape) -> Retake {
-    let all = Vec::from_iter(tape.deeds.iter().map(|deed| deed.entry.clone()));
+    let all = Vec::from_iter(tape.inputs.iter().map(|input| input.entry.clone()));
     let mut stage = start.clone();
     stage.go_on(&tape.names.lets(&write::transcript(&all)));
     let mut solution = Vec::new();
     let mut of_commands = Vec::new();
-    let mut rest = Rest::of(start.desk());
+    let mut rest = Rest::of(start.workbench());
     let mut idle_since = None;
-    while let Some(deed) = tape.deeds.pop_front() {
-        if tape.deeds.front().is_some_and(|next| is_slip(&deed, next)) {
+    while let Some(input) = tape.inputs.pop_front() {
+        if tape.inputs.front().is_some_and(|next| is_slip(&input, next)) {
             continue;
         }
-        let Some(attempt) = repeat(&stage, &deed, idle_since, &mut tape.remarks) else { continue };
-        let after = Rest::of(attempt.stage.desk());
-        if changes::is_undone(start.desk(), &attempt.before, &after.desk) {
-            tape.deeds.push_front(deed);
+        let Some(attempt) = repeat(&stage, &input, idle_since, &mut tape.remarks) else { continue };
+        let after = Rest::of(attempt.stage.workbench());
+        if changes::is_undone(start.workbench(), &attempt.before, &after.workbench) {
+            tape.inputs.push_front(input);
             break;
         }
-        tape.names.learn(&after.desk);
-        let changed = changes::between(&rest.desk, &after.desk, &mut tape.names);
+        tape.names.learn(&after.workbench);
+        let changed = changes::between(&rest.workbench, &after.workbench, &mut tape.names);
         let has_effect = changed.iter().any(|change| change.weight != Weight::Optional);
         of_commands.extend(offers::of_command(&attempt, has_effect));
         stage = attempt.keep(&mut solution);
         rest = after;
-        idle_since = Some(deed.ended);
+        idle_since = Some(input.ended);
     }
     if let Some(pause) = rest.pause(u64::MAX) {
         stage.play(&pause);
         solution.push(pause);
     }
-    let mut statements = changes::between(start.desk(), stage.desk(), &mut tape.names);
+    let mut statements = changes::between(start.workbench(), stage.workbench(), &mut tape.names);
     statements.extend(of_commands);
     Retake { solution, statements }
 }
 
 /// Whether a command has failed by a typo that the next one mends.
-fn is_slip(deed: &Deed, next: &Deed) -> bool {
-    let Action::Command { machine, text } = &deed.entry.action else { return false };
+fn is_slip(input: &RecordedInput, next: &RecordedInput) -> bool {
+    let Action::Command { machine, text } = &input.entry.action else { return false };
     let Action::Command { machine: next_machine, text: mended } = &next.entry.action else {
         return false;
     };
     // A request that fails at one address and works at the next may be what the step is about.
-    deed.has_failed
+    input.has_failed
         && command_line::find(text, &["curl"]).is_none()
         && !next.has_failed
         && machine == next_machine
         && distance(text, mended) <= 1 + mended.len() / 12
 }
 
-/// Plays a deed so that it ends as it did for the teacher, or remarks that it cannot be played.
+/// Plays an input so that it ends as it did for the teacher, or remarks that it cannot be played.
 fn repeat(
     stage: &Stage,
-    deed: &Deed,
+    input: &RecordedInput,
     idle_since: Option<u64>,
     remarks: &mut Vec<String>,
 ) -> Option<Attempt> {
-    let idle_us = idle_since.map_or(u64::MAX, |since| deed.started.saturating_sub(since));
-    let first_pause = idle_since.and_then(|_| Rest::of(stage.desk()).pause(idle_us));
-    let mut attempt = Attempt::new(stage, first_pause, deed.entry.clone());
-    let Action::Command { text, .. } = &deed.entry.action else { return Some(attempt) };
-    if attempt.has_failed() != deed.has_failed && idle_us >= SECOND_US && !attempt.is_endless {
+    let idle_us = idle_since.map_or(u64::MAX, |since| input.started.saturating_sub(since));
+    let first_pause = idle_since.and_then(|_| Rest::of(stage.workbench()).pause(idle_us));
+    let mut attempt = Attempt::new(stage, first_pause, input.entry.clone());
+    let Action::Command { text, .. } = &input.entry.action else { return Some(attempt) };
+    if attempt.has_failed() != input.has_failed && idle_us >= SECOND_US && !attempt.is_endless {
         // A program in a container may need time although the swarm is at rest.
         let longer = wait(idle_us.min(LONG_WAIT_US));
-        attempt = Attempt::new(stage, Some(longer), deed.entry.clone());
+        attempt = Attempt::new(stage, Some(longer), input.entry.clone());
     }
-    if let Some(detached) = detached(&deed.entry).filter(|_| attempt.is_endless) {
+    if let Some(detached) = detached(&input.entry).filter(|_| attempt.is_endless) {
         attempt = Attempt::new(stage, attempt.pause, detached);
     }
     let command = text.lines().next().unwrap_or_default();
@@ -162,11 +162,11 @@ fn repeat(
         remarks.push(say!("draft.remark.endless", command));
         return None;
     }
-    if attempt.has_failed() && !deed.has_failed {
+    if attempt.has_failed() && !input.has_failed {
         remarks.push(say!("draft.remark.fails", command));
         return None;
     }
-    if deed.has_failed && !attempt.has_failed() {
+    if input.has_failed && !attempt.has_failed() {
         remarks.push(say!("draft.remark.works", command));
     }
     Some(attempt)

@@ -8,7 +8,7 @@ use super::{Offer, OutlineStep, Recording, Take, drawn, goals, offers, recovery}
 use crate::draft::changes::{Statement, Weight};
 use crate::draft::stage::Stage;
 use crate::draft::write;
-use lesson::checks::claim::Line;
+use lesson::checks::condition::Line;
 use lesson::format::draw::{self, Drawn};
 use lesson::script::transcript::{Action, Entry};
 use locale::say;
@@ -25,8 +25,9 @@ impl Recording {
         let start = stage.clone();
         let retake = retake::step(stage, tape);
         let entries = retake.solution.clone();
-        let claims = String::from_iter(retake.statements.iter().map(|own| own.claim.as_str()));
-        let lets = tape.names.lets(&(write::transcript(&entries) + &claims));
+        let conditions =
+            String::from_iter(retake.statements.iter().map(|own| own.condition.as_str()));
+        let lets = tape.names.lets(&(write::transcript(&entries) + &conditions));
         let offers = offers::confirmed(stage, &lets, retake);
         let is_seen = !offers.is_empty();
         let mut outline = OutlineStep { offers, ..OutlineStep::default() };
@@ -72,8 +73,8 @@ impl Recording {
 }
 
 pub(super) fn name_draws(offers: &mut [Offer], values: &[Drawn]) {
-    for Offer { claim, sentence, rule, .. } in offers {
-        for text in [claim, sentence].into_iter().chain(rule) {
+    for Offer { condition, sentence, rule, .. } in offers {
+        for text in [condition, sentence].into_iter().chain(rule) {
             *text = drawn::in_text(text, values);
         }
     }
@@ -90,7 +91,7 @@ fn with_answers(recorded: &[Entry], written: Option<&lesson::Step>) -> Vec<Entry
 }
 
 fn binds(line: &Line) -> bool {
-    line.claims.iter().any(|claim| claim.binding().is_some())
+    line.conditions.iter().any(|condition| condition.binding().is_some())
 }
 
 /// The `let` lines of a written step.
@@ -100,8 +101,9 @@ pub(super) fn bindings(written: Option<&lesson::Step>) -> Vec<String> {
 }
 
 /// Whether a line is about something that no recording decides: an answer, a name or a par.
-pub(super) fn is_beyond_recording(claim: &str) -> bool {
-    offers::parsed(claim).is_some_and(|line| line.judges_answer() || line.is_par() || binds(&line))
+pub(super) fn is_beyond_recording(condition: &str) -> bool {
+    offers::parsed(condition)
+        .is_some_and(|line| line.judges_answer() || line.is_par() || binds(&line))
 }
 
 /// For each former offer, whether it is ticked and the new solution makes it true as well.
@@ -114,15 +116,17 @@ fn still_true(
 ) -> Vec<bool> {
     // Each line is judged by itself, so none may wait for those above it.
     let alone = |offer: &Offer| {
-        draw::filled(offer.claim.trim_start_matches("then "), values).trim_end().to_owned()
+        draw::filled(offer.condition.trim_start_matches("then "), values).trim_end().to_owned()
     };
     let ticked = former.iter().filter(|offer| offer.is_ticked).map(alone);
-    let statements = ticked.filter(|claim| !is_beyond_recording(claim));
-    let statements = statements.map(|claim| Statement::new(Weight::Optional, claim, String::new()));
+    let statements = ticked.filter(|condition| !is_beyond_recording(condition));
+    let statements =
+        statements.map(|condition| Statement::new(Weight::Optional, condition, String::new()));
     let retake = Retake { solution, statements: statements.collect() };
     let held = offers::confirmed(&mut start, lets, retake);
-    let holds =
-        |claim: &str| is_beyond_recording(claim) || held.iter().any(|own| own.claim == claim);
+    let holds = |condition: &str| {
+        is_beyond_recording(condition) || held.iter().any(|own| own.condition == condition)
+    };
     former.iter().map(|offer| offer.is_ticked && holds(&alone(offer))).collect()
 }
 
@@ -131,12 +135,13 @@ fn inherit(former: Aside, held: &[bool], outline: &mut OutlineStep, take: &mut T
     let mut kept = Vec::new();
     for (mut offer, &holds) in former.outline.offers.into_iter().zip(held) {
         let is_typed = former.take.is_written(&offer);
-        if let Some(same) = outline.offers.iter().position(|new| new.claim == offer.claim) {
+        if let Some(same) = outline.offers.iter().position(|new| new.condition == offer.condition) {
             outline.offers.remove(same);
         } else if !holds && !is_typed {
             continue;
         } else if !holds && std::mem::take(&mut offer.is_ticked) {
-            let sentence = if offer.sentence.is_empty() { &offer.claim } else { &offer.sentence };
+            let sentence =
+                if offer.sentence.is_empty() { &offer.condition } else { &offer.sentence };
             outline.remarks.push(say!("draft.remark.no-longer", sentence));
         }
         kept.push(offer);

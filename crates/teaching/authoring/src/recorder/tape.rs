@@ -7,12 +7,12 @@ use crate::draft::stage::{command, entry};
 use crate::draft::write;
 use lesson::playthrough::replay::{Replay, ReplayError};
 use lesson::script::transcript::{Action, Entry, Verb};
-use lesson::work::{self, Act};
+use lesson::work::{self, TimedInput};
 use lesson::{Happened, Lesson, Next, Playthrough, Switch, Work};
 use locale::say;
 use serde::{Deserialize, Serialize};
 use std::collections::VecDeque;
-use terminal::{Browse, Desk, DeskInput, Finished, FinishedLine, MachineFile, Supply};
+use terminal::{Browse, Finished, FinishedLine, MachineFile, Supply, Workbench, WorkbenchInput};
 
 /// The time that the last commands of a work get to end by themselves.
 const PATIENCE_US: u64 = 60_000_000;
@@ -24,31 +24,35 @@ const MOMENT_US: u64 = 1_000_000;
 pub(super) struct Mark {
     /// The seed of the work's lab.
     lab: u64,
-    /// How many acts that [count](counts) lie before it.
-    acts: usize,
+    /// How many inputs that [count](counts) lie before it.
+    #[serde(rename = "acts")]
+    inputs: usize,
     /// The instant of the last of those.
     last_at: Option<u64>,
 }
 
-/// Whether an act does something. Keys and the sizes of terminals come and go with an undo.
-fn counts(act: &Act) -> bool {
-    use DeskInput::{PutFile, Request, Supply};
-    act.deed.runs()
-        || matches!(act.deed, work::Deed::Input(Request { .. } | PutFile { .. } | Supply(_)))
+/// Whether an input does something. Keys and the sizes of terminals come and go with an undo.
+fn counts(act: &TimedInput) -> bool {
+    use WorkbenchInput::{PutFile, Request, Supply};
+    act.input.runs()
+        || matches!(
+            act.input,
+            work::UserInput::Workbench(Request { .. } | PutFile { .. } | Supply(_))
+        )
 }
 
-fn instants(acts: &[Act]) -> Vec<u64> {
-    acts.iter().filter(|act| counts(act)).map(|act| act.at).collect()
+fn instants(inputs: &[TimedInput]) -> Vec<u64> {
+    inputs.iter().filter(|act| counts(act)).map(|act| act.at).collect()
 }
 
 impl Mark {
     pub(super) const fn beginning_of(work: &Work) -> Self {
-        Self { lab: work.head.seed, acts: 0, last_at: None }
+        Self { lab: work.head.seed, inputs: 0, last_at: None }
     }
 
     pub(super) fn end_of(work: &Work) -> Self {
-        let instants = instants(&work.acts);
-        Self { lab: work.head.seed, acts: instants.len(), last_at: instants.last().copied() }
+        let instants = instants(&work.inputs);
+        Self { lab: work.head.seed, inputs: instants.len(), last_at: instants.last().copied() }
     }
 
     /// A seed for a work in which this mark is not.
@@ -57,15 +61,15 @@ impl Mark {
     }
 
     pub(super) fn is_in(self, work: &Work) -> bool {
-        let instants = instants(&work.acts);
-        let before = instants.get(..self.acts);
+        let instants = instants(&work.inputs);
+        let before = instants.get(..self.inputs);
         self.lab == work.head.seed && before.is_some_and(|own| own.last() == self.last_at.as_ref())
     }
 }
 
 /// Something that the teacher did.
 #[derive(Clone, Debug)]
-pub(super) struct Deed {
+pub(super) struct RecordedInput {
     pub(super) entry: Entry,
     pub(super) started: u64,
     pub(super) ended: u64,
@@ -75,7 +79,7 @@ pub(super) struct Deed {
 /// The part of a work behind a mark.
 pub(super) struct Tape {
     /// In the order of their beginnings, and without generated names.
-    pub(super) deeds: VecDeque<Deed>,
+    pub(super) inputs: VecDeque<RecordedInput>,
     /// The machine, the path and the text of each file that was brought from outside.
     pub(super) dropped_files: Vec<(String, String, String)>,
     /// The text of a `traffic` block, if the traffic was switched.
@@ -84,9 +88,9 @@ pub(super) struct Tape {
     pub(super) remarks: Vec<String>,
     pub(super) names: Names,
     /// The teacher's lab at the mark, at rest.
-    pub(super) before: Desk,
+    pub(super) before: Workbench,
     /// The teacher's lab at the end, at rest.
-    pub(super) after: Desk,
+    pub(super) after: Workbench,
 }
 
 /// Follows a replay.
@@ -96,8 +100,8 @@ struct Listener {
     start: Mark,
     /// Where the tape starts.
     from: Mark,
-    /// How many acts that count have been played.
-    acts: usize,
+    /// How many inputs that count have been played.
+    inputs: usize,
     /// The instant of the first one behind `from`.
     first_at: Option<u64>,
     /// The commands that have ended inside a container whose prompt is still open.
@@ -113,7 +117,7 @@ impl Tape {
     ) -> Result<Self, ReplayError> {
         let mut replay = Replay::new(work, lesson)?;
         let mut tape = Self {
-            deeds: VecDeque::new(),
+            inputs: VecDeque::new(),
             dropped_files: Vec::new(),
             traffic: None,
             remarks: Vec::new(),
@@ -123,59 +127,59 @@ impl Tape {
         };
         tape.names.typed(&write::transcript(&replay.played.player.lesson().setup.entries));
         let mut listener =
-            Listener { tape, start, from, acts: 0, first_at: None, inside: Vec::new() };
-        while replay.step(&mut |desk, act| listener.before_act(desk, act))? {
+            Listener { tape, start, from, inputs: 0, first_at: None, inside: Vec::new() };
+        while replay.step(&mut |workbench, act| listener.before_act(workbench, act))? {
             let saved = replay.saved().to_vec();
             let played = &mut replay.played;
-            for act in played.acts.drain(..) {
-                listener.after_act(&played.desk, &act);
+            for act in played.inputs.drain(..) {
+                listener.after_act(&played.workbench, &act);
             }
-            listener.note_saved(&played.desk, &saved);
-            listener.note_ended(&played.desk, &played.finished, &played.lines);
+            listener.note_saved(&played.workbench, &saved);
+            listener.note_ended(&played.workbench, &played.finished, &played.lines);
             played.lines.clear();
         }
-        Ok(listener.finish(Playthrough::trial(replay.played.desk, replay.played.player)))
+        Ok(listener.finish(Playthrough::trial(replay.played.workbench, replay.played.player)))
     }
 }
 
 impl Listener {
-    fn before_act(&mut self, desk: &Desk, act: &Act) {
+    fn before_act(&mut self, workbench: &Workbench, act: &TimedInput) {
         if !counts(act) {
             return;
         }
-        self.learn(desk);
-        if self.acts == self.from.acts {
+        self.learn(workbench);
+        if self.inputs == self.from.inputs {
             self.first_at = Some(act.at);
-            self.tape.before = Rest::of(desk).desk;
+            self.tape.before = Rest::of(workbench).workbench;
         }
-        self.acts += 1;
+        self.inputs += 1;
     }
 
-    fn learn(&mut self, desk: &Desk) {
+    fn learn(&mut self, workbench: &Workbench) {
         let names = &mut self.tape.names;
-        for machine in &desk.view().machines {
-            if let Some((line, _)) = desk.running(&machine.name) {
+        for machine in &workbench.view().machines {
+            if let Some((line, _)) = workbench.running(&machine.name) {
                 names.typed(line);
             }
         }
         // A setup has no variables, and its seed gives every student the same names.
-        if self.acts <= self.start.acts {
-            for view in desk.view().swarm.iter().flat_map(|swarm| &swarm.services) {
+        if self.inputs <= self.start.inputs {
+            for view in workbench.view().swarm.iter().flat_map(|swarm| &swarm.services) {
                 names.typed(&view.service.spec.annotations.name);
             }
         }
-        names.learn(desk);
+        names.learn(workbench);
     }
 
-    fn after_act(&mut self, desk: &Desk, act: &Act) {
-        if let work::Deed::Input(input) = &act.deed
-            && let Some(entry) = self.entry_of(desk, input)
+    fn after_act(&mut self, workbench: &Workbench, act: &TimedInput) {
+        if let work::UserInput::Workbench(input) = &act.input
+            && let Some(entry) = self.entry_of(workbench, input)
         {
             self.add(entry, act.at, act.at, false);
         }
         // Traffic that was switched on during the preparation begins with the first step.
-        if let work::Deed::Traffic(switch) = &act.deed
-            && (self.acts >= self.from.acts || self.from == self.start)
+        if let work::UserInput::Traffic(switch) = &act.input
+            && (self.inputs >= self.from.inputs || self.from == self.start)
         {
             self.tape.traffic = Some(match switch {
                 Switch::On(address) => address.to_string(),
@@ -185,34 +189,34 @@ impl Listener {
     }
 
     /// The entry for an input of the page. Lines and requests are noted when they end.
-    fn entry_of(&mut self, desk: &Desk, input: &DeskInput) -> Option<Entry> {
+    fn entry_of(&mut self, workbench: &Workbench, input: &WorkbenchInput) -> Option<Entry> {
         match input {
-            DeskInput::Fault(fault) => {
+            WorkbenchInput::Fault(fault) => {
                 let found = entries::of_fault(fault);
                 if found.is_none() {
                     self.leave_out(&lesson::fault_done(fault));
                 }
                 return found;
             }
-            DeskInput::SaveFile { machine, path, text } => {
+            WorkbenchInput::SaveFile { machine, path, text } => {
                 self.tape.names.typed(text);
                 return Some(entries::of_file(machine, path, text));
             }
-            DeskInput::AddMachine { name } => {
+            WorkbenchInput::AddMachine { name } => {
                 return Some(entry(Action::Verb(Verb::Add(name.clone()))));
             }
-            DeskInput::Supply(Supply::StandIns(images)) => {
+            WorkbenchInput::Supply(Supply::StandIns(images)) => {
                 let line = format!("substituir {}", images.join(" "));
-                return Some(command(entries::working_machine(desk), &line));
+                return Some(command(entries::working_machine(workbench), &line));
             }
-            DeskInput::PutFile { machine, path, content } if self.first_at.is_some() => {
+            WorkbenchInput::PutFile { machine, path, content } if self.first_at.is_some() => {
                 let Ok(text) = std::str::from_utf8(content) else {
                     self.tape.before.input(input.clone());
                     self.leave_out(path);
                     return None;
                 };
                 self.tape.dropped_files.push((machine.clone(), path.clone(), text.to_owned()));
-                if self.acts > self.start.acts {
+                if self.inputs > self.start.inputs {
                     // The step may ask for this very file, so it counts as written there.
                     self.tape.names.typed(text);
                     return Some(entries::of_file(machine, path, &text.replace("\r\n", "\n")));
@@ -220,20 +224,22 @@ impl Listener {
                 // The lesson gives the file to the student, so it is no change of the setup.
                 self.tape.before.input(input.clone());
             }
-            DeskInput::Browse(Browse::Post { to, .. }) => self.leave_out(&format!("POST {to}")),
-            DeskInput::Browse(_)
-            | DeskInput::Request { .. }
-            | DeskInput::Key { .. }
-            | DeskInput::Text { .. }
-            | DeskInput::Line { .. }
-            | DeskInput::Insert { .. }
-            | DeskInput::Edit { .. }
-            | DeskInput::Interrupt { .. }
-            | DeskInput::Eof { .. }
-            | DeskInput::Resize { .. }
-            | DeskInput::Tidy
-            | DeskInput::Supply(Supply::Files(_))
-            | DeskInput::PutFile { .. } => {}
+            WorkbenchInput::Browse(Browse::Post { to, .. }) => {
+                self.leave_out(&format!("POST {to}"))
+            }
+            WorkbenchInput::Browse(_)
+            | WorkbenchInput::Request { .. }
+            | WorkbenchInput::Key { .. }
+            | WorkbenchInput::Text { .. }
+            | WorkbenchInput::Line { .. }
+            | WorkbenchInput::Insert { .. }
+            | WorkbenchInput::Edit { .. }
+            | WorkbenchInput::Interrupt { .. }
+            | WorkbenchInput::Eof { .. }
+            | WorkbenchInput::Resize { .. }
+            | WorkbenchInput::Tidy
+            | WorkbenchInput::Supply(Supply::Files(_))
+            | WorkbenchInput::PutFile { .. } => {}
         }
         None
     }
@@ -244,25 +250,25 @@ impl Listener {
         }
     }
 
-    fn note(&mut self, desk: &Desk, happened: &Happened) {
-        self.note_saved(desk, &happened.saved);
-        self.note_ended(desk, &happened.commands, &happened.lines);
+    fn note(&mut self, workbench: &Workbench, happened: &Happened) {
+        self.note_saved(workbench, &happened.saved);
+        self.note_ended(workbench, &happened.commands, &happened.lines);
     }
 
-    fn note_saved(&mut self, desk: &Desk, files: &[MachineFile]) {
-        let api::Timestamp(now) = desk.now();
+    fn note_saved(&mut self, workbench: &Workbench, files: &[MachineFile]) {
+        let api::Timestamp(now) = workbench.now();
         for file in files {
-            let text = desk.file_text(file).unwrap_or_default();
+            let text = workbench.file_text(file).unwrap_or_default();
             self.tape.names.typed(&text);
             self.add(entries::of_file(&file.machine, &file.path, &text), now, now, false);
         }
     }
 
-    fn note_ended(&mut self, desk: &Desk, commands: &[Finished], lines: &[FinishedLine]) {
-        let api::Timestamp(now) = desk.now();
+    fn note_ended(&mut self, workbench: &Workbench, commands: &[Finished], lines: &[FinishedLine]) {
+        let api::Timestamp(now) = workbench.now();
         for finished in commands {
             let api::Timestamp(started) = finished.started;
-            if let Some(request) = entries::of_request(finished, desk) {
+            if let Some(request) = entries::of_request(finished, workbench) {
                 self.add(request, started, now, finished.failed());
             } else if entries::is_inside_container(finished) {
                 self.inside.push(finished.clone());
@@ -284,40 +290,43 @@ impl Listener {
             let (plain_machine, plain_text) = self.tape.names.plain(machine, text);
             *text = plain_text;
             // A setup has no variable for the machine of a task.
-            if self.acts > self.start.acts {
+            if self.inputs > self.start.inputs {
                 *machine = plain_machine;
             }
             self.tape.names.end_step();
         }
         // A command that still ran at the mark lies before it.
         if self.first_at.is_some_and(|first| first <= started) {
-            self.tape.deeds.push_back(Deed { entry, started, ended, has_failed });
+            self.tape.inputs.push_back(RecordedInput { entry, started, ended, has_failed });
         }
     }
 
     /// Lets the commands that still run come to their end, since they belong to this tape.
     fn finish(mut self, mut later: Playthrough) -> Tape {
         let until = later.now().after_us(PATIENCE_US);
-        while !later.desk().quiet() && later.now() < until {
+        while !later.workbench().quiet() && later.now() < until {
             let happened = later.follow(Next::Event).unwrap_or_default();
-            self.note(later.desk(), &happened);
+            self.note(later.workbench(), &happened);
         }
         let mut happened = Happened::default();
-        for machine in later.desk().view().machines.clone() {
+        for machine in later.workbench().view().machines.clone() {
             let machine = machine.name.clone();
-            if later.desk().terminal(&machine).is_some_and(|terminal| terminal.raw) {
-                happened.append(later.act(work::Deed::Input(DeskInput::Eof { machine })));
-            } else if later.desk().busy(&machine) {
-                happened.append(later.act(work::Deed::Input(DeskInput::Interrupt { machine })));
+            if later.workbench().terminal(&machine).is_some_and(|terminal| terminal.raw) {
+                happened
+                    .append(later.act(work::UserInput::Workbench(WorkbenchInput::Eof { machine })));
+            } else if later.workbench().busy(&machine) {
+                happened.append(
+                    later.act(work::UserInput::Workbench(WorkbenchInput::Interrupt { machine })),
+                );
             }
         }
         happened.append(later.wait(MOMENT_US));
-        self.note(later.desk(), &happened);
-        self.learn(later.desk());
+        self.note(later.workbench(), &happened);
+        self.learn(later.workbench());
         if self.first_at.is_some() {
-            self.tape.after = Rest::of(later.desk()).desk;
+            self.tape.after = Rest::of(later.workbench()).workbench;
         }
-        self.tape.deeds.make_contiguous().sort_by_key(|deed| deed.started);
+        self.tape.inputs.make_contiguous().sort_by_key(|input| input.started);
         self.tape
     }
 }

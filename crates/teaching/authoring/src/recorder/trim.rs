@@ -4,16 +4,17 @@ use super::entries::{is_failure, is_pause};
 use super::finish::Planned;
 use crate::draft::shape;
 use crate::draft::stage::{Shown, Stage, wait_for_step};
-use crate::proof;
+use crate::validation;
 use lesson::Script;
 use lesson::script::transcript::{Action, Entry, Transcript, Verb};
 
-/// A change that only a later step needs stays, and the proof then tells that a student could leave
-/// it out.
+/// A change that only a later step needs stays, and the validation then tells that a student could
+/// leave it out.
 pub(super) fn trim(steps: &mut [Planned], mut stage: Stage) {
     let last = steps.iter().rposition(|planned| planned.take.is_recorded());
     for place in 0..last.map_or(0, |last| last + 1) {
-        // Behind a step that passes too soon or never, the proof must see what was really done.
+        // Behind a step that passes too soon or never, the validation must see what was really
+        // done.
         if stage.player().current() != place {
             return;
         }
@@ -26,7 +27,8 @@ pub(super) fn trim(steps: &mut [Planned], mut stage: Stage) {
         for (at, entry) in whole.iter().enumerate() {
             let mut after = stage.clone();
             let shown = after.play(entry);
-            let is_idle = entry.action == Action::Verb(Verb::Settle) && stage.desk().lab().quiet();
+            let is_idle =
+                entry.action == Action::Verb(Verb::Settle) && stage.workbench().lab().quiet();
             // A look behind the step's end may already be what the next step asks for.
             let runs_ahead =
                 stage.player().current() > place && after.player().current() > place + 1;
@@ -38,7 +40,7 @@ pub(super) fn trim(steps: &mut [Planned], mut stage: Stage) {
             }
         }
         if !wait_for_step(&mut stage.playthrough, place) {
-            // Its errors are not intended, and the proof will give them as the reason.
+            // Its errors are not intended, and the validation will give them as the reason.
             steps[place].step.solution = whole;
         }
     }
@@ -49,7 +51,9 @@ fn outdated_solutions(stage: &Stage) -> Vec<usize> {
     let Some(step) = stage.player().step() else { return Vec::new() };
     let fails = |index: &usize| {
         let way = &step.solutions[*index];
-        proof::play(stage.desk(), stage.player(), way, step.patience_ms()).passed.is_none()
+        validation::play(stage.workbench(), stage.player(), way, step.patience_ms())
+            .passed
+            .is_none()
     };
     (1..step.solutions.len()).filter(fails).collect()
 }
@@ -81,7 +85,7 @@ fn passes(stage: &mut Stage, place: usize, planned: &Planned, entries: &[Entry])
     stage.player().current() > place
 }
 
-/// The proof takes an error as intended if the solution shows it.
+/// The validation takes an error as intended if the solution shows it.
 fn with_error(entry: &Entry, shown: &Shown) -> Entry {
     let mut entry = entry.clone();
     if is_failure(shown.exit) {

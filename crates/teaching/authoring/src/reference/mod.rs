@@ -4,12 +4,12 @@
 mod words;
 
 use crate::advice::steps::VALUES;
-use lesson::checks::claim::Kind;
 use lesson::checks::columns;
+use lesson::checks::condition::Kind;
 use lesson::checks::facts::facts;
-use lesson::{Lesson, ready_desk};
+use lesson::{Lesson, ready_workbench};
 use lesson_text::Words;
-use locale::{Text, Tongue, text};
+use locale::{Language, Text, text};
 use words::TABLES;
 
 /// A lab with one object of each kind.
@@ -25,9 +25,9 @@ root@node1 $ docker service update --env-add COR=azul web
 
 /// The whole reference in a language that has a guide.
 #[must_use]
-pub fn markdown(tongue: Tongue) -> String {
+pub fn markdown(language: Language) -> String {
     let table = |title: Text, head: Text| {
-        format!("\n### {}\n\n| {} |\n|---|---|---|\n", title.of(tongue), head.of(tongue))
+        format!("\n### {}\n\n| {} |\n|---|---|---|\n", title.of(language), head.of(language))
     };
     let mut out = String::new();
     for (title, words) in TABLES {
@@ -36,15 +36,15 @@ pub fn markdown(tongue: Tongue) -> String {
             out.push_str(&format!(
                 "| `{word}` | `{}` | {} |\n",
                 example.replace('|', "\\|"),
-                meaning.of(tongue)
+                meaning.of(language)
             ));
         }
     }
     out.push_str(&table(text!("reference.columns"), text!("reference.head-of-columns")));
-    let desk = ready_desk(&Lesson::read("", SAMPLE).0, 1);
+    let workbench = ready_workbench(&Lesson::read("", SAMPLE).0, 1);
     for (word, kind) in Kind::ALL {
-        let all = facts(kind, &desk).unwrap_or_default();
-        let name = kind.name().of(tongue);
+        let all = facts(kind, &workbench).unwrap_or_default();
+        let name = kind.name().of(language);
         out.push_str(&format!("| **`{word}`** ({name}) | `{word} count >= 1` | |\n"));
         for column in columns::names(kind).filter(|column| *column != "id") {
             let values = all.iter().filter_map(|fact| fact.field(column));
@@ -66,7 +66,7 @@ pub fn markdown(tongue: Tongue) -> String {
             out.push_str(&format!("| `{column}` | `{example}` | {known} |\n"));
         }
     }
-    let examples = if tongue == Tongue::English { include_str!("examples.en.txt") } else { "" };
+    let examples = if language == Language::English { include_str!("examples.en.txt") } else { "" };
     Words::read(examples).unwrap_or_default().names.in_prose(&out)
 }
 
@@ -74,7 +74,7 @@ pub fn markdown(tongue: Tongue) -> String {
 mod tests {
     use super::*;
     use crate::advice::steps::PLACES;
-    use lesson::checks::claim::Claim;
+    use lesson::checks::condition::Condition;
     use lesson::format::{grammar, header, transcript};
 
     /// Words that the parser knows and the reference lacks.
@@ -114,7 +114,7 @@ mod tests {
     #[test]
     fn every_word_has_an_example_that_the_parser_reads() {
         assert_eq!(missing(), Vec::<&str>::new());
-        for row in markdown(Tongue::default())
+        for row in markdown(Language::default())
             .replace("\\|", "|")
             .lines()
             .filter(|row| row.contains("` |"))
@@ -125,21 +125,23 @@ mod tests {
     }
 
     #[test]
-    fn every_kind_of_claim_has_an_example() {
+    fn every_kind_of_condition_has_an_example() {
         // To refuse an unknown variant, serde lists all that there are.
-        let refusal = serde_json::from_str::<Claim>("\"?\"").unwrap_err().to_string();
+        let refusal = serde_json::from_str::<Condition>("\"?\"").unwrap_err().to_string();
         let mut lacking: Vec<&str> = refusal.split('`').skip(3).step_by(2).collect();
         assert!(lacking.contains(&"Exists"), "{refusal}");
         for (_, example, _) in TABLES.iter().flat_map(|table| table.1) {
             let step = lesson_with(example).unwrap().steps.remove(0);
             // The first line and the first rule are not the example's.
-            let lines = step.check.lines.iter().skip(1).map(|line| &line.claims);
-            for claim in lines.chain(step.feedback.iter().skip(1).map(|rule| &rule.when)).flatten()
+            let lines = step.check.lines.iter().skip(1).map(|line| &line.conditions);
+            for condition in
+                lines.chain(step.feedback.iter().skip(1).map(|rule| &rule.when)).flatten()
             {
-                let written = serde_json::to_value(claim).unwrap();
+                let written = serde_json::to_value(condition).unwrap();
                 lacking.retain(|kind| written != *kind && written.get(kind).is_none());
                 let word = example.trim_start_matches("when ").split([' ', '[']).next().unwrap();
-                let is_kind = claim.kind().is_some() || matches!(claim, Claim::Follows { .. });
+                let is_kind =
+                    condition.kind().is_some() || matches!(condition, Condition::Follows { .. });
                 let is_known = grammar::OPENERS.contains(&word) || is_kind;
                 assert!(is_known, "`OPENERS` lacks `{word}`");
             }

@@ -9,7 +9,7 @@ pub(super) type Word = (&'static str, &'static str, Text);
 pub(super) const TABLES: [(Text, &[Word]); 6] = [
     (text!("reference.header"), HEADER),
     (text!("reference.check"), CHECK),
-    (text!("reference.claim"), CLAIM),
+    (text!("reference.claim"), CONDITION),
     (text!("reference.machine"), MACHINE),
     (text!("reference.feedback"), FEEDBACK),
     (text!("reference.verb"), VERB),
@@ -67,7 +67,7 @@ const CHECK: &[Word] = &[
     ("clues", "clues no", text!("reference.check.clues")),
 ];
 
-const CLAIM: &[Word] = &[
+const CONDITION: &[Word] = &[
     ("exists", "service web exists", text!("reference.claim.exists")),
     ("count", "service web count == 0", text!("reference.claim.count")),
     (

@@ -7,8 +7,8 @@ use lesson::Course;
 use lesson::format::attached::{is_figure, missing_figures};
 use lesson::format::bundle::Bundle;
 use lesson::format::course::{FILE, Route};
-use lesson::format::language::tongue_of;
-use locale::Tongue;
+use lesson::format::language::language_of;
+use locale::Language;
 use std::collections::BTreeSet;
 
 const LESSONS: &str = "lessons/";
@@ -19,25 +19,25 @@ const OF_EACH_LANGUAGE: [&str; 3] = [FILE, "comum.md", course::ENTRANCE];
 /// The lessons of ours that a course lists, and the languages in which it can be read.
 pub(crate) struct Contents {
     ours: BTreeSet<String>,
-    tongues: Vec<Tongue>,
+    languages: Vec<Language>,
 }
 
 impl Contents {
     pub(crate) fn of(own: &Bundle) -> Self {
         let (course, _) = Course::read(FILE, &own.course, &|_| true);
         let mut ours = BTreeSet::new();
-        let mut spoken = vec![Tongue::reader()];
+        let mut spoken = vec![Language::reader()];
         for file in course.lessons().chain(course.routes.iter().flat_map(Route::files)) {
             if let Some(text) = own.text(file) {
-                spoken.push(tongue_of(text));
+                spoken.push(language_of(text));
                 continue;
             }
             ours.insert(super::file_today(file));
             // The platform may hold a work in any translation, and that work only names its text.
-            spoken.extend(Tongue::ALL);
+            spoken.extend(Language::ALL);
         }
-        let tongues = Tongue::ALL.iter().copied().filter(|tongue| spoken.contains(tongue));
-        Self { ours, tongues: tongues.collect() }
+        let languages = Language::ALL.iter().copied().filter(|language| spoken.contains(language));
+        Self { ours, languages: languages.collect() }
     }
 
     /// Whether the package may need a file of the page. Only the lessons' texts tell which figures.
@@ -46,17 +46,17 @@ impl Contents {
             return true;
         }
         if let Some(catalogue) = path.strip_prefix("texts/") {
-            let tongue = catalogue.split('.').next().and_then(Tongue::known);
-            return tongue.is_some_and(|tongue| self.tongues.contains(&tongue));
+            let language = catalogue.split('.').next().and_then(Language::known);
+            return language.is_some_and(|language| self.languages.contains(&language));
         }
         let Some(name) = path.strip_prefix(LESSONS) else { return true };
         if let Some(edition) = name.strip_prefix(EDITIONS) {
             let stem = edition.split('.').next().unwrap_or_default();
             return self.ours.contains(&format!("{stem}.md"));
         }
-        let (original, tongue) = Tongue::of_file(name);
+        let (original, language) = Language::of_file(name);
         if OF_EACH_LANGUAGE.contains(&original.as_str()) {
-            return self.tongues.contains(&tongue.unwrap_or_default());
+            return self.languages.contains(&language.unwrap_or_default());
         }
         self.ours.contains(&original) || is_figure(name)
     }
@@ -80,7 +80,7 @@ impl Contents {
     pub(super) fn named_in(&self, index: &str) -> Option<String> {
         let (before, rest) = index.split_once("data-languages=\"")?;
         let (_, after) = rest.split_once('"')?;
-        let tags = Vec::from_iter(self.tongues.iter().map(|tongue| tongue.tag())).join(" ");
+        let tags = Vec::from_iter(self.languages.iter().map(|language| language.tag())).join(" ");
         let lessons = escaped(&Vec::from_iter(self.ours.iter().map(String::as_str)).join(" "));
         Some(format!("{before}data-languages=\"{tags}\" data-lessons=\"{lessons}\"{after}"))
     }

@@ -15,7 +15,7 @@ use lesson::format::bundle::{Bundle, kept_as};
 use lesson::format::course::FILE;
 use lesson::format::path::to_link;
 use lesson::{Course, Lesson};
-use locale::{Tongue, say};
+use locale::{Language, say};
 use serde::Serialize;
 
 const LAUNCH: &str = "scorm.html";
@@ -78,7 +78,7 @@ pub fn exam_warning(files: &Files, own: &Bundle) -> Result<Option<String>, Strin
 
 /// Today's original of one of our lessons, which a course may list by a translation or an old name.
 fn file_today(file: &str) -> String {
-    let (original, _) = Tongue::of_file(file);
+    let (original, _) = Language::of_file(file);
     [course::successor(original.trim_end_matches(".md")), ".md"].concat()
 }
 
@@ -122,7 +122,7 @@ pub(crate) fn complete(files: &mut Files, index: String, own: &Bundle) -> Result
 /// The sentence in this document stays only where its script cannot run.
 fn launch(title: &str, plan: &Plan) -> String {
     let plan = escaped(&serde_json::to_string(plan).unwrap_or_default());
-    let (tag, waiting) = (Tongue::reader().tag(), escaped(&say!("scorm.no-script")));
+    let (tag, waiting) = (Language::reader().tag(), escaped(&say!("scorm.no-script")));
     format!(
         r#"<!doctype html>
 <html lang="{tag}" data-plan="{plan}">

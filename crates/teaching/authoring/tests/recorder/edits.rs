@@ -2,8 +2,8 @@
 
 use super::goals::{script, write};
 use super::{Teacher, proven, teachers_file, ticked};
-use authoring::proof::Extent;
 use authoring::recorder::{Edit, Field, Recording, Refusal, Unopened};
+use authoring::validation::Extent;
 use lesson::format::edition::for_students;
 use lesson::format::markdown::plain_blocks;
 use lesson::playthrough::replay::{lesson_of, replay};
@@ -11,7 +11,7 @@ use lesson::{Lesson, Work};
 use rand::{RngExt, SeedableRng};
 use rand_pcg::Pcg32;
 use std::collections::BTreeMap;
-use terminal::DeskInput;
+use terminal::WorkbenchInput;
 
 fn by_hand() -> String {
     teachers_file("by-hand.md")
@@ -20,7 +20,7 @@ fn by_hand() -> String {
 impl Teacher {
     fn in_work(work: Work) -> Self {
         let lab = lesson_of(&work, &|_| None).unwrap();
-        Self { desk: replay(&work, &lab, &mut |_, _| {}).unwrap().desk, lab, work }
+        Self { workbench: replay(&work, &lab, &mut |_, _| {}).unwrap().workbench, lab, work }
     }
 }
 
@@ -162,12 +162,12 @@ fn an_inserted_step_gets_a_new_id_and_no_lab_passes_a_broken_one() {
 
 #[test]
 fn a_step_is_added_to_each_lesson() {
-    add_a_step_to(course::lessons().filter(|(file, _)| !course::is_night(file)));
+    add_a_step_to(course::lessons().filter(|(file, _)| !course::is_incident(file)));
 }
 
 #[test]
-fn a_step_is_added_to_each_night() {
-    add_a_step_to(course::lessons().filter(|(file, _)| course::is_night(file)));
+fn a_step_is_added_to_each_incident() {
+    add_a_step_to(course::lessons().filter(|(file, _)| course::is_incident(file)));
 }
 
 /// The solutions bring a lab to the end of each file.
@@ -175,7 +175,7 @@ fn add_a_step_to(files: impl Iterator<Item = (&'static str, &'static str)>) {
     for (file, text) in test_support::sweep::sample(1, files) {
         let mut recording = Recording::open(text).unwrap();
         let mut teacher = Teacher::in_work(recording.insert_step(usize::MAX).expect(file));
-        let machine = teacher.desk.view().machines.iter().find(|machine| machine.powered);
+        let machine = teacher.workbench.view().machines.iter().find(|machine| machine.powered);
         let line = format!("root@{} $ touch /root/fim", machine.unwrap().name);
         teacher.step(&mut recording, &line).expect(file);
         let longer = recording.text();
@@ -198,7 +198,7 @@ fn a_file_without_solutions_or_with_an_error_says_why_it_does_not_open() {
 #[test]
 fn a_file_that_is_dropped_during_a_step_is_there_beforehand_only_if_she_says_so() {
     let mut teacher = Teacher::new(0, 1);
-    let file = |path: &str| DeskInput::PutFile {
+    let file = |path: &str| WorkbenchInput::PutFile {
         machine: "node1".into(),
         path: path.into(),
         content: b"dados\n".into(),

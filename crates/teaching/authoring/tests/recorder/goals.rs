@@ -2,8 +2,8 @@
 
 use super::{Teacher, proven, read, teachers_file, ticked};
 use authoring::Recipe;
-use authoring::proof::{self, Extent};
 use authoring::recorder::{Edit, Field, Offer, Recording};
+use authoring::validation::{self, Extent};
 use lesson::format::markdown::plain_blocks;
 use lesson::{Lesson, Playthrough};
 
@@ -34,7 +34,11 @@ fn record_again(name: &str) -> Recording {
     let mut recording = teacher.start_after("");
     for (place, step) in former.steps.iter().enumerate() {
         for (machine, path, text) in files.iter().filter(|_| place == 1).cloned() {
-            teacher.input(terminal::DeskInput::PutFile { machine, path, content: text.into() });
+            teacher.input(terminal::WorkbenchInput::PutFile {
+                machine,
+                path,
+                content: text.into(),
+            });
         }
         teacher.play(&step.solutions[0]);
         teacher.step(&mut recording, "").unwrap();
@@ -67,9 +71,10 @@ fn free_all(recording: &mut Recording) -> Vec<String> {
 /// The lesson gets no finding, and each way passes so many steps.
 fn judge(recording: &Recording, ways: &[(usize, &str)]) {
     let text = recording.text();
-    let (desk, player) = Playthrough::new(&proven(&text, Extent::Whole), 1).into_parts();
+    let (workbench, player) = Playthrough::new(&proven(&text, Extent::Whole), 1).into_parts();
     for (steps, way) in ways {
-        let run = proof::play(&desk, &player, &read(&script(&format!("{way}\n@wait 45s"))), 0);
+        let run =
+            validation::play(&workbench, &player, &read(&script(&format!("{way}\n@wait 45s"))), 0);
         assert_eq!(run.player.current(), *steps, "{way}\n{text}");
     }
 }
@@ -123,12 +128,12 @@ fn mystery() {
     judge(&recording, &REPAIRS);
     let lesson = Lesson::parse("x.md", &recording.text()).unwrap();
     assert!(lesson.is_mystery);
-    let (desk, player) = Playthrough::new(&lesson, 1).into_parts();
+    let (workbench, player) = Playthrough::new(&lesson, 1).into_parts();
     let vain = read(&script("docker service update -d --force site\n@wait 70s"));
-    let run = proof::play(&desk, &player, &vain, 0);
+    let run = validation::play(&workbench, &player, &vain, 0);
     let lines = lesson.steps.iter().flat_map(|step| &step.check.lines);
     let labels = Vec::from_iter(lines.map(|line| &line.label));
-    let told = format!("{labels:?} {:?} {:?}", run.messages, run.player.line(0, &run.desk));
+    let told = format!("{labels:?} {:?} {:?}", run.messages, run.player.line(0, &run.workbench));
     for cause in ["disco", "suitable", "restriç", "8080:80", "node3"] {
         assert!(!told.contains(cause), "{told}");
     }
@@ -225,7 +230,7 @@ fn second_election() {
     let mut teacher = Teacher::new(3, 3);
     let mut recording = teacher.start_after("");
     for _ in 0..2 {
-        let machines = &teacher.desk.view().machines;
+        let machines = &teacher.workbench.view().machines;
         let leader = machines.iter().find(|machine| machine.leads).unwrap().name.clone();
         for verb in ["poweroff", "poweron"] {
             teacher.step(&mut recording, &format!("@{verb} {leader}\n@settle\n@wait 5s")).unwrap();
@@ -253,8 +258,8 @@ fn crashes() {
 fn absent_nodes() {
     let setup = "docker service create --name web --constraint node.hostname==node2 nginx
         docker node update --availability drain node2\n@poweroff node3\n@wait 30s";
-    let cure = "docker node update --availability active node2\n@poweron node3";
-    let mut recording = record(Teacher::new(1, 3), setup, &[("Conserte tudo.", cure)]);
+    let fix = "docker node update --availability active node2\n@poweron node3";
+    let mut recording = record(Teacher::new(1, 3), setup, &[("Conserte tudo.", fix)]);
     recording.hide_causes(true);
     let half = "docker service update --constraint-rm node.hostname==node2 web";
     judge(&recording, &[(1, &format!("{half}\n@poweron node3")), (0, half)]);
@@ -304,8 +309,8 @@ fn broken_stack() {
         >     ports: ['81:80']
         > E
         docker stack deploy -c app.yml app";
-    let cure = "sed -i s/ngnix/nginx/ app.yml\ndocker stack deploy -c app.yml app";
-    let mut recording = record(Teacher::new(1, 1), setup, &[("Conserte a stack app.", cure)]);
+    let fix = "sed -i s/ngnix/nginx/ app.yml\ndocker stack deploy -c app.yml app";
+    let mut recording = record(Teacher::new(1, 1), setup, &[("Conserte a stack app.", fix)]);
     assert!(unnamed(&recording, 0).contains(&"nginx".to_owned()));
     recording.hide_causes(true);
     assert_eq!(free_all(&mut recording), [""; 0]);
@@ -361,18 +366,21 @@ fn every_line_of_the_course_can_be_freed() {
     for (file, text) in test_support::sweep::sample(3, course::lessons()) {
         let lesson = Lesson::parse(file, text).unwrap();
         let lines = lesson.steps.iter().flat_map(|step| &step.check.lines);
-        let claims = Vec::from_iter(lines.map(|line| line.source.as_str()));
+        let conditions = Vec::from_iter(lines.map(|line| line.source.as_str()));
         // The teacher has typed every value, and her text names none.
-        let typed = format!("touch b; true '{}'", claims.join(" ").replace(['\'', '{', '!'], " "));
+        let typed =
+            format!("touch b; true '{}'", conditions.join(" ").replace(['\'', '{', '!'], " "));
         let mut recording = record(Teacher::new(0, 2), "", &[("", &typed)]);
         let model = recording.outline.steps[0].offers[0].clone();
-        let offers = claims.iter().map(|claim| Offer { claim: (*claim).into(), ..model.clone() });
+        let offers = conditions
+            .iter()
+            .map(|condition| Offer { condition: (*condition).into(), ..model.clone() });
         recording.outline.steps[0].offers = offers.collect();
         count += free_all(&mut recording).len();
-        for offer in &recording.outline.steps[0].offers[claims.len()..] {
-            let text = format!("---\n---\n## x\n```check\nstep x\n{}\n```\n", offer.claim);
+        for offer in &recording.outline.steps[0].offers[conditions.len()..] {
+            let text = format!("---\n---\n## x\n```check\nstep x\n{}\n```\n", offer.condition);
             let (freed, _) = Lesson::read(file, &text);
-            assert_eq!(freed.steps[0].check.lines.len(), 1, "{file}: {}", offer.claim);
+            assert_eq!(freed.steps[0].check.lines.len(), 1, "{file}: {}", offer.condition);
         }
     }
     assert!(count > 0);

@@ -5,24 +5,24 @@ mod edits;
 mod goals;
 
 use api::Release;
-use authoring::proof::{self, Extent, Prover};
 use authoring::recorder::{Edit, Recording, Refusal};
+use authoring::validation::{self, Extent, Validator};
 use authoring::{Recipe, advice};
 use lesson::format::diagnostic::Findings;
 use lesson::format::grammar::Lines;
 use lesson::format::transcript::transcript;
 use lesson::script::step;
 use lesson::script::transcript::Transcript;
-use lesson::work::{Act, Deed, Head};
-use lesson::{Lesson, Next, Player, Script, Work, ready_desk};
-use terminal::{Desk, DeskInput};
+use lesson::work::{Head, TimedInput, UserInput};
+use lesson::{Lesson, Next, Player, Script, Work, ready_workbench};
+use terminal::{Workbench, WorkbenchInput};
 
 /// A teacher at her lab.
 #[derive(Clone)]
 struct Teacher {
     lab: Lesson,
     work: Work,
-    desk: Desk,
+    workbench: Workbench,
 }
 
 /// A file of `tests/lessons/teacher`.
@@ -42,25 +42,27 @@ impl Teacher {
 
     fn in_lesson(lab: Lesson) -> Self {
         let work = Work::new("", Head { seed: 7, ..Head::default() }, Vec::new(), 0, 0);
-        Self { desk: ready_desk(&lab, 7), lab, work }
+        Self { workbench: ready_workbench(&lab, 7), lab, work }
     }
 
-    fn input(&mut self, input: DeskInput) {
-        self.desk.advance(0);
-        self.work.acts.push(Act::new(&self.desk, Deed::Input(input.clone())));
-        self.desk.input(input);
+    fn input(&mut self, input: WorkbenchInput) {
+        self.workbench.advance(0);
+        self.work
+            .inputs
+            .push(TimedInput::new(&self.workbench, UserInput::Workbench(input.clone())));
+        self.workbench.input(input);
     }
 
     fn play(&mut self, way: &Transcript) {
         let mut script = Script::new(way);
         loop {
-            match script.next(&self.desk, None) {
+            match script.next(&self.workbench, None) {
                 Next::Input(input) => self.input(input),
-                Next::Event | Next::Answer { .. } => step(&mut self.desk),
+                Next::Event | Next::Answer { .. } => step(&mut self.workbench),
                 Next::Done => break,
             }
         }
-        api::Timestamp(self.work.now) = self.desk.now();
+        api::Timestamp(self.work.now) = self.workbench.now();
     }
 
     fn start_after(&mut self, lines: &str) -> Recording {
@@ -75,13 +77,13 @@ impl Teacher {
 }
 
 fn ticked(recording: &Recording, step: usize) -> Vec<&str> {
-    recording.outline.steps[step].ticked().map(|offer| offer.claim.as_str()).collect()
+    recording.outline.steps[step].ticked().map(|offer| offer.condition.as_str()).collect()
 }
 
 /// The lesson of a text that gets no finding at all.
 fn proven(text: &str, extent: Extent) -> Lesson {
     let (lesson, mut found) = advice::review("x.md", text, &|_| true);
-    found.extend(Prover::new("x.md", &lesson, extent).finish());
+    found.extend(Validator::new("x.md", &lesson, extent).finish());
     assert!(found.is_empty(), "{text}\n{found:#?}");
     lesson
 }
@@ -97,10 +99,10 @@ fn affordable_extent() -> Extent {
 
 /// Whether a way passes a lesson's first step.
 fn passes(lesson: &Lesson, way: &str) -> bool {
-    let desk = ready_desk(lesson, 1);
+    let workbench = ready_workbench(lesson, 1);
     let mut player = Player::new(lesson.clone().into());
-    player.observe(&desk, &[]);
-    proof::play(&desk, &player, &read(way), 20_000).passed.is_some()
+    player.observe(&workbench, &[]);
+    validation::play(&workbench, &player, &read(way), 20_000).passed.is_some()
 }
 
 #[test]
@@ -124,17 +126,17 @@ fn an_update_that_rolls_itself_back_is_no_plain_rollback() {
     let update = format!("root@node1 $ docker service update --image {image} loja\n@settle");
     teacher.step(&mut recording, &update).unwrap();
     let offers = &recording.outline.steps[0].offers;
-    assert!(offers.iter().any(|offer| offer.claim == "never service loja id changed"));
+    assert!(offers.iter().any(|offer| offer.condition == "never service loja id changed"));
     let lesson = proven(&recording.text(), affordable_extent());
     assert!(passes(&lesson, &update.replace(image, "nginx:outra")));
     assert!(!passes(&lesson, "root@node1 $ docker service rollback loja"));
 }
 
 #[test]
-fn a_finding_keeps_the_cure_of_the_proof() {
+fn a_finding_keeps_the_fix_of_the_validation() {
     let mut found = Findings::new("x.md");
     for code in ["P203", "W220"] {
-        found.warn(lesson::Place::of(1), code, code.to_owned(), "desired == running");
+        found.warn(lesson::Position::of(1), code, code.to_owned(), "desired == running");
     }
     for finding in found.list() {
         assert!(authoring::recorder::worded(finding, "").contains("desired == running"));
@@ -149,7 +151,7 @@ fn the_mode_is_checked_only_where_a_global_service_has_as_many_tasks() {
         docker service create -d --name three --replicas 3 nginx";
     teacher.step(&mut recording, &goals::script(lines)).unwrap();
     let mut modes = ticked(&recording, 0);
-    modes.retain(|claim| claim.contains(" mode "));
+    modes.retain(|condition| condition.contains(" mode "));
     assert_eq!(modes, ["service two mode == replicated"]);
 }
 
@@ -181,7 +183,7 @@ fn a_rebalancing_wants_a_replica_on_the_node_that_came_back() {
     let typo = "root@node1 $ docker servce ls\n";
     teacher.step(&mut recording, &[activate, typo, force].concat()).unwrap();
     assert!(
-        recording.outline.steps[0].offers.iter().all(|offer| !offer.claim.ends_with("failing")),
+        recording.outline.steps[0].offers.iter().all(|offer| !offer.condition.ends_with("failing")),
         "a typo is offered"
     );
     let lesson = proven(&recording.text(), Extent::WithoutTricks);
@@ -217,7 +219,7 @@ fn a_student_need_not_pause_where_the_teacher_did() {
 fn edited_files_and_requests_from_the_map_count() {
     let mut teacher = Teacher::new(1, 1);
     let mut recording = teacher.start_after("");
-    teacher.input(DeskInput::SaveFile {
+    teacher.input(WorkbenchInput::SaveFile {
         machine: "node1".into(),
         path: "/root/loja/s.yml".into(),
         text: "services:\n\n  web:\n    image: nginx\n    ports:\n      - \"81:80\"\n".into(),
@@ -226,7 +228,7 @@ fn edited_files_and_requests_from_the_map_count() {
     let deploy = "root@node1 $ cd loja\nroot@node1 $ docker stack deploy -c s.yml loja\n@settle";
     teacher.step(&mut recording, deploy).unwrap();
     for port in [81, 82] {
-        teacher.input(DeskInput::Request {
+        teacher.input(WorkbenchInput::Request {
             host: "node1".into(),
             port,
             path: "/".into(),
@@ -236,7 +238,7 @@ fn edited_files_and_requests_from_the_map_count() {
     teacher.step(&mut recording, "").unwrap();
     assert!(ticked(&recording, 0)[2].ends_with("code ~ \"*81:80*\""), "{recording:#?}");
     let follows = "stack loja follows node1:/root/loja/s.yml";
-    let offer = recording.outline.steps[1].offers.iter().position(|own| own.claim == follows);
+    let offer = recording.outline.steps[1].offers.iter().position(|own| own.condition == follows);
     recording.outline.edit(Edit::Toggle { step: 1, offer: offer.unwrap() });
     assert!(ticked(&recording, 1).contains(&follows));
     let mut visits = ticked(&recording, 2);
@@ -250,11 +252,11 @@ fn the_lines_at_a_containers_prompt_become_one_command() {
     let mut teacher = Teacher::new(0, 1);
     let mut recording = teacher.start_after("root@node1 $ docker run -d --name web nginx");
     for text in ["docker exec -it web sh\n", "echo $((6 * 7))\n"] {
-        teacher.input(DeskInput::Text { machine: "node1".into(), text: text.into() });
-        teacher.desk.advance(2_000_000);
+        teacher.input(WorkbenchInput::Text { machine: "node1".into(), text: text.into() });
+        teacher.workbench.advance(2_000_000);
     }
     teacher.step(&mut recording, "").unwrap();
-    assert_eq!(recording.outline.steps[0].offers[1].claim, "shown \"*42*\"");
+    assert_eq!(recording.outline.steps[0].offers[1].condition, "shown \"*42*\"");
     proven(&recording.text(), Extent::Whole);
 }
 
@@ -277,7 +279,7 @@ fn a_solution_does_only_what_is_ticked() {
     assert!(!recording.text().contains("dois"));
     proven(&recording.text(), Extent::Whole);
 
-    // A student who leaves that volume out could not do the next step, and the proof says so.
+    // A student who leaves that volume out could not do the next step, and the validation says so.
     teacher.step(&mut recording, "root@node1 $ docker volume inspect dois").unwrap();
     assert_eq!(Vec::from_iter(recording.lesson().found.iter().map(|found| found.code)), ["P204"]);
 }
@@ -286,7 +288,7 @@ fn a_solution_does_only_what_is_ticked() {
 fn what_cannot_be_repeated_is_told() {
     let mut teacher = Teacher::new(0, 1);
     let mut recording = teacher.start_after("");
-    teacher.input(DeskInput::Fault(lab::Fault::RegistryOff));
+    teacher.input(WorkbenchInput::Fault(lab::Fault::RegistryOff));
     let lines = "root@node1 $ tail -f /etc/hostname\nroot@node1 $ docker volume create um";
     teacher.step(&mut recording, lines).unwrap();
     let found = recording.lesson().found;

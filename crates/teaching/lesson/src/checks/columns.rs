@@ -3,7 +3,7 @@
 //! The names are a list of their own because a lesson's text is read before the part of the
 //! program that reads objects has loaded.
 
-use crate::checks::claim::Kind;
+use crate::checks::condition::Kind;
 use crate::checks::exposure;
 use crate::checks::facts::hostname;
 use api::{Availability, NodeRole, NodeState, Reachability, ServiceMode, Timestamp};

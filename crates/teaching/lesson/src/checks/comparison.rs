@@ -1,11 +1,11 @@
 //! Compares two labs, object by object. The coach, recovery, the recorder and validation each
 //! present the result in their own way.
 
-use super::claim::Kind;
+use super::condition::Kind;
 use super::facts::{Fact, facts};
 use super::flags::Setting;
 use std::collections::BTreeMap;
-use terminal::Desk;
+use terminal::Workbench;
 
 /// The columns that hold all that people set. Tasks are the swarm's own business.
 const SET_BY_HAND: [(Kind, &[&str]); 11] = [
@@ -35,9 +35,9 @@ pub enum Identity {
 #[derive(Clone, Copy)]
 pub struct Comparison<'a> {
     /// The earlier lab, or the one that is to be changed.
-    pub before: &'a Desk,
+    pub before: &'a Workbench,
     /// The later lab, or the wanted one.
-    pub after: &'a Desk,
+    pub after: &'a Workbench,
     /// How objects are paired.
     pub identity: Identity,
 }
@@ -95,7 +95,7 @@ impl Identity {
 impl<'a> Comparison<'a> {
     /// Pairs the objects by their names.
     #[must_use]
-    pub const fn by_name(before: &'a Desk, after: &'a Desk) -> Self {
+    pub const fn by_name(before: &'a Workbench, after: &'a Workbench) -> Self {
         Self { before, after, identity: Identity::Name }
     }
 
@@ -118,8 +118,8 @@ impl<'a> Comparison<'a> {
     }
 
     fn differences_in(self, kind: Kind, columns: &[&'static str]) -> Vec<Difference> {
-        let made_by_hand = |desk: &'a Desk| {
-            let all = facts(kind, desk).unwrap_or_default();
+        let made_by_hand = |workbench: &'a Workbench| {
+            let all = facts(kind, workbench).unwrap_or_default();
             all.into_iter().filter(Fact::is_made_by_hand).collect()
         };
         let paired = self.identity.pair(made_by_hand(self.before), made_by_hand(self.after));

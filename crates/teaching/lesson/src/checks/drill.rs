@@ -3,19 +3,19 @@
 //! A drill may live through many minutes, so it runs only when the learner asks for it with the
 //! command that the `ran` names. Its result stands until a command changes something.
 
-use crate::checks::claim::{Claim, Drill, Line, Where};
+use crate::checks::condition::{Condition, Drill, Line, Where};
 use crate::checks::during::Request;
 use crate::checks::eval::Scene;
 use crate::checks::trial::Tried;
 use crate::checks::world::Page;
 use locale::say;
 use rehearsal::traffic::{PATIENCE_US, Traffic};
-use terminal::{Desk, DeskInput, FinishedLine};
+use terminal::{FinishedLine, Workbench, WorkbenchInput};
 
 /// The interval between two requests of a `keep` line.
 const TICK_US: u64 = 1_000_000;
 
-/// The interval between two looks at a claim.
+/// The interval between two looks at a condition.
 const PAUSE_US: u64 = 2_000_000;
 
 /// The longest time that a command may take.
@@ -36,9 +36,9 @@ pub(super) fn run(line: &Line, drill: &Drill, scene: &Scene<'_>) -> Option<Tried
     if request(line, scene).is_none() {
         return Some(Tried::Stopped(scene.fill(&drill.invitation)));
     }
-    let mut play = Play { desk: scene.world.desk()?.clone(), scene, visitor: None };
+    let mut play = Play { workbench: scene.world.workbench()?.clone(), scene, visitor: None };
     // The result must not depend on what the terminals are in the middle of.
-    play.desk.input(DeskInput::Tidy);
+    play.workbench.input(WorkbenchInput::Tidy);
     let played = drill.stages.iter().try_for_each(|stage| play.stage(stage));
     Some(match played.and_then(|()| play.end_visits()) {
         Ok(()) => Tried::Afterwards(true),
@@ -47,7 +47,7 @@ pub(super) fn run(line: &Line, drill: &Drill, scene: &Scene<'_>) -> Option<Tried
 }
 
 fn holds(line: &Line, scene: &Scene<'_>) -> bool {
-    line.claims.iter().any(|claim| scene.judge(claim) == Some(true))
+    line.conditions.iter().any(|condition| scene.judge(condition) == Some(true))
 }
 
 /// What the learner is told of a stage that has failed.
@@ -57,7 +57,7 @@ fn objection(stage: &Line, scene: &Scene<'_>) -> String {
 
 /// A drill under way. An error is the message with which it stops.
 struct Play<'a> {
-    desk: Desk,
+    workbench: Workbench,
     scene: &'a Scene<'a>,
     /// The requests of the latest `keep` line.
     visitor: Option<(&'a Line, Traffic<Request<'a>>)>,
@@ -67,8 +67,8 @@ impl<'a> Play<'a> {
     fn stage(&mut self, stage: &'a Line) -> Result<(), String> {
         let scene = self.scene;
         let failure = || objection(stage, scene);
-        match stage.claims.as_slice() {
-            [Claim::Ran { glob, on: Some(on), failing }] => {
+        match stage.conditions.as_slice() {
+            [Condition::Ran { glob, on: Some(on), failing }] => {
                 let machine = self.first_machine(on).ok_or_else(failure)?;
                 let line = scene.value(glob).ok_or_else(failure)?;
                 let ended = self.type_line(&machine, line)?.ok_or_else(failure)?;
@@ -76,12 +76,12 @@ impl<'a> Play<'a> {
                 match ended.screen.trim().lines().last().filter(|_| !failing) {
                     _ if (ended.exit != 0) == *failing => Ok(()),
                     Some(why) => {
-                        Err([failure(), say!(scene.tongue => "coach.failed", why)].join(" "))
+                        Err([failure(), say!(scene.language => "coach.failed", why)].join(" "))
                     }
                     None => Err(failure()),
                 }
             }
-            [Claim::Http { at, port, path, cmp, wanted, .. }] if stage.mode.keep => {
+            [Condition::Http { at, port, path, cmp, wanted, .. }] if stage.mode.keep => {
                 let page = Page::new(at, *port, path);
                 let request = Request { scene, page, cmp: *cmp, wanted };
                 let host = self.first_machine(at).ok_or_else(failure)?;
@@ -89,33 +89,33 @@ impl<'a> Play<'a> {
                 self.visitor = Some((stage, Traffic::new(request, host, TICK_US)));
                 Ok(())
             }
-            _ => self.await_claim(stage),
+            _ => self.await_condition(stage),
         }
     }
 
     fn first_machine(&self, at: &Where) -> Option<String> {
-        let now = Scene { world: &self.desk, ..*self.scene };
+        let now = Scene { world: &self.workbench, ..*self.scene };
         now.asked(at).first().map(|name| (*name).to_owned())
     }
 
     /// Types a line and waits for its end; none if that does not come.
     fn type_line(&mut self, machine: &str, line: String) -> Result<Option<FinishedLine>, String> {
-        let (_earlier, since) = (self.desk.take_lines(), self.desk.now());
-        self.desk.input(DeskInput::Line { machine: machine.to_owned(), line });
-        while self.desk.busy(machine) && self.desk.now().since_us(since) < COMMAND_US {
+        let (_earlier, since) = (self.workbench.take_lines(), self.workbench.now());
+        self.workbench.input(WorkbenchInput::Line { machine: machine.to_owned(), line });
+        while self.workbench.busy(machine) && self.workbench.now().since_us(since) < COMMAND_US {
             self.wait(TICK_US)?;
         }
-        Ok(self.desk.take_lines().into_iter().rfind(|line| line.terminal == machine))
+        Ok(self.workbench.take_lines().into_iter().rfind(|line| line.terminal == machine))
     }
 
-    /// Here `within` is a deadline for the claim to begin to hold.
-    fn await_claim(&mut self, stage: &Line) -> Result<(), String> {
+    /// Here `within` is a deadline for the condition to begin to hold.
+    fn await_condition(&mut self, stage: &Line) -> Result<(), String> {
         let [within_us, stable_us] =
             [stage.mode.within_ms, stage.mode.stable_ms].map(|ms| ms.unwrap_or(0) * 1000);
-        let (since, mut held_since) = (self.desk.now(), None);
+        let (since, mut held_since) = (self.workbench.now(), None);
         loop {
-            let now = self.desk.now();
-            let is_true = holds(stage, &Scene { world: &self.desk, ..*self.scene });
+            let now = self.workbench.now();
+            let is_true = holds(stage, &Scene { world: &self.workbench, ..*self.scene });
             held_since = held_since.or(Some(now)).filter(|_| is_true);
             match held_since {
                 Some(then) if now.since_us(then) >= stable_us => return Ok(()),
@@ -136,12 +136,12 @@ impl<'a> Play<'a> {
     fn wait(&mut self, us: u64) -> Result<(), String> {
         for _ in 0..us / TICK_US {
             if let Some((_, traffic)) = &mut self.visitor {
-                traffic.send(&mut self.desk);
+                traffic.send(&mut self.workbench);
             }
-            self.desk.advance(TICK_US);
-            let replies = self.desk.take_replies();
+            self.workbench.advance(TICK_US);
+            let replies = self.workbench.take_replies();
             if let Some((stage, traffic)) = &mut self.visitor {
-                traffic.hear(&replies, self.desk.now());
+                traffic.hear(&replies, self.workbench.now());
                 if traffic.lost > 0 {
                     return Err(objection(stage, self.scene));
                 }

@@ -1,25 +1,25 @@
-//! Judges claims: true, false, or undecided while no manager lives to tell.
+//! Judges conditions: true, false, or undecided while no manager lives to tell.
 
 use crate::checks::capture::Words;
-use crate::checks::claim::{
-    Claim, Cmp, Kind, Loss, Object, Reference, Response, Select, Sight, Value, Where,
+use crate::checks::condition::{
+    Cmp, Condition, Kind, Loss, Object, Reference, Response, Select, Sight, Value, Where,
 };
-use crate::checks::deed::{is_deed, repeats_itself};
 use crate::checks::errors::{self, wordings};
 use crate::checks::facts::{Fact, NO_TAG, facts, files_at};
 use crate::checks::follows::follows;
 use crate::checks::hashed_answer;
+use crate::checks::input::{is_deed, repeats_itself};
 use crate::checks::notes::{noted, noted_error};
 use crate::checks::reference::fill;
 use crate::checks::sight::may_show;
 use crate::checks::trial::{Tried, printed_by, rehearsed};
 use crate::checks::typed_value;
 use crate::checks::visit::Sent;
-use crate::checks::world::{Page, Reply, World, data_behind};
+use crate::checks::world::{Environment, Page, Reply, data_behind};
 use docker::MessageKind;
 use lab::MachineView;
 use litemap::LiteMap;
-use locale::Tongue;
+use locale::Language;
 use serde::{Deserialize, Serialize};
 use std::borrow::Cow;
 use std::collections::BTreeMap;
@@ -60,14 +60,14 @@ pub(crate) struct Done {
     pub(crate) changes: i64,
     /// The requests that ended with it.
     pub(crate) sent: Vec<Sent>,
-    /// The objects that the step's `shown` claims ask for, and that it showed.
+    /// The objects that the step's `shown` conditions ask for, and that it showed.
     pub(crate) sights: Vec<Sight>,
 }
 
-/// All that claims are judged on.
+/// All that asserts are judged on.
 #[derive(Clone, Copy)]
 pub struct Scene<'a> {
-    pub(crate) world: &'a dyn World,
+    pub(crate) world: &'a dyn Environment,
     pub(crate) bindings: &'a LiteMap<String, Binding>,
     /// Commands of the step (after a `then`, from its start on).
     pub(crate) done: &'a [Rc<Done>],
@@ -77,11 +77,11 @@ pub struct Scene<'a> {
     /// Changes so far, for a challenge's par.
     pub changes: i64,
     /// The language of what is said.
-    pub(crate) tongue: Tongue,
+    pub(crate) language: Language,
     /// The texts behind the placeholders of a `when` rule.
     pub(crate) words: &'a [(String, String)],
-    /// What the `changed` claims of the line saw when its turn came.
-    pub(crate) was: &'a [(Claim, String)],
+    /// What the `changed` conditions of the line saw when its turn came.
+    pub(crate) was: &'a [(Condition, String)],
 }
 
 impl<'a> Scene<'a> {
@@ -159,11 +159,11 @@ impl<'a> Scene<'a> {
     /// The objects among which a selector picks. Disks are large, so a known path is followed.
     fn candidates(&self, object: &Object) -> Option<Vec<Fact<'a>>> {
         if let (Kind::File, Select::Where(conditions)) = (object.kind, &object.select)
-            && let Some(desk) = self.world.desk()
+            && let Some(workbench) = self.world.workbench()
             && let Some((_, _, path)) =
                 conditions.iter().find(|(field, cmp, _)| field == "path" && *cmp == Cmp::Eq)
         {
-            return Some(files_at(desk, &self.value(path).unwrap_or_default()));
+            return Some(files_at(workbench, &self.value(path).unwrap_or_default()));
         }
         facts(object.kind, self.world)
     }
@@ -218,37 +218,37 @@ impl<'a> Scene<'a> {
         if cmp == Cmp::Ne { forms.all(fits) } else { forms.any(fits) }
     }
 
-    /// Whether a claim holds now; `None`: undecided.
-    pub fn judge(&self, claim: &Claim) -> Option<bool> {
-        match claim {
-            Claim::Let { var, object, at_start } => {
+    /// Whether a condition holds now; `None`: undecided.
+    pub fn judge(&self, condition: &Condition) -> Option<bool> {
+        match condition {
+            Condition::Let { var, object, at_start } => {
                 if *at_start || self.bindings.get(var).is_some_and(|b| b.frozen) {
                     return Some(self.bindings.contains_key(var));
                 }
                 self.select(object).map(|list| !list.is_empty())
             }
-            Claim::Exists(object) => self.select(object).map(|list| !list.is_empty()),
-            Claim::Count(object, cmp, n) => {
+            Condition::Exists(object) => self.select(object).map(|list| !list.is_empty()),
+            Condition::Count(object, cmp, n) => {
                 let list = self.select(object)?;
                 let count = i64::try_from(list.len()).unwrap_or(i64::MAX);
                 Some(ordered(count, *cmp, *n))
             }
-            Claim::Field { every, object, field, cmp, value } => {
+            Condition::Field { every, object, field, cmp, value } => {
                 let list = self.select(object)?;
                 let wanted = self.value(value);
                 let mut each =
                     list.iter().map(|f| self.holds(f, field, *cmp, value, wanted.as_deref()));
                 Some(if *every { !list.is_empty() && each.all(|x| x) } else { each.any(|x| x) })
             }
-            Claim::Changed(object, field) => {
-                let (_, was) = self.was.iter().find(|(own, _)| own == claim)?;
+            Condition::Changed(object, field) => {
+                let (_, was) = self.was.iter().find(|(own, _)| own == condition)?;
                 self.values(object, field).map(|now| now != *was)
             }
-            Claim::Ran { glob: pattern, on, failing } => {
+            Condition::Ran { glob: pattern, on, failing } => {
                 let pattern = self.value(pattern)?;
                 Some(self.done.iter().any(|d| self.ran(d, &pattern, on.as_ref(), *failing, true)))
             }
-            Claim::Output { glob: pattern, cmp, value } => {
+            Condition::Output { glob: pattern, cmp, value } => {
                 let (pattern, wanted) = (self.value(pattern)?, self.value(value)?);
                 Some(self.done.iter().any(|d| {
                     let Finished { screen, kinds, notes, .. } = &d.finished;
@@ -257,43 +257,46 @@ impl<'a> Scene<'a> {
                         && printed(screen, kinds, noted(screen, notes), *cmp, &wanted)
                 }))
             }
-            Claim::Visited(visit) => Some(self.has_visited(visit)),
-            Claim::Shown(sight @ Sight::Object(..)) => {
+            Condition::Visited(visit) => Some(self.has_visited(visit)),
+            Condition::Shown(sight @ Sight::Object(..)) => {
                 Some(self.done.iter().any(|done| done.sights.contains(sight)))
             }
-            Claim::Shown(Sight::Text(value)) => {
+            Condition::Shown(Sight::Text(value)) => {
                 let wanted = self.value(value)?;
                 Some(self.done.iter().map(|done| &done.finished).any(|command| {
                     may_show(command, &wanted)
                         && printed(&command.screen, &command.kinds, None, Cmp::Glob, &wanted)
                 }))
             }
-            Claim::Follows { stack, machine, path } => {
-                Some(follows(self.world.desk()?, &self.value(stack)?, machine, path))
+            Condition::Follows { stack, machine, path } => {
+                Some(follows(self.world.workbench()?, &self.value(stack)?, machine, path))
             }
-            Claim::Http { at, port, path, cmp, wanted: Response::Data(name, value), .. } => {
-                let (desk, wanted) = (self.world.desk()?, self.value(value)?);
+            Condition::Http {
+                at, port, path, cmp, wanted: Response::Data(name, value), ..
+            } => {
+                let (workbench, wanted) = (self.world.workbench()?, self.value(value)?);
                 self.holds_at(at, &|host| {
-                    let held = data_behind(desk, host, Page::new(at, *port, path), name);
+                    let held = data_behind(workbench, host, Page::new(at, *port, path), name);
                     Some(held.is_some_and(|held| compare(&held, *cmp, &wanted)))
                 })
             }
-            Claim::Http { at, port, path, cmp, wanted, .. } => self.holds_at(at, &|host| {
+            Condition::Http { at, port, path, cmp, wanted, .. } => self.holds_at(at, &|host| {
                 Some(self.fits(&self.world.http(host, Page::new(at, *port, path))?, *cmp, wanted))
             }),
-            Claim::Try { command, on, cmp, value } => {
-                let (desk, line) = (self.world.desk()?, self.value(command)?);
+            Condition::Try { command, on, cmp, value } => {
+                let (workbench, line) = (self.world.workbench()?, self.value(command)?);
                 let wanted = self.value(value)?;
                 let fits =
                     |(text, kinds): (String, Vec<_>)| printed(&text, &kinds, None, *cmp, &wanted);
                 self.holds_at(on, &|machine| {
-                    Some(printed_by(desk, machine, &line).is_some_and(fits))
+                    Some(printed_by(workbench, machine, &line).is_some_and(fits))
                 })
             }
-            Claim::Rehearsal { machine, path, without } => Some(
-                rehearsed(self.world.desk()?, machine, path, without) == Some(Tried::Rehearsed),
+            Condition::Rehearsal { machine, path, without } => Some(
+                rehearsed(self.world.workbench()?, machine, path, without)
+                    == Some(Tried::Rehearsed),
             ),
-            Claim::Answer { id, cmp, value, is_hashed } => {
+            Condition::Answer { id, cmp, value, is_hashed } => {
                 let Some(given) = self.answers.get(id) else { return Some(false) };
                 let wanted = self.value(value)?;
                 if *is_hashed {
@@ -302,8 +305,8 @@ impl<'a> Scene<'a> {
                 let same = *cmp == Cmp::Eq && means(given, &bare(&wanted).to_lowercase());
                 Some(same || compare(&bare(given), *cmp, &bare(&wanted)))
             }
-            Claim::Commands(n) => Some(self.changes <= *n),
-            Claim::Error(cmp, value) => {
+            Condition::Commands(n) => Some(self.changes <= *n),
+            Condition::Error(cmp, value) => {
                 let wanted = self.value(value)?;
                 Some(self.done.last().is_some_and(|d| {
                     let (text, noted) = (d.finished.stderr.trim_end(), noted_error(&d.finished));
@@ -311,18 +314,19 @@ impl<'a> Scene<'a> {
                         && printed(text, &d.finished.kinds, noted, *cmp, &wanted)
                 }))
             }
-            Claim::ErrorIs(name, glob) => {
+            Condition::ErrorIs(name, glob) => {
                 let last = self.done.last();
                 Some(last.and_then(|d| self.error_is(&d.finished, name, glob.as_deref())).is_some())
             }
-            Claim::After(n) => Some(self.attempts >= *n),
-            Claim::Lost(Loss::Object(var)) => {
+            Condition::After(n) => Some(self.attempts >= *n),
+            Condition::Lost(Loss::Object(var)) => {
                 let Some(binding) = self.bindings.get(var) else { return Some(false) };
                 let all = facts(binding.kind, self.world)?;
                 Some(!all.iter().any(|f| f.id == binding.id))
             }
             // what was there before, and what is still open, only the player knows
-            Claim::Lost(Loss::Quorum | Loss::Leader | Loss::Needed(_)) | Claim::Asked(_) => None,
+            Condition::Lost(Loss::Quorum | Loss::Leader | Loss::Needed(_))
+            | Condition::Asked(_) => None,
         }
     }
 
@@ -339,34 +343,34 @@ impl<'a> Scene<'a> {
         errors::is(&command.kinds, name, glob.as_deref()).filter(|_| has_complained)
     }
 
-    /// What the words of a claim about commands stand for now. While they stay the same, so does
-    /// what it says of a command. Nothing for any other claim.
-    pub(crate) fn about_commands(&self, claim: &Claim) -> Option<[Option<String>; 2]> {
-        match claim {
-            Claim::Ran { glob, on: Some(Where::Ref(reference)), .. } => {
+    /// What the words of a condition about commands stand for now. While they stay the same, so
+    /// does what it says of a command. Nothing for any other condition.
+    pub(crate) fn about_commands(&self, condition: &Condition) -> Option<[Option<String>; 2]> {
+        match condition {
+            Condition::Ran { glob, on: Some(Where::Ref(reference)), .. } => {
                 Some([self.value(glob), self.look_up(reference)])
             }
-            Claim::Ran { glob, .. } => Some([self.value(glob), None]),
-            Claim::Output { glob, value, .. } => Some([self.value(glob), self.value(value)]),
-            Claim::Shown(Sight::Text(value)) => Some([self.value(value), None]),
+            Condition::Ran { glob, .. } => Some([self.value(glob), None]),
+            Condition::Output { glob, value, .. } => Some([self.value(glob), self.value(value)]),
+            Condition::Shown(Sight::Text(value)) => Some([self.value(value), None]),
             // A request or an object is judged as of the command's end.
-            Claim::Visited(_) | Claim::Shown(Sight::Object(..)) => Some([None, None]),
-            Claim::Let { .. }
-            | Claim::Exists(_)
-            | Claim::Count(..)
-            | Claim::Field { .. }
-            | Claim::Changed(..)
-            | Claim::Http { .. }
-            | Claim::Try { .. }
-            | Claim::Follows { .. }
-            | Claim::Rehearsal { .. }
-            | Claim::Answer { .. }
-            | Claim::Commands(_)
-            | Claim::Error(..)
-            | Claim::ErrorIs(..)
-            | Claim::After(_)
-            | Claim::Lost(_)
-            | Claim::Asked(_) => None,
+            Condition::Visited(_) | Condition::Shown(Sight::Object(..)) => Some([None, None]),
+            Condition::Let { .. }
+            | Condition::Exists(_)
+            | Condition::Count(..)
+            | Condition::Field { .. }
+            | Condition::Changed(..)
+            | Condition::Http { .. }
+            | Condition::Try { .. }
+            | Condition::Follows { .. }
+            | Condition::Rehearsal { .. }
+            | Condition::Answer { .. }
+            | Condition::Commands(_)
+            | Condition::Error(..)
+            | Condition::ErrorIs(..)
+            | Condition::After(_)
+            | Condition::Lost(_)
+            | Condition::Asked(_) => None,
         }
     }
 
@@ -408,7 +412,7 @@ impl<'a> Scene<'a> {
         Some(all && !asked.is_empty())
     }
 
-    /// Whether a reply is the one that an `http` claim wants.
+    /// Whether a reply is the one that an `http` condition wants.
     pub(crate) fn fits(&self, reply: &Reply, cmp: Cmp, wanted: &Response) -> bool {
         match (reply, wanted) {
             (Reply::Refused, Response::Refused) => cmp == Cmp::Eq,

@@ -3,7 +3,7 @@
 //! The hash keeps a reader of the file from seeing the answer. A program can still try every choice
 //! or every small number.
 
-use crate::checks::claim::Cmp;
+use crate::checks::condition::Cmp;
 use crate::checks::eval::{NUMBERS, bare, means};
 use sha2::{Digest, Sha256};
 

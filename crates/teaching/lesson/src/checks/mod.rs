@@ -1,12 +1,12 @@
-//! Checks: the claims that a lesson can make, the facts that they speak of, and their judgement.
+//! Checks: the conditions that a lesson can make, the facts that they speak of, and their
+//! judgement.
 
 mod after;
 pub mod capture;
-pub mod claim;
 pub mod columns;
 pub mod comparison;
+pub mod condition;
 mod data;
-mod deed;
 pub(crate) mod drill;
 mod during;
 pub mod errors;
@@ -16,6 +16,7 @@ pub mod facts;
 pub mod flags;
 pub(crate) mod follows;
 pub(crate) mod hashed_answer;
+mod input;
 pub mod notes;
 pub mod reference;
 pub(crate) mod safety;

@@ -1,13 +1,13 @@
 //! Reads references such as `{var.field}`, and fills them into texts.
 
-use crate::checks::claim::Reference;
+use crate::checks::condition::Reference;
 
 /// Longest text that references may make: a few letters of a lesson can stand for a megabyte.
-const MOST_FILLED: usize = 64 << 10;
+const MAX_FILLED: usize = 64 << 10;
 
 /// Fills `{var.field}` into a text; what `look_up` does not know stays as it is.
 ///
-/// References beyond [`MOST_FILLED`] stay as they are written.
+/// References beyond [`MAX_FILLED`] stay as they are written.
 pub(crate) fn fill(text: &str, look_up: &dyn Fn(&Reference) -> Option<String>) -> String {
     let mut out = String::new();
     let mut rest = text;
@@ -17,7 +17,7 @@ pub(crate) fn fill(text: &str, look_up: &dyn Fn(&Reference) -> Option<String>) -
             .split_once('}')
             .and_then(|(inner, tail)| Some((look_up(&parse_reference(inner)?)?, tail)));
         match known {
-            Some((value, tail)) if out.len() + value.len() <= MOST_FILLED => {
+            Some((value, tail)) if out.len() + value.len() <= MAX_FILLED => {
                 out.push_str(&value);
                 rest = tail;
             }

@@ -1,6 +1,6 @@
 //! What protects a lab and what lays it open, and what of that got worse between two instants.
 
-use crate::checks::claim::Kind;
+use crate::checks::condition::Kind;
 use crate::checks::exposure::holds_secret;
 use api::Protocol;
 use lab::{Lab, SwarmView};

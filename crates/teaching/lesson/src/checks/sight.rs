@@ -3,10 +3,10 @@
 //! An object counts if it fitted the selector when the command ended. So the player asks then, and
 //! keeps the answer with the command.
 
-use crate::checks::claim::{Kind, Object, Sight, Value};
-use crate::checks::deed::{is_deed, repeats_itself};
+use crate::checks::condition::{Kind, Object, Sight, Value};
 use crate::checks::eval::{Scene, glob};
 use crate::checks::facts::Fact;
+use crate::checks::input::{is_deed, repeats_itself};
 use terminal::Finished;
 
 /// The length of an id in Docker's tables.
@@ -136,7 +136,7 @@ impl Scene<'_> {
         printed.any(|text| glob(&wanted, &text.trim().to_lowercase()))
     }
 
-    /// The lines in which a command that has just ended showed what a claim asks for.
+    /// The lines in which a command that has just ended showed what a condition asks for.
     pub(crate) fn lines_showing<'c>(&self, command: &'c Finished, sight: &Sight) -> Vec<&'c str> {
         let (mut texts, mut lines) = (Vec::new(), Vec::new());
         let wanted = match sight {
@@ -148,7 +148,7 @@ impl Scene<'_> {
                 for fact in &self.select(object).unwrap_or_default() {
                     texts.extend(printed_of(command, fact));
                 }
-                // No line of an `inspect` stands out unless the claim asks for a text.
+                // No line of an `inspect` stands out unless the condition asks for a text.
                 texts.retain(|text| detail.is_some() || !text.contains('\n'));
                 detail.as_ref().map_or(Some("*".to_owned()), |detail| self.value(detail))
             }

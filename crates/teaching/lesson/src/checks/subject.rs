@@ -1,12 +1,15 @@
-//! What each kind of claim is about, and what follows from that for the player and for proofs.
+//! What each kind of condition is about, and what follows from that for the player and for
+//! validations.
 //!
-//! Code that treats claims by groups asks here and does not list their kinds. All answers come
-//! from `Claim::properties`, where a new kind of claim must get its row.
+//! Code that treats conditions by groups asks here and does not list their kinds. All answers come
+//! from `Condition::properties`, where a new kind of condition must get its row.
 
-use super::claim::{Claim, End, Kind, Object, Response, Select, Sight, Value, Visit, Where};
 use super::columns::is_only_in_lab;
+use super::condition::{
+    Condition, End, Kind, Object, Response, Select, Sight, Value, Visit, Where,
+};
 
-/// What a claim is about.
+/// What a condition is about.
 #[derive(Clone, Copy, Debug, PartialEq)]
 pub enum Subject<'a> {
     /// Objects as they are now.
@@ -31,7 +34,7 @@ pub enum Subject<'a> {
     Progress,
 }
 
-/// What it takes to judge a claim, the least first.
+/// What it takes to judge a condition, the least first.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
 pub enum Cost {
     /// A look at the lab.
@@ -42,13 +45,13 @@ pub enum Cost {
     Trial,
 }
 
-/// How a claim is treated. A field without a comment is explained at the method of its name.
+/// How a condition is treated. A field without a comment is explained at the method of its name.
 #[derive(Clone, Copy)]
 pub(crate) struct Properties<'a> {
     subject: Subject<'a>,
-    /// The objects that the claim selects, even if they are not its subject.
+    /// The objects that the condition selects, even if they are not its subject.
     selected: Option<&'a Object>,
-    /// The column that the claim reads beside those of its selector.
+    /// The column that the condition reads beside those of its selector.
     column: Option<&'a str>,
     cost: Cost,
     stays_met: bool,
@@ -57,24 +60,25 @@ pub(crate) struct Properties<'a> {
     explains_refusal: bool,
     outlasts_attempt: bool,
     depends_on_cluster: bool,
-    /// Real machines cannot show whether the claim holds, whichever columns it reads.
-    needs_desk: bool,
-    /// The claim needs nothing of the step's past, so `after` and `next` can ask it of a copy.
+    /// Real machines cannot show whether the condition holds, whichever columns it reads.
+    needs_workbench: bool,
+    /// The condition needs nothing of the step's past, so `after` and `next` can ask it of a copy.
     pub(crate) is_of_state: bool,
-    /// The claim is a request whose reply decides, so `during` and `next keep` can repeat it.
+    /// The condition is a request whose reply decides, so `during` and `next keep` can repeat it.
     pub(crate) is_judged_by_reply: bool,
-    /// The claim stands alone in its line, which is then a trial whose result is kept.
+    /// The condition stands alone in its line, which is then a trial whose result is kept.
     pub(crate) is_own_trial: bool,
-    /// The claim asks what a command did or showed, without naming the command.
+    /// The condition asks what a command did or showed, without naming the command.
     pub(crate) is_of_any_command: bool,
-    /// The coach judges the claim out of turn, rather than tell the message of a line that holds.
+    /// The coach judges the condition out of turn, rather than tell the message of a line that
+    /// holds.
     pub(crate) is_judged_before_told: bool,
-    /// The claim only gives a name to what is there, so the learner has nothing to do for it.
+    /// The condition only gives a name to what is there, so the learner has nothing to do for it.
     pub(crate) only_names: bool,
 }
 
 impl<'a> Properties<'a> {
-    /// The row of a claim that gets no special treatment.
+    /// The row of a condition that gets no special treatment.
     const fn plain(subject: Subject<'a>) -> Self {
         Self {
             subject,
@@ -87,7 +91,7 @@ impl<'a> Properties<'a> {
             explains_refusal: false,
             outlasts_attempt: false,
             depends_on_cluster: false,
-            needs_desk: false,
+            needs_workbench: false,
             is_of_state: false,
             is_judged_by_reply: false,
             is_own_trial: false,
@@ -97,7 +101,7 @@ impl<'a> Properties<'a> {
         }
     }
 
-    /// What the claims about objects share.
+    /// What the conditions about objects share.
     const fn of_object(object: &'a Object) -> Self {
         Self {
             selected: Some(object),
@@ -107,24 +111,25 @@ impl<'a> Properties<'a> {
         }
     }
 
-    /// What the claims about the learner's commands and requests share.
+    /// What the conditions about the learner's commands and requests share.
     const fn of_action(subject: Subject<'a>) -> Self {
         Self { stays_met: true, explains_refusal: true, ..Self::plain(subject) }
     }
 
-    /// What the claims share that are asked of another lab than the learner's.
+    /// What the conditions share that are asked of another lab than the learner's.
     const fn of_copy(subject: Subject<'a>, cost: Cost) -> Self {
         Self { cost, is_told_last: true, depends_on_cluster: true, ..Self::plain(subject) }
     }
 
-    /// What the claims share for which that lab runs for seconds or minutes.
+    /// What the conditions share for which that lab runs for seconds or minutes.
     const fn of_trial() -> Self {
-        Self { needs_desk: true, ..Self::of_copy(Subject::Trial, Cost::Trial) }
+        Self { needs_workbench: true, ..Self::of_copy(Subject::Trial, Cost::Trial) }
     }
 }
 
-impl Claim {
-    /// The table of all kinds of claim. The player asks at each event, so nothing here allocates.
+impl Condition {
+    /// The table of all kinds of condition. The player asks at each event, so nothing here
+    /// allocates.
     pub(crate) const fn properties(&self) -> Properties<'_> {
         match self {
             Self::Let { object, at_start, .. } => {
@@ -145,7 +150,7 @@ impl Claim {
                 Properties::of_action(Subject::Command(glob))
             }
             Self::Visited(visit) => Properties {
-                needs_desk: needs_trace(visit),
+                needs_workbench: needs_trace(visit),
                 is_of_any_command: true,
                 ..Properties::of_action(Subject::Visit(visit.port))
             },
@@ -161,7 +166,8 @@ impl Claim {
                 let is_site = matches!(at, Where::Site { .. });
                 Properties {
                     is_slow: is_site,
-                    needs_desk: is_site || matches!(wanted, Response::Body(_) | Response::Data(..)),
+                    needs_workbench: is_site
+                        || matches!(wanted, Response::Body(_) | Response::Data(..)),
                     is_of_state: true,
                     is_judged_by_reply: !matches!(wanted, Response::Data(..)),
                     is_judged_before_told: true,
@@ -193,13 +199,13 @@ impl Claim {
         }
     }
 
-    /// What the claim is about.
+    /// What the condition is about.
     #[must_use]
     pub fn subject(&self) -> Subject<'_> {
         self.properties().subject
     }
 
-    /// The objects that the claim is about, if it is about any.
+    /// The objects that the condition is about, if it is about any.
     #[must_use]
     pub fn object(&self) -> Option<&Object> {
         let Subject::Object(object) = self.subject() else { return None };
@@ -212,7 +218,7 @@ impl Claim {
         self.object().map(|object| object.kind)
     }
 
-    /// The columns that the claim reads of its objects.
+    /// The columns that the condition reads of its objects.
     pub fn columns(&self) -> impl Iterator<Item = &str> {
         self.object().into_iter().flat_map(selector_columns).chain(self.properties().column)
     }
@@ -230,32 +236,32 @@ impl Claim {
         self.properties().stays_met
     }
 
-    /// What it costs to judge the claim. A line waits until the cheaper ones hold.
+    /// What it costs to judge the condition. A line waits until the cheaper ones hold.
     #[must_use]
     pub fn cost(&self) -> Cost {
         self.properties().cost
     }
 
-    /// Whether the claim takes so long that it is not judged at each change of the lab: a command,
-    /// or a request through a proxy.
+    /// Whether the condition takes so long that it is not judged at each change of the lab: a
+    /// command, or a request through a proxy.
     #[must_use]
     pub const fn is_slow(&self) -> bool {
         self.properties().is_slow
     }
 
-    /// Whether the coach speaks of other open lines before a line with this claim alone.
+    /// Whether the coach speaks of other open lines before a line with this condition alone.
     #[must_use]
     pub fn is_told_last(&self) -> bool {
         self.properties().is_told_last
     }
 
-    /// Whether a rule with this claim can explain why a command was refused.
+    /// Whether a rule with this condition can explain why a command was refused.
     #[must_use]
     pub fn explains_refusal(&self) -> bool {
         self.properties().explains_refusal
     }
 
-    /// Whether a rule's message stands for as long as this claim holds, through later attempts.
+    /// Whether a rule's message stands for as long as this condition holds, through later attempts.
     #[must_use]
     pub fn outlasts_attempt(&self) -> bool {
         self.properties().outlasts_attempt
@@ -267,13 +273,13 @@ impl Claim {
         self.properties().depends_on_cluster
     }
 
-    /// Whether only a desk can show that the claim holds, and real machines cannot.
+    /// Whether only a workbench can show that the condition holds, and real machines cannot.
     #[must_use]
-    pub fn needs_desk(&self) -> bool {
-        let Properties { needs_desk, selected, column, .. } = self.properties();
-        let Some(object) = selected else { return needs_desk };
+    pub fn needs_workbench(&self) -> bool {
+        let Properties { needs_workbench, selected, column, .. } = self.properties();
+        let Some(object) = selected else { return needs_workbench };
         let mut columns = selector_columns(object).chain(column);
-        needs_desk || columns.any(|column| is_only_in_lab(object.kind, column))
+        needs_workbench || columns.any(|column| is_only_in_lab(object.kind, column))
     }
 }
 

@@ -1,15 +1,15 @@
 //! Checks that live through time in another lab: `during`, `after`, `next`, `try` and `rehearsal`.
 
-use crate::checks::claim::{Claim, Line};
+use crate::checks::condition::{Condition, Line};
 use crate::checks::eval::Scene;
 use crate::checks::{after, drill, during};
-use crate::script::setup::rehearsal_desk;
+use crate::script::setup::rehearsal_workbench;
 use api::NodeRole;
 use docker::MessageKind;
-use locale::{Tongue, say};
+use locale::{Language, say};
 use rehearsal::{Code, Plan, Rehearsal};
 use serde::{Deserialize, Serialize};
-use terminal::{Desk, DeskInput};
+use terminal::{Workbench, WorkbenchInput};
 
 /// The longest time that the command of a `try` may take.
 const COMMAND_US: u64 = 20_000_000;
@@ -21,7 +21,7 @@ const TICK_US: u64 = 100_000;
 pub(crate) enum Tried {
     /// So many requests were lost, of so many.
     Lost(u32, u32),
-    /// Whether the claim of an `after` line held, or all stages of a drill.
+    /// Whether the condition of an `after` line held, or all stages of a drill.
     Afterwards(bool),
     /// A drill was not asked for, or one of its stages has failed. This is the author's message.
     Stopped(String),
@@ -54,18 +54,18 @@ impl Tried {
     }
 
     /// What a learner is told of a trial that did not pass.
-    pub(crate) fn told(&self, tongue: Tongue) -> String {
+    pub(crate) fn told(&self, language: Language) -> String {
         match self {
-            Self::Lost(lost, sent) => say!(tongue => "coach.unmet.lost", count = lost, sent),
+            Self::Lost(lost, sent) => say!(language => "coach.unmet.lost", count = lost, sent),
             Self::Afterwards(_) | Self::Rehearsed => String::new(),
             Self::Stopped(why) => why.clone(),
             Self::Found { code, service, message } => {
                 let (code, message) = (code.name(), message.trim_end_matches('.'));
-                say!(tongue => "coach.unmet.finding", code, service, message)
+                say!(language => "coach.unmet.finding", code, service, message)
             }
-            Self::Refused(why) => say!(tongue => "coach.unmet.refused-file", why),
-            Self::Endless => say!(tongue => "coach.unmet.endless"),
-            Self::Impossible => say!(tongue => "coach.unmet.impossible"),
+            Self::Refused(why) => say!(language => "coach.unmet.refused-file", why),
+            Self::Endless => say!(language => "coach.unmet.endless"),
+            Self::Impossible => say!(language => "coach.unmet.impossible"),
         }
     }
 }
@@ -76,22 +76,23 @@ pub(crate) fn grounds(line: &Line, scene: &Scene<'_>) -> u64 {
     if line.drill.is_some() {
         return drill::request(line, scene).map_or(0, |number| number as u64 + 1);
     }
-    let [Claim::Rehearsal { machine, path, .. }] = line.claims.as_slice() else {
+    let [Condition::Rehearsal { machine, path, .. }] = line.conditions.as_slice() else {
         return scene.changes.unsigned_abs();
     };
-    let plan = scene.world.desk().and_then(|desk| plan(desk, machine, path));
+    let plan = scene.world.workbench().and_then(|workbench| plan(workbench, machine, path));
     plan.map_or(0, |plan| support::fnv(serde_json::to_string(&plan).unwrap_or_default().as_bytes()))
 }
 
 /// Runs the trial of a line.
 pub(crate) fn trial(line: &Line, scene: &Scene<'_>) -> Tried {
-    let tried = match line.claims.as_slice() {
-        [Claim::Rehearsal { machine, path, without }] => {
-            scene.world.desk().and_then(|desk| rehearsed(desk, machine, path, without))
-        }
+    let tried = match line.conditions.as_slice() {
+        [Condition::Rehearsal { machine, path, without }] => scene
+            .world
+            .workbench()
+            .and_then(|workbench| rehearsed(workbench, machine, path, without)),
         _ if let Some(drill) = &line.drill => drill::run(line, drill, scene),
-        claims => match &line.after {
-            Some(after) => after::run(after, claims, scene),
+        conditions => match &line.after {
+            Some(after) => after::run(after, conditions, scene),
             None => during::run(line, scene),
         },
     };
@@ -99,9 +100,14 @@ pub(crate) fn trial(line: &Line, scene: &Scene<'_>) -> Tried {
 }
 
 /// Rehearses a stack file of a machine; none if there is no such file.
-pub(super) fn rehearsed(desk: &Desk, machine: &str, path: &str, without: &[Code]) -> Option<Tried> {
-    let plan = plan(desk, machine, path)?;
-    let swarm = rehearsal_desk(&plan);
+pub(super) fn rehearsed(
+    workbench: &Workbench,
+    machine: &str,
+    path: &str,
+    without: &[Code],
+) -> Option<Tried> {
+    let plan = plan(workbench, machine, path)?;
+    let swarm = rehearsal_workbench(&plan);
     let begun = Rehearsal::new(plan, swarm);
     Some(match begun.and_then(|it| it.only_for(without).finished()) {
         Ok(rehearsal) => {
@@ -116,45 +122,46 @@ pub(super) fn rehearsed(desk: &Desk, machine: &str, path: &str, without: &[Code]
     })
 }
 
-/// The plan for a stack file and the files beside it, in a swarm of the desk's shape.
-fn plan(desk: &Desk, machine: &str, path: &str) -> Option<Plan> {
-    let files = desk.lab().files(desk.lab().machine(machine)?)?;
+/// The plan for a stack file and the files beside it, in a swarm of the workbench's shape.
+fn plan(workbench: &Workbench, machine: &str, path: &str) -> Option<Plan> {
+    let files = workbench.lab().files(workbench.lab().machine(machine)?)?;
     let read = |path: &str| Some(String::from_utf8_lossy(&files.read(path).ok()?).into_owned());
-    let roles = || desk.view().machines.iter().filter_map(|it| it.role);
+    let roles = || workbench.view().machines.iter().filter_map(|it| it.role);
     let count = |count: usize| u32::try_from(count).unwrap_or(1).max(1);
     let managers = roles().filter(|role| *role == NodeRole::Manager).count();
     let mut plan = Plan::new(read(path)?, (count(managers), count(roles().count())));
-    (plan.docker, plan.fits_nodes, plan.is_exercise) = (desk.lab().config().release, true, true);
+    (plan.docker, plan.fits_nodes, plan.is_exercise) =
+        (workbench.lab().config().release, true, true);
     let folder = path.trim_end_matches(|c| c != '/');
     plan.read_files(&|_, file| read(&os::absolute(folder, file)));
     Some(plan)
 }
 
 /// A copy of the lab in which a line has run; none if the machine is off or the line goes on.
-pub(super) fn after_typing(desk: &Desk, machine: &str, line: &str) -> Option<Desk> {
-    desk.view().machine(machine).filter(|view| view.powered)?;
-    let mut desk = desk.clone();
+pub(super) fn after_typing(workbench: &Workbench, machine: &str, line: &str) -> Option<Workbench> {
+    workbench.view().machine(machine).filter(|view| view.powered)?;
+    let mut workbench = workbench.clone();
     // The result must not depend on what the terminals are in the middle of.
-    desk.input(DeskInput::Tidy);
-    desk.input(DeskInput::Line { machine: machine.to_owned(), line: line.to_owned() });
-    let since = desk.now();
-    while desk.busy(machine) {
-        if desk.now().since_us(since) > COMMAND_US {
+    workbench.input(WorkbenchInput::Tidy);
+    workbench.input(WorkbenchInput::Line { machine: machine.to_owned(), line: line.to_owned() });
+    let since = workbench.now();
+    while workbench.busy(machine) {
+        if workbench.now().since_us(since) > COMMAND_US {
             return None;
         }
-        desk.advance(TICK_US);
+        workbench.advance(TICK_US);
     }
-    Some(desk)
+    Some(workbench)
 }
 
 /// What a command prints in a copy of the lab, with the kinds of its sentences.
 pub(super) fn printed_by(
-    desk: &Desk,
+    workbench: &Workbench,
     machine: &str,
     line: &str,
 ) -> Option<(String, Vec<MessageKind>)> {
-    let desk = after_typing(desk, machine, line)?;
-    let screen = desk.screen(machine);
-    let said = super::notes::noted("", &desk.notes(machine)).filter(|_| screen.is_empty());
-    Some((said.unwrap_or_else(|| screen.trim().to_owned()), desk.kinds_in(&screen)))
+    let workbench = after_typing(workbench, machine, line)?;
+    let screen = workbench.screen(machine);
+    let said = super::notes::noted("", &workbench.notes(machine)).filter(|_| screen.is_empty());
+    Some((said.unwrap_or_else(|| screen.trim().to_owned()), workbench.kinds_in(&screen)))
 }

@@ -1,6 +1,6 @@
 //! Reads a check's value as people type it in a command: `80:8080`, `nginx`, `128M`, `5s`.
 
-use crate::checks::claim::Cmp;
+use crate::checks::condition::Cmp;
 use crate::checks::eval::glob;
 
 /// `docker inspect` counts CPUs in billionths. Nobody asks for fewer of those than this.

@@ -1,12 +1,12 @@
 //! Judges `visited`: where a learner's request entered, who answered it, and how it ended.
 
-use crate::checks::claim::{End, Server, Visit, Where};
+use crate::checks::condition::{End, Server, Visit, Where};
 use crate::checks::eval::{Scene, glob};
-use crate::checks::world::{Reply, World};
+use crate::checks::world::{Environment, Reply};
 use lab::tracing::{Cause, RequestTrace, Scheme, Seen, Station};
 use lab::{Machine, RequestId};
 use serde::{Deserialize, Serialize};
-use terminal::{Desk, Finished};
+use terminal::{Finished, Workbench};
 
 /// The exit status of a `curl` whose connection was refused.
 const CURL_REFUSED: i32 = 7;
@@ -34,36 +34,38 @@ pub(crate) struct Requests {
 
 impl Requests {
     /// Begins behind the requests that have ended already, such as those of a setup.
-    pub(crate) fn from_now(world: &dyn World) -> Self {
-        let ended = world.desk().into_iter().flat_map(ended);
+    pub(crate) fn from_now(world: &dyn Environment) -> Self {
+        let ended = world.workbench().into_iter().flat_map(ended);
         Self { ended: ended.map(|trace| trace.id).collect() }
     }
 
     /// The requests that came to their end with a command.
-    pub(crate) fn take(&mut self, world: &dyn World, command: &Finished) -> Vec<Sent> {
-        let Some(desk) = world.desk() else { return Vec::from_iter(Sent::of_curl(command)) };
-        let new = ended(desk).filter(|trace| !self.ended.contains(&trace.id));
-        let sent = new.map(|trace| Sent::of_trace(trace, desk, command)).collect();
+    pub(crate) fn take(&mut self, world: &dyn Environment, command: &Finished) -> Vec<Sent> {
+        let Some(workbench) = world.workbench() else {
+            return Vec::from_iter(Sent::of_curl(command));
+        };
+        let new = ended(workbench).filter(|trace| !self.ended.contains(&trace.id));
+        let sent = new.map(|trace| Sent::of_trace(trace, workbench, command)).collect();
         *self = Self::from_now(world);
         sent
     }
 }
 
-fn ended(desk: &Desk) -> impl Iterator<Item = &RequestTrace> {
-    let watched = desk.lab().watched_requests().map(support::Rc::as_ref);
-    watched.filter(|trace| trace.seen(desk.now()) != Seen::Waiting)
+fn ended(workbench: &Workbench) -> impl Iterator<Item = &RequestTrace> {
+    let watched = workbench.lab().watched_requests().map(support::Rc::as_ref);
+    watched.filter(|trace| trace.seen(workbench.now()) != Seen::Waiting)
 }
 
-fn name_of(machine: Machine, desk: &Desk) -> Option<String> {
-    let view = desk.view().machines.iter().find(|view| view.machine == machine)?;
+fn name_of(machine: Machine, workbench: &Workbench) -> Option<String> {
+    let view = workbench.view().machines.iter().find(|view| view.machine == machine)?;
     Some(view.name.clone())
 }
 
-fn reply_of(trace: &RequestTrace, desk: &Desk, command: &Finished) -> Reply {
+fn reply_of(trace: &RequestTrace, workbench: &Workbench, command: &Finished) -> Reply {
     if trace.failure.as_ref().is_some_and(|failure| failure.cause == Cause::BadTls) {
         return Reply::Failed;
     }
-    match trace.seen(desk.now()) {
+    match trace.seen(workbench.now()) {
         Seen::Status(status) => {
             // A trace keeps only the beginning of a long page.
             let is_printed =
@@ -79,17 +81,17 @@ fn reply_of(trace: &RequestTrace, desk: &Desk, command: &Finished) -> Reply {
 }
 
 impl Sent {
-    fn of_trace(trace: &RequestTrace, desk: &Desk, command: &Finished) -> Self {
+    fn of_trace(trace: &RequestTrace, workbench: &Workbench, command: &Finished) -> Self {
         let port = trace.legs.iter().map(|leg| &leg.to).find(|to| matches!(to, Station::Port(_)));
         let server = trace.last_station().party().filter(|_| !trace.legs.is_empty());
         Self {
-            entry: port.and_then(Station::machine).and_then(|machine| name_of(machine, desk)),
+            entry: port.and_then(Station::machine).and_then(|machine| name_of(machine, workbench)),
             host: trace.asked.host.to_ascii_lowercase(),
             is_secure: trace.asked.scheme == Scheme::Https,
             port: trace.asked.port,
             path: trace.asked.path.clone(),
-            server: server.and_then(|party| name_of(party.machine, desk)),
-            reply: reply_of(trace, desk, command),
+            server: server.and_then(|party| name_of(party.machine, workbench)),
+            reply: reply_of(trace, workbench, command),
         }
     }
 

@@ -1,13 +1,13 @@
-//! The world of a lesson: a desk, or machines outside this program that a driver describes.
+//! The world of a lesson: a workbench, or machines outside this program that a driver describes.
 
-use crate::checks::claim::{Kind, Line, Where};
+use crate::checks::condition::{Kind, Line, Where};
 use api::{NodeRole, Timestamp};
 use lab::os::HttpRequest;
 use lab::os::tls::Hello;
 use lab::tracing::Cause;
 use lab::{HttpOutcome, HttpReply, Lab, Origin, View};
 use serde::{Deserialize, Serialize};
-use terminal::{Desk, DeskInput};
+use terminal::{Workbench, WorkbenchInput};
 
 /// How long a copy of the lab is given to answer: longer than any connect time-out a lesson
 /// waits for, as "no answer" is neither a status nor a refusal.
@@ -17,7 +17,7 @@ const HTTP_PATIENCE_US: u64 = 5_000_000;
 const VISIT_EFFORT: u64 = 100;
 
 /// All that a player asks of the machines.
-pub trait World {
+pub trait Environment {
     /// Outside a lab only these count: instant, revision, and each machine's name, power, node id,
     /// role and lead.
     fn view(&self) -> &View;
@@ -39,15 +39,15 @@ pub trait World {
     /// A count that grows at least with each fault that was no command.
     fn inputs(&self) -> usize;
 
-    /// How many such faults came since [`World::inputs`] had that value.
+    /// How many such faults came since [`Environment::inputs`] had that value.
     fn faults_after(&self, inputs: usize) -> usize;
 }
 
-impl dyn World + '_ {
-    /// The desk, for what only a simulator knows.
-    pub(crate) fn desk(&self) -> Option<&Desk> {
+impl dyn Environment + '_ {
+    /// The workbench, for what only a simulator knows.
+    pub(crate) fn workbench(&self) -> Option<&Workbench> {
         match self.source() {
-            Source::Desk(desk) => Some(desk),
+            Source::Workbench(workbench) => Some(workbench),
             Source::Outside(_) => None,
         }
     }
@@ -57,7 +57,7 @@ impl dyn World + '_ {
 #[derive(Clone, Copy)]
 pub enum Source<'a> {
     /// In the simulator's own state.
-    Desk(&'a Desk),
+    Workbench(&'a Workbench),
     /// In a driver's tables.
     Outside(&'a dyn Outside),
 }
@@ -200,13 +200,18 @@ fn visit(lab: &mut Lab, host: &str, page: Page<'_>) -> Reply {
 }
 
 /// A table or a key in the databases that a site uses to answer a request without an error.
-pub(super) fn data_behind(desk: &Desk, host: &str, page: Page<'_>, name: &str) -> Option<String> {
-    let mut lab = desk.lab().scratch_copy();
+pub(super) fn data_behind(
+    workbench: &Workbench,
+    host: &str,
+    page: Page<'_>,
+    name: &str,
+) -> Option<String> {
+    let mut lab = workbench.lab().scratch_copy();
     let is_well = matches!(visit(&mut lab, host, page), Reply::Answer(..400, _));
-    super::data::held(&lab, &|_| is_well, name, Some(desk.now()))
+    super::data::held(&lab, &|_| is_well, name, Some(workbench.now()))
 }
 
-impl World for Desk {
+impl Environment for Workbench {
     fn view(&self) -> &View {
         self.lab().view()
     }
@@ -216,7 +221,7 @@ impl World for Desk {
     }
 
     fn source(&self) -> Source<'_> {
-        Source::Desk(self)
+        Source::Workbench(self)
     }
 
     fn token(&self, role: NodeRole) -> Option<String> {
@@ -238,6 +243,6 @@ impl World for Desk {
 
     fn faults_after(&self, inputs: usize) -> usize {
         let new = self.log().inputs.iter().skip(inputs);
-        new.filter(|logged| matches!(logged.input, DeskInput::Fault(_))).count()
+        new.filter(|logged| matches!(logged.input, WorkbenchInput::Fault(_))).count()
     }
 }

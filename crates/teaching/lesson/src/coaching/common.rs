@@ -4,7 +4,7 @@
 //! the one that it needs.
 
 use crate::checks::capture::fits;
-use crate::checks::claim::{Claim, Cmp, Reference, Rule, Value};
+use crate::checks::condition::{Cmp, Condition, Reference, Rule, Value};
 use crate::checks::errors;
 use crate::checks::reference::fill;
 use crate::coaching::failure::{other_daemon, told_to_join};
@@ -13,34 +13,34 @@ use crate::coaching::waiting::{INTERRUPTED, found_no_machine, unanswered};
 use crate::format::diagnostic::{Diagnostic, Findings};
 use crate::format::lesson::feedback_of;
 use docker::MessageKind;
-use locale::{Tongue, say};
+use locale::{Language, say};
 use std::sync::OnceLock;
-use terminal::{Desk, Finished, FinishedLine};
+use terminal::{Finished, FinishedLine, Workbench};
 
 /// The rules in a language, in the order in which they are tried. A language without a file of its
 /// own has the course's, and a browser that can fetch neither has its reader's.
-pub(crate) fn rules(tongue: Tongue) -> &'static [Rule] {
-    [tongue, Tongue::default(), Tongue::reader()]
+pub(crate) fn rules(language: Language) -> &'static [Rule] {
+    [language, Language::default(), Language::reader()]
         .into_iter()
         .find_map(own_rules)
         .unwrap_or_default()
 }
 
 /// The rules of a language's own file. A file that did not come is asked for again the next time.
-fn own_rules(tongue: Tongue) -> Option<&'static [Rule]> {
-    static READ: [OnceLock<Vec<Rule>>; Tongue::ALL.len()] =
-        [const { OnceLock::new() }; Tongue::ALL.len()];
-    let rules = &READ[tongue as usize];
+fn own_rules(language: Language) -> Option<&'static [Rule]> {
+    static READ: [OnceLock<Vec<Rule>>; Language::ALL.len()] =
+        [const { OnceLock::new() }; Language::ALL.len()];
+    let rules = &READ[language as usize];
     if rules.get().is_none() {
-        let text = text_in(tongue)?;
+        let text = text_in(language)?;
         rules.get_or_init(|| read("", text).0);
     }
     rules.get().map(Vec::as_slice)
 }
 
 /// The text of `comum.md` in a language.
-fn text_in(tongue: Tongue) -> Option<&'static str> {
-    crate::format::course::our_file("comum.md", tongue)
+fn text_in(language: Language) -> Option<&'static str> {
+    crate::format::course::our_file("comum.md", language)
 }
 
 /// Whether a file is one of common rules, `comum.md` or a translation of it.
@@ -64,16 +64,16 @@ pub fn read(file: &str, text: &str) -> (Vec<Rule>, Vec<Diagnostic>) {
 /// line's last command.
 #[must_use]
 pub fn of_line(
-    desk: &Desk,
+    workbench: &Workbench,
     line: &FinishedLine,
     last: Option<&Finished>,
-    tongue: Tongue,
+    language: Language,
 ) -> Option<String> {
     if line.line.starts_with("# docker ") {
-        return Some(say!(tongue => "coach.comment-line"));
+        return Some(say!(language => "coach.comment-line"));
     }
     // The terminal shows a note already.
-    let block = desk.terminal(&line.terminal).and_then(|terminal| terminal.blocks.last());
+    let block = workbench.terminal(&line.terminal).and_then(|terminal| terminal.blocks.last());
     if block.is_some_and(|block| !block.offer.is_empty()) || last.and_then(gone_image).is_some() {
         return None;
     }
@@ -85,18 +85,20 @@ pub fn of_line(
         {
             None
         }
-        0 => return just_elected(last?, tongue),
-        exit if exit == INTERRUPTED || found_no_machine(desk, &line.terminal) => {
-            unanswered(desk, &line.terminal, &line.line)
+        0 => return just_elected(last?, language),
+        exit if exit == INTERRUPTED || found_no_machine(workbench, &line.terminal) => {
+            unanswered(workbench, &line.terminal, &line.line)
         }
         _ => last.and_then(|last| {
-            other_daemon(last, desk.view())
-                .or_else(|| slip(last, desk.view().release))
-                .or_else(|| told_to_join(last, desk.view()))
+            other_daemon(last, workbench.view())
+                .or_else(|| slip(last, workbench.view().release))
+                .or_else(|| told_to_join(last, workbench.view()))
         }),
     };
-    let own = own.map(|phrase| phrase.worded(&tongue.wording()));
-    own.or_else(|| meaning(tongue, &line.machine, &line.screen, &desk.kinds_in(&line.screen)))
+    let own = own.map(|phrase| phrase.worded(&language.wording()));
+    own.or_else(|| {
+        meaning(language, &line.machine, &line.screen, &workbench.kinds_in(&line.screen))
+    })
 }
 
 /// The lab's note about an image that is gone. The rules would take its refusal for a misspelling,
@@ -106,19 +108,20 @@ pub(crate) fn gone_image(command: &Finished) -> Option<api::Note> {
 }
 
 /// Why `docker node ls` calls nodes Unknown: a new leader has not heard from them yet.
-fn just_elected(command: &Finished, tongue: Tongue) -> Option<String> {
+fn just_elected(command: &Finished, language: Language) -> Option<String> {
     let lists = command.canonical.as_ref()?.starts_with("docker node ls");
     let is_unknown = |row: &str| row.contains(" Unknown ") && row.contains(" Leader ");
-    (lists && command.screen.lines().any(is_unknown)).then(|| say!(tongue => "coach.just-elected"))
+    (lists && command.screen.lines().any(is_unknown))
+        .then(|| say!(language => "coach.just-elected"))
 }
 
 /// Explains the error in a machine's output, by the first rule that is about nothing but an error.
-fn meaning(tongue: Tongue, machine: &str, text: &str, kinds: &[MessageKind]) -> Option<String> {
+fn meaning(language: Language, machine: &str, text: &str, kinds: &[MessageKind]) -> Option<String> {
     let texts = errors::wordings(text, kinds);
-    rules(tongue).iter().find_map(|rule| {
+    rules(language).iter().find_map(|rule| {
         let words = match rule.when.as_slice() {
-            [Claim::ErrorIs(name, glob)] => errors::is(kinds, name, glob.as_deref()),
-            [Claim::Error(Cmp::Glob, Value::Text(pattern))] => {
+            [Condition::ErrorIs(name, glob)] => errors::is(kinds, name, glob.as_deref()),
+            [Condition::Error(Cmp::Glob, Value::Text(pattern))] => {
                 texts.iter().find_map(|text| fits(pattern, text))
             }
             _ => None,
@@ -137,8 +140,8 @@ mod tests {
 
     #[test]
     fn every_language_has_a_file_that_is_read_without_a_finding() {
-        let texts: Vec<&str> = Tongue::ALL.iter().copied().filter_map(text_in).collect();
-        assert_eq!(texts.len(), Tongue::ALL.len());
+        let texts: Vec<&str> = Language::ALL.iter().copied().filter_map(text_in).collect();
+        assert_eq!(texts.len(), Language::ALL.len());
         for text in texts {
             let (rules, found) = read("comum.md", text);
             assert!(found.is_empty(), "{found:?}");
@@ -149,14 +152,14 @@ mod tests {
     #[test]
     fn an_error_is_explained_in_the_language_asked_for() {
         let kinds = [MessageKind::NoSuch { noun: api::Noun::Node, name: "n9".to_owned() }];
-        let said = |tongue| meaning(tongue, "node1", "", &kinds).unwrap();
-        assert!(said(Tongue::Portuguese).starts_with("Não há nó chamado n9."));
-        assert!(said(Tongue::English).starts_with("There is no node called n9."));
+        let said = |language| meaning(language, "node1", "", &kinds).unwrap();
+        assert!(said(Language::Portuguese).starts_with("Não há nó chamado n9."));
+        assert!(said(Language::English).starts_with("There is no node called n9."));
         let worker = "Error response from daemon: This node is not a swarm manager. Worker nodes \
                       can't be used to view or modify cluster state.";
         assert!(
-            meaning(Tongue::Portuguese, "node2", worker, &[]).unwrap().starts_with("O node2 é")
+            meaning(Language::Portuguese, "node2", worker, &[]).unwrap().starts_with("O node2 é")
         );
-        assert_eq!(meaning(Tongue::English, "node1", "all is well", &[]), None);
+        assert_eq!(meaning(Language::English, "node1", "all is well", &[]), None);
     }
 }

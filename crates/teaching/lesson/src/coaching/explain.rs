@@ -1,17 +1,17 @@
 //! Says what a line waits for, in the lesson's language: the author's words, then what is and what
 //! should be, with the model's own reason.
 
-use crate::checks::claim::{
-    After, Claim, Cmp, During, End, Kind, Line, Object, Reference, Response, Select, Server, Sight,
-    Strike, Value, Visit, Where,
-};
 use crate::checks::columns::capital;
+use crate::checks::condition::{
+    After, Cmp, Condition, During, End, Kind, Line, Object, Reference, Response, Select, Server,
+    Sight, Strike, Value, Visit, Where,
+};
 use crate::checks::eval::Scene;
 use crate::checks::facts::{Fact, task_name};
 use crate::checks::flags::as_typed;
 use crate::checks::reference::fill;
 use api::TaskState;
-use locale::{Tongue, say};
+use locale::{Language, say};
 use serde::{Deserialize, Serialize};
 use std::collections::BTreeMap;
 use std::fmt::Display;
@@ -50,80 +50,82 @@ pub(crate) fn reason(line: &Line, scene: &Scene<'_>) -> Reason {
         |r: &Reference| scene.look_up(r).or_else(|| r.field.as_ref().map(|_| UNKNOWN.into()));
     let author = fill(&line.message, &look);
     if let Some(object) = line.kept_object().filter(|_| author.is_empty()) {
-        let object = capital(&object_name(object, scene.tongue, &look));
-        return Reason { author, fact: say!(scene.tongue => "coach.unmet.made-anew", object) };
+        let object = capital(&object_name(object, scene.language, &look));
+        return Reason { author, fact: say!(scene.language => "coach.unmet.made-anew", object) };
     }
     // A count, or an object that is missing, only repeats the check's selector in other words.
-    let adds = |claim: &&Claim| {
+    let adds = |condition: &&Condition| {
         let missing = |object| scene.select(object).is_some_and(|list| list.is_empty());
-        let repeats = matches!(claim, Claim::Count(object, ..) if scene.select(object).is_some())
-            || matches!(claim, Claim::Field { object, .. } if missing(object));
+        let repeats = matches!(condition, Condition::Count(object, ..) if scene.select(object).is_some())
+            || matches!(condition, Condition::Field { object, .. } if missing(object));
         // The values of a machine or of the swarm stand in none of Docker's tables.
-        let own = matches!(claim.kind(), Some(Kind::Machine | Kind::Swarm))
-            && scene.judge(claim).is_some();
-        // What the first of several claims wants is only one of the right values.
-        author.is_empty() || !(repeats || own || line.claims.len() > 1)
+        let own = matches!(condition.kind(), Some(Kind::Machine | Kind::Swarm))
+            && scene.judge(condition).is_some();
+        // What the first of several conditions wants is only one of the right values.
+        author.is_empty() || !(repeats || own || line.conditions.len() > 1)
     };
-    let fact = line.claims.first().filter(adds).map(|c| unmet(c, scene));
+    let fact = line.conditions.first().filter(adds).map(|c| unmet(c, scene));
     let fact = leftovers(line, scene).or(fact).unwrap_or_default();
     Reason { author, fact }
 }
 
-/// A sentence for the list of steps, made from the claim.
+/// A sentence for the list of steps, made from the condition.
 #[must_use]
-pub(crate) fn label(line: &Line, tongue: Tongue, look: Look<'_>) -> String {
+pub(crate) fn label(line: &Line, language: Language, look: Look<'_>) -> String {
     if let Some(label) = &line.label {
         return fill(label, look);
     }
-    if matches!(line.claims.as_slice(), [claim] if claim.properties().only_names) {
+    if matches!(line.conditions.as_slice(), [condition] if condition.properties().only_names) {
         return String::new();
     }
     if let Some(object) = line.kept_object() {
-        let object = capital(&object_name(object, tongue, look));
-        return say!(tongue => "coach.label.kept", object);
+        let object = capital(&object_name(object, language, look));
+        return say!(language => "coach.label.kept", object);
     }
-    let parts = line.claims.iter().map(|claim| sentence(claim, tongue, look));
-    let either = |first, second| say!(tongue => "coach.label.either", first, second);
+    let parts = line.conditions.iter().map(|condition| sentence(condition, language, look));
+    let either = |first, second| say!(language => "coach.label.either", first, second);
     let text = parts.reduce(either).unwrap_or_default();
     if let Some(During { strike, target, .. }) = &line.during {
         let target = value(target, look);
         return match strike {
-            Strike::Update => say!(tongue => "coach.label.during-update", target, claim = text),
-            Strike::Kill => say!(tongue => "coach.label.during-kill", target, claim = text),
-            Strike::Drain => say!(tongue => "coach.label.during-drain", target, claim = text),
-            Strike::PowerOff => say!(tongue => "coach.label.during-poweroff", target, claim = text),
-            Strike::Command => say!(tongue => "coach.label.during-command", target, claim = text),
+            Strike::Update => say!(language => "coach.label.during-update", target, claim = text),
+            Strike::Kill => say!(language => "coach.label.during-kill", target, claim = text),
+            Strike::Drain => say!(language => "coach.label.during-drain", target, claim = text),
+            Strike::PowerOff => {
+                say!(language => "coach.label.during-poweroff", target, claim = text)
+            }
+            Strike::Command => say!(language => "coach.label.during-command", target, claim = text),
         };
     }
     match &line.after {
         Some(After::Reboot(machine)) => {
             let machine = value(machine, look);
-            return say!(tongue => "coach.label.after-reboot", machine, claim = text);
+            return say!(language => "coach.label.after-reboot", machine, claim = text);
         }
         Some(After::Command(command, _)) => {
             let command = value(command, look);
-            return say!(tongue => "coach.label.after-command", command, claim = text);
+            return say!(language => "coach.label.after-command", command, claim = text);
         }
         None => {}
     }
     match (line.mode.keep, line.mode.never) {
-        (true, _) => say!(tongue => "coach.label.always", claim = text),
-        (_, true) => say!(tongue => "coach.label.never", claim = text),
+        (true, _) => say!(language => "coach.label.always", claim = text),
+        (_, true) => say!(language => "coach.label.never", claim = text),
         _ => capital(&text),
     }
 }
 
 /// Where something is meant to be done, with a space before it; nothing if any machine will do.
-pub(crate) fn meant(on: &Where, tongue: Tongue, look: Look<'_>) -> String {
-    let named = |machine: &str| say!(tongue => "coach.place.machine", machine);
+pub(crate) fn meant(on: &Where, language: Language, look: Look<'_>) -> String {
+    let named = |machine: &str| say!(language => "coach.place.machine", machine);
     let place = match on {
         Where::Machine(name) => named(name),
-        Where::Site { host, .. } => say!(tongue => "coach.place.site", host),
+        Where::Site { host, .. } => say!(language => "coach.place.site", host),
         Where::Ref(r) => named(&look(r).unwrap_or_default()),
-        Where::Leader => say!(tongue => "coach.place.leader"),
-        Where::Manager => say!(tongue => "coach.place.manager"),
-        Where::Worker => say!(tongue => "coach.place.worker"),
-        Where::Every => say!(tongue => "coach.place.every"),
+        Where::Leader => say!(language => "coach.place.leader"),
+        Where::Manager => say!(language => "coach.place.manager"),
+        Where::Worker => say!(language => "coach.place.worker"),
+        Where::Every => say!(language => "coach.place.every"),
         Where::Any => return String::new(),
     };
     format!(" {place}")
@@ -138,155 +140,158 @@ fn value(value: &Value, look: Look<'_>) -> String {
     }
 }
 
-fn object_name(object: &Object, tongue: Tongue, look: Look<'_>) -> String {
-    let kind = object.kind.name().of(tongue);
+fn object_name(object: &Object, language: Language, look: Look<'_>) -> String {
+    let kind = object.kind.name().of(language);
     match &object.select {
         Select::All => kind.to_owned(),
         Select::Name(name) => match value(name, look) {
             // a name that is not known yet is no name for a learner
             name if name == UNKNOWN => kind.to_owned(),
-            name => say!(tongue => "coach.label.named-object", kind, name),
+            name => say!(language => "coach.label.named-object", kind, name),
         },
         Select::Where(conditions) => {
             let list: Vec<String> = conditions
                 .iter()
-                .map(|(f, c, v)| format!("{f} {}", amount(*c, &value(v, look), tongue)))
+                .map(|(f, c, v)| format!("{f} {}", amount(*c, &value(v, look), language)))
                 .collect();
             let list = list.join(", ");
-            say!(tongue => "coach.label.selected-object", kind, conditions = list)
+            say!(language => "coach.label.selected-object", kind, conditions = list)
         }
     }
 }
 
 /// What a port does, as the end of a sentence.
-fn response(cmp: Cmp, wanted: &Response, tongue: Tongue, look: Look<'_>) -> String {
+fn response(cmp: Cmp, wanted: &Response, language: Language, look: Look<'_>) -> String {
     match wanted {
         Response::Body(v) => {
-            let status = quoted_amount(cmp, &value(v, look), tongue);
-            say!(tongue => "coach.label.port-answers", status)
+            let status = quoted_amount(cmp, &value(v, look), language);
+            say!(language => "coach.label.port-answers", status)
         }
         Response::Data(name, v) => {
-            let wanted = quoted_amount(cmp, &value(v, look), tongue);
-            say!(tongue => "coach.label.port-uses", name, wanted)
+            let wanted = quoted_amount(cmp, &value(v, look), language);
+            say!(language => "coach.label.port-uses", name, wanted)
         }
         Response::Status(status) if cmp == Cmp::Ne => {
-            say!(tongue => "coach.label.port-does-not-answer", status)
+            say!(language => "coach.label.port-does-not-answer", status)
         }
         Response::Status(status) => {
-            let status = amount(cmp, status, tongue);
-            say!(tongue => "coach.label.port-answers", status)
+            let status = amount(cmp, status, language);
+            say!(language => "coach.label.port-answers", status)
         }
         Response::Refused if cmp == Cmp::Ne => {
-            say!(tongue => "coach.label.port-does-not-refuse")
+            say!(language => "coach.label.port-does-not-refuse")
         }
-        Response::Refused => say!(tongue => "coach.label.port-refuses"),
+        Response::Refused => say!(language => "coach.label.port-refuses"),
     }
 }
 
-fn visit(visit: &Visit, tongue: Tongue, look: Look<'_>) -> String {
-    let (port, place) = (visit.port, meant(&visit.at, tongue, look));
-    let request = say!(tongue => "coach.label.visit", port, place);
+fn visit(visit: &Visit, language: Language, look: Look<'_>) -> String {
+    let (port, place) = (visit.port, meant(&visit.at, language, look));
+    let request = say!(language => "coach.label.visit", port, place);
     let request = match &visit.by {
         None => request,
-        Some(Server::Other) => say!(tongue => "coach.label.visit-by-other", request),
+        Some(Server::Other) => say!(language => "coach.label.visit-by-other", request),
         Some(Server::At(at)) => {
-            say!(tongue => "coach.label.visit-by", request, place = meant(at, tongue, look))
+            say!(language => "coach.label.visit-by", request, place = meant(at, language, look))
         }
     };
     match &visit.end {
         End::Well => request,
-        End::Failing => say!(tongue => "coach.label.visit-failing", request),
+        End::Failing => say!(language => "coach.label.visit-failing", request),
         End::With(cmp, wanted) => {
-            let answers = response(*cmp, wanted, tongue, look);
-            say!(tongue => "coach.label.visit-answers", request, answers)
+            let answers = response(*cmp, wanted, language, look);
+            say!(language => "coach.label.visit-answers", request, answers)
         }
     }
 }
 
-fn sentence(claim: &Claim, tongue: Tongue, look: Look<'_>) -> String {
-    let named = |object| object_name(object, tongue, look);
-    match claim {
-        Claim::Let { object, .. } | Claim::Exists(object) => {
+fn sentence(condition: &Condition, language: Language, look: Look<'_>) -> String {
+    let named = |object| object_name(object, language, look);
+    match condition {
+        Condition::Let { object, .. } | Condition::Exists(object) => {
             let name = named(object);
-            say!(tongue => "coach.label.exists", object = name)
+            say!(language => "coach.label.exists", object = name)
         }
-        Claim::Count(object, cmp, n) => format!("{}: {}", named(object), amount(*cmp, n, tongue)),
-        Claim::Field { every, object, field, cmp, value: v } => {
-            let (name, wanted) = (named(object), quoted_amount(*cmp, &value(v, look), tongue));
+        Condition::Count(object, cmp, n) => {
+            format!("{}: {}", named(object), amount(*cmp, n, language))
+        }
+        Condition::Field { every, object, field, cmp, value: v } => {
+            let (name, wanted) = (named(object), quoted_amount(*cmp, &value(v, look), language));
             match every {
-                true => say!(tongue => "coach.label.every", object = name, field, wanted),
+                true => say!(language => "coach.label.every", object = name, field, wanted),
                 false => format!("{name}: {field} {wanted}"),
             }
         }
-        Claim::Changed(object, field) => {
-            say!(tongue => "coach.label.changed", object = named(object), field)
+        Condition::Changed(object, field) => {
+            say!(language => "coach.label.changed", object = named(object), field)
         }
-        Claim::Ran { glob, on, failing } => {
+        Condition::Ran { glob, on, failing } => {
             let command = value(glob, look);
-            let on = meant(on.as_ref().unwrap_or(&Where::Any), tongue, look);
+            let on = meant(on.as_ref().unwrap_or(&Where::Any), language, look);
             match failing {
-                true => say!(tongue => "coach.label.run-and-fail", command, place = on),
-                false => say!(tongue => "coach.label.run", command, place = on),
+                true => say!(language => "coach.label.run-and-fail", command, place = on),
+                false => say!(language => "coach.label.run", command, place = on),
             }
         }
-        Claim::Visited(own) => visit(own, tongue, look),
-        Claim::Shown(Sight::Text(text)) => {
-            say!(tongue => "coach.label.shown", what = format!("`{}`", value(text, look)))
+        Condition::Visited(own) => visit(own, language, look),
+        Condition::Shown(Sight::Text(text)) => {
+            say!(language => "coach.label.shown", what = format!("`{}`", value(text, look)))
         }
-        Claim::Shown(Sight::Object(object, _)) => {
-            say!(tongue => "coach.label.shown", what = named(object))
+        Condition::Shown(Sight::Object(object, _)) => {
+            say!(language => "coach.label.shown", what = named(object))
         }
-        Claim::Follows { stack, path, .. } => {
-            say!(tongue => "coach.label.follows", stack = value(stack, look), path)
+        Condition::Follows { stack, path, .. } => {
+            say!(language => "coach.label.follows", stack = value(stack, look), path)
         }
-        Claim::Rehearsal { path, without, .. } => {
+        Condition::Rehearsal { path, without, .. } => {
             let codes = without.iter().map(|code| code.name()).collect::<Vec<_>>().join("`, `");
-            say!(tongue => "coach.label.rehearsal", path, codes)
+            say!(language => "coach.label.rehearsal", path, codes)
         }
-        Claim::Output { glob, cmp, value: v } | Claim::Try { command: glob, cmp, value: v, .. } => {
+        Condition::Output { glob, cmp, value: v }
+        | Condition::Try { command: glob, cmp, value: v, .. } => {
             let (command, wanted) =
-                (value(glob, look), quoted_amount(*cmp, &value(v, look), tongue));
-            say!(tongue => "coach.label.output", command, wanted)
+                (value(glob, look), quoted_amount(*cmp, &value(v, look), language));
+            say!(language => "coach.label.output", command, wanted)
         }
-        Claim::Http { at, port, wanted, cmp, .. } => {
-            let wanted = response(*cmp, wanted, tongue, look);
+        Condition::Http { at, port, wanted, cmp, .. } => {
+            let wanted = response(*cmp, wanted, language, look);
             if *at == Where::Every {
-                return say!(tongue => "coach.label.every-port", answers = wanted, port);
+                return say!(language => "coach.label.every-port", answers = wanted, port);
             }
-            let at = meant(at, tongue, look);
-            say!(tongue => "coach.label.port", port, place = at, answers = wanted)
+            let at = meant(at, language, look);
+            say!(language => "coach.label.port", port, place = at, answers = wanted)
         }
-        Claim::Answer { .. } => say!(tongue => "coach.label.answer"),
-        Claim::Commands(n) => {
-            say!(tongue => "coach.label.commands", count = n)
+        Condition::Answer { .. } => say!(language => "coach.label.answer"),
+        Condition::Commands(n) => {
+            say!(language => "coach.label.commands", count = n)
         }
-        Claim::Error(..)
-        | Claim::ErrorIs(..)
-        | Claim::After(_)
-        | Claim::Lost(_)
-        | Claim::Asked(_) => String::new(),
+        Condition::Error(..)
+        | Condition::ErrorIs(..)
+        | Condition::After(_)
+        | Condition::Lost(_)
+        | Condition::Asked(_) => String::new(),
     }
 }
 
 /// The objects that a line wants to be gone.
 fn leftovers(line: &Line, scene: &Scene<'_>) -> Option<String> {
-    let [Claim::Count(object, Cmp::Eq, 0)] = &line.claims[..] else { return None };
+    let [Condition::Count(object, Cmp::Eq, 0)] = &line.conditions[..] else { return None };
     let found = scene.select(object).filter(|found| (1..=3).contains(&found.len()))?;
     let names = Vec::from_iter(found.iter().map(|fact| fact.name.as_str())).join("`, `");
     let is_listed = matches!(object.select, Select::Name(_)) && object.kind != Kind::File;
-    (is_listed && !line.mode.never).then(|| say!(scene.tongue => "coach.unmet.left", names))
+    (is_listed && !line.mode.never).then(|| say!(scene.language => "coach.unmet.left", names))
 }
 
-fn unmet(claim: &Claim, scene: &Scene<'_>) -> String {
-    let tongue = scene.tongue;
-    match claim {
-        Claim::Field { every, object, field, cmp, value: v } => {
+fn unmet(condition: &Condition, scene: &Scene<'_>) -> String {
+    let language = scene.language;
+    match condition {
+        Condition::Field { every, object, field, cmp, value: v } => {
             let look = |r: &Reference| scene.look_up(r);
             let wanted = value(v, &look);
-            let Some(list) = scene.select(object) else { return nobody(tongue) };
+            let Some(list) = scene.select(object) else { return nobody(language) };
             if list.is_empty() {
-                let name = object_name(object, tongue, &look);
-                return say!(tongue => "coach.unmet.no-object", object = name);
+                let name = object_name(object, language, &look);
+                return say!(language => "coach.unmet.no-object", object = name);
             }
             // The coach shows no secret, and a table or a file is too long to quote.
             if object.kind == Kind::Secret
@@ -310,78 +315,80 @@ fn unmet(claim: &Claim, scene: &Scene<'_>) -> String {
                     f.field(field).is_none_or(|now| !now.eq_ignore_ascii_case(&wanted))
                 });
                 let names = other.map(|node| node.name.as_str()).collect::<Vec<_>>().join(", ");
-                return say!(tongue => "coach.unmet.nodes", wanted, nodes = names);
+                return say!(language => "coach.unmet.nodes", wanted, nodes = names);
             }
             shown.dedup();
             shown.truncate(3);
             let now = match shown.join("`, `") {
-                now if now.is_empty() => say!(tongue => "coach.unmet.no-value"),
+                now if now.is_empty() => say!(language => "coach.unmet.no-value"),
                 now => format!("`{now}`"),
             };
             let because = list.first().and_then(|f| tasks(f, scene));
             let because = because.map(|b| format!(": {b}")).unwrap_or_default();
             if matches!(cmp, Cmp::Glob | Cmp::Ne) {
-                return say!(tongue => "coach.unmet.now", now, because);
+                return say!(language => "coach.unmet.now", now, because);
             }
-            let wanted = quoted_amount(*cmp, &wanted, tongue);
+            let wanted = quoted_amount(*cmp, &wanted, language);
             match every {
-                false => say!(tongue => "coach.unmet.now-and-wanted", now, wanted, because),
-                true => say!(tongue => "coach.unmet.now-and-wanted-of-each", now, wanted, because),
+                false => say!(language => "coach.unmet.now-and-wanted", now, wanted, because),
+                true => {
+                    say!(language => "coach.unmet.now-and-wanted-of-each", now, wanted, because)
+                }
             }
         }
-        Claim::Count(object, cmp, n) => match scene.select(object) {
+        Condition::Count(object, cmp, n) => match scene.select(object) {
             Some(list) => {
-                let (wanted, now, because) = (amount(*cmp, n, tongue), list.len(), "");
-                say!(tongue => "coach.unmet.now-and-wanted", now, wanted, because)
+                let (wanted, now, because) = (amount(*cmp, n, language), list.len(), "");
+                say!(language => "coach.unmet.now-and-wanted", now, wanted, because)
             }
-            None => nobody(tongue),
+            None => nobody(language),
         },
-        Claim::Http { wanted: Response::Data(..), .. } => String::new(),
-        Claim::Http { at, port, .. } => {
+        Condition::Http { wanted: Response::Data(..), .. } => String::new(),
+        Condition::Http { at, port, .. } => {
             let look = |r: &Reference| scene.look_up(r);
-            let at = meant(at, tongue, &look);
-            say!(tongue => "coach.unmet.port", port, place = at)
+            let at = meant(at, language, &look);
+            say!(language => "coach.unmet.port", port, place = at)
         }
-        Claim::Let { object, .. } | Claim::Exists(object) => match scene.select(object) {
+        Condition::Let { object, .. } | Condition::Exists(object) => match scene.select(object) {
             Some(_) => String::new(),
-            None => nobody(tongue),
+            None => nobody(language),
         },
-        Claim::Changed(..)
-        | Claim::Visited(_)
-        | Claim::Shown(_)
-        | Claim::Follows { .. }
-        | Claim::Ran { .. }
-        | Claim::Output { .. }
-        | Claim::Try { .. }
-        | Claim::Rehearsal { .. }
-        | Claim::Answer { .. }
-        | Claim::Commands(_)
-        | Claim::Error(..)
-        | Claim::ErrorIs(..)
-        | Claim::After(_)
-        | Claim::Lost(_)
-        | Claim::Asked(_) => String::new(),
+        Condition::Changed(..)
+        | Condition::Visited(_)
+        | Condition::Shown(_)
+        | Condition::Follows { .. }
+        | Condition::Ran { .. }
+        | Condition::Output { .. }
+        | Condition::Try { .. }
+        | Condition::Rehearsal { .. }
+        | Condition::Answer { .. }
+        | Condition::Commands(_)
+        | Condition::Error(..)
+        | Condition::ErrorIs(..)
+        | Condition::After(_)
+        | Condition::Lost(_)
+        | Condition::Asked(_) => String::new(),
     }
 }
 
 /// A wanted value with its comparison: learners read words, not signs.
-fn amount(cmp: Cmp, value: &dyn Display, tongue: Tongue) -> String {
+fn amount(cmp: Cmp, value: &dyn Display, language: Language) -> String {
     match cmp {
         Cmp::Eq | Cmp::Glob => value.to_string(),
-        Cmp::Ne => say!(tongue => "coach.amount.other-than", value),
-        Cmp::Lt => say!(tongue => "coach.amount.less-than", value),
-        Cmp::Le => say!(tongue => "coach.amount.at-most", value),
-        Cmp::Gt => say!(tongue => "coach.amount.more-than", value),
-        Cmp::Ge => say!(tongue => "coach.amount.at-least", value),
+        Cmp::Ne => say!(language => "coach.amount.other-than", value),
+        Cmp::Lt => say!(language => "coach.amount.less-than", value),
+        Cmp::Le => say!(language => "coach.amount.at-most", value),
+        Cmp::Gt => say!(language => "coach.amount.more-than", value),
+        Cmp::Ge => say!(language => "coach.amount.at-least", value),
     }
 }
 
-fn quoted_amount(cmp: Cmp, value: &str, tongue: Tongue) -> String {
-    amount(cmp, &format!("`{value}`"), tongue)
+fn quoted_amount(cmp: Cmp, value: &str, language: Language) -> String {
+    amount(cmp, &format!("`{value}`"), language)
 }
 
-fn nobody(tongue: Tongue) -> String {
-    say!(tongue => "coach.unmet.no-manager")
+fn nobody(language: Language) -> String {
+    say!(language => "coach.unmet.no-manager")
 }
 
 /// What keeps a service from its replicas: tasks by state and node, with the scheduler's or the
@@ -402,7 +409,7 @@ fn tasks(fact: &Fact<'_>, scene: &Scene<'_>) -> Option<String> {
         let node = node.and_then(|n| n.description.as_ref()).map(|d| d.hostname.clone());
         let name = task_name(task);
         let place =
-            node.map_or(name, |machine| say!(scene.tongue => "coach.place.machine", machine));
+            node.map_or(name, |machine| say!(scene.language => "coach.place.machine", machine));
         by_state.entry(task.status.state).or_default().push(place);
         if error.is_empty() && !task.status.err.is_empty() {
             error = format!(" ({})", task.status.err);
@@ -415,7 +422,7 @@ fn tasks(fact: &Fact<'_>, scene: &Scene<'_>) -> Option<String> {
             places.sort();
             places.dedup();
             let (state, places) = (capital(state.as_str()), places.join(", "));
-            say!(scene.tongue => "coach.unmet.tasks", count = n, state, places)
+            say!(scene.language => "coach.unmet.tasks", count = n, state, places)
         })
         .collect();
     (!parts.is_empty()).then(|| parts.join("; ") + &error)

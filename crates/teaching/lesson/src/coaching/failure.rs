@@ -3,7 +3,7 @@
 use crate::checks::errors;
 use api::{NodeRole, Note, Words, note};
 use lab::View;
-use locale::Tongue;
+use locale::Language;
 use terminal::Finished;
 
 /// What was accepted wrote a name or an ID, even if it ended badly.
@@ -51,8 +51,8 @@ pub(crate) fn failure(last: &Finished) -> Option<Note> {
 }
 
 /// Why a command failed, in the lab's words or else in its own.
-pub(crate) fn reason(last: &Finished, tongue: Tongue) -> Option<String> {
-    telling_note(last).map(|note| note.worded(&tongue.wording())).or_else(|| refusal(last))
+pub(crate) fn reason(last: &Finished, language: Language) -> Option<String> {
+    telling_note(last).map(|note| note.worded(&language.wording())).or_else(|| refusal(last))
 }
 
 fn telling_note(last: &Finished) -> Option<&api::Note> {

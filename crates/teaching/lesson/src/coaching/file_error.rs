@@ -4,7 +4,7 @@
 //! value, and those are looked up in the file.
 
 use serde::{Deserialize, Serialize};
-use terminal::{Desk, Finished};
+use terminal::{Finished, Workbench};
 
 /// The files that Compose reads when none is named, in its order.
 const COMPOSE: [&str; 4] =
@@ -32,11 +32,11 @@ pub struct FileError {
 impl FileError {
     /// The error of a command that failed because of a file that it read.
     #[must_use]
-    pub fn of(command: &Finished, desk: &Desk) -> Option<Self> {
+    pub fn of(command: &Finished, workbench: &Workbench) -> Option<Self> {
         let said = if command.stderr.is_empty() { &command.screen } else { &command.stderr };
         let message = said.lines().rfind(|line| !line.trim().is_empty())?.trim();
-        let files = desk.lab().files(desk.lab().machine(&command.machine)?)?;
-        let folder = desk.directory(&command.terminal).filter(|_| command.failed())?;
+        let files = workbench.lab().files(workbench.lab().machine(&command.machine)?)?;
+        let folder = workbench.directory(&command.terminal).filter(|_| command.failed())?;
         named(&command.words).into_iter().find_map(|name| {
             let path = terminal::absolute(folder, &name);
             let text = String::from_utf8(files.read(&path).ok()?).ok()?;

@@ -511,7 +511,7 @@ mod tests {
     fn right(line: &str) -> String {
         let words: Vec<&str> = line.split(' ').collect();
         let slip = path(&words, Release::V29);
-        slip.map(|slip| slip.worded(&locale::Tongue::English.wording())).unwrap_or_default()
+        slip.map(|slip| slip.worded(&locale::Language::English.wording())).unwrap_or_default()
     }
 
     #[test]

@@ -2,9 +2,9 @@
 
 use api::{NodeRole, Note, Task, TaskState, Timestamp, Words, note};
 use lab::MachineView;
-use locale::Tongue;
+use locale::Language;
 use rehearsal::{Cause, diagnosis};
-use terminal::{Desk, command_line};
+use terminal::{Workbench, command_line};
 
 /// A command that waits for so long gets an explanation.
 const HANGS_US: u64 = 4_000_000;
@@ -43,18 +43,20 @@ pub fn is_watched(line: &str) -> bool {
 
 /// Whether a person follows the output of some terminal, or edits a file.
 #[must_use]
-pub fn is_followed(desk: &Desk) -> bool {
-    desk.view().machines.iter().any(|machine| {
-        let Some((line, _)) = desk.running(&machine.name) else { return false };
-        desk.terminal(&machine.name).is_some_and(|view| view.screen.is_some()) || is_watched(line)
+pub fn is_followed(workbench: &Workbench) -> bool {
+    workbench.view().machines.iter().any(|machine| {
+        let Some((line, _)) = workbench.running(&machine.name) else { return false };
+        workbench.terminal(&machine.name).is_some_and(|view| view.screen.is_some())
+            || is_watched(line)
     })
 }
 
 /// When the last `sleep` of the running lines can end. One in a loop counts once, and an endless
 /// one does not count.
 #[must_use]
-pub fn end_of_sleep(desk: &Desk) -> Option<Timestamp> {
-    let running = desk.view().machines.iter().filter_map(|machine| desk.running(&machine.name));
+pub fn end_of_sleep(workbench: &Workbench) -> Option<Timestamp> {
+    let running =
+        workbench.view().machines.iter().filter_map(|machine| workbench.running(&machine.name));
     running.map(|(line, since)| since.after_us(sleep_us(line))).max()
 }
 
@@ -70,16 +72,16 @@ fn sleep_us(line: &str) -> u64 {
 
 /// Why the command in a machine's terminal hangs; nothing for a command that makes progress.
 #[must_use]
-pub fn hang(desk: &Desk, terminal: &str, tongue: Tongue) -> Option<String> {
-    Some(with_way_out(why_it_hangs(desk, terminal)?.into()).worded(&tongue.wording()))
+pub fn hang(workbench: &Workbench, terminal: &str, language: Language) -> Option<String> {
+    Some(with_way_out(why_it_hangs(workbench, terminal)?.into()).worded(&language.wording()))
 }
 
-pub(crate) fn why_it_hangs(desk: &Desk, terminal: &str) -> Option<Note> {
-    let (line, since) = desk.running(terminal)?;
-    if desk.now().since_us(since) < HANGS_US {
+pub(crate) fn why_it_hangs(workbench: &Workbench, terminal: &str) -> Option<Note> {
+    let (line, since) = workbench.running(terminal)?;
+    if workbench.now().since_us(since) < HANGS_US {
         return None;
     }
-    unanswered(desk, terminal, line).or_else(|| stuck_service(desk, line, since))
+    unanswered(workbench, terminal, line).or_else(|| stuck_service(workbench, line, since))
 }
 
 /// An explanation for a command that still runs.
@@ -88,28 +90,28 @@ pub(crate) fn with_way_out(why: Words) -> Note {
 }
 
 /// Why nobody answers the last line of a terminal.
-pub(crate) fn unanswered(desk: &Desk, terminal: &str, line: &str) -> Option<Note> {
-    let own = desk.view().machine(&desk.terminal(terminal)?.machine)?;
-    match stopped_request(desk, terminal).or_else(|| silent_machine(desk, own, line)) {
+pub(crate) fn unanswered(workbench: &Workbench, terminal: &str, line: &str) -> Option<Note> {
+    let own = workbench.view().machine(&workbench.terminal(terminal)?.machine)?;
+    match stopped_request(workbench, terminal).or_else(|| silent_machine(workbench, own, line)) {
         Some(silent) => Some(note!("coach.waiting.silent-machine", machine = &silent.name)),
-        None => no_leader(desk, own, line),
+        None => no_leader(workbench, own, line),
     }
 }
 
 /// Whether the last line of a terminal has ended with "No route to host" at one of the machines.
-pub(crate) fn found_no_machine(desk: &Desk, terminal: &str) -> bool {
-    desk.last_request(terminal).is_some_and(|request| request.has_no_route)
-        && stopped_request(desk, terminal).is_some()
+pub(crate) fn found_no_machine(workbench: &Workbench, terminal: &str) -> bool {
+    workbench.last_request(terminal).is_some_and(|request| request.has_no_route)
+        && stopped_request(workbench, terminal).is_some()
 }
 
 /// The machine that the line's request was going to, if its trace says that it is out of reach.
-fn stopped_request<'a>(desk: &'a Desk, terminal: &str) -> Option<&'a MachineView> {
+fn stopped_request<'a>(workbench: &'a Workbench, terminal: &str) -> Option<&'a MachineView> {
     use lab::tracing::Cause::{MachineFrozen, MachineOff, Split, Unplugged};
-    let culprit = desk.last_request(terminal)?.culprit()?;
+    let culprit = workbench.last_request(terminal)?.culprit()?;
     let is_silent =
         matches!(culprit.cause()?, MachineOff(_) | MachineFrozen(_) | Unplugged(_) | Split(_));
     let machine = culprit.last_station().machine().filter(|_| is_silent)?;
-    Some(desk.view().machines.iter().find(|own| own.machine == machine)?)
+    Some(workbench.view().machines.iter().find(|own| own.machine == machine)?)
 }
 
 fn hears(own: &MachineView, other: &MachineView) -> bool {
@@ -117,7 +119,11 @@ fn hears(own: &MachineView, other: &MachineView) -> bool {
     own.machine == other.machine || (linked && other.powered && !other.frozen)
 }
 
-fn silent_machine<'a>(desk: &'a Desk, own: &MachineView, line: &str) -> Option<&'a MachineView> {
+fn silent_machine<'a>(
+    workbench: &'a Workbench,
+    own: &MachineView,
+    line: &str,
+) -> Option<&'a MachineView> {
     let called = |other: &MachineView| {
         any_command(line, |words| {
             let mut parts = words.iter().flat_map(|word| word.split([':', '/', '@']));
@@ -125,11 +131,11 @@ fn silent_machine<'a>(desk: &'a Desk, own: &MachineView, line: &str) -> Option<&
                 && parts.any(|part| part == other.name || part == other.ip)
         })
     };
-    Some(desk.view().machines.iter().find(|m| !hears(own, m) && called(m))?)
+    Some(workbench.view().machines.iter().find(|m| !hears(own, m) && called(m))?)
 }
 
-fn no_leader(desk: &Desk, own: &MachineView, line: &str) -> Option<Note> {
-    let view = desk.view();
+fn no_leader(workbench: &Workbench, own: &MachineView, line: &str) -> Option<Note> {
+    let view = workbench.view();
     let swarm = view.swarm.as_deref().filter(|_| own.role == Some(NodeRole::Manager))?;
     let heard = view.machines.iter().filter(|m| m.raft.is_some() && m.daemon && hears(own, m));
     let asks_leader = |words: &[&str]| {
@@ -153,8 +159,8 @@ fn no_leader(desk: &Desk, own: &MachineView, line: &str) -> Option<Note> {
 }
 
 /// The client waits for a service that the line changed, and a task of that service cannot run.
-fn stuck_service(desk: &Desk, line: &str, since: Timestamp) -> Option<Note> {
-    let swarm = desk.view().swarm.as_deref()?;
+fn stuck_service(workbench: &Workbench, line: &str, since: Timestamp) -> Option<Note> {
+    let swarm = workbench.view().swarm.as_deref()?;
     let named = |name: &str| {
         any_command(line, |words| {
             words.iter().flat_map(|word| word.split('=')).any(|it| it == name)
@@ -170,7 +176,7 @@ fn stuck_service(desk: &Desk, line: &str, since: Timestamp) -> Option<Note> {
         let updates = view.service.update_status.is_some();
         let tasks = swarm.tasks.iter().filter(own);
         let mut tasks = tasks.filter(|task| !updates || task.status.state < TaskState::Running);
-        tasks.find_map(|task| trouble(desk, task, since))
+        tasks.find_map(|task| trouble(workbench, task, since))
     })?;
     let converges = |words: &[&str]| {
         matches!(words, ["docker", "service", "create" | "update" | "scale" | "rollback", ..])
@@ -179,9 +185,9 @@ fn stuck_service(desk: &Desk, line: &str, since: Timestamp) -> Option<Note> {
     any_command(line, converges).then_some(why)
 }
 
-fn trouble(desk: &Desk, task: &Task, since: Timestamp) -> Option<Note> {
+fn trouble(workbench: &Workbench, task: &Task, since: Timestamp) -> Option<Note> {
     let (service, error) = (&task.service_annotations.name, &task.status.err);
-    let cause = diagnosis::task::fault(desk.lab(), task)?;
+    let cause = diagnosis::task::fault(workbench.lab(), task)?;
     if cause == Cause::Unplaced {
         return Some(note!("coach.waiting.no-node", service, error));
     }

@@ -1,7 +1,7 @@
 //! A question of a lesson: an `ask` block as a value.
 
-use crate::Place;
-use crate::checks::claim::{Check, Claim, Rule, Value};
+use crate::Position;
+use crate::checks::condition::{Check, Condition, Rule, Value};
 use crate::checks::eval::bare;
 use crate::checks::hashed_answer;
 use crate::format::diagnostic::Findings;
@@ -17,7 +17,7 @@ pub struct Ask {
     /// Its id.
     pub id: String,
     /// Where the id stands.
-    pub place: Place,
+    pub place: Position,
     /// The question.
     pub question: String,
     /// Choices (value, text); none: typed.
@@ -43,7 +43,7 @@ impl Ask {
         for (number, line) in lines.iter() {
             if let Some(id) = line.strip_prefix("id ") {
                 id.trim().clone_into(&mut ask.id);
-                ask.place = Place::of(number);
+                ask.place = Position::of(number);
             } else if line.trim() == "long" {
                 ask.is_long = true;
             } else if let Some(count) = picked(line) {
@@ -75,7 +75,11 @@ impl Ask {
     pub(crate) fn draw(&mut self, check: &Check, seed: u64) {
         let Some(count) = self.pick else { return };
         let is_named = |choice: &str| {
-            check.lines.iter().flat_map(|line| &line.claims).any(|it| names(it, &self.id, choice))
+            check
+                .lines
+                .iter()
+                .flat_map(|line| &line.conditions)
+                .any(|it| names(it, &self.id, choice))
         };
         let lot = |value: &str| mixed(mixed(seed) ^ support::fnv(value.as_bytes()));
         while self.choices.len() > count && self.choices.iter().any(|it| is_named(&it.0)) {
@@ -119,9 +123,9 @@ impl Ask {
         let mut wanted = check
             .lines
             .iter()
-            .flat_map(|line| &line.claims)
-            .filter_map(|claim| {
-                let Claim::Answer { id, value, .. } = claim else { return None };
+            .flat_map(|line| &line.conditions)
+            .filter_map(|condition| {
+                let Condition::Answer { id, value, .. } = condition else { return None };
                 (*id == self.id).then_some(value)
             })
             .peekable();
@@ -130,9 +134,10 @@ impl Ask {
     }
 }
 
-/// Whether a claim compares the answer to a question with this choice, alone or among others.
-fn names(claim: &Claim, question: &str, choice: &str) -> bool {
-    let Claim::Answer { id, value: Value::Word(own) | Value::Text(own), is_hashed, .. } = claim
+/// Whether a condition compares the answer to a question with this choice, alone or among others.
+fn names(condition: &Condition, question: &str, choice: &str) -> bool {
+    let Condition::Answer { id, value: Value::Word(own) | Value::Text(own), is_hashed, .. } =
+        condition
     else {
         return false;
     };

@@ -4,19 +4,19 @@
 //! is put into a comment on its last line, which Markdown does not show.
 
 use crate::format::course::{Course, Term};
-use crate::format::language::tongue_of;
+use crate::format::language::language_of;
 use crate::format::markdown::Mention;
 use crate::format::skim::mentions;
 use base64::Engine;
 use base64::engine::general_purpose::STANDARD;
-use locale::Tongue;
+use locale::Language;
 use serde::{Deserialize, Serialize};
 
 /// The beginning of that comment.
 const MARK: &str = "<!-- enxame-anexos ";
 
 /// The most bytes of one figure. Each work of the lesson carries it.
-pub const MOST_BYTES: usize = 100_000;
+pub const MAX_BYTES: usize = 100_000;
 
 /// The beginnings of the two kinds of address that a figure may have. In an `img` element neither
 /// runs a script nor fetches anything.
@@ -30,7 +30,7 @@ pub struct Attached {
     terms: Vec<(String, String)>,
     /// The language of the lesson, whose glossary defines its other terms.
     #[serde(skip)]
-    tongue: Tongue,
+    language: Language,
 }
 
 impl Attached {
@@ -44,9 +44,10 @@ impl Attached {
                 self.own(mention).filter(is_picture).map(str::to_owned)
             }
             Mention::Term(word) => {
-                let ours = |tongue| Some(Term::find(&Course::ours(tongue).glossary, word)?.into());
+                let ours =
+                    |language| Some(Term::find(&Course::ours(language).glossary, word)?.into());
                 let own = self.own(mention).map(str::to_owned);
-                own.or_else(|| ours(self.tongue)).or_else(|| ours(Tongue::default()))
+                own.or_else(|| ours(self.language)).or_else(|| ours(Language::default()))
             }
         }
     }
@@ -76,7 +77,7 @@ pub fn split(text: &str) -> (&str, Attached) {
         Some((own, serde_json::from_str(rest.trim_end().strip_suffix("-->")?).ok()?))
     });
     let (own, attached) = parts.unwrap_or((text, Attached::default()));
-    (own, Attached { tongue: tongue_of(own), ..attached })
+    (own, Attached { language: language_of(own), ..attached })
 }
 
 /// A text with the part of `attached` that it mentions.
@@ -135,7 +136,7 @@ pub fn is_figure(file: &str) -> bool {
 fn address(bytes: &[u8]) -> Option<String> {
     let is_svg = || bytes.windows(4).any(|four| four == b"<svg");
     let kind = if bytes.starts_with(b"\x89PNG") { PNG } else { is_svg().then_some(SVG)? };
-    (bytes.len() <= MOST_BYTES).then(|| [kind, &STANDARD.encode(bytes)].concat())
+    (bytes.len() <= MAX_BYTES).then(|| [kind, &STANDARD.encode(bytes)].concat())
 }
 
 #[cfg(test)]

@@ -3,7 +3,7 @@
 use crate::script::setup::Cluster;
 
 use crate::Lesson;
-use lab::{MOST_MACHINES, machine_names};
+use lab::{MAX_MACHINES, machine_names};
 use locale::say;
 
 impl Lesson {
@@ -21,7 +21,7 @@ impl Cluster {
         Self::read(text).ok()
     }
 
-    /// The same, with the cure for a text that names no cluster.
+    /// The same, with the fix for a text that names no cluster.
     pub(crate) fn read(text: &str) -> Result<Self, String> {
         let form = || say!("finding.header.bad-cluster.form");
         let (text, as_node) = match text.trim().strip_suffix("as node") {
@@ -46,8 +46,8 @@ impl Cluster {
             *count = count.saturating_add(number.parse().map_err(|_| form())?);
         }
         let total = managers.saturating_add(workers).saturating_add(machines);
-        if total > MOST_MACHINES {
-            return Err(say!("finding.header.bad-cluster.too-large", most = MOST_MACHINES));
+        if total > MAX_MACHINES {
+            return Err(say!("finding.header.bad-cluster.too-large", most = MAX_MACHINES));
         }
         if total == 0 || (machines > 0 && total > machines) {
             return Err(form());

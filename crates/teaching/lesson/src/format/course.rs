@@ -3,9 +3,9 @@
 //!
 //! The file is plain Markdown, so a site that shows it shows an index whose links work.
 
-use crate::Place;
+use crate::Position;
 use crate::format::diagnostic::{Diagnostic, Findings};
-use locale::{Tongue, say};
+use locale::{Language, say};
 use std::sync::{LazyLock, OnceLock};
 
 pub use course::FILE;
@@ -18,8 +18,8 @@ pub const fn is_file_name(name: &str) -> bool {
 
 /// One of our course's files in a language. A browser fetches it from beside the page.
 #[must_use]
-pub fn our_file(name: &str, tongue: Tongue) -> Option<&'static str> {
-    let name = tongue.file(name);
+pub fn our_file(name: &str, language: Language) -> Option<&'static str> {
+    let name = language.file(name);
     locale::file!(&["lessons/", &name].concat(), course::text(&name))
 }
 
@@ -132,13 +132,13 @@ impl Course {
     /// Enxame's own course in a language. Its links name the originals in every language. It is
     /// empty while a browser lacks its file.
     #[must_use]
-    pub fn ours(tongue: Tongue) -> &'static Self {
-        static READ: [OnceLock<Course>; Tongue::ALL.len()] =
-            [const { OnceLock::new() }; Tongue::ALL.len()];
+    pub fn ours(language: Language) -> &'static Self {
+        static READ: [OnceLock<Course>; Language::ALL.len()] =
+            [const { OnceLock::new() }; Language::ALL.len()];
         static NONE: LazyLock<Course> = LazyLock::new(Course::default);
-        let read = &READ[tongue as usize];
+        let read = &READ[language as usize];
         let first = || {
-            let text = our_file(FILE, tongue)?;
+            let text = our_file(FILE, language)?;
             Some(read.get_or_init(|| Self::read(FILE, text, &|_| true).0))
         };
         read.get().or_else(first).unwrap_or(&NONE)
@@ -150,7 +150,8 @@ impl Course {
         let (mut course, mut found) = (Self::default(), Findings::new(file));
         let (mut headings, mut in_glossary) = (Vec::new(), false);
         let mut route_depth = 0;
-        for (raw, place) in text.trim_start_matches('\u{feff}').lines().zip((1..).map(Place::of)) {
+        for (raw, place) in text.trim_start_matches('\u{feff}').lines().zip((1..).map(Position::of))
+        {
             let line = raw.trim();
             if let Some(title) = line.strip_prefix("# ") {
                 title.clone_into(&mut course.title);
@@ -188,7 +189,7 @@ impl Course {
         let end = course.units.pop_if(|unit| unit.lessons.is_empty());
         course.outcome = end.map(|end| end.outcome).unwrap_or_default();
         let empty = course.units.iter().zip(headings).filter(|(unit, _)| unit.lessons.is_empty());
-        let nothing = course.units.is_empty().then_some(Place::of(1));
+        let nothing = course.units.is_empty().then_some(Position::of(1));
         for place in empty.map(|(_, place)| place).chain(nothing) {
             let help = say!("finding.course.empty-unit.help");
             found.error(place, "E005", say!("finding.course.empty-unit"), help);
@@ -197,7 +198,7 @@ impl Course {
     }
 
     /// Takes a line of the glossary: an item, or more of the item above.
-    fn define(&mut self, line: &str, place: Place, found: &mut Findings) {
+    fn define(&mut self, line: &str, place: Position, found: &mut Findings) {
         let item = line.strip_prefix("- ").or_else(|| line.strip_prefix("* "));
         match (item.map(Term::read), self.glossary.last_mut()) {
             (Some(Some(term)), _) => self.glossary.push(term),
@@ -289,7 +290,7 @@ mod tests {
 
     #[test]
     fn our_weekend_takes_a_little_over_six_hours_at_most() {
-        let ours = Course::ours(Tongue::default());
+        let ours = Course::ours(Language::default());
         let minutes = |file| crate::Lesson::header(course::text(file).unwrap()).minutes;
         let all: u32 = ours.along(&ours.routes[0]).into_iter().map(minutes).sum();
         assert!((300..=375).contains(&all), "{all}");

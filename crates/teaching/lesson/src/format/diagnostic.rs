@@ -1,6 +1,6 @@
 //! What the linter says of a lesson file: a place, a code, a sentence, a way out.
 
-use crate::place::Place;
+use crate::place::Position;
 
 use locale::say;
 use serde::{Deserialize, Serialize};
@@ -31,7 +31,7 @@ pub struct Diagnostic {
     /// The file as the caller named it.
     pub file: String,
     /// Where in it.
-    pub place: Place,
+    pub place: Position,
     /// How bad.
     pub severity: Severity,
     /// `E…` or `W…`, stable.
@@ -45,7 +45,7 @@ pub struct Diagnostic {
 
 impl fmt::Display for Diagnostic {
     fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
-        let Place { line, column } = self.place;
+        let Position { line, column } = self.place;
         write!(f, "{}:{line}:{column}: {} {}", self.file, self.code, self.message)?;
         if self.help.is_empty() {
             Ok(())
@@ -71,7 +71,7 @@ impl Findings {
     /// Notes a mistake that keeps the lesson from being played.
     pub fn error(
         &mut self,
-        place: Place,
+        place: Position,
         code: &'static str,
         message: impl Into<String>,
         help: impl Into<String>,
@@ -82,7 +82,7 @@ impl Findings {
     /// Notes something that looks like a slip.
     pub fn warn(
         &mut self,
-        place: Place,
+        place: Position,
         code: &'static str,
         message: impl Into<String>,
         help: impl Into<String>,
@@ -93,7 +93,7 @@ impl Findings {
     fn add(
         &mut self,
         severity: Severity,
-        place: Place,
+        place: Position,
         code: &'static str,
         message: String,
         help: String,

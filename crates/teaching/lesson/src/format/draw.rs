@@ -5,7 +5,7 @@
 //!
 //! **Invariant:** a seed gives the same values in every release, as a work holds only its seed.
 
-use crate::Place;
+use crate::Position;
 use crate::checks::capture;
 use crate::format::diagnostic::{Findings, meant_or_all};
 use crate::format::lesson::FREE;
@@ -23,7 +23,7 @@ pub struct Draw {
     /// The name that stands between braces in the text.
     pub name: String,
     /// Where the line stands.
-    pub place: Place,
+    pub place: Position,
     /// The values that it may take.
     pub among: Among,
     /// An `if` line asks for it, so each of its values makes another lesson.
@@ -41,7 +41,11 @@ pub enum Among {
 
 impl Draw {
     /// Reads `NAME: VALUES`.
-    pub(super) fn read(name: &str, values: &str, place: Place) -> Result<Self, (String, String)> {
+    pub(super) fn read(
+        name: &str,
+        values: &str,
+        place: Position,
+    ) -> Result<Self, (String, String)> {
         let is_plain = |c: char| c.is_alphanumeric() || c == '_' || c == '-';
         let is_taken = FREE.iter().chain(&capture::NAMES).chain(&["machine"]).any(|it| *it == name);
         if is_taken || !name.starts_with(char::is_alphabetic) || !name.chars().all(is_plain) {
@@ -107,18 +111,18 @@ pub fn worded(drawn: &[Drawn]) -> String {
 }
 
 /// A draw that an `if` line asks for has so many values at most, since each is proven.
-const MOST_SETUPS: u64 = 40;
+const MAX_SETUPS: u64 = 40;
 
 /// Seeds from 1 on that together give each value of some draws.
 pub fn covering<'d>(draws: impl Iterator<Item = &'d Draw>) -> Vec<u64> {
-    let all = draws.flat_map(|draw| (0..draw.count().min(MOST_SETUPS)).map(move |k| (draw, k)));
+    let all = draws.flat_map(|draw| (0..draw.count().min(MAX_SETUPS)).map(move |k| (draw, k)));
     let mut left: Vec<(&Draw, u64)> = all.collect();
     let adds = |seed: &u64| {
         let before = left.len();
         left.retain(|(draw, index)| draw.index(*seed) != *index);
         *seed == 1 || left.len() < before
     };
-    (1..=50 * MOST_SETUPS).filter(adds).collect()
+    (1..=50 * MAX_SETUPS).filter(adds).collect()
 }
 
 /// A line with the values in place of their names. `${name}` belongs to the shell.
@@ -140,14 +144,14 @@ fn put(line: &str, drawn: &[Drawn]) -> String {
 }
 
 /// The first line of a block: `if NAME == VALUE`, or with `!=`.
-struct Condition<'t> {
-    place: Place,
+struct Guard<'t> {
+    place: Position,
     name: &'t str,
     value: &'t str,
     is_equal: bool,
 }
 
-fn condition<'t>(run: &[Placed<'t>]) -> Option<Condition<'t>> {
+fn condition<'t>(run: &[Placed<'t>]) -> Option<Guard<'t>> {
     let (number, _, line) = run.get(1)?;
     condition_in(line, *number)
 }
@@ -157,12 +161,12 @@ pub(super) fn is_condition(line: &str) -> bool {
     condition_in(line, 0).is_some()
 }
 
-fn condition_in(line: &str, number: u32) -> Option<Condition<'_>> {
+fn condition_in(line: &str, number: u32) -> Option<Guard<'_>> {
     let rest = line.trim().strip_prefix("if ")?;
     let (name, value) = rest.split_once("==").or_else(|| rest.split_once("!="))?;
     let (name, value) = (name.trim(), value.trim().trim_matches('"'));
     let condition =
-        Condition { place: Place::of(number), name, value, is_equal: rest.contains("==") };
+        Guard { place: Position::of(number), name, value, is_equal: rest.contains("==") };
     (!name.contains(' ')).then_some(condition)
 }
 
@@ -191,7 +195,7 @@ pub fn filled(text: &str, drawn: &[Drawn]) -> String {
 
 /// Marks the draws that choose a setup, and names `if` lines and draws that can do nothing.
 pub(super) fn lint(text: &str, draws: &mut [Draw], found: &mut Findings) {
-    for Condition { place, name, value, .. } in runs(&lines(text)).filter_map(condition) {
+    for Guard { place, name, value, .. } in runs(&lines(text)).filter_map(condition) {
         let Some(draw) = draws.iter_mut().find(|draw| draw.name == name) else {
             let names: Vec<&str> = draws.iter().map(|draw| draw.name.as_str()).collect();
             let help = meant_or_all(name, &names);
@@ -199,9 +203,9 @@ pub(super) fn lint(text: &str, draws: &mut [Draw], found: &mut Findings) {
             continue;
         };
         draw.is_setup = true;
-        let all: Vec<String> = (0..draw.count().min(MOST_SETUPS)).map(|k| draw.value(k)).collect();
-        if draw.count() > MOST_SETUPS {
-            let message = say!("finding.draw.too-many", name, most = MOST_SETUPS);
+        let all: Vec<String> = (0..draw.count().min(MAX_SETUPS)).map(|k| draw.value(k)).collect();
+        if draw.count() > MAX_SETUPS {
+            let message = say!("finding.draw.too-many", name, most = MAX_SETUPS);
             found.error(place, "E127", message, "");
         } else if all.iter().all(|own| own != value) {
             let help = meant_or_all(value, &all.iter().map(String::as_str).collect::<Vec<_>>());
@@ -223,7 +227,7 @@ mod tests {
 
     fn draws() -> Vec<Draw> {
         let all = [("n", "10..99"), ("nome", "[loja-{n}, site-{n}]"), ("caso", "[a, b, c]")];
-        all.map(|(name, values)| Draw::read(name, values, Place::of(1)).unwrap()).into()
+        all.map(|(name, values)| Draw::read(name, values, Position::of(1)).unwrap()).into()
     }
 
     #[test]
@@ -252,7 +256,7 @@ mod tests {
     #[test]
     fn values_that_are_no_list_and_no_range_are_refused() {
         for (name, values) in [("n", "9..1"), ("n", "a..b"), ("n", ""), ("image", "[a]")] {
-            assert!(Draw::read(name, values, Place::of(1)).is_err(), "{name}: {values}");
+            assert!(Draw::read(name, values, Position::of(1)).is_err(), "{name}: {values}");
         }
     }
 }

@@ -3,7 +3,7 @@
 //! Even its teacher plays an exam as the student edition, so that no work or link holds a
 //! solution. A grade plays the same edition, and judges the answers by the teacher's lines.
 
-use crate::checks::claim::Line;
+use crate::checks::condition::Line;
 use crate::checks::eval::bare;
 use crate::format::diagnostic::Findings;
 use crate::format::draw::mixed;

@@ -4,7 +4,7 @@ use crate::format::diagnostic::{Findings, meant_or_all, nearest};
 use crate::format::draw::Draw;
 use crate::format::lesson::Lesson;
 use crate::format::show::Show;
-use crate::{Cluster, Place};
+use crate::{Cluster, Position};
 use api::Release;
 use lesson_text::header::{Entry, Header, HeaderError, Mode, list, unquoted};
 use locale::say;
@@ -30,7 +30,7 @@ pub(crate) fn front_matter(text: &str, lesson: &mut Lesson, found: &mut Findings
     }
     for line in &header.stray {
         let help = say!("finding.header.no-colon.help");
-        found.error(Place::of(*line), "E002", say!("finding.header.no-colon"), help);
+        found.error(Position::of(*line), "E002", say!("finding.header.no-colon"), help);
     }
     set_keys(&header.keys, lesson, found);
     set_draws(&header.draws, lesson, found);
@@ -41,13 +41,13 @@ fn report(error: HeaderError, text: &str, found: &mut Findings) {
     if let HeaderError::Open { last } = error {
         let end = (last + 1).min(u32::try_from(text.lines().count()).unwrap_or(last));
         let help = say!("finding.header.open.help");
-        return found.error(Place::of(end), "E001", say!("finding.header.open"), help);
+        return found.error(Position::of(end), "E001", say!("finding.header.open"), help);
     }
     let help = match text.trim_start().starts_with("```") {
         true => say!("finding.header.missing.fence"),
         false => say!("finding.header.missing.help"),
     };
-    found.error(Place::of(1), "E001", say!("finding.header.missing"), help);
+    found.error(Position::of(1), "E001", say!("finding.header.missing"), help);
 }
 
 fn require(header: &Header, found: &mut Findings) {
@@ -59,7 +59,7 @@ fn require(header: &Header, found: &mut Findings) {
                 say!("finding.header.missing-key.help", key = name, example),
             );
             found.error(
-                Place::of(near.map_or(header.top, |entry| entry.line)),
+                Position::of(near.map_or(header.top, |entry| entry.line)),
                 "E003",
                 message,
                 help,
@@ -71,7 +71,7 @@ fn require(header: &Header, found: &mut Findings) {
 fn set_keys(keys: &[Entry], lesson: &mut Lesson, found: &mut Findings) {
     let mut seen = [0; KEYS.len()];
     for entry @ Entry { key, .. } in keys {
-        let place = Place::of(entry.line);
+        let place = Position::of(entry.line);
         for (_, line) in KEYS.iter().zip(&mut seen).filter(|(known, _)| *known == key) {
             if *line > 0 {
                 let message = say!("finding.header.key-twice", key, line);
@@ -85,7 +85,7 @@ fn set_keys(keys: &[Entry], lesson: &mut Lesson, found: &mut Findings) {
 
 fn set_draws(draws: &[Entry], lesson: &mut Lesson, found: &mut Findings) {
     for entry @ Entry { key: name, .. } in draws {
-        let place = Place::of(entry.line);
+        let place = Position::of(entry.line);
         match Draw::read(name, entry.value(), place) {
             Ok(_) if lesson.draws.iter().any(|other| other.name == *name) => {
                 found.error(place, "E127", say!("finding.draw.twice", name), "");
@@ -118,7 +118,7 @@ pub const KEYS: [&str; 18] = [
     "renames",
 ];
 
-fn set_key(key: &str, value: &str, place: Place, lesson: &mut Lesson, found: &mut Findings) {
+fn set_key(key: &str, value: &str, place: Position, lesson: &mut Lesson, found: &mut Findings) {
     match key {
         "id" => value.clone_into(&mut lesson.id),
         "title" => value.clone_into(&mut lesson.title),
@@ -191,7 +191,7 @@ fn set_key(key: &str, value: &str, place: Place, lesson: &mut Lesson, found: &mu
     }
 }
 
-fn part(word: &str, place: Place, found: &mut Findings) -> Option<Show> {
+fn part(word: &str, place: Position, found: &mut Findings) -> Option<Show> {
     let part = Show::ALL.into_iter().find(|(name, _)| *name == word);
     if part.is_none() {
         let help = say!("finding.known-words", words = Show::ALL.map(|(name, _)| name).join(", "));

@@ -1,6 +1,6 @@
 //! A lesson file as a value: front matter, steps, blocks. Reads and lints; plays nothing.
 
-use crate::checks::claim::{Check, Claim, Line, Rule};
+use crate::checks::condition::{Check, Condition, Line, Rule};
 use crate::format::ask::Ask;
 use crate::format::attached::{self, Attached};
 use crate::format::diagnostic::{Diagnostic, Findings, Severity, did_you_mean};
@@ -16,7 +16,7 @@ use crate::format::traffic::Switch;
 use crate::format::transcript::transcript;
 use crate::format::{exam, names, outline};
 use crate::script::transcript::{Action, Entry, Transcript, Verb};
-use crate::{Cluster, Place};
+use crate::{Cluster, Position};
 use api::Release;
 use lesson_text::header::Mode;
 use lesson_text::lines::FENCES;
@@ -82,7 +82,7 @@ pub struct Step {
     pub heading: String,
     /// The step's text, without the blocks that are not for reading.
     pub body: Vec<Block>,
-    /// The claims that must come true.
+    /// The conditions that must come true.
     pub check: Check,
     /// In an exam that is being graded, the lines that judge the answers when the step ends.
     pub key: Vec<Line>,
@@ -103,7 +103,7 @@ pub struct Step {
     /// What happens to steady traffic when the step begins.
     pub traffic: Option<Switch>,
     /// Where its heading stands.
-    pub place: Place,
+    pub place: Position,
     /// Blocks of the body that come before the check.
     pub before_check: usize,
 }
@@ -124,10 +124,10 @@ impl Step {
         named.max().unwrap_or(USUAL_PATIENCE_MS).max(1000)
     }
 
-    /// The claims of its check, its rules and its questions.
-    pub fn claims(&self) -> impl Iterator<Item = &Claim> {
+    /// The conditions of its check, its rules and its questions.
+    pub fn conditions(&self) -> impl Iterator<Item = &Condition> {
         let rules = self.feedback.iter().chain(self.asks.iter().flat_map(|ask| &ask.outcomes));
-        let checked = self.check.lines.iter().flat_map(|line| &line.claims);
+        let checked = self.check.lines.iter().flat_map(|line| &line.conditions);
         checked.chain(rules.flat_map(|rule| &rule.when))
     }
 }
@@ -159,12 +159,12 @@ impl<'a> Source<'a> {
         end.map_or(at, |end| end + 1 - self.offset)
     }
 
-    fn place(&self, at: usize) -> Place {
+    fn place(&self, at: usize) -> Position {
         let at = self.offset + at;
         let line = self.ends.partition_point(|end| *end < at);
         let begin = line.checked_sub(1).and_then(|k| self.ends.get(k)).map_or(0, |end| end + 1);
         let column = self.text.get(begin..at).map_or(0, |before| before.chars().count());
-        Place { line: to_u32(line + 1), column: to_u32(column + 1) }
+        Position { line: to_u32(line + 1), column: to_u32(column + 1) }
     }
 }
 
@@ -214,7 +214,7 @@ impl Lesson {
     /// The variables that references in the lesson's text may name.
     pub(crate) fn variables(&self) -> BTreeSet<&str> {
         let lines = self.steps.iter().flat_map(|step| &step.check.lines);
-        let bound = lines.flat_map(|line| &line.claims).filter_map(Claim::binding);
+        let bound = lines.flat_map(|line| &line.conditions).filter_map(Condition::binding);
         bound.map(|(var, _)| var).chain(FREE).collect()
     }
 
@@ -342,7 +342,7 @@ impl Lesson {
         }
         if lesson.steps.is_empty() && !found.has_errors() {
             let help = say!("finding.step.none.help");
-            found.error(Place::of(1), "E112", say!("finding.step.none"), help);
+            found.error(Position::of(1), "E112", say!("finding.step.none"), help);
         }
         // A line that could not be read may have defined the names that seem to be missing.
         if !found.has_errors() {
@@ -486,7 +486,7 @@ fn fence(
     let lines = lines_at(place, &text);
     let word = fence_word(&info);
     if word != info && FENCES.contains(&word) {
-        let at = Place { column: place.column + 3 + to_u32(word.chars().count()), ..place };
+        let at = Position { column: place.column + 3 + to_u32(word.chars().count()), ..place };
         let message = say!("finding.block.text-after-name", block = word);
         found.error(at, "E008", message, say!("finding.block.text-after-name.help"));
     }
@@ -522,7 +522,7 @@ fn fence(
                 lesson.file_lines.push(lines.first_line);
             }
             None => found.error(
-                Place { line: place.line + u32::from(!text.is_empty()), ..place },
+                Position { line: place.line + u32::from(!text.is_empty()), ..place },
                 "E114",
                 say!("finding.block.file-without-path"),
                 say!("finding.block.file-without-path.help"),
@@ -532,7 +532,12 @@ fn fence(
             let all = (lines.first_line..).zip(text.lines()).filter(|it| !it.1.trim().is_empty());
             for (line, _) in all.filter(|(_, line)| Opened::of(line).is_none()) {
                 let help = say!("finding.block.bad-open.help");
-                found.error(Place { line, ..place }, "E114", say!("finding.block.bad-open"), help);
+                found.error(
+                    Position { line, ..place },
+                    "E114",
+                    say!("finding.block.bad-open"),
+                    help,
+                );
             }
             step.body.push(Block::Fence { info, text, at });
         }
@@ -556,7 +561,7 @@ fn fence(
         _ => {
             let help = did_you_mean(word, FENCES);
             if !help.is_empty() {
-                let at = Place { column: place.column + 3, ..place };
+                let at = Position { column: place.column + 3, ..place };
                 found.warn(at, "W401", say!("finding.block.unknown", block = word), help);
             }
             step.body.push(Block::Fence { info, text, at });
@@ -570,7 +575,7 @@ pub(super) fn fence_word(info: &str) -> &str {
 }
 
 /// The lines of a fence that begins at a place.
-const fn lines_at(place: Place, text: &str) -> Lines<'_> {
+const fn lines_at(place: Position, text: &str) -> Lines<'_> {
     Lines { first_line: place.line + 1, column: place.column - 1, text }
 }
 
@@ -629,7 +634,7 @@ mod tests {
         assert_eq!(lesson.steps.len(), 1);
         let step = &lesson.steps[0];
         assert_eq!((step.hints.len(), step.solutions.len()), (1, 1));
-        assert_eq!(step.check.lines[0].place, Place { line: 22, column: 1 });
+        assert_eq!(step.check.lines[0].place, Position { line: 22, column: 1 });
     }
 
     #[test]

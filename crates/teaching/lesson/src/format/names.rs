@@ -1,9 +1,9 @@
 //! Names that a lesson uses must be defined: steps once, and variables, questions and machines.
 
-use crate::Place;
+use crate::Position;
 use crate::checks::capture;
-use crate::checks::claim::{
-    Claim, End, Loss, Object, Reference, Response, Select, Server, Sight, Value, Visit, Where,
+use crate::checks::condition::{
+    Condition, End, Loss, Object, Reference, Response, Select, Server, Sight, Value, Visit, Where,
 };
 use crate::checks::subject::Subject;
 use crate::format::ask::Ask;
@@ -34,14 +34,14 @@ pub(crate) fn lint(lesson: &Lesson, found: &mut Findings) {
         for line in all {
             let struck = line.during.iter().filter_map(|during| value_var(&during.target));
             require(struck.collect(), line.place, &vars, found);
-            for claim in &line.claims {
-                variables(claim, line.place, &mut vars, found);
-                if let Some((name, _)) = claim.binding()
+            for condition in &line.conditions {
+                variables(condition, line.place, &mut vars, found);
+                if let Some((name, _)) = condition.binding()
                     && lesson.draws.iter().any(|draw| draw.name == name)
                 {
                     found.error(line.place, "E127", say!("finding.draw.twice", name), "");
                 }
-                if let Subject::Answer(id) = claim.subject()
+                if let Subject::Answer(id) = condition.subject()
                     && questions.iter().all(|ask| ask.id != id)
                 {
                     let help = question_help(id, &questions);
@@ -51,22 +51,22 @@ pub(crate) fn lint(lesson: &Lesson, found: &mut Findings) {
             }
         }
         for rule in step.asks.iter().flat_map(|ask| &ask.outcomes) {
-            for claim in &rule.when {
-                variables(claim, rule.place, &mut vars, found);
+            for condition in &rule.when {
+                variables(condition, rule.place, &mut vars, found);
             }
         }
         let mut named = vars.clone();
         named.extend(capture::NAMES.iter().chain(&["machine"]).map(|name| (*name).to_owned()));
         for rule in &step.feedback {
-            for claim in &rule.when {
-                variables(claim, rule.place, &mut named, found);
+            for condition in &rule.when {
+                variables(condition, rule.place, &mut named, found);
             }
         }
     }
     machines(lesson, found);
 }
 
-/// The cure for an id that no question has.
+/// The fix for an id that no question has.
 pub fn question_help(id: &str, known: &[&Ask]) -> String {
     let near = known.iter().find(|ask| nearest(id, [&*ask.id]).is_some()).or(known.last());
     let new = say!("finding.name.unknown-question.help", id);
@@ -76,7 +76,7 @@ pub fn question_help(id: &str, known: &[&Ask]) -> String {
     either(&near.map(same).unwrap_or_default(), new)
 }
 
-/// The cure for a machine that the cluster lacks.
+/// The fix for a machine that the cluster lacks.
 pub fn machine_help(name: &str, known: &[&str], cluster_line: u32) -> String {
     if name.ends_with(".node") || name.ends_with(".leader") {
         return say!("finding.name.unknown-machine.braces", reference = format!("{{{name}}}"));
@@ -84,7 +84,7 @@ pub fn machine_help(name: &str, known: &[&str], cluster_line: u32) -> String {
     say!("finding.name.unknown-machine.help", machines = known.join(", "), line = cluster_line)
 }
 
-/// Two cures, of which the first may be empty.
+/// Two fixes, of which the first may be empty.
 fn either(first: &str, second: String) -> String {
     if first.is_empty() { second } else { say!("finding.either", first, second) }
 }
@@ -103,30 +103,37 @@ fn machines(lesson: &Lesson, found: &mut Findings) {
     }
 }
 
-/// Variables of a claim: those it uses must be known, those it binds become known.
-fn variables(claim: &Claim, place: Place, vars: &mut BTreeSet<String>, found: &mut Findings) {
+/// Variables of a condition: those it uses must be known, those it binds become known.
+fn variables(
+    condition: &Condition,
+    place: Position,
+    vars: &mut BTreeSet<String>,
+    found: &mut Findings,
+) {
     let mut used: Vec<&str> = Vec::new();
     let mut bound = None;
-    match claim {
-        Claim::Let { var, object, .. } => {
+    match condition {
+        Condition::Let { var, object, .. } => {
             used.extend(object_vars(object));
             bound = Some(var.clone());
         }
-        Claim::Exists(object) | Claim::Count(object, ..) | Claim::Changed(object, _) => {
+        Condition::Exists(object)
+        | Condition::Count(object, ..)
+        | Condition::Changed(object, _) => {
             used.extend(object_vars(object));
         }
-        Claim::Field { object, value, .. } => {
+        Condition::Field { object, value, .. } => {
             used.extend(object_vars(object));
             used.extend(value_var(value));
         }
-        Claim::Ran { on, .. } => used.extend(on.as_ref().and_then(where_var)),
-        Claim::Http { at, wanted, .. } => {
+        Condition::Ran { on, .. } => used.extend(on.as_ref().and_then(where_var)),
+        Condition::Http { at, wanted, .. } => {
             used.extend(where_var(at));
             if let Response::Body(value) | Response::Data(_, value) = wanted {
                 used.extend(value_var(value));
             }
         }
-        Claim::Visited(Visit { at, by, end, .. }) => {
+        Condition::Visited(Visit { at, by, end, .. }) => {
             used.extend(where_var(at));
             if let Some(Server::At(server)) = by {
                 used.extend(where_var(server));
@@ -135,30 +142,32 @@ fn variables(claim: &Claim, place: Place, vars: &mut BTreeSet<String>, found: &m
                 used.extend(value_var(value));
             }
         }
-        Claim::Shown(Sight::Object(object, _)) => used.extend(object_vars(object)),
-        Claim::Shown(Sight::Text(value)) | Claim::Follows { stack: value, .. } => {
+        Condition::Shown(Sight::Object(object, _)) => used.extend(object_vars(object)),
+        Condition::Shown(Sight::Text(value)) | Condition::Follows { stack: value, .. } => {
             used.extend(value_var(value));
         }
-        Claim::Try { on, value, .. } => {
+        Condition::Try { on, value, .. } => {
             used.extend(where_var(on));
             used.extend(value_var(value));
         }
-        Claim::Output { value, .. } | Claim::Answer { value, .. } | Claim::Error(_, value) => {
+        Condition::Output { value, .. }
+        | Condition::Answer { value, .. }
+        | Condition::Error(_, value) => {
             used.extend(value_var(value));
         }
-        Claim::Lost(Loss::Object(var)) => used.push(var),
-        Claim::Lost(Loss::Quorum | Loss::Leader | Loss::Needed(_))
-        | Claim::Rehearsal { .. }
-        | Claim::ErrorIs(..)
-        | Claim::Asked(_)
-        | Claim::Commands(_)
-        | Claim::After(_) => {}
+        Condition::Lost(Loss::Object(var)) => used.push(var),
+        Condition::Lost(Loss::Quorum | Loss::Leader | Loss::Needed(_))
+        | Condition::Rehearsal { .. }
+        | Condition::ErrorIs(..)
+        | Condition::Asked(_)
+        | Condition::Commands(_)
+        | Condition::After(_) => {}
     }
     require(used, place, vars, found);
     vars.extend(bound);
 }
 
-fn require(used: Vec<&str>, place: Place, vars: &BTreeSet<String>, found: &mut Findings) {
+fn require(used: Vec<&str>, place: Position, vars: &BTreeSet<String>, found: &mut Findings) {
     for var in used {
         if !FREE.contains(&var) && !vars.contains(var) {
             let meant = meant_or_all(var, &vars.iter().map(String::as_str).collect::<Vec<_>>());
@@ -204,13 +213,13 @@ pub const IMAGES: [&str; 10] = [
     "ubuntu",
 ];
 
-/// The cure for an image that the lab lacks.
+/// The fix for an image that the lab lacks.
 pub fn image_help(image: &str) -> String {
     let name = image.split(':').next().unwrap_or(image);
-    let cure = match crate::format::diagnostic::nearest(name, IMAGES) {
+    let fix = match crate::format::diagnostic::nearest(name, IMAGES) {
         Some(meant) if meant == name => say!("finding.name.unknown-image.tag"),
         Some(meant) => say!("finding.did-you-mean", meant),
         None => say!("finding.name.unknown-image.help"),
     };
-    say!("finding.name.unknown-image", image, cure)
+    say!("finding.name.unknown-image", image, cure = fix)
 }

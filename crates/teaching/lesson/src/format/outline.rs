@@ -1,12 +1,12 @@
 //! Mistakes in the outline of a lesson file: a block that stays open, a fence under another name, a
 //! heading that begins no step. One of them brings many other findings, so it is reported alone.
 
-use crate::Place;
+use crate::Position;
 use crate::format::diagnostic::{Findings, nearest};
 use lesson_text::lines::{At, FENCES, Placed as Line, TRANSCRIPTS, lines};
 use locale::say;
 
-/// The line of a mistake, the mistake, and its cure.
+/// The line of a mistake, the mistake, and its fix.
 type Cause = (u32, String, String);
 
 /// Reports the mistake, if the outline has one.
@@ -14,7 +14,7 @@ pub fn look(text: &str, found: &mut Findings) {
     let lines = lines(text);
     let looks = [fences, comments, details, names, solutions, headings];
     if let Some((line, message, help)) = looks.iter().find_map(|look| look(&lines)) {
-        found.error(Place::of(line), "E010", message, help);
+        found.error(Position::of(line), "E010", message, help);
     }
 }
 

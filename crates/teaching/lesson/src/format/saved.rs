@@ -45,9 +45,9 @@ pub fn as_meant(text: &str) -> String {
         out.push_str(&match at {
             At::Block("file") => line.to_owned(),
             At::Block("check") if plain.trim_start().starts_with("done ") => plain,
-            At::Block("check") => claim(&plain),
-            At::Block("feedback") if is_condition(&plain) => claim(&plain),
-            At::Block("ask") if is_outcome(&plain) => claim(&plain),
+            At::Block("check") => condition(&plain),
+            At::Block("feedback") if is_condition(&plain) => condition(&plain),
+            At::Block("ask") if is_outcome(&plain) => condition(&plain),
             At::Block("ask") => match plain.trim_start().strip_prefix(['•', '–', '*']) {
                 Some(choice) if choice.starts_with([' ', '\t']) => {
                     ["- ", choice.trim_start()].concat()
@@ -98,7 +98,7 @@ fn blanks(line: &str) -> String {
 }
 
 /// A line of the check language. Its message, and text in straight quotes, stay as they are.
-fn claim(line: &str) -> String {
+fn condition(line: &str) -> String {
     let (mut out, mut rest, mut quote) = (String::new(), line, None);
     loop {
         // No sign begins with a letter, a digit or a blank, and most of a line is made of those.

@@ -1,8 +1,8 @@
 //! `step` lines in `feedback` and `wrong` blocks, which say for which steps the lines below are.
 //! With them such blocks can stand at the file's end, and one rule can serve several steps.
 
-use crate::Place;
-use crate::checks::claim::Rule;
+use crate::Position;
+use crate::checks::condition::Rule;
 use crate::format::diagnostic::{Findings, meant_or_all};
 use crate::format::grammar::Lines;
 use crate::format::lesson::Step;
@@ -13,7 +13,7 @@ use locale::say;
 /// The steps that a `step` line names.
 #[derive(Debug, Default)]
 pub(super) struct Scope {
-    place: Place,
+    place: Position,
     /// None for `step *`: all steps.
     ids: Vec<String>,
 }
@@ -36,7 +36,7 @@ pub(super) fn parts<'t>(lines: &Lines<'t>) -> Vec<(Option<Scope>, Lines<'t>)> {
     for (line, number) in lines.text.split_inclusive('\n').zip(lines.first_line..) {
         if let Some(list) = line.strip_prefix("step ") {
             let ids = strip_comment(list).split([',', ' ', '\n', '*']).filter(|id| !id.is_empty());
-            let next = Scope { place: Place::of(number), ids: ids.map(str::to_owned).collect() };
+            let next = Scope { place: Position::of(number), ids: ids.map(str::to_owned).collect() };
             parts.push((scope.replace(next), part(first_line, from, at)));
             (first_line, from) = (number + 1, at + line.len());
         }

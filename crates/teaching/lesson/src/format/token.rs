@@ -3,8 +3,8 @@
 use crate::checks::reference::parse_reference;
 
 use super::diagnostic::Findings;
-use crate::Place;
-use crate::checks::claim::{Cmp, Reference};
+use crate::Position;
+use crate::checks::condition::{Cmp, Reference};
 use locale::{say, text};
 use std::ops::Range;
 
@@ -30,12 +30,12 @@ pub(crate) struct Slip {
     pub(crate) column: u32,
     pub(crate) code: &'static str,
     pub(crate) message: String,
-    pub(crate) cure: Cure,
+    pub(crate) fix: Fix,
 }
 
 /// The way out of a [`Slip`].
 #[derive(Debug)]
-pub(crate) enum Cure {
+pub(crate) enum Fix {
     /// The line has a misspelling of this word.
     Meant(&'static str),
     /// Any other advice; it may be empty.
@@ -45,16 +45,16 @@ pub(crate) enum Cure {
 impl Slip {
     /// A line that the grammar does not allow.
     pub(crate) fn syntax(column: u32, message: String, help: String) -> Self {
-        Self { column, code: "E103", message, cure: Cure::Advice(help) }
+        Self { column, code: "E103", message, fix: Fix::Advice(help) }
     }
 
     /// Notes the slip as an error. `start` is where the text that was read begins.
-    pub(crate) fn report(self, start: Place, found: &mut Findings) {
-        let help = match self.cure {
-            Cure::Meant(meant) => say!("finding.did-you-mean", meant),
-            Cure::Advice(help) => help,
+    pub(crate) fn report(self, start: Position, found: &mut Findings) {
+        let help = match self.fix {
+            Fix::Meant(meant) => say!("finding.did-you-mean", meant),
+            Fix::Advice(help) => help,
         };
-        let place = Place { column: start.column + self.column, ..start };
+        let place = Position { column: start.column + self.column, ..start };
         found.error(place, self.code, self.message, help);
     }
 }

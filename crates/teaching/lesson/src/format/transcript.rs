@@ -2,7 +2,7 @@
 
 use crate::script::transcript::{Action, Entry, Transcript, Verb};
 
-use crate::Place;
+use crate::Position;
 use crate::format::diagnostic::{Findings, meant_or_all};
 use crate::format::grammar::{Lines, parse_duration_ms};
 use locale::{Text, say, text};
@@ -13,7 +13,7 @@ pub const VERBS: [&str; 18] = [
     "split", "kill", "pullfail", "fill", "close", "open", "ctrl-c", "ctrl-d",
 ];
 
-/// The cure for a line that was taken for output.
+/// The fix for a line that was taken for output.
 pub const FORMS: Text = text!("finding.transcript.forms");
 
 /// Why a line with `@` is no verb.
@@ -29,7 +29,7 @@ pub fn transcript(lines: &Lines<'_>, found: &mut Findings) -> Transcript {
     let mut entries: Vec<Entry> = Vec::new();
     let mut hint = String::new();
     for (text, number) in lines.text.lines().zip(lines.first_line..) {
-        let place = Place { line: number, column: lines.column + 1 };
+        let place = Position { line: number, column: lines.column + 1 };
         if let Some(more) = text.strip_prefix("> ")
             && let Some(Action::Command { text: typed, .. }) =
                 entries.last_mut().filter(|e| e.expected.is_empty()).map(|e| &mut e.action)
@@ -100,7 +100,7 @@ fn action(text: &str) -> Option<Result<Action, BadVerb>> {
 /// A verb without its `@`.
 ///
 /// # Errors
-/// The mistake in the text, and its cure.
+/// The mistake in the text, and its fix.
 pub fn parse_verb(text: &str) -> Result<Verb, BadVerb> {
     let mut words = text.split_whitespace();
     let name = words.next().unwrap_or("");
@@ -227,7 +227,7 @@ fn line_matches(pattern: &str, line: &str) -> bool {
 #[cfg(test)]
 mod tests {
     use super::*;
-    use locale::Tongue;
+    use locale::Language;
 
     #[test]
     fn each_language_shows_a_fault_as_a_line_that_causes_it() {
@@ -242,11 +242,11 @@ mod tests {
             "open n 80",
         ];
         for verb in verbs.map(|verb| parse_verb(verb).unwrap()) {
-            let fault = |tongue: &Tongue| {
-                let words: Vec<_> = verb.typed(*tongue)?.split(' ').map(str::to_owned).collect();
+            let fault = |language: &Language| {
+                let words: Vec<_> = verb.typed(*language)?.split(' ').map(str::to_owned).collect();
                 terminal::typed_fault(&words)
             };
-            let all: Vec<_> = Tongue::ALL.iter().map(fault).collect();
+            let all: Vec<_> = Language::ALL.iter().map(fault).collect();
             assert!(all.iter().all(|it| it.is_some() && *it == all[0]), "{all:?}");
         }
     }

@@ -1,4 +1,4 @@
-//! Plays a lesson beside a desk: which step, what is met, what to say.
+//! Plays a lesson beside a workbench: which step, what is met, what to say.
 //!
 //! The player looks and never acts. Its `judge` gives the verdicts, its `coach` reads them and
 //! speaks, and `observe.rs` calls the two in turn.
@@ -16,9 +16,9 @@ pub mod view;
 use crate::coaching::source::MessageFrom;
 pub use unpassed::Failure;
 
-use crate::checks::claim::Line;
+use crate::checks::condition::Line;
 use crate::checks::eval::Scene;
-use crate::checks::world::World;
+use crate::checks::world::Environment;
 use crate::coaching::explain::Reason;
 use crate::format::lesson::{Lesson, Step};
 use api::Timestamp;
@@ -27,7 +27,7 @@ use judge::Judge;
 use serde::{Deserialize, Serialize};
 use std::collections::BTreeMap;
 use support::Rc;
-use terminal::Desk;
+use terminal::Workbench;
 
 /// Where a line stands.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq, Serialize, Deserialize)]
@@ -59,7 +59,7 @@ pub struct Message {
     pub diagnosis: Vec<String>,
 }
 
-/// A lesson being played. A value: kept and undone with the desk.
+/// A lesson being played. A value: kept and undone with the workbench.
 #[derive(Clone, Debug, PartialEq, Serialize, Deserialize)]
 pub struct Player {
     judge: Judge,
@@ -137,7 +137,7 @@ impl Player {
 
     /// Whether a question of the current step has an answer that its check does not take.
     #[must_use]
-    pub fn is_wrong(&self, question: &str, world: &dyn World) -> bool {
+    pub fn is_wrong(&self, question: &str, world: &dyn Environment) -> bool {
         self.judge.is_wrong(question, world)
     }
 
@@ -147,20 +147,21 @@ impl Player {
         self.judge.guesses(question)
     }
 
-    /// What claims are judged on: the world, and the commands of this step from the `from`th on.
-    pub fn scene<'a>(&'a self, world: &'a dyn World, from: usize) -> Scene<'a> {
+    /// What conditions are judged on: the world, and the commands of this step from the `from`th
+    /// on.
+    pub fn scene<'a>(&'a self, world: &'a dyn Environment, from: usize) -> Scene<'a> {
         self.judge.scene(world, from)
     }
 
     /// Text with references to bound objects filled in as of now.
     #[must_use]
-    pub fn fill(&self, text: &str, world: &dyn World) -> String {
+    pub fn fill(&self, text: &str, world: &dyn Environment) -> String {
         self.scene(world, 0).fill(text)
     }
 
     /// The state of a line of the current step, and why it is unmet.
     #[must_use]
-    pub fn line(&self, index: usize, world: &dyn World) -> (State, Option<Reason>) {
+    pub fn line(&self, index: usize, world: &dyn Environment) -> (State, Option<Reason>) {
         let state = self.judge.lines.get(index).map_or(State::Pending, |line| line.state);
         (state, reason::of_open(&self.judge, index, world))
     }
@@ -230,7 +231,7 @@ impl Player {
 
     /// Like the reason of [`Self::line`], in the sentences that a student reads.
     #[must_use]
-    pub fn told_reason(&self, index: usize, world: &dyn World) -> Option<Reason> {
+    pub fn told_reason(&self, index: usize, world: &dyn Environment) -> Option<Reason> {
         self.coach.reason_on_request(&self.judge, index, world)
     }
 
@@ -243,7 +244,7 @@ impl Player {
 
     /// Whether the cause of a wrong answer will be told once the checks above it are met.
     #[must_use]
-    pub fn withholds_cause(&self, world: &dyn World) -> bool {
+    pub fn withholds_cause(&self, world: &dyn Environment) -> bool {
         self.coach.withholds_cause(&self.judge, world)
     }
 
@@ -269,12 +270,12 @@ impl Player {
 
     /// Whether the coach must not say why the request of a terminal's last line has no answer.
     #[must_use]
-    pub fn hides_request(&self, desk: &Desk, terminal: &str) -> bool {
-        reason::hides_request(&self.judge, desk, terminal)
+    pub fn hides_request(&self, workbench: &Workbench, terminal: &str) -> bool {
+        reason::hides_request(&self.judge, workbench, terminal)
     }
 
     /// The message that a page shows.
-    pub(crate) fn standing(&self, world: &dyn World) -> Option<Message> {
+    pub(crate) fn standing(&self, world: &dyn Environment) -> Option<Message> {
         self.coach.standing(&self.judge, world)
     }
 

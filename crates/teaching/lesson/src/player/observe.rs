@@ -3,16 +3,16 @@
 use super::Player;
 use super::judge::{Attempt, Before};
 use crate::MessageFrom;
-use crate::checks::world::World;
+use crate::checks::world::Environment;
 use crate::coaching::common;
 use crate::coaching::misread::misread;
 use api::Timestamp;
-use terminal::{Desk, DeskInput, Finished};
+use terminal::{Finished, Workbench, WorkbenchInput};
 
 impl Player {
-    /// Looks at the desk after an event, with the commands that ended in it.
+    /// Looks at the workbench after an event, with the commands that ended in it.
     /// Whether anything a page shows may have changed.
-    pub fn observe(&mut self, world: &dyn World, finished: &[Finished]) -> bool {
+    pub fn observe(&mut self, world: &dyn Environment, finished: &[Finished]) -> bool {
         self.judge.follow(world, !finished.is_empty());
         let idle = finished.is_empty() && self.judge.has_read_inputs(world);
         // A second has hundreds of events, and a terminal that waits is not that urgent.
@@ -30,7 +30,7 @@ impl Player {
     }
 
     /// Answers a question; an attempt.
-    pub fn answer(&mut self, id: &str, value: &str, world: &dyn World) {
+    pub fn answer(&mut self, id: &str, value: &str, world: &dyn Environment) {
         self.judge.take_answer(id, value);
         let before = self.judge.before();
         self.look(world);
@@ -40,8 +40,8 @@ impl Player {
         }
     }
 
-    /// Forgets the current step's progress. This is no act, so a replay does not repeat it.
-    pub fn restart_step(&mut self, world: &dyn World) {
+    /// Forgets the current step's progress. This is no input, so a replay does not repeat it.
+    pub fn restart_step(&mut self, world: &dyn Environment) {
         self.judge.restart_step(world);
         self.coach.forget_step();
         self.look(world);
@@ -54,7 +54,7 @@ impl Player {
     }
 
     /// Something was broken or mended since the last look: an attempt, as a command is one.
-    fn take_faults(&mut self, world: &dyn World) -> bool {
+    fn take_faults(&mut self, world: &dyn Environment) -> bool {
         if !self.judge.take_faults(world) {
             return false;
         }
@@ -67,7 +67,7 @@ impl Player {
     }
 
     /// Judges the step after each command that ended, and answers attempts.
-    fn take_commands(&mut self, world: &dyn World, finished: &[Finished]) {
+    fn take_commands(&mut self, world: &dyn Environment, finished: &[Finished]) {
         for command in finished {
             let before = self.judge.before();
             self.judge.take_command(command, world);
@@ -86,12 +86,12 @@ impl Player {
     }
 
     /// A command that only looks is an attempt if a common rule knows it as a mistake.
-    fn is_wrong_look(&self, command: &Finished, world: &dyn World) -> bool {
+    fn is_wrong_look(&self, command: &Finished, world: &dyn Environment) -> bool {
         !command.words.iter().any(|word| word == "--help")
-            && self.judge.looked_elsewhere(common::rules(self.judge.tongue()), world)
+            && self.judge.looked_elsewhere(common::rules(self.judge.language()), world)
     }
 
-    fn attempt(&mut self, world: &dyn World, by: Attempt<'_>, before: &Before) {
+    fn attempt(&mut self, world: &dyn Environment, by: Attempt<'_>, before: &Before) {
         self.judge.begin_attempt(world.now());
         self.judge.plan_looks(world.now());
         self.coach.begin_attempt();
@@ -101,7 +101,7 @@ impl Player {
     }
 
     /// Judges all lines; passes the step when it can. Whether anything changed.
-    pub(super) fn look(&mut self, world: &dyn World) -> bool {
+    pub(super) fn look(&mut self, world: &dyn Environment) -> bool {
         self.coach.review.begin(&self.judge.lesson, world);
         let before = self.judge.begin_look(world);
         self.judge.bind(world);
@@ -115,7 +115,7 @@ impl Player {
         self.coach.after_look(&self.judge, world) || self.judge.differs_from(&before)
     }
 
-    fn judge_lines(&mut self, world: &dyn World) {
+    fn judge_lines(&mut self, world: &dyn Environment) {
         let has_failed_unseen = self.judge.judge_lines(world);
         if has_failed_unseen {
             // All looks well at this instant, so the learner would not know what is missing.
@@ -123,32 +123,34 @@ impl Player {
         }
     }
 
-    pub(super) fn pass(&mut self, world: &dyn World) {
+    pub(super) fn pass(&mut self, world: &dyn Environment) {
         self.coach.end_step(&self.judge, world);
         self.judge.pass(world);
     }
 
     /// Has the coach look at the terminals. Whether a message came or went.
-    fn tell_waits(&mut self, world: &dyn World) -> bool {
-        let Some(desk) = world.desk().filter(|_| !self.coach.is_silent) else { return false };
-        let after_interrupt = |terminal: &str| self.after_interrupt(desk, terminal);
-        let wait = self.coach.find_wait(&self.judge, desk, &after_interrupt);
-        self.coach.tell_wait(wait, &self.judge, desk)
+    fn tell_waits(&mut self, world: &dyn Environment) -> bool {
+        let Some(workbench) = world.workbench().filter(|_| !self.coach.is_silent) else {
+            return false;
+        };
+        let after_interrupt = |terminal: &str| self.after_interrupt(workbench, terminal);
+        let wait = self.coach.find_wait(&self.judge, workbench, &after_interrupt);
+        self.coach.tell_wait(wait, &self.judge, workbench)
     }
 
     /// The mistake that would be named after Ctrl+C in a terminal. A copy tries it.
-    fn after_interrupt(&self, desk: &Desk, terminal: &str) -> Option<String> {
-        let mut desk = desk.clone();
+    fn after_interrupt(&self, workbench: &Workbench, terminal: &str) -> Option<String> {
+        let mut workbench = workbench.clone();
         let mut player = self.clone();
-        desk.input(DeskInput::Interrupt { machine: terminal.to_owned() });
-        let until = Timestamp(desk.now().0 + 1_000_000);
-        while desk.busy(terminal) && desk.step(until) {}
-        let mut finished = desk.take_finished();
+        workbench.input(WorkbenchInput::Interrupt { machine: terminal.to_owned() });
+        let until = Timestamp(workbench.now().0 + 1_000_000);
+        while workbench.busy(terminal) && workbench.step(until) {}
+        let mut finished = workbench.take_finished();
         // Rules about the interruption itself must not fit: it has not happened.
         for command in &mut finished {
             command.screen = command.screen.replace("Operation continuing in background", "");
         }
-        player.take_commands(&desk, &finished);
+        player.take_commands(&workbench, &finished);
         let said = player.said_after(self.last_said()).last()?;
         let misread = finished.last().and_then(misread);
         (said.from == MessageFrom::Rule || misread.is_some()).then(|| said.text.clone())

@@ -2,7 +2,7 @@
 //! learner had passed in another build.
 
 use super::Player;
-use crate::checks::world::World;
+use crate::checks::world::Environment;
 use serde::{Deserialize, Serialize};
 
 /// Why a step of an exam has ended and does not count.
@@ -17,7 +17,7 @@ pub enum Failure {
 
 impl Player {
     /// Goes on to the next step of an exam without passing this one.
-    pub fn skip(&mut self, world: &dyn World) {
+    pub fn skip(&mut self, world: &dyn Environment) {
         if self.judge.lesson.is_exam() && !self.finished() {
             self.judge.failed.insert(self.judge.current, Failure::Skipped);
             self.pass(world);
@@ -32,7 +32,7 @@ impl Player {
     }
 
     /// Ends all steps before this one, whether their checks hold or not.
-    pub fn carry_to(&mut self, step: usize, world: &dyn World) {
+    pub fn carry_to(&mut self, step: usize, world: &dyn Environment) {
         while self.judge.current < step && !self.finished() {
             self.judge.carried.insert(self.judge.current);
             self.pass(world);

@@ -1,9 +1,9 @@
 //! What a page shows of a lesson, ready to draw.
 
-use crate::checks::claim::{Claim, Line, Object, Reference, Select};
+use crate::checks::condition::{Condition, Line, Object, Reference, Select};
 use crate::checks::reference::fill;
 use crate::checks::subject::Subject;
-use crate::checks::world::World;
+use crate::checks::world::Environment;
 use crate::coaching::explain::{self, Look, UNKNOWN};
 use crate::format::ask::Ask;
 use crate::format::lesson::{Lesson, Step};
@@ -11,7 +11,7 @@ use crate::format::markdown::{Block, Inline};
 use crate::format::show::Show;
 use crate::player::{Message, Player, State};
 use crate::script::transcript::Transcript;
-use locale::Tongue;
+use locale::Language;
 use serde::{Deserialize, Serialize};
 use std::collections::BTreeSet;
 
@@ -26,7 +26,7 @@ pub struct LessonView {
     pub minutes: u32,
     /// It is an exam: it has no help, and a step can be skipped.
     pub is_exam: bool,
-    /// Whether it has `clues: no`, as a night on call has.
+    /// Whether it has `clues: no`, as an incident on call has.
     pub is_mystery: bool,
     /// Real minutes in which the steps are to be passed.
     pub limit: Option<u32>,
@@ -73,7 +73,8 @@ pub struct StepView {
     pub passed: bool,
     /// It has ended because the student went on without it.
     pub skipped: bool,
-    /// The sentence for a check that holds. In a night it ends with what the repair made less safe.
+    /// The sentence for a check that holds. In an incident it ends with what the repair made less
+    /// safe.
     pub done: String,
 }
 
@@ -110,9 +111,9 @@ pub struct CheckView {
 }
 
 impl Player {
-    /// The lesson as it stands at this desk.
+    /// The lesson as it stands at this workbench.
     #[must_use]
-    pub fn view(&self, world: &dyn World) -> LessonView {
+    pub fn view(&self, world: &dyn Environment) -> LessonView {
         let lesson = self.lesson();
         let scene = self.scene(world, 0);
         let variables = lesson.variables();
@@ -136,10 +137,11 @@ impl Player {
         }
     }
 
-    /// Whether a line's one claim speaks of something that no `let` has found yet. A count of 0
+    /// Whether a line's one condition speaks of something that no `let` has found yet. A count of 0
     /// holds then, but has earned no tick.
-    fn awaits_binding(&self, line: &Line, world: &dyn World) -> bool {
-        let [Claim::Count(Object { select: Select::Where(conditions), .. }, ..)] = &line.claims[..]
+    fn awaits_binding(&self, line: &Line, world: &dyn Environment) -> bool {
+        let [Condition::Count(Object { select: Select::Where(conditions), .. }, ..)] =
+            &line.conditions[..]
         else {
             return false;
         };
@@ -155,10 +157,10 @@ impl Player {
         step < self.current() || step == self.current() && has_begun
     }
 
-    fn step_view(&self, index: usize, world: &dyn World, look: Look<'_>) -> StepView {
+    fn step_view(&self, index: usize, world: &dyn Environment, look: Look<'_>) -> StepView {
         let Some(step) = self.lesson().steps.get(index) else { return StepView::default() };
         let checks =
-            labels(step, Tongue::of(&self.lesson().lang), look).into_iter().map(|(k, text)| {
+            labels(step, Language::of(&self.lesson().lang), look).into_iter().map(|(k, text)| {
                 let (state, reason) = match index.cmp(&self.current()) {
                     std::cmp::Ordering::Less if self.harmed(index, k) => (State::Broken, None),
                     _ if self.failure(index).is_some() => (State::Pending, None),
@@ -228,13 +230,13 @@ impl Lesson {
     /// In a mystery, the `then` line before whose turn a question of a step is not shown.
     #[must_use]
     pub fn line_awaited_by(&self, step: usize, ask: &Ask) -> Option<usize> {
-        let judges = |claim: &Claim| claim.subject() == Subject::Answer(&ask.id);
+        let judges = |condition: &Condition| condition.subject() == Subject::Answer(&ask.id);
         let mut lines = self.steps.get(step).filter(|_| self.is_mystery)?.check.lines.iter();
-        lines.position(|line| line.then && line.claims.iter().any(judges))
+        lines.position(|line| line.then && line.conditions.iter().any(judges))
     }
 
     /// The lesson before anything has happened: nothing judged, nothing bound. For those who have
-    /// no desk yet.
+    /// no workbench yet.
     #[must_use]
     pub fn view(&self) -> LessonView {
         let variables = self.variables();
@@ -249,7 +251,7 @@ impl Lesson {
                 ..CheckView::default()
             };
             StepView {
-                checks: labels(step, Tongue::of(&self.lang), &nothing)
+                checks: labels(step, Language::of(&self.lang), &nothing)
                     .into_iter()
                     .map(pending)
                     .collect(),
@@ -314,8 +316,8 @@ fn unbound(variables: &BTreeSet<&str>, reference: &Reference) -> Option<String> 
 }
 
 /// The lines that are shown: index and sentence.
-fn labels(step: &Step, tongue: Tongue, look: Look<'_>) -> Vec<(usize, String)> {
-    let all = step.check.lines.iter().map(|line| explain::label(line, tongue, look)).enumerate();
+fn labels(step: &Step, language: Language, look: Look<'_>) -> Vec<(usize, String)> {
+    let all = step.check.lines.iter().map(|line| explain::label(line, language, look)).enumerate();
     all.filter(|(_, text)| !text.is_empty()).collect()
 }
 

@@ -2,15 +2,15 @@
 //! playing only what lies between it and the checkpoint before.
 
 use super::driver::Listener;
+use super::recovery::lookout::Lookout;
+use super::recovery::preparation::Preparation;
+use super::recovery::search::Past;
 use super::trail::{Move, Trail};
-use super::way_back::lookout::Lookout;
-use super::way_back::preparation::Preparation;
-use super::way_back::search::Past;
 use super::{Happened, Moment, Playthrough, Witness};
-use crate::work::Act;
+use crate::work::TimedInput;
 use api::Timestamp;
 use support::Rc;
-use terminal::Desk;
+use terminal::Workbench;
 
 /// Beyond this number of checkpoints, the one that saves the least effort goes.
 const MAX_CHECKPOINTS: usize = 48;
@@ -22,23 +22,23 @@ const EFFORT_PER_TASK: u64 = 150;
 
 pub(super) struct Checkpoint<M> {
     moment: Moment,
-    /// How many acts of its branch were done.
-    acts: usize,
+    /// How many inputs of its branch were done.
+    inputs: usize,
     memory: M,
     trail: Trail,
     step_start: Option<Rc<Self>>,
 }
 
 impl<M> Checkpoint<M> {
-    fn is_no_later_than(&self, acts: usize, at: Timestamp) -> bool {
-        self.acts <= acts && self.moment.desk.now() <= at
+    fn is_no_later_than(&self, inputs: usize, at: Timestamp) -> bool {
+        self.inputs <= inputs && self.moment.workbench.now() <= at
     }
 }
 
 /// All that was done from the lab's start on one way, and where it has led.
 #[derive(Clone)]
 pub struct Branch<M = ()> {
-    acts: Vec<Act>,
+    inputs: Vec<TimedInput>,
     /// They are in order, and the first is the lab's start.
     checkpoints: Vec<Rc<Checkpoint<M>>>,
     pub(super) end: Rc<Checkpoint<M>>,
@@ -47,14 +47,14 @@ pub struct Branch<M = ()> {
 impl<M> Branch<M> {
     /// What was done, in order.
     #[must_use]
-    pub fn acts(&self) -> &[Act] {
-        &self.acts
+    pub fn inputs(&self) -> &[TimedInput] {
+        &self.inputs
     }
 
     /// The lab at the branch's end.
     #[must_use]
-    pub fn desk(&self) -> &Desk {
-        &self.end.moment.desk
+    pub fn workbench(&self) -> &Workbench {
+        &self.end.moment.workbench
     }
 
     /// The witness's memory at the branch's end.
@@ -65,33 +65,33 @@ impl<M> Branch<M> {
 
     /// The lab as it was when time left an instant.
     #[must_use]
-    pub fn desk_at(&self, at: Timestamp) -> Option<Desk> {
-        Some(self.desk_from(self.checkpoint_before(self.acts.len(), at)?, at))
+    pub fn workbench_at(&self, at: Timestamp) -> Option<Workbench> {
+        Some(self.workbench_from(self.checkpoint_before(self.inputs.len(), at)?, at))
     }
 
     /// All typed lines that have ended, with what they showed.
     #[must_use]
     pub fn lines(&self) -> Vec<terminal::FinishedLine> {
-        self.desk_from(self.start(), self.desk().now()).take_lines()
+        self.workbench_from(self.start(), self.workbench().now()).take_lines()
     }
 
     pub(super) fn start(&self) -> &Checkpoint<M> {
         self.checkpoints.first().unwrap_or(&self.end)
     }
 
-    fn desk_from(&self, checkpoint: &Checkpoint<M>, at: Timestamp) -> Desk {
-        let mut desk = checkpoint.moment.desk.clone();
-        let later = self.desk().log().inputs.iter().skip(desk.log().inputs.len());
+    fn workbench_from(&self, checkpoint: &Checkpoint<M>, at: Timestamp) -> Workbench {
+        let mut workbench = checkpoint.moment.workbench.clone();
+        let later = self.workbench().log().inputs.iter().skip(workbench.log().inputs.len());
         for logged in later.take_while(|logged| logged.at <= at) {
-            desk.advance(logged.at.since_us(desk.now()));
-            desk.input(logged.input.clone());
+            workbench.advance(logged.at.since_us(workbench.now()));
+            workbench.input(logged.input.clone());
         }
-        desk.advance(at.since_us(desk.now()));
-        desk
+        workbench.advance(at.since_us(workbench.now()));
+        workbench
     }
 
-    pub(super) fn checkpoint_before(&self, acts: usize, at: Timestamp) -> Option<&Checkpoint<M>> {
-        self.checkpoints.iter().map(Rc::as_ref).rfind(|own| own.is_no_later_than(acts, at))
+    pub(super) fn checkpoint_before(&self, inputs: usize, at: Timestamp) -> Option<&Checkpoint<M>> {
+        self.checkpoints.iter().map(Rc::as_ref).rfind(|own| own.is_no_later_than(inputs, at))
     }
 }
 
@@ -121,15 +121,15 @@ impl<W: Witness> Keeper<W> {
         keeper
     }
 
-    /// The number of acts that were done before the history began.
-    pub(super) fn acts_at_start(&self) -> usize {
-        self.checkpoints.first().map_or(0, |start| start.acts)
+    /// The number of inputs that were done before the history began.
+    pub(super) fn inputs_at_start(&self) -> usize {
+        self.checkpoints.first().map_or(0, |start| start.inputs)
     }
 
     /// The branch that ends where the playthrough is.
     pub(super) fn branch(&self, playthrough: &Playthrough) -> Branch<W::Memory> {
         Branch {
-            acts: playthrough.acts.clone(),
+            inputs: playthrough.inputs.clone(),
             checkpoints: self.checkpoints.clone(),
             end: self.checkpoint(playthrough),
         }
@@ -142,11 +142,11 @@ impl<W: Witness> Keeper<W> {
         branch: &Branch<W::Memory>,
         checkpoint: &Checkpoint<W::Memory>,
     ) {
-        let Checkpoint { moment, acts, memory, trail, step_start } = checkpoint;
+        let Checkpoint { moment, inputs, memory, trail, step_start } = checkpoint;
         playthrough.moment = moment.clone();
-        playthrough.acts = branch.acts[..*acts].to_vec();
+        playthrough.inputs = branch.inputs[..*inputs].to_vec();
         self.checkpoints.clone_from(&branch.checkpoints);
-        self.checkpoints.retain(|own| own.is_no_later_than(*acts, moment.desk.now()));
+        self.checkpoints.retain(|own| own.is_no_later_than(*inputs, moment.workbench.now()));
         self.step_start.clone_from(step_start);
         self.trail.clone_from(trail);
         self.lookout.note_jump(trail);
@@ -159,8 +159,8 @@ impl<W: Witness> Keeper<W> {
         let before = |next: &Move| {
             let nearest = checkpoints.iter().rfind(|own| own.is_no_later_than(next.place, next.at));
             let nearest = nearest.unwrap_or(&checkpoints[0]);
-            let acts = &present.acts[nearest.acts..next.place];
-            Preparation::of_state(nearest.moment.to_try(), acts, next.at)
+            let inputs = &present.inputs[nearest.inputs..next.place];
+            Preparation::of_state(nearest.moment.to_try(), inputs, next.at)
         };
         self.lookout.search_on(&mut self.trail, Past { present, before: &before });
     }
@@ -168,7 +168,7 @@ impl<W: Witness> Keeper<W> {
     fn checkpoint(&self, playthrough: &Playthrough) -> Rc<Checkpoint<W::Memory>> {
         Rc::new(Checkpoint {
             moment: playthrough.moment.clone(),
-            acts: playthrough.acts.len(),
+            inputs: playthrough.inputs.len(),
             memory: self.witness.memory(),
             trail: self.trail.clone(),
             step_start: self.step_start.clone(),
@@ -184,8 +184,8 @@ impl<W: Witness> Keeper<W> {
     }
 }
 
-fn effort_between(desk: &Desk) -> u64 {
-    let tasks = desk.view().swarm.as_ref().map_or(0, |swarm| swarm.tasks.len());
+fn effort_between(workbench: &Workbench) -> u64 {
+    let tasks = workbench.view().swarm.as_ref().map_or(0, |swarm| swarm.tasks.len());
     EFFORT_BETWEEN.max(EFFORT_PER_TASK * tasks as u64)
 }
 
@@ -199,12 +199,12 @@ fn spare(efforts: &[u64]) -> Option<usize> {
 }
 
 impl<W: Witness> Listener for Keeper<W> {
-    fn before_new_act(&mut self, act: &Act, playthrough: &Playthrough) {
+    fn before_new_act(&mut self, act: &TimedInput, playthrough: &Playthrough) {
         self.witness.before_act(act, playthrough);
     }
 
-    fn before_command(&mut self, act: &Act, playthrough: &Playthrough) {
-        if self.checkpoints.last().is_none_or(|last| last.acts != playthrough.acts.len()) {
+    fn before_command(&mut self, act: &TimedInput, playthrough: &Playthrough) {
+        if self.checkpoints.last().is_none_or(|last| last.inputs != playthrough.inputs.len()) {
             self.add_checkpoint(playthrough);
         }
         if !playthrough.player().finished() && self.trail.begin(act, playthrough) {
@@ -229,7 +229,7 @@ impl<W: Witness> Listener for Keeper<W> {
             self.step_start = Some(self.checkpoint(playthrough));
         }
         let last_effort = self.checkpoints.last().map_or(0, |last| last.moment.effort);
-        if playthrough.effort() > last_effort + effort_between(playthrough.desk()) {
+        if playthrough.effort() > last_effort + effort_between(playthrough.workbench()) {
             self.add_checkpoint(playthrough);
         }
     }
@@ -238,8 +238,8 @@ impl<W: Witness> Listener for Keeper<W> {
         self.witness.next_visit(now)
     }
 
-    fn visit(&mut self, desk: &Desk) {
-        self.witness.visit(desk);
+    fn visit(&mut self, workbench: &Workbench) {
+        self.witness.visit(workbench);
     }
 }
 

@@ -2,16 +2,16 @@
 
 use super::{Cause, Happened, Playthrough, Purpose};
 use crate::script::{Next, Script, next_instant};
-use crate::work::{Act, Deed, Owned, Turn};
+use crate::work::{Owned, TimedInput, Turn, UserInput};
 use api::Timestamp;
 use support::effort::Meter;
-use terminal::Desk;
+use terminal::Workbench;
 
 /// Hears of each single act and look. The visits are those of a [`super::Witness`].
 pub(super) trait Listener {
-    fn before_new_act(&mut self, _act: &Act, _playthrough: &Playthrough) {}
+    fn before_new_act(&mut self, _act: &TimedInput, _playthrough: &Playthrough) {}
 
-    fn before_command(&mut self, _act: &Act, _playthrough: &Playthrough) {}
+    fn before_command(&mut self, _act: &TimedInput, _playthrough: &Playthrough) {}
 
     fn after_look(&mut self, _playthrough: &Playthrough, _happened: &Happened) {}
 
@@ -19,7 +19,7 @@ pub(super) trait Listener {
         None
     }
 
-    fn visit(&mut self, _desk: &Desk) {}
+    fn visit(&mut self, _workbench: &Workbench) {}
 }
 
 impl Listener for () {}
@@ -35,7 +35,7 @@ impl<'a> Driver<'a> {
         Self { playthrough, listener, is_repeating: false }
     }
 
-    /// A driver for what has happened before. It leaves the record alone, adds no act of its own,
+    /// A driver for what has happened before. It leaves the record alone, adds no input of its own,
     /// and passes on no lab word.
     pub(super) fn repeating(
         playthrough: &'a mut Playthrough,
@@ -58,7 +58,7 @@ impl<'a> Driver<'a> {
     /// A visit counts as effort, since going back to a checkpoint repeats it.
     fn let_visit(&mut self) {
         let meter = Meter::start();
-        self.listener.visit(self.playthrough.desk());
+        self.listener.visit(self.playthrough.workbench());
         self.playthrough.moment.effort += meter.read();
     }
 
@@ -70,23 +70,23 @@ impl<'a> Driver<'a> {
         all
     }
 
-    pub(super) fn act(&mut self, deed: Deed) -> Happened {
+    pub(super) fn act(&mut self, input: UserInput) -> Happened {
         let now @ Timestamp(at) = self.playthrough.now();
         if self.playthrough.purpose == Purpose::Trial {
-            return self.perform(Act { at, deed, sense: None, continues: false });
+            return self.perform(TimedInput { at, input, bindings: None, continues: false });
         }
-        // A replay has the act come after all events of its instant, and must reach the same lab.
+        // A replay has the input come after all events of its instant, and must reach the same lab.
         let mut all = self.pass(now);
-        all.append(self.perform(Act::new(self.playthrough.desk(), deed)));
+        all.append(self.perform(TimedInput::new(self.playthrough.workbench(), input)));
         all
     }
 
-    pub(super) fn perform(&mut self, act: Act) -> Happened {
+    pub(super) fn perform(&mut self, act: TimedInput) -> Happened {
         if !self.is_repeating {
             self.listener.before_new_act(&act, self.playthrough);
         }
         let mut all = Happened::default();
-        if act.deed.runs() {
+        if act.input.runs() {
             self.listener.before_command(&act, self.playthrough);
             // A step that is fulfilled already must not swallow a command of the next one.
             if let Some(happened) = self.playthrough.end_rests() {
@@ -101,7 +101,7 @@ impl<'a> Driver<'a> {
     pub(super) fn play(&mut self, script: &mut Script) -> Happened {
         let mut all = Happened::default();
         loop {
-            let next = script.next(self.playthrough.desk(), Some(self.playthrough.player()));
+            let next = script.next(self.playthrough.workbench(), Some(self.playthrough.player()));
             let Some(happened) = self.follow(next) else { return all };
             all.append(happened);
         }
@@ -109,8 +109,8 @@ impl<'a> Driver<'a> {
 
     pub(super) fn follow(&mut self, next: Next) -> Option<Happened> {
         match next {
-            Next::Input(input) => Some(self.act(Deed::Input(input))),
-            Next::Answer { id, value } => Some(self.act(Deed::Answer { id, value })),
+            Next::Input(input) => Some(self.act(UserInput::Workbench(input))),
+            Next::Answer { id, value } => Some(self.act(UserInput::Answer { id, value })),
             Next::Event => Some(self.next_event()),
             Next::Done => None,
         }
@@ -118,7 +118,7 @@ impl<'a> Driver<'a> {
 
     /// A script counts the lab's events, so the player's looks in between are no slices of it.
     fn next_event(&mut self) -> Happened {
-        let until = next_instant(self.playthrough.desk());
+        let until = next_instant(self.playthrough.workbench());
         let Some(mut all) = self.step(until) else { return Happened::default() };
         while all.cause == Cause::Clock
             && let Some(happened) = self.step(until)
@@ -149,13 +149,13 @@ impl<'a> Driver<'a> {
         happened
     }
 
-    /// Adds an act for the text of each file that an editor has saved.
+    /// Adds an input for the text of each file that an editor has saved.
     fn keep_saved_texts(&mut self, happened: &mut Happened) {
         for file in happened.saved.clone() {
             // The text must be the one that a replay finds at this act.
             happened.append(self.pass(self.playthrough.now()));
-            if let Some(text) = Owned::text_of(file, self.playthrough.desk()) {
-                happened.append(self.act(Deed::Own(text)));
+            if let Some(text) = Owned::text_of(file, self.playthrough.workbench()) {
+                happened.append(self.act(UserInput::Own(text)));
             }
         }
     }

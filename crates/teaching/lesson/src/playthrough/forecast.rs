@@ -2,11 +2,11 @@
 //! ahead to find out, a few events at a time.
 
 use super::Playthrough;
-use crate::checks::claim::Line;
+use crate::checks::condition::Line;
 use crate::player::Player;
 use api::Timestamp;
-use locale::{Tongue, say};
-use terminal::Desk;
+use locale::{Language, say};
+use terminal::Workbench;
 
 /// The least and the most that a forecast looks ahead. The step's lines choose between them.
 const AHEAD_MS: (u64, u64) = (30_000, 600_000);
@@ -25,14 +25,14 @@ pub struct Forecast {
 impl Forecast {
     /// Begins at the present instant of a lesson.
     #[must_use]
-    pub fn new(desk: &Desk, player: &Player) -> Self {
+    pub fn new(workbench: &Workbench, player: &Player) -> Self {
         let lines = player.step().into_iter().flat_map(|step| &step.check.lines);
         let times = lines.flat_map(|line: &Line| [line.mode.within_ms, line.mode.stable_ms]);
         let ms = times.flatten().fold(0, u64::saturating_add).clamp(AHEAD_MS.0, AHEAD_MS.1);
         Self {
-            ahead: Some(Playthrough::trial(desk.clone(), player.clone()).without_advice()),
+            ahead: Some(Playthrough::trial(workbench.clone(), player.clone()).without_advice()),
             step: player.current(),
-            until: Timestamp(desk.now().0 + ms * 1000),
+            until: Timestamp(workbench.now().0 + ms * 1000),
             open: player.open_lines(),
             met: Vec::new(),
         }
@@ -61,14 +61,14 @@ impl Forecast {
         let player = present.player();
         let explained = player.explained_line()?;
         let will_be_met = self.met.iter().any(|(line, _)| *line == explained);
-        will_be_met.then(|| say!(Tongue::of(&player.lesson().lang) => "way-back.wait"))
+        will_be_met.then(|| say!(Language::of(&player.lesson().lang) => "way-back.wait"))
     }
 
     /// Like [`Self::advice`], with a forecast that is made in one piece if it is needed.
     #[must_use]
     pub fn advice_at_once(present: &Playthrough) -> Option<String> {
         present.player().explained_line()?;
-        let mut forecast = Self::new(present.desk(), present.player());
+        let mut forecast = Self::new(present.workbench(), present.player());
         while forecast.look_on() {}
         forecast.advice(present)
     }

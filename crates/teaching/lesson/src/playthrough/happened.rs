@@ -1,4 +1,4 @@
-//! What a playthrough says after an act, or after some time.
+//! What a playthrough says after an input, or after some time.
 
 use std::ops::Range;
 use terminal::{Finished, FinishedLine, LabWord, MachineFile};
@@ -11,7 +11,7 @@ pub enum Cause {
     Clock,
     /// The lab has handled one of its events.
     Event,
-    /// The last of [`Playthrough::acts`](super::Playthrough::acts) was carried out.
+    /// The last of [`Playthrough::inputs`](super::Playthrough::inputs) was carried out.
     Act,
 }
 

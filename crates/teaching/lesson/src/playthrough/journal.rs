@@ -6,7 +6,7 @@ use crate::coaching::failure;
 use crate::player::Player;
 use crate::script::transcript::Action;
 use api::Timestamp;
-use locale::Tongue;
+use locale::Language;
 use serde::{Deserialize, Serialize};
 use std::collections::{BTreeMap, BTreeSet};
 use terminal::{Finished, FinishedLine};
@@ -72,7 +72,7 @@ struct Complaint {
 #[derive(Debug)]
 pub(super) struct Journal {
     steps: Vec<StepJournal>,
-    /// The player's state before the event or act that is being noted.
+    /// The player's state before the event or input that is being noted.
     reached: Reached,
     /// The first error of each terminal's line. Later ones often only follow from it.
     complaints: BTreeMap<String, Complaint>,
@@ -94,7 +94,7 @@ impl Journal {
         }
     }
 
-    /// Notes an event or an act. `played` must not hold the steps that it has passed yet.
+    /// Notes an event or an input. `played` must not hold the steps that it has passed yet.
     pub(super) fn see(&mut self, happened: &Happened, played: &Played) {
         let reached = Reached::of(&played.player);
         for command in happened.commands.iter().filter(|own| own.failed() && !own.from_map) {
@@ -112,7 +112,7 @@ impl Journal {
         {
             return;
         }
-        let Some(reason) = failure::reason(command, Tongue::reader()) else { return };
+        let Some(reason) = failure::reason(command, Language::reader()) else { return };
         let complaint = Complaint { typed: command.typed, reason, has_met_check };
         self.complaints.insert(command.terminal.clone(), complaint);
     }
@@ -139,9 +139,9 @@ impl Journal {
                 typed.is_expected |= follows_solution(typed, step, &played.player);
             }
         }
-        let terminals = played.acts.iter().filter_map(|act| act.deed.terminal());
+        let terminals = played.inputs.iter().filter_map(|act| act.input.terminal());
         for terminal in BTreeSet::from_iter(terminals) {
-            let Some((line, started)) = played.desk.running(terminal) else { continue };
+            let Some((line, started)) = played.workbench.running(terminal) else { continue };
             let typed =
                 TypedLine { terminal: terminal.into(), line: line.into(), ..TypedLine::default() };
             steps[step_at(started, played)].commands.push(typed);
@@ -166,9 +166,9 @@ fn follows_solution(typed: &TypedLine, step: usize, player: &Player) -> bool {
 }
 
 /// The unmet lines of the open step. Those that wait for others were not judged, and may hold.
-fn open_checks(Played { player, desk, .. }: &Played) -> Vec<OpenCheck> {
+fn open_checks(Played { player, workbench, .. }: &Played) -> Vec<OpenCheck> {
     let Some(step) = player.step() else { return Vec::new() };
-    let shown = player.view(desk).steps.swap_remove(player.current()).checks;
+    let shown = player.view(workbench).steps.swap_remove(player.current()).checks;
     let mut open = Vec::new();
     for index in player.open_lines() {
         let line = &step.check.lines[index];

@@ -1,12 +1,12 @@
-//! A lesson that is being played: the only place where a player observes a desk.
+//! A lesson that is being played: the only place where a player observes a workbench.
 //!
 //! | type | job |
 //! |---|---|
 //! | [`Playthrough`] | takes acts, lets time pass, and says what [`Happened`] |
-//! | [`History`] | adds checkpoints, undo and branches, and finds a [`WayBack`] from a dead end |
+//! | [`History`] | adds checkpoints, undo and branches, and finds a [`Recovery`] from a dead end |
 //! | [`Witness`] | keeps a program's own state in step with a history |
 //!
-//! **Invariant:** the player looks after each event and each act, and at instants that it names
+//! **Invariant:** the player looks after each event and each input, and at instants that it names
 //! itself. So the slices in which a caller lets time pass change no verdict.
 
 mod checkpoint;
@@ -16,29 +16,29 @@ mod guide;
 mod happened;
 mod history;
 mod journal;
+mod recovery;
 pub mod replay;
 mod trail;
-mod way_back;
 mod witness;
 
 pub use checkpoint::Branch;
 pub use happened::{Cause, Happened};
 pub use history::History;
 pub use journal::{OpenCheck, StepJournal, TypedLine};
-pub use way_back::offer::{Way, WayBack};
+pub use recovery::offer::{Recovery, Way};
 pub use witness::Witness;
 
 use crate::format::lesson::Lesson;
-use crate::place::Place;
+use crate::place::Position;
 use crate::player::Player;
-use crate::player::script::ready_desk;
+use crate::player::script::ready_workbench;
 use crate::script::{Next, Script};
-use crate::work::{Act, Date, Deed, Head, Record, Turn, Work, seen};
+use crate::work::{Date, Head, TimedInput, Turn, UserInput, Work, WorkMetadata, seen};
 use api::Timestamp;
 use driver::Driver;
 use support::Rc;
 use support::effort::Meter;
-use terminal::{Desk, DeskEvent, LabWord};
+use terminal::{LabWord, Workbench, WorkbenchEvent};
 
 /// The [`support::effort`] of a command, beside that of its events.
 const COMMAND_EFFORT: u64 = 250;
@@ -52,20 +52,20 @@ pub type Calendar = fn(Timestamp) -> Date;
 #[derive(Clone, Debug)]
 pub struct Playthrough {
     moment: Moment,
-    acts: Vec<Act>,
+    inputs: Vec<TimedInput>,
     /// What undo does not take back.
-    record: Record,
+    record: WorkMetadata,
     calendar: Option<Calendar>,
     purpose: Purpose,
 }
 
-/// All that follows from the acts and the time.
+/// All that follows from the inputs and the time.
 #[derive(Clone, Debug)]
 struct Moment {
-    desk: Desk,
+    workbench: Workbench,
     player: Player,
     passed_at: Vec<Timestamp>,
-    /// The places of the acts that only entered the word for undo or redo.
+    /// The places of the inputs that only entered the word for undo or redo.
     undo_words: Vec<usize>,
     effort: u64,
 }
@@ -73,13 +73,13 @@ struct Moment {
 impl Moment {
     /// A copy in which only the verdicts count.
     fn to_try(&self) -> Playthrough {
-        Playthrough::trial(self.desk.clone(), self.player.clone()).without_advice()
+        Playthrough::trial(self.workbench.clone(), self.player.clone()).without_advice()
     }
 }
 
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 enum Purpose {
-    /// The acts make a work, which a replay follows exactly.
+    /// The inputs make a work, which a replay follows exactly.
     Work,
     /// Like `Work`, in a lab whose player nobody asks.
     Unjudged,
@@ -92,31 +92,36 @@ impl Playthrough {
     #[must_use]
     pub fn new(lesson: &Lesson, seed: u64) -> Self {
         let lesson = lesson.for_seed(seed);
-        Self::at(ready_desk(&lesson, seed), Player::new(Rc::new(lesson)), Purpose::Work)
+        Self::at(ready_workbench(&lesson, seed), Player::new(Rc::new(lesson)), Purpose::Work)
     }
 
-    /// Sets up the lab of a work, with its record and before its first act. The place tells where
+    /// Sets up the lab of a work, with its record and before its first input. The place tells where
     /// the lesson's `setup` was broken off, if it does not end.
     #[must_use]
-    pub fn before(work: &Work, lesson: &Lesson) -> (Self, Option<Place>) {
+    pub fn before(work: &Work, lesson: &Lesson) -> (Self, Option<Position>) {
         let lesson = lesson.for_seed(work.head.seed);
-        let (desk, endless) = work.prepare(&lesson);
-        let start = Self::at(desk, Player::new(Rc::new(lesson)), Purpose::Work);
+        let (workbench, endless) = work.prepare(&lesson);
+        let start = Self::at(workbench, Player::new(Rc::new(lesson)), Purpose::Work);
         (Self { record: work.record.clone(), ..start }, endless)
     }
 
-    /// Goes on from any desk and player, to try something. An act does not wait for the other
-    /// events of its instant here, so these acts make no work.
+    /// Goes on from any workbench and player, to try something. An input does not wait for the
+    /// other events of its instant here, so these inputs make no work.
     #[must_use]
-    pub fn trial(desk: Desk, player: Player) -> Self {
-        Self::at(desk, player, Purpose::Trial)
+    pub fn trial(workbench: Workbench, player: Player) -> Self {
+        Self::at(workbench, player, Purpose::Trial)
     }
 
-    fn at(desk: Desk, player: Player, purpose: Purpose) -> Self {
-        let passed_at = vec![desk.now(); player.current()];
-        let moment = Moment { desk, player, passed_at, undo_words: Vec::new(), effort: 0 };
-        let mut playthrough =
-            Self { moment, acts: Vec::new(), record: Record::default(), calendar: None, purpose };
+    fn at(workbench: Workbench, player: Player, purpose: Purpose) -> Self {
+        let passed_at = vec![workbench.now(); player.current()];
+        let moment = Moment { workbench, player, passed_at, undo_words: Vec::new(), effort: 0 };
+        let mut playthrough = Self {
+            moment,
+            inputs: Vec::new(),
+            record: WorkMetadata::default(),
+            calendar: None,
+            purpose,
+        };
         playthrough.look(Cause::Clock, Meter::start());
         playthrough
     }
@@ -148,8 +153,8 @@ impl Playthrough {
 
     /// The lab and its terminals.
     #[must_use]
-    pub const fn desk(&self) -> &Desk {
-        &self.moment.desk
+    pub const fn workbench(&self) -> &Workbench {
+        &self.moment.workbench
     }
 
     /// The lesson's progress, and what the coach has said.
@@ -161,18 +166,18 @@ impl Playthrough {
     /// The lab's present instant.
     #[must_use]
     pub fn now(&self) -> Timestamp {
-        self.moment.desk.now()
+        self.moment.workbench.now()
     }
 
     /// What was done, in order.
     #[must_use]
-    pub fn acts(&self) -> &[Act] {
-        &self.acts
+    pub fn inputs(&self) -> &[TimedInput] {
+        &self.inputs
     }
 
     /// The help that was opened, the wrong answers and the real dates.
     #[must_use]
-    pub const fn record(&self) -> &Record {
+    pub const fn record(&self) -> &WorkMetadata {
         &self.record
     }
 
@@ -192,22 +197,22 @@ impl Playthrough {
     #[must_use]
     pub fn work(&self, file: &str, head: Head) -> Work {
         let Timestamp(now) = self.now();
-        let mut work = Work::new(file, head, self.acts.clone(), now, seen(self.desk()));
+        let mut work = Work::new(file, head, self.inputs.clone(), now, seen(self.workbench()));
         if !self.player().lesson().steps.is_empty() {
             work.passed = u32::try_from(self.player().current()).ok();
         }
         work.with_record(self.record.clone())
     }
 
-    /// Ends the playthrough, and gives its desk and its player away.
+    /// Ends the playthrough, and gives its workbench and its player away.
     #[must_use]
-    pub fn into_parts(self) -> (Desk, Player) {
-        (self.moment.desk, self.moment.player)
+    pub fn into_parts(self) -> (Workbench, Player) {
+        (self.moment.workbench, self.moment.player)
     }
 
     /// Does something at the present instant.
-    pub fn act(&mut self, deed: Deed) -> Happened {
-        Driver::live(self, &mut ()).act(deed)
+    pub fn act(&mut self, input: UserInput) -> Happened {
+        Driver::live(self, &mut ()).act(input)
     }
 
     /// Goes to the next event or look, which is the smallest slice of time. If none is due by
@@ -241,7 +246,7 @@ impl Playthrough {
     fn advance(&mut self, until: Timestamp) -> Option<Happened> {
         let meter = Meter::start();
         let next_look = self.player().next_look(self.now());
-        if self.moment.desk.step(until.min(next_look)) {
+        if self.moment.workbench.step(until.min(next_look)) {
             return Some(self.look(Cause::Event, meter));
         }
         (next_look <= until).then(|| self.look(Cause::Clock, meter))
@@ -249,69 +254,70 @@ impl Playthrough {
 
     /// Judges the lines that have rested through a change, if there are any.
     fn end_rests(&mut self) -> Option<Happened> {
-        let has_missed = self.moment.player.end_rests(self.moment.desk.now());
+        let has_missed = self.moment.player.end_rests(self.moment.workbench.now());
         has_missed.then(|| self.look(Cause::Clock, Meter::start()))
     }
 
-    fn carry_out(&mut self, act: Act) -> Happened {
+    fn carry_out(&mut self, act: TimedInput) -> Happened {
         let meter = Meter::start();
-        let is_for_player = !matches!(act.deed, Deed::Input(_) | Deed::Traffic(_));
-        act.deed.clone().carry_out(&mut self.moment.desk, &mut self.moment.player);
-        self.acts.push(act);
+        let is_for_player = !matches!(act.input, UserInput::Workbench(_) | UserInput::Traffic(_));
+        act.input.clone().carry_out(&mut self.moment.workbench, &mut self.moment.player);
+        self.inputs.push(act);
         let mut happened = self.look(Cause::Act, meter);
         happened.has_lesson_changed |= is_for_player;
         happened
     }
 
-    /// Takes what the desk has to tell, and lets the player observe it.
+    /// Takes what the workbench has to tell, and lets the player observe it.
     fn look(&mut self, cause: Cause, meter: Meter) -> Happened {
-        let Moment { desk, player, passed_at, undo_words, effort } = &mut self.moment;
-        let commands = desk.take_finished();
+        let Moment { workbench, player, passed_at, undo_words, effort } = &mut self.moment;
+        let commands = workbench.take_finished();
         let has_lesson_changed =
-            self.purpose != Purpose::Unjudged && player.observe(desk, &commands);
+            self.purpose != Purpose::Unjudged && player.observe(workbench, &commands);
         let passed = passed_at.len()..player.current();
-        passed_at.resize(passed.end, desk.now());
+        passed_at.resize(passed.end, workbench.now());
         let mut words = Vec::new();
-        for DeskEvent::Word { word, .. } in desk.take_events() {
+        for WorkbenchEvent::Word { word, .. } in workbench.take_events() {
             words.extend(LabWord::of(&word));
         }
-        desk.take_replies();
-        *effort += meter.read() + effort_of_look(desk) + commands.len() as u64 * COMMAND_EFFORT;
+        workbench.take_replies();
+        *effort +=
+            meter.read() + effort_of_look(workbench) + commands.len() as u64 * COMMAND_EFFORT;
         let happened = Happened {
             cause,
             is_repeated: false,
             commands,
-            lines: desk.take_lines(),
+            lines: workbench.take_lines(),
             words,
-            saved: desk.take_saved(),
+            saved: workbench.take_saved(),
             passed,
             has_lesson_changed,
         };
         if happened.asks_to_undo_or_redo() {
-            undo_words.extend(self.acts.iter().rposition(|act| act.deed.runs()));
+            undo_words.extend(self.inputs.iter().rposition(|act| act.input.runs()));
         }
         happened
     }
 
     /// Notes in the record what has happened for the first time.
     fn note(&mut self, happened: &Happened) {
-        let Moment { desk, player, .. } = &self.moment;
-        let act = self.acts.last().filter(|_| happened.cause == Cause::Act);
+        let Moment { workbench, player, .. } = &self.moment;
+        let act = self.inputs.last().filter(|_| happened.cause == Cause::Act);
         if let Some(act) = act {
-            self.record.note(&act.deed, player, desk);
+            self.record.note(&act.input, player, workbench);
         }
         let Some(calendar) = self.calendar else { return };
-        if act.is_some_and(|act| act.deed.runs()) {
-            self.record.note_date(calendar(desk.now()));
+        if act.is_some_and(|act| act.input.runs()) {
+            self.record.note_date(calendar(workbench.now()));
         }
         if !happened.passed.is_empty() {
-            self.record.note_ended(happened.passed.clone(), player, calendar(desk.now()));
+            self.record.note_ended(happened.passed.clone(), player, calendar(workbench.now()));
         }
     }
 }
 
-fn effort_of_look(desk: &Desk) -> u64 {
-    let machines = desk.view().machines.iter();
+fn effort_of_look(workbench: &Workbench) -> u64 {
+    let machines = workbench.view().machines.iter();
     let containers: usize = machines.map(|machine| machine.containers.len()).sum();
     1 + (containers / CONTAINERS_PER_UNIT) as u64
 }

@@ -5,34 +5,34 @@ use super::{Cause, Happened, Playthrough};
 use crate::format::lesson::Lesson;
 use crate::player::Player;
 use crate::script::Next;
-use crate::work::{Act, Again, Deed, Record, Turn, Work, text_of};
+use crate::work::{Again, TimedInput, Turn, UserInput, Work, WorkMetadata, text_of};
 use api::Timestamp;
 use locale::say;
-use terminal::{Desk, Finished, FinishedLine, MachineFile};
+use terminal::{Finished, FinishedLine, MachineFile, Workbench};
 
-/// A work that costs more [`support::effort`] is given up. A lab of five machines has lived for some
-/// weeks then.
+/// A work that costs more [`support::effort`] is given up. A lab of five machines has lived for
+/// some weeks then.
 pub(super) const MAX_EFFORT: u64 = 400_000_000;
 
 /// Where a work leads.
 #[derive(Clone, Debug)]
 pub struct Played {
-    /// The desk before anything was done.
-    pub start: Desk,
-    /// The desk at the end.
-    pub desk: Desk,
+    /// The workbench before anything was done.
+    pub start: Workbench,
+    /// The workbench at the end.
+    pub workbench: Workbench,
     /// The player at the end.
     pub player: Player,
     /// Lines typed, in the order of their ends.
     pub lines: Vec<FinishedLine>,
-    /// The commands that ended with the last event or act.
+    /// The commands that ended with the last event or input.
     pub finished: Vec<Finished>,
     /// When each step was passed.
     pub passed_at: Vec<Timestamp>,
-    /// The work's acts, in their present form.
-    pub acts: Vec<Act>,
-    /// The hints and wrong answers among those acts.
-    pub record: Record,
+    /// The work's inputs, in their present form.
+    pub inputs: Vec<TimedInput>,
+    /// The hints and wrong answers among those inputs.
+    pub record: WorkMetadata,
 }
 
 /// Why a work cannot be played.
@@ -69,14 +69,14 @@ pub fn lesson_of(
     })
 }
 
-/// Plays a work from its start; `before` sees the desk as it is before each act.
+/// Plays a work from its start; `before` sees the workbench as it is before each input.
 ///
 /// # Errors
 /// When it does not end in reasonable time.
 pub fn replay(
     work: &Work,
     lesson: &Lesson,
-    before: &mut dyn FnMut(&Desk, &Act),
+    before: &mut dyn FnMut(&Workbench, &TimedInput),
 ) -> Result<Played, ReplayError> {
     let mut replay = Replay::new(work, lesson)?;
     while replay.step(before)? {}
@@ -101,28 +101,31 @@ impl Replay {
             return Err(ReplayError::TooLong);
         };
         let played = Played {
-            start: playthrough.desk().clone(),
-            desk: playthrough.desk().clone(),
+            start: playthrough.workbench().clone(),
+            workbench: playthrough.workbench().clone(),
             player: playthrough.player().clone(),
             lines: Vec::new(),
             finished: Vec::new(),
             passed_at: playthrough.passed_at().to_vec(),
-            acts: Vec::new(),
-            record: Record::default(),
+            inputs: Vec::new(),
+            record: WorkMetadata::default(),
         };
         let journal = Journal::new(&played.player);
         Ok(Self { played, playthrough, journal, again: Again::new(work), saved: Vec::new() })
     }
 
-    /// Plays one event or one act. Whether there is more.
-    pub fn step(&mut self, before: &mut dyn FnMut(&Desk, &Act)) -> Result<bool, ReplayError> {
+    /// Plays one event or one input. Whether there is more.
+    pub fn step(
+        &mut self,
+        before: &mut dyn FnMut(&Workbench, &TimedInput),
+    ) -> Result<bool, ReplayError> {
         if self.effort() > MAX_EFFORT {
             return Err(ReplayError::TooLong);
         }
-        let turn = self.again.next(&self.played.desk, Some(&self.played.player));
+        let turn = self.again.next(&self.played.workbench, Some(&self.played.player));
         if let Turn::Do(act) = &turn {
-            before(&self.played.desk, act);
-            if act.deed == Deed::Skip {
+            before(&self.played.workbench, act);
+            if act.input == UserInput::Skip {
                 self.journal.before_skip(&self.played);
             }
         }
@@ -131,14 +134,14 @@ impl Replay {
         self.played.exchange_lab(&mut self.playthrough);
         let Some(mut happened) = happened else { return Ok(false) };
         if happened.cause == Cause::Act
-            && let Some(act) = self.playthrough.acts().last()
+            && let Some(act) = self.playthrough.inputs().last()
         {
-            self.played.record.note(&act.deed, &self.played.player, &self.played.desk);
-            self.played.acts.push(act.clone());
+            self.played.record.note(&act.input, &self.played.player, &self.played.workbench);
+            self.played.inputs.push(act.clone());
         }
         self.journal.see(&happened, &self.played);
         self.saved = std::mem::take(&mut happened.saved);
-        self.played.note(happened, self.played.desk.now());
+        self.played.note(happened, self.played.workbench.now());
         Ok(true)
     }
 
@@ -148,13 +151,13 @@ impl Replay {
         self.playthrough.effort()
     }
 
-    /// When the next act is due, or else the work's end.
+    /// When the next input is due, or else the work's end.
     #[must_use]
     pub fn next_act(&self) -> Timestamp {
         Timestamp(self.again.due())
     }
 
-    /// Whether an act of the learner is still to come. What the page does by itself is none.
+    /// Whether an input of the learner is still to come. What the page does by itself is none.
     #[must_use]
     pub fn has_work_left(&self) -> bool {
         self.again.has_work_left()
@@ -166,7 +169,7 @@ impl Replay {
         self.journal.steps(&self.played)
     }
 
-    /// The files that nano or vi has saved with the last event or act.
+    /// The files that nano or vi has saved with the last event or input.
     #[must_use]
     pub fn saved(&self) -> &[MachineFile] {
         &self.saved
@@ -174,9 +177,10 @@ impl Replay {
 }
 
 impl Played {
-    /// The desk and the player are public fields, so a playthrough has them only while it plays.
+    /// The workbench and the player are public fields, so a playthrough has them only while it
+    /// plays.
     const fn exchange_lab(&mut self, playthrough: &mut Playthrough) {
-        std::mem::swap(&mut self.desk, &mut playthrough.moment.desk);
+        std::mem::swap(&mut self.workbench, &mut playthrough.moment.workbench);
         std::mem::swap(&mut self.player, &mut playthrough.moment.player);
     }
 
@@ -188,9 +192,9 @@ impl Played {
 
     /// Lets time pass until nothing is under way, a minute at most: what was typed last counts too.
     pub fn settle(&mut self) {
-        let mut later = Playthrough::trial(self.desk.clone(), self.player.clone());
+        let mut later = Playthrough::trial(self.workbench.clone(), self.player.clone());
         let until = later.now().after_us(60_000_000);
-        while later.now() < until && !later.desk().quiet() {
+        while later.now() < until && !later.workbench().quiet() {
             let happened = later.follow(Next::Event).unwrap_or_default();
             self.note(happened, later.now());
         }

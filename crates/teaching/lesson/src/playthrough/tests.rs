@@ -2,7 +2,7 @@
 
 use super::*;
 use api::SECOND_US;
-use terminal::DeskInput;
+use terminal::WorkbenchInput;
 
 /// Nothing but time passes the first step, in a lab that has no events of its own.
 const LESSON: &str = "---\nid: x\ntitle: X\ncluster: 1 machine\n---\n\n## A\n\n\
@@ -15,8 +15,8 @@ pub(super) fn start() -> Playthrough {
     Playthrough::new(&Lesson::parse("x.md", LESSON).unwrap(), 1)
 }
 
-pub(super) fn line(text: &str) -> Deed {
-    Deed::Input(DeskInput::Line { machine: "node1".into(), line: text.into() })
+pub(super) fn line(text: &str) -> UserInput {
+    UserInput::Workbench(WorkbenchInput::Line { machine: "node1".into(), line: text.into() })
 }
 
 fn after(lines: &[&str]) -> History {
@@ -45,14 +45,17 @@ fn the_slices_of_time_change_neither_a_verdict_nor_the_effort() {
             sliced.wait(6 * SECOND_US / slices);
         }
         assert_eq!((sliced.passed_at(), sliced.effort()), (whole.passed_at(), whole.effort()));
-        assert!(sliced.player() == whole.player() && sliced.desk() == whole.desk(), "{slices}");
+        assert!(
+            sliced.player() == whole.player() && sliced.workbench() == whole.workbench(),
+            "{slices}"
+        );
     }
 }
 
 #[test]
 fn undo_takes_a_step_back_and_leaves_the_record() {
     let mut history = after(&["touch x"]);
-    history.act(Deed::Hint);
+    history.act(UserInput::Hint);
     history.act(line("touch a"));
     history.wait(5 * SECOND_US);
     let end = history.playthrough().clone();
@@ -61,7 +64,7 @@ fn undo_takes_a_step_back_and_leaves_the_record() {
     assert_eq!((undone.player().current(), undone.record().step("a").hints), (0, 1));
     assert_eq!(files(&history), "");
     assert!(history.redo() && history.redo() && !history.redo());
-    assert!(history.playthrough().desk() == end.desk());
+    assert!(history.playthrough().workbench() == end.workbench());
     assert_eq!(history.playthrough().player().current(), 1);
 }
 
@@ -86,7 +89,7 @@ fn the_past_plays_on_to_the_present_without_its_lab_words() {
     assert_eq!((files(&history), history.undoable()), ("x".into(), None));
     let happened = history.wait(60 * SECOND_US);
     assert_eq!((happened.lines.len(), happened.words), (2, vec![]));
-    assert!(history.present().is_none() && history.playthrough().desk() == end.desk());
+    assert!(history.present().is_none() && history.playthrough().workbench() == end.workbench());
 }
 
 #[test]
@@ -116,8 +119,8 @@ fn a_resting_request_passes_soon_and_swallows_no_command_of_the_next_step() {
     // This service fails for ever, so the lab stays busy.
     lab.play(&mut Script::command("node1", "docker service create -d --name cai alpine false"));
     lab.play(&mut Script::command("node1", "docker service create -d -p 80:80 nginx"));
-    let request = lab.player().lesson().steps[0].check.lines[0].claims[0].clone();
-    while lab.player().scene(lab.desk(), 0).judge(&request) != Some(true) {
+    let request = lab.player().lesson().steps[0].check.lines[0].conditions[0].clone();
+    while lab.player().scene(lab.workbench(), 0).judge(&request) != Some(true) {
         assert!(lab.player().current() == 0 && lab.now() < Timestamp(60 * SECOND_US));
         lab.wait(SECOND_US / 10);
     }

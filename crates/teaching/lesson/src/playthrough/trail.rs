@@ -3,12 +3,12 @@
 use super::guide::Bookmark;
 use super::{Cause, Happened, Playthrough};
 use crate::player::Player;
-use crate::work::{Act, Deed};
+use crate::work::{TimedInput, UserInput};
 use api::Timestamp;
 use lab::Fault;
 use os::files::Entry;
 use support::Rc;
-use terminal::{Desk, DeskInput, Finished, LabWord};
+use terminal::{Finished, LabWord, Workbench, WorkbenchInput};
 
 /// These programs change nothing, unless their output goes into a file.
 const READERS: [&str; 24] = [
@@ -38,7 +38,7 @@ pub(super) enum Doing {
 #[derive(Clone, Debug, PartialEq)]
 pub(super) struct Move {
     pub(super) doing: Doing,
-    /// The place of its first running act among the branch's acts.
+    /// The place of its first running act among the branch's inputs.
     pub(super) place: usize,
     pub(super) at: Timestamp,
     /// What stood at the prompt before that act.
@@ -114,25 +114,25 @@ impl Trail {
     }
 
     /// Notes a running act that is about to be carried out. Says whether the lab changes by it.
-    pub(super) fn begin(&mut self, act: &Act, playthrough: &Playthrough) -> bool {
-        let desk = playthrough.desk();
-        let doing = doing(&act.deed, desk);
+    pub(super) fn begin(&mut self, act: &TimedInput, playthrough: &Playthrough) -> bool {
+        let workbench = playthrough.workbench();
+        let doing = doing(&act.input, workbench);
         if let Doing::Line { terminal, text } = &doing
             && (text.trim().is_empty()
-                || desk.busy(terminal)
-                || desk.unfinished(terminal).is_some())
+                || workbench.busy(terminal)
+                || workbench.unfinished(terminal).is_some())
         {
             return false;
         }
         let is_line = matches!(doing, Doing::Line { .. });
         self.bookmark.has_strayed |= !is_line && doing != Doing::Answer;
         let redirects = matches!(&doing, Doing::Line { text, .. } if text.contains('>'));
-        let terminal = act.deed.terminal();
-        let view = terminal.and_then(|name| desk.terminal(name));
+        let terminal = act.input.terminal();
+        let view = terminal.and_then(|name| workbench.terminal(name));
         self.moves.push(Rc::new(Move {
             at_prompt: view.map(|view| view.line.clone()).unwrap_or_default(),
-            place: playthrough.acts().len(),
-            at: desk.now(),
+            place: playthrough.inputs().len(),
+            at: workbench.now(),
             step: playthrough.player().current(),
             has_advanced: false,
             leads_on: None,
@@ -140,7 +140,7 @@ impl Trail {
             has_changed: !is_line && doing != Doing::Answer,
             has_failed: false,
             precedes_harm: false,
-            former_files: terminal.filter(|_| redirects).and_then(|name| files_at(name, desk)),
+            former_files: terminal.filter(|_| redirects).and_then(|name| files_at(name, workbench)),
             doing,
         }));
         !is_line
@@ -162,7 +162,8 @@ impl Trail {
                     Doing::Line { terminal: line.terminal.clone(), text: line.line.clone() };
             }
             if let Some(former) = typed.former_files.take() {
-                typed.has_changed |= files_at(&line.terminal, playthrough.desk()) != Some(former);
+                typed.has_changed |=
+                    files_at(&line.terminal, playthrough.workbench()) != Some(former);
             }
             typed.has_failed = line.exit != 0;
             typed.leads_on = None;
@@ -199,26 +200,33 @@ impl Trail {
 }
 
 /// All files of the machine that a terminal is on. They are shared, so this copies none.
-fn files_at(terminal: &str, desk: &Desk) -> Option<Entry> {
-    let machine = desk.lab().machine(&desk.terminal(terminal)?.machine)?;
-    desk.lab().files(machine)?.get("/").ok()
+fn files_at(terminal: &str, workbench: &Workbench) -> Option<Entry> {
+    let machine = workbench.lab().machine(&workbench.terminal(terminal)?.machine)?;
+    workbench.lab().files(machine)?.get("/").ok()
 }
 
-fn doing(deed: &Deed, desk: &Desk) -> Doing {
-    if let Some(terminal) = deed.terminal() {
-        let mut text = desk.terminal(terminal).map(|view| view.line.clone()).unwrap_or_default();
-        if let Deed::Input(DeskInput::Line { line, .. }) = deed {
+fn doing(input: &UserInput, workbench: &Workbench) -> Doing {
+    if let Some(terminal) = input.terminal() {
+        let mut text =
+            workbench.terminal(terminal).map(|view| view.line.clone()).unwrap_or_default();
+        if let UserInput::Workbench(WorkbenchInput::Line { line, .. }) = input {
             text.clone_from(line);
-        } else if let Deed::Input(DeskInput::Text { text: pasted, .. }) = deed {
+        } else if let UserInput::Workbench(WorkbenchInput::Text { text: pasted, .. }) = input {
             text.push_str(pasted);
         }
         return Doing::Line { terminal: terminal.to_owned(), text };
     }
-    match deed {
-        Deed::Input(DeskInput::Fault(fault)) => Doing::Fault(fault.clone()),
-        Deed::Input(DeskInput::SaveFile { path, .. }) => Doing::Save { path: path.clone() },
-        Deed::Answer { .. } => Doing::Answer,
-        Deed::Input(_) | Deed::Hint | Deed::Skip | Deed::Own(_) | Deed::Traffic(_) => Doing::Other,
+    match input {
+        UserInput::Workbench(WorkbenchInput::Fault(fault)) => Doing::Fault(fault.clone()),
+        UserInput::Workbench(WorkbenchInput::SaveFile { path, .. }) => {
+            Doing::Save { path: path.clone() }
+        }
+        UserInput::Answer { .. } => Doing::Answer,
+        UserInput::Workbench(_)
+        | UserInput::Hint
+        | UserInput::Skip
+        | UserInput::Own(_)
+        | UserInput::Traffic(_) => Doing::Other,
     }
 }
 

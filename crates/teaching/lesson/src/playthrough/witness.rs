@@ -1,9 +1,9 @@
 //! How a program keeps state of its own in step with a history.
 
 use super::{Happened, Playthrough};
-use crate::work::Act;
+use crate::work::TimedInput;
 use api::Timestamp;
-use terminal::Desk;
+use terminal::Workbench;
 
 /// Sees all that happens in a [`History`](super::History), also while undo plays a stretch again.
 pub trait Witness {
@@ -19,8 +19,8 @@ pub trait Witness {
     /// The player has just looked at the lab.
     fn see(&mut self, playthrough: &Playthrough, happened: &Happened);
 
-    /// A new act is about to be carried out. Store it here, so that a crash cannot lose it.
-    fn before_act(&mut self, _act: &Act, _playthrough: &Playthrough) {}
+    /// A new input is about to be carried out. Store it here, so that a crash cannot lose it.
+    fn before_act(&mut self, _act: &TimedInput, _playthrough: &Playthrough) {}
 
     /// The next instant, from `now` on, at which the witness wants to [`visit`](Self::visit).
     fn next_visit(&self, _now: Timestamp) -> Option<Timestamp> {
@@ -28,7 +28,7 @@ pub trait Witness {
     }
 
     /// Time is about to leave that instant. The next visit must lie later.
-    fn visit(&mut self, _desk: &Desk) {}
+    fn visit(&mut self, _workbench: &Workbench) {}
 }
 
 /// A history that nobody watches.

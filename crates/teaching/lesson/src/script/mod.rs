@@ -1,21 +1,21 @@
 //! A script plays a transcript, such as a setup or a solution. It proposes one input at a time,
-//! and its caller gives that to the desk and lets time pass.
+//! and its caller gives that to the workbench and lets time pass.
 
 pub mod setup;
 pub mod transcript;
 
-use crate::place::Place;
+use crate::place::Position;
 use api::Timestamp;
 use lab::Fault;
 use serde::{Deserialize, Serialize};
-use terminal::{Desk, DeskInput};
+use terminal::{Workbench, WorkbenchInput};
 use transcript::{Action, Entry, Transcript, Verb};
 
 /// The next thing to do.
 #[derive(Clone, Debug, PartialEq)]
 pub enum Next {
-    /// Give this to the desk.
-    Input(DeskInput),
+    /// Give this to the workbench.
+    Input(WorkbenchInput),
     /// Give this answer to the player.
     Answer {
         /// Which question.
@@ -23,7 +23,7 @@ pub enum Next {
         /// The answer.
         value: String,
     },
-    /// Let the desk's next event happen ([`step`]), and ask again.
+    /// Let the workbench's next event happen ([`step`]), and ask again.
     Event,
     /// Nothing is left to do.
     Done,
@@ -35,11 +35,11 @@ pub(crate) const PATIENCE_US: u64 = 120_000_000;
 const SETTLE_US: u64 = 600_000_000;
 
 /// A transcript whose events have cost so much never ends: an event costs more the more runs.
-const MOST: u64 = 200_000;
+const MAX: u64 = 200_000;
 /// A line that has cost so much within a few seconds of the lab is a loop without a pause.
-const MOST_LINE: u64 = 30_000;
+const MAX_LINE: u64 = 30_000;
 /// A line that takes longer may cost so much for each of its seconds.
-const MOST_SECOND: u64 = 1_000;
+const MAX_SECOND: u64 = 1_000;
 /// No lesson needs so many containers and tasks; one that goes on making them is stopped here.
 const CROWD: u64 = 1000;
 
@@ -49,7 +49,7 @@ pub struct Script {
     entries: Vec<Entry>,
     at: usize,
     wait: Option<Wait>,
-    /// The events that the transcript may still cost; see [`MOST`].
+    /// The events that the transcript may still cost; see [`MAX`].
     left: u64,
     /// Those that the entry has cost so far.
     #[serde(default)]
@@ -70,7 +70,7 @@ impl Script {
     /// Plays `transcript` from its start.
     #[must_use]
     pub fn new(transcript: &Transcript) -> Self {
-        Self { entries: transcript.entries.clone(), at: 0, wait: None, left: MOST, spent: 0 }
+        Self { entries: transcript.entries.clone(), at: 0, wait: None, left: MAX, spent: 0 }
     }
 
     /// Plays one action.
@@ -115,15 +115,19 @@ impl Script {
 
     /// Where it was given up, if it does not end.
     #[must_use]
-    pub fn endless(&self) -> Option<Place> {
+    pub fn endless(&self) -> Option<Position> {
         (self.left == 0).then(|| self.entry().map(|entry| entry.place)).flatten()
     }
 
     /// The next thing to do. `fill` fills references in.
-    pub(crate) fn next_filled(&mut self, desk: &Desk, fill: &dyn Fn(&str) -> String) -> Next {
-        let containers = desk.view().machines.iter().map(|m| m.containers.len() as u64);
+    pub(crate) fn next_filled(
+        &mut self,
+        workbench: &Workbench,
+        fill: &dyn Fn(&str) -> String,
+    ) -> Next {
+        let containers = workbench.view().machines.iter().map(|m| m.containers.len() as u64);
         let containers: u64 = containers.sum();
-        let tasks = desk.view().swarm.as_ref().map_or(0, |swarm| swarm.tasks.len() as u64);
+        let tasks = workbench.view().swarm.as_ref().map_or(0, |swarm| swarm.tasks.len() as u64);
         let crowd = containers + tasks > CROWD;
         let cost = if crowd { self.left } else { 1 + containers / 16 };
         self.left = self.left.saturating_sub(cost);
@@ -131,12 +135,12 @@ impl Script {
             return Next::Done;
         }
         self.spent += cost;
-        if let Some(machine) = self.hurries(desk.now()) {
+        if let Some(machine) = self.hurries(workbench.now()) {
             self.left = 0;
-            return Next::Input(DeskInput::Interrupt { machine });
+            return Next::Input(WorkbenchInput::Interrupt { machine });
         }
         if let Some(wait) = &self.wait {
-            match waiting(wait, desk) {
+            match waiting(wait, workbench) {
                 Waiting::Yes => return Next::Event,
                 Waiting::Over => self.wait = None,
                 Waiting::GaveUp(input) => {
@@ -150,13 +154,13 @@ impl Script {
         let Some(entry) = self.entries.get(self.at) else { return Next::Done };
         self.at += 1;
         self.spent = 0;
-        let later = |us: u64| Timestamp(desk.now().0 + us);
+        let later = |us: u64| Timestamp(workbench.now().0 + us);
         match &entry.action {
             Action::Command { machine, text } => {
                 let (machine, line) = (fill(machine), fill(text));
                 let until = later(PATIENCE_US);
                 self.wait = Some(Wait::Prompt { machine: machine.clone(), until });
-                Next::Input(DeskInput::Line { machine, line })
+                Next::Input(WorkbenchInput::Line { machine, line })
             }
             Action::Answer { id, value } => Next::Answer { id: id.clone(), value: fill(value) },
             Action::Verb(Verb::Wait { ms }) => {
@@ -178,7 +182,7 @@ impl Script {
     fn hurries(&self, now: Timestamp) -> Option<String> {
         let Some(Wait::Prompt { machine, until }) = &self.wait else { return None };
         let seconds = (now.0 + PATIENCE_US).saturating_sub(until.0) / 1_000_000;
-        let most = MOST_LINE.max(seconds * MOST_SECOND);
+        let most = MAX_LINE.max(seconds * MAX_SECOND);
         (self.spent > most).then(|| machine.clone())
     }
 
@@ -195,19 +199,21 @@ impl Script {
 enum Waiting {
     Yes,
     Over,
-    GaveUp(Option<DeskInput>),
+    GaveUp(Option<WorkbenchInput>),
 }
 
-fn waiting(wait: &Wait, desk: &Desk) -> Waiting {
+fn waiting(wait: &Wait, workbench: &Workbench) -> Waiting {
     match wait {
-        Wait::Prompt { machine, until } => match desk.busy(machine) {
+        Wait::Prompt { machine, until } => match workbench.busy(machine) {
             false => Waiting::Over,
-            true if desk.now() < *until => Waiting::Yes,
-            true => Waiting::GaveUp(Some(DeskInput::Interrupt { machine: machine.clone() })),
+            true if workbench.now() < *until => Waiting::Yes,
+            true => Waiting::GaveUp(Some(WorkbenchInput::Interrupt { machine: machine.clone() })),
         },
-        Wait::Until(until) if desk.now() < *until => Waiting::Yes,
+        Wait::Until(until) if workbench.now() < *until => Waiting::Yes,
         Wait::Until(_) => Waiting::Over,
-        Wait::Quiet { until } if desk.now() < *until && !desk.lab().quiet() => Waiting::Yes,
+        Wait::Quiet { until } if workbench.now() < *until && !workbench.lab().quiet() => {
+            Waiting::Yes
+        }
         Wait::Quiet { .. } => Waiting::GaveUp(None),
     }
 }
@@ -216,7 +222,7 @@ impl Verb {
     /// The fault that the verb causes, with its names as they are written.
     #[must_use]
     pub fn fault(&self) -> Option<Fault> {
-        let DeskInput::Fault(fault) = input(self, None, &str::to_owned)? else { return None };
+        let WorkbenchInput::Fault(fault) = input(self, None, &str::to_owned)? else { return None };
         Some(fault)
     }
 }
@@ -225,8 +231,8 @@ fn input(
     verb: &Verb,
     terminal: Option<String>,
     fill: &dyn Fn(&str) -> String,
-) -> Option<DeskInput> {
-    Some(DeskInput::Fault(match verb {
+) -> Option<WorkbenchInput> {
+    Some(WorkbenchInput::Fault(match verb {
         Verb::PowerOff(m) => Fault::PowerOff(fill(m)),
         Verb::PowerOn(m) => Fault::PowerOn(fill(m)),
         Verb::Freeze(m) => Fault::Freeze(fill(m)),
@@ -242,20 +248,20 @@ fn input(
         Verb::Close(m, port) => Fault::Close(fill(m), *port),
         Verb::Open(m, port) => Fault::Open(fill(m), *port),
         Verb::Fill(m) => Fault::Fill(fill(m)),
-        Verb::Add(name) => return Some(DeskInput::AddMachine { name: name.clone() }),
-        Verb::CtrlC => return Some(DeskInput::Interrupt { machine: terminal? }),
-        Verb::CtrlD => return Some(DeskInput::Eof { machine: terminal? }),
+        Verb::Add(name) => return Some(WorkbenchInput::AddMachine { name: name.clone() }),
+        Verb::CtrlC => return Some(WorkbenchInput::Interrupt { machine: terminal? }),
+        Verb::CtrlD => return Some(WorkbenchInput::Eof { machine: terminal? }),
         Verb::Wait { .. } | Verb::Settle => return None,
     }))
 }
 
 /// Lets exactly the next event happen, or a second pass when none comes sooner.
-pub fn step(desk: &mut Desk) {
-    desk.step(next_instant(desk));
+pub fn step(workbench: &mut Workbench) {
+    workbench.step(next_instant(workbench));
 }
 
 /// The instant of the next event, or else a second from now.
-pub(crate) fn next_instant(desk: &Desk) -> Timestamp {
-    let second = desk.now().after_us(api::SECOND_US);
-    desk.next_event().map_or(second, |next| next.min(second))
+pub(crate) fn next_instant(workbench: &Workbench) -> Timestamp {
+    let second = workbench.now().after_us(api::SECOND_US);
+    workbench.next_event().map_or(second, |next| next.min(second))
 }

@@ -2,14 +2,14 @@
 
 use super::transcript::{Action, Entry, Verb};
 use super::{Next, Script, step};
-use crate::place::Place;
-use lab::{LabConfig, MOST_MACHINES, machine_names};
+use crate::place::Position;
+use lab::{LabConfig, MAX_MACHINES, machine_names};
 use rehearsal::Plan;
 use serde::{Deserialize, Serialize};
-use terminal::{Desk, DeskInput};
+use terminal::{Workbench, WorkbenchInput};
 
 /// The most that a `setup` may cost, because a page waits for it.
-const MOST_SETUP: u64 = 60_000;
+const MAX_SETUP: u64 = 60_000;
 
 /// Every rehearsal draws alike, so a file gets the same report each time.
 pub(crate) const REHEARSAL_SEED: u64 = 1;
@@ -30,7 +30,7 @@ impl Cluster {
     /// The machines of a lab without a lesson. `machines` includes the managers.
     pub(crate) fn free(managers: u32, machines: u32) -> Self {
         let names = machine_names(managers, machines);
-        let managers = managers.min(machines.clamp(1, MOST_MACHINES));
+        let managers = managers.min(machines.clamp(1, MAX_MACHINES));
         Self { machines: names, managers, are_servers: false }
     }
 }
@@ -42,32 +42,37 @@ pub(crate) fn script(cluster: &Cluster, setup: &[Entry]) -> Script {
     if !entries.is_empty() {
         entries.push(entry(Action::Verb(Verb::Settle)));
     }
-    Script { entries, at: 0, wait: None, left: MOST_SETUP, spent: 0 }
+    Script { entries, at: 0, wait: None, left: MAX_SETUP, spent: 0 }
 }
 
 /// Plays a setup, with a look after each input and event, and cleans the terminals. Returns where
 /// the setup was broken off, if it does not end.
 pub(crate) fn play(
     mut script: Script,
-    desk: &mut Desk,
-    look: &mut dyn FnMut(&mut Desk, &Script),
-) -> Option<Place> {
+    workbench: &mut Workbench,
+    look: &mut dyn FnMut(&mut Workbench, &Script),
+) -> Option<Position> {
     loop {
-        match script.next_filled(desk, &|text| tokens(text, desk)) {
-            Next::Input(input) => desk.input(input),
-            Next::Event => step(desk),
+        match script.next_filled(workbench, &|text| tokens(text, workbench)) {
+            Next::Input(input) => workbench.input(input),
+            Next::Event => step(workbench),
             Next::Answer { .. } => {}
             Next::Done => break,
         }
-        look(desk, &script);
+        look(workbench, &script);
     }
-    desk.input(DeskInput::Tidy);
-    let _ = (desk.take_finished(), desk.take_lines(), desk.take_events(), desk.take_replies());
+    workbench.input(WorkbenchInput::Tidy);
+    let _ = (
+        workbench.take_finished(),
+        workbench.take_lines(),
+        workbench.take_events(),
+        workbench.take_replies(),
+    );
     script.endless()
 }
 
 /// The free lab of a rehearsal's plan, before anything is done in it.
-pub(crate) fn rehearsal_desk(plan: &Plan) -> Desk {
+pub(crate) fn rehearsal_workbench(plan: &Plan) -> Workbench {
     let (managers, machines) = plan.shape;
     let mut cluster = Cluster::free(managers, machines);
     for (name, node) in cluster.machines.iter_mut().zip(&plan.nodes) {
@@ -81,21 +86,21 @@ pub(crate) fn rehearsal_desk(plan: &Plan) -> Desk {
     for (machine, node) in config.machines.iter_mut().zip(&plan.nodes) {
         machine.hardware = node.hardware;
     }
-    let mut desk = Desk::new(config);
-    play(script(&cluster, &[]), &mut desk, &mut |_, _| {});
-    desk
+    let mut workbench = Workbench::new(config);
+    play(script(&cluster, &[]), &mut workbench, &mut |_, _| {});
+    workbench
 }
 
 /// The tokens of the swarm that is being made; other references stay.
-pub(crate) fn tokens(text: &str, desk: &Desk) -> String {
-    let swarm = desk.view().swarm.as_ref().and_then(|s| s.cluster.clone());
+pub(crate) fn tokens(text: &str, workbench: &Workbench) -> String {
+    let swarm = workbench.view().swarm.as_ref().and_then(|s| s.cluster.clone());
     let Some(cluster) = swarm else { return text.to_owned() };
     text.replace("{worker_token}", &cluster.worker_token)
         .replace("{manager_token}", &cluster.manager_token)
 }
 
 pub(super) fn entry(action: Action) -> Entry {
-    Entry { place: Place::default(), action, expected: Vec::new(), hint: String::new() }
+    Entry { place: Position::default(), action, expected: Vec::new(), hint: String::new() }
 }
 
 /// The commands that make a lesson's swarm: what a person would type.

@@ -1,7 +1,7 @@
 //! What a transcript does, as data. [`crate::format::transcript`] reads it.
 
-use crate::place::Place;
-use locale::{Tongue, text};
+use crate::place::Position;
+use locale::{Language, text};
 use serde::{Deserialize, Serialize};
 
 /// A transcript.
@@ -15,7 +15,7 @@ pub struct Transcript {
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
 pub struct Entry {
     /// Where it stands.
-    pub place: Place,
+    pub place: Position,
     /// The action.
     pub action: Action,
     /// Expected output lines; empty: not compared. `[..]` and `...` stand for anything.
@@ -77,7 +77,7 @@ impl Verb {
 
     /// The line with which a learner does it in a terminal, if the lab has a word for it.
     #[must_use]
-    pub fn typed(&self, tongue: Tongue) -> Option<String> {
+    pub fn typed(&self, language: Language) -> Option<String> {
         let (word, machine, port) = match self {
             Self::PowerOff(machine) => (text!("word.turn-off"), machine, None),
             Self::PowerOn(machine) => (text!("word.turn-on"), machine, None),
@@ -99,7 +99,7 @@ impl Verb {
             | Self::CtrlD => return None,
         };
         let port = port.map(|port| format!(" {port}")).unwrap_or_default();
-        Some(format!("{} {machine}{port}", word.of(tongue)))
+        Some(format!("{} {machine}{port}", word.of(language)))
     }
 }
 

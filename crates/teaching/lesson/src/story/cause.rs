@@ -1,9 +1,9 @@
 //! The cause of a failed request in words, and the command that shows it on a real server.
 
-use super::Proof;
+use super::CheckCommand;
 use super::teller::Teller;
 use lab::Machine;
-use lab::tracing::{Cause, Detail, Firewall, Party, Place, RequestTrace, Station};
+use lab::tracing::{Cause, Detail, FailureSite, Firewall, Party, RequestTrace, Station};
 use locale::{say, text};
 
 /// The machine at whose edge a cause stops the packets.
@@ -26,7 +26,7 @@ pub(super) fn edge(trace: &RequestTrace) -> Option<Machine> {
     if let Some(Detail::Stranded { edge, .. }) = trace.detail {
         return Some(edge);
     }
-    machine(&trace.failure.as_ref().filter(|failure| failure.place == Place::OnTheWay)?.cause)
+    machine(&trace.failure.as_ref().filter(|failure| failure.place == FailureSite::OnTheWay)?.cause)
 }
 
 /// The trace in which a stranded request sets out to its task and is lost. The network drops it
@@ -39,7 +39,7 @@ pub(super) fn with_stranded_legs(mut trace: RequestTrace) -> RequestTrace {
         && let Some(failure) = &mut trace.failure
     {
         trace.legs.push(*leg);
-        failure.place = Place::OnTheWay;
+        failure.place = FailureSite::OnTheWay;
         if let Some(obstacle) = obstacle {
             failure.cause = obstacle;
         }
@@ -72,70 +72,72 @@ fn last_port(trace: &RequestTrace) -> u16 {
 
 impl Teller<'_> {
     pub(super) fn cause(&self, trace: &RequestTrace, cause: &Cause) -> String {
-        let (tongue, host, port) = (self.tongue, &trace.asked.host, last_port(trace));
+        let (language, host, port) = (self.language, &trace.asked.host, last_port(trace));
         let server = self.server(trace);
         let place = machine(cause).or_else(|| witness(trace).machine());
         let machine = place.map_or("", |place| self.name(place));
         let kind = |rule: &Firewall| match rule.is_ufw {
             true => "ufw",
-            false => text!(tongue => "story.provider"),
+            false => text!(language => "story.provider"),
         };
         if let Some(Detail::OverIngress(network)) = &trace.detail {
-            return say!(tongue => "story.cause.ingress", host, network);
+            return say!(language => "story.cause.ingress", host, network);
         }
         if let Some(Detail::OutsideIngress(network)) = &trace.detail {
-            return say!(tongue => "story.cause.outside-ingress", machine, network);
+            return say!(language => "story.cause.outside-ingress", machine, network);
         }
         match cause {
-            Cause::UnknownName => say!(tongue => "story.cause.unknown-name", host),
+            Cause::UnknownName => say!(language => "story.cause.unknown-name", host),
             Cause::UnknownAddress(address) => {
-                say!(tongue => "story.cause.unknown-address", address)
+                say!(language => "story.cause.unknown-address", address)
             }
-            Cause::LeavesTheLab => say!(tongue => "story.cause.leaves", host),
+            Cause::LeavesTheLab => say!(language => "story.cause.leaves", host),
             Cause::NoCommonNetwork(other) => {
-                say!(tongue => "story.cause.no-network", caller = server, other = self.party(other))
+                say!(language => "story.cause.no-network", caller = server, other = self.party(other))
             }
-            Cause::DefaultBridge(_) => say!(tongue => "story.cause.default-bridge", host),
-            Cause::NotAnnounced(name) => say!(tongue => "story.cause.not-announced", name, machine),
-            Cause::NoTasks(service) => say!(tongue => "story.cause.no-tasks", service, machine),
-            Cause::MachineOff(_) => say!(tongue => "story.cause.off", machine),
-            Cause::MachineFrozen(_) => say!(tongue => "story.cause.frozen", machine),
-            Cause::Unplugged(_) => say!(tongue => "story.cause.unplugged", machine),
-            Cause::Split(_) => say!(tongue => "story.cause.split", machine),
+            Cause::DefaultBridge(_) => say!(language => "story.cause.default-bridge", host),
+            Cause::NotAnnounced(name) => {
+                say!(language => "story.cause.not-announced", name, machine)
+            }
+            Cause::NoTasks(service) => say!(language => "story.cause.no-tasks", service, machine),
+            Cause::MachineOff(_) => say!(language => "story.cause.off", machine),
+            Cause::MachineFrozen(_) => say!(language => "story.cause.frozen", machine),
+            Cause::Unplugged(_) => say!(language => "story.cause.unplugged", machine),
+            Cause::Split(_) => say!(language => "story.cause.split", machine),
             Cause::Dropped(rule) => {
-                say!(tongue => "story.cause.dropped", machine, port, kind = kind(rule))
+                say!(language => "story.cause.dropped", machine, port, kind = kind(rule))
             }
             Cause::FirewallRejected(_) => {
-                say!(tongue => "story.cause.firewall-rejected", machine, port)
+                say!(language => "story.cause.firewall-rejected", machine, port)
             }
             Cause::OverlayDropped(rule) => {
                 let (port, kind) = (rule.port, kind(rule));
-                say!(tongue => "story.cause.overlay", machine, port, kind, server)
+                say!(language => "story.cause.overlay", machine, port, kind, server)
             }
             Cause::PortClosed if trace.detail == Some(Detail::UdpOnly) => {
-                say!(tongue => "story.cause.udp-only", machine, port)
+                say!(language => "story.cause.udp-only", machine, port)
             }
-            Cause::PortClosed => say!(tongue => "story.cause.port-closed", machine, port),
-            Cause::ContainerGone => say!(tongue => "story.cause.gone", server),
-            Cause::SilentShare(nfs) => say!(tongue => "story.cause.silent-share", server, nfs),
-            Cause::Paused => say!(tongue => "story.cause.paused", server),
+            Cause::PortClosed => say!(language => "story.cause.port-closed", machine, port),
+            Cause::ContainerGone => say!(language => "story.cause.gone", server),
+            Cause::SilentShare(nfs) => say!(language => "story.cause.silent-share", server, nfs),
+            Cause::Paused => say!(language => "story.cause.paused", server),
             Cause::NotListening(ports) if ports.is_empty() => {
-                say!(tongue => "story.cause.not-listening", server, port)
+                say!(language => "story.cause.not-listening", server, port)
             }
             Cause::NotListening(ports) => {
                 let ports = ports.iter().map(u16::to_string).collect::<Vec<_>>().join(", ");
-                say!(tongue => "story.cause.other-port", server, port, ports)
+                say!(language => "story.cause.other-port", server, port, ports)
             }
-            Cause::LoopbackOnly => say!(tongue => "story.cause.loopback", server),
-            Cause::HungUp => say!(tongue => "story.cause.hung-up", server),
-            Cause::ConnectionLost => say!(tongue => "story.cause.connection-lost", host),
-            Cause::BadTls => say!(tongue => "story.cause.bad-tls", server),
-            Cause::ServerError(status) => say!(tongue => "story.cause.error", server, status),
-            Cause::Rejected => say!(tongue => "story.cause.rejected", server),
+            Cause::LoopbackOnly => say!(language => "story.cause.loopback", server),
+            Cause::HungUp => say!(language => "story.cause.hung-up", server),
+            Cause::ConnectionLost => say!(language => "story.cause.connection-lost", host),
+            Cause::BadTls => say!(language => "story.cause.bad-tls", server),
+            Cause::ServerError(status) => say!(language => "story.cause.error", server, status),
+            Cause::Rejected => say!(language => "story.cause.rejected", server),
         }
     }
 
-    pub(super) fn proof(&self, culprit: &RequestTrace) -> Option<Proof> {
+    pub(super) fn check_command(&self, culprit: &RequestTrace) -> Option<CheckCommand> {
         let (cause, host, port) = (culprit.cause()?, &culprit.asked.host, last_port(culprit));
         let station = witness(culprit);
         let here = station.machine().unwrap_or(Machine(0));
@@ -186,7 +188,7 @@ impl Teller<'_> {
                 (here, format!("docker logs --tail 20 {}", container?))
             }
         };
-        Some(Proof { machine: self.name(on).to_owned(), line })
+        Some(CheckCommand { machine: self.name(on).to_owned(), line })
     }
 
     fn ip(&self, machine: Machine) -> Option<&str> {

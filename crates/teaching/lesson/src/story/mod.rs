@@ -15,10 +15,10 @@ pub use packet::{Envelope, Header, Packet};
 
 use lab::tracing::{Asked, Cause, Occasion, Party, RequestTrace, Scheme, Seen, Station};
 use lab::{Lab, Machine, RequestId};
-use locale::{Tongue, say, text};
+use locale::{Language, say, text};
 use serde::{Deserialize, Serialize};
 use teller::Teller;
-use terminal::DeskInput;
+use terminal::WorkbenchInput;
 
 /// One request, in the reader's language.
 #[derive(Clone, Debug, PartialEq, Serialize, Deserialize)]
@@ -40,7 +40,7 @@ pub struct Story {
     /// The whole way in a sentence, or the cause of the failure.
     pub summary: String,
     /// The command that shows that cause on a real server.
-    pub proof: Option<Proof>,
+    pub check_command: Option<CheckCommand>,
     /// The stations, in order.
     pub steps: Vec<Step>,
     /// The container that the request was meant for, if it could not even set out to it.
@@ -61,7 +61,7 @@ pub struct Story {
 
 /// A command, and where to type it.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
-pub struct Proof {
+pub struct CheckCommand {
     /// The machine's name.
     pub machine: String,
     /// The command.
@@ -173,10 +173,10 @@ impl Story {
     /// Tells a trace. With `hides_causes`, a request without a good answer shows only what its
     /// client saw, and any other leaves out the calls that failed and what its proxies know.
     #[must_use]
-    pub fn of(lab: &Lab, trace: &RequestTrace, hides_causes: bool, tongue: Tongue) -> Self {
+    pub fn of(lab: &Lab, trace: &RequestTrace, hides_causes: bool, language: Language) -> Self {
         let trace = &cause::with_stranded_legs(trace.clone());
         let mut teller =
-            Teller { view: lab.view(), now: lab.now(), hides_causes, is_spread: false, tongue };
+            Teller { view: lab.view(), now: lab.now(), hides_causes, is_spread: false, language };
         teller.is_spread = teller.spreads(trace);
         let seen = trace.seen(lab.now());
         let is_told = teller.may_tell(trace);
@@ -200,15 +200,15 @@ impl Story {
             client_at: trace.caller.machine(),
             client: teller.client(&trace.caller),
             seen,
-            result: result(trace, seen, tongue),
+            result: result(trace, seen, language),
             summary: teller.summary(trace),
-            proof: culprit.and_then(|culprit| teller.proof(culprit)),
+            check_command: culprit.and_then(|culprit| teller.check_command(culprit)),
             steps,
             packets,
             missed: culprit.and_then(cause::missed),
             totals: if round.len() > 1 { teller.totals(&round) } else { String::new() },
             tally,
-            page: if is_clicked { page::excerpt(trace, tongue) } else { String::new() },
+            page: if is_clicked { page::excerpt(trace, language) } else { String::new() },
             can_repeat: trace.asked.is_plain && !matches!(trace.caller, Station::Container(_)),
             relays: teller.relays(trace),
             ends_at_split: matches!(culprit.and_then(RequestTrace::cause), Some(Cause::Split(_))),
@@ -242,16 +242,16 @@ impl Story {
 
     /// The input that sends the same request from the same place, if there is one.
     #[must_use]
-    pub fn again(&self, view: &lab::View) -> Option<DeskInput> {
+    pub fn again(&self, view: &lab::View) -> Option<WorkbenchInput> {
         let Asked { host, port, path, .. } = self.asked.clone();
         let client = view.machines.iter().find(|own| Some(own.machine) == self.client_at);
         let from = client.map(|machine| machine.name.clone());
-        self.can_repeat.then_some(DeskInput::Request { host, port, path, from })
+        self.can_repeat.then_some(WorkbenchInput::Request { host, port, path, from })
     }
 
     /// The story as lines of text.
     #[must_use]
-    pub fn lines(&self, tongue: Tongue) -> Vec<String> {
+    pub fn lines(&self, language: Language) -> Vec<String> {
         let mut lines = vec![format!("{} → {}: {}", self.client, self.address(), self.result)];
         for (number, step) in (1..).zip(&self.steps) {
             let sign = if step.fate.is_failure() { " ×" } else { "" };
@@ -261,8 +261,8 @@ impl Story {
         if self.steps.is_empty() {
             lines.push(self.summary.clone());
         }
-        if let Some(Proof { machine, line }) = &self.proof {
-            lines.push(format!("{} {line}", say!(tongue => "page.way.proof", machine)));
+        if let Some(CheckCommand { machine, line }) = &self.check_command {
+            lines.push(format!("{} {line}", say!(language => "page.way.proof", machine)));
         }
         lines.extend(Some(self.totals.clone()).filter(|totals| !totals.is_empty()));
         lines
@@ -278,18 +278,18 @@ fn address(Asked { scheme, host, port, path, .. }: &Asked) -> String {
     }
 }
 
-fn result(trace: &RequestTrace, seen: Seen, tongue: Tongue) -> String {
+fn result(trace: &RequestTrace, seen: Seen, language: Language) -> String {
     let words = match seen {
         Seen::Status(status) => return status.to_string(),
-        Seen::Waiting => text!(tongue => "story.seen.waiting"),
+        Seen::Waiting => text!(language => "story.seen.waiting"),
         Seen::Accepted => "OK",
-        Seen::Rejected => text!(tongue => "story.seen.rejected"),
-        Seen::BadTls => text!(tongue => "story.seen.bad-tls"),
-        Seen::Refused => text!(tongue => "story.seen.refused"),
-        Seen::Closed => text!(tongue => "story.seen.closed"),
-        Seen::Silence if trace.has_no_route => text!(tongue => "story.seen.no-route"),
-        Seen::Silence => text!(tongue => "story.seen.silence"),
-        Seen::UnknownName => text!(tongue => "story.seen.unknown-name"),
+        Seen::Rejected => text!(language => "story.seen.rejected"),
+        Seen::BadTls => text!(language => "story.seen.bad-tls"),
+        Seen::Refused => text!(language => "story.seen.refused"),
+        Seen::Closed => text!(language => "story.seen.closed"),
+        Seen::Silence if trace.has_no_route => text!(language => "story.seen.no-route"),
+        Seen::Silence => text!(language => "story.seen.silence"),
+        Seen::UnknownName => text!(language => "story.seen.unknown-name"),
     };
     words.to_owned()
 }

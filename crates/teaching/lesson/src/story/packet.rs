@@ -103,7 +103,8 @@ impl Teller<'_> {
         for (step, packet) in steps.iter_mut().filter(|step| step.from.is_some()).zip(packets) {
             if let (Fate::Arrives, Some(envelope)) = (step.fate, &packet.envelope) {
                 step.caption += " ";
-                step.caption += &say!(self.tongue => "story.envelope", port = envelope.header.port);
+                step.caption +=
+                    &say!(self.language => "story.envelope", port = envelope.header.port);
                 return;
             }
         }

@@ -1,13 +1,13 @@
 //! The beginning of an answer, as one line of text.
 
 use lab::tracing::RequestTrace;
-use locale::Tongue;
+use locale::Language;
 
 /// The answer's words, and behind them the lab's notes about it.
-pub(super) fn excerpt(trace: &RequestTrace, tongue: Tongue) -> String {
+pub(super) fn excerpt(trace: &RequestTrace, language: Language) -> String {
     let mut excerpt: String = readable(&trace.page).chars().take(120).collect();
     for note in &trace.notes {
-        excerpt += &format!(" ({})", note.worded(&tongue.wording()));
+        excerpt += &format!(" ({})", note.worded(&language.wording()));
     }
     excerpt
 }

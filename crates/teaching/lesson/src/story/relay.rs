@@ -5,7 +5,7 @@ use lab::tracing::{Backend, Relay, RequestTrace, Station};
 use locale::say;
 
 /// A caption has room for the names of so many servers that are down.
-const MOST_NAMED: usize = 3;
+const MAX_NAMED: usize = 3;
 
 fn chosen(relay: &Relay) -> Option<&Backend> {
     relay.backends.iter().find(|backend| backend.is_chosen)
@@ -41,28 +41,28 @@ impl Teller<'_> {
     /// The summary of an answer that came through a proxy.
     pub(super) fn relayed(&self, trace: &RequestTrace, result: &str) -> Option<String> {
         let last = Some(self.behind_proxies(trace)).filter(|last| last.id != trace.id)?;
-        let (tongue, proxy, server) = (self.tongue, self.server(trace), self.server(last));
+        let (language, proxy, server) = (self.language, self.server(trace), self.server(last));
         let relay = self.relay(trace).filter(|relay| relay.backends.len() > 1);
         let Some(Backend { label, .. }) = relay.and_then(chosen) else {
-            return Some(say!(tongue => "story.sum.relayed", proxy, server, result));
+            return Some(say!(language => "story.sum.relayed", proxy, server, result));
         };
         let party = last.last_station().party();
         if *label == server || party.is_some_and(|party| party.name == *label) {
-            return Some(say!(tongue => "story.sum.chosen", proxy, server, result));
+            return Some(say!(language => "story.sum.chosen", proxy, server, result));
         }
-        Some(say!(tongue => "story.sum.chosen-way", proxy, backend = label, server, result))
+        Some(say!(language => "story.sum.chosen-way", proxy, backend = label, server, result))
     }
 
     /// Adds a proxy's choice to the caption of the step that reaches it.
     pub(super) fn add_choice(&self, trace: &RequestTrace, caption: &mut String) {
         let Some(relay) = self.relay(trace) else { return };
         if let Some(Backend { label: backend, .. }) = chosen(relay) {
-            let (tongue, rule) = (self.tongue, &relay.rule);
+            let (language, rule) = (self.language, &relay.rule);
             let count = relay.backends.iter().filter(|backend| !backend.is_down).count();
             *caption += " ";
             *caption += &match relay.failed_tries {
-                0 => say!(tongue => "story.proxy.chooses", rule, backend, count),
-                count => say!(tongue => "story.proxy.retries", backend, count),
+                0 => say!(language => "story.proxy.chooses", rule, backend, count),
+                count => say!(language => "story.proxy.retries", backend, count),
             };
         }
         self.add_down(std::slice::from_ref(relay), caption);
@@ -73,8 +73,8 @@ impl Teller<'_> {
         let names: Vec<&str> = down.map(|backend| backend.label.as_str()).collect();
         let sentence = match names.len() {
             0 => return,
-            1..=MOST_NAMED => say!(self.tongue => "story.proxy.down", names = names.join(", ")),
-            count => say!(self.tongue => "story.proxy.many-down", count),
+            1..=MAX_NAMED => say!(self.language => "story.proxy.down", names = names.join(", ")),
+            count => say!(self.language => "story.proxy.many-down", count),
         };
         *text += " ";
         *text += &sentence;

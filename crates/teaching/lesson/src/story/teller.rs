@@ -2,9 +2,9 @@
 
 use super::{Count, Fate, Spot, Step, Turn, address, cause, result};
 use api::Timestamp;
-use lab::tracing::{Balancer, Leg, Network, Party, Place, RequestTrace, Seen, Station};
+use lab::tracing::{Balancer, FailureSite, Leg, Network, Party, RequestTrace, Seen, Station};
 use lab::{Machine, View};
-use locale::{Tongue, say};
+use locale::{Language, say};
 
 pub(super) struct Teller<'a> {
     pub(super) view: &'a View,
@@ -12,7 +12,7 @@ pub(super) struct Teller<'a> {
     pub(super) hides_causes: bool,
     /// A proxy or a balancer has a part in the request, so no step may say that it passes none.
     pub(super) is_spread: bool,
-    pub(super) tongue: Tongue,
+    pub(super) language: Language,
 }
 
 /// A leg between the stations before and after it.
@@ -66,41 +66,45 @@ impl Teller<'_> {
 
     pub(super) fn client(&self, caller: &Station) -> String {
         match (caller.party(), caller.machine()) {
-            (Some(party), _) => say!(self.tongue => "story.client.container", name = party.name),
+            (Some(party), _) => say!(self.language => "story.client.container", name = party.name),
             (None, Some(own)) => {
-                say!(self.tongue => "story.client.machine", machine = self.name(own))
+                say!(self.language => "story.client.machine", machine = self.name(own))
             }
-            (None, None) => say!(self.tongue => "story.client.outside"),
+            (None, None) => say!(self.language => "story.client.outside"),
         }
     }
 
     pub(super) fn steps(&self, trace: &RequestTrace) -> Vec<Step> {
-        let (tongue, mut steps) = (self.tongue, Vec::new());
+        let (language, mut steps) = (self.language, Vec::new());
         let mut start = Spot::Client;
         if let Some(party) = trace.caller.party() {
             let own = trace.legs.first().filter(|leg| matches!(leg.network, Network::Docker(_)));
             let own = own.map(|leg| leg.source.clone()).unwrap_or_default();
             start = Spot::Container { party: party.clone(), address: own };
             let (caller, address) = (self.party(party), address(&trace.asked));
-            let title = say!(tongue => "story.title.calls", caller, address);
-            steps.push(stop(start.clone(), title, say!(tongue => "story.begins", caller, address)));
+            let title = say!(language => "story.title.calls", caller, address);
+            steps.push(stop(
+                start.clone(),
+                title,
+                say!(language => "story.begins", caller, address),
+            ));
         }
         self.add_steps(trace, start, &mut steps);
         let seen = trace.seen(self.now);
         if seen == Seen::Waiting {
             return steps;
         }
-        let (result, server) = (result(trace, seen, tongue), self.server(trace));
+        let (result, server) = (result(trace, seen, language), self.server(trace));
         let (fate, title, caption) = match has_answer(seen) {
             true => (
                 Fate::Returns,
-                say!(tongue => "story.title.returns", result),
-                say!(tongue => "story.returns", server, result),
+                say!(language => "story.title.returns", result),
+                say!(language => "story.returns", server, result),
             ),
             false => (
                 Fate::Ends,
-                say!(tongue => "story.title.ends", result),
-                say!(tongue => "story.ends", result),
+                say!(language => "story.title.ends", result),
+                say!(language => "story.ends", result),
             ),
         };
         steps.push(Step { fate, ..stop(Spot::Client, title, caption) });
@@ -117,7 +121,7 @@ impl Teller<'_> {
     fn add_steps(&self, trace: &RequestTrace, mut at: Spot, steps: &mut Vec<Step>) {
         let place = trace.failure.as_ref().map(|failure| failure.place);
         let look_up = self.look_up(trace);
-        let dies_in_look_up = look_up.is_some() && place == Some(Place::LookUp);
+        let dies_in_look_up = look_up.is_some() && place == Some(FailureSite::LookUp);
         steps.extend(look_up);
         for passage in passages(trace) {
             let step = self.step(trace, &passage);
@@ -125,7 +129,8 @@ impl Teller<'_> {
             steps.push(Step { from: Some(from), ..step });
         }
         if trace.legs.is_empty() && !dies_in_look_up {
-            let title = say!(self.tongue => "story.title.no-way", address = address(&trace.asked));
+            let title =
+                say!(self.language => "story.title.no-way", address = address(&trace.asked));
             steps.push(stop(at.clone(), title, String::new()));
         }
         let Some(last) = steps.last_mut() else { return };
@@ -135,13 +140,14 @@ impl Teller<'_> {
             last.fate = Fate::Dies;
             if let Some(edge) = cause::edge(trace) {
                 last.fate = Fate::Lost(edge);
-                last.title = say!(self.tongue => "story.title.lost", server = self.server(trace));
+                last.title = say!(self.language => "story.title.lost", server = self.server(trace));
             }
         }
         self.add_choice(trace, &mut last.caption);
         if trace.calls_left_out > 0 && !self.hides_causes {
             last.caption += " ";
-            last.caption += &say!(self.tongue => "story.more-calls", count = trace.calls_left_out);
+            last.caption +=
+                &say!(self.language => "story.more-calls", count = trace.calls_left_out);
         }
         for call in trace.calls.iter().filter(|call| self.may_tell(call)) {
             self.add_steps(call, at.clone(), steps);
@@ -151,18 +157,20 @@ impl Teller<'_> {
     /// The step in which a container looks a name up.
     fn look_up(&self, trace: &RequestTrace) -> Option<Step> {
         let party = trace.caller.party()?;
-        let has_failed = trace.failure.as_ref().is_some_and(|own| own.place == Place::LookUp);
+        let has_failed = trace.failure.as_ref().is_some_and(|own| own.place == FailureSite::LookUp);
         if trace.resolved.is_empty() && !has_failed {
             return self.known_name(party, trace);
         }
-        let (tongue, caller, name) = (self.tongue, &party.name, &trace.asked.host);
+        let (language, caller, name) = (self.language, &party.name, &trace.asked.host);
         let address = trace.resolved.first().map_or("?", String::as_str);
         let caption = match (trace.resolved.len(), trace.legs.first().map(|leg| &leg.to)) {
-            (count @ 2.., _) => say!(tongue => "story.name.several", caller, name, count, address),
-            (_, Some(Station::Balancer(_))) => {
-                say!(tongue => "story.name.vip", caller, name, address)
+            (count @ 2.., _) => {
+                say!(language => "story.name.several", caller, name, count, address)
             }
-            _ => say!(tongue => "story.name.single", caller, name, address),
+            (_, Some(Station::Balancer(_))) => {
+                say!(language => "story.name.vip", caller, name, address)
+            }
+            _ => say!(language => "story.name.single", caller, name, address),
         };
         let title = format!("DNS: {name} → {address}");
         let address = trace.resolved.first().cloned();
@@ -178,14 +186,14 @@ impl Teller<'_> {
         let Station::Balancer(Balancer { service, vip, .. }) = &trace.legs.first()?.to else {
             return None;
         };
-        let caption = say!(self.tongue => "story.name.known", caller = party.name, service, vip);
+        let caption = say!(self.language => "story.name.known", caller = party.name, service, vip);
         let (name, address) = (service.clone(), Some(vip.clone()));
         let spot = Spot::Name { machine: party.machine, name, address, is_asked: false };
         Some(stop(spot, format!("VIP: {service} → {vip}"), caption))
     }
 
     fn step(&self, trace: &RequestTrace, passage: &Passage<'_>) -> Step {
-        let (tongue, Leg { to, source, destination, port, .. }) = (self.tongue, passage.leg);
+        let (language, Leg { to, source, destination, port, .. }) = (self.language, passage.leg);
         let network = match &passage.leg.network {
             Network::Docker(name) => Some(name.clone()),
             Network::Cable | Network::Host => None,
@@ -193,14 +201,14 @@ impl Teller<'_> {
         let step = match to {
             Station::Outside | Station::Machine(_) => {
                 let host = &trace.asked.host;
-                stop(Spot::Internet, host.clone(), say!(tongue => "story.internet", host))
+                stop(Spot::Internet, host.clone(), say!(language => "story.internet", host))
             }
             Station::Port(entry) => {
                 let (machine, address) = (self.name(*entry), address(&trace.asked));
                 stop(
                     Spot::Port { machine: *entry, port: *port },
-                    say!(tongue => "story.title.port", machine, port),
-                    say!(tongue => "story.port", address, machine, port),
+                    say!(language => "story.title.port", machine, port),
+                    say!(language => "story.port", address, machine, port),
                 )
             }
             Station::Balancer(balancer) => self.at_balancer(trace, balancer, passage.next),
@@ -213,7 +221,7 @@ impl Teller<'_> {
     }
 
     fn at_balancer(&self, trace: &RequestTrace, balancer: &Balancer, next: Option<&Party>) -> Step {
-        let (tongue, machine) = (self.tongue, self.name(balancer.machine));
+        let (language, machine) = (self.language, self.name(balancer.machine));
         let turn = |party: &Party| {
             let slot = party.name.strip_prefix(&balancer.service).filter(|slot| !slot.is_empty());
             Turn {
@@ -225,42 +233,42 @@ impl Teller<'_> {
         let (address, turns) = (&balancer.address, balancer.turns.iter().map(turn).collect());
         let spot = Spot::Balancer { machine: balancer.machine, address: address.clone(), turns };
         let Some(Party { name: task, .. }) = next else {
-            return stop(spot, say!(tongue => "story.title.balancer", machine), String::new());
+            return stop(spot, say!(language => "story.title.balancer", machine), String::new());
         };
         if trace.is_reused {
-            let title = say!(tongue => "story.title.keeps", machine, task);
-            return stop(spot, title, say!(tongue => "story.keeps", machine, task));
+            let title = say!(language => "story.title.keeps", machine, task);
+            return stop(spot, title, say!(language => "story.keeps", machine, task));
         }
         let caption =
-            say!(tongue => "story.chooses", machine, task, address, count = balancer.tasks);
-        stop(spot, say!(tongue => "story.title.chooses", machine, task), caption)
+            say!(language => "story.chooses", machine, task, address, count = balancer.tasks);
+        stop(spot, say!(language => "story.title.chooses", machine, task), caption)
     }
 
     fn at_container(&self, passage: &Passage<'_>, party: &Party, network: &str) -> Step {
-        let (tongue, server, machine) = (self.tongue, &party.name, self.name(party.machine));
+        let (language, server, machine) = (self.language, &party.name, self.name(party.machine));
         let caption = match passage.from {
-            Station::Port(_) if self.is_spread => say!(tongue => "story.leads", server),
-            Station::Port(_) => say!(tongue => "story.direct", server),
+            Station::Port(_) if self.is_spread => say!(language => "story.leads", server),
+            Station::Port(_) => say!(language => "story.direct", server),
             Station::Container(caller) => {
-                say!(tongue => "story.calls", caller = caller.name, server, machine, network)
+                say!(language => "story.calls", caller = caller.name, server, machine, network)
             }
             from if from.machine() == Some(party.machine) => {
-                say!(tongue => "story.stays", server, machine)
+                say!(language => "story.stays", server, machine)
             }
             Station::Outside | Station::Machine(_) | Station::Balancer(_) => {
-                say!(tongue => "story.crosses", server, machine, network)
+                say!(language => "story.crosses", server, machine, network)
             }
         };
         let title = match passage.from {
             Station::Port(_) if self.is_spread => {
-                say!(tongue => "story.title.leads", server, machine)
+                say!(language => "story.title.leads", server, machine)
             }
-            Station::Port(_) => say!(tongue => "story.title.direct", server, machine),
+            Station::Port(_) => say!(language => "story.title.direct", server, machine),
             Station::Outside
             | Station::Machine(_)
             | Station::Balancer(_)
             | Station::Container(_) => {
-                say!(tongue => "story.title.container", server, machine, network)
+                say!(language => "story.title.container", server, machine, network)
             }
         };
         let address = passage.leg.destination.clone();
@@ -274,21 +282,21 @@ impl Teller<'_> {
     }
 
     fn outcome(&self, trace: &RequestTrace) -> String {
-        let (tongue, seen, server) = (self.tongue, trace.seen(self.now), self.server(trace));
-        let result = result(trace, seen, tongue);
+        let (language, seen, server) = (self.language, trace.seen(self.now), self.server(trace));
+        let result = result(trace, seen, language);
         if !self.may_tell(trace) {
-            return say!(tongue => "story.hidden", result);
+            return say!(language => "story.hidden", result);
         }
         if let Some((culprit, cause)) = trace.culprit().zip(trace.cause()) {
             let cause = self.cause(culprit, cause);
             let is_passed_on = culprit.id != trace.id && matches!(seen, Seen::Status(_));
             return match is_passed_on {
-                true => say!(tongue => "story.sum.passed-on", cause, server, result),
+                true => say!(language => "story.sum.passed-on", cause, server, result),
                 false => cause,
             };
         }
         if matches!(seen, Seen::Waiting | Seen::Silence) {
-            return say!(tongue => "story.sum.slow", server);
+            return say!(language => "story.sum.slow", server);
         }
         if let Some(summary) = self.relayed(trace, &result) {
             return self.with_helpers(summary, self.behind_proxies(trace));
@@ -296,11 +304,11 @@ impl Teller<'_> {
         let balancer = trace.legs.iter().find(|leg| matches!(leg.to, Station::Balancer(_)));
         let summary = match balancer.and_then(|leg| Some(self.name(leg.to.machine()?))) {
             Some(machine) if trace.is_reused => {
-                say!(tongue => "story.sum.kept", machine, server, result)
+                say!(language => "story.sum.kept", machine, server, result)
             }
-            Some(machine) => say!(tongue => "story.sum.balanced", machine, server, result),
-            None if self.is_spread => say!(tongue => "story.sum.reached", server, result),
-            None => say!(tongue => "story.sum.direct", server, result),
+            Some(machine) => say!(language => "story.sum.balanced", machine, server, result),
+            None if self.is_spread => say!(language => "story.sum.reached", server, result),
+            None => say!(language => "story.sum.direct", server, result),
         };
         self.with_helpers(summary, trace)
     }
@@ -312,7 +320,7 @@ impl Teller<'_> {
         if !helpers.is_empty() {
             let names: Vec<String> = helpers.iter().map(|count| self.party(&count.party)).collect();
             summary += " ";
-            summary += &say!(self.tongue => "story.sum.behind", servers = names.join(", "));
+            summary += &say!(self.language => "story.sum.behind", servers = names.join(", "));
         }
         summary
     }
@@ -337,8 +345,8 @@ impl Teller<'_> {
         let counted = |alike: &[String]| format!("{} ×{}", alike[0], alike.len());
         let mut parts: Vec<String> = ends.chunk_by(String::eq).map(counted).collect();
         let failures = round.len() - ends.len();
-        parts.push(say!(self.tongue => "story.failures", count = failures));
-        say!(self.tongue => "story.totals", count = round.len(), parts = parts.join(", "))
+        parts.push(say!(self.language => "story.failures", count = failures));
+        say!(self.language => "story.totals", count = round.len(), parts = parts.join(", "))
     }
 
     /// The container that has answered behind any proxies, or else what the client has seen.
@@ -346,7 +354,7 @@ impl Teller<'_> {
         let seen = trace.seen(self.now);
         match self.behind_proxies(trace).last_station().party() {
             Some(party) if seen != Seen::Waiting && self.may_tell(trace) => self.party(party),
-            Some(_) | None => result(trace, seen, self.tongue),
+            Some(_) | None => result(trace, seen, self.language),
         }
     }
 }

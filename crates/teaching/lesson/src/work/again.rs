@@ -1,21 +1,21 @@
-//! Plays a work again, act by act. The caller holds the desk: it carries out each act and lets time
-//! pass between them, natively at once, in the page a piece for each picture.
+//! Plays a work again, act by act. The caller holds the workbench: it carries out each input and
+//! lets time pass between them, natively at once, in the page a piece for each picture.
 //!
 //! With the release in which the work was done, everything comes at its instant. In a lab that is
-//! slower or calls things otherwise, an act waits until the lab has come as far as it was, and says
-//! what it meant ([`super::Sense`]). A command that ended then and goes on now, such as `tail -f`,
-//! gets Ctrl+C, or all that follows would be lost behind it.
+//! slower or calls things otherwise, an input waits until the lab has come as far as it was, and
+//! says what it meant ([`super::Bindings`]). A command that ended then and goes on now, such as
+//! `tail -f`, gets Ctrl+C, or all that follows would be lost behind it.
 //!
 //! **Invariant:** what comes out are acts of the present form; playing those again changes nothing.
 
-use super::sense::{Former, is_met, retold, way_back_to_prompt};
-use super::{Act, Deed, Sense, Work};
+use super::bindings::{Former, is_met, recovery_to_prompt, retold};
+use super::{Bindings, TimedInput, UserInput, Work};
 use crate::Player;
 use api::{Quirk, Timestamp};
 use std::collections::VecDeque;
-use terminal::Desk;
+use terminal::Workbench;
 
-/// Simulated microseconds that an act waits for a lab that does not come as far.
+/// Simulated microseconds that an input waits for a lab that does not come as far.
 const PATIENCE_US: u64 = 60_000_000;
 
 /// The next thing to do.
@@ -24,27 +24,27 @@ pub enum Turn {
     /// Let the next event happen, or time pass up to this instant.
     Pass(Timestamp),
     /// Do this now, and keep it in place of what the work held.
-    Do(Act),
+    Do(TimedInput),
     /// The work has been played.
     Done,
 }
 
-/// The acts that are left to play.
+/// The inputs that are left to play.
 #[derive(Clone, Debug)]
 pub struct Again {
-    acts: VecDeque<Act>,
-    /// Number of acts at the beginning.
+    inputs: VecDeque<TimedInput>,
+    /// Number of inputs at the beginning.
     all: usize,
-    /// So many of the last acts are the page's own, such as the sizes of terminals.
+    /// So many of the last inputs are the page's own, such as the sizes of terminals.
     trailing: usize,
     end: u64,
     passed: u32,
     /// Microseconds by which this replay is behind the work.
     later: u64,
-    /// An act waits until then at most.
+    /// An input waits until then at most.
     until: Option<u64>,
     retold: bool,
-    /// The number of acts that were left when Ctrl+C was added last: one act gets it once.
+    /// The number of inputs that were left when Ctrl+C was added last: one input gets it once.
     interrupted: Option<usize>,
     former: Former,
 }
@@ -53,15 +53,15 @@ impl Again {
     /// A work from its start.
     #[must_use]
     pub fn new(work: &Work) -> Self {
-        let end = work.now.max(work.acts.last().map_or(0, |act| act.at));
+        let end = work.now.max(work.inputs.last().map_or(0, |act| act.at));
         let has_first_names = work.head.legacy.has(Quirk::FirstNames);
-        let former = if has_first_names { Former::of(&work.acts) } else { Former::default() };
-        let (acts, passed) = (work.acts.clone().into(), work.passed.unwrap_or(0));
-        let all = work.acts.len();
+        let former = if has_first_names { Former::of(&work.inputs) } else { Former::default() };
+        let (inputs, passed) = (work.inputs.clone().into(), work.passed.unwrap_or(0));
+        let all = work.inputs.len();
         Self {
-            acts,
+            inputs,
             all,
-            trailing: work.acts.iter().rev().take_while(|act| !act.deed.is_work()).count(),
+            trailing: work.inputs.iter().rev().take_while(|act| !act.input.is_work()).count(),
             end,
             passed,
             later: 0,
@@ -72,20 +72,20 @@ impl Again {
         }
     }
 
-    /// How far it is, in percent of its acts or of its simulated time: whichever is less.
+    /// How far it is, in percent of its inputs or of its simulated time: whichever is less.
     #[must_use]
     pub fn percent(&self, now: Timestamp) -> u32 {
-        let acts = self.all.saturating_sub(self.acts.len()) * 100 / self.all.max(1);
+        let inputs = self.all.saturating_sub(self.inputs.len()) * 100 / self.all.max(1);
         let time = now.0.saturating_mul(100) / self.end().max(1);
-        let acts = if self.acts.is_empty() { 99 } else { u32::try_from(acts).unwrap_or(99) };
-        u32::try_from(time).unwrap_or(99).min(acts).min(99)
+        let inputs = if self.inputs.is_empty() { 99 } else { u32::try_from(inputs).unwrap_or(99) };
+        u32::try_from(time).unwrap_or(99).min(inputs).min(99)
     }
 
-    /// The acts that are left, at the instants at which they would come.
+    /// The inputs that are left, at the instants at which they would come.
     #[must_use]
-    pub fn rest(&self) -> Vec<Act> {
-        let later = |act: &Act| Act { at: act.at + self.later, ..act.clone() };
-        self.acts.iter().map(later).collect()
+    pub fn rest(&self) -> Vec<TimedInput> {
+        let later = |act: &TimedInput| TimedInput { at: act.at + self.later, ..act.clone() };
+        self.inputs.iter().map(later).collect()
     }
 
     /// The instant at which the work ends.
@@ -94,35 +94,37 @@ impl Again {
         self.end + self.later
     }
 
-    /// The instant of the next act, or else of the end.
+    /// The instant of the next input, or else of the end.
     pub(crate) fn due(&self) -> u64 {
-        self.acts.front().map_or(self.end, |act| act.at) + self.later
+        self.inputs.front().map_or(self.end, |act| act.at) + self.later
     }
 
-    /// Whether an act of the learner is still to come.
+    /// Whether an input of the learner is still to come.
     pub(crate) fn has_work_left(&self) -> bool {
-        self.acts.len() > self.trailing
+        self.inputs.len() > self.trailing
     }
 
-    /// Whether an act came out otherwise than the work held it.
+    /// Whether an input came out otherwise than the work held it.
     #[must_use]
     pub const fn is_retold(&self) -> bool {
         self.retold
     }
 
     /// The next thing to do, with the lab and the lesson as they are.
-    pub fn next(&mut self, desk: &Desk, player: Option<&Player>) -> Turn {
-        let now = desk.now().0;
+    pub fn next(&mut self, workbench: &Workbench, player: Option<&Player>) -> Turn {
+        let now = workbench.now().0;
         let due = self.due();
         if now < due {
             return Turn::Pass(Timestamp(due));
         }
-        if desk.next_event().is_some_and(|next| next.0 <= now) {
-            // An act comes after all events of its instant.
+        if workbench.next_event().is_some_and(|next| next.0 <= now) {
+            // An input comes after all events of its instant.
             return Turn::Pass(Timestamp(now));
         }
-        let is_met = match self.acts.front() {
-            Some(act) => is_met(desk, act) && player.is_none_or(|player| is_asked(act, player)),
+        let is_met = match self.inputs.front() {
+            Some(act) => {
+                is_met(workbench, act) && player.is_none_or(|player| is_asked(act, player))
+            }
             None => player.is_none_or(|player| player.current() >= self.passed as usize),
         };
         let until = *self.until.get_or_insert(now + PATIENCE_US);
@@ -130,34 +132,39 @@ impl Again {
             return Turn::Pass(Timestamp(until));
         }
         self.until = None;
-        let left = Some(self.acts.len());
-        let Some(act) = self.acts.pop_front() else { return Turn::Done };
+        let left = Some(self.inputs.len());
+        let Some(act) = self.inputs.pop_front() else { return Turn::Done };
         self.later = now - act.at;
         if self.interrupted != left
-            && let Some([interrupt, line]) = way_back_to_prompt(desk, &act)
+            && let Some([interrupt, line]) = recovery_to_prompt(workbench, &act)
         {
             (self.interrupted, self.retold) = (left, true);
-            let line = Act { at: act.at, ..Act::new(desk, line) };
-            self.acts.push_front(act);
-            self.acts.push_front(line);
-            return Turn::Do(Act::new(desk, interrupt));
+            let line = TimedInput { at: act.at, ..TimedInput::new(workbench, line) };
+            self.inputs.push_front(act);
+            self.inputs.push_front(line);
+            return Turn::Do(TimedInput::new(workbench, interrupt));
         }
-        let (before, deed) = retold(desk, &act, &mut self.former);
+        let (before, input) = retold(workbench, &act, &mut self.former);
         let told = if let Some(before) = before {
             // The line is as it should be: its own act has nothing left to say.
-            self.acts.push_front(Act { at: act.at, deed, sense: Some(Sense::default()), ..act });
-            Act::new(desk, before)
+            self.inputs.push_front(TimedInput {
+                at: act.at,
+                input,
+                bindings: Some(Bindings::default()),
+                ..act
+            });
+            TimedInput::new(workbench, before)
         } else {
-            Act::new(desk, deed)
+            TimedInput::new(workbench, input)
         };
         self.retold |= told != act;
         Turn::Do(told)
     }
 }
 
-/// Whether the question that an act answers has been reached.
-fn is_asked(act: &Act, player: &Player) -> bool {
-    let Deed::Answer { id, .. } = &act.deed else { return true };
+/// Whether the question that an input answers has been reached.
+fn is_asked(act: &TimedInput, player: &Player) -> bool {
+    let UserInput::Answer { id, .. } = &act.input else { return true };
     let mut steps = player.lesson().steps.iter();
     let step = steps.position(|step| step.asks.iter().any(|ask| ask.id == *id));
     step.is_none_or(|step| step <= player.current())
@@ -167,13 +174,17 @@ fn is_asked(act: &Act, player: &Player) -> bool {
 mod tests {
     use super::*;
     use crate::work::Head;
-    use terminal::DeskInput;
+    use terminal::WorkbenchInput;
 
     #[test]
-    fn a_work_is_as_far_as_its_acts_and_its_time() {
-        let act =
-            |at| Act { at, deed: Deed::Input(DeskInput::Tidy), sense: None, continues: false };
-        let work = |acts, now| Again::new(&Work::new("", Head::default(), acts, now, 0));
+    fn a_work_is_as_far_as_its_inputs_and_its_time() {
+        let act = |at| TimedInput {
+            at,
+            input: UserInput::Workbench(WorkbenchInput::Tidy),
+            bindings: None,
+            continues: false,
+        };
+        let work = |inputs, now| Again::new(&Work::new("", Head::default(), inputs, now, 0));
         let late = work((950..1000).map(act).collect(), 1000);
         assert_eq!(late.percent(Timestamp(950)), 0);
         assert_eq!(work(Vec::new(), 1000).percent(Timestamp(400)), 40);

@@ -4,36 +4,36 @@
 //! All of it may come from a stranger: reading it never fails with more than an error, and what it
 //! unpacks to is bounded.
 //!
-//! An act comes after all events of its instant, live and in a replay. In a work's `Record` a step
-//! keeps the date of its first completion, but other answers in an exam give a new date.
+//! An input comes after all events of its instant, live and in a replay. In a work's `WorkMetadata`
+//! a step keeps the date of its first completion, but other answers in an exam give a new date.
 //!
 //! [`stored`] owns the format. The types here serialize only through it.
 
 mod again;
+mod bindings;
 mod build;
 mod owned;
 mod record;
-mod sense;
 pub mod stored;
 
-use crate::format::language::tongue_of;
+use crate::format::language::language_of;
 use crate::format::link::{WorkError, pack, unpack};
 pub use again::{Again, Turn};
+pub use bindings::Bindings;
 pub use build::Build;
 pub use owned::{Owned, settled};
-pub use record::{Date, Record, StepRecord, Student};
-pub use sense::Sense;
+pub use record::{Date, StepRecord, Student, WorkMetadata};
 pub use stored::{all_from_text, all_to_text};
 
 use crate::format::attached;
 use crate::player::script::{lab_config, prepare_for};
-use crate::{Lesson, Place, Player, Switch};
+use crate::{Lesson, Player, Position, Switch};
 use api::{Legacy, Release};
 use lab::LabConfig;
-use locale::Tongue;
+use locale::Language;
 use serde::{Deserialize, Serialize};
-use stored::{StoredAct, StoredWork};
-use terminal::{Desk, DeskInput, FinishedLine, Key};
+use stored::{StoredTimedInput, StoredWork};
+use terminal::{FinishedLine, Key, Workbench, WorkbenchInput};
 
 /// The beginning of a work's link, behind the page's address.
 pub const LINK: &str = "#v1.";
@@ -42,34 +42,35 @@ pub const LESSON_LINK: &str = "#l1.";
 
 /// Something a person did, and when.
 #[derive(Clone, Debug, PartialEq, Serialize, Deserialize)]
-#[serde(from = "StoredAct", into = "StoredAct")]
-pub struct Act {
+#[serde(from = "StoredTimedInput", into = "StoredTimedInput")]
+pub struct TimedInput {
     /// Simulated microseconds.
     pub at: u64,
     /// What.
-    pub deed: Deed,
-    /// The meaning of the act, if it needs one. Acts of form 1 have none.
-    pub sense: Option<Sense>,
-    /// Whether a link may join this key to the text before it ([`Desk::continues`]).
+    pub input: UserInput,
+    /// The meaning of the input, if it needs one. Acts of format 1 have none.
+    pub bindings: Option<Bindings>,
+    /// Whether a link may join this key to the text before it ([`Workbench::continues`]).
     pub continues: bool,
 }
 
-impl Act {
-    /// The act for an input that is about to be carried out at a desk. Nothing may be due at the
-    /// desk's instant any more, because a replay has the act come after all events of its instant.
+impl TimedInput {
+    /// The input for an input that is about to be carried out at a workbench. Nothing may be due at
+    /// the workbench's instant any more, because a replay has the input come after all events of
+    /// its instant.
     #[must_use]
-    pub fn new(desk: &Desk, deed: Deed) -> Self {
-        let sense = Sense::of(desk, &deed);
-        let continues = matches!(&deed, Deed::Input(input) if desk.continues(input));
-        Self { at: desk.now().0, deed, sense, continues }
+    pub fn new(workbench: &Workbench, input: UserInput) -> Self {
+        let bindings = Bindings::of(workbench, &input);
+        let continues = matches!(&input, UserInput::Workbench(input) if workbench.continues(input));
+        Self { at: workbench.now().0, input, bindings, continues }
     }
 }
 
 /// Something that a learner does.
 #[derive(Clone, Debug, PartialEq)]
-pub enum Deed {
-    /// To the desk.
-    Input(DeskInput),
+pub enum UserInput {
+    /// To the workbench.
+    Workbench(WorkbenchInput),
     /// An answer to a question of the lesson.
     Answer {
         /// Which question.
@@ -87,15 +88,15 @@ pub enum Deed {
     Traffic(Switch),
 }
 
-impl Deed {
+impl UserInput {
     /// Does this to a lab and its lesson.
-    pub fn carry_out(self, desk: &mut Desk, player: &mut Player) {
+    pub fn carry_out(self, workbench: &mut Workbench, player: &mut Player) {
         match self {
-            Self::Input(input) => desk.input(input),
-            Self::Answer { id, value } => player.answer(&id, &value, desk),
+            Self::Workbench(input) => workbench.input(input),
+            Self::Answer { id, value } => player.answer(&id, &value, workbench),
             Self::Hint => drop(player.open_hint()),
-            Self::Skip => player.skip(desk),
-            Self::Own(owned) => owned.restore(desk, Some(player)),
+            Self::Skip => player.skip(workbench),
+            Self::Own(owned) => owned.restore(workbench, Some(player)),
             Self::Traffic(_) => {}
         }
     }
@@ -103,12 +104,12 @@ impl Deed {
     /// The terminal at which this is typed, if it is typed.
     #[must_use]
     pub fn terminal(&self) -> Option<&str> {
-        let Self::Input(
-            DeskInput::Key { machine, .. }
-            | DeskInput::Text { machine, .. }
-            | DeskInput::Line { machine, .. }
-            | DeskInput::Insert { machine, .. }
-            | DeskInput::Edit { machine, .. },
+        let Self::Workbench(
+            WorkbenchInput::Key { machine, .. }
+            | WorkbenchInput::Text { machine, .. }
+            | WorkbenchInput::Line { machine, .. }
+            | WorkbenchInput::Insert { machine, .. }
+            | WorkbenchInput::Edit { machine, .. },
         ) = self
         else {
             return None;
@@ -120,30 +121,33 @@ impl Deed {
     /// command at the prompt.
     #[must_use]
     pub const fn is_work(&self) -> bool {
-        !matches!(self, Self::Input(DeskInput::Resize { .. } | DeskInput::Insert { .. }))
+        !matches!(
+            self,
+            Self::Workbench(WorkbenchInput::Resize { .. } | WorkbenchInput::Insert { .. })
+        )
     }
 
     /// Whether it may change the lab: those are the steps of undo.
     #[must_use]
     pub fn runs(&self) -> bool {
         match self {
-            Self::Input(input) => match input {
-                DeskInput::Key { key, .. } => *key == Key::Enter,
-                DeskInput::Text { text, .. } => text.contains('\n'),
-                DeskInput::Line { .. }
-                | DeskInput::Fault(_)
-                | DeskInput::AddMachine { .. }
-                | DeskInput::SaveFile { .. }
-                | DeskInput::Browse(_) => true,
-                DeskInput::Insert { .. }
-                | DeskInput::Edit { .. }
-                | DeskInput::Interrupt { .. }
-                | DeskInput::Eof { .. }
-                | DeskInput::Request { .. }
-                | DeskInput::Resize { .. }
-                | DeskInput::Tidy
-                | DeskInput::Supply(_)
-                | DeskInput::PutFile { .. } => false,
+            Self::Workbench(input) => match input {
+                WorkbenchInput::Key { key, .. } => *key == Key::Enter,
+                WorkbenchInput::Text { text, .. } => text.contains('\n'),
+                WorkbenchInput::Line { .. }
+                | WorkbenchInput::Fault(_)
+                | WorkbenchInput::AddMachine { .. }
+                | WorkbenchInput::SaveFile { .. }
+                | WorkbenchInput::Browse(_) => true,
+                WorkbenchInput::Insert { .. }
+                | WorkbenchInput::Edit { .. }
+                | WorkbenchInput::Interrupt { .. }
+                | WorkbenchInput::Eof { .. }
+                | WorkbenchInput::Request { .. }
+                | WorkbenchInput::Resize { .. }
+                | WorkbenchInput::Tidy
+                | WorkbenchInput::Supply(_)
+                | WorkbenchInput::PutFile { .. } => false,
             },
             Self::Answer { .. } | Self::Skip => true,
             Self::Hint | Self::Own(_) | Self::Traffic(_) => false,
@@ -156,7 +160,7 @@ impl Deed {
 pub struct Head {
     /// The seed.
     pub seed: u64,
-    /// The text of the lesson in which it was done. Works of form 1 have it only of lessons that
+    /// The text of the lesson in which it was done. Works of format 1 have it only of lessons that
     /// are none of ours.
     pub text: Option<String>,
     /// Which text of one of our lessons it was ([`edition`]), where the text itself has no room.
@@ -183,8 +187,8 @@ impl Head {
 
     /// The language of the lesson's text. Works that hold no text were done in the course's own.
     #[must_use]
-    pub fn tongue(&self) -> Tongue {
-        self.text.as_deref().map(tongue_of).unwrap_or_default()
+    pub fn language(&self) -> Language {
+        self.text.as_deref().map(language_of).unwrap_or_default()
     }
 
     /// Whether the work says that it was done in another edition than this text.
@@ -218,7 +222,7 @@ pub struct Work {
     /// The lab's beginning.
     pub head: Head,
     /// In order; times never go back.
-    pub acts: Vec<Act>,
+    pub inputs: Vec<TimedInput>,
     /// The instant reached, in simulated microseconds.
     pub now: u64,
     /// A digest of the terminals at that time ([`seen`]); 0: not known.
@@ -228,7 +232,7 @@ pub struct Work {
     /// The e-mail or the enrolment number that the learner gave.
     pub key: Option<String>,
     /// What undo does not take back.
-    pub record: Record,
+    pub record: WorkMetadata,
     /// How many steps had passed when the work was saved. The learner keeps them even if a replay
     /// passes fewer. A grade counts only the steps that its own replay passes.
     pub passed: Option<u32>,
@@ -239,9 +243,9 @@ pub struct Work {
 impl Work {
     /// A work without a name or a record.
     #[must_use]
-    pub fn new(lesson: &str, head: Head, acts: Vec<Act>, now: u64, seen: u64) -> Self {
+    pub fn new(lesson: &str, head: Head, inputs: Vec<TimedInput>, now: u64, seen: u64) -> Self {
         let lesson = lesson.to_owned();
-        Self { lesson, head, acts, now, seen, ..Self::default() }
+        Self { lesson, head, inputs, now, seen, ..Self::default() }
     }
 
     /// A hash of the work as its file has it. Printed certificates depend on it, so an upgrade of
@@ -251,10 +255,10 @@ impl Work {
         self.earlier_fingerprint.unwrap_or_else(|| edition(&self.to_text()))
     }
 
-    /// The lab in which it was done, ready for its first act, and where the lesson's `setup` was
+    /// The lab in which it was done, ready for its first input, and where the lesson's `setup` was
     /// broken off, if it does not end.
     #[must_use]
-    pub fn prepare(&self, lesson: &Lesson) -> (Desk, Option<Place>) {
+    pub fn prepare(&self, lesson: &Lesson) -> (Workbench, Option<Position>) {
         let config = lab_config(lesson, self.head.seed);
         prepare_for(lesson, LabConfig { legacy: self.head.legacy, ..config })
     }
@@ -273,7 +277,7 @@ impl Work {
 
     /// The same with this record.
     #[must_use]
-    pub fn with_record(self, record: Record) -> Self {
+    pub fn with_record(self, record: WorkMetadata) -> Self {
         Self { record, ..self }
     }
 
@@ -298,8 +302,8 @@ impl Work {
     /// `x.md` that was begun in English.
     #[must_use]
     pub fn file_in_its_language(&self) -> String {
-        let (original, named) = Tongue::of_file(&self.lesson);
-        named.unwrap_or(self.head.tongue()).file(&original)
+        let (original, named) = Language::of_file(&self.lesson);
+        named.unwrap_or(self.head.language()).file(&original)
     }
 
     /// The same for those who have all texts of the lesson, as this program's page has.
@@ -313,7 +317,7 @@ impl Work {
     /// As the end of an address. Keys are joined to texts wherever the lab cannot notice that.
     #[must_use]
     pub fn to_link(&self) -> String {
-        let short = Self { acts: joined(&self.acts, |act| act.continues), ..self.clone() };
+        let short = Self { inputs: joined(&self.inputs, |act| act.continues), ..self.clone() };
         pack(LINK, &short.to_text())
     }
 
@@ -342,20 +346,24 @@ pub fn lesson_from_link(link: &str) -> Result<String, WorkError> {
     unpack(link.strip_prefix(LESSON_LINK).unwrap_or(link))
 }
 
-/// The acts with every typed line as one text. This is for reading them, not for playing them.
-pub fn in_lines(acts: &[Act]) -> Vec<Act> {
-    joined(acts, |_| true)
+/// The inputs with every typed line as one text. This is for reading them, not for playing them.
+pub fn in_lines(inputs: &[TimedInput]) -> Vec<TimedInput> {
+    joined(inputs, |_| true)
 }
 
 /// Fewer acts: each key that `joins` becomes part of the text before it, up to its Enter.
-fn joined(acts: &[Act], joins: fn(&Act) -> bool) -> Vec<Act> {
-    let mut out: Vec<Act> = Vec::new();
-    for act in acts {
-        let typed = match &act.deed {
+fn joined(inputs: &[TimedInput], joins: fn(&TimedInput) -> bool) -> Vec<TimedInput> {
+    let mut out: Vec<TimedInput> = Vec::new();
+    for act in inputs {
+        let typed = match &act.input {
             _ if !joins(act) => None,
-            Deed::Input(DeskInput::Text { machine, text }) => Some((machine, text.as_str())),
-            Deed::Input(DeskInput::Key { machine, key: Key::Enter }) => Some((machine, "\n")),
-            Deed::Input(DeskInput::Key { machine, key: Key::Backspace }) => {
+            UserInput::Workbench(WorkbenchInput::Text { machine, text }) => {
+                Some((machine, text.as_str()))
+            }
+            UserInput::Workbench(WorkbenchInput::Key { machine, key: Key::Enter }) => {
+                Some((machine, "\n"))
+            }
+            UserInput::Workbench(WorkbenchInput::Key { machine, key: Key::Backspace }) => {
                 if let Some((at, _, line)) = open_line(&mut out, machine)
                     && line.pop().is_some()
                 {
@@ -364,34 +372,36 @@ fn joined(acts: &[Act], joins: fn(&Act) -> bool) -> Vec<Act> {
                 }
                 None
             }
-            Deed::Input(_)
-            | Deed::Answer { .. }
-            | Deed::Hint
-            | Deed::Skip
-            | Deed::Own(_)
-            | Deed::Traffic(_) => None,
+            UserInput::Workbench(_)
+            | UserInput::Answer { .. }
+            | UserInput::Hint
+            | UserInput::Skip
+            | UserInput::Own(_)
+            | UserInput::Traffic(_) => None,
         };
         match typed.and_then(|(machine, text)| Some((open_line(&mut out, machine)?, text))) {
-            Some(((at, sense, line), text)) => {
+            Some(((at, bindings, line), text)) => {
                 *at = act.at;
-                sense.clone_from(&act.sense);
+                bindings.clone_from(&act.bindings);
                 line.push_str(text);
             }
-            None => out.push(Act { continues: false, ..act.clone() }),
+            None => out.push(TimedInput { continues: false, ..act.clone() }),
         }
     }
     out
 }
 
-/// The last act's instant, sense and text, if that text is of this machine's terminal and still
+/// The last input's instant, sense and text, if that text is of this machine's terminal and still
 /// open.
 fn open_line<'a>(
-    acts: &'a mut [Act],
+    inputs: &'a mut [TimedInput],
     machine: &str,
-) -> Option<(&'a mut u64, &'a mut Option<Sense>, &'a mut String)> {
-    let Act { at, deed, sense, .. } = acts.last_mut()?;
-    let Deed::Input(DeskInput::Text { machine: last, text }) = deed else { return None };
-    (last == machine && !text.contains('\n')).then_some((at, sense, text))
+) -> Option<(&'a mut u64, &'a mut Option<Bindings>, &'a mut String)> {
+    let TimedInput { at, input, bindings, .. } = inputs.last_mut()?;
+    let UserInput::Workbench(WorkbenchInput::Text { machine: last, text }) = input else {
+        return None;
+    };
+    (last == machine && !text.contains('\n')).then_some((at, bindings, text))
 }
 
 /// Tells the texts of a lesson apart. Line ends and what is attached do not count.
@@ -402,7 +412,7 @@ pub fn edition(text: &str) -> u64 {
     number.get()
 }
 
-/// The text of one of our lessons in which a work was done. One of form 1 does not say which, and
+/// The text of one of our lessons in which a work was done. One of format 1 does not say which, and
 /// was done in the first. `ours` gives a file by its name, also an edition ([`course::editions`]).
 ///
 /// If the wanted edition is missing this is today's text, and the caller must tell its person
@@ -439,10 +449,10 @@ impl Number {
 /// A number for what all terminals show: equal texts, equal numbers. A later build may think
 /// otherwise and show the same; then nothing has changed for a person.
 #[must_use]
-pub fn seen(desk: &Desk) -> u64 {
+pub fn seen(workbench: &Workbench) -> u64 {
     let mut number = Number::default();
-    for machine in &desk.view().machines {
-        let Some(terminal) = desk.terminal(&machine.name) else { continue };
+    for machine in &workbench.view().machines {
+        let Some(terminal) = workbench.terminal(&machine.name) else { continue };
         number.add(&machine.name);
         for block in &terminal.blocks {
             number.add(&block.command);

@@ -1,13 +1,13 @@
-//! What a work remembers beside its acts: help that was opened, wrong answers, and real dates.
+//! What a work remembers beside its inputs: help that was opened, wrong answers, and real dates.
 //!
 //! Undo and a new start take acts back, and leave the record as it is. All of it is what the
 //! learner's device said, so it can show an honest learner's way and proves nothing.
 
-use crate::checks::world::World;
+use crate::checks::world::Environment;
 use crate::format::lesson::Step;
 use crate::player::{Failure, Player};
 use crate::work::stored::StoredRecord;
-use crate::work::{Deed, Number};
+use crate::work::{Number, UserInput};
 use serde::{Deserialize, Serialize};
 use std::ops::Range;
 
@@ -101,7 +101,7 @@ pub struct StepRecord {
 /// The record of a work.
 #[derive(Clone, Debug, Default, PartialEq, Eq, Serialize, Deserialize)]
 #[serde(from = "StoredRecord", into = "StoredRecord")]
-pub struct Record {
+pub struct WorkMetadata {
     /// Who began the exam, or who first signed the work.
     pub student: Option<Student>,
     /// When the exam was opened, or the first thing was done.
@@ -111,7 +111,7 @@ pub struct Record {
     pub(super) steps: Vec<StepRecord>,
 }
 
-impl Record {
+impl WorkMetadata {
     /// The record of an exam that a student begins at this date.
     #[must_use]
     pub fn of_exam(student: Student, now: Date) -> Self {
@@ -169,16 +169,21 @@ impl Record {
         self.steps.push(step);
     }
 
-    /// Notes a hint or a wrong answer, after the player has taken that deed.
-    pub fn note(&mut self, deed: &Deed, player: &Player, world: &dyn World) {
+    /// Notes a hint or a wrong answer, after the player has taken that input.
+    pub fn note(&mut self, input: &UserInput, player: &Player, world: &dyn Environment) {
         let Some(step) = player.step().map(|step| step.check.id.as_str()) else { return };
-        match deed {
-            Deed::Hint => self.change(step, |it| it.hints = it.hints.max(player.hints_open(step))),
-            Deed::Answer { id, .. } if player.is_wrong(id, world) => {
+        match input {
+            UserInput::Hint => {
+                self.change(step, |it| it.hints = it.hints.max(player.hints_open(step)))
+            }
+            UserInput::Answer { id, .. } if player.is_wrong(id, world) => {
                 self.change(step, |it| it.wrong = it.wrong.saturating_add(1));
             }
-            Deed::Answer { .. } | Deed::Input(_) | Deed::Skip | Deed::Own(_) | Deed::Traffic(_) => {
-            }
+            UserInput::Answer { .. }
+            | UserInput::Workbench(_)
+            | UserInput::Skip
+            | UserInput::Own(_)
+            | UserInput::Traffic(_) => {}
         }
     }
 

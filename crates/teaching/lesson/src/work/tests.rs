@@ -1,66 +1,74 @@
 //! Tests of works as files, links and scripts.
 
 use super::*;
-use crate::format::link::MOST;
+use crate::format::link::MAX;
 use base64::Engine;
 use base64::engine::general_purpose::URL_SAFE_NO_PAD;
 
-fn text(at: u64, text: &str) -> Act {
-    typed(at, DeskInput::Text { machine: "node1".into(), text: text.into() })
+fn text(at: u64, text: &str) -> TimedInput {
+    typed(at, WorkbenchInput::Text { machine: "node1".into(), text: text.into() })
 }
 
-fn key(at: u64, key: Key) -> Act {
-    typed(at, DeskInput::Key { machine: "node1".into(), key })
+fn key(at: u64, key: Key) -> TimedInput {
+    typed(at, WorkbenchInput::Key { machine: "node1".into(), key })
 }
 
-fn typed(at: u64, input: DeskInput) -> Act {
-    Act { at: at * 100_000, deed: Deed::Input(input), sense: None, continues: false }
+fn typed(at: u64, input: WorkbenchInput) -> TimedInput {
+    TimedInput {
+        at: at * 100_000,
+        input: UserInput::Workbench(input),
+        bindings: None,
+        continues: false,
+    }
 }
 
 fn work() -> Work {
-    let mut acts: Vec<Act> =
+    let mut inputs: Vec<TimedInput> =
         (1..).zip("docker infp".chars()).map(|(k, c)| text(k, &c.to_string())).collect();
-    acts.extend([key(12, Key::Backspace), text(13, "o"), key(14, Key::Enter)]);
-    acts.extend([text(30, "docker swarm init"), key(31, Key::Home), text(32, "time ")]);
-    acts.extend([key(33, Key::Enter), text(34, "docker node ls\n")]);
-    Work::new("", Head { seed: 7, ..Head::default() }, acts, 9_000_000, 0)
+    inputs.extend([key(12, Key::Backspace), text(13, "o"), key(14, Key::Enter)]);
+    inputs.extend([text(30, "docker swarm init"), key(31, Key::Home), text(32, "time ")]);
+    inputs.extend([key(33, Key::Enter), text(34, "docker node ls\n")]);
+    Work::new("", Head { seed: 7, ..Head::default() }, inputs, 9_000_000, 0)
 }
 
 /// The lab that a work leads to, and the work as a page keeps it.
-fn play(work: &Work) -> (Desk, Work) {
-    let mut desk = Desk::new(lab::LabConfig::with_names(work.head.seed, ["node1", "node2"]));
-    let mut acts = Vec::new();
-    for act in &work.acts {
-        desk.advance(act.at - desk.now().0);
-        acts.push(Act::new(&desk, act.deed.clone()));
-        if let Deed::Input(input) = &act.deed {
-            desk.input(input.clone());
+fn play(work: &Work) -> (Workbench, Work) {
+    let mut workbench =
+        Workbench::new(lab::LabConfig::with_names(work.head.seed, ["node1", "node2"]));
+    let mut inputs = Vec::new();
+    for act in &work.inputs {
+        workbench.advance(act.at - workbench.now().0);
+        inputs.push(TimedInput::new(&workbench, act.input.clone()));
+        if let UserInput::Workbench(input) = &act.input {
+            workbench.input(input.clone());
         }
     }
-    desk.advance(work.now - desk.now().0);
-    (desk, Work { acts, ..work.clone() })
+    workbench.advance(work.now - workbench.now().0);
+    (workbench, Work { inputs, ..work.clone() })
 }
 
 #[test]
-fn a_link_brings_the_same_lab_with_fewer_acts() {
+fn a_link_brings_the_same_lab_with_fewer_inputs() {
     let (one, work) = play(&work());
     let back = Work::from_link(&work.to_link()).unwrap();
-    assert_eq!(back.acts.len(), 5, "{:?}", back.acts);
+    assert_eq!(back.inputs.len(), 5, "{:?}", back.inputs);
     let (two, _) = play(&back);
     assert!(one.screen("node1").contains("swarm"), "{}", one.screen("node1"));
     assert_eq!(seen(&one), seen(&two));
-    assert_ne!(seen(&one), seen(&play(&Work { acts: Vec::new(), ..work }).0));
+    assert_ne!(seen(&one), seen(&play(&Work { inputs: Vec::new(), ..work }).0));
 }
 
 #[test]
 fn a_link_joins_what_is_written_in_an_editor_or_a_container_but_no_answer_to_nano() {
-    let mut acts = vec![text(1, "nano a\n"), text(2, "o"), text(3, "i"), key(4, Key::Ctrl('x'))];
-    acts.extend([text(5, "n"), text(6, "docker run -it alpine\n")]);
-    acts.extend([text(300, "l"), text(301, "s"), text(302, " "), key(303, Key::Enter)]);
-    let (_, work) = play(&Work::new("", Head::default(), acts, 40_000_000, 0));
+    let mut inputs = vec![text(1, "nano a\n"), text(2, "o"), text(3, "i"), key(4, Key::Ctrl('x'))];
+    inputs.extend([text(5, "n"), text(6, "docker run -it alpine\n")]);
+    inputs.extend([text(300, "l"), text(301, "s"), text(302, " "), key(303, Key::Enter)]);
+    let (_, work) = play(&Work::new("", Head::default(), inputs, 40_000_000, 0));
     let link = Work::from_link(&work.to_link()).unwrap();
-    let texts = link.acts.iter().filter_map(|act| {
-        let Deed::Input(DeskInput::Text { text, .. }) = &act.deed else { return None };
+    let texts = link.inputs.iter().filter_map(|act| {
+        let UserInput::Workbench(WorkbenchInput::Text { text, .. }) = &act.input else {
+            return None;
+        };
         Some(text.as_str())
     });
     let expected = ["nano a\n", "oi", "n", "docker run -it alpine\n", "ls \n"];
@@ -111,10 +119,11 @@ fn a_file_that_an_editor_saved_again_is_read() {
 fn only_older_work_has_the_same_random_numbers_for_every_seed() {
     let drawn = |text: &str| {
         let work = Work::from_link(&Work::from_text(text).unwrap().to_link()).unwrap();
-        let (mut desk, _) = work.prepare(&Lesson::free(0, 1));
-        desk.input(DeskInput::Line { machine: "node1".into(), line: "echo $RANDOM".into() });
-        desk.advance(1_000_000);
-        desk.screen("node1").parse::<u32>().unwrap()
+        let (mut workbench, _) = work.prepare(&Lesson::free(0, 1));
+        workbench
+            .input(WorkbenchInput::Line { machine: "node1".into(), line: "echo $RANDOM".into() });
+        workbench.advance(1_000_000);
+        workbench.screen("node1").parse::<u32>().unwrap()
     };
     let old =
         |seed| drawn(&format!(r#"{{"enxame":2,"lesson":"","head":{{"seed":{seed}}},"acts":[]}}"#));
@@ -126,7 +135,7 @@ fn only_older_work_has_the_same_random_numbers_for_every_seed() {
 #[test]
 fn an_old_link_still_opens() {
     let link = include_str!("../../tests/link-v1.txt").trim();
-    assert_eq!(Work::from_link(link).unwrap().acts, in_lines(&work().acts));
+    assert_eq!(Work::from_link(link).unwrap().inputs, in_lines(&work().inputs));
 }
 
 #[test]
@@ -140,7 +149,7 @@ fn rubbish_is_an_error_with_a_reason() {
         "acts":[{"t":9,"d":"h"},{"t":3,"d":"h"}]}"#;
     assert!(matches!(Work::from_text(back), Err(WorkError::Damaged(_))));
     // a megabyte of zeros packs well: what it unpacks to is bounded
-    let bomb = miniz_oxide::deflate::compress_to_vec(&vec![b' '; MOST + 1], 9);
+    let bomb = miniz_oxide::deflate::compress_to_vec(&vec![b' '; MAX + 1], 9);
     let bomb = URL_SAFE_NO_PAD.encode(bomb);
     assert!(matches!(Work::from_link(&bomb), Err(WorkError::Damaged(_))));
 }

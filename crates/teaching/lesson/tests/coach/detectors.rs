@@ -147,8 +147,8 @@ fn on_the_way() {
 fn common_rule() {
     let mut learner = Learner::new("cluster: 2 managers as node", &step("a", OPEN, ""));
     has(learner.types("desligar node2"), "majority");
-    let mut night = Learner::new("cluster: 2 managers as node\nclues: no", &step("a", OPEN, ""));
-    lacks(night.types("desligar node2"), "majority");
+    let mut incident = Learner::new("cluster: 2 managers as node\nclues: no", &step("a", OPEN, ""));
+    lacks(incident.types("desligar node2"), "majority");
 }
 
 #[test]

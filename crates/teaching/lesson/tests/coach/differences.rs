@@ -30,9 +30,9 @@ fn told_when_stuck(learner: &Learner, line: &str) -> String {
 }
 
 #[test]
-fn each_wrong_value_is_named_with_its_cure_and_the_right_ones_are_not() {
+fn each_wrong_value_is_named_with_its_fix_and_the_right_ones_are_not() {
     let learner = of_web(MANAGER, ASKED);
-    for (right, wrong, said, cure) in [
+    for (right, wrong, said, fix) in [
         ("web", "shop", "got the name `shop`, and the step needs `web`", "service rm shop"),
         ("--replicas 2", "", "`--replicas 1`, and the step needs `--replicas 2`", "service update"),
         (
@@ -46,7 +46,7 @@ fn each_wrong_value_is_named_with_its_cure_and_the_right_ones_are_not() {
     ] {
         let told = told(&learner, &format!("{CREATE} {}", RIGHT.replace(right, wrong)));
         has(told.clone(), said);
-        has(told, cure);
+        has(told, fix);
     }
     assert_eq!(told(&learner, &format!("{CREATE} -e A=b {RIGHT}")), "");
     lacks(told(&learner, &format!("{CREATE} --name helper redis")), "`helper`");
@@ -73,7 +73,7 @@ fn a_drill_is_no_evidence_until_it_has_failed() {
 }
 
 #[test]
-fn no_more_is_given_away_than_the_text_says_and_nothing_in_a_night_or_an_exam() {
+fn no_more_is_given_away_than_the_text_says_and_nothing_in_a_incident_or_an_exam() {
     let wrong = format!("{CREATE} {}", RIGHT.replace(":1.25", ":1.24"));
     let unaided = told(&of_web(MANAGER, "Run the site."), &wrong);
     has(unaided.clone(), "has `nginx:1.24`");
@@ -148,7 +148,7 @@ fn a_recorded_line_speaks_in_a_sentence() {
 }
 
 #[test]
-fn no_rule_speaks_of_the_form_of_a_right_line_or_of_the_deed_of_a_refused_one() {
+fn no_rule_speaks_of_the_form_of_a_right_line_or_of_the_input_of_a_refused_one() {
     let lines =
         "volume va exists\nvolume vb exists\n```\n```feedback\nwhen ran \"docker *\" -> Mine.";
     let mut learner = learner(PAIR, "", lines, "docker pull nginx");

@@ -4,15 +4,15 @@
 
 mod detectors;
 mod differences;
+mod incidents;
 mod lasting;
 mod namesakes;
-mod nights;
 mod warnings;
 
 use api::SECOND_US;
-use lesson::work::Deed;
+use lesson::work::UserInput;
 use lesson::{Lesson, Playthrough, Script};
-use terminal::DeskInput;
+use terminal::WorkbenchInput;
 
 const MANAGER: &str = "cluster: 1 manager";
 const PAIR: &str = "cluster: 1 manager, 1 worker as node";
@@ -27,7 +27,7 @@ fn step(id: &str, lines: &str, rules: &str) -> String {
     format!("{check}{solution}```feedback\nstep {id}\n{rules}\n```\n\n")
 }
 
-/// Somebody in an English lesson. Each deed gives what the coach said meanwhile.
+/// Somebody in an English lesson. Each input gives what the coach said meanwhile.
 #[derive(Clone)]
 struct Learner {
     lab: Playthrough,
@@ -39,9 +39,9 @@ impl Learner {
         Self { lab: Playthrough::new(&Lesson::parse("x.md", &text).unwrap(), 1) }
     }
 
-    fn hears<T>(&mut self, deed: impl FnOnce(&mut Playthrough) -> T) -> String {
+    fn hears<T>(&mut self, input: impl FnOnce(&mut Playthrough) -> T) -> String {
         let last = self.lab.player().last_said();
-        deed(&mut self.lab);
+        input(&mut self.lab);
         self.lab.player().said_after(last).iter().map(|message| message.text.as_str()).collect()
     }
 
@@ -63,14 +63,17 @@ impl Learner {
 
     /// Gives only what is said after Ctrl+C.
     fn interrupts(&mut self, line: &str) -> String {
-        self.lab.act(Deed::Input(DeskInput::Line { machine: "node1".into(), line: line.into() }));
+        self.lab.act(UserInput::Workbench(WorkbenchInput::Line {
+            machine: "node1".into(),
+            line: line.into(),
+        }));
         self.waits(2);
-        let interrupt = Deed::Input(DeskInput::Interrupt { machine: "node1".into() });
+        let interrupt = UserInput::Workbench(WorkbenchInput::Interrupt { machine: "node1".into() });
         self.hears(|lab| lab.act(interrupt)) + &self.waits(1)
     }
 
     fn answers(&mut self, value: &str) -> String {
-        self.hears(|lab| lab.act(Deed::Answer { id: "q".into(), value: value.into() }))
+        self.hears(|lab| lab.act(UserInput::Answer { id: "q".into(), value: value.into() }))
     }
 
     fn waits(&mut self, seconds: u64) -> String {
@@ -79,7 +82,7 @@ impl Learner {
 
     /// The message that a page shows.
     fn sees(&self) -> String {
-        let view = self.lab.player().view(self.lab.desk());
+        let view = self.lab.player().view(self.lab.workbench());
         view.message.map(|message| message.text).unwrap_or_default()
     }
 }

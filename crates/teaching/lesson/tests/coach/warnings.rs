@@ -73,7 +73,7 @@ fn facts_after(header: &str, command: &str) -> [String; 3] {
     learner.types_on("node2", command);
     learner.waits(30);
     [0, 1, 2].map(|line| {
-        let (_, reason) = learner.lab.player().line(line, learner.lab.desk());
+        let (_, reason) = learner.lab.player().line(line, learner.lab.workbench());
         reason.unwrap_or_default().fact
     })
 }

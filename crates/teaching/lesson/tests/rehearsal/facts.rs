@@ -1,6 +1,6 @@
 //! The files in `tests/docker/stacks/facts`, whose verdicts rest on one fact about an image.
 
-use crate::{cured, first, on, stack, weighty};
+use crate::{first, fixed, on, stack, weighty};
 use rehearsal::{Code, Level};
 
 /// The services that have a serious finding on one machine.
@@ -40,8 +40,8 @@ fn the_only_member_of_a_replica_set_needs_a_volume() {
 #[test]
 fn the_members_of_a_replica_set_are_not_cut_down_to_one() {
     let text = "services: {db: {image: 'mongo:8', command: --replSet rs0, deploy: {replicas: 2}}}";
-    let rehearsal = cured(on((1, 1), text));
-    assert!(first(&rehearsal, Code::DataLeftBehind).cure.is_none());
+    let rehearsal = fixed(on((1, 1), text));
+    assert!(first(&rehearsal, Code::DataLeftBehind).fix.is_none());
 }
 
 #[test]
@@ -55,14 +55,14 @@ fn a_zookeeper_needs_volumes_for_its_snapshots_and_for_its_log() {
 }
 
 #[test]
-fn a_cure_mounts_no_volume_that_the_server_could_not_write() {
-    for (folder, is_cured) in [("/var/lib/kafka/data/topics", true), ("/tmp/topics", false)] {
+fn a_fix_mounts_no_volume_that_the_server_could_not_write() {
+    for (folder, is_fixed) in [("/var/lib/kafka/data/topics", true), ("/tmp/topics", false)] {
         let service =
             format!("{{image: confluentinc/cp-kafka, environment: [KAFKA_LOG_DIRS={folder}]}}");
-        let rehearsal = cured(on((1, 1), &format!("services: {{queue: {service}}}")));
-        let cure = first(&rehearsal, Code::NoVolume).cure.as_ref();
-        assert_eq!(cure.is_some(), is_cured, "{folder}");
-        assert!(cure.is_none_or(|cure| !cure.is_proven), "a page stands in for Kafka");
+        let rehearsal = fixed(on((1, 1), &format!("services: {{queue: {service}}}")));
+        let fix = first(&rehearsal, Code::NoVolume).fix.as_ref();
+        assert_eq!(fix.is_some(), is_fixed, "{folder}");
+        assert!(fix.is_none_or(|fix| !fix.is_proven), "a page stands in for Kafka");
     }
 }
 

@@ -1,10 +1,10 @@
 //! The files in `tests/docker/stacks/judged` get the result that stands on their top.
 
-use crate::{cured, on, stack, weighty};
+use crate::{fixed, on, stack, weighty};
 use rehearsal::Cause::{self, *};
 use rehearsal::Level;
 
-/// A service, the cause of its finding, and what the lines that its cure adds must hold.
+/// A service, the cause of its finding, and what the lines that its fix adds must hold.
 type Wanted = (&'static str, Cause, &'static [&'static str]);
 
 const PIN: &[&str] = &["node.hostname == "];
@@ -51,21 +51,18 @@ const FILES: [Row; 17] = [
 ];
 
 #[test]
-fn each_file_has_its_findings_and_their_cures() {
+fn each_file_has_its_findings_and_their_fixes() {
     for (name, shape, fails, wanted) in test_support::sweep::each(FILES) {
-        let rehearsal = cured(on(shape, &stack(&format!("judged/{name}"))));
+        let rehearsal = fixed(on(shape, &stack(&format!("judged/{name}"))));
         let all = &rehearsal.report().findings;
         assert_eq!(all.iter().any(|it| it.fails(Level::Serious)), fails, "{name}");
-        assert!(
-            all.iter().all(|it| it.cure.is_none() || it.level <= Level::Interruption),
-            "{name}"
-        );
+        assert!(all.iter().all(|it| it.fix.is_none() || it.level <= Level::Interruption), "{name}");
         let mut found: Vec<_> = weighty(&rehearsal).collect();
         found.sort_by_key(|it| &it.service);
         let causes = found.iter().map(|it| (it.service.as_str(), it.cause));
         assert!(causes.eq(wanted.iter().map(|it| (it.0, it.1))), "{name}: {found:#?}");
         for (finding, (.., words)) in found.iter().zip(wanted) {
-            let lines = finding.cure.iter().flat_map(|it| it.diff.lines());
+            let lines = finding.fix.iter().flat_map(|it| it.diff.lines());
             let added: String = lines.filter(|it| it.starts_with('+')).collect();
             assert_eq!(added.is_empty(), words.is_empty(), "{name}: {added}");
             assert!(words.iter().all(|it| added.contains(it)), "{name}: {added}");

@@ -3,9 +3,9 @@
 #![allow(clippy::expect_used, reason = "a test that cannot go on should stop")]
 
 mod causes;
-mod cures;
 mod facts;
 mod files;
+mod fixes;
 mod judged;
 mod marked;
 mod masked;
@@ -13,7 +13,7 @@ mod planted;
 mod spread;
 
 use lesson::rehearse::{self, whole};
-use lesson::work::Deed;
+use lesson::work::UserInput;
 use rehearsal::{Code, Finding, Level, Plan, Progress, Rehearsal};
 
 fn stack(name: &str) -> String {
@@ -38,8 +38,8 @@ fn deployed(plan: Plan) -> Rehearsal {
     rehearsal
 }
 
-fn cured(mut rehearsal: Rehearsal) -> Rehearsal {
-    while rehearsal.try_cures() {}
+fn fixed(mut rehearsal: Rehearsal) -> Rehearsal {
+    while rehearsal.try_fixes() {}
     rehearsal
 }
 
@@ -82,7 +82,7 @@ fn a_first_stack_shows_its_weaknesses_with_their_lines() {
 }
 
 #[test]
-fn a_sound_stack_has_no_finding_and_each_of_its_cures_is_needed() {
+fn a_sound_stack_has_no_finding_and_each_of_its_fixes_is_needed() {
     let sound = stack("sound");
     assert_eq!(found(&on((3, 3), &sound)), [""; 0]);
     let stale = sound.replace("lbswarm=true", "lbswarm=false");
@@ -108,15 +108,15 @@ fn an_old_traefik_is_blamed_where_the_engine_refuses_it() {
 }
 
 #[test]
-fn the_label_of_a_cure_fits_those_that_the_service_has() {
+fn the_label_of_a_fix_fits_those_that_the_service_has() {
     let with = |label: &str| stack("sound").replace("traefik.swarm.lbswarm=true", label);
-    let cure = |text: &str| {
-        let rehearsal = cured(on((3, 3), text));
-        rehearsal.report().findings[0].cure.clone().expect("a cure").diff
+    let fix = |text: &str| {
+        let rehearsal = fixed(on((3, 3), text));
+        rehearsal.report().findings[0].fix.clone().expect("a cure").diff
     };
-    assert!(cure(&with("a=b")).contains("traefik.swarm.lbswarm=true"));
-    assert!(cure(&with("traefik.docker.network=a")).contains("traefik.docker.lbswarm=true"));
-    assert!(cure(&(with("a=b") + "      endpoint_mode: dnsrr\n")).contains("dnsrr"));
+    assert!(fix(&with("a=b")).contains("traefik.swarm.lbswarm=true"));
+    assert!(fix(&with("traefik.docker.network=a")).contains("traefik.docker.lbswarm=true"));
+    assert!(fix(&(with("a=b") + "      endpoint_mode: dnsrr\n")).contains("dnsrr"));
     let beside = |label: &str| with(&format!("traefik.docker.network=a\n        - {label}=true"));
     assert_eq!(found(&on((3, 3), &beside("traefik.docker.lbswarm"))), [""; 0]);
     assert_eq!(found(&on((3, 3), &beside("traefik.swarm.lbswarm"))), ["no-answer:site"]);
@@ -135,7 +135,7 @@ fn a_folder_that_the_rehearsal_makes_up_stops_nobody() {
 
 #[test]
 fn an_image_that_is_gone_gets_no_stand_in() {
-    for (image, cure) in [
+    for (image, fix) in [
         ("bitnami/redis:7.2", "bitnamilegacy/redis"),
         ("minio/minio", "quay.io/minio/minio"),
         ("elasticsearch:99", "tag"),
@@ -143,7 +143,7 @@ fn an_image_that_is_gone_gets_no_stand_in() {
         let rehearsal = on((1, 1), &format!("services:\n  a: {{image: '{image}'}}\n"));
         assert_eq!(found(&rehearsal), ["never-starts:a"], "{image}");
         let said = rehearsal.report().sections()[0].entries[0].sentences.concat();
-        assert!(said.contains(cure), "{said}");
+        assert!(said.contains(fix), "{said}");
     }
 }
 
@@ -246,15 +246,15 @@ fn a_replay_shows_what_its_finding_says() {
     let finding = first(&rehearsal, Code::DataLeftBehind);
     let (_, work) =
         rehearse::work(&rehearsal, finding.trial.expect("a trial")).expect("its replay");
-    let (mut desk, _) = work.prepare(&work.head.free_lab());
-    for act in &work.acts {
-        desk.advance(act.at - desk.now().0);
-        if let Deed::Input(input) = &act.deed {
-            desk.input(input.clone());
+    let (mut workbench, _) = work.prepare(&work.head.free_lab());
+    for act in &work.inputs {
+        workbench.advance(act.at - workbench.now().0);
+        if let UserInput::Workbench(input) = &act.input {
+            workbench.input(input.clone());
         }
     }
-    desk.advance(70_000_000);
-    let machines = desk
+    workbench.advance(70_000_000);
+    let machines = workbench
         .view()
         .machines
         .iter()
@@ -264,7 +264,7 @@ fn a_replay_shows_what_its_finding_says() {
         names.len() == 2 && names.iter().all(|name| finding.message.contains(name)),
         "{names:?}"
     );
-    let statuses = desk.screen("node1");
+    let statuses = workbench.screen("node1");
     assert!(statuses.contains("500 ") && statuses.trim_end().ends_with("200"), "{statuses}");
 }
 

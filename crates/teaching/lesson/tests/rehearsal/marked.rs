@@ -2,7 +2,7 @@
 //! `exit` state, the service that it `blames`, a code that it `finds`, and a pattern that
 //! the report `never` has.
 
-use crate::{cured, input, on};
+use crate::{fixed, input, on};
 use regex::Regex;
 use rehearsal::{Level, Report};
 use std::collections::BTreeSet;
@@ -15,7 +15,7 @@ fn printed(report: &Report) -> String {
     let mut lines = vec![report.verdict(Level::Serious)];
     for entry in report.sections().into_iter().flat_map(|section| section.entries) {
         lines.extend(entry.sentences);
-        lines.extend(entry.cure.map(|cure| cure.diff.clone()));
+        lines.extend(entry.fix.map(|fix| fix.diff.clone()));
     }
     lines.join("\n")
 }
@@ -43,7 +43,7 @@ fn each_file_gives_the_result_on_its_top() {
             assert!(crate::weighty(&rehearsal).any(|found| found.code.name() == code), "{file}");
         }
         if let Some(pattern) = mark(&file, "never") {
-            let text = printed(cured(rehearsal).report());
+            let text = printed(fixed(rehearsal).report());
             assert!(!Regex::new(pattern).expect("a pattern").is_match(&text), "{file}{text}");
         }
     }

@@ -1,6 +1,6 @@
 //! No value of a variable reaches a report or a fixed file, and the report stays readable.
 
-use crate::{cured, deployed, first, whole};
+use crate::{deployed, first, fixed, whole};
 use rehearsal::{Code, Plan, Rehearsal};
 
 fn plan(service: &str, variables: &[(&str, &str)]) -> Plan {
@@ -78,15 +78,15 @@ fn ordinary_values_change_no_sentence() {
 fn a_diff_hides_a_password_that_the_fixed_file_keeps() {
     let service = "image: nginx, environment: [DB_PASSWORD=segredo, 'API_TOKEN=${X}'], \
                    deploy: {restart_policy: {condition: none}}";
-    let rehearsal = cured(whole(plan(service, &[("X", "Tr0ub4dor")])).expect("a good file"));
-    let cure = first(&rehearsal, Code::NotRestarted).cure.as_ref().expect("a fix");
-    assert!(cure.diff.contains("[DB_PASSWORD=***, 'API_TOKEN=${X}']"), "{}", cure.diff);
-    assert!(cure.sources[0].text.contains("[DB_PASSWORD=segredo, 'API_TOKEN=${X}']"));
+    let rehearsal = fixed(whole(plan(service, &[("X", "Tr0ub4dor")])).expect("a good file"));
+    let fix = first(&rehearsal, Code::NotRestarted).fix.as_ref().expect("a fix");
+    assert!(fix.diff.contains("[DB_PASSWORD=***, 'API_TOKEN=${X}']"), "{}", fix.diff);
+    assert!(fix.sources[0].text.contains("[DB_PASSWORD=segredo, 'API_TOKEN=${X}']"));
 }
 
 #[test]
 fn a_fix_writes_no_value_into_the_file() {
     let check = "image: nginx, healthcheck: {test: 'wget -q localhost/?t=${X}', interval: 3s}";
-    let rehearsal = cured(whole(plan(check, &[("X", "Tr0ub4dor")])).expect("a good file"));
+    let rehearsal = fixed(whole(plan(check, &[("X", "Tr0ub4dor")])).expect("a good file"));
     assert!(!texts(&rehearsal).contains("Tr0ub4dor"), "{}", texts(&rehearsal));
 }

@@ -7,7 +7,7 @@ use api::SECOND_US;
 use lesson::Lesson;
 use rehearsal::diagnosis::Kind::{self, *};
 use rehearsal::diagnosis::{Diagnosis, Examination, of_refusal};
-use terminal::{Desk, DeskInput, Supply};
+use terminal::{Supply, Workbench, WorkbenchInput};
 
 /// Stacks that work, each with the service that gets the faults.
 const STACKS: [(&str, &str); 16] = [
@@ -49,65 +49,65 @@ fn faults(text: &str) -> Vec<Fault<'_>> {
     text.split("\n== ").skip(1).map(|section| read(section).expect(section)).collect()
 }
 
-fn put(desk: &mut Desk, name: &str, text: &str) {
+fn put(workbench: &mut Workbench, name: &str, text: &str) {
     let (machine, path) = ("node1".to_owned(), format!("/root/{name}"));
-    desk.input(DeskInput::PutFile { machine, path, content: text.into() });
+    workbench.input(WorkbenchInput::PutFile { machine, path, content: text.into() });
 }
 
-fn run(desk: &mut Desk, line: &str) {
-    desk.input(DeskInput::Line { machine: "node1".to_owned(), line: line.to_owned() });
-    while desk.busy("node1") {
-        desk.advance(SECOND_US / 10);
+fn run(workbench: &mut Workbench, line: &str) {
+    workbench.input(WorkbenchInput::Line { machine: "node1".to_owned(), line: line.to_owned() });
+    while workbench.busy("node1") {
+        workbench.advance(SECOND_US / 10);
     }
 }
 
-fn lab(release: api::Release, text: &str) -> Desk {
-    let mut desk = lesson::ready_desk(&Lesson { release, ..Lesson::free(1, 3) }, 1);
-    put(&mut desk, "stack.yml", &format!("version: '3.8'\n{text}"));
-    put(&mut desk, ".env", "IN_ENV_FILE=s3gredo\n");
+fn lab(release: api::Release, text: &str) -> Workbench {
+    let mut workbench = lesson::ready_workbench(&Lesson { release, ..Lesson::free(1, 3) }, 1);
+    put(&mut workbench, "stack.yml", &format!("version: '3.8'\n{text}"));
+    put(&mut workbench, ".env", "IN_ENV_FILE=s3gredo\n");
     for (host, port) in [("alvo", 80), ("alvo", 8081), ("localhost", 3000)] {
         let server =
             format!("server {{\n  location / {{\n    proxy_pass http://{host}:{port};\n  }}\n}}\n");
-        put(&mut desk, &format!("{host}-{port}.conf"), &server);
+        put(&mut workbench, &format!("{host}-{port}.conf"), &server);
     }
     // The student accepts the stand-ins that the lab offers.
     let images = text.lines().filter_map(|line| line.trim().strip_prefix("image: "));
     let is_unknown = |image: &&str| {
-        api::Reference::parse(image).is_ok_and(|image| desk.lab().is_unknown_image(&image))
+        api::Reference::parse(image).is_ok_and(|image| workbench.lab().is_unknown_image(&image))
     };
     let unknown = images.filter(is_unknown).map(str::to_owned).collect();
-    desk.input(DeskInput::Supply(Supply::StandIns(unknown)));
-    run(&mut desk, SETUP);
-    desk
+    workbench.input(WorkbenchInput::Supply(Supply::StandIns(unknown)));
+    run(&mut workbench, SETUP);
+    workbench
 }
 
 /// What the left pane shows within two minutes of a deployment.
-fn diagnoses(desk: &mut Desk) -> Vec<Diagnosis> {
-    if let Some(refused) = desk.refused_deployment() {
-        return of_refusal(desk, refused).into_iter().collect();
+fn diagnoses(workbench: &mut Workbench) -> Vec<Diagnosis> {
+    if let Some(refused) = workbench.refused_deployment() {
+        return of_refusal(workbench, refused).into_iter().collect();
     }
-    let mut examination = Examination::new(desk).expect("a swarm with services");
+    let mut examination = Examination::new(workbench).expect("a swarm with services");
     while examination.advance() {}
     let mut prognosis = examination.finish();
-    let services = desk.view().swarm.iter().flat_map(|swarm| &swarm.services);
+    let services = workbench.view().swarm.iter().flat_map(|swarm| &swarm.services);
     let names = services.map(|view| view.service.spec.annotations.name.as_str());
     let count = names.filter(|name| prognosis.explains(name)).count();
     for _ in 0..120 {
-        if prognosis.diagnoses(desk).len() == count {
+        if prognosis.diagnoses(workbench).len() == count {
             break;
         }
-        desk.advance(SECOND_US);
-        prognosis.follow(desk);
+        workbench.advance(SECOND_US);
+        prognosis.follow(workbench);
     }
-    prognosis.diagnoses(desk)
+    prognosis.diagnoses(workbench)
 }
 
 #[test]
 fn a_working_stack_gets_no_complaint() {
     for (name, ..) in test_support::sweep::sample(4, STACKS) {
-        let mut desk = lab(api::Release::NEWEST, &stack(name));
-        run(&mut desk, "docker stack deploy -c stack.yml loja");
-        assert_eq!(diagnoses(&mut desk), [], "{name}");
+        let mut workbench = lab(api::Release::NEWEST, &stack(name));
+        run(&mut workbench, "docker stack deploy -c stack.yml loja");
+        assert_eq!(diagnoses(&mut workbench), [], "{name}");
     }
 }
 
@@ -124,14 +124,14 @@ fn a_planted_fault_is_named_at_its_line_and_nothing_else_is_blamed() {
                 // Docker would join the words of both checks.
                 text = text.replace("healthcheck:", "x-healthcheck:");
             }
-            let mut desk = lab(release, &text);
+            let mut workbench = lab(release, &text);
             let planted = fault.file.replace('@', service);
-            put(&mut desk, "fault.yml", &format!("version: '3.8'\n{planted}"));
+            put(&mut workbench, "fault.yml", &format!("version: '3.8'\n{planted}"));
             if fault.kind == MissingLogin {
-                run(&mut desk, PRIVATE_IMAGE);
+                run(&mut workbench, PRIVATE_IMAGE);
             }
-            run(&mut desk, "docker stack deploy -c stack.yml -c fault.yml loja");
-            let mut found = diagnoses(&mut desk);
+            run(&mut workbench, "docker stack deploy -c stack.yml -c fault.yml loja");
+            let mut found = diagnoses(&mut workbench);
             found.retain(|own| own.kind != WaitsForPeer);
             let line = fault.line.replace('@', service);
             let report = format!("{:?} in {name}, {release:?}: {found:#?}", fault.kind);

@@ -1,7 +1,7 @@
 //! The rules about where tasks, images and files lie, each from both sides. Most need only the
 //! deployment, which costs far less than the faults.
 
-use crate::{cured, on, weighty};
+use crate::{fixed, on, weighty};
 use rehearsal::Cause::{self, *};
 use rehearsal::Level::{self, Serious, Unknown};
 use rehearsal::{Plan, Rehearsal, Source};
@@ -127,17 +127,17 @@ fn an_app_is_excused_only_if_its_database_is() {
 }
 
 #[test]
-fn a_cure_that_fails_beside_a_graver_one_is_withdrawn() {
-    // The cure of either service ties it to the manager, which has room for only one large task.
+fn a_fix_that_fails_beside_a_graver_one_is_withdrawn() {
+    // The fix of either service ties it to the manager, which has room for only one large task.
     for (cpus, wanted) in [("0.5", 2), ("1.5", 1)] {
         let service = format!(
             "{{image: dockersamples/visualizer, \
              volumes: ['/var/run/docker.sock:/var/run/docker.sock'], \
              deploy: {{resources: {{reservations: {{cpus: '{cpus}'}}}}}}}}"
         );
-        let rehearsal = cured(on((1, 3), &file(&format!("a: {service}, b: {service}"))));
-        let cures = weighty(&rehearsal).filter(|found| found.cure.is_some());
-        assert_eq!(cures.count(), wanted, "{cpus}");
+        let rehearsal = fixed(on((1, 3), &file(&format!("a: {service}, b: {service}"))));
+        let fixes = weighty(&rehearsal).filter(|found| found.fix.is_some());
+        assert_eq!(fixes.count(), wanted, "{cpus}");
     }
 }
 

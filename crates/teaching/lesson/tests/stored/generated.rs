@@ -5,7 +5,9 @@ use api::Release;
 use lesson::Work;
 use lesson::format::link::WorkError;
 use lesson::work::stored::{FORMAT, StoredHead};
-use lesson::work::{Act, Date, Head, Record, Sense, Student, all_from_text, all_to_text};
+use lesson::work::{
+    Bindings, Date, Head, Student, TimedInput, WorkMetadata, all_from_text, all_to_text,
+};
 use test_support::dice::Dice;
 
 const TEXTS: [&str; 5] = ["a", "pão \"de\" queijo", "\\u0000 </script>", "🐝", "<keys>"];
@@ -33,24 +35,24 @@ fn head(dice: &mut Dice) -> Head {
 }
 
 fn work(dice: &mut Dice) -> Work {
-    let deeds = Vec::from_iter(samples().into_iter().map(|sample| sample.deed));
-    let sense = |dice: &mut Dice| {
+    let all = Vec::from_iter(samples().into_iter().map(|sample| sample.input));
+    let bindings = |dice: &mut Dice| {
         let meant = sometimes(dice, |dice| (text(dice), text(dice))).into_iter().collect();
-        Sense { quiet: dice.chance(500), meant }
+        Bindings { quiet: dice.chance(500), meant }
     };
-    let (mut acts, mut at) = (Vec::new(), 0);
+    let (mut inputs, mut at) = (Vec::new(), 0);
     for _ in 0..=dice.below(40) {
         at += dice.below(3_000_000);
-        let (deed, sense) = (dice.pick(&deeds), sometimes(dice, sense));
-        acts.push(Act { at, deed, sense, continues: dice.chance(300) });
+        let (input, bindings) = (dice.pick(&all), sometimes(dice, bindings));
+        inputs.push(TimedInput { at, input, bindings, continues: dice.chance(300) });
     }
-    let work = Work::new(&text(dice), head(dice), acts, at + 1, dice.below(1 << 53));
+    let work = Work::new(&text(dice), head(dice), inputs, at + 1, dice.below(1 << 53));
     if dice.chance(300) {
         return work;
     }
     let student = Student::new(&text(dice), &text(dice));
     let begun = Date { ms: 1_798_336_800_000, zone: -180 };
-    work.with_record(Record::of_exam(student.clone(), begun)).signed(student, 3)
+    work.with_record(WorkMetadata::of_exam(student.clone(), begun)).signed(student, 3)
 }
 
 #[test]
@@ -64,9 +66,9 @@ fn generated_works_come_back_from_a_file_and_from_browser_storage() {
         assert_eq!((&read, read.fingerprint()), (work, work.fingerprint()), "{seed}");
 
         let head = StoredHead::from_text(&StoredHead::from(work.head.clone()).to_text()).unwrap();
-        let lists = work.acts.chunks(7).map(|acts| serde_json::to_string(acts).unwrap());
-        let stored = head.with_acts(&Vec::from_iter(lists));
-        assert_eq!(stored, Ok((work.head.clone(), work.acts.clone())), "{seed}");
+        let lists = work.inputs.chunks(7).map(|inputs| serde_json::to_string(inputs).unwrap());
+        let stored = head.with_inputs(&Vec::from_iter(lists));
+        assert_eq!(stored, Ok((work.head.clone(), work.inputs.clone())), "{seed}");
     }
 }
 

@@ -2,9 +2,9 @@
 
 use api::Release;
 use lesson::format::exam::seed_of;
-use lesson::ready_desk;
+use lesson::ready_workbench;
 use lesson::work::Head;
-use terminal::{Desk, DeskInput};
+use terminal::{Workbench, WorkbenchInput};
 
 /// It sets every field of an image's configuration, and uses each kind of mount that builds.
 const DOCKERFILE: &str = "FROM alpine:3.20
@@ -26,18 +26,18 @@ CMD [\"1\"]
 const MOUNTS: &str = "--mount=type=cache,target=/c,mode=0755,uid=1 --mount=type=tmpfs,target=/t \
     --mount=type=bind,target=/b,rw --mount=type=secret,id=s";
 
-fn last_row(desk: &mut Desk, line: &str) -> String {
-    desk.input(DeskInput::Line { machine: "node1".into(), line: line.into() });
-    desk.advance(30_000_000);
-    let screen = desk.take_lines().pop().unwrap().screen;
+fn last_row(workbench: &mut Workbench, line: &str) -> String {
+    workbench.input(WorkbenchInput::Line { machine: "node1".into(), line: line.into() });
+    workbench.advance(30_000_000);
+    let screen = workbench.take_lines().pop().unwrap().screen;
     screen.lines().last().unwrap_or_default().to_owned()
 }
 
 fn built_id(release: Release, dockerfile: &str) -> String {
-    let mut desk = ready_desk(&Head::free(7, (0, 1), release).free_lab(), 7);
+    let mut workbench = ready_workbench(&Head::free(7, (0, 1), release).free_lab(), 7);
     let (machine, path) = ("node1".into(), "/root/Dockerfile".into());
-    desk.input(DeskInput::PutFile { machine, path, content: dockerfile.into() });
-    last_row(&mut desk, "docker build -q -t app . && docker images -q app")
+    workbench.input(WorkbenchInput::PutFile { machine, path, content: dockerfile.into() });
+    last_row(&mut workbench, "docker build -q -t app . && docker images -q app")
 }
 
 #[test]
@@ -56,10 +56,10 @@ fn built_images_keep_their_ids() {
 
 #[test]
 fn a_server_keeps_its_host_key() {
-    let mut desk = ready_desk(&Head::free(7, (0, 2), Release::NEWEST).free_lab(), 7);
+    let mut workbench = ready_workbench(&Head::free(7, (0, 2), Release::NEWEST).free_lab(), 7);
     let line = "ssh -o StrictHostKeyChecking=accept-new node2 true; cat .ssh/known_hosts";
     let key = "AAAAC3NzaC1lZDI1NTE5AAAAqqwmYumUw3vr+i4/4Wb+vjsPqP2HaK2ZKEYsy71ntewJ";
-    assert_eq!(last_row(&mut desk, line), format!("node2 ssh-ed25519 {key}"));
+    assert_eq!(last_row(&mut workbench, line), format!("node2 ssh-ed25519 {key}"));
 }
 
 #[test]

@@ -2,29 +2,29 @@
 
 use lab::Fault;
 use lesson::work::stored::FORMAT;
-use lesson::work::{Deed, Owned};
+use lesson::work::{Owned, UserInput};
 use lesson::{Switch, Work};
 use os::github::{Body, Download, File, Skipped, Source};
 use terminal::browser::Address;
-use terminal::{Browse, DeskInput, Key, LineEdit, MachineFile, Supply};
+use terminal::{Browse, Key, LineEdit, MachineFile, Supply, WorkbenchInput};
 
 pub(crate) struct Sample {
     /// The tests read it in this format and in all later ones.
     since: u32,
     json: String,
-    pub(crate) deed: Deed,
+    pub(crate) input: UserInput,
 }
 
 fn node() -> String {
     "node1".to_owned()
 }
 
-fn sample(since: u32, json: &str, deed: Deed) -> Sample {
-    Sample { since, json: json.to_owned(), deed }
+fn sample(since: u32, json: &str, input: UserInput) -> Sample {
+    Sample { since, json: json.to_owned(), input }
 }
 
-fn input(since: u32, json: &str, input: DeskInput) -> Sample {
-    sample(since, &format!(r#"{{"i":{json}}}"#), Deed::Input(input))
+fn input(since: u32, json: &str, input: WorkbenchInput) -> Sample {
+    sample(since, &format!(r#"{{"i":{json}}}"#), UserInput::Workbench(input))
 }
 
 fn keys() -> Vec<Sample> {
@@ -55,7 +55,7 @@ fn keys() -> Vec<Sample> {
     ];
     let pressed = |(json, key)| {
         let json = format!(r#"{{"Key":{{"machine":"node1","key":{json}}}}}"#);
-        input(1, &json, DeskInput::Key { machine: node(), key })
+        input(1, &json, WorkbenchInput::Key { machine: node(), key })
     };
     keys.map(pressed).into()
 }
@@ -88,7 +88,7 @@ fn faults() -> Vec<Sample> {
         (r#"{"Open":["node1",2377]}"#, Fault::Open(node(), 2377)),
     ];
     let caused =
-        |(json, fault)| input(1, &format!(r#"{{"Fault":{json}}}"#), DeskInput::Fault(fault));
+        |(json, fault)| input(1, &format!(r#"{{"Fault":{json}}}"#), WorkbenchInput::Fault(fault));
     faults.map(caused).into()
 }
 
@@ -104,7 +104,7 @@ fn browsing() -> Vec<Sample> {
         (5, r#""Reconnect""#, Browse::Reconnect),
     ];
     let done = |(since, json, browse)| {
-        input(since, &format!(r#"{{"Browse":{json}}}"#), DeskInput::Browse(browse))
+        input(since, &format!(r#"{{"Browse":{json}}}"#), WorkbenchInput::Browse(browse))
     };
     browsing.map(done).into()
 }
@@ -124,14 +124,14 @@ fn download() -> Sample {
         ],
         skipped: Skipped { named: vec!["big".into()], more: 3 },
     };
-    input(5, json, DeskInput::Supply(Supply::Files(download.into())))
+    input(5, json, WorkbenchInput::Supply(Supply::Files(download.into())))
 }
 
 fn edit() -> Sample {
     let json =
         r#"{"Edit":{"machine":"node1","move_before":-2,"deleted":3,"text":"é","move_after":1}}"#;
     let edit = LineEdit { move_before: -2, deleted: 3, text: "é".into(), move_after: 1 };
-    input(7, json, DeskInput::Edit { machine: node(), edit })
+    input(7, json, WorkbenchInput::Edit { machine: node(), edit })
 }
 
 fn inputs() -> Vec<Sample> {
@@ -140,46 +140,50 @@ fn inputs() -> Vec<Sample> {
         input(
             1,
             r#"{"Text":{"machine":"node1","text":"ls"}}"#,
-            DeskInput::Text { machine: machine(), text: text() },
+            WorkbenchInput::Text { machine: machine(), text: text() },
         ),
         input(
             1,
             r#"{"Line":{"machine":"node1","line":"ls"}}"#,
-            DeskInput::Line { machine: machine(), line: text() },
+            WorkbenchInput::Line { machine: machine(), line: text() },
         ),
         input(
             1,
             r#"{"Insert":{"machine":"node1","text":"ls"}}"#,
-            DeskInput::Insert { machine: machine(), text: text() },
+            WorkbenchInput::Insert { machine: machine(), text: text() },
         ),
-        input(1, r#"{"Interrupt":{"machine":"node1"}}"#, DeskInput::Interrupt { machine: node() }),
-        input(1, r#"{"Eof":{"machine":"node1"}}"#, DeskInput::Eof { machine: node() }),
+        input(
+            1,
+            r#"{"Interrupt":{"machine":"node1"}}"#,
+            WorkbenchInput::Interrupt { machine: node() },
+        ),
+        input(1, r#"{"Eof":{"machine":"node1"}}"#, WorkbenchInput::Eof { machine: node() }),
         input(
             1,
             r#"{"Request":{"host":"node1","port":80,"path":"/a","from":null}}"#,
-            DeskInput::Request { host: node(), port: 80, path: path(), from: None },
+            WorkbenchInput::Request { host: node(), port: 80, path: path(), from: None },
         ),
         input(
             1,
             r#"{"Resize":{"machine":"node1","columns":80,"rows":24}}"#,
-            DeskInput::Resize { machine: machine(), columns: 80, rows: 24 },
+            WorkbenchInput::Resize { machine: machine(), columns: 80, rows: 24 },
         ),
-        input(1, r#""Tidy""#, DeskInput::Tidy),
-        input(1, r#"{"AddMachine":{"name":"node1"}}"#, DeskInput::AddMachine { name: node() }),
+        input(1, r#""Tidy""#, WorkbenchInput::Tidy),
+        input(1, r#"{"AddMachine":{"name":"node1"}}"#, WorkbenchInput::AddMachine { name: node() }),
         input(
             1,
             r#"{"PutFile":{"machine":"node1","path":"/a","content":[108,115]}}"#,
-            DeskInput::PutFile { machine: machine(), path: path(), content: text().into() },
+            WorkbenchInput::PutFile { machine: machine(), path: path(), content: text().into() },
         ),
         input(
             2,
             r#"{"SaveFile":{"machine":"node1","path":"/a","text":"ls"}}"#,
-            DeskInput::SaveFile { machine: machine(), path: path(), text: text() },
+            WorkbenchInput::SaveFile { machine: machine(), path: path(), text: text() },
         ),
         input(
             5,
             r#"{"Supply":{"StandIns":["a/b"]}}"#,
-            DeskInput::Supply(Supply::StandIns(vec!["a/b".into()])),
+            WorkbenchInput::Supply(Supply::StandIns(vec!["a/b".into()])),
         ),
         download(),
         edit(),
@@ -193,22 +197,22 @@ fn others() -> Vec<Sample> {
         sample(
             1,
             r#"{"a":{"id":"q","value":"3"}}"#,
-            Deed::Answer { id: "q".into(), value: "3".into() },
+            UserInput::Answer { id: "q".into(), value: "3".into() },
         ),
-        sample(1, r#""h""#, Deed::Hint),
-        sample(2, r#""k""#, Deed::Skip),
+        sample(1, r#""h""#, UserInput::Hint),
+        sample(2, r#""k""#, UserInput::Skip),
         sample(
             5,
             r#"{"o":{"text":{"file":{"machine":"node1","path":"/a"},"text":"ls"}}}"#,
-            Deed::Own(Owned::Text { file, text: "ls".into() }),
+            UserInput::Own(Owned::Text { file, text: "ls".into() }),
         ),
-        sample(5, r#"{"o":{"steps":2}}"#, Deed::Own(Owned::Steps(2))),
+        sample(5, r#"{"o":{"steps":2}}"#, UserInput::Own(Owned::Steps(2))),
         sample(
             5,
             r#"{"t":{"On":{"is_secure":true,"host":"node1","port":443,"path":"/"}}}"#,
-            Deed::Traffic(Switch::On(address)),
+            UserInput::Traffic(Switch::On(address)),
         ),
-        sample(5, r#"{"t":"Off"}"#, Deed::Traffic(Switch::Off)),
+        sample(5, r#"{"t":"Off"}"#, UserInput::Traffic(Switch::Off)),
     ]
 }
 
@@ -218,14 +222,14 @@ pub(crate) fn samples() -> Vec<Sample> {
 
 #[test]
 fn each_kind_of_input_is_read_in_each_format_and_written_the_same() {
-    for Sample { since, json, deed } in samples() {
-        let acts =
+    for Sample { since, json, input } in samples() {
+        let inputs =
             format!(r#""acts":[{{"t":5,"d":{json},"s":{{"q":true,"m":{{"a":"b"}}}},"c":true}}]"#);
         for format in since..=FORMAT {
-            let text = format!(r#"{{"enxame":{format},"lesson":"","head":{{"seed":1}},{acts}}}"#);
+            let text = format!(r#"{{"enxame":{format},"lesson":"","head":{{"seed":1}},{inputs}}}"#);
             let work = Work::from_text(&text).unwrap();
-            assert_eq!(work.acts[0].deed, deed, "{text}");
-            assert!(work.to_text().contains(&acts), "{}", work.to_text());
+            assert_eq!(work.inputs[0].input, input, "{text}");
+            assert!(work.to_text().contains(&inputs), "{}", work.to_text());
         }
     }
 }

@@ -18,7 +18,7 @@ pub use store::{Store, blobs_of, digest, repository};
 pub use v2::{Api, Code, MANIFEST, Route, indented, refusal, tag_list};
 
 use super::program::{Cx, Program, put, write};
-use super::{App, Input, Kind, Place, Reaction};
+use super::{App, Input, Kind, Reaction, StartContext};
 use os::{FileTree, HttpOutcome};
 use serde::{Deserialize, Serialize};
 
@@ -53,7 +53,8 @@ pub fn htpasswd_on_machine(
     now: api::Timestamp,
 ) -> crate::Printed {
     let kind = Kind::Distribution(support::Rc::new(Distribution::Htpasswd(Default::default())));
-    let mut app = App::new(kind, Place { hostname, cwd, ..Place::default() }, argv.to_vec());
+    let mut app =
+        App::new(kind, StartContext { hostname, cwd, ..StartContext::default() }, argv.to_vec());
     crate::Printed::by(&app.resume(now, Input::Start, files))
 }
 

@@ -11,9 +11,9 @@ use os::{options, printed};
 use std::collections::{BTreeMap, BTreeSet};
 
 /// Bytes that variables may grow to, all recipes together.
-const MOST_BYTES: usize = 64 << 10;
+const MAX_BYTES: usize = 64 << 10;
 /// Targets that need each other, and variables in variables.
-const MOST_DEPTH: u32 = 32;
+const MAX_DEPTH: u32 = 32;
 
 #[derive(Default)]
 struct Rule<'a> {
@@ -103,7 +103,7 @@ impl<'a> Makefile<'a> {
 
     fn expand(&mut self, mut text: &str, depth: u32) -> Option<String> {
         self.grown += text.len();
-        if depth > MOST_DEPTH || self.grown > MOST_BYTES {
+        if depth > MAX_DEPTH || self.grown > MAX_BYTES {
             return None;
         }
         let mut made = String::new();
@@ -122,7 +122,7 @@ impl<'a> Makefile<'a> {
 
     /// Adds to the script what makes a target.
     fn plan(&mut self, cx: &Cx<'_>, target: &str, depth: u32) -> Option<()> {
-        if depth > MOST_DEPTH {
+        if depth > MAX_DEPTH {
             return None;
         }
         if !self.made.insert(target.to_owned()) {

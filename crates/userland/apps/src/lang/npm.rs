@@ -17,7 +17,7 @@ use os::{options, printed};
 use serde_json::Value as Json;
 
 /// Libraries of one command.
-const MOST: usize = 500;
+const MAX: usize = 500;
 
 /// The version of the npm that comes with that Node.
 pub(super) fn own_version(node: &str) -> &'static str {
@@ -161,13 +161,13 @@ fn add(
     for kind in
         ["dependencies", "devDependencies"].into_iter().take(2 - usize::from(for_production))
     {
-        for (name, range) in manifest[kind].as_object().into_iter().flatten().take(MOST) {
+        for (name, range) in manifest[kind].as_object().into_iter().flatten().take(MAX) {
             count +=
                 place(cx, target, name, range.as_str().filter(|it| !it.is_empty()).unwrap_or("*"))?;
         }
     }
     let kind = if words.has("-D") { "devDependencies" } else { "dependencies" };
-    for wish in named.iter().take(MOST) {
+    for wish in named.iter().take(MAX) {
         let (name, range) =
             wish.rsplit_once('@').filter(|it| !it.0.is_empty()).unwrap_or((wish, ""));
         let Some(packages) = place(cx, target, name, range) else {

@@ -14,7 +14,7 @@ use os::getopt::Args;
 use os::{options, printed};
 
 /// Libraries of one command.
-const MOST: usize = 500;
+const MAX: usize = 500;
 
 /// A library: its name as its authors write it, and its version.
 type Library = (String, String);
@@ -117,14 +117,14 @@ fn add(cx: &mut Cx<'_>, version: &str, words: &Args, present: &[Library]) -> Sta
         wanted.extend(
             lines.filter(|line| !line.is_empty() && !line.starts_with('-')).map(Into::into),
         );
-        wanted.truncate(MOST);
+        wanted.truncate(MAX);
     }
     if wanted.is_empty() && !words.has("-r") {
         return end(cx, printed!("pip-lacks-name"));
     }
     let quiet = words.has("-q");
     let (mut new, mut next): (Vec<Library>, _) = (Vec::new(), 0);
-    while let Some(wish) = wanted.get(next).filter(|_| next < MOST).cloned() {
+    while let Some(wish) = wanted.get(next).filter(|_| next < MAX).cloned() {
         next += 1;
         let wheel = wish
             .strip_suffix("-py3-none-any.whl")

@@ -12,7 +12,7 @@ use os::files::{Entry, Node};
 use os::getopt::Args;
 
 /// Words of one command. Each is looked for in the whole table.
-pub(super) const MOST_WORDS: usize = 500;
+pub(super) const MAX_WORDS: usize = 500;
 
 /// The reason why a run ends early.
 pub(super) enum Stop {
@@ -277,5 +277,5 @@ pub(super) fn added_to(files: &FileTree, family: Family) -> Vec<Installed> {
         Some(Installed { name, by: by.unwrap_or_default(), files: words.collect() })
     };
     let list = files.read(list_file(family)).unwrap_or_default();
-    String::from_utf8_lossy(&list).lines().take(4 * MOST_WORDS).filter_map(read).collect()
+    String::from_utf8_lossy(&list).lines().take(4 * MAX_WORDS).filter_map(read).collect()
 }

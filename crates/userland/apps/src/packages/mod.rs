@@ -23,9 +23,9 @@ mod table;
 mod toys;
 
 use super::program::{Cx, Program, first_word, write};
-use super::{Input, Place};
+use super::{Input, StartContext};
 use api::Timestamp;
-use job::{Job, MOST_WORDS, Stop};
+use job::{Job, MAX_WORDS, Stop};
 use os::FileTree;
 use os::getopt::Args;
 
@@ -37,7 +37,7 @@ use table::{Family, Package};
 const PIPE_US: u64 = 100_000;
 
 /// Bytes that a program reads from its standard input.
-const MOST_READ: usize = 4096;
+const MAX_READ: usize = 4096;
 
 /// Writes a package or a program into an image, whatever its distribution.
 pub fn provide(name: &str, tree: &mut FileTree) {
@@ -71,7 +71,10 @@ pub fn has_program(tree: &FileTree, name: &str) -> bool {
         return tree.exists(name);
     }
     let folders = "/usr/local/sbin:/usr/local/apache2/bin:/usr/local/go/bin";
-    let place = Place { env: vec![("PATH".to_owned(), folders.to_owned())], ..Place::default() };
+    let place = StartContext {
+        env: vec![("PATH".to_owned(), folders.to_owned())],
+        ..StartContext::default()
+    };
     super::launch::which(tree, name, &place).is_some()
 }
 
@@ -151,8 +154,8 @@ impl Program for Packages {
             (Some(read), Input::Stdin(bytes)) => {
                 // a terminal's Enter is a carriage return
                 let keys = bytes.iter().map(|byte| if *byte == b'\r' { b'\n' } else { *byte });
-                read.extend(keys.take(MOST_READ));
-                read.len() >= MOST_READ || by_line && read.contains(&b'\n')
+                read.extend(keys.take(MAX_READ));
+                read.len() >= MAX_READ || by_line && read.contains(&b'\n')
             }
             (_, input) => matches!(input, Input::Eof | Input::Timer),
         };
@@ -189,10 +192,10 @@ fn manage(job: &mut Job<'_>, args: &[String]) -> Stop {
         (_, Family::Apt) => apt::run,
         (_, Family::Dnf) => dnf::run,
     };
-    let done = if args.len() > MOST_WORDS {
+    let done = if args.len() > MAX_WORDS {
         job.fail(
             1,
-            api::not_modelled(api::note!("note.words", name = job.program, most = MOST_WORDS)),
+            api::not_modelled(api::note!("note.words", name = job.program, most = MAX_WORDS)),
         )
     } else {
         run(job)
@@ -254,7 +257,7 @@ pub fn on_machine(
         remarks.push(api::note!("note.host.has-docker"));
     }
     let (mut there, mut lacking) = (String::new(), Vec::new());
-    for name in line.rest.iter().take(MOST_WORDS).map(|word| job::bare(word)) {
+    for name in line.rest.iter().take(MAX_WORDS).map(|word| job::bare(word)) {
         let package = Package::find(name, Some(Family::Apt)).filter(|it| !it.is_bundle());
         let brings = package.map(|package| package.brings());
         let is_there = |word: &String| word.ends_with("says,0") || has(word);

@@ -61,7 +61,7 @@ pub(super) fn run(name: &str, about: &str, args: &[String], input: Option<&str>)
 /// Lines of at most `width` characters. There is one at least.
 fn wrap(text: &str, width: usize) -> Vec<Vec<char>> {
     let mut lines = vec![Vec::new()];
-    let text: Vec<char> = text.chars().take(super::MOST_READ).collect();
+    let text: Vec<char> = text.chars().take(super::MAX_READ).collect();
     for word in text.split(|c| c.is_whitespace()).flat_map(|word| word.chunks(width)) {
         match lines.last_mut() {
             Some(line) if line.is_empty() => line.extend(word),

@@ -1,7 +1,7 @@
 //! The conditions of the tables: about a program's version, variables, options and files.
 
 use super::Capability;
-use crate::Place;
+use crate::StartContext;
 use os::FileTree;
 
 /// A setting, with the value that holds without it. A name that begins with `-` is an option of the
@@ -59,7 +59,7 @@ pub(crate) enum Condition {
 pub(crate) struct Situation<'a> {
     pub(crate) version: &'a str,
     pub(crate) args: &'a [String],
-    pub(crate) place: &'a Place,
+    pub(crate) place: &'a StartContext,
     pub(crate) files: &'a FileTree,
     /// The version that wrote its data.
     pub(crate) made_by: Option<&'a str>,

@@ -3,7 +3,7 @@
 use super::condition::Situation;
 use super::unchecked::HARMLESS;
 use super::{Fact, lists, rows};
-use crate::Place;
+use crate::StartContext;
 use os::FileTree;
 
 /// How many servers may work on the same data at once.
@@ -59,7 +59,7 @@ impl ImageTraits {
         args: &[String],
         env: Vec<(String, String)>,
     ) -> Self {
-        let place = &Place { env, ..Place::default() };
+        let place = &StartContext { env, ..StartContext::default() };
         let files = &FileTree::default();
         let at = Situation { version, args, place, files, made_by: None };
         let row = rows::with_unplayed().find(|row| row.images.contains(&repository));

@@ -4,7 +4,7 @@
 use super::condition::Situation;
 use super::furnish::EXTRAS;
 use super::{Fact, HealthCheck, Profile, SecondWriter, Usage, lists};
-use crate::Place;
+use crate::StartContext;
 use crate::packages::has_program;
 use api::{Words, note};
 use os::FileTree;
@@ -182,7 +182,8 @@ impl Origin {
         let pairs = usage.env.iter().chain(env).filter_map(|entry| entry.split_once('='));
         let env = pairs.map(|(name, value)| (name.to_owned(), value.to_owned())).collect();
         let lacking = usage.lacking.clone();
-        let place = &Place { env, user: usage.user.clone(), lacking, ..Place::default() };
+        let place =
+            &StartContext { env, user: usage.user.clone(), lacking, ..StartContext::default() };
         let args = &usage.args[..];
         let at = Situation { version: &self.version, args, place, files, made_by: None };
         let facts = Profile::of(&self.repository).map(|row| row.facts(at)).unwrap_or_default();

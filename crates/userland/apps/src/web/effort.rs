@@ -10,7 +10,7 @@ use os::net::{HttpRequest, HttpResponse, NetAnswer};
 pub(crate) const LEAST: u32 = 1000;
 
 /// With so much work done, no server asks another one.
-const MOST: u32 = 400 * LEAST;
+const MAX: u32 = 400 * LEAST;
 
 /// The work so far, when a question that was sent with `effort` has its answer.
 pub(crate) fn after(effort: u32, answer: &NetAnswer) -> u32 {
@@ -18,7 +18,7 @@ pub(crate) fn after(effort: u32, answer: &NetAnswer) -> u32 {
         effort.max(response.effort)
     } else if matches!(answer, NetAnswer::NoAnswer { .. }) && effort > LEAST {
         // The silent server may still be at work, so the next one gets only half of what is left.
-        effort.midpoint(MOST)
+        effort.midpoint(MAX)
     } else {
         effort
     }
@@ -26,7 +26,7 @@ pub(crate) fn after(effort: u32, answer: &NetAnswer) -> u32 {
 
 /// The response to a request that may cause no more work.
 pub(crate) fn refusal(request: &HttpRequest) -> Option<HttpResponse> {
-    (request.effort >= MOST).then(|| {
+    (request.effort >= MAX).then(|| {
         let instead = api::note!("note.web.circle");
         let why = api::not_modelled_but(api::note!("note.web.effort"), instead);
         refused(508, why)

@@ -3,7 +3,7 @@
 use crate::program::Cx;
 
 /// Warnings, and settings of one note. A longer list would only fill the log.
-const MOST: usize = 40;
+const MAX: usize = 40;
 
 #[derive(Default)]
 pub(super) struct Findings {
@@ -14,7 +14,7 @@ pub(super) struct Findings {
 }
 
 fn add(list: &mut Vec<String>, text: &str) {
-    if list.len() < MOST && !list.iter().any(|listed| listed == text) {
+    if list.len() < MAX && !list.iter().any(|listed| listed == text) {
         list.push(text.to_owned());
     }
 }

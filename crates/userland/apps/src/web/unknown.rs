@@ -4,7 +4,7 @@
 use super::page::Page;
 use crate::launch::{Starter, launch};
 use crate::program::{Cx, Program, put};
-use crate::{Input, Place, Reaction};
+use crate::{Input, Reaction, StartContext};
 use os::FileTree;
 use serde::{Deserialize, Serialize};
 
@@ -45,7 +45,7 @@ fn is_shell(program: &str) -> bool {
 /// The words of a stand-in's first process. An entry point that is a script or a program of the
 /// real image cannot run, so the server runs in its place.
 #[must_use]
-pub fn first_process(files: &FileTree, argv: Vec<String>, place: &Place) -> Vec<String> {
+pub fn first_process(files: &FileTree, argv: Vec<String>, place: &StartContext) -> Vec<String> {
     let mut own = files.clone();
     own.set_read_only(false);
     let _removed = own.remove_file(ABSENT, api::Timestamp(0));

@@ -1,6 +1,6 @@
 //! The images' entry scripts: what they demand, what they set up, and that they do it once.
 
-use super::World;
+use super::Containers;
 
 const ENTRY: &str = "docker-entrypoint.sh";
 
@@ -26,7 +26,7 @@ fn a_first_start_needs_its_variables() {
         ("mongo", "mongod", "MONGO_INITDB_ROOT_USERNAME=a", Some("both must be specified")),
         ("mongo", "mongod", "", None),
     ] {
-        let mut world = World::default();
+        let mut world = Containers::default();
         world.add("db", software, env).write("db", "/secret", "pw\n");
         let server = world.start("db", &[ENTRY, command]);
         let server = &world.processes[server];
@@ -43,7 +43,7 @@ fn options_alone_are_those_of_the_server() {
         ("postgres", &["-c", "port=7000"], &[7000]),
         ("postgres", &["sleep", "9"], &[]),
     ] {
-        let mut world = World::default();
+        let mut world = Containers::default();
         world.add("db", software, "POSTGRES_PASSWORD=pw");
         let server = world.start("db", &[&[ENTRY], words].concat());
         let server = &world.processes[server];
@@ -53,7 +53,7 @@ fn options_alone_are_those_of_the_server() {
 
 #[test]
 fn init_files_run_in_order_and_once() {
-    let mut world = World::default();
+    let mut world = Containers::default();
     world.add("db", "postgres", "POSTGRES_PASSWORD=pw POSTGRES_USER=ana");
     for (name, text) in [
         ("2.sh", "psql -U \"$POSTGRES_USER\" -c 'insert into t values (2)'"),
@@ -73,7 +73,7 @@ fn init_files_run_in_order_and_once() {
 
 #[test]
 fn a_failing_init_file_ends_the_container() {
-    let mut world = World::default();
+    let mut world = Containers::default();
     world.add("db", "postgres", "POSTGRES_PASSWORD=pw");
     world.write("db", "/docker-entrypoint-initdb.d/1.sql", "insert into missing values (1);");
     let server = world.start("db", &[ENTRY, "postgres"]);

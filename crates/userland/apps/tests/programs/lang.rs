@@ -1,6 +1,6 @@
 //! The reader of sources: what scripts print, what apps answer, and what their libraries need.
 
-use super::World;
+use super::Containers;
 
 const FLASK: &str = "import os, redis
 from flask import Flask
@@ -39,7 +39,7 @@ fn scripts_print_what_their_languages_would() {
         ("golang", "go run a.go", "package main\nfunc main() { fmt.Printf(\"%d\", 6*7) }", "42"),
         ("gcc", "gcc -Wall -o a a.c && ./a #a.c", "int main() { printf(\"%s\", \"c\"); }", "c"),
     ] {
-        let mut world = World::default();
+        let mut world = Containers::default();
         let file = command.rsplit([' ', '#']).next().unwrap();
         world.add("app", software, "WHO=ana").write("app", &format!("/data/{file}"), source);
         assert_eq!(world.status("app", command), (expected.to_owned(), 0), "{source}");
@@ -60,14 +60,14 @@ fn failures_and_gaps_are_told() {
         ("node", "npm init -y && npm ci", 1, "only install with an existing package-lock.json"),
         ("node", "npm init -y && npm run build", 1, "Missing script: \"build\""),
     ] {
-        let got = World::default().add("app", software, "").status("app", line);
+        let got = Containers::default().add("app", software, "").status("app", line);
         assert!(got.1 == status && got.0.contains(words), "{line}: {got:?}");
     }
 }
 
 #[test]
 fn flask_answers_with_the_help_of_redis() {
-    let mut world = World::default();
+    let mut world = Containers::default();
     world.add("app", "python", "WHO=ana").add("db", "redis", "").write(
         "app",
         "/data/app.py",
@@ -95,7 +95,7 @@ fn flask_answers_with_the_help_of_redis() {
 
 #[test]
 fn express_keeps_its_variables_between_requests() {
-    let mut world = World::default();
+    let mut world = Containers::default();
     world.add("app", "node", "PORT=81").write("app", "/data/a.js", EXPRESS);
     world.run("app", "npm install express");
     world.start("app", &["node", "a.js"]);
@@ -139,7 +139,7 @@ app.listen(3000);
 /// Express 4.22.3 gave these answers.
 #[test]
 fn express_passes_a_request_along_its_handlers() {
-    let mut world = World::default();
+    let mut world = Containers::default();
     world.add("app", "node", "").write("app", "/data/s.js", LAYERS);
     world.run("app", "npm install express");
     world.start("app", &["node", "s.js"]);

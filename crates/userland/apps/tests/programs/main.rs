@@ -1,5 +1,5 @@
-//! Tests of what the programs decide. They run real clients against real servers in a [`World`],
-//! and expect what the original programs are known to answer.
+//! Tests of what the programs decide. They run real clients against real servers in a
+//! [`Containers`], and expect what the original programs are known to answer.
 
 #![allow(clippy::unwrap_used, clippy::panic, reason = "a test says what went wrong by failing")]
 
@@ -15,13 +15,13 @@ mod texts;
 
 use api::{SECOND_US, Timestamp};
 use apps::program::{put, write};
-use apps::{App, Input, Place, Step, install};
+use apps::{App, Input, StartContext, Step, install};
 use os::{FileTree, HttpOutcome, NetAnswer, NetRequest};
 use std::collections::VecDeque;
 
 /// Containers that reach each other by name. Nothing in it leaves the test's memory.
 #[derive(Default)]
-struct World {
+struct Containers {
     now: u64,
     hosts: Vec<Host>,
     processes: Vec<Process>,
@@ -49,7 +49,7 @@ fn address(host: usize) -> String {
     format!("10.0.0.{}", host + 1)
 }
 
-impl World {
+impl Containers {
     /// Adds a container with a shell, `curl` and some software. `env` is like `A=1 B=2`.
     fn add(&mut self, name: &'static str, software: &str, env: &str) -> &mut Self {
         let mut files = FileTree::new();
@@ -82,7 +82,8 @@ impl World {
         let host = self.host(host).unwrap();
         let Host { name, files, env } = &self.hosts[host];
         let (hostname, cwd, user) = ((*name).into(), "/data".into(), "root".into());
-        let place = Place { env: env.clone(), hostname, cwd, user, ..Place::default() };
+        let place =
+            StartContext { env: env.clone(), hostname, cwd, user, ..StartContext::default() };
         let argv: Vec<String> = argv.iter().map(|word| (*word).to_owned()).collect();
         let app = App::launch(files, &argv, place).unwrap();
         self.processes.push(Process {

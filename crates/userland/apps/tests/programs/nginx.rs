@@ -1,15 +1,15 @@
 //! nginx: the choice of server and location, files, and upstreams.
 
-use super::World;
+use super::Containers;
 
-fn start(world: &mut World, host: &'static str, config: &str) -> usize {
+fn start(world: &mut Containers, host: &'static str, config: &str) -> usize {
     world.add(host, "nginx", "").write(host, "/etc/nginx/conf.d/default.conf", config);
     world.start(host, &["nginx", "-g", "daemon off;"])
 }
 
 /// The proxy `web` before the servers `a` and `b`, which tell their names and what they were asked.
-fn proxy(config: &str) -> World {
-    let mut world = World::default();
+fn proxy(config: &str) -> Containers {
+    let mut world = Containers::default();
     for host in ["a", "b"] {
         start(&mut world, host, "server { return 200 '$hostname $request_uri '; }");
     }
@@ -125,7 +125,7 @@ fn a_wrong_configuration_ends_the_start() {
         ("location / { }", "\"location\" directive is not allowed here"),
         ("server { listen 80 }", "unexpected \"}\""),
     ] {
-        let mut world = World::default();
+        let mut world = Containers::default();
         let server = start(&mut world, "web", config);
         let expected = format!("nginx: [emerg] {expected} in /etc/nginx/conf.d/default.conf:1\n");
         let server = &world.processes[server];

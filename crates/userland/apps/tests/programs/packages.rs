@@ -1,12 +1,12 @@
 //! The package managers: what they install and remove, and what they refuse.
 
-use super::World;
+use super::Containers;
 use apps::program::put;
 
 /// Runs lines in a container with that manager. Each has its status and some words of its output.
 #[track_caller]
 fn expect(manager: &str, table: &[(&str, i32, &str)]) {
-    let mut world = World::default();
+    let mut world = Containers::default();
     let files = world.add("box", "", "").files("box");
     put(files, &format!("/usr/bin/{manager}"), &format!("packages {manager}"));
     for (line, status, words) in table {

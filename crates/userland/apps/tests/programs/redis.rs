@@ -1,14 +1,14 @@
 //! Redis: kinds of keys, expiry, saving, passwords and replicas.
 
-use super::World;
+use super::Containers;
 
 const CLI: &str = "redis-cli --no-raw -h db ";
 const WRONG_TYPE: &str =
     "(error) WRONGTYPE Operation against a key holding the wrong kind of value";
 const NO_INTEGER: &str = "(error) ERR value is not an integer or out of range";
 
-fn redis(argv: &[&str]) -> (World, usize) {
-    let mut world = World::default();
+fn redis(argv: &[&str]) -> (Containers, usize) {
+    let mut world = Containers::default();
     let server = world.add("db", "redis", "").start("db", argv);
     (world, server)
 }

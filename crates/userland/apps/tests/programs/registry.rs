@@ -1,28 +1,28 @@
 //! The registry's API, as the specification of distribution has it, and its passwords.
 
-use super::World;
+use super::Containers;
 use apps::distribution::MANIFEST;
 
 /// The SHA-256 of `{}`.
 const BLOB: &str = "sha256:44136fa355b3678a1146ad16f7e8649e94fb4fc21fe77e8310c060f61caaff8a";
 const STATUS: &str = "curl -so /dev/null -w '%{http_code}' hub:5000";
 
-fn registry(env: &str) -> World {
-    let mut world = World::default();
+fn registry(env: &str) -> Containers {
+    let mut world = Containers::default();
     world.add("hub", "registry:2.7.0", env);
     world.start("hub", &["/entrypoint.sh", "/etc/docker/registry/config.yml"]);
     world
 }
 
 /// A header of the answer to a request.
-fn header(world: &mut World, name: &str, request: &str) -> String {
+fn header(world: &mut Containers, name: &str, request: &str) -> String {
     let answer = world.run("hub", &format!("curl -si {request}"));
     let value = answer.lines().find_map(|line| line.strip_prefix(name)?.strip_prefix(": "));
     value.unwrap_or_else(|| panic!("no {name} in {answer}")).to_owned()
 }
 
 /// Pushes `shop/web:1`, first without its blob. Gives the digest of its manifest.
-fn push(world: &mut World) -> String {
+fn push(world: &mut Containers) -> String {
     let manifest = format!(r#"{{"schemaVersion":2,"config":{{"digest":"{BLOB}"}},"layers":[]}}"#);
     let put =
         format!("/v2/shop/web/manifests/1 -X PUT -H 'Content-Type: {MANIFEST}' -d '{manifest}'");

@@ -1,14 +1,14 @@
 //! The SQL of postgres and mysql: statements, results, errors and logins.
 
-use super::World;
+use super::Containers;
 
 const PSQL: &str = "psql -U postgres -At -c ";
 const MYSQL: &str = "MYSQL_PWD=pw mysql -uroot -N shop -e ";
 const TABLE: &str = "create table t (id serial primary key, name varchar(5) not null, n int); \
                      insert into t (name, n) values ('ana', 3), ('bia', null), ('caio', 10)";
 
-fn postgres() -> World {
-    let mut world = World::default();
+fn postgres() -> Containers {
+    let mut world = Containers::default();
     world.add("db", "postgres", "POSTGRES_PASSWORD=pw");
     world.start("db", &["docker-entrypoint.sh", "postgres"]);
     world.wait(3);
@@ -16,8 +16,8 @@ fn postgres() -> World {
     world
 }
 
-fn mysql() -> World {
-    let mut world = World::default();
+fn mysql() -> Containers {
+    let mut world = Containers::default();
     let env = "MYSQL_ROOT_PASSWORD=pw MYSQL_DATABASE=shop MYSQL_USER=ana MYSQL_PASSWORD=a";
     world.add("db", "mysql", env).start("db", &["docker-entrypoint.sh", "mysqld"]);
     world.run("db", &format!("{MYSQL}\"{TABLE}\""));
@@ -25,7 +25,7 @@ fn mysql() -> World {
 }
 
 #[track_caller]
-fn expect(world: &mut World, client: &str, table: &[(&str, &str)]) {
+fn expect(world: &mut Containers, client: &str, table: &[(&str, &str)]) {
     let quoted: Vec<String> = table.iter().map(|(sql, _)| format!("\"{sql}\"")).collect();
     let table: Vec<_> = quoted.iter().zip(table).map(|(sql, row)| (sql.as_str(), row.1)).collect();
     world.expect("db", client, &table);

@@ -1,6 +1,6 @@
 //! Shell patterns: `*`, `?` and `[a-z]`, for one name or for the paths of a tree.
 
-use super::{FileTree, MOST, absolute};
+use super::{FileTree, MAX, absolute};
 
 /// Characters between `[` and `]`.
 const LONGEST_CLASS: usize = 1_000;
@@ -29,7 +29,7 @@ impl FileTree {
                     vec![part.to_owned()]
                 };
                 seen += 1;
-                if seen > 3 * MOST.files {
+                if seen > 3 * MAX.files {
                     return Vec::new();
                 }
                 for name in names {

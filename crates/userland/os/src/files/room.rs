@@ -11,7 +11,7 @@ use std::ops::Deref;
 use support::Rc;
 
 /// What a machine holds at most, and likewise a container with all that is mounted in it.
-pub const MOST: Weight = Weight { files: 50_000, bytes: 64 << 20, paths: 8 << 20, depth: 100 };
+pub const MAX: Weight = Weight { files: 50_000, bytes: 64 << 20, paths: 8 << 20, depth: 100 };
 
 /// What is below a directory.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]

@@ -4,7 +4,7 @@ use super::Expanded;
 use crate::syntax::Matches;
 
 /// The characters that one operation may compare and write.
-const MOST_WORK: usize = 20_000_000;
+const MAX_WORK: usize = 20_000_000;
 
 /// A pattern, and the work that it has caused.
 pub(super) struct Search {
@@ -33,7 +33,7 @@ impl Search {
 
     fn spend(&mut self, work: usize) -> Expanded<()> {
         self.work = self.work.saturating_add(work);
-        if self.work > MOST_WORK {
+        if self.work > MAX_WORK {
             return api::lacking(api::note!("note.sh.long-text"));
         }
         Ok(())

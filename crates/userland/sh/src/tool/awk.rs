@@ -88,11 +88,11 @@ pub(crate) struct Awk {
 }
 
 /// Bytes that all arrays hold.
-const MOST_STORED: u64 = 64 << 20;
+const MAX_STORED: u64 = 64 << 20;
 /// Fields of a record that a program makes longer.
-const MOST_FIELDS: usize = 100_000;
+const MAX_FIELDS: usize = 100_000;
 
-/// What an element of an array counts towards [`MOST_STORED`].
+/// What an element of an array counts towards [`MAX_STORED`].
 fn stored(key: &str, value: &Value) -> u64 {
     (key.len() + value.size() + 100) as u64
 }
@@ -408,7 +408,7 @@ impl Awk {
         self.stored += stored(&key, &value);
         let old = self.arrays.entry(array.to_owned()).or_default().insert(key.clone(), value);
         self.stored -= old.map_or(0, |old| stored(&key, &old));
-        if self.stored > MOST_STORED {
+        if self.stored > MAX_STORED {
             self.fail(api::not_modelled(api::note!("note.awk.arrays")));
         }
     }
@@ -525,8 +525,8 @@ impl Awk {
     }
 
     fn resize(&mut self, fields: usize) {
-        if fields > MOST_FIELDS.max(self.fields.len()) {
-            return self.fail(api::not_modelled(api::note!("note.awk.field", most = MOST_FIELDS)));
+        if fields > MAX_FIELDS.max(self.fields.len()) {
+            return self.fail(api::not_modelled(api::note!("note.awk.field", most = MAX_FIELDS)));
         }
         self.fields.resize(fields, String::new());
     }

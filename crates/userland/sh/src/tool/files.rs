@@ -27,10 +27,10 @@ use os::options;
 /// The status of a tool that needs its standard input: it is run again with all of it.
 pub(crate) const WANTS_INPUT: i32 = -1;
 /// Bytes of that input.
-pub(crate) const MOST_INPUT: usize = 32 << 20;
+pub(crate) const MAX_INPUT: usize = 32 << 20;
 
 /// Bytes that one run of a tool reads, and what a visit to a file counts towards them.
-const MOST_READ: u64 = 128 << 20;
+const MAX_READ: u64 = 128 << 20;
 const ENTRY_BYTES: u64 = 512;
 
 /// The tools of this module.
@@ -212,12 +212,12 @@ impl Job<'_> {
 
     /// Counts bytes that are read. The same large file or folder can be named a thousand times.
     fn spend(&mut self, bytes: u64) -> bool {
-        let had_room = self.read <= MOST_READ;
+        let had_room = self.read <= MAX_READ;
         self.read += bytes;
-        if had_room && self.read > MOST_READ {
+        if had_room && self.read > MAX_READ {
             self.error(api::not_modelled(api::note!("note.sh.many-files")));
         }
-        self.read <= MOST_READ
+        self.read <= MAX_READ
     }
 
     /// All that is there, or nothing and a complaint.
@@ -316,8 +316,7 @@ impl Job<'_> {
                 .filter_map(|end| path.get(..end))
                 .filter(|it| !it.is_empty() && !it.ends_with('/'));
             let is_new = |way: &&str| args.has("-v") && !self.tree.exists(&self.path(way));
-            let told: Vec<&str> =
-                ways.take(os::files::MOST.depth as usize).filter(is_new).collect();
+            let told: Vec<&str> = ways.take(os::files::MAX.depth as usize).filter(is_new).collect();
             let mode = mode.filter(|_| !self.tree.exists(&whole));
             let done = if parents {
                 self.tree.mkdir_all(&whole, self.now)

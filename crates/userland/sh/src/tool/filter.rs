@@ -10,7 +10,7 @@ mod settings;
 mod sort;
 
 use super::awk::Awk;
-use super::files::MOST_INPUT;
+use super::files::MAX_INPUT;
 use super::fuel::Fuel;
 use super::misc::envsubst;
 use super::sed::Sed;
@@ -280,7 +280,7 @@ impl Filter {
 
     /// Bytes of the current file. `Some` when the filter wants no more.
     fn bytes(&mut self, ctx: &mut Ctx<'_>, bytes: &[u8]) -> Option<Flow> {
-        if self.kind.held().max(self.partial.len()) > MOST_INPUT {
+        if self.kind.held().max(self.partial.len()) > MAX_INPUT {
             return Some(ctx.fail(api::not_modelled(api::note!("note.sh.held"))));
         }
         match &mut self.kind {

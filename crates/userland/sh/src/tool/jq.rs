@@ -21,7 +21,7 @@ use serde::{Deserialize, Serialize};
 use serde_json::{Map, Value};
 
 /// Bytes that are held before they are a whole value.
-const MOST_BYTES: usize = 4 << 20;
+const MAX_BYTES: usize = 4 << 20;
 /// A value that is still open after so many bytes waits for the end of the input: each try reads
 /// it from its beginning.
 const RETRIED_BYTES: usize = 32 * 1024;
@@ -152,7 +152,7 @@ impl Jq {
             Event::Answer(_) => return self.go_on(ctx, &options),
             Event::Interrupt => return Flow::Exit(130),
         };
-        if self.held.len() > MOST_BYTES {
+        if self.held.len() > MAX_BYTES {
             ctx.complain(api::not_modelled(api::note!("note.jq.value")).behind("jq: "));
             return Flow::Exit(2);
         }

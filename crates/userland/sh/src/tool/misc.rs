@@ -27,7 +27,7 @@ const FLOOD_US: u64 = 20_000;
 const YES_LINES: usize = 64;
 
 /// Words of `expr`, which also bound the depth of its brackets.
-const MOST_EXPR_WORDS: usize = 200;
+const MAX_EXPR_WORDS: usize = 200;
 
 /// One of these tools under way.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
@@ -215,8 +215,8 @@ fn expr(ctx: &mut Ctx<'_>, words: &[String]) -> Flow {
                 ctx.fail(api::not_modelled(operator));
                 return Flow::Exit(2);
             }
-            if words.len() > MOST_EXPR_WORDS {
-                ctx.fail(api::not_modelled(api::note!("note.sh.words", most = MOST_EXPR_WORDS)));
+            if words.len() > MAX_EXPR_WORDS {
+                ctx.fail(api::not_modelled(api::note!("note.sh.words", most = MAX_EXPR_WORDS)));
                 return Flow::Exit(2);
             }
             if !words.iter().all(known) {

@@ -266,7 +266,7 @@ fn files_tool(ctx: &mut Ctx<'_>, input: &mut Content, event: Event) -> Flow {
         Event::Answer(Answer::File(FileAnswer::Tool { status: files::WANTS_INPUT, .. })) => {
             Flow::Read
         }
-        Event::Stdin(_) if input.len() > files::MOST_INPUT => {
+        Event::Stdin(_) if input.len() > files::MAX_INPUT => {
             ctx.fail(api::not_modelled(api::note!("note.sh.input", most = "32 MiB")))
         }
         Event::Stdin(bytes) => {

@@ -205,7 +205,7 @@ pub(crate) fn after(text: &str, at: usize) -> usize {
 }
 
 /// Each repetition of a group takes room on the stack.
-const MOST_DEPTH: u32 = 1_500;
+const MAX_DEPTH: u32 = 1_500;
 
 struct Matcher<'a> {
     text: &'a str,
@@ -219,7 +219,7 @@ type Then<'c> = &'c mut dyn FnMut(usize, &mut Spans) -> bool;
 impl Matcher<'_> {
     fn run(&self, nodes: &[Node], at: usize, spans: &mut Spans, then: Then<'_>) -> bool {
         let depth = self.depth.get();
-        if !self.fuel.spend(if depth == MOST_DEPTH { usize::MAX } else { 1 }) {
+        if !self.fuel.spend(if depth == MAX_DEPTH { usize::MAX } else { 1 }) {
             return false;
         }
         self.depth.set(depth + 1);

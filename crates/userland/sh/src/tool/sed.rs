@@ -15,7 +15,7 @@ use os::options;
 use serde::{Deserialize, Serialize};
 
 /// Bytes of the pattern space, the hold space, or a file that is edited in place.
-const MOST_BYTES: usize = super::files::MOST_INPUT;
+const MAX_BYTES: usize = super::files::MAX_INPUT;
 /// Where `l` breaks its lines.
 const WIDTH: usize = 70;
 
@@ -230,7 +230,7 @@ impl Sed {
         let mut at = self.resume.take().unwrap_or(0);
         while let Some(command) = commands.get_mut(at as usize) {
             at += 1;
-            let too_long = self.space.len().max(self.hold.len()) > MOST_BYTES;
+            let too_long = self.space.len().max(self.hold.len()) > MAX_BYTES;
             if !self.fuel.spend(if too_long { usize::MAX } else { 2 }) {
                 return End::Silent;
             }
@@ -357,7 +357,7 @@ impl Sed {
     }
 
     fn print(&mut self, ctx: &mut Ctx<'_>, text: &str, ended: bool) {
-        let too_long = self.collected.len() > MOST_BYTES;
+        let too_long = self.collected.len() > MAX_BYTES;
         if !self.fuel.copy(if too_long { usize::MAX } else { text.len() + 1 }) {
             return;
         }

@@ -7,7 +7,7 @@ use os::FileAnswer;
 use os::files::{FileTree, absolute, matches};
 
 /// Brackets and negations within each other.
-const MOST_DEPTH: u32 = 100;
+const MAX_DEPTH: u32 = 100;
 
 /// Whether the word behind this one is a pattern within `[[ ]]`.
 pub(crate) fn takes_pattern(operator: &str) -> bool {
@@ -112,8 +112,8 @@ impl<'a> Parser<'a> {
     }
 
     fn not(&mut self) -> Tested {
-        if self.depth == MOST_DEPTH {
-            return api::lacking(api::note!("note.sh.deep", most = MOST_DEPTH));
+        if self.depth == MAX_DEPTH {
+            return api::lacking(api::note!("note.sh.deep", most = MAX_DEPTH));
         }
         self.depth += 1;
         let value = self.term();

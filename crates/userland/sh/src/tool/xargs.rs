@@ -6,7 +6,7 @@ use crate::quote;
 use serde::{Deserialize, Serialize};
 
 /// Bytes of input. All of it becomes one script.
-const MOST_BYTES: usize = 4 << 20;
+const MAX_BYTES: usize = 4 << 20;
 
 /// An `xargs` that still reads.
 #[derive(Clone, Debug, Default, PartialEq, Eq, Serialize, Deserialize)]
@@ -18,7 +18,7 @@ impl Xargs {
     pub(crate) fn resume(&mut self, ctx: &mut Ctx<'_>, event: Event) -> Flow {
         match event {
             Event::Start => Flow::Read,
-            Event::Stdin(_) if self.read.len() > MOST_BYTES => {
+            Event::Stdin(_) if self.read.len() > MAX_BYTES => {
                 ctx.fail(api::not_modelled(api::note!("note.sh.input", most = "4 MiB")))
             }
             Event::Stdin(bytes) => {
@@ -71,7 +71,7 @@ impl Xargs {
             text.split_whitespace().count()
         };
         let size = copies.saturating_mul(command.concat().len());
-        if size.max(marks.saturating_mul(text.len())) > MOST_BYTES {
+        if size.max(marks.saturating_mul(text.len())) > MAX_BYTES {
             return ctx.fail(api::not_modelled(api::note!("note.sh.commands")));
         }
         if let Some(mark) = replace {

@@ -206,7 +206,7 @@ fn an_exam_in_two_shifts_asks_who_is_there() -> Result<()> {
 }
 
 #[test]
-fn every_way_back_to_an_exam_of_a_course_leads_through_its_gate() -> Result<()> {
+fn every_recovery_to_an_exam_of_a_course_leads_through_its_gate() -> Result<()> {
     let (teacher, exam) = (Journey::start()?, as_exam(&term_file("redes-a.md")?));
     teacher.build_course(&[("prova.md", &exam)], "Redes A")?;
     teacher.press("[data-build=link]:enabled")?;

@@ -62,7 +62,7 @@ fn main() -> Result<()> {
     let all = "return [...document.querySelectorAll('.home [data-open-lesson]')]\
         .map((item) => item.dataset.openLesson)";
     let mut all: Vec<String> = serde_json::from_value(journey.script(all, &json!([]))?)?;
-    // The home lists neither these lessons nor the nights on call.
+    // The home lists neither these lessons nor the incidents on call.
     all.extend(["primeiro-servico.md", "servicos-em-uma-hora.md"].map(String::from));
     for file in fs::read_dir(root.join("lessons"))? {
         all.extend(file?.file_name().into_string().ok().filter(|it| it.starts_with("plantao-")));

@@ -6,7 +6,7 @@ use lesson::format::course::{Route, Term};
 use lesson::format::unicode::without_accents;
 use web_common::lessons::Listed;
 
-const MOST_RESULTS: usize = 10;
+const MAX_RESULTS: usize = 10;
 
 /// A word is sought without such an ending, so that "removendo gerentes" finds "remover gerente".
 const ENDINGS: [&str; 9] = ["ando", "endo", "indo", "ing", "oes", "ao", "ar", "es", "s"];
@@ -108,7 +108,7 @@ fn ranked(entries: &[Entry], glossary: &[Term], sought: &str) -> Vec<&'static Li
     for (score, entry) in scores.into_iter().zip(entries).filter(|(score, _)| *score > 0) {
         best.insert(best.partition_point(|(other, _)| *other >= score), (score, entry.lesson));
     }
-    best.into_iter().take(MOST_RESULTS).map(|(_, lesson)| lesson).collect()
+    best.into_iter().take(MAX_RESULTS).map(|(_, lesson)| lesson).collect()
 }
 
 /// A word counts the more, the fewer lessons have it, and a lesson the more, the more words it has.

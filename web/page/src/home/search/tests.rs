@@ -3,7 +3,7 @@
 use super::{Entry, named_route, ranked, searched};
 use course::Topics;
 use lesson::Course;
-use locale::Tongue;
+use locale::Language;
 
 /// The headings of the page "Serviço" of sposigor's course, and some commands.
 const SOUGHT: [(&str, &str); 12] = [
@@ -68,11 +68,11 @@ const TAUGHT: &[(&str, &[&str])] = &[
 ];
 
 /// The entries as the published catalogue of a language gives them.
-fn entries(tongue: Tongue) -> Vec<Entry> {
+fn entries(language: Language) -> Vec<Entry> {
     let mut all = Vec::new();
     for lesson in searched() {
-        let text = course::text(&tongue.file(lesson.file)).unwrap();
-        let unit = Course::ours(tongue).unit_of(lesson.file).map_or("", |unit| &unit.title);
+        let text = course::text(&language.file(lesson.file)).unwrap();
+        let unit = Course::ours(language).unit_of(lesson.file).map_or("", |unit| &unit.title);
         let (title, topics) = (course::field(text, "title").unwrap(), Topics::of(text).to_text());
         all.push(Entry::new(lesson, &title, unit, &Topics::from_text(&topics)));
     }
@@ -80,17 +80,17 @@ fn entries(tongue: Tongue) -> Vec<Entry> {
 }
 
 /// The first three results, if the wanted lesson is not among them.
-fn miss(entries: &[Entry], tongue: Tongue, sought: &str, wanted: &str) -> Option<String> {
-    let found = ranked(entries, &Course::ours(tongue).glossary, sought);
+fn miss(entries: &[Entry], language: Language, sought: &str, wanted: &str) -> Option<String> {
+    let found = ranked(entries, &Course::ours(language).glossary, sought);
     let first: Vec<&str> = found.iter().take(3).map(|lesson| lesson.file).collect();
     (!first.contains(&&*format!("{wanted}.md"))).then(|| format!("{sought}: {first:?}"))
 }
 
 #[test]
 fn a_heading_or_a_command_finds_its_lesson_and_another_subject_finds_none() {
-    let (tongue, entries) = (Tongue::Portuguese, entries(Tongue::Portuguese));
+    let (language, entries) = (Language::Portuguese, entries(Language::Portuguese));
     let misses =
-        SOUGHT.iter().filter_map(|(sought, wanted)| miss(&entries, tongue, sought, wanted));
+        SOUGHT.iter().filter_map(|(sought, wanted)| miss(&entries, language, sought, wanted));
     assert_eq!(Vec::from_iter(misses), [""; 0]);
     for other in ["kubernetes", "o xadrez de 1972", "?!"] {
         assert_eq!(ranked(&entries, &[], other).len(), 0, "{other}");
@@ -99,15 +99,16 @@ fn a_heading_or_a_command_finds_its_lesson_and_another_subject_finds_none() {
 
 #[test]
 fn each_term_of_the_glossary_finds_its_lesson_in_each_language() {
-    let originals = &Course::ours(Tongue::Portuguese).glossary;
+    let originals = &Course::ours(Language::Portuguese).glossary;
     let mut misses = Vec::new();
-    for &tongue in Tongue::ALL {
-        let entries = entries(tongue);
-        for (original, term) in originals.iter().zip(&Course::ours(tongue).glossary) {
+    for &language in Language::ALL {
+        let entries = entries(language);
+        for (original, term) in originals.iter().zip(&Course::ours(language).glossary) {
             let is_form = |word: &&str| original.words.iter().any(|form| form == word);
             let row = TAUGHT.iter().find(|(_, terms)| terms.iter().any(is_form));
             let wanted = row.map_or("no row", |(lesson, _)| lesson);
-            misses.extend(term.words.iter().find_map(|form| miss(&entries, tongue, form, wanted)));
+            misses
+                .extend(term.words.iter().find_map(|form| miss(&entries, language, form, wanted)));
         }
     }
     assert!(originals.len() > 60 && misses.is_empty(), "{}", misses.join("\n"));
@@ -115,13 +116,13 @@ fn each_term_of_the_glossary_finds_its_lesson_in_each_language() {
 
 #[test]
 fn somebody_who_has_inherited_a_swarm_finds_that_route_and_a_common_word_finds_none() {
-    for (tongue, sought) in [
-        (Tongue::Portuguese, "herdei um swarm"),
-        (Tongue::Portuguese, "Herdei"),
-        (Tongue::English, "inherited swarm"),
-        (Tongue::Spanish, "herede un swarm"),
+    for (language, sought) in [
+        (Language::Portuguese, "herdei um swarm"),
+        (Language::Portuguese, "Herdei"),
+        (Language::English, "inherited swarm"),
+        (Language::Spanish, "herede un swarm"),
     ] {
-        let (routes, entries) = (&Course::ours(tongue).routes, entries(tongue));
+        let (routes, entries) = (&Course::ours(language).routes, entries(language));
         let found = named_route(routes, &entries, sought).map(|place| &*routes[place].first);
         assert_eq!(found, Some("o-servico-nao-sobe.md"), "{sought}");
         assert_eq!(named_route(routes, &entries, "swarm"), None);

@@ -5,19 +5,19 @@ use crate::map::{Action, Choice};
 use crate::picture::Picture;
 use crate::widgets::{clock, icon, send, yes};
 use api::{SECOND_US, Timestamp};
-use locale::{Tongue, say, text};
+use locale::{Language, say, text};
 use wire::{Narration, Prominence};
 use yew::prelude::*;
 
 /// The words that precede every statement which no longer holds.
-pub(super) fn past_mark(tongue: Tongue, at: Timestamp) -> Html {
-    let words = say!(tongue => "page.earlier", time = clock(at.0 / SECOND_US));
+pub(super) fn past_mark(language: Language, at: Timestamp) -> Html {
+    let words = say!(language => "page.earlier", time = clock(at.0 / SECOND_US));
     html! { <b class="bygone" data-past-mark="">{ words }{ " " }</b> }
 }
 
 /// A change's text, with its time if it is past.
-pub(crate) fn change_text(tongue: Tongue, change: &Narration) -> Html {
-    html! { <>{ change.is_past.then(|| past_mark(tongue, change.since)) }{ &change.text }</> }
+pub(crate) fn change_text(language: Language, change: &Narration) -> Html {
+    html! { <>{ change.is_past.then(|| past_mark(language, change.since)) }{ &change.text }</> }
 }
 
 /// A click opens «Por quê?» of its subject, while that exists.
@@ -40,11 +40,11 @@ fn listed(all: &[Narration]) -> impl Iterator<Item = &Narration> {
 }
 
 pub(super) fn caption(props: &Props) -> Option<Html> {
-    let Props { tongue, picture, dispatch, narration, .. } = props;
-    let (change, label) = (Narration::caption(narration)?, text!(*tongue => "page.changes"));
+    let Props { language, picture, dispatch, narration, .. } = props;
+    let (change, label) = (Narration::caption(narration)?, text!(*language => "page.changes"));
     Some(html! {
         <div class="newest" data-narration="">
-            { sentence(change, picture, dispatch, change_text(*tongue, change)) }
+            { sentence(change, picture, dispatch, change_text(*language, change)) }
             if listed(narration).count() > 1 {
                 <button type="button" class="btn q s i" data-changes="" aria-label={label}
                     title={label} aria-expanded={yes(props.choice == Some(Choice::Changes))}
@@ -57,7 +57,7 @@ pub(super) fn caption(props: &Props) -> Option<Html> {
 
 /// The panel's section, the newest change first.
 pub(in crate::map) fn list(
-    tongue: Tongue,
+    language: Language,
     narration: &[Narration],
     picture: &Picture,
     dispatch: &Callback<Action>,
@@ -68,9 +68,9 @@ pub(in crate::map) fn list(
     }
     html! {
         <section tabindex="0" data-picked-changes="">
-            <h3>{ text!(tongue => "page.changes") }</h3>
+            <h3>{ text!(language => "page.changes") }</h3>
             <ol class="changes">{ for rows.into_iter().map(|change| html! {
-                <li>{ sentence(change, picture, dispatch, change_text(tongue, change)) }</li>
+                <li>{ sentence(change, picture, dispatch, change_text(language, change)) }</li>
             }) }</ol>
         </section>
     }

@@ -5,14 +5,14 @@ use crate::map::Action;
 use crate::map::pane::Props;
 use crate::shared::{Intent, Speed};
 use crate::widgets::{icon, send};
-use locale::{Tongue, say, text};
+use locale::{Language, say, text};
 use wire::{Demo, DemoStage};
 use yew::prelude::*;
 
 pub(super) fn view(props: &Props, demo: &Demo, still: Props) -> Html {
-    let tongue = props.tongue;
+    let language = props.language;
     let is_fast = demo.stage.is_repairing() && props.speed == Speed::Auto;
-    let speed = is_fast.then(|| say!(tongue => "page.demo.speed", times = Demo::SPEED));
+    let speed = is_fast.then(|| say!(language => "page.demo.speed", times = Demo::SPEED));
     let stage = match demo.stage {
         DemoStage::Calm => "calm",
         DemoStage::Failing => "failing",
@@ -22,7 +22,7 @@ pub(super) fn view(props: &Props, demo: &Demo, still: Props) -> Html {
     let is_flowing = props.traffic.as_ref().is_some_and(|traffic| traffic.is_on);
     html! {
         <div class="stagebar demo" data-demo={stage} data-flowing={is_flowing.then_some("")}>
-            <p data-caption="">{ sentence(tongue, demo) }</p>
+            <p data-caption="">{ sentence(language, demo) }</p>
             <Outcomes ..still />
             <div class="next">
                 { next_action(props, demo) }
@@ -30,24 +30,26 @@ pub(super) fn view(props: &Props, demo: &Demo, still: Props) -> Html {
             </div>
             <button type="button" class="btn q" data-leave-demo=""
                 onclick={send(&props.dispatch, Action::LeaveDemo)}>
-                { text!(tongue => "page.demo.to-lesson") }</button>
+                { text!(language => "page.demo.to-lesson") }</button>
         </div>
     }
 }
 
-fn sentence(tongue: Tongue, Demo { machine, copies, stage }: &Demo) -> String {
+fn sentence(language: Language, Demo { machine, copies, stage }: &Demo) -> String {
     match stage {
-        DemoStage::Calm => say!(tongue => "page.demo.calm", copies),
-        DemoStage::Failing => say!(tongue => "page.demo.failing", machine),
-        DemoStage::Moving { to } => say!(tongue => "page.demo.moving", machine, to),
-        DemoStage::Recovered { seconds } => say!(tongue => "page.demo.recovered", seconds, copies),
+        DemoStage::Calm => say!(language => "page.demo.calm", copies),
+        DemoStage::Failing => say!(language => "page.demo.failing", machine),
+        DemoStage::Moving { to } => say!(language => "page.demo.moving", machine, to),
+        DemoStage::Recovered { seconds } => {
+            say!(language => "page.demo.recovered", seconds, copies)
+        }
     }
 }
 
 fn next_action(props: &Props, demo: &Demo) -> Option<Html> {
     let (action, label) = match demo.stage {
         DemoStage::Calm => {
-            let label = say!(props.tongue => "page.demo.power-off", machine = demo.machine);
+            let label = say!(props.language => "page.demo.power-off", machine = demo.machine);
             (Action::StartDemo, html! { <>{ icon("bolt", 14) }{ label }</> })
         }
         DemoStage::Failing | DemoStage::Moving { .. } => return None,

@@ -11,7 +11,7 @@ use super::{Action, Stroke};
 use crate::picture::{Belief, Picture};
 use crate::shared::Mode;
 use crate::widgets::{icon, send};
-use locale::{Tongue, text};
+use locale::{Language, text};
 use strip::Strips;
 use yew::prelude::*;
 
@@ -27,7 +27,7 @@ pub(super) fn bar(props: &Props, still: Props) -> Html {
         Some(html! { <div class="caption narrated">{ changes::caption(props)? }</div> })
     });
     let hint = (props.traffic.is_none() && props.mode == Mode::Map).then(|| {
-        html! { <p class="caption c-3">{ text!(props.tongue => "page.map-hint") }</p> }
+        html! { <p class="caption c-3">{ text!(props.language => "page.map-hint") }</p> }
     });
     html! {
         <div class="stagebar">
@@ -40,8 +40,8 @@ pub(super) fn bar(props: &Props, still: Props) -> Html {
 fn caption(props: &Props) -> Option<Html> {
     if props.cut.is_some() {
         return Some(html! {
-            <p class="caption" role="status">{ text!(props.tongue => "page.split-note") }
-                { close(props.tongue, &props.dispatch, Action::Cut(Stroke::Cancel)) }</p>
+            <p class="caption" role="status">{ text!(props.language => "page.split-note") }
+                { close(props.language, &props.dispatch, Action::Cut(Stroke::Cancel)) }</p>
         });
     }
     let request =
@@ -50,7 +50,7 @@ fn caption(props: &Props) -> Option<Html> {
         return Some(request::sheet(props, shown));
     }
     let mut lines = Vec::from_iter(raft_line::view(props));
-    for (kind, sentence) in remarks(props.tongue, &props.picture) {
+    for (kind, sentence) in remarks(props.language, &props.picture) {
         lines.push(html! { <p data-about={kind}>{ sentence }</p> });
     }
     if lines.is_empty() {
@@ -63,12 +63,12 @@ fn caption(props: &Props) -> Option<Html> {
 /// What the bar says of Raft and of the managers' beliefs, as plain sentences.
 pub(super) fn news(props: &Props) -> Vec<String> {
     let raft = raft_line::of(props).map(|line| format!("{}. {}", line.quorum, line.caption));
-    let remarks = remarks(props.tongue, &props.picture).into_iter();
+    let remarks = remarks(props.language, &props.picture).into_iter();
     raft.into_iter().chain(remarks.map(|(_, sentence)| sentence + ".")).collect()
 }
 
 /// Says where the managers are wrong about the cluster, and who waits for an address.
-fn remarks(tongue: Tongue, picture: &Picture) -> Vec<(&'static str, String)> {
+fn remarks(language: Language, picture: &Picture) -> Vec<(&'static str, String)> {
     let believed = |belief| {
         let units = picture.placed().filter(|(_, unit)| unit.belief == Some(belief));
         units.map(|(_, unit)| unit.name.as_str()).collect::<Vec<_>>()
@@ -78,11 +78,11 @@ fn remarks(tongue: Tongue, picture: &Picture) -> Vec<(&'static str, String)> {
     let stuck = picture.services.iter().filter(|service| service.lacks_address);
     let mut remarks = Vec::new();
     for (kind, words, names) in [
-        ("ghosts", text!(tongue => "page.believed-up"), ghosts),
-        ("given-up", text!(tongue => "page.given-up"), believed(Belief::GivenUp)),
+        ("ghosts", text!(language => "page.believed-up"), ghosts),
+        ("given-up", text!(language => "page.given-up"), believed(Belief::GivenUp)),
         (
             "addresses",
-            text!(tongue => "page.no-address"),
+            text!(language => "page.no-address"),
             stuck.map(|own| own.name.as_str()).collect(),
         ),
     ] {
@@ -93,13 +93,13 @@ fn remarks(tongue: Tongue, picture: &Picture) -> Vec<(&'static str, String)> {
     remarks
 }
 
-pub(super) fn close(tongue: Tongue, dispatch: &Callback<Action>, action: Action) -> Html {
-    close_button(tongue, send(dispatch, action))
+pub(super) fn close(language: Language, dispatch: &Callback<Action>, action: Action) -> Html {
+    close_button(language, send(dispatch, action))
 }
 
-pub(super) fn close_button(tongue: Tongue, onclick: Callback<MouseEvent>) -> Html {
+pub(super) fn close_button(language: Language, onclick: Callback<MouseEvent>) -> Html {
     html! {
-        <button type="button" class="btn q s i shut" aria-label={text!(tongue => "page.close")}
-            title={text!(tongue => "page.close")} {onclick}>{ icon("x", 12) }</button>
+        <button type="button" class="btn q s i shut" aria-label={text!(language => "page.close")}
+            title={text!(language => "page.close")} {onclick}>{ icon("x", 12) }</button>
     }
 }

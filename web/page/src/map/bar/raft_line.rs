@@ -6,7 +6,7 @@ use crate::picture::Picture;
 use crate::shared::{Mode, Speed};
 use crate::widgets::{coloured, icon, send};
 use lab::{Flight, RaftSays, SwarmView, View};
-use locale::{Tongue, say, text};
+use locale::{Language, say, text};
 use web_common::managers::{manager_groups, managers_up};
 use yew::prelude::*;
 
@@ -19,8 +19,8 @@ pub(super) struct RaftLine {
 
 /// The line, where a lesson asks for it or something is happening to the managers.
 pub(super) fn of(props: &Props) -> Option<RaftLine> {
-    let (tongue, swarm, election) =
-        (props.tongue, props.view.swarm.as_ref()?, &props.picture.election);
+    let (language, swarm, election) =
+        (props.language, props.view.swarm.as_ref()?, &props.picture.election);
     let view = main_view(&props.view, &props.picture);
     let up = managers_up(&view);
     let is_asked = props.picture.raft
@@ -33,7 +33,7 @@ pub(super) fn of(props: &Props) -> Option<RaftLine> {
     Some(RaftLine {
         has_quorum: up >= swarm.quorum,
         term: swarm.term,
-        quorum: quorum(tongue, &view, swarm),
+        quorum: quorum(language, &view, swarm),
         caption: caption(props, swarm, up),
     })
 }
@@ -64,62 +64,62 @@ pub(in crate::map) fn review_button(props: &Props) -> Html {
         if props.is_review {
             <button type="button" class="btn s p"
                 onclick={send(&props.dispatch, Action::EndReview)}>
-                { text!(props.tongue => "page.way.now") }</button>
+                { text!(props.language => "page.way.now") }</button>
         } else if props.picture.election.as_ref().is_some_and(|election| election.is_decided) {
             <button type="button" class="btn s" data-review=""
                 onclick={send(&props.dispatch, Action::Review)}>
-                { icon("play", 10) }{ text!(props.tongue => "page.review-election") }</button>
+                { icon("play", 10) }{ text!(props.language => "page.review-election") }</button>
         }
     }
 }
 
 fn caption(props: &Props, swarm: &SwarmView, up: u32) -> String {
-    let tongue = props.tongue;
+    let language = props.language;
     if let Some(flight) = props.flights.list.first().filter(|_| props.speed == Speed::Messages) {
         let [from, to] = [flight.from, flight.to]
             .map(|own| props.picture.card(own).map_or("", |card| &card.name));
-        return format!("{from} → {to}: {}", says(tongue, flight));
+        return format!("{from} → {to}: {}", says(language, flight));
     }
     if let Some(election) = &props.picture.election {
         return election.caption.clone();
     }
     match swarm.leader {
-        _ if up < swarm.quorum => text!(tongue => "page.raft-lost").to_owned(),
-        None => text!(tongue => "page.raft-electing").to_owned(),
+        _ if up < swarm.quorum => text!(language => "page.raft-lost").to_owned(),
+        None => text!(language => "page.raft-electing").to_owned(),
         Some(_) if up == swarm.members => String::new(),
-        Some(_) => say!(tongue => "page.raft-ok", count = up - swarm.quorum),
+        Some(_) => say!(language => "page.raft-ok", count = up - swarm.quorum),
     }
 }
 
 /// How many managers are up and how many are needed; in a split network, the managers of each side.
-fn quorum(tongue: Tongue, view: &View, swarm: &SwarmView) -> String {
+fn quorum(language: Language, view: &View, swarm: &SwarmView) -> String {
     let [up, all, needed] = [managers_up(view), swarm.members, swarm.quorum].map(|n| n.to_string());
     let groups = manager_groups(view);
     if groups.len() < 2 {
-        return say!(tongue => "page.quorum-of", up, all, needed);
+        return say!(language => "page.quorum-of", up, all, needed);
     }
     let side = |group: &Vec<lab::Machine>| {
         let members = view.machines.iter().filter(|machine| group.contains(&machine.machine));
         members.map(|machine| machine.name.as_str()).collect::<Vec<_>>().join(", ")
     };
     let sides = groups.iter().map(side).collect::<Vec<_>>().join(" | ");
-    say!(tongue => "page.quorum-split", sides, up, all, needed)
+    say!(language => "page.quorum-split", sides, up, all, needed)
 }
 
 /// A message in words.
-fn says(tongue: Tongue, flight: &Flight) -> String {
+fn says(language: Language, flight: &Flight) -> String {
     let term = flight.term.to_string();
     match flight.says {
-        RaftSays::Append(0) => text!(tongue => "page.says-commit").to_owned(),
-        RaftSays::Append(n) => say!(tongue => "page.says-append", count = n),
-        RaftSays::Appended => text!(tongue => "page.says-appended").to_owned(),
-        RaftSays::Gap => text!(tongue => "page.says-gap").to_owned(),
-        RaftSays::Heartbeat => text!(tongue => "page.says-heartbeat").to_owned(),
-        RaftSays::Heard => text!(tongue => "page.says-heard").to_owned(),
-        RaftSays::AskVote => say!(tongue => "page.says-ask", term),
-        RaftSays::Vote(true) => say!(tongue => "page.says-vote", term),
-        RaftSays::Vote(false) => say!(tongue => "page.says-no-vote", term),
-        RaftSays::Snapshot => text!(tongue => "page.says-snapshot").to_owned(),
-        RaftSays::Campaign => text!(tongue => "page.says-campaign").to_owned(),
+        RaftSays::Append(0) => text!(language => "page.says-commit").to_owned(),
+        RaftSays::Append(n) => say!(language => "page.says-append", count = n),
+        RaftSays::Appended => text!(language => "page.says-appended").to_owned(),
+        RaftSays::Gap => text!(language => "page.says-gap").to_owned(),
+        RaftSays::Heartbeat => text!(language => "page.says-heartbeat").to_owned(),
+        RaftSays::Heard => text!(language => "page.says-heard").to_owned(),
+        RaftSays::AskVote => say!(language => "page.says-ask", term),
+        RaftSays::Vote(true) => say!(language => "page.says-vote", term),
+        RaftSays::Vote(false) => say!(language => "page.says-no-vote", term),
+        RaftSays::Snapshot => text!(language => "page.says-snapshot").to_owned(),
+        RaftSays::Campaign => text!(language => "page.says-campaign").to_owned(),
     }
 }

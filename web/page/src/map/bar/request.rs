@@ -7,8 +7,8 @@ use crate::widgets::{icon, send};
 use lab::RequestId;
 use lab::tracing::{Asked, Occasion, Scheme, Seen};
 use lesson::Switch;
-use lesson::story::{Proof, Step, Story};
-use locale::{Tongue, say, text};
+use lesson::story::{CheckCommand, Step, Story};
+use locale::{Language, say, text};
 use terminal::Browse;
 use terminal::browser::Address;
 use web_sys::HtmlSelectElement;
@@ -20,14 +20,14 @@ const SHORT_CAPTION: usize = 170;
 
 /// The request in the bar.
 pub(super) fn sheet(props: &pane::Props, shown: &Shown) -> Html {
-    let (tongue, dispatch, story) = (props.tongue, &props.dispatch, &shown.story);
+    let (language, dispatch, story) = (props.language, &props.dispatch, &shown.story);
     let is_stale = shown.is_stale(&props.picture);
     let letters = story.summary.len() + story.totals.len() + story.page.len();
-    let is_long = story.proof.is_some() || letters > SHORT_CAPTION || is_stale;
-    let past_mark = shown.sent_at().filter(|_| is_stale).map(|at| changes::past_mark(tongue, at));
+    let is_long = story.check_command.is_some() || letters > SHORT_CAPTION || is_stale;
+    let past_mark = shown.sent_at().filter(|_| is_stale).map(|at| changes::past_mark(language, at));
     let change = later_change(props, shown);
     html! {
-        <aside class="request" aria-label={text!(tongue => "page.request")}
+        <aside class="request" aria-label={text!(language => "page.request")}
             data-long={(is_long && shown.step.is_none()).then_some("")}
             data-request={format!("{}:{}", story.asked.host, story.asked.port)}>
             <div class="steer">
@@ -35,7 +35,7 @@ pub(super) fn sheet(props: &pane::Props, shown: &Shown) -> Html {
                 { past_mark.clone().filter(|_| change.is_some()).unwrap_or_default() }
                 { chooser(props, shown) }
                 { result(story, is_stale) }
-                { stepper(tongue, shown, dispatch) }
+                { stepper(language, shown, dispatch) }
                 <span class="grow"></span>
                 if is_stale { { time_button(props, shown) } }
                 { for buttons(props, story, is_stale) }
@@ -44,13 +44,13 @@ pub(super) fn sheet(props: &pane::Props, shown: &Shown) -> Html {
                 if let Some(change) = change {
                     { change }
                 } else {
-                    { told(tongue, shown, past_mark, dispatch) }
+                    { told(language, shown, past_mark, dispatch) }
                 }
                 if is_stale && shown.is_chosen {
-                    <p class="bygone">{ text!(tongue => "page.way.then") }</p>
+                    <p class="bygone">{ text!(language => "page.way.then") }</p>
                 }
             </div>
-            { close(tongue, dispatch, Action::CloseRequest) }
+            { close(language, dispatch, Action::CloseRequest) }
         </aside>
     }
 }
@@ -68,11 +68,11 @@ impl State {
     /// The request's stations for a narrow terminal, with the line that they belong below.
     pub(crate) fn below_command(
         &self,
-        tongue: Tongue,
+        language: Language,
         dispatch: &Callback<Action>,
     ) -> Option<(Occasion, Html)> {
         let shown = self.request.as_ref().filter(|shown| !shown.story.steps.is_empty())?;
-        Some((shown.story.occasion?, told(tongue, shown, None, dispatch)))
+        Some((shown.story.occasion?, told(language, shown, None, dispatch)))
     }
 }
 
@@ -98,7 +98,7 @@ fn chooser(props: &pane::Props, shown: &Shown) -> Html {
         }
     };
     html! {
-        <select aria-label={text!(props.tongue => "page.way.earlier")} {onchange}>
+        <select aria-label={text!(props.language => "page.way.earlier")} {onchange}>
             { for all.map(|story| option(story)) }
         </select>
     }
@@ -116,7 +116,7 @@ fn result(story: &Story, is_stale: bool) -> Html {
 
 /// The buttons and the arrow keys that go round: the whole way, its first step, its second…
 pub(in crate::map) fn stepper(
-    tongue: Tongue,
+    language: Language,
     shown: &Shown,
     dispatch: &Callback<Action>,
 ) -> Option<Html> {
@@ -138,13 +138,13 @@ pub(in crate::map) fn stepper(
     };
     let place = match shown.step {
         Some(step) => format!("{} / {count}", step + 1),
-        None => say!(tongue => "page.way.steps", count),
+        None => say!(language => "page.way.steps", count),
     };
     Some(html! {
         <span class="stepper" {onkeydown}>
-            { arrow("back", text!(tongue => "page.way.back"), back) }
+            { arrow("back", text!(language => "page.way.back"), back) }
             { place }
-            { arrow("on", text!(tongue => "page.way.on"), on) }
+            { arrow("on", text!(language => "page.way.on"), on) }
         </span>
     })
 }
@@ -171,7 +171,7 @@ pub(in crate::map) fn address(props: &pane::Props, story: &Story) -> Option<Addr
 }
 
 fn buttons(props: &pane::Props, story: &Story, is_stale: bool) -> Vec<Html> {
-    let (tongue, dispatch, again) = (props.tongue, &props.dispatch, story.again(&props.view));
+    let (language, dispatch, again) = (props.language, &props.dispatch, story.again(&props.view));
     let Some(address) = address(props, story) else { return Vec::new() };
     let open = Action::Page(Intent::Browse(Browse::Open(address.to_string())));
     // Once there is a strip, it has the switch.
@@ -179,31 +179,31 @@ fn buttons(props: &pane::Props, story: &Story, is_stale: bool) -> Vec<Html> {
         None => strip::switch(props, &address, false),
         Some(traffic) if traffic.latest.address == address => Html::default(),
         Some(_) => {
-            let label = text!(tongue => "page.traffic.here");
+            let label = text!(language => "page.traffic.here");
             button(dispatch, "traffic", label, Action::Traffic(Switch::On(address)))
         }
     };
     let has_room = props.mode == Mode::Map && !(is_stale && props.traffic.is_some());
     let Some(again) = again.filter(|_| has_room) else { return vec![traffic] };
     vec![
-        button(dispatch, "one", text!(tongue => "page.send-1"), Action::Send(again)),
+        button(dispatch, "one", text!(language => "page.send-1"), Action::Send(again)),
         traffic,
-        button(dispatch, "page", text!(tongue => "page.see-page"), open),
+        button(dispatch, "page", text!(language => "page.see-page"), open),
     ]
 }
 
 /// The button that leads from the present to a stale request's time, or back.
 fn time_button(props: &pane::Props, shown: &Shown) -> Html {
     let (label, action) = match shown.is_chosen {
-        true => (text!(props.tongue => "page.way.now"), Action::CloseRequest),
-        false => (text!(props.tongue => "page.way.review"), Action::Show(shown.story.id, None)),
+        true => (text!(props.language => "page.way.now"), Action::CloseRequest),
+        false => (text!(props.language => "page.way.review"), Action::Show(shown.story.id, None)),
     };
     button(&props.dispatch, "time", label, action)
 }
 
 /// The stations, and the caption of the chosen one or of the whole way.
 fn told(
-    tongue: Tongue,
+    language: Language,
     shown: &Shown,
     past_mark: Option<Html>,
     dispatch: &Callback<Action>,
@@ -227,26 +227,31 @@ fn told(
     let (caption, totals, detail) = match step {
         Some(step) => (&step.caption, "", &step.packet),
         // A cause and its command need the whole bar, and the tasks show their own counts.
-        None if story.proof.is_some() => (&story.summary, "", &story.page),
+        None if story.check_command.is_some() => (&story.summary, "", &story.page),
         None => (&story.summary, story.totals.as_str(), &story.page),
     };
-    let proof = story.proof.as_ref().filter(|_| step.is_none_or(|step| step.fate.is_failure()));
+    let check_command =
+        story.check_command.as_ref().filter(|_| step.is_none_or(|step| step.fate.is_failure()));
     html! {
         <div class="told">
             <ol class="stations">{ for story.steps.iter().enumerate().map(station) }</ol>
             <p data-caption="">
                 { past_mark }{ caption }{ " " }{ totals }{ " " }
                 <code class={step.map(|_| "addresses")}>{ detail }</code>{ " " }
-                { proof.map(|proof| command(tongue, proof, dispatch)) }
+                { check_command.map(|check_command| command(language, check_command, dispatch)) }
             </p>
         </div>
     }
 }
 
-fn command(tongue: Tongue, Proof { machine, line }: &Proof, dispatch: &Callback<Action>) -> Html {
+fn command(
+    language: Language,
+    CheckCommand { machine, line }: &CheckCommand,
+    dispatch: &Callback<Action>,
+) -> Html {
     let insert = Intent::Insert { machine: machine.clone(), text: line.clone() };
     html! {
-        <span class="proof">{ say!(tongue => "page.way.proof", machine) }{ " " }
+        <span class="proof">{ say!(language => "page.way.proof", machine) }{ " " }
             { button(dispatch, "proof", line, Action::Page(insert)) }</span>
     }
 }

@@ -12,7 +12,7 @@ use crate::widgets::service_class;
 use api::{Availability, Protocol};
 use lab::RaftRole;
 use locale::say;
-use terminal::DeskInput;
+use terminal::WorkbenchInput;
 use web_common::managers::{Seat, Timer};
 use wire::Picked;
 use yew::prelude::*;
@@ -30,7 +30,7 @@ const GLYPHS: [&str; 6] = [
 impl Drawing<'_> {
     pub(super) fn card(&self, placed: &PlacedCard<'_>) -> Html {
         let (PlacedCard { card, area, .. }, props) = (placed, self.props);
-        let (tongue, picture) = (props.tongue, self.layout.scene.picture);
+        let (language, picture) = (props.language, self.layout.scene.picture);
         let this = Choice::Machine(card.name.clone());
         let is_marked = props.choice.as_ref() == Some(&this)
             || matches!(&props.pointed, Some(Picked::Machine(name)) if *name == card.name);
@@ -43,8 +43,12 @@ impl Drawing<'_> {
         let is_drained = card.powered && card.availability == Some(Availability::Drain);
         let is_open = placed.tiles.iter().any(|tile| matches!(tile.kind, Kind::Balancer));
         let has_work = picture.lanes.iter().any(|lane| !lane.vips.is_empty() && lane.reaches(card));
-        let words =
-            [&card.name, &card.ip, standing_word(tongue, card), &condition(tongue, picture, card)];
+        let words = [
+            &card.name,
+            &card.ip,
+            standing_word(language, card),
+            &condition(language, picture, card),
+        ];
         let (onclick, _) = self.choose(this);
         html! {
             <g role="listitem" aria-label={words.join(", ")} key={card.name.clone()} {onclick}
@@ -53,7 +57,7 @@ impl Drawing<'_> {
                 { rect(class, *area, 8) }
                 if is_drained { { hatch(*area) } }
                 if is_marked { { rect("hl", *area, 8) } }
-                if has_work && !is_open { { socket(tongue, placed.socket()) } }
+                if has_work && !is_open { { socket(language, placed.socket()) } }
                 { self.wires(&placed.wires) }
                 <g>{ for (0..placed.tiles.len()).map(|place| self.keyed(placed, place)) }</g>
             </g>
@@ -98,13 +102,13 @@ impl Drawing<'_> {
             (card.name.clone(), port.is_none_or(|own| own.protocol == Protocol::Tcp));
         let mut label = match port.filter(|_| !is_tcp) {
             Some(port) => port.label(),
-            None => say!(self.props.tongue => "page.send-to", port = number, machine = host),
+            None => say!(self.props.language => "page.send-to", port = number, machine = host),
         };
         if let Some(port) = port.filter(|port| !port.family.is_empty()) {
             label += &format!(" ({})", port.family);
         }
         let (onclick, onkeydown) = self.activate(match is_tcp {
-            true => Action::Send(DeskInput::Request {
+            true => Action::Send(WorkbenchInput::Request {
                 host,
                 port: number,
                 path: "/".into(),

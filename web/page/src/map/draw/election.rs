@@ -88,14 +88,14 @@ fn slip(Point { x, y }: Point, words: &str) -> Html {
 
 /// A message in slow motion, as far as it has come.
 fn flight(props: &Props, layout: &Layout<'_>, flight: &Flight) -> Option<Html> {
-    let (tongue, arc) = (props.tongue, Arc::between(layout, flight.from, flight.to)?);
+    let (language, arc) = (props.language, Arc::between(layout, flight.from, flight.to)?);
     let percent =
         props.flights.now.since_us(flight.sent) * 100 / flight.due.since_us(flight.sent).max(1);
     let at = arc.at(u32::try_from(percent.min(100)).ok()?);
     let message = match flight.says {
-        RaftSays::AskVote => slip(at, text!(tongue => "page.seat.asks")),
-        RaftSays::Vote(true) => slip(at, text!(tongue => "page.vote")),
-        RaftSays::Vote(false) => slip(at, text!(tongue => "page.seat.denies")),
+        RaftSays::AskVote => slip(at, text!(language => "page.seat.asks")),
+        RaftSays::Vote(true) => slip(at, text!(language => "page.vote")),
+        RaftSays::Vote(false) => slip(at, text!(language => "page.seat.denies")),
         RaftSays::Heartbeat | RaftSays::Heard => circle("beat", at.x, at.y, 4),
         RaftSays::Append(_)
         | RaftSays::Appended

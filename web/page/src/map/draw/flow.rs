@@ -40,7 +40,7 @@ impl Drawing<'_> {
     }
 }
 
-/// Whether the step that the learner has chosen is the way back.
+/// Whether the step that the learner has chosen is the recovery.
 fn is_returning(story: &Story, current: Option<usize>) -> bool {
     current.and_then(|k| story.steps.get(k)).is_some_and(|step| step.fate == Fate::Returns)
 }

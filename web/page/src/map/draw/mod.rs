@@ -67,7 +67,7 @@ pub(super) fn Canvas(props: &Props) -> Html {
             data-looks-back={drawing.looks_back().then_some("")}>
             <svg class="g" viewBox={view_box(size)} width={drawn(size.width)}
                 height={drawn(size.height)} role="group"
-                aria-label={text!(props.tongue => "page.map")}
+                aria-label={text!(props.language => "page.map")}
                 onpointerdown={pointer.down} onpointermove={pointer.moves}
                 onpointerup={pointer.up} onmouseover={pointer.over}>{ content }</svg>
             <div class="runners"
@@ -96,7 +96,7 @@ fn view_box(Size { width, height }: Size) -> String {
 }
 
 fn scene<'a>(props: &'a Props, picture: &'a Picture, story: Option<&'a Story>) -> Scene<'a> {
-    let mut scene = Scene::of(picture, props.tongue);
+    let mut scene = Scene::of(picture, props.language);
     scene.story = story;
     scene.step = props.request.as_ref().and_then(|shown| shown.step);
     scene.customers = props.customers.iter().map(|caller| &*caller.story).collect();
@@ -115,7 +115,7 @@ impl Drawing<'_> {
             <>
                 { arrow_heads() }
                 { self.pipes() }
-                <g role="list" aria-label={text!(props.tongue => "page.machines")}>
+                <g role="list" aria-label={text!(props.language => "page.machines")}>
                     { for layout.cards.iter().map(|card| self.card(card)) }</g>
                 <g>{ for layout.tiles.iter().map(|tile| self.tile(None, tile)) }</g>
                 { self.walls() }

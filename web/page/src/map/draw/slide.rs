@@ -45,7 +45,7 @@ impl Drawing<'_> {
             return vec![labels(&paragraph(&self.summary(), room))];
         };
         if self.looks_back() {
-            let words = [Ink::Mark.word(text!(props.tongue => "page.way.then"))];
+            let words = [Ink::Mark.word(text!(props.language => "page.way.then"))];
             parts.push(labels(&paragraph(&words, Area { h: LINE, ..room })));
             (room.y, room.h) = (room.y + LINE, room.h - LINE);
         }
@@ -72,7 +72,7 @@ impl Drawing<'_> {
         let mut words = Vec::from_iter(scene.story.map(|story| Ink::Plain.word(&story.summary)));
         words.extend(news(props).iter().map(|sentence| Ink::Plain.word(sentence)));
         for service in &scene.picture.services {
-            let state = count(props.tongue, scene.picture, service);
+            let state = count(props.language, scene.picture, service);
             words.push(Ink::Turn.word(&format!("{} {state}", service.name)));
         }
         words

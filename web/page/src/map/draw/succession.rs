@@ -8,7 +8,7 @@ use crate::widgets::service_class;
 use yew::prelude::*;
 
 /// More lines could not be told apart.
-const MOST_LINES: usize = 3;
+const MAX_LINES: usize = 3;
 
 impl Drawing<'_> {
     /// A request's way needs the gutters for itself.
@@ -16,7 +16,7 @@ impl Drawing<'_> {
         let units =
             self.layout.scene.picture.placed().filter(|_| self.layout.scene.story.is_none());
         let lines = units.filter_map(|(card, unit)| self.succession(card, unit));
-        group("heirs", lines.take(MOST_LINES).collect())
+        group("heirs", lines.take(MAX_LINES).collect())
     }
 
     fn succession(&self, card: &Card, unit: &Unit) -> Option<Html> {

@@ -18,7 +18,7 @@ impl Drawing<'_> {
         let framed = |class| group(class, vec![rect("", tile.area, 5), labels(tile)]);
         match (&tile.kind, card) {
             (Kind::Units(units), _) => self.units(card, tile, units),
-            (Kind::Volumes(own), _) => volumes(self.props.tongue, tile, own),
+            (Kind::Volumes(own), _) => volumes(self.props.language, tile, own),
             (Kind::Head, Some(card)) => self.head(card, tile),
             (Kind::Port(port), Some(card)) => self.port(card, tile, port.number, Some(port)),
             (Kind::ClosedPort(number), Some(card)) => self.port(card, tile, *number, None),

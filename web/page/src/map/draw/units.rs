@@ -100,7 +100,7 @@ impl Drawing<'_> {
     fn spoken(&self, unit: &Unit) -> String {
         let version = unit.version.as_ref().map_or("", |version| &version.label);
         let error = unit.task.as_ref().map_or("", |task| &task.error);
-        [&unit.name, version, &whole_state(self.props.tongue, unit), error].join(" ")
+        [&unit.name, version, &whole_state(self.props.language, unit), error].join(" ")
     }
 
     fn is_dim(&self, card: Option<&Card>, unit: &Unit) -> bool {

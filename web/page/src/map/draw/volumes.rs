@@ -6,7 +6,7 @@ use crate::map::shapes::{group, rect, sign};
 use crate::map::standing::whole_volume;
 use crate::picture::Volume;
 use lab::VolumeContents;
-use locale::Tongue;
+use locale::Language;
 use yew::prelude::*;
 
 const CYLINDER: &str = "m-4.5-3a4.5 2 0 109 0a4.5 2 0 10-9 0v6a4.5 2 0 009 0v-6";
@@ -25,8 +25,8 @@ pub(in crate::map) fn shape(contents: &VolumeContents, area: Area, icon: Area) -
 }
 
 /// A click reaches the card, whose panel lists all its volumes.
-pub(super) fn volumes(tongue: Tongue, tile: &Tile<'_>, volumes: &[&Volume]) -> Html {
-    let title = Vec::from_iter(volumes.iter().map(|volume| whole_volume(tongue, volume)));
+pub(super) fn volumes(language: Language, tile: &Tile<'_>, volumes: &[&Volume]) -> Html {
+    let title = Vec::from_iter(volumes.iter().map(|volume| whole_volume(language, volume)));
     let icon = if tile.signs > 0 { tile.sign(0) } else { tile.area };
     html! {
         <g role="img" data-volumes="">

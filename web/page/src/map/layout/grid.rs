@@ -16,7 +16,7 @@ pub(super) const MARGIN: u32 = 8;
 const TRUNK: u32 = 10;
 const SCROLL_BAR: u32 = 10;
 
-const MOST_ZOOM: u32 = 150;
+const MAX_ZOOM: u32 = 150;
 const LEAST: Size = Size { width: 88, height: 98 };
 /// A larger card is no reason for another number of rows.
 const ENOUGH: Size = Size { width: 180, height: 170 };
@@ -59,7 +59,7 @@ pub(crate) fn zoom(stage: Size, machines: usize) -> u32 {
 
 fn zoom_for_rows(stage: Size, rows: usize) -> u32 {
     let needed = to_u32(rows) * 200 + 60;
-    (stage.width / 10).min(stage.height * 100 / needed).clamp(100, MOST_ZOOM)
+    (stage.width / 10).min(stage.height * 100 / needed).clamp(100, MAX_ZOOM)
 }
 
 impl Grid {

@@ -63,7 +63,7 @@ impl<'a> Scene<'a> {
         let name = shorten(&card.name, &names, (empty.room() * 10 / LARGE_LETTER) as usize);
         let name = [Ink::Machine.word(&name)];
         let role = [self.role(card)];
-        let (notes, labels) = (notes(self.tongue, self.picture, card), self.labels_of(card));
+        let (notes, labels) = (notes(self.language, self.picture, card), self.labels_of(card));
         let address = [Ink::Address.word(&card.ip)];
         // "trabalhador, desligado"
         let comma = if notes.is_empty() { "" } else { "," };
@@ -93,16 +93,16 @@ impl<'a> Scene<'a> {
     fn role(&self, card: &Card) -> Word {
         let ink = match card.standing {
             Standing::Leader if self.picture.seats.is_empty() => Ink::Leader,
-            Standing::Leader => return Ink::Plain.word(text!(self.tongue => "page.manager")),
+            Standing::Leader => return Ink::Plain.word(text!(self.language => "page.manager")),
             Standing::Locked | Standing::Removed => Ink::Fault,
             Standing::None | Standing::Worker | Standing::Manager => Ink::Plain,
         };
-        ink.word(standing_word(self.tongue, card))
+        ink.word(standing_word(self.language, card))
     }
 
     fn labels_of(&self, card: &Card) -> Vec<Word> {
         if card.labels.is_empty() && self.picture.asks_labels {
-            return vec![Ink::Plain.word(text!(self.tongue => "page.no-labels"))];
+            return vec![Ink::Plain.word(text!(self.language => "page.no-labels"))];
         }
         card.labels.iter().map(|label| Ink::Item.word(label)).collect()
     }
@@ -112,7 +112,7 @@ impl<'a> Scene<'a> {
         if self.picture.seats.is_empty() || seat.is_none() && !card.standing.manages() {
             return None;
         }
-        let words = seat_words(self.tongue, self.picture, card, seat);
+        let words = seat_words(self.language, self.picture, card, seat);
         Some(Tile::new(Kind::Seat(seat), width).signed().with(&words, lines))
     }
 
@@ -121,7 +121,7 @@ impl<'a> Scene<'a> {
         let (_, reason) = refusals.reasons.iter().find(|(own, _)| *own == card.machine())?;
         let tile = Tile::new(Kind::Refusal, width);
         let head =
-            Ink::Fault.word(&say!(self.tongue => "page.refuses", service = refusals.service));
+            Ink::Fault.word(&say!(self.language => "page.refuses", service = refusals.service));
         if lines > 2 {
             let words = [head.cut(tile.room()), Ink::Plain.word(reason)];
             return Some(tile.with(&words, lines));

@@ -45,7 +45,7 @@ use super::choice::Choice;
 use crate::picture::{Card, Picture, shorten};
 use lab::Machine;
 use lesson::story::{Step, Story};
-use locale::Tongue;
+use locale::Language;
 
 /// The heights of a roomy tile with its gap, and of a card's head and balancer together.
 const ROOMY_ROW: u32 = 31;
@@ -54,7 +54,7 @@ const BESIDE_UNITS: u32 = 90;
 /// All that the map is to show.
 #[derive(Clone, Debug)]
 pub(crate) struct Scene<'a> {
-    pub(crate) tongue: Tongue,
+    pub(crate) language: Language,
     pub(crate) picture: &'a Picture,
     /// The request that is drawn, and the step that the learner has gone to.
     pub(crate) story: Option<&'a Story>,
@@ -81,7 +81,7 @@ pub(crate) struct Layout<'a> {
 
 impl<'a> Scene<'a> {
     /// A picture at rest.
-    pub(crate) fn of(picture: &'a Picture, tongue: Tongue) -> Self {
+    pub(crate) fn of(picture: &'a Picture, language: Language) -> Self {
         let mut labels = Vec::new();
         for (_, unit) in picture.units() {
             if !labels.contains(&unit.label.as_str()) {
@@ -89,7 +89,7 @@ impl<'a> Scene<'a> {
             }
         }
         let (story, step, customers, choice) = Default::default();
-        Self { tongue, picture, story, step, customers, choice, labels, is_roomy: false }
+        Self { language, picture, story, step, customers, choice, labels, is_roomy: false }
     }
 
     pub(crate) fn place(mut self, stage: Size) -> Layout<'a> {

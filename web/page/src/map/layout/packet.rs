@@ -41,12 +41,12 @@ fn tether(anchor: Area, card: Area) -> Line {
 
 impl<'a> Layout<'a> {
     pub(crate) fn packet_card(&self) -> Option<PacketCard<'a>> {
-        let (story, place, tongue) = (self.scene.story?, self.scene.step?, self.scene.tongue);
+        let (story, place, language) = (self.scene.story?, self.scene.step?, self.scene.language);
         let (Packet { arriving, leaving, envelope, .. }, step) =
             (story.packet(place)?, &story.steps[place]);
         let rows = [
-            row(text!(tongue => "page.packet.from"), &arriving.source, &leaving.source),
-            row(text!(tongue => "page.packet.to"), &destination(arriving), &destination(leaving)),
+            row(text!(language => "page.packet.from"), &arriving.source, &leaving.source),
+            row(text!(language => "page.packet.to"), &destination(arriving), &destination(leaving)),
         ];
         // Above the ports there is room for one line.
         let is_flat = matches!(step.to, Spot::Port { .. }) && arriving == leaving;
@@ -79,12 +79,12 @@ impl<'a> Layout<'a> {
     }
 
     fn envelope_tile(&self, Envelope { header, is_stopped, .. }: &Envelope) -> Tile<'a> {
-        let tongue = self.scene.tongue;
+        let language = self.scene.language;
         let mut first = vec![
-            Ink::Plain.word(text!(tongue => "page.packet.envelope")),
+            Ink::Plain.word(text!(language => "page.packet.envelope")),
             Ink::Name.word(&format!("UDP {}", header.port)),
         ];
-        first.extend(is_stopped.then(|| Ink::Fault.word(text!(tongue => "page.packet.stopped"))));
+        first.extend(is_stopped.then(|| Ink::Fault.word(text!(language => "page.packet.stopped"))));
         self.rows(&[
             first,
             vec![Ink::Item.word(&format!("{} → {}", header.source, header.destination))],

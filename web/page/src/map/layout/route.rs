@@ -26,12 +26,12 @@ pub(crate) struct Route {
 
 /// A tile or a socket, on its card.
 #[derive(Clone, Copy)]
-pub(crate) struct Place<'l> {
+pub(crate) struct Anchor<'l> {
     card: &'l PlacedCard<'l>,
     pub(crate) area: Area,
 }
 
-impl Place<'_> {
+impl Anchor<'_> {
     /// From its left side into the gutter.
     fn left_door(self) -> Line {
         let is_socket = self.area == self.card.socket();
@@ -77,19 +77,22 @@ impl PlacedCard<'_> {
 
 impl Layout<'_> {
     /// The tile of the first unit that passes a test.
-    pub(crate) fn find(&self, is_it: &dyn Fn(&PlacedCard<'_>, &Unit) -> bool) -> Option<Place<'_>> {
+    pub(crate) fn find(
+        &self,
+        is_it: &dyn Fn(&PlacedCard<'_>, &Unit) -> bool,
+    ) -> Option<Anchor<'_>> {
         self.cards.iter().find_map(|card| {
             let holds = |tile: &&Tile<'_>| tile.units().iter().any(|unit| is_it(card, unit));
-            Some(Place { card, area: card.tiles.iter().find(holds)?.area })
+            Some(Anchor { card, area: card.tiles.iter().find(holds)?.area })
         })
     }
 
-    pub(crate) fn party(&self, party: &Party) -> Option<Place<'_>> {
+    pub(crate) fn party(&self, party: &Party) -> Option<Anchor<'_>> {
         self.find(&|own, unit| own.card.machine() == party.machine && unit.is(party))
     }
 
     /// A balancer or a look-up without a tile is at the socket.
-    fn place(&self, spot: &Spot) -> Option<Place<'_>> {
+    fn place(&self, spot: &Spot) -> Option<Anchor<'_>> {
         if let Some(party) = spot.party() {
             return self.party(party);
         }
@@ -107,7 +110,7 @@ impl Layout<'_> {
             (None, Spot::Port { port, .. }) => card.place_without_tab(*port),
             (None, _) => card.socket(),
         };
-        Some(Place { card, area })
+        Some(Anchor { card, area })
     }
 
     fn outside(&self, spot: &Spot) -> Option<Area> {
@@ -167,8 +170,8 @@ impl Layout<'_> {
     /// The line from one tile to another, over a network.
     pub(crate) fn line_between(
         &self,
-        from: Place<'_>,
-        to: Place<'_>,
+        from: Anchor<'_>,
+        to: Anchor<'_>,
         network: Option<&str>,
     ) -> Line {
         let (home, goal) = (from.card, to.card);
@@ -205,7 +208,7 @@ impl Layout<'_> {
 
     /// The way from a spot up to the rail. From a lower row it passes beside the cards.
     fn to_rail(&self, spot: &Spot, apart: u32) -> Option<Line> {
-        let Some(place @ Place { card, area }) = self.place(spot) else {
+        let Some(place @ Anchor { card, area }) = self.place(spot) else {
             let area = self.outside(spot)?;
             return Some(Line::at(area.middle() + apart, area.bottom()).upright(RAIL));
         };

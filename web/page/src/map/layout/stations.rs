@@ -95,7 +95,7 @@ impl<'a> Scene<'a> {
         ring: &[Turn],
         lines: u32,
     ) -> Vec<Word> {
-        let name = Ink::Plain.word(text!(self.tongue => "page.way.balancer"));
+        let name = Ink::Plain.word(text!(self.language => "page.way.balancer"));
         let address = Ink::Address.word(address);
         let turn = |turn: &Turn| {
             let whole = Ink::ChosenTurn.word(&turn.name);
@@ -136,7 +136,7 @@ impl<'a> Scene<'a> {
         let room = client.room().saturating_sub(result.width() + SPACE);
         let words = match self.story {
             Some(_) => vec![Ink::Plain.word(&story.client).cut(room), result],
-            None => vec![Ink::Plain.word(text!(self.tongue => "page.traffic.customers"))],
+            None => vec![Ink::Plain.word(text!(self.language => "page.traffic.customers"))],
         };
         let client = client.with(&words, 1).snug();
         let home = story.client_at.and_then(|machine| self.picture.card(machine));

@@ -16,7 +16,7 @@ pub(super) const SPACE: u32 = 5;
 /// The room of a sign, or of a step's number, before the first word.
 pub(crate) const SIGN: u32 = 17;
 /// A proxy may have hundreds of servers, and trying to set them all would be slow.
-const MOST_WORDS: usize = 24;
+const MAX_WORDS: usize = 24;
 
 #[derive(Clone, Debug)]
 pub(crate) enum Kind<'a> {
@@ -86,7 +86,7 @@ impl<'a> Tile<'a> {
     /// Sets as many of the words as fit into so many lines. The first one is never left out.
     pub(super) fn with(mut self, words: &[Word], lines: u32) -> Self {
         let Some(first) = words.first() else { return self };
-        let mut settings = (1..=words.len().min(MOST_WORDS)).rev().map(|kept| {
+        let mut settings = (1..=words.len().min(MAX_WORDS)).rev().map(|kept| {
             let left_out = words[kept..].iter().filter(|word| word.ink.is_counted()).count();
             // A number would read as so many more tasks, and a story may have only some turns.
             let is_about_tasks = matches!(self.kind, Kind::Units(_) | Kind::Balancer);

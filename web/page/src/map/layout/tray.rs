@@ -65,14 +65,14 @@ impl<'a> Scene<'a> {
         let unnamed = lanes.len() - tiles.len();
         if saving >= Saving::Kinds {
             let existing = shelves.iter().filter(|shelf| shelf.name.is_some()).count();
-            tiles.extend(count(text!(self.tongue => "page.fold.others"), unnamed + existing));
+            tiles.extend(count(text!(self.language => "page.fold.others"), unnamed + existing));
             return tiles;
         }
-        tiles.extend(count(text!(self.tongue => "page.network"), unnamed));
+        tiles.extend(count(text!(self.language => "page.network"), unnamed));
         for kind in ShelfKind::ALL {
             let own: Vec<&Shelf> = shelves.iter().filter(|shelf| shelf.kind == kind).collect();
             if saving >= Saving::Shelves && own.len() > 1 {
-                tiles.extend(count(shelf_word(self.tongue, kind), own.len()));
+                tiles.extend(count(shelf_word(self.language, kind), own.len()));
             } else {
                 tiles.extend(own.iter().map(|shelf| self.shelf_tile(shelf, saving, width)));
             }
@@ -84,7 +84,7 @@ impl<'a> Scene<'a> {
         let name = self.lane_name(&self.picture.lane_label(lane), LETTERS);
         let words = match saving {
             Saving::Nothing => {
-                vec![Ink::Plain.word(text!(self.tongue => "page.network")), Ink::Name.word(&name)]
+                vec![Ink::Plain.word(text!(self.language => "page.network")), Ink::Name.word(&name)]
             }
             Saving::Members
             | Saving::Shelves
@@ -100,9 +100,9 @@ impl<'a> Scene<'a> {
             self.picture.shelves.iter().filter_map(|own| own.name.as_deref()).collect();
         let name = match &shelf.name {
             Some(name) => Ink::Name.word(&shorten(name, &all, LETTERS)),
-            None => Ink::Plain.word(text!(self.tongue => "page.none-exists")),
+            None => Ink::Plain.word(text!(self.language => "page.none-exists")),
         };
-        let mut words = vec![Ink::Plain.word(shelf_word(self.tongue, shelf.kind)), name];
+        let mut words = vec![Ink::Plain.word(shelf_word(self.language, shelf.kind)), name];
         if saving == Saving::Nothing && !shelf.members.is_empty() {
             words.push(Ink::Plain.word("→"));
             words.extend(shelf.members.iter().map(|member| Ink::Item.word(member)));
@@ -116,7 +116,7 @@ impl<'a> Scene<'a> {
         if folding.groups.is_empty() {
             return Vec::new();
         }
-        let words = [Ink::Plain.word(text!(self.tongue => "page.waiting-node"))];
+        let words = [Ink::Plain.word(text!(self.language => "page.waiting-node"))];
         let mut tiles = vec![Tile::new(Kind::Words, WIDEST_TASK).with(&words, 1).snug()];
         let setting = Setting { card: None, width, detail: Detail::Bare, is_wired: false };
         tiles.extend(folding.groups.iter().map(|group| self.group_tile(group, setting).snug()));

@@ -108,34 +108,34 @@ impl<'a> Scene<'a> {
         } else if listed.chars().count() <= room {
             &listed
         } else if first.is_faulty() {
-            text!(self.tongue => "page.fold.faults")
+            text!(self.language => "page.fold.faults")
         } else if units.iter().all(|unit| unit.task.is_some()) {
-            text!(self.tongue => "page.fold.tasks")
+            text!(self.language => "page.fold.tasks")
         } else {
-            text!(self.tongue => "page.fold.containers")
+            text!(self.language => "page.fold.containers")
         };
         Ink::Name.word(&(shorten(name, &self.labels, room) + &ending))
     }
 
     /// A fold says only what is true of all its units.
     fn add_state(&self, units: &[&Unit], words: &mut Vec<Word>) {
-        let (tongue, first) = (self.tongue, units[0]);
+        let (language, first) = (self.language, units[0]);
         let has_one_version =
             is_one_family(units) && units.iter().all(|own| own.version == first.version);
         if let Some(version) = first.version.as_ref().filter(|_| has_one_version) {
             words.push(Ink::Version(version.place).word(&version.label));
         }
-        let state = state_word(tongue, first);
-        if !first.look.serves() && units.iter().all(|unit| state_word(tongue, unit) == state) {
+        let state = state_word(language, first);
+        if !first.look.serves() && units.iter().all(|unit| state_word(language, unit) == state) {
             words.push(Ink::Plain.word(state));
         }
         if units.iter().all(|unit| unit.belief == first.belief) {
-            words.extend(first.belief.map(|belief| Ink::Mark.word(belief_words(tongue, belief))));
+            words.extend(first.belief.map(|belief| Ink::Mark.word(belief_words(language, belief))));
         }
         if let ([_], Some(task)) = (units, &first.task)
             && task.after_failure.is_some()
         {
-            words.push(Ink::Plain.word(text!(tongue => "page.after-failure")));
+            words.push(Ink::Plain.word(text!(language => "page.after-failure")));
         }
     }
 

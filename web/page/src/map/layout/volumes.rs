@@ -62,15 +62,17 @@ impl<'a> Scene<'a> {
         width: u32,
         lines: u32,
     ) -> Tile<'a> {
-        let (tongue, first) = (self.tongue, group[0]);
+        let (language, first) = (self.language, group[0]);
         let name = match &group[..] {
-            _ if group.iter().all(|own| own.is_unnamed()) => text!(tongue => "page.volume.unnamed"),
+            _ if group.iter().all(|own| own.is_unnamed()) => {
+                text!(language => "page.volume.unnamed")
+            }
             [only] => &only.name,
             _ => "volumes",
         };
         let ending = if group.len() > 1 { format!(" ×{}", group.len()) } else { String::new() };
         let is_uniform = group.iter().all(|own| own.contents == first.contents);
-        let contents = contents_words(tongue, &first.contents).filter(|_| is_uniform);
+        let contents = contents_words(language, &first.contents).filter(|_| is_uniform);
         let users = (group.len() == 1 && !first.users.is_empty()).then(|| first.users.join(", "));
         let tile = Tile::new(Kind::Volumes(group), width).signed();
         let room = letters_in(tile.room()).saturating_sub(ending.chars().count());

@@ -40,17 +40,17 @@ fn unit_row(props: &Props, unit: &Unit, facts: &[&str]) -> Html {
 pub(super) fn units(props: &Props, card: Option<&Card>) -> Html {
     let mut rows = Vec::new();
     for (_, unit) in props.picture.units().filter(|(home, unit)| props.choice.holds(*home, unit)) {
-        let state = whole_state(props.tongue, unit);
+        let state = whole_state(props.language, unit);
         let [networks, volumes, rules] =
             [&unit.networks, &unit.volumes, &unit.rules].map(|own| own.join(", "));
         rows.push(unit_row(props, unit, &[&state, &unit.image, &networks, &volumes, &rules]));
     }
-    section(card.map_or(text!(props.tongue => "page.waiting-node"), |card| &card.name), rows)
+    section(card.map_or(text!(props.language => "page.waiting-node"), |card| &card.name), rows)
 }
 
 /// Every address on a network: those of the services, of the balancers and of the tasks.
 pub(super) fn network(props: &Props, lane: &Lane) -> Html {
-    let (tongue, mut rows) = (props.tongue, Vec::new());
+    let (language, mut rows) = (props.language, Vec::new());
     for vip in &lane.vips {
         rows.push(row(props, &vip.service, None, &[&format!("VIP {}", vip.ip)]));
     }
@@ -58,7 +58,7 @@ pub(super) fn network(props: &Props, lane: &Lane) -> Html {
         for own in card.balancer.iter().filter(|own| lane.is(&own.network, card)) {
             rows.push(row(
                 props,
-                text!(tongue => "page.way.balancer"),
+                text!(language => "page.way.balancer"),
                 None,
                 &[&card.name, &own.ip],
             ));
@@ -70,42 +70,42 @@ pub(super) fn network(props: &Props, lane: &Lane) -> Html {
         rows.push(unit_row(props, unit, &[&card.name, ip]));
     }
     if rows.is_empty() {
-        rows.push(html! { <li>{ text!(tongue => "page.network-unused") }</li> });
+        rows.push(html! { <li>{ text!(language => "page.network-unused") }</li> });
     }
     let name = props.picture.lane_label(lane);
-    section(&[text!(tongue => "page.network"), &name, &lane.subnet].join(" "), rows)
+    section(&[text!(language => "page.network"), &name, &lane.subnet].join(" "), rows)
 }
 
 pub(super) fn inventory(props: &Props) -> Html {
-    let (tongue, picture) = (props.tongue, &props.picture);
+    let (language, picture) = (props.language, &props.picture);
     let (mut services, mut others) = (Vec::new(), Vec::new());
     for service in &picture.services {
         let choice = Choice::Service { swarm: service.swarm, name: service.name.clone() };
-        let trouble = if service.troubled { text!(tongue => "page.troubled") } else { "" };
+        let trouble = if service.troubled { text!(language => "page.troubled") } else { "" };
         services.push(row(
             props,
             &service.name,
             Some(choice),
-            &[&count(tongue, picture, service), ports(picture, service).trim(), trouble],
+            &[&count(language, picture, service), ports(picture, service).trim(), trouble],
         ));
     }
     for lane in &picture.lanes {
-        let facts = [text!(tongue => "page.network"), &lane.subnet];
+        let facts = [text!(language => "page.network"), &lane.subnet];
         others.push(row(props, &picture.lane_label(lane), Some(Choice::of_lane(lane)), &facts));
     }
     for shelf in &picture.shelves {
-        let name = shelf.name.as_deref().unwrap_or(text!(tongue => "page.none-exists"));
+        let name = shelf.name.as_deref().unwrap_or(text!(language => "page.none-exists"));
         others.push(row(
             props,
             name,
             None,
-            &[shelf_word(tongue, shelf.kind), &shelf.members.join(", ")],
+            &[shelf_word(language, shelf.kind), &shelf.members.join(", ")],
         ));
     }
     html! {
         <>
-            if !services.is_empty() { { section(text!(tongue => "page.services"), services) } }
-            { section(text!(tongue => "page.objects"), others) }
+            if !services.is_empty() { { section(text!(language => "page.services"), services) } }
+            { section(text!(language => "page.objects"), others) }
         </>
     }
 }

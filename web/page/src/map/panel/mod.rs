@@ -11,7 +11,7 @@ use super::{Action, Same, pane};
 use crate::picture::Picture;
 use crate::widgets::{clock, prose};
 use lab::View;
-use locale::{Tongue, text};
+use locale::{Language, text};
 use rehearsal::diagnosis::Diagnosis;
 use support::Rc;
 use wire::{Because, Log, Narration};
@@ -19,7 +19,7 @@ use yew::prelude::*;
 
 #[derive(Properties, PartialEq)]
 struct Props {
-    tongue: Tongue,
+    language: Language,
     picture: Rc<Picture>,
     choice: Choice,
     why: Rc<Vec<Because>>,
@@ -44,21 +44,21 @@ impl Props {
 }
 
 pub(super) fn panel(props: &pane::Props) -> Option<Html> {
-    let (tongue, choice) = (props.tongue, props.choice.clone()?);
+    let (language, choice) = (props.language, props.choice.clone()?);
     // A click that comes from a key counts no press of a mouse's button.
     let close = props.dispatch.reform(|click: MouseEvent| match click.detail() {
         0 => Action::LeavePanel,
         _ => Action::Choose(None),
     });
     Some(html! {
-        <aside class="side" aria-label={text!(tongue => "page.details")} data-picked=""
+        <aside class="side" aria-label={text!(language => "page.details")} data-picked=""
             onkeydown={escape(props)}>
-            <Panel {tongue} {choice} picture={props.picture.clone()}
+            <Panel {language} {choice} picture={props.picture.clone()}
                 hides_causes={props.tools.hides_causes} shows_all_faults={props.tools.is_all}
                 why={props.why.clone()} view={props.view.clone()} log={props.log.clone()}
                 diagnoses={props.diagnoses.clone()}
                 narration={props.narration.clone()} dispatch={props.dispatch.clone()} />
-            { close_button(tongue, close) }
+            { close_button(language, close) }
         </aside>
     })
 }
@@ -87,19 +87,21 @@ fn sections(props: &Props) -> Option<Html> {
             lists::units(props, machine.and_then(|own| picture.card(own)))
         }
         Choice::Inventory => lists::inventory(props),
-        Choice::Changes => changes::list(props.tongue, &props.narration, picture, &props.dispatch),
+        Choice::Changes => {
+            changes::list(props.language, &props.narration, picture, &props.dispatch)
+        }
     })
 }
 
 fn decisions(props: &Props) -> Html {
-    let Props { tongue, why, .. } = props;
+    let Props { language, why, .. } = props;
     if !props.is_followed() {
         return html! {};
     }
     html! {
         <section tabindex="0">
-            <h3>{ text!(*tongue => "page.why") }</h3>
-            if why.is_empty() { <p>{ text!(*tongue => "page.why-none") }</p> }
+            <h3>{ text!(*language => "page.why") }</h3>
+            if why.is_empty() { <p>{ text!(*language => "page.why-none") }</p> }
             { events(why) }
         </section>
     }

@@ -10,7 +10,7 @@ use crate::shared::Intent;
 use crate::widgets::{icon, machine_icon, prose, send, service_class};
 use api::TaskState;
 use lab::Fault;
-use locale::{Tongue, say, text};
+use locale::{Language, say, text};
 use yew::prelude::*;
 
 fn title(mark: Html, name: &str) -> Html {
@@ -30,9 +30,9 @@ fn listed(name: &str, values: &[String]) -> Option<Html> {
 pub(super) fn shows(props: &Props, machine: &str, line: String) -> Html {
     let text = Action::Page(Intent::Insert { machine: machine.to_owned(), text: line.clone() });
     html! {
-        <div class="cmd" title={text!(props.tongue => "page.docker-command")}><code>
+        <div class="cmd" title={text!(props.language => "page.docker-command")}><code>
             { prose::words(&line) }</code>
-            <button type="button" aria-label={say!(props.tongue => "page.to-prompt", machine, line)}
+            <button type="button" aria-label={say!(props.language => "page.to-prompt", machine, line)}
                 onclick={send(&props.dispatch, text)}>{ icon("enter", 14) }</button>
         </div>
     }
@@ -50,15 +50,15 @@ fn addresses(all: &[crate::picture::Address]) -> Html {
     all.iter().map(|address| fact(&address.network, &address.ip)).collect()
 }
 
-fn volume(tongue: Tongue, volume: &Volume) -> String {
+fn volume(language: Language, volume: &Volume) -> String {
     let name = volume.short_name();
-    contents_words(tongue, &volume.contents)
+    contents_words(language, &volume.contents)
         .map_or_else(|| name.to_owned(), |contents| format!("{name} ({contents})"))
 }
 
 pub(super) fn machine(props: &Props, card: &Card) -> Html {
-    let tongue = props.tongue;
-    let is_troubled = !notes(tongue, &props.picture, card).is_empty();
+    let language = props.language;
+    let is_troubled = !notes(language, &props.picture, card).is_empty();
     let (on, line) = match card.standing {
         Standing::None | Standing::Locked | Standing::Removed => {
             (card.name.as_str(), "docker info".to_owned())
@@ -69,9 +69,9 @@ pub(super) fn machine(props: &Props, card: &Card) -> Html {
     };
     let published: Vec<String> =
         card.ports.iter().map(|port| format!("{} {}", port.label(), port.family)).collect();
-    let volumes = Vec::from_iter(card.volumes.iter().map(|own| volume(tongue, own)));
-    let named = breakable(tongue, card).into_iter().chain(sides(tongue, &props.picture, card));
-    let ports = lab::SWARM_PORTS.map(|port| toggle_port(tongue, card, port));
+    let volumes = Vec::from_iter(card.volumes.iter().map(|own| volume(language, own)));
+    let named = breakable(language, card).into_iter().chain(sides(language, &props.picture, card));
+    let ports = lab::SWARM_PORTS.map(|port| toggle_port(language, card, port));
     let all = named.map(|(label, fault)| (label.to_owned(), fault)).chain(ports);
     let mut faults = all.map(|(label, fault)| fault_button(props, label, fault));
     let power = faults.next();
@@ -80,22 +80,22 @@ pub(super) fn machine(props: &Props, card: &Card) -> Html {
             <section data-picked-machine={card.name.clone()}>
                 { title(machine_icon(card.hue, 16), &card.name) }
                 <dl class="facts">
-                    { fact(text!(tongue => "page.address"), &card.ip) }
+                    { fact(text!(language => "page.address"), &card.ip) }
                     { addresses(&card.balancer) }
-                    { fact(text!(tongue => "page.role"), standing_word(tongue, card)) }
-                    { fact(text!(tongue => "page.state"),
-                        &condition(tongue, &props.picture, card)) }
-                    { listed(text!(tongue => "page.ports"), &published) }
+                    { fact(text!(language => "page.role"), standing_word(language, card)) }
+                    { fact(text!(language => "page.state"),
+                        &condition(language, &props.picture, card)) }
+                    { listed(text!(language => "page.ports"), &published) }
                     { listed("Volumes", &volumes) }
                     { listed("Labels", &card.labels) }
                 </dl>
                 { shows(props, on, line) }
             </section>
             <section>
-                <h3>{ text!(tongue => "page.what-to-break") }</h3>
+                <h3>{ text!(language => "page.what-to-break") }</h3>
             <div class="acts">{ power }</div>
                 <details open={props.shows_all_faults || is_troubled}>
-                    <summary>{ text!(tongue => "page.other-faults") }</summary>
+                    <summary>{ text!(language => "page.other-faults") }</summary>
                     <div class="acts">{ for faults }</div>
                 </details>
             </section>
@@ -111,43 +111,43 @@ fn fault_button(props: &Props, label: String, fault: Fault) -> Html {
 }
 
 /// The faults that a machine can get or lose in its present state. Its power comes first.
-fn breakable(tongue: Tongue, card: &Card) -> Vec<(&'static str, Fault)> {
+fn breakable(language: Language, card: &Card) -> Vec<(&'static str, Fault)> {
     let name = || card.name.clone();
     if !card.powered {
-        return vec![(text!(tongue => "page.power-on"), Fault::PowerOn(name()))];
+        return vec![(text!(language => "page.power-on"), Fault::PowerOn(name()))];
     }
-    let mut out = vec![(text!(tongue => "page.power-off"), Fault::PowerOff(name()))];
+    let mut out = vec![(text!(language => "page.power-off"), Fault::PowerOff(name()))];
     if card.frozen {
-        out.push((text!(tongue => "page.thaw"), Fault::Thaw(name())));
+        out.push((text!(language => "page.thaw"), Fault::Thaw(name())));
     } else {
-        out.push((text!(tongue => "page.freeze"), Fault::Freeze(name())));
+        out.push((text!(language => "page.freeze"), Fault::Freeze(name())));
     }
     if card.plugged && card.slow_ms == 0 {
-        out.push((text!(tongue => "page.cut-cable"), Fault::Cut(name())));
-        out.push((text!(tongue => "page.slow-cable"), Fault::Slow(name(), 200)));
+        out.push((text!(language => "page.cut-cable"), Fault::Cut(name())));
+        out.push((text!(language => "page.slow-cable"), Fault::Slow(name(), 200)));
     } else {
-        out.push((text!(tongue => "page.mend-cable"), Fault::Heal(name())));
+        out.push((text!(language => "page.mend-cable"), Fault::Heal(name())));
     }
     if card.daemon {
-        out.push((text!(tongue => "page.stop-docker"), Fault::DaemonStop(name())));
-        out.push((text!(tongue => "page.kill-docker"), Fault::DaemonKill(name())));
+        out.push((text!(language => "page.stop-docker"), Fault::DaemonStop(name())));
+        out.push((text!(language => "page.kill-docker"), Fault::DaemonKill(name())));
     } else {
-        out.push((text!(tongue => "page.start-docker"), Fault::DaemonStart(name())));
+        out.push((text!(language => "page.start-docker"), Fault::DaemonStart(name())));
     }
     out
 }
 
 /// Closes an open port, or opens a closed one.
-fn toggle_port(tongue: Tongue, card: &Card, port: u16) -> (String, Fault) {
+fn toggle_port(language: Language, card: &Card, port: u16) -> (String, Fault) {
     if card.closed.contains(&port) {
-        (say!(tongue => "page.reopen-port", port), Fault::Open(card.name.clone(), port))
+        (say!(language => "page.reopen-port", port), Fault::Open(card.name.clone(), port))
     } else {
-        (say!(tongue => "page.close-port", port), Fault::Close(card.name.clone(), port))
+        (say!(language => "page.close-port", port), Fault::Close(card.name.clone(), port))
     }
 }
 
 /// The network in two: a machine changes its side.
-fn sides(tongue: Tongue, picture: &Picture, card: &Card) -> Option<(&'static str, Fault)> {
+fn sides(language: Language, picture: &Picture, card: &Card) -> Option<(&'static str, Fault)> {
     let names = |side: &dyn Fn(&Card) -> bool| -> Vec<String> {
         picture.cards.iter().filter(|c| side(c)).map(|c| c.name.clone()).collect()
     };
@@ -158,11 +158,11 @@ fn sides(tongue: Tongue, picture: &Picture, card: &Card) -> Option<(&'static str
     } else {
         Fault::Split(vec![apart])
     };
-    (!alone).then(|| (text!(tongue => "page.other-side"), fault))
+    (!alone).then(|| (text!(language => "page.other-side"), fault))
 }
 
 pub(super) fn service(props: &Props, row: &ServiceRow) -> Html {
-    let tongue = props.tongue;
+    let language = props.language;
     let mark = html! { <span class={["sw ", service_class(row.hue)].concat()}></span> };
     let cause = props.cause(&row.name);
     html! {
@@ -173,8 +173,8 @@ pub(super) fn service(props: &Props, row: &ServiceRow) -> Html {
                 { diagnosis(props, &row.name, None) }
                 if cause.is_none() { { decisions(props) } }
                 <dl class="facts">
-                    { fact(text!(tongue => "page.image"), &row.image) }
-                    { listed(text!(tongue => "page.reaches"), &reached(props, row)) }
+                    { fact(text!(language => "page.image"), &row.image) }
+                    { listed(text!(language => "page.reaches"), &reached(props, row)) }
                 </dl>
             </section>
             { log(props, &row.name) }
@@ -195,11 +195,11 @@ fn reached(Props { picture, choice, .. }: &Props, service: &ServiceRow) -> Vec<S
 }
 
 pub(super) fn task(props: &Props, card: Option<&Card>, unit: &Unit, task: &TaskFacts) -> Html {
-    let tongue = props.tongue;
+    let language = props.language;
     let state = format!(
         "{} ({} {})",
         word(task.state),
-        text!(tongue => "page.desired"),
+        text!(language => "page.desired"),
         word(task.desired)
     );
     let mark = html! { <span class={["sw ", service_class(unit.hue)].concat()}></span> };
@@ -214,26 +214,26 @@ pub(super) fn task(props: &Props, card: Option<&Card>, unit: &Unit, task: &TaskF
             if task.state == TaskState::Running && unit.look.is_up() && props.is_followed() {
                 <div class="acts"><button type="button" class="btn s" data-fault="kill"
                     onclick={send(&props.dispatch, Action::Fault(kill))}>
-                    { text!(tongue => "page.kill-task") }</button></div>
+                    { text!(language => "page.kill-task") }</button></div>
             }
             if cause.is_none() { { decisions(props) } }
             <dl class="facts">
                 { fact("ID", task.id.short()) }
-                { fact(text!(tongue => "page.state"), &state) }
-                if whole_state(tongue, unit) != unit.state {
-                    { fact(text!(tongue => "page.on-machine"), &whole_state(tongue, unit)) }
+                { fact(text!(language => "page.state"), &state) }
+                if whole_state(language, unit) != unit.state {
+                    { fact(text!(language => "page.on-machine"), &whole_state(language, unit)) }
                 }
-                { fact(text!(tongue => "page.node"),
-                    card.map_or(text!(tongue => "page.waiting-node"), |c| &c.name)) }
+                { fact(text!(language => "page.node"),
+                    card.map_or(text!(language => "page.waiting-node"), |c| &c.name)) }
                 if let Some(id) = unit.container
-                    { { fact(text!(tongue => "page.container"), &id.short()) } }
+                    { { fact(text!(language => "page.container"), &id.short()) } }
                 if !task.error.is_empty() {
-                    { fact(text!(tongue => "page.error"), &task.error) }
+                    { fact(text!(language => "page.error"), &task.error) }
                 }
-                { fact(text!(tongue => "page.image"), &unit.image) }
+                { fact(text!(language => "page.image"), &unit.image) }
                 { addresses(&task.addresses) }
                 { listed("Volumes", &unit.volumes) }
-                { listed(text!(tongue => "page.rules"), &unit.rules) }
+                { listed(text!(language => "page.rules"), &unit.rules) }
             </dl>
         </section>
         { log(props, &unit.family) }

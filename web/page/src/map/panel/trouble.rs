@@ -13,7 +13,7 @@ use yew::prelude::*;
 pub(super) fn explain(props: &Props, cause: &Diagnosis) -> Html {
     html! {
         <>
-            <h3>{ text!(props.tongue => "page.why") }</h3>
+            <h3>{ text!(props.language => "page.why") }</h3>
             <p class="cause" data-cause="">{ prose::with_code(&cause.sentence) }</p>
             <p>{ prose::with_code(&cause.advice) }</p>
             { cause.fix.clone().map(|line| shows(props, &cause.machine, line)) }
@@ -28,7 +28,7 @@ pub(super) fn history(props: &Props) -> Html {
     }
     html! {
         <section><details>
-            <summary>{ text!(props.tongue => "page.why-events") }</summary>
+            <summary>{ text!(props.language => "page.why-events") }</summary>
             { events(&props.why) }
         </details></section>
     }
@@ -41,7 +41,7 @@ pub(super) fn diagnosis(props: &Props, service: &str, task: Option<&Unit>) -> Ht
         return html! {};
     };
     let own = task.and_then(|task| swarm.tasks.iter().find(|own| Some(own.id) == task.task_id()));
-    let of = |service| facts(props.tongue, swarm, service, own.map(AsRef::as_ref));
+    let of = |service| facts(props.language, swarm, service, own.map(AsRef::as_ref));
     let mut all = swarm.service(service).map(of).unwrap_or_default();
     if task.is_some_and(|task| !task.is_faulty()) {
         let placed = props.why.iter().find(|because| because.places).map(|it| it.text.clone());
@@ -56,7 +56,7 @@ pub(super) fn diagnosis(props: &Props, service: &str, task: Option<&Unit>) -> Ht
                     if grave { { coloured("c-err", "err", 14) } }
                     <span>{ prose::sentence(&text) }</span></p>
                 { shows(props, manager(&props.picture, props.picture.main_swarm), command) }
-                { page.and_then(|file| prose::error_page(props.tongue, file)) }
+                { page.and_then(|file| prose::error_page(props.language, file)) }
             </li>
         }
     };
@@ -65,18 +65,18 @@ pub(super) fn diagnosis(props: &Props, service: &str, task: Option<&Unit>) -> Ht
 
 /// The last lines of the log.
 pub(super) fn log(props: &Props, service: &str) -> Html {
-    let tongue = props.tongue;
+    let language = props.language;
     if !props.is_followed() {
         return html! {};
     }
     html! {
         <section tabindex="0" class="of-log">
             if let Some(log) = &props.log {
-                <h3>{ say!(tongue => "page.log-on", machine = log.machine) }</h3>
+                <h3>{ say!(language => "page.log-on", machine = log.machine) }</h3>
                 <pre data-log="">
-                    { api::with_notes(&log.lines.join("\n"), &log.notes, &tongue.wording()) }</pre>
+                    { api::with_notes(&log.lines.join("\n"), &log.notes, &language.wording()) }</pre>
             } else {
-                <h3>{ "Log" }</h3><p>{ text!(tongue => "page.log-empty") }</p>
+                <h3>{ "Log" }</h3><p>{ text!(language => "page.log-empty") }</p>
             }
             { shows(props, manager(&props.picture, props.picture.main_swarm),
                 format!("docker service logs --tail 20 {service}")) }

@@ -10,7 +10,7 @@ use support::Rc;
 use wire::Frame;
 
 /// One command's requests get so many different sentences.
-const MOST_SENTENCES: usize = 3;
+const MAX_SENTENCES: usize = 3;
 /// Traffic is well again after so long without a loss.
 const CALM_US: u64 = 10 * SECOND_US;
 /// After each recovery it must be calm so many times longer, or a crash loop would talk forever.
@@ -46,7 +46,7 @@ impl Requests {
             *self = Self { occasion: shown.story.occasion, said: Vec::new() };
         }
         for story in frame.requests.iter().rev().filter(|story| story.occasion == self.occasion) {
-            let has_room = self.said.len() < MOST_SENTENCES;
+            let has_room = self.said.len() < MAX_SENTENCES;
             if has_room && is_news(story) && !self.said.contains(&story.summary) {
                 self.said.push(story.summary.clone());
                 sentences.push(story.summary.clone());

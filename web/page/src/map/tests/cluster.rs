@@ -5,12 +5,12 @@ use api::SECOND_US;
 use lab::Fault;
 use lesson::story::Story;
 use lesson::work::Head;
-use locale::Tongue;
+use locale::Language;
 use support::Rc;
-use terminal::{Desk, DeskInput};
+use terminal::{Workbench, WorkbenchInput};
 use wire::{Frame, Survey};
 
-const MOST_TASKS: u32 = 40;
+const MAX_TASKS: u32 = 40;
 const STACKS: [&str; 4] = ["loja", "blog", "pagamentos-producao", "pagamentos-homolog"];
 const NAMES: [&str; 3] = ["web", "db", "api-gateway-de-notificacoes"];
 const PROGRAMS: [&str; 10] = [
@@ -28,14 +28,14 @@ const PROGRAMS: [&str; 10] = [
 
 #[derive(Clone)]
 pub(super) struct Cluster {
-    pub(super) desk: Desk,
+    pub(super) workbench: Workbench,
     dice: u64,
 }
 
 impl Cluster {
     pub(super) fn of(managers: u32, machines: u32) -> Self {
         let head = Head::free(7, (managers, machines), api::Release::NEWEST);
-        Self { desk: lesson::ready_desk(&head.free_lab(), 7), dice: 0 }
+        Self { workbench: lesson::ready_workbench(&head.free_lab(), 7), dice: 0 }
     }
 
     pub(super) fn seeded(self, seed: u32) -> Self {
@@ -52,7 +52,7 @@ impl Cluster {
             cluster.run(&format!("docker network create -d overlay {}", network(number)));
         }
         cluster.add_chain();
-        let mut left = cluster.roll(MOST_TASKS * 3 / 2).min(MOST_TASKS - 2);
+        let mut left = cluster.roll(MAX_TASKS * 3 / 2).min(MAX_TASKS - 2);
         for number in 0..12 {
             let replicas = (1 + cluster.roll(7)).min(left);
             left -= replicas;
@@ -114,11 +114,13 @@ impl Cluster {
              docker service create -d --name vote -p 80:80 nginx",
         ];
         let input = match self.roll(4) {
-            0 => DeskInput::Line { machine: self.first(), line: self.pick(&on_manager).clone() },
-            1 => DeskInput::Line { machine: name, line: (*self.pick(&on_machine)).to_owned() },
-            _ => DeskInput::Fault(self.pick(&faults).clone()),
+            0 => {
+                WorkbenchInput::Line { machine: self.first(), line: self.pick(&on_manager).clone() }
+            }
+            1 => WorkbenchInput::Line { machine: name, line: (*self.pick(&on_machine)).to_owned() },
+            _ => WorkbenchInput::Fault(self.pick(&faults).clone()),
         };
-        self.desk.input(input);
+        self.workbench.input(input);
         let seconds = *self.pick(&[1, 6, 25]);
         self.pass(seconds);
     }
@@ -128,24 +130,24 @@ impl Cluster {
         let (host, from) = (self.any_machine(), self.any_machine());
         let port = *self.pick(&[80, 81, 30_000, 30_001, 30_002]);
         let vote = format!("curl -sm 1 -d vote=a {host}");
-        self.desk.input(DeskInput::Request { host, port, path: "/".into(), from: None });
+        self.workbench.input(WorkbenchInput::Request { host, port, path: "/".into(), from: None });
         if self.roll(2) == 0 {
-            self.desk.input(DeskInput::Line { machine: from, line: vote });
+            self.workbench.input(WorkbenchInput::Line { machine: from, line: vote });
         }
         self.pass(2);
         self.story()
     }
 
     pub(super) fn story(&self) -> Story {
-        let lab = self.desk.lab();
+        let lab = self.workbench.lab();
         let last = lab.watched_requests().max_by_key(|trace| trace.id).unwrap();
-        Story::of(lab, last, false, Tongue::Portuguese)
+        Story::of(lab, last, false, Language::Portuguese)
     }
 
     pub(super) fn frame(&self) -> Frame {
-        let survey = Rc::new(Survey::of(self.desk.lab()));
-        let view = Rc::new(self.desk.view().clone());
-        Frame { now: self.desk.now(), view, survey, ..Frame::default() }
+        let survey = Rc::new(Survey::of(self.workbench.lab()));
+        let view = Rc::new(self.workbench.view().clone());
+        Frame { now: self.workbench.now(), view, survey, ..Frame::default() }
     }
 
     pub(super) fn picture(&self) -> Picture {
@@ -156,29 +158,29 @@ impl Cluster {
     /// Types a line on the first machine, which must end well.
     pub(super) fn run(&mut self, line: &str) {
         let machine = self.first();
-        assert!(self.ask(&machine, line, 120).is_some(), "{}", self.desk.screen(&machine));
+        assert!(self.ask(&machine, line, 120).is_some(), "{}", self.workbench.screen(&machine));
     }
 
     /// The output of a line, if it ends well within some seconds.
     pub(super) fn ask(&mut self, machine: &str, line: &str, seconds: u64) -> Option<String> {
-        let until = api::Timestamp(self.desk.now().0 + seconds * SECOND_US);
-        self.desk.take_lines();
-        self.desk.input(DeskInput::Line { machine: machine.into(), line: line.into() });
-        while self.desk.busy(machine) && self.desk.step(until) {}
-        let ended = self.desk.take_lines().into_iter().find(|ended| ended.line == line)?;
+        let until = api::Timestamp(self.workbench.now().0 + seconds * SECOND_US);
+        self.workbench.take_lines();
+        self.workbench.input(WorkbenchInput::Line { machine: machine.into(), line: line.into() });
+        while self.workbench.busy(machine) && self.workbench.step(until) {}
+        let ended = self.workbench.take_lines().into_iter().find(|ended| ended.line == line)?;
         (ended.exit == 0).then_some(ended.screen)
     }
 
     pub(super) fn pass(&mut self, seconds: u64) {
-        self.desk.advance(seconds * SECOND_US);
+        self.workbench.advance(seconds * SECOND_US);
     }
 
     fn first(&self) -> String {
-        self.desk.view().machines[0].name.clone()
+        self.workbench.view().machines[0].name.clone()
     }
 
     fn any_machine(&mut self) -> String {
-        let machines = self.desk.view().machines.clone();
+        let machines = self.workbench.view().machines.clone();
         self.pick(&machines).name.clone()
     }
 

@@ -109,7 +109,7 @@ fn assert_ports_and_faults(layout: &Layout<'_>, PlacedCard { card, tiles, .. }: 
     assert_eq!(ports, card.ports.len());
     let head = &tiles[0];
     let shown = head.labels.iter().filter(|label| matches!(label.word.ink, Ink::Fault | Ink::Mark));
-    let all = notes(layout.scene.tongue, layout.scene.picture, card);
+    let all = notes(layout.scene.language, layout.scene.picture, card);
     assert!(shown.count() + left_out(head) >= all.len(), "{all:?} in {:?}", head.labels);
 }
 

@@ -21,7 +21,7 @@ use super::{Choice, Size, requests};
 use crate::picture::Picture;
 use cluster::Cluster;
 use lesson::story::Story;
-use locale::Tongue;
+use locale::Language;
 use support::Rc;
 
 /// The stages of a laptop, without and with the timeline, of a large screen, and of a phone.
@@ -63,7 +63,7 @@ fn lay_out(cluster: &mut Cluster, picture: &Picture, story: Option<&Story>) {
     let low = if picture.cards.len() > 3 { CROWDED_PHONE } else { LOW_PHONE };
     let phones = [PHONE, low, ZOOMED, SIDEWAYS];
     for stage in [LAPTOP, WITH_TIMELINE, LARGE, projected.stage, any].into_iter().chain(phones) {
-        let mut scene = Scene::of(picture, *cluster.pick(Tongue::ALL.as_ref()));
+        let mut scene = Scene::of(picture, *cluster.pick(Language::ALL.as_ref()));
         (scene.story, scene.choice) = (story, cluster.pick(&choices).as_ref());
         if let Some(story) = story.filter(|_| cluster.roll(2) == 0) {
             scene.step = Some(cluster.roll(to_u32(story.steps.len())) as usize);

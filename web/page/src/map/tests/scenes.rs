@@ -7,14 +7,14 @@ use crate::map::{Choice, Shown, State};
 use crate::picture::{Belief, Card, Look, Picture, Standing, Unit};
 use crate::shared::Shared;
 use lab::Fault;
-use locale::Tongue;
+use locale::Language;
 use support::Rc;
-use terminal::DeskInput;
+use terminal::WorkbenchInput;
 
 const CREATE: &str = "docker service create -q";
 
 fn on_laptop(picture: &Picture) -> Layout<'_> {
-    Scene::of(picture, Tongue::Portuguese).place(LAPTOP)
+    Scene::of(picture, Language::Portuguese).place(LAPTOP)
 }
 
 fn titles<'l>(layout: &'l Layout<'_>) -> Vec<&'l str> {
@@ -51,7 +51,7 @@ fn four_hundred_tasks_and_fifty_machines_are_all_counted() {
     for (machines, tasks) in [(1, 200), (5, 40), (16, 12), (50, 4)] {
         let picture = made_up(machines, &[("api", tasks), ("web", tasks)]);
         for stage in [LAPTOP, PHONE] {
-            legible::check(&Scene::of(&picture, Tongue::Portuguese).place(stage));
+            legible::check(&Scene::of(&picture, Language::Portuguese).place(stage));
         }
     }
 }
@@ -81,11 +81,11 @@ fn a_stack_reads_from_left_to_right_and_a_service_lights_only_its_neighbours() {
 fn a_split_ends_pipe_and_request_and_the_task_behind_it_runs_on() {
     let mut cluster = Cluster::of(1, 3);
     cluster.run(&format!("{CREATE} --name web --constraint node.hostname==node3 -p 80:80 nginx"));
-    cluster.desk.input(DeskInput::Fault(Fault::Split(vec![vec!["node3".into()]])));
+    cluster.workbench.input(WorkbenchInput::Fault(Fault::Split(vec![vec!["node3".into()]])));
     for host in ["node1", "node3"] {
         cluster.run(&format!("! curl -m 1 {host}"));
         let (picture, story) = (cluster.picture(), cluster.story());
-        let mut scene = Scene::of(&picture, Tongue::Portuguese);
+        let mut scene = Scene::of(&picture, Language::Portuguese);
         scene.story = Some(&story);
         let layout = scene.place(LAPTOP);
         let lost = story.steps.iter().find(|step| step.fate.is_failure()).unwrap();
@@ -169,7 +169,7 @@ fn a_published_port_never_follows_a_containers_address() {
     cluster.run("docker run -d --name web -p 8080:80 nginx; sleep 2; curl node1:8080");
     let (picture, story) = (cluster.picture(), cluster.story());
     for (story, address) in [(None, ":8080"), (Some(&story), "172.17.0.2")] {
-        let mut scene = Scene::of(&picture, Tongue::Portuguese);
+        let mut scene = Scene::of(&picture, Language::Portuguese);
         scene.story = story;
         let layout = scene.place(LAPTOP);
         let tile = layout.all_tiles().find(|tile| !tile.units().is_empty()).unwrap();
@@ -201,7 +201,7 @@ fn a_proxy_keeps_its_address_beside_its_name_and_a_request_counts_once() {
     cluster.run("curl node1:81; curl node1; curl node1");
     let (picture, story) = (cluster.picture(), cluster.story());
     assert_eq!(story.totals, "Últimas 3 requisições: app (node1) ×2, 1 falha.");
-    let mut scene = Scene::of(&picture, Tongue::Portuguese);
+    let mut scene = Scene::of(&picture, Language::Portuguese);
     scene.story = Some(&story);
     let layout = scene.place(LAPTOP);
     legible::check(&layout);
@@ -218,7 +218,7 @@ fn a_request_takes_the_sight_from_the_machine_of_the_step() {
     picture.cards[0].is_subject = true;
     let moments = [(None, None), (Some(&story), Some(0)), (Some(&story), None)];
     for (card, moment) in picture.cards.iter().zip(moments) {
-        let mut scene = Scene::of(&picture, Tongue::Portuguese);
+        let mut scene = Scene::of(&picture, Language::Portuguese);
         (scene.story, scene.step) = moment;
         assert_eq!(scene.in_focus().pop(), Some(card.machine()));
     }
@@ -227,10 +227,10 @@ fn a_request_takes_the_sight_from_the_machine_of_the_step() {
 #[test]
 fn a_manager_that_is_cut_off_keeps_its_seat_on_a_low_phone() {
     let mut cluster = Cluster::of(3, 5);
-    cluster.desk.input(DeskInput::Fault(Fault::Cut("manager1".into())));
+    cluster.workbench.input(WorkbenchInput::Fault(Fault::Cut("manager1".into())));
     cluster.pass(60);
     let picture = cluster.picture();
-    let layout = Scene::of(&picture, Tongue::Portuguese).place(CROWDED_PHONE);
+    let layout = Scene::of(&picture, Language::Portuguese).place(CROWDED_PHONE);
     assert_eq!(layout.all_tiles().filter(|tile| matches!(tile.kind, Kind::Seat(_))).count(), 3);
 }
 

@@ -5,7 +5,7 @@ use crate::map::State;
 use crate::shared::Shared;
 use lesson::story::Story;
 use support::Rc;
-use terminal::DeskInput;
+use terminal::WorkbenchInput;
 use wire::{Narration, Prominence};
 
 struct Listener {
@@ -25,13 +25,13 @@ impl Listener {
     }
 
     fn narrate(&mut self, text: &str) {
-        let (since, text) = (self.cluster.desk.now(), text.to_owned());
+        let (since, text) = (self.cluster.workbench.now(), text.to_owned());
         let prominence = Prominence::Caption;
         self.narration.push(Narration { since, text, subject: None, prominence, is_past: false });
     }
 
     fn take_frame(&mut self) {
-        let (lab, shared) = (self.cluster.desk.lab(), &mut self.shared);
+        let (lab, shared) = (self.cluster.workbench.lab(), &mut self.shared);
         let before = std::mem::replace(&mut shared.frame, self.cluster.frame());
         let traces = lab.watched_requests().rev().take(12);
         let stories = traces.map(|trace| Story::of(lab, trace, self.hides_causes, shared.language));
@@ -48,10 +48,10 @@ impl Listener {
         self.take_frame();
         let manager = self.shared.picture.cards.iter().rfind(|card| card.standing.manages());
         let machine = manager.unwrap().name.clone();
-        self.cluster.desk.input(DeskInput::Line { machine, line: line.into() });
+        self.cluster.workbench.input(WorkbenchInput::Line { machine, line: line.into() });
         let mut heard = Vec::new();
         for _ in 0..2 * seconds {
-            self.cluster.desk.advance(api::SECOND_US / 2);
+            self.cluster.workbench.advance(api::SECOND_US / 2);
             self.take_frame();
             heard.extend(self.shared.spoken.drain(..).map(|(_, sentence)| sentence));
         }

@@ -38,8 +38,8 @@ fn compare(
     let (before, mut copy) = (cluster.picture(), cluster.clone());
     let Some(output) = copy.ask(&card.name, line, 1) else {
         let is_sound = before.cards.iter().all(|own| own.daemon && own.is_linked_to(card));
-        let has_excuse = !is_sound || before.has_several_swarms || cluster.desk.any_busy();
-        return assert!(has_excuse, "{}", copy.desk.screen(&card.name));
+        let has_excuse = !is_sound || before.has_several_swarms || cluster.workbench.any_busy();
+        return assert!(has_excuse, "{}", copy.workbench.screen(&card.name));
     };
     let after = copy.picture();
     if drawn(&before, card) == drawn(&after, after.card(card.machine()).unwrap()) {
@@ -75,7 +75,7 @@ fn containers(_: &Picture, card: &Card) -> Rows {
     let mut rows = Rows::new();
     for unit in card.units.iter().filter(|unit| unit.look.is_up()) {
         let is_plain = matches!(unit.look, Look::Running | Look::Stopping);
-        let state = crate::map::standing::state_word(locale::Tongue::Portuguese, unit);
+        let state = crate::map::standing::state_word(locale::Language::Portuguese, unit);
         rows.insert(format!(
             "{} {}",
             unit.container.unwrap().short(),

@@ -4,8 +4,8 @@ use super::{CROWDED_PHONE, Cluster, LAPTOP, LOW_PHONE, Size, lay_out, legible};
 use crate::map::layout::{Kind, Scene};
 use crate::picture::Picture;
 use lab::{Fault, VolumeContents};
-use locale::Tongue;
-use terminal::DeskInput;
+use locale::Language;
+use terminal::WorkbenchInput;
 
 const DATABASE: &str = "docker service create -d --name db -e POSTGRES_PASSWORD=x \
     --constraint node.role==worker --mount src=pgdata,dst=/var/lib/postgresql/data postgres:17";
@@ -13,7 +13,7 @@ const PSQL: &str = "docker exec $(docker ps -qf name=db) psql -U postgres -c";
 
 /// The names of the volumes in each card's tiles, sorted.
 fn drawn(picture: &Picture, stage: Size) -> Vec<Vec<String>> {
-    let layout = Scene::of(picture, Tongue::Portuguese).place(stage);
+    let layout = Scene::of(picture, Language::Portuguese).place(stage);
     let mut all = Vec::new();
     for placed in &layout.cards {
         let mut names = Vec::new();
@@ -32,15 +32,15 @@ fn drawn(picture: &Picture, stage: Size) -> Vec<Vec<String>> {
 /// manager gives it work.
 fn listed(cluster: &Cluster, machine: &str) -> Vec<String> {
     let mut copy = cluster.clone();
-    if !copy.desk.view().machine(machine).unwrap().powered {
-        copy.desk.input(DeskInput::Fault(Fault::Cut(machine.into())));
-        copy.desk.input(DeskInput::Fault(Fault::PowerOn(machine.into())));
+    if !copy.workbench.view().machine(machine).unwrap().powered {
+        copy.workbench.input(WorkbenchInput::Fault(Fault::Cut(machine.into())));
+        copy.workbench.input(WorkbenchInput::Fault(Fault::PowerOn(machine.into())));
     }
     let output = (0..60).find_map(|_| {
         copy.pass(1);
         copy.ask(machine, "docker volume ls -q", 1)
     });
-    let output = output.unwrap_or_else(|| panic!("{}", copy.desk.screen(machine)));
+    let output = output.unwrap_or_else(|| panic!("{}", copy.workbench.screen(machine)));
     let mut names = Vec::from_iter(output.lines().map(str::to_owned));
     names.sort();
     names
@@ -89,7 +89,7 @@ fn the_drawn_volumes_agree_with_docker_volume_ls_on_each_machine() {
 
 /// The contents and the words of the only volume tile on a machine's card.
 fn tile_on(picture: &Picture, machine: &str, stage: Size) -> (VolumeContents, String) {
-    let layout = Scene::of(picture, Tongue::Portuguese).place(stage);
+    let layout = Scene::of(picture, Language::Portuguese).place(stage);
     legible::check(&layout);
     let placed = layout.cards.iter().find(|placed| placed.card.name == machine).unwrap();
     let mut tiles = placed.tiles.iter().filter(|tile| matches!(tile.kind, Kind::Volumes(_)));
@@ -120,7 +120,7 @@ fn after_a_database_moves_its_new_volume_looks_different_from_the_one_with_the_r
     assert_eq!(tile_on(&picture, "node3", LAPTOP), old);
     assert_eq!(tile_on(&picture, "node2", LOW_PHONE).1, "pgdata novo");
     assert_eq!(tile_on(&picture, "node3", LOW_PHONE), old);
-    let layout = Scene::of(&picture, Tongue::Portuguese).place(LAPTOP);
+    let layout = Scene::of(&picture, Language::Portuguese).place(LAPTOP);
     let mut others = layout.all_tiles().filter(|tile| !matches!(tile.kind, Kind::Volumes(_)));
     assert!(others.all(|tile| tile.labels.iter().all(|own| !own.word.text.contains("pgdata"))));
 }

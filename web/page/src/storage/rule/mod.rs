@@ -8,9 +8,9 @@ use super::{Help, Slot};
 use authoring::identity::Label;
 use lesson::Work;
 use lesson::format::skim::Skimmed;
-use lesson::work::{self, Act, Deed, Head, Record};
+use lesson::work::{self, Head, TimedInput, UserInput, WorkMetadata};
 use serde::{Deserialize, Serialize};
-use terminal::DeskInput;
+use terminal::WorkbenchInput;
 
 /// How a kept work stands to the student at whose seat it is.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq, Serialize, Deserialize)]
@@ -70,7 +70,7 @@ impl Note {
     }
 
     /// The later this is, the later is the attempt. Older builds only date the record.
-    pub(super) fn recency(self, record: &Record) -> i64 {
+    pub(super) fn recency(self, record: &WorkMetadata) -> i64 {
         if self.is_trailing {
             return -1;
         }
@@ -78,20 +78,20 @@ impl Note {
     }
 
     /// When the student last worked in the attempt or opened it.
-    pub(super) fn last_visit(self, record: &Record) -> i64 {
+    pub(super) fn last_visit(self, record: &WorkMetadata) -> i64 {
         if self.is_trailing { -1 } else { self.recency(record).max(self.opened_ms) }
     }
 }
 
-/// What is known of a work without its acts.
+/// What is known of a work without its inputs.
 #[derive(Clone, Debug, Default, PartialEq)]
 pub(crate) struct Summary {
     pub(crate) slot: Slot,
     pub(crate) note: Note,
     /// Its head, which names the edition in the place of the text.
     pub(crate) head: Head,
-    pub(crate) record: Record,
-    /// The label, the title and the steps of its lesson. Works of form 1 do not tell them.
+    pub(crate) record: WorkMetadata,
+    /// The label, the title and the steps of its lesson. Works of format 1 do not tell them.
     pub(crate) label: Label,
     pub(crate) title: String,
     pub(crate) steps: usize,
@@ -109,7 +109,7 @@ impl Summary {
             head: work.head.clone(),
             record: work.record.clone(),
             passed: work.passed.unwrap_or(0) as usize,
-            is_begun: work.acts.iter().any(|act| act.deed.runs()),
+            is_begun: work.inputs.iter().any(|act| act.input.runs()),
             ..Self::default()
         };
         if let Some(text) = summary.head.text.take() {
@@ -184,27 +184,30 @@ impl Summary {
 pub(super) struct Attempt {
     pub(super) summary: Summary,
     pub(super) work: Work,
-    /// Its acts in whole lines, as a link has them too, up to the last one that matters.
-    lines: Vec<Act>,
+    /// Its inputs in whole lines, as a link has them too, up to the last one that matters.
+    lines: Vec<TimedInput>,
 }
 
-/// Whether a student would miss a deed. A half-typed line or a window's size is no work.
-pub(super) fn matters(deed: &Deed) -> bool {
-    deed.runs()
+/// Whether a student would miss an input. A half-typed line or a window's size is no work.
+pub(super) fn matters(input: &UserInput) -> bool {
+    input.runs()
         || matches!(
-            deed,
-            Deed::Own(_) | Deed::Input(DeskInput::PutFile { .. } | DeskInput::Supply(_))
+            input,
+            UserInput::Own(_)
+                | UserInput::Workbench(WorkbenchInput::PutFile { .. } | WorkbenchInput::Supply(_))
         )
 }
 
 impl Attempt {
     pub(super) fn new(slot: &Slot, work: Work, note: Note) -> Self {
-        let mut lines = work::in_lines(&work.acts);
-        lines.truncate(lines.iter().rposition(|act| matters(&act.deed)).map_or(0, |last| last + 1));
+        let mut lines = work::in_lines(&work.inputs);
+        lines
+            .truncate(lines.iter().rposition(|act| matters(&act.input)).map_or(0, |last| last + 1));
         Self { summary: Summary::of(slot, &work, note), work, lines }
     }
 
-    /// Whether this holds all of the other attempt. A step may end without an act, as time passes.
+    /// Whether this holds all of the other attempt. A step may end without an input, as time
+    /// passes.
     pub(super) fn continues(&self, other: &Self) -> bool {
         let (own, theirs) = (&self.summary.head, &other.summary.head);
         let is_same_text = own.edition.zip(theirs.edition).is_none_or(|(own, other)| own == other);
@@ -214,12 +217,12 @@ impl Attempt {
         (is_same_lab && is_same_text || other.lines.is_empty())
             && self.summary.passed >= other.summary.passed
             && self.lines.len() >= other.lines.len()
-            && pairs.all(|(own, theirs)| own.at == theirs.at && own.deed == theirs.deed)
+            && pairs.all(|(own, theirs)| own.at == theirs.at && own.input == theirs.input)
     }
 
     /// Steps that were given back count for no teacher, so such an attempt outdoes no other.
     fn is_proved(&self) -> bool {
-        work::settled(&self.work.acts) == 0
+        work::settled(&self.work.inputs) == 0
     }
 }
 

@@ -9,8 +9,8 @@ const TEXT: &str = "---\nid: a\ntitle: A\n---\n## Um\n## Dois\n## Três\n";
 /// Each letter is a command, and a capital one passes a step.
 fn work(commands: &str) -> Work {
     let typed = |(at, letter): (u64, char)| {
-        let line = DeskInput::Line { machine: "node1".into(), line: letter.into() };
-        Act { at, deed: Deed::Input(line), sense: None, continues: false }
+        let line = WorkbenchInput::Line { machine: "node1".into(), line: letter.into() };
+        TimedInput { at, input: UserInput::Workbench(line), bindings: None, continues: false }
     };
     let head = Head { text: Some(TEXT.into()), ..Head::default() };
     let mut work = Work::new("a.md", head, (0..).zip(commands.chars()).map(typed).collect(), 9, 0);
@@ -52,7 +52,7 @@ fn finished_work_gives_way_to_no_other_lesson_no_other_text_and_no_unproved_step
     let [mut other_lesson, mut reworded, mut given_back] = ["xABC"; 3].map(work);
     other_lesson.head.text = Some(TEXT.replace("title: A", "title: B"));
     reworded.head.text = Some([TEXT, "Fim.\n"].concat());
-    given_back.acts[3].deed = Deed::Own(Owned::Steps(3));
+    given_back.inputs[3].input = UserInput::Own(Owned::Steps(3));
     for latest in [other_lesson, reworded, given_back] {
         assert_eq!(staying(vec![(work("ABC"), Left), (latest, UnderWay)]), [true, true]);
     }
@@ -62,10 +62,13 @@ fn finished_work_gives_way_to_no_other_lesson_no_other_text_and_no_unproved_step
 fn a_link_holds_the_same_attempt_although_it_joins_keys() {
     let mut typed = work("");
     for (at, text) in (0..).zip(["l", "s", "\n", "p"]) {
-        let deed = Deed::Input(DeskInput::Text { machine: "node1".into(), text: text.into() });
-        typed.acts.push(Act { at, deed, sense: None, continues: true });
+        let input = UserInput::Workbench(WorkbenchInput::Text {
+            machine: "node1".into(),
+            text: text.into(),
+        });
+        typed.inputs.push(TimedInput { at, input, bindings: None, continues: true });
     }
     let linked = Work::from_link(&typed.to_link()).unwrap();
-    assert!(linked.acts.len() < typed.acts.len());
+    assert!(linked.inputs.len() < typed.inputs.len());
     assert_eq!(staying(vec![(typed, UnderWay), (linked, Brought)]), [false, true]);
 }

@@ -3,10 +3,10 @@
 use crate::storage::{Found, Journal, Open, Seat, Slot, device};
 use api::SECOND_US;
 use lesson::Work;
-use lesson::work::{Act, Date, Deed, Head, Sense};
+use lesson::work::{Bindings, Date, Head, TimedInput, UserInput};
 use std::pin::pin;
 use std::task::{Context, Poll, Waker};
-use terminal::{DeskInput, Key};
+use terminal::{Key, WorkbenchInput};
 
 pub(super) const STEPS: u32 = 3;
 
@@ -36,16 +36,16 @@ pub(super) fn text(file: &str, corrections: u32) -> String {
     text
 }
 
-fn line(line: String) -> Deed {
-    Deed::Input(DeskInput::Line { machine: "node1".into(), line })
+fn line(line: String) -> UserInput {
+    UserInput::Workbench(WorkbenchInput::Line { machine: "node1".into(), line })
 }
 
-/// The steps that a replay of these acts passes by an instant. A command takes some time.
-pub(super) fn proved(acts: &[Act], now: u64) -> u32 {
-    let end = now.max(acts.last().map_or(0, |act| act.at));
+/// The steps that a replay of these inputs passes by an instant. A command takes some time.
+pub(super) fn proved(inputs: &[TimedInput], now: u64) -> u32 {
+    let end = now.max(inputs.last().map_or(0, |act| act.at));
     let mut passed = 0;
-    for act in acts.iter().filter(|act| act.deed.runs() && act.at < end) {
-        passed += u32::from(passed < STEPS && act.deed == line(solution(passed)));
+    for act in inputs.iter().filter(|act| act.input.runs() && act.at < end) {
+        passed += u32::from(passed < STEPS && act.input == line(solution(passed)));
     }
     passed
 }
@@ -57,8 +57,13 @@ pub(super) fn new_work(file: &str, text: String, seed: u64) -> Work {
 
 /// The work of another device, in which the first step was done.
 pub(super) fn with_first_step(mut work: Work) -> Work {
-    let sense = Some(Sense::default());
-    work.acts.push(Act { at: work.now, deed: line(solution(0)), sense, continues: false });
+    let bindings = Some(Bindings::default());
+    work.inputs.push(TimedInput {
+        at: work.now,
+        input: line(solution(0)),
+        bindings,
+        continues: false,
+    });
     (work.now, work.passed) = (work.now + 2 * SECOND_US, Some(1));
     work
 }
@@ -70,25 +75,31 @@ pub(super) fn open(seat: Seat, slot: &Slot) -> Open {
         unreachable!("{:?} is damaged", journal.slot)
     };
     let mut open = Open::kept(journal, *work);
-    open.work.now = open.work.now.max(open.work.acts.last().map_or(0, |act| act.at));
+    open.work.now = open.work.now.max(open.work.inputs.last().map_or(0, |act| act.at));
     wait(&mut open);
     open
 }
 
 pub(super) fn wait(open: &mut Open) {
     let now = open.work.now + 2 * SECOND_US;
-    open.keep_reached(now, proved(&open.work.acts, now), String::new());
+    open.keep_reached(now, proved(&open.work.inputs, now), String::new());
 }
 
-fn act(open: &mut Open, deed: Deed) {
-    let sense = deed.runs().then(Sense::default);
-    open.keep_act(Act { at: open.work.now, deed, sense, continues: false });
+fn act(open: &mut Open, input: UserInput) {
+    let bindings = input.runs().then(Bindings::default);
+    open.keep_act(TimedInput { at: open.work.now, input, bindings, continues: false });
 }
 
 /// Presses keys that change nothing, so that the work grows beyond one piece.
 pub(super) fn fidget(open: &mut Open, keys: u64) {
     for _ in 0..keys {
-        act(open, Deed::Input(DeskInput::Key { machine: "node1".into(), key: Key::Backspace }));
+        act(
+            open,
+            UserInput::Workbench(WorkbenchInput::Key {
+                machine: "node1".into(),
+                key: Key::Backspace,
+            }),
+        );
     }
 }
 
@@ -107,13 +118,13 @@ pub(super) fn solve(open: &mut Open, steps: u32) {
 }
 
 /// Goes to other acts, as undo and redo do.
-pub(super) fn turn_to(open: &mut Open, acts: Vec<Act>, now: u64) {
-    let passed = proved(&acts, now);
-    open.keep_acts(acts, now, passed);
+pub(super) fn turn_to(open: &mut Open, inputs: Vec<TimedInput>, now: u64) {
+    let passed = proved(&inputs, now);
+    open.keep_inputs(inputs, now, passed);
 }
 
 pub(super) fn undo(open: &mut Open) {
-    if let Some(last) = open.work.acts.iter().rposition(|act| act.deed.runs()) {
-        turn_to(open, open.work.acts[..last].to_vec(), open.work.acts[last].at);
+    if let Some(last) = open.work.inputs.iter().rposition(|act| act.input.runs()) {
+        turn_to(open, open.work.inputs[..last].to_vec(), open.work.inputs[last].at);
     }
 }

@@ -121,7 +121,7 @@ fn title(work: &Work) -> String {
 fn counted(works: &[Work]) -> Grades {
     LESSONS.map(|lesson| {
         let own = works.iter().filter(|work| title(work) == lesson);
-        own.map(|work| lab::proved(&work.acts, work.now)).max().unwrap_or(0)
+        own.map(|work| lab::proved(&work.inputs, work.now)).max().unwrap_or(0)
     })
 }
 
@@ -264,7 +264,7 @@ impl Term {
             }
             Move::Redo => {
                 if let Some(work) = tab.undone.take() {
-                    lab::turn_to(&mut tab.open, work.acts, work.now);
+                    lab::turn_to(&mut tab.open, work.inputs, work.now);
                 }
             }
             Move::OpenLesson => tab = self.open_tab(who, seat, any_lesson),
@@ -327,7 +327,7 @@ impl Term {
             Move::Reload => {
                 super::tab::remember(&tab.open);
                 let reopened = lab::open(seat, &super::tab::attempt(seat, &file).unwrap());
-                let [before, after] = [&tab.open, &reopened].map(|open| &open.work.acts);
+                let [before, after] = [&tab.open, &reopened].map(|open| &open.work.inputs);
                 assert_eq!(before, after, "a reload has opened another attempt: {:#?}", self.story);
                 (tab.open, tab.undone) = (reopened, None);
             }
@@ -394,7 +394,7 @@ impl Term {
         for work in works {
             let beginner = self.beginners[usize::try_from(work.head.seed).unwrap()];
             assert_eq!(beginner, who, "a work has become another's: {:#?}", self.story);
-            assert!(work.acts.is_sorted_by_key(|act| act.at), "{:#?}", self.story);
+            assert!(work.inputs.is_sorted_by_key(|act| act.at), "{:#?}", self.story);
         }
         home
     }
@@ -435,7 +435,7 @@ fn play(seed: u64) -> Term {
 
 #[test]
 fn the_home_shows_what_is_handed_in_and_no_grade_falls_or_becomes_anothers() {
-    // In term 1663, a full storage has room for the acts but not for the record. In term 209,
+    // In term 1663, a full storage has room for the inputs but not for the record. In term 209,
     // a student leaves a fork in which he has undone everything.
     for seed in [1663, 209].into_iter().chain(test_support::sweep::sample(20, 0..2000)) {
         play(seed);

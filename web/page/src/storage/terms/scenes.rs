@@ -7,7 +7,7 @@ use crate::storage::part::Part;
 use crate::storage::portfolio::Owner;
 use crate::storage::{Attempts, Journal, Open, Seat, Slot};
 use lesson::Work;
-use lesson::work::{Date, Record, Student};
+use lesson::work::{Date, Student, WorkMetadata};
 
 pub(super) const FILE: &str = "a.md";
 
@@ -103,7 +103,7 @@ fn an_opened_solution_outlasts_its_attempt_and_finds_only_its_own_student() {
 
 pub(super) fn exam(seat: Seat, who: usize, begun_ms: i64) -> Open {
     let text = lab::text(FILE, 0).replace("cluster:", "exam: student\ncluster:");
-    let record = Record::of_exam(student(who), Date { ms: begun_ms, zone: 0 });
+    let record = WorkMetadata::of_exam(student(who), Date { ms: begun_ms, zone: 0 });
     Open::new_attempt(seat, lab::new_work(FILE, text, who as u64).with_record(record))
 }
 

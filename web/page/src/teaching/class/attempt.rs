@@ -4,37 +4,37 @@ use super::tags::{SCROLLS, folded, of, tag, text, with};
 use crate::shared::ONLY_LOOK;
 use grading::{Graded, Row, TrailLine};
 use lesson::player::Failure;
-use locale::{Tongue, say, text};
+use locale::{Language, say, text};
 use yew::prelude::*;
 
-pub(super) fn attempt(tongue: Tongue, row: &Row) -> Html {
+pub(super) fn attempt(language: Language, row: &Row) -> Html {
     let graded = match &row.graded {
         Ok(graded) => graded,
         Err(why) => return text("p", &format!("{}: {why}", row.file)),
     };
-    let steps = of(tongue, graded.passed(), graded.steps.len());
+    let steps = of(language, graded.passed(), graded.steps.len());
     let summary = match row.counts {
-        true => say!(tongue => "files.attempt.counts", steps, file = row.file),
-        false => say!(tongue => "files.attempt.other", steps, file = row.file),
+        true => say!(language => "files.attempt.counts", steps, file = row.file),
+        false => say!(language => "files.attempt.other", steps, file = row.file),
     };
     let mut parts = Vec::from_iter(row.notes.iter().map(|note| text("p", note)));
-    parts.extend(row.source.iter().map(|file| text("p", &say!(tongue => "files.source", file))));
+    parts.extend(row.source.iter().map(|file| text("p", &say!(language => "files.source", file))));
     parts.extend([
-        step_list(tongue, row, graded),
-        counts(tongue, graded),
-        trail(tongue, row, graded),
+        step_list(language, row, graded),
+        counts(language, graded),
+        trail(language, row, graded),
     ]);
     folded("attempt", &summary, parts)
 }
 
-fn step_list(tongue: Tongue, row: &Row, graded: &Graded) -> Html {
+fn step_list(language: Language, row: &Row, graded: &Graded) -> Html {
     let items = graded.steps.iter().zip(&row.headings).map(|(step, heading)| {
         let (class, label, sign) = if step.passed {
-            ("c-ok", text!(tongue => "files.passed"), "✓ ")
+            ("c-ok", text!(language => "files.passed"), "✓ ")
         } else if step.failure == Some(Failure::WrongAnswer) {
-            ("c-err", text!(tongue => "files.wrong-answer"), "✗ ")
+            ("c-err", text!(language => "files.wrong-answer"), "✗ ")
         } else {
-            ("c-3", text!(tongue => "files.not-passed"), "– ")
+            ("c-3", text!(language => "files.not-passed"), "– ")
         };
         let sign = with("b", &[("class", class), ("role", "img"), ("aria-label", label)], sign);
         tag("li", &[], vec![sign, heading.clone().into()])
@@ -42,29 +42,29 @@ fn step_list(tongue: Tongue, row: &Row, graded: &Graded) -> Html {
     tag("ul", &[], items.collect())
 }
 
-fn counts(tongue: Tongue, graded: &Graded) -> Html {
+fn counts(language: Language, graded: &Graded) -> Html {
     let counts = [
-        (text!(tongue => "files.hints"), graded.hints().to_string()),
-        (text!(tongue => "files.solutions"), graded.solutions().to_string()),
-        (text!(tongue => "files.wrong"), graded.wrong().to_string()),
-        (text!(tongue => "files.commands"), graded.commands.to_string()),
-        (text!(tongue => "files.time"), graded.time()),
+        (text!(language => "files.hints"), graded.hints().to_string()),
+        (text!(language => "files.solutions"), graded.solutions().to_string()),
+        (text!(language => "files.wrong"), graded.wrong().to_string()),
+        (text!(language => "files.commands"), graded.commands.to_string()),
+        (text!(language => "files.time"), graded.time()),
     ];
     text("p", &counts.map(|(name, value)| format!("{name}: {value}")).join(" · "))
 }
 
-fn trail(tongue: Tongue, row: &Row, Graded { trail, dates, .. }: &Graded) -> Html {
+fn trail(language: Language, row: &Row, Graded { trail, dates, .. }: &Graded) -> Html {
     let link = [&trail.link, ONLY_LOOK].concat();
     let replay = [("href", &*link), ("target", "_blank"), ("class", "btn s")];
     let mut out = Vec::from_iter(dates.map(|(begun, last)| {
         let [begun, last] = [begun, last].map(|date| date.day_and_time());
-        text("p", &say!(tongue => "files.dates", begun, last))
+        text("p", &say!(language => "files.dates", begun, last))
     }));
     if !trail.drawn.is_empty() {
-        out.push(text("p", &say!(tongue => "files.drawn", values = trail.drawn)));
+        out.push(text("p", &say!(language => "files.drawn", values = trail.drawn)));
     }
-    out.push(with("a", &replay, text!(tongue => "files.replay")));
-    for step in row.trail_by_step(tongue) {
+    out.push(with("a", &replay, text!(language => "files.replay")));
+    for step in row.trail_by_step(language) {
         if !step.heading.is_empty() {
             out.push(text("h5", &step.heading));
         }

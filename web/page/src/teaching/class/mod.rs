@@ -9,7 +9,7 @@ use super::Action;
 use crate::shared::{DropTarget, Intent, Screen};
 use crate::widgets::{chooser, on_submit, send};
 use grading::{Decimal, InputFile, Report, Row, Sheet};
-use locale::{Tongue, say, text};
+use locale::{Language, say, text};
 use support::Rc;
 use tags::{folded, of, tag, text, with};
 use wire::{Counted, Export};
@@ -17,47 +17,56 @@ use yew::prelude::*;
 
 #[derive(Properties, PartialEq)]
 struct Props {
-    tongue: Tongue,
+    language: Language,
     counted: Counted,
     dispatch: Callback<Action>,
 }
 
 /// The pane. It is a component, so the lab's clock does not draw its tables again.
-pub(crate) fn class_pane(tongue: Tongue, counted: &Counted, dispatch: &Callback<Action>) -> Html {
-    html! { <Class {tongue} counted={counted.clone()} dispatch={dispatch.clone()} /> }
+pub(crate) fn class_pane(
+    language: Language,
+    counted: &Counted,
+    dispatch: &Callback<Action>,
+) -> Html {
+    html! { <Class {language} counted={counted.clone()} dispatch={dispatch.clone()} /> }
 }
 
 #[component]
 fn Class(props: &Props) -> Html {
-    let Props { tongue, counted, dispatch } = props;
-    let tongue = *tongue;
+    let Props { language, counted, dispatch } = props;
+    let language = *language;
     let choose = |label, folder, target| {
         chooser("btn", label, folder, target, &dispatch.reform(Action::Page))
     };
-    let mut acts = vec![
-        choose(text!(tongue => "files.folder"), true, DropTarget::Class),
-        choose(text!(tongue => "files.files"), false, DropTarget::Class),
-        choose(text!(tongue => "files.own-lessons"), false, DropTarget::OwnLessons),
+    let mut inputs = vec![
+        choose(text!(language => "files.folder"), true, DropTarget::Class),
+        choose(text!(language => "files.files"), false, DropTarget::Class),
+        choose(text!(language => "files.own-lessons"), false, DropTarget::OwnLessons),
     ];
     if *counted != Counted::Nothing {
-        acts.push(button("clear", text!(tongue => "files.clear"), Action::ClearClass, dispatch));
+        inputs.push(button(
+            "clear",
+            text!(language => "files.clear"),
+            Action::ClearClass,
+            dispatch,
+        ));
     }
     let back = Action::Page(Intent::Screen(Screen::Lab));
-    acts.push(button("close", text!(tongue => "files.back"), back, dispatch));
-    let empty = text!(tongue => "files.empty").to_owned();
+    inputs.push(button("close", text!(language => "files.back"), back, dispatch));
+    let empty = text!(language => "files.empty").to_owned();
     let (status, below) = match counted {
         Counted::Nothing => (empty, Vec::new()),
         Counted::Running(done, all) => {
-            let progress = (*all > 0).then(|| text("p", &of(tongue, *done, *all)));
-            (text!(tongue => "files.counting").to_owned(), Vec::from_iter(progress))
+            let progress = (*all > 0).then(|| text("p", &of(language, *done, *all)));
+            (text!(language => "files.counting").to_owned(), Vec::from_iter(progress))
         }
-        Counted::Done(report) if report.rows.is_empty() => (empty, files(tongue, report)),
-        Counted::Done(report) => (status(tongue, report), results(tongue, report, dispatch)),
+        Counted::Done(report) if report.rows.is_empty() => (empty, files(language, report)),
+        Counted::Done(report) => (status(language, report), results(language, report, dispatch)),
     };
     let parts = vec![
-        with("h2", &[("tabindex", "-1")], text!(tongue => "files.grade")),
-        text("p", text!(tongue => "files.how")),
-        tag("div", &[("class", "acts")], acts),
+        with("h2", &[("tabindex", "-1")], text!(language => "files.grade")),
+        text("p", text!(language => "files.how")),
+        tag("div", &[("class", "acts")], inputs),
         tag("p", &[("role", "status")], vec![status.into()]),
         tag("div", &[], below),
     ];
@@ -71,78 +80,79 @@ fn button(name: &'static str, label: &str, action: Action, dispatch: &Callback<A
     }
 }
 
-fn status(tongue: Tongue, report: &Report) -> String {
+fn status(language: Language, report: &Report) -> String {
     let doubtful = report.lines().iter().filter(|line| !line.remarks.is_empty()).count();
     let (students, questions) = (report.students.len(), report.open_questions().count());
-    say!(tongue => "files.counted", students, questions, doubtful)
+    say!(language => "files.counted", students, questions, doubtful)
 }
 
-fn results(tongue: Tongue, report: &Rc<Report>, dispatch: &Callback<Action>) -> Vec<Html> {
-    let mut out = vec![tag("div", &[], questions::questions(tongue, &report.questions, dispatch))];
+fn results(language: Language, report: &Rc<Report>, dispatch: &Callback<Action>) -> Vec<Html> {
+    let mut out =
+        vec![tag("div", &[], questions::questions(language, &report.questions, dispatch))];
     let mut strays = Vec::from_iter(report.strays().map(|row| {
         with("p", &[("class", "c-err")], &format!("{}: {}", row.file, row.remarks.join("; ")))
     }));
     if !strays.is_empty() {
-        strays.insert(0, text("h3", text!(tongue => "files.uncounted")));
+        strays.insert(0, text("h3", text!(language => "files.uncounted")));
     }
     out.push(tag("div", &[], strays));
     if !report.students.is_empty() {
-        out.push(text("h3", text!(tongue => "files.grades")));
-        out.extend([exports(tongue, report, dispatch), gradebook::gradebook(tongue, report)]);
+        out.push(text("h3", text!(language => "files.grades")));
+        out.extend([exports(language, report, dispatch), gradebook::gradebook(language, report)]);
     }
-    report.sheets().iter().for_each(|sheet| lesson(tongue, sheet, &mut out));
-    out.extend(files(tongue, report));
+    report.sheets().iter().for_each(|sheet| lesson(language, sheet, &mut out));
+    out.extend(files(language, report));
     out
 }
 
-fn exports(tongue: Tongue, report: &Report, dispatch: &Callback<Action>) -> Html {
+fn exports(language: Language, report: &Report, dispatch: &Callback<Action>) -> Html {
     let export = |name, label, export| button(name, label, Action::Export(export), dispatch);
-    let mut acts = vec![export("csv", text!(tongue => "files.csv"), Export::Works(None))];
+    let mut inputs = vec![export("csv", text!(language => "files.csv"), Export::Works(None))];
     // Spain writes a decimal comma, and Mexico a point.
-    if tongue == Tongue::Spanish {
-        let label = text!(tongue => "files.csv-with-point");
-        acts.push(export("csv-with-point", label, Export::Works(Some(Decimal::Point))));
+    if language == Language::Spanish {
+        let label = text!(language => "files.csv-with-point");
+        inputs.push(export("csv-with-point", label, Export::Works(Some(Decimal::Point))));
     }
     if report.open_questions().next().is_none() {
         if report.rows.iter().any(Row::earns_certificate) {
-            let today = Export::Certificates(crate::platform::dom::today(tongue));
-            acts.push(export("certificates", text!(tongue => "files.certificates"), today));
+            let today = Export::Certificates(crate::platform::dom::today(language));
+            inputs.push(export("certificates", text!(language => "files.certificates"), today));
         }
         let onsubmit = on_submit(dispatch, |maximum| Action::Export(Export::Moodle(maximum)));
-        acts.push(html! {
+        inputs.push(html! {
             <form {onsubmit}>
-                <label class="field"><span>{ text!(tongue => "files.moodle.maximum") }</span>
+                <label class="field"><span>{ text!(language => "files.moodle.maximum") }</span>
                     <input name="maximum" inputmode="decimal" size="5" required=true /></label>
-                <button class="btn" data-class="moodle">{ text!(tongue => "files.moodle") }</button>
+                <button class="btn" data-class="moodle">{ text!(language => "files.moodle") }</button>
             </form>
         });
     }
-    tag("div", &[("class", "acts exports")], acts)
+    tag("div", &[("class", "acts exports")], inputs)
 }
 
 /// The steps at which students stopped, and then those at which they only stumbled.
-fn lesson(tongue: Tongue, sheet: &Sheet<'_>, out: &mut Vec<Html>) {
+fn lesson(language: Language, sheet: &Sheet<'_>, out: &mut Vec<Html>) {
     let all = sheet.rows.len();
     out.push(text("h3", &sheet.first.title));
-    out.push(text("p", &say!(tongue => "files.finished-by", done = sheet.finished(), all)));
+    out.push(text("p", &say!(language => "files.finished-by", done = sheet.finished(), all)));
     let mut last_title = None;
     for hurdle in sheet.hurdles() {
         let (title, count) = match hurdle.stopped {
-            0 => (text!(tongue => "files.stumbled"), hurdle.stumbled),
-            count => (text!(tongue => "files.stuck"), count),
+            0 => (text!(language => "files.stumbled"), hurdle.stumbled),
+            count => (text!(language => "files.stuck"), count),
         };
         if last_title.replace(title) != Some(title) {
             out.push(text("h4", title));
         }
-        out.push(text("p", &[hurdle.heading, ": ", &of(tongue, count, all)].concat()));
-        let reasons = hurdle.reasons(tongue).iter().map(|reason| text("li", reason)).collect();
+        out.push(text("p", &[hurdle.heading, ": ", &of(language, count, all)].concat()));
+        let reasons = hurdle.reasons(language).iter().map(|reason| text("li", reason)).collect();
         out.push(tag("ul", &[("class", "hurdle")], reasons));
     }
 }
 
-fn files(tongue: Tongue, report: &Report) -> Vec<Html> {
+fn files(language: Language, report: &Report) -> Vec<Html> {
     let item = |InputFile { path, outcome }: &InputFile| text("li", &format!("{path}: {outcome}"));
     let list = tag("ul", &[("class", "hurdle")], report.files.iter().map(item).collect());
-    let summary = say!(tongue => "files.all-files", number = report.files.len());
+    let summary = say!(language => "files.all-files", number = report.files.len());
     Vec::from_iter(report.files.first().map(|_| folded("files", &summary, vec![list])))
 }

@@ -4,24 +4,24 @@ use super::tags::{SCROLLS, folded, tag, text};
 use crate::teaching::Action;
 use crate::widgets::{send, yes};
 use grading::{Change, Choice, Question};
-use locale::{Tongue, say, text};
+use locale::{Language, say, text};
 use wire::ClassInput;
 use yew::prelude::*;
 
 pub(super) fn questions(
-    tongue: Tongue,
+    language: Language,
     all: &[Question],
     dispatch: &Callback<Action>,
 ) -> Vec<Html> {
     let (open, answered): (Vec<_>, Vec<_>) = all.iter().partition(|it| it.answer.is_none());
     let mut out = Vec::new();
     if !open.is_empty() {
-        out.push(text("h3", text!(tongue => "files.questions")));
-        out.push(text("p", text!(tongue => "files.answer-first")));
+        out.push(text("h3", text!(language => "files.questions")));
+        out.push(text("p", text!(language => "files.answer-first")));
         out.extend(open.iter().map(|asked| question(asked, dispatch)));
     }
     if !answered.is_empty() {
-        let summary = say!(tongue => "files.answered", number = answered.len());
+        let summary = say!(language => "files.answered", number = answered.len());
         let content = answered.iter().map(|asked| question(asked, dispatch));
         out.push(folded("answered", &summary, content.collect()));
     }

@@ -1,6 +1,6 @@
 //! Makes elements without `html!`, which writes several times as much code for each of them.
 
-use locale::{Tongue, say};
+use locale::{Language, say};
 use yew::prelude::*;
 use yew::virtual_dom::VTag;
 
@@ -25,8 +25,8 @@ pub(super) fn with(name: &'static str, attributes: &[(&'static str, &str)], text
     tag(name, attributes, vec![text.to_owned().into()])
 }
 
-pub(super) fn of(tongue: Tongue, some: usize, all: usize) -> String {
-    say!(tongue => "files.of", some, all)
+pub(super) fn of(language: Language, some: usize, all: usize) -> String {
+    say!(language => "files.of", some, all)
 }
 
 /// A table that scrolls sideways where it has no room.

@@ -6,13 +6,13 @@ use super::Action;
 use super::draft::Write;
 use super::recording::{Record, Recorder};
 use super::writer::{manual_link, verdict};
-use crate::shared::{DropTarget, Intent, Keeping, Model};
+use crate::shared::{DropTarget, Intent, LabCommand, Model};
 use crate::widgets::{chooser, icon, prose, send};
 use api::Release;
 use lesson::format::markdown::Block;
-use locale::{Text, Tongue, say, text};
+use locale::{Language, Text, say, text};
 use web_sys::HtmlTextAreaElement;
-use wire::Proof;
+use wire::ValidationState;
 use wire::recording::{Asked, Change, Edit, Field, Finding, Made, Outline};
 use yew::prelude::*;
 
@@ -24,7 +24,7 @@ const MODELS: [(Text, Model); 3] = [
 ];
 
 struct Pane<'a> {
-    tongue: Tongue,
+    language: Language,
     prose: &'a prose::Context,
     recorder: &'a Recorder,
     dispatch: &'a Callback<Action>,
@@ -43,10 +43,10 @@ pub(crate) fn recorder_pane(
     recorder: &Recorder,
     dispatch: &Callback<Action>,
 ) -> Html {
-    let tongue = prose.tongue;
-    let pane = Pane { tongue, prose, recorder, dispatch };
-    let title = text!(tongue => "page.record");
-    let close = text!(tongue => "page.record.close");
+    let language = prose.language;
+    let pane = Pane { language, prose, recorder, dispatch };
+    let title = text!(language => "page.record");
+    let close = text!(language => "page.record.close");
     let body =
         recorder.outline.as_ref().map_or_else(|| pane.preparation(), |own| pane.outline(own));
     html! {
@@ -55,7 +55,7 @@ pub(crate) fn recorder_pane(
             <div class="ph">
                 <h2 class="grow">{ title }</h2>
                 if course::project::repository().is_some() {
-                    { manual_link(tongue, text!("page.guide"), text!("page.guide.path")) }
+                    { manual_link(language, text!("page.guide"), text!("page.guide.path")) }
                 }
                 <button type="button" class="btn q s i" aria-label={close} title={close}
                     onclick={send(dispatch, Action::Record(Record::Close))}>
@@ -85,20 +85,20 @@ impl Pane<'_> {
     fn button(&self, class: &'static str, name: &'static str, label: Text, action: Action) -> Html {
         html! {
             <button type="button" {class} data-record={name} onclick={send(self.dispatch, action)}>
-                { label.of(self.tongue) }</button>
+                { label.of(self.language) }</button>
         }
     }
 
     fn preparation(&self) -> Html {
         let models = MODELS.map(|(label, model)| {
-            let begin = Intent::Labs(Keeping::Model(model, Release::NEWEST));
+            let begin = Intent::Labs(LabCommand::Model(model, Release::NEWEST));
             self.button("btn s", "model", label, Action::Page(begin))
         });
         html! {
             <>
-                <p>{ text!(self.tongue => "page.record.machines") }</p>
+                <p>{ text!(self.language => "page.record.machines") }</p>
                 <div class="acts">{ for models }</div>
-                <p>{ text!(self.tongue => "page.record.prepare") }</p>
+                <p>{ text!(self.language => "page.record.prepare") }</p>
                 { self.other_lessons(Vec::new()) }
             </>
         }
@@ -130,7 +130,7 @@ impl Pane<'_> {
                 { self.field(Field::Title, text!("page.record.title"), &outline.title) }
                 <div>{ self.field(Field::Intro, text!("page.record.intro"), &outline.intro) }
                     { self.preview(&outline.intro, &overview.intro) }</div>
-                { self.choice("clues: no", text!(self.tongue => "page.record.mystery"),
+                { self.choice("clues: no", text!(self.language => "page.record.mystery"),
                     overview.hides_causes, Change::HideCauses(!overview.hides_causes)) }
                 { sentences("c-warn", &outline.remarks) }
                 <div>{ for steps }</div>
@@ -157,7 +157,7 @@ impl Pane<'_> {
     }
 
     fn other_lessons(&self, buttons: Vec<Html>) -> Html {
-        let label = text!(self.tongue => "page.record.file");
+        let label = text!(self.language => "page.record.file");
         let target = DropTarget::Recorder(String::new());
         let file = chooser("btn s", label, false, target, &self.prose.dispatch);
         let others = self.recorder.others.iter().enumerate().map(|(place, title)| {
@@ -168,11 +168,11 @@ impl Pane<'_> {
     }
 
     fn fold(&self, summary: Text, open: bool, inner: Html) -> Html {
-        html! { <details {open}><summary>{ summary.of(self.tongue) }</summary>{ inner }</details> }
+        html! { <details {open}><summary>{ summary.of(self.language) }</summary>{ inner }</details> }
     }
 
     fn note(&self, is_due: bool, class: &'static str, text: Text) -> Html {
-        html! { if is_due { <p {class}>{ text.of(self.tongue) }</p> } }
+        html! { if is_due { <p {class}>{ text.of(self.language) }</p> } }
     }
 
     /// `title` is the line of the lesson's file that the box stands for.
@@ -188,7 +188,7 @@ impl Pane<'_> {
         let is_line = matches!(field, Field::Title | Field::Heading(_));
         let rows = if is_line { 1 } else { text.lines().count().clamp(2, 10) };
         let write = move |text| Change::Edit(Edit::Write(field, text));
-        self.text_area(label.of(self.tongue), rows, text, write.into())
+        self.text_area(label.of(self.language), rows, text, write.into())
     }
 
     /// The text is the field's own, so a page that is drawn late cannot take back a key.
@@ -225,14 +225,14 @@ impl Pane<'_> {
     }
 
     fn status(&self) -> Html {
-        let Self { tongue, recorder, .. } = *self;
-        let lost = recorder.is_unkept.then(|| say!(tongue => "page.draft-lost"));
+        let Self { language, recorder, .. } = *self;
+        let lost = recorder.is_unkept.then(|| say!(language => "page.draft-lost"));
         let troubles = Vec::from_iter(recorder.refusal.iter().cloned().chain(lost));
         let next = match (&recorder.made, &recorder.outline) {
-            _ if recorder.is_busy => text!(tongue => "page.record.busy").into(),
-            _ if recorder.is_proving => text!(tongue => "page.record.proving").into(),
+            _ if recorder.is_busy => text!(language => "page.record.busy").into(),
+            _ if recorder.is_proving => text!(language => "page.record.proving").into(),
             (Some(made), _) => {
-                let verdict = verdict(tongue, Proof::Done, made.errors);
+                let verdict = verdict(language, ValidationState::Done, made.errors);
                 html! { <><p>{ verdict }</p>{ sentences("finding", &self.findings(made)) }</> }
             }
             (None, Some(_)) => self.next_step().into(),
@@ -243,15 +243,15 @@ impl Pane<'_> {
 
     fn next_step(&self) -> String {
         let overview = &self.recorder.overview;
-        let Some(next) = overview.next else { return say!(self.tongue => "page.record.nowhere") };
+        let Some(next) = overview.next else { return say!(self.language => "page.record.nowhere") };
         let number = next + 1;
         if overview.is_redo {
-            return say!(self.tongue => "page.record.redoing", number);
+            return say!(self.language => "page.record.redoing", number);
         }
         if next < overview.steps.len() {
-            return say!(self.tongue => "page.record.inserting", number);
+            return say!(self.language => "page.record.inserting", number);
         }
-        say!(self.tongue => "page.record.next", number)
+        say!(self.language => "page.record.next", number)
     }
 
     fn findings(&self, made: &Made) -> Vec<String> {
@@ -259,14 +259,14 @@ impl Pane<'_> {
         for Finding { step, sentence: finding } in &made.findings {
             all.push(match step {
                 Some(step) => {
-                    say!(self.tongue => "page.record.in-step", number = step + 1, finding)
+                    say!(self.language => "page.record.in-step", number = step + 1, finding)
                 }
                 None => finding.clone(),
             });
         }
         for (number, step) in (1_usize..).zip(&self.recorder.overview.steps) {
             if !step.unnamed.is_empty() {
-                all.push(say!(self.tongue => "page.record.unnamed-in", number));
+                all.push(say!(self.language => "page.record.unnamed-in", number));
             }
         }
         all
@@ -300,7 +300,7 @@ impl Pane<'_> {
     /// What the teacher can do with her lesson.
     fn ways(&self, made: &Made) -> Vec<Html> {
         let Made { file, text, .. } = made.clone();
-        let open = Action::Page(Intent::Labs(Keeping::tried(&file, text.clone())));
+        let open = Action::Page(Intent::Labs(LabCommand::tried(&file, text.clone())));
         let edit = Action::Write(Write::Text(file, text.into()));
         vec![
             self.button("btn p", "try", text!("page.record.try"), open),

@@ -19,7 +19,7 @@ impl Pane<'_> {
         let offers = step.offers.iter().enumerate().map(|(at, offer)| self.offer(place, at, offer));
         html! {
             <fieldset {class} key={place} data-step={seen.id.clone()}>
-                <legend>{ say!(self.tongue => "page.record.step", number = place + 1) }</legend>
+                <legend>{ say!(self.language => "page.record.step", number = place + 1) }</legend>
                 { self.note(step.was_cut_off, "", text!("page.record.cut")) }
                 { sentences("c-warn", &step.remarks) }
                 <div>{ for offers }</div>
@@ -44,16 +44,16 @@ impl Pane<'_> {
         if self.recorder.rewording == Some(step) && offer.is_ticked {
             let reword = move |sentence| Change::Reword { step, offer: at, sentence };
             return self.text_area(
-                text!(self.tongue => "page.record.sentence"),
+                text!(self.language => "page.record.sentence"),
                 2,
                 &offer.sentence,
                 reword.into(),
             );
         }
-        let hidden = say!(self.tongue => "page.record.hidden", claim = offer.claim);
+        let hidden = say!(self.language => "page.record.hidden", claim = offer.condition);
         let sentence = if offer.sentence.is_empty() { &hidden } else { &offer.sentence };
         let toggle = Change::Edit(Edit::Toggle { step, offer: at });
-        self.choice(&offer.claim, sentence, offer.is_ticked, toggle)
+        self.choice(&offer.condition, sentence, offer.is_ticked, toggle)
     }
 
     fn dropped_files(&self, step: usize, seen: &StepOverview) -> Html {
@@ -62,7 +62,7 @@ impl Pane<'_> {
         }
         let files = seen.dropped_files.join("`, `");
         let give = Change::GiveFiles { step, are_given: !seen.gives_files };
-        self.choice("", &say!(self.tongue => "page.record.give", files), seen.gives_files, give)
+        self.choice("", &say!(self.language => "page.record.give", files), seen.gives_files, give)
     }
 
     /// Before a step has any text, each of its values would be among these.
@@ -71,12 +71,12 @@ impl Pane<'_> {
             return Html::default();
         }
         let warnings = seen.unnamed.iter().map(|unnamed| {
-            let warning = say!(self.tongue => "page.record.unnamed", value = unnamed.value);
+            let warning = say!(self.language => "page.record.unnamed", value = unnamed.value);
             let free = change(Change::Free { step, offer: unnamed.offer });
             html! {
                 <p class="c-warn unnamed">{ prose::sentence(&warning) }{ " " }
                     if unnamed.is_whole_line {
-                        { text!(self.tongue => "page.record.unticks") }{ " " }
+                        { text!(self.language => "page.record.unticks") }{ " " }
                     }
                     { self.button("btn s", "free", text!("page.record.free"), free) }</p>
             }

@@ -3,7 +3,7 @@
 
 use crate::shared::joined;
 use crate::terminal::editor_screen::numbered;
-use locale::{Tongue, say};
+use locale::{Language, say};
 use terminal::{CARET, TerminalView};
 
 struct Cursor<'v> {
@@ -31,43 +31,43 @@ impl<'v> Cursor<'v> {
     }
 
     /// A voice passes over blanks, and in YAML their number matters.
-    fn line(&self, tongue: Tongue) -> String {
+    fn line(&self, language: Language) -> String {
         let row = self.text();
         let (number, text) = numbered(&row);
         let text = if number.is_empty() { text } else { &text[1..] };
         let line = text.trim_start();
         let words = match text.len() - line.len() {
-            0 if line.is_empty() => say!(tongue => "page.heard.empty-line"),
+            0 if line.is_empty() => say!(language => "page.heard.empty-line"),
             0 => line.to_owned(),
-            blanks => say!(tongue => "page.heard.indented", blanks, line),
+            blanks => say!(language => "page.heard.indented", blanks, line),
         };
         joined([number.trim().to_owned(), words])
     }
 
-    fn letter(&self, tongue: Tongue) -> String {
+    fn letter(&self, language: Language) -> String {
         match self.right.chars().next() {
-            None => say!(tongue => "page.heard.line-end"),
-            Some(' ') => say!(tongue => "page.heard.blank"),
+            None => say!(language => "page.heard.line-end"),
+            Some(' ') => say!(language => "page.heard.blank"),
             Some(letter) => letter.into(),
         }
     }
 
-    fn moved_from(&self, tongue: Tongue, old: Option<Self>) -> String {
+    fn moved_from(&self, language: Language, old: Option<Self>) -> String {
         let is_same_line = |old: &Self| (old.row, old.neighbours) == (self.row, self.neighbours);
         match old.filter(is_same_line) {
             // Her screen reader has said the letters that she typed.
             Some(old) if old.right == self.right && self.left.starts_with(old.left) => {
                 String::new()
             }
-            Some(old) if old.text() == self.text() => self.letter(tongue),
-            Some(_) | None => self.line(tongue),
+            Some(old) if old.text() == self.text() => self.letter(language),
+            Some(_) | None => self.line(language),
         }
     }
 }
 
-pub(super) fn changes(tongue: Tongue, before: &TerminalView, now: &TerminalView) -> String {
-    let opens = (!before.edits()).then(|| say!(tongue => "page.heard.editor"));
+pub(super) fn changes(language: Language, before: &TerminalView, now: &TerminalView) -> String {
+    let opens = (!before.edits()).then(|| say!(language => "page.heard.editor"));
     let status = now.status_line().filter(|line| Some(*line) != before.status_line());
-    let moved = Cursor::of(now).map(|cursor| cursor.moved_from(tongue, Cursor::of(before)));
+    let moved = Cursor::of(now).map(|cursor| cursor.moved_from(language, Cursor::of(before)));
     joined([opens, moved, status.map(|line| line.replace(CARET, ""))].into_iter().flatten())
 }

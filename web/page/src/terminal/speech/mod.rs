@@ -11,7 +11,7 @@ use super::edit::Edit;
 use super::lines::as_block;
 use crate::shared::{Shared, joined};
 use litemap::LiteMap;
-use locale::{Tongue, say};
+use locale::{Language, say};
 use support::Rc;
 use terminal::{Block, Key, TerminalView};
 use wire::{Ended, Frame};
@@ -25,7 +25,7 @@ const TYPING_MS: u32 = 3000;
 /// The time that is allowed for speaking one letter.
 const LETTER_MS: u32 = 50;
 /// Of the commands of one paste, so many of the last are said.
-const MOST_ENDS: usize = 4;
+const MAX_ENDS: usize = 4;
 
 #[derive(Clone, Debug, Default, PartialEq)]
 pub(super) struct Speech {
@@ -120,51 +120,51 @@ impl Speech {
 
     /// A sentence for each command that has ended since the frame `before`.
     fn ends(&self, shared: &Shared, ended: &Ended, before: &Frame) -> Vec<String> {
-        let (tongue, line) = (shared.language, &ended.line);
+        let (language, line) = (shared.language, &ended.line);
         let Some(view) = shared.terminal_of(&line.terminal) else { return Vec::new() };
         let said = self.said.get(&line.terminal).cloned().unwrap_or_default();
         let known = before.terminals.iter().find(|(name, _)| *name == line.terminal);
         let known =
             known.and_then(|(_, view)| view.blocks.iter().rfind(|old| old.status.is_some()));
         let mut sentences = Vec::new();
-        for block in &view.blocks[view.blocks.len().saturating_sub(MOST_ENDS)..] {
+        for block in &view.blocks[view.blocks.len().saturating_sub(MAX_ENDS)..] {
             let is_new = known.is_none_or(|known| known.id < block.id);
             let Some(status) = block.status.filter(|_| is_new) else { continue };
             // A command that has cleared the screen has lost its own line there.
             let command = if block.command.is_empty() { &line.line } else { &block.command };
-            let answer = self.output(tongue, &said, block);
-            sentences.push(joined([wording::end(tongue, command, status), answer]));
+            let answer = self.output(language, &said, block);
+            sentences.push(joined([wording::end(language, command, status), answer]));
         }
-        let last = sentences.pop().unwrap_or_else(|| wording::end(tongue, &line.line, line.exit));
+        let last = sentences.pop().unwrap_or_else(|| wording::end(language, &line.line, line.exit));
         let meaning = ended.meaning.as_deref().unwrap_or_default();
         sentences.push(joined([last, meaning.replace('`', "").replace("**", "")]));
         sentences
     }
 
     /// What a block holds that was not said with the terminal `said`.
-    fn output(&self, tongue: Tongue, said: &TerminalView, block: &Block) -> String {
+    fn output(&self, language: Language, said: &TerminalView, block: &Block) -> String {
         let is_same = |old: &&Rc<Block>| (old.id, old.started) == (block.id, block.started);
         let before = said.blocks.iter().rfind(is_same).cloned().unwrap_or_default();
-        wording::answer(tongue, &news::printed(&before, block, self.last_key == LastKey::Wrote))
+        wording::answer(language, &news::printed(&before, block, self.last_key == LastKey::Wrote))
     }
 
-    fn changes(&self, tongue: Tongue, before: &TerminalView, now: &TerminalView) -> String {
+    fn changes(&self, language: Language, before: &TerminalView, now: &TerminalView) -> String {
         if let Some(screen) = &now.screen {
             let is_same = before.blocks.last() == now.blocks.last();
             let old = before.screen.as_deref().filter(|_| is_same).unwrap_or_default();
-            return wording::redrawn(tongue, &as_block(old).lines, &as_block(screen).lines);
+            return wording::redrawn(language, &as_block(old).lines, &as_block(screen).lines);
         }
         // A command with a status was said at its end, or belongs to work that was played again.
         let running = now.blocks.last().filter(|block| block.status.is_none());
-        let output = running.map(|block| self.output(tongue, before, block));
-        joined([output.unwrap_or_default(), self.prompt(tongue, before, now)])
+        let output = running.map(|block| self.output(language, before, block));
+        joined([output.unwrap_or_default(), self.prompt(language, before, now)])
     }
 
     /// Completions, a line that was found, or a prompt that asks for more.
-    fn prompt(&self, tongue: Tongue, before: &TerminalView, now: &TerminalView) -> String {
+    fn prompt(&self, language: Language, before: &TerminalView, now: &TerminalView) -> String {
         let completes = self.last_key == LastKey::Completed;
         if completes && !now.choices.is_empty() {
-            return wording::choices(tongue, &now.choices);
+            return wording::choices(language, &now.choices);
         }
         if now.searches() && now.prompt != before.prompt {
             return now.prompt.last().cloned().unwrap_or_default() + &now.line;
@@ -173,7 +173,7 @@ impl Speech {
             return now.line.clone();
         }
         if now.prompt != before.prompt && now.prompt.last().is_some_and(|mark| mark == "> ") {
-            return say!(tongue => "page.heard.goes-on");
+            return say!(language => "page.heard.goes-on");
         }
         if now.machine != before.machine && !before.machine.is_empty() {
             return now.prompt.join(" ");

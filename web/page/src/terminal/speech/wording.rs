@@ -4,25 +4,25 @@
 use super::news;
 use crate::shared::joined;
 use crate::terminal::table::{Focus, Table};
-use locale::{Tongue, say};
+use locale::{Language, say};
 use terminal::Line;
 
 /// An answer with more lines or rows is a long one, and so is one with more bytes.
-const MOST_LINES: usize = 8;
-const MOST_BYTES: usize = 500;
+const MAX_LINES: usize = 8;
+const MAX_BYTES: usize = 500;
 /// A line of a long answer is cut after so many letters.
 const LINE_LETTERS: usize = 240;
 /// A table is said with the columns that a terminal of this width would begin with.
 const TABLE_WIDTH: usize = 48;
 /// The student has just typed the command, so its beginning is enough to name it.
 const MAX_COMMAND_LETTERS: usize = 40;
-const MOST_CHOICES: usize = 20;
+const MAX_CHOICES: usize = 20;
 
-pub(super) fn end(tongue: Tongue, command: &str, status: i32) -> String {
+pub(super) fn end(language: Language, command: &str, status: i32) -> String {
     let line = shortened(command.lines().next().unwrap_or_default());
     match status {
-        0 => say!(tongue => "page.finished-ok", line),
-        _ => say!(tongue => "page.finished-bad", line, status),
+        0 => say!(language => "page.finished-ok", line),
+        _ => say!(language => "page.finished-bad", line, status),
     }
 }
 
@@ -31,37 +31,37 @@ fn shortened(line: &str) -> String {
     [&line[..line[..end].rfind(' ').unwrap_or(end)], "…"].concat()
 }
 
-pub(super) fn choices(tongue: Tongue, choices: &[String]) -> String {
-    let names = choices[..choices.len().min(MOST_CHOICES)].join(", ");
-    say!(tongue => "page.heard.choices", count = choices.len(), names)
+pub(super) fn choices(language: Language, choices: &[String]) -> String {
+    let names = choices[..choices.len().min(MAX_CHOICES)].join(", ");
+    say!(language => "page.heard.choices", count = choices.len(), names)
 }
 
 /// What has come to a screen that is drawn again and again, or else what has left it.
-pub(super) fn redrawn(tongue: Tongue, before: &[Line], now: &[Line]) -> String {
-    let come = answer(tongue, &news::missing_from(before, now));
-    let lines = answer(tongue, &news::missing_from(now, before));
+pub(super) fn redrawn(language: Language, before: &[Line], now: &[Line]) -> String {
+    let come = answer(language, &news::missing_from(before, now));
+    let lines = answer(language, &news::missing_from(now, before));
     if come.is_empty() && !lines.is_empty() {
-        say!(tongue => "page.heard.gone", lines)
+        say!(language => "page.heard.gone", lines)
     } else {
         come
     }
 }
 
 /// Lines of output, with the lab's notes behind them.
-pub(super) fn answer(tongue: Tongue, lines: &[Line]) -> String {
+pub(super) fn answer(language: Language, lines: &[Line]) -> String {
     let tables = Table::all(lines);
     let mut parts = Vec::new();
     // A loop prints its table again and again, and the last one counts.
     let skipped = if tables.len() > 3 { tables.len() - 1 } else { 0 };
     if skipped > 0 {
-        parts.push(say!(tongue => "page.long-answer", count = lines.len()));
+        parts.push(say!(language => "page.long-answer", count = lines.len()));
     }
     for table in &tables[skipped..] {
-        parts.extend(rows(tongue, table));
-        parts.push(text(tongue, &table.lines[table.grid().len()..]));
+        parts.extend(rows(language, table));
+        parts.push(text(language, &table.lines[table.grid().len()..]));
     }
     for note in lines.iter().filter_map(|line| line.note.as_ref()) {
-        let note = note.worded(&tongue.wording());
+        let note = note.worded(&language.wording());
         if !parts.contains(&note) {
             parts.push(note);
         }
@@ -70,13 +70,13 @@ pub(super) fn answer(tongue: Tongue, lines: &[Line]) -> String {
 }
 
 /// Of a long table, the first row with an error matters, or else its first row.
-fn rows(tongue: Tongue, table: &Table<'_>) -> Option<String> {
+fn rows(language: Language, table: &Table<'_>) -> Option<String> {
     let grid = table.grid();
     let (headings, rows) = grid.split_first()?;
     if rows.is_empty() {
         let has_more = table.lines.len() > 1;
         let headings = plain(&table.lines[0].text);
-        return Some(if has_more { headings } else { say!(tongue => "page.heard.no-rows") });
+        return Some(if has_more { headings } else { say!(language => "page.heard.no-rows") });
     }
     let mut shown = table.fitting(TABLE_WIDTH, &Focus::default());
     // The ports are wide on a screen, but quickly said.
@@ -87,22 +87,22 @@ fn rows(tongue: Tongue, table: &Table<'_>) -> Option<String> {
         let filled = shown.iter().map(|at| plain(cells[*at])).filter(|cell| !cell.is_empty());
         filled.collect::<Vec<_>>().join(", ")
     };
-    let size = say!(tongue => "page.heard.table", count = rows.len(), columns = told(headings));
-    if rows.len() <= MOST_LINES {
+    let size = say!(language => "page.heard.table", count = rows.len(), columns = told(headings));
+    if rows.len() <= MAX_LINES {
         return Some(joined([size, joined(rows.iter().map(told))]));
     }
     let errors = table.place("ERROR");
     let failed = rows.iter().find(|row| errors.is_some_and(|at| !row[at].trim().is_empty()));
     let line = told(failed.unwrap_or(&rows[0]));
-    Some(joined([size, say!(tongue => "page.heard.among", line)]))
+    Some(joined([size, say!(language => "page.heard.among", line)]))
 }
 
 /// Of a long text, the first error or else the first line matters, and so does the last line.
-fn text(tongue: Tongue, lines: &[Line]) -> String {
+fn text(language: Language, lines: &[Line]) -> String {
     let filled = Vec::from_iter(lines.iter().filter(|line| !is_blank(&line.text)));
-    if filled.len() <= MOST_LINES {
+    if filled.len() <= MAX_LINES {
         let whole = joined(filled.iter().map(|line| plain(&line.text)));
-        if whole.len() <= MOST_BYTES {
+        if whole.len() <= MAX_BYTES {
             return whole;
         }
     }
@@ -111,8 +111,8 @@ fn text(tongue: Tongue, lines: &[Line]) -> String {
     let first = worded.clone().find(|line| line.stderr).or_else(|| worded.next());
     let cut = |line: &&Line| plain(&line.text).chars().take(LINE_LETTERS).collect();
     let line = joined(first.into_iter().chain(last).map(cut));
-    let size = say!(tongue => "page.long-answer", count = filled.len());
-    joined([size, say!(tongue => "page.heard.among", line)])
+    let size = say!(language => "page.long-answer", count = filled.len());
+    joined([size, say!(language => "page.heard.among", line)])
 }
 
 /// Docker prints a progress row such as "3/5:" before its task has a state.

@@ -167,7 +167,7 @@ impl OpenLab {
         let asks = lesson.and_then(LessonShown::step).map_or(&[][..], |step| &step.asks);
         let has_open_guess = asks.iter().any(|(ask, given)| ask.guess && given.is_none());
         let is_hiding = self.player().is_some_and(Player::hides_causes);
-        let (lab, narrator) = (self.desk().lab(), &self.annals().narrator);
+        let (lab, narrator) = (self.workbench().lab(), &self.annals().narrator);
         let page = lesson.map(|lesson| lesson.page);
         // A question hides the caption. An earlier step's must not return as if it were the answer.
         let asking = page.filter(|_| !asks.is_empty()).and_then(|page| narrator.steps.get(page));

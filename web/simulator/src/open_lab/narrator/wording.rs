@@ -5,7 +5,7 @@ use super::store::hostname;
 use super::{condition, pending};
 use api::{Availability, NodeRole, Task, TaskSpec, UpdateState};
 use lab::{Lab, Machine};
-use locale::{Text, Tongue, say, text};
+use locale::{Language, Text, say, text};
 
 const MAX_NAMED: usize = 3;
 /// «Por quê?» has the whole error.
@@ -62,7 +62,7 @@ pub(super) fn listed(names: &[String]) -> String {
 /// A text about some things, in the singular or the plural. `detail` is its third placeholder.
 pub(super) fn about(text: Text, names: &[String], detail: &dyn std::fmt::Display) -> String {
     let (count, names) = (names.len(), listed(names));
-    text.fill(Tongue::reader(), &[("count", &count), ("names", &names), ("detail", detail)])
+    text.fill(Language::reader(), &[("count", &count), ("names", &names), ("detail", detail)])
 }
 
 fn task_name(task: &Task) -> String {

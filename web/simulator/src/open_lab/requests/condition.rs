@@ -149,7 +149,7 @@ impl OpenLab {
             self.screen.results = Results::default();
             return None;
         };
-        let (lab, watcher) = (self.history.playthrough().desk().lab(), self.history.witness());
+        let (lab, watcher) = (self.history.playthrough().workbench().lab(), self.history.witness());
         // A command's output does not wait for a repetition.
         let may_repeat = watcher.fleeting.ended.is_none();
         self.screen.results.follow(newest, lab, &watcher.annals.marks, may_repeat);

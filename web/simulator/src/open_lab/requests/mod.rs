@@ -10,12 +10,12 @@ use lab::Lab;
 use lab::tracing::{RequestTrace, Seen};
 use lesson::Player;
 use lesson::story::Story;
-use locale::Tongue;
+use locale::Language;
 use support::Rc;
-use wire::{Customer, News, Notice, Sight, Try};
+use wire::{Customer, FromWorker, Notice, Sight, Try};
 
 /// The learner can choose among so many requests.
-const MOST_TOLD: usize = 12;
+const MAX_TOLD: usize = 12;
 
 /// What the last stories were made from. They are worded again only when that changes.
 #[derive(Default, PartialEq)]
@@ -24,28 +24,28 @@ pub(super) struct Sources {
     /// An earlier request that ends changes the tally of the later ones.
     waiting: usize,
     hides_causes: bool,
-    tongue: Tongue,
+    language: Language,
 }
 
 impl OpenLab {
     /// Shows the request of a link, or says that the work has no such request.
     pub(crate) fn recall(&mut self, sight: Sight) {
         self.screen.customer = match sight.request {
-            _ if sight.at > self.desk().now() => None,
+            _ if sight.at > self.workbench().now() => None,
             Some(_) => self.recall_request(sight),
             None => self.recall_customer(Try::Latest, sight),
         };
         if self.screen.customer.is_none() {
-            self.out.push(News::Notice(Notice::Plain(locale::say!("page.sight-lost"))));
+            self.out.push(FromWorker::Notice(Notice::Plain(locale::say!("page.sight-lost"))));
         }
     }
 
     /// The present lab knows how the request ended, unless a long loop has pushed it out.
     fn recall_request(&self, sight: Sight) -> Option<Customer> {
-        let then = self.history.branch().desk_at(sight.at)?;
-        let story = [self.desk().lab(), then.lab()].into_iter().find_map(|lab| {
+        let then = self.history.branch().workbench_at(sight.at)?;
+        let story = [self.workbench().lab(), then.lab()].into_iter().find_map(|lab| {
             let trace = lab.watched_requests().find(|trace| Some(trace.id) == sight.request)?;
-            Some(Story::of(lab, trace, self.hides_causes_of(trace), Tongue::reader()))
+            Some(Story::of(lab, trace, self.hides_causes_of(trace), Language::reader()))
         })?;
         Some(self.recalled(Rc::new(story), then.lab(), Some(sight)))
     }
@@ -63,20 +63,20 @@ impl OpenLab {
     /// The newest comes first.
     pub(super) fn stories(&mut self) -> Rc<Vec<Rc<Story>>> {
         let (lab, unseen, old) =
-            (self.desk().lab(), self.watcher().fleeting.unseen, &self.screen.frame.requests);
+            (self.workbench().lab(), self.watcher().fleeting.unseen, &self.screen.frame.requests);
         let fresh = lab.watched_requests().rev().filter(|trace| Some(trace.id) > unseen);
         let sources = Sources {
             waiting: fresh.clone().filter(|trace| trace.seen(lab.now()) == Seen::Waiting).count(),
-            traces: fresh.take(MOST_TOLD).map(|own| (own.clone(), own.seen(lab.now()))).collect(),
+            traces: fresh.take(MAX_TOLD).map(|own| (own.clone(), own.seen(lab.now()))).collect(),
             hides_causes: self.player().is_some_and(Player::hides_causes),
-            tongue: Tongue::reader(),
+            language: Language::reader(),
         };
         if sources == self.screen.sources {
             return old.clone();
         }
         let mut stories = Vec::new();
         for (trace, _) in &sources.traces {
-            let story = Story::of(lab, trace, self.hides_causes_of(trace), sources.tongue);
+            let story = Story::of(lab, trace, self.hides_causes_of(trace), sources.language);
             stories.push(shared(old.iter().find(|old| old.id == story.id), story));
         }
         self.screen.sources = sources;

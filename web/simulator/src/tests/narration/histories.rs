@@ -4,11 +4,11 @@ use super::{IDLE_STEP, Page, lab};
 use crate::open_lab::narrator::condition::holds;
 use crate::open_lab::narrator::journal::{Change, Event, Fate, Move, Reason};
 use api::{Availability, NodeRole, SECOND_US};
-use terminal::DeskInput;
+use terminal::WorkbenchInput;
 
 const WORKERS: [&str; 3] = ["node2", "node3", "node4"];
 const JOIN: &str = "docker swarm join --token $(docker swarm join-token -q worker) node1:2377";
-const ACTS: usize = 14;
+const INPUTS: usize = 14;
 /// Longer than a node takes to be found Down, and than changes are gathered.
 const SETTLE_S: u64 = 80;
 
@@ -41,21 +41,21 @@ struct Listing {
 impl Listing {
     /// Asks Docker on a copy of the lab. It is empty if no manager answers.
     fn of(page: &Page) -> Self {
-        let mut desk = page.worker.lab.desk().clone();
-        let Some(leader) = desk.view().swarm.as_ref().and_then(|swarm| swarm.leader) else {
+        let mut workbench = page.worker.lab.workbench().clone();
+        let Some(leader) = workbench.view().swarm.as_ref().and_then(|swarm| swarm.leader) else {
             return Self::default();
         };
-        let machine = desk.view().machines[leader.0 as usize].name.clone();
+        let machine = workbench.view().machines[leader.0 as usize].name.clone();
         let line = "docker node ls --format \
              'N|{{.ID}}|{{.Hostname}}|{{.Status}}|{{.Availability}}|{{.ManagerStatus}}'; \
              docker service ps --format \
              'T|{{.ID}}|{{.Name}}|{{.Node}}|{{.DesiredState}}|{{.CurrentState}}' \
              $(docker service ls -q)";
-        desk.input(DeskInput::Line { machine: machine.clone(), line: line.into() });
-        let deadline = desk.now().after_us(SECOND_US);
-        while desk.busy(&machine) && desk.step(deadline) {}
+        workbench.input(WorkbenchInput::Line { machine: machine.clone(), line: line.into() });
+        let deadline = workbench.now().after_us(SECOND_US);
+        while workbench.busy(&machine) && workbench.step(deadline) {}
         let mut listing = Self::default();
-        for line in desk.screen(&machine).lines() {
+        for line in workbench.screen(&machine).lines() {
             match Vec::from_iter(line.split('|').map(|cell| cell.trim().to_owned())).as_slice() {
                 [kind, id, name, status, availability, manager] if kind == "N" => {
                     listing.nodes.push(NodeRow {
@@ -236,7 +236,8 @@ pub(in crate::tests) fn check_present(page: &Page, scene: &str) -> usize {
     if now.nodes.is_empty() {
         return 0;
     }
-    let present = Vec::from_iter(lab.changes().iter().filter(|own| holds(own, lab.desk().lab())));
+    let present =
+        Vec::from_iter(lab.changes().iter().filter(|own| holds(own, lab.workbench().lab())));
     for change in &present {
         for name in &change.names {
             let listed = is_listed(change.event, name, &now);
@@ -269,8 +270,8 @@ fn play(seed: u64) -> usize {
         docker service create -d --name agente --mode global nginx"
         .to_owned();
     let (mut before, mut checked) = (Listing::of(&page), 0);
-    for act in 0..ACTS {
-        let start = page.worker.lab.desk().now();
+    for act in 0..INPUTS {
+        let start = page.worker.lab.workbench().now();
         page.enter("node1", &line);
         page.wait(SETTLE_S);
         let now = Listing::of(&page);
@@ -304,5 +305,5 @@ fn play(seed: u64) -> usize {
 fn every_sentence_agrees_with_docker_and_every_moved_task_has_one() {
     let seeds = test_support::sweep::sample(1, 0..60);
     let checked: usize = seeds.into_iter().map(play).sum();
-    assert!(checked > ACTS, "only {checked} tasks moved");
+    assert!(checked > INPUTS, "only {checked} tasks moved");
 }

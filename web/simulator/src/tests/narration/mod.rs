@@ -9,7 +9,7 @@ pub(super) use histories::check_present;
 use super::Page;
 use lesson::Work;
 use lesson::work::Head;
-use wire::{Narration, Order, Prominence};
+use wire::{Narration, Prominence, ToWorker};
 
 const CREATE: &str = "docker service create -d --name web";
 const IDLE_STEP: &str = "```check\nstep a\nvolume nunca exists\n```\n";
@@ -33,7 +33,7 @@ impl Page {
 
     /// Types a line, and gives the last wording of each sentence that became news in that time.
     fn told_on(&mut self, machine: &str, line: &str, seconds: u64) -> Vec<String> {
-        let start = self.worker.lab.desk().now();
+        let start = self.worker.lab.workbench().now();
         self.enter(machine, line);
         let mut told: Vec<(api::Timestamp, Vec<String>)> = Vec::new();
         for _ in 0..seconds {
@@ -60,7 +60,7 @@ impl Page {
         assert!(
             agree && told.len() == expected.len(),
             "{told:#?}\n{}",
-            self.worker.lab.desk().screen(&first)
+            self.worker.lab.workbench().screen(&first)
         );
     }
 }
@@ -201,8 +201,8 @@ fn an_answer_does_not_bring_back_the_caption_of_an_earlier_step() {
     let mut page = lab("cluster: 1 manager", steps, 1);
     page.told_on("node1", &format!("{CREATE} nginx"), 40);
     assert!(page.caption().contains("web.1"), "{}", page.caption());
-    page.give(Order::TurnPage);
-    page.give(Order::Answer { id: "onde".to_owned(), value: "aqui".to_owned() });
+    page.give(ToWorker::TurnPage);
+    page.give(ToWorker::Answer { id: "onde".to_owned(), value: "aqui".to_owned() });
     assert_eq!(page.caption(), "");
     page.told_on("node1", "docker service scale -d web=2", 5);
     assert!(page.caption().contains("web.2"), "{}", page.caption());

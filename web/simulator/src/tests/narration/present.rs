@@ -84,6 +84,6 @@ fn a_finished_step_keeps_its_caption_although_the_next_has_a_question() {
     let mut page = lab("cluster: 1 manager", &steps, 1);
     page.run_for(&format!("{CREATE} nginx"), 20);
     assert!(page.caption().contains("web.1"), "{}", page.caption());
-    page.give(wire::Order::TurnPage);
+    page.give(wire::ToWorker::TurnPage);
     assert_eq!(page.caption(), "");
 }

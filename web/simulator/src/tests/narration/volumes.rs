@@ -3,7 +3,7 @@
 use super::{IDLE_STEP, Page, cluster, lab};
 use crate::tests::begun;
 use lab::VolumeContents;
-use wire::Order;
+use wire::ToWorker;
 
 const CREATE: &str = "docker service create -d --constraint node.role==worker --name";
 const POSTGRES: &str = "-e POSTGRES_PASSWORD=x postgres:17";
@@ -115,7 +115,7 @@ fn the_volume_that_the_student_must_find_is_drawn_once_it_is_found() {
     let mut page = Page::of(&begun("os-dados-ficaram-para-tras.md", 18));
     let known = (2, "dados", VolumeContents::New);
     assert_eq!(page.volumes(), std::slice::from_ref(&known));
-    page.give(Order::Hint);
+    page.give(ToWorker::Hint);
     page.run_on("node1", "docker volume ls; echo vitrine_paginas");
     page.run_for(
         "docker service create -d --name v --constraint node.hostname==node1 \
@@ -138,7 +138,7 @@ fn a_hint_shows_the_volume_that_its_step_names() {
     for (show, shown) in [("", 0), ("\nshow: [volumes]", 1)] {
         let mut page = lab(&format!("cluster: 1 manager{show}"), &step, 1);
         assert_eq!(page.volumes(), []);
-        page.give(Order::Hint);
+        page.give(ToWorker::Hint);
         assert_eq!(page.volumes(), [(1, "perdido", VolumeContents::New)][..shown]);
     }
 }

@@ -1,9 +1,9 @@
 //! What a person takes to their server: the rehearsed files, and a page about deploying them.
 
 use lesson::format::markdown::{Block, Inline};
-use locale::{Tongue, say};
+use locale::{Language, say};
 use rehearsal::{Level, Rehearsal, Report, Step, outline};
-use wire::News;
+use wire::FromWorker;
 
 /// The page. Its texts come from the report and the steps, which have no value of a variable.
 pub(super) fn page(rehearsal: &Rehearsal) -> String {
@@ -21,10 +21,10 @@ pub(super) fn page(rehearsal: &Rehearsal) -> String {
     ];
     blocks.extend(risks(report));
     blocks.extend(outages(report));
-    authoring::html_page(&title, Tongue::reader().tag(), &blocks)
+    authoring::html_page(&title, Language::reader().tag(), &blocks)
 }
 
-pub(super) fn archive(rehearsal: &Rehearsal, page: String) -> Result<News, String> {
+pub(super) fn archive(rehearsal: &Rehearsal, page: String) -> Result<FromWorker, String> {
     let own = rehearsal.shareable_files().into_iter();
     let mut files = Vec::from_iter(own.map(|file| (file.path, file.text.into_bytes())));
     let mut name = say!("rehearse.download.file");
@@ -32,7 +32,7 @@ pub(super) fn archive(rehearsal: &Rehearsal, page: String) -> Result<News, Strin
         name.insert(0, '_');
     }
     files.push((name, page.into_bytes()));
-    Ok(News::Archive(format!("{}.zip", rehearsal.name()), authoring::archive::pack(&files)?))
+    Ok(FromWorker::Archive(format!("{}.zip", rehearsal.name()), authoring::archive::pack(&files)?))
 }
 
 fn heading(level: u8, text: String) -> Block {
@@ -69,8 +69,8 @@ fn risks(report: &Report) -> Vec<Block> {
     blocks
 }
 
-fn risk(outline::Entry { title, mut sentences, cure, .. }: outline::Entry<'_>) -> Vec<Block> {
-    sentences.extend(cure.map(|_| say!("rehearse.download.unapplied")));
+fn risk(outline::Entry { title, mut sentences, fix, .. }: outline::Entry<'_>) -> Vec<Block> {
+    sentences.extend(fix.map(|_| say!("rehearse.download.unapplied")));
     let mut line = vec![Inline::Strong(inlines(&format!("{title}. ")))];
     line.extend(inlines(&sentences.join(" ")));
     vec![Block::Paragraph(line)]

@@ -7,7 +7,7 @@ use locale::say;
 use rehearsal::{Plan, Source, folder};
 use wire::files::{Read, refused};
 use wire::rehearsing::{Form, Reading, Told};
-use wire::{News, Notice};
+use wire::{FromWorker, Notice};
 
 /// The plan of a form, and the paths of the files that it does not use.
 pub(super) fn plan(form: &Form) -> Result<(Plan, Vec<String>), String> {
@@ -82,7 +82,7 @@ fn read(form: &Form) -> Result<Reading, String> {
 }
 
 /// Tells the stack from the other files. Whatever is left out gets a notice.
-pub(super) fn sort(handed: Vec<Read>) -> Vec<News> {
+pub(super) fn sort(handed: Vec<Read>) -> Vec<FromWorker> {
     let mut notices = Vec::new();
     let mut all = Vec::new();
     for Read { path, bytes } in handed {
@@ -108,7 +108,11 @@ pub(super) fn sort(handed: Vec<Read>) -> Vec<News> {
             Err(why) => notices.push(refused(&path, &why)),
         }
     }
-    notices.into_iter().map(News::Notice).chain([News::Rehearsed(sorted(files))]).collect()
+    notices
+        .into_iter()
+        .map(FromWorker::Notice)
+        .chain([FromWorker::Rehearsed(sorted(files))])
+        .collect()
 }
 
 /// UTF-8 keeps its line ends, which matter to the shell that loads an `.env`.

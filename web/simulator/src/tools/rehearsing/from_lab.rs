@@ -3,18 +3,18 @@
 
 use super::files::{plan, text_of};
 use api::{Availability, NodeRole};
-use authoring::intake::{MOST_ALL, MOST_EACH, MOST_FILES};
+use authoring::intake::{MAX_ALL, MAX_EACH, MAX_FILES};
 use lab::os::absolute;
 use rehearsal::{Source, folder};
 use serde_json::{Value, json};
-use terminal::{Deployment, Desk};
+use terminal::{Deployment, Workbench};
 use wire::rehearsing::{Form, LabOrigin};
 
-pub(super) fn form(desk: &Desk, stack: &str, slot: String) -> Option<Form> {
-    let deployment = desk.deployments().find(|deployment| deployment.stack == stack)?;
-    let disk = desk.lab().files(desk.lab().machine(&deployment.machine)?)?;
+pub(super) fn form(workbench: &Workbench, stack: &str, slot: String) -> Option<Form> {
+    let deployment = workbench.deployments().find(|deployment| deployment.stack == stack)?;
+    let disk = workbench.lab().files(workbench.lab().machine(&deployment.machine)?)?;
     let read = |path: &str| {
-        let bytes = disk.read(path).ok().filter(|bytes| bytes.len() <= MOST_EACH)?;
+        let bytes = disk.read(path).ok().filter(|bytes| bytes.len() <= MAX_EACH)?;
         text_of(bytes).ok()
     };
     let first = deployment.files.first()?.path.as_deref();
@@ -26,8 +26,8 @@ pub(super) fn form(desk: &Desk, stack: &str, slot: String) -> Option<Form> {
         name: stack.to_owned(),
         lab: Some(LabOrigin {
             slot,
-            docker: desk.lab().config().release,
-            nodes: nodes(desk).to_string(),
+            docker: workbench.lab().config().release,
+            nodes: nodes(workbench).to_string(),
             uses_nodes: true,
             changed_services: deployment.changed_services.iter().cloned().collect(),
         }),
@@ -35,14 +35,15 @@ pub(super) fn form(desk: &Desk, stack: &str, slot: String) -> Option<Form> {
     };
     form.variables = exported(deployment, &form);
 
-    let supplied = plan(&form).map(|(plan, _)| plan.supplied_paths(desk.lab())).unwrap_or_default();
-    let mut room = MOST_ALL;
+    let supplied =
+        plan(&form).map(|(plan, _)| plan.supplied_paths(workbench.lab())).unwrap_or_default();
+    let mut room = MAX_ALL;
     for path in supplied {
         // A folder outside the project belongs to the machine.
         let inside = disk.walk(&absolute(home, &path)).into_iter().map(|(below, _)| below);
         for below in inside.filter(|below| below.is_empty() || !path.starts_with('/')) {
             let path = [path.as_str(), &below].concat();
-            let is_new = form.others.len() < MOST_FILES && form.files().all(|it| it.path != path);
+            let is_new = form.others.len() < MAX_FILES && form.files().all(|it| it.path != path);
             if let Some(text) = read(&absolute(home, &path)).filter(|it| is_new && it.len() <= room)
             {
                 room -= text.len();
@@ -77,8 +78,8 @@ fn exported(deployment: &Deployment, form: &Form) -> Vec<(String, String)> {
 
 /// The nodes in the order of their machines. One that is off counts as on, since the student has
 /// most likely tried a fault by hand.
-fn nodes(desk: &Desk) -> Value {
-    let view = desk.view();
+fn nodes(workbench: &Workbench) -> Value {
+    let view = workbench.view();
     let nodes = view.machines.iter().filter_map(|it| view.swarm.as_ref()?.node(it.node_id?));
     let inspected = nodes.filter_map(|node| {
         let about = node.description.as_ref()?;

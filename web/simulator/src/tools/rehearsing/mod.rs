@@ -8,13 +8,13 @@ mod from_lab;
 
 use crate::open_lab::labels;
 use lesson::rehearse;
-use locale::{Tongue, say};
+use locale::{Language, say};
 use rehearsal::{Level, Progress, Rehearsal, Step, outline, passwords};
 use serde::{Deserialize, Serialize};
 use support::Rc;
-use terminal::Desk;
+use terminal::Workbench;
 use wire::rehearsing::{Asked, Entry, Form, LINK, Section, Stand, Told};
-use wire::{Link, News, Notice};
+use wire::{FromWorker, Link, Notice};
 
 #[derive(Default)]
 pub(crate) struct Rehearser {
@@ -24,7 +24,7 @@ pub(crate) struct Rehearser {
 struct Begun {
     form: Form,
     /// The language of its report.
-    tongue: Tongue,
+    language: Language,
     rehearsal: Rehearsal,
 }
 
@@ -38,17 +38,20 @@ struct Kept {
 }
 
 impl Rehearser {
-    pub(crate) fn answer(&mut self, asked: Asked, desk: &Desk) -> Vec<News> {
+    pub(crate) fn answer(&mut self, asked: Asked, workbench: &Workbench) -> Vec<FromWorker> {
         let told = match asked {
             Asked::Sort(handed) => return files::sort(handed),
             Asked::Example => {
                 let text = [&say!("rehearse.example"), "\n", include_str!("example.yml")].concat();
                 Some(Told::Filled(Form { name: "blog".to_owned(), ..Form::of(text) }))
             }
-            Asked::FromLab { stack, slot } => match from_lab::form(desk, &stack, slot) {
+            Asked::FromLab { stack, slot } => match from_lab::form(workbench, &stack, slot) {
                 Some(form) => Some(Told::Filled(form)),
                 None => {
-                    return vec![News::Notice(Notice::Plain(say!("rehearse.files.gone", stack)))];
+                    return vec![FromWorker::Notice(Notice::Plain(say!(
+                        "rehearse.files.gone",
+                        stack
+                    )))];
                 }
             },
             Asked::Needs(form) => Some(Told::Needs(files::reading(&form))),
@@ -67,32 +70,34 @@ impl Rehearser {
             }
             Asked::Download(kept) => {
                 return vec![
-                    self.download(&kept).unwrap_or_else(|why| News::Notice(Notice::Plain(why))),
+                    self.download(&kept)
+                        .unwrap_or_else(|why| FromWorker::Notice(Notice::Plain(why))),
                 ];
             }
             Asked::Replay(form, trial) => {
                 self.rehearsal_of(&form).ok().and_then(|it| replay(it, trial))
             }
-            Asked::Link(text) => return vec![News::Link(link(&text))],
+            Asked::Link(text) => return vec![FromWorker::Link(link(&text))],
         };
-        told.map(News::Rehearsed).into_iter().collect()
+        told.map(FromWorker::Rehearsed).into_iter().collect()
     }
 
     /// Reuses the last rehearsal if the form and the language are unchanged. Otherwise, and after a
     /// reload or a restart of the worker, starts a new one.
     fn rehearsal_of(&mut self, form: &Form) -> Result<&mut Rehearsal, String> {
-        let tongue = Tongue::reader();
-        let begun = match self.last.take().filter(|it| it.tongue == tongue && it.form == *form) {
+        let language = Language::reader();
+        let begun = match self.last.take().filter(|it| it.language == language && it.form == *form)
+        {
             Some(begun) => begun,
             None => {
                 let (plan, _) = files::plan(form)?;
-                Begun { form: form.clone(), tongue, rehearsal: rehearse::begin(plan)? }
+                Begun { form: form.clone(), language, rehearsal: rehearse::begin(plan)? }
             }
         };
         Ok(&mut self.last.insert(begun).rehearsal)
     }
 
-    fn download(&mut self, kept: &str) -> Result<News, String> {
+    fn download(&mut self, kept: &str) -> Result<FromWorker, String> {
         let Kept { form, page, .. } = serde_json::from_str(kept).map_err(|why| why.to_string())?;
         download::archive(self.rehearsal_of(&form)?, page)
     }
@@ -113,13 +118,13 @@ fn replay(rehearsal: &mut Rehearsal, trial: usize) -> Option<Told> {
 }
 
 fn next(form: &Form, rehearsal: &mut Rehearsal) -> Result<Stand, String> {
-    if !rehearsal.advance()? && !rehearsal.try_cures() {
+    if !rehearsal.advance()? && !rehearsal.try_fixes() {
         return Ok(reported(form, rehearsal, say!("rehearse.status.done")));
     }
     let status = rehearsal.progress().status();
     let (done, all) = match rehearsal.progress() {
         Progress::Deploying => (0, 1),
-        Progress::Trials(done, all) | Progress::Cures(done, all) => (done, all),
+        Progress::Trials(done, all) | Progress::Fixes(done, all) => (done, all),
     };
     // A reload stops the rehearsal, so what is kept says that.
     Ok(Stand { status, progress: Some((done, all)), ..stopped(form, rehearsal) })
@@ -127,7 +132,7 @@ fn next(form: &Form, rehearsal: &mut Rehearsal) -> Result<Stand, String> {
 
 fn stopped(form: &Form, rehearsal: &Rehearsal) -> Stand {
     match rehearsal.progress() {
-        Progress::Cures(..) => reported(form, rehearsal, say!("rehearse.status.stopped-cures")),
+        Progress::Fixes(..) => reported(form, rehearsal, say!("rehearse.status.stopped-cures")),
         Progress::Deploying | Progress::Trials(..) => {
             Stand { status: say!("rehearse.status.stopped"), ..Stand::default() }
         }
@@ -135,21 +140,21 @@ fn stopped(form: &Form, rehearsal: &Rehearsal) -> Stand {
 }
 
 fn reported(form: &Form, rehearsal: &Rehearsal, status: String) -> Stand {
-    let (report, all_cured) = (Rc::new(sections(rehearsal)), rehearsal.report().all_cured.clone());
-    let stand = Stand { status, report, all_cured, ..Stand::default() };
+    let (report, all_fixed) = (Rc::new(sections(rehearsal)), rehearsal.report().all_fixed.clone());
+    let stand = Stand { status, report, all_fixed, ..Stand::default() };
     let kept = Kept { form: form.clone(), stand, page: download::page(rehearsal) };
     Stand { kept: serde_json::to_string(&kept).unwrap_or_default(), ..kept.stand }
 }
 
 fn entry(entry: outline::Entry<'_>, has_several_files: bool) -> Entry {
-    let outline::Entry { finding, mut title, mut sentences, cure } = entry;
+    let outline::Entry { finding, mut title, mut sentences, fix } = entry;
     let place = (finding.is_open() && finding.level < Level::TradeOff).then_some(&finding.place);
     match place {
         Some(place) if has_several_files => title = format!("{title} ({place})"),
         Some(place) => title = say!("rehearse.at-line", title, line = place.line),
         None => {}
     }
-    sentences.extend(cure.map(rehearsal::Cure::advice));
+    sentences.extend(fix.map(rehearsal::Fix::advice));
     // The diff's first two lines name a file.
     let skipped = if has_several_files { 0 } else { 2 };
     let hunks = |diff: &str| diff.split_inclusive('\n').skip(skipped).collect();
@@ -159,7 +164,7 @@ fn entry(entry: outline::Entry<'_>, has_several_files: bool) -> Entry {
         sentences,
         commands: String::new(),
         line: place.map(|place| (place.file.clone(), place.line)),
-        cure: cure.map(|it| (hunks(&it.diff), it.sources.clone())),
+        fix: fix.map(|it| (hunks(&it.diff), it.sources.clone())),
         replay: finding.trial,
     }
 }

@@ -7,7 +7,7 @@ use api::Complaint;
 use os::files::{Entry, matches, parts};
 
 /// Bytes of patterns times bytes of paths. Each path is tried with each pattern.
-const MOST_WORK: usize = 100_000_000;
+const MAX_WORK: usize = 100_000_000;
 /// What a pattern or a path weighs beside its bytes.
 const WEIGHT: usize = 8;
 
@@ -87,11 +87,11 @@ impl<'t> Ignore<'t> {
             if needed.contains(path) {
                 return true;
             }
-            if work > MOST_WORK || (!skipped.is_empty() && path.starts_with(&skipped)) {
+            if work > MAX_WORK || (!skipped.is_empty() && path.starts_with(&skipped)) {
                 return false;
             }
             work = work.saturating_add(self.weight.saturating_mul(path.len() + WEIGHT));
-            if work > MOST_WORK || !self.hides(path) {
+            if work > MAX_WORK || !self.hides(path) {
                 return true;
             }
             // The classic builder enters a hidden folder only for an exception that names it.
@@ -102,7 +102,7 @@ impl<'t> Ignore<'t> {
             }
             false
         });
-        match work > MOST_WORK {
+        match work > MAX_WORK {
             true => api::lacking(api::note!("note.build.ignore")),
             false => Ok(()),
         }

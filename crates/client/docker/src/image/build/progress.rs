@@ -15,7 +15,7 @@ use serde::{Deserialize, Serialize};
 /// Milliseconds between two pictures on a terminal.
 const TICK_MS: u64 = 150;
 /// Lines of a step's output that are repeated when it fails, in a pipe and on a terminal.
-const MOST_LINES: (usize, usize) = (10, 1_000);
+const MAX_LINES: (usize, usize) = (10, 1_000);
 /// Bytes after which a line of output is broken.
 const LONGEST_LINE: usize = 4_096;
 
@@ -245,7 +245,7 @@ impl Progress {
         let text = String::from_utf8_lossy(&std::mem::take(&mut self.partial)).into_owned();
         let line = (self.steps.last().map_or(0, |step| step.took(io.now)), text);
         self.plain(&display::logged(&line), io);
-        let most = if self.manner == Manner::Terminal { MOST_LINES.1 } else { MOST_LINES.0 };
+        let most = if self.manner == Manner::Terminal { MAX_LINES.1 } else { MAX_LINES.0 };
         if self.log.len() >= most {
             self.log.remove(0);
         }

@@ -3,7 +3,7 @@
 use super::motion::Motion;
 
 /// A higher count is taken as this one.
-const MOST_TIMES: usize = 99_999;
+const MAX_TIMES: usize = 99_999;
 
 #[derive(Clone, Copy, PartialEq, Eq)]
 pub(super) enum Operator {
@@ -55,7 +55,7 @@ pub(super) fn read(keys: &[char]) -> (Command, Option<usize>) {
         other => other,
     };
     let Some(inner) = inner else { return (command, count) };
-    (command, Some(inner.saturating_mul(count.unwrap_or(1)).min(MOST_TIMES)))
+    (command, Some(inner.saturating_mul(count.unwrap_or(1)).min(MAX_TIMES)))
 }
 
 fn split_count(mut keys: &[char]) -> (Option<usize>, &[char]) {
@@ -64,7 +64,7 @@ fn split_count(mut keys: &[char]) -> (Option<usize>, &[char]) {
         && let Some(digit) = first.to_digit(10)
         && (digit > 0 || count.is_some())
     {
-        count = Some(MOST_TIMES.min(count.unwrap_or(0) * 10 + digit as usize));
+        count = Some(MAX_TIMES.min(count.unwrap_or(0) * 10 + digit as usize));
         keys = rest;
     }
     (count, keys)

@@ -7,7 +7,7 @@ use serde::{Deserialize, Serialize};
 use std::ops::Range;
 
 /// `p` makes no text longer than this, since a few keys with counts could fill the memory.
-const MOST_CHARS: usize = 1 << 20;
+const MAX_CHARS: usize = 1 << 20;
 
 /// What one command leaves for later ones.
 #[derive(Clone, Debug, Default, PartialEq, Eq, Serialize, Deserialize)]
@@ -143,7 +143,7 @@ impl Nano {
     }
 
     const fn has_room(&self, text: &Text, times: usize) -> bool {
-        self.memory.yanked.len().saturating_mul(times) <= MOST_CHARS.saturating_sub(text.end())
+        self.memory.yanked.len().saturating_mul(times) <= MAX_CHARS.saturating_sub(text.end())
     }
 
     fn put(&mut self, at: usize, side: Side, times: usize) {

@@ -7,7 +7,7 @@
 use crate::replay::recording::{Recording, Step};
 use lab::Machine;
 use std::collections::BTreeMap;
-use terminal::Desk;
+use terminal::Workbench;
 
 /// A tick of raft.
 const TICK_MS: u64 = 1_000;
@@ -65,14 +65,15 @@ impl Elections {
     }
 
     /// Steers the timeouts of the members that wait for a leader. `now` is in ms of the recording.
-    pub(super) fn steer(&mut self, desk: &mut Desk, now: u64) {
-        let waiting: Vec<(Machine, u32, u32)> = desk.lab().electors().collect();
+    pub(super) fn steer(&mut self, workbench: &mut Workbench, now: u64) {
+        let waiting: Vec<(Machine, u32, u32)> = workbench.lab().electors().collect();
         for (machine, elapsed, timeout) in waiting {
             if self.looked.insert(machine, elapsed) == Some(elapsed) || elapsed + 1 < TICKS.0 {
                 continue;
             }
             let Some(next) = self.seen.iter().find(|seen| seen.by > now) else { return };
-            let own = desk.lab().machines().any(|(m, name)| m == machine && name == next.leader);
+            let own =
+                workbench.lab().machines().any(|(m, name)| m == machine && name == next.leader);
             // The winner campaigns as late as it can, but before the others reach their longest
             // timeout.
             let waits = now + 2 * TICK_MS + ANSWER_MS < next.by && elapsed + 3 < TICKS.1;
@@ -82,7 +83,7 @@ impl Elections {
                 timeout.max((elapsed + 2).min(TICKS.1))
             };
             if ticks != timeout {
-                desk.lab_mut().redraw_election_timeout(machine, ticks);
+                workbench.lab_mut().redraw_election_timeout(machine, ticks);
             }
         }
     }

@@ -1,15 +1,15 @@
 //! Finds the host's pace during a progress display that never converged.
 //!
 //! The duration of such a command says nothing, but its recorded frames show when each task was in
-//! which state. A few paces are tried on copies of the desk, and the one with the fewest differing
-//! frames is taken.
+//! which state. A few paces are tried on copies of the workbench, and the one with the fewest
+//! differing frames is taken.
 
 use super::{Steering, orders};
 use crate::replay::recording::{Step, unbase64};
 use api::Timestamp;
 use lab::Pace;
 use std::collections::BTreeMap;
-use terminal::{Desk, DeskInput};
+use terminal::{Workbench, WorkbenchInput};
 
 /// The extra times of a start that are tried.
 const STARTS_MS: [i64; 8] = [-150, -75, 0, 75, 150, 250, 400, 700];
@@ -49,7 +49,7 @@ impl Steering {
     /// as good.
     pub(super) fn pace_by_frames(
         &self,
-        desk: &Desk,
+        workbench: &Workbench,
         step: &Step,
         terminal: &str,
         line: &str,
@@ -60,13 +60,18 @@ impl Steering {
         }
         // This counts the instants at which the states differ, up to `most`.
         let misses = |pace: Pace, most: usize| {
-            let (mut desk, mut steering) = (desk.clone(), self.clone());
-            let typed = desk.now();
-            desk.lab_mut().set_pace(pace);
-            desk.input(DeskInput::Line { machine: terminal.to_owned(), line: line.to_owned() });
+            let (mut workbench, mut steering) = (workbench.clone(), self.clone());
+            let typed = workbench.now();
+            workbench.lab_mut().set_pace(pace);
+            workbench.input(WorkbenchInput::Line {
+                machine: terminal.to_owned(),
+                line: line.to_owned(),
+            });
             let missed = timeline.iter().filter(|(at, recorded)| {
-                while steering.advance(&mut desk, Timestamp(typed.0 + at * 1_000), &|_| false) {}
-                states(orders::bars(&desk.screen(terminal))) != *recorded
+                while steering.advance(&mut workbench, Timestamp(typed.0 + at * 1_000), &|_| false)
+                {
+                }
+                states(orders::bars(&workbench.screen(terminal))) != *recorded
             });
             missed.take(most).count()
         };

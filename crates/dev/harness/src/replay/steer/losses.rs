@@ -6,7 +6,7 @@ use crate::replay::recording::{Line, Recording, Step};
 use api::{NodeId, Timestamp};
 use lab::Machine;
 use std::collections::BTreeMap;
-use terminal::Desk;
+use terminal::Workbench;
 
 /// The shortest, the usual and the longest period between two heartbeats.
 const PERIOD_MS: (u64, u64, u64) = (4_501, 5_000, 5_499);
@@ -93,25 +93,25 @@ impl Losses {
     }
 
     /// Steers heartbeats and grace periods. `zero` is the recording's start.
-    pub(super) fn steer(&mut self, desk: &mut Desk, zero: Timestamp) {
-        let now = desk.now().since_us(zero) / 1_000;
+    pub(super) fn steer(&mut self, workbench: &mut Workbench, zero: Timestamp) {
+        let now = workbench.now().since_us(zero) / 1_000;
         let instant = |ms: u64| Timestamp(zero.0 + ms * 1_000);
-        let beats: Vec<(Machine, Timestamp)> = desk.lab().beats().collect();
+        let beats: Vec<(Machine, Timestamp)> = workbench.lab().beats().collect();
         for (machine, beat) in beats {
             if self.beats.get(&machine) == Some(&beat) {
                 continue;
             }
-            let to = self.beat(desk, machine, now).map_or(beat, instant);
+            let to = self.beat(workbench, machine, now).map_or(beat, instant);
             self.beats.insert(machine, to);
             if to != beat {
-                desk.lab_mut().redraw_beat(machine, to);
+                workbench.lab_mut().redraw_beat(machine, to);
             }
         }
-        for (node, at, (first, last)) in desk.lab().expiries() {
+        for (node, at, (first, last)) in workbench.lab().expiries() {
             if self.expiries.get(&node) == Some(&at) {
                 continue;
             }
-            let host = desk
+            let host = workbench
                 .view()
                 .swarm
                 .as_ref()
@@ -121,20 +121,20 @@ impl Losses {
             let to = wish.map_or(at, |wish| wish.clamp(first, last));
             self.expiries.insert(node, to);
             if to != at {
-                desk.lab_mut().redraw_expiry(node, to);
+                workbench.lab_mut().redraw_expiry(node, to);
             }
         }
     }
 
     /// The time of the next heartbeat, chosen so that the last one before the death fits the
     /// recorded loss.
-    fn beat(&self, desk: &Desk, machine: Machine, now: u64) -> Option<u64> {
-        let period_ns = desk.view().swarm.as_ref()?.cluster.as_ref()?.spec.heartbeat_period_ns;
+    fn beat(&self, workbench: &Workbench, machine: Machine, now: u64) -> Option<u64> {
+        let period_ns = workbench.view().swarm.as_ref()?.cluster.as_ref()?.spec.heartbeat_period_ns;
         if u64::try_from(period_ns) != Ok(PERIOD_MS.1 * 1_000_000) {
             return None;
         }
-        let (_, host) = desk.lab().machines().find(|(m, _)| *m == machine)?;
-        let loss = self.next(desk.lab().at(machine)?.node_id()?, host, now)?;
+        let (_, host) = workbench.lab().machines().find(|(m, _)| *m == machine)?;
+        let loss = self.next(workbench.lab().at(machine)?.node_id()?, host, now)?;
         let death = self.deaths.get(host)?.iter().copied().find(|at| *at > now)?;
         if death > loss.by || death > now + AHEAD_MS {
             return None;

@@ -3,17 +3,17 @@
 //!
 //! The engine draws which of equally good nodes gets a task, which tasks of a group wait, and which
 //! slot a rolling update takes next. When an event's outcome differs from the recording, the event
-//! is played again from the desk before it, with draws that lead to the recorded outcome. A
+//! is played again from the workbench before it, with draws that lead to the recorded outcome. A
 //! recorded choice that is not among the lab's candidates stays a difference.
 //!
 //! Ids, the order of Go's maps, who campaigns when, and when agents beat are draws too. How long
 //! the host took with containers is read from the tables of tasks, or found by trying a command on
-//! a copy of the desk until it keeps step with the recording. The agreement that `enxame replay`
-//! prints is agreement given those answers.
+//! a copy of the workbench until it keeps step with the recording. The agreement that `enxame
+//! replay` prints is agreement given those answers.
 
-mod chores;
 mod elections;
 mod frames;
+mod host_steps;
 mod losses;
 mod nodes;
 mod orders;
@@ -26,8 +26,8 @@ mod returns;
 use crate::replay::history::{History, Shown};
 use crate::replay::recording::{Line, Recording, Step};
 use api::{TaskId, TaskState, Timestamp};
-use chores::Chores;
 use elections::Elections;
+use host_steps::HostSteps;
 use lab::{Decision as Trace, Machine, Note, Pace, TraceEvent};
 use losses::Losses;
 pub(crate) use nodes::Nodes;
@@ -37,9 +37,9 @@ pub(crate) use renewals::renewals;
 use returns::Returns;
 use serde_json::Value;
 use std::collections::{BTreeMap, VecDeque};
-use terminal::{Desk, DeskInput};
+use terminal::{Workbench, WorkbenchInput};
 
-/// The most events that are played between two copies of the desk.
+/// The most events that are played between two copies of the workbench.
 const BATCH: u32 = 128;
 /// The most attempts to steer one event to the recorded choices.
 const ATTEMPTS: u32 = 6;
@@ -83,7 +83,7 @@ struct Timers {
     returns: Returns,
     reconnects: Reconnects,
     losses: Losses,
-    chores: Chores,
+    host_steps: HostSteps,
 }
 
 /// The draws with which an event is played again, by random stream.
@@ -98,12 +98,12 @@ struct Draws {
 }
 
 impl Draws {
-    fn play(&self, before: &Desk, desk: &mut Desk, until: Timestamp) {
-        *desk = before.clone();
-        let leader = desk.view().swarm.as_ref().and_then(|swarm| swarm.leader);
+    fn play(&self, before: &Workbench, workbench: &mut Workbench, until: Timestamp) {
+        *workbench = before.clone();
+        let leader = workbench.view().swarm.as_ref().and_then(|swarm| swarm.leader);
         if let Some(leader) = leader {
             for _ in 0..self.ids {
-                desk.lab_mut().stir(leader, "ids");
+                workbench.lab_mut().stir(leader, "ids");
             }
         }
         let streams = [
@@ -114,10 +114,10 @@ impl Draws {
         ];
         for (stream, draws) in streams {
             if !draws.is_empty() {
-                desk.lab_mut().steer(leader, stream, draws);
+                workbench.lab_mut().steer(leader, stream, draws);
             }
         }
-        desk.step(until);
+        workbench.step(until);
     }
 }
 
@@ -142,7 +142,7 @@ impl Steering {
                 returns: Returns::new(recording),
                 reconnects: Reconnects::new(recording),
                 losses: Losses::new(recording),
-                chores: Chores::new(recording),
+                host_steps: HostSteps::new(recording),
             },
             usual: Pace { start_us: i64::from(slower_ms) * 1_000, reap_us: None },
             log_order: Vec::new(),
@@ -156,22 +156,22 @@ impl Steering {
     }
 
     /// Sets the duration of a daemon's next start to the recorded one.
-    pub(crate) fn before_start(&mut self, desk: &mut Desk, node: &str) {
+    pub(crate) fn before_start(&mut self, workbench: &mut Workbench, node: &str) {
         if let Some(took) = self.starts.get_mut(node).and_then(VecDeque::pop_front) {
             // Only the host's share is steered: a daemon waits for its node by rule.
             let waited = if took > NODE_WAIT_US { NODE_WAIT_US } else { NODE_USUAL_US };
-            let alone = desk.view().swarm.as_ref().is_some_and(|s| s.leader.is_none());
+            let alone = workbench.view().swarm.as_ref().is_some_and(|s| s.leader.is_none());
             let host = (!alone || took > NODE_WAIT_US).then(|| took.saturating_sub(waited));
-            desk.lab_mut().set_daemon_start_us(host);
+            workbench.lab_mut().set_daemon_start_us(host);
         }
     }
 
     /// Steers the orders that a command will show, and the pace of containers while it runs.
-    pub(crate) fn before_command(&mut self, desk: &mut Desk, step: &Step) {
-        orders::steer(desk, step);
-        self.log_order = orders::of_logs(desk, step);
+    pub(crate) fn before_command(&mut self, workbench: &mut Workbench, step: &Step) {
+        orders::steer(workbench, step);
+        self.log_order = orders::of_logs(workbench, step);
         if step.cmd.contains("docker service create") && !pace::tells(step) {
-            desk.lab_mut().set_pace(self.first_pace(step));
+            workbench.lab_mut().set_pace(self.first_pace(step));
         }
     }
 
@@ -192,139 +192,148 @@ impl Steering {
     }
 
     /// Steers which slot gets which line of the progress display. The command is first tried on a
-    /// copy of the desk, where the lines stand in the order of the slots.
-    pub(crate) fn order_bars(&self, desk: &mut Desk, step: &Step, terminal: &str, line: &str) {
+    /// copy of the workbench, where the lines stand in the order of the slots.
+    pub(crate) fn order_bars(
+        &self,
+        workbench: &mut Workbench,
+        step: &Step,
+        terminal: &str,
+        line: &str,
+    ) {
         let recorded = orders::bars(&step.screen);
         if !step.cmd.contains("service create") || recorded.iter().min() == recorded.iter().max() {
             return;
         }
-        let (mut copy, mut steering) = (desk.clone(), self.clone());
+        let (mut copy, mut steering) = (workbench.clone(), self.clone());
         let until = Timestamp(copy.now().0 + step.ms * 1_000);
-        copy.input(DeskInput::Line { machine: terminal.to_owned(), line: line.to_owned() });
+        copy.input(WorkbenchInput::Line { machine: terminal.to_owned(), line: line.to_owned() });
         while steering.advance(&mut copy, until, &|_| false) {}
         if let Some(order) = orders::of_bars(&recorded, &orders::bars(&copy.screen(terminal))) {
-            desk.set_client_order(order);
+            workbench.set_client_order(order);
         }
     }
 
     /// Restores the usual pace and order after a command.
-    pub(crate) fn after_command(&mut self, desk: &mut Desk) {
-        desk.set_client_order(Vec::new());
-        desk.lab_mut().set_pace(self.usual);
+    pub(crate) fn after_command(&mut self, workbench: &mut Workbench) {
+        workbench.set_client_order(Vec::new());
+        workbench.lab_mut().set_pace(self.usual);
     }
 
     /// Sets the time that the pull of each layer takes from now on.
-    pub(crate) fn layer_us(&mut self, desk: &mut Desk, us: u64) {
-        desk.lab_mut().set_layer_us(us);
+    pub(crate) fn layer_us(&mut self, workbench: &mut Workbench, us: u64) {
+        workbench.lab_mut().set_layer_us(us);
     }
 
     /// Plays a batch of events with the recorded draws, or fewer if `stop` holds. Returns false
     /// when `until` is reached.
     ///
-    /// A copy of the desk costs more than an event, and few events need one. So the desk is copied
-    /// once, and played forward to the event that went astray.
+    /// A copy of the workbench costs more than an event, and few events need one. So the workbench
+    /// is copied once, and played forward to the event that went astray.
     pub(crate) fn advance(
         &mut self,
-        desk: &mut Desk,
+        workbench: &mut Workbench,
         until: Timestamp,
-        stop: &dyn Fn(&Desk) -> bool,
+        stop: &dyn Fn(&Workbench) -> bool,
     ) -> bool {
-        let start = (desk.clone(), self.timers.clone());
+        let start = (workbench.clone(), self.timers.clone());
         for played in 0..BATCH {
-            self.set_timers(desk);
-            let waits = self.anything_waits(desk);
-            let from = desk.lab().trace().position();
-            if !desk.step(until) {
+            self.set_timers(workbench);
+            let waits = self.anything_waits(workbench);
+            let from = workbench.lab().trace().position();
+            if !workbench.step(until) {
                 return false;
             }
-            if self.went_astray(desk, from, waits) {
-                (*desk, self.timers) = start;
+            if self.went_astray(workbench, from, waits) {
+                (*workbench, self.timers) = start;
                 for _ in 0..played {
-                    self.set_timers(desk);
-                    desk.step(until);
+                    self.set_timers(workbench);
+                    workbench.step(until);
                 }
-                self.set_timers(desk);
-                return self.lead(desk, until);
+                self.set_timers(workbench);
+                return self.lead(workbench, until);
             }
-            if stop(desk) {
+            if stop(workbench) {
                 break;
             }
         }
         true
     }
 
-    fn set_timers(&mut self, desk: &mut Desk) {
-        let now = desk.now().since_us(self.zero) / 1_000;
-        self.timers.elections.steer(desk, now);
-        self.timers.returns.steer(desk, self.zero);
-        self.timers.reconnects.steer(desk, self.zero);
-        self.timers.losses.steer(desk, self.zero);
-        self.timers.chores.steer(desk, &self.wishes, self.zero);
-        desk.lab_mut().slow_logs(&|machine| {
+    fn set_timers(&mut self, workbench: &mut Workbench) {
+        let now = workbench.now().since_us(self.zero) / 1_000;
+        self.timers.elections.steer(workbench, now);
+        self.timers.returns.steer(workbench, self.zero);
+        self.timers.reconnects.steer(workbench, self.zero);
+        self.timers.losses.steer(workbench, self.zero);
+        self.timers.host_steps.steer(workbench, &self.wishes, self.zero);
+        workbench.lab_mut().slow_logs(&|machine| {
             self.log_order.iter().position(|own| *own == machine).unwrap_or(0) as u64 * LOGS_US
         });
     }
 
     /// Whether other draws would bring the last event nearer to the recording.
-    fn went_astray(&mut self, desk: &Desk, from: u64, waits: bool) -> bool {
-        if desk.lab().trace().position() == from {
+    fn went_astray(&mut self, workbench: &Workbench, from: u64, waits: bool) -> bool {
+        if workbench.lab().trace().position() == from {
             return false;
         }
-        let pass = Pass::read(desk, from, &self.wishes);
+        let pass = Pass::read(workbench, from, &self.wishes);
         let draws =
-            pass.placed(desk, &self.wishes).or_else(|| pass.better()).or_else(|| pass.slots());
+            pass.placed(workbench, &self.wishes).or_else(|| pass.better()).or_else(|| pass.slots());
         (waits && draws.is_some())
-            || has_wordy_id(desk, from)
-            || self.update_slots(desk, from).is_some()
+            || has_wordy_id(workbench, from)
+            || self.update_slots(workbench, from).is_some()
     }
 
     /// Plays one event again and again, until its choices are the recorded ones or no attempt is
     /// left.
-    fn lead(&mut self, desk: &mut Desk, until: Timestamp) -> bool {
-        let waits = self.anything_waits(desk);
-        let before = desk.clone();
-        let more = desk.step(until);
+    fn lead(&mut self, workbench: &mut Workbench, until: Timestamp) -> bool {
+        let waits = self.anything_waits(workbench);
+        let before = workbench.clone();
+        let more = workbench.step(until);
         let from = before.lab().trace().position();
         let mut draws = Draws::default();
-        while draws.ids < ATTEMPTS && has_wordy_id(desk, from) {
+        while draws.ids < ATTEMPTS && has_wordy_id(workbench, from) {
             draws.ids += 1;
-            draws.play(&before, desk, until);
+            draws.play(&before, workbench, until);
         }
         for _ in 0..ATTEMPTS {
-            let Some(next) = self.update_slots(desk, from).filter(|n| *n != draws.updater) else {
+            let Some(next) = self.update_slots(workbench, from).filter(|n| *n != draws.updater)
+            else {
                 break;
             };
             draws.updater = next;
-            draws.play(&before, desk, until);
+            draws.play(&before, workbench, until);
         }
         if !waits {
             return more;
         }
-        if let Some(placed) = Pass::read(desk, from, &self.wishes).placed(desk, &self.wishes) {
+        if let Some(placed) =
+            Pass::read(workbench, from, &self.wishes).placed(workbench, &self.wishes)
+        {
             draws.placed = placed;
-            draws.play(&before, desk, until);
+            draws.play(&before, workbench, until);
         }
         for _ in 0..ATTEMPTS {
-            let pass = Pass::read(desk, from, &self.wishes);
+            let pass = Pass::read(workbench, from, &self.wishes);
             let Some(next) = pass.better().filter(|next| *next != draws.scheduler) else { break };
             draws.scheduler = next;
-            draws.play(&before, desk, until);
+            draws.play(&before, workbench, until);
         }
-        if let Some(slots) = Pass::read(desk, from, &self.wishes).slots() {
+        if let Some(slots) = Pass::read(workbench, from, &self.wishes).slots() {
             draws.slots = slots;
-            draws.play(&before, desk, until);
+            draws.play(&before, workbench, until);
         }
         more
     }
 
-    fn now_ms(&self, desk: &Desk) -> i64 {
-        i64::try_from(desk.now().since_us(self.zero) / 1_000).unwrap_or(i64::MAX)
+    fn now_ms(&self, workbench: &Workbench) -> i64 {
+        i64::try_from(workbench.now().since_us(self.zero) / 1_000).unwrap_or(i64::MAX)
     }
 
     /// Matches the tasks that have no node yet with recorded ones, and returns whether any has a
     /// match.
-    fn anything_waits(&mut self, desk: &Desk) -> bool {
-        let Some(swarm) = &desk.view().swarm else { return false };
+    fn anything_waits(&mut self, workbench: &Workbench) -> bool {
+        let Some(swarm) = &workbench.view().swarm else { return false };
         let mut any = false;
         for task in &swarm.tasks {
             if task.node_id.is_some() || task.status.state > TaskState::Pending {
@@ -332,7 +341,9 @@ impl Steering {
             }
             if !self.wishes.contains_key(&task.id) {
                 let (name, image) = (&task.service_annotations.name, &task.spec.container.image);
-                if let Some(shown) = self.history.take(name, task.slot, image, self.now_ms(desk)) {
+                if let Some(shown) =
+                    self.history.take(name, task.slot, image, self.now_ms(workbench))
+                {
                     self.wishes.insert(task.id, shown);
                 }
             }
@@ -343,11 +354,11 @@ impl Steering {
 
     /// The draws that make updates take their slots in the recorded order; `None` if they already
     /// do.
-    fn update_slots(&mut self, desk: &Desk, from: u64) -> Option<Vec<u64>> {
-        let swarm = desk.view().swarm.as_ref()?;
+    fn update_slots(&mut self, workbench: &Workbench, from: u64) -> Option<Vec<u64>> {
+        let swarm = workbench.view().swarm.as_ref()?;
         let mut draws = Vec::new();
         let mut other = false;
-        for (_, line) in desk.lab().trace().since(from) {
+        for (_, line) in workbench.lab().trace().since(from) {
             let TraceEvent::Node(Note::Manager(Trace::UpdateSlot {
                 service,
                 name,
@@ -389,8 +400,8 @@ fn start_ms(step: &Step) -> Option<u64> {
 
 /// Whether the event made a task whose short id has no digit. The yardstick takes such an id for a
 /// word, and one id in fifty is like that.
-fn has_wordy_id(desk: &Desk, from: u64) -> bool {
-    desk.lab().trace().since(from).any(|(_, line)| {
+fn has_wordy_id(workbench: &Workbench, from: u64) -> bool {
+    workbench.lab().trace().since(from).any(|(_, line)| {
         matches!(&line.what, TraceEvent::Node(Note::Manager(Trace::TaskCreated { task, .. }))
             if !task.short().bytes().any(|b| b.is_ascii_digit()))
     })

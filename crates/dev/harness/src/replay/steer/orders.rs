@@ -4,22 +4,22 @@
 
 use crate::replay::recording::Step;
 use lab::Machine;
-use terminal::Desk;
+use terminal::Workbench;
 
 /// Steers the orders that a command is about to show.
-pub(super) fn steer(desk: &mut Desk, step: &Step) {
+pub(super) fn steer(workbench: &mut Workbench, step: &Step) {
     for (host, container, line) in last_lines(&step.screen) {
-        desk.lab_mut().redraw_outputs(host, container, line);
+        workbench.lab_mut().redraw_outputs(host, container, line);
     }
     // The JSON of `docker info` lists the managers from a Go map, whose order is random.
     let screen = step.screen.replace('\n', "");
     if let Some((_, list)) = screen.split_once("\"RemoteManagers\":[") {
         let addrs = list.split("\"Addr\":\"").skip(1).filter_map(|rest| rest.split('"').next());
-        desk.lab_mut().steer_remotes(&step.node, &addrs.collect::<Vec<_>>());
+        workbench.lab_mut().steer_remotes(&step.node, &addrs.collect::<Vec<_>>());
     }
-    desk.set_client_order(stack_order(step));
-    if let Some(machine) = desk.lab().machine(&step.node) {
-        desk.lab_mut().set_map_order(machine, of_maps(step));
+    workbench.set_client_order(stack_order(step));
+    if let Some(machine) = workbench.lab().machine(&step.node) {
+        workbench.lab_mut().set_map_order(machine, of_maps(step));
     }
 }
 
@@ -39,11 +39,11 @@ fn of_maps(step: &Step) -> Vec<String> {
 }
 
 /// The machines in the order in which their first log lines arrived.
-pub(super) fn of_logs(desk: &Desk, step: &Step) -> Vec<Machine> {
+pub(super) fn of_logs(workbench: &Workbench, step: &Step) -> Vec<Machine> {
     let mut order = Vec::new();
     for line in step.screen.lines().filter(|_| step.cmd.contains("service logs")) {
         let host = line.split_once('|').and_then(|(head, _)| head.trim_end().rsplit_once('@'));
-        let machine = host.and_then(|(_, host)| desk.lab().machine(host));
+        let machine = host.and_then(|(_, host)| workbench.lab().machine(host));
         order.extend(machine.filter(|machine| !order.contains(machine)));
     }
     order

@@ -1,14 +1,14 @@
 //! Finds how fast the recorder's host started containers, from the duration of a command that
 //! waited for its service to converge.
 //!
-//! The command is tried on copies of the desk at several paces. Only its duration is compared,
+//! The command is tried on copies of the workbench at several paces. Only its duration is compared,
 //! never its output.
 
 use super::Steering;
 use crate::replay::recording::Step;
 use api::Timestamp;
 use lab::Pace;
-use terminal::{Desk, DeskInput};
+use terminal::{Workbench, WorkbenchInput};
 
 /// The recorder's own share of a command's time.
 const RECORDER_MS: i64 = 25;
@@ -41,17 +41,17 @@ impl Steering {
     /// the recording does not reveal it, or if the usual pace is as good.
     pub(crate) fn pace_for(
         &self,
-        desk: &Desk,
+        workbench: &Workbench,
         step: &Step,
         terminal: &str,
         line: &str,
     ) -> Option<Pace> {
         if !tells(step) {
-            return self.pace_by_frames(desk, step, terminal, line);
+            return self.pace_by_frames(workbench, step, terminal, line);
         }
         let pace = |ms: i64| Pace { start_us: ms * 1_000, reap_us: None };
         let wanted = i64::try_from(step.ms).ok()? - RECORDER_MS;
-        let took = |ms: i64| self.trial(desk, step.ms, terminal, line, pace(ms));
+        let took = |ms: i64| self.trial(workbench, step.ms, terminal, line, pace(ms));
         let usual = took(0)?;
         let (mut best, mut found) = ((wanted - usual).abs(), None);
         let mut guess = wanted - usual;
@@ -74,28 +74,29 @@ impl Steering {
         found
     }
 
-    /// The duration of a command on a copy of the desk, in ms.
+    /// The duration of a command on a copy of the workbench, in ms.
     fn trial(
         &self,
-        desk: &Desk,
+        workbench: &Workbench,
         recorded_ms: u64,
         terminal: &str,
         line: &str,
         pace: Pace,
     ) -> Option<i64> {
-        let (mut desk, mut steering) = (desk.clone(), self.clone());
-        let typed = desk.now();
+        let (mut workbench, mut steering) = (workbench.clone(), self.clone());
+        let typed = workbench.now();
         let until = Timestamp(typed.0 + (recorded_ms + PATIENCE_MS) * 1_000);
-        desk.lab_mut().set_pace(pace);
-        desk.input(DeskInput::Line { machine: terminal.to_owned(), line: line.to_owned() });
+        workbench.lab_mut().set_pace(pace);
+        workbench
+            .input(WorkbenchInput::Line { machine: terminal.to_owned(), line: line.to_owned() });
         loop {
-            if desk.take_lines().iter().any(|line| line.terminal == terminal) {
-                return i64::try_from(desk.now().since_us(typed) / 1_000).ok();
+            if workbench.take_lines().iter().any(|line| line.terminal == terminal) {
+                return i64::try_from(workbench.now().since_us(typed) / 1_000).ok();
             }
-            let _ = desk.take_finished();
-            let _ = desk.take_events();
-            if desk.now() >= until
-                || !steering.advance(&mut desk, until, &|desk| !desk.busy(terminal))
+            let _ = workbench.take_finished();
+            let _ = workbench.take_events();
+            if workbench.now() >= until
+                || !steering.advance(&mut workbench, until, &|workbench| !workbench.busy(terminal))
             {
                 return None;
             }

@@ -4,7 +4,7 @@ use crate::replay::history::Shown;
 use api::{TaskId, TaskState};
 use lab::{Decision as Trace, Note, TraceEvent};
 use std::collections::BTreeMap;
-use terminal::Desk;
+use terminal::Workbench;
 
 /// The groups of tasks that the scheduler placed during one event, in order.
 pub(super) struct Pass(Vec<Group>);
@@ -20,8 +20,8 @@ struct Group {
 }
 
 impl Pass {
-    pub(super) fn read(desk: &Desk, from: u64, wishes: &BTreeMap<TaskId, Shown>) -> Self {
-        let swarm = &desk.view().swarm;
+    pub(super) fn read(workbench: &Workbench, from: u64, wishes: &BTreeMap<TaskId, Shown>) -> Self {
+        let swarm = &workbench.view().swarm;
         let host = |id: &api::NodeId| {
             swarm
                 .as_ref()
@@ -30,7 +30,7 @@ impl Pass {
                 .unwrap_or_default()
         };
         let mut groups: Vec<Group> = Vec::new();
-        for (_, line) in desk.lab().trace().since(from) {
+        for (_, line) in workbench.lab().trace().since(from) {
             let TraceEvent::Node(Note::Manager(trace)) = &line.what else { continue };
             let (Trace::Tie { name, .. } | Trace::Assigned { name, preassigned: false, .. }) =
                 trace
@@ -55,8 +55,12 @@ impl Pass {
     }
 
     /// The draws that decide which tasks of the first group get a node; see [`Group::placed`].
-    pub(super) fn placed(&self, desk: &Desk, wishes: &BTreeMap<TaskId, Shown>) -> Option<Vec<u64>> {
-        self.0.first()?.placed(desk, wishes)
+    pub(super) fn placed(
+        &self,
+        workbench: &Workbench,
+        wishes: &BTreeMap<TaskId, Shown>,
+    ) -> Option<Vec<u64>> {
+        self.0.first()?.placed(workbench, wishes)
     }
 
     /// Draws that bring the chosen nodes closer to the recorded ones; `None` if no draw can help.
@@ -83,8 +87,8 @@ fn is_right((_, node, wish): &(TaskId, String, Option<String>)) -> bool {
 impl Group {
     /// When there are too few places, the draws that give them to the tasks that did not wait in
     /// the recording.
-    fn placed(&self, desk: &Desk, wishes: &BTreeMap<TaskId, Shown>) -> Option<Vec<u64>> {
-        let swarm = desk.view().swarm.as_ref()?;
+    fn placed(&self, workbench: &Workbench, wishes: &BTreeMap<TaskId, Shown>) -> Option<Vec<u64>> {
+        let swarm = workbench.view().swarm.as_ref()?;
         let (first, ..) = self.assigned.first()?;
         let first = swarm.tasks.iter().find(|task| task.id == *first)?;
         let is_placed = |id: TaskId| self.assigned.iter().any(|(task, ..)| *task == id);

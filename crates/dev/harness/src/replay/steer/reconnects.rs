@@ -7,7 +7,7 @@ use crate::replay::recording::{Recording, Step};
 use api::Timestamp;
 use lab::Machine;
 use std::collections::BTreeMap;
-use terminal::Desk;
+use terminal::Workbench;
 
 /// A return that no table shows is assumed within this time after the last table.
 const LATER_MS: u64 = 10_000;
@@ -46,14 +46,14 @@ impl Reconnects {
     }
 
     /// Steers the waits between attempts to reconnect. `zero` is the recording's start.
-    pub(super) fn steer(&mut self, desk: &mut Desk, zero: Timestamp) {
-        let now = desk.now();
-        for (machine, member, other, at, wait) in desk.lab().reconnects() {
+    pub(super) fn steer(&mut self, workbench: &mut Workbench, zero: Timestamp) {
+        let now = workbench.now();
+        for (machine, member, other, at, wait) in workbench.lab().reconnects() {
             if self.looked.get(&(machine, member)) == Some(&at) {
                 continue;
             }
             let mut to = at;
-            if let Some(wish) = next_return(&self.hosts, desk, other, zero) {
+            if let Some(wish) = next_return(&self.hosts, workbench, other, zero) {
                 let left = wish.since_us(now);
                 // This wait and all later ones share the remaining time evenly.
                 let waits = ((left + wait / 2) / wait).max(1);
@@ -61,7 +61,7 @@ impl Reconnects {
             }
             self.looked.insert((machine, member), to);
             if to != at {
-                desk.lab_mut().redraw_reconnect(machine, member, to);
+                workbench.lab_mut().redraw_reconnect(machine, member, to);
             }
         }
     }

@@ -6,7 +6,7 @@ use crate::replay::recording::{Recording, Step};
 use api::Timestamp;
 use lab::Machine;
 use std::collections::BTreeMap;
-use terminal::Desk;
+use terminal::Workbench;
 
 /// When tables are far apart, a node is assumed to return within this time before it is seen.
 const LATEST_MS: u64 = 1_000;
@@ -24,12 +24,12 @@ pub(super) struct Return {
 /// The instant of a machine's next recorded return. `zero` is the recording's start.
 pub(super) fn next_return(
     hosts: &BTreeMap<String, Vec<Return>>,
-    desk: &Desk,
+    workbench: &Workbench,
     machine: Machine,
     zero: Timestamp,
 ) -> Option<Timestamp> {
-    let (_, name) = desk.lab().machines().find(|(m, _)| *m == machine)?;
-    let ms = desk.now().since_us(zero) / 1_000;
+    let (_, name) = workbench.lab().machines().find(|(m, _)| *m == machine)?;
+    let ms = workbench.now().since_us(zero) / 1_000;
     let next = hosts.get(name)?.iter().find(|r| r.by > ms)?;
     // A table is made a little before its command ends.
     let wish = (next.after.max(next.by.saturating_sub(LATEST_MS)) + next.by) / 2;
@@ -85,22 +85,22 @@ impl Returns {
     }
 
     /// Steers the back-off of the agents that wait. `zero` is the recording's start.
-    pub(super) fn steer(&mut self, desk: &mut Desk, zero: Timestamp) {
-        let now = desk.now();
-        let waiting: Vec<(Machine, Timestamp, u64)> = desk.lab().retries().collect();
+    pub(super) fn steer(&mut self, workbench: &mut Workbench, zero: Timestamp) {
+        let now = workbench.now();
+        let waiting: Vec<(Machine, Timestamp, u64)> = workbench.lab().retries().collect();
         for (machine, at, longest) in waiting {
             if self.looked.get(&machine) == Some(&at) || at <= now {
                 continue;
             }
             let mut to = at;
-            if let Some(wish) = next_return(&self.hosts, desk, machine, zero) {
+            if let Some(wish) = next_return(&self.hosts, workbench, machine, zero) {
                 // Any wait below the longest one is a possible draw.
                 let last = Timestamp(now.0 + longest.saturating_sub(1));
                 to = wish.clamp(Timestamp(now.0 + SOON_US).min(at), last);
             }
             self.looked.insert(machine, to);
             if to != at {
-                desk.lab_mut().redraw_retry(machine, to);
+                workbench.lab_mut().redraw_retry(machine, to);
             }
         }
     }

@@ -1,7 +1,7 @@
 //! Cases of the control API over a store.
 
 use super::build;
-use super::world::{NOTHING, World};
+use super::world::{LeaderFixture, NOTHING};
 use crate::cases::{Player, array, each, error_value, list, number, text};
 use api::{
     Annotations, ApiError, ConfigSpec, ControlRequest as Ask, ControlResponse, EndpointMode,
@@ -13,7 +13,7 @@ use serde_json::{Value, json};
 use support::Rc;
 
 pub(super) struct Play {
-    world: World,
+    world: LeaderFixture,
     calls: u64,
     last: Result<(), ApiError>,
     service: Option<String>,
@@ -21,7 +21,7 @@ pub(super) struct Play {
 
 impl Play {
     pub(super) fn new(given: &Value) -> Self {
-        let mut world = World::new();
+        let mut world = LeaderFixture::new();
         world.create(Object::Cluster(Rc::new(build::cluster(given))));
         let ingress = build::network(&mut world.names, "ingress", "overlay", true);
         world.create(Object::Network(Rc::new(ingress)));
@@ -48,7 +48,7 @@ impl Play {
     fn call(&mut self, request: Ask) -> Option<ControlResponse> {
         self.calls += 1;
         let now = self.world.at();
-        let World { leader, store, members, rng, .. } = &mut self.world;
+        let LeaderFixture { leader, store, members, rng, .. } = &mut self.world;
         let leader = leader.as_mut()?;
         leader.handle_control(self.calls, request, store, members, now, rng);
         self.world.work();

@@ -1,7 +1,7 @@
 //! Cases of the dispatcher: sessions, heartbeats, reports.
 
 use super::build;
-use super::world::{NOTHING, World};
+use super::world::{LeaderFixture, NOTHING};
 use crate::cases::{Player, array, each, list, number, rpc_value, text};
 use api::dispatch::{ToAgent, ToDispatcher};
 use api::{NodeDescription, NodeId, Object, SessionId, TaskState, TaskStatus};
@@ -15,7 +15,7 @@ const PARTS: Parts = Parts { dispatcher: true, ..NOTHING };
 const SILENCE_US: u64 = 60_000_000;
 
 pub(super) struct Play {
-    world: World,
+    world: LeaderFixture,
     sessions: BTreeMap<NodeId, SessionId>,
     refused: Option<String>,
     node: Option<NodeId>,
@@ -26,7 +26,7 @@ pub(super) struct Play {
 
 impl Play {
     pub(super) fn new(given: &Value) -> Self {
-        let mut world = World::new();
+        let mut world = LeaderFixture::new();
         world.create(Object::Cluster(Rc::new(build::cluster(given))));
         let mut node = None;
         for value in list(given, "nodes") {
@@ -42,7 +42,7 @@ impl Play {
     fn dispatch(&mut self, message: ToDispatcher) -> Result<(), String> {
         self.refused = None;
         let now = self.world.at();
-        let World { leader, store, rng, .. } = &mut self.world;
+        let LeaderFixture { leader, store, rng, .. } = &mut self.world;
         let leader = leader.as_mut().ok_or("no leader")?;
         leader.handle_dispatch("192.168.0.11", message, store, now, rng);
         self.world.settle();
@@ -70,7 +70,7 @@ impl Play {
 
     /// Until the node's state is another one.
     fn silence(&mut self, node: NodeId) {
-        let state = |world: &World| world.store.node(node).map(|node| node.status.state);
+        let state = |world: &LeaderFixture| world.store.node(node).map(|node| node.status.state);
         let before = state(&self.world);
         let until = self.world.now + SILENCE_US;
         while state(&self.world) == before {

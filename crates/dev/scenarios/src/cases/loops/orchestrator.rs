@@ -1,7 +1,7 @@
 //! Cases of orchestrators, restart supervisor, updater, reaper and enforcer.
 
 use super::build;
-use super::world::{NOTHING, World};
+use super::world::{LeaderFixture, NOTHING};
 use crate::cases::{Player, each, list, number, strings, text};
 use api::{
     JobStatus, Object, ObjectId, Service, ServiceMode, ServiceSpec, Task, TaskState, Version,
@@ -12,13 +12,13 @@ use std::collections::BTreeMap;
 use support::Rc;
 
 pub(super) struct Play {
-    world: World,
+    world: LeaderFixture,
     given: Vec<String>,
 }
 
 impl Play {
     pub(super) fn new(given: &Value) -> Self {
-        let mut world = World::new();
+        let mut world = LeaderFixture::new();
         world.create(Object::Cluster(Rc::new(build::cluster(given))));
         for value in list(given, "nodes") {
             let node = build::node(&mut world.names, value);

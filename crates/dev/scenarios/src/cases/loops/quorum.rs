@@ -1,7 +1,7 @@
 //! Cases of who may be removed from raft.
 
 use super::build;
-use super::world::{NOTHING, World};
+use super::world::{LeaderFixture, NOTHING};
 use crate::cases::{Player, error_value, list, strings, text};
 use api::{ApiError, ControlRequest, NodeRole, NodeSpec, Object, Timestamp};
 use manager::{CANNOT_REMOVE, Member, Members};
@@ -9,7 +9,7 @@ use serde_json::{Value, json};
 use support::Rc;
 
 pub(super) struct Play {
-    world: World,
+    world: LeaderFixture,
     allowed: bool,
     refused: Option<ApiError>,
 }
@@ -23,7 +23,7 @@ pub(super) fn can_play(case: &Value) -> bool {
 
 impl Play {
     pub(super) fn new(given: &Value) -> Self {
-        let mut world = World::new();
+        let mut world = LeaderFixture::new();
         world.create(Object::Cluster(Rc::new(build::cluster(given))));
         let reachable = strings(list(given, "reachable"));
         let mut members = Members { me: 1, leader: Some(1), ..Members::default() };
@@ -56,7 +56,7 @@ impl Play {
         let version = node.meta.version;
         let request = ControlRequest::UpdateNode { id, version, spec: Box::new(spec) };
         let now = self.world.at();
-        let World { leader, store, members, rng, .. } = &mut self.world;
+        let LeaderFixture { leader, store, members, rng, .. } = &mut self.world;
         let leader = leader.as_mut()?;
         leader.handle_control(1, request, store, members, now, rng);
         self.world.work();

@@ -1,7 +1,7 @@
 //! Cases of the scheduler alone.
 
 use super::build;
-use super::world::{NOTHING, World};
+use super::world::{LeaderFixture, NOTHING};
 use crate::cases::{Player, array, each, list, number, strings, text};
 use api::{Object, ObjectId, Service, Task, TaskState, Version};
 use manager::testing::Parts;
@@ -10,12 +10,12 @@ use std::collections::BTreeMap;
 use support::Rc;
 
 pub(super) struct Play {
-    world: World,
+    world: LeaderFixture,
 }
 
 impl Play {
     pub(super) fn new(given: &Value) -> Self {
-        let mut play = Self { world: World::new() };
+        let mut play = Self { world: LeaderFixture::new() };
         play.world.create(Object::Cluster(Rc::new(build::cluster(given))));
         for value in list(given, "nodes") {
             play.put_node(value);

@@ -22,7 +22,7 @@ pub(super) const NOTHING: Parts = Parts {
 };
 
 #[derive(Debug)]
-pub(super) struct World {
+pub(super) struct LeaderFixture {
     pub(super) store: Store,
     pub(super) leader: Option<Leader>,
     pub(super) names: Names,
@@ -35,7 +35,7 @@ pub(super) struct World {
     failed_once: BTreeSet<String>,
 }
 
-impl World {
+impl LeaderFixture {
     pub(super) fn new() -> Self {
         Self {
             store: Store::new(),

@@ -1,7 +1,7 @@
 //! Cases of what a daemon says.
 
 use super::number;
-use super::world::{PATIENCE_S, World};
+use super::world::{LabFixture, PATIENCE_S};
 use crate::cases::{Player, error_value, text};
 use api::{ApiError, ClusterSpec, Filters, NodeRole, Request};
 use lab::{Fault, Machine};
@@ -12,7 +12,7 @@ const LEADS_ON_S: u64 = 9;
 const FIRST: Machine = Machine(0);
 
 pub(super) struct Play {
-    world: World,
+    world: LabFixture,
     asked: Machine,
     last: Result<(), ApiError>,
 }
@@ -27,7 +27,7 @@ impl Play {
         if role != "manager" {
             names.push("other".to_owned());
         }
-        let mut world = World::new(names.iter().map(String::as_str));
+        let mut world = LabFixture::new(names.iter().map(String::as_str));
         let mut asked = FIRST;
         if managers > 0 {
             let autolock = given.get("locked").and_then(Value::as_bool).unwrap_or(false);
@@ -47,7 +47,7 @@ impl Play {
             world.fault(&Fault::PowerOff(world.name(machine)))?;
         }
         // asked while the leader still leads, though it may have lost its majority
-        let seen = |world: &World| {
+        let seen = |world: &LabFixture| {
             let list = world.members(FIRST).list;
             list.iter().filter(|member| !member.reachable).count() == unreachable as usize
         };
@@ -59,7 +59,7 @@ impl Play {
 }
 
 /// A manager of a swarm with autolock is locked after its daemon was started again.
-fn lock(world: &mut World, machine: Machine) -> Result<(), String> {
+fn lock(world: &mut LabFixture, machine: Machine) -> Result<(), String> {
     world.pass(5);
     let name = world.name(machine);
     world.fault(&Fault::DaemonStop(name.clone()))?;

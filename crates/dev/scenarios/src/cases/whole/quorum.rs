@@ -1,6 +1,6 @@
 //! Cases of raft among whole machines.
 
-use super::world::{PATIENCE_S, World};
+use super::world::{LabFixture, PATIENCE_S};
 use super::{number, strings};
 use crate::cases::{Player, error_value, text};
 use api::{ApiError, ClusterSpec, NodeRole, Request};
@@ -10,7 +10,7 @@ use serde_json::{Value, json};
 use std::collections::BTreeSet;
 
 pub(super) struct Play {
-    world: World,
+    world: LabFixture,
     managers: BTreeSet<Machine>,
     /// The machine that the case asks; without one, the leader or else the first that answers.
     asked: Option<Machine>,
@@ -29,7 +29,7 @@ impl Play {
             Some(_) => strings(given, "reachable"),
             None => names.clone(),
         };
-        let mut world = World::new(names.iter().map(String::as_str));
+        let mut world = LabFixture::new(names.iter().map(String::as_str));
         let asked = text(given, "asked");
         let (part, asked) = asked.split_once(' ').unwrap_or(("", &asked));
         let asked = if asked.is_empty() { None } else { Some(world.machine(asked)?) };
@@ -78,7 +78,7 @@ impl Play {
                 })
             });
         } else {
-            let followers = |world: &World| {
+            let followers = |world: &LabFixture| {
                 let mut managers = world.lab.nodes().filter_map(|node| node.manager());
                 managers.all(|manager| manager.leader_addr().is_none())
             };
@@ -111,7 +111,7 @@ impl Play {
         let node = self.world.node(machine).ok_or("no node")?;
         self.demote(machine)?;
         self.last.clone().map_err(|error| error.message)?;
-        let left = |world: &World| {
+        let left = |world: &LabFixture| {
             let leader = world.leader().filter(|leader| *leader != machine);
             leader.is_some_and(|leader| world.members(leader).of_node(node).is_none())
         };

@@ -13,11 +13,11 @@ pub(super) const PATIENCE_S: u64 = 60;
 /// Port of the swarm's API.
 const PORT: u16 = 2377;
 
-pub(super) struct World {
+pub(super) struct LabFixture {
     pub(super) lab: Lab,
 }
 
-impl World {
+impl LabFixture {
     pub(super) fn new<'a>(names: impl IntoIterator<Item = &'a str>) -> Self {
         Self { lab: Lab::new(LabConfig::with_names(1, names)) }
     }

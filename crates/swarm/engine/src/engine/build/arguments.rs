@@ -1,6 +1,6 @@
 //! The variables of a build: `ARG` and `--build-arg` (moby `builder/dockerfile/buildargs.go`).
 
-use crate::dockerfile::{MOST_CONFIG, weight};
+use crate::dockerfile::{MAX_CONFIG, weight};
 use api::{Complaint, Labels};
 use serde::{Deserialize, Serialize};
 
@@ -63,7 +63,7 @@ impl Arguments {
                 Some(value) => declared.insert(name.to_owned(), value),
                 None => declared.remove(name),
             };
-            if weight(&mut declared.keys().chain(declared.values())) > MOST_CONFIG {
+            if weight(&mut declared.keys().chain(declared.values())) > MAX_CONFIG {
                 return api::lacking(api::note!("note.build.arguments"));
             }
         }
@@ -136,7 +136,7 @@ impl Variables {
     }
 
     fn check_weight(&self) -> Result<(), Complaint> {
-        match weight(&mut self.env.iter().chain(&self.declared)) > MOST_CONFIG {
+        match weight(&mut self.env.iter().chain(&self.declared)) > MAX_CONFIG {
             true => api::lacking(api::note!("note.build.arguments")),
             false => Ok(()),
         }

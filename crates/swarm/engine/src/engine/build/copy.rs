@@ -11,7 +11,7 @@ use sha2::{Digest as _, Sha256};
 use std::collections::BTreeMap;
 
 /// Bytes that the copies of one build look at. The page stands still meanwhile.
-const MOST_COPIED: u64 = 64 << 20;
+const MAX_COPIED: u64 = 64 << 20;
 pub(super) const NO_URL: &str = "source can't be a URL for COPY";
 pub(super) const NO_CHECKSUM: &str = "failed to calculate checksum";
 
@@ -22,10 +22,10 @@ pub(super) enum Builder {
     BuildKit,
 }
 
-/// Counts work against [`MOST_COPIED`].
+/// Counts work against [`MAX_COPIED`].
 fn charge(copied: &mut u64, bytes: u64) -> Result<(), Complaint> {
     *copied += bytes;
-    match *copied > MOST_COPIED {
+    match *copied > MAX_COPIED {
         true => api::lacking(api::note!("note.build.copies")),
         false => Ok(()),
     }
@@ -119,7 +119,7 @@ fn not_found(path: &str) -> String {
 pub(super) fn transferred(context: &FileTree, before: &FileTree, paths: &[String]) -> (u64, u64) {
     let (mut all, mut work) = (BTreeMap::new(), 0);
     for path in paths {
-        if work > MOST_COPIED {
+        if work > MAX_COPIED {
             break;
         }
         let args = vec![path.clone(), String::new()];

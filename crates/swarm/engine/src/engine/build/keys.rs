@@ -9,7 +9,7 @@ use api::{Digest, HealthConfig, Labels, Protocol, Timestamp};
 use serde::Serialize;
 
 /// The layers below an operation, and its working directory.
-pub(super) type Place<'a> = (Option<Digest>, &'a str);
+pub(super) type Base<'a> = (Option<Digest>, &'a str);
 
 /// What a `RUN` or a `WORKDIR` follows from.
 pub(super) struct Run<'a> {
@@ -45,11 +45,11 @@ pub(super) fn cache_mount(mount: &Mount) -> Digest {
     hash(&("mount", &mount.id))
 }
 
-pub(super) fn copy(place: Place<'_>, args: &[String], sources: &str, flags: [&str; 2]) -> Digest {
+pub(super) fn copy(place: Base<'_>, args: &[String], sources: &str, flags: [&str; 2]) -> Digest {
     hash(&(place, args, sources, flags))
 }
 
-pub(super) fn run(place: Place<'_>, run: &Run<'_>) -> Digest {
+pub(super) fn run(place: Base<'_>, run: &Run<'_>) -> Digest {
     let mounts = run.mounts.iter().map(|(mount, bound)| (HashedMount::of(mount), bound));
     hash(&(place, run.user, &run.command, run.env, Vec::from_iter(mounts), run.network))
 }

@@ -48,7 +48,7 @@ const OUTPUT: u64 = 1;
 /// Microseconds between two steps, and for one that has stored an image (ours).
 const STEP_US: (u64, u64) = (2_000, 60_000);
 /// Bytes of output that `--quiet` keeps for the case of a failure.
-const MOST_HELD: usize = 256 << 10;
+const MAX_HELD: usize = 256 << 10;
 
 /// What a build's own request came to.
 pub(super) type Answer = Result<Response, ApiError>;
@@ -243,8 +243,8 @@ impl Engine {
         }
         if build.options.quiet {
             build.held.extend(bytes);
-            if build.held.len() > 2 * MOST_HELD {
-                build.held.drain(..build.held.len() - MOST_HELD);
+            if build.held.len() > 2 * MAX_HELD {
+                build.held.drain(..build.held.len() - MAX_HELD);
             }
         } else {
             self.item(build.call, Item::Output { stderr: false, bytes });

@@ -243,7 +243,7 @@ impl Engine {
         if self.disk_full {
             return Err("write /var/lib/docker/overlay2: no space left on device".into());
         }
-        if below.len() >= layers::MOST_LAYERS {
+        if below.len() >= layers::MAX_LAYERS {
             return Err("max depth exceeded".into());
         }
         let [blob, diff, chain] =

@@ -198,7 +198,7 @@ impl Outline {
                     }
                     Origin::Context | Origin::Scratch => {}
                 }
-                if images.len() > crate::dockerfile::MOST_INSTRUCTIONS {
+                if images.len() > crate::dockerfile::MAX_INSTRUCTIONS {
                     return Ok(api::lacking(api::note!("note.build.images"))?);
                 }
             }

@@ -15,7 +15,7 @@ use std::collections::{BTreeMap, BTreeSet};
 
 /// The folder from which a here-document with `#!` is run.
 const SCRIPTS: &str = "/dev/pipes";
-const MOST_MOUNTS: usize = 20;
+const MAX_MOUNTS: usize = 20;
 
 /// An instruction that is ready to be carried out.
 #[derive(Clone, Debug, Default, PartialEq, Serialize, Deserialize)]
@@ -196,7 +196,7 @@ impl Planner<'_> {
                     instruction.args = vec![instruction.with_documents()];
                 }
                 for mount in instruction.values("mount") {
-                    if operation.mounts.len() == MOST_MOUNTS {
+                    if operation.mounts.len() == MAX_MOUNTS {
                         return api::lacking(api::note!("note.build.mounts"));
                     }
                     let mount = Mount::read(mount, &config.working_dir)?;

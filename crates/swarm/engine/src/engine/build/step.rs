@@ -4,7 +4,7 @@
 use super::copy::{Builder, Sources};
 use super::{Build, Next, STEP_US, Stage, Wait, removal};
 use crate::dockerfile;
-use crate::dockerfile::{Dockerfile, Expander, Instruction, MOST_INSTRUCTIONS};
+use crate::dockerfile::{Dockerfile, Expander, Instruction, MAX_INSTRUCTIONS};
 use crate::engine::Engine;
 use crate::engine::image::SCRATCH;
 use crate::engine::image::layers::Making;
@@ -50,7 +50,7 @@ pub(super) fn triggers(
     let mut all = Vec::new();
     for text in texts.iter().rev() {
         *count += 1;
-        if *count as usize > MOST_INSTRUCTIONS {
+        if *count as usize > MAX_INSTRUCTIONS {
             return api::lacking(api::note!("note.build.triggers"));
         }
         let mut file = Dockerfile::read(text.as_bytes(), release)?;

@@ -8,7 +8,7 @@ use api::{
     ApiError, ContainerId, ContainerState, ContainerStatusWord, ErrorKind, Item, Release, Response,
     Timestamp,
 };
-use apps::{App, Input, LaunchError, Place, unknown};
+use apps::{App, Input, LaunchError, StartContext, unknown};
 use sim::Streams;
 
 /// The shim and runc take numbers too.
@@ -228,7 +228,7 @@ impl Engine {
         &self,
         id: ContainerId,
         argv: &[String],
-        place: Place,
+        place: StartContext,
     ) -> Result<App, LaunchError> {
         App::launch(&self.view_of(id).unwrap_or_default(), argv, place)
     }
@@ -513,9 +513,9 @@ pub(in crate::engine) fn place_of(
     container: &crate::engine::Container,
     pid_one: bool,
     seed: Option<u64>,
-) -> Place {
+) -> StartContext {
     let config = &container.config;
-    Place {
+    StartContext {
         env: environment(container, &config.user, config.tty, &[]),
         hostname: config.hostname.clone(),
         cwd: if config.working_dir.is_empty() { "/".into() } else { config.working_dir.clone() },

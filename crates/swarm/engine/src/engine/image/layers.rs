@@ -18,9 +18,9 @@ pub(super) const WHITEOUT: &str = ".wh.";
 pub(in crate::engine) const HEADER: usize = 512;
 /// What a layer's members weigh without their contents. Copies of copies share their memory, so a
 /// small tree can have countless paths.
-const MOST_WEIGHT: usize = 16 << 20;
+const MAX_WEIGHT: usize = 16 << 20;
 /// Layers of an image (moby `layer/layer_store.go`).
-pub(in crate::engine) const MOST_LAYERS: usize = 125;
+pub(in crate::engine) const MAX_LAYERS: usize = 125;
 /// The engine writes them for each container.
 const OF_THE_ENGINE: [&str; 3] = ["/etc/hostname", "/etc/hosts", "/etc/resolv.conf"];
 
@@ -65,7 +65,7 @@ pub(in crate::engine) fn changes(
         } else {
             differs = true;
         }
-        if weight > MOST_WEIGHT {
+        if weight > MAX_WEIGHT {
             return api::lacking(api::note!("note.image.layer"));
         }
         if !path.is_empty() {
@@ -140,7 +140,7 @@ impl Engine {
         let below = (!members.is_empty()).then(|| parent.files.clone());
         if members.is_empty() {
             files.clone_from(&parent.files);
-        } else if layers.len() >= MOST_LAYERS {
+        } else if layers.len() >= MAX_LAYERS {
             return Err("max depth exceeded".into());
         } else {
             let diff = digest("diff");

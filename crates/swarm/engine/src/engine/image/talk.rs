@@ -23,7 +23,7 @@ use sim::Streams;
 use support::Rc;
 
 /// The most results of a search.
-const MOST_HITS: u32 = 100;
+const MAX_HITS: u32 = 100;
 
 /// Why the daemon talks to a registry.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, Deserialize)]
@@ -301,8 +301,8 @@ fn search_for(release: Release, limit: i64, filters: &Filters) -> Result<Purpose
         stars = stars.max(text.parse().map_err(invalid)?);
     }
     match u32::try_from(limit) {
-        Ok(limit @ 1..=MOST_HITS) => Ok(Purpose::Search { limit, stars, official }),
-        _ => Err(ApiError::of(500, ErrorKind::SearchLimit { limit, most: MOST_HITS }, release)),
+        Ok(limit @ 1..=MAX_HITS) => Ok(Purpose::Search { limit, stars, official }),
+        _ => Err(ApiError::of(500, ErrorKind::SearchLimit { limit, most: MAX_HITS }, release)),
     }
 }
 

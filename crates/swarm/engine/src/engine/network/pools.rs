@@ -12,7 +12,7 @@ use serde_json::Value;
 /// A smaller subnet has no room for a gateway and a container.
 const LONGEST_MASK: u8 = 30;
 /// A pool's subnets are tried one by one, so their number has a limit.
-const MOST_SUBNETS: u32 = 1 << 20;
+const MAX_SUBNETS: u32 = 1 << 20;
 
 const DEFAULT_POOLS: [Pool; 2] = [
     Pool { first: u32::from_be_bytes([172, 17, 0, 0]), size: 16, count: 15 },
@@ -33,7 +33,7 @@ impl Pool {
         let (first, bits) = cidr(entry["base"].as_str()?)?;
         let size = u8::try_from(entry["size"].as_u64()?).ok()?;
         let count = 1_u32.checked_shl(size.checked_sub(bits)?.into())?;
-        let is_usable = (1..=LONGEST_MASK).contains(&size) && count <= MOST_SUBNETS;
+        let is_usable = (1..=LONGEST_MASK).contains(&size) && count <= MAX_SUBNETS;
         is_usable.then_some(Self { first, size, count })
     }
 

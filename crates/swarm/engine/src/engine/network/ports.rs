@@ -12,7 +12,7 @@ pub(super) const FIRST_DYNAMIC: u16 = 32_768;
 /// Last of them.
 const LAST_DYNAMIC: u16 = 60_999;
 /// How many ports of a range are tried (`maxAllocateAttempts`).
-const MOST_ATTEMPTS: usize = 10;
+const MAX_ATTEMPTS: usize = 10;
 
 impl Engine {
     /// Which container has that port of the machine, and its own port behind it.
@@ -119,7 +119,7 @@ impl Engine {
                 false => none_left(),
             })?;
             // 20.10 gives a range up at the first port that the kernel refuses.
-            let mut tried = free.take(release.pick(1, MOST_ATTEMPTS));
+            let mut tried = free.take(release.pick(1, MAX_ATTEMPTS));
             let unused = tried.find(|number| !self.is_in_use(addr, *number, protocol));
             unused.ok_or_else(|| refused(first, Unbound::InUse))?
         };

@@ -11,7 +11,7 @@ use serde::{Deserialize, Serialize};
 use std::net::Ipv4Addr;
 
 /// The most exports of a server.
-const MOST: usize = 200;
+const MAX: usize = 200;
 /// Options of exports(5) that change nothing in the lab.
 #[rustfmt::skip] // one name a line would fill half a page
 const HARMLESS: &[&str] = &[
@@ -158,7 +158,7 @@ impl Exports {
     }
 
     fn read_client(&mut self, path: &str, word: &str) -> Result<Export, String> {
-        if word.starts_with(['-', '@']) || self.list.len() >= MOST {
+        if word.starts_with(['-', '@']) || self.list.len() >= MAX {
             return Err(api::not_modelled(word).plain());
         }
         let (client, options) = word.split_once('(').unwrap_or((word, ")"));

@@ -13,7 +13,7 @@ const MAX_BACKLOG: usize = 511;
 const LOOPBACK: &str = "127.0.0.1";
 
 /// How many hosts a container remembers. A proxy meets new addresses for as long as it runs.
-const MOST_SOUGHT: usize = 8;
+const MAX_SOUGHT: usize = 8;
 
 impl Engine {
     /// The first few other hosts that a container's programs have turned to, by name or address.
@@ -31,7 +31,7 @@ impl Engine {
             return;
         };
         let known = self.sought_by(id);
-        if known.len() < MOST_SOUGHT
+        if known.len() < MAX_SOUGHT
             && !known.contains(host)
             && let Some(container) = self.containers.get_mut(&id)
         {

@@ -11,7 +11,7 @@ const RELATIME: u32 = 1 << 21;
 const BIND: u32 = 0x1000;
 const PAGE: u64 = 4096;
 /// A larger size is cut to this one, with which tools can still reckon.
-const MOST_BYTES: u64 = 1 << 60;
+const MAX_BYTES: u64 = 1 << 60;
 
 /// The kernel's flags: the word that sets one, the word that clears it, and its bits.
 const FLAGS: [(&str, Option<&str>, u32); 13] = [
@@ -169,7 +169,7 @@ impl Tmpfs {
             Size::Bytes(bytes) => bytes,
             Size::Percent(percent) => memory.saturating_mul(percent).div_ceil(100),
         };
-        bytes.min(MOST_BYTES).next_multiple_of(PAGE)
+        bytes.min(MAX_BYTES).next_multiple_of(PAGE)
     }
 
     /// The options that differ from the kernel's defaults, each behind a comma.

@@ -2,7 +2,7 @@
 
 use super::{Block, Review, replace_by, rows};
 use lesson::format::transcript::{VERBS, parse_verb};
-use locale::{Tongue, say};
+use locale::{Language, say};
 
 pub(super) fn look(blocks: &[Block<'_>], machines: &[String], review: &mut Review) {
     for row in rows(blocks, &["setup", "solution", "wrong"]) {
@@ -27,7 +27,7 @@ pub(crate) fn meant(text: &str) -> Option<String> {
     let spellings = terminal::spellings(&word.to_lowercase());
     VERBS.iter().find_map(|verb| {
         let line = format!("{verb} {arguments}");
-        let typed = parse_verb(&line).ok()?.typed(Tongue::default())?;
+        let typed = parse_verb(&line).ok()?.typed(Language::default())?;
         spellings.contains(&typed.split(' ').next()?).then(|| format!("@{line}"))
     })
 }

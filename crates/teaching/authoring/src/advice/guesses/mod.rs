@@ -3,14 +3,14 @@
 //! These looks read lines and need no sound lesson. So one round tells of all guesses, even of
 //! those that the reader of lessons would come to only after the others are mended.
 
-mod claims;
+mod conditions;
 pub(crate) mod faults;
 mod machines;
 mod questions;
 
 use crate::draft::write;
 use lesson::format::diagnostic::{Code, Diagnostic, Findings, Severity};
-use lesson::{Lesson, Place};
+use lesson::{Lesson, Position};
 use lesson_text::lines::{At, lines, runs};
 use locale::say;
 
@@ -46,7 +46,7 @@ fn rows<'t>(blocks: &[Block<'t>], names: &[&str]) -> Vec<Row<'t>> {
     named.flat_map(|block| &block.rows).copied().collect()
 }
 
-/// The findings of a review, which get better cures, and those that are added to them.
+/// The findings of a review, which get better fixes, and those that are added to them.
 struct Review {
     earlier: Vec<Diagnostic>,
     added: Findings,
@@ -58,21 +58,21 @@ impl Review {
         all.find(|found| found.place.line == line && codes.contains(&found.code))
     }
 
-    /// Gives the cure to the line's finding of this code, or else to a new error.
+    /// Gives the fix to the line's finding of this code, or else to a new error.
     fn tell(&mut self, line: u32, code: Code, message: String, help: String) {
         match self.finding(line, &[code]) {
             Some(found) => found.help = help,
-            None => self.added.error(Place::of(line), code, message, help),
+            None => self.added.error(Position::of(line), code, message, help),
         }
     }
 }
 
-/// The cure that puts another line in the place of the finding's.
+/// The fix that puts another line in the place of the finding's.
 pub(crate) fn replace_by(text: &str) -> String {
     say!("advice.line.replace", text = text.trim())
 }
 
-/// The findings of a review with the lines that cure them. A sound lesson gets no error.
+/// The findings of a review with the lines that fix them. A sound lesson gets no error.
 pub(super) fn answered(
     file: &str,
     text: &str,
@@ -88,7 +88,7 @@ pub(super) fn answered(
     let mut review = Review { earlier: found, added: Findings::new(file) };
     if has_errors {
         let machines = machines::look(text, lesson, &blocks, &mut review);
-        claims::look(&blocks, &machines, &mut review);
+        conditions::look(&blocks, &machines, &mut review);
         faults::look(&blocks, &machines, &mut review);
         step_ids(&blocks, &mut review);
     }

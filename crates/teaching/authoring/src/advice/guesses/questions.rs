@@ -1,10 +1,10 @@
 //! Advice for a question without an id. The `ask` block, the check and the solution each need the
 //! id, so the advice suggests the same one in all three places.
 
-use super::claims::{Beginning, Words, is_sign};
+use super::conditions::{Beginning, Words, is_sign};
 use super::{Block, Review, Row, replace_by, rows};
 use crate::draft::write;
-use lesson::{Lesson, Place};
+use lesson::{Lesson, Position};
 use lesson_text::lines::is_choice;
 use locale::say;
 
@@ -27,7 +27,7 @@ pub(super) fn look(lesson: &Lesson, blocks: &[Block<'_>], review: &mut Review) {
             taken.push(id.clone());
             ids.push(id);
         }
-        let check = name_claims(&check, &ids, review);
+        let check = name_conditions(&check, &ids, review);
         for solution in own.iter().filter(|block| block.name == "solution") {
             complete(solution, &ids, &check, review);
         }
@@ -66,7 +66,7 @@ fn name_question(ask: &Block<'_>, free: String, review: &mut Review) -> String {
     let Some(found) = review.finding(ask.opening, &["E113"]) else { return free };
     for row in &ask.rows {
         if let Some(id) = row.text.strip_prefix("id:").map(str::trim) {
-            found.place = Place::of(row.number);
+            found.place = Position::of(row.number);
             found.help = replace_by(&format!("id {id}"));
             return id.to_owned();
         }
@@ -77,14 +77,14 @@ fn name_question(ask: &Block<'_>, free: String, review: &mut Review) -> String {
 
 /// The lines of a check once they are mended. Those that name no question get, in their order,
 /// the questions that no line names.
-fn name_claims(check: &[Row<'_>], ids: &[String], review: &mut Review) -> Vec<String> {
+fn name_conditions(check: &[Row<'_>], ids: &[String], review: &mut Review) -> Vec<String> {
     let named = named(check);
     let mut unnamed = ids.iter().filter(|id| !named.contains(&id.as_str())).peekable();
     let mut lines = Vec::new();
     for row in check {
         let id = unnamed.peek().copied().or(ids.last());
         if let Some(found) = review.finding(row.number, &["E103"])
-            && let Some(line) = Words::of(row.text).mended(&|claim| with_id(claim, id?))
+            && let Some(line) = Words::of(row.text).mended(&|condition| with_id(condition, id?))
         {
             found.help = replace_by(&line);
             lines.push(line);
@@ -96,8 +96,8 @@ fn name_claims(check: &[Row<'_>], ids: &[String], review: &mut Review) -> Vec<St
     lines
 }
 
-fn with_id(claim: &[&str], id: &str) -> Option<Beginning> {
-    let ["answer", sign, ..] = claim else { return None };
+fn with_id(condition: &[&str], id: &str) -> Option<Beginning> {
+    let ["answer", sign, ..] = condition else { return None };
     is_sign(sign).then(|| Beginning { replaced: 1, text: format!("answer {id}") })
 }
 
@@ -116,7 +116,7 @@ fn given<'t>(row: &Row<'t>) -> Option<Given<'t>> {
 /// Tells of the answers that the check wants and a solution does not give.
 fn complete(solution: &Block<'_>, ids: &[String], check: &[String], review: &mut Review) {
     let answers: Vec<Given<'_>> = solution.rows.iter().filter_map(given).collect();
-    // A misspelt id has a finding of its own, whose cure supplies the answer.
+    // A misspelt id has a finding of its own, whose fix supplies the answer.
     let mut misspelt = answers.iter().filter(|answer| !answer.id.is_empty());
     if misspelt.any(|answer| review.finding(answer.line, &["E118"]).is_some()) {
         return;
@@ -129,7 +129,7 @@ fn complete(solution: &Block<'_>, ids: &[String], check: &[String], review: &mut
         } else if let Some(value) = check.iter().find_map(|line| wanted(line, id)) {
             let last = solution.rows.last().map_or(solution.opening, |row| row.number);
             let help = say!("advice.line.add-below", text = format!("answer {id} = {value}"));
-            review.added.warn(Place::of(last), "W415", say!("advice.guess.no-answer", id), help);
+            review.added.warn(Position::of(last), "W415", say!("advice.guess.no-answer", id), help);
         }
     }
 }

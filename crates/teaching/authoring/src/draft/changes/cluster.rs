@@ -3,11 +3,11 @@
 use super::Weight::{Detail, Main, Optional};
 use super::{Findings, Pair, SOON, Topic};
 use crate::draft::write::value;
-use lesson::checks::claim::Kind;
+use lesson::checks::condition::Kind;
 use lesson::checks::facts::facts;
 use lesson::checks::flags::Setting;
-use locale::{Text, Tongue, say, text};
-use terminal::Desk;
+use locale::{Language, Text, say, text};
+use terminal::Workbench;
 
 /// The term of raft in which the founder of a swarm leads it.
 const FIRST_TERM: u64 = 2;
@@ -136,18 +136,21 @@ impl Findings<'_> {
         };
         let name = &object.new.name;
         let kind = object.new.kind.word();
-        let claim = format!("{kind} {name} {} == {}", column.name, now.to_lowercase());
-        let claim = if column.is_slow { format!("{SOON} {claim}") } else { claim };
-        let sentence = sentence.fill(Tongue::reader(), &[("name", name)]);
+        let condition = format!("{kind} {name} {} == {}", column.name, now.to_lowercase());
+        let condition = if column.is_slow { format!("{SOON} {condition}") } else { condition };
+        let sentence = sentence.fill(Language::reader(), &[("name", name)]);
         match self.topic_of(name, column) {
-            Some(topic) => self.add_about(topic, Main, claim, sentence),
-            None => self.add(Main, claim, sentence),
+            Some(topic) => self.add_about(topic, Main, condition, sentence),
+            None => self.add(Main, condition, sentence),
         }
     }
 
     fn topic_of(&self, machine: &str, column: &Column) -> Option<Topic> {
-        let is_manager = [self.before, self.after].iter().any(|desk| {
-            desk.view().machine(machine).is_some_and(|own| own.role == Some(api::NodeRole::Manager))
+        let is_manager = [self.before, self.after].iter().any(|workbench| {
+            workbench
+                .view()
+                .machine(machine)
+                .is_some_and(|own| own.role == Some(api::NodeRole::Manager))
         });
         let machine = machine.to_owned();
         match column.name {
@@ -160,13 +163,18 @@ impl Findings<'_> {
     fn node_labels(&mut self, node: &Pair<'_>) {
         let name = &node.new.name;
         for (key, text) in node.added().into_iter().filter_map(Setting::as_label) {
-            let claim = format!("node {name} label.{key} == {}", value(text));
-            self.add_about(Topic::Label, Detail, claim, say!("draft.node.label", name, key, text));
+            let condition = format!("node {name} label.{key} == {}", value(text));
+            self.add_about(
+                Topic::Label,
+                Detail,
+                condition,
+                say!("draft.node.label", name, key, text),
+            );
         }
         let keys = node.removed().into_iter().filter_map(|setting| setting.key.as_ref());
         for key in keys.filter(|key| node.new.field(&format!("label.{key}")).is_none()) {
-            let claim = format!("node[name == {name}, label.{key} ~ \"*\"] count == 0");
-            self.add_about(Topic::Label, Detail, claim, say!("draft.node.no-label", name, key));
+            let condition = format!("node[name == {name}, label.{key} ~ \"*\"] count == 0");
+            self.add_about(Topic::Label, Detail, condition, say!("draft.node.no-label", name, key));
         }
     }
 
@@ -180,7 +188,7 @@ impl Findings<'_> {
             let wanted = Some(role.to_owned());
             let count = nodes.iter().filter(|node| node.new.field("role") == wanted).count();
             if count != old.iter().filter(|node| node.field("role") == wanted).count() {
-                let sentence = sentence.fill(Tongue::reader(), &[("count", &count)]);
+                let sentence = sentence.fill(Language::reader(), &[("count", &count)]);
                 self.add(weight, format!("node[role == {role}] count == {count}"), sentence);
             }
         }
@@ -196,8 +204,8 @@ impl Findings<'_> {
                 "ok" => say!("draft.swarm.quorum"),
                 _ => say!("draft.swarm.no-quorum"),
             };
-            let claim = format!("{SOON} swarm quorum == {quorum}");
-            self.add_about(Topic::Quorum, Detail, claim, sentence);
+            let condition = format!("{SOON} swarm quorum == {quorum}");
+            self.add_about(Topic::Quorum, Detail, condition, sentence);
         } else if swarm.changed("leader", "").is_some_and(|leader| !leader.is_empty()) {
             self.election(&swarm);
         }
@@ -215,10 +223,10 @@ impl Findings<'_> {
         if founding_leader(self.before).is_some() {
             return self.add(Detail, other_leader(Some(&former)), sentence);
         }
-        // The second claim is for a student whose election has ended before the step began.
-        let claim =
+        // The second condition is for a student whose election has ended before the step began.
+        let condition =
             format!("{} or node {former} manager-status == unreachable", other_leader(None));
-        self.add_about(Topic::Reelection(former), Detail, claim, sentence);
+        self.add_about(Topic::Reelection(former), Detail, condition, sentence);
     }
 
     /// A student may have other managers to bring back than the teacher had.
@@ -227,19 +235,20 @@ impl Findings<'_> {
         let Some(new) = &self.after.view().swarm else { return };
         let count = new.alive;
         if old.members == new.members && count > old.alive.max(new.quorum) {
-            let claim = format!("{SOON} swarm reachable >= {count}");
-            self.add(Detail, claim, say!("draft.swarm.reachable", count));
+            let condition = format!("{SOON} swarm reachable >= {count}");
+            self.add(Detail, condition, say!("draft.swarm.reachable", count));
         }
     }
 }
 
 /// The leader of a swarm that has had no election. It is the same for every student.
-pub(crate) fn founding_leader(desk: &Desk) -> Option<String> {
-    desk.view().swarm.as_ref().filter(|swarm| swarm.term <= FIRST_TERM)?;
-    facts(Kind::Swarm, desk)?.first()?.field("leader")
+pub(crate) fn founding_leader(workbench: &Workbench) -> Option<String> {
+    workbench.view().swarm.as_ref().filter(|swarm| swarm.term <= FIRST_TERM)?;
+    facts(Kind::Swarm, workbench)?.first()?.field("leader")
 }
 
-/// The claim of an election. Only without a known leader does it ask for a change during its step.
+/// The condition of an election. Only without a known leader does it ask for a change during its
+/// step.
 pub(crate) fn other_leader(former: Option<&str>) -> String {
     match former {
         Some(former) => format!("{SOON} swarm leader != {former}"),

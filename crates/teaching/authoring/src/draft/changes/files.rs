@@ -3,14 +3,14 @@
 use super::Weight::{self, Detail, Optional};
 use super::{Findings, Pair};
 use crate::draft::write::{around, selector, short_line, value};
-use lesson::checks::claim::Kind;
+use lesson::checks::condition::Kind;
 use lesson::checks::facts::Fact;
 use locale::say;
 
 /// A clone or an archive brings more files than anybody wants to read about.
-const MOST_FILES: usize = 4;
+const MAX_FILES: usize = 4;
 /// So many new lines of one file are told.
-const MOST_LINES: usize = 8;
+const MAX_LINES: usize = 8;
 
 /// Programs keep their own files in folders with these names.
 const OF_PROGRAMS: [&str; 6] = ["/var/", "/run/", "/proc/", "/usr/", "/.docker/", "/.git/"];
@@ -27,10 +27,10 @@ impl Findings<'_> {
         edited.retain(|file| {
             file.new.field("node").is_some_and(|node| view.machine(&node).is_some())
         });
-        for file in edited.iter().take(MOST_FILES) {
+        for file in edited.iter().take(MAX_FILES) {
             self.edited_file(file, weight);
         }
-        for file in self.paired(Kind::File).gone.into_iter().filter(is_personal).take(MOST_FILES) {
+        for file in self.paired(Kind::File).gone.into_iter().filter(is_personal).take(MAX_FILES) {
             let sentence = say!("draft.gone", subject = subject(&file));
             self.add(weight, format!("{} count == 0", selector(&file)), sentence);
         }
@@ -58,14 +58,14 @@ impl Findings<'_> {
         let was = file.was("code").unwrap_or_default();
         let removed = new_lines(&was, &file.new.field("code").unwrap_or_default());
         if removed.is_empty() {
-            let claim = format!("{} code changed", selector(&file.new));
-            self.add(weight, claim, say!("draft.edited", subject));
+            let condition = format!("{} code changed", selector(&file.new));
+            self.add(weight, condition, say!("draft.edited", subject));
         }
         let node = file.new.field("node").unwrap_or_default();
         let chosen = format!("name == {}, node == {node}", value(&file.new.name));
         for text in removed {
-            let claim = format!("file[{chosen}, code ~ {}] count == 0", around(text));
-            self.add(weight, claim, say!("draft.holds-no-more", subject, text));
+            let condition = format!("file[{chosen}, code ~ {}] count == 0", around(text));
+            self.add(weight, condition, say!("draft.holds-no-more", subject, text));
         }
     }
 }
@@ -74,7 +74,7 @@ impl Findings<'_> {
 fn new_lines<'t>(now: &'t str, was: &str) -> Vec<&'t str> {
     let lines = now.lines().filter_map(short_line).map(|line| line.trim_start_matches("- "));
     let telling = lines.filter(|line| !line.ends_with(':') && !line.starts_with("version:"));
-    telling.filter(|line| !was.contains(line)).take(MOST_LINES).collect()
+    telling.filter(|line| !was.contains(line)).take(MAX_LINES).collect()
 }
 
 fn is_personal(file: &Fact<'_>) -> bool {

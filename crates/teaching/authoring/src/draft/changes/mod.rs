@@ -15,19 +15,19 @@ pub(crate) use services::{
 pub(crate) use settings::FORCED;
 
 use super::names::Names;
-use lesson::checks::claim::Kind;
 use lesson::checks::comparison::{Comparison, Identity, Pair, Paired};
-use terminal::Desk;
+use lesson::checks::condition::Kind;
+use terminal::Workbench;
 use topic::Topic;
 
-/// Begins a claim that the swarm needs time to make true.
+/// Begins a condition that the swarm needs time to make true.
 pub(crate) const SOON: &str = "within 60s";
 
 /// Something that a step could check.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub(crate) struct Statement {
     /// The check line, without its label.
-    pub(crate) claim: String,
+    pub(crate) condition: String,
     /// What the line says, for a person.
     pub(crate) sentence: String,
     /// A rule of `feedback` for a student who gets stuck at this line.
@@ -52,8 +52,8 @@ pub(crate) enum Weight {
 }
 
 impl Statement {
-    pub(crate) const fn new(weight: Weight, claim: String, sentence: String) -> Self {
-        Self { claim, sentence, rule: None, weight, topic: None }
+    pub(crate) const fn new(weight: Weight, condition: String, sentence: String) -> Self {
+        Self { condition, sentence, rule: None, weight, topic: None }
     }
 
     /// Whether this is only a means to another statement, or its by-product.
@@ -65,14 +65,14 @@ impl Statement {
 
 /// Two states of one lab, and what was found between them so far.
 struct Findings<'a> {
-    before: &'a Desk,
-    after: &'a Desk,
+    before: &'a Workbench,
+    after: &'a Workbench,
     names: &'a mut Names,
     found: Vec<Statement>,
 }
 
-/// All that has changed from one desk to another.
-pub(crate) fn between(before: &Desk, after: &Desk, names: &mut Names) -> Vec<Statement> {
+/// All that has changed from one workbench to another.
+pub(crate) fn between(before: &Workbench, after: &Workbench, names: &mut Names) -> Vec<Statement> {
     let mut findings = Findings { before, after, names, found: Vec::new() };
     findings.machines();
     findings.nodes();
@@ -86,15 +86,15 @@ pub(crate) fn between(before: &Desk, after: &Desk, names: &mut Names) -> Vec<Sta
 }
 
 impl<'a> Findings<'a> {
-    fn add(&mut self, weight: Weight, claim: String, sentence: String) {
-        if self.found.iter().all(|known| known.claim != claim) {
-            self.found.push(Statement::new(weight, claim, sentence));
+    fn add(&mut self, weight: Weight, condition: String, sentence: String) {
+        if self.found.iter().all(|known| known.condition != condition) {
+            self.found.push(Statement::new(weight, condition, sentence));
         }
     }
 
-    fn add_about(&mut self, topic: Topic, weight: Weight, claim: String, sentence: String) {
+    fn add_about(&mut self, topic: Topic, weight: Weight, condition: String, sentence: String) {
         let first = self.found.len();
-        self.add(weight, claim, sentence);
+        self.add(weight, condition, sentence);
         self.set_topic(first, &topic);
     }
 
@@ -122,7 +122,7 @@ const REVERSIBLE: [Kind; 7] = [
 ];
 
 /// Whether something that had changed between `start` and `before` is as at the start `after`.
-pub(crate) fn is_undone(start: &Desk, before: &Desk, after: &Desk) -> bool {
+pub(crate) fn is_undone(start: &Workbench, before: &Workbench, after: &Workbench) -> bool {
     let lasting = Vec::from_iter(Comparison::by_name(start, after).differences());
     let mut earlier = Comparison::by_name(start, before).differences();
     earlier.any(|change| REVERSIBLE.contains(&change.kind) && !lasting.contains(&change))

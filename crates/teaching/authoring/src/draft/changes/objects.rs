@@ -4,10 +4,10 @@ use super::Weight::{Detail, Main};
 use super::services::as_published;
 use super::{Findings, Pair, only_in};
 use crate::draft::write::{around, selector, short_line, value};
-use lesson::checks::claim::Kind;
+use lesson::checks::condition::Kind;
 use lesson::checks::facts::{Fact, facts};
-use locale::{Text, Tongue, say, text};
-use terminal::Desk;
+use locale::{Language, Text, say, text};
+use terminal::Workbench;
 
 /// The kinds that are known by a name, each with the words for one object.
 const NAMED: [(Kind, Text); 5] = [
@@ -22,19 +22,19 @@ impl Findings<'_> {
     pub(super) fn named_objects(&mut self) {
         for (kind, words) in NAMED {
             for pair in self.paired(kind).pairs {
-                let subject = words.fill(Tongue::reader(), &[("name", &pair.new.name)]);
+                let subject = words.fill(Language::reader(), &[("name", &pair.new.name)]);
                 if let Some(count) = pair.changed("services", "") {
-                    let claim = format!("{} services == {count}", selector(&pair.new));
-                    self.add(Main, claim, say!("draft.stack.services", subject, count));
+                    let condition = format!("{} services == {count}", selector(&pair.new));
+                    self.add(Main, condition, say!("draft.stack.services", subject, count));
                 } else if pair.old.is_none() && is_own(&pair.new, self.after) {
                     self.new_object(&pair.new, &subject);
                 }
             }
             for fact in self.paired(kind).gone {
                 if is_own(&fact, self.before) {
-                    let subject = words.fill(Tongue::reader(), &[("name", &fact.name)]);
-                    let claim = format!("{} count == 0", selector(&fact));
-                    self.add(Main, claim, say!("draft.gone", subject));
+                    let subject = words.fill(Language::reader(), &[("name", &fact.name)]);
+                    let condition = format!("{} count == 0", selector(&fact));
+                    self.add(Main, condition, say!("draft.gone", subject));
                 }
             }
         }
@@ -48,14 +48,14 @@ impl Findings<'_> {
         match fact.field("driver").filter(|_| fact.kind == Kind::Network) {
             _ if is_known => {}
             Some(driver) => {
-                let claim = format!("{name} driver == {}", value(&driver));
-                self.add(Main, claim, say!("draft.driver", subject, driver));
+                let condition = format!("{name} driver == {}", value(&driver));
+                self.add(Main, condition, say!("draft.driver", subject, driver));
             }
             None => self.add(Main, format!("{name} exists"), say!("draft.exists", subject)),
         }
         if let Some(text) = fact.field("content").as_deref().and_then(short_line) {
-            let claim = format!("{name} content ~ {}", around(text));
-            self.add(Detail, claim, say!("draft.holds", subject, text));
+            let condition = format!("{name} content ~ {}", around(text));
+            self.add(Detail, condition, say!("draft.holds", subject, text));
         }
         if !is_known && fact.kind == Kind::Network {
             self.network_options(fact, &name, subject);
@@ -65,15 +65,15 @@ impl Findings<'_> {
     fn network_options(&mut self, network: &Fact<'_>, name: &str, subject: &str) {
         for (column, option) in [("attachable", "--attachable"), ("encrypted", "--opt encrypted")] {
             if network.field(column).as_deref() == Some("yes") {
-                let claim = format!("{name} {column} == yes");
-                self.add(Detail, claim, say!("draft.option", subject, option));
+                let condition = format!("{name} {column} == yes");
+                self.add(Detail, condition, say!("draft.option", subject, option));
             }
         }
         // Docker chooses a subnet for a network that has none.
         if let Some(subnet) = network.field("subnet").filter(|it| self.names.is_typed(it)) {
-            let (claim, option) =
+            let (condition, option) =
                 (format!("{name} subnet == {subnet}"), format!("--subnet {subnet}"));
-            self.add(Detail, claim, say!("draft.option", subject, option));
+            self.add(Detail, condition, say!("draft.option", subject, option));
         }
     }
 
@@ -110,8 +110,8 @@ impl Findings<'_> {
         }
         if let Some(image) = container.changed("image", "") {
             let image = image.trim_end_matches(":latest");
-            let claim = format!("{name} image ~ {}", value(&format!("{image}*")));
-            self.add(Main, claim, say!("draft.image", subject, image));
+            let condition = format!("{name} image ~ {}", value(&format!("{image}*")));
+            self.add(Main, condition, say!("draft.image", subject, image));
         }
         let ports = container.changed("ports", "").unwrap_or_default();
         for port in ports.split(", ").filter_map(|port| port.strip_prefix("0.0.0.0")) {
@@ -136,10 +136,10 @@ impl Findings<'_> {
             let now = container.new.field(column).unwrap_or_default();
             for member in only_in(&now, &container.was(column).unwrap_or_default()) {
                 if self.names.is_typed(member) {
-                    let claim =
+                    let condition =
                         format!("{} {column} == {}", selector(&container.new), value(member));
-                    let thing = words.fill(Tongue::reader(), &[("name", &member)]);
-                    self.add(Detail, claim, say!("draft.uses", subject, thing));
+                    let thing = words.fill(Language::reader(), &[("name", &member)]);
+                    self.add(Detail, condition, say!("draft.uses", subject, thing));
                 }
             }
         }
@@ -170,20 +170,20 @@ impl Findings<'_> {
             }
             let is_built = new.field("built").as_deref() == Some("yes");
             if is_built && known.iter().all(|image| image.name != *name) {
-                let claim = format!("image {} built == yes", value(name));
-                self.add(Detail, claim, say!("draft.built", name));
+                let condition = format!("image {} built == yes", value(name));
+                self.add(Detail, condition, say!("draft.built", name));
             } else if !has_other_changes {
                 let node = new.field("node").unwrap_or_default();
-                let claim = format!("{} exists", selector(&new));
-                self.add(Detail, claim, say!("draft.machine.image", node, name));
+                let condition = format!("{} exists", selector(&new));
+                self.add(Detail, condition, say!("draft.machine.image", node, name));
             }
         }
     }
 }
 
 /// Whether a person has made an object by itself, and not as a part of a swarm or a stack.
-fn is_own(fact: &Fact<'_>, desk: &Desk) -> bool {
-    let stacks = facts(Kind::Stack, desk).unwrap_or_default();
+fn is_own(fact: &Fact<'_>, workbench: &Workbench) -> bool {
+    let stacks = facts(Kind::Stack, workbench).unwrap_or_default();
     fact.is_made_by_hand()
         && !fact.name.ends_with("_default")
         && stacks.iter().all(|stack| !fact.name.starts_with(&format!("{}_", stack.name)))

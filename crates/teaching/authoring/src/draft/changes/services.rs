@@ -3,12 +3,12 @@
 use super::Weight::{self, Detail, Main, Optional};
 use super::{Findings, Pair, SOON, Statement, Topic, only_in};
 use crate::draft::write::{around, constraint_glob, value};
-use lesson::checks::claim::Kind;
+use lesson::checks::condition::Kind;
 use lesson::checks::facts::{Fact, facts};
 use lesson::checks::flags::Setting;
-use locale::{Text, Tongue, say, text};
+use locale::{Language, Text, say, text};
 use std::collections::BTreeSet;
-use terminal::Desk;
+use terminal::Workbench;
 
 /// The columns that list what a service uses, each with the words for one member.
 const LISTS: [(&str, Text); 5] = [
@@ -32,7 +32,7 @@ pub(crate) const SAME_ROLE: [[&str; 2]; 2] =
 /// A service that is being compared.
 pub(super) struct Service<'a> {
     pub(super) pair: Pair<'a>,
-    /// Its name or its variable in a claim.
+    /// Its name or its variable in a condition.
     pub(super) name: String,
     /// The words with which a sentence about it begins.
     pub(super) subject: String,
@@ -63,8 +63,8 @@ impl Findings<'_> {
             self.identity(&service);
         }
         for fact in self.paired(Kind::Service).gone {
-            let claim = format!("service {} count == 0", self.names.service_name(&fact.id));
-            self.add(Main, claim, say!("draft.gone", subject = self.subject(&fact)));
+            let condition = format!("service {} count == 0", self.names.service_name(&fact.id));
+            self.add(Main, condition, say!("draft.gone", subject = self.subject(&fact)));
         }
     }
 
@@ -82,19 +82,19 @@ impl Findings<'_> {
         }
         if let Some(image) = pair.changed("image", "") {
             // A teacher who gives a new service no tag leaves it to the student.
-            let claim = match image.strip_suffix(":latest").filter(|_| pair.old.is_none()) {
+            let condition = match image.strip_suffix(":latest").filter(|_| pair.old.is_none()) {
                 Some(repository) => format!("service {name} image ~ \"{repository}:*\""),
                 None => format!("service {name} image == {}", value(&image)),
             };
             let image = image.trim_end_matches(":latest");
-            self.add(*weight, claim, say!("draft.image", subject, image));
+            self.add(*weight, condition, say!("draft.image", subject, image));
         }
         // The default mode needs a check only where a global service would pass for it.
         let count = pair.new.swarm_service().map_or(0, |view| view.desired);
         let default = if count > 1 && fills_nodes(count, self.after) { "" } else { "replicated" };
         if let Some(mode) = pair.changed("mode", default) {
-            let claim = format!("service {name} mode == {}", value(&mode));
-            self.add(*weight, claim, say!("draft.service.mode", subject, mode));
+            let condition = format!("service {name} mode == {}", value(&mode));
+            self.add(*weight, condition, say!("draft.service.mode", subject, mode));
         }
     }
 
@@ -103,8 +103,9 @@ impl Findings<'_> {
         let Some(now) = pair.changed("ports", "") else { return };
         let was = pair.was("ports").unwrap_or_default();
         for port in only_in(&now, &was) {
-            let claim = format!("service {name} ports ~ {}", around(port.trim_start_matches('*')));
-            self.add(*weight, claim, say!("draft.port", subject, port = as_published(port)));
+            let condition =
+                format!("service {name} ports ~ {}", around(port.trim_start_matches('*')));
+            self.add(*weight, condition, say!("draft.port", subject, port = as_published(port)));
         }
         // A student may publish the new port beside the old one.
         let weight = if only_in(&now, &was).is_empty() { *weight } else { Optional };
@@ -119,13 +120,13 @@ impl Findings<'_> {
         let is_constraint = |setting: &&Setting| setting.option == "constraint";
         let first = self.found.len();
         for Setting { value: rule, .. } in pair.added().into_iter().filter(is_constraint) {
-            let claim = has_constraint(name, rule);
-            self.add(*weight, claim, say!("draft.service.constraint", subject, rule));
+            let condition = has_constraint(name, rule);
+            self.add(*weight, condition, say!("draft.service.constraint", subject, rule));
         }
         for Setting { value: rule, .. } in pair.removed().into_iter().filter(is_constraint) {
             let glob = constraint_glob(rule);
-            let claim = format!("service[name == {name}, constraint ~ {glob}] count == 0");
-            self.add(*weight, claim, say!("draft.service.no-constraint", subject, rule));
+            let condition = format!("service[name == {name}, constraint ~ {glob}] count == 0");
+            self.add(*weight, condition, say!("draft.service.no-constraint", subject, rule));
         }
         self.set_topic(first, &Topic::Setting(name.clone()));
     }
@@ -139,15 +140,15 @@ impl Findings<'_> {
                 if column == "network" && member.ends_with("_default") {
                     continue;
                 }
-                let thing = words.fill(Tongue::reader(), &[("name", &member)]);
-                let claim = format!("service {name} {column} == {}", value(member));
-                self.add(*weight, claim, say!("draft.uses", subject, thing));
+                let thing = words.fill(Language::reader(), &[("name", &member)]);
+                let condition = format!("service {name} {column} == {}", value(member));
+                self.add(*weight, condition, say!("draft.uses", subject, thing));
                 self.target(service, member, &thing);
             }
             for member in only_in(&was, &now) {
-                let thing = words.fill(Tongue::reader(), &[("name", &member)]);
-                let claim = format!("service {name} {column} != {}", value(member));
-                self.add(*weight, claim, say!("draft.uses-no-more", subject, thing));
+                let thing = words.fill(Language::reader(), &[("name", &member)]);
+                let condition = format!("service {name} {column} != {}", value(member));
+                self.add(*weight, condition, say!("draft.uses-no-more", subject, thing));
             }
         }
     }
@@ -160,8 +161,8 @@ impl Findings<'_> {
             ["/", "/run/secrets/"].iter().all(|it| path.strip_prefix(it) != Some(file))
         };
         if let Some(path) = pair.new.field(&column).filter(is_chosen) {
-            let claim = format!("service {name} {column} == {}", value(&path));
-            self.add(*weight, claim, say!("draft.service.target", subject, thing, path));
+            let condition = format!("service {name} {column} == {}", value(&path));
+            self.add(*weight, condition, say!("draft.service.target", subject, thing, path));
         }
     }
 
@@ -180,7 +181,7 @@ impl Findings<'_> {
             "paused" | "rollback_paused" => say!("draft.service.paused", subject),
             _ => return,
         };
-        let claim = format!("service {name} update == {state}");
+        let condition = format!("service {name} update == {state}");
         // If a student repeats an update, the previous spec has the new image too, so a rollback
         // keeps that image.
         let image = pair.changed("image", "").filter(|_| state.ends_with("completed"));
@@ -199,7 +200,7 @@ impl Findings<'_> {
                 statement.rule = rule;
             }
         }
-        self.add(if is_means { Optional } else { Detail }, format!("{SOON} {claim}"), sentence);
+        self.add(if is_means { Optional } else { Detail }, format!("{SOON} {condition}"), sentence);
         if state == "rollback_completed" && pair.changed("image", "").is_none() {
             self.undone_update(service);
         }
@@ -210,14 +211,14 @@ impl Findings<'_> {
     fn undone_update(&mut self, service: &Service<'_>) {
         let Service { pair, name, subject, .. } = service;
         let ends = ["rejected", "failed"];
-        let count = |desk, end| tasks_with(&pair.new, desk, "current", end).len();
+        let count = |workbench, end| tasks_with(&pair.new, workbench, "current", end).len();
         if ends.iter().any(|end| count(self.after, end) > count(self.before, end)) {
-            let claim = ends.map(|end| self.one_more_task(service, end)).join(" or ");
+            let condition = ends.map(|end| self.one_more_task(service, end)).join(" or ");
             let sentence = say!("draft.service.failed-update", subject);
-            self.add(Detail, format!("{SOON} {claim}"), sentence);
+            self.add(Detail, format!("{SOON} {condition}"), sentence);
         } else if let Some(image) = pair.new.field("image") {
-            let claim = format!("service {name} image == {}", value(&image));
-            self.add(Detail, claim, say!("draft.image", subject, image));
+            let condition = format!("service {name} image == {}", value(&image));
+            self.add(Detail, condition, say!("draft.image", subject, image));
         }
     }
 
@@ -244,8 +245,8 @@ impl Findings<'_> {
         if has_converged && (has_stopped_tasks || pair.changed("replicas", "").is_some()) {
             self.converged(service, count, was_short);
         } else if is_replicated && pair.changed(".Spec.Mode", "").is_some() {
-            let claim = format!("service {name} {REPLICAS} == {count}");
-            self.add(Detail, claim, say!("draft.service.replicas", subject, count));
+            let condition = format!("service {name} {REPLICAS} == {count}");
+            self.add(Detail, condition, say!("draft.service.replicas", subject, count));
         }
     }
 
@@ -255,10 +256,10 @@ impl Findings<'_> {
         let nodes = facts(Kind::Node, self.after).unwrap_or_default();
         let is_any_down = nodes.iter().any(|node| node.field("status").as_deref() == Some("Down"));
         let column = if is_any_down { "running" } else { "replicas" };
-        let claim = format!("{SOON} service {name} {column} == {count}/{count}");
+        let condition = format!("{SOON} service {name} {column} == {count}/{count}");
         let sentence = say!("draft.service.converged", subject, count);
         let topic = was_short.then(|| Topic::Recovery(name.clone()));
-        self.found.push(Statement { topic, ..Statement::new(Main, claim, sentence) });
+        self.found.push(Statement { topic, ..Statement::new(Main, condition, sentence) });
     }
 
     /// Scaling, for a text that leaves the number to the student.
@@ -282,8 +283,8 @@ impl Findings<'_> {
         for node in now.difference(&hosts(&pair.new, self.before)) {
             let tasks = format!("service == {name}, node == {node}, desired == running");
             let sentence = say!("draft.service.host", subject, node);
-            let claim = format!("{SOON} task[{tasks}] current == running");
-            self.add_about(Topic::Spread(name.clone()), weight, claim, sentence);
+            let condition = format!("{SOON} task[{tasks}] current == running");
+            self.add_about(Topic::Spread(name.clone()), weight, condition, sentence);
         }
     }
 
@@ -307,8 +308,8 @@ impl Findings<'_> {
         let sentence = say!("draft.service.moved", subject, count, nodes = vacated.join(", "));
         // A careful student adds spare replicas first, unless the step asks for their number.
         let sign = if service.pair.changed(".Spec.Mode", "").is_some() { "==" } else { ">=" };
-        let claim = format!("{SOON} task[{tasks}] count {sign} {count}");
-        self.add_about(Topic::Vacated(vacated.to_vec()), Detail, claim, sentence);
+        let condition = format!("{SOON} task[{tasks}] count {sign} {count}");
+        self.add_about(Topic::Vacated(vacated.to_vec()), Detail, condition, sentence);
     }
 
     /// Tells of tasks that have newly come to a stop, and whether there are any.
@@ -324,9 +325,9 @@ impl Findings<'_> {
             if tasks_with(&pair.new, self.after, "current", &current).len() <= had {
                 continue;
             }
-            let claim = format!("{SOON} {}", self.one_more_task(service, &current));
+            let condition = format!("{SOON} {}", self.one_more_task(service, &current));
             let weight = if is_short { Main } else { Optional };
-            self.add(weight, claim, say!("draft.service.task", subject, state));
+            self.add(weight, condition, say!("draft.service.task", subject, state));
             if !is_short {
                 self.lost_task(service);
             }
@@ -358,8 +359,8 @@ impl Findings<'_> {
         let Service { pair, name, subject, .. } = service;
         let change = pair.changed(".Spec", "").or_else(|| pair.changed(".UpdateStatus", ""));
         if pair.old.is_some() && change.is_some() {
-            let claim = format!("never service {name} id changed");
-            self.add(Optional, claim, say!("draft.service.kept", subject));
+            let condition = format!("never service {name} id changed");
+            self.add(Optional, condition, say!("draft.service.kept", subject));
         }
     }
 }
@@ -371,9 +372,9 @@ pub(crate) fn running_tasks(service: &str) -> String {
 
 /// The statement that all tasks run an image. It holds for an updated or a recreated service.
 pub(crate) fn runs_image(service: &str, subject: &str, image: &str) -> Statement {
-    let claim = format!("{SOON} every {} image == {}", running_tasks(service), value(image));
+    let condition = format!("{SOON} every {} image == {}", running_tasks(service), value(image));
     let image = image.trim_end_matches(":latest");
-    Statement::new(Detail, claim, say!("draft.service.runs-image", subject, image))
+    Statement::new(Detail, condition, say!("draft.service.runs-image", subject, image))
 }
 
 pub(crate) fn has_constraint(service: &str, rule: &str) -> String {
@@ -385,21 +386,26 @@ pub(crate) fn has_constraint(service: &str, rule: &str) -> String {
 }
 
 /// The nodes on which a service is meant to run.
-fn hosts(service: &Fact<'_>, desk: &Desk) -> BTreeSet<String> {
-    let tasks = tasks_with(service, desk, "desired", "running");
+fn hosts(service: &Fact<'_>, workbench: &Workbench) -> BTreeSet<String> {
+    let tasks = tasks_with(service, workbench, "desired", "running");
     tasks.iter().filter_map(|task| task.field("node")).collect()
 }
 
 /// Whether a service's tasks fail again and again. They then come and go without anybody's doing.
-fn keeps_failing(service: &Fact<'_>, desk: &Desk) -> bool {
+fn keeps_failing(service: &Fact<'_>, workbench: &Workbench) -> bool {
     let [failed, rejected] =
-        ["failed", "rejected"].map(|state| tasks_with(service, desk, "current", state));
-    failed.len() + rejected.len() > 1 && !desk.lab().quiet()
+        ["failed", "rejected"].map(|state| tasks_with(service, workbench, "current", state));
+    failed.len() + rejected.len() > 1 && !workbench.lab().quiet()
 }
 
 /// The tasks of a service that have a value in a column.
-fn tasks_with<'d>(service: &Fact<'_>, desk: &'d Desk, column: &str, wanted: &str) -> Vec<Fact<'d>> {
-    let mut tasks = facts(Kind::Task, desk).unwrap_or_default();
+fn tasks_with<'d>(
+    service: &Fact<'_>,
+    workbench: &'d Workbench,
+    column: &str,
+    wanted: &str,
+) -> Vec<Fact<'d>> {
+    let mut tasks = facts(Kind::Task, workbench).unwrap_or_default();
     tasks.retain(|task| {
         task.field("service").as_ref() == Some(&service.name)
             && task.field(column).as_deref() == Some(wanted)
@@ -414,8 +420,8 @@ pub(super) fn as_published(port: &str) -> String {
 }
 
 /// Whether a global service would have this many tasks on all nodes, or on the workers.
-pub(crate) fn fills_nodes(count: u64, desk: &Desk) -> bool {
-    let nodes = facts(Kind::Node, desk).unwrap_or_default();
+pub(crate) fn fills_nodes(count: u64, workbench: &Workbench) -> bool {
+    let nodes = facts(Kind::Node, workbench).unwrap_or_default();
     let workers = nodes.iter().filter(|node| node.field("role").as_deref() == Some("worker"));
     [nodes.len() as u64, workers.count() as u64].contains(&count)
 }

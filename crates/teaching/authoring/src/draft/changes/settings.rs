@@ -29,13 +29,13 @@ impl Findings<'_> {
     pub(super) fn forced(&mut self, service: &Service<'_>) {
         let Service { pair, name, subject, .. } = service;
         let Some(count) = pair.changed(FORCED, "0").filter(|count| count != "0") else { return };
-        let mut claim = format!("service {name} {FORCED} >= {count}");
+        let mut condition = format!("service {name} {FORCED} >= {count}");
         // A student may have done the earlier steps without force.
         if count != "1" {
-            claim.push_str(&format!(" or service {name} {FORCED} changed"));
+            condition.push_str(&format!(" or service {name} {FORCED} changed"));
         }
         let sentence = say!("draft.service.forced", subject);
-        self.add_about(Topic::Forced(name.clone()), Detail, claim, sentence);
+        self.add_about(Topic::Forced(name.clone()), Detail, condition, sentence);
     }
 
     fn setting(
@@ -50,32 +50,32 @@ impl Findings<'_> {
         let path = format!(".Spec.{path}");
         let Some(stored) = pair.changed(&path, usual) else { return };
         if pair.new.field(&path).is_none() {
-            let claim = format!("service[name == {name}, {path} ~ \"*\"] count == 0");
-            return self.add(Detail, claim, say!("draft.no-option", subject, option));
+            let condition = format!("service[name == {name}, {path} ~ \"*\"] count == 0");
+            return self.add(Detail, condition, say!("draft.no-option", subject, option));
         }
         let typed = unit.typed(&stored);
         let wanted = if unit == Unit::Nanoseconds { &typed } else { &stored };
-        let claim = format!("service {name} {path} == {}", value(wanted));
+        let condition = format!("service {name} {path} == {}", value(wanted));
         let option = format!("--{option}={typed}");
-        self.add(Detail, claim, say!("draft.option", subject, option));
+        self.add(Detail, condition, say!("draft.option", subject, option));
     }
 
     fn commands(&mut self, service: &Service<'_>) {
         let Service { pair, name, subject, .. } = service;
         if let Some(json) = pair.changed(ARGUMENTS, "") {
             let words: Vec<String> = serde_json::from_str(&json).unwrap_or_default();
-            let claim = format!("service {name} {ARGUMENTS} == {}", value(&json));
+            let condition = format!("service {name} {ARGUMENTS} == {}", value(&json));
             let sentence = say!("draft.service.command", subject, command = words.join(" "));
-            self.add(Detail, claim, sentence);
+            self.add(Detail, condition, sentence);
         }
         if let Some(json) = pair.changed(HEALTH_TEST, "") {
             let words: Vec<String> = serde_json::from_str(&json).unwrap_or_default();
             // The first word only says whether a shell runs the others.
             let command = words.get(1..).unwrap_or_default().join(" ");
             let glob = around(&command.replace([' ', '"', '\\'], "*"));
-            let claim = format!("service {name} {HEALTH_TEST} ~ {glob}");
+            let condition = format!("service {name} {HEALTH_TEST} ~ {glob}");
             if !command.is_empty() {
-                self.add(Detail, claim, say!("draft.service.health", subject, command));
+                self.add(Detail, condition, say!("draft.service.health", subject, command));
             }
         }
     }
@@ -90,9 +90,9 @@ impl Findings<'_> {
         for port in view.service.endpoint.iter().flat_map(|endpoint| &endpoint.ports) {
             if port.publish_mode == api::PublishMode::Host {
                 let glob = around(&format!(":{}->{}/", port.published_port, port.target_port));
-                let claim = format!("{} task[service == {name}] ports ~ {glob}", super::SOON);
+                let condition = format!("{} task[service == {name}] ports ~ {glob}", super::SOON);
                 let port = format!("{}:{}", port.published_port, port.target_port);
-                self.add(Detail, claim, say!("draft.service.host-port", subject, port));
+                self.add(Detail, condition, say!("draft.service.host-port", subject, port));
             }
         }
     }
@@ -100,9 +100,9 @@ impl Findings<'_> {
     fn service_labels(&mut self, service: &Service<'_>) {
         let Service { pair, name, subject, .. } = service;
         for (key, text) in pair.added().into_iter().filter_map(Setting::as_label) {
-            let claim = format!("service {name} .Spec.Labels.{key} == {}", value(text));
+            let condition = format!("service {name} .Spec.Labels.{key} == {}", value(text));
             let option = format!("--label {key}={}", short_line(text).unwrap_or("…"));
-            self.add(Detail, claim, say!("draft.option", subject, option));
+            self.add(Detail, condition, say!("draft.option", subject, option));
         }
     }
 }

@@ -1,18 +1,20 @@
 //! Rewrites a check line so that it leaves some of its values to the student.
 
-use super::{Condition, Known, Offer, chosen, comparison, conditions, object_of, parsed, unnamed};
+use super::{Known, Offer, Term, chosen, comparison, object_of, parsed, terms, unnamed};
 use crate::draft::changes::{FORCED, REPLICAS};
 use crate::draft::write;
-use lesson::checks::claim::{Claim, Cmp, End, Kind, Line, Object, Response, Sight, Value, Visit};
+use lesson::checks::condition::{
+    Cmp, Condition, End, Kind, Line, Object, Response, Sight, Value, Visit,
+};
 use lesson::checks::facts::BUILT_IN_NETWORKS;
 use locale::say;
 
 /// Stands in a sentence for what the student chooses.
 const GAP: &str = "…";
 
-/// A claim with its sentence.
+/// A condition with its sentence.
 struct Worded {
-    claim: String,
+    condition: String,
     sentence: String,
 }
 
@@ -30,9 +32,10 @@ pub(in crate::recorder) fn freed(
     values: &[String],
     known: &Known<'_>,
 ) -> Vec<Offer> {
-    let Some(line) = parsed(&offer.claim) else { return Vec::new() };
+    let Some(line) = parsed(&offer.condition) else { return Vec::new() };
     let freeing = Freeing { offer, values, known };
-    let Some(wider) = line.claims.first().and_then(|claim| freeing.wider_offer(claim)) else {
+    let Some(wider) = line.conditions.first().and_then(|condition| freeing.wider_offer(condition))
+    else {
         return Vec::from_iter(freeing.line(&line));
     };
     // The wider offer may still have a name that this one has lost to an earlier click.
@@ -50,83 +53,90 @@ impl Freeing<'_> {
         self.values.iter().any(|own| own == value)
     }
 
-    fn touches(&self, condition: &Condition) -> bool {
-        condition.parts(self.known).iter().any(|part| self.is_free(part))
+    fn touches(&self, term: &Term) -> bool {
+        term.parts(self.known).iter().any(|part| self.is_free(part))
     }
 
     fn frees(&self, object: &Object, column: &str) -> bool {
-        conditions(object).iter().any(|own| own.column == column && self.touches(own))
+        terms(object).iter().any(|own| own.column == column && self.touches(own))
     }
 
     /// Another offer of the step that asks the same more widely. Only the recorder could write it,
     /// since it depends on how the lab was before.
-    fn wider_offer(&self, claim: &Claim) -> Option<&Offer> {
+    fn wider_offer(&self, condition: &Condition) -> Option<&Offer> {
         self.known.offers.iter().find(|other| {
-            first_claim(other).is_some_and(|other| other != *claim && self.is_wider(&other, claim))
+            first_condition(other)
+                .is_some_and(|other| other != *condition && self.is_wider(&other, condition))
         })
     }
 
-    fn is_wider(&self, other: &Claim, claim: &Claim) -> bool {
-        let Some((object, theirs)) = claim.object().zip(other.object()) else { return false };
-        if let Claim::Field { field, cmp: Cmp::Gt | Cmp::Ge | Cmp::Lt, .. } = other {
+    fn is_wider(&self, other: &Condition, condition: &Condition) -> bool {
+        let Some((object, theirs)) = condition.object().zip(other.object()) else { return false };
+        if let Condition::Field { field, cmp: Cmp::Gt | Cmp::Ge | Cmp::Lt, .. } = other {
             let is_scaled =
-                comparison(claim).is_some_and(|own| is_count(&own) && self.touches(&own));
+                comparison(condition).is_some_and(|own| is_count(&own) && self.touches(&own));
             let is_spread =
                 self.frees(object, "node") && chosen(object, "service") == chosen(theirs, "name");
-            let has_free_name = conditions(object).iter().all(|own| own.cmp != Cmp::Eq);
+            let has_free_name = terms(object).iter().all(|own| own.cmp != Cmp::Eq);
             return field == REPLICAS && is_scaled && (object == theirs || has_free_name)
                 || field == FORCED && is_spread;
         }
         let Some(role) = chosen(theirs, "role") else { return false };
         object.kind == Kind::Node
-            && conditions(theirs).len() == 1
-            && claim.binding().is_none()
-            && matches!(other, Claim::Count(..))
-            && comparison(claim).is_none_or(|own| own.column == "role" && own.text() == role)
+            && terms(theirs).len() == 1
+            && condition.binding().is_none()
+            && matches!(other, Condition::Count(..))
+            && comparison(condition).is_none_or(|own| own.column == "role" && own.text() == role)
     }
 
     fn line(&self, line: &Line) -> Option<Offer> {
         if line.is_trial() || line.mode.never {
             return None;
         }
-        let all: Vec<_> = line.claims.iter().map(|own| self.claim(own)).collect::<Option<_>>()?;
-        let claims = Vec::from_iter(all.iter().map(|own| own.claim.as_str()));
-        let claim = modes(line) + &claims.join(" or ");
-        Some(Offer { claim, sentence: all.first()?.sentence.clone(), rule: None, is_ticked: true })
+        let all: Vec<_> =
+            line.conditions.iter().map(|own| self.condition(own)).collect::<Option<_>>()?;
+        let conditions = Vec::from_iter(all.iter().map(|own| own.condition.as_str()));
+        let condition = modes(line) + &conditions.join(" or ");
+        Some(Offer {
+            condition,
+            sentence: all.first()?.sentence.clone(),
+            rule: None,
+            is_ticked: true,
+        })
     }
 
-    fn claim(&self, claim: &Claim) -> Option<Worded> {
-        if let Claim::Visited(visit) = claim {
+    fn condition(&self, condition: &Condition) -> Option<Worded> {
+        if let Condition::Visited(visit) = condition {
             return self.visit(visit);
         }
-        let object = object_of(claim)?;
-        if matches!(object.kind, Kind::Node | Kind::Machine) && claim.binding().is_none() {
-            return self.machine(object, &comparison(claim)?);
+        let object = object_of(condition)?;
+        if matches!(object.kind, Kind::Node | Kind::Machine) && condition.binding().is_none() {
+            return self.machine(object, &comparison(condition)?);
         }
         let objects = self.selector(object)?;
         let sentence = self.sentence(object);
-        if let Claim::Count(_, cmp, count) = claim {
+        if let Condition::Count(_, cmp, count) = condition {
             return self.count(object, &objects, *cmp, *count);
         }
-        if let Claim::Field { every, .. } = claim {
+        if let Condition::Field { every, .. } = condition {
             // A wider selector would ask more of `every`.
-            if *every && conditions(object).iter().any(|own| self.touches(own)) {
+            if *every && terms(object).iter().any(|own| self.touches(own)) {
                 return None;
             }
             let objects = if *every { format!("every {objects}") } else { objects };
-            return self.field(object, &objects, &comparison(claim)?);
+            return self.field(object, &objects, &comparison(condition)?);
         }
-        if let Claim::Let { var, at_start, .. } = claim {
+        if let Condition::Let { var, at_start, .. } = condition {
             let time = if *at_start { " at start" } else { "" };
-            return Some(Worded { claim: format!("let {var} = {objects}{time}"), sentence });
+            return Some(Worded { condition: format!("let {var} = {objects}{time}"), sentence });
         }
-        if let Claim::Shown(Sight::Object(_, None)) = claim {
-            return Some(Worded { claim: format!("shown {objects}"), sentence });
+        if let Condition::Shown(Sight::Object(_, None)) = condition {
+            return Some(Worded { condition: format!("shown {objects}"), sentence });
         }
         // A machine always has some file.
         let is_trivial = object.kind == Kind::File && self.frees(object, "name");
-        (matches!(claim, Claim::Exists(_)) && !is_trivial)
-            .then(|| Worded { claim: format!("{objects} exists"), sentence })
+        (matches!(condition, Condition::Exists(_)) && !is_trivial)
+            .then(|| Worded { condition: format!("{objects} exists"), sentence })
     }
 
     fn visit(&self, visit: &Visit) -> Option<Worded> {
@@ -143,11 +153,11 @@ impl Freeing<'_> {
             }
             End::With(..) => return None,
         };
-        Some(Worded { claim: format!("visited any:{port}{path}{end}"), sentence })
+        Some(Worded { condition: format!("visited any:{port}{path}{end}"), sentence })
     }
 
     /// Any machines will do, as many as the step has put into this state.
-    fn machine(&self, object: &Object, wanted: &Condition) -> Option<Worded> {
+    fn machine(&self, object: &Object, wanted: &Term) -> Option<Worded> {
         let (kind, state) = (object.kind.word(), wanted.text());
         let key = wanted.column.strip_prefix("label.");
         if key.is_some_and(|key| self.is_free(key)) {
@@ -156,17 +166,17 @@ impl Freeing<'_> {
         if !self.frees(object, "name") {
             return self.field(object, &self.selector(object)?, wanted);
         }
-        let condition = written(&self.loosened(wanted)?);
+        let term = written(&self.loosened(wanted)?);
         if wanted.is_sound() {
             let sentence = match object.kind == Kind::Node {
                 true => say!("draft.every.state", state),
                 false => say!("draft.every.present"),
             };
-            return Some(Worded { claim: format!("every {kind} {condition}"), sentence });
+            return Some(Worded { condition: format!("every {kind} {term}"), sentence });
         }
-        let claims = self.known.offers.iter().filter_map(first_claim);
+        let conditions = self.known.offers.iter().filter_map(first_condition);
         let count =
-            claims.filter(|other| comparison(other).as_ref() == Some(wanted)).count().max(1);
+            conditions.filter(|other| comparison(other).as_ref() == Some(wanted)).count().max(1);
         let sentence = match wanted.column.as_str() {
             "status" | "availability" => say!("draft.some.state", count, state),
             "power" | "cable" | "docker" => say!("draft.some.absent", count),
@@ -175,7 +185,7 @@ impl Freeing<'_> {
                 say!("draft.some.label", count, label)
             }
         };
-        Some(Worded { claim: format!("{kind}[{condition}] count >= {count}"), sentence })
+        Some(Worded { condition: format!("{kind}[{term}] count >= {count}"), sentence })
     }
 
     /// A wider selector finds more objects, so only a least number can stay.
@@ -192,24 +202,26 @@ impl Freeing<'_> {
             }
             Some(_) | None => self.sentence(object),
         };
-        Some(Worded { claim: format!("{objects} count {sign} {count}"), sentence })
+        Some(Worded { condition: format!("{objects} count {sign} {count}"), sentence })
     }
 
-    fn field(&self, object: &Object, objects: &str, wanted: &Condition) -> Option<Worded> {
+    fn field(&self, object: &Object, objects: &str, wanted: &Term) -> Option<Worded> {
         let subject = self.without_values(&self.subject(object), GAP);
         if is_count(wanted) && self.touches(wanted) {
-            let service = conditions(object).into_iter().find(|own| own.column == "name")?;
-            let mut chosen =
-                self.widened(Kind::Task, Condition { column: "service".into(), ..service });
+            let service = terms(object).into_iter().find(|own| own.column == "name")?;
+            let mut chosen = self.widened(Kind::Task, Term { column: "service".into(), ..service });
             chosen.push("current == running".to_owned());
-            let claim = format!("task[{}] exists", chosen.join(", "));
-            return Some(Worded { claim, sentence: say!("draft.runs", subject) });
+            let condition = format!("task[{}] exists", chosen.join(", "));
+            return Some(Worded { condition, sentence: say!("draft.runs", subject) });
         }
         let sentence = match wanted.column == "ports" && self.touches(wanted) {
             true => say!("draft.some.port", subject),
             false => self.sentence(object),
         };
-        Some(Worded { claim: format!("{objects} {}", written(&self.loosened(wanted)?)), sentence })
+        Some(Worded {
+            condition: format!("{objects} {}", written(&self.loosened(wanted)?)),
+            sentence,
+        })
     }
 
     fn selector(&self, object: &Object) -> Option<String> {
@@ -218,8 +230,8 @@ impl Freeing<'_> {
             return None;
         }
         let kind = object.kind.word();
-        let all = conditions(object);
-        if let [only @ Condition { cmp: Cmp::Eq, .. }] = all.as_slice()
+        let all = terms(object);
+        if let [only @ Term { cmp: Cmp::Eq, .. }] = all.as_slice()
             && only.column == "name"
             && !self.touches(only)
         {
@@ -232,12 +244,12 @@ impl Freeing<'_> {
         Some(format!("{kind}[{}]", wider.join(", ")))
     }
 
-    /// What takes a condition's place in a selector. Any name will do but those of older objects.
-    fn widened(&self, kind: Kind, condition: Condition) -> Vec<String> {
-        if let Some(loose) = self.loosened(&condition) {
+    /// What takes a term's place in a selector. Any name will do but those of older objects.
+    fn widened(&self, kind: Kind, term: Term) -> Vec<String> {
+        if let Some(loose) = self.loosened(&term) {
             return vec![written(&loose)];
         }
-        let column = condition.column;
+        let column = term.column;
         let mut older = match column.as_str() {
             "name" => self.known.older_names(kind),
             "service" => self.known.older_names(Kind::Service),
@@ -249,13 +261,13 @@ impl Freeing<'_> {
         older.iter().map(|name| format!("{column} != {}", write::value(name))).collect()
     }
 
-    /// A condition with stars for its free parts, unless it would then say nothing.
-    fn loosened(&self, condition: &Condition) -> Option<Condition> {
-        if !self.touches(condition) {
-            return Some(condition.clone());
+    /// A term with stars for its free parts, unless it would then say nothing.
+    fn loosened(&self, term: &Term) -> Option<Term> {
+        if !self.touches(term) {
+            return Some(term.clone());
         }
-        let (column, text) = (condition.column.as_str(), condition.text());
-        let mut parts = condition.parts(self.known);
+        let (column, text) = (term.column.as_str(), term.text());
+        let mut parts = term.parts(self.known);
         // A stack's name alone says nothing of a mount.
         if column == "mount" && self.known.split_stack(text).len() > 1 {
             parts.remove(0);
@@ -269,7 +281,7 @@ impl Freeing<'_> {
             _ if is_all_free => return None,
             _ => Some(self.without_values(text, "*")).filter(|glob| glob != text)?,
         };
-        Some(Condition::new(column, Cmp::Glob, &Value::Text(glob)))
+        Some(Term::new(column, Cmp::Glob, &Value::Text(glob)))
     }
 
     /// The offer's own sentence, which the teacher may have reworded, without the free values.
@@ -303,20 +315,19 @@ impl Freeing<'_> {
     }
 }
 
-fn first_claim(offer: &Offer) -> Option<Claim> {
-    parsed(&offer.claim)?.claims.into_iter().next()
+fn first_condition(offer: &Offer) -> Option<Condition> {
+    parsed(&offer.condition)?.conditions.into_iter().next()
 }
 
-fn is_count(condition: &Condition) -> bool {
-    ["replicas", "running", REPLICAS].contains(&condition.column.as_str())
+fn is_count(term: &Term) -> bool {
+    ["replicas", "running", REPLICAS].contains(&term.column.as_str())
 }
 
 /// The kind, the name and the machine of what a sentence about these objects begins with.
 fn told(object: &Object) -> (Kind, Option<String>, Option<String>) {
     let is_task = object.kind == Kind::Task;
     let (kind, column) = if is_task { (Kind::Service, "service") } else { (object.kind, "name") };
-    let naming =
-        conditions(object).into_iter().find(|own| own.column == column && own.cmp != Cmp::Ne);
+    let naming = terms(object).into_iter().find(|own| own.column == column && own.cmp != Cmp::Ne);
     let name = naming.map(|own| own.text().replace('*', GAP));
     let node = chosen(object, "node").filter(|_| matches!(kind, Kind::Container | Kind::File));
     (kind, name.filter(|name| name.contains(char::is_alphanumeric)), node)
@@ -346,7 +357,7 @@ fn subject(kind: Kind, name: Option<&str>, node: Option<&str>) -> String {
     say!("draft.some.on", subject, node)
 }
 
-/// The words of a line before its claims.
+/// The words of a line before its conditions.
 fn modes(line: &Line) -> String {
     let words = [
         line.then.then(|| "then ".to_owned()),
@@ -357,8 +368,8 @@ fn modes(line: &Line) -> String {
     words.into_iter().flatten().collect()
 }
 
-fn written(condition: &Condition) -> String {
-    format!("{} {} {}", condition.column, condition.cmp.sign(), written_value(&condition.value))
+fn written(term: &Term) -> String {
+    format!("{} {} {}", term.column, term.cmp.sign(), written_value(&term.value))
 }
 
 fn written_value(value: &Value) -> String {

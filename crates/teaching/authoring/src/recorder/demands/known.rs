@@ -1,9 +1,9 @@
 //! What a student knows at a step, and what only the teacher's solutions say.
 
 use super::{Offer, Source, comparison, parsed};
-use lesson::checks::claim::{Cmp, Kind};
+use lesson::checks::condition::{Cmp, Kind};
 use lesson::checks::eval::{NUMBERS, bare};
-use locale::Tongue;
+use locale::Language;
 use std::collections::BTreeSet;
 
 /// The numbers that [`NUMBERS`] lacks, without accents.
@@ -110,9 +110,9 @@ impl<'a> Known<'a> {
 
 /// A text can say "the leader" without its name.
 fn former_leader(offer: &Offer) -> Option<String> {
-    let line = offer.is_ticked.then(|| parsed(&offer.claim))??;
-    let condition = comparison(line.claims.first()?)?;
-    (condition.column == "leader" && condition.cmp == Cmp::Ne).then(|| condition.text().to_owned())
+    let line = offer.is_ticked.then(|| parsed(&offer.condition))??;
+    let term = comparison(line.conditions.first()?)?;
+    (term.column == "leader" && term.cmp == Cmp::Ne).then(|| term.text().to_owned())
 }
 
 /// The object that a line of a transcript makes.
@@ -157,7 +157,7 @@ fn words_of_prose(text: &str) -> Words {
     let mut all = Words::from_iter(written.iter().filter_map(|word| number(word)));
     for (word, next) in written.iter().zip(written.iter().skip(1)) {
         // In Portuguese `dos` is no number, and never stands before `réplicas`.
-        if word == "dos" && (next == "replicas" || Tongue::reader() == Tongue::Spanish) {
+        if word == "dos" && (next == "replicas" || Language::reader() == Language::Spanish) {
             all.insert("2".to_owned());
         }
         if next.parse::<u32>().is_ok() {

@@ -49,9 +49,9 @@ enum Role {
     Prose,
     /// Such text behind the last step.
     Closing,
-    /// A line of a `check` block that makes a claim.
-    Claim,
-    /// A message or a `next` line, which belongs to the claim above it.
+    /// A line of a `check` block that makes a condition.
+    Condition,
+    /// A message or a `next` line, which belongs to the condition above it.
     Sequel,
     /// Any other line of a `check` block.
     Check,
@@ -100,11 +100,16 @@ impl Source {
             let checked = &self.lesson.steps[steps.len()].check.lines;
             let mut offers = Vec::new();
             for line in section.iter().filter(|line| line.is_offered()) {
-                let CheckLine { claim, label, .. } = CheckLine::of(&line.meant);
+                let CheckLine { condition, label, .. } = CheckLine::of(&line.meant);
                 let mut shown = view.checks.iter();
                 let shown = shown.find(|check| checked[check.line].place.line == line.number);
                 let sentence = label.or(shown.map(|check| check.text.clone())).unwrap_or_default();
-                offers.push(Offer { claim: claim.into(), sentence, rule: None, is_ticked: true });
+                offers.push(Offer {
+                    condition: condition.into(),
+                    sentence,
+                    rule: None,
+                    is_ticked: true,
+                });
             }
             let heading = find(section, Role::Heading).map(|line| Heading::of(&line.meant).words);
             let heading = heading.unwrap_or_default().to_owned();
@@ -127,11 +132,11 @@ fn find(part: &[Line], role: Role) -> Option<&Line> {
 impl Line {
     /// A hidden `let` only gives an object a name, so it is nothing to tick.
     fn is_offered(&self) -> bool {
-        if self.role != Role::Claim {
+        if self.role != Role::Condition {
             return false;
         }
         let line = CheckLine::of(&self.meant);
-        !line.claim.starts_with("let ") || line.label.is_none_or(|label| !label.is_empty())
+        !line.condition.starts_with("let ") || line.label.is_none_or(|label| !label.is_empty())
     }
 
     fn is_fence(&self) -> bool {
@@ -225,7 +230,7 @@ fn check_role(line: &str) -> Role {
     {
         return Role::Check;
     }
-    if begins_with(&["->", "next "]) { Role::Sequel } else { Role::Claim }
+    if begins_with(&["->", "next "]) { Role::Sequel } else { Role::Condition }
 }
 
 /// The closing text begins behind the last step's check and the last block that it shows.
@@ -245,7 +250,7 @@ fn mark_closing(section: &mut [Line], step: &Step) {
 /// The parts of `CLAIM as "LABEL" -> MESSAGE`.
 struct CheckLine<'t> {
     indent: &'t str,
-    claim: &'t str,
+    condition: &'t str,
     label: Option<String>,
     /// The comment and the message, with the blank before them.
     rest: &'t str,
@@ -257,11 +262,11 @@ impl<'t> CheckLine<'t> {
         let (before_message, _) = split_message(line);
         let (own, rest) = line.split_at(strip_comment(before_message).trim_end().len());
         match own.strip_suffix('"').and_then(|open| open.rsplit_once(" as \"")) {
-            Some((claim, label)) => {
+            Some((condition, label)) => {
                 let label = label.replace("\\\"", "\"").replace("\\\\", "\\");
-                Self { indent, claim: claim.trim_end(), label: Some(label), rest }
+                Self { indent, condition: condition.trim_end(), label: Some(label), rest }
             }
-            None => Self { indent, claim: own, label: None, rest },
+            None => Self { indent, condition: own, label: None, rest },
         }
     }
 }

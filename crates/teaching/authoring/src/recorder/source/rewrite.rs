@@ -180,18 +180,19 @@ impl Source {
         let mut as_opened = opened.offers.iter();
         let mut is_unticked = false;
         for line in
-            section.iter_mut().filter(|line| matches!(line.role, Role::Claim | Role::Sequel))
+            section.iter_mut().filter(|line| matches!(line.role, Role::Condition | Role::Sequel))
         {
             is_unticked &= line.role == Role::Sequel;
             if line.is_offered()
                 && let Some(was) = as_opened.next()
             {
-                let place = unwritten.iter().position(|offer| offer.claim == was.claim);
+                let place = unwritten.iter().position(|offer| offer.condition == was.condition);
                 let now = place.map(|place| unwritten.remove(place));
                 is_unticked = now.is_none();
                 if let Some(now) = now.filter(|now| now.sentence != was.sentence) {
-                    let CheckLine { indent, claim, rest, .. } = CheckLine::of(&line.meant);
-                    let reworded = format!("{indent}{}{rest}\n", labelled(claim, &now.sentence));
+                    let CheckLine { indent, condition, rest, .. } = CheckLine::of(&line.meant);
+                    let reworded =
+                        format!("{indent}{}{rest}\n", labelled(condition, &now.sentence));
                     line.set(&reworded, self.line_end);
                 }
             }
@@ -200,11 +201,11 @@ impl Source {
             }
         }
         let is_new = |binding: &&String| {
-            let claim = CheckLine::of(binding).claim;
-            section.iter().all(|line| CheckLine::of(&line.meant).claim != claim)
+            let condition = CheckLine::of(binding).condition;
+            section.iter().all(|line| CheckLine::of(&line.meant).condition != condition)
         };
         let mut added = Vec::from_iter(planned.take.lets.iter().filter(is_new).cloned());
-        added.extend(unwritten.iter().map(|offer| labelled(&offer.claim, &offer.sentence)));
+        added.extend(unwritten.iter().map(|offer| labelled(&offer.condition, &offer.sentence)));
         self.add_to_check(section, added);
         for rule in unwritten.iter().filter_map(|offer| offer.rule.as_deref()) {
             self.add_block(section, &fence("feedback", rule));
@@ -214,7 +215,7 @@ impl Source {
     fn add_to_check(&self, section: &mut [Line], added: impl IntoIterator<Item = String>) {
         let is_above = |line: &&mut Line| {
             let is_id = line.role == Role::Check && line.meant.trim_start().starts_with("step ");
-            is_id || matches!(line.role, Role::Claim | Role::Sequel)
+            is_id || matches!(line.role, Role::Condition | Role::Sequel)
         };
         if let Some(above) = section.iter_mut().rfind(is_above) {
             added.into_iter().for_each(|line| above.add_below(&format!("{line}\n"), self.line_end));

@@ -1,4 +1,5 @@
-//! The objects that claims speak of, read from what the desk shows, under Docker's column names.
+//! The objects that asserts speak of, read from what the workbench shows, under Docker's column
+//! names.
 //!
 //! Nothing goes through the client. Objects of the swarm are those the freshest living manager
 //! has committed; containers and images are the machines'; `machine` is the lab's own truth.
@@ -7,10 +8,10 @@ mod settings;
 
 pub use settings::BUILT_IN_NETWORKS;
 
-use crate::checks::claim::Kind;
 use crate::checks::columns::Network;
+use crate::checks::condition::Kind;
 use crate::checks::flags::Setting;
-use crate::checks::world::{Row, Source, World};
+use crate::checks::world::{Environment, Row, Source};
 use crate::checks::{columns, data};
 use api::{Task, Timestamp};
 use docker::Inspected;
@@ -20,7 +21,7 @@ use os::files::FileTree;
 use std::cell::OnceCell;
 use std::collections::BTreeMap;
 use support::Rc;
-use terminal::Desk;
+use terminal::Workbench;
 
 /// What Docker shows as the tag of an image that has none.
 pub(crate) const NO_TAG: &str = "<none>";
@@ -63,7 +64,7 @@ enum Thing<'a> {
 }
 
 /// All objects of a kind; `None` while nobody living can tell (no manager runs).
-pub fn facts<'a>(kind: Kind, world: &'a dyn World) -> Option<Vec<Fact<'a>>> {
+pub fn facts<'a>(kind: Kind, world: &'a dyn Environment) -> Option<Vec<Fact<'a>>> {
     let fact = |row: &'a Row| Fact {
         kind,
         id: row.id.clone(),
@@ -76,13 +77,13 @@ pub fn facts<'a>(kind: Kind, world: &'a dyn World) -> Option<Vec<Fact<'a>>> {
         settings: OnceCell::new(),
     };
     match world.source() {
-        Source::Desk(desk) => of_desk(kind, desk),
+        Source::Workbench(workbench) => of_workbench(kind, workbench),
         Source::Outside(real) => Some(real.rows(kind)?.iter().map(fact).collect()),
     }
 }
 
-fn of_desk<'a>(kind: Kind, desk: &'a Desk) -> Option<Vec<Fact<'a>>> {
-    let view = desk.view();
+fn of_workbench<'a>(kind: Kind, workbench: &'a Workbench) -> Option<Vec<Fact<'a>>> {
+    let view = workbench.view();
     let make = |id: String, name: &str, created, slot, thing| Fact {
         kind,
         id,
@@ -91,7 +92,7 @@ fn of_desk<'a>(kind: Kind, desk: &'a Desk) -> Option<Vec<Fact<'a>>> {
         slot,
         thing,
         view,
-        lab: Some(desk.lab()),
+        lab: Some(workbench.lab()),
         settings: OnceCell::new(),
     };
     let zero = Timestamp(0);
@@ -108,12 +109,12 @@ fn of_desk<'a>(kind: Kind, desk: &'a Desk) -> Option<Vec<Fact<'a>>> {
                 .map(|(m, c)| make(c.id.to_string(), &c.name, c.created, 0, Thing::Container(m, c)))
                 .collect(),
         ),
-        Kind::Image => Some(images(desk, &make)),
-        Kind::Network => Some(networks(desk, &make)),
-        Kind::File => Some(files(desk, &all_paths)),
+        Kind::Image => Some(images(workbench, &make)),
+        Kind::Network => Some(networks(workbench, &make)),
+        Kind::File => Some(files(workbench, &all_paths)),
         Kind::Volume => Some(
             machines(view)
-                .flat_map(|m| desk.lab().volumes(m.machine).map(move |v| (m, v)))
+                .flat_map(|m| workbench.lab().volumes(m.machine).map(move |v| (m, v)))
                 .map(|(m, v)| {
                     // A volume that was removed and made again is another one.
                     let id = format!("{}/{}/{}", m.name, v.name, v.created.0);
@@ -132,20 +133,22 @@ fn of_desk<'a>(kind: Kind, desk: &'a Desk) -> Option<Vec<Fact<'a>>> {
 }
 
 /// The files at a path on all machines. As in every check, the case of letters does not count.
-pub(crate) fn files_at<'a>(desk: &'a Desk, path: &str) -> Vec<Fact<'a>> {
-    files(desk, &|disk| paths_like(disk, &path.to_lowercase()))
+pub(crate) fn files_at<'a>(workbench: &'a Workbench, path: &str) -> Vec<Fact<'a>> {
+    files(workbench, &|disk| paths_like(disk, &path.to_lowercase()))
 }
 
 /// The files in a folder and below it, on all machines.
-pub(crate) fn files_below<'a>(desk: &'a Desk, folder: &str) -> Vec<Fact<'a>> {
-    files(desk, &|disk| disk.walk(folder).iter().map(|(path, _)| [folder, path].concat()).collect())
+pub(crate) fn files_below<'a>(workbench: &'a Workbench, folder: &str) -> Vec<Fact<'a>> {
+    files(workbench, &|disk| {
+        disk.walk(folder).iter().map(|(path, _)| [folder, path].concat()).collect()
+    })
 }
 
 /// The files at the paths that `find` gives for each machine's disk.
-fn files<'a>(desk: &'a Desk, find: &dyn Fn(&FileTree) -> Vec<String>) -> Vec<Fact<'a>> {
+fn files<'a>(workbench: &'a Workbench, find: &dyn Fn(&FileTree) -> Vec<String>) -> Vec<Fact<'a>> {
     let mut all = Vec::new();
-    for machine in machines(desk.view()) {
-        let Some(disk) = desk.lab().files(machine.machine) else { continue };
+    for machine in machines(workbench.view()) {
+        let Some(disk) = workbench.lab().files(machine.machine) else { continue };
         all.extend(find(disk).into_iter().map(|path| Fact {
             kind: Kind::File,
             id: format!("{}:{path}", machine.name),
@@ -153,8 +156,8 @@ fn files<'a>(desk: &'a Desk, find: &dyn Fn(&FileTree) -> Vec<String>) -> Vec<Fac
             created: Timestamp(0),
             slot: 0,
             thing: Thing::File(machine, disk),
-            view: desk.view(),
-            lab: Some(desk.lab()),
+            view: workbench.view(),
+            lab: Some(workbench.lab()),
             settings: OnceCell::new(),
         }));
     }
@@ -188,9 +191,9 @@ fn machines(view: &View) -> impl Iterator<Item = &MachineView> {
 type Make<'m, 'a> = &'m dyn Fn(String, &str, Timestamp, u64, Thing<'a>) -> Fact<'a>;
 
 /// One object for each tag on each machine. A task's image is pulled by digest and has no tag.
-fn images<'a>(desk: &'a Desk, make: Make<'_, 'a>) -> Vec<Fact<'a>> {
+fn images<'a>(workbench: &'a Workbench, make: Make<'_, 'a>) -> Vec<Fact<'a>> {
     let mut all = Vec::new();
-    for (machine, node) in machines(desk.view()).zip(desk.lab().nodes()) {
+    for (machine, node) in machines(workbench.view()).zip(workbench.lab().nodes()) {
         for mut image in node.engine().image_summaries() {
             let Some(data) = node.engine().image(image.id) else { continue };
             if image.repo_tags.is_empty() {
@@ -207,10 +210,10 @@ fn images<'a>(desk: &'a Desk, make: Make<'_, 'a>) -> Vec<Fact<'a>> {
 }
 
 /// The networks of the swarm once, and the local ones of each machine.
-fn networks<'a>(desk: &'a Desk, make: Make<'_, 'a>) -> Vec<Fact<'a>> {
-    let swarm = desk.view().swarm.as_deref();
+fn networks<'a>(workbench: &'a Workbench, make: Make<'_, 'a>) -> Vec<Fact<'a>> {
+    let swarm = workbench.view().swarm.as_deref();
     let mut all = swarm.and_then(|swarm| of_swarm(Kind::Network, swarm, make)).unwrap_or_default();
-    for (machine, node) in machines(desk.view()).zip(desk.lab().nodes()) {
+    for (machine, node) in machines(workbench.view()).zip(workbench.lab().nodes()) {
         for network in node.engine().networks().filter(|network| network.scope == "local") {
             let thing = Thing::Network(Network {
                 driver: &network.driver,

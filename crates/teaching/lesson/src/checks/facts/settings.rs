@@ -1,7 +1,7 @@
 //! What a person has set on an object, as the flags that set it.
 
 use super::{Fact, Thing};
-use crate::checks::claim::Kind;
+use crate::checks::condition::Kind;
 use crate::checks::flags::{self, Setting};
 use crate::checks::follows::STACK_LABEL;
 use lab::{ContainerView, MachineView};

@@ -1,7 +1,7 @@
 //! What students get of the blocks in the check language: `check`, `feedback` and `ask`.
 
 use super::Edition;
-use crate::checks::claim::{Cmp, Kind};
+use crate::checks::condition::{Cmp, Kind};
 use crate::checks::hashed_answer::{KEYWORD, hash};
 use crate::format::hidden::Hidden;
 use crate::format::token::{Token, spans, tokens};
@@ -10,7 +10,7 @@ use lesson_text::lines::{is_condition, is_outcome, split_message, strip_comment}
 use std::ops::Range;
 
 /// An `answer ID CMP VALUE` within a line.
-struct AnswerClaim<'l> {
+struct AnswerCondition<'l> {
     question: &'l str,
     value: Range<usize>,
     /// The value of `==` or `!=`, unless a draw or the cluster decides it.
@@ -27,16 +27,16 @@ impl Edition<'_> {
                 continue;
             }
             let is_message = line.starts_with("->") || line.starts_with("done ");
-            let (claims, message) = split_message(line);
-            let claims = strip_comment(claims).trim_end();
+            let (conditions, message) = split_message(line);
+            let conditions = strip_comment(conditions).trim_end();
             let kept = match (self.mode, line.strip_prefix("->")) {
                 (Mode::Exam, _) if is_message => continue,
-                (Mode::Exam, _) => self.with_any_answer(claims),
+                (Mode::Exam, _) => self.with_any_answer(conditions),
                 (_, Some(more)) => format!("  ->{}", comments.shown(more)),
                 _ if is_message => Hidden::only_comments().shown(line),
                 _ => {
                     comments = Hidden::only_comments();
-                    with_message(self.with_hashes(claims), &comments.shown(message))
+                    with_message(self.with_hashes(conditions), &comments.shown(message))
                 }
             };
             out.extend([&kept, "\n"]);
@@ -55,12 +55,12 @@ impl Edition<'_> {
                 strip_comment(raw).trim_end().to_owned()
             } else if is_condition(raw) || goes_on {
                 let (source, message) = split_message(line);
-                let claims = strip_comment(source);
+                let conditions = strip_comment(source);
                 // An arrow within a comment begins no message.
-                let message = if claims == source { message } else { "" };
+                let message = if conditions == source { message } else { "" };
                 (comments, has_rule) = (Hidden::only_comments(), true);
                 has_message = !message.trim().is_empty();
-                with_message(self.with_hashes(claims.trim_end()), &comments.shown(message))
+                with_message(self.with_hashes(conditions.trim_end()), &comments.shown(message))
             } else if line.starts_with("# ") && (line == raw || !has_rule) {
                 continue;
             } else {
@@ -90,22 +90,26 @@ impl Edition<'_> {
     /// In an exam, a line about an answer takes any answer.
     fn with_any_answer(&self, line: &str) -> String {
         let tokens = self.tokens(line);
-        let Some(claim) = answer_claims(line, &tokens).next() else { return line.to_owned() };
+        let Some(condition) = answer_conditions(line, &tokens).next() else {
+            return line.to_owned();
+        };
         let then = if line.starts_with("then ") { "then " } else { "" };
         let label = match &tokens[..] {
             [.., (_, Token::Word(word)), (text, Token::Text(_))]
-                if word == "as" && *text != claim.value =>
+                if word == "as" && *text != condition.value =>
             {
                 format!(" as {}", &line[text.clone()])
             }
             _ => String::new(),
         };
-        format!("{then}answer {} ~ \"*\"{label}", claim.question)
+        format!("{then}answer {} ~ \"*\"{label}", condition.question)
     }
 
     fn with_hashes(&self, line: &str) -> String {
         let (mut out, mut copied) = (String::new(), 0);
-        for AnswerClaim { question, value, exact } in answer_claims(line, &self.tokens(line)) {
+        for AnswerCondition { question, value, exact } in
+            answer_conditions(line, &self.tokens(line))
+        {
             let Some(exact) = exact else { continue };
             out += line[copied..value.start].trim_end();
             out += &format!(" {KEYWORD} \"{}\"", hash(question, &exact));
@@ -125,10 +129,10 @@ impl Edition<'_> {
     }
 }
 
-fn answer_claims<'l>(
+fn answer_conditions<'l>(
     line: &'l str,
     tokens: &[(Range<usize>, Token)],
-) -> impl Iterator<Item = AnswerClaim<'l>> {
+) -> impl Iterator<Item = AnswerCondition<'l>> {
     let names_kind = |word: &str| Kind::ALL.iter().any(|it| it.0 == word);
     let is_kind = move |at: usize| matches!(&tokens[at].1, Token::Word(word) if names_kind(word));
     tokens.windows(4).enumerate().filter_map(move |(at, four)| {
@@ -149,10 +153,14 @@ fn answer_claims<'l>(
         };
         // Comparing with `*` makes the question a guess.
         let exact = exact.filter(|text| is_fixed && text != "*" && !is_hashed);
-        Some(AnswerClaim { question: &line[id.clone()], value: value.clone(), exact })
+        Some(AnswerCondition { question: &line[id.clone()], value: value.clone(), exact })
     })
 }
 
-fn with_message(claims: String, message: &str) -> String {
-    if message.trim().is_empty() { claims } else { format!("{claims} -> {}", message.trim()) }
+fn with_message(conditions: String, message: &str) -> String {
+    if message.trim().is_empty() {
+        conditions
+    } else {
+        format!("{conditions} -> {}", message.trim())
+    }
 }

@@ -1,4 +1,5 @@
-//! Reads the line grammar of `check` and `feedback` blocks into [`crate::checks::claim`] values.
+//! Reads the line grammar of `check` and `feedback` blocks into [`crate::checks::condition`]
+//! values.
 //!
 //! One assertion a line, so every error has a line and a column. Knows no Markdown.
 
@@ -7,10 +8,10 @@ mod rules;
 
 pub(crate) use rules::{feedback_block, outcomes};
 
-use crate::Place;
-use crate::checks::claim::{Check, Claim, Drill, Line};
+use crate::Position;
+use crate::checks::condition::{Check, Condition, Drill, Line};
 use crate::format::diagnostic::Findings;
-use crate::format::token::{Cure, Slip, tokens};
+use crate::format::token::{Fix, Slip, tokens};
 use lesson_text::lines::{split_message, strip_comment};
 use locale::{say, text};
 use reader::Reader;
@@ -18,7 +19,7 @@ use reader::Reader;
 /// The line of a check block that makes its step hide causes.
 pub const NO_CLUES: &str = "clues no";
 
-/// Words that may begin a line or a claim, beside the kinds of objects.
+/// Words that may begin a line or a condition, beside the kinds of objects.
 pub const OPENERS: [&str; 27] = [
     "step",
     "done",
@@ -49,7 +50,7 @@ pub const OPENERS: [&str; 27] = [
     "next",
 ];
 
-/// Words that may follow a claim.
+/// Words that may follow a condition.
 pub const FOLLOWERS: [&str; 6] = ["as", "or", "and", "on", "failing", "at"];
 
 /// A block's lines as (line number, column where the block's text starts, text).
@@ -67,8 +68,8 @@ impl<'a> Lines<'a> {
         self.text.lines().zip(self.first_line..).map(|(text, line)| (line, text))
     }
 
-    fn place(&self, line: u32, column: u32) -> Place {
-        Place { line, column: self.column + column + 1 }
+    fn place(&self, line: u32, column: u32) -> Position {
+        Position { line, column: self.column + column + 1 }
     }
 }
 
@@ -136,8 +137,8 @@ pub(crate) fn check_block(lines: &Lines<'_>, found: &mut Findings) -> Check {
                 let above = check.lines.last().filter(|line| line.place.line + 1 == number);
                 let speaks =
                     above.is_some_and(|line| !line.message.is_empty()) || !check.done.is_empty();
-                if speaks && slip.column == 0 && matches!(slip.cure, Cure::Advice(_)) {
-                    slip.cure = Cure::Advice(say!("finding.check.broken-message.help"));
+                if speaks && slip.column == 0 && matches!(slip.fix, Fix::Advice(_)) {
+                    slip.fix = Fix::Advice(say!("finding.check.broken-message.help"));
                 }
                 unread = true;
                 slip.report(lines.place(number, indent), found);
@@ -168,14 +169,16 @@ fn listed(text: &str) -> impl Iterator<Item = String> {
 
 /// Adds a `next` line to the drill of the `ran` line above it.
 fn add_stage(check: &mut Check, stage: Line) -> Result<(), Slip> {
-    let is_playable = match stage.claims.as_slice() {
+    let is_playable = match stage.conditions.as_slice() {
         _ if stage.then || stage.mode.never || stage.is_trial() => false,
-        claims if stage.mode.keep => is_request(claims),
-        [Claim::Ran { on, .. }] => on.is_some(),
-        claims => claims.iter().all(is_of_state),
+        conditions if stage.mode.keep => is_request(conditions),
+        [Condition::Ran { on, .. }] => on.is_some(),
+        conditions => conditions.iter().all(is_of_state),
     };
     match check.lines.last_mut() {
-        Some(head) if is_playable && matches!(head.claims.as_slice(), [Claim::Ran { .. }]) => {
+        Some(head)
+            if is_playable && matches!(head.conditions.as_slice(), [Condition::Ran { .. }]) =>
+        {
             let invitation = std::mem::take(&mut head.message);
             head.drill.get_or_insert(Drill { invitation, stages: Vec::new() }).stages.push(stage);
             Ok(())
@@ -184,16 +187,16 @@ fn add_stage(check: &mut Check, stage: Line) -> Result<(), Slip> {
     }
 }
 
-/// Whether the claims are one request that is judged by its reply alone.
-fn is_request(claims: &[Claim]) -> bool {
-    matches!(claims, [claim] if claim.properties().is_judged_by_reply)
+/// Whether the conditions are one request that is judged by its reply alone.
+fn is_request(conditions: &[Condition]) -> bool {
+    matches!(conditions, [condition] if condition.properties().is_judged_by_reply)
 }
 
-fn is_of_state(claim: &Claim) -> bool {
-    claim.properties().is_of_state
+fn is_of_state(condition: &Condition) -> bool {
+    condition.properties().is_of_state
 }
 
-fn set_id(check: &mut Check, id: &str, place: Place, found: &mut Findings) {
+fn set_id(check: &mut Check, id: &str, place: Position, found: &mut Findings) {
     let good = |c: char| c.is_ascii_lowercase() || c.is_ascii_digit() || c == '-';
     if id.is_empty() || !id.chars().all(good) {
         let help = say!("finding.check.bad-step-id.help");
@@ -220,21 +223,21 @@ fn line(text: &str) -> Result<Line, Slip> {
     let mode = reader.mode()?;
     let during = reader.during()?;
     let after = reader.after()?;
-    let mut claims = vec![reader.claim(false)?];
+    let mut conditions = vec![reader.condition(false)?];
     while reader.take_word("or") {
-        claims.push(reader.claim(false)?);
+        conditions.push(reader.condition(false)?);
     }
     let is_timed = mode.keep || mode.never || mode.stable_ms.is_some();
-    if during.is_some() && (is_timed || !is_request(&claims)) {
+    if during.is_some() && (is_timed || !is_request(&conditions)) {
         let help = say!("finding.check.bad-during.help");
         return Err(Slip::syntax(0, say!("finding.check.bad-during"), help));
     }
-    if after.is_some() && (is_timed || during.is_some() || !claims.iter().all(is_of_state)) {
+    if after.is_some() && (is_timed || during.is_some() || !conditions.iter().all(is_of_state)) {
         let help = say!("finding.check.bad-after.help");
         return Err(Slip::syntax(0, say!("finding.check.bad-after"), help));
     }
-    let rehearses = claims.iter().any(|claim| claim.properties().is_own_trial);
-    if rehearses && (is_timed || claims.len() > 1) {
+    let rehearses = conditions.iter().any(|condition| condition.properties().is_own_trial);
+    if rehearses && (is_timed || conditions.len() > 1) {
         let help = say!("finding.check.bad-rehearsal.help");
         return Err(Slip::syntax(0, say!("finding.check.rehearsal-alone"), help));
     }
@@ -245,14 +248,14 @@ fn line(text: &str) -> Result<Line, Slip> {
     };
     reader.end()?;
     Ok(Line {
-        place: Place::default(),
+        place: Position::default(),
         source: source.to_owned(),
         then,
         mode,
         during,
         after,
         drill: None,
-        claims,
+        conditions,
         label,
         message: message.trim().to_owned(),
     })
@@ -292,7 +295,7 @@ mod tests {
     }
 
     #[test]
-    fn every_form_of_claim_parses() {
+    fn every_form_of_condition_parses() {
         let text = r#"step tudo
 let svc = service[ports ~ "*:5000->5000/tcp"]    -> Nenhum serviço publica a porta 5000.
 service {svc} image == sposigor/app-flask-teste:1

@@ -1,11 +1,11 @@
-//! Reads the tokens of one line into modes and claims.
+//! Reads the tokens of one line into modes and conditions.
 
 mod objects;
 mod requests;
 
 use super::{FOLLOWERS, OPENERS, parse_duration_ms};
-use crate::checks::claim::{
-    After, Claim, Cmp, During, Kind, Loss, Mode, Strike, Value, Wanted, Where,
+use crate::checks::condition::{
+    After, Cmp, Condition, During, Kind, Loss, Mode, Strike, Value, Wanted, Where,
 };
 use crate::checks::errors;
 use crate::checks::hashed_answer;
@@ -215,7 +215,7 @@ impl<'a> Reader<'a> {
         }
     }
 
-    pub(super) fn claim(&mut self, feedback: bool) -> Result<Claim, Slip> {
+    pub(super) fn condition(&mut self, feedback: bool) -> Result<Condition, Slip> {
         let Some(word) = self.peek_word() else {
             return self.slip(
                 say!("finding.check.expected-claim"),
@@ -223,17 +223,17 @@ impl<'a> Reader<'a> {
             );
         };
         match word {
-            "let" => self.let_claim(),
+            "let" => self.let_condition(),
             "ran" => self.ran(),
             "output" => {
                 self.at += 1;
                 let glob = self.value()?;
-                Ok(Claim::Output { glob, cmp: self.cmp()?, value: self.value()? })
+                Ok(Condition::Output { glob, cmp: self.cmp()?, value: self.value()? })
             }
             "http" => self.http(),
             "visited" => self.visited(),
             "shown" => self.shown(),
-            "try" => self.try_claim(),
+            "try" => self.try_condition(),
             "rehearsal" if !feedback => self.rehearsal(),
             "answer" => {
                 self.at += 1;
@@ -246,12 +246,12 @@ impl<'a> Reader<'a> {
                 let is_hashed = matches!(cmp, Cmp::Eq | Cmp::Ne)
                     && matches!(self.tokens.get(self.at + 1), Some((_, Token::Text(_))))
                     && self.take_word(hashed_answer::KEYWORD);
-                Ok(Claim::Answer { id, cmp, value: self.value()?, is_hashed })
+                Ok(Condition::Answer { id, cmp, value: self.value()?, is_hashed })
             }
             "commands" => {
                 self.at += 1;
                 match self.cmp()? {
-                    Cmp::Le => Ok(Claim::Commands(self.int()?)),
+                    Cmp::Le => Ok(Condition::Commands(self.int()?)),
                     Cmp::Eq | Cmp::Ne | Cmp::Lt | Cmp::Gt | Cmp::Ge | Cmp::Glob => self.slip(
                         say!("finding.check.bad-commands"),
                         say!("finding.check.bad-commands.help"),
@@ -263,7 +263,7 @@ impl<'a> Reader<'a> {
                 self.at += 1;
                 let attempts = self.int()?;
                 if self.take_word("attempts") {
-                    Ok(Claim::After(attempts))
+                    Ok(Condition::After(attempts))
                 } else {
                     self.slip(
                         say!("finding.check.expected-attempts"),
@@ -288,14 +288,14 @@ impl<'a> Reader<'a> {
             "not" | "não" => {
                 self.slip(say!("finding.check.negation"), say!("finding.check.negation.help"))
             }
-            _ => self.object_claim(feedback),
+            _ => self.object_condition(feedback),
         }
     }
 
-    fn error(&mut self) -> Result<Claim, Slip> {
+    fn error(&mut self) -> Result<Condition, Slip> {
         self.at += 1;
         if !self.take_word("is") {
-            return Ok(Claim::Error(self.cmp()?, self.value()?));
+            return Ok(Condition::Error(self.cmp()?, self.value()?));
         }
         let Some(name) = errors::names().find(|name| self.take_word(name)) else {
             let kinds = errors::names().collect::<Vec<_>>().join(", ");
@@ -305,10 +305,10 @@ impl<'a> Reader<'a> {
         let glob =
             if let Some(Token::Text(glob)) = self.peek() { Some(glob.clone()) } else { None };
         self.at += usize::from(glob.is_some());
-        Ok(Claim::ErrorIs(name.to_owned(), glob))
+        Ok(Condition::ErrorIs(name.to_owned(), glob))
     }
 
-    fn lost(&mut self) -> Result<Claim, Slip> {
+    fn lost(&mut self) -> Result<Condition, Slip> {
         self.at += 1;
         let loss = match self.peek() {
             Some(Token::Word(w)) if w == "quorum" => Loss::Quorum,
@@ -326,10 +326,10 @@ impl<'a> Reader<'a> {
             },
         };
         self.at += 1;
-        Ok(Claim::Lost(loss))
+        Ok(Condition::Lost(loss))
     }
 
-    fn asked(&mut self) -> Result<Claim, Slip> {
+    fn asked(&mut self) -> Result<Condition, Slip> {
         self.at += 1;
         let wanted = match (self.kind(), self.peek()) {
             (Some(kind), _) => Wanted::Kind(kind),
@@ -340,7 +340,7 @@ impl<'a> Reader<'a> {
             }
         };
         self.at += 1;
-        Ok(Claim::Asked(wanted))
+        Ok(Condition::Asked(wanted))
     }
 
     /// The kind of object that the next word names.
@@ -349,7 +349,7 @@ impl<'a> Reader<'a> {
         Kind::ALL.iter().find(|(name, _)| *name == word).map(|(_, kind)| *kind)
     }
 
-    fn let_claim(&mut self) -> Result<Claim, Slip> {
+    fn let_condition(&mut self) -> Result<Condition, Slip> {
         self.at += 1;
         let Some(var) = self.peek_word().map(str::to_owned) else {
             return self.slip(say!("finding.check.expected-variable"), "");
@@ -367,14 +367,14 @@ impl<'a> Reader<'a> {
         if at_start && !self.take_word("start") {
             return self.slip(say!("finding.check.expected-start"), "");
         }
-        Ok(Claim::Let { var, object, at_start })
+        Ok(Condition::Let { var, object, at_start })
     }
 
-    fn ran(&mut self) -> Result<Claim, Slip> {
+    fn ran(&mut self) -> Result<Condition, Slip> {
         self.at += 1;
         let glob = Value::Text(self.text(text!("finding.check.expected-command"))?);
         let on = if self.take_word("on") { Some(self.place()?) } else { None };
-        Ok(Claim::Ran { glob, on, failing: self.take_word("failing") })
+        Ok(Condition::Ran { glob, on, failing: self.take_word("failing") })
     }
 
     fn place(&mut self) -> Result<Where, Slip> {
@@ -389,11 +389,11 @@ impl<'a> Reader<'a> {
         Ok(place)
     }
 
-    fn try_claim(&mut self) -> Result<Claim, Slip> {
+    fn try_condition(&mut self) -> Result<Condition, Slip> {
         self.at += 1;
         let command = Value::Text(self.text(text!("finding.check.expected-command"))?);
         let on = if self.take_word("on") { self.place()? } else { Where::Any };
-        Ok(Claim::Try { command, on, cmp: self.cmp()?, value: self.value()? })
+        Ok(Condition::Try { command, on, cmp: self.cmp()?, value: self.value()? })
     }
 
     /// Reads `MACHINE:PATH`. The help is worded only for a slip, since a browser must fetch it.
@@ -406,7 +406,7 @@ impl<'a> Reader<'a> {
         Ok((machine.to_owned(), path.to_owned()))
     }
 
-    fn rehearsal(&mut self) -> Result<Claim, Slip> {
+    fn rehearsal(&mut self) -> Result<Condition, Slip> {
         self.at += 1;
         let help = text!("finding.check.bad-rehearsal.help");
         let (machine, path) = self.stack_file(help)?;
@@ -421,7 +421,7 @@ impl<'a> Reader<'a> {
             };
             without.push(code);
             if self.peek() != Some(&Token::Comma) {
-                return Ok(Claim::Rehearsal { machine, path, without });
+                return Ok(Condition::Rehearsal { machine, path, without });
             }
             self.at += 1;
         }

@@ -2,8 +2,8 @@
 
 use super::reader::Reader;
 use super::{Lines, count};
-use crate::Place;
-use crate::checks::claim::{Claim, Rule};
+use crate::Position;
+use crate::checks::condition::{Condition, Rule};
 use crate::format::diagnostic::{Findings, nearest};
 use crate::format::token::{Slip, tokens};
 use lesson_text::lines::{split_message, strip_comment};
@@ -11,7 +11,7 @@ use locale::say;
 
 /// A message with all the conditions that lead to it.
 struct Entry {
-    conditions: Vec<(Place, Vec<Claim>)>,
+    conditions: Vec<(Position, Vec<Condition>)>,
     text: String,
 }
 
@@ -106,16 +106,16 @@ pub(crate) fn outcomes(
 }
 
 /// `claim {and claim} {or claim {and claim}}`
-fn alternatives(text: &str, feedback: bool) -> Result<Vec<Vec<Claim>>, Slip> {
+fn alternatives(text: &str, feedback: bool) -> Result<Vec<Vec<Condition>>, Slip> {
     let tokens = tokens(strip_comment(text))?;
     let mut reader = Reader::new(&tokens, count(text));
     let mut all = Vec::new();
     loop {
-        let mut claims = vec![reader.claim(feedback)?];
+        let mut conditions = vec![reader.condition(feedback)?];
         while reader.take_word("and") {
-            claims.push(reader.claim(feedback)?);
+            conditions.push(reader.condition(feedback)?);
         }
-        all.push(claims);
+        all.push(conditions);
         if !reader.take_word("or") {
             return reader.end().map(|()| all);
         }

@@ -2,13 +2,13 @@
 //!
 //! The manager goes on counting the tasks of such a machine as running, so `4/3` explains nothing.
 
-use crate::checks::claim::{Claim, Kind, Line, Object, Select};
 use crate::checks::columns::FRACTIONS;
+use crate::checks::condition::{Condition, Kind, Line, Object, Select};
 use crate::checks::eval::Scene;
 use crate::checks::facts::hostname;
 use api::{Task, TaskState};
 use lab::{SwarmView, View};
-use locale::{Tongue, say};
+use locale::{Language, say};
 use std::collections::BTreeSet;
 
 /// Why a machine no longer reports on its tasks.
@@ -34,12 +34,12 @@ impl Absence {
         signs.into_iter().find_map(|(is_so, absence)| is_so.then_some(absence))
     }
 
-    fn told(self, machine: &str, service: &str, tongue: Tongue) -> String {
+    fn told(self, machine: &str, service: &str, language: Language) -> String {
         match self {
-            Self::Off => say!(tongue => "coach.absent.off", machine, service),
-            Self::Cut => say!(tongue => "coach.absent.cut", machine, service),
-            Self::Stopped => say!(tongue => "coach.absent.stopped", machine, service),
-            Self::Left => say!(tongue => "coach.absent.left", machine, service),
+            Self::Off => say!(language => "coach.absent.off", machine, service),
+            Self::Cut => say!(language => "coach.absent.cut", machine, service),
+            Self::Stopped => say!(language => "coach.absent.stopped", machine, service),
+            Self::Left => say!(language => "coach.absent.left", machine, service),
         }
     }
 }
@@ -56,11 +56,11 @@ pub(super) fn machines(line: &Line, scene: &Scene<'_>) -> BTreeSet<String> {
         });
         let mut services = BTreeSet::new();
         for task in stranded.filter(|task| services.insert(task.service_id)) {
-            if line.claims.iter().any(|claim| is_upset_by(claim, task, swarm, scene)) {
+            if line.conditions.iter().any(|condition| is_upset_by(condition, task, swarm, scene)) {
                 facts.insert(absence.told(
                     hostname(node),
                     &task.service_annotations.name,
-                    scene.tongue,
+                    scene.language,
                 ));
             }
         }
@@ -68,12 +68,13 @@ pub(super) fn machines(line: &Line, scene: &Scene<'_>) -> BTreeSet<String> {
     facts
 }
 
-fn is_upset_by(claim: &Claim, task: &Task, swarm: &SwarmView, scene: &Scene<'_>) -> bool {
-    let Some((object, service)) = claim.object().zip(task.service_id) else { return false };
+fn is_upset_by(condition: &Condition, task: &Task, swarm: &SwarmView, scene: &Scene<'_>) -> bool {
+    let Some((object, service)) = condition.object().zip(task.service_id) else { return false };
     let has = |object: &Object, id: String| {
         scene.select(object).is_some_and(|all| all.iter().any(|fact| fact.id == id))
     };
-    if object.kind == Kind::Service && claim.columns().any(|column| FRACTIONS.contains(&column)) {
+    if object.kind == Kind::Service && condition.columns().any(|column| FRACTIONS.contains(&column))
+    {
         let is_uneven = swarm
             .services
             .iter()

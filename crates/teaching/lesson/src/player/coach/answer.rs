@@ -6,7 +6,7 @@ use super::situation::{Advice, Situation};
 use super::timer::{FORGOTTEN_MS, STUCK_MS};
 use super::{Coach, Ground, command};
 use crate::checks::eval::Done;
-use crate::checks::world::World;
+use crate::checks::world::Environment;
 use crate::coaching::failure::is_refused;
 use crate::player::judge::{Attempt, Before, Judge};
 use api::Timestamp;
@@ -38,7 +38,7 @@ impl Coach {
     pub(crate) fn answer(
         &mut self,
         judge: &Judge,
-        world: &dyn World,
+        world: &dyn Environment,
         by: Attempt<'_>,
         before: &Before,
     ) {
@@ -91,7 +91,7 @@ impl Coach {
 
     /// Comments on a wrong answer that came before its checks, once those are met. Says whether
     /// that time has come.
-    pub(crate) fn answer_late(&mut self, judge: &Judge, world: &dyn World) -> bool {
+    pub(crate) fn answer_late(&mut self, judge: &Judge, world: &dyn Environment) -> bool {
         let due = self.early_answer.take_if(|question| judge.open_line_before(question).is_none());
         let Some(question) = due.filter(|question| judge.is_wrong(question, world)) else {
             return false;
@@ -102,7 +102,7 @@ impl Coach {
     }
 
     /// Whether [`Self::answer_late`] will be able to say why an answer is wrong.
-    pub(crate) fn withholds_cause(&self, judge: &Judge, world: &dyn World) -> bool {
+    pub(crate) fn withholds_cause(&self, judge: &Judge, world: &dyn Environment) -> bool {
         let Some((question, step)) = self.early_answer.as_ref().zip(judge.step()) else {
             return false;
         };
@@ -114,7 +114,7 @@ impl Coach {
     fn consult(
         &mut self,
         judge: &Judge,
-        world: &dyn World,
+        world: &dyn Environment,
         by: Attempt<'_>,
         before: &Before,
     ) -> Option<Diagnosis> {
@@ -141,7 +141,7 @@ impl Coach {
     pub(crate) fn note_looking(
         &mut self,
         judge: &Judge,
-        world: &dyn World,
+        world: &dyn Environment,
         command: &Finished,
         before: &Before,
     ) {
@@ -170,12 +170,12 @@ impl Coach {
 fn has_changed_lab(judge: &Judge, by: Attempt<'_>) -> bool {
     let Some(Done { finished, .. }) = judge.command_of(by) else { return by == Attempt::Fault };
     let is_systemctl = name(&finished.words) == "systemctl";
-    let acts = finished.changes_state || is_systemctl || terminal::is_fault(&finished.words);
-    finished.changed_files || acts && !is_refused(finished)
+    let inputs = finished.changes_state || is_systemctl || terminal::is_fault(&finished.words);
+    finished.changed_files || inputs && !is_refused(finished)
 }
 
 /// Whether the last command is a `grep` behind a command that has failed without output.
-fn has_no_input(judge: &Judge, world: &dyn World) -> bool {
+fn has_no_input(judge: &Judge, world: &dyn Environment) -> bool {
     let scene = judge.scene(world, 0);
     let mut newest_first = scene.done.iter().rev().map(|done| &done.finished);
     let (Some(last), Some(before)) = (newest_first.next(), newest_first.next()) else {

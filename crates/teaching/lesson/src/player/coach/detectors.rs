@@ -8,7 +8,7 @@ use super::reason::{self, hides_request, holds_by_now, spoiling_line};
 use super::rules::Fit;
 use super::situation::{Advice, Situation};
 use super::timer::{AT_ONCE_MS, FORGOTTEN_MS, STUCK_MS};
-use crate::checks::claim::{Claim, Loss, Rule, Value};
+use crate::checks::condition::{Condition, Loss, Rule, Value};
 use crate::checks::errors;
 use crate::checks::subject::Subject;
 use crate::coaching::failure::{self, failure};
@@ -91,14 +91,14 @@ fn gone_image(situation: &Situation<'_>) -> Option<Advice> {
 
 /// Ctrl+C, or the lack of a route, has ended a command that got no answer.
 fn interrupted_wait(situation: &Situation<'_>) -> Option<Advice> {
-    let (command, desk) = situation.refused.zip(situation.world.desk())?;
-    let has_waited = command.exit == INTERRUPTED || found_no_machine(desk, &command.terminal);
+    let (command, workbench) = situation.refused.zip(situation.world.workbench())?;
+    let has_waited = command.exit == INTERRUPTED || found_no_machine(workbench, &command.terminal);
     let is_hidden = !Kind::State.may_be_told(situation.judge)
-        || hides_request(situation.judge, desk, &command.terminal);
+        || hides_request(situation.judge, workbench, &command.terminal);
     if !has_waited || is_hidden {
         return None;
     }
-    let why = unanswered(desk, &command.terminal, &command.text())?;
+    let why = unanswered(workbench, &command.terminal, &command.text())?;
     rule(Kind::Rule, situation.own_rule(|_| true)).or_else(|| phrase(Kind::State, Some(why)))
 }
 
@@ -184,8 +184,8 @@ fn rule_of_the_step(situation: &Situation<'_>) -> Option<Advice> {
     let Some(error) = situation.refused.and_then(failure) else {
         return rule(Kind::Rule, Some(fit));
     };
-    let cure = Some(Part::Rule(fit));
-    Some(Advice::Say(Diagnosis { cure, ..Diagnosis::phrase(Kind::Rule, error) }))
+    let fix = Some(Part::Rule(fit));
+    Some(Advice::Say(Diagnosis { fix, ..Diagnosis::phrase(Kind::Rule, error) }))
 }
 
 /// The attempt was right. It may still come to nothing, and something may have been forgotten.
@@ -213,15 +213,15 @@ fn wrong_machine(situation: &Situation<'_>) -> Option<Advice> {
     let done = situation.judge.command_of(situation.by)?;
     let scene = situation.scene();
     let wanted = situation.judge.open_lines().filter(|(_, line)| !line.mode.never);
-    for claim in wanted.flat_map(|(_, line)| &line.claims) {
-        let Claim::Ran { glob: Value::Text(pattern), on: Some(on), failing } = claim else {
+    for condition in wanted.flat_map(|(_, line)| &line.conditions) {
+        let Condition::Ran { glob: Value::Text(pattern), on: Some(on), failing } = condition else {
             continue;
         };
         let pattern = scene.fill(pattern);
         if scene.ran(done, &pattern, None, *failing, false)
             && !scene.ran(done, &pattern, Some(on), *failing, false)
         {
-            let place = explain::meant(on, scene.tongue, &|reference| scene.look_up(reference));
+            let place = explain::meant(on, scene.language, &|reference| scene.look_up(reference));
             let machine = &done.finished.machine;
             return phrase(Kind::Error, Some(note!("coach.wrong-machine", machine, place)));
         }
@@ -260,13 +260,15 @@ fn wrong_answer(situation: &Situation<'_>) -> Option<Advice> {
 fn unexplained_refusal(situation: &Situation<'_>) -> Option<Advice> {
     let command = situation.refused?;
     let error = failure(command)?;
-    let cure = Some(match situation.world.desk().and_then(|desk| FileError::of(command, desk)) {
-        Some(FileError { line, path, .. }) => {
-            Part::Phrase(note!("coach.compare.line-of-file", line, file = path))
-        }
-        None => Part::Line(situation.open_line()?.0),
-    });
-    Some(Advice::Say(Diagnosis { cure, ..Diagnosis::phrase(Kind::Plain, error) }))
+    let fix = Some(
+        match situation.world.workbench().and_then(|workbench| FileError::of(command, workbench)) {
+            Some(FileError { line, path, .. }) => {
+                Part::Phrase(note!("coach.compare.line-of-file", line, file = path))
+            }
+            None => Part::Line(situation.open_line()?.0),
+        },
+    );
+    Some(Advice::Say(Diagnosis { fix, ..Diagnosis::phrase(Kind::Plain, error) }))
 }
 
 /// An accepted command hears nothing at first. Its effect may still come, or its next command.
@@ -280,7 +282,7 @@ fn patience(situation: &Situation<'_>) -> Option<Advice> {
         || situation.command.is_some_and(|command| terminal::is_fault(&command.words));
     let progress = situation.judge.lines.get(index);
     let has_broken = progress.is_some_and(|progress| progress.state == State::Broken);
-    let is_quiet = situation.world.desk().is_some_and(|desk| desk.lab().quiet());
+    let is_quiet = situation.world.workbench().is_some_and(|workbench| workbench.lab().quiet());
     // What holds already only has to go on, and then there may be more to do.
     let holds = progress.is_some_and(|progress| progress.holds_since.is_some());
     let ms = match line.mode.within_ms {
@@ -322,27 +324,27 @@ fn remind_later(situation: &Situation<'_>) -> Advice {
 }
 
 fn is_about_needed_object(rule: &Rule) -> bool {
-    matches!(rule.when.as_slice(), [Claim::Lost(Loss::Needed(_))])
+    matches!(rule.when.as_slice(), [Condition::Lost(Loss::Needed(_))])
 }
 
 fn is_about_error(rule: &Rule) -> bool {
-    rule.when.iter().any(|claim| claim.subject() == Subject::Error)
+    rule.when.iter().any(|condition| condition.subject() == Subject::Error)
 }
 
 fn explains_refusal(rule: &Rule) -> bool {
-    rule.when.iter().any(Claim::explains_refusal)
+    rule.when.iter().any(Condition::explains_refusal)
 }
 
 fn quotes_option(rule: &Rule, option: &str) -> bool {
-    rule.when.iter().any(|claim| {
-        matches!(claim, Claim::Ran { glob: Value::Text(text), .. } if text.contains(option))
+    rule.when.iter().any(|condition| {
+        matches!(condition, Condition::Ran { glob: Value::Text(text), .. } if text.contains(option))
     })
 }
 
 /// Whether a rule of the step names this wrong option.
 fn foresees(step: &Step, option: &str) -> bool {
-    step.feedback.iter().flat_map(|rule| &rule.when).any(|claim| {
-        matches!(claim, Claim::Ran { glob: Value::Text(text), .. }
-            | Claim::Error(_, Value::Text(text)) if text.contains(&format!("--{option}")))
+    step.feedback.iter().flat_map(|rule| &rule.when).any(|condition| {
+        matches!(condition, Condition::Ran { glob: Value::Text(text), .. }
+            | Condition::Error(_, Value::Text(text)) if text.contains(&format!("--{option}")))
     })
 }

@@ -3,17 +3,17 @@
 use super::reason::{self, is_secret};
 use super::rules::Fit;
 use crate::MessageFrom;
-use crate::checks::world::World;
+use crate::checks::world::Environment;
 use crate::player::judge::Judge;
 use api::Note;
 use serde::{Deserialize, Serialize};
 
-/// One cause, and at most one cure.
+/// One cause, and at most one fix.
 #[derive(Clone, Debug, PartialEq, Serialize, Deserialize)]
 pub(super) struct Diagnosis {
     pub(super) kind: Kind,
     pub(super) cause: Part,
-    pub(super) cure: Option<Part>,
+    pub(super) fix: Option<Part>,
     /// The check line until whose end the message stands. Without one it answers an attempt.
     pub(super) line: Option<usize>,
 }
@@ -73,21 +73,21 @@ impl Kind {
 
 impl Diagnosis {
     pub(super) const fn phrase(kind: Kind, phrase: Note) -> Self {
-        Self { kind, cause: Part::Phrase(phrase), cure: None, line: None }
+        Self { kind, cause: Part::Phrase(phrase), fix: None, line: None }
     }
 
     pub(super) const fn rule(kind: Kind, fit: Fit) -> Self {
-        Self { kind, cause: Part::Rule(fit), cure: None, line: None }
+        Self { kind, cause: Part::Rule(fit), fix: None, line: None }
     }
 
     pub(super) const fn open_line(line: usize) -> Self {
-        Self { kind: Kind::Plain, cause: Part::Line(line), cure: None, line: Some(line) }
+        Self { kind: Kind::Plain, cause: Part::Line(line), fix: None, line: Some(line) }
     }
 
     /// A finding, followed by the label of the line that it explains.
     pub(super) fn finding(phrase: Note, line: usize) -> Self {
-        let (cause, cure) = (Part::Phrase(phrase), Some(Part::Line(line)));
-        Self { kind: Kind::Finding, cause, cure, line: Some(line) }
+        let (cause, fix) = (Part::Phrase(phrase), Some(Part::Line(line)));
+        Self { kind: Kind::Finding, cause, fix, line: Some(line) }
     }
 
     /// What is left to say while an earlier cause stands. A check's fixed text would replace that
@@ -97,20 +97,20 @@ impl Diagnosis {
             return Some(self);
         }
         let is_fixed = |part: &Part| matches!(part, Part::Line(_));
-        let cure = self.cure.clone().filter(|cure| !is_fixed(cure));
-        (!is_fixed(&self.cause)).then_some(Self { cure, ..self })
+        let fix = self.fix.clone().filter(|fix| !is_fixed(fix));
+        (!is_fixed(&self.cause)).then_some(Self { fix, ..self })
     }
 
     pub(super) fn parts(&self) -> impl Iterator<Item = &Part> {
-        [&self.cause].into_iter().chain(&self.cure)
+        [&self.cause].into_iter().chain(&self.fix)
     }
 
     /// The message, with its lines as they are at this instant.
-    pub(super) fn worded(&self, judge: &Judge, world: &dyn World) -> String {
+    pub(super) fn worded(&self, judge: &Judge, world: &dyn Environment) -> String {
         let mut sentences = Vec::new();
         for part in self.parts() {
             sentences.push(match part {
-                Part::Phrase(phrase) => phrase.worded(&judge.tongue().wording()),
+                Part::Phrase(phrase) => phrase.worded(&judge.language().wording()),
                 Part::Rule(fit) => fit.text.clone(),
                 // The line's fixed text knows less than a finding, and may contradict it.
                 Part::Line(line) if self.kind == Kind::Finding => reason::item(judge, *line, world),

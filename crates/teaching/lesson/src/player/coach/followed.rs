@@ -1,6 +1,6 @@
 //! Tells whether the student has already done what a check's fixed text asks for.
 
-use crate::checks::claim::{Claim, Line, Value};
+use crate::checks::condition::{Condition, Line, Value};
 use crate::checks::eval::{Done, Scene};
 use crate::checks::subject::Subject;
 use terminal::command_line;
@@ -22,17 +22,18 @@ pub(super) fn is_followed(line: &Line, scene: &Scene<'_>) -> bool {
         let mut accepted = recent().filter(|done| !done.finished.failed());
         accepted.any(|done| command_line::is_same(line, &done.finished.line))
     };
-    let is_awaited = |done| line.claims.iter().any(|claim| is_tried(claim, done, scene));
+    let is_awaited =
+        |done| line.conditions.iter().any(|condition| is_tried(condition, done, scene));
     quoted.clone().all(is_used) && (recent().any(|done| is_awaited(done)) || quoted.any(has_run))
 }
 
 /// Whether a command is the one that a condition waits for, whatever has come of it.
-fn is_tried(claim: &Claim, done: &Done, scene: &Scene<'_>) -> bool {
-    if let Claim::Visited(visit) = claim {
+fn is_tried(condition: &Condition, done: &Done, scene: &Scene<'_>) -> bool {
+    if let Condition::Visited(visit) = condition {
         return done.sent.iter().any(|sent| scene.is_addressed(sent, visit));
     }
-    let Subject::Command(Value::Text(pattern)) = claim.subject() else { return false };
-    let on = if let Claim::Ran { on, .. } = claim { on.as_ref() } else { None };
+    let Subject::Command(Value::Text(pattern)) = condition.subject() else { return false };
+    let on = if let Condition::Ran { on, .. } = condition { on.as_ref() } else { None };
     !docker::asks_help(&done.finished.words)
         && scene.ran(done, &scene.fill(pattern), on, false, false)
 }

@@ -3,9 +3,9 @@
 use super::diagnosis::Kind;
 use super::{Coach, reason};
 use crate::checks::capture::Words;
-use crate::checks::claim::{Claim, Loss, Rule};
+use crate::checks::condition::{Condition, Loss, Rule};
 use crate::checks::eval::{Done, Scene};
-use crate::checks::world::World;
+use crate::checks::world::Environment;
 use crate::player::judge::{Before, Judge, Whole};
 use crate::player::{Message, State};
 use api::Timestamp;
@@ -25,8 +25,8 @@ pub(super) struct Ground {
     /// The message explains a terminal that waits.
     terminal: bool,
     pub(super) is_of_rule: bool,
-    /// The claims of the message's rule about the cluster, and its placeholders.
-    claims: Vec<Claim>,
+    /// The conditions of the message's rule about the cluster, and its placeholders.
+    conditions: Vec<Condition>,
     words: Words,
 }
 
@@ -61,36 +61,37 @@ impl Ground {
 
     /// A rule answers the attempt. A rule about the cluster alone outlasts later attempts.
     pub(super) fn take_rule(&mut self, rule: &Rule, words: Words) {
-        let lasts = |claim: &&Claim| claim.outlasts_attempt();
-        self.claims = rule.when.iter().filter(lasts).cloned().collect();
+        let lasts = |condition: &&Condition| condition.outlasts_attempt();
+        self.conditions = rule.when.iter().filter(lasts).cloned().collect();
         self.words = words;
         self.is_of_rule = true;
-        if self.claims.len() == rule.when.len() {
+        if self.conditions.len() == rule.when.len() {
             self.attempt = None;
         }
     }
 
     /// Whether the message is about a loss, and not about the command that caused it.
     pub(super) fn is_loss(&self) -> bool {
-        self.attempt.is_none() && self.claims.iter().any(|claim| matches!(claim, Claim::Lost(_)))
+        self.attempt.is_none()
+            && self.conditions.iter().any(|condition| matches!(condition, Condition::Lost(_)))
     }
 
     /// Whether the cluster no longer gives this reason.
-    pub(super) fn is_mended(&self, judge: &Judge, world: &dyn World) -> bool {
+    pub(super) fn is_mended(&self, judge: &Judge, world: &dyn Environment) -> bool {
         let scene = Scene { words: &self.words, ..judge.scene(world, 0) };
         let is_named = |name: String| self.words.iter().any(|(_, word)| *word == name);
         let is_lost = |kind| judge.lost_object(kind, world).is_some_and(is_named);
-        let mended = |claim: &Claim| {
-            (*claim == Claim::Lost(Loss::Quorum) && Whole::of(world).quorum)
-                || (*claim == Claim::Lost(Loss::Leader) && Whole::of(world).leader)
-                || matches!(claim, Claim::Lost(Loss::Needed(kind)) if !is_lost(*kind))
-                || scene.judge(claim) == Some(false)
+        let mended = |condition: &Condition| {
+            (*condition == Condition::Lost(Loss::Quorum) && Whole::of(world).quorum)
+                || (*condition == Condition::Lost(Loss::Leader) && Whole::of(world).leader)
+                || matches!(condition, Condition::Lost(Loss::Needed(kind)) if !is_lost(*kind))
+                || scene.judge(condition) == Some(false)
                 // The swarm that the rule speaks of is gone.
-                || claim.object().is_some() && scene.judge(claim).is_none()
+                || condition.object().is_some() && scene.judge(condition).is_none()
         };
         let line = self.line.and_then(|line| judge.lines.get(line));
         line.is_some_and(|line| line.state == State::Met || line.holds_since.is_some())
-            || self.claims.iter().any(mended)
+            || self.conditions.iter().any(mended)
             || self.attempt.is_some()
                 && self.failure.as_ref().is_some_and(|it| judge.lines_reached() > it.lines_reached)
     }
@@ -106,7 +107,7 @@ impl Coach {
     }
 
     /// The reason of an unmet line is told as it is at this instant.
-    pub(crate) fn standing(&self, judge: &Judge, world: &dyn World) -> Option<Message> {
+    pub(crate) fn standing(&self, judge: &Judge, world: &dyn Environment) -> Option<Message> {
         let (message, ground) = self.standing_with_ground()?;
         let is_open = |line: &usize| reason::of_open(judge, *line, world).is_some();
         let own = self.newest.as_ref().filter(|_| message.number == self.last_said());
@@ -126,7 +127,7 @@ impl Coach {
     }
 
     /// Takes the message away if the cluster no longer gives a reason for it. Whether it went.
-    pub(super) fn drop_groundless(&mut self, judge: &Judge, world: &dyn World) -> bool {
+    pub(super) fn drop_groundless(&mut self, judge: &Judge, world: &dyn Environment) -> bool {
         let is_wait_over = self.told_wait.is_none();
         self.ground
             .take_if(|ground| ground.terminal && is_wait_over || ground.is_mended(judge, world))

@@ -4,21 +4,23 @@ use super::comparison::Evidence;
 use super::diagnosis::{Diagnosis, Kind};
 use super::timer::Stage;
 use super::{Coach, reason, symptoms};
-use crate::checks::world::World;
+use crate::checks::world::Environment;
 use crate::coaching::explain::Reason;
 use crate::player::judge::{Attempt, Judge};
-use terminal::Desk;
+use terminal::Workbench;
 
 impl Coach {
     /// Says what has become due. Whether the standing message may have changed.
-    pub(crate) fn explain_late(&mut self, judge: &Judge, world: &dyn World) -> bool {
+    pub(crate) fn explain_late(&mut self, judge: &Judge, world: &dyn Environment) -> bool {
         let Some(stage) = self.timer.take(world.now()) else { return false };
         if self.is_silent || judge.finished() {
             return false;
         }
         // Her next command may be the other half of a right way.
-        let is_busy = |desk: &Desk| desk.view().machines.iter().any(|own| desk.busy(&own.name));
-        if stage < Stage::Due && world.desk().is_some_and(is_busy) {
+        let is_busy = |workbench: &Workbench| {
+            workbench.view().machines.iter().any(|own| workbench.busy(&own.name))
+        };
+        if stage < Stage::Due && world.workbench().is_some_and(is_busy) {
             return false;
         }
         let finding = self.find(judge, world).filter(|(it, _)| it.kind.may_be_told(judge));
@@ -33,14 +35,18 @@ impl Coach {
     }
 
     /// The best explanation of an open line that lies in the lab.
-    pub(super) fn find(&self, judge: &Judge, world: &dyn World) -> Option<(Diagnosis, Evidence)> {
-        let (origin, desk) = self.origin.as_deref().zip(world.desk())?;
-        let rolled_back = symptoms::rolled_back(origin, judge, desk);
-        let compared = rolled_back.or_else(|| origin.compare(judge, desk));
+    pub(super) fn find(
+        &self,
+        judge: &Judge,
+        world: &dyn Environment,
+    ) -> Option<(Diagnosis, Evidence)> {
+        let (origin, workbench) = self.origin.as_deref().zip(world.workbench())?;
+        let rolled_back = symptoms::rolled_back(origin, judge, workbench);
+        let compared = rolled_back.or_else(|| origin.compare(judge, workbench));
         if compared.as_ref().is_some_and(|(_, evidence)| *evidence == Evidence::Sure) {
             return compared;
         }
-        let symptom = symptoms::first(origin, judge, desk);
+        let symptom = symptoms::first(origin, judge, workbench);
         // A task's error is told at once, and her own setting is what she can change.
         match (compared, symptom) {
             (Some((setting, _)), Some((_, evidence))) => Some((setting, evidence)),
@@ -51,11 +57,11 @@ impl Coach {
     fn rank(
         &self,
         judge: &Judge,
-        world: &dyn World,
+        world: &dyn Environment,
         stage: Stage,
         finding: Option<(Diagnosis, Evidence)>,
     ) -> Option<Diagnosis> {
-        let is_quiet = world.desk().is_some_and(|desk| desk.lab().quiet());
+        let is_quiet = world.workbench().is_some_and(|workbench| workbench.lab().quiet());
         let may_guess = stage == Stage::Due || stage == Stage::Stuck && is_quiet;
         let (sure, likely) = match finding {
             Some((diagnosis, Evidence::Sure)) => (Some(diagnosis), None),
@@ -76,7 +82,7 @@ impl Coach {
     }
 
     /// A rule of the step about the cluster that came true only after the attempt.
-    fn late_rule(&self, judge: &Judge, world: &dyn World) -> Option<Diagnosis> {
+    fn late_rule(&self, judge: &Judge, world: &dyn Environment) -> Option<Diagnosis> {
         let step = judge.step().filter(|_| judge.attempts > 0 && Kind::Rule.may_be_told(judge))?;
         let is_new = |number| self.shown.iter().all(|(shown, _)| *shown != number);
         let mut new = step.feedback.iter().enumerate().filter(|(number, _)| is_new(*number));
@@ -89,7 +95,7 @@ impl Coach {
         &self,
         judge: &Judge,
         line: usize,
-        world: &dyn World,
+        world: &dyn Environment,
     ) -> Option<Reason> {
         let reason = reason::told_of_open(judge, line, world)?;
         let finding = self.finding.as_ref().filter(|finding| finding.line == Some(line));
@@ -102,7 +108,7 @@ impl Coach {
     }
 }
 
-fn open_line(judge: &Judge, world: &dyn World) -> Option<Diagnosis> {
+fn open_line(judge: &Judge, world: &dyn Environment) -> Option<Diagnosis> {
     let (index, line) = reason::line_to_explain(judge, world)?;
     let is_mute = reason::told(judge, index, world).text().is_empty();
     (!is_mute && !reason::holds_by_now(line, &judge.scene(world, 0)))

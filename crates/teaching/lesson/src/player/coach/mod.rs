@@ -34,7 +34,7 @@ mod warnings;
 use super::Message;
 use super::judge::Judge;
 use crate::MessageFrom;
-use crate::checks::world::World;
+use crate::checks::world::Environment;
 use answer::Answered;
 use comparison::Origin;
 use diagnosis::{Diagnosis, Kind, Part};
@@ -111,7 +111,7 @@ impl Coach {
     }
 
     /// Says the last words of the step that the judge is about to end.
-    pub(crate) fn end_step(&mut self, judge: &Judge, world: &dyn World) {
+    pub(crate) fn end_step(&mut self, judge: &Judge, world: &dyn Environment) {
         self.review.end_step(judge, world);
         let done = judge.step().map(|step| judge.scene(world, 0).fill(&step.check.done));
         let text = self.review.with_remark(judge.current, done.unwrap_or_default());
@@ -135,7 +135,7 @@ impl Coach {
     }
 
     /// Follows a look of the judge, and says whether a message went.
-    pub(crate) fn after_look(&mut self, judge: &Judge, world: &dyn World) -> bool {
+    pub(crate) fn after_look(&mut self, judge: &Judge, world: &dyn Environment) -> bool {
         if !self.is_silent && !self.origin.as_ref().is_some_and(|origin| origin.is_of(judge)) {
             self.origin = Derived(Origin::now(judge, world).map(Rc::new));
         }
@@ -150,7 +150,13 @@ impl Coach {
 
     /// Words a diagnosis and says it. One about a line is not said twice in a row, unless it
     /// answers a failure. Whether a message came.
-    fn say(&mut self, judge: &Judge, world: &dyn World, found: Diagnosis, repeats: bool) -> bool {
+    fn say(
+        &mut self,
+        judge: &Judge,
+        world: &dyn Environment,
+        found: Diagnosis,
+        repeats: bool,
+    ) -> bool {
         let text = found.worded(judge, world);
         if let Some(line) = found.line {
             self.ground = Some(Ground::of_line(line));

@@ -1,29 +1,31 @@
 //! Why a line is unmet, as far as the lesson lets the coach tell.
 
 use super::{absent, followed};
-use crate::checks::claim::{Claim, Line};
+use crate::checks::condition::{Condition, Line};
 use crate::checks::eval::Scene;
 use crate::checks::trial::grounds;
-use crate::checks::world::World;
+use crate::checks::world::Environment;
 use crate::coaching::explain::{self, Reason};
 use crate::player::State;
 use crate::player::judge::Judge;
 use lab::tracing::{RequestTrace, Seen};
 use locale::say;
-use terminal::Desk;
+use terminal::Workbench;
 
 /// The line that the coach explains when it knows nothing better.
 pub(super) fn line_to_explain<'j>(
     judge: &'j Judge,
-    world: &dyn World,
+    world: &dyn Environment,
 ) -> Option<(usize, &'j Line)> {
     spoiling_line(judge).or_else(|| judge.open_line(world))
 }
 
 /// Whether a slow line is open only because it rests since it was last judged.
 pub(super) fn holds_by_now(line: &Line, scene: &Scene<'_>) -> bool {
-    let holds = |claim| matches!(claim, &Claim::Try { .. }) && scene.judge(claim) == Some(true);
-    !line.mode.never && !line.is_trial() && line.claims.iter().any(holds)
+    let holds = |condition| {
+        matches!(condition, &Condition::Try { .. }) && scene.judge(condition) == Some(true)
+    };
+    !line.mode.never && !line.is_trial() && line.conditions.iter().any(holds)
 }
 
 /// A `never` line that came true. The step cannot pass any more, whatever the other lines ask for.
@@ -39,18 +41,22 @@ pub(super) fn has_own_words(line: &Line) -> bool {
 }
 
 /// Why a line of the current step is unmet, if it is and its turn has come.
-pub(crate) fn of_open(judge: &Judge, index: usize, world: &dyn World) -> Option<Reason> {
+pub(crate) fn of_open(judge: &Judge, index: usize, world: &dyn Environment) -> Option<Reason> {
     let (line, scene) = open(judge, index, world)?;
     Some(of_line(judge, index, line, &scene))
 }
 
 /// Like [`of_open`], in the words that a student reads.
-pub(crate) fn told_of_open(judge: &Judge, index: usize, world: &dyn World) -> Option<Reason> {
+pub(crate) fn told_of_open(judge: &Judge, index: usize, world: &dyn Environment) -> Option<Reason> {
     let (line, scene) = open(judge, index, world)?;
     Some(in_sentences(judge, index, line, &scene))
 }
 
-fn open<'j>(judge: &'j Judge, index: usize, world: &'j dyn World) -> Option<(&'j Line, Scene<'j>)> {
+fn open<'j>(
+    judge: &'j Judge,
+    index: usize,
+    world: &'j dyn Environment,
+) -> Option<(&'j Line, Scene<'j>)> {
     let line = judge.step()?.check.lines.get(index)?;
     let progress = judge.lines.get(index).filter(|progress| progress.state != State::Met)?;
     let (_, from) = progress.started?;
@@ -58,7 +64,7 @@ fn open<'j>(judge: &'j Judge, index: usize, world: &'j dyn World) -> Option<(&'j
 }
 
 /// Like [`told_of_open`], for any line of the current step.
-pub(super) fn told(judge: &Judge, index: usize, world: &dyn World) -> Reason {
+pub(super) fn told(judge: &Judge, index: usize, world: &dyn Environment) -> Reason {
     let line = judge.step().and_then(|step| step.check.lines.get(index));
     let started = judge.lines.get(index).and_then(|progress| progress.started);
     let scene = judge.scene(world, started.map_or(0, |(_, from)| from));
@@ -66,7 +72,7 @@ pub(super) fn told(judge: &Judge, index: usize, world: &dyn World) -> Reason {
 }
 
 /// A sentence that points to a line's item in the list. It is empty for a hidden line.
-pub(super) fn item(judge: &Judge, index: usize, world: &dyn World) -> String {
+pub(super) fn item(judge: &Judge, index: usize, world: &dyn Environment) -> String {
     let Some(line) = judge.step().and_then(|step| step.check.lines.get(index)) else {
         return String::new();
     };
@@ -83,7 +89,10 @@ fn in_sentences(judge: &Judge, index: usize, line: &Line, scene: &Scene<'_>) -> 
     let worded = if is_useless { &worded_by_label(line, scene) } else { line };
     let Reason { author, mut fact } = of_line(judge, index, worded, scene);
     // The fact about a port only repeats that the line is open.
-    if !author.is_empty() && !line.is_trial() && matches!(line.claims[..], [Claim::Http { .. }]) {
+    if !author.is_empty()
+        && !line.is_trial()
+        && matches!(line.conditions[..], [Condition::Http { .. }])
+    {
         fact.clear();
     }
     Reason { author, fact }
@@ -93,7 +102,7 @@ fn in_sentences(judge: &Judge, index: usize, line: &Line, scene: &Scene<'_>) -> 
 /// list.
 fn worded_by_label(line: &Line, scene: &Scene<'_>) -> Line {
     let label = line.label.as_ref().filter(|label| !label.is_empty() && !line.judges_answer());
-    let message = label.map(|label| say!(scene.tongue => "coach.unmet.item", label));
+    let message = label.map(|label| say!(scene.language => "coach.unmet.item", label));
     Line { message: message.unwrap_or_default(), ..line.clone() }
 }
 
@@ -104,7 +113,7 @@ pub(super) fn is_secret(judge: &Judge) -> bool {
 fn of_line(judge: &Judge, index: usize, line: &Line, scene: &Scene<'_>) -> Reason {
     let holds = judge.lines.get(index).is_some_and(|p| p.holds_since.is_some());
     if holds && line.mode.stable_ms.is_some() {
-        let fact = say!(scene.tongue => "coach.must-stay");
+        let fact = say!(scene.language => "coach.must-stay");
         return Reason { author: String::new(), fact };
     }
     let reason = explain::reason(line, scene);
@@ -115,7 +124,7 @@ fn of_line(judge: &Judge, index: usize, line: &Line, scene: &Scene<'_>) -> Reaso
     }
     match judge.lines.get(index).and_then(|progress| progress.tried.as_ref()) {
         Some((then, tried)) if *then == grounds(line, &judge.scene(scene.world, 0)) => {
-            Reason { fact: tried.told(scene.tongue), ..reason }
+            Reason { fact: tried.told(scene.language), ..reason }
         }
         _ if line.is_trial() => Reason { fact: String::new(), ..reason },
         _ if hides_causes(judge) => reason,
@@ -149,6 +158,6 @@ fn went_well(trace: &RequestTrace) -> bool {
         && trace.calls.iter().all(went_well)
 }
 
-pub(crate) fn hides_request(judge: &Judge, desk: &Desk, terminal: &str) -> bool {
-    desk.last_request(terminal).is_some() && hides_causes(judge)
+pub(crate) fn hides_request(judge: &Judge, workbench: &Workbench, terminal: &str) -> bool {
+    workbench.last_request(terminal).is_some() && hides_causes(judge)
 }

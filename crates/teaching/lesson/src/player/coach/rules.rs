@@ -2,11 +2,11 @@
 
 use super::{Coach, RECENT};
 use crate::checks::capture::Words;
-use crate::checks::claim::{Claim, Rule, Value};
+use crate::checks::condition::{Condition, Rule, Value};
 use crate::checks::eval::Scene;
 use crate::checks::reference::fill;
 use crate::checks::subject::Subject;
-use crate::checks::world::World;
+use crate::checks::world::Environment;
 use crate::player::judge::{Attempt, Judge};
 use serde::{Deserialize, Serialize};
 use std::cell::Cell;
@@ -31,11 +31,11 @@ impl Fit {
     }
 }
 
-fn pattern(claim: &Claim) -> Option<&str> {
-    let (Claim::ErrorIs(text, _)
-    | Claim::Error(_, Value::Text(text))
-    | Claim::Output { value: Value::Text(text), .. }
-    | Claim::Ran { glob: Value::Text(text), .. }) = claim
+fn pattern(condition: &Condition) -> Option<&str> {
+    let (Condition::ErrorIs(text, _)
+    | Condition::Error(_, Value::Text(text))
+    | Condition::Output { value: Value::Text(text), .. }
+    | Condition::Ran { glob: Value::Text(text), .. }) = condition
     else {
         return None;
     };
@@ -49,7 +49,7 @@ impl Coach {
         &self,
         rules: &mut dyn Iterator<Item = (usize, &Rule)>,
         judge: &Judge,
-        world: &dyn World,
+        world: &dyn Environment,
         by: Attempt<'_>,
         may_speak: &dyn Fn(&Rule) -> bool,
     ) -> Option<Fit> {
@@ -65,7 +65,7 @@ impl Coach {
                 return Some(fit);
             }
             // The rules below count on this one to have taken its error away from them.
-            if rule.when.iter().any(|claim| claim.subject() == Subject::Error) {
+            if rule.when.iter().any(|condition| condition.subject() == Subject::Error) {
                 break;
             }
         }
@@ -88,8 +88,8 @@ impl Coach {
 
 /// A rule that also looks at the lab knows what the answer was given for, and need not wait.
 fn is_about_early_answer(rule: &Rule, judge: &Judge) -> bool {
-    rule.when.iter().all(|claim| {
-        let Subject::Answer(question) = claim.subject() else { return false };
+    rule.when.iter().all(|condition| {
+        let Subject::Answer(question) = condition.subject() else { return false };
         judge.open_line_before(question).is_some()
     })
 }

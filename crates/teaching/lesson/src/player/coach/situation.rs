@@ -4,15 +4,15 @@ use super::comparison::Evidence;
 use super::diagnosis::Diagnosis;
 use super::rules::Fit;
 use super::{Coach, reason};
-use crate::checks::claim::{Claim, Line, Rule, Where};
+use crate::checks::condition::{Condition, Line, Rule, Where};
 use crate::checks::eval::Scene;
-use crate::checks::world::World;
+use crate::checks::world::Environment;
 use crate::coaching::common;
 use crate::coaching::failure::{is_refused, is_unheard};
 use crate::format::lesson::Step;
 use crate::player::State;
 use crate::player::judge::{Attempt, Before, Judge};
-use locale::Tongue;
+use locale::Language;
 use std::cell::OnceCell;
 use terminal::Finished;
 
@@ -33,9 +33,9 @@ pub(super) enum Advice {
 pub(super) struct Situation<'a> {
     coach: &'a Coach,
     pub(super) judge: &'a Judge,
-    pub(super) world: &'a dyn World,
+    pub(super) world: &'a dyn Environment,
     pub(super) step: &'a Step,
-    tongue: Tongue,
+    language: Language,
     pub(super) by: Attempt<'a>,
     /// Absent for an answer and for a fault.
     pub(super) command: Option<&'a Finished>,
@@ -57,7 +57,7 @@ impl<'a> Situation<'a> {
     pub(super) fn new(
         coach: &'a Coach,
         judge: &'a Judge,
-        world: &'a dyn World,
+        world: &'a dyn Environment,
         by: Attempt<'a>,
         before: &Before,
     ) -> Option<Self> {
@@ -72,7 +72,7 @@ impl<'a> Situation<'a> {
             judge,
             world,
             step,
-            tongue: judge.tongue(),
+            language: judge.language(),
             by,
             command,
             refused,
@@ -116,7 +116,7 @@ impl<'a> Situation<'a> {
 
     /// The first common rule that is admitted and fits.
     pub(super) fn common_rule(&self, admits: impl Fn(&Rule) -> bool) -> Option<Fit> {
-        self.first_fit(self.step.feedback.len(), common::rules(self.tongue), &admits)
+        self.first_fit(self.step.feedback.len(), common::rules(self.language), &admits)
     }
 
     /// A rule's words often claim more than its condition tests. Here the lab knows better.
@@ -124,9 +124,11 @@ impl<'a> Situation<'a> {
         if let Attempt::Answer(question) = self.by {
             let is_taken =
                 !self.is_guess() && self.is_forward && !self.judge.is_wrong(question, self.world);
-            return !(is_taken && rule.when.iter().all(|own| matches!(own, Claim::Answer { .. })));
+            return !(is_taken
+                && rule.when.iter().all(|own| matches!(own, Condition::Answer { .. })));
         }
-        let is_about_form = rule.when.iter().all(|claim| matches!(claim, Claim::Ran { .. }));
+        let is_about_form =
+            rule.when.iter().all(|condition| matches!(condition, Condition::Ran { .. }));
         let is_right = || {
             let is_harmless = !self.has_failed() && self.judge.broken_lines().next().is_none();
             (self.is_of_solution || self.is_forward && is_harmless)
@@ -162,10 +164,11 @@ fn met_while_running(judge: &Judge, command: &Finished) -> bool {
 
 /// Whether a rule names a command, and nothing that would explain its refusal.
 fn takes_success_for_granted(rule: &Rule) -> bool {
-    let is_plain = |claim: &Claim| {
-        let Claim::Ran { failing, on, .. } = claim else { return false };
+    let is_plain = |condition: &Condition| {
+        let Condition::Ran { failing, on, .. } = condition else { return false };
         !failing && *on != Some(Where::Worker)
     };
-    let mut of_command = rule.when.iter().filter(|claim| claim.explains_refusal()).peekable();
+    let mut of_command =
+        rule.when.iter().filter(|condition| condition.explains_refusal()).peekable();
     of_command.peek().is_some() && of_command.all(is_plain)
 }

@@ -8,7 +8,7 @@ use crate::coaching::waiting::{why_it_hangs, with_way_out};
 use crate::player::judge::Judge;
 use api::{Note, Words, note};
 use lab::MachineView;
-use terminal::{Desk, command_line};
+use terminal::{Workbench, command_line};
 
 /// An application has held a terminal for so long that one looks for the prompt.
 const HELD_US: u64 = 10_000_000;
@@ -26,30 +26,30 @@ impl Coach {
     pub(crate) fn find_wait(
         &self,
         judge: &Judge,
-        desk: &Desk,
+        workbench: &Workbench,
         after_interrupt: &dyn Fn(&str) -> Option<String>,
     ) -> Option<Wait> {
-        desk.view().machines.iter().find_map(|machine| {
+        workbench.view().machines.iter().find_map(|machine| {
             let name = &machine.name;
-            if let Some(text) = desk.unfinished(name).filter(|text| open_quote(text)) {
+            if let Some(text) = workbench.unfinished(name).filter(|text| open_quote(text)) {
                 let text = text.lines().next().unwrap_or_default();
                 let why = note!("coach.waiting.open-quote", machine = name);
                 return Some(Wait { key: format!("{name} {text}"), why });
             }
-            if let Some(text) = desk.unfinished(name).filter(|text| lacks_semicolon(text)) {
+            if let Some(text) = workbench.unfinished(name).filter(|text| lacks_semicolon(text)) {
                 let why = note!("coach.waiting.open-loop", machine = name);
                 return Some(Wait { key: format!("{name} {text}"), why });
             }
-            let (line, since) = desk.running(name)?;
-            let may_tell = |_: &Note| !judge.is_exam() && !hides_request(judge, desk, name);
-            if let Some(why) = why_it_hangs(desk, name).filter(may_tell) {
+            let (line, since) = workbench.running(name)?;
+            let may_tell = |_: &Note| !judge.is_exam() && !hides_request(judge, workbench, name);
+            if let Some(why) = why_it_hangs(workbench, name).filter(may_tell) {
                 let key = format!("{name} {}", since.0);
                 let new = self.told_wait.as_ref() != Some(&key);
                 let own = new.then(|| after_interrupt(name)).flatten();
                 let why = with_way_out(own.map_or(Words::Phrase(why), Words::Typed));
                 return Some(Wait { key, why });
             }
-            let held = desk.now().since_us(since) >= HELD_US && alone(machine) && holds(line);
+            let held = workbench.now().since_us(since) >= HELD_US && alone(machine) && holds(line);
             held.then(|| {
                 let why = note!("coach.waiting.attached", machine = name);
                 Wait { key: format!("{name} {}", since.0), why }
@@ -58,14 +58,19 @@ impl Coach {
     }
 
     /// Tells, once each time, what a terminal waits for. Whether a message came or went.
-    pub(crate) fn tell_wait(&mut self, wait: Option<Wait>, judge: &Judge, desk: &Desk) -> bool {
+    pub(crate) fn tell_wait(
+        &mut self,
+        wait: Option<Wait>,
+        judge: &Judge,
+        workbench: &Workbench,
+    ) -> bool {
         let (key, why) = wait.map(|wait| (wait.key, wait.why)).unzip();
         if self.told_wait == key {
             return false;
         }
         self.told_wait = key;
-        let Some(why) = why else { return self.drop_groundless(judge, desk) };
-        self.say(judge, desk, Diagnosis::phrase(Kind::Error, why), true);
+        let Some(why) = why else { return self.drop_groundless(judge, workbench) };
+        self.say(judge, workbench, Diagnosis::phrase(Kind::Error, why), true);
         self.ground = Some(Ground::of_terminal());
         true
     }

@@ -2,7 +2,7 @@
 
 use super::reason::has_own_words;
 use super::{Coach, Ground};
-use crate::checks::world::World;
+use crate::checks::world::Environment;
 use crate::player::Message;
 use crate::player::judge::Judge;
 use serde::{Deserialize, Serialize};
@@ -26,7 +26,7 @@ impl Coach {
     }
 
     /// Forgets the warnings whose damage is mended, and says whether there were any.
-    pub(super) fn drop_mended_warnings(&mut self, judge: &Judge, world: &dyn World) -> bool {
+    pub(super) fn drop_mended_warnings(&mut self, judge: &Judge, world: &dyn Environment) -> bool {
         let count = self.warnings.len();
         self.warnings.retain(|warning| !warning.damage.is_mended(judge, world));
         self.warnings.len() < count

@@ -1,11 +1,11 @@
-//! Tells which deeds are attempts at the current step, and counts them.
+//! Tells which inputs are attempts at the current step, and counts them.
 
 use super::rules::ran;
 use super::{Judge, Progress, State, Whole};
-use crate::checks::claim::{Claim, Rule};
+use crate::checks::condition::{Condition, Rule};
 use crate::checks::eval::Done;
 use crate::checks::subject::Subject;
-use crate::checks::world::World;
+use crate::checks::world::Environment;
 use api::Timestamp;
 use serde::{Deserialize, Serialize};
 use std::collections::{BTreeMap, BTreeSet};
@@ -22,7 +22,7 @@ pub(crate) enum Attempt<'a> {
     Fault,
 }
 
-/// How far the lesson was before a deed was judged.
+/// How far the lesson was before an input was judged.
 pub(crate) struct Before {
     pub(crate) step: usize,
     pub(crate) met: Vec<bool>,
@@ -83,7 +83,7 @@ impl Judge {
     }
 
     /// Whether the last command was typed for the current step, and not for an earlier one.
-    pub(crate) fn is_for_this_step(&self, before: &Before, world: &dyn World) -> bool {
+    pub(crate) fn is_for_this_step(&self, before: &Before, world: &dyn Environment) -> bool {
         self.current == before.step
             && self.done.last().is_some_and(|done| done.finished.started >= self.began)
             && !self.finished()
@@ -91,7 +91,7 @@ impl Judge {
     }
 
     /// A command that fails or changes something, or one that a `when ran` rule names.
-    pub(crate) fn is_attempt(&self, world: &dyn World) -> bool {
+    pub(crate) fn is_attempt(&self, world: &dyn Environment) -> bool {
         let Some(last) = self.done.last() else { return false };
         let f = &last.finished;
         let machine =
@@ -102,19 +102,18 @@ impl Judge {
         let scene = self.scene(world, 0);
         let names = |rule: &Rule| {
             // one about an error has heard of the failure already
-            !rule.when.iter().any(|claim| claim.subject() == Subject::Error)
-                && rule
-                    .when
-                    .iter()
-                    .any(|claim| claim.properties().is_of_any_command || ran(claim, last, &scene))
+            !rule.when.iter().any(|condition| condition.subject() == Subject::Error)
+                && rule.when.iter().any(|condition| {
+                    condition.properties().is_of_any_command || ran(condition, last, &scene)
+                })
                 && self.holds(rule, world, Attempt::Command).is_some()
         };
         self.step().is_some_and(|step| step.feedback.iter().any(names))
     }
 
     /// One of these rules names the last command, which only looked, and fits.
-    pub(crate) fn looked_elsewhere(&self, rules: &[Rule], world: &dyn World) -> bool {
-        let named = |rule: &&Rule| matches!(rule.when.first(), Some(Claim::Ran { .. }));
+    pub(crate) fn looked_elsewhere(&self, rules: &[Rule], world: &dyn Environment) -> bool {
+        let named = |rule: &&Rule| matches!(rule.when.first(), Some(Condition::Ran { .. }));
         let mut rules = rules.iter().filter(named);
         self.waits_for_a_look(world)
             && rules.any(|rule| self.holds(rule, world, Attempt::Command).is_some())
@@ -126,7 +125,12 @@ impl Judge {
     }
 
     /// From here on, a loss is no longer one that this attempt has caused.
-    pub(crate) fn end_attempt(&mut self, by: Attempt<'_>, before: &Before, world: &dyn World) {
+    pub(crate) fn end_attempt(
+        &mut self,
+        by: Attempt<'_>,
+        before: &Before,
+        world: &dyn Environment,
+    ) {
         self.had = Some(Whole::of(world));
         let counts = match by {
             Attempt::Command => {

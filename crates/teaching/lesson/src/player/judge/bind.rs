@@ -2,23 +2,23 @@
 
 use super::Judge;
 use super::namesake;
-use crate::checks::claim::{Claim, Kind};
 use crate::checks::columns;
+use crate::checks::condition::{Condition, Kind};
 use crate::checks::eval::Binding;
 use crate::checks::facts::facts;
-use crate::checks::world::World;
+use crate::checks::world::Environment;
 use std::collections::BTreeMap;
 use support::Rc;
 use terminal::Finished;
 
 impl Judge {
     /// Binds variables to their newest match and refreshes what was seen of bound objects.
-    pub(crate) fn bind(&mut self, world: &dyn World) {
+    pub(crate) fn bind(&mut self, world: &dyn Environment) {
         let lesson = Rc::clone(&self.lesson);
         let Some(step) = lesson.steps.get(self.current) else { return };
         for line in &step.check.lines {
-            for claim in &line.claims {
-                let Claim::Let { var, object, at_start } = claim else { continue };
+            for condition in &line.conditions {
+                let Condition::Let { var, object, at_start } = condition else { continue };
                 let known = self.bindings.get(var);
                 if known.is_some_and(|b| b.frozen || *at_start) {
                     continue;
@@ -47,7 +47,7 @@ impl Judge {
     }
 
     /// Refreshes what was seen of each bound object, or of the namesake that has taken its place.
-    fn follow_objects(&mut self, world: &dyn World) {
+    fn follow_objects(&mut self, world: &dyn Environment) {
         for (var, binding) in &mut self.bindings {
             let Some(all) = facts(binding.kind, world) else { continue };
             if let Some(new) = namesake::of(binding, &all)
@@ -74,14 +74,14 @@ impl Judge {
     }
 
     /// Notes the objects that are gone when a step begins: the step does without them.
-    pub(super) fn note_ended(&mut self, world: &dyn World) {
+    pub(super) fn note_ended(&mut self, world: &dyn Environment) {
         for (_, binding) in &mut self.bindings {
             binding.ended = is_gone(binding, world);
         }
     }
 
     /// The name of an object that an earlier step bound and this one needs, if it is gone.
-    pub(crate) fn lost_object(&self, kind: Kind, world: &dyn World) -> Option<String> {
+    pub(crate) fn lost_object(&self, kind: Kind, world: &dyn Environment) -> Option<String> {
         // A line that is met needs the object no longer, and may even have asked for its removal.
         let text: Vec<&str> = self.open_lines().map(|(_, line)| line.source.as_str()).collect();
         let used = |var: &str| text.iter().any(|t| t.contains(&format!("{{{var}")));
@@ -97,7 +97,7 @@ impl Judge {
 }
 
 /// Whether neither a bound object nor a namesake is there, as far as anybody can tell.
-fn is_gone(binding: &Binding, world: &dyn World) -> bool {
+fn is_gone(binding: &Binding, world: &dyn Environment) -> bool {
     let Some(all) = facts(binding.kind, world) else { return false };
     all.iter().all(|fact| fact.id != binding.id) && namesake::of(binding, &all).is_none()
 }

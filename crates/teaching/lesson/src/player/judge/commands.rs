@@ -1,9 +1,9 @@
 //! Keeps the commands that have ended, with what the checks may ask of each later.
 
 use super::Judge;
-use crate::checks::claim::{Claim, Sight};
+use crate::checks::condition::{Condition, Sight};
 use crate::checks::eval::Done;
-use crate::checks::world::World;
+use crate::checks::world::Environment;
 use api::{NodeRole, Timestamp};
 use serde::{Deserialize, Serialize};
 use support::Rc;
@@ -12,7 +12,7 @@ use terminal::{Finished, FinishedLine};
 /// Nobody writes a program's name this often on one line.
 const LOOP_TURNS: usize = 20;
 
-/// The output with which a typed line has met `shown` claims. No verdict depends on it.
+/// The output with which a typed line has met `shown` conditions. No verdict depends on it.
 #[derive(Clone, Debug, Default, PartialEq, Serialize, Deserialize)]
 pub(super) struct Evidence {
     typed: Timestamp,
@@ -27,17 +27,17 @@ impl Evidence {
 }
 
 impl Judge {
-    pub(crate) fn take_command(&mut self, command: &Finished, world: &dyn World) {
+    pub(crate) fn take_command(&mut self, command: &Finished, world: &dyn Environment) {
         let done = self.record(command, world);
         self.keep_evidence(&done, world);
         self.done.push(Rc::new(done));
     }
 
-    fn keep_evidence(&mut self, done: &Done, world: &dyn World) {
+    fn keep_evidence(&mut self, done: &Done, world: &dyn Environment) {
         let (command, mut rows) = (&done.finished, Vec::new());
         let lines = self.step().into_iter().flat_map(|step| &step.check.lines);
-        for claim in lines.filter(|line| !line.mode.never).flat_map(|line| &line.claims) {
-            if let Claim::Shown(sight) = claim
+        for condition in lines.filter(|line| !line.mode.never).flat_map(|line| &line.conditions) {
+            if let Condition::Shown(sight) = condition
                 && (matches!(sight, Sight::Text(_)) || done.sights.contains(sight))
             {
                 rows.extend(self.scene(world, 0).lines_showing(command, sight));
@@ -68,7 +68,7 @@ impl Judge {
         turns.nth(LOOP_TURNS).is_some()
     }
 
-    fn record(&mut self, command: &Finished, world: &dyn World) -> Done {
+    fn record(&mut self, command: &Finished, world: &dyn Environment) -> Done {
         let (role, led) = self.role_at(world, &command.machine, command.started);
         let is_fault = !command.failed() && terminal::is_fault(&command.words);
         let counts = command.changes_state || command.changed_files || is_fault;
@@ -83,11 +83,11 @@ impl Judge {
     }
 
     /// The objects that the step asks to be shown, and that a command has just shown.
-    fn sights(&self, command: &Finished, world: &dyn World) -> Vec<Sight> {
+    fn sights(&self, command: &Finished, world: &dyn Environment) -> Vec<Sight> {
         let scene = self.scene(world, 0);
         let mut seen = Vec::new();
-        for claim in self.step().into_iter().flat_map(|step| step.claims()) {
-            if let Claim::Shown(sight @ Sight::Object(object, detail)) = claim
+        for condition in self.step().into_iter().flat_map(|step| step.conditions()) {
+            if let Condition::Shown(sight @ Sight::Object(object, detail)) = condition
                 && scene.shows_object(command, object, detail.as_ref())
             {
                 seen.push(sight.clone());
@@ -96,7 +96,7 @@ impl Judge {
         seen
     }
 
-    pub(super) fn remember_roles(&mut self, world: &dyn World) {
+    pub(super) fn remember_roles(&mut self, world: &dyn Environment) {
         let now = world.view().machines.iter().map(|machine| (machine.role, machine.leads));
         if self.roles.last().is_none_or(|(_, roles)| now.clone().ne(roles.iter().copied())) {
             self.roles.push((world.now(), now.collect()));
@@ -107,7 +107,7 @@ impl Judge {
         }
     }
 
-    fn role_at(&self, world: &dyn World, machine: &str, at: Timestamp) -> (String, bool) {
+    fn role_at(&self, world: &dyn Environment, machine: &str, at: Timestamp) -> (String, bool) {
         let then = self.roles.iter().rev().find(|(since, _)| *since <= at);
         let place = world.view().machines.iter().position(|other| other.name == machine);
         let known = then.or(self.roles.first()).and_then(|(_, roles)| roles.get(place?));

@@ -1,18 +1,18 @@
 //! When the judge must look at the lab again. Most events change nothing that a check can see.
 
 use super::Judge;
-use crate::checks::world::World;
+use crate::checks::world::Environment;
 use api::{Timestamp, Version};
 use serde::{Deserialize, Serialize};
 
-/// So long after a deed the judge looks again, beside the ends of the open `within` lines.
+/// So long after an input the judge looks again, beside the ends of the open `within` lines.
 const LATER_LOOKS_MS: [u64; 3] = [2_000, 15_000, 60_000];
 
 /// The state of a world's view at a look.
 #[derive(Clone, Copy, Debug, PartialEq, Serialize, Deserialize)]
 pub(super) struct Seen {
     revision: u64,
-    /// Only a desk has one.
+    /// Only a workbench has one.
     outline: Option<Outline>,
 }
 
@@ -26,10 +26,10 @@ struct Outline {
 }
 
 impl Outline {
-    fn of(world: &dyn World) -> Option<Self> {
+    fn of(world: &dyn Environment) -> Option<Self> {
         let swarm = world.view().swarm.as_deref();
         Some(Self {
-            machine_changes: world.desk()?.lab().machine_changes(),
+            machine_changes: world.workbench()?.lab().machine_changes(),
             store: swarm.map(|swarm| swarm.store_index),
             leader: swarm.and_then(|swarm| swarm.leader),
             has_quorum: swarm.is_some_and(lab::SwarmView::has_quorum),
@@ -38,24 +38,24 @@ impl Outline {
 }
 
 impl Seen {
-    pub(super) fn of(world: &dyn World) -> Self {
+    pub(super) fn of(world: &dyn Environment) -> Self {
         Self { revision: world.view().revision, outline: Outline::of(world) }
     }
 
     /// Whether another look can wait. After a change of Raft alone, it waits for the next second.
-    pub(super) fn suffices(self, world: &dyn World, is_new_second: bool) -> bool {
+    pub(super) fn suffices(self, world: &dyn Environment, is_new_second: bool) -> bool {
         self.revision == world.view().revision
             || !is_new_second && self.outline.is_some() && self.outline == Outline::of(world)
     }
 }
 
 impl Judge {
-    pub(crate) fn has_read_inputs(&self, world: &dyn World) -> bool {
+    pub(crate) fn has_read_inputs(&self, world: &dyn Environment) -> bool {
         self.read == Some(world.inputs())
     }
 
     /// Whether the view or the time may have changed a line since the last look.
-    pub(crate) fn must_look(&self, world: &dyn World, is_new_second: bool) -> bool {
+    pub(crate) fn must_look(&self, world: &dyn Environment, is_new_second: bool) -> bool {
         !self.seen.is_some_and(|seen| seen.suffices(world, is_new_second))
             || self.time_matters(world, is_new_second)
             || self.later_looks.iter().any(|at| *at <= world.now())
@@ -70,7 +70,7 @@ impl Judge {
 
     /// Time alone can change a line: one is held for `stable`, `within` runs out, or a rest ends.
     /// What a held line sees beside the view is looked at once a second, and when its time is up.
-    fn time_matters(&self, world: &dyn World, is_new_second: bool) -> bool {
+    fn time_matters(&self, world: &dyn Environment, is_new_second: bool) -> bool {
         let Some(step) = self.step() else { return false };
         self.lines.iter().any(|line| line.rests.is_some_and(|rest| rest.owes_a_look(world)))
             || step.check.lines.iter().zip(&self.lines).any(|(line, progress)| {

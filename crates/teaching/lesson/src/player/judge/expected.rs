@@ -2,9 +2,9 @@
 
 use super::{Attempt, Judge};
 use crate::checks::capture::opened;
-use crate::checks::claim::{Claim, Rule, Value};
+use crate::checks::condition::{Condition, Rule, Value};
 use crate::checks::eval::{Done, Scene, glob};
-use crate::checks::world::World;
+use crate::checks::world::Environment;
 use crate::format::lesson::Step;
 use crate::format::markdown::Block;
 use crate::format::transcript::matches;
@@ -15,7 +15,7 @@ use terminal::{Finished, command_line};
 impl Judge {
     /// Whether the last command belongs to the step before, which ended before the learner had
     /// typed all that its text gave.
-    pub(super) fn is_left_over(&self, world: &dyn World) -> bool {
+    pub(super) fn is_left_over(&self, world: &dyn Environment) -> bool {
         let before = self.current.checked_sub(1).and_then(|step| self.lesson.steps.get(step));
         let Some(((before, step), done)) = before.zip(self.step()).zip(self.done.last()) else {
             return false;
@@ -33,13 +33,13 @@ impl Judge {
         // This step may have its own use for the command, or its own words about it.
         let mut solutions = step.solutions.iter().flat_map(|way| &way.entries);
         let mut rules =
-            step.feedback.iter().filter(|rule| rule.when.iter().any(Claim::explains_refusal));
+            step.feedback.iter().filter(|rule| rule.when.iter().any(Condition::explains_refusal));
         !solutions.any(|entry| is_typed(entry, command, &scene))
             && !rules.any(|rule| self.holds(rule, world, Attempt::Command).is_some())
     }
 
     /// Whether the last command did what the lesson expects of it, or is no try at the step at all.
-    pub(crate) fn is_expected(&self, world: &dyn World) -> bool {
+    pub(crate) fn is_expected(&self, world: &dyn Environment) -> bool {
         let Some((step, done)) = self.step().zip(self.done.last()) else { return false };
         let (scene, command) = (self.scene(world, 0), &done.finished);
         if !command.failed() {
@@ -52,7 +52,7 @@ impl Judge {
     }
 
     /// Whether the last command is a solution's own line, in any spelling, in that line's terminal.
-    pub(crate) fn is_of_solution(&self, world: &dyn World) -> bool {
+    pub(crate) fn is_of_solution(&self, world: &dyn Environment) -> bool {
         let Some((step, done)) = self.step().zip(self.done.last()) else { return false };
         let mut entries = step.solutions.iter().flat_map(|way| &way.entries);
         let (scene, command) = (self.scene(world, 0), &done.finished);
@@ -63,7 +63,7 @@ impl Judge {
 
     /// Whether the author has shown a rule's case to be a mistake, which the lab may not see yet:
     /// the student follows a `wrong` block, or the rule names a command that only those have.
-    pub(crate) fn is_shown_wrong(&self, rule: &Rule, world: &dyn World) -> bool {
+    pub(crate) fn is_shown_wrong(&self, rule: &Rule, world: &dyn Environment) -> bool {
         let Some(step) = self.step() else { return false };
         let scene = self.scene(world, 0);
         let is_followed = |way: &Transcript| {
@@ -78,9 +78,11 @@ impl Judge {
 
     /// Whether the step now waits for the learner to look at something. Only then can a command
     /// that merely looks be a mistake.
-    pub(crate) fn waits_for_a_look(&self, world: &dyn World) -> bool {
+    pub(crate) fn waits_for_a_look(&self, world: &dyn Environment) -> bool {
         let open = self.open_line(world).filter(|_| !self.hides_clues());
-        open.is_some_and(|(_, line)| !line.is_trial() && line.claims.iter().any(Claim::stays_met))
+        open.is_some_and(|(_, line)| {
+            !line.is_trial() && line.conditions.iter().any(Condition::stays_met)
+        })
     }
 }
 
@@ -108,7 +110,7 @@ fn canonical(line: &str) -> Option<String> {
 
 fn names(rule: &Rule, entry: &Entry, scene: &Scene<'_>) -> bool {
     let Action::Command { text, .. } = &entry.action else { return false };
-    let [Claim::Ran { glob: Value::Text(pattern), .. }, ..] = rule.when.as_slice() else {
+    let [Condition::Ran { glob: Value::Text(pattern), .. }, ..] = rule.when.as_slice() else {
         return false;
     };
     let (line, pattern) = (scene.fill(text), opened(&scene.fill(pattern)));
@@ -132,8 +134,9 @@ fn is_typed_there(entry: &Entry, command: &Finished, scene: &Scene<'_>) -> bool 
 fn is_wanted_failure(step: &Step, done: &Rc<Done>, scene: &Scene<'_>) -> bool {
     let alone = Scene { done: std::slice::from_ref(done), ..*scene };
     let lines = step.check.lines.iter().filter(|line| !line.mode.never);
-    let mut claims = lines.flat_map(|line| &line.claims).filter(|claim| claim.stays_met());
-    done.finished.failed() && claims.any(|claim| alone.judge(claim) == Some(true))
+    let mut conditions =
+        lines.flat_map(|line| &line.conditions).filter(|condition| condition.stays_met());
+    done.finished.failed() && conditions.any(|condition| alone.judge(condition) == Some(true))
 }
 
 /// Whether a command ran a container only for as long as one job took, as a backup with `tar` does.

@@ -1,18 +1,18 @@
 //! Judges the check lines of the current step.
 
 use super::{Judge, State};
-use crate::checks::claim::{Claim, Line};
+use crate::checks::condition::{Condition, Line};
 use crate::checks::eval::Scene;
 use crate::checks::subject::Cost;
 use crate::checks::trial::{grounds, trial};
-use crate::checks::world::{Source, World};
+use crate::checks::world::{Environment, Source};
 use api::Timestamp;
 use support::{Derived, Rc};
 
 impl Judge {
     /// Judges each line that is due. The result says whether a trial has just failed in a way that
     /// the learner's own lab does not show.
-    pub(crate) fn judge_lines(&mut self, world: &dyn World) -> bool {
+    pub(crate) fn judge_lines(&mut self, world: &dyn Environment) -> bool {
         let lesson = Rc::clone(&self.lesson);
         let Some(step) = lesson.steps.get(self.current) else { return false };
         let now = world.now();
@@ -84,7 +84,7 @@ impl Judge {
     }
 
     /// The result is that of [`Self::judge_lines`].
-    fn judge_line(&mut self, index: usize, line: &Line, world: &dyn World) -> bool {
+    fn judge_line(&mut self, index: usize, line: &Line, world: &dyn Environment) -> bool {
         let Some(progress) = self.lines.get_mut(index).filter(|own| own.started.is_some()) else {
             return false;
         };
@@ -98,35 +98,37 @@ impl Judge {
         if line.is_trial() {
             return self.judge_trial(index, line, world);
         }
-        self.judge_claims(index, line, world);
+        self.judge_conditions(index, line, world);
         false
     }
 
-    fn judge_claims(&mut self, index: usize, line: &Line, world: &dyn World) {
+    fn judge_conditions(&mut self, index: usize, line: &Line, world: &dyn Environment) {
         let now = world.now();
         self.note_values(index, line, world);
         let Some(progress) = self.lines.get(index) else { return };
         let Some((since, from)) = progress.started else { return };
         let scene = Scene { was: &progress.was, ..self.scene(world, from) };
-        let words: Vec<_> = line.claims.iter().filter_map(|c| scene.about_commands(c)).collect();
+        let words: Vec<_> =
+            line.conditions.iter().filter_map(|c| scene.about_commands(c)).collect();
         let (known, looked_at) = &*progress.vain;
         let new = if *known == words { from.max(*looked_at) } else { from };
         let fresh = Scene { done: self.done.get(new..).unwrap_or(&[]), ..scene };
         let mut verdicts = Vec::new();
-        for claim in &line.claims {
-            verdicts.push(match claim.stays_met() {
-                true => fresh.judge(claim),
-                // One claim that holds decides the line.
+        for condition in &line.conditions {
+            verdicts.push(match condition.stays_met() {
+                true => fresh.judge(condition),
+                // One condition that holds decides the line.
                 false if verdicts.contains(&Some(true)) => None,
-                false => scene.judge(claim),
+                false => scene.judge(condition),
             });
         }
         let holds = verdicts.contains(&Some(true));
-        let mut judged = line.claims.iter().zip(&verdicts);
-        let found = judged.any(|(claim, verdict)| claim.stays_met() && *verdict == Some(true));
+        let mut judged = line.conditions.iter().zip(&verdicts);
+        let found =
+            judged.any(|(condition, verdict)| condition.stays_met() && *verdict == Some(true));
         let vain = if found { new } else { self.done.len() };
         let decided = holds || verdicts.iter().all(Option::is_some);
-        let stays = line.claims.iter().any(Claim::stays_met);
+        let stays = line.conditions.iter().any(Condition::stays_met);
         let waiting = line.mode.within_ms.is_some_and(|ms| {
             let from = self.last_attempt.map_or(since, |t| t.max(since));
             self.last_attempt.is_some() && now.since_us(from) < ms * 1000
@@ -151,20 +153,20 @@ impl Judge {
         p.latched = long && stays;
     }
 
-    /// Notes what each `changed` claim of a line sees at first.
-    fn note_values(&mut self, index: usize, line: &Line, world: &dyn World) {
-        for claim in &line.claims {
-            let Claim::Changed(object, field) = claim else { continue };
+    /// Notes what each `changed` condition of a line sees at first.
+    fn note_values(&mut self, index: usize, line: &Line, world: &dyn Environment) {
+        for condition in &line.conditions {
+            let Condition::Changed(object, field) = condition else { continue };
             let value = self.scene(world, 0).values(object, field);
             let Some(progress) = self.lines.get_mut(index) else { continue };
-            if progress.was.iter().all(|(own, _)| own != claim) {
-                progress.was.extend(value.map(|value| (claim.clone(), value)));
+            if progress.was.iter().all(|(own, _)| own != condition) {
+                progress.was.extend(value.map(|value| (condition.clone(), value)));
             }
         }
     }
 
     /// A trial lives through minutes of a lab, so its result is kept until [`grounds`] changes.
-    fn judge_trial(&mut self, index: usize, line: &Line, world: &dyn World) -> bool {
+    fn judge_trial(&mut self, index: usize, line: &Line, world: &dyn Environment) -> bool {
         let scene = self.scene(world, 0);
         let grounds = grounds(line, &scene);
         let known = self.lines.get(index).and_then(|progress| progress.tried.clone());
@@ -182,11 +184,11 @@ impl Judge {
     }
 
     /// Notes which choices of the step's questions came true.
-    pub(crate) fn judge_choices(&mut self, world: &dyn World) {
+    pub(crate) fn judge_choices(&mut self, world: &dyn Environment) {
         let lesson = Rc::clone(&self.lesson);
         for ask in lesson.steps.get(self.current).into_iter().flat_map(|step| &step.asks) {
             let scene = self.scene(world, 0);
-            let holds = |claim| scene.judge(claim) == Some(true);
+            let holds = |condition| scene.judge(condition) == Some(true);
             let rules = ask.outcomes.iter().filter(|rule| rule.when.iter().all(holds));
             let mut choices: Vec<&str> = rules.map(|rule| rule.text.as_str()).collect();
             choices.dedup();
@@ -224,9 +226,9 @@ impl Judge {
 fn cost(line: &Line) -> Cost {
     let watched = line.mode.keep || line.mode.never || line.mode.stable_ms.is_some();
     let trial = line.is_trial().then_some(Cost::Trial);
-    line.claims
+    line.conditions
         .iter()
-        .map(Claim::cost)
+        .map(Condition::cost)
         .chain(trial)
         .filter(|_| !watched)
         .max()

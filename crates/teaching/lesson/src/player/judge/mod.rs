@@ -22,18 +22,18 @@ pub(super) use attempts::{Attempt, Before};
 pub(super) use rules::Whole;
 
 use super::{Failure, State};
-use crate::checks::claim::{Claim, Line};
+use crate::checks::condition::{Condition, Line};
 use crate::checks::eval::{Binding, Done, Scene};
 use crate::checks::subject::Subject;
 use crate::checks::trial::Tried;
 use crate::checks::visit::Requests;
-use crate::checks::world::{Source, World};
+use crate::checks::world::{Environment, Source};
 use crate::format::lesson::{Lesson, Step};
 use api::{NodeRole, Timestamp};
 use attempts::Headway;
 use due::Seen;
 use litemap::LiteMap;
-use locale::Tongue;
+use locale::Language;
 use rest::Rest;
 use serde::{Deserialize, Serialize};
 use std::collections::{BTreeMap, BTreeSet};
@@ -51,11 +51,11 @@ pub(super) struct Progress {
     pub(super) holds_since: Option<Timestamp>,
     /// The line's last trial, with what `trial::grounds` gave at that time.
     pub(super) tried: Option<(u64, Tried)>,
-    /// What its `changed` claims saw when its turn came.
-    was: Vec<(Claim, String)>,
+    /// What its `changed` conditions saw when its turn came.
+    was: Vec<(Condition, String)>,
     /// The pause of a slow line since it was last judged.
     rests: Option<Rest>,
-    /// What the words of its claims about commands stood for, and how many commands of the step
+    /// What the words of its conditions about commands stood for, and how many commands of the step
     /// were none of those: they are not judged again.
     #[serde(skip)]
     vain: Derived<(Vec<[Option<String>; 2]>, usize)>,
@@ -108,10 +108,10 @@ pub(super) struct Judge {
     roles: Vec<(Timestamp, Roles)>,
     /// The view that was last looked at.
     seen: Option<Seen>,
-    /// The instants at which it looks again after a deed, since some effects show in no view.
+    /// The instants at which it looks again after an input, since some effects show in no view.
     #[serde(default)]
     later_looks: Vec<Timestamp>,
-    /// Inputs of the desk looked at, for the faults among them.
+    /// Inputs of the workbench looked at, for the faults among them.
     read: Option<usize>,
     /// The objects at the step's beginning, or after the last attempt.
     had: Option<Whole>,
@@ -201,8 +201,8 @@ impl Judge {
         self.current >= self.lesson.steps.len()
     }
 
-    pub(crate) fn tongue(&self) -> Tongue {
-        Tongue::of(&self.lesson.lang)
+    pub(crate) fn language(&self) -> Language {
+        Language::of(&self.lesson.lang)
     }
 
     /// Whether the lesson is an exam as a student gets it.
@@ -219,13 +219,15 @@ impl Judge {
         self.answers.insert(question.to_owned(), value.to_owned());
     }
 
-    pub(crate) fn is_wrong(&self, question: &str, world: &dyn World) -> bool {
+    pub(crate) fn is_wrong(&self, question: &str, world: &dyn Environment) -> bool {
         let scene = self.scene(world, 0);
         let lines = self.step().into_iter().flat_map(|step| &step.check.lines);
-        let asks = |claim: &Claim| claim.subject() == Subject::Answer(question);
-        let mut own = lines.filter(|line| !line.mode.never && line.claims.iter().any(asks));
+        let asks = |condition: &Condition| condition.subject() == Subject::Answer(question);
+        let mut own = lines.filter(|line| !line.mode.never && line.conditions.iter().any(asks));
         self.answers.contains_key(question)
-            && own.any(|line| line.claims.iter().all(|claim| scene.judge(claim) == Some(false)))
+            && own.any(|line| {
+                line.conditions.iter().all(|condition| scene.judge(condition) == Some(false))
+            })
     }
 
     pub(crate) fn guesses(&self, question: &str) -> bool {
@@ -233,7 +235,7 @@ impl Judge {
     }
 
     /// Notes what later commands are compared with. This comes first after each event.
-    pub(crate) fn follow(&mut self, world: &dyn World, has_commands: bool) {
+    pub(crate) fn follow(&mut self, world: &dyn Environment, has_commands: bool) {
         self.remember_roles(world);
         self.had.get_or_insert_with(|| Whole::of(world));
         if !has_commands {
@@ -242,13 +244,13 @@ impl Judge {
     }
 
     /// Counts what was broken or mended since the last look, and says whether there was anything.
-    pub(crate) fn take_faults(&mut self, world: &dyn World) -> bool {
+    pub(crate) fn take_faults(&mut self, world: &dyn Environment) -> bool {
         let faults = self.read.replace(world.inputs()).map_or(0, |read| world.faults_after(read));
         self.faults += i64::try_from(faults).unwrap_or(i64::MAX);
         faults > 0
     }
 
-    pub(crate) fn begin_look(&mut self, world: &dyn World) -> Verdicts {
+    pub(crate) fn begin_look(&mut self, world: &dyn Environment) -> Verdicts {
         self.seen = Some(Seen::of(world));
         self.later_looks.retain(|at| *at > world.now());
         Verdicts { step: self.current, lines: self.lines.clone(), bindings: self.bindings.clone() }
@@ -261,7 +263,7 @@ impl Judge {
     }
 
     /// In a challenge what must never happen may not happen in an earlier step either.
-    pub(crate) fn watch_ahead(&mut self, world: &dyn World) {
+    pub(crate) fn watch_ahead(&mut self, world: &dyn Environment) {
         let lesson = Rc::clone(&self.lesson);
         if !self.challenge {
             return;
@@ -273,7 +275,7 @@ impl Judge {
                     && !self.harmed(step, k)
                     && !matches!(world.source(), Source::Outside(real) if real.skips(line));
                 let scene = self.scene(world, 0);
-                if watched && line.claims.iter().any(|c| scene.judge(c) == Some(true)) {
+                if watched && line.conditions.iter().any(|c| scene.judge(c) == Some(true)) {
                     self.harm.insert((step, k));
                 }
             }
@@ -286,7 +288,7 @@ impl Judge {
         last.map_or(0, |done| done.changes)
     }
 
-    pub(crate) fn scene<'a>(&'a self, world: &'a dyn World, from: usize) -> Scene<'a> {
+    pub(crate) fn scene<'a>(&'a self, world: &'a dyn Environment, from: usize) -> Scene<'a> {
         let done = self.done.get(from..).unwrap_or(&[]);
         let commands = self.changes_before(self.done.len()) - self.changes_before(from);
         // what a `then` line counts starts with it
@@ -298,7 +300,7 @@ impl Judge {
             changes: commands + before,
             answers: &self.answers,
             attempts: self.attempts,
-            tongue: self.tongue(),
+            language: self.language(),
             words: &[],
             was: &[],
         }
@@ -312,11 +314,12 @@ impl Judge {
     }
 
     /// Ends the current step, and begins the next one.
-    pub(crate) fn pass(&mut self, world: &dyn World) {
+    pub(crate) fn pass(&mut self, world: &dyn Environment) {
         self.judge_choices(world);
         let (step, scene) = (self.current, self.scene(world, 0));
         let holds = |line: &Line| {
-            line.claims.iter().any(|claim| scene.judge(claim) == Some(true)) != line.mode.never
+            line.conditions.iter().any(|condition| scene.judge(condition) == Some(true))
+                != line.mode.never
         };
         if self.step().is_some_and(|step| !step.key.iter().all(holds)) {
             self.failed.entry(step).or_insert(Failure::WrongAnswer);
@@ -336,12 +339,12 @@ impl Judge {
         self.begin_step(world);
     }
 
-    pub(crate) fn restart_step(&mut self, world: &dyn World) {
+    pub(crate) fn restart_step(&mut self, world: &dyn Environment) {
         self.read = None;
         self.begin_step(world);
     }
 
-    fn begin_step(&mut self, world: &dyn World) {
+    fn begin_step(&mut self, world: &dyn Environment) {
         self.began = world.now();
         self.lines = self.fresh_lines();
         self.done.clear();

@@ -3,7 +3,7 @@
 //! A lesson that compares or watches an id needs no exception here: `{var.id}` stays the first
 //! object's, and `id changed` sees the namesake come.
 
-use crate::checks::claim::{Claim, Cmp, Kind, Line, Object, Select, Value};
+use crate::checks::condition::{Cmp, Condition, Kind, Line, Object, Select, Value};
 use crate::checks::eval::{Binding, ordered};
 use crate::checks::facts::Fact;
 use crate::format::lesson::Lesson;
@@ -38,25 +38,25 @@ fn is_down(fact: &Fact<'_>) -> bool {
 pub(super) fn is_refused(lesson: &Lesson, current: usize, var: &str, kind: Kind) -> bool {
     let steps = if kind == Kind::Node { lesson.steps.len() } else { current + 1 };
     let mut lines = lesson.steps.iter().take(steps).flat_map(|step| &step.check.lines);
-    lines.any(|line| line.claims.iter().any(|claim| asks_for_end(line, claim, var)))
+    lines.any(|line| line.conditions.iter().any(|condition| asks_for_end(line, condition, var)))
 }
 
-fn asks_for_end(line: &Line, claim: &Claim, var: &str) -> bool {
-    if let Some((bound, Object { select: Select::Where(conditions), .. })) = claim.binding() {
+fn asks_for_end(line: &Line, condition: &Condition, var: &str) -> bool {
+    if let Some((bound, Object { select: Select::Where(conditions), .. })) = condition.binding() {
         return bound == var
             && conditions.iter().any(|(field, cmp, value)| says_down(field, *cmp, value));
     }
-    if !claim.object().is_some_and(|object| is_variable(object, var)) {
+    if !condition.object().is_some_and(|object| is_variable(object, var)) {
         return false;
     }
-    if let Claim::Count(_, cmp, count) = claim {
+    if let Condition::Count(_, cmp, count) = condition {
         let is_met_while_there = ordered(1, *cmp, *count) != line.mode.never;
         return !is_met_while_there;
     }
-    if let Claim::Field { field, cmp, value, .. } = claim {
+    if let Condition::Field { field, cmp, value, .. } = condition {
         return !line.mode.never && says_down(field, *cmp, value);
     }
-    line.mode.never && matches!(claim, Claim::Exists(_))
+    line.mode.never && matches!(condition, Condition::Exists(_))
 }
 
 fn is_variable(object: &Object, var: &str) -> bool {

@@ -1,9 +1,9 @@
 //! The lines that keep the current step from passing.
 
 use super::{Judge, State};
-use crate::checks::claim::{Claim, Line};
+use crate::checks::condition::{Condition, Line};
 use crate::checks::subject::Subject;
-use crate::checks::world::World;
+use crate::checks::world::Environment;
 
 impl Judge {
     /// The lines that do not count as met, with their places.
@@ -19,25 +19,28 @@ impl Judge {
 
     /// The first line still unmet. A question that stands open hides nothing that was done, nor
     /// does a line that holds and waits for time or for its turn, nor a trial that has not run.
-    pub(crate) fn open_line(&self, world: &dyn World) -> Option<(usize, &Line)> {
+    pub(crate) fn open_line(&self, world: &dyn Environment) -> Option<(usize, &Line)> {
         let scene = self.scene(world, 0);
         let mut open = self.open_lines();
         let first = open.clone().next()?;
         // a request is made only once all else holds
         let waits = |k: usize, line: &Line| {
-            matches!(line.claims.as_slice(), [claim] if claim.is_told_last())
+            matches!(line.conditions.as_slice(), [condition] if condition.is_told_last())
                 || self.lines.get(k).is_some_and(|progress| progress.holds_since.is_some())
                 || (self.waits_for_others(k, line)
                     && (line.is_trial()
-                        || line.claims.iter().any(|claim| scene.judge(claim) == Some(true))))
+                        || line
+                            .conditions
+                            .iter()
+                            .any(|condition| scene.judge(condition) == Some(true))))
         };
         // The message of a line that was not judged yet would be false if the line holds.
         let holds_unjudged = |k: usize, line: &Line| {
-            let [claim] = line.claims.as_slice() else { return false };
-            claim.properties().is_judged_before_told
+            let [condition] = line.conditions.as_slice() else { return false };
+            condition.properties().is_judged_before_told
                 && self.waits_for_others(k, line)
                 && !line.is_trial()
-                && scene.judge(claim) == Some(true)
+                && scene.judge(condition) == Some(true)
         };
         let urgent = open.clone().find(|(k, line)| !waits(*k, line));
         Some(urgent.or_else(|| open.find(|(k, line)| !holds_unjudged(*k, line))).unwrap_or(first))
@@ -45,8 +48,8 @@ impl Judge {
 
     /// The first unmet line that judges the answer to a question.
     pub(crate) fn open_line_about(&self, question: &str) -> Option<(usize, &Line)> {
-        let asks = |claim: &Claim| claim.subject() == Subject::Answer(question);
-        self.open_lines().find(|(_, line)| line.claims.iter().any(asks))
+        let asks = |condition: &Condition| condition.subject() == Subject::Answer(question);
+        self.open_lines().find(|(_, line)| line.conditions.iter().any(asks))
     }
 
     /// The first unmet line above those of a graded question. Until it is met, the right answer may

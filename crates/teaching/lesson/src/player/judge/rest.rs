@@ -2,8 +2,8 @@
 //! changes many times a second, and each such judgement may live through seconds.
 
 use super::{Judge, State};
-use crate::checks::claim::{Claim, Line};
-use crate::checks::world::World;
+use crate::checks::condition::{Condition, Line};
+use crate::checks::world::Environment;
 use api::Timestamp;
 use serde::{Deserialize, Serialize};
 
@@ -30,11 +30,11 @@ pub(super) struct Rest {
 
 impl Rest {
     /// Whether the pause is over, and the line has not seen the lab's last change.
-    pub(super) fn owes_a_look(self, world: &dyn World) -> bool {
+    pub(super) fn owes_a_look(self, world: &dyn Environment) -> bool {
         self.has_missed && self.is_over(world)
     }
 
-    fn is_over(self, world: &dyn World) -> bool {
+    fn is_over(self, world: &dyn Environment) -> bool {
         self.until <= world.now() || self.ends_with_calm && is_calm(world)
     }
 
@@ -57,13 +57,18 @@ impl Judge {
     }
 
     /// Whether a line is in a pause. One that is not gets judged, and begins the next one.
-    pub(super) fn is_resting(&mut self, index: usize, line: &Line, world: &dyn World) -> bool {
-        let is_slow = line.claims.iter().any(Claim::is_slow);
+    pub(super) fn is_resting(
+        &mut self,
+        index: usize,
+        line: &Line,
+        world: &dyn Environment,
+    ) -> bool {
+        let is_slow = line.conditions.iter().any(Condition::is_slow);
         // A trial keeps its result instead, and real machines are only asked now and then.
-        if !is_slow && (line.is_trial() || world.desk().is_none()) {
+        if !is_slow && (line.is_trial() || world.workbench().is_none()) {
             return false;
         }
-        let deeds = (self.done.len(), self.faults);
+        let inputs = (self.done.len(), self.faults);
         let is_idle = self.is_idle(line, world);
         let Some(progress) = self.lines.get_mut(index) else { return false };
         if !is_slow && progress.started.is_none() {
@@ -72,7 +77,7 @@ impl Judge {
         let ends_with_calm = !is_slow && !is_idle && !is_calm(world);
         if let Some(rest) = &mut progress.rests
             && progress.state != State::Met
-            && (rest.commands, rest.faults) == deeds
+            && (rest.commands, rest.faults) == inputs
             && !rest.is_over(world)
         {
             rest.has_missed = true;
@@ -80,20 +85,23 @@ impl Judge {
             return true;
         }
         let until = world.now().after_us(if is_idle { IDLE_REST_US } else { REST_US });
-        let (commands, faults) = deeds;
+        let (commands, faults) = inputs;
         progress.rests = Some(Rest { until, commands, faults, has_missed: false, ends_with_calm });
         false
     }
 
     /// Whether the learner has left the lab alone for long, and for longer than the line waits.
-    fn is_idle(&self, line: &Line, world: &dyn World) -> bool {
-        let Some(desk) = world.desk().filter(|desk| !desk.any_busy()) else { return false };
-        let last = desk.log().inputs.last().map_or(self.began, |input| input.at.max(self.began));
+    fn is_idle(&self, line: &Line, world: &dyn Environment) -> bool {
+        let Some(workbench) = world.workbench().filter(|workbench| !workbench.any_busy()) else {
+            return false;
+        };
+        let last =
+            workbench.log().inputs.last().map_or(self.began, |input| input.at.max(self.began));
         let last = self.done.last().map_or(last, |done| done.finished.ended.max(last));
-        desk.now().since_us(last) > IDLE_US.max(line.mode.within_ms.unwrap_or(0) * 1000)
+        workbench.now().since_us(last) > IDLE_US.max(line.mode.within_ms.unwrap_or(0) * 1000)
     }
 }
 
-fn is_calm(world: &dyn World) -> bool {
-    world.desk().is_some_and(|desk| desk.lab().quiet())
+fn is_calm(world: &dyn Environment) -> bool {
+    world.workbench().is_some_and(|workbench| workbench.lab().quiet())
 }

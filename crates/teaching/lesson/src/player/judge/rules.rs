@@ -2,12 +2,12 @@
 
 use super::{Attempt, Judge};
 use crate::checks::capture::{Words, fits, opened};
-use crate::checks::claim::{Claim, Cmp, Kind, Line, Loss, Rule, Value, Wanted};
+use crate::checks::condition::{Cmp, Condition, Kind, Line, Loss, Rule, Value, Wanted};
 use crate::checks::errors::wordings;
 use crate::checks::eval::{Done, Scene, glob};
 use crate::checks::facts::facts;
 use crate::checks::subject::Subject;
-use crate::checks::world::World;
+use crate::checks::world::Environment;
 use serde::{Deserialize, Serialize};
 use std::borrow::Cow;
 use terminal::Finished;
@@ -20,7 +20,7 @@ pub(crate) struct Whole {
 }
 
 impl Whole {
-    pub(crate) fn of(world: &dyn World) -> Self {
+    pub(crate) fn of(world: &dyn Environment) -> Self {
         let swarm = facts(Kind::Swarm, world).unwrap_or_default();
         let field = |name| swarm.first()?.field(name);
         Self { quorum: field("quorum").as_deref() == Some("ok"), leader: field("leader").is_some() }
@@ -30,62 +30,67 @@ impl Whole {
 impl Judge {
     /// Whether a rule holds, and what its placeholders stand for. In a `when`, a `ran`, `output`,
     /// `error`, `answer` or a lost majority is about the attempt just made.
-    pub(crate) fn holds(&self, rule: &Rule, world: &dyn World, by: Attempt<'_>) -> Option<Words> {
+    pub(crate) fn holds(
+        &self,
+        rule: &Rule,
+        world: &dyn Environment,
+        by: Attempt<'_>,
+    ) -> Option<Words> {
         let last = self.done.last().filter(|_| by == Attempt::Command);
         let machine = last.map(|done| ("machine".to_owned(), done.finished.machine.clone()));
         let mut words: Words = machine.into_iter().collect();
-        for claim in &rule.when {
+        for condition in &rule.when {
             let scene = Scene { words: &words, ..self.scene(world, 0) };
-            let judged = || scene.judge(claim) == Some(true);
-            let more = match claim {
-                Claim::Ran { glob: Value::Text(pattern), .. } => {
-                    last.filter(|done| ran(claim, done, &scene)).and_then(|done| {
+            let judged = || scene.judge(condition) == Some(true);
+            let more = match condition {
+                Condition::Ran { glob: Value::Text(pattern), .. } => {
+                    last.filter(|done| ran(condition, done, &scene)).and_then(|done| {
                         let pattern = scene.fill(pattern);
                         let line = done.finished.canonical.as_deref();
                         let typed = done.finished.text();
                         fits(&pattern, &typed).or_else(|| fits(&pattern, line?))
                     })
                 }
-                Claim::Error(Cmp::Glob, Value::Text(pattern)) => last.and_then(|done| {
+                Condition::Error(Cmp::Glob, Value::Text(pattern)) => last.and_then(|done| {
                     let pattern = scene.fill(pattern);
                     errors(&done.finished).find_map(|text| fits(&pattern, &text))
                 }),
-                Claim::ErrorIs(name, glob) => {
+                Condition::ErrorIs(name, glob) => {
                     last.and_then(|done| scene.error_is(&done.finished, name, glob.as_deref()))
                 }
-                Claim::Output { .. }
-                | Claim::Error(..)
-                | Claim::Ran { .. }
-                | Claim::Visited(_)
-                | Claim::Shown(_) => {
+                Condition::Output { .. }
+                | Condition::Error(..)
+                | Condition::Ran { .. }
+                | Condition::Visited(_)
+                | Condition::Shown(_) => {
                     let just = Scene { done: last.map_or(&[], std::slice::from_ref), ..scene };
-                    (just.judge(claim) == Some(true)).then(Words::new)
+                    (just.judge(condition) == Some(true)).then(Words::new)
                 }
-                Claim::Answer { id, .. } => {
+                Condition::Answer { id, .. } => {
                     (by == Attempt::Answer(id) && judged()).then(Words::new)
                 }
-                Claim::Lost(Loss::Needed(kind)) => {
+                Condition::Lost(Loss::Needed(kind)) => {
                     self.lost_object(*kind, world).map(|name| vec![("object".to_owned(), name)])
                 }
-                Claim::Lost(Loss::Quorum) => {
+                Condition::Lost(Loss::Quorum) => {
                     (self.had?.quorum && !Whole::of(world).quorum).then(Words::new)
                 }
-                Claim::Lost(Loss::Leader) => {
+                Condition::Lost(Loss::Leader) => {
                     (self.had?.leader && !Whole::of(world).leader).then(Words::new)
                 }
-                Claim::Asked(wanted) => self.asks(wanted, &scene).then(Words::new),
-                Claim::Let { .. }
-                | Claim::Exists(_)
-                | Claim::Count(..)
-                | Claim::Field { .. }
-                | Claim::Changed(..)
-                | Claim::Http { .. }
-                | Claim::Try { .. }
-                | Claim::Follows { .. }
-                | Claim::Rehearsal { .. }
-                | Claim::Commands(_)
-                | Claim::After(_)
-                | Claim::Lost(Loss::Object(_)) => judged().then(Words::new),
+                Condition::Asked(wanted) => self.asks(wanted, &scene).then(Words::new),
+                Condition::Let { .. }
+                | Condition::Exists(_)
+                | Condition::Count(..)
+                | Condition::Field { .. }
+                | Condition::Changed(..)
+                | Condition::Http { .. }
+                | Condition::Try { .. }
+                | Condition::Follows { .. }
+                | Condition::Rehearsal { .. }
+                | Condition::Commands(_)
+                | Condition::After(_)
+                | Condition::Lost(Loss::Object(_)) => judged().then(Words::new),
             };
             words.extend(more?);
         }
@@ -96,16 +101,17 @@ impl Judge {
     fn asks(&self, wanted: &Wanted, scene: &Scene<'_>) -> bool {
         match wanted {
             Wanted::Kind(wanted) => self.open_line(scene.world).is_some_and(|(_, line)| {
-                line.claims
+                line.conditions
                     .iter()
-                    .filter_map(Claim::kind)
+                    .filter_map(Condition::kind)
                     .any(|kind| kind == *wanted || (kind, *wanted) == (Kind::Task, Kind::Service))
             }),
             Wanted::Line(pattern) => {
                 let pattern = scene.fill(pattern);
                 // The commands in a trial are not asked of the learner.
                 let is_tried = |line: &Line| {
-                    line.is_trial() || line.claims.iter().any(|own| own.subject() == Subject::Trial)
+                    line.is_trial()
+                        || line.conditions.iter().any(|own| own.subject() == Subject::Trial)
                 };
                 self.open_lines().any(|(_, line)| !is_tried(line) && glob(&pattern, &line.source))
             }
@@ -115,8 +121,10 @@ impl Judge {
 
 /// Whether a command is the one that a `ran` of a rule names, with any status. A placeholder fits
 /// what `*` does.
-pub(super) fn ran(claim: &Claim, done: &Done, scene: &Scene<'_>) -> bool {
-    let Claim::Ran { glob: Value::Text(pattern), on, failing } = claim else { return false };
+pub(super) fn ran(condition: &Condition, done: &Done, scene: &Scene<'_>) -> bool {
+    let Condition::Ran { glob: Value::Text(pattern), on, failing } = condition else {
+        return false;
+    };
     let pattern = opened(&scene.fill(pattern));
     scene.ran(done, &pattern, on.as_ref(), *failing, false)
 }

@@ -41,9 +41,10 @@ impl Bookmark {
 
     /// A command counts in its turn even if it fails, since lessons ask for errors.
     fn take_line(&mut self, typed: &FinishedLine, playthrough: &Playthrough) {
-        let (player, desk) = (playthrough.player(), playthrough.desk());
+        let (player, workbench) = (playthrough.player(), playthrough.workbench());
         let Some(step) = player.step() else { return };
-        let fill = |(machine, text)| (player.fill(machine, desk), player.fill(text, desk));
+        let fill =
+            |(machine, text)| (player.fill(machine, workbench), player.fill(text, workbench));
         let left = Vec::from_iter(commands(step).skip(self.next).map(fill));
         let is_typed = |(machine, text): &(String, String)| {
             *machine == typed.machine && is_line(text, &typed.line)

@@ -14,9 +14,9 @@ mod route;
 pub(super) use bookmark::Bookmark;
 
 use super::Playthrough;
+use super::recovery::preparation::Preparation;
+use super::recovery::probe::{Run, Weight};
 use super::trail::Trail;
-use super::way_back::preparation::Preparation;
-use super::way_back::probe::{Run, Weight};
 use route::{Route, Tail};
 use std::collections::VecDeque;
 
@@ -61,7 +61,7 @@ impl Guide {
         self.withdrawal.is_some()
     }
 
-    pub(super) fn needs_way_back(&self) -> bool {
+    pub(super) fn needs_recovery(&self) -> bool {
         self.withdrawal == Some(Withdrawal::Stranded) && !self.is_stale && self.trial.is_none()
     }
 

@@ -2,7 +2,7 @@
 //! and the work that the text describes in words.
 
 use crate::format::lesson::Step;
-use crate::playthrough::way_back::probe::{may_change, tail};
+use crate::playthrough::recovery::probe::{may_change, tail};
 use crate::script::transcript::{Action, Entry, Transcript};
 use terminal::command_line;
 

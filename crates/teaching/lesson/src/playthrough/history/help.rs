@@ -1,15 +1,15 @@
-//! The history's part in a way back: it drives the search, and goes back where that is offered.
+//! The history's part in a recovery: it drives the search, and goes back where that is offered.
 
 use super::History;
-use crate::playthrough::way_back::files::{self, LeftFile};
-use crate::playthrough::way_back::omission::Sequel;
-use crate::playthrough::{Happened, WayBack, Witness};
+use crate::playthrough::recovery::files::{self, LeftFile};
+use crate::playthrough::recovery::omission::Sequel;
+use crate::playthrough::{Happened, Recovery, Witness};
 use crate::script::transcript::Transcript;
-use crate::work::Deed;
-use terminal::{DeskInput, MachineFile};
+use crate::work::UserInput;
+use terminal::{MachineFile, WorkbenchInput};
 
 impl<W: Witness> History<W> {
-    /// Notes that the learner wants help, so a way back is offered if there is damage. A hint, a
+    /// Notes that the learner wants help, so a recovery is offered if there is damage. A hint, a
     /// solution and the step's start do that by themselves.
     pub fn ask_for_help(&mut self) {
         if self.present.is_none() {
@@ -39,10 +39,10 @@ impl<W: Witness> History<W> {
 
     /// Whether the learner has asked for help, and the search has nothing to show yet.
     pub fn is_search_awaited(&self) -> bool {
-        self.keeper.lookout.is_asked() && self.is_searching() && self.way_back().is_none()
+        self.keeper.lookout.is_asked() && self.is_searching() && self.recovery().is_none()
     }
 
-    /// Searches in one piece, as far as is needed to know what [`Self::way_back`] offers now.
+    /// Searches in one piece, as far as is needed to know what [`Self::recovery`] offers now.
     pub fn search_at_once(&mut self) {
         while self.is_search_urgent() && self.search_on() {}
     }
@@ -68,7 +68,7 @@ impl<W: Witness> History<W> {
     }
 
     /// What is offered to the learner now.
-    pub fn way_back(&self) -> Option<WayBack> {
+    pub fn recovery(&self) -> Option<Recovery> {
         self.keeper.lookout.offer(&self.shown, &self.keeper.trail)
     }
 
@@ -90,10 +90,10 @@ impl<W: Witness> History<W> {
             && !self.keeper.lookout.has_cleared_step(&self.shown, &self.keeper.trail)
     }
 
-    /// Goes back to before the move that [`Self::way_back`] names, and says whether it names one.
-    /// The later acts are played again if the offer says so. Redo comes back from there.
+    /// Goes back to before the move that [`Self::recovery`] names, and says whether it names one.
+    /// The later inputs are played again if the offer says so. Redo comes back from there.
     pub fn go_back(&mut self) -> bool {
-        let offered = self.way_back().and(self.keeper.lookout.turning_point());
+        let offered = self.recovery().and(self.keeper.lookout.turning_point());
         let Some(culprit) = offered.cloned() else { return false };
         let sequel = self.keeper.lookout.sequel().cloned();
         self.branch_off();
@@ -104,9 +104,10 @@ impl<W: Witness> History<W> {
             self.play_sequel(&sequel);
         } else if let Some(machine) = culprit.terminal().map(str::to_owned) {
             // The command stands at its prompt again, where Enter would repeat the damage.
-            self.live().act(Deed::Input(DeskInput::Insert { machine, text: String::new() }));
+            self.live()
+                .act(UserInput::Workbench(WorkbenchInput::Insert { machine, text: String::new() }));
         }
-        self.left_files = files::edited(branch.desk(), self.shown.desk());
+        self.left_files = files::edited(branch.workbench(), self.shown.workbench());
         self.undone.push(branch);
         // That state may lie halfway through a solution, of which only the rest must be shown.
         self.ask_for_help();
@@ -114,8 +115,9 @@ impl<W: Witness> History<W> {
     }
 
     fn play_sequel(&mut self, sequel: &Sequel) {
-        self.repeat_acts(&sequel.acts, sequel.end);
-        // Without the damage, the acts may pass a step for the first time, which then needs a date.
+        self.repeat_inputs(&sequel.inputs, sequel.end);
+        // Without the damage, the inputs may pass a step for the first time, which then needs a
+        // date.
         let passed = self.left_step..self.shown.player().current();
         self.shown.note(&Happened { passed, ..Happened::default() });
         self.left_step = self.left_step.max(self.shown.player().current());
@@ -131,16 +133,20 @@ impl<W: Witness> History<W> {
         let mut all = Happened::default();
         for LeftFile { file, text, .. } in Vec::from_iter(self.missing_files().cloned()) {
             let MachineFile { machine, path } = file;
-            all.append(self.act(Deed::Input(DeskInput::SaveFile { machine, path, text })));
+            all.append(self.act(UserInput::Workbench(WorkbenchInput::SaveFile {
+                machine,
+                path,
+                text,
+            })));
         }
         all
     }
 
     fn missing_files(&self) -> impl Iterator<Item = &LeftFile> {
-        let desk = self.shown.desk();
+        let workbench = self.shown.workbench();
         let are_wanted = self.shown.player().current() <= self.left_step;
         self.left_files
             .iter()
-            .filter(move |left| are_wanted && desk.file_text(&left.file) == left.earlier)
+            .filter(move |left| are_wanted && workbench.file_text(&left.file) == left.earlier)
     }
 }

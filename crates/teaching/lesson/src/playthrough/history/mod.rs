@@ -1,19 +1,19 @@
 //! Coming back: undo, redo, the start of a step, any instant, and the branches that were left.
 //!
-//! A checkpoint holds a whole desk, so any instant is a checkpoint and a few acts. Something new
-//! that is done at an earlier instant starts a branch, and the old one stays in the list.
+//! A checkpoint holds a whole workbench, so any instant is a checkpoint and a few acts. Something
+//! new that is done at an earlier instant starts a branch, and the old one stays in the list.
 
 mod help;
 
 use super::checkpoint::{Branch, Checkpoint, Keeper};
 use super::driver::Driver;
+use super::recovery::files::LeftFile;
 use super::replay::{MAX_EFFORT, ReplayError};
-use super::way_back::files::LeftFile;
 use super::{Happened, Playthrough, Witness};
 use crate::script::Script;
-use crate::work::{Act, Again, Deed, Turn, Work, settled};
+use crate::work::{Again, TimedInput, Turn, UserInput, Work, settled};
 use api::Timestamp;
-use terminal::DeskInput;
+use terminal::WorkbenchInput;
 
 /// The number of left branches that stay reachable.
 const MAX_BRANCHES: usize = 8;
@@ -29,7 +29,7 @@ pub struct History<W: Witness = ()> {
     /// While an earlier instant is shown, this has all that came after it.
     present: Option<Branch<W::Memory>>,
     displaced: Option<Displaced<W::Memory>>,
-    /// What the last way back has taken from the learner's files.
+    /// What the last recovery has taken from the learner's files.
     left_files: Vec<LeftFile>,
     /// The step from which the learner went back. The files are offered until that step passes.
     left_step: usize,
@@ -37,7 +37,7 @@ pub struct History<W: Witness = ()> {
 
 /// What redo could bring back until a key was pressed. That key may begin the word for redo.
 struct Displaced<M> {
-    /// The place of that key among the acts.
+    /// The place of that key among the inputs.
     key: usize,
     undone: Vec<Branch<M>>,
 }
@@ -101,13 +101,15 @@ impl<W: Witness> History<W> {
     }
 
     /// Like [`Playthrough::act`]. What lay ahead becomes a left branch.
-    pub fn act(&mut self, deed: Deed) -> Happened {
+    pub fn act(&mut self, input: UserInput) -> Happened {
         // A window that changes its size does not end the chance to redo.
-        if self.present.is_some() || !matches!(deed, Deed::Input(DeskInput::Resize { .. })) {
+        if self.present.is_some()
+            || !matches!(input, UserInput::Workbench(WorkbenchInput::Resize { .. }))
+        {
             self.branch_off();
         }
-        let is_hint = deed == Deed::Hint;
-        let happened = self.live().act(deed);
+        let is_hint = input == UserInput::Hint;
+        let happened = self.live().act(input);
         self.take_back_displaced(&happened);
         if is_hint {
             self.ask_for_help();
@@ -129,8 +131,8 @@ impl<W: Witness> History<W> {
         let Some(present) = &self.present else {
             return self.live().step(until).inspect(|happened| self.take_back_displaced(happened));
         };
-        let end = present.desk().now();
-        let act = present.acts().get(self.shown.acts.len());
+        let end = present.workbench().now();
+        let act = present.inputs().get(self.shown.inputs.len());
         let act = act.filter(|act| Timestamp(act.at) <= until);
         let mut driver = Driver::repeating(&mut self.shown, &mut self.keeper);
         if let Some(happened) = driver.step(act.map_or(until.min(end), |act| Timestamp(act.at))) {
@@ -166,7 +168,7 @@ impl<W: Witness> History<W> {
     /// When the work does not end in reasonable time.
     pub fn reopen(&mut self, work: &Work) -> Result<(), ReplayError> {
         let mut again = Again::new(work);
-        while self.repeat(again.next(self.shown.desk(), Some(self.shown.player()))).is_some() {
+        while self.repeat(again.next(self.shown.workbench(), Some(self.shown.player()))).is_some() {
             if self.shown.effort() > MAX_EFFORT {
                 return Err(ReplayError::TooLong);
             }
@@ -177,10 +179,10 @@ impl<W: Witness> History<W> {
     /// Gives the learner the steps and the files that the replay of this work has lost, and says
     /// whether there were any. The steps keep the dates at which they were done.
     pub fn give_back(&mut self, work: &Work) -> bool {
-        let owed = work.owed(self.shown.desk(), self.shown.player());
+        let owed = work.owed(self.shown.workbench(), self.shown.player());
         let has_lost = !owed.is_empty();
         for owned in owed {
-            self.repeating().act(Deed::Own(owned));
+            self.repeating().act(UserInput::Own(owned));
         }
         has_lost
     }
@@ -191,20 +193,20 @@ impl<W: Witness> History<W> {
         self.ask_for_help();
     }
 
-    /// The place among the acts of the command, fault or answer that undo would take back. The
+    /// The place among the inputs of the command, fault or answer that undo would take back. The
     /// typed words for undo and redo do not count as commands.
     pub fn undoable(&self) -> Option<usize> {
-        let Playthrough { acts, moment, .. } = &self.shown;
-        let place = (self.keeper.acts_at_start()..acts.len())
-            .rfind(|place| acts[*place].deed.runs() && !moment.undo_words.contains(place))?;
-        (self.present.is_none() && settled(&acts[place..]) == 0).then_some(place)
+        let Playthrough { inputs, moment, .. } = &self.shown;
+        let place = (self.keeper.inputs_at_start()..inputs.len())
+            .rfind(|place| inputs[*place].input.runs() && !moment.undo_words.contains(place))?;
+        (self.present.is_none() && settled(&inputs[place..]) == 0).then_some(place)
     }
 
     /// Goes back to the instant before the last command, and says whether there was one.
     pub fn undo(&mut self) -> bool {
         let Some(place) = self.undoable() else { return false };
         let branch = self.branch();
-        self.go(&branch, place, Timestamp(self.shown.acts[place].at));
+        self.go(&branch, place, Timestamp(self.shown.inputs[place].at));
         self.undone.push(branch);
         true
     }
@@ -244,11 +246,11 @@ impl<W: Witness> History<W> {
     /// Shows the lab as it was at an instant. The branch's end, or any later one, is the present.
     pub fn travel(&mut self, to: Timestamp) {
         let branch = self.present.take().unwrap_or_else(|| self.branch());
-        if to >= branch.desk().now() {
+        if to >= branch.workbench().now() {
             return self.restore(&branch, &branch.end);
         }
-        let acts = branch.acts().partition_point(|act| Timestamp(act.at) <= to);
-        self.go(&branch, acts, to);
+        let inputs = branch.inputs().partition_point(|act| Timestamp(act.at) <= to);
+        self.go(&branch, inputs, to);
         self.present = Some(branch);
     }
 
@@ -259,7 +261,7 @@ impl<W: Witness> History<W> {
         if let Some(present) = self.present.take() {
             self.left.push(present);
         } else if !undone.is_empty() {
-            self.displaced = Some(Displaced { key: self.shown.acts.len(), undone });
+            self.displaced = Some(Displaced { key: self.shown.inputs.len(), undone });
         }
         self.left.drain(..self.left.len().saturating_sub(MAX_BRANCHES));
     }
@@ -282,7 +284,7 @@ impl<W: Witness> History<W> {
     pub fn retell(&mut self) {
         let branch = self.branch();
         self.restore(&branch, branch.start());
-        self.repeat_up_to(&branch, branch.acts().len(), branch.desk().now());
+        self.repeat_up_to(&branch, branch.inputs().len(), branch.workbench().now());
         self.restore(&branch, &branch.end);
     }
 
@@ -298,21 +300,21 @@ impl<W: Witness> History<W> {
         }
     }
 
-    /// Goes to an instant of a branch at which this number of its acts was done.
-    fn go(&mut self, branch: &Branch<W::Memory>, acts: usize, at: Timestamp) {
-        self.restore(branch, branch.checkpoint_before(acts, at).unwrap_or(branch.start()));
-        self.repeat_up_to(branch, acts, at);
+    /// Goes to an instant of a branch at which this number of its inputs was done.
+    fn go(&mut self, branch: &Branch<W::Memory>, inputs: usize, at: Timestamp) {
+        self.restore(branch, branch.checkpoint_before(inputs, at).unwrap_or(branch.start()));
+        self.repeat_up_to(branch, inputs, at);
     }
 
-    fn repeat_up_to(&mut self, branch: &Branch<W::Memory>, acts: usize, at: Timestamp) {
-        let done = self.shown.acts.len();
-        self.repeat_acts(branch.acts().get(done..acts).unwrap_or_default(), at);
+    fn repeat_up_to(&mut self, branch: &Branch<W::Memory>, inputs: usize, at: Timestamp) {
+        let done = self.shown.inputs.len();
+        self.repeat_inputs(branch.inputs().get(done..inputs).unwrap_or_default(), at);
     }
 
-    /// Does each act at its instant, and lets time pass up to another one.
-    fn repeat_acts(&mut self, acts: &[Act], at: Timestamp) {
+    /// Does each input at its instant, and lets time pass up to another one.
+    fn repeat_inputs(&mut self, inputs: &[TimedInput], at: Timestamp) {
         let mut driver = self.repeating();
-        for act in acts {
+        for act in inputs {
             driver.pass(Timestamp(act.at));
             driver.perform(act.clone());
         }

@@ -1,28 +1,28 @@
-//! An act as it is stored.
+//! An input as it is stored.
 
 use super::input::StoredInput;
 use super::is_default;
 use crate::Switch;
-use crate::work::{Act, Deed, Owned, Sense};
+use crate::work::{Bindings, Owned, TimedInput, UserInput};
 use serde::{Deserialize, Serialize};
 use std::collections::BTreeMap;
 use terminal::MachineFile;
 use terminal::browser::Address;
 
 #[derive(Serialize, Deserialize)]
-pub(in crate::work) struct StoredAct {
+pub(in crate::work) struct StoredTimedInput {
     #[serde(rename = "t")]
     pub(super) at: u64,
     #[serde(rename = "d")]
-    deed: StoredDeed,
+    input: StoredUserInput,
     #[serde(rename = "s", default, skip_serializing_if = "Option::is_none")]
-    sense: Option<StoredSense>,
+    bindings: Option<StoredBindings>,
     #[serde(rename = "c", default, skip_serializing_if = "is_default")]
     continues: bool,
 }
 
 #[derive(Serialize, Deserialize)]
-struct StoredSense {
+struct StoredBindings {
     #[serde(rename = "q", default, skip_serializing_if = "is_default")]
     quiet: bool,
     #[serde(rename = "m", default, skip_serializing_if = "BTreeMap::is_empty")]
@@ -30,7 +30,7 @@ struct StoredSense {
 }
 
 #[derive(Serialize, Deserialize)]
-enum StoredDeed {
+enum StoredUserInput {
     #[serde(rename = "i")]
     Input(StoredInput),
     #[serde(rename = "a")]
@@ -88,54 +88,55 @@ enum StoredTraffic {
     Off,
 }
 
-impl From<Act> for StoredAct {
-    fn from(Act { at, deed, sense, continues }: Act) -> Self {
-        let sense = sense.map(|Sense { quiet, meant }| StoredSense { quiet, meant });
-        Self { at, deed: deed.into(), sense, continues }
+impl From<TimedInput> for StoredTimedInput {
+    fn from(TimedInput { at, input, bindings, continues }: TimedInput) -> Self {
+        let bindings = bindings.map(|Bindings { quiet, meant }| StoredBindings { quiet, meant });
+        Self { at, input: input.into(), bindings, continues }
     }
 }
 
-impl From<StoredAct> for Act {
-    fn from(StoredAct { at, deed, sense, continues }: StoredAct) -> Self {
-        let sense = sense.map(|StoredSense { quiet, meant }| Sense { quiet, meant });
-        Self { at, deed: deed.into(), sense, continues }
+impl From<StoredTimedInput> for TimedInput {
+    fn from(StoredTimedInput { at, input, bindings, continues }: StoredTimedInput) -> Self {
+        let bindings = bindings.map(|StoredBindings { quiet, meant }| Bindings { quiet, meant });
+        Self { at, input: input.into(), bindings, continues }
     }
 }
 
-impl From<Deed> for StoredDeed {
-    fn from(deed: Deed) -> Self {
-        match deed {
-            Deed::Input(input) => Self::Input(input.into()),
-            Deed::Answer { id, value } => Self::Answer { id, value },
-            Deed::Hint => Self::Hint,
-            Deed::Skip => Self::Skip,
-            Deed::Own(Owned::Text { file: MachineFile { machine, path }, text }) => {
+impl From<UserInput> for StoredUserInput {
+    fn from(input: UserInput) -> Self {
+        match input {
+            UserInput::Workbench(input) => Self::Input(input.into()),
+            UserInput::Answer { id, value } => Self::Answer { id, value },
+            UserInput::Hint => Self::Hint,
+            UserInput::Skip => Self::Skip,
+            UserInput::Own(Owned::Text { file: MachineFile { machine, path }, text }) => {
                 Self::Own(StoredOwned::Text { file: StoredPath { machine, path }, text })
             }
-            Deed::Own(Owned::Steps(steps)) => Self::Own(StoredOwned::Steps(steps)),
-            Deed::Traffic(Switch::On(Address { is_secure, host, port, path })) => {
+            UserInput::Own(Owned::Steps(steps)) => Self::Own(StoredOwned::Steps(steps)),
+            UserInput::Traffic(Switch::On(Address { is_secure, host, port, path })) => {
                 Self::Traffic(StoredTraffic::On { is_secure, host, port, path })
             }
-            Deed::Traffic(Switch::Off) => Self::Traffic(StoredTraffic::Off),
+            UserInput::Traffic(Switch::Off) => Self::Traffic(StoredTraffic::Off),
         }
     }
 }
 
-impl From<StoredDeed> for Deed {
-    fn from(stored: StoredDeed) -> Self {
+impl From<StoredUserInput> for UserInput {
+    fn from(stored: StoredUserInput) -> Self {
         match stored {
-            StoredDeed::Input(input) => Self::Input(input.into()),
-            StoredDeed::Answer { id, value } => Self::Answer { id, value },
-            StoredDeed::Hint => Self::Hint,
-            StoredDeed::Skip => Self::Skip,
-            StoredDeed::Own(StoredOwned::Text { file: StoredPath { machine, path }, text }) => {
-                Self::Own(Owned::Text { file: MachineFile { machine, path }, text })
-            }
-            StoredDeed::Own(StoredOwned::Steps(steps)) => Self::Own(Owned::Steps(steps)),
-            StoredDeed::Traffic(StoredTraffic::On { is_secure, host, port, path }) => {
+            StoredUserInput::Input(input) => Self::Workbench(input.into()),
+            StoredUserInput::Answer { id, value } => Self::Answer { id, value },
+            StoredUserInput::Hint => Self::Hint,
+            StoredUserInput::Skip => Self::Skip,
+            StoredUserInput::Own(StoredOwned::Text {
+                file: StoredPath { machine, path },
+                text,
+            }) => Self::Own(Owned::Text { file: MachineFile { machine, path }, text }),
+            StoredUserInput::Own(StoredOwned::Steps(steps)) => Self::Own(Owned::Steps(steps)),
+            StoredUserInput::Traffic(StoredTraffic::On { is_secure, host, port, path }) => {
                 Self::Traffic(Switch::On(Address { is_secure, host, port, path }))
             }
-            StoredDeed::Traffic(StoredTraffic::Off) => Self::Traffic(Switch::Off),
+            StoredUserInput::Traffic(StoredTraffic::Off) => Self::Traffic(Switch::Off),
         }
     }
 }

@@ -4,7 +4,7 @@ use super::fault::StoredFault;
 use super::key::StoredKey;
 use super::supply::StoredSupply;
 use serde::{Deserialize, Serialize};
-use terminal::{Browse, DeskInput, LineEdit};
+use terminal::{Browse, LineEdit, WorkbenchInput};
 
 #[derive(Serialize, Deserialize)]
 pub(super) enum StoredInput {
@@ -112,37 +112,41 @@ pub(super) enum StoredInput {
     Supply(StoredSupply),
 }
 
-impl From<DeskInput> for StoredInput {
-    fn from(input: DeskInput) -> Self {
+impl From<WorkbenchInput> for StoredInput {
+    fn from(input: WorkbenchInput) -> Self {
         match input {
-            DeskInput::Key { machine, key } => Self::Key { machine, key: key.into() },
-            DeskInput::Text { machine, text } => Self::Text { machine, text },
-            DeskInput::Line { machine, line } => Self::Line { machine, line },
-            DeskInput::Insert { machine, text } => Self::Insert { machine, text },
-            DeskInput::Edit { machine, edit } => {
+            WorkbenchInput::Key { machine, key } => Self::Key { machine, key: key.into() },
+            WorkbenchInput::Text { machine, text } => Self::Text { machine, text },
+            WorkbenchInput::Line { machine, line } => Self::Line { machine, line },
+            WorkbenchInput::Insert { machine, text } => Self::Insert { machine, text },
+            WorkbenchInput::Edit { machine, edit } => {
                 let LineEdit { move_before, deleted, text, move_after } = edit;
                 Self::Edit { machine, move_before, deleted, text, move_after }
             }
-            DeskInput::Interrupt { machine } => Self::Interrupt { machine },
-            DeskInput::Eof { machine } => Self::Eof { machine },
-            DeskInput::Fault(fault) => Self::Fault(fault.into()),
-            DeskInput::Request { host, port, path, from } => {
+            WorkbenchInput::Interrupt { machine } => Self::Interrupt { machine },
+            WorkbenchInput::Eof { machine } => Self::Eof { machine },
+            WorkbenchInput::Fault(fault) => Self::Fault(fault.into()),
+            WorkbenchInput::Request { host, port, path, from } => {
                 Self::Request { host, port, path, from }
             }
-            DeskInput::Resize { machine, columns, rows } => Self::Resize { machine, columns, rows },
-            DeskInput::Tidy => Self::Tidy,
-            DeskInput::AddMachine { name } => Self::AddMachine { name },
-            DeskInput::PutFile { machine, path, content } => {
+            WorkbenchInput::Resize { machine, columns, rows } => {
+                Self::Resize { machine, columns, rows }
+            }
+            WorkbenchInput::Tidy => Self::Tidy,
+            WorkbenchInput::AddMachine { name } => Self::AddMachine { name },
+            WorkbenchInput::PutFile { machine, path, content } => {
                 Self::PutFile { machine, path, content }
             }
-            DeskInput::SaveFile { machine, path, text } => Self::SaveFile { machine, path, text },
-            DeskInput::Browse(browse) => Self::Browse(browse.into()),
-            DeskInput::Supply(supply) => Self::Supply(supply.into()),
+            WorkbenchInput::SaveFile { machine, path, text } => {
+                Self::SaveFile { machine, path, text }
+            }
+            WorkbenchInput::Browse(browse) => Self::Browse(browse.into()),
+            WorkbenchInput::Supply(supply) => Self::Supply(supply.into()),
         }
     }
 }
 
-impl From<StoredInput> for DeskInput {
+impl From<StoredInput> for WorkbenchInput {
     fn from(stored: StoredInput) -> Self {
         match stored {
             StoredInput::Key { machine, key } => Self::Key { machine, key: key.into() },

@@ -18,16 +18,16 @@ mod record;
 mod supply;
 mod upgrade;
 
-pub(super) use act::StoredAct;
+pub(super) use act::StoredTimedInput;
 pub(super) use record::StoredRecord;
 
-use super::{Act, Build, Head, Work, edition};
+use super::{Build, Head, TimedInput, Work, edition};
 use crate::format::link::WorkError;
 use api::{Legacy, Quirk, Release};
 use input::StoredInput;
 use serde::de::{DeserializeOwned, IgnoredAny};
 use serde::{Deserialize, Serialize};
-use terminal::DeskInput;
+use terminal::WorkbenchInput;
 
 /// The format that this program writes. Any new stored name or [`Quirk`] needs the next number.
 pub const FORMAT: u32 = 7;
@@ -49,7 +49,7 @@ pub(super) struct StoredWork {
     #[serde(rename = "head")]
     head: StoredHead,
     #[serde(rename = "acts")]
-    acts: Vec<StoredAct>,
+    inputs: Vec<StoredTimedInput>,
     #[serde(rename = "now", default)]
     now: u64,
     #[serde(rename = "seen", default)]
@@ -64,7 +64,7 @@ pub(super) struct StoredWork {
     passed: Option<u32>,
 }
 
-/// A work's header in any format. Browser storage keeps it apart from the acts.
+/// A work's header in any format. Browser storage keeps it apart from the inputs.
 #[derive(Clone, Serialize, Deserialize)]
 pub struct StoredHead {
     /// Only browser storage has the format here, since format 7.
@@ -181,7 +181,7 @@ pub fn all_from_text(text: &str) -> Result<Vec<Work>, WorkError> {
 
 /// The inputs that browser storage holds until they have become acts.
 #[must_use]
-pub fn inputs_to_text(inputs: &[DeskInput]) -> String {
+pub fn inputs_to_text(inputs: &[WorkbenchInput]) -> String {
     write(&converted::<_, StoredInput>(inputs.to_vec()))
 }
 
@@ -189,7 +189,7 @@ pub fn inputs_to_text(inputs: &[DeskInput]) -> String {
 ///
 /// # Errors
 /// See [`WorkError`].
-pub fn inputs_from_text(text: &str) -> Result<Vec<DeskInput>, WorkError> {
+pub fn inputs_from_text(text: &str) -> Result<Vec<WorkbenchInput>, WorkError> {
     read::<Vec<StoredInput>>(text).map(converted)
 }
 
@@ -199,7 +199,7 @@ impl From<Work> for StoredWork {
             format: FORMAT,
             lesson: work.lesson,
             head: StoredHead { format: None, ..work.head.into() },
-            acts: converted(work.acts),
+            inputs: converted(work.inputs),
             now: work.now,
             seen: work.seen,
             name: work.name,
@@ -215,7 +215,7 @@ impl TryFrom<StoredWork> for Work {
 
     fn try_from(mut stored: StoredWork) -> Result<Self, WorkError> {
         refuse_newer(Some(stored.format))?;
-        if !stored.acts.is_sorted_by_key(|act| act.at) {
+        if !stored.inputs.is_sorted_by_key(|act| act.at) {
             return Err(WorkError::Damaged("times go back".into()));
         }
         for name in [&mut stored.name, &mut stored.key].into_iter().flatten() {
@@ -223,11 +223,11 @@ impl TryFrom<StoredWork> for Work {
             name.retain(|letter| !letter.is_control());
         }
         let earlier_fingerprint = (stored.format < FORMAT).then(|| edition(&write(&stored)));
-        let (head, acts) = upgrade::upgraded(stored.format, stored.head, stored.acts);
+        let (head, inputs) = upgrade::upgraded(stored.format, stored.head, stored.inputs);
         Ok(Self {
             lesson: stored.lesson,
             head,
-            acts,
+            inputs,
             now: stored.now,
             seen: stored.seen,
             name: stored.name,
@@ -261,17 +261,17 @@ impl StoredHead {
         self.format != Some(FORMAT)
     }
 
-    /// The header and the acts of a work whose acts are in these JSON lists. The upgrade looks at
-    /// the acts, so the header is fit for a replay only if all of them are given.
+    /// The header and the inputs of a work whose acts are in these JSON lists. The upgrade looks at
+    /// the inputs, so the header is fit for a replay only if all of them are given.
     ///
     /// # Errors
     /// See [`WorkError`].
-    pub fn with_acts(self, lists: &[String]) -> Result<(Head, Vec<Act>), WorkError> {
-        let mut acts = Vec::new();
+    pub fn with_inputs(self, lists: &[String]) -> Result<(Head, Vec<TimedInput>), WorkError> {
+        let mut inputs = Vec::new();
         for list in lists {
-            acts.extend(read::<Vec<StoredAct>>(list)?);
+            inputs.extend(read::<Vec<StoredTimedInput>>(list)?);
         }
-        Ok(upgrade::upgraded(self.format.unwrap_or(upgrade::LAST_UNNAMED_FORMAT), self, acts))
+        Ok(upgrade::upgraded(self.format.unwrap_or(upgrade::LAST_UNNAMED_FORMAT), self, inputs))
     }
 
     #[expect(clippy::disallowed_methods, reason = "only saved work has quirks")]

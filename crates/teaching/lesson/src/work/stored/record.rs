@@ -1,7 +1,7 @@
 //! A work's record as it is stored.
 
 use super::converted;
-use crate::work::{Date, Record, StepRecord, Student};
+use crate::work::{Date, StepRecord, Student, WorkMetadata};
 use serde::{Deserialize, Serialize};
 
 #[derive(Default, PartialEq, Serialize, Deserialize)]
@@ -50,8 +50,8 @@ struct StoredStep {
     answers: Option<u64>,
 }
 
-impl From<Record> for StoredRecord {
-    fn from(Record { student, begun, last, steps }: Record) -> Self {
+impl From<WorkMetadata> for StoredRecord {
+    fn from(WorkMetadata { student, begun, last, steps }: WorkMetadata) -> Self {
         Self {
             student: student.map(|Student { name, key }| StoredStudent { name, key }),
             begun: begun.map(StoredDate::from),
@@ -73,7 +73,7 @@ impl From<Date> for StoredDate {
     }
 }
 
-impl From<StoredRecord> for Record {
+impl From<StoredRecord> for WorkMetadata {
     fn from(StoredRecord { student, begun, last, steps }: StoredRecord) -> Self {
         Self {
             student: student.map(|StoredStudent { name, key }| Student { name, key }),

@@ -1,8 +1,8 @@
 //! Upgrades formats 1 to 6. Each format only added names, so what remains is to work out the quirks
 //! of the release that wrote the work. Format 7 names them in its header.
 
-use super::{StoredAct, StoredHead, converted};
-use crate::work::{Act, Head};
+use super::{StoredHead, StoredTimedInput, converted};
+use crate::work::{Head, TimedInput};
 
 /// Up to this format, headers name neither their format nor all of their quirks.
 pub(super) const LAST_UNNAMED_FORMAT: u32 = 6;
@@ -18,21 +18,21 @@ pub(super) const fn before_the_field_existed() -> bool {
 pub(super) fn upgraded(
     format: u32,
     mut head: StoredHead,
-    acts: Vec<StoredAct>,
-) -> (Head, Vec<Act>) {
-    let mut acts: Vec<Act> = converted(acts);
+    inputs: Vec<StoredTimedInput>,
+) -> (Head, Vec<TimedInput>) {
+    let mut inputs: Vec<TimedInput> = converted(inputs);
     if format > LAST_UNNAMED_FORMAT {
-        return (head.into_head(), acts);
+        return (head.into_head(), inputs);
     }
     let mut has_new_keys = false;
-    for sense in acts.iter_mut().filter_map(|act| act.sense.as_mut()) {
-        has_new_keys |= sense.meant.remove(NEW_KEYS_MARK).is_some();
+    for bindings in inputs.iter_mut().filter_map(|act| act.bindings.as_mut()) {
+        has_new_keys |= bindings.meant.remove(NEW_KEYS_MARK).is_some();
     }
     // A release that downloaded work of format 1 without replaying it gave it a later number.
-    head.first_names = acts.iter().any(|act| act.sense.is_none() && act.deed.runs());
+    head.first_names = inputs.iter().any(|act| act.bindings.is_none() && act.input.runs());
     head.former_keys = !has_new_keys && was_begun_before_1_2(&head);
     head.abrupt_daemon_stop = true;
-    (head.into_head(), acts)
+    (head.into_head(), inputs)
 }
 
 /// The earliest releases named no build.

@@ -8,7 +8,7 @@ use Effect::{Adds, Reads, Removes};
 use Words::{AtLeast, Exactly, Pairs};
 
 /// Words of one command.
-const MOST_WORDS: usize = 1000;
+const MAX_WORDS: usize = 1000;
 
 /// A command, by what it works on.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
@@ -255,7 +255,7 @@ pub(super) fn find(words: &[String]) -> Result<(Command, Effect), Refusal> {
     let (_, wanted, effect, command) = *row.ok_or(Refusal::Unknown)?;
     let (Exactly(least) | AtLeast(least) | Pairs(least)) = wanted;
     match (wanted, words.len().checked_sub(least)) {
-        (_, Some(MOST_WORDS..)) => Err(Refusal::TooMany),
+        (_, Some(MAX_WORDS..)) => Err(Refusal::TooMany),
         (_, Some(0)) | (AtLeast(_), Some(_)) => Ok((command, effect)),
         (Pairs(_), Some(more)) if more % 2 == 0 => Ok((command, effect)),
         (Exactly(_) | AtLeast(_) | Pairs(_), _) => Err(Refusal::WrongNumber),

@@ -4,7 +4,7 @@ use std::cmp::Ordering;
 use std::fmt;
 
 /// Digits behind the point.
-const MOST_PLACES: u32 = 38;
+const MAX_PLACES: u32 = 38;
 
 #[derive(Clone, Copy)]
 pub(super) struct Decimal {
@@ -22,7 +22,7 @@ impl Decimal {
             [whole, part].concat().parse().ok().filter(|_| !part.starts_with(['+', '-']))?;
         let places = i64::try_from(part.len()).ok()? - i64::from(exponent.parse::<i32>().ok()?);
         match u32::try_from(places) {
-            Ok(places) => (places <= MOST_PLACES).then_some(Self { units, places }),
+            Ok(places) => (places <= MAX_PLACES).then_some(Self { units, places }),
             Err(_) => {
                 Some(Self { units: shifted(units, u32::try_from(-places).ok()?)?, places: 0 })
             }
@@ -41,7 +41,7 @@ impl Decimal {
                 shifted(rounded, places.min(0).unsigned_abs())?
             }
         };
-        (kept <= MOST_PLACES).then_some(Self { units, places: kept })
+        (kept <= MAX_PLACES).then_some(Self { units, places: kept })
     }
 
     fn units_at(self, places: u32) -> Option<i128> {

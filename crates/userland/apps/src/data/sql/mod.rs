@@ -46,7 +46,7 @@ const COLUMN_LIMIT: usize = 100;
 /// Steps of one statement.
 const FUEL: usize = 1_000_000;
 /// Most notes of the lab about one statement.
-const MOST_NOTES: usize = 16;
+const MAX_NOTES: usize = 16;
 
 /// The columns of [`USERS`].
 const NAME: usize = 0;
@@ -488,7 +488,7 @@ impl<'r> Sql<'r, '_, '_> {
 
     /// Adds a note of the lab, once, to the reply.
     fn note(&mut self, note: api::Note) {
-        if !self.reply.notes.contains(&note) && self.reply.notes.len() < MOST_NOTES {
+        if !self.reply.notes.contains(&note) && self.reply.notes.len() < MAX_NOTES {
             self.reply.notes.push(note);
         }
     }

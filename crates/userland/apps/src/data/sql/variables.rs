@@ -21,8 +21,8 @@ use std::collections::BTreeMap;
 const STORED: &str = "settings.rows";
 
 /// Bytes of the values of one session, and number of those of a server.
-const MOST_BYTES: usize = 16 << 10;
-const MOST_GLOBAL: usize = 200;
+const MAX_BYTES: usize = 16 << 10;
+const MAX_GLOBAL: usize = 200;
 
 /// Values by their names in lower case.
 type Values = BTreeMap<String, String>;
@@ -228,7 +228,7 @@ impl Sql<'_, '_, '_> {
     }
 
     fn keep(&mut self, name: &str, value: String) -> Result<(), String> {
-        if encoded(&self.variables.own).len() + name.len() + value.len() > MOST_BYTES {
+        if encoded(&self.variables.own).len() + name.len() + value.len() > MAX_BYTES {
             return Err(self.unmodelled(api::note!("note.sql.variables")));
         }
         self.variables.own.insert(name.to_owned(), value);
@@ -415,7 +415,7 @@ impl Sql<'_, '_, '_> {
         self.check_name(name, true)?;
         if self.user[GRANTS] != "*" {
             return Err(self.fail(printed!("not-super")));
-        } else if self.server.config.0.len() > MOST_GLOBAL {
+        } else if self.server.config.0.len() > MAX_GLOBAL {
             return Err(self.unmodelled(api::note!("note.sql.globals")));
         }
         let value = match value {

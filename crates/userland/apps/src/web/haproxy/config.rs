@@ -5,7 +5,7 @@ use crate::web::nginx::expand;
 use serde::{Deserialize, Serialize};
 
 /// Bytes of a configuration, before and after its variables are filled in.
-pub(super) const MOST_BYTES: usize = 256 << 10;
+pub(super) const MAX_BYTES: usize = 256 << 10;
 
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, Deserialize)]
 pub(super) enum Kind {
@@ -149,7 +149,7 @@ pub(super) fn words(cx: &Cx<'_>, line: &str) -> Result<Vec<String>, usize> {
             '\\' => word.get_or_insert_default().push_str(&escaped(&mut letters)),
             '\'' | '"' => {
                 let mut text = quoted(&mut letters, letter).ok_or(place + 1)?;
-                if letter == '"' && filled_bytes <= MOST_BYTES {
+                if letter == '"' && filled_bytes <= MAX_BYTES {
                     text = expand(&text, &|name| Some(variable(cx, name)));
                     filled_bytes += text.len();
                 }

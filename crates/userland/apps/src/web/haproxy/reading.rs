@@ -1,13 +1,13 @@
 //! Reads HAProxy's files into sections, and stops at the first mistake.
 
-use super::config::{Config, Kind, Line, MOST_BYTES, Section, words};
+use super::config::{Config, Kind, Line, MAX_BYTES, Section, words};
 use super::lines::{Checker, Verdict};
 use super::servers::{self, ALERT, Servers, WARNING};
 use super::{links, system};
 use crate::program::Cx;
 use api::Complaint;
 
-const MOST_SECTIONS: usize = 1_000;
+const MAX_SECTIONS: usize = 1_000;
 /// The first version that refuses a last line without its end.
 const NEEDS_LINE_END: [u32; 3] = [2, 3, 0];
 
@@ -82,7 +82,7 @@ impl Reading<'_, '_> {
 
     fn spend(&mut self, bytes: usize) -> Result<(), Complaint> {
         self.bytes += bytes;
-        if self.bytes > MOST_BYTES { api::lacking(api::note!("note.web.config")) } else { Ok(()) }
+        if self.bytes > MAX_BYTES { api::lacking(api::note!("note.web.config")) } else { Ok(()) }
     }
 
     fn file(&mut self, path: &str) -> Result<(), Complaint> {
@@ -133,7 +133,7 @@ impl Reading<'_, '_> {
     }
 
     fn open(&mut self, kind: Kind, heading: Line) -> Result<(), Complaint> {
-        if self.config.sections.len() == MOST_SECTIONS {
+        if self.config.sections.len() == MAX_SECTIONS {
             return api::lacking(api::note!("note.web.sections"));
         }
         let parent = heading.args.iter().skip_while(|word| *word != "from").nth(1);

@@ -15,8 +15,8 @@ use api::{Complaint, Timestamp};
 use os::net::{NetAnswer, NetRequest};
 use serde::{Deserialize, Serialize};
 
-const MOST_SERVERS: usize = 1_000;
-const MOST_CHECKED: usize = 200;
+const MAX_SERVERS: usize = 1_000;
+const MAX_CHECKED: usize = 200;
 /// The time after which a server with `resolvers` asks for its name again.
 const RESOLVE_US: u64 = 1_000_000;
 /// A check waits so long for its server's name.
@@ -219,7 +219,7 @@ impl Reader {
         address: &str,
         words: &[String],
     ) -> Result<(), Complaint> {
-        if self.servers.len() == MOST_SERVERS {
+        if self.servers.len() == MAX_SERVERS {
             return api::lacking(api::note!("note.web.servers"));
         }
         let (host, port) = place_of(address);
@@ -242,8 +242,7 @@ impl Reader {
     /// Ends the reading, and asks for the name of each server.
     pub(super) fn finish(mut self, cx: &mut Cx<'_>, config: &Config) -> Result<Servers, Complaint> {
         let mut checks = self.servers.iter().map(|own| &own.options.check).filter(|own| own.is_on);
-        if checks.clone().count() > MOST_CHECKED || checks.any(|own| own.inter_us < LEAST_INTER_US)
-        {
+        if checks.clone().count() > MAX_CHECKED || checks.any(|own| own.inter_us < LEAST_INTER_US) {
             return api::lacking(api::note!("note.web.checks"));
         }
         for Server { proxy, name, options, .. } in &self.servers {

@@ -11,7 +11,7 @@ use serde::{Deserialize, Serialize};
 /// Blocks and included files within one another.
 const DEEPEST: usize = 20;
 /// Bytes of all files together.
-const MOST_BYTES: usize = 256 * 1024;
+const MAX_BYTES: usize = 256 * 1024;
 
 /// A directive, with the block behind it.
 #[derive(Clone, Debug, Default, PartialEq, Serialize, Deserialize)]
@@ -165,7 +165,7 @@ impl<'a> Reader<'a> {
             false => not_there(path),
         })?;
         self.bytes += bytes.len() + path.len();
-        if self.bytes > MOST_BYTES {
+        if self.bytes > MAX_BYTES {
             return api::lacking(api::note!("note.web.config"));
         }
         let text = String::from_utf8_lossy(&bytes);

@@ -13,7 +13,7 @@ use serde::{Deserialize, Serialize};
 use std::collections::{BTreeMap, BTreeSet};
 
 /// A longer file is no certificate, and is not read.
-const MOST_BYTES: usize = 64 * 1024;
+const MAX_BYTES: usize = 64 * 1024;
 
 /// The certificates as they were when the configuration was read, by the names of their files.
 #[derive(Clone, Debug, Default, PartialEq, Serialize, Deserialize)]
@@ -117,7 +117,7 @@ fn check_without_certificate(
 }
 
 fn text_of(files: &FileTree, path: &str) -> String {
-    let content = files.content(path).ok().filter(|content| content.len() <= MOST_BYTES);
+    let content = files.content(path).ok().filter(|content| content.len() <= MAX_BYTES);
     String::from_utf8_lossy(&content.map(|content| content.to_vec()).unwrap_or_default())
         .into_owned()
 }

@@ -9,7 +9,7 @@ use serde_json::{Map, Value};
 const TABLE: &str = include_str!("keys.txt");
 
 /// The most keys of a file that are read.
-const MOST_KEYS: usize = 2_000;
+const MAX_KEYS: usize = 2_000;
 
 /// The major version. Version 1 has other options, which the lab does not check.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq, Serialize, Deserialize)]
@@ -203,8 +203,8 @@ pub(super) fn of_file(path: &str, text: &str) -> Result<Vec<(String, String)>, C
     };
     let mut all = Vec::new();
     file.iter().for_each(|(key, value)| flatten(key.clone(), value, &mut all));
-    if all.len() > MOST_KEYS {
-        return api::lacking(api::note!("note.traefik.keys", most = MOST_KEYS));
+    if all.len() > MAX_KEYS {
+        return api::lacking(api::note!("note.traefik.keys", most = MAX_KEYS));
     }
     Ok(all)
 }

@@ -10,7 +10,7 @@ use os::date::Civil;
 use serde::{Deserialize, Serialize};
 
 /// A log file that has grown past so many bytes is emptied.
-const MOST_KEPT: u64 = 256 << 10;
+const MAX_KEPT: u64 = 256 << 10;
 
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq, PartialOrd, Serialize, Deserialize)]
 pub(super) enum Level {
@@ -158,7 +158,7 @@ pub(super) fn append(cx: &mut Cx<'_>, file: &str, text: &str) {
         return cx.out(format!("{text}\n"));
     }
     let path = os::absolute(&cx.place.cwd, file);
-    if cx.files.stat(&path).is_ok_and(|it| it.size < MOST_KEPT) {
+    if cx.files.stat(&path).is_ok_and(|it| it.size < MAX_KEPT) {
         let _lost = cx.files.append(&path, format!("{text}\n").as_bytes(), cx.now);
     } else {
         crate::program::write(cx.files, &path, &format!("{text}\n"));

@@ -17,7 +17,7 @@ use serde::{Deserialize, Serialize};
 use sh::Regex;
 
 /// The most middlewares of one router, with those of its chains.
-const MOST: usize = 100;
+const MAX: usize = 100;
 
 /// Middlewares that the lab lacks, and that leave a single good request as it is.
 const HARMLESS: [&str; 10] = [
@@ -96,8 +96,8 @@ impl<'a, 'b> Chain<'a, 'b> {
         let missing = || format!("middleware {name:?} does not exist");
         let all = self.declared.middlewares.get(name).ok_or_else(missing)?.clone();
         self.read += 1;
-        if self.read > MOST {
-            return api::lacking(api::note!("note.traefik.middlewares", most = MOST));
+        if self.read > MAX {
+            return api::lacking(api::note!("note.traefik.middlewares", most = MAX));
         } else if self.within.iter().any(|outer| outer == name) {
             let word = if self.major == Major::Three { "middleware:" } else { "" };
             let way = self.within.iter().map(String::as_str).chain([name]);

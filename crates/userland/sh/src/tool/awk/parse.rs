@@ -6,9 +6,9 @@ use super::{Expr, ONE, Pattern, Statement};
 use api::Complaint;
 
 /// Statements and brackets within each other.
-const MOST_DEPTH: u32 = 64;
+const MAX_DEPTH: u32 = 64;
 /// Operators of one statement. `a + b + c` is read in a loop, but is as deep as it is long.
-const MOST_OPERATORS: u32 = 200;
+const MAX_OPERATORS: u32 = 200;
 
 #[derive(Default)]
 pub(super) struct Parser {
@@ -31,8 +31,8 @@ impl Parser {
 
     /// Reads something that may hold more of its kind.
     fn nested<T>(&mut self, read: fn(&mut Self) -> Read<T>) -> Read<T> {
-        if self.depth == MOST_DEPTH {
-            return api::lacking(api::note!("note.sh.deep", most = MOST_DEPTH));
+        if self.depth == MAX_DEPTH {
+            return api::lacking(api::note!("note.sh.deep", most = MAX_DEPTH));
         }
         self.depth += 1;
         let result = read(self);
@@ -42,8 +42,8 @@ impl Parser {
 
     fn count_operator(&mut self) -> Read<()> {
         self.operators += 1;
-        if self.operators > MOST_OPERATORS {
-            return api::lacking(api::note!("note.awk.operators", most = MOST_OPERATORS));
+        if self.operators > MAX_OPERATORS {
+            return api::lacking(api::note!("note.awk.operators", most = MAX_OPERATORS));
         }
         Ok(())
     }

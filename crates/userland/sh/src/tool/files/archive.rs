@@ -127,7 +127,7 @@ impl Job<'_> {
                     continue;
                 }
                 size += 512 + stored(&entry);
-                if size > tar::MOST_BYTES as u64 {
+                if size > tar::MAX_BYTES as u64 {
                     return Err(Damage::Large.go_text());
                 }
                 if args.has("-v") {
@@ -268,7 +268,7 @@ impl Job<'_> {
             return Err((format!("{to} already exists;\tnot overwritten").into(), 2));
         }
         let made = match bytes.len() + self.bytes.len() {
-            size if size > gzip::MOST_BYTES => Err(Damage::Large),
+            size if size > gzip::MAX_BYTES => Err(Damage::Large),
             _ if unpacks => gzip::decompress(&bytes),
             _ => Ok(gzip::compress(&bytes)),
         };

@@ -11,7 +11,7 @@ use sha2::{Digest, Sha256};
 use std::ops::Range;
 
 /// Pairs of lines that are compared. What differs beyond that is one change.
-const MOST_PAIRS: usize = 1 << 22;
+const MAX_PAIRS: usize = 1 << 22;
 /// Lines around a change in the unified form.
 const CONTEXT: usize = 3;
 
@@ -24,7 +24,7 @@ fn changes(old: &[&str], new: &[&str]) -> Vec<Change> {
     let (old, new) = (&old[front..], &new[front..]);
     let back = old.iter().rev().zip(new.iter().rev()).take_while(|(a, b)| a == b).count();
     let (rows, columns) = (old.len() - back, new.len() - back);
-    if rows.saturating_mul(columns) > MOST_PAIRS {
+    if rows.saturating_mul(columns) > MAX_PAIRS {
         return vec![(front..front + rows, front..front + columns)];
     }
     let cell = |i: usize, j: usize| i * (columns + 1) + j;
@@ -192,7 +192,7 @@ impl Job<'_> {
             seen = true;
             let Some(bytes) = self.readable(name) else { continue };
             size += bytes.len();
-            if size > super::MOST_INPUT {
+            if size > super::MAX_INPUT {
                 return self.error(api::not_modelled(api::note!("note.sh.input", most = "32 MiB")));
             }
             let fits = hex_sum(self.name, &bytes).eq_ignore_ascii_case(sum);

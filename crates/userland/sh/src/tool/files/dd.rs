@@ -2,7 +2,7 @@
 //!
 //! **Left out:** all operands but `if`, `of`, `bs`, `count` and `status`.
 
-use super::{Job, MOST_INPUT};
+use super::{Job, MAX_INPUT};
 
 /// `512`, `4k`, `1M`, `1MB`.
 fn size(text: &str) -> Option<usize> {
@@ -30,7 +30,7 @@ impl Job<'_> {
         }
         let most = block.saturating_mul(count);
         let mut bytes = match from {
-            "/dev/zero" | "/dev/urandom" | "/dev/random" if most > MOST_INPUT => {
+            "/dev/zero" | "/dev/urandom" | "/dev/random" if most > MAX_INPUT => {
                 return self.error(api::not_modelled(api::note!("note.sh.file", most = "32 MiB")));
             }
             "/dev/zero" => vec![0; most],

@@ -15,7 +15,7 @@ const DISK_BYTES: u64 = 10 << 30;
 /// The part of the disk that holds what no tree of the lab has.
 const SYSTEM_BYTES: u64 = 2 << 30;
 /// Images never fill the lab's disk, so a disk that takes writes shows 99 % at most.
-const MOST_BYTES: u64 = DISK_BYTES / 100 * 99;
+const MAX_BYTES: u64 = DISK_BYTES / 100 * 99;
 
 /// One file system.
 struct Row<'a> {
@@ -168,7 +168,7 @@ impl Job<'_> {
         let files = self.tree.walk("").into_iter().filter(|(path, _)| on_disk(path));
         let file_bytes: u64 = files.map(|(_, it)| it.size.next_multiple_of(4096)).sum();
         let counted = (SYSTEM_BYTES + file_bytes).saturating_add(disk.image_bytes);
-        let used = if disk.full { DISK_BYTES } else { counted.min(MOST_BYTES) };
+        let used = if disk.full { DISK_BYTES } else { counted.min(MAX_BYTES) };
         let disk = |device, kind, place| Row { device, kind, size: DISK_BYTES, used, place };
         let row = |mount: &'m Option<Mount>| {
             let Some(mount) = mount else { return disk("overlay", "overlay", "/") };

@@ -8,7 +8,7 @@ use os::getopt::Args;
 use os::options;
 
 /// Bytes that are shown. Each takes several characters.
-const MOST_BYTES: usize = 1 << 20;
+const MAX_BYTES: usize = 1 << 20;
 const ROW: usize = 16;
 
 /// How `od` and `hexdump` write a row.
@@ -113,7 +113,7 @@ impl Job<'_> {
         }
         let mut bytes = Vec::new();
         for file in args.files() {
-            let end = from.saturating_add(most).min(super::MOST_INPUT);
+            let end = from.saturating_add(most).min(super::MAX_INPUT);
             match file.as_str() {
                 _ if bytes.len() >= end => {}
                 "/dev/zero" => bytes.resize(end, 0),
@@ -123,7 +123,7 @@ impl Job<'_> {
         }
         bytes.truncate(from.saturating_add(most));
         let bytes = bytes.get(from..).unwrap_or_default();
-        if bytes.len() > MOST_BYTES {
+        if bytes.len() > MAX_BYTES {
             return self.error(api::not_modelled(api::note!("note.sh.input", most = "1 MiB")));
         }
         if self.status == 0 || !bytes.is_empty() {

@@ -9,7 +9,7 @@ use os::files::{Stat, matches};
 use std::cmp::Ordering;
 
 /// Tests of one command.
-const MOST_TESTS: usize = 40;
+const MAX_TESTS: usize = 40;
 
 const MINUTE_US: u64 = 60_000_000;
 const DAY_US: u64 = 24 * 60 * MINUTE_US;
@@ -66,8 +66,8 @@ type Row<'a> = Vec<(Test<'a>, bool)>;
 fn read<'a>(words: &'a [String]) -> Result<(Vec<Row<'a>>, [usize; 2]), Complaint> {
     let (mut rows, mut row, mut depths) = (Vec::new(), Row::new(), [0, usize::MAX]);
     let (mut words, mut wanted) = (words.iter().map(String::as_str), true);
-    if words.len() > 2 * MOST_TESTS {
-        return api::lacking(api::note!("note.sh.tests", most = MOST_TESTS));
+    if words.len() > 2 * MAX_TESTS {
+        return api::lacking(api::note!("note.sh.tests", most = MAX_TESTS));
     }
     while let Some(word) = words.next() {
         let mut value = || words.next().ok_or_else(|| format!("missing argument to `{word}'"));

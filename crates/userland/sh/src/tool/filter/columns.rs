@@ -9,7 +9,7 @@ use os::getopt::Args;
 use os::options;
 
 /// Characters of a set of `tr`. The real one knows 256.
-const MOST_MEMBERS: usize = 1_024;
+const MAX_MEMBERS: usize = 1_024;
 
 pub(super) fn cut_settings(ctx: &mut Ctx<'_>, words: &[String]) -> Settings {
     let options = options! {
@@ -103,7 +103,7 @@ fn set(text: &str) -> Vec<char> {
         rest => Some((*rest.first()?, 1)),
     };
     let (mut all, mut at) = (Vec::new(), 0);
-    while let Some((low, used)) = one(at).filter(|_| all.len() < MOST_MEMBERS) {
+    while let Some((low, used)) = one(at).filter(|_| all.len() < MAX_MEMBERS) {
         let ahead: String = chars.iter().skip(at).take(10).collect();
         let name = ahead.strip_prefix("[:").and_then(|it| Some(it.split_once(":]")?.0));
         let high = one(at + used + 1).filter(|_| chars.get(at + used) == Some(&'-'));
@@ -117,7 +117,7 @@ fn set(text: &str) -> Vec<char> {
             // a range that ends in a byte, such as `\0-\377`, holds bytes
             match (&escape::bytes(&format!("{low}{high}"))[..], high.is_ascii()) {
                 ([low, high], false) => all.extend((*low..=*high).map(escape::of_byte)),
-                _ => all.extend((low..=high).take(MOST_MEMBERS)),
+                _ => all.extend((low..=high).take(MAX_MEMBERS)),
             }
         }
         at += used;

@@ -10,11 +10,11 @@ use std::cell::{Cell, OnceCell};
 
 /// Steps for the input that came at once. A copied value costs [`COPY_STEPS`], and its text one
 /// for eight bytes: that bounds memory too.
-const MOST_STEPS: u64 = 3_000_000;
+const MAX_STEPS: u64 = 3_000_000;
 const COPY_STEPS: usize = 4;
 /// Filters that run within each other, and values within each other: the stack holds them.
-const MOST_CALLS: u32 = 400;
-pub(super) const MOST_LEVELS: usize = 130;
+const MAX_CALLS: u32 = 400;
+pub(super) const MAX_LEVELS: usize = 130;
 
 /// Functions that are written in jq itself, one a line. A line is read at its first call.
 const LIBRARY: &str = include_str!("library.jq");
@@ -101,17 +101,17 @@ impl Machine {
     }
 
     pub(super) fn spent(&self) -> u64 {
-        self.steps.get().min(MOST_STEPS)
+        self.steps.get().min(MAX_STEPS)
     }
 
     pub(super) fn spend(&self, steps: usize) -> Done {
         self.steps.set(self.steps.get().saturating_add(steps as u64));
-        if self.steps.get() > MOST_STEPS { Err(Stop::TooMuch) } else { Ok(()) }
+        if self.steps.get() > MAX_STEPS { Err(Stop::TooMuch) } else { Ok(()) }
     }
 
     /// Pays for going through a value that stands at this level.
     pub(super) fn weigh(&self, value: &Value, level: usize) -> Done {
-        self.spend(if level > MOST_LEVELS { usize::MAX } else { COPY_STEPS })?;
+        self.spend(if level > MAX_LEVELS { usize::MAX } else { COPY_STEPS })?;
         match value {
             Value::String(text) => self.spend(text.len() / 8),
             Value::Array(items) => items.iter().try_for_each(|item| self.weigh(item, level + 1)),
@@ -134,7 +134,7 @@ impl Machine {
     }
 
     fn eval(&self, e: &Expr, at: At<'_>, names: Names<'_>, take: Take<'_>) -> Done {
-        self.spend(if self.calls.get() > MOST_CALLS { usize::MAX } else { 1 })?;
+        self.spend(if self.calls.get() > MAX_CALLS { usize::MAX } else { 1 })?;
         self.calls.set(self.calls.get() + 1);
         let done = match e {
             Expr::Value(value) => take(made(value)),
@@ -284,7 +284,7 @@ impl Machine {
         let ([Expr::Call(name, _), parameters @ ..], [arg, args @ ..]) = (parameters, args) else {
             return self.eval(body, at, outer, take);
         };
-        self.spend(if self.calls.get() > MOST_CALLS { usize::MAX } else { 1 })?;
+        self.spend(if self.calls.get() > MAX_CALLS { usize::MAX } else { 1 })?;
         self.calls.set(self.calls.get() + 1);
         let mut bind = |meaning: Meaning<'_>| {
             let scope = Scope { name, meaning, outer };

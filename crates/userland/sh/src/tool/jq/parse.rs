@@ -4,8 +4,8 @@ use api::Complaint;
 use serde_json::Value;
 
 /// Bytes of a filter, and brackets within brackets: both bound the depth of what is read.
-const MOST_BYTES: usize = 4_096;
-const MOST_DEPTH: u32 = 60;
+const MAX_BYTES: usize = 4_096;
+const MAX_DEPTH: u32 = 60;
 
 #[derive(Clone)]
 pub(super) enum Expr {
@@ -35,8 +35,8 @@ fn string(text: &str) -> Expr {
 }
 
 pub(super) fn parse(text: &str) -> Parsed {
-    if text.len() > MOST_BYTES {
-        return api::lacking(api::note!("note.sh.script", most = format!("{MOST_BYTES} bytes")));
+    if text.len() > MAX_BYTES {
+        return api::lacking(api::note!("note.sh.script", most = format!("{MAX_BYTES} bytes")));
     }
     let mut parser = Parser { rest: text, depth: 0 };
     let filter = if parser.peek().is_empty() { named(".") } else { parser.level(0)? };
@@ -116,8 +116,8 @@ impl<'a> Parser<'a> {
     /// Operands joined by operators of this level or tighter ones.
     fn level(&mut self, least: usize) -> Parsed {
         self.depth += 1;
-        if self.depth > MOST_DEPTH {
-            return api::lacking(api::note!("note.sh.deep", most = MOST_DEPTH));
+        if self.depth > MAX_DEPTH {
+            return api::lacking(api::note!("note.sh.deep", most = MAX_DEPTH));
         }
         let mut left = self.operand()?;
         loop {
@@ -238,7 +238,7 @@ impl<'a> Parser<'a> {
             word @ ("reduce" | "foreach") => {
                 // `term` alone counts no depth
                 self.depth += 1;
-                if self.depth > MOST_DEPTH {
+                if self.depth > MAX_DEPTH {
                     return Err(self.unexpected().into());
                 }
                 let source = self.term()?;

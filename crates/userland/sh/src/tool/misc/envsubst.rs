@@ -3,7 +3,7 @@
 use crate::tool::Ctx;
 
 /// Bytes of the result.
-const MOST_BYTES: usize = 16 << 20;
+const MAX_BYTES: usize = 16 << 20;
 
 /// The name that a text begins with, as `NAME` or `{NAME}`, and what follows it.
 fn name(text: &str) -> Option<(&str, &str)> {
@@ -29,7 +29,7 @@ pub(in crate::tool) fn envsubst(ctx: &mut Ctx<'_>, text: &str) -> i32 {
         let value = |name| variables.get(name).map_or("", String::as_str);
         let (value, rest) = found.map_or(("$", piece), |(name, rest)| (value(name), rest));
         ctx.print([value, rest].concat());
-        if ctx.out.len() > MOST_BYTES {
+        if ctx.out.len() > MAX_BYTES {
             ctx.out.clear();
             ctx.complain(
                 api::not_modelled(api::note!("note.sh.output", most = "16 MiB"))

@@ -4,7 +4,7 @@ use super::super::{Ctx, Flow, escape};
 use crate::quote;
 
 /// Bytes that one `printf` writes.
-const MOST_BYTES: usize = 16 << 20;
+const MAX_BYTES: usize = 16 << 20;
 
 /// Backslash sequences; true when `\c` ended the text.
 pub(crate) fn unescape(text: &str) -> (String, bool) {
@@ -90,7 +90,7 @@ pub(crate) fn printf(
         let text = value(kind, places).unwrap_or_default();
         let text = convert(kind, &flags, places, text);
         let width = width.unwrap_or(0);
-        if out.len().saturating_add(width.max(text.len())) > MOST_BYTES {
+        if out.len().saturating_add(width.max(text.len())) > MAX_BYTES {
             return None;
         }
         let pad = width.saturating_sub(text.chars().count());
@@ -159,7 +159,7 @@ pub(super) fn printf_tool(ctx: &mut Ctx<'_>, words: &[String]) -> Flow {
             }
             Some(arg.clone())
         });
-        let Some(text) = text.filter(|_| ctx.out.len() <= MOST_BYTES) else {
+        let Some(text) = text.filter(|_| ctx.out.len() <= MAX_BYTES) else {
             ctx.out.clear();
             return ctx.fail(api::not_modelled(api::note!("note.sh.output", most = "16 MiB")));
         };

@@ -13,7 +13,7 @@ pub use failure::curl_failure;
 use failure::{no_ipv6, wget_failure};
 use os::github::{RAW_HOST, Source};
 
-use super::super::files::MOST_INPUT;
+use super::super::files::MAX_INPUT;
 use super::super::misc;
 use super::super::{Ctx, Event, Flow};
 use crate::step::{Answer, Ask};
@@ -102,7 +102,7 @@ impl Fetch {
             Event::Stdin(bytes) => {
                 let body = self.body.get_or_insert_default();
                 body.extend(bytes);
-                if body.len() > MOST_INPUT { ctx.fail("out of memory") } else { Flow::Read }
+                if body.len() > MAX_INPUT { ctx.fail("out of memory") } else { Flow::Read }
             }
             Event::Answer(Answer::File(answer)) if self.awaits_authorities() => {
                 self.take_authorities(ctx, &answer)

@@ -14,7 +14,7 @@ use std::ops::RangeInclusive;
 /// Without `-w`, a UDP port that has not refused for so long counts as open.
 const UDP_TEST_US: u64 = 3_000_000;
 /// The ports of one scan.
-const MOST_PORTS: usize = 1_024;
+const MAX_PORTS: usize = 1_024;
 
 #[derive(Clone, Debug, Default, PartialEq, Eq, Serialize, Deserialize)]
 pub(crate) struct Netcat {
@@ -57,13 +57,13 @@ impl Netcat {
             return ctx.fail(api::not_modelled(option));
         }
         let ranges: Option<Vec<_>> = args.operands(1).iter().map(|word| port_range(word)).collect();
-        self.later_ports = ranges.into_iter().flatten().flatten().take(MOST_PORTS + 1).collect();
+        self.later_ports = ranges.into_iter().flatten().flatten().take(MAX_PORTS + 1).collect();
         if self.later_ports.is_empty() {
             ctx.complain(format!("usage: {} [-uvz] [-w timeout] [destination] [port]", ctx.name()));
             return Flow::Exit(1);
         }
-        if self.later_ports.len() > MOST_PORTS {
-            return ctx.fail(api::not_modelled(api::note!("note.net.scan", most = MOST_PORTS)));
+        if self.later_ports.len() > MAX_PORTS {
+            return ctx.fail(api::not_modelled(api::note!("note.net.scan", most = MAX_PORTS)));
         }
         args.operand(0).clone_into(&mut self.host);
         self.shown.clone_from(&self.host);

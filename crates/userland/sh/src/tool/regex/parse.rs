@@ -5,7 +5,7 @@ use crate::tool::escape::{Escapes, of_byte};
 use api::Complaint;
 
 /// Groups within groups, and repetitions of repetitions.
-const MOST_DEPTH: u32 = 30;
+const MAX_DEPTH: u32 = 30;
 
 pub(super) fn parse(text: &str, syntax: Syntax, ignore_case: bool) -> Result<Regex, Complaint> {
     let (extended, escapes) = match syntax {
@@ -24,7 +24,7 @@ pub(super) fn parse(text: &str, syntax: Syntax, ignore_case: bool) -> Result<Reg
 }
 
 fn too_deep() -> Complaint {
-    api::not_modelled(api::note!("note.sh.regex-deep", most = MOST_DEPTH)).into()
+    api::not_modelled(api::note!("note.sh.regex-deep", most = MAX_DEPTH)).into()
 }
 
 struct Parser {
@@ -63,7 +63,7 @@ impl Parser {
     }
 
     fn alternatives(&mut self) -> Result<Vec<Vec<Node>>, Complaint> {
-        if self.depth > MOST_DEPTH {
+        if self.depth > MAX_DEPTH {
             return Err(too_deep());
         }
         let mut out = vec![self.sequence()?];

@@ -7,7 +7,7 @@ use api::Complaint;
 use std::collections::BTreeMap;
 
 /// Characters of a script, and those that its empty expressions repeat.
-const MOST_CHARS: usize = 1 << 20;
+const MAX_CHARS: usize = 1 << 20;
 
 /// The commands that take no argument.
 const PLAIN: [(char, Act); 14] = [
@@ -95,7 +95,7 @@ impl Parser {
         let mut blocks = Vec::new();
         loop {
             self.take_while(|c| c == ';' || c.is_whitespace());
-            if self.chars.len() + self.repeated > MOST_CHARS {
+            if self.chars.len() + self.repeated > MAX_CHARS {
                 return api::lacking(api::note!("note.sh.script", most = "1 MiB"));
             }
             let here = self.out.len() as u32;

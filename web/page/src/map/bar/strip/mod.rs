@@ -32,9 +32,9 @@ pub(in crate::map) fn switch(props: &Props, address: &Address, is_on: bool) -> H
     let switch = if is_on { Switch::Off } else { Switch::On(address.clone()) };
     html! {
         <button type="button" class="btn s switch" role="switch" aria-checked={yes(is_on)}
-            data-act="traffic" title={text!(props.tongue => "page.traffic.about")}
+            data-act="traffic" title={text!(props.language => "page.traffic.about")}
             onclick={send(&props.dispatch, Action::Traffic(switch))}>
-            { text!(props.tongue => "page.traffic") }</button>
+            { text!(props.language => "page.traffic") }</button>
     }
 }
 
@@ -70,7 +70,7 @@ pub(super) fn Outcomes(props: &Props) -> Html {
                 <p>{ for images.iter().filter_map(|image| row.answers(image)) }
                     if count > 0 {
                         <b class="c-err" data-lost={count.to_string()}>
-                            { "× " }{ say!(props.tongue => "page.traffic.lost", count) }</b>
+                            { "× " }{ say!(props.language => "page.traffic.lost", count) }</b>
                     }
                 </p>
                 { row.drawing() }
@@ -132,7 +132,7 @@ impl Row<'_> {
             <div data-strip={if is_former { "former" } else { "latest" }}>
                 <p>
                     if is_former {
-                        <b>{ text!(self.props.tongue => "page.traffic.former") }</b>
+                        <b>{ text!(self.props.language => "page.traffic.former") }</b>
                     } else {
                         { switch(self.props, address, traffic.is_on) }
                         <code>{ format!("{host}:{port}{}", path.trim_end_matches('/')) }</code>
@@ -140,7 +140,7 @@ impl Row<'_> {
                     { for self.images.iter().filter_map(|image| self.answers(image)) }
                     { self.losses() }
                     if traffic.is_cut && !is_former {
-                        <span class="c-2">{ text!(self.props.tongue => "page.traffic.cut") }</span>
+                        <span class="c-2">{ text!(self.props.language => "page.traffic.cut") }</span>
                     }
                 </p>
                 if traffic.is_on { { self.drawing() } }
@@ -157,14 +157,14 @@ impl Row<'_> {
 
     /// The counts as words of a slide.
     fn words(&self) -> Vec<Word> {
-        let (tongue, Address { host, port, .. }) = (self.props.tongue, &self.strip.address);
+        let (language, Address { host, port, .. }) = (self.props.language, &self.strip.address);
         let mut words = vec![match self.of {
-            Try::Former => Ink::Name.word(text!(tongue => "page.traffic.former")),
+            Try::Former => Ink::Name.word(text!(language => "page.traffic.former")),
             Try::Latest => Ink::Name.word(&format!("{host}:{port}")),
         }];
         words.push(match self.strip.lost() {
-            0 => Ink::Plain.word(text!(tongue => "page.traffic.none-lost")),
-            count => Ink::Fault.word(&say!(tongue => "page.traffic.lost", count)),
+            0 => Ink::Plain.word(text!(language => "page.traffic.none-lost")),
+            count => Ink::Fault.word(&say!(language => "page.traffic.lost", count)),
         });
         for (count, version, text) in self.images.iter().map(|image| self.count(image)) {
             words.extend((count > 0).then(|| Ink::Version(version.place).word(&text)));
@@ -177,7 +177,7 @@ impl Row<'_> {
         let count = self.strip.visits.iter().filter(|visit| is_from(visit, image)).count();
         let version = Version::of(image, self.images);
         let words = match self.images {
-            [_] => say!(self.props.tongue => "page.traffic.answers", count),
+            [_] => say!(self.props.language => "page.traffic.answers", count),
             _ => format!("{}: {count}", version.label),
         };
         (count, version, words)
@@ -198,20 +198,20 @@ impl Row<'_> {
 
     /// The count is a button, so that a keyboard and a finger reach the last cross too.
     fn losses(&self) -> Html {
-        let (tongue, count) = (self.props.tongue, self.strip.lost());
+        let (language, count) = (self.props.language, self.strip.lost());
         let Some(last) = self.strip.visits.iter().rfind(|visit| visit.is_lost()) else {
             return html! {
                 <span class="pair" data-lost="0">{ coloured("c-ok", "ok", 12) }
-                    { text!(tongue => "page.traffic.none-lost") }</span>
+                    { text!(language => "page.traffic.none-lost") }</span>
             };
         };
         let tenths = self.strip.longest_gap_us() / 100_000;
         html! {
             <button type="button" class="link c-err" data-lost={count.to_string()}
-                title={text!(tongue => "page.traffic.see-loss")}
+                title={text!(language => "page.traffic.see-loss")}
                 onclick={send(&self.props.dispatch, Action::Customer(self.of, last.at))}>
-                { say!(tongue => "page.traffic.lost", count) }{ ", " }
-                { say!(tongue => "page.traffic.gap", seconds = tenths / 10, tenths = tenths % 10) }
+                { say!(language => "page.traffic.lost", count) }{ ", " }
+                { say!(language => "page.traffic.gap", seconds = tenths / 10, tenths = tenths % 10) }
             </button>
         }
     }

@@ -28,7 +28,7 @@ use serde_json::{Map, Value};
 use support::Rc;
 
 /// Bytes that are read or written for one archive. Images may name one layer again and again.
-const MOST_WORK: u64 = 64 << 20;
+const MAX_WORK: u64 = 64 << 20;
 
 /// An image, and its names in an archive.
 type Saved = (Rc<ImageData>, Vec<String>);
@@ -37,7 +37,7 @@ type Saved = (Rc<ImageData>, Vec<String>);
 struct Archive {
     release: Release,
     files: FileTree,
-    /// Counts up to [`MOST_WORK`].
+    /// Counts up to [`MAX_WORK`].
     work: u64,
     now: Timestamp,
 }
@@ -63,7 +63,7 @@ pub(in crate::engine) fn unpack(
 /// An archive that can be read again.
 fn pack(members: &Members) -> Result<Vec<u8>, Complaint> {
     let headers = 3 * layers::HEADER * members.len();
-    match layers::size(members) + headers as u64 > tar::MOST_BYTES as u64 {
+    match layers::size(members) + headers as u64 > tar::MAX_BYTES as u64 {
         true => Err(Damage::Large.go_text()),
         false => Ok(tar::pack(members)),
     }
@@ -95,7 +95,7 @@ fn about_path(path: &str) -> String {
 impl Archive {
     fn count(&mut self, bytes: u64) -> Result<(), Complaint> {
         self.work += bytes + 4096;
-        match self.work > MOST_WORK {
+        match self.work > MAX_WORK {
             true => api::lacking(api::note!("note.image.archive")),
             false => Ok(()),
         }

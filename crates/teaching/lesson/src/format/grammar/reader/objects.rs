@@ -1,11 +1,11 @@
-//! Reads the claims about objects: a kind, which objects of it, and a column.
+//! Reads the conditions about objects: a kind, which objects of it, and a column.
 
 use super::{OPENERS, Reader};
-use crate::checks::claim::{Claim, Cmp, Kind, Object, Select, Sight, Value};
 use crate::checks::columns;
+use crate::checks::condition::{Cmp, Condition, Kind, Object, Select, Sight, Value};
 use crate::checks::sight::can_be_shown;
 use crate::format::diagnostic::{did_you_mean, meant_or_all, nearest};
-use crate::format::token::{Cure, Slip, Token};
+use crate::format::token::{Fix, Slip, Token};
 use locale::{say, text};
 
 impl Reader<'_> {
@@ -13,18 +13,18 @@ impl Reader<'_> {
         let Some(kind) = self.kind() else {
             let word = self.peek_word().unwrap_or("");
             let kinds = Kind::ALL.map(|(word, _)| word);
-            let cure = match nearest(word, kinds.into_iter().chain(OPENERS)) {
+            let fix = match nearest(word, kinds.into_iter().chain(OPENERS)) {
                 _ if word == "docker" || word.starts_with("root@") => {
-                    Cure::Advice(say!("finding.check.unknown-word.command"))
+                    Fix::Advice(say!("finding.check.unknown-word.command"))
                 }
                 _ if word == "step" || word == "done" => {
-                    Cure::Advice(say!("finding.check.unknown-word.no-text", word))
+                    Fix::Advice(say!("finding.check.unknown-word.no-text", word))
                 }
-                Some(meant) => Cure::Meant(meant),
-                None => Cure::Advice(meant_or_all(word, &kinds)),
+                Some(meant) => Fix::Meant(meant),
+                None => Fix::Advice(meant_or_all(word, &kinds)),
             };
             let message = say!("finding.check.unknown-word", word);
-            return Err(Slip { column: self.column(), code: "E102", message, cure });
+            return Err(Slip { column: self.column(), code: "E102", message, fix });
         };
         self.at += 1;
         let select = match self.peek() {
@@ -103,7 +103,7 @@ impl Reader<'_> {
                 column: self.column(),
                 code: "E104",
                 message,
-                cure: Cure::Advice(help),
+                fix: Fix::Advice(help),
             });
         }
         self.at += 1;
@@ -111,10 +111,10 @@ impl Reader<'_> {
     }
 
     /// `shown "GLOB"` or `shown OBJECT [~ "GLOB"]`
-    pub(super) fn shown(&mut self) -> Result<Claim, Slip> {
+    pub(super) fn shown(&mut self) -> Result<Condition, Slip> {
         self.at += 1;
         if matches!(self.peek(), Some(Token::Text(_))) {
-            return Ok(Claim::Shown(Sight::Text(self.value()?)));
+            return Ok(Condition::Shown(Sight::Text(self.value()?)));
         }
         let Some(kind) = self.kind().filter(|kind| can_be_shown(*kind)) else {
             return self
@@ -131,10 +131,10 @@ impl Reader<'_> {
         let has_detail = self.peek() == Some(&Token::Cmp(Cmp::Glob));
         self.at += usize::from(has_detail);
         let detail = if has_detail { Some(self.value()?) } else { None };
-        Ok(Claim::Shown(Sight::Object(object, detail)))
+        Ok(Condition::Shown(Sight::Object(object, detail)))
     }
 
-    pub(super) fn object_claim(&mut self, feedback: bool) -> Result<Claim, Slip> {
+    pub(super) fn object_condition(&mut self, feedback: bool) -> Result<Condition, Slip> {
         let every = self.take_word("every");
         let mut object = self.object()?;
         // In `every node status == ready` the word behind the kind is the field.
@@ -144,22 +144,22 @@ impl Reader<'_> {
             self.at -= 1;
         }
         if !every && self.take_word("exists") {
-            return Ok(Claim::Exists(object));
+            return Ok(Condition::Exists(object));
         }
         if !every && self.take_word("count") {
             let cmp = self.cmp()?;
-            return Ok(Claim::Count(object, cmp, self.int()?));
+            return Ok(Condition::Count(object, cmp, self.int()?));
         }
         if let (Kind::Stack, Select::Name(stack)) = (object.kind, &object.select)
             && self.take_word("follows")
         {
             let (machine, path) = self.stack_file(text!("finding.check.bad-follows.help"))?;
-            return Ok(Claim::Follows { stack: stack.clone(), machine, path });
+            return Ok(Condition::Follows { stack: stack.clone(), machine, path });
         }
         let field = self.field(object.kind)?;
         if !every && !feedback && self.take_word("changed") {
-            return Ok(Claim::Changed(object, field));
+            return Ok(Condition::Changed(object, field));
         }
-        Ok(Claim::Field { every, object, field, cmp: self.cmp()?, value: self.value()? })
+        Ok(Condition::Field { every, object, field, cmp: self.cmp()?, value: self.value()? })
     }
 }

@@ -1,12 +1,12 @@
-//! Reads the claims about web requests: `http` sends one, and `visited` waits for one.
+//! Reads the conditions about web requests: `http` sends one, and `visited` waits for one.
 
 use super::{Reader, machine};
-use crate::checks::claim::{Claim, Cmp, End, Response, Server, Visit, Where};
+use crate::checks::condition::{Cmp, Condition, End, Response, Server, Visit, Where};
 use crate::format::token::{Slip, Token};
 use locale::say;
 
 impl Reader<'_> {
-    pub(super) fn http(&mut self) -> Result<Claim, Slip> {
+    pub(super) fn http(&mut self) -> Result<Condition, Slip> {
         self.at += 1;
         let Some(method) = self.peek_word().filter(|word| !word.contains(':')).map(str::to_owned)
         else {
@@ -15,10 +15,10 @@ impl Reader<'_> {
         self.at += 1;
         let (at, port, path) = self.address()?;
         let (cmp, wanted) = self.response()?;
-        Ok(Claim::Http { method, at, port, path, cmp, wanted })
+        Ok(Condition::Http { method, at, port, path, cmp, wanted })
     }
 
-    pub(super) fn visited(&mut self) -> Result<Claim, Slip> {
+    pub(super) fn visited(&mut self) -> Result<Condition, Slip> {
         self.at += 1;
         let (at, port, path) = self.address()?;
         let by = match self.take_word("by") {
@@ -40,7 +40,7 @@ impl Reader<'_> {
                 say!("finding.check.visited-every.help"),
             );
         }
-        Ok(Claim::Visited(Visit { at, port, path, by, end }))
+        Ok(Condition::Visited(Visit { at, port, path, by, end }))
     }
 
     /// `WHERE:PORT[/PATH]` or a URL, as its place, port and path.

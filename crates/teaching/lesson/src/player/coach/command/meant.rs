@@ -28,7 +28,7 @@ pub(super) fn commands(step: &Step, scene: &Scene<'_>) -> Vec<Meant> {
             | Verb::Heal(_)
             | Verb::Close(..)
             | Verb::Open(..)),
-        ) => simple("", &scene.fill(&verb.typed(scene.tongue).unwrap_or_default())),
+        ) => simple("", &scene.fill(&verb.typed(scene.language).unwrap_or_default())),
         Action::Verb(_) | Action::Answer { .. } => Vec::new(),
     });
     all.collect()

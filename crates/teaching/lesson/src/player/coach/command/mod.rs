@@ -7,7 +7,7 @@ mod typo;
 use super::diagnosis::Diagnosis;
 use super::reason::line_to_explain;
 use crate::checks::eval::bare;
-use crate::checks::world::World;
+use crate::checks::world::Environment;
 use crate::player::judge::Judge;
 use crate::script::transcript::Action;
 use api::{Note, note};
@@ -23,7 +23,7 @@ pub(super) fn quoted(words: &[String]) -> String {
 }
 
 /// Why a command has an error, if a line of a solution is nearly the same.
-pub(super) fn typo(last: &Finished, judge: &Judge, world: &dyn World) -> Option<Note> {
+pub(super) fn typo(last: &Finished, judge: &Judge, world: &dyn Environment) -> Option<Note> {
     let scene = judge.scene(world, 0);
     file_elsewhere(last, judge)
         .or_else(|| answer_at_prompt(last, judge, world))
@@ -31,7 +31,7 @@ pub(super) fn typo(last: &Finished, judge: &Judge, world: &dyn World) -> Option<
 }
 
 /// A machine's name or a number alone is no command, and the step has a question to type into.
-fn answer_at_prompt(last: &Finished, judge: &Judge, world: &dyn World) -> Option<Note> {
+fn answer_at_prompt(last: &Finished, judge: &Judge, world: &dyn Environment) -> Option<Note> {
     let [word] = last.words.as_slice() else { return None };
     judge.step()?.asks.iter().find(|ask| ask.choices.is_empty())?;
     let is_value = world.view().machine(word).is_some() || word.parse::<u32>().is_ok();
@@ -39,7 +39,11 @@ fn answer_at_prompt(last: &Finished, judge: &Judge, world: &dyn World) -> Option
 }
 
 /// An accepted command is a solution's, but on another machine or outside its container.
-pub(super) fn of_accepted(last: &Finished, judge: &Judge, world: &dyn World) -> Option<Diagnosis> {
+pub(super) fn of_accepted(
+    last: &Finished,
+    judge: &Judge,
+    world: &dyn Environment,
+) -> Option<Diagnosis> {
     let scene = judge.scene(world, 0);
     let phrase = Pair::new(last, judge, &scene)?.misplaced()?;
     Some(Diagnosis::finding(phrase, line_to_explain(judge, world)?.0))
@@ -56,7 +60,11 @@ fn file_elsewhere(last: &Finished, judge: &Judge) -> Option<Note> {
 }
 
 /// A typed answer that is another kind of thing than the solution's.
-pub(super) fn form_of_answer(question: &str, judge: &Judge, world: &dyn World) -> Option<Note> {
+pub(super) fn form_of_answer(
+    question: &str,
+    judge: &Judge,
+    world: &dyn Environment,
+) -> Option<Note> {
     let step = judge.step()?;
     step.asks.iter().find(|ask| ask.id == question && ask.choices.is_empty() && !ask.guess)?;
     let meant = step.solutions.first()?.entries.iter().find_map(|entry| {

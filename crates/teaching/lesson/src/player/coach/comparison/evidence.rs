@@ -2,14 +2,14 @@
 //! another right way, and is dropped.
 
 use super::mismatch::{Mismatch, What, is_same};
-use crate::checks::claim::{Claim, Cmp, Kind, Line, Select, Value, Visit};
 use crate::checks::columns::FRACTIONS;
+use crate::checks::condition::{Cmp, Condition, Kind, Line, Select, Value, Visit};
 use crate::checks::drill;
 use crate::checks::eval::Scene;
 use crate::checks::facts::{Fact, facts};
 use crate::checks::flags;
 use crate::player::judge::Judge;
-use terminal::Desk;
+use terminal::Workbench;
 
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
 pub(in crate::player::coach) enum Evidence {
@@ -37,14 +37,14 @@ const COLUMNS: [(&str, &[&str]); 11] = [
     ("machine", &["node"]),
 ];
 
-/// One thing that a claim wants of an object.
+/// One thing that a condition wants of an object.
 struct Want<'c> {
     column: &'c str,
     cmp: Cmp,
     value: &'c Value,
 }
 
-/// What a claim says about a mismatch.
+/// What a condition says about a mismatch.
 #[derive(Clone, Copy, PartialEq, Eq)]
 enum Verdict {
     /// It is about the same object.
@@ -58,11 +58,11 @@ pub(super) fn of(
     mismatch: &Mismatch<'_>,
     is_complete: bool,
     judge: &Judge,
-    desk: &Desk,
+    workbench: &Workbench,
 ) -> Option<(usize, Evidence)> {
-    let scene = judge.scene(desk, 0);
+    let scene = judge.scene(workbench, 0);
     let subject = match mismatch.what {
-        What::Object(_) => counterpart(mismatch.wanted, desk)?,
+        What::Object(_) => counterpart(mismatch.wanted, workbench)?,
         What::Kind | What::Name | What::Machine | What::Setting { .. } | What::Missing(_) => {
             mismatch.own.clone()
         }
@@ -70,8 +70,9 @@ pub(super) fn of(
     let weigher = Weigher { mismatch, fact: subject, scene: &scene };
     let (mut likely, mut is_accepted) = (None, false);
     for (index, line) in judge.step()?.check.lines.iter().enumerate() {
-        let verdicts =
-            Vec::from_iter(line.claims.iter().filter_map(|claim| weigher.verdict(claim)));
+        let verdicts = Vec::from_iter(
+            line.conditions.iter().filter_map(|condition| weigher.verdict(condition)),
+        );
         is_accepted |= verdicts.contains(&Verdict::Accepts);
         if !is_failing(index, line, judge, &scene) || verdicts.contains(&Verdict::Accepts) {
             continue;
@@ -80,10 +81,11 @@ pub(super) fn of(
             return Some((index, Evidence::Sure));
         }
         // A request or a trial may fail for any reason, such as work that is still to do.
-        let asks_cluster = |claim: &Claim| claim.object().is_none() && claim.depends_on_cluster();
+        let asks_cluster =
+            |condition: &Condition| condition.object().is_none() && condition.depends_on_cluster();
         let is_tried = is_complete && !judge.waits_for_others(index, line);
         let is_general =
-            line.is_trial() || line.claims.iter().any(|it| asks_cluster(it) && !it.stays_met());
+            line.is_trial() || line.conditions.iter().any(|it| asks_cluster(it) && !it.stays_met());
         if !verdicts.is_empty() || is_general && is_tried {
             likely.get_or_insert((index, Evidence::Likely));
         }
@@ -93,19 +95,21 @@ pub(super) fn of(
 
 fn is_failing(index: usize, line: &Line, judge: &Judge, scene: &Scene<'_>) -> bool {
     let progress = &judge.lines[index];
-    let holds = |claim: &Claim| claim.object().is_some() && scene.judge(claim) == Some(true);
+    let holds = |condition: &Condition| {
+        condition.object().is_some() && scene.judge(condition) == Some(true)
+    };
     let is_unrequested_drill = line.drill.is_some() && drill::request(line, scene).is_none();
     judge.open_lines().any(|(open, _)| open == index)
         && !line.mode.never
         && progress.holds_since.is_none()
         && !is_unrequested_drill
         && (progress.started.is_some() || !line.then)
-        && (line.is_trial() || !line.claims.iter().any(holds))
+        && (line.is_trial() || !line.conditions.iter().any(holds))
 }
 
 /// The student's own object of the same name as the solution's.
-fn counterpart<'a>(wanted: &Fact<'_>, desk: &'a Desk) -> Option<Fact<'a>> {
-    facts(wanted.kind, desk)?.into_iter().find(|own| is_same(own, wanted))
+fn counterpart<'a>(wanted: &Fact<'_>, workbench: &'a Workbench) -> Option<Fact<'a>> {
+    facts(wanted.kind, workbench)?.into_iter().find(|own| is_same(own, wanted))
 }
 
 struct Weigher<'a> {
@@ -116,11 +120,11 @@ struct Weigher<'a> {
 }
 
 impl Weigher<'_> {
-    fn verdict(&self, claim: &Claim) -> Option<Verdict> {
-        if let Claim::Http { port, .. } | Claim::Visited(Visit { port, .. }) = claim {
+    fn verdict(&self, condition: &Condition) -> Option<Verdict> {
+        if let Condition::Http { port, .. } | Condition::Visited(Visit { port, .. }) = condition {
             return self.is_about_port(*port).then_some(Verdict::Rejects);
         }
-        let (kind, wants) = wants_of(claim)?;
+        let (kind, wants) = wants_of(condition)?;
         let wanted = self.mismatch.wanted;
         let is_same_machine = (kind, wanted.kind) == (Kind::Node, Kind::Machine);
         let names_other = |want: &Want<'_>| {
@@ -133,8 +137,8 @@ impl Weigher<'_> {
             return None;
         }
         let option = match self.mismatch.what {
-            What::Kind if claim.kind() == Some(Kind::Container) || kind == Kind::Service => {
-                return is_positive(claim).then_some(Verdict::Rejects);
+            What::Kind if condition.kind() == Some(Kind::Container) || kind == Kind::Service => {
+                return is_positive(condition).then_some(Verdict::Rejects);
             }
             What::Kind => return None,
             What::Name => "name",
@@ -144,7 +148,7 @@ impl Weigher<'_> {
             | What::Setting { wanted: setting, .. } => setting.option,
         };
         let mut reading = wants.iter().filter(|want| reads(want.column, option)).peekable();
-        if reading.peek().is_none() || !is_positive(claim) || is_same_machine {
+        if reading.peek().is_none() || !is_positive(condition) || is_same_machine {
             return Some(Verdict::Related);
         }
         Some(if reading.all(|want| self.holds(want)) { Verdict::Accepts } else { Verdict::Rejects })
@@ -187,21 +191,21 @@ fn reads(column: &str, option: &str) -> bool {
     }
 }
 
-/// Whether a claim wants an object to be there, and not to be gone.
-const fn is_positive(claim: &Claim) -> bool {
+/// Whether a condition wants an object to be there, and not to be gone.
+const fn is_positive(condition: &Condition) -> bool {
     matches!(
-        claim,
-        Claim::Let { .. }
-            | Claim::Exists(_)
-            | Claim::Field { .. }
-            | Claim::Count(_, Cmp::Eq | Cmp::Ge, 1..)
+        condition,
+        Condition::Let { .. }
+            | Condition::Exists(_)
+            | Condition::Field { .. }
+            | Condition::Count(_, Cmp::Eq | Cmp::Ge, 1..)
     )
 }
 
-/// The kind of a claim's object, and all that it wants of it. Nobody makes a task, so a claim about
-/// tasks wants their service's name, image and networks.
-fn wants_of(claim: &Claim) -> Option<(Kind, Vec<Want<'_>>)> {
-    let object = claim.object()?;
+/// The kind of a condition's object, and all that it wants of it. Nobody makes a task, so a
+/// condition about tasks wants their service's name, image and networks.
+fn wants_of(condition: &Condition) -> Option<(Kind, Vec<Want<'_>>)> {
+    let object = condition.object()?;
     let mut wants = match &object.select {
         Select::All => Vec::new(),
         Select::Name(value) => vec![Want { column: "name", cmp: Cmp::Eq, value }],
@@ -209,7 +213,7 @@ fn wants_of(claim: &Claim) -> Option<(Kind, Vec<Want<'_>>)> {
             all.iter().map(|(column, cmp, value)| Want { column, cmp: *cmp, value }).collect()
         }
     };
-    if let Claim::Field { field, cmp, value, .. } = claim {
+    if let Condition::Field { field, cmp, value, .. } = condition {
         wants.push(Want { column: field, cmp: *cmp, value });
     }
     if object.kind != Kind::Task {

@@ -1,11 +1,11 @@
 //! Finds where the objects that the student has changed differ from those of one solution.
 
-use crate::checks::claim::Kind;
 use crate::checks::comparison::{Identity, Pair};
+use crate::checks::condition::Kind;
 use crate::checks::facts::{Fact, NO_TAG, facts, files_below};
 use crate::checks::flags::Setting;
 use crate::format::diagnostic::distance;
-use terminal::Desk;
+use terminal::Workbench;
 
 /// In the order in which their mismatches matter.
 const KINDS: [Kind; 10] = [
@@ -59,11 +59,11 @@ pub(super) struct Labs<'a> {
     states: Vec<Vec<Pair<'a>>>,
 }
 
-fn objects(desk: &Desk) -> Vec<Fact<'_>> {
-    let all = KINDS.into_iter().flat_map(|kind| facts(kind, desk).unwrap_or_default());
+fn objects(workbench: &Workbench) -> Vec<Fact<'_>> {
+    let all = KINDS.into_iter().flat_map(|kind| facts(kind, workbench).unwrap_or_default());
     // A build without a tag is a mistake that the coach can name.
     let is_own = |fact: &Fact<'_>| fact.is_made_by_hand() || fact.name.starts_with(NO_TAG);
-    all.filter(is_own).chain(files_below(desk, "/root")).collect()
+    all.filter(is_own).chain(files_below(workbench, "/root")).collect()
 }
 
 pub(super) fn is_same(one: &Fact<'_>, other: &Fact<'_>) -> bool {
@@ -83,9 +83,9 @@ const fn is_server(object: &Fact<'_>) -> bool {
 }
 
 impl<'a> Labs<'a> {
-    pub(super) fn new(present: &'a Desk, states: &'a [Desk]) -> Self {
+    pub(super) fn new(present: &'a Workbench, states: &'a [Workbench]) -> Self {
         let start = objects(&states[0]);
-        let since_start = |desk| Identity::Name.pair(start.clone(), objects(desk)).pairs;
+        let since_start = |workbench| Identity::Name.pair(start.clone(), objects(workbench)).pairs;
         Self { present: since_start(present), states: states.iter().map(since_start).collect() }
     }
 

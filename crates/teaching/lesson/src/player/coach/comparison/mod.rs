@@ -5,12 +5,12 @@
 //! | `mismatch` | finds where her objects differ from a solution's |
 //! | `evidence` | keeps a mismatch only if a failing check is about it |
 //! | `phrase` | says it, and gives away no more than the step's text |
-//! | `cure` | advises a command, after trying it on a copy |
+//! | `fix` | advises a command, after trying it on a copy |
 //!
 //! The solutions are played once for each step, on a copy, and only after she has left them.
 
-mod cure;
 mod evidence;
+mod fix;
 mod mismatch;
 mod phrase;
 
@@ -19,28 +19,28 @@ pub(super) use phrase::StepText;
 
 use super::diagnosis::Diagnosis;
 use super::reason::is_secret;
-use crate::checks::world::World;
+use crate::checks::world::Environment;
 use crate::player::judge::Judge;
 use crate::script::transcript::{Action, Transcript, Verb};
 use crate::script::{Next, Script, step};
 use api::Service;
 use std::cell::OnceCell;
 use support::Rc;
-use terminal::{Desk, DeskInput, Finished};
+use terminal::{Finished, Workbench, WorkbenchInput};
 
 /// The lab and the judge as a step began.
 #[derive(Debug)]
 pub(super) struct Origin {
-    desk: Desk,
+    workbench: Workbench,
     judge: Judge,
     /// For each solution, the lab before it and after each of its entries.
-    solved: OnceCell<Vec<Vec<Desk>>>,
+    solved: OnceCell<Vec<Vec<Workbench>>>,
 }
 
 impl Origin {
-    pub(super) fn now(judge: &Judge, world: &dyn World) -> Option<Self> {
-        let desk = world.desk().filter(|_| !is_secret(judge) && !judge.finished())?;
-        Some(Self { desk: desk.clone(), judge: judge.clone(), solved: OnceCell::new() })
+    pub(super) fn now(judge: &Judge, world: &dyn Environment) -> Option<Self> {
+        let workbench = world.workbench().filter(|_| !is_secret(judge) && !judge.finished())?;
+        Some(Self { workbench: workbench.clone(), judge: judge.clone(), solved: OnceCell::new() })
     }
 
     pub(super) fn is_of(&self, judge: &Judge) -> bool {
@@ -50,13 +50,13 @@ impl Origin {
 
     /// A service as it was when the step began.
     pub(super) fn service(&self, service: &Service) -> Option<&Service> {
-        let mut all = self.desk.view().swarm.as_ref()?.services.iter();
+        let mut all = self.workbench.view().swarm.as_ref()?.services.iter();
         all.find(|view| view.service.id == service.id).map(|view| &*view.service)
     }
 
     /// Whether every change of hers in this step is a solution's own line.
-    pub(super) fn is_followed(&self, judge: &Judge, desk: &Desk) -> bool {
-        let scene = judge.scene(desk, 0);
+    pub(super) fn is_followed(&self, judge: &Judge, workbench: &Workbench) -> bool {
+        let scene = judge.scene(workbench, 0);
         let solutions = judge.step().into_iter().flat_map(|step| &step.solutions);
         let entries = Vec::from_iter(solutions.flat_map(|way| &way.entries));
         let is_given = |command: &Finished| {
@@ -65,9 +65,10 @@ impl Origin {
                     if scene.fill(machine) == command.terminal && scene.fill(text) == command.line)
             })
         };
-        let mut inputs = desk.log().inputs.iter().skip(self.desk.log().inputs.len());
-        let is_by_mouse =
-            |it: &DeskInput| matches!(it, DeskInput::SaveFile { .. } | DeskInput::Fault(_));
+        let mut inputs = workbench.log().inputs.iter().skip(self.workbench.log().inputs.len());
+        let is_by_mouse = |it: &WorkbenchInput| {
+            matches!(it, WorkbenchInput::SaveFile { .. } | WorkbenchInput::Fault(_))
+        };
         let commands = scene.done.iter().map(|done| &done.finished);
         let mut changes = commands.filter(|own| {
             own.started >= judge.began
@@ -77,49 +78,56 @@ impl Origin {
     }
 
     /// The mismatch that explains an open line best, beside the solution that is nearest to her.
-    pub(super) fn compare(&self, judge: &Judge, desk: &Desk) -> Option<(Diagnosis, Evidence)> {
-        let step = judge.step().filter(|_| !self.is_followed(judge, desk))?;
+    pub(super) fn compare(
+        &self,
+        judge: &Judge,
+        workbench: &Workbench,
+    ) -> Option<(Diagnosis, Evidence)> {
+        let step = judge.step().filter(|_| !self.is_followed(judge, workbench))?;
         let play_all = || step.solutions.iter().map(|way| self.play(way)).collect();
         let solved = self.solved.get_or_init(play_all).iter();
-        let all = Vec::from_iter(solved.map(|states| mismatch::Labs::new(desk, states)));
+        let all = Vec::from_iter(solved.map(|states| mismatch::Labs::new(workbench, states)));
         let found = Vec::from_iter(all.iter().map(mismatch::Labs::mismatches));
         let nearest = found.iter().min_by_key(|found| found.mismatches.len())?;
-        let text = StepText::of(step, &judge.scene(desk, 0));
+        let text = StepText::of(step, &judge.scene(workbench, 0));
         if !nearest.mismatches.is_empty() {
-            return best_explanation(nearest, &text, judge, desk);
+            return best_explanation(nearest, &text, judge, workbench);
         }
         // A student who is stuck halfway through another solution may have meant the shown one.
-        let (diagnosis, evidence) = best_explanation(&found[0], &text, judge, desk)?;
+        let (diagnosis, evidence) = best_explanation(&found[0], &text, judge, workbench)?;
         (evidence == Evidence::Sure).then_some((diagnosis, Evidence::Likely))
     }
 
     /// Plays a solution up to its last change. No check is judged, since trials cost most.
-    fn play(&self, solution: &Transcript) -> Vec<Desk> {
-        let (mut desk, mut judge, mut way) =
-            (self.desk.clone(), self.judge.clone(), solution.clone());
+    fn play(&self, solution: &Transcript) -> Vec<Workbench> {
+        let (mut workbench, mut judge, mut way) =
+            (self.workbench.clone(), self.judge.clone(), solution.clone());
         let is_idle = |action: &Action| {
             matches!(action, Action::Answer { .. } | Action::Verb(Verb::Wait { .. } | Verb::Settle))
         };
         while way.entries.pop_if(|entry| is_idle(&entry.action)).is_some() {}
         // The command that has passed the step before may still be running.
-        for machine in self.desk.view().machines.iter().filter(|own| self.desk.busy(&own.name)) {
-            desk.input(DeskInput::Interrupt { machine: machine.name.clone() });
+        for machine in
+            self.workbench.view().machines.iter().filter(|own| self.workbench.busy(&own.name))
+        {
+            workbench.input(WorkbenchInput::Interrupt { machine: machine.name.clone() });
         }
-        let (mut script, mut states) = (Script::new(&way), vec![desk.clone()]);
+        let (mut script, mut states) = (Script::new(&way), vec![workbench.clone()]);
         loop {
             let begun = script.position();
-            let next = script.next_filled(&desk, &|text| judge.scene(&desk, 0).fill(text));
+            let next =
+                script.next_filled(&workbench, &|text| judge.scene(&workbench, 0).fill(text));
             if begun > 0 && (script.position() > begun || next == Next::Done) {
-                states.push(desk.clone());
+                states.push(workbench.clone());
             }
             match next {
-                Next::Input(input) => desk.input(input),
+                Next::Input(input) => workbench.input(input),
                 Next::Answer { id, value } => judge.take_answer(&id, &value),
-                Next::Event => step(&mut desk),
+                Next::Event => step(&mut workbench),
                 Next::Done => return states,
             }
-            if !desk.take_finished().is_empty() || desk.lab().quiet() {
-                judge.bind(&desk);
+            if !workbench.take_finished().is_empty() || workbench.lab().quiet() {
+                judge.bind(&workbench);
             }
         }
     }
@@ -129,13 +137,13 @@ fn best_explanation(
     found: &mismatch::Found<'_>,
     text: &StepText,
     judge: &Judge,
-    desk: &Desk,
+    workbench: &Workbench,
 ) -> Option<(Diagnosis, Evidence)> {
     let mut likely = None;
     for mismatch in &found.mismatches {
-        let weighed = evidence::of(mismatch, found.is_complete, judge, desk);
+        let weighed = evidence::of(mismatch, found.is_complete, judge, workbench);
         let Some((line, evidence)) = weighed else { continue };
-        let Some(diagnosis) = text.diagnosis(mismatch, line, evidence, desk) else { continue };
+        let Some(diagnosis) = text.diagnosis(mismatch, line, evidence, workbench) else { continue };
         if evidence == Evidence::Sure {
             return Some((diagnosis, evidence));
         }

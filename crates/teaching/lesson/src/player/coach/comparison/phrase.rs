@@ -1,9 +1,9 @@
 //! A mismatch as "you have X, and the step needs Y", with no more of Y than the step's text has.
 
-use super::cure;
 use super::evidence::Evidence;
+use super::fix;
 use super::mismatch::{Mismatch, What};
-use crate::checks::claim::Kind;
+use crate::checks::condition::Kind;
 use crate::checks::eval::{NUMBERS, Scene};
 use crate::checks::facts::Fact;
 use crate::checks::flags::{self, Setting};
@@ -12,7 +12,7 @@ use crate::format::lesson::Step;
 use crate::format::markdown::plain_blocks;
 use crate::player::coach::diagnosis::{Diagnosis, Part};
 use api::{Note, note};
-use terminal::Desk;
+use terminal::Workbench;
 
 /// A longer value is a list or a program, which no sentence should repeat.
 const MAX_VALUE_BYTES: usize = 90;
@@ -30,7 +30,7 @@ impl StepText {
         let mut text = scene.fill(&[step.heading.clone(), plain_blocks(&step.body)].join("\n"));
         for line in &step.check.lines {
             text.push('\n');
-            text += &explain::label(line, scene.tongue, &|reference| scene.look_up(reference));
+            text += &explain::label(line, scene.language, &|reference| scene.look_up(reference));
         }
         let (shows_commands, free) = (!step.console.entries.is_empty(), step.check.free.clone());
         Self { lowercase: text.to_lowercase(), shows_commands, free }
@@ -60,7 +60,7 @@ impl StepText {
         mismatch: &Mismatch<'_>,
         line: usize,
         evidence: Evidence,
-        desk: &Desk,
+        workbench: &Workbench,
     ) -> Option<Diagnosis> {
         let Mismatch { own, wanted, what, .. } = *mismatch;
         let value = match what {
@@ -97,9 +97,9 @@ impl StepText {
             What::Setting { own: setting, wanted } => self.of_setting(own, setting, wanted)?,
         };
         let may_advise = is_named && evidence == Evidence::Sure;
-        let cure = if may_advise { cure::of(mismatch, desk) } else { None };
+        let fix = if may_advise { fix::of(mismatch, workbench) } else { None };
         let finding = Diagnosis::finding(phrase, line);
-        Some(Diagnosis { cure: cure.map(Part::Phrase).or(finding.cure.clone()), ..finding })
+        Some(Diagnosis { fix: fix.map(Part::Phrase).or(finding.fix.clone()), ..finding })
     }
 
     fn knows_option(&self, object: &Fact<'_>, setting: &Setting) -> bool {

@@ -1,0 +1,29 @@
+//! Finds out whether the solutions still end the lesson, and a recovery if they do not.
+//!
+//! | module | job |
+//! |---|---|
+//! | `lookout` | decides when to search, and when to offer what was found |
+//! | `search` | tries the present, then earlier states, then fixes |
+//! | `fix` | orders the fixes that are tried |
+//! | `preparation` | brings a copy of the lab to the state that is to be tried |
+//! | `probe` | plays the remaining solutions on such a copy |
+//! | `repair` | derives commands from what differs between two labs |
+//! | `omission` | plays the learner's later inputs without the guilty one |
+//! | `offer`, `quotation` | word the result |
+//! | `files` | finds the files that going back takes away |
+//!
+//! **Invariant:** all of it runs on copies, and only in [`History::search_on`]. So it changes no
+//! verdict, and a replay never pays for it.
+//!
+//! [`History::search_on`]: super::History::search_on
+
+pub(super) mod files;
+mod fix;
+pub(super) mod lookout;
+pub(super) mod offer;
+pub(super) mod omission;
+pub(super) mod preparation;
+pub(super) mod probe;
+mod quotation;
+mod repair;
+pub(super) mod search;

@@ -1,0 +1,156 @@
+//! A recovery as it is offered, in the lesson's language.
+
+use super::fix::Fix;
+use super::omission::Extent;
+use super::quotation::quotation;
+use super::repair::Pointer;
+use crate::coaching::why::fault_done;
+use crate::player::Player;
+use crate::playthrough::trail::{Doing, Move};
+use crate::script::transcript::Action;
+use locale::{Language, say};
+use std::ops::Range;
+use terminal::command_line;
+
+/// A button does not repeat a longer quotation.
+const LONGEST_NAME: usize = 58;
+
+/// The kind of a recovery.
+#[derive(Clone, Debug, PartialEq, Eq)]
+pub enum Way {
+    /// After these commands, three at most, a copy of the lab has ended the lesson.
+    Repair(Vec<Action>),
+    /// A copy has ended the lesson from before the damage. Where the learner's later inputs work
+    /// without it, going back plays them again.
+    Return,
+    /// The lab could not try the solutions, and offers the last state that it knows to be good.
+    Unknown,
+}
+
+/// What the lab offers when the solutions no longer end the lesson.
+#[derive(Clone, Debug, PartialEq, Eq)]
+pub struct Recovery {
+    /// What the learner can do.
+    pub way: Way,
+    /// The place of the step whose solution fails, if that is known.
+    pub blocked: Option<usize>,
+    /// The line that did the damage, unless it was done in another way than by typing.
+    pub culprit: Option<String>,
+    /// The places of the passed steps that must be done again.
+    pub lost: Range<usize>,
+    /// The offer in Markdown, without its commands.
+    pub text: String,
+    /// The words of a button that goes back, in Markdown.
+    pub button: String,
+}
+
+impl Recovery {
+    pub(super) fn new(
+        way: Way,
+        blocked: Option<usize>,
+        culprit: &Move,
+        fix: Option<&Fix>,
+        player: &Player,
+    ) -> Self {
+        let language = Language::of(&player.lesson().lang);
+        let open = player.current();
+        let input = blamed(culprit, player, language);
+        let mut sentences = vec![trouble(input.as_deref(), blocked, open, language)];
+        let mut lost = open..open;
+        if let Way::Repair(commands) = &way {
+            sentences.push(say!(language => "way-back.repair", count = commands.len()));
+        } else {
+            let pointer = fix.and_then(|fix| fix.pointer.as_ref());
+            let sequel = fix.and_then(|fix| fix.sequel.as_ref());
+            lost.start = sequel.map_or(culprit.step, |sequel| sequel.step.min(open));
+            sentences.extend(pointer.map(|pointer| pointed(pointer, language)));
+            sentences.push(price(lost.clone(), language));
+            sentences
+                .extend(sequel.filter(|_| lost.is_empty()).map(|own| kept(own.extent, language)));
+        }
+        Self {
+            way,
+            blocked,
+            culprit: culprit.line().filter(|_| input.is_some()).map(str::to_owned),
+            lost,
+            text: sentences.join(" "),
+            button: button(input.as_deref(), culprit, blocked.is_some(), language),
+        }
+    }
+
+    /// The commands that the learner is to type. Where there are none, the way is to go back.
+    #[must_use]
+    pub fn repair(&self) -> &[Action] {
+        if let Way::Repair(commands) = &self.way { commands } else { &[] }
+    }
+}
+
+fn trouble(input: Option<&str>, blocked: Option<usize>, open: usize, language: Language) -> String {
+    let Some(step) = blocked else { return say!(language => "way-back.unknown") };
+    match input {
+        Some(input) if step == open => say!(language => "way-back.blocked", deed = input),
+        Some(input) => say!(language => "way-back.blocked-later", deed = input, step = step + 1),
+        None => say!(language => "way-back.blameless", step = step + 1),
+    }
+}
+
+fn pointed(pointer: &Pointer, language: Language) -> String {
+    match pointer {
+        Pointer::Command(command) => say!(language => "way-back.mend-with", command),
+        Pointer::StackFile(path) => say!(language => "way-back.mend-in-file", path),
+    }
+}
+
+fn kept(extent: Extent, language: Language) -> String {
+    if extent == Extent::All {
+        return say!(language => "way-back.keeps-all");
+    }
+    say!(language => "way-back.keeps-steps")
+}
+
+fn button(input: Option<&str>, culprit: &Move, is_quoted: bool, language: Language) -> String {
+    let Some(input) = input else {
+        return say!(language => "way-back.button.step", step = culprit.step + 1);
+    };
+    if let Some(machine) = culprit.terminal().filter(|_| is_quoted)
+        && input.chars().count() > LONGEST_NAME
+    {
+        return say!(language => "way-back.button.command", machine);
+    }
+    say!(language => "way-back.button", deed = input)
+}
+
+fn price(lost: Range<usize>, language: Language) -> String {
+    let (first, last) = (lost.start + 1, lost.end);
+    match lost.len() {
+        0 => say!(language => "way-back.no-step-lost"),
+        1 => say!(language => "way-back.step-lost", first),
+        2 => say!(language => "way-back.two-steps-lost", first, last),
+        _ => say!(language => "way-back.steps-lost", first, last),
+    }
+}
+
+/// A move as it can stand behind "before" and "after". A look or an answer may end a step, and so
+/// mark where the solutions begin to fail, but it has done no damage.
+fn blamed(culprit: &Move, player: &Player, language: Language) -> Option<String> {
+    if culprit.is_look() {
+        return None;
+    }
+    Some(match &culprit.doing {
+        Doing::Line { text, terminal } => {
+            let line = quotation(text, &player.lesson().steps[culprit.step].solutions);
+            // A lab word such as `desligar node2` names its machine itself.
+            let is_lab_word =
+                command_line::single(text).is_some_and(|it| terminal::is_fault(&it.words));
+            if is_lab_word || player.lesson().machines().len() == 1 {
+                return Some(line);
+            }
+            say!(language => "way-back.deed.line", line, machine = terminal)
+        }
+        // The timeline marks a fault with the same words.
+        Doing::Fault(fault) => format!("“{}”", fault_done(fault).trim_end_matches('.')),
+        Doing::Save { path } => say!(language => "way-back.deed.save", path),
+        Doing::Answer => say!(language => "way-back.deed.answer"),
+        Doing::Other => say!(language => "way-back.deed.other"),
+    })
+}
